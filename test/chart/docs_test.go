@@ -42,19 +42,19 @@ func TestValuesAreDocumented(t *testing.T) {
 	before, rest, ok := strings.Cut(string(page), tableBegin)
 	old, after, ok2 := strings.Cut(rest, tableEnd)
 	if !ok || !ok2 {
-		t.Fatalf("%s has no place for the table, between\n%s%s", path, tableBegin, tableEnd)
+		t.Fatalf("%s lacks the table markers\n%s%s", path, tableBegin, tableEnd)
 	}
 	if *write {
 		if err := os.WriteFile(path, []byte(before+tableBegin+table+tableEnd+after), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	} else if diff := cmp.Diff(old, table); diff != "" {
-		t.Errorf("the table in %s is old; make test-chart WRITE=1 writes it (-old +new):\n%s", path, diff)
+		t.Errorf("the table in %s is outdated; run make test-chart WRITE=1 (-old +new):\n%s", path, diff)
 	}
 	compareWithSchema(t, doc.Content[0])
 }
 
-// rows describes each value that has a comment of its own.
+// formatTableRows returns a table row for each value that has a comment.
 func formatTableRows(t *testing.T, mapping *yaml.Node, prefix string) string {
 	t.Helper()
 	var out strings.Builder
@@ -62,7 +62,7 @@ func formatTableRows(t *testing.T, mapping *yaml.Node, prefix string) string {
 		key, value := mapping.Content[i], mapping.Content[i+1]
 		if key.HeadComment == "" {
 			if value.Kind != yaml.MappingNode || len(value.Content) == 0 {
-				t.Errorf("values.yaml does not say what %s%s is", prefix, key.Value)
+				t.Errorf("values.yaml does not document %s%s", prefix, key.Value)
 			}
 			out.WriteString(formatTableRows(t, value, prefix+key.Value+"."))
 			continue
@@ -81,8 +81,7 @@ func formatTableRows(t *testing.T, mapping *yaml.Node, prefix string) string {
 	return out.String()
 }
 
-// compareWithSchema finds values of the schema that values.yaml does not have. The
-// reverse is what Helm refuses.
+// compareWithSchema reports schema properties that are missing from values.yaml. Helm itself rejects the reverse.
 func compareWithSchema(t *testing.T, values *yaml.Node) {
 	t.Helper()
 	content, err := os.ReadFile(chartDir + "/values.schema.json")
@@ -96,7 +95,7 @@ func compareWithSchema(t *testing.T, values *yaml.Node) {
 		t.Fatal(err)
 	}
 	for _, key := range []string{"global", "enabled", "tags"} {
-		delete(schema.Properties, key) // They are Helm's.
+		delete(schema.Properties, key) // Reserved by Helm.
 	}
 	for i := 0; i < len(values.Content); i += 2 {
 		delete(schema.Properties, values.Content[i].Value)

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package chart tests the Helm chart with Helm itself: what it renders is what
-// kustomize builds, and a release can be installed, upgraded, rolled back and
-// uninstalled on a real API server without a loss. `make test-chart` runs it.
+// Package chart tests the Helm chart with the Helm binary: it must render the same objects as kustomize, and a release
+// must survive install, upgrade, rollback and uninstall on a real API server without data loss. `make test-chart` runs
+// it.
 package chart
 
 import (
@@ -39,14 +39,14 @@ var write = flag.Bool("write", false, "write the golden file and the table in do
 func TestMain(m *testing.M) {
 	flag.Parse()
 	if !framework.IsFullRun() {
-		fmt.Println("left out: make test-chart runs these tests") //nolint:forbidigo // There is no test to tell it.
+		fmt.Println("skipped: make test-chart runs these tests") //nolint:forbidigo // TestMain has no testing.T to log to.
 		return
 	}
 	log.SetLogger(logr.Discard()) // Without a logger, controller-runtime prints a stack trace.
 	m.Run()
 }
 
-// tool is the path of a program that make test-chart builds.
+// findTool returns the path of a binary that make test-chart builds and passes in an environment variable.
 func findTool(t *testing.T, variable string) string {
 	t.Helper()
 	path := os.Getenv(variable)
@@ -56,13 +56,13 @@ func findTool(t *testing.T, variable string) string {
 	return path
 }
 
-// helm runs Helm with a configuration of its own and returns what it prints.
+// helm runs Helm with an isolated configuration and returns its output.
 func helm(t *testing.T, args ...string) (string, error) {
 	t.Helper()
 	return run(t, findTool(t, "HELM"), args...)
 }
 
-// run runs a program and returns its standard output; that of errors is in the error.
+// run runs a program and returns its stdout. On failure, the error includes stderr.
 func run(t *testing.T, program string, args ...string) (string, error) {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), program, args...)
@@ -76,7 +76,7 @@ func run(t *testing.T, program string, args ...string) (string, error) {
 	return stdout.String(), nil
 }
 
-// render is what the chart makes of values, which are more arguments for Helm.
+// render runs helm template with additional arguments.
 func render(t *testing.T, values ...string) string {
 	t.Helper()
 	out, err := helm(t, append([]string{"template", release, chartDir, "--namespace", namespace}, values...)...)
@@ -86,7 +86,7 @@ func render(t *testing.T, values ...string) string {
 	return out
 }
 
-// objects reads manifests, by kind, namespace and name.
+// parseObjects decodes manifests into a map keyed by kind, namespace and name.
 func parseObjects(t *testing.T, manifests string) map[string]*unstructured.Unstructured {
 	t.Helper()
 	out := map[string]*unstructured.Unstructured{}
@@ -108,7 +108,7 @@ func parseObjects(t *testing.T, manifests string) map[string]*unstructured.Unstr
 		}
 		key := strings.TrimSpace(fmt.Sprintf("%s %s/%s", obj.GetKind(), obj.GetNamespace(), obj.GetName()))
 		if out[key] != nil {
-			t.Errorf("%s is there twice", key)
+			t.Errorf("duplicate object %s", key)
 		}
 		out[key] = obj
 	}

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// TestSameAsKustomize extends the default case to the kustomize variants.
+// The kustomize variants are covered by TestChartMatchesKustomize, which compares them with the chart.
 func TestEveryNetworkPolicyAllowsTheAPIServerPorts(t *testing.T) {
 	for value, want := range map[string][]int32{
 		"enabled=true":               {443, 6443, 8443},

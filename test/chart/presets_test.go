@@ -69,7 +69,7 @@ func (c *cluster) startAggregationController(t *testing.T, binary string) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
-		_ = cmd.Wait() // The end of the test's context has killed it.
+		_ = cmd.Wait() // Cancelling the test's context killed it.
 		if t.Failed() {
 			t.Logf("kube-controller-manager:\n%s", &log)
 		}

@@ -31,7 +31,7 @@ const (
 	pollTimeout  = time.Minute
 )
 
-// cluster is an API server without nodes: enough for Helm, which waits for nothing here.
+// cluster is an API server without nodes. That is sufficient, because Helm runs without --wait.
 type cluster struct {
 	client      client.Client
 	kubeconfig  string
@@ -54,7 +54,7 @@ func newCluster(t *testing.T) *cluster {
 	})
 	c.kubectlPath = plane.KubectlPath()
 	config := plane.Config()
-	config.WarningHandlerWithContext = rest.NoWarnings{} // That an older definition drops a field is what is tested.
+	config.WarningHandlerWithContext = rest.NoWarnings{} // Tests expect an older CRD to prune a field.
 	if c.client, err = client.New(config, client.Options{Scheme: controllers.NewScheme()}); err != nil {
 		t.Fatal(err)
 	}
@@ -68,7 +68,7 @@ func (c *cluster) helm(t *testing.T, args ...string) {
 	}
 }
 
-// TestStrict has the API server check every field of what the chart renders.
+// TestRenderedObjectsPassStrictValidation submits every rendered object with strict field validation.
 func TestRenderedObjectsPassStrictValidation(t *testing.T) {
 	c := newCluster(t)
 	for _, name := range []string{namespace, "team-a", "team-b", "20261201"} {
@@ -91,50 +91,49 @@ func TestRenderedObjectsPassStrictValidation(t *testing.T) {
 	}
 }
 
-// TestUpgradeUpdatesCRDs goes through the life of a release that began
-// with older definitions, which lack a field. An API server drops such a field without
-// a word, so definitions that an upgrade leaves alone lose data.
+// TestUpgradeUpdatesCRDs follows a release that was installed with older CRDs, which lack a field. The API server
+// silently prunes unknown fields, so an upgrade that does not update the CRDs loses data.
 func TestUpgradeUpdatesCRDs(t *testing.T) {
 	c := newCluster(t)
 	older := createOlderChart(t)
 	c.helm(t, "install", release, older, "--create-namespace")
-	item := wrappers.DraftWorkItem("item", namespace, func(item *v1alpha1.WorkItem) { item.Spec.Assignee = "somebody" })
-	c.eventually(t, "the definitions to be served", func(ctx context.Context) bool {
+	item := wrappers.DraftWorkItem("item", namespace, func(item *v1alpha1.WorkItem) { item.Spec.Assignee = "ada" })
+	c.eventually(t, "the CRDs to be served", func(ctx context.Context) bool {
 		return c.client.Create(ctx, item.DeepCopy()) == nil
 	})
 	if got := c.getAssignee(t); got != "" {
-		t.Fatalf("the older definitions keep the field, so this test shows nothing: %q", got)
+		t.Fatalf("the older CRDs must prune the field for this test to be meaningful: %q", got)
 	}
 
 	c.helm(t, "upgrade", release, chartDir)
-	c.eventually(t, "the field to be kept after the upgrade", c.isAssigneeStored(t))
+	c.eventually(t, "the field to be stored after the upgrade", c.isAssigneeStored(t))
 
 	c.helm(t, "rollback", release, "1")
-	c.eventually(t, "the older definitions after the rollback", func(ctx context.Context) bool { return !c.isAssigneeStored(t)(ctx) })
+	c.eventually(t, "the older CRDs after the rollback", func(ctx context.Context) bool { return !c.isAssigneeStored(t)(ctx) })
 
 	c.helm(t, "upgrade", release, chartDir)
-	c.eventually(t, "the field to be kept after the second upgrade", c.isAssigneeStored(t))
+	c.eventually(t, "the field to be stored after the second upgrade", c.isAssigneeStored(t))
 	c.helm(t, "upgrade", release, older, "--set", "crds.enabled=false")
 	if !c.isAssigneeStored(t)(t.Context()) {
-		t.Error("an older chart without its definitions took the field away")
+		t.Error("an older chart with crds.enabled=false removed the field")
 	}
 
 	c.helm(t, "uninstall", release)
 	err := c.client.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: "workitem-operator"}, &appsv1.Deployment{})
 	if !apierrors.IsNotFound(err) {
-		t.Errorf("the Deployment is still there: %v", err)
+		t.Errorf("the Deployment still exists: %v", err)
 	}
-	if got := c.getAssignee(t); got != "somebody" {
+	if got := c.getAssignee(t); got != "ada" {
 		t.Errorf("after the release was uninstalled the item's assignee is %q", got)
 	}
-	// What was kept is taken over by the next release of that name.
+	// A new release with the same name adopts the retained CRDs.
 	c.helm(t, "install", release, chartDir)
-	if got := c.getAssignee(t); got != "somebody" {
+	if got := c.getAssignee(t); got != "ada" {
 		t.Errorf("after the release was installed again the item's assignee is %q", got)
 	}
 }
 
-// olderChart is a copy of the chart whose WorkItems have no assignee.
+// createOlderChart returns a copy of the chart whose WorkItem CRD lacks spec.assignee.
 func createOlderChart(t *testing.T) string {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "chart")
@@ -155,7 +154,7 @@ func createOlderChart(t *testing.T) string {
 			}
 			for _, version := range versions {
 				unstructured.RemoveNestedField(version.(map[string]any), "schema", "openAPIV3Schema", "properties", "spec", "properties", "assignee")
-				unstructured.RemoveNestedField(version.(map[string]any), "selectableFields") // One of them is the field.
+				unstructured.RemoveNestedField(version.(map[string]any), "selectableFields") // They include spec.assignee.
 			}
 			if err := unstructured.SetNestedSlice(obj.Object, versions, "spec", "versions"); err != nil {
 				t.Fatal(err)
@@ -182,16 +181,16 @@ func (c *cluster) getAssignee(t *testing.T) string {
 	return item.Spec.Assignee
 }
 
-// keepsAssignee writes the field and tells whether the API server kept it.
+// isAssigneeStored returns a condition that writes spec.assignee and reports whether the API server stored it.
 func (c *cluster) isAssigneeStored(t *testing.T) func(ctx context.Context) bool {
 	t.Helper()
 	return func(ctx context.Context) bool {
 		item := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Name: "item", Namespace: namespace}}
-		patch := client.RawPatch("application/merge-patch+json", []byte(`{"spec":{"assignee":"somebody"}}`))
+		patch := client.RawPatch("application/merge-patch+json", []byte(`{"spec":{"assignee":"ada"}}`))
 		if err := c.client.Patch(ctx, item, patch); err != nil {
 			t.Fatal(err)
 		}
-		return item.Spec.Assignee == "somebody"
+		return item.Spec.Assignee == "ada"
 	}
 }
 

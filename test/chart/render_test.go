@@ -26,9 +26,8 @@ func TestChartPassesLint(t *testing.T) {
 	}
 }
 
-// TestSameAsKustomize compares every object, for each way of installing that config/
-// has. There are two differences: Helm makes the namespace, and the definitions say
-// that Helm shall keep them.
+// TestChartMatchesKustomize compares every object for each installation variant in config/. Two differences are
+// expected: Helm creates the namespace, and the CRDs are annotated so that Helm keeps them on uninstall.
 func TestChartMatchesKustomize(t *testing.T) {
 	for dirs, values := range map[string][]string{
 		"default":                    nil,
@@ -79,7 +78,7 @@ func TestChartMatchesKustomize(t *testing.T) {
 	}
 }
 
-// TestPrometheusCanSelectByLabels sets the label by which a Prometheus selects what it reads.
+// TestPrometheusCanSelectByLabels checks that monitoring.labels is applied to every monitoring object.
 func TestPrometheusCanSelectByLabels(t *testing.T) {
 	found := 0
 	for key, obj := range parseObjects(t, render(t, "--set", "monitoring.enabled=true", "--set", "monitoring.labels.release=prometheus")) {
@@ -91,12 +90,12 @@ func TestPrometheusCanSelectByLabels(t *testing.T) {
 		}
 	}
 	if found != 3 {
-		t.Errorf("there are %d objects for Prometheus and Grafana, want 3", found)
+		t.Errorf("got %d objects for Prometheus and Grafana, want 3", found)
 	}
 }
 
-// withAnswers is an overlay with the page for answers. The component has the address of the page from a ConfigMap, and the chart
-// from a value, so the environment variable is left out.
+// createActionPageOverlay creates an overlay that enables the action page. The component reads the page's URL from a
+// ConfigMap and the chart from a value, so the overlay removes the environment variable.
 func createActionPageOverlay(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
@@ -123,8 +122,6 @@ patches:
 	return dir
 }
 
-// TestEveryValue compares what the chart renders with other values than its own with a
-// golden file.
 func TestNonDefaultValuesMatchGoldenFile(t *testing.T) {
 	const golden = "testdata/every-value.golden.yaml"
 	got := render(t, "--values", "testdata/every-value.yaml")
@@ -143,15 +140,15 @@ func TestNonDefaultValuesMatchGoldenFile(t *testing.T) {
 	}
 }
 
-// TestNames renders a release of another name in another namespace: nothing of the
-// usual names may be left, or two releases would share it.
+// TestNamesFollowReleaseAndNamespace renders a release with a different name and namespace. No default name may
+// remain, or two releases would conflict.
 func TestNamesFollowReleaseAndNamespace(t *testing.T) {
 	out, err := helm(t, "template", "night-shift", chartDir, "--namespace", "night")
 	if err != nil {
 		t.Fatal(err)
 	}
 	if strings.Contains(out, namespace) {
-		t.Errorf("%s is still named", namespace)
+		t.Errorf("the output still refers to %s", namespace)
 	}
 	for key := range parseObjects(t, out) {
 		if strings.Contains(key, "/workitem-operator") {
@@ -162,12 +159,12 @@ func TestNamesFollowReleaseAndNamespace(t *testing.T) {
 
 func TestSchemaRejectsInvalidValues(t *testing.T) {
 	for name, value := range map[string]string{
-		"an unknown key":             "replicaCount=3",
-		"an unknown key further in":  "image.name=x",
-		"a namespace in upper case":  "watchNamespaces={Team}",
-		"an address without a range": "allowProviderCidrs={10.0.0.1}",
-		"a port out of range":        "networkPolicy.apiServerPorts={65536}",
-		"text for a number":          "replicas=two",
+		"an unknown key":            "replicaCount=3",
+		"an unknown nested key":     "image.name=x",
+		"a namespace in upper case": "watchNamespaces={Team}",
+		"a CIDR without a prefix":   "allowProviderCidrs={10.0.0.1}",
+		"a port out of range":       "networkPolicy.apiServerPorts={65536}",
+		"a string for a number":     "replicas=two",
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := helm(t, "template", release, chartDir, "--set", value)
@@ -175,7 +172,7 @@ func TestSchemaRejectsInvalidValues(t *testing.T) {
 				t.Fatalf("--set %s is accepted", value)
 			}
 			if !strings.Contains(err.Error(), "schema") {
-				t.Errorf("--set %s is refused, but not by the schema: %v", value, err)
+				t.Errorf("--set %s is rejected, but not by the schema: %v", value, err)
 			}
 		})
 	}

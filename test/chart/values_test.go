@@ -18,8 +18,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// deployment is the Deployment of a name, decoded as the API server does: text that became a
-// number on its way fails the test.
+// decodeDeployment decodes the named Deployment strictly, like the API server: a string that was rendered as a number
+// fails the test.
 func decodeDeployment(t *testing.T, manifests, name string) *appsv1.Deployment {
 	t.Helper()
 	obj := parseObjects(t, manifests)["Deployment "+namespace+"/"+name]
@@ -33,8 +33,7 @@ func decodeDeployment(t *testing.T, manifests, name string) *appsv1.Deployment {
 	return out
 }
 
-// TestNumbersAreAcceptedAsStrings gives the chart numbers, yes and no where text is wanted,
-// from the command line and from a file.
+// TestNumbersAreAcceptedAsStrings passes numbers and booleans where strings are expected, with --set and in a file.
 func TestNumbersAreAcceptedAsStrings(t *testing.T) {
 	const image = "ghcr.io/workitem-operator/manager:20261201"
 	set := decodeDeployment(t, render(t, "--set", "image.tag=20261201", "--set", `podAnnotations.prometheus\.io/scrape=true`), "workitem-operator")
@@ -59,8 +58,8 @@ func TestNumbersAreAcceptedAsStrings(t *testing.T) {
 	}
 }
 
-// TestEmptyValuesUseTheDefaults leaves every value empty, as a values file does in which all
-// lines below a key are comments, and as --set key= does.
+// TestEmptyValuesUseTheDefaults leaves every value empty, which happens with --set key= and when all lines below a key
+// are commented out.
 func TestEmptyValuesUseTheDefaults(t *testing.T) {
 	content, err := os.ReadFile(chartDir + "/values.yaml")
 	if err != nil {
@@ -71,13 +70,13 @@ func TestEmptyValuesUseTheDefaults(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := parseObjects(t, render(t, "--set", "replicas=null", "--set", "resources=null"))
-	for name, text := range map[string]string{"null": "null", "an empty text": `""`} {
+	for name, text := range map[string]string{"null": "null", "an empty string": `""`} {
 		t.Run(name, func(t *testing.T) {
 			var empty strings.Builder
 			for key, value := range values {
 				switch value.(type) {
 				case int, bool:
-					fmt.Fprintf(&empty, "%s: null\n", key) // There is no empty number.
+					fmt.Fprintf(&empty, "%s: null\n", key) // Numbers and booleans have no empty form.
 				default:
 					fmt.Fprintf(&empty, "%s: %s\n", key, text)
 				}
@@ -87,7 +86,7 @@ func TestEmptyValuesUseTheDefaults(t *testing.T) {
 				t.Fatal(err)
 			}
 			if diff := cmp.Diff(want, parseObjects(t, render(t, "--values", file))); diff != "" {
-				t.Errorf("what is rendered differs (-default +empty):\n%s", diff)
+				t.Errorf("the rendered objects differ (-default +empty):\n%s", diff)
 			}
 		})
 	}
@@ -114,8 +113,8 @@ overdue:
   metrics: null
 `
 
-// TestRendersTheSameAsASubchart renders the chart as a dependency with an
-// alias, with everything that Helm hands down.
+// TestRendersTheSameAsASubchart renders the chart as an aliased dependency, with all values that Helm passes to
+// subcharts.
 func TestRendersTheSameAsASubchart(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.CopyFS(filepath.Join(dir, "charts", "workitem-operator"), os.DirFS(chartDir)); err != nil {
@@ -132,11 +131,11 @@ func TestRendersTheSameAsASubchart(t *testing.T) {
 	}
 	want := parseObjects(t, render(t, "--set", "image.tag=20261201"))
 	if diff := cmp.Diff(want, parseObjects(t, out)); diff != "" {
-		t.Errorf("what is rendered differs (-alone +dependency):\n%s", diff)
+		t.Errorf("the rendered objects differ (-alone +dependency):\n%s", diff)
 	}
 }
 
-// TestNamesFollowTheOverrides checks the usual meaning of both values.
+// TestNamesFollowTheOverrides checks that nameOverride and fullnameOverride follow the Helm conventions.
 func TestNamesFollowTheOverrides(t *testing.T) {
 	for values, want := range map[string]string{
 		"nameOverride=":                               "workitem-operator",

@@ -13,7 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
-// collectorList keeps what is registered. A scrape would omit the metrics that have no series yet.
+// collectorList records the registered collectors. A scrape would omit the metrics that have no series yet.
 type collectorList struct {
 	prometheus.Registerer
 	collectors []prometheus.Collector

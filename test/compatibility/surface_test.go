@@ -113,7 +113,8 @@ func isRuleAbout(f fact, fields []string) bool {
 	})
 }
 
-// edit replaces a text in an example, and names a part of the expected finding; empty if the edit is compatible.
+// edit replaces a string in an example. finding is a substring of the expected finding, or empty if the edit is
+// compatible.
 type edit struct{ name, from, to, finding string }
 
 func checkEdits(t *testing.T, describe func(*testing.T, string) surface, example string, edits []edit) {

@@ -184,7 +184,7 @@ func run(t *testing.T, dir, name string, args ...string) string {
 	return string(out)
 }
 
-// expectFailure runs a command in the repository's root, and expects it to fail with a message.
+// expectFailure runs a command in the repository root and expects it to fail with a message.
 func expectFailure(t *testing.T, message, name string, args ...string) {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), name, args...)

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package upgrade proves that this version takes over what an earlier one has stored, and
+// Package upgrade tests that this version takes over the objects stored by an earlier one, and
 // that the two can run side by side.
 //
 // testdata has a directory for each release, named after its commit. It holds the objects as

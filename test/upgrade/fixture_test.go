@@ -28,7 +28,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// stored is a kind whose objects are recorded, and where etcd has them.
+// storedKind is a recorded kind with its fixture file and etcd key prefix.
 type storedKind struct {
 	kind schema.GroupVersionKind
 	file string
@@ -45,9 +45,9 @@ var kinds = []storedKind{
 	{corev1.SchemeGroupVersion.WithKind("ConfigMap"), "configmaps.yaml", "/registry/configmaps/"},
 }
 
-// recording says where the objects come from.
+// recording describes the origin of a fixture.
 type recording struct {
-	// Commit is the full name of the commit whose manager stored them.
+	// Commit is the full hash of the commit whose manager stored the objects.
 	Commit string `json:"commit"`
 	// Time is when that manager was killed.
 	Time metav1.Time `json:"time"`
@@ -79,12 +79,12 @@ func readYAML(t *testing.T, path string, into any) {
 	}
 }
 
-// dump writes what the API server has of every kind in the namespace.
+// writeFixture writes all objects of the recorded kinds in the namespace to testdata.
 func writeFixture(env *framework.Env, commit string, info recording) {
 	env.T.Helper()
 	dir := fixtureDir(commit)
 	if err := os.MkdirAll(dir, 0o755); err != nil {
-		env.T.Fatal("making the fixture's directory:", err)
+		env.T.Fatal("creating the fixture directory:", err)
 	}
 	writeYAML(env.T, filepath.Join(dir, recordingFile), info)
 	for _, kind := range kinds {
@@ -98,15 +98,15 @@ func writeFixture(env *framework.Env, commit string, info recording) {
 			if kind.kind.Kind != v1alpha1.KindWorkItem { // On items they show which fields a user edited.
 				list.Items[i].SetManagedFields(nil)
 			}
-			list.Items[i].SetResourceVersion("") // It is the key's revision in etcd, and no part of the value.
+			list.Items[i].SetResourceVersion("") // It is the key's revision in etcd, not part of the value.
 			objects = append(objects, list.Items[i].Object)
 		}
 		writeYAML(env.T, filepath.Join(dir, kind.file), objects)
 	}
 }
 
-// restore stores the recorded objects of a commit, and returns a clock that starts at the time
-// of the recording.
+// restoreFixture stores the recorded objects of a commit, and returns a clock that starts at the time of the
+// recording.
 func restoreFixture(env *framework.Env, commit string, services *services) clock.WithTicker {
 	env.T.Helper()
 	for _, kind := range kinds {
@@ -139,7 +139,7 @@ func (c offsetClock) Now() time.Time { return time.Now().Add(c.offset) }
 // Since implements clock.Clock.
 func (c offsetClock) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
 
-// put writes an object to etcd, and waits until the API server shows it.
+// putInEtcd writes an object to etcd, and waits until the API server serves it.
 func putInEtcd(env *framework.Env, key string, obj *unstructured.Unstructured) {
 	env.T.Helper()
 	value, err := json.Marshal(obj)
@@ -158,9 +158,9 @@ func putInEtcd(env *framework.Env, key string, obj *unstructured.Unstructured) {
 	if body, err := io.ReadAll(resp.Body); err != nil || resp.StatusCode != http.StatusOK {
 		env.T.Fatalf("writing to etcd: %s %s %v", resp.Status, body, err)
 	}
-	// A watch begins with what the API server has in its own cache.
+	// Watches start from the API server's watch cache, so the object must be in it.
 	cached := &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: "0"}}
-	env.Eventually("the API server shows "+obj.GetName(), framework.Soon, func() error {
+	env.Eventually("the API server serves "+obj.GetName(), framework.Soon, func() error {
 		shown := &unstructured.Unstructured{}
 		shown.SetGroupVersionKind(obj.GroupVersionKind())
 		return env.Client.Get(env.T.Context(), client.ObjectKeyFromObject(obj), shown, cached)

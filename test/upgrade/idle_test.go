@@ -14,8 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// looks are how often each controller of this process has looked at an object, and how many
-// objects each has still to look at.
+// gatherReconcileMetrics returns the number of finished and of pending reconciles for each controller in this process.
 func gatherReconcileMetrics(env *framework.Env) (done, pending map[string]float64) {
 	env.T.Helper()
 	families, err := crmetrics.Registry.Gather()
@@ -40,19 +39,19 @@ func gatherReconcileMetrics(env *framework.Env) (done, pending map[string]float6
 	return done, pending
 }
 
-// idle waits until the controllers have looked at every object since the looks in before, and
-// have nothing left to do. abandoned is what stopped managers have left in the shared gauges.
+// awaitIdle waits until the controllers have reconciled every object since the counts in before, and their queues are
+// empty. abandoned holds the values that stopped managers left in the shared gauges.
 func awaitIdle(env *framework.Env, before, abandoned map[string]float64) {
 	env.T.Helper()
 	objects := map[string]int{
 		"workitem": len(env.Items()), "dispatcher": len(env.Outboxes()),
 		"workitemschedule": countObjects(env, &v1alpha1.WorkItemScheduleList{}), "workitemsource": countObjects(env, &v1alpha1.WorkItemSourceList{}),
 	}
-	env.Eventually("the controllers have looked at everything", framework.Later, func() error {
+	env.Eventually("the controllers have reconciled every object", framework.Later, func() error {
 		done, pending := gatherReconcileMetrics(env)
 		for name, n := range objects {
 			if done[name]-before[name] < float64(n) || pending[name] > abandoned[name] {
-				return fmt.Errorf("%s has made %v passes over %d objects, and %v wait", name, done[name]-before[name], n, pending[name])
+				return fmt.Errorf("%s has run %v reconciles for %d objects, and %v are pending", name, done[name]-before[name], n, pending[name])
 			}
 		}
 		return nil

@@ -13,10 +13,10 @@ import (
 // firstRelease predates reminders, shared providers, schedules and sources.
 const firstRelease = "fcd4b56"
 
-// releases are the commits whose objects are taken over, and beside whose managers this one runs.
+// releases are the commits that the takeover and mixed-version tests run against.
 var releases = []string{firstRelease, "0e26efe"}
 
-// namespace is where the recorded objects are: it is a part of the frozen bodies.
+// namespace is the namespace of the recorded objects. It is fixed because the stored payloads contain it.
 const namespace = "released"
 
 func TestMain(m *testing.M) {

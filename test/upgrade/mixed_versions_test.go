@@ -23,9 +23,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestRunsAlongsideTheReleasedManager runs a released manager and this one side by side, as a rolling
-// update does, and without an election, so that both work on everything. Items fall due
-// meanwhile. Each provider hears of each once, and the two do not go on correcting each other.
+// TestRunsAlongsideTheReleasedManager runs a released manager and the current one side by side, as during a rolling
+// update, while items become overdue. Leader election is off, so both reconcile every object. Each provider must be
+// notified once per item, and the managers must not keep overwriting each other.
 func TestRunsAlongsideTheReleasedManager(t *testing.T) {
 	t.Parallel()
 	for _, commit := range releases {
@@ -41,14 +41,14 @@ func checkSideBySide(t *testing.T, binary string) {
 	env := framework.New(t)
 	accepting := env.Provider("accepting", nil, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	plain := env.Provider("plain", nil)
-	// It is left alone for maxBackoff, which is longer than the test.
+	// This provider is paused for maxBackoff, which is longer than the test.
 	env.Provider("forbidden", deliverytest.AlwaysStatus(http.StatusForbidden), wrappers.Retry(time.Hour, 100*time.Millisecond, time.Hour))
 	env.Provider("busy", deliverytest.Sequence(deliverytest.Unavailable(), deliverytest.Response{}))
 	env.Provider("suspended", nil, wrappers.Suspended)
 	old := env.Proxy("released")
 	env.StartProcessWith(launch.Options{Name: "released", Binary: binary, Proxy: old})
 
-	// Some are stored before this version comes, and fall due while both run.
+	// Half of the items are created before the current version starts, and become overdue while both run.
 	const items = 12
 	due := wrappers.DueTime(time.Now().Add(3 * time.Second))
 	create := func(from, to int) {
@@ -60,28 +60,27 @@ func checkSideBySide(t *testing.T, binary string) {
 	for _, provider := range []string{"forbidden", "busy", "suspended"} {
 		env.Item("waits-for-"+provider, wrappers.Notify(provider))
 	}
-	current := env.Proxy("present")
-	env.StartProcessWith(launch.Options{Name: "present", Proxy: current})
+	current := env.Proxy("current")
+	env.StartProcessWith(launch.Options{Name: "current", Proxy: current})
 	create(items/2, items)
 	for i := range items {
 		env.AwaitReported(fmt.Sprintf("item-%02d", i), v1alpha1.NotificationSent, 2)
 	}
 	env.AwaitReported("waits-for-busy", v1alpha1.NotificationSent, 1)
-	env.EventuallyOutbox(env.OutboxOf("waits-for-forbidden", "forbidden").Name, "refused", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
+	env.EventuallyOutbox(env.OutboxOf("waits-for-forbidden", "forbidden").Name, "rejected", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
 		return ob.Status.LastAttempt != nil && ob.Status.LastAttempt.Outcome == v1alpha1.OutcomeRejected
 	})
 	for _, endpoint := range []*deliverytest.Endpoint{accepting, plain} {
 		if calls, keys := len(endpoint.Calls()), len(endpoint.EffectsByKey()); calls != items || keys != items {
-			t.Errorf("%s was called %d times with %d keys, want %d and %d", endpoint.URL(), calls, keys, items, items)
+			t.Errorf("%s received %d requests with %d keys, want %d and %d", endpoint.URL(), calls, keys, items, items)
 		}
 	}
 
 	checkNoSpuriousWrites(t, env, old, current)
 }
 
-// checkCalm looks for writes that nobody asked for. Whoever corrects the other has done so by now, and
-// would go on. One more item takes its time from the first write to the last; next to nothing else is written
-// meanwhile.
+// checkNoSpuriousWrites detects managers that keep overwriting each other. It processes one more item, and expects
+// almost no unrelated writes in the meantime.
 func checkNoSpuriousWrites(t *testing.T, env *framework.Env, old, current *launch.Proxy) {
 	t.Helper()
 	marks := map[*launch.Proxy]int{old: old.Wire.Mark(), current: current.Wire.Mark()}
@@ -96,15 +95,15 @@ func checkNoSpuriousWrites(t *testing.T, env *framework.Env, old, current *launc
 			}
 		}
 	}
-	const maxLateWrites = 4 // What was still to be said of the provider that answers 403.
+	const maxLateWrites = 4 // Delayed status updates for the provider that returns 403.
 	if len(writes) > maxLateWrites {
-		t.Errorf("the two managers made %d writes that nobody asked for:\n%s", len(writes), strings.Join(writes, "\n"))
+		t.Errorf("the two managers made %d unexpected writes:\n%s", len(writes), strings.Join(writes, "\n"))
 	}
 }
 
-// TestNewTransitionsAlongsideTheReleasedManager has notifications that the released manager does not know:
-// reminders, and the word that an item has ended. It may drop what it does not know, and must neither send
-// nor end them. Each is sent once.
+// TestNewTransitionsAlongsideTheReleasedManager uses transitions that the released manager does not know: reminders
+// and Cleared. It may drop what it does not know, but must neither send nor finish these notifications. Each is sent
+// once.
 func TestNewTransitionsAlongsideTheReleasedManager(t *testing.T) {
 	t.Parallel()
 	binary := buildManager(t, firstRelease)
@@ -116,9 +115,9 @@ func TestNewTransitionsAlongsideTheReleasedManager(t *testing.T) {
 		p.Spec.Type, p.Spec.Webhook, p.Spec.PagerDuty = v1alpha1.ProviderPagerDuty, nil, &v1alpha1.PagerDutyProvider{RoutingKeyFrom: key, URL: pager.URL()}
 	}))
 	env.Provider("accepting", nil, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
-	old, current := env.Proxy("released"), env.Proxy("present")
+	old, current := env.Proxy("released"), env.Proxy("current")
 	env.StartProcessWith(launch.Options{Name: "released", Binary: binary, Proxy: old})
-	env.StartProcessWith(launch.Options{Name: "present", Proxy: current})
+	env.StartProcessWith(launch.Options{Name: "current", Proxy: current})
 	const items = 6
 	for i := range items {
 		env.Item(fmt.Sprintf("item-%02d", i), wrappers.Notify("pager"), wrappers.DueIn(time.Hour), func(it *v1alpha1.WorkItem) {
@@ -137,9 +136,9 @@ func TestNewTransitionsAlongsideTheReleasedManager(t *testing.T) {
 		}
 		return nil
 	})
-	// What the receiver has got is still to be recorded. Until then the released manager takes the word of an item's end for
-	// superseded, and without an election each corrects the other.
-	env.Eventually("no notification waits", framework.Later, func() error {
+	// Wait until the deliveries are recorded. Until then the released manager treats a Cleared notification as
+	// superseded, and without leader election the managers overwrite each other.
+	env.Eventually("every outbox is Sent", framework.Later, func() error {
 		for _, ob := range env.Outboxes() {
 			if ob.Status.Phase != v1alpha1.OutboxSent {
 				return fmt.Errorf("%s is %s", ob.Name, ob.Status.Phase)
@@ -148,7 +147,7 @@ func TestNewTransitionsAlongsideTheReleasedManager(t *testing.T) {
 		return nil
 	})
 	for i := range items {
-		env.EventuallyItem(fmt.Sprintf("item-%02d", i), "says so", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+		env.EventuallyItem(fmt.Sprintf("item-%02d", i), "reports its notifications as sent", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 			return !slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool {
 				// The released manager can supersede one of two Cleared intents before it has an outbox. The incident is resolved.
 				isSpare := in.Transition == v1alpha1.TransitionCleared && in.Phase == v1alpha1.NotificationSuperseded
@@ -165,8 +164,8 @@ func TestNewTransitionsAlongsideTheReleasedManager(t *testing.T) {
 	}
 }
 
-// incidents counts how often each incident was opened and resolved. The released manager may supersede the
-// word of its end, so that there is a second one.
+// countIncidents counts how often each incident was opened and resolved. The released manager may supersede a Cleared
+// notification, which results in a second one.
 func countIncidents(t *testing.T, pager *deliverytest.Endpoint) (opened, resolved map[string]int) {
 	t.Helper()
 	opened, resolved = map[string]int{}, map[string]int{}

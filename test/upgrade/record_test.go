@@ -30,14 +30,14 @@ import (
 
 var record = flag.String("record", "", "the commit whose stored objects TestRecord writes to testdata")
 
-// receiver is a provider of the recording, and what it is answered.
+// receiver is a recorded provider and its scripted responses.
 type receiver struct {
 	script  deliverytest.Script
 	options []wrappers.ProviderChange
 }
 
-// receivers are the providers of the recording; "missing" is none of them. Those that are
-// tried again are so within seconds, before and after the takeover.
+// receivers returns the recorded webhook providers; "missing" is deliberately absent. Retries happen within seconds,
+// both before and after the takeover.
 func receivers() map[string]receiver {
 	soon := wrappers.Retry(time.Hour, 100*time.Millisecond, 5*time.Second)
 	limited := deliverytest.Response{Status: http.StatusTooManyRequests, Header: http.Header{"Retry-After": {"3600"}}}
@@ -61,7 +61,7 @@ func receivers() map[string]receiver {
 // TestRecord writes the fixture of the commit that -record names.
 func TestRecord(t *testing.T) {
 	if *record == "" {
-		t.Skip("left out: -record COMMIT writes the fixture of a commit")
+		t.Skip("skipped: -record COMMIT writes the fixture of a commit")
 	}
 	source := framework.CheckOut(t, *record)
 	env, plane := startPlane(t, source)
@@ -91,7 +91,7 @@ func TestRecord(t *testing.T) {
 	info := recording{Time: metav1.Time{Time: time.Now().UTC().Truncate(time.Second)}}
 	commit, err := exec.Command("git", "rev-parse", *record+"^{commit}").Output()
 	if err != nil {
-		t.Fatal("asking for the commit's name:", err)
+		t.Fatal("resolving the commit:", err)
 	}
 	info.Commit = strings.TrimSpace(string(commit))
 	writeFixture(env, info.Commit[:7], info)
@@ -135,8 +135,7 @@ func (r *recorder) suspendProvider(name string) {
 	r.awaitCondition(v1alpha1.KindNotificationProvider, name, v1alpha1.ReasonSuspended)
 }
 
-// planeOf starts an API server with the definitions of a checkout, in which the namespace of
-// the recording exists.
+// startPlane starts an API server with the CRDs of a checkout, and creates the namespace of the recording.
 func startPlane(t *testing.T, source string) (*framework.Env, *launch.Plane) {
 	t.Helper()
 	ctx, stop := context.WithTimeout(t.Context(), 5*time.Minute)
@@ -156,7 +155,7 @@ func startPlane(t *testing.T, source string) (*framework.Env, *launch.Plane) {
 	return env, plane
 }
 
-// begin starts a manager that is killed when the test has ended, if it still runs.
+// startManager starts a manager that is killed when the test ends.
 func startManager(t *testing.T, o launch.Options) *launch.Manager {
 	t.Helper()
 	manager, err := launch.Start(o)
@@ -172,7 +171,7 @@ func startManager(t *testing.T, o launch.Options) *launch.Manager {
 	return manager
 }
 
-// live has items in every phase that work as they should.
+// recordItemPhases creates items in every phase, with successful deliveries.
 func recordItemPhases(env *framework.Env) {
 	env.T.Helper()
 	notify := wrappers.Notify("accepting", "plain")
@@ -215,7 +214,7 @@ func recordItemPhases(env *framework.Env) {
 	} {
 		env.EventuallyItem(name, string(phase), framework.Soon, isInPhase(phase))
 	}
-	env.EventuallyItem("snoozed-twice", "told a second time", framework.Soon, func(item *v1alpha1.WorkItem) bool {
+	env.EventuallyItem("snoozed-twice", "notified a second time", framework.Soon, func(item *v1alpha1.WorkItem) bool {
 		return item.Status.Occurrence == 2 && meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionNotified)
 	})
 }
@@ -224,8 +223,8 @@ func isInPhase(phase v1alpha1.WorkItemPhase) func(*v1alpha1.WorkItem) bool {
 	return func(item *v1alpha1.WorkItem) bool { return item.Status.Phase == phase }
 }
 
-// fail has notifications that wait for each provider that does not accept them: two each, so
-// that one has been tried and the other may not have been.
+// recordFailures creates undelivered notifications for each provider that does not accept them: two each, so that one
+// has been attempted and the other may not have been.
 func recordFailures(env *framework.Env, endpoints map[string]*deliverytest.Endpoint) {
 	env.T.Helper()
 	outboxes := map[string]string{}
@@ -261,11 +260,11 @@ func recordFailures(env *framework.Env, endpoints map[string]*deliverytest.Endpo
 	env.AwaitReported("waits-for-refusing", v1alpha1.NotificationDeadLettered, 1)
 	env.AwaitReported("waits-for-holding", v1alpha1.NotificationHeld, 1)
 	for provider, attempts := range map[string]int32{"limited": 1, "failing": 2} {
-		env.EventuallyOutbox(outboxes[provider], "tried", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool { return ob.Status.Attempts >= attempts })
+		env.EventuallyOutbox(outboxes[provider], "attempted", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool { return ob.Status.Attempts >= attempts })
 	}
 }
 
-// decide has people decide on notifications that were refused.
+// recordDecisions applies manual decisions to dead-lettered notifications.
 func recordDecisions(env *framework.Env) {
 	env.T.Helper()
 	for name, c := range map[string]struct {

@@ -16,9 +16,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestSharedProviderAlongsideTheReleasedManager has notifications through a provider of another namespace, while a
-// released manager dispatches, too. That finds no provider of such a name and waits: it neither sends nor ends
-// anything, and the two do not go on correcting each other.
+// TestSharedProviderAlongsideTheReleasedManager sends notifications through a provider in another namespace while a
+// released dispatcher also runs. That dispatcher finds no provider with such a name and waits: it must neither send
+// nor finish a notification, and the managers must not keep overwriting each other.
 func TestSharedProviderAlongsideTheReleasedManager(t *testing.T) {
 	t.Parallel()
 	binary := buildManager(t, firstRelease)
@@ -32,9 +32,9 @@ func TestSharedProviderAlongsideTheReleasedManager(t *testing.T) {
 	platform.Provider("suspended", nil, shared, wrappers.Suspended)
 	env.Provider("accepting", nil, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	both := "--watch-namespaces=" + env.Namespace + "," + platform.Namespace
-	old, current := env.Proxy("released"), env.Proxy("present")
+	old, current := env.Proxy("released"), env.Proxy("current")
 	env.StartProcessWith(launch.Options{Name: "released", Binary: binary, Proxy: old, Controllers: 2, Flags: []string{both, "--controllers=dispatcher"}})
-	env.StartProcessWith(launch.Options{Name: "present", Proxy: current, Flags: []string{both}})
+	env.StartProcessWith(launch.Options{Name: "current", Proxy: current, Flags: []string{both}})
 	const items = 8
 	for i := range items {
 		env.Item(fmt.Sprintf("item-%02d", i), wrappers.Notify(platform.Namespace+"/pager"))
@@ -45,14 +45,14 @@ func TestSharedProviderAlongsideTheReleasedManager(t *testing.T) {
 		env.AwaitReported(fmt.Sprintf("item-%02d", i), v1alpha1.NotificationSent, 1)
 	}
 	if calls, keys := len(pager.Calls()), len(pager.EffectsByKey()); calls != items || keys != items {
-		t.Errorf("the provider was called %d times with %d keys, want %d and %d", calls, keys, items, items)
+		t.Errorf("the provider received %d requests with %d keys, want %d and %d", calls, keys, items, items)
 	}
-	env.EventuallyOutbox(env.OutboxOf("waits", suspended).Name, "held up", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
+	env.EventuallyOutbox(env.OutboxOf("waits", suspended).Name, "blocked", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
 		return apiutil.DeliveredCondition(&ob.Status).Reason != ""
 	})
 	checkNoSpuriousWrites(t, env, old, current)
 	if ob := env.OutboxOf("waits", suspended); apiutil.IsFinished(&ob.Status) {
-		t.Errorf("what waits has ended as %s", ob.Status.Phase)
+		t.Errorf("the blocked outbox finished as %s", ob.Status.Phase)
 	}
 	platform.ChangeProvider("suspended", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 	env.AwaitReported("waits", v1alpha1.NotificationSent, 1)

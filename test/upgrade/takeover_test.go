@@ -23,12 +23,12 @@ import (
 
 var allControllers = []string{options.WorkItem, options.Dispatcher, options.Schedule, options.Source}
 
-// TestTakeover has this version take over what an earlier one has stored, with receivers
-// that accept everything by now. Whoever was told is not told again, and whoever was not is
-// told once, at the latest when the provider is corrected.
+// TestTakeover runs this version on the objects stored by an earlier one, with receivers that now accept everything.
+// Sent notifications must not be repeated. Each pending one must be sent once, at the latest when its provider is
+// fixed.
 func TestTakeover(t *testing.T) {
 	for _, commit := range releases {
-		// Not in parallel: idle reads metrics that all managers of this process share.
+		// Not in parallel: awaitIdle reads metrics that all managers of this process share.
 		t.Run(commit, func(t *testing.T) { checkTakeover(t, commit) })
 	}
 }
@@ -66,7 +66,7 @@ func checkTakeover(t *testing.T, commit string) {
 	checkNoErrors(t, manager)
 	manager.Stop()
 
-	// Everything is done. Another process finds nothing to do.
+	// All notifications are sent, so a second manager must have nothing to do.
 	reconciled, abandoned := gatherReconcileMetrics(env)
 	second := start()
 	awaitIdle(env, reconciled, abandoned)
@@ -84,7 +84,7 @@ func checkNoErrors(t *testing.T, m *framework.Manager) {
 		t.Errorf("%s logs errors:\n%s", m.Name, strings.Join(errors, "\n"))
 	}
 	for _, r := range m.Wire.Requests(isRejectedWrite) {
-		t.Errorf("the API server refuses what %s writes: %s\n%s", m.Name, &r, r.Body)
+		t.Errorf("the API server rejected a write by %s: %s\n%s", m.Name, &r, r.Body)
 	}
 }
 
@@ -102,15 +102,15 @@ func listSuspendedProviders(env *framework.Env) (names []string) {
 	return names
 }
 
-// refused matches writes that the API server does not let through. Losing a race is none.
+// isRejectedWrite reports whether the API server rejected a write for a reason other than a lost race.
 func isRejectedWrite(r *wire.Request) bool {
 	return r.IsWrite() && r.Code >= http.StatusBadRequest && r.Code != http.StatusConflict && r.Code != http.StatusNotFound
 }
 
-// told waits until every notification that was waiting is Sent, and its item says so.
+// awaitSent waits until the items report every waiting notification as Sent.
 func awaitSent(env *framework.Env, waiting map[string][]string) {
 	env.T.Helper()
-	env.Eventually("everybody who waited is told", framework.Later, func() error {
+	env.Eventually("every pending notification is sent", framework.Later, func() error {
 		for _, item := range env.Items() {
 			for _, in := range item.Status.Notifications {
 				if slices.Contains(waiting[in.ProviderName], in.IdempotencyKey) && in.Phase != v1alpha1.NotificationSent {
@@ -131,8 +131,7 @@ func itemsByName(env *framework.Env) map[string]v1alpha1.WorkItem {
 	return out
 }
 
-// untold are the keys of the notifications that were neither sent nor given up, in order, by
-// provider.
+// listUnsentKeys returns the sorted idempotency keys of the notifications that are still to be sent, by provider.
 func listUnsentKeys(env *framework.Env) map[string][]string {
 	env.T.Helper()
 	finished := map[string]bool{}
@@ -153,8 +152,8 @@ func listUnsentKeys(env *framework.Env) map[string][]string {
 	return out
 }
 
-// same fails the test unless every item is in the phase and the occurrence in which it was,
-// with the notifications that it had, and each of these as it was if it had ended.
+// checkItemsUnchanged fails the test unless every item kept its phase, occurrence and notifications, and finished
+// notifications kept their phase.
 func checkItemsUnchanged(t *testing.T, before, after map[string]v1alpha1.WorkItem) {
 	t.Helper()
 	for name := range after {

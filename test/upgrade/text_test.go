@@ -15,8 +15,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// An item may have been stored with texts that were saved in another encoding. Everything but
-// these texts can still be changed, also by the operator.
+// A stored item may contain text that was saved in another encoding. Users and the operator must still be able to
+// update its other fields.
 func TestStoredInvalidUTF8DoesNotBlockUpdates(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -32,13 +32,13 @@ func TestStoredInvalidUTF8DoesNotBlockUpdates(t *testing.T) {
 	obj.SetGroupVersionKind(kinds[1].kind)
 	putInEtcd(env, kinds[1].key+env.Namespace+"/renew", obj)
 
-	item = env.EventuallyItem("renew", "it is the stored one", framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Spec.Title == damaged })
+	item = env.EventuallyItem("renew", "has the stored title", framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Spec.Title == damaged })
 	item.Spec.Priority = v1alpha1.PriorityHigh
 	if err := env.Client.Update(t.Context(), item); err != nil {
 		t.Error("the priority cannot be changed:", err)
 	}
 	item.Status.Phase = v1alpha1.PhaseOpen
 	if err := env.Client.Status().Update(t.Context(), item); err != nil {
-		t.Error("the operator cannot write:", err)
+		t.Error("the status cannot be updated:", err)
 	}
 }

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Every value of the chart with another one than its default, for the golden file.
+# Sets every chart value to a non-default, for the golden file.
 image:
   repository: registry.example.com/workitem/manager
   tag: v1.2.3

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Numbers, yes and no, where Kubernetes wants text, as people write them and as --set makes them.
+# Numbers and booleans where Kubernetes expects strings, as users write them and as --set produces them.
 image:
   tag: 20261201
 imagePullSecrets: [registry]

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// readCRDs reads the manifests that are installed, by plural.
+// readCRDs returns the CRD manifests, keyed by plural name.
 func readCRDs(t *testing.T) map[string]*apiextensionsv1.CustomResourceDefinition {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join(crdDir, "*.yaml"))
@@ -40,7 +40,7 @@ func readCRDs(t *testing.T) map[string]*apiextensionsv1.CustomResourceDefinition
 	return crds
 }
 
-// walk visits a schema and everything below it.
+// walkSchema visits a schema and all of its descendants.
 func walkSchema(path string, schema *apiextensionsv1.JSONSchemaProps, visit func(path string, schema *apiextensionsv1.JSONSchemaProps)) {
 	visit(path, schema)
 	for name, property := range schema.Properties {
@@ -128,7 +128,7 @@ func TestCRDsHaveTheExpectedStructure(t *testing.T) {
 			}
 			categories := []string{"workitem-objects"}
 			if crd.Spec.Scope == apiextensionsv1.ClusterScoped {
-				categories = nil // Whoever deletes what a namespace has would delete it, too.
+				categories = nil // Deleting the category in a namespace would also delete these objects.
 			}
 			if diff := cmp.Diff(categories, crd.Spec.Names.Categories); diff != "" {
 				t.Errorf("categories (-want +got):\n%s", diff)
@@ -176,7 +176,7 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 		"workitemschedules.status.conditions":                 "type",
 		"workitemsources.status.conditions":                   "type",
 	}
-	// What items are made of has the lists of an item.
+	// Templates have the same lists as a WorkItem.
 	for _, plural := range []string{"workitemschedules", "workitemsources"} {
 		for _, list := range []string{"links", "notify", "escalations", "escalations[].notify", "reminders", "reminders[].notify"} {
 			keys[plural+".spec.template.spec."+list] = keys["workitems.spec."+list]
@@ -195,7 +195,7 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 				return
 			}
 			if schema.MaxItems == nil {
-				t.Errorf("%s: a list without a bound", path)
+				t.Errorf("%s: list has no maxItems", path)
 			}
 			got[path] = strings.Join(schema.XListMapKeys, ",")
 			if schema.XListType != nil && *schema.XListType != "map" {
@@ -219,7 +219,7 @@ func TestEveryValidationRuleHasAnActionableMessage(t *testing.T) {
 					t.Errorf("%s: got message %q, want it to name the field", path, rule.Message)
 				}
 				if !strings.Contains(rule.Message, "must") && !strings.Contains(rule.Message, "immutable") {
-					t.Errorf("%s: got message %q, want it to say what must be", path, rule.Message)
+					t.Errorf("%s: got message %q, want it to state the requirement", path, rule.Message)
 				}
 			}
 		})
@@ -234,7 +234,7 @@ func TestEveryStringIsBounded(t *testing.T) {
 		walkSchema(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
 			top := path == plural+".apiVersion" || path == plural+".kind"
 			if schema.Type == "string" && schema.MaxLength == nil && len(schema.Enum) == 0 && schema.Format == "" && !top {
-				t.Errorf("%s: a text without a bound", path)
+				t.Errorf("%s: string has no maxLength", path)
 			}
 		})
 	}
@@ -257,9 +257,9 @@ func TestEveryFieldHasADescription(t *testing.T) {
 	for plural, crd := range readCRDs(t) {
 		walkSchema(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
 			fields++
-			// The API server explains metadata itself.
+			// The API server provides the description of metadata.
 			if path != plural+".metadata" && strings.TrimSpace(schema.Description) == "" {
-				t.Errorf("%s: kubectl explain has nothing to say", path)
+				t.Errorf("%s: no description for kubectl explain", path)
 			}
 			name := path[strings.LastIndex(path, ".")+1:]
 			isOwnField := !strings.Contains(path, ".conditions[]") && strings.Count(path, ".") > 1 && !strings.HasSuffix(path, "[]") && !strings.HasSuffix(path, "{}")
@@ -273,7 +273,7 @@ func TestEveryFieldHasADescription(t *testing.T) {
 	}
 }
 
-// TestAPIServerPrintsTheColumns asks as kubectl does.
+// TestAPIServerPrintsTheColumns requests the Table format that kubectl uses.
 func TestAPIServerPrintsTheColumns(t *testing.T) {
 	for _, tt := range []struct {
 		kind kind
@@ -308,8 +308,7 @@ func TestAPIServerPrintsTheColumns(t *testing.T) {
 	}
 }
 
-// TestAPIServerAcceptsTheSchemas fails when the API server drops what it does not
-// understand, or will not serve the kind.
+// TestAPIServerAcceptsTheSchemas fails if the API server drops part of a schema or does not serve the kind.
 func TestAPIServerAcceptsTheSchemas(t *testing.T) {
 	for plural, want := range readCRDs(t) {
 		t.Run(plural, func(t *testing.T) {
@@ -326,9 +325,9 @@ func TestAPIServerAcceptsTheSchemas(t *testing.T) {
 				t.Errorf("schema (-written +served):\n%s", diff)
 			}
 			for _, c := range got.Status.Conditions {
-				bad := c.Type == apiextensionsv1.NonStructuralSchema && c.Status == apiextensionsv1.ConditionTrue ||
-					c.Type != apiextensionsv1.NonStructuralSchema && c.Status != apiextensionsv1.ConditionTrue
-				if bad {
+				isTrue := c.Status == apiextensionsv1.ConditionTrue
+				wantTrue := c.Type != apiextensionsv1.NonStructuralSchema
+				if isTrue != wantTrue {
 					t.Errorf("got condition %s %s: %s", c.Type, c.Status, c.Message)
 				}
 			}

@@ -21,7 +21,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// newObject makes the Go type of each kind.
+// newObject has a constructor for the Go type of each kind.
 var newObject = map[string]func() runtime.Object{
 	workItem.plural:     func() runtime.Object { return &v1alpha1.WorkItem{} },
 	provider.plural:     func() runtime.Object { return &v1alpha1.NotificationProvider{} },
@@ -30,9 +30,8 @@ var newObject = map[string]func() runtime.Object{
 	workSource.plural:   func() runtime.Object { return &v1alpha1.WorkItemSource{} },
 }
 
-// TestEverythingAcceptedDecodes guards the whole cluster against one object: a
-// watch decodes every object of a kind, so one that does not fit the Go type
-// would stop the operator for everybody.
+// TestEveryAcceptedSpecDecodes checks that no single object can break the operator. A watch decodes every object of a
+// kind, so one that does not fit the Go type would stop reconciliation in all namespaces.
 func TestEveryAcceptedSpecDecodes(t *testing.T) {
 	for _, edge := range []struct {
 		kind   kind
@@ -73,7 +72,7 @@ func TestEveryAcceptedSpecDecodes(t *testing.T) {
 	}
 }
 
-// checkSome wants values on both sides of the edge, or the test tests little.
+// checkPartlyAccepted requires both accepted and rejected values. Otherwise the test does not cover the boundary.
 func checkPartlyAccepted(t *testing.T, accepted, all int) {
 	t.Helper()
 	t.Logf("%d of %d edge values were accepted", accepted, all)
@@ -82,15 +81,14 @@ func checkPartlyAccepted(t *testing.T, accepted, all int) {
 	}
 }
 
-// checkRoundTrip creates the good manifest with a patch, and when the API server
-// accepts it, reads the answer into the Go type, writes that back and compares
-// what they mean. It says whether the API server accepted.
+// checkRoundTrip creates the valid manifest with a patch and reports whether the API server accepted it. If so, it
+// decodes the response into the Go type, writes it back and checks that both are equivalent.
 func checkRoundTrip(t *testing.T, k kind, patch string) bool {
 	t.Helper()
 	body := applyRawPatch(t, k, patch)
 	if _, err := k.create(t, body, dryRun); err != nil {
 		if !apierrors.IsInvalid(err) && !apierrors.IsBadRequest(err) {
-			t.Errorf("%s: got reason %q, want the manifest itself to be refused: %v", patch, apierrors.ReasonForError(err), err)
+			t.Errorf("%s: got reason %q, want Invalid or BadRequest: %v", patch, apierrors.ReasonForError(err), err)
 		}
 		return false
 	}
@@ -102,7 +100,7 @@ func checkRoundTrip(t *testing.T, k kind, patch string) bool {
 	return true
 }
 
-// reencoded is answer after a round trip through the Go type.
+// reencode returns response after a round trip through the Go type.
 func reencode(t *testing.T, k kind, patch string, response []byte) []byte {
 	t.Helper()
 	typed := newObject[k.plural]()
@@ -113,18 +111,17 @@ func reencode(t *testing.T, k kind, patch string, response []byte) []byte {
 		t.Errorf("%s: accepted, but encoding/json could not decode it: %v", patch, err)
 	}
 	encoded := encode(t, typed)
-	// The status is the operator's own: it writes whole seconds and reads no more.
+	// Only the spec is compared. The operator owns the status, and reads and writes it with second precision.
 	checkEquivalent(t, patch+": spec", decode(t, response)["spec"], decode(t, encoded)["spec"])
 	if item, ok := typed.(*v1alpha1.NotificationProvider); ok && item.Spec.Webhook.URL != "" {
 		if _, err := http.NewRequestWithContext(t.Context(), http.MethodPost, item.Spec.Webhook.URL, nil); err != nil {
-			t.Errorf("%s: accepted, but no request can be made to it: %v", patch, err)
+			t.Errorf("%s: accepted, but it is not a valid request URL: %v", patch, err)
 		}
 	}
 	return encoded
 }
 
-// withRaw patches the good manifest without reading the values of the patch as
-// Go values: 1.0 stays 1.0.
+// applyRawPatch patches the valid manifest and preserves number literals: 1.0 stays 1.0.
 func applyRawPatch(t *testing.T, k kind, patch string) []byte {
 	t.Helper()
 	decoder := json.NewDecoder(strings.NewReader(patch))
@@ -136,7 +133,7 @@ func applyRawPatch(t *testing.T, k kind, patch string) []byte {
 	return encode(t, mergeKeepingNulls(parse(t, k.valid), raw))
 }
 
-// overlaid is merged, but keeps null.
+// mergeKeepingNulls is like mergePatch, but keeps null values.
 func mergeKeepingNulls(base, patch object) object {
 	out := maps.Clone(base)
 	for key, value := range patch {
@@ -150,8 +147,7 @@ func mergeKeepingNulls(base, patch object) object {
 	return out
 }
 
-// checkMeaning wants everything that before says to be said by after too, in
-// these or in other words.
+// checkEquivalent checks that every value in before has an equivalent in after, possibly in another notation.
 func checkEquivalent(t *testing.T, path string, before, after any) {
 	t.Helper()
 	switch before := before.(type) {
@@ -176,8 +172,7 @@ func checkEquivalent(t *testing.T, path string, before, after any) {
 	}
 }
 
-// meaning is the same for two spellings of one value. What is left out means the
-// zero value.
+// normalizeValue maps equivalent notations to the same value. An omitted field equals its zero value.
 func normalizeValue(value any) any {
 	switch value := value.(type) {
 	case nil, bool, float64:

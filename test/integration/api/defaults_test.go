@@ -16,25 +16,25 @@ func TestValidManifestsGetDefaults(t *testing.T) {
 		kind kind
 		spec string
 		want string
-		// but changes want, as a merge patch.
+		// wantPatch is a merge patch that is applied to want.
 		wantPatch string
 	}{
-		"a title makes a work item": {
+		"a work item needs only a title": {
 			kind: workItem,
 			spec: `{title: x}`,
 			want: `{title: x, priority: Normal, state: Active}`,
 		},
-		"what is said of a work item stays": {
+		"explicit work item fields are preserved": {
 			kind: workItem,
 			spec: `{title: x, priority: Low, state: Cancelled, dueTime: "2026-12-01T10:00:00.000+01:00"}`,
 			want: `{title: x, priority: Low, state: Cancelled, dueTime: "2026-12-01T10:00:00.000+01:00"}`,
 		},
-		"a url makes a provider": {
+		"a provider needs only a url": {
 			kind: provider,
 			spec: `{type: Webhook, webhook: {url: "https://hooks.example.com/ops"}}`,
 			want: providerDefaults,
 		},
-		"empty policies are filled in": {
+		"empty policies are defaulted": {
 			kind: provider,
 			spec: `{type: Webhook, webhook: {url: "https://hooks.example.com/ops"}, idempotency: {}, retry: {}}`,
 			want: providerDefaults,
@@ -50,13 +50,13 @@ func TestValidManifestsGetDefaults(t *testing.T) {
 			want:      providerDefaults,
 			wantPatch: `{idempotency: {mode: Keyed}}`,
 		},
-		"a deadline of the default maxBackoff is just long enough": {
+		"a deadline may equal the default maxBackoff": {
 			kind:      provider,
 			spec:      `{type: Webhook, webhook: {url: "https://hooks.example.com/ops"}, retry: {deadline: 10m}}`,
 			want:      providerDefaults,
 			wantPatch: `{retry: {deadline: 10m}}`,
 		},
-		"a short deadline goes with a short maxBackoff": {
+		"a short deadline with a short maxBackoff": {
 			kind:      provider,
 			spec:      `{type: Webhook, webhook: {url: "https://hooks.example.com/ops"}, retry: {deadline: 5m, maxBackoff: 1m}}`,
 			want:      providerDefaults,
@@ -68,7 +68,7 @@ func TestValidManifestsGetDefaults(t *testing.T) {
 			manifest["spec"] = parse(t, tt.spec)
 			response, err := tt.kind.create(t, encode(t, manifest), dryRun)
 			if err != nil {
-				t.Fatalf("refused: %v", err)
+				t.Fatalf("rejected: %v", err)
 			}
 			got := decode(t, response)
 			if diff := cmp.Diff(any(mergePatch(parse(t, tt.want), parse(t, tt.wantPatch))), got["spec"]); diff != "" {
@@ -81,7 +81,7 @@ func TestValidManifestsGetDefaults(t *testing.T) {
 	}
 }
 
-// providerDefaults is the spec of the good provider as the API server completes it.
+// providerDefaults is the spec of the valid provider after defaulting.
 const providerDefaults = `
 type: Webhook
 webhook: {url: "https://hooks.example.com/ops"}
@@ -101,7 +101,7 @@ func TestBoundaryValuesAreAccepted(t *testing.T) {
 		kind  kind
 		patch string
 	}{
-		"a work item with everything": {workItem, `
+		"a work item with maximum values": {workItem, `
 spec:
   title: ` + fire + `
   description: "` + strings.Repeat("é", 4093) + `\t\n."
@@ -115,13 +115,13 @@ spec:
 			escalation("1h1m1s1ms"), escalation("87599h"), escalation("87600h"),
 		}, ", ") + `]
 `},
-		"a work item due in the last year":   {workItem, `spec: {dueTime: "9999-12-31T23:59:59Z"}`},
-		"a provider's name as long as it is": {workItem, `spec: {notify: [{providerName: ` + long + `}, {providerName: "0"}, {providerName: a--b}, {providerName: 0/0}, {providerName: ` + shared + `}]}`},
-		"a provider shared by labels":        {provider, `spec: {sharedWith: {namespaceSelector: {matchLabels: {tier: product}}}}`},
-		"a provider shared with everybody":   {provider, `spec: {sharedWith: {namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: Exists}]}}}`},
-		"a work item with dots in its name":  {workItem, `metadata: {name: ` + strings.Repeat("x.", 126) + `x}`},
-		"a provider with a name of 63":       {provider, `metadata: {name: ` + long + `}`},
-		"a provider with everything": {provider, `
+		"a work item due in the last year":    {workItem, `spec: {dueTime: "9999-12-31T23:59:59Z"}`},
+		"provider names at the length limits": {workItem, `spec: {notify: [{providerName: ` + long + `}, {providerName: "0"}, {providerName: a--b}, {providerName: 0/0}, {providerName: ` + shared + `}]}`},
+		"a provider shared by labels":         {provider, `spec: {sharedWith: {namespaceSelector: {matchLabels: {tier: product}}}}`},
+		"a provider shared cluster-wide":      {provider, `spec: {sharedWith: {namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: Exists}]}}}`},
+		"a work item with dots in its name":   {workItem, `metadata: {name: ` + strings.Repeat("x.", 126) + `x}`},
+		"a provider name of 63 characters":    {provider, `metadata: {name: ` + long + `}`},
+		"a provider with maximum values": {provider, `
 spec:
   webhook:
     url: "HTTPS://hooks.example.com:65535/a%20b/?team=sre&x=%23@"
@@ -144,7 +144,7 @@ spec:
   webhook:
     headers: ` + flowList(32, `{name: `+strings.Repeat("X", 126)+`%02d, value: "`+strings.Repeat("~", 4096)+`"}`) + `
 `},
-		"a provider with the least of everything": {provider, `
+		"a provider with minimum values": {provider, `
 spec:
   webhook: {url: "http://a"}
   idempotency: {window: 1s}
@@ -161,7 +161,7 @@ spec:
     urlFrom: {secretKeyRef: {name: ops-webhook, key: url}}
     headers: [{name: Authorization, valueFrom: {secretKeyRef: {name: ops-webhook, key: token}}}]
 `},
-		"a provider with a client certificate and headers of the user's own": {provider, `
+		"a provider with a client certificate and custom headers": {provider, `
 spec:
   webhook:
     tls: {clientCertSecretRef: {name: client, key: tls.crt}}
@@ -182,7 +182,7 @@ spec:
 	} {
 		t.Run(name, func(t *testing.T) {
 			if _, err := tt.kind.create(t, encode(t, tt.kind.withPatch(t, tt.patch)), dryRun); err != nil {
-				t.Errorf("refused: %v", err)
+				t.Errorf("rejected: %v", err)
 			}
 		})
 	}
@@ -192,8 +192,8 @@ func escalation(after string) string {
 	return fmt.Sprintf(`{after: %s, notify: %s}`, after, flowList(16, `{providerName: p%d}`))
 }
 
-// TestTheLongestStatusIsAccepted guards the operator's own write: the rules on
-// 2,048 intents together must stay within what one request may cost.
+// TestLargestWorkItemStatusIsAccepted protects the operator's status writes: validating 2,048 intents must stay within
+// the CEL cost budget of one request.
 func TestLargestWorkItemStatusIsAccepted(t *testing.T) {
 	response, name := workItem.mustCreate(t, encode(t, workItem.withPatch(t, "")))
 	const text = `
@@ -205,6 +205,6 @@ status:
 		strings.Repeat("x", 249), strings.Repeat("k", 168), strings.Repeat("p", 63), strings.Repeat("R", 40))
 	body := encode(t, mergePatch(decode(t, response), parse(t, text+flowList(2048, intent))))
 	if _, err := workItem.update(t, body, nil, name, "status"); err != nil {
-		t.Errorf("%d bytes were refused: %v", len(body), err)
+		t.Errorf("%d bytes were rejected: %v", len(body), err)
 	}
 }

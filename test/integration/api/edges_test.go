@@ -32,8 +32,8 @@ var edgeURLs = []string{
 	"http:/a", "http:a", "http://", "https://?x", "https://#", "https://a@b", "://a", "a", "/a",
 }
 
-// edgeTimes are times at and beyond the edge of what Go reads, and some random
-// ones, each with a neighbor that may be wrong.
+// edgeTimes returns timestamps at and beyond the limits of Go's parser, plus random ones, each with a mutation that
+// may be invalid.
 func edgeTimes(randoms int) []string {
 	edges := []string{
 		"2026-12-01T09:00:00Z", "2026-12-01T09:00:00+00:00", "2026-12-01T09:00:00-00:00", "2026-12-01T09:00:00+23:59", "2026-12-01T09:00:00-23:59",
@@ -46,7 +46,7 @@ func edgeTimes(randoms int) []string {
 		"0000-01-01T00:00:00Z", "0001-01-01T00:00:00Z", "0001-01-01T00:00:00+23:59", "1969-12-31T23:59:59Z", "1970-01-01T00:00:00Z", "1970-01-01T00:00:00+00:01",
 		"9999-12-31T00:00:00Z", "9999-12-31T23:59:59Z", "9999-12-31T23:59:59-23:59", "9998-12-31T23:59:59-23:59", "10000-01-01T00:00:00Z", "", "0", "now",
 	}
-	// The same values in every run.
+	// A fixed seed keeps the test deterministic.
 	random := rand.New(rand.NewPCG(1, 2))
 	for range randoms {
 		at := time.Unix(random.Int64N(4e9), 0).In(time.FixedZone("", 60*(random.IntN(2*1439)-1439)))
@@ -55,8 +55,7 @@ func edgeTimes(randoms int) []string {
 	return edges
 }
 
-// edgeDurations are durations at and beyond the edge of what Go reads and of
-// what the fields allow, and random ones.
+// edgeDurations returns durations at and beyond the limits of Go's parser and of the fields, plus random ones.
 func edgeDurations() []string {
 	edges := []string{
 		"0s", "0", "", "-0s", "0h0m0s", "0.0ms", "0.0000001ms", "1ns", "1us", "1µs", "1μs", "0.1ms", "0.5ms", "1ms", "1.0000001ms", "1.00000000001ms",
@@ -65,7 +64,7 @@ func edgeDurations() []string {
 		"9223372036s", "9223372037s", "2562047h", "2562048h", "99999999999h", "9223372036854775807ms", "0.9223372036854775808h", "1.99999999999999999999s",
 		"00000000000000000000000000001h", "1e3s", "+1s", "-1s", "1 s", "1S", "1h-1m", "１s", "s", "h", "1", "1.s", "1..5s", "1,5s", "inf", "NaN",
 	}
-	// The same values in every run.
+	// A fixed seed keeps the test deterministic.
 	random := rand.New(rand.NewPCG(3, 4))
 	for range 60 {
 		d := time.Duration(random.Int64N(int64(2 * time.Hour)))
@@ -74,14 +73,14 @@ func edgeDurations() []string {
 	return edges
 }
 
-// mutated changes one letter of text.
+// mutateOneRune replaces a random rune of text with one from alphabet.
 func mutateOneRune(random *rand.Rand, text, alphabet string) string {
-	letters, others := []rune(text), []rune(alphabet)
-	letters[random.IntN(len(letters))] = others[random.IntN(len(others))]
-	return string(letters)
+	runes, others := []rune(text), []rune(alphabet)
+	runes[random.IntN(len(runes))] = others[random.IntN(len(others))]
+	return string(runes)
 }
 
-// quoted makes JSON strings, and adds some values that are none.
+// quoteAsJSON encodes texts as JSON strings and adds some non-string values.
 func quoteAsJSON(texts []string) []string {
 	out := []string{"null", "0", "1", "true", "{}", "[]"}
 	for _, text := range slices.Compact(slices.Sorted(slices.Values(texts))) {

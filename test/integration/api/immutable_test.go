@@ -11,11 +11,10 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// immutable is what the rule says, and what a person can do instead.
+// immutableMessage is the message of the immutability rule, including the remedy.
 const immutableMessage = "spec is immutable: every attempt sends the same key and the same bytes; to send it again, annotate the outbox with workitem.dev/decision=Replay"
 
-// otherSpecs are changes that only immutability forbids: each leaves the spec
-// consistent in itself.
+// validSpecChanges violate only the immutability rule: each results in an otherwise valid spec.
 var validSpecChanges = map[string]string{
 	"workItemRef.name":    `{workItemRef: {name: other}}`,
 	"workItemRef.uid":     `{workItemRef: {uid: other}, idempotencyKey: "work-item:other:status:Overdue:1:ops-webhook"}`,
@@ -33,7 +32,7 @@ var validSpecChanges = map[string]string{
 	"payload.providerGeneration": `{payload: {providerGeneration: 7}}`,
 }
 
-// brokenSpecs are changes that other rules forbid as well.
+// invalidSpecChanges also violate other rules.
 var invalidSpecChanges = map[string]string{
 	"idempotencyKey":         `{idempotencyKey: "work-item:other:status:Overdue:1:ops-webhook"}`,
 	"escalationLevel":        `{escalationLevel: 1}`,
@@ -47,9 +46,8 @@ var invalidSpecChanges = map[string]string{
 	"without payloadDigest":  `{payloadDigest: null}`,
 }
 
-// TestI4_OutboxSpecIsImmutable proves the guarantee I4, frozen request, at
-// admission: before and after the notification is sent, and in every way of
-// writing.
+// TestI4_OutboxSpecIsImmutable verifies guarantee I4 (frozen request) at admission, before and after the notification
+// is sent and for every write method.
 func TestI4_OutboxSpecIsImmutable(t *testing.T) {
 	response, name := outbox.mustCreate(t, encode(t, outbox.withPatch(t, "")))
 	first := decode(t, response)
@@ -92,7 +90,7 @@ func setPhase(t *testing.T, name, phase string) {
 	}
 }
 
-// checkFrozen tries one change in every way of writing.
+// checkChangeRejected attempts one change with every write method.
 func checkChangeRejected(t *testing.T, before object, change, wantMessage string) {
 	t.Helper()
 	name := before["metadata"].(object)["name"].(string)
@@ -112,7 +110,7 @@ func checkChangeRejected(t *testing.T, before object, change, wantMessage string
 		},
 	}
 	if !strings.Contains(change, ": null") {
-		// To leave a field out of an apply means not to care about it.
+		// Omitting a field from an apply request does not remove it.
 		methods["server-side apply"] = func() ([]byte, error) {
 			apply := object{
 				"apiVersion": before["apiVersion"], "kind": before["kind"],
@@ -124,14 +122,14 @@ func checkChangeRejected(t *testing.T, before object, change, wantMessage string
 	for method, try := range methods {
 		_, err := try()
 		if err == nil {
-			t.Errorf("%s: accepted, want it refused", method)
+			t.Errorf("%s: accepted, want it rejected", method)
 		} else if !strings.Contains(err.Error(), wantMessage) {
 			t.Errorf("%s: got message\n%v\nwant it to contain %q", method, err, wantMessage)
 		}
 	}
 }
 
-// checkSpecStays tries to remove the whole spec.
+// checkSpecRemovalRejected attempts to remove the whole spec.
 func checkSpecRemovalRejected(t *testing.T, before object) {
 	t.Helper()
 	name := before["metadata"].(object)["name"].(string)
@@ -150,7 +148,7 @@ func checkSpecRemovalRejected(t *testing.T, before object) {
 		},
 	} {
 		if _, err := try(); err == nil {
-			t.Errorf("%s: accepted, want it refused", method)
+			t.Errorf("%s: accepted, want it rejected", method)
 		} else if !strings.Contains(err.Error(), "spec") {
 			t.Errorf("%s: got message %v, want it to name spec", method, err)
 		}
@@ -185,7 +183,7 @@ func TestOutboxMetadataAndStatusMayChange(t *testing.T) {
 		"an annotation": `{"metadata":{"annotations":{"workitem.dev/decision":"Replay"}}}`,
 	} {
 		if _, err := outbox.patch(t, types.MergePatchType, []byte(patch), nil, name); err != nil {
-			t.Errorf("%s was refused: %v", what, err)
+			t.Errorf("%s was rejected: %v", what, err)
 		}
 	}
 	setPhase(t, name, "Held")

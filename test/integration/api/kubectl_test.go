@@ -16,13 +16,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// shell runs kubectl as somebody does who works in one namespace.
+// shell runs kubectl in one namespace.
 type shell struct {
 	namespace, kubeconfig string
 }
 
-// newShell makes a namespace with an item, a provider and an outbox, each with the name of
-// its kind. The outbox is a dead letter.
+// newShell creates a namespace with an item, a provider and a dead-lettered outbox, each named after its resource.
 func newShell(t *testing.T, namespace string) shell {
 	t.Helper()
 	s := shell{namespace: namespace, kubeconfig: filepath.Join(t.TempDir(), "kubeconfig")}
@@ -43,7 +42,7 @@ func (s shell) command(ctx context.Context, args ...string) *exec.Cmd {
 	return exec.CommandContext(ctx, plane.KubectlPath(), args...)
 }
 
-// run returns what kubectl prints, and fails the test if it ends with an error.
+// run returns the output of kubectl, and fails the test if the command fails.
 func (s shell) run(t *testing.T, stdin string, args ...string) string {
 	t.Helper()
 	cmd := s.command(t.Context(), args...)
@@ -55,7 +54,7 @@ func (s shell) run(t *testing.T, stdin string, args ...string) string {
 	return string(out)
 }
 
-// names runs kubectl get and returns what it found, as resource/name.
+// getNames runs kubectl get and returns the results as resource/name.
 func (s shell) getNames(t *testing.T, args ...string) string {
 	t.Helper()
 	out := s.run(t, "", append([]string{"get", "-o", "name"}, args...)...)
@@ -68,13 +67,13 @@ const (
 	oneOutbox   = "notificationoutbox/notificationoutboxes"
 )
 
-// TestThePluralMeansItemsOnly uses the plural as people do with every kind. A category
-// of that name made kubectl refuse it, or take providers and outboxes as well.
+// TestPluralNameSelectsOnlyWorkItems checks that "workitems" behaves like any plural name. A category with that name
+// would make kubectl reject the command or also select providers and outboxes.
 func TestPluralNameSelectsOnlyWorkItems(t *testing.T) {
 	t.Parallel()
 	s := newShell(t, "plural")
 	if got := s.getNames(t, "workitems", "workitems"); got != oneItem {
-		t.Errorf("by name there is %q, want %q", got, oneItem)
+		t.Errorf("get by name returned %q, want %q", got, oneItem)
 	}
 	if got := s.readFirstWatchLine(t); !strings.HasPrefix(got, "workitems ") {
 		t.Errorf("a watch begins with %q", got)
@@ -86,11 +85,11 @@ func TestPluralNameSelectsOnlyWorkItems(t *testing.T) {
 	s.run(t, "", "delete", "workitems", "--all")
 	want = strings.Join([]string{oneOutbox, oneProvider}, " ")
 	if got := s.getNames(t, "workitem-objects"); got != want {
-		t.Errorf("after all items were deleted there is %q, want %q", got, want)
+		t.Errorf("after deleting all items got %q, want %q", got, want)
 	}
 }
 
-// firstWatched is the first line below the header that kubectl get -w prints.
+// readFirstWatchLine returns the first line that kubectl get -w prints after the header.
 func (s shell) readFirstWatchLine(t *testing.T) string {
 	t.Helper()
 	ctx, stop := context.WithTimeout(t.Context(), 3*time.Minute)
@@ -106,17 +105,16 @@ func (s shell) readFirstWatchLine(t *testing.T) string {
 		t.Fatal(err)
 	}
 	lines := bufio.NewScanner(out)
-	found := lines.Scan() // The headings.
+	found := lines.Scan() // Skip the header.
 	found = found && lines.Scan()
 	stop()
-	_ = cmd.Wait() // It was stopped.
+	_ = cmd.Wait() // The error only reports the cancellation.
 	if !found {
 		t.Fatalf("kubectl get workitems --watch shows no item: %s", &stderr)
 	}
 	return lines.Text()
 }
 
-// TestOutboxesAreFoundByPhase asks the API server for dead letters alone.
 func TestOutboxesSupportFieldSelectors(t *testing.T) {
 	t.Parallel()
 	if framework.IsKubernetesBefore(t, plane.Config(), "1.31") {
@@ -129,21 +127,22 @@ func TestOutboxesSupportFieldSelectors(t *testing.T) {
 		"spec.providerName=ops-webhook": oneOutbox,
 	} {
 		if got := s.getNames(t, "nob", "--field-selector", selector); got != want {
-			t.Errorf("with %s there is %q, want %q", selector, got, want)
+			t.Errorf("with %s got %q, want %q", selector, got, want)
 		}
 	}
 	if all := s.run(t, "", "get", "nob", "-A", "--field-selector", "status.phase=DeadLettered"); !strings.Contains(all, s.namespace) {
-		t.Errorf("in all namespaces there is\n%s", all)
+		t.Errorf("get -A does not list the outbox:\n%s", all)
 	}
 }
 
-// TestTheCategoryStaysInTheNamespace deletes what a namespace has. Sources are for the whole cluster.
+// TestCategoryExcludesClusterScopedKinds checks that deleting the category in a namespace leaves WorkItemSources
+// intact.
 func TestCategoryExcludesClusterScopedKinds(t *testing.T) {
 	_, name := workSource.mustCreate(t, encode(t, workSource.withPatch(t, "")))
 	s := newShell(t, "category")
 	s.run(t, "", "delete", "workitem-objects", "--all")
 	if got := s.getNames(t, "workitem-objects"); got != "" {
-		t.Errorf("there is still %q", got)
+		t.Errorf("objects remain: %q", got)
 	}
 	if got, want := s.getNames(t, "wisrc", name), "workitemsource/"+name; got != want {
 		t.Errorf("got %q, want %q", got, want)

@@ -1,9 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package api tests the CustomResourceDefinitions against a real API server:
-// what it refuses and with which words, what it fills in, and that nothing it
-// accepts can stop the operator from reading the rest.
+// Package api tests the CRDs against a real API server: validation and its messages, defaulting, and that the operator
+// can decode every accepted object.
 package api
 
 import (
@@ -29,10 +28,10 @@ const (
 	namespace  = "default"
 )
 
-// apiServer talks to the API server that TestMain started.
+// apiServer is a client for the API server that TestMain started.
 var apiServer *rest.RESTClient
 
-// plane is the control plane that it belongs to.
+// plane is the control plane that TestMain started.
 var plane *controlplane.Plane
 
 func TestMain(m *testing.M) {
@@ -69,8 +68,7 @@ func runWithAPIServer(m *testing.M) (code int, err error) {
 	return m.Run(), nil
 }
 
-// newAPIServer returns a client for raw bodies: no Go type and no client-side
-// conversion may hide what a manifest says.
+// newAPIServer returns a client for raw bodies, so that no Go type or client-side conversion alters a manifest.
 func newAPIServer(config *rest.Config) (*rest.RESTClient, error) {
 	config.GroupVersion = &schema.GroupVersion{}
 	config.NegotiatedSerializer = scheme.Codecs.WithoutConversion()
@@ -79,7 +77,7 @@ func newAPIServer(config *rest.Config) (*rest.RESTClient, error) {
 	}
 	client, err := rest.UnversionedRESTClientFor(config)
 	if err != nil {
-		return nil, fmt.Errorf("make a client: %w", err)
+		return nil, fmt.Errorf("create a client: %w", err)
 	}
 	return client, nil
 }

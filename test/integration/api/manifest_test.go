@@ -15,12 +15,10 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// kind is one kind of the API with a manifest that is right, from which the
-// tests depart.
+// kind is an API kind with a valid manifest that tests patch.
 type kind struct {
-	plural string
-	valid  string
-	// clusterScoped objects are in no namespace.
+	plural        string
+	valid         string
 	clusterScoped bool
 }
 
@@ -89,11 +87,10 @@ spec:
 	}
 )
 
-// object is a manifest or an answer, as plain JSON.
+// object is a manifest or a response as untyped JSON.
 type object = map[string]any
 
-// with returns the good manifest of k changed by a patch in YAML, with the
-// meaning of a JSON merge patch: null removes a field.
+// withPatch returns the valid manifest of k with a YAML patch applied as a JSON merge patch: null removes a field.
 func (k kind) withPatch(t *testing.T, patch string) object {
 	t.Helper()
 	return mergePatch(parse(t, k.valid), parse(t, patch))
@@ -108,7 +105,7 @@ func parse(t *testing.T, text string) object {
 	return out
 }
 
-// decode reads JSON. YAML would refuse some of the characters that JSON allows.
+// decode parses JSON. A YAML parser would reject some characters that JSON allows.
 func decode(t *testing.T, text []byte) object {
 	t.Helper()
 	var out object
@@ -154,17 +151,17 @@ func (k kind) url(parts ...string) string {
 	return path.Join(append([]string{root, k.plural}, parts...)...)
 }
 
-// dryRun asks for everything but the write itself.
+// dryRun holds the query parameters of a server-side dry run.
 var dryRun = map[string]string{"dryRun": "All"}
 
-// create posts body as it is, unknown fields being errors.
+// create posts body unchanged, with strict field validation.
 func (k kind) create(t *testing.T, body []byte, params map[string]string) ([]byte, error) {
 	t.Helper()
 	return send(t, "POST", k.url(), "application/json", body, params)
 }
 
-// created posts body for good and returns the object and its name. It is gone
-// when the test ends.
+// mustCreate creates an object and returns the response and the object's name. The object is deleted when the test
+// ends.
 func (k kind) mustCreate(t *testing.T, body []byte) (response []byte, name string) {
 	t.Helper()
 	response, err := k.create(t, body, nil)
@@ -176,7 +173,7 @@ func (k kind) mustCreate(t *testing.T, body []byte) (response []byte, name strin
 		t.Fatalf("created without a name: %s", response)
 	}
 	t.Cleanup(func() {
-		// The test's context is over by now.
+		// The test's context is already cancelled during cleanup.
 		ctx := context.WithoutCancel(t.Context())
 		if err := apiServer.Delete().AbsPath(k.url(name)).Do(ctx).Error(); err != nil {
 			t.Errorf("delete %s: %v", name, err)
@@ -221,7 +218,7 @@ func send(t *testing.T, verb, url, contentType string, body []byte, params map[s
 	return response, nil
 }
 
-// field walks down from o; nil when there is nothing.
+// field returns the value at a path in o, or nil if it does not exist.
 func field(o any, steps ...any) any {
 	for _, step := range steps {
 		switch step := step.(type) {

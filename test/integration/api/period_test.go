@@ -23,26 +23,26 @@ const (
 
 var badReminders = map[string]invalidCase{
 	"reminders are a list":             {`spec: {reminders: 30d}`, "spec.reminders", "must be of type array"},
-	"a reminder is no text":            {`spec: {reminders: [30d]}`, "spec.reminders[0]", "must be of type object"},
-	"a reminder says when":             {`spec: {reminders: [{notify: [{providerName: a}]}]}`, "spec.reminders[0].before", "Required value"},
+	"a reminder is not a string":       {`spec: {reminders: [30d]}`, "spec.reminders[0]", "must be of type object"},
+	"a reminder requires before":       {`spec: {reminders: [{notify: [{providerName: a}]}]}`, "spec.reminders[0].before", "Required value"},
 	"there are at most 8 reminders":    {`spec: {reminders: ` + flowList(9, `{before: %dm}`) + `}`, "spec.reminders", "must have at most 8 items"},
-	"a reminder is not at once":        badReminder("0d"),
+	"a reminder is not zero":           badReminder("0d"),
 	"a reminder has no seconds":        badReminder("90s"),
-	"a reminder is no decimal":         badReminder("1.5d"),
+	"a reminder is not a decimal":      badReminder("1.5d"),
 	"a reminder's units are in order":  badReminder("12h1d"),
 	"a reminder has no sign":           badReminder("-1d"),
 	"a reminder is within 520 weeks":   badReminder("520w1m"),
-	"a reminder is no number":          {`spec: {reminders: [{before: 30}]}`, "spec.reminders[0].before", "must be of type string"},
-	"a reminder is given once":         {`spec: {reminders: [{before: 1d}, {before: 1d}]}`, "spec.reminders", duplicateReminder},
+	"a reminder is not a number":       {`spec: {reminders: [{before: 30}]}`, "spec.reminders[0].before", "must be of type string"},
+	"reminders are unique":             {`spec: {reminders: [{before: 1d}, {before: 1d}]}`, "spec.reminders", duplicateReminder},
 	"a day and 24 hours are the same":  {`spec: {reminders: [{before: 1w}, {before: 1d}, {before: 24h}]}`, "spec.reminders", duplicateReminder},
-	"a reminder tells nobody twice":    {`spec: {reminders: [{before: 1d, notify: [{providerName: a}, {providerName: a}]}]}`, "spec.reminders[0].notify", "Duplicate value"},
-	"a reminder tells at most 16":      {`spec: {reminders: [{before: 1d, notify: ` + flowList(17, `{providerName: p%d}`) + `}]}`, "spec.reminders[0].notify", "must have at most 16 items"},
+	"reminder providers are unique":    {`spec: {reminders: [{before: 1d, notify: [{providerName: a}, {providerName: a}]}]}`, "spec.reminders[0].notify", "Duplicate value"},
+	"at most 16 reminder providers":    {`spec: {reminders: [{before: 1d, notify: ` + flowList(17, `{providerName: p%d}`) + `}]}`, "spec.reminders[0].notify", "must have at most 16 items"},
 	"a reminder's provider has a name": {`spec: {reminders: [{before: 1d, notify: [{providerName: a.b}]}]}`, "spec.reminders[0].notify[0].providerName", dnsLabel},
-	"a repetition has a unit":          badRepeatEvery("30"),
-	"a repetition is not empty":        {`spec: {repeatEvery: ""}`, "spec.repeatEvery", "at least 2 chars"},
-	"a repetition takes 5 minutes":     badRepeatEvery("4m"),
-	"a repetition is within 520 weeks": badRepeatEvery("3641d"),
-	"a repetition is a period":         badRepeatEvery("daily"),
+	"repeatEvery has a unit":           badRepeatEvery("30"),
+	"repeatEvery is not empty":         {`spec: {repeatEvery: ""}`, "spec.repeatEvery", "at least 2 chars"},
+	"repeatEvery is at least 5m":       badRepeatEvery("4m"),
+	"repeatEvery is within 520 weeks":  badRepeatEvery("3641d"),
+	"repeatEvery is a period":          badRepeatEvery("daily"),
 }
 
 func badReminder(before string) invalidCase {
@@ -56,24 +56,24 @@ func badRepeatEvery(every string) invalidCase {
 var badAcknowledgements = map[string]invalidCase{
 	"an acknowledgement names the occurrence":    {`spec: {acknowledgement: {by: ada}}`, "spec.acknowledgement.occurrence", "Required value"},
 	"occurrences count from 1":                   {`spec: {acknowledgement: {occurrence: 0}}`, "spec.acknowledgement.occurrence", "greater than or equal to 1"},
-	"what is done is not acknowledged":           {`spec: {acknowledgement: {occurrence: 1, phase: Completed}}`, "spec.acknowledgement.phase", "phase must be Open or Overdue"},
-	"an acknowledgement ends at a time":          {`spec: {acknowledgement: {occurrence: 1, until: tomorrow}}`, "spec.acknowledgement.until", "until must be an RFC 3339 time"},
-	"an acknowledgement is for a due time":       {`spec: {acknowledgement: {occurrence: 1, dueTime: today}}`, "spec.acknowledgement.dueTime", "dueTime must be an RFC 3339 time"},
-	"an acknowledgement is made at a time":       {`spec: {acknowledgement: {occurrence: 1, time: now}}`, "spec.acknowledgement.time", "time must be an RFC 3339 time"},
+	"phase is Open or Overdue":                   {`spec: {acknowledgement: {occurrence: 1, phase: Completed}}`, "spec.acknowledgement.phase", "phase must be Open or Overdue"},
+	"until is a timestamp":                       {`spec: {acknowledgement: {occurrence: 1, until: tomorrow}}`, "spec.acknowledgement.until", "until must be an RFC 3339 time"},
+	"dueTime is a timestamp":                     {`spec: {acknowledgement: {occurrence: 1, dueTime: today}}`, "spec.acknowledgement.dueTime", "dueTime must be an RFC 3339 time"},
+	"time is a timestamp":                        {`spec: {acknowledgement: {occurrence: 1, time: now}}`, "spec.acknowledgement.time", "time must be an RFC 3339 time"},
 	"an acknowledgement's author is on one line": {`spec: {acknowledgement: {occurrence: 1, by: "a\nb"}}`, "spec.acknowledgement.by", noControls},
-	"an acknowledgement's note has no bell":      {`spec: {acknowledgement: {occurrence: 1, note: "a\u0007"}}`, "spec.acknowledgement.note", noControls},
+	"an acknowledgement's note has no BEL":       {`spec: {acknowledgement: {occurrence: 1, note: "a\u0007"}}`, "spec.acknowledgement.note", noControls},
 	"an acknowledgement has no other fields":     {`spec: {acknowledgement: {occurrence: 1, reason: x}}`, "spec.acknowledgement.reason", "unknown field"},
 }
 
-// TestAPIServerAndOperatorAcceptTheSamePeriods wants what the API server accepts to be what the
-// operator can read: an item with a reminder that it cannot read would remind nobody.
+// TestAPIServerAndOperatorAcceptTheSamePeriods compares CRD validation with the operator's parser. A reminder that is
+// accepted but cannot be parsed would never be sent.
 func TestAPIServerAndOperatorAcceptTheSamePeriods(t *testing.T) {
 	periods := []string{
 		"1m", "0m", "59m", "90m", "5241600m", "5241601m", "05241600m", "1h", "87360h", "87361h", "087360h", "1d", "3640d", "3641d", "9999d", "1w", "520w", "521w",
 		"519w6d24h", "519w7d1m", "520w0m", "0w0d0h1m", "0w0d0h0m", "1d12h", "1w1d1h1m", "1h1d", "1d1d", "1D", "1M", "1y", "1s", "1d ", " 1d", "1 d", "1d\n", "d", "30",
 		"+1d", "-1d", "1.5d", "1,5d", "１d", "P1D", "999w9999d99999h",
 	}
-	random := rand.New(rand.NewPCG(5, 6)) // The same values in every run.
+	random := rand.New(rand.NewPCG(5, 6)) // A fixed seed keeps the test deterministic.
 	for range 40 {
 		text := fmt.Sprintf("%dw%dd%dh%dm", random.IntN(600), random.IntN(30), random.IntN(48), random.IntN(90))
 		periods = append(periods, text, mutateOneRune(random, text, "0123456789wdhms "))
@@ -90,7 +90,7 @@ func TestAPIServerAndOperatorAcceptTheSamePeriods(t *testing.T) {
 				t.Errorf("%q: %v", text, createErr)
 			}
 			if (createErr == nil) != readable {
-				t.Errorf(patch+": the API server says %v, the operator %v", text, createErr, err)
+				t.Errorf(patch+": the API server returned %v, the parser %v", text, createErr, err)
 			}
 			if createErr == nil {
 				accepted++

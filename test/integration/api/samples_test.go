@@ -23,7 +23,7 @@ const kustomization = "kustomization.yaml"
 func TestSamplesAreAccepted(t *testing.T) {
 	services, err := filepath.Glob(filepath.Join(samplesDir, "providers", "*.yaml"))
 	if err != nil || len(services) == 0 {
-		t.Fatalf("no samples of services: %v", err)
+		t.Fatalf("no provider samples: %v", err)
 	}
 	files := listSampleFiles(t)
 	for _, path := range services {
@@ -38,7 +38,7 @@ func TestSamplesAreAccepted(t *testing.T) {
 	}
 }
 
-// TestManifestsInTheProviderDocsAreAccepted takes them as people copy them.
+// TestManifestsInTheProviderDocsAreAccepted submits the manifests verbatim, as users copy them.
 func TestManifestsInTheProviderDocsAreAccepted(t *testing.T) {
 	text, err := os.ReadFile("../../../docs/providers.md")
 	if err != nil {
@@ -58,12 +58,12 @@ func TestManifestsInTheProviderDocsAreAccepted(t *testing.T) {
 			}
 		})
 	}
-	if blocks < 5 { // There are that many types.
+	if blocks < 5 { // At least one per provider type.
 		t.Errorf("the page has %d manifests", blocks)
 	}
 }
 
-// accepted has the API server check a manifest that people use in a namespace of their choice.
+// checkAccepted validates a manifest with a server-side dry run. The manifest must leave the namespace to the user.
 func checkAccepted(t *testing.T, document []byte) {
 	t.Helper()
 	collections := map[any]string{
@@ -80,9 +80,9 @@ func checkAccepted(t *testing.T, document []byte) {
 	if got := field(manifest, "metadata", "namespace"); got != nil {
 		t.Errorf("got namespace %v, want none: the user chooses with kubectl -n", got)
 	}
-	// The text itself, not what was read from it: duplicate keys are errors too.
+	// Send the original text, so that duplicate keys are also errors.
 	if _, err := send(t, "POST", url, "application/yaml", document, dryRun); err != nil {
-		t.Errorf("refused: %v", err)
+		t.Errorf("rejected: %v", err)
 	}
 }
 
@@ -103,8 +103,8 @@ func TestKustomizationListsEverySample(t *testing.T) {
 	}
 }
 
-// TestSampleReferencesResolve wants every name that a sample uses to be given by
-// another one, so that a demo needs nothing else.
+// TestSampleReferencesResolve checks that every name referenced by a sample is defined by another one, so that the
+// samples are self-contained.
 func TestSampleReferencesResolve(t *testing.T) {
 	defined := map[string]bool{}
 	var used []string
@@ -128,12 +128,12 @@ func TestSampleReferencesResolve(t *testing.T) {
 	}
 	for _, name := range used {
 		if !defined[name] {
-			t.Errorf("a sample uses %s, which no sample gives", name)
+			t.Errorf("a sample uses %s, which no sample defines", name)
 		}
 	}
 }
 
-// references finds the providers and the Secret keys that are named below value.
+// findReferences returns the providers and Secret keys that value refers to.
 func findReferences(value any) []string {
 	var out []string
 	switch value := value.(type) {
@@ -157,7 +157,7 @@ func findReferences(value any) []string {
 	return out
 }
 
-// sampleFiles are the names of all samples, sorted.
+// listSampleFiles returns the sorted file names of all samples.
 func listSampleFiles(t *testing.T) []string {
 	t.Helper()
 	paths, err := filepath.Glob(filepath.Join(samplesDir, "*.yaml"))
@@ -177,7 +177,7 @@ func listSampleFiles(t *testing.T) []string {
 	return out
 }
 
-// documents are the manifests of a sample.
+// readSampleDocuments returns the YAML documents of a sample file.
 func readSampleDocuments(t *testing.T, file string) [][]byte {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(samplesDir, file))
@@ -191,7 +191,7 @@ func readSampleDocuments(t *testing.T, file string) [][]byte {
 	return out
 }
 
-// split splits manifests at their --- lines.
+// splitDocuments returns the non-empty documents of a YAML stream.
 func splitDocuments(t *testing.T, text []byte) [][]byte {
 	t.Helper()
 	reader := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(text)))

@@ -12,22 +12,21 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// A text that comes from a form or from Windows has carriage returns, and keeps them.
+// Text from a web form or from Windows contains carriage returns.
 func TestCarriageReturnsArePreserved(t *testing.T) {
 	response, err := workItem.create(t, encode(t, workItem.withPatch(t, `spec: {title: "a\r\nb", description: "c\r\nd", completion: {note: "e\r\n"}}`)), dryRun)
 	if err != nil {
-		t.Fatal("refused:", err)
+		t.Fatal("rejected:", err)
 	}
 	var item v1alpha1.WorkItem
 	if err := yaml.Unmarshal(response, &item); err != nil {
 		t.Fatal(err)
 	}
 	if item.Spec.Title != "a\r\nb" || item.Spec.Description != "c\r\nd" || item.Spec.Completion.Note != "e\r\n" {
-		t.Errorf("the text is another one: %+v", item.Spec)
+		t.Errorf("the text was changed: %+v", item.Spec)
 	}
 }
 
-// Each mistake in a time or a duration gets its own advice.
 func TestEachTimeFormatErrorHasItsOwnMessage(t *testing.T) {
 	for patch, wantMessage := range map[string]string{
 		`spec: {dueTime: 2027-03-01}`:                                               "dueTime lacks a time of day: write 2027-03-01T09:00:00Z",
@@ -45,7 +44,6 @@ func TestEachTimeFormatErrorHasItsOwnMessage(t *testing.T) {
 	}
 }
 
-// A leap year's day exists.
 func TestLeapDayIsAccepted(t *testing.T) {
 	for _, at := range []string{"2028-02-29T09:00:00Z", "2000-02-29T09:00:00Z", "2027-12-31T23:59:59+14:00", "2027-04-30T00:00:00.000Z"} {
 		if _, err := workItem.create(t, encode(t, workItem.withPatch(t, `spec: {dueTime: "`+at+`"}`)), dryRun); err != nil {
@@ -54,7 +52,7 @@ func TestLeapDayIsAccepted(t *testing.T) {
 	}
 }
 
-// What was saved in another encoding arrives with replacement characters.
+// A file that is not saved as UTF-8 arrives with replacement characters.
 func TestTitleInAnotherEncodingIsRejected(t *testing.T) {
 	checkRejected(t, workItem, invalidCase{`spec: {title: "Zertifikat verl\ufffdngern"}`, "spec.title", "save the file as UTF-8"})
 }

@@ -5,10 +5,10 @@ package api
 
 import "strings"
 
-// aSecret is a value in a Secret, in a flow of YAML.
+// secretRef is a Secret key reference in YAML flow style.
 const secretRef = `{secretKeyRef: {name: s, key: k}}`
 
-// other makes a provider of another type from the good webhook.
+// nonWebhookSpec returns a patch that changes the valid webhook provider to another type.
 func nonWebhookSpec(member string) string { return `{spec: {webhook: null, ` + member + `}}` }
 
 func badSlack(fields, field, wantMessage string) invalidCase {
@@ -44,31 +44,31 @@ var badChannels = map[string]invalidCase{
 	"a token without a channel":         badSlack(`tokenFrom: `+secretRef, "slack", "channel must be set together with tokenFrom"),
 	"a webhook with a channel":          badSlack(`webhookURLFrom: `+secretRef+`, channel: "#ops"`, "slack", "an incoming webhook has a channel of its own"),
 	"a webhook with an API":             badSlack(`webhookURLFrom: `+secretRef+`, apiURL: "https://slack-gov.com/api/"`, "slack", "apiURL must only be set together with tokenFrom"),
-	"a URL of a webhook in the clear":   badSlack(`webhookURL: "https://hooks.slack.com/services/x"`, "webhookURL", "unknown field"),
-	"a channel that is a person":        badSlack(`tokenFrom: `+secretRef+`, channel: "@ada"`, "slack.channel", "channel must be the ID of a channel, such as C0123456789, or its name"),
+	"an inline Slack webhook URL":       badSlack(`webhookURL: "https://hooks.slack.com/services/x"`, "webhookURL", "unknown field"),
+	"a channel that is a user":          badSlack(`tokenFrom: `+secretRef+`, channel: "@ada"`, "slack.channel", "channel must be the ID of a channel, such as C0123456789, or its name"),
 	"a channel with a space":            badSlack(`tokenFrom: `+secretRef+`, channel: "ops team"`, "slack.channel", "or its name, such as #ops"),
 	"an API with a user":                badSlack(`tokenFrom: `+secretRef+`, channel: C1, apiURL: "https://u@slack.com/api/"`, "slack.apiURL", "without user, query and fragment"),
-	"a workflow's URL in the clear":     {nonWebhookSpec(`type: MicrosoftTeams, microsoftTeams: {url: "https://example.com/"}`), "microsoftTeams.url", "unknown field"},
+	"an inline Teams workflow URL":      {nonWebhookSpec(`type: MicrosoftTeams, microsoftTeams: {url: "https://example.com/"}`), "microsoftTeams.url", "unknown field"},
 	"Teams without a URL":               {nonWebhookSpec(`type: MicrosoftTeams, microsoftTeams: {}`), "microsoftTeams.urlFrom", "Required value"},
 	"PagerDuty with a region and a URL": badPagerDuty(`region: EU, url: "https://events.example.com/"`, "only one of region and url must be set"),
 	"PagerDuty in another region":       badPagerDuty(`region: Mars`, `supported values: "US", "EU"`),
-	"PagerDuty at no URL":               badPagerDuty(`url: events.pagerduty.com`, "must be an http or https URL without user and fragment"),
+	"PagerDuty with an invalid URL":     badPagerDuty(`url: events.pagerduty.com`, "must be an http or https URL without user and fragment"),
 	"a mail server with a port":         badEmail(`host: "smtp.example.com:25"`, "email.host", "must be the name of a mail server without a port"),
 	"a mail server's URL":               badEmail(`host: "smtp://smtp.example.com"`, "email.host", "must be the name of a mail server without a port"),
-	"a port that is none":               badEmail(`port: 70000`, "email.port", "less than or equal to 65535"),
-	"TLS in another way":                badEmail(`tls: {mode: STARTTLS}`, "email.tls.mode", `"StartTLS"`),
-	"TLS that is a word":                badEmail(`tls: StartTLS`, "email.tls", "must be of type object"),
-	"a password in the clear":           badEmail(`tls: {mode: None}, auth: {username: ops, passwordFrom: `+secretRef+`}`, "email", "auth must not be set if tls.mode is None"),
+	"a port out of range":               badEmail(`port: 70000`, "email.port", "less than or equal to 65535"),
+	"an unknown TLS mode":               badEmail(`tls: {mode: STARTTLS}`, "email.tls.mode", `"StartTLS"`),
+	"TLS as a string":                   badEmail(`tls: StartTLS`, "email.tls", "must be of type object"),
+	"a password without TLS":            badEmail(`tls: {mode: None}, auth: {username: ops, passwordFrom: `+secretRef+`}`, "email", "auth must not be set if tls.mode is None"),
 	"a user with a new line":            badEmail(`auth: {username: "a\nb", passwordFrom: `+secretRef+`}`, "email.auth.username", "username must not contain control characters"),
 	"a sender that is a name":           badEmail(`from: ops`, "email.from", "from must be an e-mail address, such as work@example.com"),
 	"a sender with a header":            badEmail(`from: "a@example.com\nBcc: b@example.com"`, "email.from", "from must be an e-mail address"),
-	"a receiver that is a name":         badEmail(`to: [ops]`, "email.to", "each entry of to must be one e-mail address"),
-	"a receiver with an accent":         badEmail(`to: ["zoë@example.com"]`, "email.to", "each entry of to must be one e-mail address"),
+	"a to entry that is a name":         badEmail(`to: [ops]`, "email.to", "each entry of to must be one e-mail address"),
+	"a to entry with an accent":         badEmail(`to: ["zoë@example.com"]`, "email.to", "each entry of to must be one e-mail address"),
 	"a name with a comma":               badEmail(`to: ["Ops, team <ops@example.com>"]`, "email.to", "each entry of to must be one e-mail address"),
-	"two receivers in one":              badEmail(`to: ["a@example.com, b@example.com"]`, "email.to", "each entry of to must be one e-mail address"),
-	"receivers that are one text":       badEmail(`to: ops@example.com`, "email.to", "must be of type array"),
-	"nobody who receives":               badEmail(`to: []`, "email.to", "should have at least 1 items"),
-	"too many who receive":              badEmail(`to: `+flowList(51, "a%d@example.com"), "email.to", "must have at most 50 items"),
+	"two addresses in one to entry":     badEmail(`to: ["a@example.com, b@example.com"]`, "email.to", "each entry of to must be one e-mail address"),
+	"to as a string":                    badEmail(`to: ops@example.com`, "email.to", "must be of type array"),
+	"an empty to list":                  badEmail(`to: []`, "email.to", "should have at least 1 items"),
+	"51 to entries":                     badEmail(`to: `+flowList(51, "a%d@example.com"), "email.to", "must have at most 50 items"),
 
 	"an account without a credential": badEmail(`auth: {username: ops}`, "email.auth", "exactly one of passwordFrom and oauth2 must be set"),
 	"a burst above the rate limit":    {`spec: {rateLimit: {requests: 1, burst: 2}}`, "spec.rateLimit", "burst must not be greater than requests"},
@@ -88,9 +88,9 @@ var badChannels = map[string]invalidCase{
 	"recipients of PagerDuty":             {nonWebhookSpec(`type: PagerDuty, pagerDuty: {routingKeyFrom: ` + secretRef + `}, recipients: {ada: U0614TZR7}`), "spec.recipients", "must only be set when type is Slack or Email"},
 	"recipients of Teams":                 {nonWebhookSpec(`type: MicrosoftTeams, microsoftTeams: {urlFrom: ` + secretRef + `}, recipients: {ada: U0614TZR7}`), "spec.recipients", "need a provider for each team"},
 	"a channel that a webhook cannot use": {nonWebhookSpec(`type: Slack, slack: {webhookURLFrom: ` + secretRef + `}, recipients: {payments: "#payments"}`), "spec.recipients", "an incoming webhook cannot choose its channel; to name channels, use slack.tokenFrom"},
-	"a person by name in Slack":           badRecipients(`ada: "@ada"`, "people by their member ID, such as U0614TZR7"),
-	"a channel without its sign":          badRecipients(`payments: payments`, "channels, such as #payments or C0123456789"),
-	"a mention of everybody":              badRecipients(`ops: "<!channel>"`, "recipients must be channels"),
+	"a Slack user by name":                badRecipients(`ada: "@ada"`, "people by their member ID, such as U0614TZR7"),
+	"a channel without #":                 badRecipients(`payments: payments`, "channels, such as #payments or C0123456789"),
+	"a channel-wide mention":              badRecipients(`ops: "<!channel>"`, "recipients must be channels"),
 	"an address in Slack":                 badRecipients(`ada: ada@example.com`, "recipients must be channels"),
 	"a recipient that is empty":           badRecipients(`ada: ""`, "should be at least 1 chars"),
 	"a recipient for no assignee":         badRecipients(`"": "#ops"`, "items without an assignee go to the usual recipient"),
@@ -102,23 +102,23 @@ Bcc: b@example.com"`),
 	"two recipients in one":     badMailRecipient(`"a@example.com, b@example.com"`),
 	"a member ID for an e-mail": badMailRecipient(`U0614TZR7`),
 
-	"a wait of a day":     badEmail(`replyTimeout: 24h`, "email.replyTimeout", "replyTimeout must be a duration such as 10m, between 1s and 1h"),
-	"a wait of some time": badEmail(`replyTimeout: long`, "email.replyTimeout", "replyTimeout must be a duration such as 10m, between 1s and 1h"),
+	"a replyTimeout of 24h": badEmail(`replyTimeout: 24h`, "email.replyTimeout", "replyTimeout must be a duration such as 10m, between 1s and 1h"),
+	"a junk replyTimeout":   badEmail(`replyTimeout: long`, "email.replyTimeout", "replyTimeout must be a duration such as 10m, between 1s and 1h"),
 }
 
 var badLinks = map[string]invalidCase{
 	"a link without a URL":         {`spec: {links: [{title: Runbook}]}`, "links[0].url", "Required value"},
-	"a link that is a text":        {`spec: {links: ["https://wiki.example.com/"]}`, "links[0]", "must be of type object"},
+	"a link that is a string":      {`spec: {links: ["https://wiki.example.com/"]}`, "links[0]", "must be of type object"},
 	"a link to a script":           {`spec: {links: [{url: "javascript:alert(1)"}]}`, "links[0].url", "url must be an http or https URL without spaces"},
 	"a link with a space":          {`spec: {links: [{url: "https://wiki.example.com/a b"}]}`, "links[0].url", "without spaces or letters beyond ASCII"},
 	"a link's title with a break":  {`spec: {links: [{title: "a\nb", url: "https://wiki.example.com/"}]}`, "links[0].title", "title must not contain control characters; remove them"},
-	"a link's title in no UTF-8":   {`spec: {links: [{title: "M\ufffdller", url: "https://wiki.example.com/"}]}`, "links[0].title", "title must not have damaged characters (U+FFFD)"},
+	"a link's title with U+FFFD":   {`spec: {links: [{title: "M\ufffdller", url: "https://wiki.example.com/"}]}`, "links[0].title", "title must not have damaged characters (U+FFFD)"},
 	"a link's title that is long":  {`spec: {links: [{title: ` + strings.Repeat("x", 129) + `, url: "https://wiki.example.com/"}]}`, "links[0].title", "may not be more than 128"},
 	"nine links":                   {`spec: {links: ` + flowList(9, `{url: "https://wiki.example.com/%d"}`) + `}`, "spec.links", "must have at most 8 items"},
-	"a link of another field name": {`spec: {links: [{href: "https://wiki.example.com/", url: "https://wiki.example.com/"}]}`, "links[0].href", "unknown field"},
+	"a link with an unknown field": {`spec: {links: [{href: "https://wiki.example.com/", url: "https://wiki.example.com/"}]}`, "links[0].href", "unknown field"},
 }
 
-// goodChannels are providers as people write them.
+// validChannels are realistic provider specs.
 var validChannels = map[string]string{
 	"quiet hours": `spec: {quiet: {timeZone: America/Argentina/Buenos_Aires, weekly: [{from: "20:00", to: "07:00"},
 		{from: "00:00", to: "24:00", weekdays: [Saturday, Sunday]}], dates: ["2026-12-24/2027-01-01", "2027-05-01"]}}`,
@@ -126,12 +126,12 @@ var validChannels = map[string]string{
 	"a bot by a channel's ID":      nonWebhookSpec(`type: Slack, slack: {tokenFrom: ` + secretRef + `, channel: C0123456789}`),
 	"a bot by a channel's name":    nonWebhookSpec(`type: Slack, slack: {tokenFrom: ` + secretRef + `, channel: "#größe-1_x", apiURL: "https://slack-gov.com/api/"}`),
 	"a bot with recipients":        nonWebhookSpec(`type: Slack, slack: {tokenFrom: ` + secretRef + `, channel: C1}, recipients: {payments: "#zahlungen-größe", ops: C0123456789, old: G0123456789, dm: D0123456789, ada: U0614TZR7, "Grace H.": W0614TZR7}`),
-	"a webhook with people":        nonWebhookSpec(`type: Slack, slack: {webhookURLFrom: ` + secretRef + `}, recipients: {ada: U0614TZR7}`),
+	"a webhook with user IDs":      nonWebhookSpec(`type: Slack, slack: {webhookURLFrom: ` + secretRef + `}, recipients: {ada: U0614TZR7}`),
 	"e-mail by assignee":           nonWebhookSpec(`type: Email, email: {host: smtp.example.com, from: a@example.com, to: [b@example.com]}, recipients: {"ada@example.com": "o'neil+x@müller.example"}`),
 	"a workflow in Teams":          nonWebhookSpec(`type: MicrosoftTeams, microsoftTeams: {urlFrom: ` + secretRef + `}`),
 	"PagerDuty in Europe":          nonWebhookSpec(`type: PagerDuty, pagerDuty: {routingKeyFrom: ` + secretRef + `, region: EU}`),
 	"e-mail with a name":           nonWebhookSpec(`type: Email, email: {host: smtp.example.com, from: "Work items <work@example.com>", to: [ops@example.com, "Ada <ada@example.com>", "\"Ops, team\" <o'neil+x@mail.example.com>", "Zoë B. <zoe@müller.example>"]}`),
-	"e-mail with everything": nonWebhookSpec(`type: Email, email: {host: "fd00::25", port: 465, tls: {mode: Implicit, caSecretRef: {name: s, key: k}}, ` +
+	"e-mail with all fields": nonWebhookSpec(`type: Email, email: {host: "fd00::25", port: 465, tls: {mode: Implicit, caSecretRef: {name: s, key: k}}, ` +
 		`auth: {username: ops, passwordFrom: ` + secretRef + `}, from: work@example.com, to: [ops@example.com], replyTimeout: 5m}`),
-	"a member that is kept for later": `{spec: {slack: {webhookURLFrom: ` + secretRef + `}}}`,
+	"an inactive union member": `{spec: {slack: {webhookURLFrom: ` + secretRef + `}}}`,
 }

@@ -9,12 +9,12 @@ const (
 	keyForm   = "idempotencyKey must be work-item:<workItemRef.uid>:status:<transition>:<occurrence>:<providerName>"
 	levelForm = "escalationLevel must be set for the transition Escalated, and only for it"
 
-	// keyStart is the beginning of the good manifest's key.
+	// keyStart is the prefix of the valid manifest's idempotency key.
 	keyStart = "work-item:5d0c3a52-8f0e-4f3b-9a53-0d6f3a1c9e10:status:"
 )
 
 var badOutboxes = map[string]invalidCase{
-	"a spec must be there":                  {`spec: null`, "spec", "Required value"},
+	"a spec is required":                    {`spec: null`, "spec", "Required value"},
 	"an unknown field":                      {`spec: {url: "https://hooks.example.com"}`, "spec.url", "unknown field"},
 	"a work item must be named":             {`spec: {workItemRef: null}`, "spec.workItemRef", "Required value"},
 	"a work item has a name":                {`spec: {workItemRef: {name: null}}`, "spec.workItemRef.name", "Required value"},
@@ -22,20 +22,20 @@ var badOutboxes = map[string]invalidCase{
 	"a uid has no new line":                 {`spec: {workItemRef: {uid: "a\nb"}, idempotencyKey: "work-item:a\nb:status:Overdue:1:ops-webhook"}`, "spec.workItemRef.uid", "uid must be the metadata.uid of a WorkItem"},
 	"a uid has no colon":                    {`spec: {workItemRef: {uid: "a:b"}, idempotencyKey: "work-item:a:b:status:Overdue:1:ops-webhook"}`, "spec.workItemRef.uid", "uid must be the metadata.uid of a WorkItem"},
 	"a transition is required":              {`spec: {transition: null}`, "spec.transition", "Required value"},
-	"a transition is one that exists":       {`spec: {transition: Completed}`, "spec.transition", `supported values: "Overdue", "Escalated"`},
+	"a transition is a known value":         {`spec: {transition: Completed}`, "spec.transition", `supported values: "Overdue", "Escalated"`},
 	"an occurrence is required":             {`spec: {occurrence: null}`, "spec.occurrence", "Required value"},
 	"an occurrence is not 0":                {`spec: {occurrence: 0, idempotencyKey: "` + keyStart + `Overdue:0:ops-webhook"}`, "spec.occurrence", "greater than or equal to 1"},
 	"an occurrence fits in 32 bits":         {`spec: {occurrence: 2147483648, idempotencyKey: "` + keyStart + `Overdue:2147483648:ops-webhook"}`, "spec.occurrence", "less than or equal to 2147483647"},
-	"a transition happens in our time":      {`spec: {transitionTime: "1969-12-31T23:59:59Z"}`, "spec.transitionTime", "transitionTime must be an RFC 3339 time"},
+	"a transition is not before 1970":       {`spec: {transitionTime: "1969-12-31T23:59:59Z"}`, "spec.transitionTime", "transitionTime must be an RFC 3339 time"},
 	"an occurrence is a number":             {`spec: {occurrence: "1"}`, "spec.occurrence", "must be of type integer"},
 	"a provider is required":                {`spec: {providerName: null}`, "spec.providerName", "Required value"},
 	"a provider is a DNS label":             {`spec: {providerName: ops.webhook, idempotencyKey: "` + keyStart + `Overdue:1:ops.webhook"}`, "spec.providerName", dnsLabel},
-	"a provider has at most 63 letters":     {`spec: {providerName: ` + strings.Repeat("x", 64) + `, idempotencyKey: "` + keyStart + `Overdue:1:` + strings.Repeat("x", 64) + `"}`, "spec.providerName", dnsLabel},
-	"a shared provider ends its key":        {`spec: {providerName: platform/pager, idempotencyKey: "` + keyStart + `Overdue:1:pager"}`, "spec", keyForm},
-	"a body for people has a media type":    {`spec: {payload: {format: Slack}}`, "spec", "payload.contentType must be set unless payload.format is Webhook"},
+	"a provider has at most 63 chars":       {`spec: {providerName: ` + strings.Repeat("x", 64) + `, idempotencyKey: "` + keyStart + `Overdue:1:` + strings.Repeat("x", 64) + `"}`, "spec.providerName", dnsLabel},
+	"a key has the provider's namespace":    {`spec: {providerName: platform/pager, idempotencyKey: "` + keyStart + `Overdue:1:pager"}`, "spec", keyForm},
+	"a Slack body has a media type":         {`spec: {payload: {format: Slack}}`, "spec", "payload.contentType must be set unless payload.format is Webhook"},
 	"a key is required":                     {`spec: {idempotencyKey: null}`, "spec.idempotencyKey", "Required value"},
 	"a key is not empty":                    {`spec: {idempotencyKey: ""}`, "idempotencyKey", keyForm},
-	"a key has at most 255 letters":         {`spec: {idempotencyKey: ` + strings.Repeat("x", 256) + `}`, "spec.idempotencyKey", "may not be more than 255"},
+	"a key has at most 255 chars":           {`spec: {idempotencyKey: ` + strings.Repeat("x", 256) + `}`, "spec.idempotencyKey", "may not be more than 255"},
 	"a key of another work item":            badKey("work-item:other:status:Overdue:1:ops-webhook"),
 	"a key of another transition":           badKey(keyStart + "Escalated-1:1:ops-webhook"),
 	"a key of another occurrence":           badKey(keyStart + "Overdue:2:ops-webhook"),
@@ -60,12 +60,12 @@ var badOutboxes = map[string]invalidCase{
 	"a payload's format is a provider type": {`spec: {payload: {format: Pigeon, contentType: text/plain}}`, "spec.payload.format", `supported values: "Webhook"`},
 	"a payload has a body":                  {`spec: {payload: {body: null}}`, "spec.payload.body", "Required value"},
 	"a body is not empty":                   {`spec: {payload: {body: ""}}`, "spec.payload.body", "at least 1 char"},
-	"a body is text":                        {`spec: {payload: {body: 7}}`, "spec.payload.body", "must be of type string"},
-	"a body of 20481 letters":               {`spec: {payload: {body: ` + strings.Repeat("x", 20481) + `}}`, "spec.payload.body", "may not be more than 20480"},
-	"a body of 20481 bytes, fewer letters":  {`spec: {payload: {body: x` + strings.Repeat("🔥", 5120) + `}}`, "spec.payload.body", "body must be at most 20480 bytes in UTF-8"},
+	"a body is a string":                    {`spec: {payload: {body: 7}}`, "spec.payload.body", "must be of type string"},
+	"a body of 20481 chars":                 {`spec: {payload: {body: ` + strings.Repeat("x", 20481) + `}}`, "spec.payload.body", "may not be more than 20480"},
+	"a body of 20481 bytes, multi-byte":     {`spec: {payload: {body: x` + strings.Repeat("🔥", 5120) + `}}`, "spec.payload.body", "body must be at most 20480 bytes in UTF-8"},
 	"a digest is required":                  {`spec: {payloadDigest: null}`, "spec.payloadDigest", "Required value"},
 	"a digest is of SHA-256":                badDigest("sha512:" + strings.Repeat("0", 64)),
-	"a digest says its algorithm":           badDigest(strings.Repeat("0", 71)),
+	"a digest names its algorithm":          badDigest(strings.Repeat("0", 71)),
 	"a digest has lower-case digits":        badDigest("sha256:" + strings.Repeat("A", 64)),
 	"a digest is hexadecimal":               badDigest("sha256:" + strings.Repeat("g", 64)),
 	"a digest is not shorter":               badDigest("sha256:" + strings.Repeat("0", 63)),

@@ -27,51 +27,51 @@ var badSchedules = map[string]invalidCase{
 	"a schedule with seconds":          {`spec: {schedule: "0 0 9 * * 1"}`, "spec.schedule", fiveFields},
 	"a schedule in words":              {`spec: {schedule: monthly}`, "spec.schedule", fiveFields},
 	"a schedule with a time zone":      {`spec: {schedule: "CRON_TZ=Europe/Berlin 0 9 * * 1"}`, "spec.schedule", "schedule must have no time zone; set timeZone instead"},
-	"a schedule that says how often":   {`spec: {schedule: "@every 24h"}`, "spec.schedule", "schedule must say when, not how often"},
+	"a schedule with an interval":      {`spec: {schedule: "@every 24h"}`, "spec.schedule", "schedule must say when, not how often"},
 	"a schedule that is far too long":  {`spec: {schedule: "` + strings.Repeat("1,", 60) + `1 9 * * 1"}`, "spec.schedule", "may not be more than 128"},
-	"the time zone of the machine":     {`spec: {timeZone: Local}`, "spec.timeZone", zoneName},
+	"the Local time zone":              {`spec: {timeZone: Local}`, "spec.timeZone", zoneName},
 	"a time zone by its offset":        {`spec: {timeZone: "+02:00"}`, "spec.timeZone", zoneName},
-	"a time zone in a file":            {`spec: {timeZone: "../etc/localtime"}`, "spec.timeZone", zoneName},
-	"evidence that is kept for years":  {`spec: {keepFinished: 2y}`, "spec.keepFinished", keepPeriod},
-	"evidence that is not kept at all": {`spec: {keepFinished: 0m}`, "spec.keepFinished", keepPeriod},
-	"evidence that is kept forever":    {`spec: {keepFinished: 521w}`, "spec.keepFinished", keepPeriod},
+	"a time zone as a file path":       {`spec: {timeZone: "../etc/localtime"}`, "spec.timeZone", zoneName},
+	"keepFinished in years":            {`spec: {keepFinished: 2y}`, "spec.keepFinished", keepPeriod},
+	"keepFinished of zero":             {`spec: {keepFinished: 0m}`, "spec.keepFinished", keepPeriod},
+	"keepFinished above the maximum":   {`spec: {keepFinished: 521w}`, "spec.keepFinished", keepPeriod},
 	"an entry without a name":          {`spec: {each: [{assignee: ada}]}`, "spec.each[0].name", "Required value"},
 	"an entry with a person's name":    {`spec: {each: [{name: Ada L.}]}`, "spec.each[0].name", entryName},
 	"an entry with a long name":        {`spec: {each: [{name: ` + strings.Repeat("x", 41) + `}]}`, "spec.each[0].name", "may not be more than 40"},
 	"an entry twice":                   {`spec: {each: [{name: a}, {name: a}]}`, "spec.each[1]", "Duplicate value"},
 	"201 entries":                      {`spec: {each: ` + flowList(201, `{name: a%d}`) + `}`, "spec.each", "must have at most 200 items"},
 	"an entry's assignee in two lines": {`spec: {each: [{name: a, assignee: "ada\nbob"}]}`, "spec.each[0].assignee", "assignee " + noControls},
-	"an entry's assignee in no UTF-8":  {`spec: {each: [{name: a, assignee: "J\ufffdrgen"}]}`, "spec.each[0].assignee", "assignee " + utf8},
+	"an entry's assignee with U+FFFD":  {`spec: {each: [{name: a, assignee: "J\ufffdrgen"}]}`, "spec.each[0].assignee", "assignee " + utf8},
 	"no template":                      {`spec: {template: null}`, "spec", needsTitle},
-	"a template that says nothing":     {`spec: {template: {spec: null}}`, "spec", needsTitle},
+	"a template without a spec":        {`spec: {template: {spec: null}}`, "spec", needsTitle},
 	"a template without a title":       {`spec: {template: {spec: {title: null}}}`, "spec", needsTitle},
 	"a template with an empty title":   {`spec: {template: {spec: {title: ""}}}`, "spec", needsTitle},
 }
 
 var badSources = map[string]invalidCase{
-	"a name that is no label":               {`metadata: {name: ` + strings.Repeat("x", 64) + `}`, "metadata.name", "metadata.name must have at most 63 characters"},
-	"no resource":                           {`spec: {resource: null}`, "spec.resource", "Required value"},
-	"an empty version":                      {`spec: {resource: {version: ""}}`, "spec.resource.version", "at least 1"},
-	"a kind in place of the plural":         {`spec: {resource: {resource: Certificate}}`, "spec.resource.resource", pluralName},
-	"a plural with its group":               {`spec: {resource: {resource: certificates.cert-manager.io}}`, "spec.resource.resource", pluralName},
-	"items of items":                        {`spec: {resource: {group: workitem.dev, version: v1alpha1, resource: workitems}}`, "spec.resource", "group must not be workitem.dev"},
-	"no date":                               {`spec: {dueTimeExpression: null}`, "spec.dueTimeExpression", "Required value"},
-	"an empty expression":                   {`spec: {dueTimeExpression: ""}`, "spec.dueTimeExpression", "at least 1 char"},
-	"an expression of 4097 letters":         {`spec: {titleExpression: ` + strings.Repeat("x", 4097) + `}`, "spec.titleExpression", "may not be more than 4096"},
-	"a time of day without minutes":         {`spec: {dueAt: "9"}`, "spec.dueAt", "at least 5 chars"},
-	"a time of day after the last":          {`spec: {dueAt: "24:00"}`, "spec.dueAt", timeOfDay},
-	"a time of day in the afternoon":        {`spec: {dueAt: "09 pm"}`, "spec.dueAt", timeOfDay},
-	"the time zone of the machine":          {`spec: {timeZone: Local}`, "spec.timeZone", zoneName},
-	"a namespace that cannot be":            {`spec: {itemNamespace: Platform}`, "spec.itemNamespace", "itemNamespace must be the name of a namespace"},
-	"no item at all":                        {`spec: {limitPerNamespace: 0}`, "spec.limitPerNamespace", "greater than or equal to 1"},
-	"more items than a namespace can bear":  {`spec: {limitPerNamespace: 10001}`, "spec.limitPerNamespace", "less than or equal to 10000"},
-	"labels without matchLabels":            {`spec: {selector: {app: web}}`, "spec.selector.app", "unknown field"},
-	"a selector with an operator in code":   {`spec: {selector: {matchExpressions: [{key: app, operator: "=="}]}}`, "spec.selector.matchExpressions[0].operator", `supported values: "In", "NotIn", "Exists", "DoesNotExist"`},
-	"a selector of more labels than useful": {`spec: {namespaceSelector: {matchExpressions: ` + flowList(33, `{key: a%d, operator: Exists}`) + `}}`, "spec.namespaceSelector.matchExpressions", "must have at most 32 items"},
-	"a selector of more values than useful": {`spec: {namespaceSelector: {matchExpressions: [{key: a, operator: NotIn, values: ` + flowList(257, `a%d`) + `}]}}`, "spec.namespaceSelector.matchExpressions[0].values", "must have at most 256 items"},
+	"a name too long for a label":          {`metadata: {name: ` + strings.Repeat("x", 64) + `}`, "metadata.name", "metadata.name must have at most 63 characters"},
+	"no resource":                          {`spec: {resource: null}`, "spec.resource", "Required value"},
+	"an empty version":                     {`spec: {resource: {version: ""}}`, "spec.resource.version", "at least 1"},
+	"a kind in place of the plural":        {`spec: {resource: {resource: Certificate}}`, "spec.resource.resource", pluralName},
+	"a plural with its group":              {`spec: {resource: {resource: certificates.cert-manager.io}}`, "spec.resource.resource", pluralName},
+	"WorkItems as the resource":            {`spec: {resource: {group: workitem.dev, version: v1alpha1, resource: workitems}}`, "spec.resource", "group must not be workitem.dev"},
+	"no date":                              {`spec: {dueTimeExpression: null}`, "spec.dueTimeExpression", "Required value"},
+	"an empty expression":                  {`spec: {dueTimeExpression: ""}`, "spec.dueTimeExpression", "at least 1 char"},
+	"an expression of 4097 chars":          {`spec: {titleExpression: ` + strings.Repeat("x", 4097) + `}`, "spec.titleExpression", "may not be more than 4096"},
+	"a time of day without minutes":        {`spec: {dueAt: "9"}`, "spec.dueAt", "at least 5 chars"},
+	"a time of day of 24:00":               {`spec: {dueAt: "24:00"}`, "spec.dueAt", timeOfDay},
+	"a time of day with pm":                {`spec: {dueAt: "09 pm"}`, "spec.dueAt", timeOfDay},
+	"the Local time zone":                  {`spec: {timeZone: Local}`, "spec.timeZone", zoneName},
+	"an invalid namespace name":            {`spec: {itemNamespace: Platform}`, "spec.itemNamespace", "itemNamespace must be the name of a namespace"},
+	"a limit of 0":                         {`spec: {limitPerNamespace: 0}`, "spec.limitPerNamespace", "greater than or equal to 1"},
+	"a limit above the maximum":            {`spec: {limitPerNamespace: 10001}`, "spec.limitPerNamespace", "less than or equal to 10000"},
+	"labels without matchLabels":           {`spec: {selector: {app: web}}`, "spec.selector.app", "unknown field"},
+	"a selector with an unknown operator":  {`spec: {selector: {matchExpressions: [{key: app, operator: "=="}]}}`, "spec.selector.matchExpressions[0].operator", `supported values: "In", "NotIn", "Exists", "DoesNotExist"`},
+	"a selector with too many expressions": {`spec: {namespaceSelector: {matchExpressions: ` + flowList(33, `{key: a%d, operator: Exists}`) + `}}`, "spec.namespaceSelector.matchExpressions", "must have at most 32 items"},
+	"a selector with too many values":      {`spec: {namespaceSelector: {matchExpressions: [{key: a, operator: NotIn, values: ` + flowList(257, `a%d`) + `}]}}`, "spec.namespaceSelector.matchExpressions[0].values", "must have at most 256 items"},
 }
 
-// badTemplates are refused in schedules and in sources.
+// badTemplates are rejected in both schedules and sources.
 var badTemplates = map[string]invalidCase{
 	"a label with a space":                 {`spec: {template: {metadata: {labels: {audit: all backups}}}}`, "spec.template.metadata.labels", labelText},
 	"a label that ends with a dot":         {`spec: {template: {metadata: {labels: {audit: "backups."}}}}`, "spec.template.metadata.labels", labelText},
@@ -79,29 +79,29 @@ var badTemplates = map[string]invalidCase{
 	"an annotation that is too long":       {`spec: {template: {metadata: {annotations: {audit: ` + strings.Repeat("x", 4097) + `}}}}`, "spec.template.metadata.annotations", "may not be more than 4096"},
 	"a due time":                           badTemplate(`dueTime: "2026-12-01T09:00:00Z"`, "dueTime", "unknown field"),
 	"a title with an escape":               badTemplate(`title: "\u001b[31mred"`, "title", "title must not contain control characters other than tab"),
-	"a title in no UTF-8":                  badTemplate(`title: "caf\ufffd"`, "title", "title "+utf8),
-	"a description with a bell":            badTemplate(`description: "a\u0007b"`, "description", "description must not contain control characters other than tab"),
-	"a description in no UTF-8":            badTemplate(`description: "caf\ufffd"`, "description", "description "+utf8),
+	"a title with U+FFFD":                  badTemplate(`title: "caf\ufffd"`, "title", "title "+utf8),
+	"a description with BEL":               badTemplate(`description: "a\u0007b"`, "description", "description must not contain control characters other than tab"),
+	"a description with U+FFFD":            badTemplate(`description: "caf\ufffd"`, "description", "description "+utf8),
 	"an assignee in two lines":             badTemplate(`assignee: "ada\nbob"`, "assignee", "assignee "+noControls),
-	"an assignee in no UTF-8":              badTemplate(`assignee: "J\ufffdrgen"`, "assignee", "assignee "+utf8),
+	"an assignee with U+FFFD":              badTemplate(`assignee: "J\ufffdrgen"`, "assignee", "assignee "+utf8),
 	"a priority that does not exist":       badTemplate(`priority: Urgent`, "priority", `supported values: "Low", "Normal", "High", "Critical"`),
 	"a link to a file":                     badTemplate(`links: [{url: "file:///runbook"}]`, "links[0].url", "url must be an http or https URL"),
 	"a link's title in two lines":          badTemplate(`links: [{url: "https://wiki.example.com/", title: "a\nb"}]`, "links[0].title", "title must not contain control characters; remove them"),
-	"a link's title in no UTF-8":           badTemplate(`links: [{url: "https://wiki.example.com/", title: "caf\ufffd"}]`, "links[0].title", "title "+utf8),
+	"a link's title with U+FFFD":           badTemplate(`links: [{url: "https://wiki.example.com/", title: "caf\ufffd"}]`, "links[0].title", "title "+utf8),
 	"a provider with a dot":                badTemplate(`notify: [{providerName: ops.webhook}]`, "notify[0].providerName", "providerName "+dnsLabel),
-	"a reminder after years":               badTemplate(`reminders: [{before: 1y}]`, "reminders[0].before", "before must be a period such as 30d"),
+	"a reminder in years":                  badTemplate(`reminders: [{before: 1y}]`, "reminders[0].before", "before must be a period such as 30d"),
 	"two reminders at the same time":       badTemplate(`reminders: [{before: 1d}, {before: 24h}]`, "reminders", "each reminder must have another length of time before dueTime"),
-	"a repetition each minute":             badTemplate(`repeatEvery: 1m`, "repeatEvery", "repeatEvery must be a period such as 1d, 4h or 30m, between 5m and 520w"),
-	"an escalation after some time":        badTemplate(`escalations: [{after: later, notify: [{providerName: a}]}]`, "escalations[0].after", "after must be a duration such as 2h"),
+	"a repeatEvery of 1m":                  badTemplate(`repeatEvery: 1m`, "repeatEvery", "repeatEvery must be a period such as 1d, 4h or 30m, between 5m and 520w"),
+	"an escalation with a junk duration":   badTemplate(`escalations: [{after: later, notify: [{providerName: a}]}]`, "escalations[0].after", "after must be a duration such as 2h"),
 	"escalations that are not in order":    badTemplate(`escalations: [{after: 2h, notify: [{providerName: a}]}, {after: 1h, notify: [{providerName: a}]}]`, "escalations", "escalations must be in increasing order of after"),
-	"an escalation to a provider in words": badTemplate(`escalations: [{after: 2h, notify: [{providerName: the boss}]}]`, "escalations[0].notify[0].providerName", dnsLabel),
+	"an escalation to an invalid provider": badTemplate(`escalations: [{after: 2h, notify: [{providerName: the boss}]}]`, "escalations[0].notify[0].providerName", dnsLabel),
 }
 
 func badTemplate(fields, field, wantMessage string) invalidCase {
 	return invalidCase{`spec: {template: {spec: {` + fields + `}}}`, "spec.template.spec." + field, wantMessage}
 }
 
-// everyField is a template that says all that it can.
+// fullTemplate is a template that sets every field.
 const fullTemplate = `template: {metadata: {labels: {audit: backups, empty: ""}, annotations: {example.com/why: "all of it: a\nb"}}, spec: {
 	title: Restore a backup, description: "a\nb", assignee: ada, priority: High, links: [{title: How, url: "https://wiki.example.com/"}],
 	notify: [{providerName: ops}], reminders: [{before: 2w}, {before: 1d}], repeatEvery: 1d,
@@ -127,13 +127,13 @@ func TestSchedulesAndSourcesAreAccepted(t *testing.T) {
 	}
 }
 
-// A schedule whose items are refused for almost everybody must still get its status.
+// The status of a schedule must be writable even if almost all of its items are rejected.
 func TestLargestScheduleStatusIsAccepted(t *testing.T) {
 	response, name := workSchedule.mustCreate(t, encode(t, workSchedule.withPatch(t, "")))
 	missing := flowList(200, strings.Repeat("x", 37)+"%03d")
 	status := strings.Repeat(`{dueTime: "2026-12-01T09:00:00Z", missing: `+missing+`}, `, 100)
 	body := encode(t, mergePatch(decode(t, response), parse(t, "status: {startedDueTimes: ["+status+"]}")))
 	if _, err := workSchedule.update(t, body, nil, name, "status"); err != nil {
-		t.Errorf("%d bytes were refused: %v", len(body), err)
+		t.Errorf("%d bytes were rejected: %v", len(body), err)
 	}
 }

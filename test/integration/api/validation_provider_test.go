@@ -9,15 +9,15 @@ import (
 )
 
 var badProviders = map[string]invalidCase{
-	"a spec must be there":                 {`spec: null`, "spec", "Required value"},
+	"a spec is required":                   {`spec: null`, "spec", "Required value"},
 	"a name has no dots":                   {`metadata: {name: ops.webhook}`, "metadata.name", "must be a DNS label of at most 63 characters, without dots"},
-	"a name has at most 63 letters":        {`metadata: {name: ` + strings.Repeat("x", 64) + `}`, "metadata.name", "must be a DNS label of at most 63 characters, without dots"},
+	"a name has at most 63 chars":          {`metadata: {name: ` + strings.Repeat("x", 64) + `}`, "metadata.name", "must be a DNS label of at most 63 characters, without dots"},
 	"a name is lower-case":                 {`metadata: {name: Ops}`, "metadata.name", "lower case"},
 	"a type is required":                   {`spec: {type: null}`, "spec.type", "Required value"},
-	"a type is one that exists":            {`spec: {type: Pigeon}`, "spec.type", `supported values: "Webhook"`},
+	"a type is a known value":              {`spec: {type: Pigeon}`, "spec.type", `supported values: "Webhook"`},
 	"a type is spelled with a capital":     {`spec: {type: webhook}`, "spec.type", `supported values: "Webhook"`},
-	"the member of the type must be there": {`spec: {webhook: null}`, "webhook", "must be set when type is Webhook: give webhook.url or webhook.urlFrom"},
-	"a member of no type is unknown":       {`spec: {pigeon: {to: [ops]}}`, "spec.pigeon", "unknown field"},
+	"the member of the type is required":   {`spec: {webhook: null}`, "webhook", "must be set when type is Webhook: give webhook.url or webhook.urlFrom"},
+	"an unknown union member":              {`spec: {pigeon: {to: [ops]}}`, "spec.pigeon", "unknown field"},
 	"a mode is Keyed or None":              {`spec: {idempotency: {mode: Maybe}}`, "spec.idempotency.mode", `supported values: "Keyed", "None"`},
 	"a mode is not a boolean":              {`spec: {idempotency: {mode: true}}`, "spec.idempotency.mode", "must be of type string"},
 	"a dialect is IETF or Raw":             {`spec: {idempotency: {dialect: Latin}}`, "spec.idempotency.dialect", `supported values: "IETF", "Raw"`},
@@ -31,7 +31,7 @@ var badProviders = map[string]invalidCase{
 	"maxInFlight fits in 64 bits":          {`spec: {maxInFlight: 18446744073709551617}`, "spec.maxInFlight", "less than or equal to 1000"},
 	"maxInFlight is whole":                 {`spec: {maxInFlight: 1.5}`, "spec.maxInFlight", "must be of type int"},
 	"maxInFlight is a number":              {`spec: {maxInFlight: "16"}`, "spec.maxInFlight", "must be of type integer"},
-	"suspend is a boolean, not a word":     {`spec: {suspend: "yes"}`, "spec.suspend", "must be of type boolean"},
+	"suspend is a boolean, not a string":   {`spec: {suspend: "yes"}`, "spec.suspend", "must be of type boolean"},
 	"suspend is a boolean, not a number":   {`spec: {suspend: 1}`, "spec.suspend", "must be of type boolean"},
 	"retry is an object":                   {`spec: {retry: 3}`, "spec.retry", "must be of type object"},
 	"an unknown field of retry":            {`spec: {retry: {attempts: 3}}`, "spec.retry.attempts", "unknown field"},
@@ -42,7 +42,7 @@ var badProviders = map[string]invalidCase{
 }
 
 var badSharing = map[string]invalidCase{
-	"shared with whom":              {`spec: {sharedWith: {}}`, "spec.sharedWith.namespaceSelector", "Required value"},
+	"shared without a selector":     {`spec: {sharedWith: {}}`, "spec.sharedWith.namespaceSelector", "Required value"},
 	"shared by an empty selector":   {`spec: {sharedWith: {namespaceSelector: {}}}`, "spec.sharedWith.namespaceSelector", emptySelectorMessage},
 	"shared by no labels":           {`spec: {sharedWith: {namespaceSelector: {matchLabels: {}}}}`, "spec.sharedWith.namespaceSelector", emptySelectorMessage},
 	"shared by no expressions":      {`spec: {sharedWith: {namespaceSelector: {matchLabels: {}, matchExpressions: []}}}`, "spec.sharedWith.namespaceSelector", emptySelectorMessage},
@@ -51,11 +51,11 @@ var badSharing = map[string]invalidCase{
 	"shared with a list of names":   {`spec: {sharedWith: {namespaces: [team-a]}}`, "spec.sharedWith.namespaces", "unknown field"},
 }
 
-// everyNamespace is what an empty selector is answered with.
+// emptySelectorMessage is the remedy in the error for an empty selector.
 const emptySelectorMessage = "write matchExpressions: [{key: kubernetes.io/metadata.name, operator: Exists}]"
 
 var badDurations = map[string]invalidCase{
-	"a timeout of nothing":             {`spec: {timeout: 0s}`, "spec.timeout", "must be a duration such as 10s, between 100ms and 1h"},
+	"a timeout of zero":                {`spec: {timeout: 0s}`, "spec.timeout", "must be a duration such as 10s, between 100ms and 1h"},
 	"a negative timeout":               {`spec: {timeout: -1s}`, "spec.timeout", "must be a duration such as 10s, between 100ms and 1h"},
 	"a timeout just too short":         {`spec: {timeout: 99.999999ms}`, "spec.timeout", "between 100ms and 1h"},
 	"a timeout just too long":          {`spec: {timeout: 1h0.001s}`, "spec.timeout", "between 100ms and 1h"},
@@ -75,22 +75,22 @@ var badDurations = map[string]invalidCase{
 	"a timeout in other digits":        {`spec: {timeout: "١٠s"}`, "spec.timeout", "must be a duration such as 10s"},
 	"a timeout that overflows":         {`spec: {timeout: 99999999999h}`, "spec.timeout", "must be a duration such as 10s"},
 	"a timeout that just fits an int":  {`spec: {timeout: 9223372036s}`, "spec.timeout", "between 100ms and 1h"},
-	"a timeout of 33 letters":          {`spec: {timeout: ` + strings.Repeat("0", 31) + `1s}`, "spec.timeout", "may not be more than 32"},
+	"a timeout of 33 chars":            {`spec: {timeout: ` + strings.Repeat("0", 31) + `1s}`, "spec.timeout", "may not be more than 32"},
 	"a lease of 3s":                    {`spec: {leaseDuration: 3s}`, "spec.leaseDuration", "must be a duration such as 60s, between 5s and 1h"},
 	"a lease of 2h":                    {`spec: {leaseDuration: 2h}`, "spec.leaseDuration", "must be a duration such as 60s, between 5s and 1h"},
 	"a lease that is junk":             {`spec: {leaseDuration: long}`, "spec.leaseDuration", "must be a duration such as 60s, between 5s and 1h"},
-	"a window of nothing":              {`spec: {idempotency: {window: 0s}}`, "spec.idempotency.window", "must be a duration such as 24h, between 1s and 87600h"},
+	"a window of zero":                 {`spec: {idempotency: {window: 0s}}`, "spec.idempotency.window", "must be a duration such as 24h, between 1s and 87600h"},
 	"a window of days":                 {`spec: {idempotency: {window: 7d}}`, "spec.idempotency.window", "must be a duration such as 24h, between 1s and 87600h"},
 	"a window of eleven years":         {`spec: {idempotency: {window: 96360h}}`, "spec.idempotency.window", "between 1s and 87600h"},
 	"a ttl of 9m":                      {`spec: {ttlAfterFinished: 9m}`, "spec.ttlAfterFinished", "must be a duration such as 168h, between 10m and 87600h"},
-	"a ttl of a week in words":         {`spec: {ttlAfterFinished: 1w}`, "spec.ttlAfterFinished", "must be a duration such as 168h, between 10m and 87600h"},
+	"a ttl in weeks":                   {`spec: {ttlAfterFinished: 1w}`, "spec.ttlAfterFinished", "must be a duration such as 168h, between 10m and 87600h"},
 	"a ttl of eleven years":            {`spec: {ttlAfterFinished: 96360h}`, "spec.ttlAfterFinished", "between 10m and 87600h"},
-	"a retry deadline of nothing":      {`spec: {retry: {deadline: 0s}}`, "spec.retry.deadline", "must be a duration such as 24h, between 1s and 87600h"},
+	"a retry deadline of zero":         {`spec: {retry: {deadline: 0s}}`, "spec.retry.deadline", "must be a duration such as 24h, between 1s and 87600h"},
 	"a retry deadline of a day":        {`spec: {retry: {deadline: 1d}}`, "spec.retry.deadline", "must be a duration such as 24h, between 1s and 87600h"},
 	"a retry deadline of eleven years": {`spec: {retry: {deadline: 96360h}}`, "spec.retry.deadline", "between 1s and 87600h"},
-	"an initial backoff of nothing":    {`spec: {retry: {initialBackoff: 0s}}`, "spec.retry.initialBackoff", "must be a duration such as 1s, between 100ms and 87600h"},
+	"an initial backoff of zero":       {`spec: {retry: {initialBackoff: 0s}}`, "spec.retry.initialBackoff", "must be a duration such as 1s, between 100ms and 87600h"},
 	"an initial backoff that is junk":  {`spec: {retry: {initialBackoff: short}}`, "spec.retry.initialBackoff", "must be a duration such as 1s, between 100ms and 87600h"},
-	"a maximum backoff of nothing":     {`spec: {retry: {maxBackoff: 0s}}`, "spec.retry.maxBackoff", "must be a duration such as 10m, between 100ms and 87600h"},
+	"a maximum backoff of zero":        {`spec: {retry: {maxBackoff: 0s}}`, "spec.retry.maxBackoff", "must be a duration such as 10m, between 100ms and 87600h"},
 	"a maximum backoff without a unit": {`spec: {retry: {maxBackoff: "600"}}`, "spec.retry.maxBackoff", "must be a duration such as 10m, between 100ms and 87600h"},
 }
 
@@ -133,7 +133,7 @@ var badWebhooks = map[string]invalidCase{
 	"a url with an empty user":           badURL("https://@hooks.example.com/x", urlSecret),
 	"a url with a fragment":              badURL("https://hooks.example.com/x#a", urlSecret),
 	"a url with an empty fragment":       badURL("https://hooks.example.com/x#", urlSecret),
-	"a url of 2049 letters":              {`spec: {webhook: {url: "https://hooks.example.com/` + strings.Repeat("x", 2023) + `"}}`, "spec.webhook.url", "may not be more than 2048"},
+	"a url of 2049 chars":                {`spec: {webhook: {url: "https://hooks.example.com/` + strings.Repeat("x", 2023) + `"}}`, "spec.webhook.url", "may not be more than 2048"},
 	"a urlFrom without a reference":      {`spec: {webhook: {url: null, urlFrom: {}}}`, "urlFrom.secretKeyRef", "Required value"},
 	"a Secret reference without a key":   {`spec: {webhook: {url: null, urlFrom: {secretKeyRef: {name: s}}}}`, "urlFrom.secretKeyRef.key", "Required value"},
 	"a Secret reference without a name":  {`spec: {webhook: {signingSecretRef: {key: k}}}`, "signingSecretRef.name", "Required value"},
@@ -149,19 +149,19 @@ var badWebhooks = map[string]invalidCase{
 	"a Secret's key with a slash":        {`spec: {webhook: {signingSecretRef: {name: s, key: a/b}}}`, "signingSecretRef.key", secretKey},
 	"a Secret's key with a space":        {`spec: {webhook: {signingSecretRef: {name: s, key: "a b"}}}`, "signingSecretRef.key", secretKey},
 	"tls without a CA":                   {`spec: {webhook: {tls: {}}}`, "tls.caSecretRef", "tls must have caSecretRef"},
-	"tls that would skip the check":      {`spec: {webhook: {tls: {insecureSkipVerify: true, caSecretRef: {name: s, key: k}}}}`, "tls.insecureSkipVerify", "unknown field"},
+	"tls with insecureSkipVerify":        {`spec: {webhook: {tls: {insecureSkipVerify: true, caSecretRef: {name: s, key: k}}}}`, "tls.insecureSkipVerify", "unknown field"},
 	"a CA without a key":                 {`spec: {webhook: {tls: {caSecretRef: {name: s}}}}`, "tls.caSecretRef.key", "Required value"},
 	"a CA of a Secret with a bad name":   {`spec: {webhook: {tls: {caSecretRef: {name: -s, key: k}}}}`, "tls.caSecretRef.name", secretName},
 	"a client certificate without a key": {`spec: {webhook: {tls: {clientCertSecretRef: {name: s}}}}`, "tls.clientCertSecretRef.key", "Required value"},
-	"a format of ours that there is not": {`spec: {webhook: {format: XML}}`, "spec.webhook.format", `supported values: "CloudEvents", "JSON"`},
+	"an unknown format":                  {`spec: {webhook: {format: XML}}`, "spec.webhook.format", `supported values: "CloudEvents", "JSON"`},
 	"an expression without its format":   {`spec: {webhook: {body: event}}`, "spec.webhook", "body must be set together with format: Expression, and only then"},
 	"an expression with another format":  {`spec: {webhook: {format: JSON, body: event}}`, "spec.webhook", "body must be set together with format: Expression, and only then"},
 	"the format without an expression":   {`spec: {webhook: {format: Expression}}`, "spec.webhook", "body must be set together with format: Expression, and only then"},
-	"an expression of 4097 letters":      {`spec: {webhook: {format: Expression, body: ` + strings.Repeat("x", 4097) + `}}`, "spec.webhook.body", "may not be more than 4096"},
-	"words of 4097 letters":              {`spec: {text: ` + strings.Repeat("x", 4097) + `}`, "spec.text", "may not be more than 4096"},
-	"links for whoever it is":            {`spec: {webhook: {answerURL: https://workitems.example.com}}`, "spec.webhook.answerURL", `supported values: "Include", "Omit"`},
-	"a proxy of the provider's own":      {`spec: {webhook: {proxy: "http://proxy.example.com"}}`, "spec.webhook.proxy", `supported values: "Cluster", "None"`},
-	"a signing secret written out plain": {`spec: {webhook: {signingSecret: whsec_x}}`, "spec.webhook.signingSecret", "unknown field"},
+	"an expression of 4097 chars":        {`spec: {webhook: {format: Expression, body: ` + strings.Repeat("x", 4097) + `}}`, "spec.webhook.body", "may not be more than 4096"},
+	"a text of 4097 chars":               {`spec: {text: ` + strings.Repeat("x", 4097) + `}`, "spec.text", "may not be more than 4096"},
+	"a URL as answerURL":                 {`spec: {webhook: {answerURL: https://workitems.example.com}}`, "spec.webhook.answerURL", `supported values: "Include", "Omit"`},
+	"a URL as proxy":                     {`spec: {webhook: {proxy: "http://proxy.example.com"}}`, "spec.webhook.proxy", `supported values: "Cluster", "None"`},
+	"an inline signing secret":           {`spec: {webhook: {signingSecret: whsec_x}}`, "spec.webhook.signingSecret", "unknown field"},
 }
 
 func badURL(url, wantMessage string) invalidCase {
@@ -182,9 +182,9 @@ var badHeaders = map[string]invalidCase{
 	"a header's name with a colon":    badHeader(`{name: "X-Team:", value: x}`, "headers[0].name", headerName),
 	"a header's name with a new line": badHeader(`{name: "X-Team\n", value: x}`, "headers[0].name", headerName),
 	"a header's name with an umlaut":  badHeader(`{name: Täm, value: x}`, "headers[0].name", headerName),
-	"a header's name of 129 letters":  badHeader(`{name: `+strings.Repeat("x", 129)+`, value: x}`, "headers[0].name", "may not be more than 128"),
+	"a header's name of 129 chars":    badHeader(`{name: `+strings.Repeat("x", 129)+`, value: x}`, "headers[0].name", "may not be more than 128"),
 	"Idempotency-Key":                 badHeader(`{name: Idempotency-Key, value: x}`, "headers[0].name", headerReserved),
-	"idempotency-key in small":        badHeader(`{name: idempotency-key, value: x}`, "headers[0].name", headerReserved),
+	"idempotency-key in lower case":   badHeader(`{name: idempotency-key, value: x}`, "headers[0].name", headerReserved),
 	"webhook-id":                      badHeader(`{name: webhook-id, value: x}`, "headers[0].name", headerReserved),
 	"Webhook-Signature":               badHeader(`{name: Webhook-Signature, value: x}`, "headers[0].name", headerReserved),
 	"CONTENT-TYPE":                    badHeader(`{name: CONTENT-TYPE, value: x}`, "headers[0].name", headerReserved),
@@ -199,7 +199,7 @@ var badHeaders = map[string]invalidCase{
 	"a value with a carriage return":  badHeader(`{name: X-Team, value: "a\r"}`, "headers[0].value", headerValue),
 	"a value with DEL":                badHeader(`{name: X-Team, value: "a\u007f"}`, "headers[0].value", headerValue),
 	"a value with an umlaut":          badHeader(`{name: X-Team, value: ä}`, "headers[0].value", headerValue),
-	"a value of 4097 letters":         badHeader(`{name: X-Team, value: `+strings.Repeat("x", 4097)+`}`, "headers[0].value", "may not be more than 4096"),
+	"a value of 4097 chars":           badHeader(`{name: X-Team, value: `+strings.Repeat("x", 4097)+`}`, "headers[0].value", "may not be more than 4096"),
 	"a value that is a number":        badHeader(`{name: X-Team, value: 7}`, "headers[0].value", "must be of type string"),
 	"valueFrom without a reference":   badHeader(`{name: X-Team, valueFrom: {}}`, "headers[0].valueFrom.secretKeyRef", "Required value"),
 	"valueFrom without a key":         badHeader(`{name: X-Team, valueFrom: {secretKeyRef: {name: s}}}`, "headers[0].valueFrom.secretKeyRef.key", "Required value"),
@@ -207,7 +207,7 @@ var badHeaders = map[string]invalidCase{
 	"the same header twice":           badHeader(`{name: X-Team, value: a}, {name: X-Team, value: b}`, "headers[1]", "Duplicate value"),
 	"the same header in another case": badHeader(`{name: X-Team, value: a}, {name: x-team, value: b}`, "spec.webhook.headers", "headers must not repeat a name, whatever its case"),
 	"33 headers":                      {`spec: {webhook: {headers: ` + flowList(33, `{name: X-%d, value: x}`) + `}}`, "spec.webhook.headers", "must have at most 32 items"},
-	"headers as a line":               {`spec: {webhook: {headers: "X-Team: sre"}}`, "spec.webhook.headers", "must be of type array"},
+	"headers as a string":             {`spec: {webhook: {headers: "X-Team: sre"}}`, "spec.webhook.headers", "must be of type array"},
 }
 
 func badHeader(header, field, wantMessage string) invalidCase {

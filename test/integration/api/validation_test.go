@@ -12,13 +12,13 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 )
 
-// refusal is a manifest that must be refused, with words that help.
+// invalidCase is a manifest that must be rejected with an actionable message.
 type invalidCase struct {
-	// patch departs from the good manifest of the kind.
+	// patch is applied to the valid manifest of the kind.
 	patch string
-	// field must be in the message.
+	// field must appear in the error.
 	field string
-	// says must be in the message too: what to write instead.
+	// wantMessage must also appear in the error. It describes the fix.
 	wantMessage string
 }
 
@@ -52,7 +52,7 @@ func TestInvalidManifestsAreRejected(t *testing.T) {
 		total += len(group.cases)
 		t.Run(group.kind.plural, func(t *testing.T) {
 			if _, err := group.kind.create(t, encode(t, group.kind.withPatch(t, "")), dryRun); err != nil {
-				t.Fatalf("the manifest from which the bad ones depart was refused: %v", err)
+				t.Fatalf("the valid base manifest was rejected: %v", err)
 			}
 			for name, tt := range group.cases {
 				t.Run(name, func(t *testing.T) {
@@ -61,7 +61,7 @@ func TestInvalidManifestsAreRejected(t *testing.T) {
 			}
 		})
 	}
-	t.Logf("%d bad manifests", total)
+	t.Logf("%d invalid manifests", total)
 }
 
 func TestChannelsAreAccepted(t *testing.T) {
@@ -72,16 +72,16 @@ func TestChannelsAreAccepted(t *testing.T) {
 	}
 }
 
-// TestEveryValidationRuleHasAnInvalidManifest wants a bad manifest for each rule, so that a rule
-// that goes missing is missed.
+// TestEveryValidationRuleHasAnInvalidManifest requires an invalid manifest for each rule, so that removing a rule
+// fails a test.
 func TestEveryValidationRuleHasAnInvalidManifest(t *testing.T) {
 	for plural, crd := range readCRDs(t) {
 		walkSchema(plural, crd.Spec.Versions[0].Schema.OpenAPIV3Schema, func(path string, schema *apiextensionsv1.JSONSchemaProps) {
 			for _, rule := range schema.XValidations {
-				// A create cannot break a rule about a change.
+				// A create request cannot violate a transition rule.
 				isTransitionRule := strings.Contains(rule.Rule, "oldSelf") && rule.OptionalOldSelf == nil
 				if !strings.HasPrefix(path, plural+".status") && !isTransitionRule && !hasInvalidCase(plural, rule.Message) {
-					t.Errorf("%s: no bad manifest breaks the rule that says %q", path, rule.Message)
+					t.Errorf("%s: no invalid manifest violates the rule with message %q", path, rule.Message)
 				}
 			}
 		})
@@ -103,7 +103,7 @@ func checkRejected(t *testing.T, k kind, want invalidCase) {
 	t.Helper()
 	response, err := k.create(t, encode(t, k.withPatch(t, want.patch)), dryRun)
 	if err == nil {
-		t.Fatalf("accepted, want it refused: %s", response)
+		t.Fatalf("accepted, want it rejected: %s", response)
 	}
 	if !apierrors.IsInvalid(err) && !apierrors.IsBadRequest(err) {
 		t.Errorf("got reason %q, want Invalid or BadRequest: %v", apierrors.ReasonForError(err), err)
@@ -117,7 +117,7 @@ func checkRejected(t *testing.T, k kind, want invalidCase) {
 	}
 }
 
-// list renders n items of a YAML flow list; each is a format for its index.
+// flowList renders a YAML flow sequence of n entries. item is a format string that receives the index.
 func flowList(n int, item string) string {
 	items := make([]string, n)
 	for i := range items {

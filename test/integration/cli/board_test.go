@@ -19,7 +19,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// board starts the board, keeps what it prints, and returns its address. An interrupt ends it with the test.
+// startBoard starts the board command, adds its output to the transcript and returns its URL. The command is
+// interrupted when the test ends.
 func (term *terminal) startBoard() string {
 	term.T.Helper()
 	const line = "kubectl workitem board"
@@ -33,11 +34,11 @@ func (term *terminal) startBoard() string {
 	if err := cmd.Start(); err != nil {
 		term.T.Fatal(err)
 	}
-	_ = writer.Close() // The command has it.
+	_ = writer.Close() // The child process has its own copy.
 	term.T.Cleanup(func() {
 		_ = output.Close()
 		if _ = cmd.Wait(); cmd.ProcessState.ExitCode() != 130 {
-			term.T.Errorf("an interrupt ends the board with %s, want the exit code 130", cmd.ProcessState)
+			term.T.Errorf("the interrupted board exited with %s, want exit code 130", cmd.ProcessState)
 		}
 	})
 	term.transcript.WriteString("$ " + line + "\n")
@@ -48,11 +49,11 @@ func (term *terminal) startBoard() string {
 			return address
 		}
 	}
-	term.T.Fatalf("the board has no address:\n%s", term.transcript.String())
+	term.T.Fatalf("the board printed no URL:\n%s", term.transcript.String())
 	return ""
 }
 
-// seen waits until a page has all of these texts.
+// awaitPage waits until a page contains all of the texts.
 func (term *terminal) awaitPage(address string, texts ...string) {
 	term.T.Helper()
 	term.Eventually("the page "+address, framework.Soon, func() error {
@@ -68,14 +69,15 @@ func (term *terminal) awaitPage(address string, texts ...string) {
 		for _, text := range texts {
 			if !strings.Contains(string(page), text) {
 				_, body, _ := strings.Cut(string(page), "<main")
-				return fmt.Errorf("it lacks %q: %s", text, body)
+				return fmt.Errorf("the page lacks %q: %s", text, body)
 			}
 		}
 		return nil
 	})
 }
 
-// The page follows an item whose first process died in its call: another one takes over, and calls again.
+// TestBoard follows an item whose first replica died during a delivery attempt. Another replica takes over and
+// retries.
 func TestBoard(t *testing.T) {
 	t.Parallel()
 	term := open(t)

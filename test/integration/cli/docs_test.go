@@ -31,7 +31,7 @@ const (
 func TestDocsCoverEveryCommandAndItsOutput(t *testing.T) {
 	t.Parallel()
 	if *write {
-		t.Skip("the page is about to be written")
+		t.Skip("-write regenerates the page")
 	}
 	_, page, err := readPage()
 	if err != nil {
@@ -42,7 +42,7 @@ func TestDocsCoverEveryCommandAndItsOutput(t *testing.T) {
 		t.Fatal(err)
 	}
 	if diff := cmp.Diff(page, want); diff != "" {
-		t.Errorf("docs/cli.md is not what the commands say; write it with -write (- page, + commands)\n%s", diff)
+		t.Errorf("docs/cli.md is outdated; regenerate it with -write (- page, + commands)\n%s", diff)
 	}
 }
 
@@ -67,12 +67,12 @@ func writePage() error {
 	return os.WriteFile(path, []byte(page), 0o644)
 }
 
-// renew writes the reference of all commands between the marks of the page.
+// regenerateReference replaces the command reference between the markers of the page.
 func regenerateReference(page string) (string, error) {
 	before, rest, hasBegin := strings.Cut(page, beginMark)
 	_, after, hasEnd := strings.Cut(rest, endMark)
 	if !hasBegin || !hasEnd {
-		return "", fmt.Errorf("the page has no lines %s and %s", beginMark, endMark)
+		return "", fmt.Errorf("the page lacks the markers %s and %s", beginMark, endMark)
 	}
 	var out bytes.Buffer
 	streams := genericiooptions.IOStreams{In: strings.NewReader(""), Out: io.Discard, ErrOut: io.Discard}
@@ -82,7 +82,7 @@ func regenerateReference(page string) (string, error) {
 	return before + beginMark + out.String() + endMark + after, nil
 }
 
-// reference writes a section for each command that does something.
+// writeReference writes a section for each leaf command.
 func writeReference(out *bytes.Buffer, cmd *cobra.Command) error {
 	for _, child := range cmd.Commands() {
 		if !child.IsAvailableCommand() || child.Name() == "help" || child.Name() == "completion" {
@@ -97,7 +97,7 @@ func writeReference(out *bytes.Buffer, cmd *cobra.Command) error {
 		path := strings.TrimPrefix(child.CommandPath(), "kubectl workitem ")
 		session, err := os.ReadFile(filepath.Join("testdata", strings.ReplaceAll(path, " ", "-")+".txt"))
 		if err != nil {
-			return fmt.Errorf("a test has to keep what %q shows: %w", path, err)
+			return fmt.Errorf("no test records the output of %q: %w", path, err)
 		}
 		fmt.Fprintf(out, "\n### %s\n\n%s\n\n```text\n%s\n", path, strings.TrimSpace(child.Long), child.UseLine())
 		if usages := ownFlags(child).FlagUsagesWrapped(118); usages != "" {
@@ -109,7 +109,7 @@ func writeReference(out *bytes.Buffer, cmd *cobra.Command) error {
 	return nil
 }
 
-// shared are the flags of several commands, which the page explains before them.
+// sharedFlags are used by several commands. The page documents them once, before the command reference.
 var sharedFlags = []string{
 	"all-namespaces", "cause", "for", "no-headers", "output", "phase", "provider", "selector", "timeout", "until", "watch", "yes",
 }
@@ -141,7 +141,7 @@ func TestDocsExplainTheSharedFlags(t *testing.T) {
 // prompt begins each command of a session.
 var prompt = regexp.MustCompile(`(?m)^\$ `)
 
-// successes leaves out of a session what failed.
+// dropFailedCommands removes the commands with a non-zero exit code from a session.
 func dropFailedCommands(session string) string {
 	var kept []string
 	for _, part := range prompt.Split(session, -1)[1:] {

@@ -16,10 +16,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// example finds a manifest in a page.
+// yamlBlock matches a manifest in a Markdown page.
 var yamlBlock = regexp.MustCompile("(?s)```yaml\n(.*?)```")
 
-// patch finds a command that changes an item without the plugin.
+// patchCommand matches a command that changes an item without the plugin.
 var patchCommand = regexp.MustCompile(`(?m)^kubectl patch .*$`)
 
 func readItemsPage(t *testing.T) string {
@@ -27,7 +27,7 @@ func readItemsPage(t *testing.T) string {
 	return readDocsPage(t, "items.md")
 }
 
-// manual is a page of the manual.
+// readDocsPage returns the content of a file in docs/.
 func readDocsPage(t *testing.T, name string) string {
 	t.Helper()
 	root, err := controlplane.ModuleRoot()
@@ -52,7 +52,7 @@ func TestManifestsInTheDocsWorkUnchanged(t *testing.T) {
 			t.Fatal(err)
 		}
 		if output, code := term.run("kubectl apply --validate=strict -f " + file); code != 0 || strings.Contains(output, "Warning") {
-			t.Errorf("kubectl refuses\n%s\n%s", m[1], output)
+			t.Errorf("kubectl rejects\n%s\n%s", m[1], output)
 		}
 	}
 	patches := patchCommand.FindAllString(page, -1)

@@ -30,7 +30,7 @@ func TestList(t *testing.T) {
 	})
 	term.AwaitReported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
 	for _, name := range []string{"rotate-database-password", "upgrade-cluster"} {
-		term.EventuallyItem(name, "it was looked at", framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Status.Phase != "" })
+		term.EventuallyItem(name, "reconciled", framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Status.Phase != "" })
 	}
 
 	term.shows("kubectl workitem list")

@@ -1,9 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package cli proves the kubectl plugin as people use it: a binary that kubectl finds in
-// PATH, and a real API server. What a terminal shows is kept in testdata, and in
-// docs/cli.md; with -write it is written anew.
+// Package cli tests the kubectl plugin as users run it: as a binary that kubectl finds in PATH, against a real API
+// server. The output is compared with golden files in testdata and with docs/cli.md; -write regenerates both.
 package cli
 
 import (
@@ -20,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
-var write = flag.Bool("write", false, "write what terminals show into testdata and docs/cli.md instead of comparing it")
+var write = flag.Bool("write", false, "regenerate testdata and docs/cli.md instead of comparing them")
 
 func TestMain(m *testing.M) {
 	code := framework.Main(m)
@@ -34,10 +33,10 @@ func TestMain(m *testing.M) {
 	os.Exit(code) //nolint:forbidigo // TestMain is the main of the test binary.
 }
 
-// home is the home directory of whoever types; its directory bin is in PATH.
+// home is the test user's home directory. Its bin directory is in PATH.
 var home string
 
-// install puts kubectl and the plugin where a user has them.
+// install installs kubectl and the plugin in home.
 var install = sync.OnceValue(func() error {
 	root, err := controlplane.ModuleRoot()
 	if err != nil {

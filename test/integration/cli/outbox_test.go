@@ -15,11 +15,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// refusing refuses the first call of each notification for good, and accepts a replay.
+// rejectOnce permanently rejects the first attempt of each notification, and accepts a replay.
 var rejectOnce = deliverytest.Sequence(deliverytest.Response{Status: 400, Body: "channel is archived"}, deliverytest.Response{})
 
-// stuck puts an item into the namespace whose only notification was refused, and returns
-// the name of that.
+// createDeadLetter creates an item whose only notification is dead-lettered, and returns the name of the outbox.
 func createDeadLetter(term *terminal) string {
 	term.T.Helper()
 	term.Provider("ops-webhook", rejectOnce, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
@@ -87,7 +86,7 @@ func TestProviderTest(t *testing.T) {
 	term.shows("kubectl workitem provider test ops-webhook --allow-provider-cidr 127.0.0.1/32")
 	term.keep("provider-test")
 	if n := len(provider.Calls()); n != 1 {
-		t.Errorf("the provider was called %d times, want once", n)
+		t.Errorf("the provider received %d requests, want 1", n)
 	}
 }
 
@@ -111,7 +110,7 @@ func TestProviderCreate(t *testing.T) {
 			term.keep("provider-create-" + service)
 			again := "kubectl workitem provider create " + service + " other" + flags + " --dry-run=server < credential && kubectl get np other"
 			if output, code := term.run(again); code != 1 || !strings.Contains(output, "other created (server dry run)") {
-				t.Errorf("a dry run shows (exit code %d):\n%s", code, output)
+				t.Errorf("unexpected dry run output (exit code %d):\n%s", code, output)
 			}
 		})
 	}

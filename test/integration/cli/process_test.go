@@ -30,7 +30,7 @@ func TestProcess(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	// A replica that led would be faster than anybody who types.
+	// A leader would process the item before the command does.
 	m := term.StartTriggerOnlyManager(framework.TriggerCertificate(term.dir))
 	term.Provider("ops-webhook", nil)
 	term.Item("renew-ingress-certificate", wrappers.Notify("ops-webhook"))
@@ -38,7 +38,7 @@ func TestProcess(t *testing.T) {
 	term.placeholders["https://workitem-operator.example:9443"] = strings.TrimSuffix(m.TriggerURL(), trigger.Path)
 	term.Token("importer")
 
-	// An administrator has a certificate, and asks as a ServiceAccount.
+	// The administrator authenticates with a client certificate, so the request uses a ServiceAccount token.
 	command := "kubectl workitem process --url https://workitem-operator.example:9443 --url-ca ca.crt"
 	term.shows(command)
 	term.shows(command + " --service-account importer")

@@ -13,7 +13,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// review is a schedule as an operator has seen it; its items are due on the first day of a year.
+// createReconciledSchedule creates a schedule with the status that the operator would write. Its items are due on 1
+// January.
 func createReconciledSchedule(term *terminal, name string, change func(*v1alpha1.WorkItemSchedule)) {
 	term.T.Helper()
 	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: term.Namespace}}
@@ -52,7 +53,7 @@ func TestSchedule(t *testing.T) {
 	term.shows("kubectl workitem schedule run-now inventory")
 	term.keep("schedule-run-now")
 	if items := term.Items(); len(items) != 2 || items[0].Labels[v1alpha1.LabelSchedule] != "access-review" {
-		t.Errorf("there are %d items", len(items))
+		t.Errorf("got %d items", len(items))
 	}
 
 	term.transcript.Reset()

@@ -19,24 +19,23 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// terminal is where somebody types commands, in the namespace of the test, which is called
-// ops in what is kept.
+// terminal runs shell commands in the test's namespace, which golden files call ops.
 type terminal struct {
 	*framework.Env
 
 	dir, kubeconfig string
-	// calls has what a kept text calls something, and what it is: an address, for example.
+	// placeholders maps a name used in golden files to its actual value, such as an address.
 	placeholders map[string]string
 	transcript   strings.Builder
 }
 
-// open opens a terminal of an administrator.
+// open opens a terminal with administrator credentials.
 func open(t *testing.T) *terminal {
 	t.Helper()
 	return openWithConfig(t, framework.New(t), framework.Config())
 }
 
-// openIn opens a terminal for any API server.
+// openWithConfig opens a terminal for any API server.
 func openWithConfig(t *testing.T, env *framework.Env, cfg *rest.Config) *terminal {
 	t.Helper()
 	if err := install(); err != nil {
@@ -48,13 +47,13 @@ func openWithConfig(t *testing.T, env *framework.Env, cfg *rest.Config) *termina
 	return term
 }
 
-// login has the next commands use these credentials.
+// login sets the credentials for subsequent commands.
 func (term *terminal) login(cfg *rest.Config) {
 	term.T.Helper()
 	term.WriteKubeconfig(term.kubeconfig, cfg)
 }
 
-// types runs a line of shell and returns what it shows and its exit code. Nothing of it is kept.
+// run runs a shell command and returns its output and exit code, without adding them to the transcript.
 func (term *terminal) run(line string) (output string, code int) {
 	term.T.Helper()
 	for name, value := range term.placeholders {
@@ -69,7 +68,7 @@ func (term *terminal) run(line string) (output string, code int) {
 	return string(out), code
 }
 
-// command is a line of shell that is about to run.
+// command prepares a shell command.
 func (term *terminal) command(line string) *exec.Cmd {
 	cmd := exec.CommandContext(term.T.Context(), "sh", "-c", line)
 	cmd.Dir = term.dir
@@ -78,7 +77,7 @@ func (term *terminal) command(line string) *exec.Cmd {
 	return cmd
 }
 
-// shows runs a line of shell, and keeps it with what it shows.
+// shows runs a shell command and adds it and its output to the transcript.
 func (term *terminal) shows(line string) {
 	term.T.Helper()
 	output, code := term.run(line)
@@ -94,13 +93,13 @@ func (term *terminal) shows(line string) {
 	}
 }
 
-// changing is what differs from run to run: the comparison sees only what stands for it.
+// volatilePatterns match output that differs between runs. It is replaced with placeholders before comparison.
 var volatilePatterns = []struct {
 	pattern     *regexp.Regexp
 	placeholder string
 }{
 	{regexp.MustCompile(`\d{4}-\d\d-\d\d[T ]\d\d:\d\d(:\d\d(\.\d+)?)?Z?`), "TIME"},
-	{regexp.MustCompile(`\d{8}t\d{4}\b`), "DUE"}, // In the name of an item that comes back.
+	{regexp.MustCompile(`\d{8}t\d{4}\b`), "DUE"}, // In the name of a recurring item.
 	{regexp.MustCompile(`\b\d\d:\d\d:\d\d(\.\d+)?\b`), "CLOCK"},
 	{regexp.MustCompile(`[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}`), "UID"},
 	{regexp.MustCompile(`sha256:[0-9a-f]{64}`), "DIGEST"},
@@ -115,7 +114,7 @@ var volatilePatterns = []struct {
 	{regexp.MustCompile(`\b(\d+(d|h|m|s|ms))+\b`), "SPAN"},
 }
 
-// masked is a text without what differs from run to run.
+// maskVolatile replaces output that differs between runs with placeholders.
 func maskVolatile(transcript string) string {
 	for _, c := range volatilePatterns {
 		transcript = c.pattern.ReplaceAllString(transcript, c.placeholder)
@@ -123,16 +122,16 @@ func maskVolatile(transcript string) string {
 	return transcript
 }
 
-// widths are those of columns, which follow from what is masked.
+// columnPadding matches table padding, which depends on the length of masked values.
 var columnPadding = regexp.MustCompile(`  +`)
 
-// kind is what a text says, whenever it was recorded.
+// normalizeOutput returns a form of a transcript that is the same in every run.
 func normalizeOutput(transcript string) string {
 	return columnPadding.ReplaceAllString(maskVolatile(transcript), "  ")
 }
 
-// keep compares everything that was shown with testdata/<name>.txt, or writes it there. A text of the
-// same kind stays as it is, so that only what has changed is changed. What no page shows is kept masked.
+// keep compares the transcript with testdata/<name>.txt, or with -write updates that file. A file that differs only in
+// volatile values is not rewritten, which keeps diffs small. Files that the docs do not include are stored masked.
 func (term *terminal) keep(name string) {
 	term.T.Helper()
 	path := filepath.Join("testdata", name+".txt")
@@ -155,6 +154,6 @@ func (term *terminal) keep(name string) {
 			term.T.Fatal(err)
 		}
 	default:
-		term.T.Errorf("%s is of another kind; if this is meant, run the test with -write (- kept, + now)\n%s\n%s", path, diff, got)
+		term.T.Errorf("%s differs; if this is intended, run the test with -write (-want +got)\n%s\n%s", path, diff, got)
 	}
 }

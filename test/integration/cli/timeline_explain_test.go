@@ -14,8 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// keepElsewhere keeps what was shown as if kubectl had created the items, and the managers had
-// run on a node of a cluster.
+// keepWithStableNames is like keep, but replaces the test's field manager and host name with realistic fixed ones.
 func (term *terminal) keepWithStableNames(name string) {
 	term.T.Helper()
 	host, err := os.Hostname()

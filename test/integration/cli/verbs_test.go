@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// formats has a verb print the item in every format.
+// checkOutputFormats runs a command with every output format and compares the result with a golden file.
 func checkOutputFormats(term *terminal, verb, name string) {
 	term.T.Helper()
 	term.transcript.Reset()
@@ -52,10 +52,10 @@ func TestCreate(t *testing.T) {
 	term.shows("kubectl workitem create rotate-database-password --due tomorrow --repeat 1m --notify team-chat")
 	term.keep("create")
 	if output, code := term.run("kubectl workitem create upgrade-cluster --due 30d --dry-run=server && kubectl workitem list upgrade-cluster"); code != 4 {
-		t.Errorf("a dry run made an item (exit code %d):\n%s", code, output)
+		t.Errorf("a dry run created an item (exit code %d):\n%s", code, output)
 	}
 	if output, code := term.run(`kubectl workitem create upgrade-cluster --due 30d --notify team-chat --remind 1d=boss --dry-run=client -o yaml | kubectl apply --validate=strict -f -`); code != 0 {
-		t.Errorf("the manifest is refused:\n%s", output)
+		t.Errorf("the manifest is rejected:\n%s", output)
 	}
 	term.transcript.Reset()
 	for _, format := range []string{"name", "json", "yaml", "jsonpath={.spec.title}", "xml"} {
@@ -135,7 +135,7 @@ func TestActionsAreWrittenWithTheirOwnFieldManager(t *testing.T) {
 	var got []string
 	for _, entry := range term.GetItem("renew-ingress-certificate").ManagedFields {
 		if strings.HasPrefix(entry.Manager, "kubectl") {
-			t.Errorf("%s wrote something, which Flux takes over and removes", entry.Manager)
+			t.Errorf("field manager %s owns fields, which Flux would take over and remove", entry.Manager)
 		}
 		if entry.Manager == "workitem-cli" {
 			for _, field := range written.FindAllStringSubmatch(entry.FieldsV1.String(), -1) {
@@ -171,7 +171,7 @@ kill $watch`)
 	lines := strings.Split(strings.TrimSpace(output), "\n")
 	want := regexp.MustCompile(`^NAME .*/renew-ingress-certificate .*/renew-ingress-certificate `)
 	if len(lines) != 2 || !want.MatchString(lines[1]) {
-		t.Errorf("the terminal shows\n%s", output)
+		t.Errorf("unexpected watch output:\n%s", output)
 	}
 }
 
@@ -185,11 +185,11 @@ func TestShellCompletesNames(t *testing.T) {
 		"workitem complete re": "renew-ingress-certificate",
 		"workitem complete renew-ingress-certificate ''": "rotate-database-password",
 	} {
-		// What stands before the last line, which begins with a colon, is offered.
+		// The completions precede the last line, which begins with a colon.
 		output, _ := term.run("kubectl __complete " + typed + " 2>/dev/null")
 		offered, _, found := strings.Cut(output, "\n:")
 		if name, _, _ := strings.Cut(offered, "\t"); !found || name != want {
-			t.Errorf("%s: the shell offers\n%s", typed, output)
+			t.Errorf("%s: unexpected completions:\n%s", typed, output)
 		}
 	}
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// decode reads a manifest.
+// decode parses a manifest.
 func decode(env *framework.Env, manifest string) *unstructured.Unstructured {
 	env.T.Helper()
 	object := &unstructured.Unstructured{}
@@ -25,7 +25,7 @@ func decode(env *framework.Env, manifest string) *unstructured.Unstructured {
 	return object
 }
 
-// certificate makes a certificate that lives until a time, which is left out if it is zero.
+// createCertificate creates a Certificate that expires at until. If until is zero, the status stays empty.
 func createCertificate(env *framework.Env, group, name string, until time.Time, dnsNames ...string) *unstructured.Unstructured {
 	env.T.Helper()
 	object := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{
@@ -39,7 +39,7 @@ func createCertificate(env *framework.Env, group, name string, until time.Time, 
 		_ = unstructured.SetNestedStringSlice(object.Object, dnsNames, "spec", "dnsNames")
 	}
 	if err := env.Client.Create(env.T.Context(), object); err != nil {
-		env.T.Fatal("making a certificate:", err)
+		env.T.Fatal("creating a certificate:", err)
 	}
 	if !until.IsZero() {
 		renewCertificate(env, object, until)
@@ -47,7 +47,7 @@ func createCertificate(env *framework.Env, group, name string, until time.Time, 
 	return object
 }
 
-// renew has a certificate live until another time.
+// renewCertificate sets the expiry time of a Certificate.
 func renewCertificate(env *framework.Env, object *unstructured.Unstructured, until time.Time) {
 	env.T.Helper()
 	status := map[string]any{
@@ -59,12 +59,12 @@ func renewCertificate(env *framework.Env, object *unstructured.Unstructured, unt
 	}
 }
 
-// only selects the namespace of a test.
+// selectTestNamespace returns a selector that matches only the test's namespace.
 func selectTestNamespace(env *framework.Env) *v1alpha1.Selector {
 	return &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{corev1.LabelMetadataName: v1alpha1.LabelValue(env.Namespace)}}
 }
 
-// nameIn is a name for an object without a namespace that no other test uses.
+// uniqueName returns a name for a cluster-scoped object that no other test uses.
 func uniqueName(env *framework.Env, name string) string {
 	return strings.TrimPrefix(env.Namespace, "test") + "-" + name
 }

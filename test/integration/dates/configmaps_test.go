@@ -15,7 +15,7 @@ import (
 
 const expiresExpression = "object.metadata.annotations['expires']"
 
-// configMapSpec makes a source read the annotations expires and owner of ConfigMaps, and notify "pager".
+// configMapSpec configures a source to read the expires and owner annotations of ConfigMaps and to notify "pager".
 func configMapSpec(s *v1alpha1.WorkItemSourceSpec) {
 	s.Resource = v1alpha1.SourceResource{Version: "v1", Resource: "configmaps"}
 	s.DueTimeExpression, s.AssigneeExpression = expiresExpression, "object.metadata.annotations['owner']"

@@ -16,11 +16,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// published is a custom resource definition as its project published it: a file of a Go module.
+// upstreamCRD identifies a third-party CRD by its file in a Go module.
 type upstreamCRD struct {
 	// module is the module's path and version, such as example.com/project@v1.2.3.
 	module string
-	// file is the definition's path in the module.
+	// file is the path of the CRD in the module.
 	file string
 }
 
@@ -33,13 +33,12 @@ var (
 	machines      = upstreamCRD{"sigs.k8s.io/cluster-api@v1.14.2", "core/config/crd/bases/cluster.x-k8s.io_machines.yaml"}
 )
 
-// read returns the definition. The go command gets the module as it does the project's own ones, and checks
-// its sum.
+// fetch returns the CRD. The go command downloads the module and verifies its checksum like that of any dependency.
 func (p upstreamCRD) fetch(env *framework.Env) *unstructured.Unstructured {
 	env.T.Helper()
 	download := exec.CommandContext(env.T.Context(), "go", "mod", "download", "-json", p.module)
-	download.Dir = env.T.TempDir() // Outside of the project, whose go.mod would take part.
-	// A module for a newer Go is an error of the command, but downloaded all the same.
+	download.Dir = env.T.TempDir() // Outside the repository, so that its go.mod is not used.
+	// The command fails for a module that requires a newer Go, but still downloads it.
 	out, _ := download.Output()
 	var module struct{ Zip, Error string }
 	if err := json.Unmarshal(out, &module); err != nil || module.Zip == "" {
@@ -52,21 +51,21 @@ func (p upstreamCRD) fetch(env *framework.Env) *unstructured.Unstructured {
 	defer func() { _ = files.Close() }()
 	file, err := files.Open(p.module + "/" + p.file)
 	if err != nil {
-		env.T.Fatal("opening a definition:", err)
+		env.T.Fatal("opening a CRD:", err)
 	}
 	defer func() { _ = file.Close() }()
 	text, err := io.ReadAll(file)
 	if err != nil {
-		env.T.Fatal("reading a definition:", err)
+		env.T.Fatal("reading a CRD:", err)
 	}
 	return decode(env, string(text))
 }
 
-// serve installs a definition, unless it is there, and waits until its first version is served.
+// installCRD creates a CRD unless it exists, and waits until its first version is served.
 func installCRD(env *framework.Env, crd *unstructured.Unstructured) {
 	env.T.Helper()
 	if err := env.Client.Create(env.T.Context(), crd.DeepCopy()); err != nil && !apierrors.IsAlreadyExists(err) {
-		env.T.Fatal("installing a kind:", err)
+		env.T.Fatal("installing a CRD:", err)
 	}
 	group, _, _ := unstructured.NestedString(crd.Object, "spec", "group")
 	kind, _, _ := unstructured.NestedString(crd.Object, "spec", "names", "kind")
@@ -80,13 +79,13 @@ func installCRD(env *framework.Env, crd *unstructured.Unstructured) {
 	})
 }
 
-// install installs cert-manager's Certificate, in any group, unless it is there.
+// installCertificateCRD installs cert-manager's Certificate CRD in the given API group, unless it exists.
 func installCertificateCRD(env *framework.Env, group string) *unstructured.Unstructured {
 	env.T.Helper()
 	crd := certificates.fetch(env)
 	crd.SetName("certificates." + group)
 	if err := unstructured.SetNestedField(crd.Object, group, "spec", "group"); err != nil {
-		env.T.Fatal("naming a group:", err)
+		env.T.Fatal("setting the API group:", err)
 	}
 	installCRD(env, crd)
 	return crd

@@ -60,7 +60,7 @@ func TestFailedItemCreationIsReported(t *testing.T) {
 	awaitItems(env, "the item is created", 1, isDueAt(day(10)))
 }
 
-// installLicenses installs a CRD of the test's own that stores v1 and also serves v2.
+// installLicenses installs a test-specific CRD that stores v1 and also serves v2.
 func installLicenses(env *framework.Env) client.Object {
 	env.T.Helper()
 	const schema = "schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}"

@@ -1,8 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package dates proves on a real API server that dates become items: those that come back, and those that
-// other objects have.
+// Package dates tests on a real API server that WorkItemSchedules and WorkItemSources create WorkItems.
 package dates
 
 import (

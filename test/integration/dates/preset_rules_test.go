@@ -17,7 +17,7 @@ import (
 	rules "github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 )
 
-// evaluatePreset returns "SOURCE DUE" for each source in a file of config/sources that gives an object an item.
+// evaluatePreset returns "SOURCE DUE" for each source in a file of config/sources that yields an item for the object.
 func evaluatePreset(t *testing.T, file, fields string) string {
 	t.Helper()
 	text, err := os.ReadFile(repository + "/config/sources/" + file + ".yaml")

@@ -23,7 +23,8 @@ import (
 
 const repository = "../../.."
 
-// apply creates what is in a manifest, until the end of the test, and returns the names of its sources.
+// apply creates the objects of a manifest and returns the names of the sources among them. They are deleted when the
+// test ends.
 func apply(env *framework.Env, manifest string) []string {
 	env.T.Helper()
 	var sources []string
@@ -36,7 +37,7 @@ func apply(env *framework.Env, manifest string) []string {
 			ctx, stop := framework.CleanupContext()
 			defer stop()
 			if err := env.Client.Delete(ctx, object); client.IgnoreNotFound(err) != nil {
-				env.T.Error("deleting a part of a manifest:", err)
+				env.T.Error("deleting an applied object:", err)
 			}
 		})
 		if object.GetKind() == v1alpha1.KindWorkItemSource {
@@ -46,8 +47,8 @@ func apply(env *framework.Env, manifest string) []string {
 	return sources
 }
 
-// Each ready-made source makes the items that its comment promises, and no others, of objects that its
-// project's own definition takes.
+// Each preset must create exactly the items that its comment describes. The objects are validated by the upstream
+// CRDs.
 func TestPresetsCreateTheDocumentedItems(t *testing.T) {
 	env := framework.New(t)
 	installCertificateCRD(env, certManager)
@@ -98,7 +99,7 @@ func TestPresetsCreateTheDocumentedItems(t *testing.T) {
 	})
 	files, err := filepath.Glob(repository + "/config/sources/*.yaml")
 	if err != nil || len(files) != 8 {
-		t.Fatalf("there are %d files, %v", len(files), err)
+		t.Fatalf("got %d preset files, want 8: %v", len(files), err)
 	}
 	startSources(env)
 	for _, file := range files {
@@ -136,7 +137,7 @@ func TestPresetsCreateTheDocumentedItems(t *testing.T) {
 	}
 	slices.Sort(want)
 	var got []string
-	for _, item := range awaitItems(env, "there are their items", len(want), nil) {
+	for _, item := range awaitItems(env, "the presets create their items", len(want), nil) {
 		got = append(got, fmt.Sprintf("%s: %s, due %s", item.Spec.Title, item.Spec.Description+item.Spec.Assignee, item.Spec.DueTime.UTC().Format(time.RFC3339)))
 	}
 	slices.Sort(got)
@@ -147,7 +148,7 @@ func TestPresetsCreateTheDocumentedItems(t *testing.T) {
 
 var yamlBlock = regexp.MustCompile("(?s)```yaml\n(.*?)```")
 
-// What docs/sources.md says works as it is there.
+// The examples in docs/sources.md must work unchanged.
 func TestExamplesInTheSourceDocsWork(t *testing.T) {
 	env := framework.New(t)
 	startSources(env)
@@ -157,7 +158,7 @@ func TestExamplesInTheSourceDocsWork(t *testing.T) {
 	}
 	examples := yamlBlock.FindAllStringSubmatch(string(text), -1)
 	if len(examples) != 2 {
-		t.Fatalf("there are %d examples", len(examples))
+		t.Fatalf("got %d examples, want 2", len(examples))
 	}
 	for _, found := range examples {
 		apply(env, found[1])

@@ -33,7 +33,7 @@ var (
 	commitSchedule = wire.Is("update", "workitemschedules/status")
 )
 
-// shifted is a clock that runs as the machine's does, at another time.
+// offsetClock runs at the speed of the real clock with an adjustable offset.
 type offsetClock struct {
 	clock.RealClock
 	offset atomic.Int64
@@ -48,14 +48,14 @@ func (c *offsetClock) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
 // set moves the clock to a time.
 func (c *offsetClock) set(to time.Time) { c.offset.Add(int64(to.Sub(c.Now()))) }
 
-// beforeTheMinute is a clock that shows a full minute in a few seconds.
+// newClockBeforeFullMinute returns a clock that reaches a full minute in a few seconds.
 func newClockBeforeFullMinute() *offsetClock {
 	c := &offsetClock{}
 	c.set(time.Now().Truncate(time.Minute).Add(2*time.Minute - 4*time.Second))
 	return c
 }
 
-// planner starts a manager that makes the items of schedules.
+// startPlanner starts a manager that runs only the schedule controller.
 func startPlanner(env *framework.Env, clk clock.WithTicker, opts ...framework.ManagerOption) *framework.Manager {
 	env.T.Helper()
 	return env.StartCustomManager(func(mgr ctrl.Manager, _ string) error {
@@ -64,7 +64,7 @@ func startPlanner(env *framework.Env, clk clock.WithTicker, opts ...framework.Ma
 	}, opts...)
 }
 
-// newSchedule is a schedule that needs nothing else.
+// newSchedule returns a minimal valid schedule.
 func newSchedule(env *framework.Env, name, when string, change ...func(*v1alpha1.WorkItemScheduleSpec)) *v1alpha1.WorkItemSchedule {
 	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: env.Namespace}}
 	s.Spec.Schedule = when
@@ -83,12 +83,12 @@ func withEntries(names ...string) func(*v1alpha1.WorkItemScheduleSpec) {
 	}
 }
 
-// aDayAhead has the items made a day before they are due; so those of a daily schedule are made at once.
+// withOneDayReminder causes items to be created a day before they are due, which for a daily schedule is immediately.
 func withOneDayReminder(spec *v1alpha1.WorkItemScheduleSpec) {
 	spec.Template.Spec.Reminders = []v1alpha1.Reminder{{Before: "1d"}}
 }
 
-// eventually waits until a schedule's status is as wanted.
+// awaitSchedule waits until the status of a schedule satisfies isDone.
 func awaitSchedule(env *framework.Env, name, what string, isDone func(*v1alpha1.WorkItemScheduleStatus) bool) *v1alpha1.WorkItemSchedule {
 	env.T.Helper()
 	s := &v1alpha1.WorkItemSchedule{}
@@ -104,7 +104,7 @@ func awaitSchedule(env *framework.Env, name, what string, isDone func(*v1alpha1.
 	return s
 }
 
-// reached tells that items were made.
+// hasCreatedItems reports whether the schedule has created the items of a due time.
 func hasCreatedItems(st *v1alpha1.WorkItemScheduleStatus) bool { return st.LastDueTime != nil }
 
 func hasReason(kind, reason string) func(*v1alpha1.WorkItemScheduleStatus) bool {
@@ -114,7 +114,7 @@ func hasReason(kind, reason string) func(*v1alpha1.WorkItemScheduleStatus) bool 
 	}
 }
 
-// changeReview changes the schedule review as a person does.
+// editReviewSchedule changes the spec of the schedule "review".
 func editReviewSchedule(env *framework.Env, change func(*v1alpha1.WorkItemScheduleSpec)) {
 	env.T.Helper()
 	framework.Change(env, &v1alpha1.WorkItemSchedule{}, "review", func(s *v1alpha1.WorkItemSchedule) { change(&s.Spec) })
@@ -136,8 +136,8 @@ func TestSchedule_TimerCreatesTheItemOnTime(t *testing.T) {
 	clk := newClockBeforeFullMinute()
 	env.Create(newSchedule(env, "review", "* * * * *"))
 	m := startPlanner(env, clk)
-	awaitSchedule(env, "review", "the schedule is followed", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.NextDueTime != nil })
-	s := awaitSchedule(env, "review", "the item is made", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.LastDueTime != nil && st.OpenItems > 0 })
+	awaitSchedule(env, "review", "the schedule is reconciled", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.NextDueTime != nil })
+	s := awaitSchedule(env, "review", "the item is created", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.LastDueTime != nil && st.OpenItems > 0 })
 	item := env.GetItem("review-" + s.Status.LastDueTime.UTC().Format("20060102t1504"))
 	if !item.Spec.DueTime.Time.Equal(s.Status.LastDueTime.Time) || item.Labels[v1alpha1.LabelSchedule] != "review" || len(item.OwnerReferences) > 0 {
 		t.Errorf("the item is %+v %+v", item.ObjectMeta, item.Spec)
@@ -156,9 +156,9 @@ func TestSchedule_TwoReplicasCreateEachItemOnce(t *testing.T) {
 	clk := &offsetClock{}
 	a, b := startPlanner(env, clk, both), startPlanner(env, clk, both)
 	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder, withEntries("billing", "shop", "web")))
-	awaitSchedule(env, "review", "the items are made", func(st *v1alpha1.WorkItemScheduleStatus) bool { return hasCreatedItems(st) && st.OpenItems == 3 })
+	awaitSchedule(env, "review", "the items are created", func(st *v1alpha1.WorkItemScheduleStatus) bool { return hasCreatedItems(st) && st.OpenItems == 3 })
 	if names := itemNames(env); len(names) != 3 || !barrier.Passed() {
-		t.Errorf("there are %v", names)
+		t.Errorf("got items %v", names)
 	}
 	for _, m := range []*framework.Manager{a, b} {
 		if lines := m.ErrorLog(); len(lines) > 0 {
@@ -176,14 +176,14 @@ func TestSchedule_CrashBeforeStatusWriteLosesNoItem(t *testing.T) {
 	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder, withEntries("billing", "shop")))
 	env.Await("the crash", crash.WaitHits(env.Within(framework.Soon), 1))
 	created := itemNames(env)
-	clk.set(time.Now().Add(24 * time.Hour)) // The next due time has come near, and the first one has passed.
+	clk.set(time.Now().Add(24 * time.Hour)) // The first due time has passed, and the next is within its lead time.
 	startPlanner(env, clk)
-	s := awaitSchedule(env, "review", "the items are made", hasCreatedItems)
+	s := awaitSchedule(env, "review", "the items are created", hasCreatedItems)
 	if names := itemNames(env); len(created) != 2 || len(names) != 4 || !slices.Contains(names, created[0]) {
-		t.Errorf("before the crash there were %v, now %v", created, names)
+		t.Errorf("got items %v before the crash and %v after it", created, names)
 	}
 	if c := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionMissedTimes); c != nil {
-		t.Errorf("nothing was missed: %+v", c)
+		t.Errorf("unexpected MissedTimes condition: %+v", c)
 	}
 }
 
@@ -193,9 +193,9 @@ func TestSchedule_LostCreateResponseCausesNoDuplicate(t *testing.T) {
 	m := startPlanner(env, &offsetClock{})
 	lost := m.Wire.Inject(createItem, 1, wire.DropResponse())
 	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder))
-	awaitSchedule(env, "review", "the item is made", func(st *v1alpha1.WorkItemScheduleStatus) bool { return hasCreatedItems(st) && st.OpenItems == 1 })
+	awaitSchedule(env, "review", "the item is created", func(st *v1alpha1.WorkItemScheduleStatus) bool { return hasCreatedItems(st) && st.OpenItems == 1 })
 	if names := itemNames(env); len(names) != 1 || lost.Hits() != 1 {
-		t.Errorf("there are %v", names)
+		t.Errorf("got items %v", names)
 	}
 }
 
@@ -204,18 +204,18 @@ func TestSchedule_DeletedItemIsNotRecreated(t *testing.T) {
 	env := framework.New(t)
 	first := startPlanner(env, &offsetClock{})
 	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder))
-	awaitSchedule(env, "review", "the item is made", hasCreatedItems)
+	awaitSchedule(env, "review", "the item is created", hasCreatedItems)
 	item := env.Items()[0]
 	if err := env.Client.Delete(t.Context(), &item); err != nil {
 		t.Fatal(err)
 	}
-	awaitSchedule(env, "review", "the schedule sees that", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.OpenItems == 0 })
+	awaitSchedule(env, "review", "the deletion is observed", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.OpenItems == 0 })
 	first.Stop()
 	second := startPlanner(env, &offsetClock{})
 	editReviewSchedule(env, func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Template.Spec.Description = "The list is in the wiki." })
-	awaitSchedule(env, "review", "the change is seen", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.ObservedGeneration == 2 })
+	awaitSchedule(env, "review", "the change is observed", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.ObservedGeneration == 2 })
 	if creates := second.Wire.Requests(createItem); len(creates) > 0 || len(env.Items()) > 0 {
-		t.Errorf("it came back: %v", creates)
+		t.Errorf("the item was recreated: %v", creates)
 	}
 }
 
@@ -225,16 +225,16 @@ func TestSchedule_RejectedItemDoesNotBlockOthers(t *testing.T) {
 	m := startPlanner(env, &offsetClock{})
 	rejection := m.Wire.Inject(createItem.And(wire.BodyHas("review-billing")), 0, wire.FailWith(403))
 	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder, withEntries("billing", "shop")))
-	s := awaitSchedule(env, "review", "the refusal is reported", hasReason(v1alpha1.ConditionStalled, v1alpha1.ReasonItemRefused))
+	s := awaitSchedule(env, "review", "the rejection is reported", hasReason(v1alpha1.ConditionStalled, v1alpha1.ReasonItemRefused))
 	if names := itemNames(env); len(names) != 1 || !strings.HasPrefix(names[0], "review-shop-") || s.Status.LastDueTime != nil {
-		t.Errorf("there are %v, and the status is %+v", names, s.Status)
+		t.Errorf("got items %v and status %+v", names, s.Status)
 	}
 	env.EventuallyEvent(v1alpha1.KindWorkItemSchedule, "review", v1alpha1.ReasonItemRefused)
 	rejection.Remove()
 	editReviewSchedule(env, func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Template.Spec.Description = "Corrected." })
-	s = awaitSchedule(env, "review", "the item is made", hasCreatedItems)
+	s = awaitSchedule(env, "review", "the item is created", hasCreatedItems)
 	if names := itemNames(env); len(names) != 2 || meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionStalled) != nil {
-		t.Errorf("there are %v, and the status is %+v", names, s.Status)
+		t.Errorf("got items %v and status %+v", names, s.Status)
 	}
 }
 
@@ -250,7 +250,7 @@ func TestSchedule_ItemWithTheSameNameIsNotAdopted(t *testing.T) {
 	env.Item(recurrence.ItemName("review", "", due))
 	startPlanner(env, &offsetClock{})
 	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder))
-	s = awaitSchedule(env, "review", "the other item is reported", hasReason(v1alpha1.ConditionReady, v1alpha1.ReasonItemRefused))
+	s = awaitSchedule(env, "review", "the name conflict is reported", hasReason(v1alpha1.ConditionReady, v1alpha1.ReasonItemRefused))
 	if c := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady); !strings.Contains(c.Message, "without the label workitem.dev/schedule=review") || s.Status.OpenItems != 0 {
 		t.Errorf("%+v", s.Status)
 	}
@@ -264,12 +264,12 @@ func TestSchedule_InvalidScheduleIsReported(t *testing.T) {
 	env.Create(newSchedule(env, "nowhere", "0 9 * * *", func(spec *v1alpha1.WorkItemScheduleSpec) { spec.TimeZone = "Europe/Berln" }))
 	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder))
 	for name, wantMessage := range map[string]string{"never": "never comes", "nowhere": "for example Europe/Berlin"} {
-		s := awaitSchedule(env, name, "the mistake is reported", hasReason(v1alpha1.ConditionStalled, v1alpha1.ReasonScheduleInvalid))
+		s := awaitSchedule(env, name, "the error is reported", hasReason(v1alpha1.ConditionStalled, v1alpha1.ReasonScheduleInvalid))
 		if c := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady); c.Status != metav1.ConditionFalse || !strings.Contains(c.Message, wantMessage) {
 			t.Errorf("%s: %+v", name, c)
 		}
 	}
-	awaitSchedule(env, "review", "another schedule goes on", hasCreatedItems)
+	awaitSchedule(env, "review", "a valid schedule is unaffected", hasCreatedItems)
 }
 
 func TestSchedule_SuspendAndResume(t *testing.T) {
@@ -281,9 +281,9 @@ func TestSchedule_SuspendAndResume(t *testing.T) {
 	awaitSchedule(env, "review", "it is suspended", hasReason(v1alpha1.ConditionReady, v1alpha1.ReasonSuspended))
 	clk.set(time.Now().Add(72 * time.Hour))
 	editReviewSchedule(env, func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Suspend = false })
-	s := awaitSchedule(env, "review", "it goes on", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.NextDueTime != nil })
+	s := awaitSchedule(env, "review", "it is resumed", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.NextDueTime != nil })
 	if !s.Status.NextDueTime.After(clk.Now()) || len(env.Items()) > 0 {
-		t.Errorf("the next due time is %s, and there are %v", s.Status.NextDueTime, itemNames(env))
+		t.Errorf("the next due time is %s, and the items are %v", s.Status.NextDueTime, itemNames(env))
 	}
 }
 
@@ -294,29 +294,29 @@ func TestSchedule_FinishedItemsAreDeletedAfterRetention(t *testing.T) {
 	env.StartManager(framework.Run(options.WorkItem))
 	startPlanner(env, clk)
 	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder, withEntries("billing", "shop"), func(spec *v1alpha1.WorkItemScheduleSpec) { spec.KeepFinished = "2w" }))
-	awaitSchedule(env, "review", "the items are made", hasCreatedItems)
+	awaitSchedule(env, "review", "the items are created", hasCreatedItems)
 	names := itemNames(env)
 	env.ChangeItem(names[0], func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
 	env.EventuallyItem(names[0], "it is completed", framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Status.Phase == v1alpha1.PhaseCompleted })
 	awaitSchedule(env, "review", "one is open", func(st *v1alpha1.WorkItemScheduleStatus) bool { return st.OpenItems == 1 })
 	if got := itemNames(env); len(got) != 2 {
-		t.Fatalf("there are %v", got)
+		t.Fatalf("got items %v", got)
 	}
 	clk.set(time.Now().Add(15 * 24 * time.Hour))
 	editReviewSchedule(env, func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Template.Spec.Description = "Look again." })
 	env.Eventually("the completed item is deleted", framework.Soon, func() error {
 		if slices.Contains(itemNames(env), names[0]) {
-			return fmt.Errorf("%s is still there", names[0])
+			return fmt.Errorf("%s still exists", names[0])
 		}
 		return nil
 	})
 	if !slices.Contains(itemNames(env), names[1]) {
-		t.Error("the open item is gone, too")
+		t.Error("the open item was also deleted")
 	}
 }
 
-// TestSchedule_TwoYears follows a schedule whose due times lie in the hours in which the clocks change, with
-// an operator that is away for a month.
+// TestSchedule_TwoYearsWithDSTAndDowntime follows a schedule whose due times fall into the daylight saving
+// transitions, with the operator down for one month.
 func TestSchedule_TwoYearsWithDSTAndDowntime(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -344,15 +344,15 @@ func TestSchedule_TwoYearsWithDSTAndDowntime(t *testing.T) {
 		}
 		next := s.Status.NextDueTime.Time
 		if reconciles++; reconciles == 20 {
-			next = next.AddDate(0, 0, 29) // Five Sundays, the first and the last of them included.
+			next = next.AddDate(0, 0, 29) // Spans five Sundays, inclusive.
 		}
 		clk.set(next)
 	}
 	if strings.Count(missed, "Z") != 4 {
-		t.Errorf("four due times were missed, but: %s", missed)
+		t.Errorf("want four missed due times, got: %s", missed)
 	}
 	if meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionMissedTimes) != nil {
-		t.Error("the condition stays although later items were made in time")
+		t.Error("MissedTimes remains although later items were created on time")
 	}
 	at := map[string]int{}
 	days := map[string]bool{}
@@ -370,5 +370,5 @@ func TestSchedule_TwoYearsWithDSTAndDowntime(t *testing.T) {
 	if len(days) != at["Sunday 02:30"]+at["Sunday 03:00"] || at["Sunday 03:00"] != 2 || max(len(days)+4-sundays, sundays-len(days)-4) > 1 {
 		t.Errorf("%d Sundays have items, of %d: %v", len(days), sundays, at)
 	}
-	t.Logf("%d passes made %d items; %s", reconciles, len(days), missed)
+	t.Logf("%d reconciles created %d items; %s", reconciles, len(days), missed)
 }

@@ -30,12 +30,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// These tests run one after the other: a source is in no namespace, so each manager works on those of all
-// tests that run.
+// These tests run sequentially: sources are cluster-scoped, so each manager would reconcile those of all running
+// tests.
 
 const certManager = "cert-manager.io"
 
-// startSources starts a manager that runs the controller of sources alone.
+// startSources starts a manager that runs only the source controller.
 func startSources(env *framework.Env) *framework.Manager {
 	env.T.Helper()
 	env.T.Cleanup(func() { deleteSourceItems(env) })
@@ -62,7 +62,7 @@ func deleteSourceItems(env *framework.Env) {
 	}
 }
 
-// newSource makes a source of the certificates in the test's namespace, until the end of the test.
+// createSource creates a source for the Certificates in the test's namespace. It is deleted when the test ends.
 func createSource(env *framework.Env, name string, change func(*v1alpha1.WorkItemSourceSpec)) *v1alpha1.WorkItemSource {
 	env.T.Helper()
 	src := &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: uniqueName(env, name)}}
@@ -76,7 +76,7 @@ func createSource(env *framework.Env, name string, change func(*v1alpha1.WorkIte
 		change(&src.Spec)
 	}
 	if err := env.Client.Create(env.T.Context(), src); err != nil {
-		env.T.Fatal("making a source:", err)
+		env.T.Fatal("creating a source:", err)
 	}
 	env.T.Cleanup(func() {
 		ctx, stop := framework.CleanupContext()
@@ -88,7 +88,7 @@ func createSource(env *framework.Env, name string, change func(*v1alpha1.WorkIte
 	return src
 }
 
-// awaitSource waits until the status of a source is as wanted.
+// awaitSource waits until a source satisfies isDone.
 func awaitSource(env *framework.Env, name, what string, isDone func(*v1alpha1.WorkItemSource) bool) *v1alpha1.WorkItemSource {
 	env.T.Helper()
 	src := &v1alpha1.WorkItemSource{}
@@ -115,14 +115,14 @@ func isReady(src *v1alpha1.WorkItemSource) bool {
 	return findCondition(src, v1alpha1.ConditionReady).Status == metav1.ConditionTrue
 }
 
-// awaitItems waits until there are so many items, and all of them are as wanted.
+// awaitItems waits until there are exactly n items and all of them satisfy isDone, which may be nil.
 func awaitItems(env *framework.Env, what string, n int, isDone func(*v1alpha1.WorkItem) bool) []v1alpha1.WorkItem {
 	env.T.Helper()
 	var items []v1alpha1.WorkItem
 	env.Eventually(what, framework.Soon, func() error {
 		items = env.Items()
 		if len(items) != n {
-			return fmt.Errorf("there are %d items", len(items))
+			return fmt.Errorf("got %d items", len(items))
 		}
 		for i := range items {
 			if isDone != nil && !isDone(&items[i]) {
@@ -147,8 +147,8 @@ func day(n int) time.Time {
 	return today.AddDate(0, 0, n).Add(15 * time.Hour)
 }
 
-// A renewal moves the open item, and what people answered stays. A done item stays, and the next date has
-// an item of its own.
+// A renewal reschedules the open item and preserves user changes. A completed item is kept, and the next date gets a
+// new item.
 func TestRenewalReschedulesTheItem(t *testing.T) {
 	env := framework.New(t)
 	installCertificateCRD(env, certManager)
@@ -174,33 +174,34 @@ func TestRenewalReschedulesTheItem(t *testing.T) {
 
 	env.ChangeItem(first.Name, func(item *v1alpha1.WorkItem) { item.Spec.Assignee = "ada" })
 	renewCertificate(env, web, day(100))
-	moved := awaitItems(env, "the item moves", 1, isDueAt(nine(100)))[0]
+	moved := awaitItems(env, "the item is rescheduled", 1, isDueAt(nine(100)))[0]
 	if moved.UID != first.UID || moved.Spec.Assignee != "ada" {
 		t.Errorf("the item is %+v", moved)
 	}
 
-	// Whoever completes it now means the date of which people were told. The new one has an item of its own.
+	// A completion applies to the date that users were notified about. The new date gets its own item.
 	env.ChangeItem(first.Name, func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
 	done := func(item *v1alpha1.WorkItem) bool {
 		return item.Name == first.Name && item.Spec.State == v1alpha1.StateCompleted &&
 			strings.HasPrefix(item.Annotations[v1alpha1.AnnotationObjectDate], day(10).Format(time.DateOnly))
 	}
-	awaitItems(env, "the evidence stays, and the next date has an item", 2, func(item *v1alpha1.WorkItem) bool {
+	awaitItems(env, "the completed item is kept, and the next date has an item", 2, func(item *v1alpha1.WorkItem) bool {
 		return done(item) || isDueAt(nine(100))(item) && item.Spec.State == v1alpha1.StateActive
 	})
 	renewCertificate(env, web, day(190))
-	awaitItems(env, "the open item moves alone", 2, func(item *v1alpha1.WorkItem) bool {
+	awaitItems(env, "only the open item is rescheduled", 2, func(item *v1alpha1.WorkItem) bool {
 		return done(item) || isDueAt(nine(190))(item) && item.Spec.State == v1alpha1.StateActive
 	})
 
-	// A date that is done comes back.
+	// The object returns to a date that is already completed.
 	renewCertificate(env, web, day(10))
-	awaitItems(env, "nothing is left to do", 2, func(item *v1alpha1.WorkItem) bool {
+	awaitItems(env, "no item is active", 2, func(item *v1alpha1.WorkItem) bool {
 		return done(item) || item.Spec.State == v1alpha1.StateCancelled
 	})
 }
 
-// When an object goes, its item is cancelled, everybody who was told hears that, and only then it goes.
+// When an object is deleted, its item is cancelled. The item is deleted only after every notified provider has
+// received the cancellation.
 func TestDeletingAnObjectCancelsAndDeletesItsItem(t *testing.T) {
 	env := framework.New(t)
 	installCertificateCRD(env, certManager)
@@ -218,16 +219,16 @@ func TestDeletingAnObjectCancelsAndDeletesItsItem(t *testing.T) {
 	}
 	cleared := env.AwaitCalls(pager, 3)[2]
 	if body := string(cleared.Body); !strings.Contains(body, "dev.workitem.cleared.v1") || !strings.Contains(body, `"reason":"Cancelled"`) {
-		t.Errorf("the last call was %s", body)
+		t.Errorf("the last request was %s", body)
 	}
 	left := awaitItems(env, "only the item of the other certificate is left", 1, nil)[0]
 	if left.Annotations[v1alpha1.AnnotationObject] != kept.GetName() || left.Spec.State != v1alpha1.StateActive {
-		t.Errorf("what is left is %+v", left)
+		t.Errorf("the remaining item is %+v", left)
 	}
 }
 
-// An item stays as long as a person has to decide about the end of its incident: what there is to send again
-// would go with it.
+// An item is kept while its Cleared notification needs a manual decision, because deleting the item would also delete
+// the outbox to replay.
 func TestItemIsKeptWhileResolvingItsIncidentIsRejected(t *testing.T) {
 	env := framework.New(t)
 	installCertificateCRD(env, certManager)
@@ -253,7 +254,7 @@ func TestItemIsKeptWhileResolvingItsIncidentIsRejected(t *testing.T) {
 	}
 	env.AwaitCalls(pager, 4)
 	for _, name := range items {
-		env.EventuallyItem(name, "the end is a dead letter", framework.Soon, func(item *v1alpha1.WorkItem) bool {
+		env.EventuallyItem(name, "the Cleared notification is dead-lettered", framework.Soon, func(item *v1alpha1.WorkItem) bool {
 			return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
 				return in.Transition == v1alpha1.TransitionCleared && in.Phase == v1alpha1.NotificationDeadLettered
 			})
@@ -261,17 +262,17 @@ func TestItemIsKeptWhileResolvingItsIncidentIsRejected(t *testing.T) {
 		m.AwaitCached(&v1alpha1.WorkItem{}, name)
 	}
 	framework.Change(env, &v1alpha1.WorkItemSource{}, src.Name, func(s *v1alpha1.WorkItemSource) { s.Spec.LimitPerNamespace = 7 })
-	awaitSource(env, src.Name, "has looked at all items", func(s *v1alpha1.WorkItemSource) bool { return isReady(s) && s.Status.ObservedGeneration == 2 })
+	awaitSource(env, src.Name, "has reconciled all items", func(s *v1alpha1.WorkItemSource) bool { return isReady(s) && s.Status.ObservedGeneration == 2 })
 
 	env.Decide(env.OutboxOf(items[0], "pager").Name, v1alpha1.DecisionAbandon, "closed by hand", "ada")
-	awaitItems(env, "a person lets go of one", 1, func(item *v1alpha1.WorkItem) bool { return item.Name == items[1] })
+	awaitItems(env, "the item with the abandoned notification is deleted", 1, func(item *v1alpha1.WorkItem) bool { return item.Name == items[1] })
 	repaired.Store(true)
 	env.Decide(env.OutboxOf(items[1], "pager").Name, v1alpha1.DecisionReplay, "the receiver is repaired", "ada")
 	env.AwaitCalls(pager, 5)
-	awaitItems(env, "everybody has heard of the other one", 0, nil)
+	awaitItems(env, "the other item is deleted after the replay", 0, nil)
 }
 
-// One object of 200 has a field with which the expression cannot do anything. All others have their items.
+// The expression fails for one of 200 objects. All others must still get their items.
 func TestFailingObjectDoesNotBlockOthers(t *testing.T) {
 	env := framework.New(t)
 	installCertificateCRD(env, certManager)
@@ -297,7 +298,7 @@ func TestFailingObjectDoesNotBlockOthers(t *testing.T) {
 	}
 }
 
-// A source may come before the kind that it names. The kind may go, too.
+// A source may be created before the CRD that it refers to, and the CRD may be deleted later.
 func TestSourceWaitsForItsCRD(t *testing.T) {
 	env := framework.New(t)
 	const group = "late.example.com"
@@ -320,7 +321,7 @@ func TestSourceWaitsForItsCRD(t *testing.T) {
 	}
 }
 
-// Without the right to read a kind, the source says which one is missing. It goes on as soon as it is there.
+// A source reports the RBAC permission that it lacks, and recovers as soon as it is granted.
 func TestMissingPermissionForAKindIsReported(t *testing.T) {
 	env := framework.New(t)
 	installCertificateCRD(env, certManager)
@@ -328,7 +329,7 @@ func TestMissingPermissionForAKindIsReported(t *testing.T) {
 	m := startSources(env)
 	forbidden := m.Wire.Inject(wire.Is("list", "certificates"), math.MaxInt, wire.FailWith(http.StatusForbidden))
 	src := createSource(env, "forbidden", nil)
-	src = awaitSource(env, src.Name, "waits for the right", func(s *v1alpha1.WorkItemSource) bool {
+	src = awaitSource(env, src.Name, "reports the missing permission", func(s *v1alpha1.WorkItemSource) bool {
 		return findCondition(s, v1alpha1.ConditionReconciling).Reason == v1alpha1.ReasonKindForbidden
 	})
 	want := `create a ClusterRole with the label workitem.dev/aggregate-to-source: "true" and the rule {apiGroups: ["cert-manager.io"], resources: [certificates], verbs: [list, watch]}`
@@ -340,7 +341,7 @@ func TestMissingPermissionForAKindIsReported(t *testing.T) {
 	awaitSource(env, src.Name, "is ready", isReady)
 }
 
-// A namespace has so many items of a source, and no more. As soon as one is done, there is room.
+// A source limits its open items per namespace. Completing one frees a slot.
 func TestItemLimitPerNamespace(t *testing.T) {
 	env := framework.New(t)
 	installCertificateCRD(env, certManager)
@@ -363,7 +364,7 @@ func TestItemLimitPerNamespace(t *testing.T) {
 	})
 }
 
-// Two sources for one object make an item each, and two managers make no more.
+// Two sources for one object create one item each, and a second manager creates no duplicates.
 func TestTwoManagersCreateOneItemPerSourceAndObject(t *testing.T) {
 	env := framework.New(t)
 	installCertificateCRD(env, certManager)
@@ -385,11 +386,11 @@ func TestTwoManagersCreateOneItemPerSourceAndObject(t *testing.T) {
 		seen[about] = true
 	}
 	if len(seen) != 40 {
-		t.Errorf("there are %d items", len(seen))
+		t.Errorf("got %d items", len(seen))
 	}
 }
 
-// What can never work is refused at once, or named in the status.
+// An invalid source is either rejected at admission or reported in its status.
 func TestInvalidSourceIsRejectedOrReported(t *testing.T) {
 	env := framework.New(t)
 	startSources(env)
@@ -397,7 +398,7 @@ func TestInvalidSourceIsRejectedOrReported(t *testing.T) {
 		"must not be workitem.dev": func(s *v1alpha1.WorkItemSource) { s.Spec.Resource.Group = v1alpha1.GroupName },
 		"at most 63 characters":    func(s *v1alpha1.WorkItemSource) { s.Name = strings.Repeat("x", 64) },
 	} {
-		src := &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: uniqueName(env, "refused")}}
+		src := &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: uniqueName(env, "rejected")}}
 		src.Spec.Resource = v1alpha1.SourceResource{Group: certManager, Version: "v1", Resource: "certificates"}
 		src.Spec.DueTimeExpression, src.Spec.Template.Spec.Title = "object.status.notAfter", "x"
 		change(src)
@@ -444,7 +445,7 @@ func TestInitialSyncListsItemsOnce(t *testing.T) {
 	}
 }
 
-// While nothing changes, nothing is asked and nothing is written, by a manager that has just started either.
+// An idle source causes no API requests, and a newly started manager writes nothing.
 func TestIdleSourceCausesNoAPIRequests(t *testing.T) {
 	env := framework.New(t)
 	installCertificateCRD(env, certManager)
@@ -457,14 +458,14 @@ func TestIdleSourceCausesNoAPIRequests(t *testing.T) {
 	mark, next := m.Wire.Mark(), startSources(env)
 	env.Consistently("the managers are idle", 2*statusInterval, func() error {
 		if written := next.Wire.Since(0, wire.AnyWrite); len(written) > 0 {
-			return fmt.Errorf("the one that started wrote %s", &written[0])
+			return fmt.Errorf("the new manager wrote %s", &written[0])
 		}
 		if requests := m.Wire.Since(mark, func(r *wire.Request) bool { return !r.Streams }); len(requests) > 0 {
-			return fmt.Errorf("it made the request %s", &requests[0])
+			return fmt.Errorf("the first manager sent %s", &requests[0])
 		}
 		return nil
 	})
 }
 
-// reportEvery is the pause after which a status could be written again.
+// statusInterval is the minimum interval between status writes.
 const statusInterval = 5 * time.Second

@@ -38,7 +38,7 @@ func TestItemsFollowObjectAndTemplate(t *testing.T) {
 	editSource(env, src.Name, notifyChat)
 	awaitSource(env, src.Name, "reports the outdated item", hasOutdatedItem)
 	annotateLicense(env, "expires", formatDay(100))
-	if spec := awaitItems(env, "the item moves", 1, isDueAt(day(100)))[0].Spec; spec.Notify[0].ProviderName != "chat" || spec.Priority != v1alpha1.PriorityCritical {
+	if spec := awaitItems(env, "the item is rescheduled", 1, isDueAt(day(100)))[0].Spec; spec.Notify[0].ProviderName != "chat" || spec.Priority != v1alpha1.PriorityCritical {
 		t.Errorf("the spec is %+v", spec)
 	}
 
@@ -75,7 +75,7 @@ func TestItemsOfEarlierReleasesAreAdopted(t *testing.T) {
 		t.Errorf("adoption changed the spec to %+v", adopted.Spec)
 	}
 	annotateLicense(env, "expires", formatDay(100))
-	if spec := awaitItems(env, "the item moves", 1, isDueAt(day(100)))[0].Spec; spec.Notify[0].ProviderName != "pager" || len(spec.Reminders) > 0 || spec.Assignee != "bob" {
+	if spec := awaitItems(env, "the item is rescheduled", 1, isDueAt(day(100)))[0].Spec; spec.Notify[0].ProviderName != "pager" || len(spec.Reminders) > 0 || spec.Assignee != "bob" {
 		t.Errorf("the spec is %+v", spec)
 	}
 }
@@ -153,5 +153,5 @@ func TestRenamedSourceAdoptsRelabelledItems(t *testing.T) {
 	env.ChangeItem(name, func(item *v1alpha1.WorkItem) { item.Labels[v1alpha1.LabelSource] = uniqueName(env, "new") })
 	createSource(env, "new", configMapSpec)
 	annotateLicense(env, "expires", formatDay(100))
-	awaitItems(env, "the new source moves the item", 1, isDueAt(day(100)))
+	awaitItems(env, "the new source reschedules the item", 1, isDueAt(day(100)))
 }

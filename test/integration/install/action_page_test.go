@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// TestActionPageExportsMetrics runs the page with its installed rights and flags, and reads how it does as Prometheus would.
+// TestActionPageExportsMetrics runs the action page with its installed RBAC and flags, and scrapes its metrics.
 func TestActionPageExportsMetrics(t *testing.T) {
 	t.Parallel()
 	i := newInstallation(t, buildActionPageOverlay(t))
@@ -24,10 +24,10 @@ func TestActionPageExportsMetrics(t *testing.T) {
 	page := i.start(options.Answers, "--answer-key-dir="+site.Keys, "--answer-bind-address="+strings.TrimPrefix(site.URL, "http://"))
 	scraper := i.Token("scraper")
 	metrics := "https://" + page.metrics + "/metrics"
-	i.Eventually("metrics, for whoever may read them", framework.Soon, func() error {
+	i.Eventually("the metrics endpoint is served", framework.Soon, func() error {
 		status, _, err := sendRequest(t.Context(), http.MethodGet, metrics, scraper)
 		if err == nil && status != http.StatusForbidden {
-			t.Fatalf("who may not read them is answered %d", status)
+			t.Fatalf("an unauthorized scrape returned %d, want 403", status)
 		}
 		return err
 	})
@@ -44,7 +44,7 @@ func TestActionPageExportsMetrics(t *testing.T) {
 	i.checkStatusCode(http.MethodPost, site.URL+"/a/"+token, "", http.StatusForbidden)
 	status, body, err := sendRequest(i.Within(framework.Soon), http.MethodGet, metrics, scraper)
 	if err != nil || status != http.StatusOK {
-		t.Fatalf("the metrics are answered %d: %v", status, err)
+		t.Fatalf("the metrics endpoint returned %d: %v", status, err)
 	}
 	for outcome, want := range map[string]int{"shown": 1, "refused": 2, "answered": 0, "unavailable": 0} {
 		if series := fmt.Sprintf("workitem_answer_request_seconds_count{outcome=%q} %d\n", outcome, want); !strings.Contains(body, series) {
@@ -52,6 +52,6 @@ func TestActionPageExportsMetrics(t *testing.T) {
 		}
 	}
 	if !strings.Contains(body, `workitem_controller_info{controller="answers"} 1`) {
-		t.Error("the metrics do not say that the page runs")
+		t.Error("the metrics do not report the answers controller")
 	}
 }

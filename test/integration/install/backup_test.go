@@ -14,7 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestBackupExcludesObjectsCreatedByTheOperator looks for the label that Velero reads.
+// TestBackupExcludesObjectsCreatedByTheOperator checks Velero's exclusion label.
 func TestBackupExcludesObjectsCreatedByTheOperator(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -24,7 +24,7 @@ func TestBackupExcludesObjectsCreatedByTheOperator(t *testing.T) {
 	name := env.AwaitReported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
 	for what, obj := range map[string]client.Object{"the outbox": env.GetOutbox(name), "its Lease": env.GetLease(name)} {
 		if got := obj.GetLabels()["velero.io/exclude-from-backup"]; got != "true" {
-			t.Errorf("%s has the label with %q, want true", what, got)
+			t.Errorf("%s has the label value %q, want true", what, got)
 		}
 	}
 }

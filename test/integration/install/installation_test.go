@@ -20,16 +20,16 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
-// installation is an API server with the manifests applied, and the processes that its
-// Deployments would run: with their flags, and with the tokens of their ServiceAccounts.
+// installation is an API server with the manifests applied, plus the processes that its Deployments would run, with
+// their flags and ServiceAccount tokens.
 type installation struct {
 	*framework.Env
 
 	manifests string
-	// home is the namespace of the Deployments.
+	// managerNamespace is the namespace of the Deployments.
 	managerNamespace string
 	deployments      []appsv1.Deployment
-	// proxies are what the processes of a ServiceAccount went through.
+	// proxies holds the API server proxy of each process, by ServiceAccount.
 	proxies map[string][]*launch.Proxy
 }
 
@@ -38,7 +38,7 @@ type instance struct {
 	*framework.Process
 
 	proxy *launch.Proxy
-	// metrics and health are where it serves them.
+	// metrics and health are the addresses of these endpoints.
 	metrics, health string
 }
 
@@ -52,7 +52,7 @@ func newInstallation(t *testing.T, manifests string) *installation {
 	return i
 }
 
-// start runs the Deployment that has a controller, with more flags, and returns when the process is ready.
+// start runs the Deployment that has a controller, with additional flags, and waits until the process is ready.
 func (i *installation) start(controller string, more ...string) *instance {
 	i.T.Helper()
 	for _, d := range i.deployments {
@@ -80,7 +80,7 @@ func (i *installation) run(account string, o options.Options, args []string) *in
 		local = append(local, framework.TriggerFlag)
 	}
 	process, err := i.LaunchProcess(launch.Options{
-		// The framework names the test's namespace, and a manifest that names none means all.
+		// Reset the framework's default of the test's namespace: a manifest without this flag watches all namespaces.
 		Name: name, Proxy: in.proxy, Flags: append(append([]string{"--watch-namespaces="}, args...), local...),
 		Env: watchListEnv(len(i.proxies[account]) > 1),
 	})
@@ -91,50 +91,50 @@ func (i *installation) run(account string, o options.Options, args []string) *in
 	i.Eventually(name+" is ready", framework.Soon, func() error {
 		status, body, err := sendRequest(i.T.Context(), http.MethodGet, "http://"+in.health+"/readyz", "")
 		if err != nil || status != http.StatusOK {
-			return fmt.Errorf("it answers %d, %s: %w", status, body, err)
+			return fmt.Errorf("got status %d, %s: %w", status, body, err)
 		}
 		return nil
 	})
 	return in
 }
 
-// caches has the first process of a ServiceAccount fill its caches with lists, as with an
-// API server that does not stream them, and every other one with watches alone.
+// watchListEnv enables or disables streaming lists. The first process of a ServiceAccount fills its caches with list
+// requests, as on an API server without WatchList, and later ones use only watches.
 func watchListEnv(streams bool) []string {
 	return []string{fmt.Sprintf("KUBE_FEATURE_WatchListClient=%t", streams)}
 }
 
 var insecureClient = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
 
-// ask makes a request, with a bearer token if there is one.
+// sendRequest sends an HTTP request, with a bearer token if one is given.
 func sendRequest(ctx context.Context, method, url, token string) (status int, body string, err error) {
 	req, err := http.NewRequestWithContext(ctx, method, url, http.NoBody)
 	if err != nil {
-		return 0, "", fmt.Errorf("making a request: %w", err)
+		return 0, "", fmt.Errorf("creating a request: %w", err)
 	}
 	if token != "" {
 		req.Header.Set("Authorization", "Bearer "+token)
 	}
 	resp, err := insecureClient.Do(req)
 	if err != nil {
-		return 0, "", fmt.Errorf("asking %s: %w", url, err)
+		return 0, "", fmt.Errorf("requesting %s: %w", url, err)
 	}
 	defer func() { _ = resp.Body.Close() }()
 	raw, err := io.ReadAll(resp.Body)
 	return resp.StatusCode, string(raw), err
 }
 
-// wantAnswer fails the test unless a request is answered so.
+// checkStatusCode fails the test unless a request returns the wanted status code.
 func (i *installation) checkStatusCode(method, url, token string, want int) {
 	i.T.Helper()
 	status, body, err := sendRequest(i.Within(framework.Soon), method, url, token)
 	if err != nil || status != want {
-		i.T.Errorf("%s %s is answered %d, want %d: %s %v", method, url, status, want, body, err)
+		i.T.Errorf("%s %s returned %d, want %d: %s %v", method, url, status, want, body, err)
 	}
 }
 
-// uninstall removes the manager as docs/install.md says, and fails the test unless the
-// definitions stay, and nothing else but the namespace, which no controller here removes.
+// uninstall removes the manager as described in docs/install.md. Only the CRDs and the namespace may remain; no
+// namespace controller runs here.
 func (i *installation) uninstall() {
 	i.T.Helper()
 	if out, err := i.Kubectl(i.manifests, "delete", "--wait=false", "-f", "-", "-l", "app.kubernetes.io/name=workitem-operator"); err != nil {
@@ -148,6 +148,6 @@ func (i *installation) uninstall() {
 		"namespace/" + system,
 	}
 	if left := slices.Sorted(strings.FieldsSeq(out)); err != nil || !slices.Equal(left, want) {
-		i.T.Errorf("after the uninstallation there are %v, want %v (%v)", left, want, err)
+		i.T.Errorf("uninstalling left %v, want %v (%v)", left, want, err)
 	}
 }

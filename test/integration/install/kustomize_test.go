@@ -21,8 +21,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// buildOverlay is what kustomize makes of a kustomization of a user, with the files beside
-// it. This repository is checked out as ../workitem-operator.
+// buildOverlay builds a user's kustomization with additional files. It can refer to this repository as
+// ../workitem-operator.
 func buildOverlay(t *testing.T, kustomization string, files map[string]string) string {
 	t.Helper()
 	dir := t.TempDir()
@@ -40,13 +40,13 @@ func buildOverlay(t *testing.T, kustomization string, files map[string]string) s
 	return build(t, dir)
 }
 
-// TestANamespaceGivenByKustomizeWorks installs the manager where an overlay says, and
-// has it notify somebody there. The policies still keep everybody else away.
+// TestKustomizeNamespaceOverrideWorks installs the manager in the namespace of an overlay and sends a notification.
+// The admission policies must still deny all other users.
 func TestKustomizeNamespaceOverrideWorks(t *testing.T) {
 	t.Parallel()
 	for name, kustomization := range map[string]string{
-		"one Deployment":                 "namespace: platform\nresources: [../workitem-operator/config/default]\n",
-		"two Deployments of other names": "namespace: platform\nnamePrefix: acme-\nnameSuffix: -eu\nresources: [../workitem-operator/config/split]\n",
+		"one Deployment":          "namespace: platform\nresources: [../workitem-operator/config/default]\n",
+		"two renamed Deployments": "namespace: platform\nnamePrefix: acme-\nnameSuffix: -eu\nresources: [../workitem-operator/config/split]\n",
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -64,11 +64,11 @@ func TestKustomizeNamespaceOverrideWorks(t *testing.T) {
 	}
 }
 
-// awaitPolicies returns when nobody but the manager may write a status any more.
+// awaitPolicies waits until only the manager may write a status.
 func (i *installation) awaitPolicies() {
 	i.T.Helper()
 	probe := i.Item("probe")
-	i.Eventually("the policies are in force", framework.Soon, func() error {
+	i.Eventually("the policies are enforced", framework.Soon, func() error {
 		err := patchStatus(probe, `{"status":{"phase":"Completed"}}`)(i.T.Context(), i.As("root", masters))
 		if err == nil {
 			return errors.New("an administrator wrote a status")
@@ -77,27 +77,27 @@ func (i *installation) awaitPolicies() {
 	})
 }
 
-// keepsOthersAway tries what the policies are for. A ServiceAccount with the manager's name
-// and all rights in a namespace is what somebody can make who rules over that namespace.
+// checkPoliciesDenyOthers attempts the writes that the admission policies must deny. Any namespace administrator can
+// create a ServiceAccount with the manager's name and full permissions in that namespace.
 func (i *installation) checkPoliciesDenyOthers() {
 	i.T.Helper()
 	const name = "workitem-operator"
 	i.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: i.Namespace, Name: name}})
 	i.Allow(name, rbacv1.PolicyRule{APIGroups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"*"}})
 	account := i.deployments[0].Spec.Template.Spec.ServiceAccountName
-	operator := i.As("system:serviceaccount:"+i.managerNamespace+":"+account, masters) // RBAC shall not be what refuses.
+	operator := i.As("system:serviceaccount:"+i.managerNamespace+":"+account, masters) // Any denial must come from admission, not RBAC.
 	item := i.GetItem("due")
 	runAttempts(i.T, []attempt{
 		{"a status by an administrator", i.As("root", masters), patchStatus(item, `{"status":{"phase":"Completed"}}`), "only the WorkItem operator"},
-		{"a status by a namesake", i.As("system:serviceaccount:" + i.Namespace + ":" + name), patchStatus(item, `{"status":{"phase":"Completed"}}`), "only the WorkItem operator"},
-		{"the election", operator, create(newLease(i.managerNamespace, "0a1b2c3d.workitem-operator.workitem.dev")), ""},
-		{"the election elsewhere", operator, create(newLease(i.Namespace, "workitem-operator.workitem.dev")), "writes only its election's Lease"},
-		{"a Lease of nobody", operator, create(newLease(i.Namespace, "stray")), "writes only its election's Lease"},
+		{"a status by a same-named account", i.As("system:serviceaccount:" + i.Namespace + ":" + name), patchStatus(item, `{"status":{"phase":"Completed"}}`), "only the WorkItem operator"},
+		{"the election Lease", operator, create(newLease(i.managerNamespace, "0a1b2c3d.workitem-operator.workitem.dev")), ""},
+		{"the election Lease elsewhere", operator, create(newLease(i.Namespace, "workitem-operator.workitem.dev")), "writes only its election's Lease"},
+		{"a Lease without an owner", operator, create(newLease(i.Namespace, "stray")), "writes only its election's Lease"},
 	})
 }
 
-// TestSharedNamespaceIsNotModified builds the overlay for a namespace that the operator
-// shares: neither an installation nor its end may touch it.
+// TestSharedNamespaceIsNotModified builds the overlay for an existing, shared namespace. Neither installing nor
+// uninstalling may modify that namespace.
 func TestSharedNamespaceIsNotModified(t *testing.T) {
 	t.Parallel()
 	manifests := buildOverlay(t, `

@@ -27,16 +27,16 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestManagerHasExactlyThePermissionsItUses runs each installation through everything
-// that needs a right, and compares three sets: what the ServiceAccounts may do, what their
-// processes did, and what testdata/rights.txt says and gives a reason for.
+// TestManagerHasExactlyThePermissionsItUses exercises every permission in each installation and compares three sets:
+// the permissions granted to the ServiceAccounts, those that their processes used, and those documented in
+// testdata/rights.txt.
 func TestManagerHasExactlyThePermissionsItUses(t *testing.T) {
 	t.Parallel()
 	const everyNamespace, itsNamespace = true, false
 	for name, c := range map[string]struct {
 		manifests   func(*testing.T) string
 		clusterWide bool
-		// parts are the roles of each ServiceAccount, besides callers, which all have.
+		// parts are the roles of each ServiceAccount, except for callers, which all of them have.
 		parts map[string][]string
 	}{
 		"all namespaces": {readInstallManifest, everyNamespace, map[string][]string{
@@ -62,7 +62,7 @@ func TestManagerHasExactlyThePermissionsItUses(t *testing.T) {
 			}
 			i.exercisePermissions()
 			if c.clusterWide {
-				i.AwaitReported("lent", v1alpha1.NotificationSent, 1)
+				i.AwaitReported("cross-namespace", v1alpha1.NotificationSent, 1)
 			}
 			for account, parts := range c.parts {
 				checkSamePermissions(t, account+" uses", readDocumentedPermissions(t, partsOutsideOwnNamespace(parts)...), listUsedPermissions(t, i.proxies[account], false).without(all))
@@ -78,13 +78,13 @@ func TestManagerHasExactlyThePermissionsItUses(t *testing.T) {
 	}
 }
 
-// outside is the parts of a ServiceAccount that hold outside of its own namespace.
+// partsOutsideOwnNamespace returns the roles of a ServiceAccount that apply outside its own namespace.
 func partsOutsideOwnNamespace(parts []string) []string {
 	return append(slices.DeleteFunc(slices.Clone(parts), func(part string) bool { return part == "election" }), "callers")
 }
 
-// wantGranted compares what a ServiceAccount may do with what is documented: in a namespace
-// that the manager looks after, in its own, and in any other.
+// checkGranted compares the granted and the documented permissions of a ServiceAccount in a watched namespace, in its
+// own namespace and in an unrelated one.
 func (i *installation) checkGranted(account string, parts []string, clusterWide bool, all permissionSet) {
 	i.T.Helper()
 	cfg := i.Account(system, account)
@@ -98,11 +98,11 @@ func (i *installation) checkGranted(account string, parts []string, clusterWide 
 		maps.Copy(own, readDocumentedPermissions(i.T, "election"))
 	}
 	for namespace, want := range map[string]permissionSet{i.Namespace: watched, system: own, metav1.NamespaceDefault: elsewhere} {
-		checkSamePermissions(i.T, account+" may in "+namespace, want, listGrantedPermissions(i.Env, cfg, namespace).without(all))
+		checkSamePermissions(i.T, account+" is granted in "+namespace, want, listGrantedPermissions(i.Env, cfg, namespace).without(all))
 	}
 }
 
-// share notifies through a provider of another namespace.
+// notifySharedProvider creates an item that notifies a provider in another namespace.
 func (i *installation) notifySharedProvider() {
 	i.T.Helper()
 	platform := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: i.Namespace + "-platform"}}
@@ -114,11 +114,11 @@ func (i *installation) notifySharedProvider() {
 			corev1.LabelMetadataName: v1alpha1.LabelValue(i.Namespace),
 		}}}
 	}))
-	i.Item("lent", wrappers.Notify(platform.Name+"/shared"))
+	i.Item("cross-namespace", wrappers.Notify(platform.Name+"/shared"))
 }
 
-// live has items go through everything that the manager needs a right for. Where it runs
-// as one Deployment, both controllers are the same process.
+// exercisePermissions runs scenarios that use every permission of the manager. With a single Deployment, both
+// controllers run in the same process.
 func (i *installation) exercisePermissions() {
 	i.T.Helper()
 	worker, sender := i.startControllers()
@@ -133,11 +133,11 @@ func (i *installation) exercisePermissions() {
 		if apierrors.IsNotFound(err) {
 			return nil
 		}
-		return errors.Join(errors.New("it is still there"), err)
+		return errors.Join(errors.New("it still exists"), err)
 	})
 }
 
-// replicas starts a process with each controller.
+// startControllers starts the processes that run the WorkItem controller and the dispatcher.
 func (i *installation) startControllers() (worker, sender *instance) {
 	i.T.Helper()
 	worker = i.start(options.WorkItem)
@@ -147,7 +147,7 @@ func (i *installation) startControllers() (worker, sender *instance) {
 	return worker, i.start(options.Dispatcher)
 }
 
-// takeOver kills a process in the middle of a call, and has another one finish it.
+// exerciseTakeover kills a process during a delivery attempt and lets another one complete the delivery.
 func (i *installation) exerciseTakeover(worker, sender *instance) (newWorker, newSender *instance) {
 	i.T.Helper()
 	release := make(chan struct{})
@@ -164,8 +164,8 @@ func (i *installation) exerciseTakeover(worker, sender *instance) (newWorker, ne
 	return newWorker, newSender
 }
 
-// retry has a signed notification refused once. The outbox that it returns ended so long
-// ago that it is to be collected.
+// exerciseRetry sends a signed notification that is rejected once. It returns the outbox, backdated so that it is due
+// for garbage collection.
 func (i *installation) exerciseRetry() (outbox string) {
 	i.T.Helper()
 	i.Create(&corev1.Secret{
@@ -178,7 +178,7 @@ func (i *installation) exerciseRetry() (outbox string) {
 	i.Item("retried", wrappers.Notify("ops"))
 	outbox = i.AwaitReported("retried", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
 	operator := i.As("system:serviceaccount:" + system + ":" + i.serviceAccountFor(options.Dispatcher))
-	i.Eventually("the outbox ended long ago", framework.Soon, func() error {
+	i.Eventually("the outbox is backdated", framework.Soon, func() error {
 		ob := i.GetOutbox(outbox)
 		ob.Status.FinishedTime = &metav1.Time{Time: time.Now().Add(-time.Hour)}
 		return operator.Status().Update(i.T.Context(), ob)
@@ -186,7 +186,7 @@ func (i *installation) exerciseRetry() (outbox string) {
 	return outbox
 }
 
-// account is the ServiceAccount that runs a controller.
+// serviceAccountFor returns the ServiceAccount that runs a controller.
 func (i *installation) serviceAccountFor(controller string) string {
 	for _, d := range i.deployments {
 		if o := parseFlags(i.T, d.Spec.Template.Spec.Containers[0].Args); o.Runs(controller) {
@@ -196,8 +196,8 @@ func (i *installation) serviceAccountFor(controller string) string {
 	return ""
 }
 
-// repeatEvents has the dispatcher tell the same thing twice: a decision that is refused again
-// because its annotation could not be removed.
+// exerciseEventSeries causes the dispatcher to emit the same Event twice: a decision is rejected again because its
+// annotation could not be removed.
 func (i *installation) exerciseEventSeries(sender *instance) {
 	i.T.Helper()
 	counted := wire.Is("patch", "events")
@@ -211,31 +211,31 @@ func (i *installation) exerciseEventSeries(sender *instance) {
 	if err := anna.Update(i.T.Context(), sent); err != nil {
 		i.T.Fatal("deciding on an outbox:", err)
 	}
-	i.Await("the second refusal is counted", sender.proxy.Wire.WaitFor(i.Within(framework.Soon), before+1, counted))
+	i.Await("the Event series is updated", sender.proxy.Wire.WaitFor(i.Within(framework.Soon), before+1, counted))
 	i.EventuallyOutbox(sent.Name, "the decision is removed", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
 		return ob.Annotations[v1alpha1.AnnotationDecision] == ""
 	})
 }
 
-// respectLeases has somebody else's Lease under the name of an outbox: the manager looks at
-// it, and the policy keeps it from taking the Lease over.
+// exerciseForeignLease creates an unrelated Lease with the name of an outbox. The manager reads it, and the admission
+// policy denies the takeover.
 func (i *installation) exerciseForeignLease() {
 	i.T.Helper()
 	name := i.createItemWithoutProvider("blocked", "late")
 	existing := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: i.Namespace, Name: name}}
 	i.Create(existing)
 	i.Provider("late", deliverytest.Sequence())
-	i.EventuallyOutbox(name, "the claim is refused", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool {
+	i.EventuallyOutbox(name, "the claim is denied", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool {
 		c := meta.FindStatusCondition(ob.Status.Conditions, v1alpha1.ConditionDelivered)
 		return c != nil && c.Reason == v1alpha1.ReasonClaimRefused && strings.Contains(c.Message, "does not take over a Lease")
 	})
 	if now := i.GetLease(name); now.ResourceVersion != existing.ResourceVersion {
-		i.T.Errorf("the Lease of somebody else was changed: %v", now)
+		i.T.Errorf("the foreign Lease was changed: %v", now)
 	}
 }
 
-// waiting makes an item whose provider does not exist, and returns the name that its
-// outbox will have.
+// createItemWithoutProvider creates an item whose provider does not exist, and returns the name that its outbox will
+// have.
 func (i *installation) createItemWithoutProvider(item, provider string) string {
 	i.T.Helper()
 	i.Item(item, wrappers.Notify(provider))
@@ -244,16 +244,16 @@ func (i *installation) createItemWithoutProvider(item, provider string) string {
 	}).Status.Notifications[0].OutboxName
 }
 
-// forget completes an item whose notification never had an outbox.
+// exerciseDroppedIntent completes an item whose notification never had an outbox.
 func (i *installation) exerciseDroppedIntent(worker *instance) {
 	i.T.Helper()
 	name := i.createItemWithoutProvider("dropped", "never")
 	i.ChangeItem("dropped", func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted })
-	i.Await("the manager makes sure that there is no outbox",
+	i.Await("the manager verifies that no outbox exists",
 		worker.proxy.Wire.WaitFor(i.Within(framework.Soon), 1, wire.Is("get", "notificationoutboxes").And(wire.Named(name))))
 }
 
-// callers asks for metrics and for a pass, with the installed roles and without.
+// exerciseEndpoints requests the metrics and trigger endpoints, with and without the installed roles.
 func (i *installation) exerciseEndpoints(worker, sender *instance) {
 	i.T.Helper()
 	scraper, editor := i.Token("scraper"), i.Token("editor")

@@ -1,10 +1,9 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package install proves the manifests below config on a real API server: that each way
-// to install is accepted, that the manager works with the rights that it gives and uses
-// every one of them, and that the admission policies refuse what they are for and
-// nothing else.
+// Package install tests the manifests in config/ on a real API server: every installation variant is accepted, the
+// manager needs exactly the permissions that it is granted, and the admission policies deny only the intended
+// requests.
 package install
 
 import (
@@ -37,7 +36,7 @@ func root(t *testing.T) string {
 	return dir
 }
 
-// released is dist/install.yaml, as users apply it.
+// readInstallManifest returns dist/install.yaml, which users apply.
 func readInstallManifest(t *testing.T) string {
 	t.Helper()
 	raw, err := os.ReadFile(filepath.Join(root(t), "dist", "install.yaml"))
@@ -47,7 +46,7 @@ func readInstallManifest(t *testing.T) string {
 	return string(raw)
 }
 
-// build is what kustomize makes of a directory, whose path is relative to the module.
+// build runs kustomize on a directory relative to the module root.
 func build(t *testing.T, dir string) string {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), framework.KubectlPath(), "kustomize", dir)
@@ -61,8 +60,7 @@ func build(t *testing.T, dir string) string {
 	return string(out)
 }
 
-// apply applies manifests as docs/install.md says, and fails the test on a field that
-// the API server does not know, and on a warning.
+// apply applies manifests as described in docs/install.md. Unknown fields and warnings fail the test.
 func apply(env *framework.Env, manifests string) {
 	env.T.Helper()
 	args := []string{"apply", "--server-side", "--validate=strict", "--warnings-as-errors", "-f", "-"}
@@ -75,8 +73,8 @@ func apply(env *framework.Env, manifests string) {
 	}
 }
 
-// operate starts a manager as the released installation has it. Its policies hold for the
-// whole API server, so one that runs as anybody else may write no status.
+// startInstalledManager applies dist/install.yaml and starts a manager with its ServiceAccount. The admission policies
+// are cluster-wide, so a manager with any other identity could not write a status.
 func startInstalledManager(env *framework.Env) (*framework.Process, *launch.Proxy) {
 	env.T.Helper()
 	apply(env, readInstallManifest(env.T))
@@ -87,7 +85,7 @@ func startInstalledManager(env *framework.Env) (*framework.Process, *launch.Prox
 	return env.StartProcessWith(launch.Options{Name: "manager", Proxy: proxy}), proxy
 }
 
-// each decodes the objects of a kind among manifests.
+// decodeAll decodes all objects of a kind in manifests.
 func decodeAll[T any](t *testing.T, manifests, kind string) []T {
 	t.Helper()
 	var out []T

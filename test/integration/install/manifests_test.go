@@ -25,7 +25,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// everything is every way to install.
+// buildAllInstallations returns the manifests of every installation variant.
 func buildAllInstallations(t *testing.T) map[string]string {
 	t.Helper()
 	return map[string]string{
@@ -37,7 +37,7 @@ func buildAllInstallations(t *testing.T) map[string]string {
 	}
 }
 
-// withAnswers is an installation with what docs/answers.md adds.
+// buildActionPageOverlay builds an installation with the additions from docs/answers.md.
 func buildActionPageOverlay(t *testing.T) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(root(t), "docs", "answers.md"))
@@ -52,7 +52,7 @@ func buildActionPageOverlay(t *testing.T) string {
 	return buildOverlay(t, "resources: [../workitem-operator/config/default]\n"+strings.ReplaceAll(more, "\n   ", "\n")[3:], nil)
 }
 
-// documentedOverlay is the overlay that docs/install.md begins with, with every component.
+// buildDocumentedOverlay builds the first overlay in docs/install.md, which has every component.
 func buildDocumentedOverlay(t *testing.T) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(root(t), "docs", "install.md"))
@@ -85,11 +85,11 @@ func TestManifestsAreAcceptedAndPodsAdmitted(t *testing.T) {
 				pod := &corev1.Pod{ObjectMeta: d.Spec.Template.ObjectMeta, Spec: d.Spec.Template.Spec}
 				pod.Namespace, pod.GenerateName = d.Namespace, d.Name+"-"
 				if err := env.Client.Create(t.Context(), pod.DeepCopy(), client.DryRunAll); err != nil {
-					t.Errorf("a pod of %s is refused: %v", d.Name, err)
+					t.Errorf("a pod of %s is denied: %v", d.Name, err)
 				}
 				pod.Spec.Containers[0].SecurityContext.AllowPrivilegeEscalation = new(true)
 				if err := env.Client.Create(t.Context(), pod, client.DryRunAll); !apierrors.IsForbidden(err) {
-					t.Errorf("a pod of %s that is not restricted is answered %v: the profile is not enforced", d.Name, err)
+					t.Errorf("creating an unrestricted pod of %s returned %v: the profile is not enforced", d.Name, err)
 				}
 				checkGracePeriod(t, d)
 			}
@@ -98,8 +98,7 @@ func TestManifestsAreAcceptedAndPodsAdmitted(t *testing.T) {
 	}
 }
 
-// wantTimeToStop fails the test if the kubelet would kill a manager that still records
-// outcomes.
+// checkGracePeriod fails the test if the kubelet would kill a manager that is still recording outcomes.
 func checkGracePeriod(t *testing.T, d *appsv1.Deployment) {
 	t.Helper()
 	container := &d.Spec.Template.Spec.Containers[0]
@@ -112,8 +111,7 @@ func checkGracePeriod(t *testing.T, d *appsv1.Deployment) {
 	}
 }
 
-// wantNoWildcard fails the test if a role has a right on everything, or another one on
-// Secrets than to get them.
+// checkNoWildcard fails the test if a role has a wildcard, or any verb other than get on Secrets.
 func checkNoWildcard(t *testing.T, manifests string) {
 	t.Helper()
 	var rules []rbacv1.PolicyRule
@@ -130,12 +128,12 @@ func checkNoWildcard(t *testing.T, manifests string) {
 			}
 		}
 		if slices.Contains(rule.Resources, "secrets") && !slices.Equal(rule.Verbs, []string{"get"}) {
-			t.Errorf("a rule gives more on Secrets than to get them: %v", rule)
+			t.Errorf("a rule grants more than get on Secrets: %v", rule)
 		}
 	}
 }
 
-// flags reads the arguments of a manager as it does.
+// parseFlags parses and validates arguments like the manager does.
 func parseFlags(t *testing.T, args []string) options.Options {
 	t.Helper()
 	var o options.Options
@@ -153,8 +151,8 @@ func parseFlags(t *testing.T, args []string) options.Options {
 	return o
 }
 
-// TestUserRolesAggregateToTheBuiltInRoles compares the labels of the roles for people with what
-// the API server's own roles select.
+// TestUserRolesAggregateToTheBuiltInRoles compares the labels of the user-facing roles with the aggregation rules of
+// the built-in roles.
 func TestUserRolesAggregateToTheBuiltInRoles(t *testing.T) {
 	env := framework.New(t)
 	for _, role := range decodeAll[rbacv1.ClusterRole](t, readInstallManifest(t), "ClusterRole") {
@@ -170,7 +168,7 @@ func TestUserRolesAggregateToTheBuiltInRoles(t *testing.T) {
 			selector, err := metav1.LabelSelectorAsSelector(&s)
 			return err == nil && selector.Matches(labels.Set(role.Labels))
 		}) {
-			t.Errorf("%s is no part of %s", role.Name, builtIn)
+			t.Errorf("%s does not aggregate to %s", role.Name, builtIn)
 		}
 	}
 }

@@ -30,41 +30,41 @@ const (
 	masters      = "system:masters"
 )
 
-// attempt is a write that somebody tries.
+// attempt is a request by one user and its expected result.
 type attempt struct {
 	name  string
 	actor client.Client
 	do    func(ctx context.Context, c client.Client) error
-	// refused is what the answer says; empty if the write is allowed.
+	// wantError is a substring of the expected error, or empty if the request is allowed.
 	wantError string
 }
 
-// try makes the attempts in their order.
+// runAttempts runs the attempts in order.
 func runAttempts(t *testing.T, attempts []attempt) {
 	t.Helper()
 	for _, a := range attempts {
 		t.Run(a.name, func(t *testing.T) {
 			switch err := a.do(t.Context(), a.actor); {
 			case a.wantError == "" && err != nil:
-				t.Errorf("refused: %v", err)
+				t.Errorf("denied: %v", err)
 			case a.wantError != "" && err == nil:
-				t.Errorf("allowed, want a refusal that says %q", a.wantError)
+				t.Errorf("allowed, want an error containing %q", a.wantError)
 			case a.wantError != "" && !strings.Contains(err.Error(), a.wantError):
-				t.Errorf("refused with %v, want %q", err, a.wantError)
+				t.Errorf("denied with %v, want %q", err, a.wantError)
 			}
 		})
 	}
 }
 
-// guarded is a world whose API server has the policies in force.
+// newEnvWithPolicies returns an environment whose API server enforces the admission policies.
 func newEnvWithPolicies(t *testing.T) *framework.Env {
 	t.Helper()
 	env := framework.New(t)
 	apply(env, readInstallManifest(t))
 	operator := env.As(operatorUser)
-	// Each policy takes effect on its own, an instant after it was created.
+	// Each policy takes effect independently, shortly after it is created.
 	ob := createOutbox(env)
-	env.Eventually("the policies are in force", framework.Soon, func() error {
+	env.Eventually("the policies are enforced", framework.Soon, func() error {
 		decided := ob.DeepCopy()
 		decided.Annotations = map[string]string{v1alpha1.AnnotationDecision: "Replay"}
 		for name, err := range map[string]error{
@@ -73,7 +73,7 @@ func newEnvWithPolicies(t *testing.T) *framework.Env {
 			"decisions": env.Client.Update(t.Context(), decided, client.DryRunAll),
 		} {
 			if err == nil || !strings.Contains(err.Error(), "workitem-operator-"+name) {
-				return fmt.Errorf("the policy %s does not answer: %w", name, err)
+				return fmt.Errorf("the policy %s is not enforced: %w", name, err)
 			}
 		}
 		return nil
@@ -81,7 +81,7 @@ func newEnvWithPolicies(t *testing.T) *framework.Env {
 	return env
 }
 
-// record makes an item and, as the operator does, an outbox of it.
+// createOutbox creates an item and, as the operator's user, its outbox.
 func createOutbox(env *framework.Env) *v1alpha1.NotificationOutbox {
 	env.T.Helper()
 	ob := newOutbox(env, env.Item("report"))
@@ -91,7 +91,7 @@ func createOutbox(env *framework.Env) *v1alpha1.NotificationOutbox {
 	return ob
 }
 
-// desired is the outbox for an item's first transition.
+// newOutbox returns the outbox for an item's first transition.
 func newOutbox(env *framework.Env, item *v1alpha1.WorkItem) *v1alpha1.NotificationOutbox {
 	in := intent.New(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: "ops",
@@ -103,7 +103,7 @@ func newLease(namespace, name string) *coordinationv1.Lease {
 	return &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
 }
 
-// claimed is a Lease as the operator writes it for an outbox of the Lease's name.
+// newClaim returns the Lease with which the operator claims the outbox of the same name.
 func newClaim(namespace, name string) *coordinationv1.Lease {
 	ob := &v1alpha1.NotificationOutbox{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, UID: types.UID("b4a1")}}
 	return claim.New(ob, "a replica", time.Minute, time.Now())
@@ -127,7 +127,7 @@ func patchStatus(obj client.Object, change string) func(context.Context, client.
 
 func TestOperatorMayWriteOnlyItsOwnLeases(t *testing.T) {
 	env := newEnvWithPolicies(t)
-	operator := env.As(operatorUser, masters) // RBAC shall not be what refuses.
+	operator := env.As(operatorUser, masters) // Any denial must come from admission, not RBAC.
 	scheduler, foreign := newLease("kube-system", "kube-scheduler"), newLease(env.Namespace, "foreign")
 	for _, existing := range []*coordinationv1.Lease{scheduler, foreign} {
 		env.Create(existing)
@@ -145,14 +145,14 @@ func TestOperatorMayWriteOnlyItsOwnLeases(t *testing.T) {
 	runAttempts(t, []attempt{
 		{"a claim", operator, create(mine), ""},
 		{"a renewal", operator, patch(mine, `{"spec":{"holderIdentity":"another replica"}}`), ""},
-		{"giving a claim away", operator, patch(mine, `{"metadata":{"ownerReferences":null}}`), "writes only its election's Lease"},
-		{"the election", operator, create(newLease(system, "workitem-operator.workitem.dev")), ""},
-		{"the election for some namespaces", operator, create(newLease(system, "0a1b2c3d.workitem-operator.workitem.dev")), ""},
-		{"the election elsewhere", operator, create(newLease(env.Namespace, "workitem-operator.workitem.dev")), "writes only its election's Lease"},
-		{"a Lease of nobody", operator, create(newLease(env.Namespace, "stray")), "writes only its election's Lease"},
+		{"removing the owner of a claim", operator, patch(mine, `{"metadata":{"ownerReferences":null}}`), "writes only its election's Lease"},
+		{"the election Lease", operator, create(newLease(system, "workitem-operator.workitem.dev")), ""},
+		{"a namespaced manager's election Lease", operator, create(newLease(system, "0a1b2c3d.workitem-operator.workitem.dev")), ""},
+		{"the election Lease elsewhere", operator, create(newLease(env.Namespace, "workitem-operator.workitem.dev")), "writes only its election's Lease"},
+		{"a Lease without an owner", operator, create(newLease(env.Namespace, "stray")), "writes only its election's Lease"},
 		{"a claim under another name", operator, create(misnamed), "writes only its election's Lease"},
 		{"a claim without the label", operator, create(unlabelled), "writes only its election's Lease"},
-		{"a Lease of somebody else", operator, takeOver(foreign), "does not take over a Lease"},
+		{"a foreign Lease", operator, takeOver(foreign), "does not take over a Lease"},
 		{"a claim in kube-system", operator, create(newClaim("kube-system", "claim")), "in kube-system and kube-node-lease"},
 		{"the scheduler's Lease", operator, takeOver(scheduler), "in kube-system and kube-node-lease"},
 		{"the scheduler's Lease by the scheduler", env.As("system:kube-scheduler", masters), patch(scheduler, `{"spec":{"holderIdentity":"me"}}`), ""},
@@ -194,21 +194,20 @@ func TestDecisionMustNameItsReasonAndAuthor(t *testing.T) {
 	const immutable = "must not be changed"
 	runAttempts(t, []attempt{
 		{"without a reason", anna, decide(" ", "anna"), "a decision needs a reason"},
-		{"for somebody else", anna, decide("lost", "ben"), "must be your own user name, anna"},
-		{"for nobody", admin, patch(ob, `{"metadata":{"annotations":{"workitem.dev/decision":"Replay","workitem.dev/decision-reason":"lost"}}}`), "must be your own user name, root"},
+		{"as another user", anna, decide("lost", "ben"), "must be your own user name, anna"},
+		{"without an author", admin, patch(ob, `{"metadata":{"annotations":{"workitem.dev/decision":"Replay","workitem.dev/decision-reason":"lost"}}}`), "must be your own user name, root"},
 		{"with a reason and a name", anna, decide("lost", "anna"), ""},
 		{"another reason for anna's decision", ben, patch(ob, `{"metadata":{"annotations":{"workitem.dev/decision-reason":"late"}}}`), "must be your own user name, ben"},
 		{"a note beside anna's decision", ben, patch(ob, `{"metadata":{"annotations":{"example.com/note":"seen"}}}`), ""},
 		{"removal by the operator", operator, patch(ob, `{"metadata":{"annotations":{"workitem.dev/decision":null,"workitem.dev/decision-reason":null,"workitem.dev/decision-by":null}}}`), ""},
-		{"no owner any more", anna, patch(ob, `{"metadata":{"ownerReferences":null}}`), immutable},
+		{"owner removal", anna, patch(ob, `{"metadata":{"ownerReferences":null}}`), immutable},
 		{"a finalizer", anna, patch(ob, `{"metadata":{"finalizers":["example.com/mine"]}}`), immutable},
 		{"another item's label", anna, patch(ob, `{"metadata":{"labels":{"workitem.dev/workitem-uid":"other"}}}`), immutable},
-		{"no owner any more, by the garbage collector", env.As(collector, masters), patch(ob, `{"metadata":{"ownerReferences":null}}`), ""},
+		{"owner removal by the garbage collector", env.As(collector, masters), patch(ob, `{"metadata":{"ownerReferences":null}}`), ""},
 	})
 }
 
-// TestAnEditorOfItemsReadsNoSecretsAndSendsNowhereElse tries what the roles for people are
-// to keep from them.
+// TestEditorCannotReadSecretsOrChangeProviders checks the limits of the user-facing roles.
 func TestEditorCannotReadSecretsOrChangeProviders(t *testing.T) {
 	env := newEnvWithPolicies(t)
 	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "hook"}})
@@ -229,9 +228,9 @@ func TestEditorCannotReadSecretsOrChangeProviders(t *testing.T) {
 		{"an admin reads a Secret", admin, secret, forbidden},
 		{"a viewer writes an item", viewer, create(env.NewItem("a")), forbidden},
 		{"an editor writes an item", editor, create(env.NewItem("b")), ""},
-		{"an editor makes a provider", editor, create(env.NewProvider("c")), forbidden},
-		{"an editor moves a provider", editor, moved, forbidden},
-		{"an admin moves a provider", admin, moved, ""},
+		{"an editor creates a provider", editor, create(env.NewProvider("c")), forbidden},
+		{"an editor changes a provider's URL", editor, moved, forbidden},
+		{"an admin changes a provider's URL", admin, moved, ""},
 		{"an editor deletes an outbox", editor, func(ctx context.Context, c client.Client) error { return c.Delete(ctx, recorded) }, forbidden},
 	})
 }

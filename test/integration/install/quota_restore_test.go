@@ -23,7 +23,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// documentedBlock is the first block of a kind below a heading of docs/install.md.
+// readDocumentedBlock returns the first code block in a language after a heading of docs/install.md.
 func readDocumentedBlock(t *testing.T, heading, language string) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(root(t), "docs", "install.md"))
@@ -39,8 +39,8 @@ func readDocumentedBlock(t *testing.T, heading, language string) string {
 	return block
 }
 
-// TestAQuotaAdmitsThePods creates three pods, as an upgrade does, under a quota on
-// everything that a pod can use, with the patch and the numbers of docs/install.md.
+// TestResourceQuotaAdmitsThePods creates three pods, as during a rolling update, under a quota on all pod resources.
+// It uses the patch and the numbers from docs/install.md.
 func TestResourceQuotaAdmitsThePods(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -51,7 +51,7 @@ func TestResourceQuotaAdmitsThePods(t *testing.T) {
 	}
 	limited := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "limited"}, Spec: corev1.ResourceQuotaSpec{Hard: quota}}
 	env.Create(limited)
-	// Here is no controller that would fill in the status, which admission counts on.
+	// Admission relies on the quota's status, and no controller runs here to set it.
 	limited.Status = corev1.ResourceQuotaStatus{Hard: quota, Used: corev1.ResourceList{}}
 	for name := range quota {
 		limited.Status.Used[name] = quantity.MustParse("0")
@@ -68,22 +68,22 @@ func TestResourceQuotaAdmitsThePods(t *testing.T) {
 		}, options...)
 	}
 	released := buildOverlay(t, base, nil)
-	env.Eventually("the quota asks for a limit of CPU", framework.Soon, func() error {
+	env.Eventually("the quota requires a CPU limit", framework.Soon, func() error {
 		if err := pod(released, client.DryRunAll); !apierrors.IsForbidden(err) || !strings.Contains(err.Error(), "limits.cpu") {
-			return fmt.Errorf("a pod without one is answered %w", err)
+			return fmt.Errorf("creating a pod without a limit returned %w", err)
 		}
 		return nil
 	})
 	patched := buildOverlay(t, base+readDocumentedBlock(t, "### A namespace with a quota", "yaml"), nil)
 	for range 3 {
 		if err := pod(patched); err != nil {
-			t.Error("a pod is refused:", err)
+			t.Error("a pod is denied:", err)
 		}
 	}
 }
 
-// TestRestoreDoesNotRepeatNotifications does what docs/install.md says about backups: an item
-// that comes back as a new one is not told to those who heard of the old one.
+// TestRestoreDoesNotRepeatNotifications follows the restore procedure in docs/install.md: an item that is restored
+// with a new UID does not notify its providers again.
 func TestRestoreDoesNotRepeatNotifications(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -111,7 +111,7 @@ func TestRestoreDoesNotRepeatNotifications(t *testing.T) {
 	env.Eventually("the outbox", framework.Soon, func() error {
 		return env.Client.Get(t.Context(), client.ObjectKey{Namespace: env.Namespace, Name: waiting}, &v1alpha1.NotificationOutbox{})
 	})
-	markSent := `{"metadata":{"annotations":{"workitem.dev/decision":"MarkSent","workitem.dev/decision-reason":"told before","workitem.dev/decision-by":"anna"}}}`
+	markSent := `{"metadata":{"annotations":{"workitem.dev/decision":"MarkSent","workitem.dev/decision-reason":"already sent","workitem.dev/decision-by":"anna"}}}`
 	if err := patch(env.GetOutbox(waiting), markSent)(t.Context(), env.As("anna", masters)); err != nil {
 		t.Fatal(err)
 	}
@@ -121,6 +121,6 @@ func TestRestoreDoesNotRepeatNotifications(t *testing.T) {
 	env.Item("later", wrappers.Notify("ops"))
 	env.AwaitReported("later", v1alpha1.NotificationSent, 1)
 	if calls := env.AwaitCalls(ops, 2); len(calls) != 2 {
-		t.Errorf("there were %d calls, want one for the old item and one for the later one", len(calls))
+		t.Errorf("got %d requests, want one for the old item and one for the later one", len(calls))
 	}
 }

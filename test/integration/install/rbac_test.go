@@ -25,11 +25,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// right is one verb on one resource, which is written as kubectl does:
-// workitems.workitem.dev/status.
+// permission is a verb on a resource, in kubectl notation: workitems.workitem.dev/status.
 type permission struct{ verb, resource string }
 
-// rights is a set of them.
 type permissionSet map[permission]bool
 
 func resource(group, name string) string {
@@ -44,7 +42,7 @@ func resource(group, name string) string {
 	return name
 }
 
-// named is a resource of which only one object is meant, if there is a name.
+// withResourceName restricts a resource to one object, unless name is empty.
 func withResourceName(resource, name string) string { return strings.TrimSpace(resource + " " + name) }
 
 func (r permissionSet) lines() []string {
@@ -58,14 +56,14 @@ func (r permissionSet) lines() []string {
 	return out
 }
 
-// without is what is left when another set is taken away.
+// without returns the set difference.
 func (r permissionSet) without(other permissionSet) permissionSet {
 	out := maps.Clone(r)
 	maps.DeleteFunc(out, func(one permission, _ bool) bool { return other[one] })
 	return out
 }
 
-// wantSame fails the test unless two sets are equal.
+// checkSamePermissions fails the test unless two sets are equal.
 func checkSamePermissions(t *testing.T, what string, want, got permissionSet) {
 	t.Helper()
 	if diff := gocmp.Diff(want.lines(), got.lines()); diff != "" {
@@ -75,7 +73,7 @@ func checkSamePermissions(t *testing.T, what string, want, got permissionSet) {
 
 var columns = regexp.MustCompile(` {2,}`)
 
-// documented reads testdata/rights.txt: the rights of these parts.
+// readDocumentedPermissions returns the permissions that testdata/rights.txt lists for the given parts.
 func readDocumentedPermissions(t *testing.T, parts ...string) permissionSet {
 	t.Helper()
 	file, err := os.Open(filepath.Join("testdata", "rights.txt"))
@@ -92,7 +90,7 @@ func readDocumentedPermissions(t *testing.T, parts ...string) permissionSet {
 		}
 		fields := columns.Split(line, 4)
 		if len(fields) != 4 || fields[3] == "" {
-			t.Fatalf("this right has no reason: %q", line)
+			t.Fatalf("permission has no documented reason: %q", line)
 		}
 		if slices.Contains(parts, fields[0]) {
 			out[permission{verb: fields[1], resource: fields[2]}] = true
@@ -104,16 +102,15 @@ func readDocumentedPermissions(t *testing.T, parts ...string) permissionSet {
 	return out
 }
 
-// granted is what the API server says that somebody may do in a namespace, as kubectl auth
-// can-i --list does.
+// listGrantedPermissions returns a user's permissions in a namespace, like kubectl auth can-i --list.
 func listGrantedPermissions(env *framework.Env, cfg *rest.Config, namespace string) permissionSet {
 	env.T.Helper()
 	review := &authorizationv1.SelfSubjectRulesReview{Spec: authorizationv1.SelfSubjectRulesReviewSpec{Namespace: namespace}}
 	if err := env.ClientFor(cfg).Create(env.T.Context(), review); err != nil {
-		env.T.Fatal("asking for rights:", err)
+		env.T.Fatal("creating a SelfSubjectRulesReview:", err)
 	}
 	if review.Status.Incomplete {
-		env.T.Fatalf("the list of rights is not complete: %s", review.Status.EvaluationError)
+		env.T.Fatalf("the rules review is incomplete: %s", review.Status.EvaluationError)
 	}
 	out := permissionSet{}
 	for _, rule := range review.Status.ResourceRules {
@@ -128,15 +125,15 @@ func listGrantedPermissions(env *framework.Env, cfg *rest.Config, namespace stri
 	return out
 }
 
-// everybodys is what a ServiceAccount may do that was given no right.
+// listDefaultPermissions returns the permissions of a ServiceAccount without any role binding.
 func listDefaultPermissions(env *framework.Env) permissionSet {
 	env.T.Helper()
-	env.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "nobody"}})
-	return listGrantedPermissions(env, env.Account(env.Namespace, "nobody"), env.Namespace)
+	env.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "unbound"}})
+	return listGrantedPermissions(env, env.Account(env.Namespace, "unbound"), env.Namespace)
 }
 
-// used is what the requests of processes needed, within the manager's own namespace or
-// outside of it. A request that the API server forbade fails the test.
+// listUsedPermissions returns the permissions that the proxied requests needed, either inside or outside the manager's
+// own namespace. A forbidden request fails the test.
 func listUsedPermissions(t *testing.T, proxies []*launch.Proxy, own bool) permissionSet {
 	t.Helper()
 	out := permissionSet{}
@@ -145,7 +142,7 @@ func listUsedPermissions(t *testing.T, proxies []*launch.Proxy, own bool) permis
 			if r.Code == 403 {
 				t.Errorf("%s %s/%s in namespace %q is forbidden", r.Verb, r.Group, r.Resource, r.Namespace)
 			}
-			objectName := "" // Whoever lists or watches one object alone needs no right on the others.
+			objectName := "" // Listing or watching a single object needs permission only for that name.
 			if r.Verb == "list" || r.Verb == "watch" {
 				objectName = r.Name
 			}

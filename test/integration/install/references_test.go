@@ -32,20 +32,20 @@ spec:
     headers:
     - {name: X-Team, value: sre}
     - {name: Authorization, valueFrom: {secretKeyRef: {name: hook, key: token}}}
-    - {name: X-Tenant, valueFrom: {secretKeyRef: {name: of-somebody-else, key: tenant}}}
+    - {name: X-Tenant, valueFrom: {secretKeyRef: {name: external, key: tenant}}}
 ---
 apiVersion: workitem.dev/v1alpha1
 kind: WorkItem
 metadata: {name: report}
 spec:
   title: Write the report
-  notify: [{providerName: ops}, {providerName: of-somebody-else}]
+  notify: [{providerName: ops}, {providerName: external}]
   escalations: [{after: 1h, notify: [{providerName: ops}]}]
   reminders: [{before: 1d, notify: [{providerName: ops}]}]
 `
 
-// TestKustomizeRenamesReferencesToo has kustomize rename providers and a Secret: what
-// names them has to follow, and what names others has to stay.
+// TestKustomizeRenamesReferences renames a provider and a Secret with kustomize. References to them must be updated,
+// and references to other objects must not change.
 func TestKustomizeRenamesReferences(t *testing.T) {
 	t.Parallel()
 	manifests := buildOverlay(t, `
@@ -65,15 +65,15 @@ secretGenerator:
 	}
 	hook := provider.Spec.Webhook
 	for what, names := range map[string][2]string{
-		"the provider":                {provider.Name, "eu-ops-prod"},
-		"the address":                 {hook.URLFrom.SecretKeyRef.Name, secret},
-		"the key of signatures":       {hook.SigningSecretRef.Name, secret},
-		"the credential":              {hook.Headers[1].ValueFrom.SecretKeyRef.Name, secret},
-		"another one's Secret":        {hook.Headers[2].ValueFrom.SecretKeyRef.Name, "of-somebody-else"},
-		"who hears first":             {item.Spec.Notify[0].ProviderName, provider.Name},
-		"another one's provider":      {item.Spec.Notify[1].ProviderName, "of-somebody-else"},
-		"who is reminded":             {item.Spec.Reminders[0].Notify[0].ProviderName, provider.Name},
-		"who hears of the escalation": {item.Spec.Escalations[0].Notify[0].ProviderName, provider.Name},
+		"the provider":          {provider.Name, "eu-ops-prod"},
+		"the URL":               {hook.URLFrom.SecretKeyRef.Name, secret},
+		"the signing key":       {hook.SigningSecretRef.Name, secret},
+		"the credential":        {hook.Headers[1].ValueFrom.SecretKeyRef.Name, secret},
+		"the external Secret":   {hook.Headers[2].ValueFrom.SecretKeyRef.Name, "external"},
+		"the notify target":     {item.Spec.Notify[0].ProviderName, provider.Name},
+		"the external provider": {item.Spec.Notify[1].ProviderName, "external"},
+		"the reminder target":   {item.Spec.Reminders[0].Notify[0].ProviderName, provider.Name},
+		"the escalation target": {item.Spec.Escalations[0].Notify[0].ProviderName, provider.Name},
 	} {
 		if names[0] != names[1] {
 			t.Errorf("%s is %s, want %s", what, names[0], names[1])
@@ -81,8 +81,8 @@ secretGenerator:
 	}
 }
 
-// TestKustomizeKnowsEveryReference compares the file that is shipped for kustomize with the
-// definitions: a new field that names a Secret or a provider belongs into both.
+// TestNameReferenceConfigCoversEveryReference compares the shipped kustomize configuration with the CRDs: a new field
+// that refers to a Secret or a provider must be added to both.
 func TestNameReferenceConfigCoversEveryReference(t *testing.T) {
 	t.Parallel()
 	var shipped struct {
@@ -105,18 +105,18 @@ func TestNameReferenceConfigCoversEveryReference(t *testing.T) {
 	}
 	defined := map[string]bool{}
 	for _, crd := range decodeAll[apiextensionsv1.CustomResourceDefinition](t, readInstallManifest(t), "CustomResourceDefinition") {
-		if kind := crd.Spec.Names.Kind; kind != "NotificationOutbox" { // Nobody writes one.
+		if kind := crd.Spec.Names.Kind; kind != "NotificationOutbox" { // Users do not write outboxes.
 			collectReferences(kind+" spec", crd.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"], defined)
 		}
 	}
 	if diff := gocmp.Diff(slices.Sorted(maps.Keys(defined)), slices.Sorted(maps.Keys(known))); diff != "" {
-		t.Errorf("config/kustomize/namereference.yaml differs from the definitions (-defined +known):\n%s", diff)
+		t.Errorf("config/kustomize/namereference.yaml differs from the CRDs (-defined +known):\n%s", diff)
 	}
 }
 
 var secretRefField = regexp.MustCompile(`(?i)secret(key)?ref$`)
 
-// references finds the fields below a schema that name a provider or a Secret.
+// collectReferences adds the fields of a schema that refer to a provider or a Secret to found.
 func collectReferences(path string, schema apiextensionsv1.JSONSchemaProps, found map[string]bool) {
 	if schema.Items != nil && schema.Items.Schema != nil {
 		collectReferences(path, *schema.Items.Schema, found)

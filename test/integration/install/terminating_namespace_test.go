@@ -20,9 +20,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestTerminatingNamespaceIsNotAnError has an item fall due, and a notification become free
-// to go, in a namespace that is being deleted: nothing can be created there any more. Then the
-// objects go, as the namespace's controller has them go.
+// TestTerminatingNamespaceIsNotAnError lets an item become overdue and resumes a provider in a terminating namespace,
+// where nothing can be created. It then deletes the objects, as the namespace controller would.
 func TestTerminatingNamespaceIsNotAnError(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -31,7 +30,7 @@ func TestTerminatingNamespaceIsNotAnError(t *testing.T) {
 	env.Provider("later", deliverytest.Sequence(), func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = true })
 	env.Item("due", wrappers.Notify("ops"), wrappers.DueIn(time.Hour))
 	env.Item("waiting", wrappers.Notify("later"))
-	env.EventuallyItem("waiting", "its notification is there", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+	env.EventuallyItem("waiting", "its outbox exists", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		return len(it.Status.Notifications) == 1 && len(env.Outboxes()) == 1
 	})
 
@@ -42,7 +41,7 @@ func TestTerminatingNamespaceIsNotAnError(t *testing.T) {
 	env.ChangeProvider("later", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 	for _, resource := range []string{"notificationoutboxes", "leases", "events"} {
 		denied := wire.Is("create", resource).And(func(r *wire.Request) bool { return r.Code == 403 })
-		env.Await("the refusal of a new object among "+resource, proxy.Wire.WaitFor(env.Within(framework.Later), 1, denied))
+		env.Await("a denied create request for "+resource, proxy.Wire.WaitFor(env.Within(framework.Later), 1, denied))
 	}
 
 	for _, kind := range []client.Object{&v1alpha1.WorkItem{}, &v1alpha1.NotificationOutbox{}, &v1alpha1.NotificationProvider{}} {
@@ -50,15 +49,15 @@ func TestTerminatingNamespaceIsNotAnError(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	env.Eventually("the items are gone", framework.Soon, func() error {
+	env.Eventually("the items are deleted", framework.Soon, func() error {
 		if len(env.Items()) > 0 {
-			return errors.New("they are still there")
+			return errors.New("they still exist")
 		}
 		return nil
 	})
 	manager.Signal(syscall.SIGTERM)
 	if err := manager.Wait(framework.Later); err != nil {
-		t.Error("the manager ended with", err)
+		t.Error("the manager exited with", err)
 	}
 	for _, line := range manager.ErrorLog() {
 		t.Errorf("the manager logged an error: %s", line)

@@ -1,9 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package rights proves that the manager needs each right that it is given. It has an API
-// server of its own, because the admission policies of an installation would refuse what its
-// managers and tests do.
+// Package rights tests that the manager needs every RBAC permission that it is granted. It has its own API server,
+// because the admission policies of an installation would deny the requests of its managers and tests.
 package rights
 
 import (

@@ -32,7 +32,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// notify makes a signed provider, and an item that is to be told there.
+// createNotifyingItem creates a provider with a signing Secret, and an item that notifies it.
 func (s *scenario) createNotifyingItem(responses ...deliverytest.Response) {
 	s.T.Helper()
 	s.Create(&corev1.Secret{
@@ -44,7 +44,7 @@ func (s *scenario) createNotifyingItem(responses ...deliverytest.Response) {
 	s.Item("report", wrappers.Notify("ops"))
 }
 
-// is tells whether the item says of its notification that it is in a phase.
+// hasPhase returns a condition that reports whether the item's only notification is in a phase.
 func (s *scenario) hasPhase(phase v1alpha1.NotificationPhase) func() bool {
 	return func() bool {
 		in := s.GetItem("report").Status.Notifications
@@ -52,13 +52,13 @@ func (s *scenario) hasPhase(phase v1alpha1.NotificationPhase) func() bool {
 	}
 }
 
-// sends: a notification is sent, and its item says so.
+// checkDelivery checks that a notification is sent and reported in the item's status.
 func (s *scenario) checkDelivery() {
 	s.createNotifyingItem()
 	s.expectPermissionRequired(s.hasPhase(v1alpha1.NotificationSent))
 }
 
-// lend makes a provider in another namespace, and an item that is to be told there.
+// createSharedProviderItem creates a shared provider in another namespace, and an item that notifies it.
 func (s *scenario) createSharedProviderItem() {
 	s.T.Helper()
 	s.platform.Provider("ops", deliverytest.Sequence(), func(p *v1alpha1.NotificationProvider) {
@@ -69,35 +69,35 @@ func (s *scenario) createSharedProviderItem() {
 	s.Item("report", wrappers.Notify(s.platform.Namespace+"/ops"))
 }
 
-// sendsElsewhere: a notification is sent through a provider that another namespace shares.
+// checkSharedDelivery checks that a notification is sent through a provider in another namespace.
 func (s *scenario) checkSharedDelivery() {
 	s.createSharedProviderItem()
 	s.expectPermissionRequired(s.hasPhase(v1alpha1.NotificationSent))
 }
 
-// listsLabelsOnce: the labels of namespaces are not listed again and again.
+// checkNamespaceWatch checks that namespace labels are watched instead of being relisted.
 func (s *scenario) checkNamespaceWatch() {
 	s.createSharedProviderItem()
 	s.checkWatch()
 }
 
-// listsOnce: changes are seen without listing everything again.
+// checkWatch checks that changes are watched instead of being relisted.
 func (s *scenario) checkWatch() {
-	s.Await("everything is listed again", s.manager.Wire.WaitFor(s.Within(framework.Later), 3, s.matchVerb("list")))
+	s.Await("repeated list requests", s.manager.Wire.WaitFor(s.Within(framework.Later), 3, s.matchVerb("list")))
 	s.denied.Remove()
-	s.Await("a stream of changes", s.manager.Wire.WaitFor(s.Within(framework.Soon), 1, func(r *wire.Request) bool {
+	s.Await("a successful watch", s.manager.Wire.WaitFor(s.Within(framework.Soon), 1, func(r *wire.Request) bool {
 		return s.matchVerb("watch")(r) && r.Code == http.StatusOK
 	}))
 }
 
-// sendsLate: a notification is sent whose provider was not there at first.
+// checkLateProvider checks that a notification is sent if its provider is created after the item.
 func (s *scenario) checkLateProvider() {
 	s.createItemWithoutProvider("ops")
 	s.Provider("ops", deliverytest.Sequence())
 	s.expectPermissionRequired(s.hasPhase(v1alpha1.NotificationSent))
 }
 
-// waits makes an item whose provider is not there, and returns the name that its outbox will
+// createItemWithoutProvider creates an item whose provider does not exist, and returns the name that its outbox will
 // have.
 func (s *scenario) createItemWithoutProvider(provider string) (outbox string) {
 	s.T.Helper()
@@ -105,20 +105,20 @@ func (s *scenario) createItemWithoutProvider(provider string) (outbox string) {
 	return s.AwaitReported("report", v1alpha1.NotificationRecorded, 1).Status.Notifications[0].OutboxName
 }
 
-// forgets: a notification that never had an outbox ends with its item.
+// checkDroppedIntent checks that a notification without an outbox is superseded when its item is completed.
 func (s *scenario) checkDroppedIntent() {
 	s.createItemWithoutProvider("never")
 	s.ChangeItem("report", func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted })
 	s.expectPermissionRequired(s.hasPhase(v1alpha1.NotificationSuperseded))
 }
 
-// retries: a notification that was refused once is sent in the end.
+// checkRetry checks that a notification is sent after one rejection.
 func (s *scenario) checkRetry() {
 	s.createNotifyingItem(deliverytest.Response{Status: http.StatusTooEarly}, deliverytest.Response{})
 	s.expectPermissionRequired(s.hasPhase(v1alpha1.NotificationSent))
 }
 
-// decides: what was decided is removed from the outbox.
+// checkDecisionRemoval checks that the annotation of a processed decision is removed from the outbox.
 func (s *scenario) checkDecisionRemoval() {
 	s.createNotifyingItem()
 	name := s.AwaitReported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
@@ -126,7 +126,7 @@ func (s *scenario) checkDecisionRemoval() {
 	s.expectPermissionRequired(func() bool { return s.GetOutbox(name).Annotations[v1alpha1.AnnotationDecision] == "" })
 }
 
-// collects: an outbox goes when its time is up.
+// checkGarbageCollection checks that an outbox is deleted when its TTL expires.
 func (s *scenario) checkGarbageCollection() {
 	s.createNotifyingItem()
 	name := s.AwaitReported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
@@ -136,7 +136,7 @@ func (s *scenario) checkGarbageCollection() {
 	s.expectPermissionRequired(func() bool { return len(s.Outboxes()) == 0 })
 }
 
-// judgesProviders: a provider says whether it can be called.
+// checkProviderStatus checks that a provider gets status conditions.
 func (s *scenario) checkProviderStatus() {
 	s.createNotifyingItem()
 	s.expectPermissionRequired(func() bool {
@@ -145,7 +145,8 @@ func (s *scenario) checkProviderStatus() {
 	})
 }
 
-// seesHiddenLeases: an outbox is sent although somebody's Lease without the label has its name.
+// checkUnlabelledLease checks that an outbox is sent although an unlabelled, and therefore uncached, Lease has its
+// name.
 func (s *scenario) checkUnlabelledLease() {
 	name, seconds := s.createItemWithoutProvider("ops"), int32(framework.MinLease/time.Second)
 	s.Create(&coordinationv1.Lease{
@@ -156,7 +157,7 @@ func (s *scenario) checkUnlabelledLease() {
 	s.expectPermissionRequired(s.hasPhase(v1alpha1.NotificationSent))
 }
 
-// tells: Events tell what happened. One that was refused is not tried again.
+// checkEvents checks that Events are recorded. A denied Event is not retried.
 func (s *scenario) checkEvents() {
 	s.createNotifyingItem()
 	kind := map[string]string{"workitem": v1alpha1.KindWorkItem, "dispatcher": v1alpha1.KindNotificationOutbox}[s.part]
@@ -165,12 +166,12 @@ func (s *scenario) checkEvents() {
 	}, func() { s.Item("another", wrappers.Notify("ops")) })
 }
 
-// counted tells whether an Event stands for several.
+// hasEventSeries reports whether any Event has a series.
 func (s *scenario) hasEventSeries() bool {
 	return slices.ContainsFunc(s.Events(), func(e eventsv1.Event) bool { return e.Series != nil })
 }
 
-// countsRefusals: a decision that is refused twice is one Event.
+// checkEventSeries checks that a decision that is rejected twice results in one Event series.
 func (s *scenario) checkEventSeries() {
 	s.createNotifyingItem()
 	name := s.AwaitReported("report", v1alpha1.NotificationSent, 1).Status.Notifications[0].OutboxName
@@ -182,10 +183,10 @@ func (s *scenario) checkEventSeries() {
 	s.expectPermissionRequired(s.hasEventSeries, submitInvalidDecision)
 }
 
-// caller asks for passes. The managers' certificates are signed by nobody.
+// insecureClient sends trigger requests. The managers' certificates are self-signed.
 var insecureClient = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
 
-// answers: whoever may ask for a pass is answered.
+// checkTrigger checks that an authorized trigger request succeeds.
 func (s *scenario) checkTrigger() {
 	url, token := s.manager.TriggerURL()+"?namespace="+s.Namespace, s.Token("editor")
 	s.GrantTrigger("editor")
@@ -206,7 +207,8 @@ func (s *scenario) checkTrigger() {
 	s.expectPermissionRequired(succeeds)
 }
 
-// open opens the page of an item, and returns its link and the seal of its form; ok is false if it does not open.
+// openActionPage loads the action page of an item, and returns its URL and the seal of its form. ok is false if the
+// page does not load.
 func (s *scenario) openActionPage() (url, seal string, ok bool) {
 	s.T.Helper()
 	item := s.GetItem("report")
@@ -229,7 +231,7 @@ func (s *scenario) openActionPage() (url, seal string, ok bool) {
 	return url, string(found[1]), true
 }
 
-// shows: a link leads to its item.
+// checkActionPage checks that a signed link shows its item.
 func (s *scenario) checkActionPage() {
 	s.Item("report")
 	isShown := func() bool {
@@ -240,7 +242,7 @@ func (s *scenario) checkActionPage() {
 	s.expectPermissionRequired(isShown)
 }
 
-// takes: an answer is written.
+// checkAction checks that an action submitted on the page is written to the item.
 func (s *scenario) checkAction() {
 	s.Item("report")
 	succeeds := func() bool {
@@ -259,7 +261,8 @@ func (s *scenario) checkAction() {
 	s.expectPermissionRequired(succeeds)
 }
 
-// closes: the addresses of all API servers are known, to be closed to providers.
+// checkAPIServerAddresses checks that the addresses of all API servers are discovered, so that they can be blocked for
+// providers.
 func (s *scenario) checkAPIServerAddresses() {
 	rule := rbacv1.PolicyRule{
 		APIGroups: []string{"discovery.k8s.io"}, Resources: []string{"endpointslices"}, ResourceNames: []string{"kubernetes"},
@@ -280,7 +283,7 @@ func (s *scenario) checkAPIServerAddresses() {
 		return watchErr
 	}
 	if err := discover(); err == nil || !strings.Contains(err.Error(), "forbidden") {
-		s.T.Errorf("without the right to %s them it says %v", s.verb, err)
+		s.T.Errorf("without the %s permission got %v, want a forbidden error", s.verb, err)
 	}
 	role.Rules[0].Verbs = []string{"list", "watch"}
 	if err := s.Client.Update(s.T.Context(), role); err != nil {
@@ -289,7 +292,7 @@ func (s *scenario) checkAPIServerAddresses() {
 	s.Eventually("all addresses are known", framework.Soon, discover)
 }
 
-// leadsOn: the leader renews its Lease, or another one would lead.
+// checkLeaseRenewal checks that the leader renews its Lease. Otherwise it would lose leadership.
 func (s *scenario) checkLeaseRenewal() {
 	var first time.Time
 	s.expectPermissionRequired(func() bool {
@@ -305,7 +308,7 @@ func (s *scenario) checkLeaseRenewal() {
 	})
 }
 
-// tellsWhoLeads: an Event names the leader. It is told once in each process.
+// checkLeaderEvent checks that an Event names the leader. Each process emits it only once.
 func (s *scenario) checkLeaderEvent() {
 	s.expectPermissionRequired(func() bool {
 		var events corev1.EventList

@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// needs is what does not work without each right, by the parts of rights.txt.
+// checksByPermission maps each permission to the check that fails without it, grouped by the parts of rights.txt.
 var checksByPermission = map[string]map[string]func(*scenario){
 	"workitem": {
 		"list workitems.workitem.dev":              (*scenario).checkDelivery,
@@ -77,30 +77,30 @@ var checksByPermission = map[string]map[string]func(*scenario){
 	},
 }
 
-// without is a world in which one right is missing.
+// scenario is a test environment in which one permission is missing.
 type scenario struct {
 	*framework.Env
 
 	part string
-	// verb and resource are the right, as kubectl writes it: workitems.workitem.dev/status.
+	// verb and resource are the permission, in kubectl notation: workitems.workitem.dev/status.
 	verb, resource string
-	// denied is the right's requests, which are forbidden until it is removed.
+	// denied fails the requests that need the permission with 403 until it is removed.
 	denied *wire.Injection
-	// platform is another namespace that the managers look after; nil but for the part sharing.
+	// platform is a second watched namespace. It is only set for the part "sharing".
 	platform *framework.Env
-	// manager is the one that lacks the right.
+	// manager is the manager that lacks the permission.
 	manager *framework.Manager
-	// page is the one that it serves, if it has the part answers.
+	// page is the manager's action page. It is only set for the part "answers".
 	page *framework.ActionPage
 }
 
-// TestEachPermissionIsRequired takes one right after the other away. Something breaks each time,
-// and works as soon as the right is given back.
+// TestEachPermissionIsRequired revokes one permission at a time. Each time a feature must fail, and recover as soon as
+// the permission is restored.
 func TestEachPermissionIsRequired(t *testing.T) {
 	t.Parallel()
 	for part, cases := range checksByPermission {
 		if want, got := readDocumentedPermissions(t, part), slices.Sorted(maps.Keys(cases)); !slices.Equal(want, got) {
-			t.Errorf("of the part %s these rights are tried: %q, and these are documented: %q", part, got, want)
+			t.Errorf("part %s: the tested permissions are %q, the documented ones %q", part, got, want)
 		}
 		for name, check := range cases {
 			t.Run(part+": "+name, func(t *testing.T) {
@@ -114,7 +114,7 @@ func TestEachPermissionIsRequired(t *testing.T) {
 	}
 }
 
-// documented are the rights of a part, as the installation's test knows them.
+// readDocumentedPermissions returns the permissions that the install suite's rights.txt lists for a part.
 func readDocumentedPermissions(t *testing.T, part string) []string {
 	t.Helper()
 	content, err := os.ReadFile("../install/testdata/rights.txt")
@@ -131,8 +131,8 @@ func readDocumentedPermissions(t *testing.T, part string) []string {
 	return out
 }
 
-// start starts a manager with the controllers of the part, without the right, and another one
-// that does the rest.
+// start starts a manager that runs the controllers of the part without the permission, and a second one that runs the
+// remaining controller.
 func (s *scenario) start() {
 	part, rest := []framework.ManagerOption{framework.Run(options.WorkItem)}, options.Dispatcher
 	switch s.part {
@@ -163,7 +163,7 @@ func (s *scenario) start() {
 	}))...)
 }
 
-// matches finds the requests with a verb for the right's resource.
+// matchVerb matches the requests with a verb on the permission's resource.
 func (s *scenario) matchVerb(verb string) wire.Match {
 	name, rest, _ := strings.Cut(s.resource, ".")
 	group, sub, found := strings.Cut(rest, "/")
@@ -173,12 +173,12 @@ func (s *scenario) matchVerb(verb string) wire.Match {
 	return func(r *wire.Request) bool { return r.Verb == verb && r.Group == group && r.Resource == name }
 }
 
-// breaks expects that something does not work, and does once the right is given back. again
-// repeats what is not tried a second time by itself.
+// expectPermissionRequired expects works to be false while the permission is missing and true once it is restored.
+// retriggers repeat operations that are not retried automatically.
 func (s *scenario) expectPermissionRequired(works func() bool, retriggers ...func()) {
 	s.T.Helper()
-	s.Await("a request that needs the right", s.denied.WaitHits(s.Within(framework.Later), 1))
-	s.Consistently("it does not work without the right", time.Second, func() error {
+	s.Await("a request that needs the permission", s.denied.WaitHits(s.Within(framework.Later), 1))
+	s.Consistently("it does not work without the permission", time.Second, func() error {
 		if works() {
 			return errors.New("it works")
 		}
@@ -188,7 +188,7 @@ func (s *scenario) expectPermissionRequired(works func() bool, retriggers ...fun
 	for _, do := range retriggers {
 		do()
 	}
-	s.Eventually("it works with the right", framework.Later, func() error {
+	s.Eventually("it works with the permission", framework.Later, func() error {
 		if !works() {
 			return errors.New("it does not")
 		}

@@ -20,7 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// bound is a manager in a process of its own that may do what its ServiceAccount may.
+// restrictedManager is a manager process that has only the permissions of its ServiceAccount.
 type restrictedManager struct {
 	*framework.Process
 
@@ -28,8 +28,8 @@ type restrictedManager struct {
 	health string
 }
 
-// restricted starts a process with these rights in the test's namespace, that looks after that
-// namespace and others.
+// startRestrictedManager starts a process with the given rules in the test's namespace. It watches that namespace and
+// others.
 func startRestrictedManager(env *framework.Env, rules []rbacv1.PolicyRule, others ...string) *restrictedManager {
 	env.T.Helper()
 	env.Token("manager")
@@ -48,7 +48,7 @@ func startRestrictedManager(env *framework.Env, rules []rbacv1.PolicyRule, other
 	return &restrictedManager{Process: process, env: env, health: health}
 }
 
-// allow gives the manager of a test these rights in a namespace.
+// grantRules grants the test's manager the rules in a namespace.
 func grantRules(env *framework.Env, namespace string, rules []rbacv1.PolicyRule) {
 	env.T.Helper()
 	meta := metav1.ObjectMeta{Namespace: namespace, Name: "manager"}
@@ -59,7 +59,7 @@ func grantRules(env *framework.Env, namespace string, rules []rbacv1.PolicyRule)
 	})
 }
 
-// ready is nil if the process says that it is ready.
+// checkReady returns an error unless the readiness probe succeeds.
 func (b *restrictedManager) checkReady() error {
 	resp, err := http.Get("http://" + b.health + "/readyz")
 	if err != nil {
@@ -68,15 +68,15 @@ func (b *restrictedManager) checkReady() error {
 	defer func() { _ = resp.Body.Close() }()
 	body, err := io.ReadAll(resp.Body)
 	if resp.StatusCode != http.StatusOK {
-		return fmt.Errorf("it answers %s: %s %w", resp.Status, body, err)
+		return fmt.Errorf("got status %s: %s %w", resp.Status, body, err)
 	}
 	return err
 }
 
 var allPermissions = []rbacv1.PolicyRule{{APIGroups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"*"}}}
 
-// One of two namespaces is gone, and its role with it. The other one is served, the missing
-// one is complained of, and it is served when it is back.
+// One of two watched namespaces is missing, along with its Role. The manager reconciles the other namespace, logs an
+// error about the missing one, and reconciles it once it is back.
 func TestMissingNamespaceDoesNotBlockOthers(t *testing.T) {
 	t.Parallel()
 	env, other := framework.New(t), framework.New(t)
@@ -85,7 +85,7 @@ func TestMissingNamespaceDoesNotBlockOthers(t *testing.T) {
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	env.Eventually("it is ready", framework.Soon, manager.checkReady)
-	env.Eventually("it complains", framework.Soon, func() error {
+	env.Eventually("it logs the missing permission", framework.Soon, func() error {
 		for _, line := range manager.ErrorLog() {
 			if strings.Contains(line, other.Namespace) && strings.Contains(line, "list workitems.workitem.dev") {
 				return nil
@@ -97,10 +97,10 @@ func TestMissingNamespaceDoesNotBlockOthers(t *testing.T) {
 	other.Item("report", wrappers.Notify("ops"))
 	grantRules(env, other.Namespace, allPermissions)
 	other.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	env.Eventually("it says that all is well", framework.Soon, manager.HasLogged("has the rights that were missing"))
+	env.Eventually("it logs the recovery", framework.Soon, manager.HasLogged("has the rights that were missing"))
 }
 
-// A manager whose role is bound in the wrong place, or is too narrow, is not ready and says why.
+// A manager whose Role is bound in the wrong namespace or is too narrow is not ready, and logs the reason.
 func TestNotReadyWithoutStatusWrites(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -110,9 +110,9 @@ func TestNotReadyWithoutStatusWrites(t *testing.T) {
 	}
 	manager := startRestrictedManager(env, narrow)
 	manager.AwaitRunning()
-	env.Eventually("it says why", framework.Soon, manager.HasLogged("update workitems.workitem.dev/status"))
+	env.Eventually("it logs the reason", framework.Soon, manager.HasLogged("update workitems.workitem.dev/status"))
 	if err := manager.checkReady(); err == nil || !strings.Contains(err.Error(), "rights") {
-		t.Errorf("the readiness check says %v", err)
+		t.Errorf("the readiness check returned %v", err)
 	}
 	env.Create(&rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "more"}, Rules: allPermissions})
 	env.Create(&rbacv1.RoleBinding{

@@ -40,13 +40,13 @@ func TestIdleCountsNotReadySchedulesAndSources(t *testing.T) {
 		source("never-installed", 0, ready(metav1.ConditionFalse, v1alpha1.ReasonKindNotInstalled)),
 		source("gone", 4, ready(metav1.ConditionFalse, v1alpha1.ReasonKindNotInstalled)),
 	).Build()
-	refused := metrics.NotReadyLabels{Kind: "WorkItemSchedule", Namespace: "ops", Reason: "ItemRefused"}
+	rejected := metrics.NotReadyLabels{Kind: "WorkItemSchedule", Namespace: "ops", Reason: "ItemRefused"}
 	for name, c := range map[string]struct {
 		controllers []string
 		want        map[metrics.NotReadyLabels]int
 	}{
-		"a planner":      {[]string{options.Schedule, options.Source}, map[metrics.NotReadyLabels]int{refused: 2, {Kind: "WorkItemSource", Reason: "KindForbidden"}: 1, {Kind: "WorkItemSource", Reason: "KindNotInstalled"}: 1}},
-		"schedules only": {[]string{options.Schedule}, map[metrics.NotReadyLabels]int{refused: 2}},
+		"a planner":      {[]string{options.Schedule, options.Source}, map[metrics.NotReadyLabels]int{rejected: 2, {Kind: "WorkItemSource", Reason: "KindForbidden"}: 1, {Kind: "WorkItemSource", Reason: "KindNotInstalled"}: 1}},
+		"schedules only": {[]string{options.Schedule}, map[metrics.NotReadyLabels]int{rejected: 2}},
 		"no planner":     {[]string{options.WorkItem, options.Dispatcher}, map[metrics.NotReadyLabels]int{}},
 	} {
 		t.Run(name, func(t *testing.T) {

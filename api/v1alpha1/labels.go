@@ -54,7 +54,7 @@ type SelectorRequirement struct {
 
 // Unbounded converts the selector to a metav1.LabelSelector.
 func (s *Selector) Unbounded() *metav1.LabelSelector {
-	out := &metav1.LabelSelector{MatchLabels: texts(s.MatchLabels)}
+	out := &metav1.LabelSelector{MatchLabels: toStringMap(s.MatchLabels)}
 	for _, r := range s.MatchExpressions {
 		requirement := metav1.LabelSelectorRequirement{Key: r.Key, Operator: r.Operator}
 		for _, value := range r.Values {
@@ -67,10 +67,10 @@ func (s *Selector) Unbounded() *metav1.LabelSelector {
 
 // ObjectMeta returns copies of the labels and annotations, which the caller may modify.
 func (m *WorkItemTemplateMetadata) ObjectMeta() metav1.ObjectMeta {
-	return metav1.ObjectMeta{Labels: texts(m.Labels), Annotations: texts(m.Annotations)}
+	return metav1.ObjectMeta{Labels: toStringMap(m.Labels), Annotations: toStringMap(m.Annotations)}
 }
 
-func texts[V ~string](values map[string]V) map[string]string {
+func toStringMap[V ~string](values map[string]V) map[string]string {
 	out := make(map[string]string, len(values))
 	for key, value := range values {
 		out[key] = string(value)

@@ -12,9 +12,9 @@ import (
 	"path/filepath"
 )
 
-// answers returns the manager flags that enable the action page. Each run has a new key and a free port, so links
-// from an earlier run do not work.
-func (s *stage) answers(ctx context.Context) ([]string, error) {
+// prepareActionPage returns the manager flags that enable the action page. Each run has a new key and a free port, so links from an earlier
+// run do not work.
+func (s *environment) prepareActionPage(ctx context.Context) ([]string, error) {
 	keys := filepath.Join(s.root, "bin", "answer-keys")
 	if err := os.MkdirAll(keys, 0o700); err != nil {
 		return nil, err

@@ -16,12 +16,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
-// arrival is a notification as its recipient receives it.
-type arrival struct {
-	// key is its idempotency key; empty where the service has none.
+// message is a notification as its recipient receives it.
+type message struct {
+	// key is the idempotency key, or empty if the service does not support one.
 	key string
-	// says is the text that the recipient reads.
-	says string
+	// text is the text that the recipient reads.
+	text string
 	// raw is the complete message.
 	raw []byte
 }
@@ -29,92 +29,92 @@ type arrival struct {
 // channel is a mock receiver of one provider type.
 type channel struct {
 	name string
-	// kind is the file extension for saved messages.
-	kind string
-	// await returns once n notifications have arrived, or with an error when ctx ends.
+	// extension is the file extension for saved messages.
+	extension string
+	// await blocks until n notifications have arrived. It returns an error if ctx is done first.
 	await func(ctx context.Context, n int) error
-	// arrivals are the notifications in their order.
-	arrivals func() []arrival
-	// effects is how many of them took effect.
+	// received returns the notifications in order of arrival.
+	received func() []message
+	// effects returns the number of notifications that had a side effect.
 	effects func() int
 }
 
-// webhook returns the channel of the webhook receiver.
-func webhook(endpoint *deliverytest.Endpoint, name string) channel {
-	return channel{name: name, kind: ".json", await: endpoint.WaitForCalls, effects: endpoint.Effects, arrivals: func() []arrival {
-		var all []arrival
+// newWebhookChannel returns the channel of the webhook receiver.
+func newWebhookChannel(endpoint *deliverytest.Endpoint, name string) channel {
+	return channel{name: name, extension: ".json", await: endpoint.WaitForCalls, effects: endpoint.Effects, received: func() []message {
+		var all []message
 		for _, call := range endpoint.Calls() {
 			var event struct {
 				Type string
 				Data struct{ Title, AnswerURL string }
 			}
 			_ = json.Unmarshal(call.Body, &event)
-			says := fmt.Sprintf("%s %q", event.Type, event.Data.Title)
+			text := fmt.Sprintf("%s %q", event.Type, event.Data.Title)
 			if event.Data.AnswerURL != "" {
-				says += ", to be answered at " + event.Data.AnswerURL
+				text += ", to be answered at " + event.Data.AnswerURL
 			}
-			all = append(all, arrival{key: call.Key, says: says, raw: call.Body})
+			all = append(all, message{key: call.Key, text: text, raw: call.Body})
 		}
 		return all
 	}}
 }
 
-// chat starts a mock Slack workspace with one channel.
-func chat(server *deliverytest.Server) channel {
+// chat=>// newSlackChannel
+func newSlackChannel(server *deliverytest.Server) channel {
 	ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
 	workspace, endpoint := channels.NewWorkspace(server, time.Now, ops)
 	return channel{
-		name: "chat", kind: ".json", await: endpoint.WaitForCalls,
+		name: "chat", extension: ".json", await: endpoint.WaitForCalls,
 		effects: func() (posts int) {
 			workspace.Change(func() { posts = len(ops.Posts) })
 			return posts
 		},
-		arrivals: func() []arrival {
-			var all []arrival
+		received: func() []message {
+			var all []message
 			for _, call := range endpoint.Calls() {
 				post, err := channels.ReadPost(call.Body)
 				if err != nil {
 					post.Notification = err.Error()
 				}
-				says := fmt.Sprintf("%q", post.Notification)
+				text := fmt.Sprintf("%q", post.Notification)
 				if post.Thread != "" {
-					says += " in the thread"
+					text += " in the thread"
 				}
-				all = append(all, arrival{says: says, raw: call.Body})
+				all = append(all, message{text: text, raw: call.Body})
 			}
 			return all
 		},
 	}
 }
 
-// mailbox returns the channel of the mock SMTP server.
-func mailbox(server *channels.MailServer) channel {
-	arrivals := func() []arrival {
-		var all []arrival
+// newMailChannel returns the channel of the mock SMTP server.
+func newMailChannel(server *channels.MailServer) channel {
+	received := func() []message {
+		var all []message
 		for _, raw := range server.Mails() {
 			m, err := mail.ReadMessage(bytes.NewReader(raw))
 			if err != nil {
-				all = append(all, arrival{says: err.Error(), raw: raw})
+				all = append(all, message{text: err.Error(), raw: raw})
 				continue
 			}
 			subject, _, _ := channels.ReadMail(m)
-			all = append(all, arrival{key: m.Header.Get("Message-ID"), says: fmt.Sprintf("%q", subject), raw: raw})
+			all = append(all, message{key: m.Header.Get("Message-ID"), text: fmt.Sprintf("%q", subject), raw: raw})
 		}
 		return all
 	}
-	return channel{name: "e-mail", kind: ".eml", await: server.WaitForMessages, arrivals: arrivals, effects: func() int { return len(arrivals()) }}
+	return channel{name: "e-mail", extension: ".eml", await: server.WaitForMessages, received: received, effects: func() int { return len(received()) }}
 }
 
-// count sums the arrivals, the effects and the distinct notifications of the given channels.
-func count(all []channel) (calls, effects, different int) {
+// countMessages sums the requests, side effects and distinct notifications of the given channels.
+func countMessages(all []channel) (calls, effects, distinct int) {
 	for _, c := range all {
 		keys := map[string]bool{}
-		for _, a := range c.arrivals() {
-			keys[cmp.Or(a.key, a.says)] = true
+		for _, a := range c.received() {
+			keys[cmp.Or(a.key, a.text)] = true
 			calls++
 		}
 		effects += c.effects()
-		different += len(keys)
+		distinct += len(keys)
 	}
-	return calls, effects, different
+	return calls, effects, distinct
 }

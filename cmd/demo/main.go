@@ -22,7 +22,7 @@ import (
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	// After the first signal the default is back, so that a second one ends the program at once.
+	// Restore the default handlers after the first signal, so that a second one exits immediately.
 	context.AfterFunc(ctx, stop)
 	// Discard the logs of libraries, so that only the output of the demo is shown.
 	log.SetLogger(logr.Discard())
@@ -42,7 +42,7 @@ func main() {
 func run(ctx context.Context, args []string) error {
 	switch {
 	case len(args) == 0:
-		return play(ctx)
+		return runScript(ctx)
 	case len(args) == 1 && args[0] == "run":
 		return serve(ctx)
 	}

@@ -19,17 +19,16 @@ import (
 const namespace = "demo"
 
 var (
-	// sampleURL is where the samples send to; the receiver takes its place.
+	// sampleURL matches the URL in the samples, which is replaced with that of the local receiver.
 	sampleURL = regexp.MustCompile(`https://hooks\.example\.com`)
-	// sampleDue is the due time of a sample; the demo cannot wait for it.
+	// sampleDue matches a sample's due time, which is too far away for the demo.
 	sampleDue = regexp.MustCompile(`(?m)^(\s*dueTime:).*$`)
-	// sampleAfter is the time of an escalation step of a sample.
+	// sampleAfter matches the delay of an escalation step.
 	sampleAfter = regexp.MustCompile(`(?m)^(\s*- after:).*$`)
 )
 
-// manifests are the samples of the repository with three things changed: where they
-// send to, when they are due, and how long an escalation takes.
-func manifests(root, receiver string, due time.Time) (string, error) {
+// renderSamples returns the repository's samples with their URL, due time and escalation delays replaced.
+func renderSamples(root, receiver string, due time.Time) (string, error) {
 	files, err := filepath.Glob(filepath.Join(root, "config", "samples", "*_*.yaml"))
 	if err != nil || len(files) == 0 {
 		return "", fmt.Errorf("finding the samples: %d files, %w", len(files), err)
@@ -52,20 +51,20 @@ func manifests(root, receiver string, due time.Time) (string, error) {
 	return out.String(), nil
 }
 
-// apply creates the namespace and applies the samples and people.yaml.
-func (s *stage) apply(ctx context.Context, mail *channels.MailServer, due time.Time) error {
-	text, err := manifests(s.root, s.receiver.URL(), due)
+// apply creates the namespace and applies the samples and multichannel.yaml.
+func (s *environment) apply(ctx context.Context, mail *channels.MailServer, due time.Time) error {
+	text, err := renderSamples(s.root, s.receiver.URL(), due)
 	if err != nil {
 		return err
 	}
-	more, err := peopleManifests(s.receiver.URL(), mail, due)
+	more, err := renderMultichannel(s.receiver.URL(), mail, due)
 	if err != nil {
 		return err
 	}
 	if err := s.kubectl(ctx, nil, "create", "namespace", namespace); err != nil {
 		return err
 	}
-	s.out.say("\nThe samples of config/samples, sent to %s, and an item of which a chat and a mailbox on this machine are told, too.\nAll are due at %s:",
+	s.out.printLine("\nThe samples of config/samples, sent to %s, and an item of which a chat and a mailbox on this machine are told, too.\nAll are due at %s:",
 		s.receiver.URL(), due.Local().Format("15:04:05"))
 	return s.kubectl(ctx, strings.NewReader(text+"---\n"+more), "-n", namespace, "apply", "-f", "-")
 }

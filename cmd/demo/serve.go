@@ -14,38 +14,38 @@ import (
 
 // serve runs everything until it is interrupted.
 func serve(ctx context.Context) (err error) {
-	s, err := newStage(ctx)
+	s, err := newEnvironment(ctx)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, s.close()) }()
 	ops := s.receiver.Endpoint("/ops", deliverytest.IETF, nil)
 	pager := s.receiver.Endpoint("/pager", deliverytest.None, nil)
-	page, err := s.answers(ctx)
+	page, err := s.prepareActionPage(ctx)
 	if err != nil {
 		return err
 	}
 	if err := s.startManager(ctx, page...); err != nil {
 		return err
 	}
-	facts := s.watch(ctx, webhook(ops, "/ops"), webhook(pager, "/pager"))
-	defer facts.stop()
+	mon := s.watch(ctx, newWebhookChannel(ops, "/ops"), newWebhookChannel(pager, "/pager"))
+	defer mon.stop()
 	if err := s.kubectl(ctx, nil, "create", "namespace", namespace); err != nil {
 		return err
 	}
-	s.greet()
+	s.printUsage()
 	select {
 	case <-ctx.Done():
-		s.out.say("\nStopping.")
+		s.out.printLine("\nStopping.")
 		return nil
 	case <-s.manager.Ended():
 		return fmt.Errorf("the manager ended (its log is bin/manager.log): %w", s.manager.Err())
 	}
 }
 
-// greet prints usage instructions.
-func (s *stage) greet() {
-	s.out.say(`
+// printUsage prints usage instructions.
+func (s *environment) printUsage() {
+	s.out.printLine(`
 Everything runs; Ctrl-C ends it. In another terminal:
 
   export KUBECONFIG=%[1]s

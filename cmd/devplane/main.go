@@ -151,13 +151,13 @@ func (c *upCommand) run(ctx context.Context) (err error) {
 	// The credentials are valid only for this run.
 	defer func() { err = errors.Join(err, os.Remove(kubeconfig)) }()
 
-	c.greet(plane, kubeconfig)
+	c.printUsage(plane, kubeconfig)
 	<-ctx.Done()
 	c.logf("Stopping the control plane.")
 	return nil
 }
 
-func (c *upCommand) greet(plane *controlplane.Plane, kubeconfig string) {
+func (c *upCommand) printUsage(plane *controlplane.Plane, kubeconfig string) {
 	fmt.Fprintf(c.stdout, `The API server is ready at %s
 It serves the custom resources from %s.
 No controller, no scheduler and no operator runs here.

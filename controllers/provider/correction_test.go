@@ -50,8 +50,8 @@ func TestNextDetectsConfigurationChanges(t *testing.T) {
 			setRetryNow(f.Provider, "monday")
 			tc.change(&f)
 			got := provider.Next(f)
-			if noticed := got.Correction.Time != nil; noticed != tc.want {
-				t.Errorf("change detected: %t, want %t: %+v", noticed, tc.want, got.Correction)
+			if detected := got.Correction.Time != nil; detected != tc.want {
+				t.Errorf("change detected: %t, want %t: %+v", detected, tc.want, got.Correction)
 			}
 			f.Provider.Status = got
 			if f.Now = noon.Add(time.Hour); !got.Correction.Time.Equal(provider.Next(f).Correction.Time) {

@@ -90,9 +90,9 @@ func (s servedResources) explainRejection(kind schema.GroupVersionResource, err 
 	if s.findVersion(kind) == "" {
 		// A match in another group is only a hint: unrelated projects share names such as certificates. Nothing
 		// is ever installed in the core group.
-		meant := s.suggestResources(func(r metav1.APIResource) bool { return inGroup(r) && hasName(r) })
-		hint = cmp.Or(meant, s.suggestResources(hasName), s.suggestResources(inGroup))
-		if meant != "" || kind.Group == "" {
+		suggestion := s.suggestResources(func(r metav1.APIResource) bool { return inGroup(r) && hasName(r) })
+		hint = cmp.Or(suggestion, s.suggestResources(hasName), s.suggestResources(inGroup))
+		if suggestion != "" || kind.Group == "" {
 			return watchFailure{reason: v1alpha1.ReasonResourceNotServed, isStalled: true, message: "spec.resource: " + name + " is not served" + hint}
 		}
 	}

@@ -34,32 +34,32 @@ import (
 
 const (
 	phone, desktop = 362, 900
-	// between is the gap between two phones, and shown the height that the README shows, in CSS pixels.
-	between, shown = 16, 700
+	// phoneGap is the gap between two phone screenshots, and cropHeight is their height in the README, in CSS pixels.
+	phoneGap, cropHeight = 16, 700
 )
 
-// only is a client.Reader with a single item.
-type only struct{ item *v1alpha1.WorkItem }
+// singleItemReader is a client.Reader with a single item.
+type singleItemReader struct{ item *v1alpha1.WorkItem }
 
 // Get implements client.Reader.
-func (o only) Get(_ context.Context, _ client.ObjectKey, obj client.Object, _ ...client.GetOption) error {
+func (o singleItemReader) Get(_ context.Context, _ client.ObjectKey, obj client.Object, _ ...client.GetOption) error {
 	item, ok := obj.(*v1alpha1.WorkItem)
 	if !ok {
-		return errors.New("there are only work items")
+		return errors.New("only WorkItems are supported")
 	}
 	o.item.DeepCopyInto(item)
 	return nil
 }
 
 // List implements client.Reader.
-func (only) List(context.Context, client.ObjectList, ...client.ListOption) error {
-	return errors.New("nobody lists items")
+func (singleItemReader) List(context.Context, client.ObjectList, ...client.ListOption) error {
+	return errors.New("List is not supported")
 }
 
-// release returns an unacknowledged item, five minutes after its due time.
-func release(due time.Time) *v1alpha1.WorkItem {
+// newReleaseItem returns an unacknowledged item, five minutes after its due time.
+func newReleaseItem(due time.Time) *v1alpha1.WorkItem {
 	at := func(after time.Duration) *metav1.Time { return &metav1.Time{Time: due.Add(after)} }
-	told := func(provider string) v1alpha1.Intent {
+	sentIntent := func(provider string) v1alpha1.Intent {
 		return v1alpha1.Intent{Transition: v1alpha1.TransitionOverdue, ProviderName: provider, TransitionTime: at(time.Second), Phase: v1alpha1.NotificationSent, Occurrence: 1}
 	}
 	return &v1alpha1.WorkItem{
@@ -75,18 +75,18 @@ func release(due time.Time) *v1alpha1.WorkItem {
 		},
 		Status: v1alpha1.WorkItemStatus{
 			Phase: v1alpha1.PhaseOverdue, Occurrence: 1, OverdueTime: at(0), OccurrenceTime: at(time.Second), ObservedGeneration: 1,
-			Notifications: []v1alpha1.Intent{told("mail"), told("release-chat")},
+			Notifications: []v1alpha1.Intent{sentIntent("mail"), sentIntent("release-chat")},
 		},
 	}
 }
 
-// drawAnswers takes screenshots of the action page: two phones for the README, and more views in bin for developers.
-func drawAnswers(ctx context.Context, chromium string) error {
+// drawActionPage takes screenshots of the action page: two phones for the README, and more views in bin for developers.
+func drawActionPage(ctx context.Context, chromium string) error {
 	due := time.Date(2027, 3, 1, 16, 0, 0, 0, time.UTC)
-	item := release(due)
+	item := newReleaseItem(due)
 	keys := signedlink.Keys{{Secret: []byte(strings.Repeat("k", 32))}}
 	server := answers.Server{Options: answers.Options{
-		Keys: func() (signedlink.Keys, error) { return keys, nil }, Reader: only{item}, Clock: clockAt{clock.RealClock{}, clocktesting.NewFakePassiveClock(due.Add(5 * time.Minute))}, Log: logr.Discard(),
+		Keys: func() (signedlink.Keys, error) { return keys, nil }, Reader: singleItemReader{item}, Clock: fixedClock{clock.RealClock{}, clocktesting.NewFakePassiveClock(due.Add(5 * time.Minute))}, Log: logr.Discard(),
 	}}
 	served := httptest.NewServer(server.Handler())
 	defer served.Close()
@@ -102,11 +102,11 @@ func drawAnswers(ctx context.Context, chromium string) error {
 		return err
 	}
 	defer window.Close()
-	shots, err := photograph(window, served.URL+"/a/"+grant.Token(keys), "answer")
+	shots, err := captureViews(window, served.URL+"/a/"+grant.Token(keys), "answer")
 	if err != nil {
 		return err
 	}
-	return save(beside(shots["phone-light"], shots["phone-dark"]), "answer.png")
+	return save(joinSideBySide(shots["phone-light"], shots["phone-dark"]), "answer.png")
 }
 
 // views are the display settings for screenshots.
@@ -115,10 +115,10 @@ var views = map[string]browser.View{
 	"desktop-light": {Width: desktop, Scale: 1}, "desktop-dark": {Width: desktop, Scale: 1, Dark: true},
 }
 
-// photograph takes a screenshot of a page in each view and saves them in bin for developers.
-func photograph(window *browser.Browser, url, name string) (map[string]image.Image, error) {
+// captureViews takes a screenshot of a page in each view and saves them in bin for developers.
+func captureViews(window *browser.Browser, url, name string) (map[string]image.Image, error) {
 	shots := map[string]image.Image{}
-	for how, view := range views {
+	for viewName, view := range views {
 		view.Zone = "Europe/Berlin"
 		if err := errors.Join(window.SetView(view), window.Open(url)); err != nil {
 			return nil, err
@@ -127,31 +127,31 @@ func photograph(window *browser.Browser, url, name string) (map[string]image.Ima
 		if err != nil {
 			return nil, err
 		}
-		if err := os.WriteFile(filepath.Join("bin", name+"-"+how+".png"), raw, 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join("bin", name+"-"+viewName+".png"), raw, 0o600); err != nil {
 			return nil, err
 		}
-		if shots[how], err = png.Decode(bytes.NewReader(raw)); err != nil {
+		if shots[viewName], err = png.Decode(bytes.NewReader(raw)); err != nil {
 			return nil, fmt.Errorf("reading a picture: %w", err)
 		}
 	}
 	return shots, nil
 }
 
-// clockAt is a fixed clock.
-type clockAt struct {
+// fixedClock is a fixed clock.
+type fixedClock struct {
 	clock.WithTicker
 	at clock.PassiveClock
 }
 
 // Now implements clock.PassiveClock.
-func (c clockAt) Now() time.Time { return c.at.Now() }
+func (c fixedClock) Now() time.Time { return c.at.Now() }
 
-// beside puts the upper parts of two pictures next to each other.
-func beside(left, right image.Image) image.Image {
-	at, high := left.Bounds().Dx()+2*between, 2*shown
-	both := image.NewNRGBA(image.Rect(0, 0, at+right.Bounds().Dx(), high))
-	paint.Draw(both, image.Rect(0, 0, left.Bounds().Dx(), high), left, image.Point{}, paint.Src)
-	paint.Draw(both, image.Rect(at, 0, both.Bounds().Dx(), high), right, image.Point{}, paint.Src)
+// joinSideBySide places the top parts of two images next to each other.
+func joinSideBySide(left, right image.Image) image.Image {
+	at, totalHeight := left.Bounds().Dx()+2*phoneGap, 2*cropHeight
+	both := image.NewNRGBA(image.Rect(0, 0, at+right.Bounds().Dx(), totalHeight))
+	paint.Draw(both, image.Rect(0, 0, left.Bounds().Dx(), totalHeight), left, image.Point{}, paint.Src)
+	paint.Draw(both, image.Rect(at, 0, both.Bounds().Dx(), totalHeight), right, image.Point{}, paint.Src)
 	return both
 }
 
@@ -159,7 +159,7 @@ func beside(left, right image.Image) image.Image {
 func save(picture image.Image, name string) error {
 	var out bytes.Buffer
 	encoder := png.Encoder{CompressionLevel: png.BestCompression}
-	if err := encoder.Encode(&out, reduced(picture)); err != nil {
+	if err := encoder.Encode(&out, reducePalette(picture)); err != nil {
 		return fmt.Errorf("writing %s: %w", name, err)
 	}
 	path := filepath.Join(images, name)
@@ -170,8 +170,8 @@ func save(picture image.Image, name string) error {
 	return nil
 }
 
-// reduced is a picture in its most frequent colours. The others are shades at the edges of letters.
-func reduced(picture image.Image) image.Image {
+// reducePalette reduces an image to its most frequent colours. The others come from anti-aliased text.
+func reducePalette(picture image.Image) image.Image {
 	const colours = 64
 	counts, bounds := map[color.Color]int{}, picture.Bounds()
 	for y := bounds.Min.Y; y < bounds.Max.Y; y++ {

@@ -30,14 +30,14 @@ import (
 
 const (
 	team = "shop"
-	// renewal is the item whose delivery is drawn.
+	// renewal is the item whose delivery timeline is captured.
 	renewal = "renew-ingress-certificate"
-	// patience is the overall timeout.
-	patience = 5 * time.Minute
+	// boardTimeout is the overall timeout.
+	boardTimeout = 5 * time.Minute
 )
 
-// scene holds an API server with items, and the receivers of their notifications.
-type scene struct {
+// environment holds an API server with items, and the receivers of their notifications.
+type environment struct {
 	dir      string
 	plane    *launch.Plane
 	client   client.WithWatch
@@ -50,17 +50,17 @@ type scene struct {
 // drawBoard takes screenshots of "kubectl workitem board". One item is delivered by two managers, because the first
 // is killed during its request. The processes are real, so this takes a minute or two.
 func drawBoard(ctx context.Context, chromium string) (err error) {
-	ctx, stop := context.WithTimeout(ctx, patience)
+	ctx, stop := context.WithTimeout(ctx, boardTimeout)
 	defer stop()
-	s := &scene{}
+	s := &environment{}
 	if s.dir, err = os.MkdirTemp("", "pictures"); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, s.close()) }()
-	if err := s.open(ctx); err != nil {
+	if err := s.start(ctx); err != nil {
 		return err
 	}
-	if err := s.play(ctx); err != nil {
+	if err := s.runFailover(ctx); err != nil {
 		return err
 	}
 	address, err := s.serve(ctx)
@@ -72,19 +72,19 @@ func drawBoard(ctx context.Context, chromium string) (err error) {
 		return err
 	}
 	defer window.Close()
-	list, err := photograph(window, address, "board")
+	list, err := captureViews(window, address, "board")
 	if err != nil {
 		return err
 	}
-	item, err := photograph(window, address+"items/"+team+"/"+renewal, "delivery")
+	item, err := captureViews(window, address+"items/"+team+"/"+renewal, "delivery")
 	if err != nil {
 		return err
 	}
 	return errors.Join(save(list["desktop-light"], "board.png"), save(item["desktop-light"], "delivery.png"))
 }
 
-// open starts everything but the operator.
-func (s *scene) open(ctx context.Context) (err error) {
+// start starts everything but the operator.
+func (s *environment) start(ctx context.Context) (err error) {
 	if s.plane, err = launch.StartPlane(ctx, launch.PlaneOptions{Source: ".", Kubeconfig: filepath.Join(s.dir, "kubeconfig")}); err != nil {
 		return err
 	}
@@ -109,8 +109,8 @@ func (s *scene) open(ctx context.Context) (err error) {
 	return nil
 }
 
-// objects are the team's providers and items.
-func (s *scene) objects(now time.Time) []client.Object {
+// objects returns the team's providers and items.
+func (s *environment) objects(now time.Time) []client.Object {
 	out := []client.Object{&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: team}}}
 	for _, name := range []string{"pager", "chat"} {
 		out = append(out, wrappers.DraftProvider(name, team, s.receiver.URL()+"/"+name, wrappers.KeyedIdempotency(v1alpha1.DialectIETF), wrappers.LeaseDuration(5*time.Second)))
@@ -130,8 +130,8 @@ func (s *scene) objects(now time.Time) []client.Object {
 	return out
 }
 
-// play delivers the notification with one manager that is killed during its request and another that takes over.
-func (s *scene) play(ctx context.Context) error {
+// runFailover delivers the notification with one manager that is killed during its request and another that takes over.
+func (s *environment) runFailover(ctx context.Context) error {
 	held := make(chan struct{})
 	s.pager.SetScript(deliverytest.Sequence(deliverytest.Response{Hold: held}))
 	for _, obj := range s.objects(time.Now()) { //nolint:forbidigo // The API server has this time, too.
@@ -139,7 +139,7 @@ func (s *scene) play(ctx context.Context) error {
 			return fmt.Errorf("creating %s: %w", obj.GetName(), err)
 		}
 	}
-	first, err := s.manager(ctx)
+	first, err := s.startManager(ctx)
 	if err != nil {
 		return err
 	}
@@ -149,15 +149,15 @@ func (s *scene) play(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	second, err := s.manager(ctx)
+	second, err := s.startManager(ctx)
 	if err != nil {
 		return err
 	}
-	return errors.Join(s.told(ctx), second.Stop())
+	return errors.Join(s.waitForDelivery(ctx), second.Stop())
 }
 
-// told waits until the notifications of all overdue items are sent.
-func (s *scene) told(ctx context.Context) error {
+// waitForDelivery waits until the notifications of all overdue items are sent.
+func (s *environment) waitForDelivery(ctx context.Context) error {
 	return wait.PollUntilContextCancel(ctx, time.Second, true, func(ctx context.Context) (bool, error) {
 		list := &v1alpha1.NotificationOutboxList{}
 		err := s.client.List(ctx, list, client.InNamespace(team))
@@ -166,8 +166,8 @@ func (s *scene) told(ctx context.Context) error {
 	})
 }
 
-// manager starts a process of the operator.
-func (s *scene) manager(ctx context.Context) (*launch.Manager, error) {
+// startManager starts a manager process and waits until it is ready.
+func (s *environment) startManager(ctx context.Context) (*launch.Manager, error) {
 	m, err := launch.Start(launch.Options{Name: "the manager", Binary: filepath.Join(s.dir, "manager"), Kubeconfig: s.plane.Kubeconfig()})
 	if err != nil {
 		return nil, err
@@ -176,7 +176,7 @@ func (s *scene) manager(ctx context.Context) (*launch.Manager, error) {
 }
 
 // serve runs the board, and returns its address.
-func (s *scene) serve(ctx context.Context) (string, error) {
+func (s *environment) serve(ctx context.Context) (string, error) {
 	s.board = exec.CommandContext(ctx, filepath.Join(s.dir, "kubectl-workitem"), "board", "-n", team, "--kubeconfig", s.plane.Kubeconfig()) //nolint:gosec // The arguments are this program's own.
 	out, err := s.board.StdoutPipe()
 	if err != nil {
@@ -192,7 +192,7 @@ func (s *scene) serve(ctx context.Context) (string, error) {
 	return strings.TrimSpace(address), nil
 }
 
-func (s *scene) close() error {
+func (s *environment) close() error {
 	var err error
 	if s.board != nil && s.board.Process != nil {
 		_ = s.board.Process.Kill()

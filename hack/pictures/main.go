@@ -26,9 +26,9 @@ import (
 )
 
 const (
-	told   = "bin/told"
-	images = "docs/images"
-	// width is that of a picture in pixels as the README shows it.
+	messagesDir = "bin/told"
+	images      = "docs/images"
+	// width is the width of an image in the README, in pixels.
 	width = 740
 )
 
@@ -41,10 +41,10 @@ var (
 	height = regexp.MustCompile(`<title>(\d+)</title>`)
 )
 
-// letter is an e-mail as a mail program shows it.
-type letter struct{ Subject, From, To, HTML string }
+// mailMessage is an e-mail as a mail client shows it.
+type mailMessage struct{ Subject, From, To, HTML string }
 
-// element is a part of a message in Slack, or a block of it.
+// element is a block of a Slack message, or an element of a block.
 type element struct {
 	Type, Text, URL, Fallback string
 	Style                     map[string]bool
@@ -57,9 +57,9 @@ type post struct {
 	Blocks []element
 }
 
-// content is what a picture shows.
+// content is the input of the page template.
 type content struct {
-	Mail  *letter
+	Mail  *mailMessage
 	Posts []post
 }
 
@@ -83,16 +83,16 @@ func run(ctx context.Context) error {
 			return drawBoard(ctx, browser)
 		}
 	}
-	if err := drawAnswers(ctx, browser); err != nil {
+	if err := drawActionPage(ctx, browser); err != nil {
 		return err
 	}
-	received, err := readMail(filepath.Join(told, "e-mail-1.eml"))
+	received, err := readMail(filepath.Join(messagesDir, "e-mail-1.eml"))
 	if err != nil {
 		return err
 	}
 	chat := content{Posts: make([]post, 2)}
 	for i := range chat.Posts {
-		raw, err := os.ReadFile(filepath.Join(told, fmt.Sprintf("chat-%d.json", i+1)))
+		raw, err := os.ReadFile(filepath.Join(messagesDir, fmt.Sprintf("chat-%d.json", i+1)))
 		if err == nil {
 			err = json.Unmarshal(raw, &chat.Posts[i])
 		}
@@ -116,7 +116,7 @@ func drawOutage(ctx context.Context, browser string) error {
 	return draw(ctx, browser, "outage.html", recording, "outage.png")
 }
 
-func readMail(file string) (*letter, error) {
+func readMail(file string) (*mailMessage, error) {
 	raw, err := os.ReadFile(file) //nolint:gosec // The name is a constant.
 	if err != nil {
 		return nil, fmt.Errorf("run make demo first: %w", err)
@@ -126,29 +126,29 @@ func readMail(file string) (*letter, error) {
 		return nil, fmt.Errorf("reading %s: %w", file, err)
 	}
 	subject, _, html := channels.ReadMail(m)
-	return &letter{Subject: subject, From: m.Header.Get("From"), To: m.Header.Get("To"), HTML: html}, nil
+	return &mailMessage{Subject: subject, From: m.Header.Get("From"), To: m.Header.Get("To"), HTML: html}, nil
 }
 
 // draw writes a screenshot as high as its content. It runs the browser twice, first to measure the height.
-func draw(ctx context.Context, browser, page string, what any, name string) error {
+func draw(ctx context.Context, browser, page string, data any, name string) error {
 	dir, err := os.MkdirTemp("", "pictures")
 	if err != nil {
 		return err
 	}
 	defer func() { _ = os.RemoveAll(dir) }()
 	var html bytes.Buffer
-	if err := pages.ExecuteTemplate(&html, page, what); err != nil {
+	if err := pages.ExecuteTemplate(&html, page, data); err != nil {
 		return fmt.Errorf("filling the page: %w", err)
 	}
 	file := filepath.Join(dir, "page.html")
 	if err := os.WriteFile(file, html.Bytes(), 0o600); err != nil {
 		return err
 	}
-	shoot := func(high string, more ...string) ([]byte, error) {
+	runBrowser := func(pageHeight string, more ...string) ([]byte, error) {
 		args := slices.Concat([]string{
 			"--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update",
 			"--disable-sync", "--hide-scrollbars", "--force-device-scale-factor=2", "--user-data-dir=" + filepath.Join(dir, "profile"),
-			fmt.Sprintf("--window-size=%d,%s", width, high),
+			fmt.Sprintf("--window-size=%d,%s", width, pageHeight),
 		}, more, []string{"file://" + file})
 		if os.Geteuid() == 0 {
 			args = append([]string{"--no-sandbox"}, args...) // Chromium does not start as root otherwise.
@@ -159,16 +159,16 @@ func draw(ctx context.Context, browser, page string, what any, name string) erro
 		}
 		return out, nil
 	}
-	dom, err := shoot("1000", "--dump-dom")
+	dom, err := runBrowser("1000", "--dump-dom")
 	if err != nil {
 		return err
 	}
-	high := height.FindSubmatch(dom)
-	if high == nil {
+	pageHeight := height.FindSubmatch(dom)
+	if pageHeight == nil {
 		return errors.New("the page did not say how high it is")
 	}
 	picture := filepath.Join(images, name)
-	if _, err := shoot(string(high[1]), "--screenshot="+picture); err != nil {
+	if _, err := runBrowser(string(pageHeight[1]), "--screenshot="+picture); err != nil {
 		return err
 	}
 	info, err := os.Stat(picture)

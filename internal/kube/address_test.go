@@ -157,18 +157,18 @@ func TestAPIServerAddressesTrackEndpointSlice(t *testing.T) {
 	server := httptest.NewServer(c)
 	defer server.Close()
 	servers := kube.NewAPIServers(&rest.Config{Host: server.URL}, lookupIPLiteral)
-	type look struct {
+	type update struct {
 		found []netip.AddrPort
 		err   error
 	}
-	updates := make(chan look)
+	updates := make(chan update)
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
 		servers.Watch(ctx, clock.RealClock{}, func(found []netip.AddrPort, err error) {
 			select {
-			case updates <- look{found, err}:
+			case updates <- update{found, err}:
 			case <-ctx.Done():
 			}
 		})

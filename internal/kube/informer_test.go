@@ -53,7 +53,7 @@ func (s *fakeLister) list(_ context.Context, o metav1.ListOptions) (runtime.Obje
 func TestInformerPaginatesInitialList(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
-		shelf  fakeLister
+		lister fakeLister
 		limits []int64
 	}{
 		"empty list":             {fakeLister{}, []int64{pageSize}},
@@ -63,7 +63,7 @@ func TestInformerPaginatesInitialList(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			informer := NewInformer(&cache.ListWatch{
-				ListWithContextFunc:  tc.shelf.list,
+				ListWithContextFunc:  tc.lister.list,
 				WatchFuncWithContext: func(context.Context, metav1.ListOptions) (watch.Interface, error) { return watch.NewFake(), nil },
 			}, &corev1.ConfigMap{}, 0, cache.Indexers{})
 			go informer.RunWithContext(t.Context())
@@ -71,8 +71,8 @@ func TestInformerPaginatesInitialList(t *testing.T) {
 				t.Fatal("informer did not sync")
 			}
 			all := informer.GetStore().List()
-			if len(all) != tc.shelf.objects {
-				t.Errorf("the informer has %d objects, want %d", len(all), tc.shelf.objects)
+			if len(all) != tc.lister.objects {
+				t.Errorf("the informer has %d objects, want %d", len(all), tc.lister.objects)
 			}
 			for _, obj := range all {
 				if obj.(*corev1.ConfigMap).ManagedFields != nil {
@@ -80,7 +80,7 @@ func TestInformerPaginatesInitialList(t *testing.T) {
 				}
 			}
 			var limits []int64
-			for _, o := range tc.shelf.requests {
+			for _, o := range tc.lister.requests {
 				limits = append(limits, o.Limit)
 			}
 			if fmt.Sprint(limits) != fmt.Sprint(tc.limits) {

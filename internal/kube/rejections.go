@@ -55,9 +55,9 @@ func (r *Rejections) Record(key types.NamespacedName, err error, until time.Time
 			delete(r.byKey, other)
 		}
 	}
-	refusal := NewRejection(err, until)
-	r.byKey[key] = refusal
-	return refusal.Message
+	rejection := NewRejection(err, until)
+	r.byKey[key] = rejection
+	return rejection.Message
 }
 
 // Lookup returns the message and expiry time of the rejection for key. active is false if there is none or it has

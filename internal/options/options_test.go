@@ -109,8 +109,8 @@ func TestValidFlags(t *testing.T) {
 func TestInvalidFlags(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
-		args  []string
-		words []string
+		args      []string
+		wantParts []string
 	}{
 		"an unknown controller":              {[]string{"--controllers=workitem,sender"}, []string{`"sender"`, "workitem", "dispatcher"}},
 		"no controller":                      {[]string{"--controllers="}, []string{"at least one"}},
@@ -140,9 +140,9 @@ func TestInvalidFlags(t *testing.T) {
 			if err == nil {
 				t.Fatal("accepted")
 			}
-			for _, words := range tc.words {
-				if !strings.Contains(err.Error(), words) {
-					t.Errorf("%q does not contain %q", err, words)
+			for _, wantParts := range tc.wantParts {
+				if !strings.Contains(err.Error(), wantParts) {
+					t.Errorf("%q does not contain %q", err, wantParts)
 				}
 			}
 		})

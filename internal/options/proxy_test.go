@@ -20,15 +20,15 @@ func TestProxyFlags(t *testing.T) {
 	if o.Proxy.Parsed == nil {
 		t.Error("the parsed proxy is not set")
 	}
-	for words, args := range map[string][]string{
+	for wantErr, args := range map[string][]string{
 		"--provider-proxy: the proxy's URL must be http://":     {"--provider-proxy=socks5://team:hunter2222@proxy.example.com"},
 		"--provider-proxy: the proxy's URL cannot be parsed":    {"--provider-proxy=http://team:hunter2222%@proxy.example.com"},
 		"--provider-no-proxy needs --provider-proxy":            {"--provider-no-proxy=.corp.example.com"},
 		"--provider-proxy: the proxy's URL must be http:// wit": {"--provider-proxy=proxy.example.com:3128"},
 	} {
 		_, err := parseFlags(args...)
-		if err == nil || !strings.Contains(err.Error(), words) {
-			t.Errorf("%v: %v, want %q", args, err, words)
+		if err == nil || !strings.Contains(err.Error(), wantErr) {
+			t.Errorf("%v: %v, want %q", args, err, wantErr)
 		}
 		if err != nil && strings.Contains(err.Error(), "hunter2222") {
 			t.Errorf("%v leaks the password", err)

@@ -47,24 +47,24 @@ func TestMetricsFilterRequiresAuthorization(t *testing.T) {
 	for name, c := range map[string]struct {
 		header    string
 		tokens    fakeTokenReviews
-		rights    fakeAccessReviews
+		access    fakeAccessReviews
 		want      int
 		challenge string
 	}{
-		"authorized":                   {header: "Bearer " + secretToken, rights: fakeAccessReviews{path: "/metrics"}, want: 200},
-		"lowercase scheme":             {header: "bearer " + secretToken, rights: fakeAccessReviews{path: "/metrics"}, want: 200},
+		"authorized":                   {header: "Bearer " + secretToken, access: fakeAccessReviews{path: "/metrics"}, want: 200},
+		"lowercase scheme":             {header: "bearer " + secretToken, access: fakeAccessReviews{path: "/metrics"}, want: 200},
 		"no token":                     {want: 401, challenge: "Bearer"},
 		"another scheme":               {header: "Basic " + secretToken, want: 401, challenge: "Bearer"},
 		"an empty token":               {header: "Bearer  ", want: 401, challenge: "Bearer"},
-		"an unknown token":             {header: "Bearer other", rights: fakeAccessReviews{path: "/metrics"}, want: 401, challenge: "Bearer"},
-		"authorized for another path":  {header: "Bearer " + secretToken, rights: fakeAccessReviews{path: "/debug"}, want: 403},
+		"an unknown token":             {header: "Bearer other", access: fakeAccessReviews{path: "/metrics"}, want: 401, challenge: "Bearer"},
+		"authorized for another path":  {header: "Bearer " + secretToken, access: fakeAccessReviews{path: "/debug"}, want: 403},
 		"TokenReview fails":            {header: "Bearer " + secretToken, tokens: fakeTokenReviews{err: down}, want: 500},
-		"SubjectAccessReview fails":    {header: "Bearer " + secretToken, rights: fakeAccessReviews{err: down, path: "/metrics"}, want: 500},
-		"review error is not a denial": {header: "Bearer " + secretToken, rights: fakeAccessReviews{err: down}, want: 500},
+		"SubjectAccessReview fails":    {header: "Bearer " + secretToken, access: fakeAccessReviews{err: down, path: "/metrics"}, want: 500},
+		"review error is not a denial": {header: "Bearer " + secretToken, access: fakeAccessReviews{err: down}, want: 500},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			handler, err := New(c.tokens, &c.rights).filter(logr.Discard(), http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			handler, err := New(c.tokens, &c.access).filter(logr.Discard(), http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 				w.WriteHeader(http.StatusOK)
 			}))
 			if err != nil {

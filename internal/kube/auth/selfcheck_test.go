@@ -49,43 +49,43 @@ func TestReadinessRequiresEssentialPermissions(t *testing.T) {
 		namespaces []string
 		authorizer *fakeAuthorizer
 		// wantErr is the expected part of the readiness error, or empty if the check should pass.
-		lacks string
+		wantErr string
 		// log is the expected part of the log output.
 		log string
 	}{
 		"all permissions":             {authorizer: &fakeAuthorizer{}},
-		"cannot update item status":   {authorizer: &fakeAuthorizer{denied: []string{": update workitems/status"}}, lacks: "update workitems.workitem.dev/status", log: "Cannot work in a namespace"},
-		"cannot update outbox status": {authorizer: &fakeAuthorizer{denied: []string{": update notificationoutboxes/status"}}, lacks: "update notificationoutboxes.workitem.dev/status", log: "Cannot work in a namespace"},
-		"cannot create Leases":        {authorizer: &fakeAuthorizer{denied: []string{": create leases"}}, lacks: "create leases.coordination.k8s.io", log: "Cannot work in a namespace"},
+		"cannot update item status":   {authorizer: &fakeAuthorizer{denied: []string{": update workitems/status"}}, wantErr: "update workitems.workitem.dev/status", log: "Cannot work in a namespace"},
+		"cannot update outbox status": {authorizer: &fakeAuthorizer{denied: []string{": update notificationoutboxes/status"}}, wantErr: "update notificationoutboxes.workitem.dev/status", log: "Cannot work in a namespace"},
+		"cannot create Leases":        {authorizer: &fakeAuthorizer{denied: []string{": create leases"}}, wantErr: "create leases.coordination.k8s.io", log: "Cannot work in a namespace"},
 		"cannot create Events":        {authorizer: &fakeAuthorizer{denied: []string{": create events"}}, log: "create events.events.k8s.io"},
-		"API server unavailable":      {authorizer: &fakeAuthorizer{err: errUnavailable}, lacks: "has not answered yet"},
+		"API server unavailable":      {authorizer: &fakeAuthorizer{err: errUnavailable}, wantErr: "has not answered yet"},
 		"denied in one namespace":     {namespaces: []string{"a", "b"}, authorizer: &fakeAuthorizer{denied: []string{"b: list workitems"}}, log: `"namespace"="b"`},
-		"denied in all namespaces":    {namespaces: []string{"a", "b"}, authorizer: &fakeAuthorizer{denied: []string{"a: list workitems", "b: list workitems"}}, lacks: `"b": list workitems.workitem.dev`, log: `"namespace"="a"`},
+		"denied in all namespaces":    {namespaces: []string{"a", "b"}, authorizer: &fakeAuthorizer{denied: []string{"a: list workitems", "b: list workitems"}}, wantErr: `"b": list workitems.workitem.dev`, log: `"namespace"="a"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			var log strings.Builder
-			rights, err := RequiredPermissions(ComponentWorkItem, ComponentDispatcher)
+			permissions, err := RequiredPermissions(ComponentWorkItem, ComponentDispatcher)
 			if err != nil {
 				t.Fatal(err)
 			}
-			own := NewPermissionChecker(c.authorizer, nil, funcr.New(func(_, args string) { log.WriteString(args) }, funcr.Options{}), c.namespaces, rights, nil)
+			own := NewPermissionChecker(c.authorizer, nil, funcr.New(func(_, args string) { log.WriteString(args) }, funcr.Options{}), c.namespaces, permissions, nil)
 			if own.Ready() == nil {
 				t.Error("ready before the first check")
 			}
 			complete := own.CheckMissing(t.Context())
-			if err := own.Ready(); (err == nil) != (c.lacks == "") || (err != nil && !strings.Contains(err.Error(), c.lacks)) {
-				t.Errorf("Ready() = %v, want %q", err, c.lacks)
+			if err := own.Ready(); (err == nil) != (c.wantErr == "") || (err != nil && !strings.Contains(err.Error(), c.wantErr)) {
+				t.Errorf("Ready() = %v, want %q", err, c.wantErr)
 			}
 			if !strings.Contains(log.String(), c.log) || (c.log == "") != (log.Len() == 0) {
 				t.Errorf("logged %q, want %q", log.String(), c.log)
 			}
-			asked := c.authorizer.calls
+			callsBefore := c.authorizer.calls
 			c.authorizer.denied, c.authorizer.err = nil, nil
 			if !own.CheckMissing(t.Context()) || own.Ready() != nil {
 				t.Errorf("not ready with all permissions: %v", own.Ready())
 			}
-			if complete && c.authorizer.calls != asked {
+			if complete && c.authorizer.calls != callsBefore {
 				t.Error("granted permissions were checked again")
 			}
 		})
@@ -109,9 +109,9 @@ func (l *fakeRulesReviews) Create(_ context.Context, review *authorizationv1.Sel
 }
 
 // rulesGranting returns rules that grant the given permissions and a few unrelated ones.
-func rulesGranting(rights []Permission) []authorizationv1.ResourceRule {
+func rulesGranting(permissions []Permission) []authorizationv1.ResourceRule {
 	out := []authorizationv1.ResourceRule{{Verbs: []string{"*"}, APIGroups: []string{"example.com"}, Resources: []string{"*"}}}
-	for _, r := range rights {
+	for _, r := range permissions {
 		rule := authorizationv1.ResourceRule{Verbs: []string{"watch", r.Verb}, APIGroups: []string{r.Group}, Resources: []string{r.Resource}}
 		if r.Name != "" {
 			rule.ResourceNames = []string{r.Name}
@@ -123,7 +123,7 @@ func rulesGranting(rights []Permission) []authorizationv1.ResourceRule {
 
 func TestRevokedPermissionsAreDetected(t *testing.T) {
 	t.Parallel()
-	rights, err := RequiredPermissions(ComponentWorkItem, ComponentDispatcher)
+	permissions, err := RequiredPermissions(ComponentWorkItem, ComponentDispatcher)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -133,8 +133,8 @@ func TestRevokedPermissionsAreDetected(t *testing.T) {
 	}
 	synctest.Test(t, func(t *testing.T) {
 		reviews := &fakeAuthorizer{}
-		list := &fakeRulesReviews{fakeAuthorizer: reviews, rules: rulesGranting(slices.Concat(rights, callers))}
-		own := NewPermissionChecker(reviews, list, logr.Discard(), nil, rights, callers)
+		list := &fakeRulesReviews{fakeAuthorizer: reviews, rules: rulesGranting(slices.Concat(permissions, callers))}
+		own := NewPermissionChecker(reviews, list, logr.Discard(), nil, permissions, callers)
 		ctx, stop := context.WithCancel(t.Context())
 		defer synctest.Wait()
 		defer stop()
@@ -154,7 +154,7 @@ func TestRevokedPermissionsAreDetected(t *testing.T) {
 		first = reviews.calls
 		reviews.mu.Lock()
 		reviews.denied = []string{": update workitems/status"}
-		list.rules = rulesGranting(slices.DeleteFunc(slices.Concat(rights, callers), func(r Permission) bool { return r.Resource == "workitems/status" }))
+		list.rules = rulesGranting(slices.DeleteFunc(slices.Concat(permissions, callers), func(r Permission) bool { return r.Resource == "workitems/status" }))
 		reviews.mu.Unlock()
 		time.Sleep(longest)
 		synctest.Wait()
@@ -179,20 +179,20 @@ func TestRevokedPermissionsAreDetected(t *testing.T) {
 // Not every authorizer lists its rules, and the rules review itself may be forbidden.
 func TestUnlistedPermissionsAreCheckedIndividually(t *testing.T) {
 	t.Parallel()
-	rights, err := RequiredPermissions(ComponentDispatcher)
+	permissions, err := RequiredPermissions(ComponentDispatcher)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for name, list := range map[string]*fakeRulesReviews{
 		"no rules":    {fakeAuthorizer: &fakeAuthorizer{}},
-		"not allowed": {fakeAuthorizer: &fakeAuthorizer{err: errors.New("forbidden")}, rules: rulesGranting(rights)},
+		"not allowed": {fakeAuthorizer: &fakeAuthorizer{err: errors.New("forbidden")}, rules: rulesGranting(permissions)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			reviews := &fakeAuthorizer{}
-			own := NewPermissionChecker(reviews, list, logr.Discard(), []string{"a"}, rights, nil)
-			if !own.CheckAll(t.Context()) || reviews.calls != len(rights) || !slices.Equal(list.namespaces, []string{"a"}) {
-				t.Errorf("got %d access reviews for %d permissions, and rules reviews in %q", reviews.calls, len(rights), list.namespaces)
+			own := NewPermissionChecker(reviews, list, logr.Discard(), []string{"a"}, permissions, nil)
+			if !own.CheckAll(t.Context()) || reviews.calls != len(permissions) || !slices.Equal(list.namespaces, []string{"a"}) {
+				t.Errorf("got %d access reviews for %d permissions, and rules reviews in %q", reviews.calls, len(permissions), list.namespaces)
 			}
 		})
 	}
@@ -209,11 +209,11 @@ func TestEmbeddedRolesMatchInstalledRoles(t *testing.T) {
 			t.Errorf("embedded role %s differs from the installed role (%v): run make manifests", part, err)
 		}
 	}
-	rights, err := RequiredPermissions(ComponentCallers)
+	permissions, err := RequiredPermissions(ComponentCallers)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want := (Permission{Verb: "list", Group: "discovery.k8s.io", Resource: "endpointslices", Name: "kubernetes"}); !slices.Contains(rights, want) {
-		t.Errorf("permissions %v do not include %s", rights, want)
+	if want := (Permission{Verb: "list", Group: "discovery.k8s.io", Resource: "endpointslices", Name: "kubernetes"}); !slices.Contains(permissions, want) {
+		t.Errorf("permissions %v do not include %s", permissions, want)
 	}
 }

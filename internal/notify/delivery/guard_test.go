@@ -85,9 +85,9 @@ func TestGuardAllowsOrdinaryAddresses(t *testing.T) {
 func TestGuardAllowsConfiguredPrefixes(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
-		allowed []string
-		addr    string
-		open    bool
+		allowed     []string
+		addr        string
+		wantAllowed bool
 	}{
 		"a range":                               {[]string{"127.0.0.0/8"}, "127.0.0.1", true},
 		"a range, written with host bits":       {[]string{"127.0.0.1/8"}, "127.9.9.9", true},
@@ -117,7 +117,7 @@ func TestGuardAllowsConfiguredPrefixes(t *testing.T) {
 	}
 	for name, tc := range cases {
 		err := delivery.NewGuard(prefixes(tc.allowed...), nil).Control("tcp", net.JoinHostPort(tc.addr, "80"), nil)
-		if (err == nil) != tc.open {
+		if (err == nil) != tc.wantAllowed {
 			t.Errorf("%s: %s: %v", name, tc.addr, err)
 		}
 	}
@@ -126,15 +126,15 @@ func TestGuardAllowsConfiguredPrefixes(t *testing.T) {
 // The error explains how to allow a Service range, and that a range does not allow a metadata service.
 func TestGuardErrorGivesRemedy(t *testing.T) {
 	t.Parallel()
-	for addr, words := range map[string]string{
+	for addr, want := range map[string]string{
 		"fd00:10:96::a":   "a unique-local address, as the Services of some clusters have; the manager's flag --allow-provider-cidr",
 		"100.64.0.10":     "a shared address (carrier-grade NAT), as the Services of some clusters have; the manager's flag --allow-provider-cidr",
 		"fd00:ec2::254":   "a cloud's metadata service; only --allow-provider-cidr with this very address",
 		"100.100.100.200": "a cloud's metadata service; only --allow-provider-cidr with this very address",
 	} {
 		err := (&delivery.Guard{}).Check(netip.AddrPortFrom(netip.MustParseAddr(addr), 80))
-		if err == nil || !strings.Contains(err.Error(), words) {
-			t.Errorf("%s: %v, want %q", addr, err, words)
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v, want %q", addr, err, want)
 		}
 	}
 }
@@ -142,10 +142,10 @@ func TestGuardErrorGivesRemedy(t *testing.T) {
 func TestGuardProtectsTheAPIServer(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
-		server  string
-		allowed []string
-		addr    string
-		open    bool
+		server      string
+		allowed     []string
+		addr        string
+		wantAllowed bool
 	}{
 		"a private address":                    {"10.96.0.1:443", nil, "10.96.0.1:443", false},
 		"other port":                           {"10.96.0.1:443", nil, "10.96.0.1:8443", true},
@@ -173,7 +173,7 @@ func TestGuardProtectsTheAPIServer(t *testing.T) {
 	for name, tc := range cases {
 		guard := delivery.NewGuard(prefixes(tc.allowed...), []netip.AddrPort{netip.MustParseAddrPort(tc.server)})
 		err := guard.Check(netip.MustParseAddrPort(tc.addr))
-		if (err == nil) != tc.open {
+		if (err == nil) != tc.wantAllowed {
 			t.Errorf("%s: %s: %v", name, tc.addr, err)
 		}
 		if err != nil && !errors.Is(err, delivery.ErrAddressForbidden) {

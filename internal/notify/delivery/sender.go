@@ -53,18 +53,18 @@ type Previewer interface {
 // retryable. The reason is Timeout if the context's cause is context.DeadlineExceeded, and Cancelled otherwise. The
 // message includes the cause, sanitized by redactor, which may be nil.
 func StoppedBefore(ctx context.Context, redactor *Redactor) outcome.Result {
-	reason, why := describeCancellation(ctx, redactor)
-	return outcome.NotSent(reason, "stopped before the request was written: "+why)
+	reason, detail := describeCancellation(ctx, redactor)
+	return outcome.NotSent(reason, "stopped before the request was written: "+detail)
 }
 
 // StoppedInFlight returns the result for a context that was done after writing the request started but before a
 // response arrived: Ambiguous. The reason and message are as for StoppedBefore.
 func StoppedInFlight(ctx context.Context, redactor *Redactor) outcome.Result {
-	reason, why := describeCancellation(ctx, redactor)
-	return outcome.NoResponse(reason, "stopped while waiting for the answer: "+why)
+	reason, detail := describeCancellation(ctx, redactor)
+	return outcome.NoResponse(reason, "stopped while waiting for the answer: "+detail)
 }
 
-func describeCancellation(ctx context.Context, redactor *Redactor) (reason, why string) {
+func describeCancellation(ctx context.Context, redactor *Redactor) (reason, detail string) {
 	cause := context.Cause(ctx)
 	if cause == nil {
 		// The caller observed the cancellation through something other than ctx.

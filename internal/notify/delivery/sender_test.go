@@ -20,7 +20,7 @@ func TestCancellationResults(t *testing.T) {
 	cases := map[string]struct {
 		cause  error
 		reason string
-		why    string
+		detail string
 	}{
 		"cancelled":          {context.Canceled, outcome.ReasonCancelled, "context canceled"},
 		"timed out":          {context.DeadlineExceeded, outcome.ReasonTimeout, "context deadline exceeded"},
@@ -31,11 +31,11 @@ func TestCancellationResults(t *testing.T) {
 	for name, tc := range cases {
 		ctx, cancel := context.WithCancelCause(t.Context())
 		cancel(tc.cause)
-		before := outcome.NotSent(tc.reason, "stopped before the request was written: "+tc.why)
+		before := outcome.NotSent(tc.reason, "stopped before the request was written: "+tc.detail)
 		if diff := cmp.Diff(before, delivery.StoppedBefore(ctx, redactor)); diff != "" {
 			t.Errorf("%s, before (-want +got):\n%s", name, diff)
 		}
-		inFlight := outcome.NoResponse(tc.reason, "stopped while waiting for the answer: "+tc.why)
+		inFlight := outcome.NoResponse(tc.reason, "stopped while waiting for the answer: "+tc.detail)
 		if diff := cmp.Diff(inFlight, delivery.StoppedInFlight(ctx, redactor)); diff != "" {
 			t.Errorf("%s, in flight (-want +got):\n%s", name, diff)
 		}

@@ -37,10 +37,10 @@ func TestClientCertificateSecretLayouts(t *testing.T) {
 	cert, key := newIdentity(t)
 	_, other := newIdentity(t)
 	for name, tc := range map[string]struct {
-		data   map[string]string
-		ref    string
-		reason string // Empty if the certificate is usable.
-		says   string
+		data    map[string]string
+		ref     string
+		reason  string // Empty if the certificate is usable.
+		wantErr string
 	}{
 		"kubernetes.io/tls Secret":   {map[string]string{"tls.crt": cert, "tls.key": key}, "tls.crt", "", ""},
 		"combined PEM":               {map[string]string{"client.pem": cert + key}, "client.pem", "", ""},
@@ -62,8 +62,8 @@ func TestClientCertificateSecretLayouts(t *testing.T) {
 				return
 			}
 			problem, ok := errors.AsType[*endpoint.Problem](err)
-			if !ok || problem.Reason != tc.reason || !strings.Contains(problem.Message, tc.says) {
-				t.Errorf("got %#v, want %s with %q", err, tc.reason, tc.says)
+			if !ok || problem.Reason != tc.reason || !strings.Contains(problem.Message, tc.wantErr) {
+				t.Errorf("got %#v, want %s with %q", err, tc.reason, tc.wantErr)
 			}
 			for line := range strings.Lines(key + other) {
 				if err != nil && strings.Contains(err.Error(), strings.TrimSpace(line)) {

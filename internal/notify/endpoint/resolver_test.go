@@ -176,9 +176,9 @@ func TestResolveReportsProblems(t *testing.T) {
 			if tc.err != nil && !ok && !errors.Is(err, tc.err) {
 				t.Errorf("%v does not wrap its cause", err)
 			}
-			for _, words := range []string{err.Error(), ep.Secrets} {
-				if strings.Contains(words, "hunter2") || strings.Contains(words, "s3cr3t") || strings.Contains(words, signingKey[6:]) {
-					t.Errorf("a secret is in %q", words)
+			for _, text := range []string{err.Error(), ep.Secrets} {
+				if strings.Contains(text, "hunter2") || strings.Contains(text, "s3cr3t") || strings.Contains(text, signingKey[6:]) {
+					t.Errorf("a secret is in %q", text)
 				}
 			}
 			if ep.Sender != nil {

@@ -118,12 +118,12 @@ func TestSampleReceiversDeduplicateNotifications(t *testing.T) {
 				{"second", otherKey + " " + sharedKey, outcome.ReasonAccepted, 2}, // During a rotation.
 			} {
 				got := send(step.key, step.signedWith)
-				made, err := os.ReadDir(tickets)
+				created, err := os.ReadDir(tickets)
 				if err != nil {
 					t.Fatal(err)
 				}
-				if got.Reason != step.reason || len(made) != step.tickets {
-					t.Errorf("%s: %+v, and %d tickets, want %s and %d", step.key, got, len(made), step.reason, step.tickets)
+				if got.Reason != step.reason || len(created) != step.tickets {
+					t.Errorf("%s: %+v, and %d tickets, want %s and %d", step.key, got, len(created), step.reason, step.tickets)
 				}
 			}
 		})

@@ -121,9 +121,9 @@ func TestSamplesMatchServiceAPIs(t *testing.T) {
 			server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 			providerSample := readSample(t, name)
 			providerSample.fill(t, s.values)
-			takes := true
+			isAccepting := true
 			providerSample.listen(t, server, func(call deliverytest.Call) deliverytest.Response {
-				if !takes {
+				if !isAccepting {
 					return s.throttleResponse
 				}
 				return s.handler(call)
@@ -139,16 +139,16 @@ func TestSamplesMatchServiceAPIs(t *testing.T) {
 					t.Errorf("%s: got %+v", what, got)
 				}
 			}
-			for _, letter := range []string{"x", "😀", "*", "&", "<", "_ ", "\n", "\r\n", "`", "|", "@a "} {
-				long := newEvent(message.TypeOverdue, "T"+repeatToLength(letter, 255), repeatToLength(letter, 4096))
+			for _, unit := range []string{"x", "😀", "*", "&", "<", "_ ", "\n", "\r\n", "`", "|", "@a "} {
+				long := newEvent(message.TypeOverdue, "T"+repeatToLength(unit, 255), repeatToLength(unit, 4096))
 				for range 8 {
 					long.Data.Links = append(long.Data.Links, message.Link{Title: repeatToLength("😀", 128), URL: "https://" + repeatToLength("x", 1016)})
 				}
 				if got := providerSample.send(t, server, long); got.Class != outcome.Accepted {
-					t.Errorf("maximum length of %q: got %+v", letter, got)
+					t.Errorf("maximum length of %q: got %+v", unit, got)
 				}
 			}
-			takes = false
+			isAccepting = false
 			if got := providerSample.send(t, server, newEvent(message.TypeOverdue, "Renew", "")); got.Class != outcome.Rejected || got.Reason != s.throttleReason {
 				t.Errorf("throttled: got %+v, want %s", got, s.throttleReason)
 			}

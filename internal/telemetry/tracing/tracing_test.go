@@ -15,9 +15,9 @@ import (
 func TestEnvironmentEnablesTracing(t *testing.T) {
 	const url, protocol = "OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_PROTOCOL"
 	for name, tc := range map[string]struct {
-		env   map[string]string
-		on    bool
-		wrong string
+		env     map[string]string
+		on      bool
+		wantErr string
 	}{
 		"nothing":              {},
 		"a sampler alone":      {env: map[string]string{"OTEL_TRACES_SAMPLER": "always_on"}},
@@ -25,9 +25,9 @@ func TestEnvironmentEnablesTracing(t *testing.T) {
 		"traces endpoint":      {env: map[string]string{"OTEL_EXPORTER_OTLP_TRACES_ENDPOINT": "http://collector:4318/v1/traces"}, on: true},
 		"the exporter":         {env: map[string]string{"OTEL_TRACES_EXPORTER": "otlp"}, on: true},
 		"no exporter":          {env: map[string]string{url: "http://collector:4318", "OTEL_TRACES_EXPORTER": "none"}},
-		"another exporter":     {env: map[string]string{url: "http://collector:4318", "OTEL_TRACES_EXPORTER": "zipkin"}, wrong: "OTEL_TRACES_EXPORTER"},
+		"another exporter":     {env: map[string]string{url: "http://collector:4318", "OTEL_TRACES_EXPORTER": "zipkin"}, wantErr: "OTEL_TRACES_EXPORTER"},
 		"SDK disabled":         {env: map[string]string{url: "http://collector:4318", "OTEL_SDK_DISABLED": "true"}},
-		"gRPC":                 {env: map[string]string{url: "http://collector:4317", protocol: "grpc"}, wrong: protocol},
+		"gRPC":                 {env: map[string]string{url: "http://collector:4317", protocol: "grpc"}, wantErr: protocol},
 		"gRPC, not for traces": {env: map[string]string{url: "http://collector:4318", protocol: "grpc", "OTEL_EXPORTER_OTLP_TRACES_PROTOCOL": "http/protobuf"}, on: true},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -35,7 +35,7 @@ func TestEnvironmentEnablesTracing(t *testing.T) {
 				t.Setenv(key, value)
 			}
 			on, err := isEnabled()
-			if on != tc.on || (err != nil) != (tc.wrong != "") || (err != nil && !strings.Contains(err.Error(), tc.wrong)) {
+			if on != tc.on || (err != nil) != (tc.wantErr != "") || (err != nil && !strings.Contains(err.Error(), tc.wantErr)) {
 				t.Errorf("isEnabled() = %t, %v", on, err)
 			}
 		})

@@ -51,7 +51,7 @@ type Server struct {
 
 	mu          sync.Mutex
 	endpoints   map[string]*Endpoint
-	strays      []string
+	unmatched   []string
 	connections int
 }
 
@@ -147,7 +147,7 @@ func (s *Server) TLSConfig(protocols ...string) *tls.Config {
 func (s *Server) UnmatchedRequests() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return slices.Clone(s.strays)
+	return slices.Clone(s.unmatched)
 }
 
 // Connections returns the number of connections that clients have opened.
@@ -173,7 +173,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	s.mu.Lock()
 	e := s.endpoints[req.URL.Path]
 	if e == nil {
-		s.strays = append(s.strays, req.Method+" "+req.URL.Path)
+		s.unmatched = append(s.unmatched, req.Method+" "+req.URL.Path)
 	}
 	s.mu.Unlock()
 	if e == nil {

@@ -33,8 +33,8 @@ func sendChallenge(text *textproto.Conn, challenge string) string {
 }
 
 func decoded(line string) string {
-	words, _ := base64.StdEncoding.DecodeString(line)
-	return string(words)
+	data, _ := base64.StdEncoding.DecodeString(line)
+	return string(data)
 }
 
 // scramServer implements the server side of SCRAM-SHA-256 (RFC 5802) for the user "operator".
@@ -47,9 +47,9 @@ func scramServer(text *textproto.Conn, rounds int) bool {
 		return false // The client did not respond.
 	}
 	plain, proof, _ := strings.Cut(final, ",p=")
-	sum := func(key []byte, words string) []byte {
+	sum := func(key []byte, data string) []byte {
 		mac := hmac.New(sha256.New, key)
-		mac.Write([]byte(words))
+		mac.Write([]byte(data))
 		return mac.Sum(nil)
 	}
 	salted, _ := pbkdf2.Key(sha256.New, "s3cret pässword", []byte("salt"), rounds, sha256.Size)

@@ -23,9 +23,9 @@ import (
 var network = delivery.Network{Guard: delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil)}
 
 // startServer starts a mock SMTP server after applying the options.
-func startServer(t *testing.T, mode email.TLSMode, how ...func(*channels.MailServer)) *channels.MailServer {
+func startServer(t *testing.T, mode email.TLSMode, options ...func(*channels.MailServer)) *channels.MailServer {
 	t.Helper()
-	server, err := channels.StartMailServer(t.Context(), string(mode), how...)
+	server, err := channels.StartMailServer(t.Context(), string(mode), options...)
 	if err != nil {
 		t.Fatal(err)
 	}

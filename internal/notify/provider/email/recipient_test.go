@@ -36,7 +36,7 @@ func TestRejectionAttribution(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
 		command, reply, recipient string
-		apart                     bool
+		isRecipientSpecific       bool
 	}{
 		{"RCPT", "550 5.1.1 nobody of that name", "ada@example.com", true},
 		{"RCPT", "550 5.1.1 nobody of that name", "", false},
@@ -49,7 +49,7 @@ func TestRejectionAttribution(t *testing.T) {
 		server := startServer(t, email.None, func(s *channels.MailServer) { s.Replies[tc.command] = tc.reply })
 		msg := overdueMessage()
 		msg.Recipient = tc.recipient
-		if got := newSender(t, configFor(t, server.Target())).Send(t.Context(), msg); got.Class == outcome.Accepted || got.IsRecipientSpecific != tc.apart {
+		if got := newSender(t, configFor(t, server.Target())).Send(t.Context(), msg); got.Class == outcome.Accepted || got.IsRecipientSpecific != tc.isRecipientSpecific {
 			t.Errorf("%s %s to %q: got %+v", tc.command, tc.reply, tc.recipient, got)
 		}
 	}

@@ -25,14 +25,14 @@ func overdueMessage() delivery.Message {
 }
 
 // expectResult checks the classification of a result and that its message contains the given strings.
-func expectResult(t *testing.T, what string, got, want outcome.Result, words ...string) {
+func expectResult(t *testing.T, what string, got, want outcome.Result, wantParts ...string) {
 	t.Helper()
 	if got.Class != want.Class || got.Follow != want.Follow || got.Reason != want.Reason || got.HTTPStatus != 0 {
 		t.Errorf("%s: got %+v, want %+v", what, got, want)
 	}
-	for _, word := range words {
-		if !strings.Contains(got.Message, word) {
-			t.Errorf("%s: %q lacks %q", what, got.Message, word)
+	for _, wantPart := range wantParts {
+		if !strings.Contains(got.Message, wantPart) {
+			t.Errorf("%s: %q lacks %q", what, got.Message, wantPart)
 		}
 	}
 }
@@ -46,7 +46,7 @@ func retryResult(reason string) outcome.Result { return outcome.NotSent(reason, 
 func TestReplyClassification(t *testing.T) {
 	t.Parallel()
 	accepted := outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted}
-	refused := outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused}
+	rejected := outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused}
 	for _, tc := range []struct {
 		command, reply string
 		want           outcome.Result
@@ -73,7 +73,7 @@ func TestReplyClassification(t *testing.T) {
 		{".", "251 it moved on", accepted},
 		{".", "451 4.3.0 try again", retryResult(outcome.ReasonUnavailable)},
 		{".", "450 4.7.1 rate limit exceeded", retryResult(outcome.ReasonRateLimited)},
-		{".", "552 5.3.4 too large", refused},
+		{".", "552 5.3.4 too large", rejected},
 		{".", "354 what", outcome.NoResponse(outcome.ReasonUnclearAnswer, "")},
 		{".", "well", outcome.NoResponse(outcome.ReasonConnectionLost, "")},
 		{".", "", outcome.NoResponse(outcome.ReasonConnectionLost, "")},
@@ -82,13 +82,13 @@ func TestReplyClassification(t *testing.T) {
 		cfg := configFor(t, server.Target())
 		cfg.Username, cfg.Password = "operator", "s3cret"
 		got := newSender(t, cfg).Send(t.Context(), overdueMessage())
-		word := tc.reply
+		wantPart := tc.reply
 		if tc.command == "EHLO" {
-			word = "does not offer STARTTLS"
+			wantPart = "does not offer STARTTLS"
 		} else if got.Reason == outcome.ReasonConnectionFailed || got.Reason == outcome.ReasonConnectionLost {
-			word = "the mail server"
+			wantPart = "the mail server"
 		}
-		expectResult(t, tc.command+" "+tc.reply, got, tc.want, word)
+		expectResult(t, tc.command+" "+tc.reply, got, tc.want, wantPart)
 		if sent := len(server.Received()) > 0; sent != (tc.command == ".") {
 			t.Errorf("%s %s: sent is %t", tc.command, tc.reply, sent)
 		}

@@ -121,7 +121,7 @@ func (r bodyRecorder) Read(p []byte) (int, error) {
 }
 
 // Classifier classifies a response. The result's message must not quote the body: the Client appends a redacted excerpt.
-type Classifier func(answer Response) outcome.Result
+type Classifier func(response Response) outcome.Result
 
 // ClassifyByStatus is the Classifier for services that report the result in the status and do not store
 // idempotency keys. For them, 422 is an ordinary validation error.

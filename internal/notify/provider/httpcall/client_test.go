@@ -54,14 +54,14 @@ func TestClassifierReceivesResponseBody(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.Always(deliverytest.Response{Body: `{"ok":false,"error":"hunter2222 is archived"}`}))
-	refused := outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused, HTTPStatus: 200, Message: "rejected"}
-	got := newSender(t, httpcall.Config{URL: endpoint.URL(), Secrets: []string{"hunter2222"}}).Post(t.Context(), requestFor(newMessage()), func(answer httpcall.Response) outcome.Result {
-		if answer.Status != 200 || !bytes.Contains(answer.Body, []byte(`"ok":false`)) {
-			t.Errorf("classifier received %d %s", answer.Status, answer.Body)
+	rejected := outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused, HTTPStatus: 200, Message: "rejected"}
+	got := newSender(t, httpcall.Config{URL: endpoint.URL(), Secrets: []string{"hunter2222"}}).Post(t.Context(), requestFor(newMessage()), func(response httpcall.Response) outcome.Result {
+		if response.Status != 200 || !bytes.Contains(response.Body, []byte(`"ok":false`)) {
+			t.Errorf("classifier received %d %s", response.Status, response.Body)
 		}
-		return refused
+		return rejected
 	})
-	checkResult(t, "sending", got, refused)
+	checkResult(t, "sending", got, rejected)
 	if want := `rejected: {"ok":false,"error":"[REDACTED] is archived"}`; got.Message != want {
 		t.Errorf("%q, want %q", got.Message, want)
 	}

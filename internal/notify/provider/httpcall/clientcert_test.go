@@ -67,8 +67,8 @@ func TestBrokenClientCertificates(t *testing.T) {
 	one, other := newIdentity(t), newIdentity(t)
 	encrypted := pem.EncodeToMemory(&pem.Block{Type: "ENCRYPTED PRIVATE KEY", Bytes: []byte("hunter2222")})
 	for name, tc := range map[string]struct {
-		bundle []byte
-		says   string
+		bundle  []byte
+		wantErr string
 	}{
 		"no PEM":                  {[]byte("hunter2222"), "client certificate"},
 		"no private key":          {one.Certificate, "private key"},
@@ -77,8 +77,8 @@ func TestBrokenClientCertificates(t *testing.T) {
 		"a key with a passphrase": {slices.Concat(one.Certificate, encrypted), "without a passphrase"},
 	} {
 		_, err := httpcall.New(httpcall.Config{URL: "https://example.com/", ClientCertificate: tc.bundle})
-		if err == nil || !strings.Contains(err.Error(), tc.says) {
-			t.Errorf("%s: %v, want %q", name, err, tc.says)
+		if err == nil || !strings.Contains(err.Error(), tc.wantErr) {
+			t.Errorf("%s: %v, want %q", name, err, tc.wantErr)
 			continue
 		}
 		for _, secret := range []string{"hunter2222", strings.Split(string(one.PrivateKey), "\n")[1]} {

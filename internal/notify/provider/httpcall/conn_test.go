@@ -52,15 +52,15 @@ func (s failingConn) Write([]byte) (int, error) { return s.written, net.ErrClose
 func TestFailedWriteCountsOnlyIfPartial(t *testing.T) {
 	t.Parallel()
 	for _, shared := range []bool{false, true} {
-		for takes, want := range []bool{false, true} {
-			c, w := newCountingConn(failingConn{written: takes}), &requestTracker{}
+		for written, want := range []bool{false, true} {
+			c, w := newCountingConn(failingConn{written: written}), &requestTracker{}
 			w.gotConn(c)
 			w.shared = shared
 			if _, err := c.Write([]byte("fails")); err == nil {
 				t.Fatal("no error")
 			}
 			if got := w.mayHaveWritten(); got != want {
-				t.Errorf("%d bytes written, shared %t: mayHaveWritten() = %t", takes, shared, got)
+				t.Errorf("%d bytes written, shared %t: mayHaveWritten() = %t", written, shared, got)
 			}
 		}
 	}

@@ -47,7 +47,7 @@ func NewProxy(address, exceptions string) (delivery.Proxy, error) {
 	choice := httpproxy.Config{HTTPProxy: address, HTTPSProxy: address, NoProxy: exceptions + "," + clusterDomains}
 	choose := choice.ProxyFunc()
 	return func(target *url.URL) *url.URL {
-		if through, err := choose(target); err != nil || through == nil {
+		if proxyServer, err := choose(target); err != nil || proxyServer == nil {
 			return nil
 		}
 		return u

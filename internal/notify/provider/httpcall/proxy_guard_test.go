@@ -18,7 +18,7 @@ func TestCheckProxyTarget(t *testing.T) {
 	guard := delivery.NewGuard(
 		[]netip.Prefix{netip.MustParsePrefix("100.64.0.0/10")}, []netip.AddrPort{netip.MustParseAddrPort("10.96.0.1:443")},
 	)
-	for address, open := range map[string]bool{
+	for address, wantAllowed := range map[string]bool{
 		"https://192.0.2.1/":               true,
 		"https://10.96.0.1:8443/":          true,
 		"https://10.96.0.1/":               false, // the API server
@@ -51,7 +51,7 @@ func TestCheckProxyTarget(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := checkProxyTarget(t.Context(), guard, target); (got == nil) != open || (!open && !errors.Is(got, delivery.ErrAddressForbidden)) {
+		if got := checkProxyTarget(t.Context(), guard, target); (got == nil) != wantAllowed || (!wantAllowed && !errors.Is(got, delivery.ErrAddressForbidden)) {
 			t.Errorf("%s: %v", address, got)
 		}
 	}

@@ -47,14 +47,14 @@ func TestSendThroughProxy(t *testing.T) {
 			t.Parallel()
 			server := deliverytest.StartServer(t, opts)
 			endpoint := server.Endpoint("/hook", deliverytest.Raw, nil)
-			through, proxy := startProxy(t, "team:hunter%3222@", "")
+			proxyServer, proxy := startProxy(t, "team:hunter%3222@", "")
 			cfg := httpcall.Config{URL: "http://hooks.test/hook", Network: delivery.Network{Guard: &delivery.Guard{}, Proxy: proxy}}
 			target, method := "hooks.test", "POST"
 			if opts.TLS {
 				cfg.URL, cfg.CABundle = "https://hooks.test/hook", server.CABundle()
 				target, method = "hooks.test:443", "CONNECT"
 			}
-			through.Route(target, hostOf(server))
+			proxyServer.Route(target, hostOf(server))
 			sender := newSender(t, cfg)
 			for range 2 {
 				checkResult(t, "through the proxy", sender.Send(t.Context(), newMessage()), httpcall.FromStatus(200))
@@ -65,7 +65,7 @@ func TestSendThroughProxy(t *testing.T) {
 			want := deliverytest.ProxyRequest{
 				Method: method, Target: target, Authorization: "Basic " + base64.StdEncoding.EncodeToString([]byte("team:hunter222")),
 			}
-			if diff := cmp.Diff(want, through.Requests()[0]); diff != "" {
+			if diff := cmp.Diff(want, proxyServer.Requests()[0]); diff != "" {
 				t.Errorf("proxy request (-want +got):\n%s", diff)
 			}
 		})
@@ -76,40 +76,40 @@ func TestSendThroughProxy(t *testing.T) {
 // the proxy.
 func TestProxyRejectionNamesProxy(t *testing.T) {
 	t.Parallel()
-	through, proxy := startProxy(t, "team:hunter2222@", "")
-	address := strings.TrimPrefix(through.URL(), "http://")
+	proxyServer, proxy := startProxy(t, "team:hunter2222@", "")
+	address := strings.TrimPrefix(proxyServer.URL(), "http://")
 	for _, tc := range []struct {
-		url    string
-		status int
-		words  string
-		shown  int
+		url      string
+		status   int
+		wantText string
+		shown    int
 	}{
 		{"https://hooks.test/hook", 403, "403 Forbidden", 0},
 		{"https://hooks.test/hook", 407, "407 Proxy Authentication Required", 0},
 		{"https://hooks.test/hook", 502, "502 Bad Gateway", 0},
 		{"http://hooks.test/hook", 407, "407 Proxy Authentication Required", 407},
 	} {
-		through.RejectWith(tc.status)
+		proxyServer.RejectWith(tc.status)
 		got := newSender(t, httpcall.Config{URL: tc.url, Network: delivery.Network{Proxy: proxy}}).Send(t.Context(), newMessage())
 		want := outcome.NotSent(outcome.ReasonConnectionFailed, "")
 		want.HTTPStatus = tc.shown
-		checkResult(t, tc.words, got, want)
-		for _, words := range []string{"the proxy " + address, tc.words} {
-			if !strings.Contains(got.Message, words) {
-				t.Errorf("%s, %d: %q does not contain %q", tc.url, tc.status, got.Message, words)
+		checkResult(t, tc.wantText, got, want)
+		for _, wantText := range []string{"the proxy " + address, tc.wantText} {
+			if !strings.Contains(got.Message, wantText) {
+				t.Errorf("%s, %d: %q does not contain %q", tc.url, tc.status, got.Message, wantText)
 			}
 		}
 		if strings.Contains(got.Message, "hunter2222") {
 			t.Errorf("%q leaks the password", got.Message)
 		}
 	}
-	through.RejectWith(403)
+	proxyServer.RejectWith(403)
 	got := newSender(t, httpcall.Config{URL: "http://hooks.test/hook", Network: delivery.Network{Proxy: proxy}}).Send(t.Context(), newMessage())
 	checkResult(t, "response from the proxy or the receiver", got, httpcall.FromStatus(403))
 	if !strings.Contains(got.Message, "or the proxy "+address) {
 		t.Errorf("%q does not name the proxy", got.Message)
 	}
-	through.Close()
+	proxyServer.Close()
 	for _, url := range []string{"http://hooks.test/hook", "https://hooks.test/hook"} {
 		got := newSender(t, httpcall.Config{URL: url, URLIsSecret: true, Network: delivery.Network{Proxy: proxy}}).Send(t.Context(), newMessage())
 		checkResult(t, "proxy down", got, outcome.NotSent(outcome.ReasonConnectionRefused, ""))
@@ -122,13 +122,13 @@ func TestProxyRejectionNamesProxy(t *testing.T) {
 // TestCheckProxyTarget covers the full list of blocked addresses.
 func TestBlockedAddressesAreNotProxied(t *testing.T) {
 	t.Parallel()
-	through, proxy := startProxy(t, "", "")
+	proxyServer, proxy := startProxy(t, "", "")
 	for _, url := range []string{"http://loopback.test/hook", "https://loopback.test/hook"} {
 		got := newSender(t, httpcall.Config{URL: url, Network: delivery.Network{Guard: &delivery.Guard{}, Proxy: proxy}}).Send(t.Context(), newMessage())
 		checkResult(t, url, got, outcome.NotSent(outcome.ReasonAddressForbidden, ""))
 	}
-	if asked := through.Requests(); len(asked) > 0 {
-		t.Errorf("proxy received %v", asked)
+	if proxied := proxyServer.Requests(); len(proxied) > 0 {
+		t.Errorf("proxy received %v", proxied)
 	}
 }
 
@@ -139,15 +139,15 @@ func TestNoProxyHostsAreDialedDirectly(t *testing.T) {
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	endpoint := server.Endpoint("/hook", deliverytest.None, nil)
 	port := hostOf(server)[strings.LastIndex(hostOf(server), ":"):]
-	through, proxy := startProxy(t, "", "loopback.test, .corp.test")
+	proxyServer, proxy := startProxy(t, "", "loopback.test, .corp.test")
 	for _, host := range []string{"127.0.0.1", "loopback.test", "receiver.ops.svc", "receiver.ops.svc.cluster.local", "hooks.corp.test"} {
 		cfg := httpcall.Config{URL: "http://" + host + port + "/hook", Network: delivery.Network{Proxy: proxy}}
 		checkResult(t, host, newSender(t, cfg).Send(t.Context(), newMessage()), httpcall.FromStatus(200))
 		cfg.Network.Guard = &delivery.Guard{}
 		checkResult(t, host+", blocked", newSender(t, cfg).Send(t.Context(), newMessage()), outcome.NotSent(outcome.ReasonAddressForbidden, ""))
 	}
-	if calls, asked := len(endpoint.Calls()), through.Requests(); calls != 5 || len(asked) > 0 {
-		t.Errorf("%d requests, want 5; proxy received %v", calls, asked)
+	if calls, proxied := len(endpoint.Calls()), proxyServer.Requests(); calls != 5 || len(proxied) > 0 {
+		t.Errorf("%d requests, want 5; proxy received %v", calls, proxied)
 	}
 }
 

@@ -14,12 +14,12 @@ import (
 )
 
 // resultMessage returns the result message for a response, with the receiver's address replaced by {server}.
-func resultMessage(t *testing.T, cfg httpcall.Config, answer deliverytest.Response) string {
+func resultMessage(t *testing.T, cfg httpcall.Config, response deliverytest.Response) string {
 	t.Helper()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
-	cfg.URL = server.Endpoint("/hook", deliverytest.None, deliverytest.Always(answer)).URL() + cfg.URL
+	cfg.URL = server.Endpoint("/hook", deliverytest.None, deliverytest.Always(response)).URL() + cfg.URL
 	got := newSender(t, cfg).Send(t.Context(), newMessage())
-	checkResult(t, "sending", got, httpcall.FromStatus(max(answer.Status, http.StatusOK)))
+	checkResult(t, "sending", got, httpcall.FromStatus(max(response.Status, http.StatusOK)))
 	return strings.ReplaceAll(got.Message, server.URL(), "{server}")
 }
 
@@ -60,9 +60,9 @@ func TestRedirectMessageIncludesLocation(t *testing.T) {
 		"none":                {open, "", ""},
 		"invalid URL":         {open, "https://exa mple.com:x/", ""},
 	} {
-		answer := deliverytest.Response{Status: 308, Body: "<a href=x>Moved</a>", Header: http.Header{"Location": {tc.location}}}
+		response := deliverytest.Response{Status: 308, Body: "<a href=x>Moved</a>", Header: http.Header{"Location": {tc.location}}}
 		want := "the provider answered 308" + tc.want + "; redirects are not followed, so correct the provider's URL"
-		if got := resultMessage(t, tc.cfg, answer); got != want {
+		if got := resultMessage(t, tc.cfg, response); got != want {
 			t.Errorf("%s: %q, want %q", name, got, want)
 		}
 	}

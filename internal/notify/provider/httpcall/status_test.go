@@ -104,7 +104,7 @@ func TestFromStatus(t *testing.T) {
 func TestFromResponse(t *testing.T) {
 	t.Parallel()
 	for status := 100; status < 600; status++ {
-		plain, asked := httpcall.FromStatus(status), httpcall.FromResponse(status, time.Minute)
+		plain, withRetryAfter := httpcall.FromStatus(status), httpcall.FromResponse(status, time.Minute)
 		want := plain
 		if status == 408 || status == 503 {
 			want.Class = outcome.Rejected
@@ -112,12 +112,12 @@ func TestFromResponse(t *testing.T) {
 		if want.Follow == outcome.FollowRetry {
 			want.RetryAfter = time.Minute
 		}
-		if diff := cmp.Diff(want, asked); diff != "" {
+		if diff := cmp.Diff(want, withRetryAfter); diff != "" {
 			t.Errorf("%d with a Retry-After (-want +got):\n%s", status, diff)
 		}
-		for _, senseless := range []time.Duration{0, -1, math.MinInt64} {
-			if diff := cmp.Diff(plain, httpcall.FromResponse(status, senseless)); diff != "" {
-				t.Errorf("%d with a Retry-After of %d (-want +got):\n%s", status, senseless, diff)
+		for _, invalid := range []time.Duration{0, -1, math.MinInt64} {
+			if diff := cmp.Diff(plain, httpcall.FromResponse(status, invalid)); diff != "" {
+				t.Errorf("%d with a Retry-After of %d (-want +got):\n%s", status, invalid, diff)
 			}
 		}
 	}

@@ -106,8 +106,8 @@ func TestUnusualResponses(t *testing.T) {
 	t.Parallel()
 	lost := outcome.NoResponse(outcome.ReasonConnectionLost, "")
 	cases := map[string]struct {
-		answer string
-		want   outcome.Result
+		response string
+		want     outcome.Result
 	}{
 		"empty response":                {"", lost},
 		"half a status line":            {"HTTP/1.1 2", lost},
@@ -127,7 +127,7 @@ func TestUnusualResponses(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			url, requests := rawServer(t, func(conn net.Conn) { _, _ = io.WriteString(conn, tc.answer) })
+			url, requests := rawServer(t, func(conn net.Conn) { _, _ = io.WriteString(conn, tc.response) })
 			got := newSender(t, httpcall.Config{URL: url}).Send(t.Context(), newMessage())
 			checkResult(t, name, got, tc.want)
 			if n := len(requests); n != 1 {
@@ -141,8 +141,8 @@ func TestUnusualResponses(t *testing.T) {
 func TestEndlessResponsesDoNotBlock(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
-		answer string
-		want   outcome.Result
+		response string
+		want     outcome.Result
 	}{
 		"another protocol": {"HTTP/1.1 101 Switching Protocols\r\nConnection: upgrade\r\nUpgrade: x\r\n\r\n", httpcall.FromStatus(101)},
 		"a body":           {"HTTP/1.1 200 OK\r\n\r\nonce upon a time", httpcall.FromStatus(200)},
@@ -152,7 +152,7 @@ func TestEndlessResponsesDoNotBlock(t *testing.T) {
 			t.Parallel()
 			ended := make(chan struct{})
 			url, _ := rawServer(t, func(conn net.Conn) {
-				_, _ = io.WriteString(conn, tc.answer)
+				_, _ = io.WriteString(conn, tc.response)
 				_, _ = io.Copy(io.Discard, conn) // until the client disconnects
 				close(ended)
 			})
@@ -320,11 +320,11 @@ func TestHostOfSecretURLIsRedacted(t *testing.T) {
 // The transport quotes malformed responses in its errors.
 func TestSecretsInMalformedResponsesAreRedacted(t *testing.T) {
 	t.Parallel()
-	for _, answer := range []string{"hunter2222 is wrong\r\n\r\n", "HTTP/1.1 hunter2222 no\r\n\r\n", "HTTP/1.1 200 OK\r\nhunter2222\r\n\r\n"} {
-		url, _ := rawServer(t, func(conn net.Conn) { _, _ = io.WriteString(conn, answer) })
+	for _, response := range []string{"hunter2222 is wrong\r\n\r\n", "HTTP/1.1 hunter2222 no\r\n\r\n", "HTTP/1.1 200 OK\r\nhunter2222\r\n\r\n"} {
+		url, _ := rawServer(t, func(conn net.Conn) { _, _ = io.WriteString(conn, response) })
 		sender := newSender(t, httpcall.Config{URL: url, Secrets: []string{"hunter2222"}})
 		got := sender.Send(t.Context(), newMessage())
-		checkResult(t, answer, got, outcome.NoResponse(outcome.ReasonConnectionLost, ""))
+		checkResult(t, response, got, outcome.NoResponse(outcome.ReasonConnectionLost, ""))
 		if strings.Contains(got.Message, "hunter") {
 			t.Errorf("%q leaks the token", got.Message)
 		}

@@ -48,8 +48,8 @@ func New(service httpcall.Config, routingKeys string) (delivery.Sender, error) {
 			body, err := httpcall.PrependMembers(msg.Body, httpcall.Member{Name: "routing_key", Value: key})
 			return httpcall.Request{Body: body, Time: msg.Time}, err
 		},
-		Classify: func(answer httpcall.Response) outcome.Result {
-			return classifyResponse(answer, keyFingerprint(keys[0]))
+		Classify: func(response httpcall.Response) outcome.Result {
+			return classifyResponse(response, keyFingerprint(keys[0]))
 		},
 	}
 	return s, nil

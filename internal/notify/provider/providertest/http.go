@@ -81,8 +81,8 @@ func (s suite) testIdenticalRequests(t *testing.T) {
 			t.Errorf("request %d: key %q, want %q", call.Nth, call.Key, msg.Key)
 		}
 	}
-	if strays := server.UnmatchedRequests(); len(strays) > 0 {
-		t.Errorf("unmatched requests: %q", strays)
+	if unmatched := server.UnmatchedRequests(); len(unmatched) > 0 {
+		t.Errorf("unmatched requests: %q", unmatched)
 	}
 }
 

@@ -76,8 +76,8 @@ func (s suite) testRedirects(t *testing.T) {
 		endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.Always(response))
 		checkResult(t, http.StatusText(status), s.newSender(t, server, endpoint).Send(timeoutContext(t), newMessage("redirect")), httpcall.FromStatus(status))
 	}
-	if calls, strays := trap.Calls(), server.UnmatchedRequests(); len(calls) > 0 || len(strays) > 0 {
-		t.Errorf("redirect was followed: %d requests, unmatched %q", len(calls), strays)
+	if calls, unmatched := trap.Calls(), server.UnmatchedRequests(); len(calls) > 0 || len(unmatched) > 0 {
+		t.Errorf("redirect was followed: %d requests, unmatched %q", len(calls), unmatched)
 	}
 }
 

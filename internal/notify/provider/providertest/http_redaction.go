@@ -72,8 +72,8 @@ func (s suite) testEndlessResponse(t *testing.T) {
 	ctx, cancel := context.WithCancel(timeoutContext(t))
 	result := make(chan outcome.Result, 1)
 	go func() { result <- sender.Send(ctx, newMessage("endless")) }()
-	answered := func(calls []deliverytest.Call) bool { return len(calls) == 1 && calls[0].Status != 0 }
-	if err := endpoint.WaitFor(timeoutContext(t), answered); err != nil {
+	hasResponded := func(calls []deliverytest.Call) bool { return len(calls) == 1 && calls[0].Status != 0 }
+	if err := endpoint.WaitFor(timeoutContext(t), hasResponded); err != nil {
 		t.Fatal(err)
 	}
 	cancel()

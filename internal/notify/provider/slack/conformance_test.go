@@ -32,9 +32,9 @@ func newSender(t *testing.T, cfg slack.Config) *slack.Sender {
 }
 
 // acceptOnly returns an ExpectedResult function that accepts only the given response bodies.
-func acceptOnly(yes ...string) func(int, string) outcome.Result {
+func acceptOnly(successBody ...string) func(int, string) outcome.Result {
 	return func(status int, body string) outcome.Result {
-		if slices.Contains(yes, body) {
+		if slices.Contains(successBody, body) {
 			return httpcall.FromStatus(status)
 		}
 		return outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonUnclearAnswer, HTTPStatus: status}
@@ -58,10 +58,10 @@ func TestIncomingWebhookConformance(t *testing.T) {
 
 func TestBotConformance(t *testing.T) {
 	t.Parallel()
-	const yes = `{"ok":true,"channel":"C0123456789","ts":"1796115600.000100"}`
+	const successBody = `{"ok":true,"channel":"C0123456789","ts":"1796115600.000100"}`
 	providertest.RunConformance(t, providertest.Subject{
 		HTTP: &providertest.HTTP{
-			Dialect: deliverytest.None, SuccessBody: yes, ExpectedResult: acceptOnly(yes),
+			Dialect: deliverytest.None, SuccessBody: successBody, ExpectedResult: acceptOnly(successBody),
 			Body: func(_ providertest.Target, frozen []byte) []byte {
 				return append([]byte(`{"channel":"C0123456789",`), frozen[1:]...)
 			},

@@ -59,35 +59,35 @@ func TestGolden(t *testing.T) {
 // User text is shown literally, without markup or mentions.
 func TestUserTextIsShownLiterally(t *testing.T) {
 	t.Parallel()
-	for _, words := range []string{
+	for _, text := range []string{
 		"<!channel> <!here> <@U0123> <#C0123> <!subteam^S0123>", "@everyone @channel @here", "*bold* _italic_ ~struck~ `code`",
 		"[a](http://b) <http://b|a>", "{{DATE(2026-12-01,SHORT)}} {date_long} :tada:", "<b>bold</b> &lt;b&gt; &amp; <script>",
 		"\u202eright to left\u202c שלום مرحبا", strings.Repeat("🎉", 256), `"quoted" \n \u0041 'single'`, "$(id) `id` ; rm",
 	} {
 		event := overdue()
-		event.Data.Title = words
-		if utf8.RuneCountInString(words) < 256 { // Several fields of that length would be truncated.
-			event.Data.Assignee = words
-			event.Data.Description = words + "\r\nBcc: x\n\n> " + words
-			event.Data.Links = []message.Link{{Title: words, URL: "https://example.com/"}}
+		event.Data.Title = text
+		if utf8.RuneCountInString(text) < 256 { // Several fields of that length would be truncated.
+			event.Data.Assignee = text
+			event.Data.Description = text + "\r\nBcc: x\n\n> " + text
+			event.Data.Links = []message.Link{{Title: text, URL: "https://example.com/"}}
 		}
 		body, _ := slack.Type{}.Render(nil, event)
 		post, err := channels.ReadPost([]byte(body))
 		if err != nil {
-			t.Errorf("%q: %v", words, err)
+			t.Errorf("%q: %v", text, err)
 			continue
 		}
-		want := "Overdue: " + words + "\nDue: {Tuesday, 1 December 2026, 09:00 UTC}\nAssignee: " + event.Data.Assignee +
+		want := "Overdue: " + text + "\nDue: {Tuesday, 1 December 2026, 09:00 UTC}\nAssignee: " + event.Data.Assignee +
 			"\nPriority: Critical\nWork item: ops/renew\n" + strings.ReplaceAll(event.Data.Description, "\r", "") + "\n"
 		for _, link := range event.Data.Links {
 			want += strings.TrimSpace(link.Title+" "+link.URL) + "\n"
 		}
 		want += "It is done:\nkubectl workitem complete renew -n ops\nNot now:\nkubectl workitem snooze renew -n ops --for 2h\n"
 		if diff := cmp.Diff(want, post.Text); diff != "" {
-			t.Errorf("%q (-want +got):\n%s", words, diff)
+			t.Errorf("%q (-want +got):\n%s", text, diff)
 		}
-		if post.Notification != "Overdue: "+words {
-			t.Errorf("notification is %q for title %q", post.Notification, words)
+		if post.Notification != "Overdue: "+text {
+			t.Errorf("notification is %q for title %q", post.Notification, text)
 		}
 	}
 }

@@ -25,12 +25,12 @@ func TestResponseClassification(t *testing.T) {
 	t.Parallel()
 	rejected, ambiguous := outcome.Rejected, outcome.Ambiguous
 	cases := []struct {
-		status int
-		body   string
-		class  outcome.Class
-		follow outcome.Follow
-		reason string
-		says   string
+		status      int
+		body        string
+		class       outcome.Class
+		follow      outcome.Follow
+		reason      string
+		wantMessage string
 	}{
 		{200, "ok\n", outcome.Accepted, outcome.FollowNone, outcome.ReasonAccepted, "answered 200"},
 		{200, `{"ok":true}`, outcome.Accepted, outcome.FollowNone, outcome.ReasonAccepted, "answered 200"},
@@ -70,8 +70,8 @@ func TestResponseClassification(t *testing.T) {
 			if got.Class != tc.class || got.Follow != tc.follow || got.Reason != tc.reason || got.HTTPStatus != tc.status || got.Receipt != "" {
 				t.Errorf("%d %s: got %+v", tc.status, tc.body, got)
 			}
-			if !strings.Contains(got.Message, tc.says) {
-				t.Errorf("%d %s: %q does not contain %q", tc.status, tc.body, got.Message, tc.says)
+			if !strings.Contains(got.Message, tc.wantMessage) {
+				t.Errorf("%d %s: %q does not contain %q", tc.status, tc.body, got.Message, tc.wantMessage)
 			}
 		}
 	}

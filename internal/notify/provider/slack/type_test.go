@@ -27,17 +27,17 @@ type workspace struct {
 	now time.Time
 }
 
-func startWorkspace(t *testing.T, has ...*channels.Channel) *workspace {
+func startWorkspace(t *testing.T, initial ...*channels.Channel) *workspace {
 	t.Helper()
 	w := &workspace{now: time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)}
-	w.Workspace, _ = channels.NewWorkspace(deliverytest.StartServer(t, deliverytest.ServerOptions{}), func() time.Time { return w.now }, has...)
+	w.Workspace, _ = channels.NewWorkspace(deliverytest.StartServer(t, deliverytest.ServerOptions{}), func() time.Time { return w.now }, initial...)
 	return w
 }
 
 // change modifies the workspace and advances the clock by a minute.
-func (w *workspace) change(how func()) {
+func (w *workspace) change(mutate func()) {
 	w.Change(func() {
-		how()
+		mutate()
 		w.now = w.now.Add(time.Minute)
 	})
 }
@@ -132,7 +132,7 @@ func TestChannelChangeAppliesToFollowUps(t *testing.T) {
 
 func TestRejectedReplyFallsBackToChannel(t *testing.T) {
 	t.Parallel()
-	for name, happens := range map[string]func(w *workspace, ops *channels.Channel){
+	for name, mutate := range map[string]func(w *workspace, ops *channels.Channel){
 		"locked": func(_ *workspace, ops *channels.Channel) { ops.Locked = true },
 		"archived and name reused": func(w *workspace, ops *channels.Channel) {
 			ops.Archived, ops.Name = true, "ops-of-last-year"
@@ -143,7 +143,7 @@ func TestRejectedReplyFallsBackToChannel(t *testing.T) {
 		w := startWorkspace(t, ops)
 		sender := openBot(t, w, "#ops")
 		receipt := expectAccepted(t, send(t, w, sender, renderMessage(overdue(), "")))
-		w.change(func() { happens(w, ops) })
+		w.change(func() { mutate(w, ops) })
 
 		msg := renderMessage(escalated(), receipt)
 		if got := send(t, w, sender, msg); got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry || !strings.Contains(got.Message, "leaves the thread") {
@@ -212,15 +212,15 @@ func TestDefaultAPIURL(t *testing.T) {
 
 func TestOpenReportsConfigurationErrors(t *testing.T) {
 	t.Parallel()
-	for spec, tc := range map[string]struct{ value, says string }{
+	for spec, tc := range map[string]struct{ value, wantErr string }{
 		`{webhookURLFrom: {secretKeyRef: {name: slack, key: k}}}`:          {"xoxb-hunter22", "the key k of the Secret slack cannot be used: it is a token, and no URL: use tokenFrom"},
 		`{tokenFrom: {secretKeyRef: {name: slack, key: k}}, channel: ops}`: {"hunter22\nand more", "the key k of the Secret slack: the token has characters"},
 		`{tokenFrom: {secretKeyRef: {name: other, key: k}}, channel: ops}`: {"hunter22", "no such Secret"},
 		`null`: {"hunter22", "spec.slack names neither"},
 	} {
 		sender, err := open(t, map[string]string{"slack/k": tc.value}, spec)
-		if err == nil || sender != nil || !strings.Contains(err.Error(), tc.says) || strings.Contains(err.Error(), "hunter22") {
-			t.Errorf("%s: got %v, want an error containing %q", spec, err, tc.says)
+		if err == nil || sender != nil || !strings.Contains(err.Error(), tc.wantErr) || strings.Contains(err.Error(), "hunter22") {
+			t.Errorf("%s: got %v, want an error containing %q", spec, err, tc.wantErr)
 		}
 	}
 }

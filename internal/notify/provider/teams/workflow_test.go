@@ -54,9 +54,9 @@ func (w *workflow) respond(call deliverytest.Call) deliverytest.Response {
 		return errorResponse(http.StatusBadRequest, "WorkflowTriggerIsNotEnabled",
 			"Could not execute workflow '4f1c9d2e8a7b' trigger 'manual' with state '"+w.state+"': trigger is not enabled.")
 	case w.busy:
-		answer := errorResponse(http.StatusTooManyRequests, "WorkflowRunInProgress", "Too many requests.")
-		answer.Header = http.Header{"Retry-After": {"17"}}
-		return answer
+		response := errorResponse(http.StatusTooManyRequests, "WorkflowRunInProgress", "Too many requests.")
+		response.Header = http.Header{"Retry-After": {"17"}}
+		return response
 	case json.Unmarshal(call.Body, &properties) != nil:
 		return errorResponse(http.StatusBadRequest, "InvalidRequestContent", "The request content is not valid JSON.")
 	case w.expects != "" && properties[w.expects] == nil:
@@ -136,10 +136,10 @@ func TestAWorkflowPostsTheCard(t *testing.T) {
 func TestWorkflowErrorClassification(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
-		workflow *workflow
-		cut      string
-		want     outcome.Result
-		says     []string
+		workflow  *workflow
+		cut       string
+		want      outcome.Result
+		wantParts []string
 	}{
 		"turned off": {
 			&workflow{state: "Disabled"}, "",
@@ -163,9 +163,9 @@ func TestWorkflowErrorClassification(t *testing.T) {
 		},
 	} {
 		got := send(t, startWorkflow(t, tc.workflow, tc.cut))
-		for _, words := range tc.says {
-			if !strings.Contains(got.Message, words) {
-				t.Errorf("%s: %q does not contain %q", name, got.Message, words)
+		for _, part := range tc.wantParts {
+			if !strings.Contains(got.Message, part) {
+				t.Errorf("%s: %q does not contain %q", name, got.Message, part)
 			}
 		}
 		for _, secret := range []string{signature, "4f1c9d2e8a7b", "127.0.0.1"} {

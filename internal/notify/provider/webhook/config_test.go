@@ -87,8 +87,8 @@ func TestNewRejectsInvalidConfig(t *testing.T) {
 		return webhook.Config{URL: "https://example.com/", Headers: []webhook.Header{{Name: name, Value: value, Secret: true}}}
 	}
 	cases := map[string]struct {
-		cfg  webhook.Config
-		says string
+		cfg     webhook.Config
+		wantErr string
 	}{
 		"no URL":                       {webhook.Config{}, "URL"},
 		"a relative URL":               {webhook.Config{URL: "/hunter22"}, "neither http nor https"},
@@ -137,8 +137,8 @@ func TestNewRejectsInvalidConfig(t *testing.T) {
 			t.Errorf("%s: accepted", name)
 			continue
 		}
-		if !strings.Contains(err.Error(), tc.says) {
-			t.Errorf("%s: the error does not contain %q: %v", name, tc.says, err)
+		if !strings.Contains(err.Error(), tc.wantErr) {
+			t.Errorf("%s: the error does not contain %q: %v", name, tc.wantErr, err)
 		}
 		if strings.Contains(err.Error(), hidden) || strings.Contains(err.Error(), "example.com") {
 			t.Errorf("%s: the error leaks a secret or the host: %v", name, err)

@@ -17,17 +17,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
-//go:embed people.yaml
-var people string
+//go:embed multichannel.yaml
+var multichannelYAML string
 
-// The item of people.yaml.
+// The item in multichannel.yaml.
 const (
 	sharedItem  = "renew-wildcard-certificate"
 	sharedTitle = "Renew the wildcard certificate"
 )
 
-// peopleManifests returns people.yaml with the addresses of the local receivers.
-func peopleManifests(chat string, mail *channels.MailServer, due time.Time) (string, error) {
+// renderMultichannel returns multichannel.yaml with the addresses of the local receivers.
+func renderMultichannel(chat string, mail *channels.MailServer, due time.Time) (string, error) {
 	_, address, _ := strings.Cut(mail.Target().URL, "://")
 	host, port, err := net.SplitHostPort(address)
 	if err != nil {
@@ -36,46 +36,46 @@ func peopleManifests(chat string, mail *channels.MailServer, due time.Time) (str
 	values := map[string]string{
 		"TOKEN": channels.Token, "CHAT": chat, "MAIL_HOST": host, "MAIL_PORT": port, "DUE": `"` + due.UTC().Format(time.RFC3339) + `"`,
 	}
-	return os.Expand(people, func(name string) string { return values[name] }), nil
+	return os.Expand(multichannelYAML, func(name string) string { return values[name] }), nil
 }
 
-// complete completes the shared item as its assignee would, and returns the result of settled.
-func (s *stage) complete(ctx context.Context, facts *facts) (items, notifications int, err error) {
-	s.out.say("\nSomebody renews the certificate, and says so:")
+// completeItem completes the shared item as its assignee would, and returns the result of waitForDelivery.
+func (s *environment) completeItem(ctx context.Context, mon *monitor) (items, notifications int, err error) {
+	s.out.printLine("\nSomebody renews the certificate, and says so:")
 	if err := s.kubectl(ctx, nil, "-n", namespace, "patch", "workitems.workitem.dev", sharedItem, "--type=merge", "-p", `{"spec":{"state":"Completed"}}`); err != nil {
 		return 0, 0, err
 	}
-	return s.settled(ctx, facts)
+	return s.waitForDelivery(ctx, mon)
 }
 
-// heard prints the messages that each channel received for the shared item, and saves them to files. Only providers
+// reportMessages prints the messages that each channel received for the shared item, and saves them to files. Only providers
 // that opted in may be notified of the completion.
-func (s *stage) heard(program, chat, mail channel) error {
+func (s *environment) reportMessages(hook, chat, mail channel) error {
 	dir := filepath.Join(s.root, "bin", "told")
 	if err := os.MkdirAll(dir, 0o750); err != nil {
 		return err
 	}
-	s.out.say("\nWhat each channel got of %s:", sharedItem)
+	s.out.printLine("\nWhat each channel got of %s:", sharedItem)
 	for _, to := range []struct {
 		channel
 		messages int
-	}{{program, 1}, {chat, 2}, {mail, 2}} {
+	}{{hook, 1}, {chat, 2}, {mail, 2}} {
 		var got []string
-		for _, a := range to.arrivals() {
-			if !strings.Contains(a.says, sharedTitle) {
+		for _, a := range to.received() {
+			if !strings.Contains(a.text, sharedTitle) {
 				continue
 			}
-			got = append(got, a.says)
-			file := to.name + "-" + strconv.Itoa(len(got)) + to.kind
+			got = append(got, a.text)
+			file := to.name + "-" + strconv.Itoa(len(got)) + to.extension
 			if err := os.WriteFile(filepath.Join(dir, file), a.raw, 0o600); err != nil {
 				return err
 			}
 		}
-		s.out.say("  %-8s %s", to.name, strings.Join(got, ", then "))
+		s.out.printLine("  %-8s %s", to.name, strings.Join(got, ", then "))
 		if len(got) != to.messages {
 			return fmt.Errorf("%s got %d messages about %s, and should have got %d", to.name, len(got), sharedItem, to.messages)
 		}
 	}
-	s.out.say("All of it is in bin/told.")
+	s.out.printLine("All of it is in bin/told.")
 	return nil
 }

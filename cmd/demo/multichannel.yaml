@@ -1,8 +1,7 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# An item of which a program, a channel and a mailbox are told. The last two hear it, too, when the
-# item is done.
+# An item that notifies a webhook, a Slack channel and a mailbox. The last two are also notified when it is completed.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -24,11 +24,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
-// readyWithin is how long a manager may take to become ready.
-const readyWithin = time.Minute
+// readyTimeout is how long a manager may take to become ready.
+const readyTimeout = time.Minute
 
-// stage holds the processes and servers of the demo.
-type stage struct {
+// environment holds the processes and servers of the demo.
+type environment struct {
 	root     string
 	plane    *launch.Plane
 	client   client.WithWatch
@@ -37,9 +37,9 @@ type stage struct {
 	manager  *launch.Manager
 }
 
-// newStage starts the control plane and the receiver, and builds the manager.
-func newStage(ctx context.Context) (s *stage, err error) {
-	s = &stage{out: &printer{w: os.Stdout}}
+// newEnvironment starts the control plane and the receiver, and builds the manager.
+func newEnvironment(ctx context.Context) (s *environment, err error) {
+	s = &environment{out: &printer{w: os.Stdout}}
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, s.close())
@@ -51,9 +51,9 @@ func newStage(ctx context.Context) (s *stage, err error) {
 	if err := os.MkdirAll(filepath.Dir(s.managerPath()), 0o750); err != nil {
 		return s, err
 	}
-	s.out.say("Starting kube-apiserver and etcd on this machine.")
+	s.out.printLine("Starting kube-apiserver and etcd on this machine.")
 	s.plane, err = launch.StartPlane(ctx, launch.PlaneOptions{
-		Source: s.root, Kubeconfig: filepath.Join(s.root, "bin", "workitem.kubeconfig"), Logf: s.out.say,
+		Source: s.root, Kubeconfig: filepath.Join(s.root, "bin", "workitem.kubeconfig"), Logf: s.out.printLine,
 	})
 	if err != nil {
 		return s, err
@@ -65,15 +65,15 @@ func newStage(ctx context.Context) (s *stage, err error) {
 	if err != nil {
 		return s, err
 	}
-	s.out.say("Building the manager.")
-	_ = os.Remove(s.managerPath() + ".log") // It is there from an earlier run, or not.
+	s.out.printLine("Building the manager.")
+	_ = os.Remove(s.managerPath() + ".log") // The log may not exist.
 	return s, launch.Build(ctx, s.root, s.managerPath())
 }
 
-func (s *stage) managerPath() string { return filepath.Join(s.root, "bin", "manager") }
+func (s *environment) managerPath() string { return filepath.Join(s.root, "bin", "manager") }
 
-// startManager runs the manager as a process of its own, and waits until it is ready.
-func (s *stage) startManager(ctx context.Context, flags ...string) (err error) {
+// startManager runs the manager as a separate process and waits until it is ready.
+func (s *environment) startManager(ctx context.Context, flags ...string) (err error) {
 	s.manager, err = launch.Start(launch.Options{
 		Name: "the manager", Binary: s.managerPath(), Kubeconfig: s.plane.Kubeconfig(), LogFile: s.managerPath() + ".log", Flags: flags,
 		// Ctrl-C signals the whole process group. The manager would get it in addition to the signal from this program, and
@@ -83,13 +83,13 @@ func (s *stage) startManager(ctx context.Context, flags ...string) (err error) {
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, readyWithin)
+	ctx, cancel := context.WithTimeout(ctx, readyTimeout)
 	defer cancel()
 	return s.manager.AwaitReady(ctx)
 }
 
-// stopManager ends the manager as Kubernetes would.
-func (s *stage) stopManager() error {
+// stopManager shuts the manager down gracefully, as Kubernetes would.
+func (s *environment) stopManager() error {
 	if s.manager == nil {
 		return nil
 	}
@@ -98,8 +98,8 @@ func (s *stage) stopManager() error {
 	return err
 }
 
-// close ends everything that was started, in reverse order.
-func (s *stage) close() error {
+// close stops everything that was started, in reverse order.
+func (s *environment) close() error {
 	err := s.stopManager()
 	if s.receiver != nil {
 		s.receiver.Close()
@@ -111,8 +111,8 @@ func (s *stage) close() error {
 }
 
 // kubectl prints a kubectl command and runs it.
-func (s *stage) kubectl(ctx context.Context, stdin io.Reader, args ...string) error {
-	s.out.command("kubectl", args)
+func (s *environment) kubectl(ctx context.Context, stdin io.Reader, args ...string) error {
+	s.out.printCommand("kubectl", args)
 	cmd := exec.CommandContext(ctx, s.plane.KubectlPath(), args...) //nolint:gosec // The arguments are this program's own.
 	cmd.Env = append(os.Environ(), "KUBECONFIG="+s.plane.Kubeconfig())
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = stdin, s.out, s.out
@@ -128,28 +128,28 @@ type printer struct {
 	w  io.Writer
 }
 
-// Write makes printer the output of a command.
+// Write implements io.Writer.
 func (p *printer) Write(b []byte) (int, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.w.Write(b)
 }
 
-func (p *printer) say(format string, args ...any) {
+func (p *printer) printLine(format string, args ...any) {
 	_, _ = fmt.Fprintf(p, format+"\n", args...)
 }
 
-// fact prints what happened, and when.
-func (p *printer) fact(what, format string, args ...any) {
-	_, _ = fmt.Fprintf(p, "  %s  %-10s %s\n", time.Now().Format("15:04:05.000"), what, fmt.Sprintf(format, args...))
+// printEntry prints a timestamped line.
+func (p *printer) printEntry(label, format string, args ...any) {
+	_, _ = fmt.Fprintf(p, "  %s  %-10s %s\n", time.Now().Format("15:04:05.000"), label, fmt.Sprintf(format, args...))
 }
 
-func (p *printer) command(name string, args []string) {
-	words := slices.Clone(args)
-	for i, word := range words {
-		if strings.ContainsAny(word, ` "{`) {
-			words[i] = "'" + word + "'"
+func (p *printer) printCommand(name string, args []string) {
+	quoted := slices.Clone(args)
+	for i, arg := range quoted {
+		if strings.ContainsAny(arg, ` "{`) {
+			quoted[i] = "'" + arg + "'"
 		}
 	}
-	_, _ = fmt.Fprintln(p, "\n$", name, strings.Join(words, " "))
+	_, _ = fmt.Fprintln(p, "\n$", name, strings.Join(quoted, " "))
 }

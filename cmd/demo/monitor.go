@@ -1,0 +1,165 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	coordinationv1 "k8s.io/api/coordination/v1"
+	"k8s.io/apimachinery/pkg/watch"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// monitor prints events as they happen and detects when the demo is idle.
+type monitor struct {
+	out     *printer
+	cancel  context.CancelFunc
+	changed chan struct{}
+
+	mu      sync.Mutex
+	last    time.Time
+	writes  int
+	phases  map[string]string
+	readers sync.WaitGroup
+}
+
+// watch follows the demo's objects and the notifications that its channels receive.
+func (s *environment) watch(ctx context.Context, all ...channel) *monitor {
+	ctx, cancel := context.WithCancel(ctx)
+	f := &monitor{out: s.out, cancel: cancel, changed: make(chan struct{}, 1), last: time.Now(), phases: map[string]string{}}
+	for _, list := range []client.ObjectList{&v1alpha1.WorkItemList{}, &v1alpha1.NotificationOutboxList{}, &coordinationv1.LeaseList{}} {
+		f.readers.Go(func() { f.watchList(ctx, s.client, list) })
+	}
+	for _, c := range all {
+		f.readers.Go(func() { f.printMessages(ctx, c) })
+	}
+	return f
+}
+
+func (f *monitor) stop() {
+	f.cancel()
+	f.readers.Wait()
+}
+
+func (f *monitor) watchList(ctx context.Context, c client.WithWatch, list client.ObjectList) {
+	w, err := c.Watch(ctx, list, client.InNamespace(namespace))
+	if err != nil {
+		f.out.printLine("  cannot watch: %v", err)
+		return
+	}
+	defer w.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case e, ok := <-w.ResultChan():
+			if !ok {
+				return
+			}
+			f.printEvent(e)
+		}
+	}
+}
+
+// printEvent prints a watch event if it is relevant to the user.
+func (f *monitor) printEvent(e watch.Event) {
+	f.recordActivity()
+	switch obj := e.Object.(type) {
+	case *v1alpha1.WorkItem:
+		f.printItem(obj)
+	case *v1alpha1.NotificationOutbox:
+		f.printOutbox(e.Type, obj)
+	case *coordinationv1.Lease:
+		if e.Type == watch.Added && obj.Spec.HolderIdentity != nil {
+			f.out.printEntry("claim", "Lease %s created", obj.Name)
+		}
+	}
+	select {
+	case f.changed <- struct{}{}:
+	default:
+	}
+}
+
+func (f *monitor) printItem(item *v1alpha1.WorkItem) {
+	st := item.Status
+	if f.recordState("item/"+item.Name, fmt.Sprint(st.Phase, st.Occurrence, st.EscalationLevel)) && st.Phase != "" {
+		f.out.printEntry("item", "%s is %s (occurrence %d, escalation level %d, %d intents)", item.Name, st.Phase, st.Occurrence, st.EscalationLevel, len(st.Notifications))
+	}
+	for _, in := range st.Notifications {
+		if f.recordState("intent/"+in.OutboxName, string(in.Phase)) && in.Phase != v1alpha1.NotificationRecorded {
+			f.out.printEntry("reported", "%s says %s of %s", item.Name, in.Phase, in.OutboxName)
+		}
+	}
+}
+
+func (f *monitor) printOutbox(kind watch.EventType, ob *v1alpha1.NotificationOutbox) {
+	if kind == watch.Added && ob.Status.Phase == "" {
+		f.out.printEntry("outbox", "%s created for provider %s", ob.Name, ob.Spec.ProviderName)
+	}
+	if f.recordState("outbox/"+ob.Name, string(ob.Status.Phase)) && ob.Status.Phase != "" {
+		f.out.printEntry("outcome", "%s is %s after %d attempts, %s", ob.Name, ob.Status.Phase, ob.Status.Attempts, ob.Status.Guarantee)
+	}
+}
+
+// printMessages prints the notifications that a channel receives.
+func (f *monitor) printMessages(ctx context.Context, c channel) {
+	for seen := 0; c.await(ctx, seen+1) == nil; seen++ {
+		f.recordActivity()
+		got := c.received()[seen]
+		if got.key != "" {
+			got.text += ", key " + got.key
+		}
+		f.out.printEntry("received", "by %s: %s", c.name, got.text)
+	}
+}
+
+func (f *monitor) recordState(key, state string) bool {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.phases[key] == state {
+		return false
+	}
+	f.phases[key] = state
+	return true
+}
+
+func (f *monitor) recordActivity() {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.last = time.Now()
+	f.writes++
+}
+
+func (f *monitor) countEvents() int {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.writes
+}
+
+// waitForIdle blocks until there has been no activity for d, counting from the call at the earliest.
+func (f *monitor) waitForIdle(ctx context.Context, d time.Duration) error {
+	since := time.Now()
+	for {
+		f.mu.Lock()
+		last := f.last
+		f.mu.Unlock()
+		if last.Before(since) {
+			last = since
+		}
+		left := d - time.Since(last)
+		if left <= 0 {
+			return nil
+		}
+		select {
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		case <-time.After(left):
+		}
+	}
+}

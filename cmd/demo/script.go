@@ -1,0 +1,166 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/test/util/channels"
+)
+
+const (
+	// dueIn is how far in the future the samples are due.
+	dueIn = 5 * time.Second
+	// deliveryTimeout is the timeout for all notifications.
+	deliveryTimeout = 90 * time.Second
+	// idlePeriod is the time without writes after which reconciliation counts as finished.
+	idlePeriod = 3 * time.Second
+)
+
+// runScript runs the scripted demo.
+func runScript(ctx context.Context) (err error) {
+	s, err := newEnvironment(ctx)
+	if err != nil {
+		return err
+	}
+	defer func() {
+		if closed := s.close(); err == nil {
+			err = closed
+		}
+	}()
+	mailServer, err := channels.StartMailServer(ctx, channels.NoTLS)
+	if err != nil {
+		return err
+	}
+	defer mailServer.Close()
+	ops := newWebhookChannel(s.receiver.Endpoint("/ops", deliverytest.IETF, nil), "webhook")
+	pager := newWebhookChannel(s.receiver.Endpoint("/pager", deliverytest.None, nil), "pager")
+	posts, mails := newSlackChannel(s.receiver), newMailChannel(mailServer)
+	if err := s.startManager(ctx); err != nil {
+		return err
+	}
+	all := []channel{ops, pager, posts, mails}
+	mon := s.watch(ctx, all...)
+	defer mon.stop()
+	if err := s.apply(ctx, mailServer, time.Now().Add(dueIn+time.Second).Truncate(time.Second)); err != nil {
+		return err
+	}
+	s.out.printLine("\nWhat happens, as the API server and those who are told see it:")
+	if _, _, err := s.waitForDelivery(ctx, mon); err != nil {
+		return err
+	}
+	if err := s.printResources(ctx); err != nil {
+		return err
+	}
+	items, expected, err := s.completeItem(ctx, mon)
+	if err != nil {
+		return err
+	}
+	if err := s.reportMessages(ops, posts, mails); err != nil {
+		return err
+	}
+	return s.verifyDelivery(ctx, mon, items, expected, all)
+}
+
+// verifyDelivery compares the received notifications with the expected ones, and then runs restartManager.
+func (s *environment) verifyDelivery(ctx context.Context, mon *monitor, items, expected int, all []channel) error {
+	calls, effects, distinct := countMessages(all)
+	repeated, err := s.restartManager(ctx, mon, all)
+	if err != nil {
+		return err
+	}
+	s.out.printLine("\ndemo: %d items, %d calls, %d effects, %d repeated on the second pass", items, calls, effects, repeated)
+	if calls != expected || effects != expected || distinct != expected || repeated != 0 {
+		return fmt.Errorf("each of %d notifications should have arrived once, and no more: %d calls, %d effects, %d different ones, %d repeated",
+			expected, calls, effects, distinct, repeated)
+	}
+	return nil
+}
+
+// waitForDelivery waits until every item is overdue or finished and no notification is pending. It returns the number of items and of
+// expected notifications.
+func (s *environment) waitForDelivery(ctx context.Context, mon *monitor) (items, notifications int, err error) {
+	ctx, cancel := context.WithTimeout(ctx, deliveryTimeout)
+	defer cancel()
+	for {
+		list := &v1alpha1.WorkItemList{}
+		if err := s.client.List(ctx, list, client.InNamespace(namespace)); err != nil {
+			return 0, 0, fmt.Errorf("listing the items: %w", err)
+		}
+		notifications, done := checkProgress(list.Items)
+		if done {
+			return len(list.Items), notifications, mon.waitForIdle(ctx, idlePeriod)
+		}
+		select {
+		case <-ctx.Done():
+			return 0, 0, errors.New("not every notification ended in time; the manager's log is bin/manager.log")
+		case <-mon.changed:
+		}
+	}
+}
+
+// checkProgress counts the notifications that the items specify, and reports whether all have finished. For a completed item it counts the
+// recorded ones.
+func checkProgress(items []v1alpha1.WorkItem) (notifications int, done bool) {
+	done = true
+	for i := range items {
+		item := &items[i]
+		wanted := len(item.Spec.Notify)
+		for _, step := range item.Spec.Escalations {
+			wanted += len(step.Notify)
+		}
+		if !lifecycle.IsActive(item) {
+			done = done && string(item.Status.Phase) == string(item.Spec.State)
+			wanted = len(item.Status.Notifications)
+		}
+		notifications += wanted
+		ended := 0
+		for _, in := range item.Status.Notifications {
+			if !lifecycle.IsPending(in.Phase) {
+				ended++
+			}
+		}
+		done = done && ended == wanted
+	}
+	return notifications, done
+}
+
+// printResources runs kubectl get for each kind.
+func (s *environment) printResources(ctx context.Context) error {
+	for _, kind := range []string{"wi", "nob", "np", "leases"} {
+		if err := s.kubectl(ctx, nil, "-n", namespace, "get", kind); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// restartManager restarts the manager on the same data and returns the number of repeated requests. The new process has no in-memory state
+// and must find nothing to do.
+func (s *environment) restartManager(ctx context.Context, mon *monitor, all []channel) (int, error) {
+	before, _, _ := countMessages(all)
+	s.out.printLine("\nStopping the manager, and starting a new one over the same data.")
+	if err := s.stopManager(); err != nil {
+		return 0, err
+	}
+	written := mon.countEvents()
+	if err := s.startManager(ctx); err != nil {
+		return 0, err
+	}
+	// The new manager is ready and its caches are synced, so it now reconciles every object again.
+	if err := mon.waitForIdle(ctx, 2*idlePeriod); err != nil {
+		return 0, err
+	}
+	calls, _, _ := countMessages(all)
+	s.out.printLine("The second pass wrote %d objects and made %d calls.", mon.countEvents()-written, calls-before)
+	return calls - before, nil
+}

@@ -30,7 +30,7 @@ type cell struct {
 	Calls, Keys, Effects *int
 	// Accepted and Refused are the writes that say that something was done, by the API
 	// server's answer.
-	Accepted, Refused *int
+	Accepted, Rejected *int
 	// Late is what became of the write of a process that was overtaken.
 	Late string
 	// Outcome is whose outcome is recorded at the end.
@@ -43,10 +43,10 @@ type cell struct {
 func (c cell) String() string {
 	var figures []string
 	if c.Transitions != nil {
-		figures = append(figures, count(*c.Transitions, "transition"))
+		figures = append(figures, pluralize(*c.Transitions, "transition"))
 	}
 	if c.Outboxes != nil {
-		figures = append(figures, count(*c.Outboxes, "outbox"))
+		figures = append(figures, pluralize(*c.Outboxes, "outbox"))
 	}
 	if c.CallsOfEach != nil {
 		figures = append(figures, strings.Trim(strings.Join(strings.Fields(fmt.Sprint(c.CallsOfEach)), " and "), "[]")+" calls")
@@ -56,33 +56,33 @@ func (c cell) String() string {
 		noun string
 	}{{c.Calls, "call"}, {c.Keys, "key"}, {c.Effects, "effect"}} {
 		if f.n != nil {
-			figures = append(figures, count(*f.n, f.noun))
+			figures = append(figures, pluralize(*f.n, f.noun))
 		}
 	}
 	if c.Accepted != nil {
-		figures = append(figures, count(*c.Accepted, "write")+" accepted")
+		figures = append(figures, pluralize(*c.Accepted, "write")+" accepted")
 	}
-	if c.Refused != nil {
-		figures = append(figures, fmt.Sprint(*c.Refused)+" refused")
+	if c.Rejected != nil {
+		figures = append(figures, fmt.Sprint(*c.Rejected)+" refused")
 	}
 	counted := strings.Join(figures, ", ")
 	if c.Left != "" {
 		counted = "in all " + counted // Before the fault and after it.
 	}
 	groups := []string{
-		c.Left, and(c.Phase, c.Claim), c.Call, counted, and(c.Late, c.Outcome), c.Label,
+		c.Left, joinNonEmpty(c.Phase, c.Claim), c.Call, counted, joinNonEmpty(c.Late, c.Outcome), c.Label,
 	}
-	var told []string
+	var nonEmpty []string
 	for _, group := range groups {
 		if group != "" {
-			told = append(told, group)
+			nonEmpty = append(nonEmpty, group)
 		}
 	}
-	return strings.Join(told, "; ")
+	return strings.Join(nonEmpty, "; ")
 }
 
 // and joins what is there.
-func and(a, b string) string {
+func joinNonEmpty(a, b string) string {
 	if a == "" || b == "" {
 		return a + b
 	}
@@ -90,7 +90,7 @@ func and(a, b string) string {
 }
 
 // count is a number of things.
-func count(n int, noun string) string {
+func pluralize(n int, noun string) string {
 	switch {
 	case n == 1:
 		return "1 " + noun

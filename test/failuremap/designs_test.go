@@ -29,18 +29,18 @@ type design struct {
 	start func(env *framework.Env, opts ...framework.ManagerOption) *framework.Manager
 	// between is the request that a crash is put before, in W2: what has to follow the
 	// first half, which is the call in one design and the transition in the other.
-	between wire.Match
+	crashBefore wire.Match
 	// notified waits until whoever an overdue item names was told, and the item says so.
-	notified func(env *framework.Env, item string)
+	awaitNotified func(env *framework.Env, item string)
 	// considered waits until a second process has had its time to send an outbox whose
 	// first call is held.
-	considered func(env *framework.Env, first *framework.Manager, provider *deliverytest.Endpoint)
+	awaitSecondDispatcher func(env *framework.Env, first *framework.Manager, provider *deliverytest.Endpoint)
 	// held waits until all that is to be said of the outbox of a suspended provider is
 	// written.
-	held func(env *framework.Env, outbox string)
+	awaitSuspended func(env *framework.Env, outbox string)
 	// looked is the request by which a process with an old cache that shows a finished
 	// outbox as Pending shows that it has looked.
-	looked wire.Match
+	staleReadRequest wire.Match
 	// entrant is the entrant alone, on the cache of another manager.
 	entrant func(m *framework.Manager) reconcile.Reconciler
 	// trigger is where a process is asked for a pass over HTTP, and the token for that.
@@ -49,32 +49,32 @@ type design struct {
 
 func designs() []design {
 	product := product()
-	naive := firstDraft("naive", startNaive, func(m *framework.Manager) reconcile.Reconciler {
+	naive := newDraftDesign("naive", startNaive, func(m *framework.Manager) reconcile.Reconciler {
 		return &naiveEntrant{m.Client(), newNotifier(m.Client(), m.Identity)}
 	})
-	token := firstDraft("resourceVersion", startToken, func(m *framework.Manager) reconcile.Reconciler {
-		return &tokenEntrant{m.Client(), m.APIReader(), newNotifier(m.Client(), m.Identity)}
+	versioned := newDraftDesign("resourceVersion", startVersioned, func(m *framework.Manager) reconcile.Reconciler {
+		return &versionedEntrant{m.Client(), m.APIReader(), newNotifier(m.Client(), m.Identity)}
 	})
-	return []design{naive, token, product}
+	return []design{naive, versioned, product}
 }
 
-// firstDraft is a design that notifies and then writes.
-func firstDraft(name string, setup func(ctrl.Manager, string) error, entrant func(*framework.Manager) reconcile.Reconciler) design {
+// newDraftDesign is a design that notifies and then writes.
+func newDraftDesign(name string, setup func(ctrl.Manager, string) error, entrant func(*framework.Manager) reconcile.Reconciler) design {
 	return design{
 		name: name,
 		start: func(env *framework.Env, opts ...framework.ManagerOption) *framework.Manager {
 			return env.StartCustomManager(setup, opts...)
 		},
-		between:  commit,
-		notified: func(env *framework.Env, item string) { awaitOverdue(env, item) },
-		considered: func(env *framework.Env, _ *framework.Manager, provider *deliverytest.Endpoint) {
+		crashBefore:   commit,
+		awaitNotified: func(env *framework.Env, item string) { awaitOverdue(env, item) },
+		awaitSecondDispatcher: func(env *framework.Env, _ *framework.Manager, provider *deliverytest.Endpoint) {
 			env.AwaitCalls(provider, 2)
 		},
-		held:    func(*framework.Env, string) {},
-		looked:  record,
-		entrant: entrant,
+		awaitSuspended:   func(*framework.Env, string) {},
+		staleReadRequest: record,
+		entrant:          entrant,
 		trigger: func(env *framework.Env, m *framework.Manager) (url, token string) {
-			server := httptest.NewServer(&httpEntrance{m.Client(), env.Namespace, entrant(m)})
+			server := httptest.NewServer(&httpTrigger{m.Client(), env.Namespace, entrant(m)})
 			env.T.Cleanup(server.Close)
 			return server.URL, ""
 		},
@@ -91,19 +91,19 @@ func product() design {
 		start: func(env *framework.Env, opts ...framework.ManagerOption) *framework.Manager {
 			return env.StartManager(opts...)
 		},
-		between: wire.Is("create", "notificationoutboxes"),
-		notified: func(env *framework.Env, item string) {
+		crashBefore: wire.Is("create", "notificationoutboxes"),
+		awaitNotified: func(env *framework.Env, item string) {
 			env.AwaitReported(item, v1alpha1.NotificationSent, 1)
 		},
-		considered: func(env *framework.Env, first *framework.Manager, _ *deliverytest.Endpoint) {
+		awaitSecondDispatcher: func(env *framework.Env, first *framework.Manager, _ *deliverytest.Endpoint) {
 			env.Await("renewals", first.Wire.WaitFor(env.Within(framework.Later), renewals, accepted(wire.Is("update", "leases"))))
 		},
-		held: func(env *framework.Env, outbox string) {
+		awaitSuspended: func(env *framework.Env, outbox string) {
 			env.EventuallyOutbox(outbox, "it waits", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))
 		},
-		looked: wire.Is("get", "notificationoutboxes"), // The read that follows the claim.
+		staleReadRequest: wire.Is("get", "notificationoutboxes"), // The read that follows the claim.
 		entrant: func(m *framework.Manager) reconcile.Reconciler {
-			return workitem.New(m.Client(), m.APIReader(), clock.RealClock{}, kube.Recorder{Events: events.NewFakeRecorder(eventsKept)}, sharing.New(m.Client(), nil, nil))
+			return workitem.New(m.Client(), m.APIReader(), clock.RealClock{}, kube.Recorder{Events: events.NewFakeRecorder(eventBufferSize)}, sharing.New(m.Client(), nil, nil))
 		},
 		trigger: func(env *framework.Env, m *framework.Manager) (url, token string) {
 			token = env.Token("caller")
@@ -114,4 +114,4 @@ func product() design {
 }
 
 // eventsKept is more Events than a pass has.
-const eventsKept = 100
+const eventBufferSize = 100

@@ -14,10 +14,10 @@ import (
 )
 
 // firstOnly gives an answer to the first call, and 200 to all others.
-func firstOnly(answer deliverytest.Response) deliverytest.Script {
+func firstOnly(response deliverytest.Response) deliverytest.Script {
 	return func(call deliverytest.Call) deliverytest.Response {
 		if call.Nth == 1 {
-			return answer
+			return response
 		}
 		return deliverytest.Response{}
 	}
@@ -34,32 +34,32 @@ const (
 // twoDispatchers is W3: a second process sees the same Pending outbox while the first
 // one's call is held.
 func twoDispatchers(env *framework.Env, d design) cell {
-	gate := heldGate(env)
-	provider := env.Provider(ops, deliverytest.Always(deliverytest.Response{Hold: gate.Opened()}), keyed, claimFor(renewedClaim))
-	ob := recorded(env)
+	gate := newGate(env)
+	provider := env.Provider(ops, deliverytest.Always(deliverytest.Response{Hold: gate.Opened()}), keyed, withLeaseDuration(renewedClaim))
+	ob := createOverdueItem(env)
 	a := d.start(env)
 	env.AwaitCalls(provider, 1)
 	b := d.start(env)
-	d.considered(env, a, provider)
-	each := []int{calls(provider, a), calls(provider, b)}
+	d.awaitSecondDispatcher(env, a, provider)
+	each := []int{countCalls(provider, a), countCalls(provider, b)}
 	gate.Open()
 	for i, m := range []*framework.Manager{a, b} {
-		awaitAnswered(env, record, each[i], m) // Whoever called writes it down.
+		awaitResponses(env, record, each[i], m) // Whoever called writes it down.
 	}
 	awaitSent(env, ob.Name)
 	stop(a, b)
 	return cell{
-		CallsOfEach: []int{calls(provider, a), calls(provider, b)}, Effects: new(provider.Effects()),
-		Accepted: new(number(accepted(record), a, b)), Refused: new(number(refused(record), a, b)),
+		CallsOfEach: []int{countCalls(provider, a), countCalls(provider, b)}, Effects: new(provider.Effects()),
+		Accepted: new(countRequests(accepted(record), a, b)), Rejected: new(countRequests(rejected(record), a, b)),
 	}
 }
 
 // stalledHolder is W3b: the first process stalls in its call, for longer than its claim
 // if it has one, because it cannot renew it; its write comes when all is over.
 func stalledHolder(env *framework.Env, d design) cell {
-	gate, late := heldGate(env), heldGate(env)
-	provider := env.Provider(ops, firstOnly(deliverytest.Response{Hold: gate.Opened()}), keyed, claimFor(stalledClaim))
-	ob := recorded(env)
+	gate, late := newGate(env), newGate(env)
+	provider := env.Provider(ops, firstOnly(deliverytest.Response{Hold: gate.Opened()}), keyed, withLeaseDuration(stalledClaim))
+	ob := createOverdueItem(env)
 	a := d.start(env, framework.OnWire(func(w *wire.Wire) {
 		w.Inject(wire.Is("update", "leases"), 0, wire.Unreachable())
 		w.Inject(record, 0, wire.HoldUntil(late))
@@ -76,7 +76,7 @@ func stalledHolder(env *framework.Env, d design) cell {
 	awaitSent(env, ob.Name)
 	gate.Open()
 	late.Open()
-	awaitAnswered(env, record, 1, a)
+	awaitResponses(env, record, 1, a)
 	ob = env.GetOutbox(ob.Name)
 	stop(a, b)
 	if call := provider.Calls()[0]; call.ClientGone {
@@ -86,24 +86,24 @@ func stalledHolder(env *framework.Env, d design) cell {
 		}
 	}
 	out.Late = "late write accepted"
-	if number(accepted(record), a) == 0 {
+	if countRequests(accepted(record), a) == 0 {
 		out.Late = "late write refused"
 	}
-	out.Calls, out.Keys, out.Effects = new(len(provider.Calls())), new(keys(provider)), new(provider.Effects())
+	out.Calls, out.Keys, out.Effects = new(len(provider.Calls())), new(countKeys(provider)), new(provider.Effects())
 	out.Outcome = outcomeOf(ob, a, b)
 	return out
 }
 
 // lostAcknowledgement is W4: the provider accepts, and its answer is lost.
-func lostAcknowledgement(options ...wrappers.ProviderChange) func(*framework.Env, design) cell {
+func lostResponse(options ...wrappers.ProviderChange) func(*framework.Env, design) cell {
 	return func(env *framework.Env, d design) cell {
 		provider := env.Provider(ops, firstOnly(deliverytest.Response{Effect: true, Drop: true}), options...)
-		ob := recorded(env)
+		ob := createOverdueItem(env)
 		m := d.start(env)
 		ob = awaitSent(env, ob.Name)
 		stop(m)
 		return cell{
-			Calls: new(len(provider.Calls())), Keys: new(keys(provider)), Effects: new(provider.Effects()), Label: labelOf(ob),
+			Calls: new(len(provider.Calls())), Keys: new(countKeys(provider)), Effects: new(provider.Effects()), Label: labelOf(ob),
 		}
 	}
 }
@@ -113,9 +113,9 @@ func lostAcknowledgement(options ...wrappers.ProviderChange) func(*framework.Env
 // that it learns that its provider is not suspended any more.
 func staleOutbox(env *framework.Env, d design) cell {
 	provider := env.Provider(ops, nil, keyed, wrappers.Suspended)
-	ob := recorded(env)
+	ob := createOverdueItem(env)
 	stale := d.start(env)
-	d.held(env, ob.Name)
+	d.awaitSuspended(env, ob.Name)
 	stale.AwaitCached(&v1alpha1.NotificationOutbox{}, ob.Name)
 	stale.AwaitCached(&v1alpha1.NotificationProvider{}, ops)
 	thaw := stale.Wire.Freeze("notificationproviders")
@@ -127,12 +127,12 @@ func staleOutbox(env *framework.Env, d design) cell {
 	awaitSent(env, ob.Name)
 	stop(first)
 	calls, effects := len(provider.Calls()), provider.Effects()
-	mark, looks := stale.Wire.Mark(), number(d.looked, stale)
+	mark, seen := stale.Wire.Mark(), countRequests(d.staleReadRequest, stale)
 	thaw()
-	env.Await("a look at the outbox", stale.Wire.WaitFor(env.Within(framework.Later), looks+1, d.looked))
+	env.Await("a look at the outbox", stale.Wire.WaitFor(env.Within(framework.Later), seen+1, d.staleReadRequest))
 	stop(stale)
 	return cell{
 		Calls: new(len(provider.Calls()) - calls), Effects: new(provider.Effects() - effects),
-		Accepted: new(len(stale.Wire.Since(mark, accepted(record)))), Refused: new(len(stale.Wire.Since(mark, refused(record)))),
+		Accepted: new(len(stale.Wire.Since(mark, accepted(record)))), Rejected: new(len(stale.Wire.Since(mark, rejected(record)))),
 	}
 }

@@ -18,43 +18,43 @@ import (
 
 // entrance is a way for a process to find out that an item is due. It starts a process, and
 // returns what has the process look once the item is due.
-type entrance func(env *framework.Env, d design, opts ...framework.ManagerOption) (m *framework.Manager, look func())
+type entryPoint func(env *framework.Env, d design, opts ...framework.ManagerOption) (m *framework.Manager, trigger func())
 
 // scheduled is the entrance of a process that watches items and their due times: it looks
 // by itself.
-func scheduled(env *framework.Env, d design, opts ...framework.ManagerOption) (m *framework.Manager, look func()) {
+func scheduled(env *framework.Env, d design, opts ...framework.ManagerOption) (m *framework.Manager, trigger func()) {
 	return d.start(env, opts...), func() {}
 }
 
 // called is the entrance of a process that makes a pass when it is asked to, over HTTP, and
 // then only: another replica leads.
-func called(env *framework.Env, d design, opts ...framework.ManagerOption) (m *framework.Manager, look func()) {
+func triggeredByHTTP(env *framework.Env, d design, opts ...framework.ManagerOption) (m *framework.Manager, trigger func()) {
 	m = d.start(env, append(opts, framework.AsFollower(), framework.WithTrigger())...)
 	url, token := d.trigger(env, m)
 	return m, func() {
 		m.AwaitCached(&v1alpha1.WorkItem{}, report) // The pass is over what the cache shows.
-		ask(env, url, token)
+		callTrigger(env, url, token)
 	}
 }
 
 // twoEntrants is W1: two processes read the same Open item, each by its entrance, and
 // meet at the commit. The first has to look by itself.
-func twoEntrants(one, other entrance) func(*framework.Env, design) cell {
+func twoEntrants(one, other entryPoint) func(*framework.Env, design) cell {
 	return func(env *framework.Env, d design) cell {
-		provider := env.Provider(ops, nil, keyed, patient)
+		provider := env.Provider(ops, nil, keyed, longLease)
 		openItem(env)
 		barrier := wire.NewBarrier(2)
 		meet := framework.OnWire(func(w *wire.Wire) { w.Inject(commit, 1, wire.HoldAtBarrier(barrier)) })
-		a, lookA := one(env, d, meet)
-		b, lookB := other(env, d, meet)
-		fallDue(env)
-		lookA()
-		lookB()
-		awaitAnswered(env, commit, 1, a, b)
-		d.notified(env, report)
+		a, triggerA := one(env, d, meet)
+		b, triggerB := other(env, d, meet)
+		setOverdue(env)
+		triggerA()
+		triggerB()
+		awaitResponses(env, commit, 1, a, b)
+		d.awaitNotified(env, report)
 		stop(a, b)
 		out := cell{
-			Transitions: new(transitions(env, a, b)),
+			Transitions: new(countTransitions(env, a, b)),
 			Calls:       new(len(provider.Calls())), Effects: new(provider.Effects()),
 		}
 		out.countOutboxes(env)
@@ -64,19 +64,19 @@ func twoEntrants(one, other entrance) func(*framework.Env, design) cell {
 
 // crashBetween is W2: a process crashes between the first half and the second.
 func crashBetween(env *framework.Env, d design) cell {
-	provider := env.Provider(ops, nil, keyed, patient)
+	provider := env.Provider(ops, nil, keyed, longLease)
 	a := d.start(env)
-	crash := a.CrashBefore(d.between)
+	crash := a.CrashBefore(d.crashBefore)
 	openItem(env)
-	fallDue(env)
+	setOverdue(env)
 	env.Await("the crash", crash.WaitHits(env.Within(framework.Soon), 1))
 	a.Stop()
-	out := cell{Left: left(env)}
+	out := cell{Left: describeLeftovers(env)}
 	b := d.start(env)
-	d.notified(env, report)
-	awaitAnswered(env, commit, 1, b) // The item shows a write before its writer hears of it.
+	d.awaitNotified(env, report)
+	awaitResponses(env, commit, 1, b) // The item shows a write before its writer hears of it.
 	stop(b)
-	out.Transitions = new(transitions(env, a, b))
+	out.Transitions = new(countTransitions(env, a, b))
 	out.countOutboxes(env)
 	out.Calls, out.Effects = new(len(provider.Calls())), new(provider.Effects())
 	return out
@@ -85,18 +85,18 @@ func crashBetween(env *framework.Env, d design) cell {
 // staleItem is a second pass of an entrant over the same read: its cache still shows
 // what the item was before the first pass.
 func staleItem(env *framework.Env, d design) cell {
-	provider := env.Provider(ops, nil, keyed, patient)
+	provider := env.Provider(ops, nil, keyed, longLease)
 	openItem(env)
-	fallDue(env)
-	stale := env.StartCustomManager(watchesOnly(env.T.Context()))
+	setOverdue(env)
+	stale := env.StartCustomManager(setupCachesOnly(env.T.Context()))
 	for name, obj := range map[string]client.Object{report: &v1alpha1.WorkItem{}, ops: &v1alpha1.NotificationProvider{}} {
 		stale.AwaitCached(obj, name)
 	}
 	stale.Wire.Freeze("workitems")
 	stale.Wire.Freeze("notificationoutboxes")
 	first := d.start(env)
-	d.notified(env, report)
-	awaitAnswered(env, commit, 1, first)
+	d.awaitNotified(env, report)
+	awaitResponses(env, commit, 1, first)
 	stop(first)
 	calls, effects := len(provider.Calls()), provider.Effects()
 
@@ -105,14 +105,14 @@ func staleItem(env *framework.Env, d design) cell {
 		env.T.Fatal("the second pass:", err)
 	}
 	return cell{
-		Transitions: new(transitions(env, stale)),
+		Transitions: new(countTransitions(env, stale)),
 		Calls:       new(len(provider.Calls()) - calls), Effects: new(provider.Effects() - effects),
-		Accepted: new(number(accepted(commit), stale)), Refused: new(number(refused(commit), stale)),
+		Accepted: new(countRequests(accepted(commit), stale)), Rejected: new(countRequests(rejected(commit), stale)),
 	}
 }
 
 // watchesOnly makes a manager that has caches and reconciles nothing.
-func watchesOnly(ctx context.Context) func(ctrl.Manager, string) error {
+func setupCachesOnly(ctx context.Context) func(ctrl.Manager, string) error {
 	return func(mgr ctrl.Manager, _ string) error {
 		for _, obj := range []client.Object{&v1alpha1.WorkItem{}, &v1alpha1.NotificationProvider{}, &v1alpha1.NotificationOutbox{}} {
 			if _, err := mgr.GetCache().GetInformer(ctx, obj); err != nil {
@@ -127,12 +127,12 @@ func watchesOnly(ctx context.Context) func(ctrl.Manager, string) error {
 // ended. A change of a label has it look at the item, and another item, which comes
 // later, shows that it has.
 func freshProcess(env *framework.Env, d design) cell {
-	provider := env.Provider(ops, nil, keyed, patient)
-	others := env.Provider("others", nil, keyed, patient)
+	provider := env.Provider(ops, nil, keyed, longLease)
+	others := env.Provider("others", nil, keyed, longLease)
 	openItem(env)
 	first := d.start(env)
-	fallDue(env)
-	d.notified(env, report)
+	setOverdue(env)
+	d.awaitNotified(env, report)
 	stop(first)
 	calls, effects := len(provider.Calls()), provider.Effects()
 
@@ -140,7 +140,7 @@ func freshProcess(env *framework.Env, d design) cell {
 	env.ChangeItem(report, func(item *v1alpha1.WorkItem) { item.Labels = map[string]string{"looked-at": "again"} })
 	env.Item("marker", wrappers.Notify("others"))
 	env.AwaitCalls(others, 1)
-	d.notified(env, "marker")
+	d.awaitNotified(env, "marker")
 	stop(second)
 	names := map[string]bool{report: true}
 	for _, in := range env.GetItem(report).Status.Notifications {
@@ -148,8 +148,8 @@ func freshProcess(env *framework.Env, d design) cell {
 	}
 	about := wire.Match(wire.AnyWrite).And(func(r *wire.Request) bool { return names[r.Name] })
 	return cell{
-		Transitions: new(transitions(env, second)),
+		Transitions: new(countTransitions(env, second)),
 		Calls:       new(len(provider.Calls()) - calls), Effects: new(provider.Effects() - effects),
-		Accepted: new(number(accepted(about), second)), Refused: new(number(refused(about), second)),
+		Accepted: new(countRequests(accepted(about), second)), Rejected: new(countRequests(rejected(about), second)),
 	}
 }

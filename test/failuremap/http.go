@@ -15,14 +15,14 @@ import (
 
 // httpEntrance is the drafts' second entrance: a request makes a pass over all items, with
 // the entrant that the schedule has, too. It asks for no token, which decides nothing here.
-type httpEntrance struct {
+type httpTrigger struct {
 	reader    client.Reader
 	namespace string
 	entrant   reconcile.Reconciler
 }
 
 // ServeHTTP implements http.Handler.
-func (e *httpEntrance) ServeHTTP(w http.ResponseWriter, req *http.Request) {
+func (e *httpTrigger) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	var items v1alpha1.WorkItemList
 	if err := e.reader.List(req.Context(), &items, client.InNamespace(e.namespace)); err != nil {
 		http.Error(w, err.Error(), http.StatusServiceUnavailable)

@@ -25,7 +25,7 @@ var (
 const parallel = "24"
 
 // results is what this run of the program measured.
-var results = &ledger{texts: map[place][]string{}}
+var results = &resultSet{texts: map[cellKey][]string{}}
 
 func TestMain(m *testing.M) {
 	os.Exit(run(m, os.Stdout)) //nolint:forbidigo // TestMain is the main of the test binary.
@@ -57,24 +57,24 @@ func run(m *testing.M, out io.Writer) int {
 }
 
 // place is a cell of the table: the window's id, and the number of the design.
-type place struct {
+type cellKey struct {
 	window string
 	column int
 }
 
 // ledger keeps what was measured. It is safe for concurrent use.
-type ledger struct {
+type resultSet struct {
 	mu          sync.Mutex
-	texts       map[place][]string
+	texts       map[cellKey][]string
 	differences int
 }
 
 // add notes one repetition. It fails the test if an earlier one showed something else.
-func (l *ledger) add(t *testing.T, w window, column int, text string) {
+func (l *resultSet) add(t *testing.T, w window, column int, text string) {
 	t.Helper()
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	at := place{w.id, column}
+	at := cellKey{w.id, column}
 	l.texts[at] = append(l.texts[at], text)
 	if first := l.texts[at][0]; first != text {
 		l.differences++
@@ -83,12 +83,12 @@ func (l *ledger) add(t *testing.T, w window, column int, text string) {
 }
 
 // line is what was measured of a window, and how often; never if it was not.
-func (l *ledger) line(w window) (out line, runs int) {
+func (l *resultSet) line(w window) (out line, runs int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	out.window = w.name()
 	for column := range header().cells {
-		text, texts := "", l.texts[place{w.id, column}]
+		text, texts := "", l.texts[cellKey{w.id, column}]
 		if n := len(texts); n > 0 {
 			text = texts[0]
 			if runs == 0 || n < runs {
@@ -101,7 +101,7 @@ func (l *ledger) line(w window) (out line, runs int) {
 }
 
 // compare fails the test of a window if the page says something else of it.
-func (l *ledger) compare(t *testing.T, w window) {
+func (l *resultSet) compare(t *testing.T, w window) {
 	t.Helper()
 	if *write {
 		return
@@ -118,24 +118,24 @@ func (l *ledger) compare(t *testing.T, w window) {
 	}
 	measured, _ := l.line(w)
 	for column, text := range measured.cells {
-		said := "nothing"
+		documented := "nothing"
 		if cells := known[w.name()]; column < len(cells) {
-			said = cells[column]
+			documented = cells[column]
 		}
-		if text == "" || text == said {
+		if text == "" || text == documented {
 			continue // What was not measured is not compared.
 		}
 		l.mu.Lock()
 		l.differences++
 		l.mu.Unlock()
 		t.Errorf("docs/failure-windows.md says something else; -write records a change that is intended\n  window:   %s\n  design:   %s\n  page:     %s\n  measured: %s",
-			w.name(), header().cells[column], said, text)
+			w.name(), header().cells[column], documented, text)
 	}
 }
 
 // print prints what was measured, if anything was. Of the cells that were not measured
 // equally often, the least often measured one counts.
-func (l *ledger) print(out io.Writer) {
+func (l *resultSet) print(out io.Writer) {
 	var lines []line
 	least := 0
 	for _, w := range windows() {
@@ -152,11 +152,11 @@ func (l *ledger) print(out io.Writer) {
 		return
 	}
 	fmt.Fprint(out, "\n", plainTable(header(), lines, notes()), "\n")
-	fmt.Fprintf(out, "failure-map: %s, %s of each, %s\n", count(len(lines), "window"), count(least, "run"), count(l.differences, "difference"))
+	fmt.Fprintf(out, "failure-map: %s, %s of each, %s\n", pluralize(len(lines), "window"), pluralize(least, "run"), pluralize(l.differences, "difference"))
 }
 
 // write writes what was measured into the page. What was not measured stays.
-func (l *ledger) write() error {
+func (l *resultSet) write() error {
 	path, page, err := readPage()
 	if err != nil {
 		return err

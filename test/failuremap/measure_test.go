@@ -38,12 +38,12 @@ func accepted(match wire.Match) wire.Match {
 }
 
 // refused narrows a match to requests that the API server answered 409.
-func refused(match wire.Match) wire.Match {
+func rejected(match wire.Match) wire.Match {
 	return func(r *wire.Request) bool { return match(r) && r.Code == 409 }
 }
 
 // number is how many requests of some processes match.
-func number(match wire.Match, managers ...*framework.Manager) int {
+func countRequests(match wire.Match, managers ...*framework.Manager) int {
 	n := 0
 	for _, m := range managers {
 		n += len(m.Wire.Requests(match))
@@ -54,7 +54,7 @@ func number(match wire.Match, managers ...*framework.Manager) int {
 // transitions is how many accepted writes made the item Overdue: those on top of a
 // version that was not. A write without a version counts as what its writer took it
 // for: whoever writes Overdue without one had read something else.
-func transitions(env *framework.Env, managers ...*framework.Manager) int {
+func countTransitions(env *framework.Env, managers ...*framework.Manager) int {
 	env.T.Helper()
 	n := 0
 	for _, m := range managers {
@@ -92,10 +92,10 @@ func phaseAt(env *framework.Env, version string) v1alpha1.WorkItemPhase {
 }
 
 // left is what a fault left behind.
-func left(env *framework.Env) string {
+func describeLeftovers(env *framework.Env) string {
 	env.T.Helper()
 	it := env.GetItem(report)
-	return fmt.Sprintf("left: %s, %s, %s", it.Status.Phase, count(len(it.Status.Notifications), "intent"), count(len(env.Outboxes()), "outbox"))
+	return fmt.Sprintf("left: %s, %s, %s", it.Status.Phase, pluralize(len(it.Status.Notifications), "intent"), pluralize(len(env.Outboxes()), "outbox"))
 }
 
 // countOutboxes counts the outboxes, in a design that has any.
@@ -107,7 +107,7 @@ func (c *cell) countOutboxes(env *framework.Env) {
 }
 
 // calls are the calls that a process made.
-func calls(provider *deliverytest.Endpoint, m *framework.Manager) int {
+func countCalls(provider *deliverytest.Endpoint, m *framework.Manager) int {
 	n := 0
 	for _, call := range provider.Calls() {
 		if call.Header.Get("User-Agent") == m.Identity {
@@ -118,7 +118,7 @@ func calls(provider *deliverytest.Endpoint, m *framework.Manager) int {
 }
 
 // keys is how many distinct keys the calls had.
-func keys(provider *deliverytest.Endpoint) int {
+func countKeys(provider *deliverytest.Endpoint) int {
 	distinct := map[string]bool{}
 	for _, call := range provider.Calls() {
 		distinct[call.Key] = true

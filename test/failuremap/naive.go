@@ -43,7 +43,7 @@ func (r *naiveEntrant) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Re
 	if err := r.Get(ctx, req.NamespacedName, item); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	if !open(item) {
+	if !isOpen(item) {
 		return ctrl.Result{}, nil
 	}
 	if left := time.Until(item.Spec.DueTime.Time); left > 0 {
@@ -76,7 +76,7 @@ func (r *naiveDispatcher) Reconcile(ctx context.Context, req ctrl.Request) (ctrl
 	if err := r.Get(ctx, req.NamespacedName, ob); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	if !pending(ob) {
+	if !isPending(ob) {
 		return ctrl.Result{}, nil
 	}
 	err := r.notifier.notify(ctx, ob.Namespace, ob.Spec.ProviderName, ob.Spec.Payload.Body)

@@ -85,11 +85,11 @@ func (n notifier) notifyAll(ctx context.Context, item *v1alpha1.WorkItem) error 
 }
 
 // open tells whether an item may still become overdue.
-func open(item *v1alpha1.WorkItem) bool {
+func isOpen(item *v1alpha1.WorkItem) bool {
 	return item.Spec.DueTime != nil && (item.Status.Phase == "" || item.Status.Phase == v1alpha1.PhaseOpen)
 }
 
 // pending tells whether an outbox is still to be sent.
-func pending(ob *v1alpha1.NotificationOutbox) bool {
+func isPending(ob *v1alpha1.NotificationOutbox) bool {
 	return ob.Status.Phase == "" || ob.Status.Phase == v1alpha1.OutboxPending
 }

@@ -68,25 +68,25 @@ func writeTable(page string, header line, lines []line, notes []string) (string,
 	}
 	var out strings.Builder
 	out.WriteString(before + beginMark + "\n")
-	markdown(&out, header)
+	writeMarkdownRow(&out, header)
 	out.WriteString(strings.Repeat("|---", len(header.cells)+1) + "|\n")
 	for _, l := range lines {
-		markdown(&out, l)
+		writeMarkdownRow(&out, l)
 	}
 	out.WriteString("\n")
 	for _, note := range notes {
-		out.WriteString(listed(note, pageWidth))
+		out.WriteString(formatListItem(note, pageWidth))
 	}
 	out.WriteString(endMark + "\n" + after)
 	return out.String(), nil
 }
 
-func markdown(out *strings.Builder, l line) {
+func writeMarkdownRow(out *strings.Builder, l line) {
 	fmt.Fprintf(out, "| %s | %s |\n", l.window, strings.Join(l.cells, " | "))
 }
 
 // listed is a note as an item of a list.
-func listed(note string, width int) string {
+func formatListItem(note string, width int) string {
 	return "- " + strings.Join(wrap(note, width-len("- ")), "\n  ") + "\n"
 }
 
@@ -103,19 +103,19 @@ const (
 func plainTable(header line, lines []line, notes []string) string {
 	var out strings.Builder
 	full := windowWidth + len(header.cells)*(len(gap)+cellWidth)
-	plainLine(&out, header)
+	writePlainRow(&out, header)
 	out.WriteString(strings.Repeat("-", full) + "\n")
 	for _, l := range lines {
-		plainLine(&out, l)
+		writePlainRow(&out, l)
 	}
 	out.WriteString("\n")
 	for _, note := range notes {
-		out.WriteString(listed(note, full))
+		out.WriteString(formatListItem(note, full))
 	}
 	return out.String()
 }
 
-func plainLine(out *strings.Builder, l line) {
+func writePlainRow(out *strings.Builder, l line) {
 	columns := [][]string{wrap(l.window, windowWidth)}
 	height := len(columns[0])
 	for _, text := range l.cells {

@@ -12,15 +12,15 @@ import (
 )
 
 var (
-	head    = line{"window", []string{"a", "b"}}
-	remarks = []string{"W1: " + strings.Repeat("many words ", 30), "W2: few words"}
-	lines   = []line{{"W1: one", []string{"1 call; no claim", ""}}, {"W2: two", []string{"2 calls, 1 key", "0 calls"}}}
+	head        = line{"window", []string{"a", "b"}}
+	sampleNotes = []string{"W1: " + strings.Repeat("many words ", 30), "W2: few words"}
+	lines       = []line{{"W1: one", []string{"1 call; no claim", ""}}, {"W2: two", []string{"2 calls, 1 key", "0 calls"}}}
 )
 
 func TestTable_RoundTrips(t *testing.T) {
 	t.Parallel()
 	page := "# Title\n\n" + beginMark + "\nwhatever was here\n" + endMark + "\n\ntext\n"
-	written, err := writeTable(page, head, lines, remarks)
+	written, err := writeTable(page, head, lines, sampleNotes)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,7 +39,7 @@ func TestTable_RoundTrips(t *testing.T) {
 	if len(read) != len(lines) {
 		t.Errorf("read %d lines, wrote %d", len(read), len(lines))
 	}
-	again, err := writeTable(written, head, lines, remarks)
+	again, err := writeTable(written, head, lines, sampleNotes)
 	if err != nil || again != written {
 		t.Errorf("writing the same again (%v) changes the page:\n%s", err, again)
 	}
@@ -51,7 +51,7 @@ func TestTable_PageWithoutMarkersIsRejected(t *testing.T) {
 		if _, err := readTable(page); !errors.Is(err, errNoBlock) {
 			t.Errorf("reading %q: got %v", page, err)
 		}
-		if _, err := writeTable(page, head, lines, remarks); !errors.Is(err, errNoBlock) {
+		if _, err := writeTable(page, head, lines, sampleNotes); !errors.Is(err, errNoBlock) {
 			t.Errorf("writing into %q: got %v", page, err)
 		}
 	}
@@ -76,7 +76,7 @@ func TestCell_ShowsTheMeasurement(t *testing.T) {
 	for want, c := range map[string]cell{
 		"1 transition, 2 calls, 0 effects":                               {Transitions: new(1), Calls: new(2), Effects: new(0)},
 		"Pending, no claim; 2 calls, 1 key":                              {Phase: "Pending", Claim: "no claim", Calls: new(2), Keys: new(1)},
-		"1 and 0 calls, 1 write accepted, 2 refused":                     {CallsOfEach: []int{1, 0}, Accepted: new(1), Refused: new(2)},
+		"1 and 0 calls, 1 write accepted, 2 refused":                     {CallsOfEach: []int{1, 0}, Accepted: new(1), Rejected: new(2)},
 		"left: nothing; in all 2 outboxes; late write refused; no label": {Left: "left: nothing", Outboxes: new(2), Late: "late write refused", Label: "no label"},
 		"call goes on; 1 effect; late write accepted, it stands":         {Call: "call goes on", Effects: new(1), Late: "late write accepted", Outcome: "it stands"},
 		"claim kept to its end; 0 writes accepted; nobody's stands":      {Claim: "claim kept to its end", Accepted: new(0), Outcome: "nobody's stands"},

@@ -37,7 +37,7 @@ func windows() []window {
 		{
 			"W1-HTTP", "HTTP and schedule meet",
 			"W1-HTTP: the second process does not lead. It makes its pass when it is asked over HTTP.",
-			twoEntrants(scheduled, called),
+			twoEntrants(scheduled, triggeredByHTTP),
 		},
 		{
 			"W2", "crash between transition and outbox; in the drafts, between call and write",
@@ -59,16 +59,16 @@ func windows() []window {
 			"W4-keys", "the acknowledgement is lost, the provider keeps keys",
 			"W4: the connection breaks after the provider has accepted. A provider that keeps keys has one effect per key, " +
 				"any other has one per call.",
-			lostAcknowledgement(keyed),
+			lostResponse(keyed),
 		},
-		{"W4-no-keys", "the acknowledgement is lost, the provider keeps no keys", "", lostAcknowledgement()},
+		{"W4-no-keys", "the acknowledgement is lost, the provider keeps no keys", "", lostResponse()},
 		{
 			"W5-cancelled", "the call is cancelled before it is accepted",
 			"W5: phase and claim are those between the two calls. While a claim is kept, nobody calls. One key means that " +
 				"the provider can recognise the repetition.",
 			stopped(cancelled, wrappers.Timeout(shortTimeout)),
 		},
-		{"W5-stopped", "orderly stop during the call", "", stopped(told)},
+		{"W5-stopped", "orderly stop during the call", "", stopped(stoppedGracefully)},
 		{"W5-crashed", "crash during the call", "", stopped(crashed)},
 		{
 			"again-stale-item", "second pass of an entrant over the same read",

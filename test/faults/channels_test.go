@@ -33,30 +33,30 @@ func slack() *scenario {
 				p.Spec.Slack = &v1alpha1.SlackProvider{TokenFrom: &token, Channel: "#ops"}
 			})
 		},
-		acts: []act{{
-			what: "complete the item",
-			when: reported(reportedSent),
-			do:   func(w *world) error { return w.changeItem(`{"state":"Completed"}`) },
+		actions: []action{{
+			description: "complete the item",
+			when:        reported(reportedSent),
+			do:          func(w *world) error { return w.changeItem(`{"state":"Completed"}`) },
 		}},
-		end: end{
+		finalState: finalState{
 			phase: v1alpha1.PhaseCompleted, occurrence: 1,
 			intents:  map[string]v1alpha1.NotificationPhase{overdue1: reportedSent, cleared1: reportedSent},
 			outboxes: map[string]v1alpha1.OutboxPhase{overdue1: sent, cleared1: sent},
 		},
 		calls:   map[string]int{callOverdue1: 1, callCleared1: 1},
 		effects: map[string]int{callOverdue1: 1, callCleared1: 1},
-		heard:   endInThread,
+		verify:  checkResolvedInThread,
 		events:  []string{"create.events.Overdue", "create.events.Sent", "create.events.Completed", "create.events.Sent.2"}, dialects: keyless,
 	}
 }
 
 // endInThread says which message about the end of the item does not reply to one that said it was overdue.
-func endInThread(w *world) (err error) {
+func checkResolvedInThread(w *world) (err error) {
 	w.workspace.Change(func() {
-		said := map[string]string{}
+		textByTime := map[string]string{}
 		for _, post := range w.workspace.Channels[0].Posts {
-			said[post.Time] = post.Notification
-			if strings.HasPrefix(post.Notification, "Done: ") && !strings.HasPrefix(said[post.Thread], "Overdue: ") {
+			textByTime[post.Time] = post.Notification
+			if strings.HasPrefix(post.Notification, "Done: ") && !strings.HasPrefix(textByTime[post.Thread], "Overdue: ") {
 				err = fmt.Errorf("the end of the item is in no thread about it: %+v", post)
 			}
 		}
@@ -71,7 +71,7 @@ func teams() *scenario {
 		setup: func(w *world) {
 			start(w, nil, func(p *v1alpha1.NotificationProvider) { p.Spec.Type = v1alpha1.ProviderMicrosoftTeams })
 		},
-		end: toldOnce, calls: map[string]int{callOverdue1: 1}, effects: map[string]int{callOverdue1: 1},
+		finalState: notifiedOnce, calls: map[string]int{callOverdue1: 1}, effects: map[string]int{callOverdue1: 1},
 		events: []string{"create.events.Overdue", "create.events.Sent"}, dialects: keyless,
 	}
 }
@@ -88,7 +88,7 @@ func email() *scenario {
 				}
 			})
 		},
-		end: toldOnce, calls: map[string]int{callOverdue1: 2}, effects: map[string]int{callOverdue1: 2},
+		finalState: notifiedOnce, calls: map[string]int{callOverdue1: 2}, effects: map[string]int{callOverdue1: 2},
 		events: []string{"create.events.Overdue", "create.events.Sent"}, dialects: keyless,
 	}
 }

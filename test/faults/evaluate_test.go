@@ -17,38 +17,38 @@ import (
 )
 
 // verdict is what came of one world.
-type verdict struct {
-	broken []string
+type evaluation struct {
+	violations []string
 	// extra is how many calls there were beyond those of an undisturbed run.
 	extra int
 }
 
-func (v *verdict) say(format string, args ...any) {
-	v.broken = append(v.broken, fmt.Sprintf(format, args...))
+func (v *evaluation) addViolation(format string, args ...any) {
+	v.violations = append(v.violations, fmt.Sprintf(format, args...))
 }
 
 // judge says what is broken in a world that has come to its end.
-func (w *world) judge(ctx context.Context, rec *invariants.Recorder, trap *points.Trap, subject *points.Manager) verdict {
-	v := verdict{}
-	state, err := w.worlds.Board.Wait(ctx, w.Namespace, w.scenario.end.reached)
+func (w *world) evaluate(ctx context.Context, rec *invariants.Recorder, trap *points.Trap, subject *points.Manager) evaluation {
+	v := evaluation{}
+	state, err := w.worlds.ObjectCache.Wait(ctx, w.Namespace, w.scenario.finalState.check)
 	if err != nil {
-		v.say("the end does not last: %v", err)
+		v.addViolation("the end does not last: %v", err)
 		return v
 	}
 	effects := map[string]int{}
 	for _, endpoint := range w.endpoints {
 		maps.Copy(effects, endpoint.EffectsByKey())
 	}
-	broken, err := rec.Check(ctx, invariants.World{Namespace: w.Namespace, Calls: w.Ledger.Calls(), Effects: effects})
+	violations, err := rec.Check(ctx, invariants.World{Namespace: w.Namespace, Calls: w.Ledger.Calls(), Effects: effects})
 	if err != nil {
-		v.say("the history cannot be had: %v", err)
+		v.addViolation("the history cannot be had: %v", err)
 	}
-	v.broken = append(v.broken, broken...)
-	w.judgeCalls(&v, state, trap, subject)
-	w.judgeEffects(&v, effects)
-	if w.scenario.heard != nil {
-		if err := w.scenario.heard(w); err != nil {
-			v.say("%v", err)
+	v.violations = append(v.violations, violations...)
+	w.checkCalls(&v, state, trap, subject)
+	w.checkEffects(&v, effects)
+	if w.scenario.verify != nil {
+		if err := w.scenario.verify(w); err != nil {
+			v.addViolation("%v", err)
 		}
 	}
 	return v
@@ -57,47 +57,47 @@ func (w *world) judge(ctx context.Context, rec *invariants.Recorder, trap *point
 // judgeCalls compares the calls with those of an undisturbed run: there is one more for
 // each fault that left an outcome unknown, and for each rejection that a fault made, and
 // none besides.
-func (w *world) judgeCalls(v *verdict, state points.State, trap *points.Trap, subject *points.Manager) {
-	byWhat := map[string][]points.Arrival{}
+func (w *world) checkCalls(v *evaluation, state points.State, trap *points.Trap, subject *points.Manager) {
+	byName := map[string][]points.Arrival{}
 	for _, a := range w.Ledger.Arrivals() {
-		byWhat[points.CallName(a.Key)] = append(byWhat[points.CallName(a.Key)], a)
+		byName[points.CallName(a.Key)] = append(byName[points.CallName(a.Key)], a)
 	}
-	for what, calls := range byWhat {
-		usual, allowed := w.scenario.calls[what], 0
-		if trap != nil && w.repeats(state, trap, subject, calls) {
+	for what, calls := range byName {
+		baseline, allowed := w.scenario.calls[what], 0
+		if trap != nil && w.explainsExtraCall(state, trap, subject, calls) {
 			allowed = 1
 		}
-		extra := len(calls) - usual
+		extra := len(calls) - baseline
 		if extra > allowed {
-			v.say("%s: there are %d calls, %d more than usual, and the fault explains %d: %s", what, len(calls), extra, allowed, describe(calls))
+			v.addViolation("%s: there are %d calls, %d more than usual, and the fault explains %d: %s", what, len(calls), extra, allowed, describe(calls))
 		}
 		v.extra += max(extra, 0)
 		for i := 1; i < len(calls); i++ {
 			if calls[i].Time.Before(calls[i-1].EndTime) {
-				v.say("%s: call %d comes before the end of the one before it: %s", what, i+1, describe(calls))
+				v.addViolation("%s: call %d comes before the end of the one before it: %s", what, i+1, describe(calls))
 			}
 		}
 	}
-	for what, usual := range w.scenario.calls {
-		if usual > 0 && len(byWhat[what]) == 0 && !w.scenario.maybe {
-			v.say("%s: there is no call", what)
+	for what, baseline := range w.scenario.calls {
+		if baseline > 0 && len(byName[what]) == 0 && !w.scenario.effectOptional {
+			v.addViolation("%s: there is no call", what)
 		}
-		if n := len(byWhat[what]); trap == nil && n != usual {
-			v.say("%s: an undisturbed run makes %d calls, want %d", what, n, usual)
+		if n := len(byName[what]); trap == nil && n != baseline {
+			v.addViolation("%s: an undisturbed run makes %d calls, want %d", what, n, baseline)
 		}
 	}
 }
 
 // repeats tells whether the fault is a reason to make one more of these calls: it hit one
 // of them, or its process crashed when a call was made and no outcome was recorded.
-func (w *world) repeats(state points.State, trap *points.Trap, subject *points.Manager, calls []points.Arrival) bool {
-	if trap.Way == points.Outage {
+func (w *world) explainsExtraCall(state points.State, trap *points.Trap, subject *points.Manager, calls []points.Arrival) bool {
+	if trap.Fault == points.Outage {
 		return false // Its process lives, and the claim outlasts it.
 	}
-	if slices.ContainsFunc(calls, func(a points.Arrival) bool { return a.Way != "" && a.By == subject.Identity }) {
+	if slices.ContainsFunc(calls, func(a points.Arrival) bool { return a.Fault != "" && a.By == subject.Identity }) {
 		return true
 	}
-	if !trap.Way.Crashes() || !slices.ContainsFunc(calls, func(a points.Arrival) bool { return a.By == subject.Identity }) {
+	if !trap.Fault.IsCrash() || !slices.ContainsFunc(calls, func(a points.Arrival) bool { return a.By == subject.Identity }) {
 		return false
 	}
 	for _, ob := range state.Outboxes {
@@ -114,7 +114,7 @@ func (w *world) repeats(state points.State, trap *points.Trap, subject *points.M
 // judgeEffects compares the effects with those of an undisturbed run: one for each key at a
 // provider that keeps keys, whatever happens, and at one that does not at most one for each
 // call that it saw.
-func (w *world) judgeEffects(v *verdict, effects map[string]int) {
+func (w *world) checkEffects(v *evaluation, effects map[string]int) {
 	seen, got := map[string]int{}, map[string]int{}
 	for _, a := range w.Ledger.Arrivals() {
 		if a.Seen {
@@ -124,21 +124,21 @@ func (w *world) judgeEffects(v *verdict, effects map[string]int) {
 	for key, n := range effects {
 		got[points.CallName(key)] += n
 	}
-	for what, usual := range w.scenario.effects {
-		least, most := min(usual, 1), max(usual, seen[what])
+	for what, baseline := range w.scenario.effects {
+		least, most := min(baseline, 1), max(baseline, seen[what])
 		if w.dialect != deliverytest.None {
-			most = min(usual, 1)
+			most = min(baseline, 1)
 		}
-		if w.scenario.maybe {
+		if w.scenario.effectOptional {
 			least = 0
 		}
 		if n := got[what]; n < least || n > most {
-			v.say("%s: there are %d effects, want %d to %d", what, n, least, most)
+			v.addViolation("%s: there are %d effects, want %d to %d", what, n, least, most)
 		}
 	}
 	for what, n := range got {
 		if _, known := w.scenario.effects[what]; !known && n > 0 {
-			v.say("%s: there are %d effects, want none", what, n)
+			v.addViolation("%s: there are %d effects, want none", what, n)
 		}
 	}
 }
@@ -146,7 +146,7 @@ func (w *world) judgeEffects(v *verdict, effects map[string]int) {
 func describe(calls []points.Arrival) string {
 	var out strings.Builder
 	for _, a := range calls {
-		fmt.Fprintf(&out, "\n    %s by %s: way %q, seen %t, answered %d", a.Time.Format("15:04:05.000"), a.By, a.Way, a.Seen, a.Status)
+		fmt.Fprintf(&out, "\n    %s by %s: way %q, seen %t, answered %d", a.Time.Format("15:04:05.000"), a.By, a.Fault, a.Seen, a.Status)
 	}
 	return out.String()
 }

@@ -46,14 +46,14 @@ func TestFaults(t *testing.T) {
 	}
 	t.Cleanup(s.recorder.Stop)
 	t.Cleanup(func() { s.finish(t) })
-	part := parts(t)
+	isSampled := parseSample(t)
 	for _, sc := range scenarios() {
 		t.Run(sc.name, func(t *testing.T) {
 			t.Parallel()
-			for _, dialect := range sc.spoken() {
+			for _, dialect := range sc.supportedDialects() {
 				t.Run("undisturbed/"+string(dialect), func(t *testing.T) {
 					t.Parallel()
-					s.undisturbed(t, sc, dialect)
+					s.runBaseline(t, sc, dialect)
 				})
 			}
 			if *record {
@@ -61,15 +61,15 @@ func TestFaults(t *testing.T) {
 			}
 			total.points(sc, s.known[sc.name])
 			for _, point := range s.known[sc.name] {
-				for _, way := range sc.ways(point) {
-					for _, dialect := range sc.spoken() {
-						name := fmt.Sprintf("%s/%s/%s", point, way, dialect)
-						if !part(sc.name + "/" + name) {
+				for _, fault := range sc.faultsAt(point) {
+					for _, dialect := range sc.supportedDialects() {
+						name := fmt.Sprintf("%s/%s/%s", point, fault, dialect)
+						if !isSampled(sc.name + "/" + name) {
 							continue
 						}
 						t.Run(name, func(t *testing.T) {
 							t.Parallel()
-							s.try(t, sc, dialect, func() *points.Trap { return points.NewTrap(point, way) })
+							s.runWithFault(t, sc, dialect, func() *points.Trap { return points.NewTrap(point, fault) })
 						})
 					}
 				}
@@ -79,7 +79,7 @@ func TestFaults(t *testing.T) {
 }
 
 // parts reads the flag -sample and returns what tells whether a world is in the part.
-func parts(t *testing.T) func(name string) bool {
+func parseSample(t *testing.T) func(name string) bool {
 	t.Helper()
 	n, m, found := strings.Cut(*sample, "/")
 	nth, err1 := strconv.Atoi(n)
@@ -95,7 +95,7 @@ func parts(t *testing.T) func(name string) bool {
 }
 
 // undisturbed runs a scenario without a fault, and compares its points with the list.
-func (s *suite) undisturbed(t *testing.T, sc *scenario, dialect deliverytest.Dialect) {
+func (s *suite) runBaseline(t *testing.T, sc *scenario, dialect deliverytest.Dialect) {
 	t.Helper()
 	w, subject := s.run(t, sc, dialect, func() *points.Trap { return nil })
 	if subject == nil {
@@ -105,13 +105,13 @@ func (s *suite) undisturbed(t *testing.T, sc *scenario, dialect deliverytest.Dia
 	if !*record {
 		wanted = sc.requiredPoints(s.known[sc.name])
 	}
-	ctx, stop := context.WithTimeoutCause(t.Context(), within, fmt.Errorf("not within %s", within))
+	ctx, stop := context.WithTimeoutCause(t.Context(), worldTimeout, fmt.Errorf("not within %s", worldTimeout))
 	defer stop()
-	if err := subject.Track.WaitFor(ctx, wanted); err != nil {
+	if err := subject.Trace.WaitFor(ctx, wanted); err != nil {
 		t.Error("an undisturbed run does not reach all points:", err)
 	}
-	got := sc.points(subject.Track.Names())
-	s.recorded.note(sc.name, got)
+	got := sc.points(subject.Trace.Names())
+	s.recorded.add(sc.name, got)
 	if !*record {
 		for _, name := range unlistedPoints(sc.requiredPoints(got), s.known[sc.name]) {
 			t.Errorf("an undisturbed run reaches %s, which testdata/points.txt does not list; -record adds a point that is intended", name)
@@ -121,7 +121,7 @@ func (s *suite) undisturbed(t *testing.T, sc *scenario, dialect deliverytest.Dia
 }
 
 // try runs a scenario with a fault at one point.
-func (s *suite) try(t *testing.T, sc *scenario, dialect deliverytest.Dialect, newTrap func() *points.Trap) {
+func (s *suite) runWithFault(t *testing.T, sc *scenario, dialect deliverytest.Dialect, newTrap func() *points.Trap) {
 	t.Helper()
 	if w, subject := s.run(t, sc, dialect, newTrap); subject != nil {
 		s.forget(w)
@@ -138,22 +138,22 @@ func (s *suite) run(t *testing.T, sc *scenario, dialect deliverytest.Dialect, ne
 		if trap != nil {
 			trap.Race = w.interfere
 		}
-		subject, v := s.pass(w, trap)
-		if by := clockSet(start, time.Now()); len(v.broken) > 0 && by.Abs() > time.Second {
-			t.Logf("the machine's clock was set by %s, running again after: %s", by, strings.Join(v.broken, "; "))
+		subject, v := s.runOnce(w, trap)
+		if by := clockJump(start, time.Now()); len(v.violations) > 0 && by.Abs() > time.Second {
+			t.Logf("the machine's clock was set by %s, running again after: %s", by, strings.Join(v.violations, "; "))
 			continue
 		}
 		total.add(w, trap, v)
-		if len(v.broken) == 0 {
+		if len(v.violations) == 0 {
 			return w, subject
 		}
-		t.Errorf("%s\nto run it alone: -run '^%s$'\n%s", strings.Join(v.broken, "\n"), strings.ReplaceAll(t.Name(), "/", "$/^"), total.details(w))
+		t.Errorf("%s\nto run it alone: -run '^%s$'\n%s", strings.Join(v.violations, "\n"), strings.ReplaceAll(t.Name(), "/", "$/^"), total.details(w))
 		return w, nil
 	}
 }
 
 // clockSet is by how much the time of day has moved further than time has passed.
-func clockSet(start, end time.Time) time.Duration {
+func clockJump(start, end time.Time) time.Duration {
 	return end.Round(0).Sub(start.Round(0)) - end.Sub(start)
 }
 
@@ -164,22 +164,22 @@ func (s *suite) forget(w *world) {
 }
 
 // pass runs a world and judges it.
-func (s *suite) pass(w *world, trap *points.Trap) (*points.Manager, verdict) {
+func (s *suite) runOnce(w *world, trap *points.Trap) (*points.Manager, evaluation) {
 	w.t.Helper()
-	subject, err := w.live(trap)
+	subject, err := w.runScenario(trap)
 	if errors.Is(err, errPointSkipped) {
 		total.countSkipped()
 		s.forget(w)
 		w.t.Skip(err)
 	}
 	if err != nil {
-		v := verdict{}
-		v.say("%v", err)
+		v := evaluation{}
+		v.addViolation("%v", err)
 		return subject, v
 	}
-	ctx, stop := context.WithTimeout(w.t.Context(), within)
+	ctx, stop := context.WithTimeout(w.t.Context(), worldTimeout)
 	defer stop()
-	return subject, w.judge(ctx, s.recorder, trap, subject)
+	return subject, w.evaluate(ctx, s.recorder, trap, subject)
 }
 
 // interfere is somebody else who changes the object of a request just before it arrives.
@@ -214,14 +214,14 @@ func (s *suite) finish(t *testing.T) {
 	}
 	ctx, stop := context.WithTimeoutCause(context.Background(), 10*time.Minute, fmt.Errorf("not within %s", 10*time.Minute))
 	defer stop()
-	settled := total.settled()
-	did, passes, err := s.worlds.SecondPass(ctx, t, settled)
+	passedNamespaces := total.passedNamespaces()
+	sideEffects, reconciles, err := s.worlds.ReconcileAll(ctx, t, passedNamespaces)
 	if err != nil {
 		t.Error("the second pass over all worlds:", err)
 		return
 	}
-	total.second(len(settled), passes)
-	for namespace, broken := range did {
-		t.Errorf("%s:\n%s", total.disturbed(namespace), strings.Join(broken, "\n"))
+	total.recordRecheck(len(passedNamespaces), reconciles)
+	for namespace, violations := range sideEffects {
+		t.Errorf("%s:\n%s", total.recordRecheckViolation(namespace), strings.Join(violations, "\n"))
 	}
 }

@@ -21,10 +21,10 @@ var (
 const (
 	// atOnce is how many worlds go on at once, unless -test.parallel says otherwise: they
 	// wait most of the time.
-	atOnce = "40"
+	defaultParallelism = "40"
 	// garbage is how much the heap may grow between two collections, in percent, of the
 	// tests and of the API server: memory is cheaper here than time.
-	garbage = 400
+	gcPercent = 400
 )
 
 func TestMain(m *testing.M) {
@@ -36,13 +36,13 @@ func run(m *testing.M) int {
 	parallel := false
 	flag.Visit(func(f *flag.Flag) { parallel = parallel || f.Name == "test.parallel" })
 	if !parallel {
-		if err := flag.Set("test.parallel", atOnce); err != nil {
+		if err := flag.Set("test.parallel", defaultParallelism); err != nil {
 			fmt.Fprintln(os.Stderr, "setting -test.parallel:", err)
 			return 1
 		}
 	}
-	debug.SetGCPercent(garbage)
-	if err := os.Setenv("GOGC", fmt.Sprint(garbage)); err != nil { // For the API server and etcd.
+	debug.SetGCPercent(gcPercent)
+	if err := os.Setenv("GOGC", fmt.Sprint(gcPercent)); err != nil { // For the API server and etcd.
 		fmt.Fprintln(os.Stderr, "setting GOGC:", err)
 		return 1
 	}

@@ -70,7 +70,7 @@ type recording struct {
 	got pointNames
 }
 
-func (r *recording) note(scenario string, names []string) {
+func (r *recording) add(scenario string, names []string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	all := append(slices.Clone(r.got[scenario]), names...)
@@ -87,20 +87,20 @@ func (s *scenario) isPoint(name string) bool {
 	first := !repeated.MatchString(name)
 	switch verb, _, _ := strings.Cut(name, "."); {
 	case verb == "list" || verb == "watch":
-		return s.starts && first
+		return s.includesStartup && first
 	case strings.HasPrefix(name, "get.secrets"):
 		// Where the start is tried, there are three for certain. More of them show that the machine is slow.
-		return first || s.starts && (name == "get.secrets.2" || name == "get.secrets.3")
+		return first || s.includesStartup && (name == "get.secrets.2" || name == "get.secrets.3")
 	case strings.HasPrefix(name, "update.leases.") && strings.Contains(name, ".renew"):
-		return s.renews && first
+		return s.includesRenewal && first
 	}
 	return true
 }
 
 // points returns the fault points among a manager's actions, sorted.
-func (s *scenario) points(did []string) []string {
+func (s *scenario) points(names []string) []string {
 	var out []string
-	for _, name := range did {
+	for _, name := range names {
 		if s.isPoint(name) {
 			out = append(out, name)
 		}
@@ -136,7 +136,7 @@ func unlistedPoints(reached, listed []string) []string {
 }
 
 // spoken are the dialects of the scenario's provider.
-func (s *scenario) spoken() []deliverytest.Dialect {
+func (s *scenario) supportedDialects() []deliverytest.Dialect {
 	if s.dialects != nil {
 		return s.dialects
 	}
@@ -144,24 +144,24 @@ func (s *scenario) spoken() []deliverytest.Dialect {
 }
 
 // ways are the ways in which things can go wrong at a point of the scenario.
-func (s *scenario) ways(point string) []points.Way {
-	if s.elected {
-		return []points.Way{points.Outage}
+func (s *scenario) faultsAt(point string) []points.Fault {
+	if s.leaderElection {
+		return []points.Fault{points.Outage}
 	}
-	return ways(point)
+	return faultsAt(point)
 }
 
-func ways(point string) []points.Way {
-	errors := []points.Way{points.Conflict, points.ServerError, points.GatewayTimeout, points.TooMany}
-	crash := []points.Way{points.CrashBefore, points.CrashAfter}
+func faultsAt(point string) []points.Fault {
+	errors := []points.Fault{points.Conflict, points.ServerError, points.GatewayTimeout, points.TooManyRequests}
+	crash := []points.Fault{points.CrashBefore, points.CrashAfter}
 	verb, rest, _ := strings.Cut(point, ".")
 	switch {
 	case verb == "call":
-		return slices.Concat(crash, []points.Way{points.CrashLate}, errors, []points.Way{points.Reset, points.Lost})
+		return slices.Concat(crash, []points.Fault{points.CrashLate}, errors, []points.Fault{points.Reset, points.ResponseLost})
 	case verb == "get" || verb == "list" || verb == "watch" || strings.HasPrefix(rest, "events."):
-		return slices.Concat(crash, errors, []points.Way{points.Lost})
+		return slices.Concat(crash, errors, []points.Fault{points.ResponseLost})
 	case verb == "create":
-		return slices.Concat(crash, []points.Way{points.CrashLate}, errors, []points.Way{points.Lost, points.TimedOut})
+		return slices.Concat(crash, []points.Fault{points.CrashLate}, errors, []points.Fault{points.ResponseLost, points.TimedOut})
 	}
-	return slices.Concat(crash, []points.Way{points.CrashLate}, errors, []points.Way{points.Lost, points.TimedOut, points.Raced})
+	return slices.Concat(crash, []points.Fault{points.CrashLate}, errors, []points.Fault{points.ResponseLost, points.TimedOut, points.Raced})
 }

@@ -26,9 +26,9 @@ type scenario struct {
 	// before runs a manager that is gone when the one that is tried starts; nil for none.
 	before func(w *world)
 	// acts are what people do meanwhile, one after the other.
-	acts []act
+	actions []action
 	// end is what everything looks like at the end, disturbed or not.
-	end end
+	finalState finalState
 	// calls is how many calls an undisturbed run makes, by what they tell.
 	calls map[string]int
 	// effects is how many effects they have at a provider without keys; with keys it is
@@ -36,37 +36,37 @@ type scenario struct {
 	effects map[string]int
 	// maybe tells that a fault may cost the effect, because a person says that it
 	// happened.
-	maybe bool
+	effectOptional bool
 	// heard says what is wrong with what people see at the end; nil for nothing to look at.
-	heard func(w *world) error
+	verify func(w *world) error
 	// events are the Events that an undisturbed run records.
 	events []string
 	// optional are the requests that depend on the timing of the manager's caches: a reconcile can skip an
 	// intermediate state, or read what is not cached yet. A run may make them or not.
 	optional []string
 	// starts tells that the lists and watches of the start are points, too.
-	starts bool
+	includesStartup bool
 	// crashed is what people do when a process has crashed; nil for nothing.
-	crashed func(w *world, point string)
+	afterCrash func(w *world, point string)
 	// elected has the manager commit transitions only while it leads. What is tried then is an
 	// outage in which it loses its leadership; the rest does not depend on that.
-	elected bool
+	leaderElection bool
 	// renews tells that the renewal of a claim is a point. Elsewhere one only shows that
 	// the machine was slow.
-	renews bool
+	includesRenewal bool
 	// dialects are those of the provider; nil for all.
 	dialects []deliverytest.Dialect
 }
 
 // act is something that a person does once the world is in some state.
-type act struct {
-	what string
-	when func(s points.State) error
-	do   func(w *world) error
+type action struct {
+	description string
+	when        func(s points.State) error
+	do          func(w *world) error
 }
 
 // end is the end of a scenario.
-type end struct {
+type finalState struct {
 	phase             v1alpha1.WorkItemPhase
 	occurrence, level int32
 	// intents are the notifications that the item has, and outboxes all that there are,
@@ -80,7 +80,7 @@ type end struct {
 const itemName = "job"
 
 // reached says what of the end is missing; nil if nothing is.
-func (e end) reached(s points.State) error {
+func (e finalState) check(s points.State) error {
 	item := s.Items[itemName]
 	if item == nil {
 		return errors.New("there is no item")
@@ -106,11 +106,11 @@ func (e end) reached(s points.State) error {
 	if len(s.Outboxes) != len(e.outboxes) || !maps.Equal(outboxes, e.outboxes) {
 		return fmt.Errorf("the outboxes are %v", outboxes)
 	}
-	return e.providers(s)
+	return e.checkProviders(s)
 }
 
 // providers says which provider is not as it should be at the end.
-func (e end) providers(s points.State) error {
+func (e finalState) checkProviders(s points.State) error {
 	for name, p := range s.Providers {
 		ready := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady)
 		if ready == nil || ready.Status != metav1.ConditionTrue || e.suspended != (ready.Reason == v1alpha1.ReasonSuspended) ||
@@ -161,7 +161,7 @@ func inPhase(phase v1alpha1.WorkItemPhase) func(points.State) error {
 }
 
 // because waits until an outbox says why it is not sent.
-func because(name, reason string) func(points.State) error {
+func hasReason(name, reason string) func(points.State) error {
 	return func(s points.State) error {
 		if ob := outbox(s, name); ob != nil && framework.DeliveredReason(ob) == reason {
 			return nil

@@ -40,7 +40,7 @@ var lostWithEffect = deliverytest.Response{Effect: true, Drop: true}
 
 // toldOnce is the end of a scenario in which one provider hears once that the item is
 // overdue.
-var toldOnce = end{
+var notifiedOnce = finalState{
 	phase: v1alpha1.PhaseOverdue, occurrence: 1,
 	intents:  map[string]v1alpha1.NotificationPhase{overdue1: reportedSent},
 	outboxes: map[string]v1alpha1.OutboxPhase{overdue1: sent},
@@ -75,16 +75,16 @@ func first() *scenario {
 			w.secret("signing", "whsec_QUFBQUFBQUFBQUFBQUFBQUFBQUFBQUFBQUFBQUFBQUE=")
 			w.Create(w.provider("ops", nil, wrappers.SignedWith("signing", "key")))
 		},
-		acts: []act{{
-			what: "create the item",
-			when: checkProviderReady,
+		actions: []action{{
+			description: "create the item",
+			when:        checkProviderReady,
 			// Later than the value of a Secret is used without a further read.
 			do: func(w *world) error {
 				return w.Client.Create(w.t.Context(), w.NewItem(itemName, wrappers.Notify("ops"), wrappers.DueIn(3*time.Second)))
 			},
 		}},
-		end: toldOnce, calls: map[string]int{callOverdue1: 1}, effects: map[string]int{callOverdue1: 1},
-		events: []string{"create.events.Overdue", "create.events.Sent"}, starts: true,
+		finalState: notifiedOnce, calls: map[string]int{callOverdue1: 1}, effects: map[string]int{callOverdue1: 1},
+		events: []string{"create.events.Overdue", "create.events.Sent"}, includesStartup: true,
 	}
 }
 
@@ -99,8 +99,8 @@ func leader() *scenario {
 			w.Create(p)
 			w.Item(itemName, wrappers.Notify("ops"))
 		},
-		end: toldOnce, calls: map[string]int{callOverdue1: 1}, effects: map[string]int{callOverdue1: 1},
-		events: []string{"create.events.Overdue", "create.events.Sent"}, elected: true,
+		finalState: notifiedOnce, calls: map[string]int{callOverdue1: 1}, effects: map[string]int{callOverdue1: 1},
+		events: []string{"create.events.Overdue", "create.events.Sent"}, leaderElection: true,
 	}
 }
 
@@ -109,22 +109,22 @@ func slow() *scenario {
 	return &scenario{
 		name:  "slow",
 		setup: func(w *world) { start(w, deliverytest.Always(deliverytest.Response{Hold: w.gate.Opened()})) },
-		acts: []act{{
-			what: "let the provider answer",
-			when: renewed,
+		actions: []action{{
+			description: "let the provider answer",
+			when:        renewed,
 			do: func(w *world) error {
 				w.gate.Open()
 				return nil
 			},
 		}},
 		// Whoever would have renewed the claim is gone: its call is answered before the next one.
-		crashed: func(w *world, point string) {
+		afterCrash: func(w *world, point string) {
 			if strings.HasPrefix(point, "update.leases.") {
 				w.gate.Open()
 			}
 		},
-		end: toldOnce, calls: map[string]int{callOverdue1: 1}, effects: map[string]int{callOverdue1: 1},
-		events: []string{"create.events.Overdue", "create.events.Sent"}, renews: true,
+		finalState: notifiedOnce, calls: map[string]int{callOverdue1: 1}, effects: map[string]int{callOverdue1: 1},
+		events: []string{"create.events.Overdue", "create.events.Sent"}, includesRenewal: true,
 	}
 }
 
@@ -165,8 +165,8 @@ func rejected() *scenario {
 		setup: func(w *world) {
 			start(w, editing(w, deliverytest.Sequence(deliverytest.Response{Status: http.StatusTooEarly}, deliverytest.Response{})))
 		},
-		end: toldOnce, calls: map[string]int{callOverdue1: 2}, effects: map[string]int{callOverdue1: 1},
-		events: []string{"create.events.Overdue", "create.events.Sent"}, renews: true,
+		finalState: notifiedOnce, calls: map[string]int{callOverdue1: 2}, effects: map[string]int{callOverdue1: 1},
+		events: []string{"create.events.Overdue", "create.events.Sent"}, includesRenewal: true,
 	}
 }
 
@@ -178,7 +178,7 @@ func ambiguous() *scenario {
 		setup: func(w *world) {
 			start(w, editing(w, deliverytest.Sequence(lostWithEffect, deliverytest.Response{})))
 		},
-		end: toldOnce, calls: map[string]int{callOverdue1: 2}, effects: map[string]int{callOverdue1: 2},
+		finalState: notifiedOnce, calls: map[string]int{callOverdue1: 2}, effects: map[string]int{callOverdue1: 2},
 		events: []string{"create.events.Overdue", "create.events.Sent"},
 	}
 }
@@ -190,15 +190,15 @@ func takeover() *scenario {
 		setup: func(w *world) { w.Create(w.provider("ops", deliverytest.Always(deliverytest.Response{}))) },
 		before: func(w *world) {
 			trap := points.NewTrap(callOverdue1, points.CrashAfter)
-			m := w.Begin(trap)
+			m := w.StartTracedManager(trap)
 			// Otherwise either manager could write the provider's first status.
-			_, err := w.worlds.Board.Wait(w.Within(within), w.Namespace, checkProviderReady)
+			_, err := w.worlds.ObjectCache.Wait(w.Within(worldTimeout), w.Namespace, checkProviderReady)
 			w.Await("the provider is Ready", err)
 			w.Item(itemName, wrappers.Notify("ops"))
-			w.Await("the call of the first holder", trap.Wait(w.Within(within)))
+			w.Await("the call of the first holder", trap.Wait(w.Within(worldTimeout)))
 			w.crashed[m.Identity] = true
 		},
-		end: toldOnce, calls: map[string]int{callOverdue1: 2}, effects: map[string]int{callOverdue1: 2},
+		finalState: notifiedOnce, calls: map[string]int{callOverdue1: 2}, effects: map[string]int{callOverdue1: 2},
 		events: []string{"create.events.Sent"},
 	}
 }
@@ -212,12 +212,12 @@ func escalation() *scenario {
 			w.Create(w.provider("ops", nil))
 			w.Item(itemName, wrappers.Notify("ops"), wrappers.Escalate(time.Hour, "boss"))
 		},
-		acts: []act{{
-			what: "move the due time further into the past",
-			when: reported(reportedSent),
-			do:   func(w *world) error { return w.due(-2 * time.Hour) },
+		actions: []action{{
+			description: "move the due time further into the past",
+			when:        reported(reportedSent),
+			do:          func(w *world) error { return w.setDueIn(-2 * time.Hour) },
 		}},
-		end: end{
+		finalState: finalState{
 			phase: v1alpha1.PhaseOverdue, occurrence: 1, level: 1,
 			intents:  map[string]v1alpha1.NotificationPhase{overdue1: reportedSent, escalated: reportedSent},
 			outboxes: map[string]v1alpha1.OutboxPhase{overdue1: sent, escalated: sent},
@@ -233,16 +233,16 @@ func reopened() *scenario {
 	return &scenario{
 		name:  "reopened",
 		setup: func(w *world) { start(w, nil) },
-		acts: []act{{
-			what: "move the due time to the future",
-			when: reported(reportedSent),
-			do:   func(w *world) error { return w.due(time.Hour) },
+		actions: []action{{
+			description: "move the due time to the future",
+			when:        reported(reportedSent),
+			do:          func(w *world) error { return w.setDueIn(time.Hour) },
 		}, {
-			what: "move it back",
-			when: inPhase(v1alpha1.PhaseOpen),
-			do:   func(w *world) error { return w.due(-time.Minute) },
+			description: "move it back",
+			when:        inPhase(v1alpha1.PhaseOpen),
+			do:          func(w *world) error { return w.setDueIn(-time.Minute) },
 		}},
-		end: end{
+		finalState: finalState{
 			phase: v1alpha1.PhaseOverdue, occurrence: 2,
 			intents:  map[string]v1alpha1.NotificationPhase{overdue2: reportedSent},
 			outboxes: map[string]v1alpha1.OutboxPhase{overdue1: sent, overdue2: sent},
@@ -259,18 +259,18 @@ func completed() *scenario {
 		name:     "completed",
 		optional: []string{writeCompletedPending},
 		setup:    func(w *world) { start(w, nil, wrappers.Suspended) },
-		acts: []act{{
-			what: "complete the item",
-			when: because(overdue1, v1alpha1.ReasonProviderSuspended),
-			do:   func(w *world) error { return w.changeItem(`{"state":"Completed"}`) },
+		actions: []action{{
+			description: "complete the item",
+			when:        hasReason(overdue1, v1alpha1.ReasonProviderSuspended),
+			do:          func(w *world) error { return w.changeItem(`{"state":"Completed"}`) },
 		}},
-		end: supersededEnd(true), calls: map[string]int{}, effects: map[string]int{},
+		finalState: supersededEnd(true), calls: map[string]int{}, effects: map[string]int{},
 		events: []string{"create.events.Overdue", "create.events.Completed", "create.events.Superseded"},
 	}
 }
 
-func supersededEnd(suspended bool) end {
-	return end{
+func supersededEnd(suspended bool) finalState {
+	return finalState{
 		phase: v1alpha1.PhaseCompleted, occurrence: 1, suspended: suspended,
 		intents:  map[string]v1alpha1.NotificationPhase{overdue1: v1alpha1.NotificationSuperseded},
 		outboxes: map[string]v1alpha1.OutboxPhase{overdue1: v1alpha1.OutboxSuperseded},
@@ -290,8 +290,8 @@ func completedMeanwhile() *scenario {
 				return deliverytest.Response{Status: http.StatusTooEarly}
 			})
 		},
-		end: supersededEnd(false), calls: map[string]int{callOverdue1: 1}, effects: map[string]int{},
-		events: []string{"create.events.Overdue", "create.events.Completed", "create.events.Superseded"}, renews: true,
+		finalState: supersededEnd(false), calls: map[string]int{callOverdue1: 1}, effects: map[string]int{},
+		events: []string{"create.events.Overdue", "create.events.Completed", "create.events.Superseded"}, includesRenewal: true,
 	}
 }
 
@@ -310,16 +310,16 @@ func deadLetter() *scenario {
 				}
 			})
 		},
-		acts: []act{{
-			what: "mend the provider and replay the dead letter",
-			when: reported(v1alpha1.NotificationDeadLettered),
+		actions: []action{{
+			description: "mend the provider and replay the dead letter",
+			when:        reported(v1alpha1.NotificationDeadLettered),
 			do: func(w *world) error {
 				w.gate.Open()
 				return w.decide(overdue1, v1alpha1.DecisionReplay)
 			},
 		}},
-		end: toldOnce, calls: map[string]int{callOverdue1: 2}, effects: map[string]int{callOverdue1: 1},
-		events: []string{"create.events.Overdue", "create.events.DeadLettered", "create.events.Replay", "create.events.Sent"}, renews: true,
+		finalState: notifiedOnce, calls: map[string]int{callOverdue1: 2}, effects: map[string]int{callOverdue1: 1},
+		events: []string{"create.events.Overdue", "create.events.DeadLettered", "create.events.Replay", "create.events.Sent"}, includesRenewal: true,
 	}
 }
 
@@ -330,12 +330,12 @@ func held() *scenario {
 		setup: func(w *world) {
 			start(w, deliverytest.Sequence(lostWithEffect, deliverytest.Response{}), wrappers.HoldAmbiguous)
 		},
-		acts: []act{{
-			what: "mark it as sent",
-			when: reported(v1alpha1.NotificationHeld),
-			do:   func(w *world) error { return w.decide(overdue1, v1alpha1.DecisionMarkSent) },
+		actions: []action{{
+			description: "mark it as sent",
+			when:        reported(v1alpha1.NotificationHeld),
+			do:          func(w *world) error { return w.decide(overdue1, v1alpha1.DecisionMarkSent) },
 		}},
-		end: toldOnce, calls: map[string]int{callOverdue1: 1}, effects: map[string]int{callOverdue1: 1}, maybe: true,
+		finalState: notifiedOnce, calls: map[string]int{callOverdue1: 1}, effects: map[string]int{callOverdue1: 1}, effectOptional: true,
 		events: []string{"create.events.Overdue", "create.events.Held", "create.events.MarkSent"},
 	}
 }
@@ -345,11 +345,11 @@ func lateProvider() *scenario {
 	return &scenario{
 		name: "late-provider",
 		setup: func(w *world) {
-			w.later = w.provider("ops", nil)
+			w.lateProvider = w.provider("ops", nil)
 			w.Item(itemName, wrappers.Notify("ops"))
 		},
-		acts: []act{{
-			what: "create the provider",
+		actions: []action{{
+			description: "create the provider",
 			when: func(s points.State) error {
 				item := s.Items[itemName]
 				if item == nil {
@@ -360,9 +360,9 @@ func lateProvider() *scenario {
 				}
 				return nil
 			},
-			do: func(w *world) error { return w.Client.Create(w.t.Context(), w.later) },
+			do: func(w *world) error { return w.Client.Create(w.t.Context(), w.lateProvider) },
 		}},
-		end: toldOnce, calls: map[string]int{callOverdue1: 1}, effects: map[string]int{callOverdue1: 1},
+		finalState: notifiedOnce, calls: map[string]int{callOverdue1: 1}, effects: map[string]int{callOverdue1: 1},
 		events: []string{"create.events.Overdue", "create.events.Sent"},
 	}
 }
@@ -384,9 +384,9 @@ func reminded() *scenario {
 		name: "reminded",
 		setup: func(w *world) {
 			w.Create(w.provider("ops", nil, func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell }))
-			w.dueTomorrow()
+			w.createItemWithReminder()
 		},
-		acts: answeredOnce(reminder1), end: doneInTime(reminder1, cleared1),
+		actions: acknowledgeAndComplete(reminder1), finalState: completedBeforeDue(reminder1, cleared1),
 		calls:    map[string]int{callReminder1: 1, callCleared1: 1},
 		effects:  map[string]int{callReminder1: 1, callCleared1: 1},
 		events:   []string{"create.events.Reminder", "create.events.Sent", "create.events.Acknowledged", "create.events.Completed", "create.events.Sent.2"},
@@ -404,9 +404,9 @@ func incident() *scenario {
 				p.Spec.Type = v1alpha1.ProviderPagerDuty
 				p.Spec.PagerDuty = &v1alpha1.PagerDutyProvider{RoutingKeyFrom: key}
 			}))
-			w.dueTomorrow()
+			w.createItemWithReminder()
 		},
-		acts: answeredOnce(acknowledged1), end: doneInTime(reminder1, acknowledged1, cleared1),
+		actions: acknowledgeAndComplete(acknowledged1), finalState: completedBeforeDue(reminder1, acknowledged1, cleared1),
 		calls:    map[string]int{callReminder1: 1, callAcknowledged1: 1, callCleared1: 1},
 		effects:  map[string]int{callReminder1: 1, callAcknowledged1: 1, callCleared1: 1},
 		events:   []string{"create.events.Reminder", "create.events.Sent", "create.events.Acknowledged", "create.events.Completed", "create.events.Sent.3"},
@@ -415,7 +415,7 @@ func incident() *scenario {
 }
 
 // dueTomorrow creates the item, of which people are reminded at once.
-func (w *world) dueTomorrow() {
+func (w *world) createItemWithReminder() {
 	w.Item(itemName, wrappers.Notify("ops"), wrappers.DueIn(24*time.Hour), func(item *v1alpha1.WorkItem) {
 		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}}
 	})
@@ -423,15 +423,15 @@ func (w *world) dueTomorrow() {
 
 // answeredOnce are the answers of somebody who hears of an item: it is theirs, and, once the notification last
 // was sent, it is done.
-func answeredOnce(last string) []act {
-	return []act{{
-		what: "take the item",
-		when: reportedOf(reminder1, reportedSent),
+func acknowledgeAndComplete(last string) []action {
+	return []action{{
+		description: "take the item",
+		when:        reportedOf(reminder1, reportedSent),
 		do: func(w *world) error {
 			return w.changeItem(`{"acknowledgement":{"by":"ada","occurrence":1,"phase":"Open"}}`)
 		},
 	}, {
-		what: "complete it",
+		description: "complete it",
 		when: func(s points.State) error {
 			if item := s.Items[itemName]; item == nil || !meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionAcknowledged) {
 				return errors.New("nobody has the item")
@@ -443,8 +443,8 @@ func answeredOnce(last string) []act {
 }
 
 // doneInTime is the end of an item that was never overdue, with the notifications that were sent.
-func doneInTime(names ...string) end {
-	e := end{phase: v1alpha1.PhaseCompleted, intents: map[string]v1alpha1.NotificationPhase{}, outboxes: map[string]v1alpha1.OutboxPhase{}}
+func completedBeforeDue(names ...string) finalState {
+	e := finalState{phase: v1alpha1.PhaseCompleted, intents: map[string]v1alpha1.NotificationPhase{}, outboxes: map[string]v1alpha1.OutboxPhase{}}
 	for _, name := range names {
 		e.intents[name], e.outboxes[name] = reportedSent, sent
 	}

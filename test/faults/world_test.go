@@ -25,11 +25,11 @@ import (
 
 // within is how long a world may take. One that passes takes a few seconds; the limit only
 // ends one that has failed.
-const within = 3 * time.Minute
+const worldTimeout = 3 * time.Minute
 
 // claimFor is how long a claim lasts: long enough for a machine that is busy with many
 // worlds to renew it in time, and short enough for thousands that wait for its end.
-const claimFor = 10 * time.Second
+const leaseDuration = 10 * time.Second
 
 var dialects = []deliverytest.Dialect{deliverytest.IETF, deliverytest.Raw, deliverytest.SilentReplay, deliverytest.None}
 
@@ -49,7 +49,7 @@ type world struct {
 	// workspace is where the item is told in Slack.
 	workspace *channels.Workspace
 	// later is the provider that comes late.
-	later *v1alpha1.NotificationProvider
+	lateProvider *v1alpha1.NotificationProvider
 }
 
 func newWorld(t *testing.T, worlds *points.Worlds, s *scenario, dialect deliverytest.Dialect) *world {
@@ -92,7 +92,7 @@ func (w *world) provider(name string, script deliverytest.Script, options ...wra
 	case deliverytest.None:
 	}
 	wrappers.Retry(time.Hour, time.Second, time.Second)(p)
-	p.Spec.LeaseDuration.Duration = claimFor
+	p.Spec.LeaseDuration.Duration = leaseDuration
 	return p
 }
 
@@ -119,16 +119,16 @@ func (w *world) changeItem(spec string) error {
 }
 
 // due sets the due time of the item, from now.
-func (w *world) due(in time.Duration) error {
+func (w *world) setDueIn(in time.Duration) error {
 	return w.changeItem(fmt.Sprintf(`{"dueTime":%q}`, wrappers.DueTime(time.Now().Add(in)).Format(time.RFC3339)))
 }
 
 // decide puts a person's decision on an outbox.
 func (w *world) decide(name string, action v1alpha1.DecisionAction) error {
-	ctx, stop := context.WithTimeout(w.t.Context(), within)
+	ctx, stop := context.WithTimeout(w.t.Context(), worldTimeout)
 	defer stop()
 	// What the board shows of one kind can be ahead of what it shows of another.
-	state, err := w.worlds.Board.Wait(ctx, w.Namespace, func(s points.State) error {
+	state, err := w.worlds.ObjectCache.Wait(ctx, w.Namespace, func(s points.State) error {
 		if outbox(s, name) == nil {
 			return fmt.Errorf("there is no outbox %s", name)
 		}
@@ -143,14 +143,14 @@ func (w *world) decide(name string, action v1alpha1.DecisionAction) error {
 }
 
 // act does what people do, one thing after the other, until ctx ends.
-func (w *world) act(ctx context.Context) error {
-	for _, a := range w.scenario.acts {
-		if _, err := w.worlds.Board.Wait(ctx, w.Namespace, a.when); err != nil {
-			return fmt.Errorf("waiting to %s: %w", a.what, err)
+func (w *world) runActions(ctx context.Context) error {
+	for _, a := range w.scenario.actions {
+		if _, err := w.worlds.ObjectCache.Wait(ctx, w.Namespace, a.when); err != nil {
+			return fmt.Errorf("waiting to %s: %w", a.description, err)
 		}
-		w.Journal.Add("people %s", a.what)
+		w.Journal.Add("people %s", a.description)
 		if err := a.do(w); err != nil {
-			return fmt.Errorf("trying to %s: %w", a.what, err)
+			return fmt.Errorf("trying to %s: %w", a.description, err)
 		}
 	}
 	return nil
@@ -158,25 +158,25 @@ func (w *world) act(ctx context.Context) error {
 
 // live runs the scenario to its end, with a trap if there is one. An error means that it
 // did not get there.
-func (w *world) live(trap *points.Trap) (*points.Manager, error) {
-	limited, stop := context.WithTimeoutCause(w.t.Context(), within, fmt.Errorf("not within %s", within))
+func (w *world) runScenario(trap *points.Trap) (*points.Manager, error) {
+	limited, stop := context.WithTimeoutCause(w.t.Context(), worldTimeout, fmt.Errorf("not within %s", worldTimeout))
 	defer stop()
-	ctx, giveUp := context.WithCancelCause(limited)
-	defer giveUp(nil)
+	ctx, cancel := context.WithCancelCause(limited)
+	defer cancel(nil)
 	w.scenario.setup(w)
 	if w.scenario.before != nil {
 		w.scenario.before(w)
 	}
 	var options []framework.ManagerOption
-	if w.scenario.elected {
+	if w.scenario.leaderElection {
 		options = append(options, framework.WithLeaderElection(w.Env))
 	}
-	subject := w.Begin(trap, options...)
+	subject := w.StartTracedManager(trap, options...)
 	acting := make(chan error, 1)
 	go func() {
-		err := w.act(ctx)
+		err := w.runActions(ctx)
 		if err != nil {
-			giveUp(err) // Without people the trap may never be reached.
+			cancel(err) // Without people the trap may never be reached.
 		}
 		acting <- err
 	}()
@@ -185,22 +185,22 @@ func (w *world) live(trap *points.Trap) (*points.Manager, error) {
 		if err := w.awaitTrap(ctx, trap, subject); err != nil {
 			return subject, err
 		}
-		if trap.Way.Crashes() {
+		if trap.Fault.IsCrash() {
 			w.crashed[subject.Identity] = true
-			if w.scenario.crashed != nil {
-				w.scenario.crashed(w, trap.Point)
+			if w.scenario.afterCrash != nil {
+				w.scenario.afterCrash(w, trap.Point)
 			}
-			last = w.Begin(nil)
+			last = w.StartTracedManager(nil)
 		}
 	}
 	if err := <-acting; err != nil {
 		return subject, err
 	}
-	if err := w.quiet(ctx, last); err != nil {
+	if err := w.awaitFinalState(ctx, last); err != nil {
 		return subject, err
 	}
-	if trap != nil && trap.Way == points.CrashLate {
-		if err := w.late(ctx, trap, last); err != nil {
+	if trap != nil && trap.Fault == points.CrashLate {
+		if err := w.deliverLateRequest(ctx, trap, last); err != nil {
 			return subject, err
 		}
 	}
@@ -216,9 +216,9 @@ func (w *world) awaitTrap(ctx context.Context, trap *points.Trap, subject *point
 		defer stop()
 		go func() {
 			defer stop()
-			_, _ = w.worlds.Board.Wait(running, w.Namespace, w.scenario.end.reached) // It fails only if running ends.
+			_, _ = w.worlds.ObjectCache.Wait(running, w.Namespace, w.scenario.finalState.check) // It fails only if running ends.
 		}()
-		if subject.Track.WaitFor(running, []string{trap.Point}) != nil && ctx.Err() == nil {
+		if subject.Trace.WaitFor(running, []string{trap.Point}) != nil && ctx.Err() == nil {
 			return errPointSkipped
 		}
 	}
@@ -226,8 +226,8 @@ func (w *world) awaitTrap(ctx context.Context, trap *points.Trap, subject *point
 }
 
 // quiet waits until everything has ended as the scenario says.
-func (w *world) quiet(ctx context.Context, last *points.Manager) error {
-	if _, err := w.worlds.Board.Wait(ctx, w.Namespace, w.scenario.end.reached); err != nil {
+func (w *world) awaitFinalState(ctx context.Context, last *points.Manager) error {
+	if _, err := w.worlds.ObjectCache.Wait(ctx, w.Namespace, w.scenario.finalState.check); err != nil {
 		return fmt.Errorf("the end is not reached: %w", err)
 	}
 	if err := w.Ledger.WaitEnded(ctx); err != nil {
@@ -237,7 +237,7 @@ func (w *world) quiet(ctx context.Context, last *points.Manager) error {
 }
 
 // late has the last request of a crashed process arrive now, and waits for the end again.
-func (w *world) late(ctx context.Context, trap *points.Trap, last *points.Manager) error {
+func (w *world) deliverLateRequest(ctx context.Context, trap *points.Trap, last *points.Manager) error {
 	status, err := trap.Deliver()
 	if err != nil {
 		return err
@@ -246,5 +246,5 @@ func (w *world) late(ctx context.Context, trap *points.Trap, last *points.Manage
 	if err := w.worlds.CatchUp(ctx, w.Namespace); err != nil {
 		return err
 	}
-	return w.quiet(ctx, last)
+	return w.awaitFinalState(ctx, last)
 }

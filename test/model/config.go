@@ -65,7 +65,9 @@ type slot struct {
 }
 
 // about is the transition of a slot.
-func (s slot) about() v1alpha1.Transition { return cmp.Or(s.transition, v1alpha1.TransitionOverdue) }
+func (s slot) transitionOrDefault() v1alpha1.Transition {
+	return cmp.Or(s.transition, v1alpha1.TransitionOverdue)
+}
 
 // config is one space to explore.
 type config struct {
@@ -91,14 +93,14 @@ type config struct {
 	// capabilities is how the provider is notified that an item is no longer overdue.
 	capabilities intent.Capabilities
 	// providerLate tells that the provider does not exist at first.
-	providerLate bool
+	providerInitiallyMissing bool
 	// eventsVeryLate tells that a cache may show an event later than the time for which
 	// a dispatcher trusts it.
 	eventsVeryLate bool
 	// off is the mechanism that the model leaves out, to show what it is good for.
 	off mechanism
 	// sharp tells that nothing is forgotten of a state: see blur.go.
-	sharp bool
+	exactTimes bool
 }
 
 // edit is a change of a WorkItem by its user.
@@ -124,7 +126,7 @@ func (c *config) identity(k int) intent.Identity {
 	s := c.slots[k]
 	id := intent.Identity{
 		WorkItemName: itemNames[s.item], WorkItemUID: itemUIDs[s.item],
-		Transition: s.about(), Occurrence: s.occurrence, Provider: s.provider,
+		Transition: s.transitionOrDefault(), Occurrence: s.occurrence, Provider: s.provider,
 	}
 	switch id.Transition {
 	case v1alpha1.TransitionOverdue:
@@ -147,4 +149,4 @@ func (c *config) slotOf(name string) int {
 }
 
 // symmetric tells whether dispatchers may be exchanged without changing anything.
-func (c *config) symmetric() bool { return c.dispatcherSkew[0] == c.dispatcherSkew[1] }
+func (c *config) isSymmetric() bool { return c.dispatcherSkew[0] == c.dispatcherSkew[1] }

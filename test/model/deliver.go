@@ -21,7 +21,7 @@ func (m *model) launch(s *state, d, k int) {
 func (p *delivery) ready() {
 	*p = delivery{
 		pc: toLaunch, dirty: p.dirty, lastSentAttempt: p.lastSentAttempt, hasUncachedLease: p.hasUncachedLease, box: view{c: p.box.c, current: p.box.current}, lease: p.lease,
-		start: p.start, ends: p.ends, num: p.num, startAt: p.startAt, looked: p.looked,
+		start: p.start, ends: p.ends, num: p.num, startAt: p.startAt, outboxRead: p.outboxRead,
 	}
 }
 
@@ -39,7 +39,7 @@ func (m *model) checkClaim(s *state, d, k int) bool {
 // send sends the request to the provider.
 func (m *model) send(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
-	m.calls(s, d, k)
+	m.checkRequest(s, d, k)
 	p.pc, p.renewal = calling, renewalOn
 	if m.off == claimFirst {
 		p.renewal = renewalOff
@@ -60,15 +60,15 @@ func (m *model) mustCancel(s *state, d, k int) bool {
 func (m *model) endRequest(s *state, d, k int, res result, effect bool) {
 	p := &s.dispatchers[d].d[k]
 	if effect {
-		m.effect(s, k, m.sentWords(s, p, k))
+		m.effect(s, k, m.sentPayload(s, p, k))
 	}
 	p.pc, p.res, p.resAt = toRecord, res, s.now
 	if res == accepted {
-		p.resAt = m.moment(s.now)
+		p.resAt = m.normalizeInstant(s.now)
 	}
 	f := &s.facts[k]
 	if res == responseLost || res == cancelled {
-		f.barrier, f.unclear = max(f.barrier, p.ends), true
+		f.barrier, f.ambiguous = max(f.barrier, p.ends), true
 		if m.off == claimKept {
 			m.release(s, d, k)
 		}
@@ -92,10 +92,10 @@ func (m *model) recordOnce(s *state, d, k int, apiRes apiResult) {
 		return
 	}
 	q := m.key(s, d, k, opRecordOutcome)
-	q.num, q.res, q.at, q.ends, q.now, q.wrote = p.num, p.res, p.startAt, p.ends, p.resAt, m.moment(s.now)
+	q.num, q.res, q.at, q.ends, q.now, q.wrote = p.num, p.res, p.startAt, p.ends, p.resAt, m.normalizeInstant(s.now)
 	put := m.status(q)
 	m.checkOutcome(s, d, k, put)
-	m.writeBox(s, k, put, toRecord)
+	m.writeOutbox(s, k, put, toRecord)
 	if apiRes == apiResponseLost {
 		return
 	}
@@ -104,8 +104,8 @@ func (m *model) recordOnce(s *state, d, k int, apiRes apiResult) {
 
 // finishJob ends a job and enqueues its outbox. It mirrors finishJob (controllers/dispatcher/workers.go).
 func (m *model) finishJob(p *delivery) {
-	p.rest(0)
-	p.dirty = m.off != wakeUp
+	p.finishReconcile(0)
+	p.dirty = m.off != requeueAfterRequest
 }
 
 // rebase mirrors rebase (controllers/dispatcher/deliver.go).
@@ -174,20 +174,20 @@ func (m *model) renew(s *state, d, k int, apiRes apiResult) {
 
 // effect applies an accepted request at the provider. It has no effect if the provider still stores the idempotency
 // key.
-func (m *model) effect(s *state, k int, words id) {
+func (m *model) effect(s *state, k int, payload id) {
 	f := &s.facts[k]
-	known := f.keptAt != 0 && int(s.now-f.keptAt) < m.window
-	if m.keyed && known && f.kept == words {
+	known := f.storedAt != 0 && int(s.now-f.storedAt) < m.window
+	if m.keyed && known && f.storedPayload == payload {
 		return
 	}
 	f.effects = min(f.effects+1, 9)
 	if m.keyed && known {
-		m.broken("I11: a second effect within the window")
+		m.reportViolation("I11: a second effect within the window")
 	}
-	f.kept, f.keptAt = words, m.moment(s.now)
+	f.storedPayload, f.storedAt = payload, m.normalizeInstant(s.now)
 }
 
 // sentBy reports whether an outbox is Sent because the provider accepted a request.
-func sentBy(b *boxInfo) bool {
+func isSentByRequest(b *outboxInfo) bool {
 	return b.phase == v1alpha1.OutboxSent && b.reason == v1alpha1.ReasonSent
 }

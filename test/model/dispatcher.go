@@ -13,7 +13,7 @@ import (
 const (
 	toWrite      = toReport + 1 + iota // What a Wait or Block decision changes.
 	toConfirm                          // Read the item.
-	toSeeHidden                        // Read a Lease that the cache does not show.
+	toReadLease                        // Read a Lease that the cache does not show.
 	toClaim                            // Create or update the Lease.
 	toReread                           // Read the outbox after the claim.
 	toBegin                            // Count the attempt.
@@ -70,7 +70,7 @@ type delivery struct {
 	lost         lost
 	num          uint8
 	startAt      instant // When the attempt was begun.
-	looked       bool    // The outbox was looked at after the claim, or needed no look.
+	outboxRead   bool    // The outbox was looked at after the claim, or needed no look.
 	frozen       bool    // The process was frozen during this attempt.
 	res          result
 	resAt        instant
@@ -88,12 +88,12 @@ const (
 )
 
 // rest ends a reconciliation or a job. The outbox is reconciled again at timer, or after an event.
-func (p *delivery) rest(timer instant) {
+func (p *delivery) finishReconcile(timer instant) {
 	*p = delivery{dirty: p.dirty, timer: timer, lastSentAttempt: p.lastSentAttempt, hasUncachedLease: p.hasUncachedLease, since: p.since}
 }
 
 func (p *delivery) fail() {
-	p.rest(0)
+	p.finishReconcile(0)
 	p.dirty = true
 }
 
@@ -104,7 +104,7 @@ func (p *delivery) hasRunningJob() bool { return p.pc >= calling && p.pc <= toRe
 // gatherFacts (controllers/dispatcher/reconciler.go).
 func (m *model) reconcileOutbox(s *state, d, k int, at cacheVersions) {
 	p := &s.dispatchers[d].d[k]
-	p.rest(0)
+	p.finishReconcile(0)
 	p.dirty = false
 	p.box = s.boxes[k].back(at.boxes[k])
 	if p.box.c == 0 {
@@ -140,13 +140,13 @@ func (m *model) act(s *state, d, k int) {
 	case outbox.Revive:
 		p.pc = toRevive
 	case outbox.Ignore:
-		p.rest(0)
+		p.finishReconcile(0)
 	case outbox.Wait, outbox.Block:
 		if v.put == 0 {
-			p.rest(m.soon(s, v.at))
+			p.finishReconcile(m.dropDistantTimer(s, v.at))
 			return
 		}
-		p.put, p.pc, p.timer = v.put, toWrite, m.soon(s, v.at)
+		p.put, p.pc, p.timer = v.put, toWrite, m.dropDistantTimer(s, v.at)
 	case outbox.Attempt:
 		m.acquireClaim(s, d, k)
 	case outbox.Finish:
@@ -157,7 +157,7 @@ func (m *model) act(s *state, d, k int) {
 		m.acquireClaim(s, d, k)
 	case outbox.Confirm:
 		if until := m.collectableAt(s, d, k); s.now < until {
-			p.rest(until)
+			p.finishReconcile(until)
 			return
 		}
 		p.pc = toConfirm
@@ -173,7 +173,7 @@ func (m *model) act(s *state, d, k int) {
 // difference here.
 func (m *model) collectableAt(s *state, d, k int) instant {
 	p := &s.dispatchers[d].d[k]
-	if !m.boxInfo[p.box.c].finished || m.off == knownToAll {
+	if !m.outboxInfo[p.box.c].finished || m.off == collectionDelay {
 		return 0
 	}
 	if p.since == 0 {
@@ -199,7 +199,7 @@ func (m *model) handleDecision(s *state, d, k int) {
 
 func (m *model) key(s *state, d, k int, op outboxWrite) statusKey {
 	p := &s.dispatchers[d].d[k]
-	return statusKey{op: op, box: p.box.c, slot: k, who: self(d), lost: p.lost, now: p.now, skew: m.dispatcherSkew[d], absent: !s.provider}
+	return statusKey{op: op, box: p.box.c, slot: k, holder: self(d), lost: p.lost, now: p.now, skew: m.dispatcherSkew[d], absent: !s.provider}
 }
 
 func (m *model) decided(s *state, d, k int) id { return m.status(m.key(s, d, k, opApplyDecision)) }
@@ -221,15 +221,15 @@ func (m *model) acquireClaim(s *state, d, k int) {
 		return
 	}
 	if p.lease.c == 0 && p.hasUncachedLease {
-		p.pc, p.lease = toSeeHidden, view{}
+		p.pc, p.lease = toReadLease, view{}
 		return
 	}
 	m.acquire(s, d, k)
 }
 
 // soon drops a timer that is too far ahead to fire within the space.
-func (m *model) soon(s *state, t instant) instant {
-	if m.budget.Long == 0 && t > s.now+restSoon {
+func (m *model) dropDistantTimer(s *state, t instant) instant {
+	if m.budget.Long == 0 && t > s.now+shortTimerHorizon {
 		return 0
 	}
 	return t
@@ -237,16 +237,16 @@ func (m *model) soon(s *state, t instant) instant {
 
 func (m *model) acquire(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
-	seen := max(p.lease.at, s.dispatchers[d].born)
+	seen := max(p.lease.at, s.dispatchers[d].startedAt)
 	act, at := m.claimDecision(p.lease.c, self(d), k, seen, s.now, m.dispatcherSkew[d], m.areOwnRequestsSettled(d, p))
 	if act == claim.Wait {
-		p.rest(at)
+		p.finishReconcile(at)
 		return
 	}
 	p.act, p.pc = act, toClaim
 	p.start, p.ends = s.now, s.now+leaseFor
-	if m.still && p.aim != outbox.ApplyDecision {
-		p.now = dawn
+	if m.timeless && p.aim != outbox.ApplyDecision {
+		p.now = startTime
 	}
 	if act != claim.Create {
 		p.lost = m.findLostAttempt(d, p)
@@ -256,13 +256,13 @@ func (m *model) acquire(s *state, d, k int) {
 
 // areOwnRequestsSettled mirrors getOwnRequests and hasUnsentAttempt (controllers/dispatcher/attempt.go).
 func (m *model) areOwnRequestsSettled(d int, p *delivery) bool {
-	b := &m.boxInfo[p.box.c]
+	b := &m.outboxInfo[p.box.c]
 	rejected := b.holder == self(d) && b.outcome == v1alpha1.OutcomeRejected
 	return p.lastSentAttempt == 0 || rejected || m.hasUnsentAttempt(d, p)
 }
 
 func (m *model) hasUnsentAttempt(d int, p *delivery) bool {
-	b := &m.boxInfo[p.box.c]
+	b := &m.outboxInfo[p.box.c]
 	return b.number > 0 && b.holder == self(d) && b.outcome == "" && b.number > p.lastSentAttempt
 }
 
@@ -276,5 +276,5 @@ func (m *model) findLostAttempt(d int, p *delivery) lost {
 		}
 		holder = unknown
 	}
-	return lost{who: holder, since: l.created}
+	return lost{holder: holder, since: l.created}
 }

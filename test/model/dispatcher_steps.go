@@ -19,7 +19,7 @@ const (
 )
 
 // stepBox makes the next request of a delivery and advances to the one after it.
-func (m *model) stepBox(s *state, d, k int, apiRes apiResult) {
+func (m *model) stepOutbox(s *state, d, k int, apiRes apiResult) {
 	p := &s.dispatchers[d].d[k]
 	switch p.pc {
 	case toConfirm: // confirmItem (controllers/dispatcher/reconciler.go)
@@ -29,11 +29,11 @@ func (m *model) stepBox(s *state, d, k int, apiRes apiResult) {
 		p.item = s.items[m.slots[k].item].cur
 		v := m.decide(m.decisionKeyOf(s, d, k))
 		if v.revived == 0 {
-			p.rest(s.now + staleRetry)
+			p.finishReconcile(s.now + staleRetry)
 			return
 		}
 		p.put, p.pc = v.revived, toWrite
-	case toSeeHidden: // read (controllers/dispatcher/lease.go)
+	case toReadLease: // read (controllers/dispatcher/lease.go)
 		p.lease = s.leases[k].newest()
 		m.acquire(s, d, k)
 	case toClaim:
@@ -44,11 +44,11 @@ func (m *model) stepBox(s *state, d, k int, apiRes apiResult) {
 		m.writeStatus(s, d, k, apiRes)
 	case toDelete: // collect (controllers/dispatcher/actions.go)
 		if !p.box.current {
-			p.rest(s.now + staleRetry)
+			p.finishReconcile(s.now + staleRetry)
 			return
 		}
-		m.deletedBox(s, k)
-		p.rest(0)
+		m.deleteOutbox(s, k)
+		p.finishReconcile(0)
 	case toLaunch:
 		m.launch(s, d, k)
 	case toRecord:
@@ -69,14 +69,14 @@ func (m *model) writeClaim(s *state, d, k int, apiRes apiResult) {
 	switch {
 	case p.act == claim.Create && lease.cur != 0:
 		p.hasUncachedLease = true
-		p.rest(s.now + leaseRetry)
+		p.finishReconcile(s.now + leaseRetry)
 		return
 	case p.act != claim.Create && !p.lease.current:
-		p.rest(s.now + leaseRetry)
+		p.finishReconcile(s.now + leaseRetry)
 		return
 	}
 	if p.act == claim.TakeOver {
-		m.takesOver(s, d, k)
+		m.checkTakeover(s, d, k)
 	}
 	put := m.claimOf(s, d, k, p.start)
 	m.writeLease(s, k, put)
@@ -92,7 +92,7 @@ func (m *model) writeClaim(s *state, d, k int, apiRes apiResult) {
 func (m *model) claimOf(s *state, d, k int, start instant) id {
 	p := &s.dispatchers[d].d[k]
 	return m.claim(claimKey{
-		action: p.act, lease: p.lease.c, box: p.box.c, slot: k, who: self(d), now: start, created: s.now, skew: m.dispatcherSkew[d],
+		action: p.act, lease: p.lease.c, box: p.box.c, slot: k, holder: self(d), now: start, created: s.now, skew: m.dispatcherSkew[d],
 	})
 }
 
@@ -100,7 +100,7 @@ func (m *model) claimOf(s *state, d, k int, start instant) id {
 // and applyDecision (controllers/dispatcher/actions.go).
 func (m *model) continueAfterClaim(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
-	proof := p.created && m.boxInfo[p.box.c].isUntouched() && m.isCacheTrusted(s, p)
+	proof := p.created && m.outboxInfo[p.box.c].isUntouched() && m.isCacheTrusted(s, p)
 	switch {
 	case p.aim == outbox.ApplyDecision:
 		p.put, p.pc = m.decided(s, d, k), toDecide
@@ -127,10 +127,10 @@ func (m *model) isCacheTrusted(s *state, p *delivery) bool {
 // beginFirstAttempt begins a first attempt: the created Lease is its record.
 func (m *model) beginFirstAttempt(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
-	p.num, p.startAt, p.looked = 1, m.moment(p.now), true
+	p.num, p.startAt, p.outboxRead = 1, m.normalizeInstant(p.now), true
 	p.ready()
 	f := &s.facts[k]
-	f.beginner, f.number = self(d), 1
+	f.attemptHolder, f.number = self(d), 1
 }
 
 // decideAgain mirrors decideAgain and the rest of prepareAttempt (controllers/dispatcher/attempt.go), and the rest of
@@ -138,10 +138,10 @@ func (m *model) beginFirstAttempt(s *state, d, k int) {
 func (m *model) decideAgain(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	if s.boxes[k].cur == 0 {
-		p.rest(s.now + staleRetry)
+		p.finishReconcile(s.now + staleRetry)
 		return
 	}
-	p.box, p.now, p.looked = s.boxes[k].newest(), s.now, true
+	p.box, p.now, p.outboxRead = s.boxes[k].newest(), s.now, true
 	p.box.at = 0
 	q := m.decisionKeyOf(s, d, k)
 	q.claimed, q.lost, q.hasUnsentAttempt = true, p.lost, m.hasUnsentAttempt(d, p)
@@ -150,13 +150,13 @@ func (m *model) decideAgain(s *state, d, k int) {
 	case v.action == outbox.Finish:
 		p.end = v.end
 		p.put, p.pc = m.ended(s, d, k), toEnd
-		p.now = m.moment(p.now)
+		p.now = m.normalizeInstant(p.now)
 	case v.action != outbox.Attempt || p.aim != outbox.Attempt:
-		p.rest(s.now + 1)
-	case p.created && m.boxInfo[p.box.c].isUntouched():
+		p.finishReconcile(s.now + 1)
+	case p.created && m.outboxInfo[p.box.c].isUntouched():
 		m.beginFirstAttempt(s, d, k)
 	case m.hasUnsentAttempt(d, p):
-		p.num, p.startAt = m.boxInfo[p.box.c].number, m.moment(p.now)
+		p.num, p.startAt = m.outboxInfo[p.box.c].number, m.normalizeInstant(p.now)
 		p.ready()
 	default:
 		m.beginAttempt(s, d, k)
@@ -166,13 +166,13 @@ func (m *model) decideAgain(s *state, d, k int) {
 // beginAttempt mirrors beginAttempt (controllers/dispatcher/attempt.go), up to its write.
 func (m *model) beginAttempt(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
-	p.put, p.startAt = m.status(m.key(s, d, k, opBeginAttempt)), m.moment(p.now)
-	p.num = m.boxInfo[p.put].attempts
-	p.pc, p.now = toBegin, m.moment(p.now)
+	p.put, p.startAt = m.status(m.key(s, d, k, opBeginAttempt)), m.normalizeInstant(p.now)
+	p.num = m.outboxInfo[p.put].attempts
+	p.pc, p.now = toBegin, m.normalizeInstant(p.now)
 	if m.off == countFirst {
 		p.ready()
 		f := &s.facts[k]
-		f.beginner, f.number = self(d), p.num
+		f.attemptHolder, f.number = self(d), p.num
 	}
 }
 
@@ -186,18 +186,18 @@ func (m *model) writeStatus(s *state, d, k int, apiRes apiResult) {
 		return
 	}
 	if !p.box.current {
-		p.rest(s.now + staleRetry)
+		p.finishReconcile(s.now + staleRetry)
 		return
 	}
 	put := p.put
 	if p.pc == toUnannotate {
 		put = m.status(m.key(s, d, k, opUnannotate))
 	}
-	m.writeBox(s, k, put, p.pc)
+	m.writeOutbox(s, k, put, p.pc)
 	p.box = view{c: put, current: true}
 	if p.pc == toBegin {
 		f := &s.facts[k]
-		f.beginner, f.number = self(d), p.num
+		f.attemptHolder, f.number = self(d), p.num
 	}
 	if apiRes == apiResponseLost {
 		p.fail()
@@ -209,8 +209,8 @@ func (m *model) writeStatus(s *state, d, k int, apiRes apiResult) {
 	case toDecide:
 		p.pc, p.put = toUnannotate, 0
 	case toWrite:
-		p.rest(p.timer)
+		p.finishReconcile(p.timer)
 	default:
-		p.rest(0)
+		p.finishReconcile(0)
 	}
 }

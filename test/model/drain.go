@@ -11,7 +11,7 @@ import "fmt"
 // data.
 
 // longestDrain is how many steps a drain may take: more is a world without rest.
-const longestDrain = 400
+const maxDrainSteps = 400
 
 // drained remembers the states from which a drain is known to end well.
 type drained map[sum]struct{}
@@ -22,7 +22,7 @@ func (m *model) drain(s *state, enc *encoder, known drained, trace func(step, *s
 	cur.left = budget{}
 	m.violation = ""
 	var path []sum
-	for range longestDrain {
+	for range maxDrainSteps {
 		m.runNoOpReconciles(&cur)
 		key := enc.sum(&cur)
 		if _, ok := known[key]; ok {
@@ -38,7 +38,7 @@ func (m *model) drain(s *state, enc *encoder, known drained, trace func(step, *s
 			return m.violation
 		}
 		if !moved {
-			if reason := m.rested(&cur); reason != "" {
+			if reason := m.checkQuiescentState(&cur); reason != "" {
 				return reason
 			}
 			break
@@ -46,8 +46,8 @@ func (m *model) drain(s *state, enc *encoder, known drained, trace func(step, *s
 		if trace != nil {
 			trace(st, &before, &cur)
 		}
-		if len(path) == longestDrain {
-			return fmt.Sprintf("I9: the world does not come to rest within %d steps", longestDrain)
+		if len(path) == maxDrainSteps {
+			return fmt.Sprintf("I9: the world does not come to rest within %d steps", maxDrainSteps)
 		}
 	}
 	for _, key := range path {
@@ -58,13 +58,13 @@ func (m *model) drain(s *state, enc *encoder, known drained, trace func(step, *s
 
 // rested checks a world at rest, and lets every process start anew: a second pass over
 // the same data writes nothing and calls nobody (I10).
-func (m *model) rested(s *state) string {
-	if reason := m.atRest(s); reason != "" {
+func (m *model) checkQuiescentState(s *state) string {
+	if reason := m.findFinalStateViolation(s); reason != "" {
 		return reason
 	}
 	again := *s
 	for d := range again.dispatchers {
-		m.dies(&again, d)
+		m.restartDispatcher(&again, d)
 	}
 	for e := range again.entrants {
 		again.entrants[e] = entrant{}
@@ -73,7 +73,7 @@ func (m *model) rested(s *state) string {
 		}
 	}
 	before := again
-	for range longestDrain {
+	for range maxDrainSteps {
 		m.runNoOpReconciles(&again)
 		if _, moved := m.drainStep(&again); !moved {
 			return ""
@@ -100,7 +100,7 @@ func (m *model) drainStep(s *state) (st step, moved bool) {
 			return step{actor: actorDispatcher + uint8(d), what: resumes}, true
 		}
 		for k := range m.slots {
-			if st, moved := m.drainBox(s, d, k); moved {
+			if st, moved := m.drainOutbox(s, d, k); moved {
 				return st, true
 			}
 		}
@@ -121,8 +121,8 @@ func (m *model) drainStep(s *state) (st step, moved bool) {
 		}
 	}
 	if !s.provider {
-		m.providerComes(s)
-		return step{actor: actorWorld, what: providerComes}, true
+		m.createProvider(s)
+		return step{actor: actorWorld, what: providerCreated}, true
 	}
 	for k := range m.slots {
 		if s.boxes[k].cur == 0 && s.leases[k].cur != 0 {
@@ -133,7 +133,7 @@ func (m *model) drainStep(s *state) (st step, moved bool) {
 	return m.drainTime(s)
 }
 
-func (m *model) drainBox(s *state, d, k int) (st step, moved bool) {
+func (m *model) drainOutbox(s *state, d, k int) (st step, moved bool) {
 	p := &s.dispatchers[d].d[k]
 	st = step{actor: actorDispatcher + uint8(d), index: uint8(k), pc: p.pc, what: requests}
 	switch {
@@ -141,12 +141,12 @@ func (m *model) drainBox(s *state, d, k int) (st step, moved bool) {
 		st.what, st.arg = cancels, uint8(cancelled)
 		m.endRequest(s, d, k, cancelled, false)
 	case p.pc == calling:
-		st.what, st.arg, st.yes = getsResponse, uint8(accepted), true
+		st.what, st.arg, st.hadEffect = getsResponse, uint8(accepted), true
 		m.endRequest(s, d, k, accepted, true)
 	case p.pc == toSend:
 		m.send(s, d, k)
 	case p.pc != idle:
-		m.stepBox(s, d, k, apiSucceeded)
+		m.stepOutbox(s, d, k, apiSucceeded)
 	case p.dirty:
 		st.what = reconciles
 		m.reconcileOutbox(s, d, k, cacheVersions{})
@@ -157,10 +157,10 @@ func (m *model) drainBox(s *state, d, k int) (st step, moved bool) {
 }
 
 // restSoon is how far ahead a timer may be in a space in which no time to live ends.
-const restSoon = 300
+const shortTimerHorizon = 300
 
 // restFor is how far ahead a timer may be that is no more than a look from time to time.
-const restFor = 3600
+const resyncInterval = 3600
 
 // drainTime lets time go on to the next timer, unless the world is at rest.
 func (m *model) drainTime(s *state) (st step, moved bool) {
@@ -180,7 +180,7 @@ func (m *model) drainTime(s *state) (st step, moved bool) {
 			sooner(s.dispatchers[d].d[k].timer)
 		}
 	}
-	if next == 0 || (m.budget.Long == 0 && next-s.now > restSoon) || int(next)-int(s.now) >= restFor {
+	if next == 0 || (m.budget.Long == 0 && next-s.now > shortTimerHorizon) || int(next)-int(s.now) >= resyncInterval {
 		return step{}, false
 	}
 	s.now = next

@@ -6,7 +6,7 @@ package model
 import "time"
 
 // found is what the exploration of a space found.
-type found struct {
+type exploration struct {
 	states, transitions, drained int
 	// depth is how many steps the farthest state is away; complete tells that nothing is
 	// left to explore within the budget.
@@ -45,7 +45,7 @@ type frontier struct {
 
 // explore explores a space. Nothing in it depends on chance or on the time: the same
 // space always gives the same numbers.
-func explore(c *config) found {
+func explore(c *config) exploration {
 	began := time.Now()
 	x := &explorer{m: newModel(c), seen: map[sum]struct{}{}, ok: drained{}}
 	x.enc.m = x.m
@@ -55,8 +55,8 @@ func explore(c *config) found {
 	return f
 }
 
-func (x *explorer) run() (f found) {
-	s := x.m.first()
+func (x *explorer) run() (f exploration) {
+	s := x.m.initialState()
 	x.m.runNoOpReconciles(&s)
 	x.seen[x.enc.sum(&s)] = struct{}{}
 	x.origin = append(x.origin, origin{})
@@ -85,7 +85,7 @@ func (x *explorer) run() (f found) {
 }
 
 // expand makes every step from one state.
-func (x *explorer) expand(f *found, at *frontier, next []frontier) []frontier {
+func (x *explorer) expand(f *exploration, at *frontier, next []frontier) []frontier {
 	var nth uint16
 	x.m.violation, x.m.gaps = "", 0
 	x.m.next(&at.s, func(st step, n *state) {

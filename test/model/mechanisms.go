@@ -14,27 +14,27 @@ type mechanism uint8
 
 // The mechanisms.
 const (
-	nothing mechanism = iota
+	noMechanism mechanism = iota
 	precondition
 	sameWrite
 	claimFirst
 	endUnderClaim
 	readAfterClaim
-	observed
+	observedExpiry
 	cancelInTime
 	fence
 	countFirst
 	stableKey
 	frozenBody
 	claimKept
-	doubt
+	ambiguousOutcome
 	reportFirst
-	knownToAll
+	collectionDelay
 	reportFinal
 	sourceRead
-	wakeUp
+	requeueAfterRequest
 	clearedLast
-	mechanisms // How many there are.
+	mechanismCount // How many there are.
 )
 
 func (m mechanism) String() string {
@@ -47,7 +47,7 @@ func (m mechanism) String() string {
 }
 
 // instead says what happens without the mechanism.
-func (m mechanism) instead() string {
+func (m mechanism) describeAbsence() string {
 	return [...]string{
 		"",
 		"the status of an item is written whatever version was read",
@@ -73,14 +73,14 @@ func (m mechanism) instead() string {
 }
 
 // sentWords is what a call sends: the key and the body of the outbox, as the job has it.
-func (m *model) sentWords(s *state, p *delivery, k int) id {
+func (m *model) sentPayload(s *state, p *delivery, k int) id {
 	if m.off == stableKey {
 		ob := m.boxes.get(p.box.c)
-		return m.words.put(ob.Spec.IdempotencyKey + ":" + strconv.Itoa(int(p.num)) + " " + ob.Spec.Payload.Body)
+		return m.payloads.put(ob.Spec.IdempotencyKey + ":" + strconv.Itoa(int(p.num)) + " " + ob.Spec.Payload.Body)
 	}
 	if m.off == frozenBody {
 		item := s.items[m.slots[k].item].cur
-		return m.words.put(m.boxes.get(p.box.c).Spec.IdempotencyKey + " " + message.NewEvent(m.items.get(item), &m.itemInfo[item].intent[k]).JSON())
+		return m.payloads.put(m.boxes.get(p.box.c).Spec.IdempotencyKey + " " + message.NewEvent(m.items.get(item), &m.itemInfo[item].intent[k]).JSON())
 	}
-	return m.boxInfo[p.box.c].words
+	return m.outboxInfo[p.box.c].payload
 }

@@ -43,8 +43,8 @@ func TestMain(m *testing.M) {
 // TestModel explores every space. A violation is told as the shortest way to it.
 func TestModel(t *testing.T) {
 	t.Parallel()
-	off := named(t, *without)
-	known, err := recorded()
+	off := parseMechanism(t, *without)
+	known, err := readRecordedSizes()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,14 +55,14 @@ func TestModel(t *testing.T) {
 			if !*full {
 				c.depth = firstSteps
 			} else if *deep > 1 {
-				c.budget = c.budget.times(uint8(*deep))
+				c.budget = c.budget.multiply(uint8(*deep))
 			}
 			f := explore(c)
 			explored.add(c.name, f)
 			if f.violation != "" {
 				t.Fatalf("%s\n  %s", f.violation, strings.Join(f.trace, "\n  "))
 			}
-			if got := f.size(); *full && *deep == 1 && !*write && off == nothing && got != known[c.name] {
+			if got := f.size(); *full && *deep == 1 && !*write && off == noMechanism && got != known[c.name] {
 				t.Errorf("the exploration has %s, and testdata says %q; -write records a change that is intended", got, known[c.name])
 			}
 		})
@@ -70,24 +70,24 @@ func TestModel(t *testing.T) {
 }
 
 // named is the mechanism of a name.
-func named(t *testing.T, name string) mechanism {
+func parseMechanism(t *testing.T, name string) mechanism {
 	t.Helper()
 	if name == "" {
-		return nothing
+		return noMechanism
 	}
 	var names []string
-	for m := nothing + 1; m < mechanisms; m++ {
+	for m := noMechanism + 1; m < mechanismCount; m++ {
 		if m.String() == name {
 			return m
 		}
-		names = append(names, fmt.Sprintf("%q: %s", m, m.instead()))
+		names = append(names, fmt.Sprintf("%q: %s", m, m.describeAbsence()))
 	}
 	t.Fatalf("there is no mechanism %q, but\n  %s", name, strings.Join(names, "\n  "))
-	return nothing
+	return noMechanism
 }
 
 // times is a budget with everything n times as often.
-func (b budget) times(n uint8) budget {
+func (b budget) multiply(n uint8) budget {
 	for _, of := range []*uint8{&b.Ticks, &b.Long, &b.Crashes, &b.LostCalls, &b.LostWrites, &b.Stalls, &b.Stale, &b.Rejections, &b.Edits, &b.Decisions} {
 		*of *= n
 	}
@@ -95,12 +95,12 @@ func (b budget) times(n uint8) budget {
 }
 
 // size is what is recorded of an exploration.
-func (f found) size() string { return fmt.Sprintf("%d states, depth %d", f.states, f.depth) }
+func (f exploration) size() string { return fmt.Sprintf("%d states, depth %d", f.states, f.depth) }
 
 // recordFile has the size of each space, by its name.
 const recordFile = "testdata/states.txt"
 
-func recorded() (map[string]string, error) {
+func readRecordedSizes() (map[string]string, error) {
 	raw, err := os.ReadFile(recordFile)
 	if err != nil {
 		return nil, fmt.Errorf("reading how many states there are: %w", err)
@@ -115,21 +115,21 @@ func recorded() (map[string]string, error) {
 }
 
 // explored is what came of the spaces of this run.
-var explored = &results{by: map[string]found{}}
+var explored = &results{by: map[string]exploration{}}
 
 type results struct {
 	mu sync.Mutex
-	by map[string]found
+	by map[string]exploration
 }
 
-func (r *results) add(name string, f found) {
+func (r *results) add(name string, f exploration) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.by[name] = f
 }
 
 // each calls f for every space that was explored, in their order.
-func (r *results) each(f func(name string, of found)) {
+func (r *results) each(f func(name string, of exploration)) {
 	for _, c := range spaces() {
 		if of, ok := r.by[c.name]; ok {
 			f(c.name, of)
@@ -144,7 +144,7 @@ func (r *results) print(to io.Writer) {
 	table := tabwriter.NewWriter(to, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintln(table, "space\tstates\tsteps\tdepth\tto its end\tdocumented gaps\tseconds\t")
 	states, gaps, violations := 0, 0, 0
-	r.each(func(name string, f found) {
+	r.each(func(name string, f exploration) {
 		end := "yes"
 		if !f.complete {
 			end = "no"
@@ -162,7 +162,7 @@ func (r *results) print(to io.Writer) {
 func (r *results) record() error {
 	var out strings.Builder
 	out.WriteString("# How many states each space has. make test-model PROOF_FLAGS=-write writes this file.\n")
-	r.each(func(name string, f found) { fmt.Fprintf(&out, "%s: %s\n", name, f.size()) })
+	r.each(func(name string, f exploration) { fmt.Fprintf(&out, "%s: %s\n", name, f.size()) })
 	if err := os.WriteFile(recordFile, []byte(out.String()), 0o600); err != nil {
 		return fmt.Errorf("recording how many states there are: %w", err)
 	}

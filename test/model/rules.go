@@ -61,13 +61,13 @@ var (
 const namespace = "ops"
 
 // local is the time that a process with such a clock takes it to be.
-func local(t instant, skew int) time.Time {
+func toWallTime(t instant, skew int) time.Time {
 	return epoch.Add(time.Duration(int(t)+skew) * time.Second)
 }
 
 // global is when a process with such a clock takes it to be the time t; rounded up to
 // whole seconds, 0 for the zero time.
-func global(t time.Time, skew int) instant {
+func toInstant(t time.Time, skew int) instant {
 	if t.IsZero() {
 		return 0
 	}
@@ -79,18 +79,18 @@ func global(t time.Time, skew int) instant {
 type rules struct {
 	*config
 	// still tells that the space is timeless.
-	still     bool
+	timeless  bool
 	providers [maxSlots]*v1alpha1.NotificationProvider
 
-	items  *pool[*v1alpha1.WorkItem]
-	boxes  *pool[*v1alpha1.NotificationOutbox]
-	leases *pool[*coordinationv1.Lease]
-	words  *pool[string]
-	pauses *pool[*v1alpha1.ProviderPause]
+	items    *pool[*v1alpha1.WorkItem]
+	boxes    *pool[*v1alpha1.NotificationOutbox]
+	leases   *pool[*coordinationv1.Lease]
+	payloads *pool[string]
+	pauses   *pool[*v1alpha1.ProviderPause]
 
-	itemInfo  []itemInfo
-	boxInfo   []boxInfo
-	leaseInfo []leaseInfo
+	itemInfo   []itemInfo
+	outboxInfo []outboxInfo
+	leaseInfo  []leaseInfo
 
 	plans           map[planKey]plan
 	desired         map[desiredKey]id
@@ -104,14 +104,16 @@ type rules struct {
 
 func newRules(c *config) *rules {
 	r := &rules{
-		config: c, still: c.timeless(), words: newPool[string](nil), pauses: newPool[*v1alpha1.ProviderPause](nil),
-		itemInfo: make([]itemInfo, 1), boxInfo: make([]boxInfo, 1), leaseInfo: make([]leaseInfo, 1),
+		config: c, timeless: c.isTimeless(), payloads: newPool[string](nil), pauses: newPool[*v1alpha1.ProviderPause](nil),
+		itemInfo: make([]itemInfo, 1), outboxInfo: make([]outboxInfo, 1), leaseInfo: make([]leaseInfo, 1),
 		plans: map[planKey]plan{}, desired: map[desiredKey]id{}, edited: map[editKey]id{},
 		outboxDecisions: map[decisionKey]decision{}, statuses: map[statusKey]id{}, claims: map[claimKey]id{}, renamed: map[renameKey]id{}, endings: map[ending]byte{},
 	}
-	r.items = newPool(func(_ id, item *v1alpha1.WorkItem) { r.itemInfo = append(r.itemInfo, r.aboutItem(item)) })
-	r.boxes = newPool(func(_ id, ob *v1alpha1.NotificationOutbox) { r.boxInfo = append(r.boxInfo, r.aboutBox(ob)) })
-	r.leases = newPool(func(_ id, lease *coordinationv1.Lease) { r.leaseInfo = append(r.leaseInfo, aboutLease(lease)) })
+	r.items = newPool(func(_ id, item *v1alpha1.WorkItem) { r.itemInfo = append(r.itemInfo, r.summarizeItem(item)) })
+	r.boxes = newPool(func(_ id, ob *v1alpha1.NotificationOutbox) {
+		r.outboxInfo = append(r.outboxInfo, r.summarizeOutbox(ob))
+	})
+	r.leases = newPool(func(_ id, lease *coordinationv1.Lease) { r.leaseInfo = append(r.leaseInfo, summarizeLease(lease)) })
 	for k := range c.slots {
 		r.providers[k] = c.providerOf(c.slots[k].provider)
 	}
@@ -136,7 +138,7 @@ func (c *config) providerOf(name string) *v1alpha1.NotificationProvider {
 }
 
 // normalConditions lets conditions differ only by what a rule reads.
-func normalConditions(cs []metav1.Condition) {
+func normalizeConditions(cs []metav1.Condition) {
 	for i := range cs {
 		cs[i].LastTransitionTime = metav1.Time{Time: epoch}
 	}

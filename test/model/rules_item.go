@@ -29,16 +29,16 @@ type itemInfo struct {
 	// intent is each slot's, as the item reports it.
 	intent [maxSlots]v1alpha1.Intent
 	// matters is equal for contents between which an outbox sees no difference.
-	matters string
+	outboxInputs string
 	// broken says which invariant the content itself breaks.
-	broken string
+	violation string
 }
 
-func (r *rules) aboutItem(item *v1alpha1.WorkItem) itemInfo {
+func (r *rules) summarizeItem(item *v1alpha1.WorkItem) itemInfo {
 	st := &item.Status
-	info := itemInfo{phase: st.Phase, occurrence: st.Occurrence, active: lifecycle.IsActive(item), acknowledged: intent.IsAcknowledged(item), matters: string(item.Spec.State)}
+	info := itemInfo{phase: st.Phase, occurrence: st.Occurrence, active: lifecycle.IsActive(item), acknowledged: intent.IsAcknowledged(item), outboxInputs: string(item.Spec.State)}
 	if info.acknowledged {
-		info.matters += ",taken"
+		info.outboxInputs += ",taken"
 	}
 	for _, in := range st.Notifications {
 		k := r.slotOf(in.OutboxName)
@@ -51,18 +51,18 @@ func (r *rules) aboutItem(item *v1alpha1.WorkItem) itemInfo {
 		if intent.IsSuppressed(item, &in) {
 			info.suppressed |= 1 << k
 		}
-		info.matters += "," + in.OutboxName + string(in.Phase) + in.Reason
+		info.outboxInputs += "," + in.OutboxName + string(in.Phase) + in.Reason
 		if !lifecycle.IsPending(in.Phase) && in.Phase != v1alpha1.NotificationSent && in.Reason == "" {
-			info.broken = "I9: " + in.OutboxName + " ended as " + string(in.Phase) + " without a reason"
+			info.violation = "I9: " + in.OutboxName + " ended as " + string(in.Phase) + " without a reason"
 		}
 		if in.IdempotencyKey != r.identity(k).Key() {
-			info.broken = "I3: the key of the intent is " + in.IdempotencyKey
+			info.violation = "I3: the key of the intent is " + in.IdempotencyKey
 		}
 	}
 	if st.Phase == v1alpha1.PhaseOverdue {
 		for k := range r.slots {
-			if r.slots[k].about() == v1alpha1.TransitionOverdue && r.slots[k].occurrence == st.Occurrence && itemNames[r.slots[k].item] == item.Name && info.intents&(1<<k) == 0 {
-				info.broken = "I2: the item is Overdue, and the intent to tell " + r.slots[k].provider + " is not there"
+			if r.slots[k].transitionOrDefault() == v1alpha1.TransitionOverdue && r.slots[k].occurrence == st.Occurrence && itemNames[r.slots[k].item] == item.Name && info.intents&(1<<k) == 0 {
+				info.violation = "I2: the item is Overdue, and the intent to tell " + r.slots[k].provider + " is not there"
 			}
 		}
 	}
@@ -71,12 +71,12 @@ func (r *rules) aboutItem(item *v1alpha1.WorkItem) itemInfo {
 
 // normalItem is a WorkItem without what no rule reads: when it was changed, and when
 // conditions did.
-func (r *rules) normalItem(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
+func (r *rules) normalizeItem(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	item.Status.TransitionTime = nil
-	if r.still && item.Status.OccurrenceTime != nil {
-		item.Status.OccurrenceTime = &metav1.Time{Time: local(dawn, 0)}
+	if r.timeless && item.Status.OccurrenceTime != nil {
+		item.Status.OccurrenceTime = &metav1.Time{Time: toWallTime(startTime, 0)}
 	}
-	normalConditions(item.Status.Conditions)
+	normalizeConditions(item.Status.Conditions)
 	for i := range item.Status.Notifications {
 		item.Status.Notifications[i].TransitionTime = nil
 	}
@@ -84,13 +84,13 @@ func (r *rules) normalItem(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 }
 
 // firstItem is an item as its user creates it: due at dawn.
-func (r *rules) firstItem(i int) id {
-	item := wrappers.MakeWorkItem(itemNames[i], namespace).UID(itemUIDs[i]).Due(local(dawn, 0)).Obj()
+func (r *rules) initialItem(i int) id {
+	item := wrappers.MakeWorkItem(itemNames[i], namespace).UID(itemUIDs[i]).Due(toWallTime(startTime, 0)).Obj()
 	for _, s := range r.slots {
 		target := v1alpha1.NotifyTarget{ProviderName: s.provider}
 		switch {
 		case s.item != i:
-		case s.about() == v1alpha1.TransitionEscalated:
+		case s.transitionOrDefault() == v1alpha1.TransitionEscalated:
 			item.Spec.Escalations = []v1alpha1.EscalationStep{{Notify: []v1alpha1.NotifyTarget{target}}}
 		case !slices.Contains(item.Spec.Notify, target):
 			item.Spec.Notify = append(item.Spec.Notify, target)
@@ -128,7 +128,7 @@ func (r *rules) plan(q planKey) plan {
 	if p, ok := r.plans[q]; ok {
 		return p
 	}
-	item, now := r.items.get(q.item), local(q.now, q.skew)
+	item, now := r.items.get(q.item), toWallTime(q.now, q.skew)
 	f := lifecycle.Facts{
 		Item: item, Now: now, Outboxes: map[string]*v1alpha1.NotificationOutbox{},
 		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, NameConflicts: map[string]bool{}, CreateErrors: map[string]string{},
@@ -137,14 +137,14 @@ func (r *rules) plan(q planKey) plan {
 	for _, s := range r.slots {
 		f.Providers[s.provider] = r.capabilities
 	}
-	var doubtful uint8
+	var reopened uint8
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		k := r.slotOf(in.OutboxName)
 		r.classifyOutbox(&f, in, q.boxes[k])
 		f.AbsentOutboxes[in.OutboxName] = q.absent&(1<<k) != 0
 		if lifecycle.IsReopened(in, f.Outboxes[in.OutboxName]) {
-			doubtful |= 1 << k
+			reopened |= 1 << k
 		}
 	}
 	if q.missing {
@@ -154,7 +154,7 @@ func (r *rules) plan(q planKey) plan {
 	}
 	d := lifecycle.Evaluate(item, f.Providers, now)
 	next := lifecycle.NextStatus(f, d)
-	p := plan{changed: d.IsUrgent(item) && next.ShouldWrite, write: next.ShouldWrite, requeueAt: r.requeueTime(d, next, now, q.skew), reopened: doubtful}
+	p := plan{changed: d.IsUrgent(item) && next.ShouldWrite, write: next.ShouldWrite, requeueAt: r.requeueTime(d, next, now, q.skew), reopened: reopened}
 	for _, in := range lifecycle.FindUnverified(item, d) {
 		if k := r.slotOf(in.OutboxName); q.boxes[k] == 0 {
 			p.unverified |= 1 << k
@@ -172,7 +172,7 @@ func (r *rules) plan(q planKey) plan {
 		if r.off == sameWrite && p.begins > 0 {
 			put.Status.Notifications = item.Status.Notifications
 		}
-		p.put = r.items.put(r.normalItem(put))
+		p.put = r.items.put(r.normalizeItem(put))
 	}
 	r.plans[q] = p
 	return p
@@ -212,7 +212,7 @@ func (r *rules) requeueTime(d lifecycle.Decision, next lifecycle.Plan, now time.
 			at = t
 		}
 	}
-	return global(at, skew)
+	return toInstant(at, skew)
 }
 
 type desiredKey struct {
@@ -254,7 +254,7 @@ func (r *rules) edit(q editKey) id {
 	case activate:
 		item.Spec.State = v1alpha1.StateActive
 	case reopen:
-		item.Spec.DueTime = &metav1.Time{Time: local(q.now+dueSoon, 0)}
+		item.Spec.DueTime = &metav1.Time{Time: toWallTime(q.now+dueSoon, 0)}
 	case retitle:
 		item.Spec.Title = "Another title"
 	case acknowledge:

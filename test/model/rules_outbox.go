@@ -21,12 +21,12 @@ import (
 )
 
 // boxInfo is what the model needs to know of the content of an outbox.
-type boxInfo struct {
+type outboxInfo struct {
 	phase              v1alpha1.OutboxPhase
 	reason             string
 	finished, arrived  bool // See apiutil.MayHaveArrived.
 	attempts, number   uint8
-	holder             who
+	holder             holderID
 	outcome            v1alpha1.AttemptOutcome
 	decision           v1alpha1.DecisionAction
 	decided, annotated bool
@@ -34,55 +34,55 @@ type boxInfo struct {
 	guarantee          v1alpha1.Guarantee
 	first              instant
 	// words are the key and the body that are sent.
-	words id
+	payload id
 	// broken says which invariant the content itself breaks.
-	broken string
+	violation string
 }
 
 func outboxUID(k int) types.UID { return types.UID("outbox-" + strconv.Itoa(k+1)) }
 
-func (r *rules) aboutBox(ob *v1alpha1.NotificationOutbox) boxInfo {
+func (r *rules) summarizeOutbox(ob *v1alpha1.NotificationOutbox) outboxInfo {
 	st := &ob.Status
-	info := boxInfo{
+	info := outboxInfo{
 		phase: st.Phase, finished: apiutil.IsFinished(st), arrived: apiutil.MayHaveArrived(ob), attempts: uint8(st.Attempts), decided: st.Decision != nil, scheduled: st.NextAttemptTime != nil,
 		annotated: ob.Annotations[v1alpha1.AnnotationDecision] != "", guarantee: st.Guarantee,
-		words: r.words.put(ob.Spec.IdempotencyKey + " " + ob.Spec.Payload.Body),
+		payload: r.payloads.put(ob.Spec.IdempotencyKey + " " + ob.Spec.Payload.Body),
 	}
 	if st.Decision != nil {
 		info.decision = st.Decision.Action
 	}
 	if st.FirstAttemptTime != nil {
-		info.first = global(st.FirstAttemptTime.Time, 0)
+		info.first = toInstant(st.FirstAttemptTime.Time, 0)
 	}
 	if a := st.LastAttempt; a != nil {
 		info.number, info.outcome = uint8(a.Number), a.Outcome
-		info.holder = who(slices.Index(holderNames[:], a.Holder))
+		info.holder = holderID(slices.Index(holderNames[:], a.Holder))
 	}
 	for _, c := range st.Conditions {
 		info.reason = c.Reason
 	}
 	switch {
 	case info.finished && info.reason == "":
-		info.broken = "I9: the outbox is " + string(st.Phase) + " without a reason"
+		info.violation = "I9: the outbox is " + string(st.Phase) + " without a reason"
 	case st.Guarantee == v1alpha1.GuaranteeEffectivelyOnce && !r.keyed:
-		info.broken = "I11: EffectivelyOnce is shown for a provider that keeps no keys"
+		info.violation = "I11: EffectivelyOnce is shown for a provider that keeps no keys"
 	case info.attempts > 0 && st.Guarantee == "":
-		info.broken = "I11: no guarantee is shown after an attempt"
+		info.violation = "I11: no guarantee is shown after an attempt"
 	}
 	return info
 }
 
 // isUntouched mirrors isUntouched (controllers/dispatcher/attempt.go).
-func (b *boxInfo) isUntouched() bool {
+func (b *outboxInfo) isUntouched() bool {
 	return b.attempts == 0 && !b.decided && !b.scheduled && !b.finished
 }
 
 // normalBox removes what no rule reads from an outbox: the times and messages of attempts and decisions. The history
 // only records whether the provider rejected every attempt.
-func normalBox(ob *v1alpha1.NotificationOutbox) *v1alpha1.NotificationOutbox {
+func normalizeOutbox(ob *v1alpha1.NotificationOutbox) *v1alpha1.NotificationOutbox {
 	st := &ob.Status
 	st.History, st.SentTime = rejectedHistory(st), nil
-	normalConditions(st.Conditions)
+	normalizeConditions(st.Conditions)
 	if a := st.LastAttempt; a != nil {
 		a.StartTime, a.FinishTime, a.Message, a.HTTPStatus = nil, nil, "", 0
 	}
@@ -125,7 +125,7 @@ const (
 // outcome classifies a result: a response with httpcall.FromStatus, and a missing one with outcome.NoResponse.
 func (r *rules) outcome(res result) outcome.Result {
 	switch {
-	case r.off == doubt && (res == responseLost || res == cancelled):
+	case r.off == ambiguousOutcome && (res == responseLost || res == cancelled):
 		return outcome.NotSent(outcome.ReasonConnectionLost, "no answer")
 	case res == responseLost:
 		return outcome.NoResponse(outcome.ReasonConnectionLost, "no answer")
@@ -171,7 +171,7 @@ func (r *rules) decide(q decisionKey) decision {
 	if v, ok := r.outboxDecisions[q]; ok {
 		return v
 	}
-	f := outbox.Facts{Outbox: r.boxes.get(q.box), Item: r.items.get(q.item), IsItemLive: q.confirmed, Now: local(q.now, q.skew)}
+	f := outbox.Facts{Outbox: r.boxes.get(q.box), Item: r.items.get(q.item), IsItemLive: q.confirmed, Now: toWallTime(q.now, q.skew)}
 	if q.provided {
 		f.Provider = r.providers[q.slot]
 		if p := r.pauses.get(q.pause); providerhealth.IsPauseInForce(p, f.Provider, f.Now) {
@@ -184,26 +184,26 @@ func (r *rules) decide(q decisionKey) decision {
 		asked.Outbox.Status = outbox.RecordLostAttempt(f.Outbox, q.lost.rule())
 	}
 	d := outbox.Decide(asked)
-	v := decision{action: d.Action, at: global(d.At, q.skew), end: ending{d.Phase, d.Reason}}
+	v := decision{action: d.Action, at: toInstant(d.At, q.skew), end: ending{d.Phase, d.Reason}}
 	if r.off == reportFirst && d.Action == outbox.Ignore && apiutil.IsFinished(&f.Outbox.Status) {
 		unreported := asked
 		unreported.Item = nil
 		d = outbox.Decide(unreported)
-		v = decision{action: d.Action, at: global(d.At, q.skew)}
+		v = decision{action: d.Action, at: toInstant(d.At, q.skew)}
 	}
 	switch d.Action {
 	case outbox.Block:
-		v.put = r.differs(f.Outbox, outbox.RecordBlocked(f.Outbox, f.Provider, d, f.Now))
-		v.at = global(outbox.CapAtWindowEnd(&f.Outbox.Status, f.Provider, d.At, f.Now), q.skew)
+		v.put = r.withStatusIfChanged(f.Outbox, outbox.RecordBlocked(f.Outbox, f.Provider, d, f.Now))
+		v.at = toInstant(outbox.CapAtWindowEnd(&f.Outbox.Status, f.Provider, d.At, f.Now), q.skew)
 	case outbox.Wait:
-		v.put = r.differs(f.Outbox, r.waitingStatus(f, d))
+		v.put = r.withStatusIfChanged(f.Outbox, r.waitingStatus(f, d))
 	case outbox.Ignore, outbox.Attempt, outbox.Finish, outbox.Confirm, outbox.Collect, outbox.ApplyDecision:
 	case outbox.Revive:
 		at := f.Now
-		if r.still {
-			at = local(dawn, q.skew)
+		if r.timeless {
+			at = toWallTime(startTime, q.skew)
 		}
-		v.revived = r.with(f.Outbox, outbox.RecordRevival(f.Outbox, at))
+		v.revived = r.withStatus(f.Outbox, outbox.RecordRevival(f.Outbox, at))
 	}
 	r.outboxDecisions[q] = v
 	return v
@@ -220,25 +220,25 @@ func (r *rules) waitingStatus(f outbox.Facts, d outbox.Decision) v1alpha1.Notifi
 }
 
 // differs is the outbox with another status; 0 if it is the same.
-func (r *rules) differs(ob *v1alpha1.NotificationOutbox, st v1alpha1.NotificationOutboxStatus) id {
+func (r *rules) withStatusIfChanged(ob *v1alpha1.NotificationOutbox, st v1alpha1.NotificationOutboxStatus) id {
 	if equality.Semantic.DeepEqual(st, ob.Status) {
 		return 0
 	}
-	return r.with(ob, st)
+	return r.withStatus(ob, st)
 }
 
-func (r *rules) with(ob *v1alpha1.NotificationOutbox, st v1alpha1.NotificationOutboxStatus) id {
+func (r *rules) withStatus(ob *v1alpha1.NotificationOutbox, st v1alpha1.NotificationOutboxStatus) id {
 	updated := ob.DeepCopy()
 	updated.Status = *st.DeepCopy()
-	r.blurBox(&updated.Status)
-	return r.boxes.put(normalBox(updated))
+	r.normalizeOutboxTimes(&updated.Status)
+	return r.boxes.put(normalizeOutbox(updated))
 }
 
 func (l lost) rule() *outbox.LostAttempt {
-	if l.who == noHolder {
+	if l.holder == noHolder {
 		return nil
 	}
-	return &outbox.LostAttempt{Holder: holderNames[l.who], Since: &metav1.Time{Time: local(l.since, 0)}}
+	return &outbox.LostAttempt{Holder: holderNames[l.holder], Since: &metav1.Time{Time: toWallTime(l.since, 0)}}
 }
 
 // outboxWrite is one of the status writes of an outbox.
@@ -258,7 +258,7 @@ type statusKey struct {
 	op     outboxWrite
 	box    id
 	slot   int
-	who    who
+	holder holderID
 	lost   lost
 	end    ending
 	num    uint8
@@ -277,23 +277,23 @@ func (r *rules) status(q statusKey) id {
 	if n, ok := r.statuses[q]; ok {
 		return n
 	}
-	ob, now, provider := r.boxes.get(q.box), local(q.now, q.skew), r.providers[q.slot]
+	ob, now, provider := r.boxes.get(q.box), toWallTime(q.now, q.skew), r.providers[q.slot]
 	if q.absent {
 		provider = nil
 	}
 	var n id
 	switch q.op {
 	case opBeginAttempt:
-		st, _ := outbox.BeginAttempt(ob, provider, q.lost.rule(), holderNames[q.who], now)
-		n = r.with(ob, st)
+		st, _ := outbox.BeginAttempt(ob, provider, q.lost.rule(), holderNames[q.holder], now)
+		n = r.withStatus(ob, st)
 	case opRecordOutcome:
-		start := outbox.RunningAttempt{Number: int32(q.num), Holder: holderNames[q.who], At: local(q.at, q.skew)}
-		st := outbox.RecordOutcome(ob, provider, start, r.outcome(q.res), now, local(q.ends, q.skew))
-		n = r.with(ob, outbox.RestampFinish(st, local(q.wrote, q.skew)))
+		start := outbox.RunningAttempt{Number: int32(q.num), Holder: holderNames[q.holder], At: toWallTime(q.at, q.skew)}
+		st := outbox.RecordOutcome(ob, provider, start, r.outcome(q.res), now, toWallTime(q.ends, q.skew))
+		n = r.withStatus(ob, outbox.RestampFinish(st, toWallTime(q.wrote, q.skew)))
 	case opFinish:
-		n = r.with(ob, outbox.RecordFinish(ob, provider, q.lost.rule(), outbox.Decision{Action: outbox.Finish, Phase: q.end.phase, Reason: q.end.reason}, now))
+		n = r.withStatus(ob, outbox.RecordFinish(ob, provider, q.lost.rule(), outbox.Decision{Action: outbox.Finish, Phase: q.end.phase, Reason: q.end.reason}, now))
 	case opApplyDecision:
-		n = r.with(ob, outbox.RecordDecision(ob, provider, q.lost.rule(), outbox.ReadDecision(ob), now))
+		n = r.withStatus(ob, outbox.RecordDecision(ob, provider, q.lost.rule(), outbox.ReadDecision(ob), now))
 	case opAnnotate:
 		updated := ob.DeepCopy()
 		updated.Annotations = map[string]string{
@@ -323,13 +323,13 @@ func (r *rules) needsClaim(box id) bool {
 }
 
 // stateOfAttempt wraps outbox.StateOfAttempt.
-func (r *rules) stateOfAttempt(box id, num uint8, holder who) outbox.AttemptState {
+func (r *rules) stateOfAttempt(box id, num uint8, holder holderID) outbox.AttemptState {
 	return outbox.StateOfAttempt(r.boxes.get(box), outbox.RunningAttempt{Number: int32(num), Holder: holderNames[holder]})
 }
 
 // pauseAfter returns the provider's pause as a process knows it after a request.
 func (r *rules) pauseAfter(known id, res result, k int, start, now instant, skew int) id {
-	out, t := r.outcome(res), local(now, skew)
+	out, t := r.outcome(res), toWallTime(now, skew)
 	before := r.pauses.get(known)
 	if !providerhealth.IsPauseInForce(before, r.providers[k], t) {
 		before = nil
@@ -337,7 +337,7 @@ func (r *rules) pauseAfter(known id, res result, k int, start, now instant, skew
 	pause := before
 	if after := wrappers.PauseAfter(out, r.providers[k], "", t); after != nil {
 		pause = providerhealth.StrongerPause(before, after)
-	} else if out.Class == outcome.Accepted && providerhealth.ClearsPause(before, local(start, skew)) {
+	} else if out.Class == outcome.Accepted && providerhealth.ClearsPause(before, toWallTime(start, skew)) {
 		pause = nil
 	}
 	if pause == nil {

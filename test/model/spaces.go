@@ -23,18 +23,18 @@ type option func(*config)
 // space is a configuration: one item, one notification, and a provider that keeps keys
 // for longer than the space lasts, unless the options say otherwise.
 func space(name string, b budget, options ...option) *config {
-	c := &config{name: name, itemCount: 1, slots: oneSlot, keyed: true, window: far, deadline: far, budget: b}
+	c := &config{name: name, itemCount: 1, slots: oneSlot, keyed: true, window: longWindow, deadline: longWindow, budget: b}
 	for _, o := range options {
 		o(c)
 	}
 	return c
 }
 
-func keyless(c *config)   { c.keyed = false }
-func holds(c *config)     { c.hold = true }
-func late(c *config)      { c.providerLate = true }
-func forgetful(c *config) { c.window = 14 } // The provider forgets a key before the space ends.
-func impatient(c *config) { c.deadline = 6 }
+func keyless(c *config)       { c.keyed = false }
+func holdAmbiguous(c *config) { c.hold = true }
+func lateProvider(c *config)  { c.providerInitiallyMissing = true }
+func shortWindow(c *config)   { c.window = 14 } // The provider forgets a key before the space ends.
+func shortDeadline(c *config) { c.deadline = 6 }
 
 // skewed lets the clocks of the processes differ by five minutes: by less than the time
 // for which a finished outbox is kept at the least.
@@ -62,9 +62,9 @@ func spaces() []*config {
 		space("claims", budget{Ticks: 4}),
 		space("crash and lost answer, keyed, Retry", budget{Ticks: 3, Crashes: 1, LostCalls: 1}),
 		space("crash and lost answer, key-less, Retry", budget{Ticks: 3, Crashes: 1, LostCalls: 1}, keyless),
-		space("crash, key-less, Hold", budget{Ticks: 3, Crashes: 1}, keyless, holds),
-		space("held, replayed", budget{Ticks: 3, LostCalls: 1, Decisions: 1}, holds, replayed, upTo(24)),
-		space("held, resolved", budget{Ticks: 1, LostCalls: 1, Decisions: 1}, holds, resolved),
+		space("crash, key-less, Hold", budget{Ticks: 3, Crashes: 1}, keyless, holdAmbiguous),
+		space("held, replayed", budget{Ticks: 3, LostCalls: 1, Decisions: 1}, holdAmbiguous, replayed, upTo(24)),
+		space("held, resolved", budget{Ticks: 1, LostCalls: 1, Decisions: 1}, holdAmbiguous, resolved),
 		space("lost writes", budget{Ticks: 3, LostWrites: 2}),
 		space("frozen, keyed", budget{Ticks: 4, Stalls: 1}),
 		space("frozen, key-less", budget{Ticks: 4, Stalls: 1}, keyless),
@@ -77,10 +77,10 @@ func spaces() []*config {
 		space("dead letter, replayed", budget{Ticks: 2, Rejections: 1, Decisions: 1}, rejecting(400), replayed),
 		space("dead letter, resolved", budget{Ticks: 2, Rejections: 1, Decisions: 1}, rejecting(400), resolved),
 		space("skewed clocks", budget{Ticks: 3, Crashes: 1}, skewed),
-		space("provider late", budget{Ticks: 1, Edits: 1}, late, editing(complete, cancel, retitle)),
-		space("short window", budget{Ticks: 4, LostCalls: 1}, forgetful),
-		space("short window, Hold", budget{Ticks: 4, LostCalls: 1, Decisions: 1}, holds, replayed, forgetful, upTo(17)),
-		space("short deadline", budget{Ticks: 4, LostCalls: 1, Rejections: 1}, impatient, rejecting(425)),
+		space("provider late", budget{Ticks: 1, Edits: 1}, lateProvider, editing(complete, cancel, retitle)),
+		space("short window", budget{Ticks: 4, LostCalls: 1}, shortWindow),
+		space("short window, Hold", budget{Ticks: 4, LostCalls: 1, Decisions: 1}, holdAmbiguous, replayed, shortWindow, upTo(17)),
+		space("short deadline", budget{Ticks: 4, LostCalls: 1, Rejections: 1}, shortDeadline, rejecting(425)),
 		space("two occurrences", budget{Ticks: 2, Edits: 1}, over(twoTimes), editing(reopen), upTo(16)),
 		space("cleared", budget{Ticks: 1, LostCalls: 1, Edits: 1}, over(andClear), withIncidents, editing(complete), upTo(18)),
 		space("cleared, stale caches", budget{Stale: 1, Edits: 1}, over(andClear), withIncidents, editing(complete), upTo(18)),

@@ -6,7 +6,7 @@ package model
 // instant is a time in seconds; 0 is none. The clock begins at dawn.
 type instant uint16
 
-const dawn instant = 1000
+const startTime instant = 1000
 
 // id is the number of a content in a pool; 0 is none.
 type id uint16
@@ -14,12 +14,12 @@ type id uint16
 // who is the identity of a dispatcher as it stands in Leases and attempts. A process
 // that crashed is gone, and the one that takes its place has an identity of its own:
 // which of the dead somebody was makes no difference to anybody.
-type who uint8
+type holderID uint8
 
 // The identities: no holder, the two dispatchers, a crashed one, and the name that the production code uses for an
 // unknown holder.
 const (
-	noHolder who = iota
+	noHolder holderID = iota
 	first
 	second
 	gone
@@ -81,7 +81,7 @@ type entrant struct {
 type dispatcher struct {
 	behind behind
 	// born is when the process started: it cannot have watched a Lease for longer.
-	born instant
+	startedAt instant
 	// stalled tells that the process is frozen.
 	stalled bool
 	// pause is what it knows of the provider's pause.
@@ -91,8 +91,8 @@ type dispatcher struct {
 
 // lost mirrors outbox.LostAttempt: the holder of an attempt that was never recorded.
 type lost struct {
-	who   who
-	since instant
+	holder holderID
+	since  instant
 }
 
 // fact is what is true of a notification, whoever knows it: invariants speak of it, no
@@ -100,21 +100,21 @@ type lost struct {
 type fact struct {
 	// intended tells that its intent was committed, made that its outbox was created,
 	// collected that it was deleted again.
-	intended, made, collected bool
+	intended, created, collected bool
 	// calls and effects are how many there were.
 	calls, effects uint8
 	// kept and keptAt are what the provider keeps of the call that had the last effect.
-	kept   id
-	keptAt instant
+	storedPayload id
+	storedAt      instant
 	// words is what the first call sent: key and body.
-	words id
+	payload id
 	// barrier is when the last claim runs out under which a call was made whose outcome
 	// is not definite; unclear tells that there is such a call.
-	barrier instant
-	unclear bool
+	barrier   instant
+	ambiguous bool
 	// beginner and number say which attempt was begun last.
-	beginner who
-	number   uint8
+	attemptHolder holderID
+	number        uint8
 }
 
 // state is the whole world at one instant.
@@ -134,7 +134,7 @@ type state struct {
 }
 
 // self is the identity of a dispatcher.
-func self(d int) who { return who(d + 1) }
+func self(d int) holderID { return holderID(d + 1) }
 
 // kind is a kind of object.
 type kind uint8

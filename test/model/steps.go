@@ -17,7 +17,7 @@ type step struct {
 	pc        uint8
 	apiResult apiResult
 	arg       uint8
-	yes       bool
+	hadEffect bool
 	stale     uint8
 }
 
@@ -49,7 +49,7 @@ const (
 	longTicks
 	edits
 	decides
-	providerComes
+	providerCreated
 	collects
 )
 
@@ -62,7 +62,7 @@ func (m *model) next(s *state, emit func(step, *state)) {
 	for d := range s.dispatchers {
 		m.nextDispatcher(s, d, emit)
 	}
-	m.nextWorld(s, emit)
+	m.nextEnvironment(s, emit)
 }
 
 func (m *model) nextEntrant(s *state, e int, emit func(step, *state)) {
@@ -90,11 +90,11 @@ func (m *model) nextEntrant(s *state, e int, emit func(step, *state)) {
 }
 
 // requests makes an API request once with each possible result.
-func (m *model) requests(s *state, st step, writes bool, emit func(step, *state), do func(*state, apiResult)) {
+func (m *model) requests(s *state, st step, isWrite bool, emit func(step, *state), do func(*state, apiResult)) {
 	n := *s
 	do(&n, apiSucceeded)
 	emit(st, &n)
-	if !writes || s.left.LostWrites == 0 {
+	if !isWrite || s.left.LostWrites == 0 {
 		return
 	}
 	for _, f := range []apiResult{apiResponseLost, apiFailed} {
@@ -118,7 +118,7 @@ func (m *model) nextItemReconcile(s *state, e, i int, st step, emit func(step, *
 	}
 	b := &s.entrants[e].behind
 	for item := range b.items[i] + 1 {
-		m.eachBoxes(b, i, func(boxes [maxSlots]uint8, cost uint8) {
+		m.forEachOutboxVersion(b, i, func(boxes [maxSlots]uint8, cost uint8) {
 			if item > 0 {
 				cost++
 			}
@@ -131,7 +131,7 @@ func (m *model) nextItemReconcile(s *state, e, i int, st step, emit func(step, *
 }
 
 // eachBoxes goes through the versions that a cache may show of an item's outboxes.
-func (m *model) eachBoxes(b *behind, i int, f func([maxSlots]uint8, uint8)) {
+func (m *model) forEachOutboxVersion(b *behind, i int, f func([maxSlots]uint8, uint8)) {
 	var at [maxSlots]uint8
 	var visit func(k int, cost uint8)
 	visit = func(k int, cost uint8) {
@@ -173,23 +173,23 @@ func (m *model) reconcileItemAt(s *state, e, i int, at cacheVersions, st step, e
 
 func (m *model) nextDispatcher(s *state, d int, emit func(step, *state)) {
 	w := &s.dispatchers[d]
-	who := actorDispatcher + uint8(d)
+	actor := actorDispatcher + uint8(d)
 	m.crash(s, d, emit)
 	if w.stalled {
 		n := *s
 		n.dispatchers[d].stalled = false
-		emit(step{actor: who, what: resumes}, &n)
+		emit(step{actor: actor, what: resumes}, &n)
 		return
 	}
 	for k := range m.slots {
 		p := &w.d[k]
-		st := step{actor: who, index: uint8(k), pc: p.pc}
+		st := step{actor: actor, index: uint8(k), pc: p.pc}
 		switch p.pc {
 		case idle:
 			m.nextOutboxReconcile(s, d, k, st, emit)
 			continue
 		case calling:
-			m.nextCall(s, d, k, st, emit)
+			m.nextRequestResult(s, d, k, st, emit)
 		case toSend:
 			n := *s
 			m.send(&n, d, k)
@@ -197,7 +197,7 @@ func (m *model) nextDispatcher(s *state, d int, emit func(step, *state)) {
 			emit(st, &n)
 		default:
 			st.what = requests
-			m.requests(s, st, p.writes(), emit, func(n *state, f apiResult) { m.stepBox(n, d, k, f) })
+			m.requests(s, st, p.isWrite(), emit, func(n *state, f apiResult) { m.stepOutbox(n, d, k, f) })
 		}
 		m.nextStall(s, d, k, st, emit)
 		if m.canRenew(s, d, k) {
@@ -212,7 +212,7 @@ func (m *model) nextDispatcher(s *state, d int, emit func(step, *state)) {
 }
 
 // writes reports whether the next request of a delivery is a write whose response may be lost.
-func (p *delivery) writes() bool {
+func (p *delivery) isWrite() bool {
 	switch p.pc {
 	case toClaim, toBegin, toEnd, toDecide, toRecord:
 		return true
@@ -242,12 +242,12 @@ func (m *model) nextStall(s *state, d, k int, st step, emit func(step, *state)) 
 }
 
 // nextCall ends a call in flight.
-func (m *model) nextCall(s *state, d, k int, st step, emit func(step, *state)) {
+func (m *model) nextRequestResult(s *state, d, k int, st step, emit func(step, *state)) {
 	end := func(res result, effect bool, st step, spend func(*budget)) {
 		n := *s
 		spend(&n.left)
 		m.endRequest(&n, d, k, res, effect)
-		st.arg, st.yes = uint8(res), effect
+		st.arg, st.hadEffect = uint8(res), effect
 		emit(st, &n)
 	}
 	free := func(*budget) {}
@@ -272,25 +272,25 @@ func (m *model) nextCall(s *state, d, k int, st step, emit func(step, *state)) {
 
 // crash stops a dispatcher at this instant, and starts another process in its place.
 func (m *model) crash(s *state, d int, emit func(step, *state)) {
-	if s.left.Crashes == 0 || !m.remembersAnything(s, d) {
+	if s.left.Crashes == 0 || !m.hasInMemoryState(s, d) {
 		return
 	}
 	n := *s
 	n.left.Crashes--
-	m.dies(&n, d)
+	m.restartDispatcher(&n, d)
 	emit(step{actor: actorDispatcher + uint8(d), what: crashes}, &n)
 	for k := range m.slots {
 		if s.dispatchers[d].d[k].pc == calling {
 			n := *s
 			n.left.Crashes--
-			m.effect(&n, k, m.sentWords(&n, &n.dispatchers[d].d[k], k))
-			m.dies(&n, d)
-			emit(step{actor: actorDispatcher + uint8(d), what: crashes, index: uint8(k), yes: true}, &n)
+			m.effect(&n, k, m.sentPayload(&n, &n.dispatchers[d].d[k], k))
+			m.restartDispatcher(&n, d)
+			emit(step{actor: actorDispatcher + uint8(d), what: crashes, index: uint8(k), hadEffect: true}, &n)
 		}
 	}
 }
 
-func (m *model) remembersAnything(s *state, d int) bool {
+func (m *model) hasInMemoryState(s *state, d int) bool {
 	for k := range m.slots {
 		p := &s.dispatchers[d].d[k]
 		if p.pc != idle || p.lastSentAttempt > 0 || p.hasUncachedLease || m.leaseInfo[s.leases[k].cur].holder == self(d) {
@@ -300,14 +300,14 @@ func (m *model) remembersAnything(s *state, d int) bool {
 	return false
 }
 
-func (m *model) dies(s *state, d int) {
+func (m *model) restartDispatcher(s *state, d int) {
 	for k := range m.slots {
 		if p := &s.dispatchers[d].d[k]; p.pc == calling {
 			f := &s.facts[k]
-			f.barrier, f.unclear = max(f.barrier, p.ends), true
+			f.barrier, f.ambiguous = max(f.barrier, p.ends), true
 		}
 	}
-	s.dispatchers[d] = dispatcher{born: s.now}
+	s.dispatchers[d] = dispatcher{startedAt: s.now}
 	for k := range m.slots {
 		s.dispatchers[d].d[k].dirty = true
 	}
@@ -353,19 +353,19 @@ func (m *model) reconcileOutboxAt(s *state, d, k int, at cacheVersions, st step,
 }
 
 // nextWorld makes the steps of the clock, of people and of the cluster.
-func (m *model) nextWorld(s *state, emit func(step, *state)) {
-	if m.urgent(s) == "" && m.waits(s) {
+func (m *model) nextEnvironment(s *state, emit func(step, *state)) {
+	if m.findUrgentDispatcher(s) == "" && m.hasTimerOrClaim(s) {
 		if s.left.Ticks > 0 {
 			n := *s
 			n.left.Ticks--
 			n.now += tick
 			emit(step{actor: actorWorld, what: ticks}, &n)
 		}
-		if s.left.Long > 0 && !m.inFlight(s) {
+		if s.left.Long > 0 && !m.hasRequestInFlight(s) {
 			n := *s
 			n.left.Long--
 			n.now += longTick
-			m.timesOut(&n)
+			m.timeOutReconciles(&n)
 			emit(step{actor: actorWorld, what: longTicks}, &n)
 		}
 	}
@@ -381,8 +381,8 @@ func (m *model) nextWorld(s *state, emit func(step, *state)) {
 	}
 	if !s.provider {
 		n := *s
-		m.providerComes(&n)
-		emit(step{actor: actorWorld, what: providerComes}, &n)
+		m.createProvider(&n)
+		emit(step{actor: actorWorld, what: providerCreated}, &n)
 	}
 	for k := range m.slots {
 		if s.boxes[k].cur == 0 && s.leases[k].cur != 0 {
@@ -395,7 +395,7 @@ func (m *model) nextWorld(s *state, emit func(step, *state)) {
 
 // timesOut ends the reconciliations that were running before a long tick, because kube.ReconcileTimeout bounds each of
 // them. Jobs that send a request have their own timeouts.
-func (m *model) timesOut(s *state) {
+func (m *model) timeOutReconciles(s *state) {
 	for e := range s.entrants {
 		for i := range m.itemCount {
 			if p := &s.entrants[e].p[i]; p.pc != idle {
@@ -429,21 +429,21 @@ func (m *model) nextEdit(s *state, i int, emit func(step, *state)) {
 }
 
 func (m *model) nextDecision(s *state, k int, emit func(step, *state)) {
-	if s.boxes[k].cur == 0 || m.boxInfo[s.boxes[k].cur].annotated {
+	if s.boxes[k].cur == 0 || m.outboxInfo[s.boxes[k].cur].annotated {
 		return
 	}
 	for a, action := range m.decisions {
-		if phase := m.boxInfo[s.boxes[k].cur].phase; action == v1alpha1.DecisionReplay && phase != v1alpha1.OutboxHeld && phase != v1alpha1.OutboxDeadLettered {
+		if phase := m.outboxInfo[s.boxes[k].cur].phase; action == v1alpha1.DecisionReplay && phase != v1alpha1.OutboxHeld && phase != v1alpha1.OutboxDeadLettered {
 			continue // It would be refused.
 		}
 		n := *s
 		n.left.Decisions--
-		m.writeBox(&n, k, m.status(statusKey{op: opAnnotate, box: s.boxes[k].cur, slot: k, asked: action}), idle)
+		m.writeOutbox(&n, k, m.status(statusKey{op: opAnnotate, box: s.boxes[k].cur, slot: k, asked: action}), idle)
 		emit(step{actor: actorUser, what: decides, index: uint8(k), arg: uint8(a)}, &n)
 	}
 }
 
-func (m *model) providerComes(s *state) {
+func (m *model) createProvider(s *state) {
 	s.provider = true
 	for e := range s.entrants {
 		for i := range m.itemCount {

@@ -14,7 +14,7 @@ func (m *model) writeItem(s *state, i int, put id, begins int32) {
 		p := &s.entrants[e].p[i]
 		p.item.current, p.dirty = false, true
 	}
-	if m.itemInfo[before].matters == m.itemInfo[put].matters && m.itemInfo[before].occurrence == m.itemInfo[put].occurrence {
+	if m.itemInfo[before].outboxInputs == m.itemInfo[put].outboxInputs && m.itemInfo[before].occurrence == m.itemInfo[put].occurrence {
 		return
 	}
 	for k := range m.slots {
@@ -32,7 +32,7 @@ func (m *model) enqueueOutbox(s *state, k int) {
 
 // boxChanged is the event of an outbox: to the dispatchers, and to the entrants as far
 // as its item has an intent of the name.
-func (m *model) boxChanged(s *state, k int) {
+func (m *model) handleOutboxEvent(s *state, k int) {
 	for d := range s.dispatchers {
 		p := &s.dispatchers[d].d[k]
 		p.box.current, p.dirty = false, true
@@ -43,23 +43,23 @@ func (m *model) boxChanged(s *state, k int) {
 	}
 }
 
-func (m *model) createdBox(s *state, k int, put id) {
+func (m *model) storeNewOutbox(s *state, k int, put id) {
 	m.checkCreated(s, k, put)
 	s.write(boxKind, k, put)
-	m.boxChanged(s, k)
+	m.handleOutboxEvent(s, k)
 }
 
 // writeBox writes a status; op is the state of the delivery that does.
-func (m *model) writeBox(s *state, k int, put id, op uint8) {
-	m.checkBox(s, k, put, op)
+func (m *model) writeOutbox(s *state, k int, put id, op uint8) {
+	m.checkOutbox(s, k, put, op)
 	s.write(boxKind, k, put)
-	m.boxChanged(s, k)
+	m.handleOutboxEvent(s, k)
 }
 
-func (m *model) deletedBox(s *state, k int) {
+func (m *model) deleteOutbox(s *state, k int) {
 	m.checkDeleted(s, k)
 	s.write(boxKind, k, 0)
-	m.boxChanged(s, k)
+	m.handleOutboxEvent(s, k)
 	s.facts[k].collected = true
 }
 

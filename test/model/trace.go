@@ -16,16 +16,16 @@ func (x *explorer) trace(n uint32, last *step, drain bool) []string {
 	for ; n != 0; n = x.origin[n].from {
 		path = append(path, x.origin[n].nth)
 	}
-	s := x.m.first()
+	s := x.m.initialState()
 	x.m.runNoOpReconciles(&s)
 	var lines []string
 	for _, p := range slices.Backward(path) {
 		var nth uint16
 		var after state
 		var st step
-		x.m.next(&s, func(made step, n *state) {
+		x.m.next(&s, func(taken step, n *state) {
 			if nth++; nth == p {
-				st, after = made, *n
+				st, after = taken, *n
 			}
 		})
 		x.m.runNoOpReconciles(&after)
@@ -35,18 +35,18 @@ func (x *explorer) trace(n uint32, last *step, drain bool) []string {
 	switch {
 	case last != nil:
 		x.m.violation = ""
-		told := false
-		x.m.next(&s, func(made step, n *state) {
-			if made == *last && !told {
-				told = true
-				lines = append(lines, x.m.describeStep(made, &s, n))
+		described := false
+		x.m.next(&s, func(taken step, n *state) {
+			if taken == *last && !described {
+				described = true
+				lines = append(lines, x.m.describeStep(taken, &s, n))
 			}
 		})
 	case drain:
 		lines = append(lines, "-- from here on nothing fails, and everybody is answered:")
 		x.m.drain(&s, &x.enc, drained{}, func(st step, before, after *state) {
-			if told := x.m.describeStep(st, before, after); len(lines) < 80 && st.what != ticks || strings.Contains(told, "; ") {
-				lines = append(lines, told)
+			if line := x.m.describeStep(st, before, after); (len(lines) < 80 && st.what != ticks) || strings.Contains(line, "; ") {
+				lines = append(lines, line)
 			}
 		})
 	}
@@ -55,10 +55,10 @@ func (x *explorer) trace(n uint32, last *step, drain bool) []string {
 
 // describeStep describes a step and what it changed.
 func (m *model) describeStep(st step, before, after *state) string {
-	changes := m.changes(before, after)
-	line := fmt.Sprintf("%4ds  %-8s %s", before.now-dawn, m.actorName(st.actor), m.describeAction(st, before))
-	if len(changes) > 0 {
-		line += "  =>  " + strings.Join(changes, "; ")
+	describeChanges := m.describeChanges(before, after)
+	line := fmt.Sprintf("%4ds  %-8s %s", before.now-startTime, m.actorName(st.actor), m.describeAction(st, before))
+	if len(describeChanges) > 0 {
+		line += "  =>  " + strings.Join(describeChanges, "; ")
 	}
 	return line
 }
@@ -71,7 +71,7 @@ var requestNames = map[uint8]string{
 	toObserve: "reads the outbox from the API server", toCommit: "writes the item's status",
 	toSource: "reads the item from the API server", toCreate: "creates the outbox", toFind: "reads the outbox that exists",
 	toReport: "writes what is left to say to the item's status", toWrite: "writes what the outbox waits for",
-	toConfirm: "reads the item from the API server", toSeeHidden: "reads the Lease from the API server", toClaim: "writes the Lease",
+	toConfirm: "reads the item from the API server", toReadLease: "reads the Lease from the API server", toClaim: "writes the Lease",
 	toReread: "reads the outbox from the API server after its claim", toBegin: "counts the attempt in the outbox",
 	toEnd: "ends the outbox without a call", toDecide: "carries out the person's decision", toUnannotate: "removes the person's decision",
 	toDelete: "deletes the outbox", toRevive: "reads the item, because the outbox may be sent after all", toLaunch: "checks its claim and calls", toSend: "calls", toRecord: "writes the outcome to the outbox",
@@ -80,60 +80,60 @@ var requestNames = map[uint8]string{
 
 // describeAction describes what a step does.
 func (m *model) describeAction(st step, before *state) string {
-	about := ""
+	suffix := ""
 	if len(m.slots) > 1 || m.itemCount > 1 {
-		about = fmt.Sprintf(" [%d]", st.index+1)
+		suffix = fmt.Sprintf(" [%d]", st.index+1)
 	}
 	switch st.what {
 	case reconciles:
-		words := "looks at its cache"
+		text := "looks at its cache"
 		if st.stale > 0 {
-			words = "looks at its cache, which is behind"
+			text = "looks at its cache, which is behind"
 		}
-		return words + about
+		return text + suffix
 	case requests:
-		return requestNames[st.pc] + [...]string{"", ", and the answer is lost", ", which fails"}[st.apiResult] + about
+		return requestNames[st.pc] + [...]string{"", ", and the answer is lost", ", which fails"}[st.apiResult] + suffix
 	case crashes:
-		words := "crashes and starts anew; its former identity is \"gone\""
+		text := "crashes and starts anew; its former identity is \"gone\""
 		if st.actor < actorDispatcher {
-			words = "crashes and starts anew"
+			text = "crashes and starts anew"
 		}
-		if st.yes {
-			words += "; its call had an effect"
+		if st.hadEffect {
+			text += "; its call had an effect"
 		}
-		return words
+		return text
 	case resumes:
 		return "goes on"
 	case stalls:
 		if before.dispatchers[st.actor-actorDispatcher].d[st.index].pc == toLaunch {
-			return "checks its claim and is frozen before it calls" + about
+			return "checks its claim and is frozen before it calls" + suffix
 		}
-		return "is frozen in its call" + about
+		return "is frozen in its call" + suffix
 	case getsResponse, cancels:
-		return m.resultName(st) + about
+		return m.resultName(st) + suffix
 	case renews:
-		words := "renews its claim"
+		text := "renews its claim"
 		if before.dispatchers[st.actor-actorDispatcher].d[st.index].renewal == renewalRead {
-			words = "reads the Lease because its renewal conflicted"
+			text = "reads the Lease because its renewal conflicted"
 		}
-		return words + [...]string{"", ", and the answer is lost", ", which fails"}[st.apiResult] + about
+		return text + [...]string{"", ", and the answer is lost", ", which fails"}[st.apiResult] + suffix
 	case ticks, longTicks:
 		return "time goes on"
 	case edits:
-		return edit(st.arg).String() + about
+		return edit(st.arg).String() + suffix
 	case decides:
-		return "decides " + string(m.decisions[st.arg]) + about
-	case providerComes:
+		return "decides " + string(m.decisions[st.arg]) + suffix
+	case providerCreated:
 		return "the provider is created"
 	case collects:
-		return "the garbage collector deletes the Lease" + about
+		return "the garbage collector deletes the Lease" + suffix
 	}
 	return "?"
 }
 
 func (m *model) resultName(st step) string {
 	effect := ", without an effect"
-	if st.yes {
+	if st.hadEffect {
 		effect = ", with an effect"
 	}
 	switch result(st.arg) {
@@ -149,13 +149,13 @@ func (m *model) resultName(st step) string {
 }
 
 // changes says what differs between two states of the world.
-func (m *model) changes(before, after *state) (out []string) {
+func (m *model) describeChanges(before, after *state) (out []string) {
 	if before.now != after.now {
-		out = append(out, fmt.Sprintf("it is %d s", after.now-dawn))
+		out = append(out, fmt.Sprintf("it is %d s", after.now-startTime))
 	}
 	for i := range m.itemCount {
 		if b, a := before.items[i].cur, after.items[i].cur; b != a {
-			out = append(out, "item "+m.itemWords(a))
+			out = append(out, "item "+m.describeItem(a))
 		}
 	}
 	for k := range m.slots {
@@ -164,10 +164,10 @@ func (m *model) changes(before, after *state) (out []string) {
 			name = fmt.Sprintf(" [%d]", k+1)
 		}
 		if b, a := before.leases[k].cur, after.leases[k].cur; b != a || before.leases[k].at != after.leases[k].at {
-			out = append(out, "Lease"+name+" "+m.leaseWords(a))
+			out = append(out, "Lease"+name+" "+m.describeLease(a))
 		}
 		if b, a := before.boxes[k].cur, after.boxes[k].cur; b != a {
-			out = append(out, "outbox"+name+" "+m.boxWords(a))
+			out = append(out, "outbox"+name+" "+m.describeOutbox(a))
 		}
 		b, a := &before.facts[k], &after.facts[k]
 		if b.calls != a.calls {
@@ -180,46 +180,46 @@ func (m *model) changes(before, after *state) (out []string) {
 	return out
 }
 
-func (m *model) itemWords(c id) string {
+func (m *model) describeItem(c id) string {
 	info := &m.itemInfo[c]
-	words := fmt.Sprintf("%s, occurrence %d", info.phase, info.occurrence)
+	text := fmt.Sprintf("%s, occurrence %d", info.phase, info.occurrence)
 	if info.phase == "" {
-		words = "without a status"
+		text = "without a status"
 	}
 	for k := range m.slots {
 		if in := info.intent[k]; info.intents&(1<<k) != 0 {
-			words += ", intent " + string(in.Phase)
+			text += ", intent " + string(in.Phase)
 		}
 	}
-	return words
+	return text
 }
 
-func (m *model) leaseWords(c id) string {
+func (m *model) describeLease(c id) string {
 	if c == 0 {
 		return "is gone"
 	}
 	return "is " + holderNames[m.leaseInfo[c].holder] + "'s"
 }
 
-func (m *model) boxWords(c id) string {
+func (m *model) describeOutbox(c id) string {
 	if c == 0 {
 		return "is gone"
 	}
-	info := &m.boxInfo[c]
+	info := &m.outboxInfo[c]
 	phase := string(info.phase)
 	if phase == "" {
 		phase = "Pending"
 	}
-	words := fmt.Sprintf("%s, %d attempts", phase, info.attempts)
+	text := fmt.Sprintf("%s, %d attempts", phase, info.attempts)
 	if info.number > 0 {
 		o := string(info.outcome)
 		if o == "" {
 			o = "running"
 		}
-		words += fmt.Sprintf(" (the last by %s: %s)", holderNames[info.holder], o)
+		text += fmt.Sprintf(" (the last by %s: %s)", holderNames[info.holder], o)
 	}
 	if info.annotated {
-		words += ", annotated with a decision"
+		text += ", annotated with a decision"
 	}
-	return words
+	return text
 }

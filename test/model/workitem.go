@@ -36,7 +36,9 @@ type reconciliation struct {
 }
 
 // rest ends a reconciliation. The next one begins at timer, or after an event.
-func (p *reconciliation) rest(timer instant) { *p = reconciliation{dirty: p.dirty, timer: timer} }
+func (p *reconciliation) finishReconcile(timer instant) {
+	*p = reconciliation{dirty: p.dirty, timer: timer}
+}
 
 // cacheVersions selects the cached versions that a reconciliation reads.
 type cacheVersions struct {
@@ -49,7 +51,7 @@ type cacheVersions struct {
 // (controllers/workitem/reconciler.go) and the first half of gatherFacts (controllers/workitem/facts.go).
 func (m *model) reconcileItem(s *state, e, i int, at cacheVersions) {
 	p := &s.entrants[e].p[i]
-	*p = reconciliation{now: m.moment(s.now), item: s.items[i].back(at.item), missing: !s.provider}
+	*p = reconciliation{now: m.normalizeInstant(s.now), item: s.items[i].back(at.item), missing: !s.provider}
 	p.item.at, p.item.next = 0, 0
 	intents := m.itemInfo[p.item.c].intents
 	for k := range m.slots {
@@ -107,7 +109,7 @@ func (m *model) createMissingOutboxes(s *state, e, i, from int) {
 		p.pc = toReport
 		return
 	}
-	p.rest(plan.requeueAt)
+	p.finishReconcile(plan.requeueAt)
 }
 
 // stepItem makes the next request of a reconciliation and advances to the one after it.
@@ -143,7 +145,7 @@ func (m *model) commitStatus(s *state, e, i int, apiRes apiResult) {
 		return
 	}
 	if !p.item.current && m.off != precondition {
-		p.rest(s.now + staleRetry)
+		p.finishReconcile(s.now + staleRetry)
 		return
 	}
 	report := p.pc == toReport
@@ -154,7 +156,7 @@ func (m *model) commitStatus(s *state, e, i int, apiRes apiResult) {
 	}
 	p.item, p.committed = view{c: plan.put, current: true}, true
 	if report {
-		p.rest(m.planOf(p, e).requeueAt)
+		p.finishReconcile(m.planOf(p, e).requeueAt)
 		return
 	}
 	m.createMissingOutboxes(s, e, i, 0)
@@ -162,7 +164,7 @@ func (m *model) commitStatus(s *state, e, i int, apiRes apiResult) {
 
 // fail ends a reconciliation with an error, so it is retried soon.
 func (p *reconciliation) fail() {
-	p.rest(0)
+	p.finishReconcile(0)
 	p.dirty = true
 }
 
@@ -171,7 +173,7 @@ func (m *model) getCurrentItem(s *state, e, i int) {
 	p := &s.entrants[e].p[i]
 	k := int(p.slot)
 	live := &m.itemInfo[s.items[i].cur]
-	if !live.active && m.slots[k].about() != v1alpha1.TransitionCleared || live.open&^live.suppressed&(1<<k) == 0 {
+	if !live.active && m.slots[k].transitionOrDefault() != v1alpha1.TransitionCleared || live.open&^live.suppressed&(1<<k) == 0 {
 		m.createMissingOutboxes(s, e, i, k+1)
 		return
 	}
@@ -192,7 +194,7 @@ func (m *model) createOutbox(s *state, e, i int, apiRes apiResult) {
 		return
 	}
 	box := m.newOutbox(p.source, k)
-	m.createdBox(s, k, box)
+	m.storeNewOutbox(s, k, box)
 	if apiRes == apiResponseLost {
 		p.fail()
 		return

@@ -18,40 +18,40 @@ import (
 const (
 	// buildLimit is how long a build may take: the first one on a machine compiles
 	// everything that the product is made of.
-	buildLimit = 20 * time.Minute
+	buildTimeout = 20 * time.Minute
 	// unitLimit and integrationLimit are how long the tests of one mutation may take, and
 	// those of a package without a mutation. The tests themselves give up sooner.
-	unitLimit        = 2 * time.Minute
-	integrationLimit = 5 * time.Minute
+	unitTimeout        = 2 * time.Minute
+	integrationTimeout = 5 * time.Minute
 )
 
 // command runs a program in a directory, and leaves nothing of what it started behind.
 type command struct {
-	dir   string
-	env   []string
-	limit time.Duration
+	dir     string
+	env     []string
+	timeout time.Duration
 }
 
 // run returns what the program wrote and its exit status. The error is for a program
 // that could not be run or that did not end by itself: then it wraps ctx's, or
 // context.DeadlineExceeded if the limit was reached.
 func (c command) run(ctx context.Context, name string, args ...string) (stdout, stderr string, code int, err error) {
-	bounded, stop := context.WithTimeout(ctx, c.limit)
+	bounded, stop := context.WithTimeout(ctx, c.timeout)
 	defer stop()
 	cmd := exec.CommandContext(bounded, name, args...)
 	cmd.Dir, cmd.Env = c.dir, c.env
 	var out, errs bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &errs
-	apart(cmd)
+	setNewSession(cmd)
 	cmd.Cancel = func() error {
-		endSession(cmd.Process.Pid)
+		killSession(cmd.Process.Pid)
 		return cmd.Process.Kill()
 	}
 	// What the program left behind may hold its output open.
 	cmd.WaitDelay = time.Second
 	err = cmd.Run()
 	if cmd.Process != nil {
-		endSession(cmd.Process.Pid)
+		killSession(cmd.Process.Pid)
 	}
 	if cause := bounded.Err(); cause != nil {
 		return out.String(), errs.String(), -1, fmt.Errorf("running %s: %w", name, cause)

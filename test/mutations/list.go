@@ -16,7 +16,7 @@ import (
 // listed is the list of mutations.
 //
 //go:embed mutations.yaml
-var listed []byte
+var mutationsYAML []byte
 
 // mutation takes out one mechanism of the product.
 type mutation struct {
@@ -40,7 +40,7 @@ type mutation struct {
 }
 
 // integration tells whether the tests of a mutation need an API server.
-func (m mutation) integration() bool { return strings.HasPrefix(m.Package, "./test/") }
+func (m mutation) isIntegration() bool { return strings.HasPrefix(m.Package, "./test/") }
 
 // names are the tests that the expression names, for people.
 func (m mutation) names() []string {
@@ -73,14 +73,14 @@ func load(raw []byte) ([]mutation, error) {
 }
 
 var (
-	nameForm     = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
-	protectsForm = regexp.MustCompile(`^(I([1-9]|1[0-2])|W[1-5])$`)
+	namePattern     = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
+	protectsPattern = regexp.MustCompile(`^(I([1-9]|1[0-2])|W[1-5])$`)
 )
 
 func (m mutation) validate() error {
 	switch {
-	case !nameForm.MatchString(m.Name):
-		return fmt.Errorf("the name is not of the form %s", nameForm)
+	case !namePattern.MatchString(m.Name):
+		return fmt.Errorf("the name is not of the form %s", namePattern)
 	case len(m.Protects) == 0 || m.Mechanism == "" || m.Change == "":
 		return fmt.Errorf("protects, mechanism and change must be given")
 	case !filepath.IsLocal(m.File) || strings.HasSuffix(m.File, "_test.go"):
@@ -93,7 +93,7 @@ func (m mutation) validate() error {
 		return fmt.Errorf("name either several tests or a part of one")
 	}
 	for _, p := range m.Protects {
-		if !protectsForm.MatchString(p) {
+		if !protectsPattern.MatchString(p) {
 			return fmt.Errorf("there is no %q to protect", p)
 		}
 	}
@@ -109,7 +109,7 @@ func (m mutation) validate() error {
 }
 
 // runs tells whether a test or subtest is one of those that catch the mutation.
-func (m mutation) runs(test string) bool {
+func (m mutation) matchesTest(test string) bool {
 	parts, name := strings.Split(m.Tests, "/"), strings.Split(test, "/")
 	if len(name) < len(parts) {
 		return false
@@ -123,7 +123,7 @@ func (m mutation) runs(test string) bool {
 }
 
 // hasTop tells whether a top-level test is one of those, or holds those subtests.
-func (m mutation) hasTop(test string) bool {
+func (m mutation) matchesTopLevel(test string) bool {
 	top, _, _ := strings.Cut(m.Tests, "/")
 	ok, err := regexp.MatchString(top, test)
 	return err == nil && ok && !strings.Contains(test, "/")

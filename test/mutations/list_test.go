@@ -19,13 +19,13 @@ import (
 )
 
 // checkout is the root of the module and its list of mutations.
-func checkout(t *testing.T) (root string, list []mutation) {
+func loadCheckout(t *testing.T) (root string, list []mutation) {
 	t.Helper()
 	root, err := controlplane.ModuleRoot()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if list, err = load(listed); err != nil {
+	if list, err = load(mutationsYAML); err != nil {
 		t.Fatal(err)
 	}
 	return root, list
@@ -33,9 +33,9 @@ func checkout(t *testing.T) (root string, list []mutation) {
 
 // Whoever changes a line that a mutation replaces is told here and at once, and not by
 // the next run of all mutations.
-func TestEveryMutationFitsTheTree(t *testing.T) {
+func TestEveryMutationApplies(t *testing.T) {
 	t.Parallel()
-	root, list := checkout(t)
+	root, list := loadCheckout(t)
 	for _, m := range list {
 		data, err := os.ReadFile(filepath.Join(root, m.File))
 		if err != nil {
@@ -56,15 +56,15 @@ func TestEveryMutationFitsTheTree(t *testing.T) {
 	}
 }
 
-func TestEveryNamedTestIsThere(t *testing.T) {
+func TestEveryNamedTestExists(t *testing.T) {
 	t.Parallel()
-	root, list := checkout(t)
+	root, list := loadCheckout(t)
 	known := map[string][]string{}
 	for _, m := range list {
 		if known[m.Package] == nil {
 			known[m.Package] = testsIn(t, filepath.Join(root, m.Package))
 		}
-		if !slices.ContainsFunc(known[m.Package], m.hasTop) {
+		if !slices.ContainsFunc(known[m.Package], m.matchesTopLevel) {
 			t.Errorf("%s: %s has no test that matches %q", m.Name, m.Package, m.Tests)
 		}
 	}
@@ -92,9 +92,9 @@ func testsIn(t *testing.T, dir string) []string {
 	return out
 }
 
-func TestEveryPromiseAndWindowHasAMutation(t *testing.T) {
+func TestEveryGuaranteeAndWindowHasAMutation(t *testing.T) {
 	t.Parallel()
-	_, list := checkout(t)
+	_, list := loadCheckout(t)
 	protected := map[string]bool{}
 	for _, m := range list {
 		for _, p := range m.Protects {
@@ -114,9 +114,9 @@ func TestEveryPromiseAndWindowHasAMutation(t *testing.T) {
 }
 
 // The page names a test and a mutation for each promise; both must be there.
-func TestThePageNamesWhatExists(t *testing.T) {
+func TestDocsReferToExistingTestsAndMutations(t *testing.T) {
 	t.Parallel()
-	root, list := checkout(t)
+	root, list := loadCheckout(t)
 	page, err := os.ReadFile(filepath.Join(root, "docs", "failure-windows.md"))
 	if err != nil {
 		t.Fatal(err)
@@ -131,17 +131,17 @@ func TestThePageNamesWhatExists(t *testing.T) {
 		tests = append(tests, testsIn(t, filepath.Join(root, dir))...)
 	}
 	for _, row := range rows {
-		promise, test, name := row[1], row[2], row[3]
+		guarantee, test, name := row[1], row[2], row[3]
 		if !slices.Contains(tests, test) {
-			t.Errorf("%s: there is no test %s", promise, test)
+			t.Errorf("%s: there is no test %s", guarantee, test)
 		}
-		if !slices.ContainsFunc(list, func(m mutation) bool { return m.Name == name && slices.Contains(m.Protects, promise) }) {
-			t.Errorf("%s: there is no mutation %s that is about it", promise, name)
+		if !slices.ContainsFunc(list, func(m mutation) bool { return m.Name == name && slices.Contains(m.Protects, guarantee) }) {
+			t.Errorf("%s: there is no mutation %s that is about it", guarantee, name)
 		}
 	}
 }
 
-func TestLoadRefuses(t *testing.T) {
+func TestLoadRejectsInvalidMutations(t *testing.T) {
 	t.Parallel()
 	good := []string{
 		"name: a", "protects: [I1]", "mechanism: m", "change: c", "file: x.go", "old: a", "new: b", "package: ./p", "tests: TestA",
@@ -162,7 +162,7 @@ func TestLoadRefuses(t *testing.T) {
 	if list, err := load([]byte("mutations:\n" + render(good...))); err != nil || len(list) != 1 {
 		t.Fatalf("got %v, %v", list, err)
 	}
-	for what, c := range map[string]struct{ list, says string }{
+	for what, c := range map[string]struct{ list, wantErr string }{
 		"a name with a space":        {with("name: a b"), "form"},
 		"the same name twice":        {render(good...) + render(good...), "twice"},
 		"an unknown promise":         {with("protects: [I13]"), "I13"},
@@ -177,8 +177,8 @@ func TestLoadRefuses(t *testing.T) {
 		"parts of several tests":     {with("tests: TestA|TestB/x"), "several"},
 		"an unknown field":           {render(append([]string{"what: x"}, good...)...), "what"},
 	} {
-		if _, err := load([]byte("mutations:\n" + c.list)); err == nil || !strings.Contains(err.Error(), c.says) {
-			t.Errorf("%s: got %v, want an error about %q", what, err, c.says)
+		if _, err := load([]byte("mutations:\n" + c.list)); err == nil || !strings.Contains(err.Error(), c.wantErr) {
+			t.Errorf("%s: got %v, want an error about %q", what, err, c.wantErr)
 		}
 	}
 }

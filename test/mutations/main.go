@@ -19,7 +19,7 @@ import (
 )
 
 // errFound means that the report has told already what is wrong.
-var errFound = errors.New("not every mutation is caught")
+var errNotAllCaught = errors.New("not every mutation is caught")
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -33,7 +33,7 @@ func main() {
 	case ctx.Err() != nil:
 		fmt.Fprintln(os.Stderr, "mutations: interrupted")
 		code = 130
-	case errors.Is(err, errFound):
+	case errors.Is(err, errNotAllCaught):
 	default:
 		fmt.Fprintln(os.Stderr, "mutations:", err)
 	}
@@ -81,7 +81,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	if err != nil {
 		return err
 	}
-	all, err := load(listed)
+	all, err := load(mutationsYAML)
 	if err != nil {
 		return err
 	}
@@ -105,24 +105,24 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	case f.markdown:
 		return printMarkdown(stdout, chosen)
 	}
-	return tryAll(ctx, f, chosen, stdout, stderr)
+	return runAll(ctx, f, chosen, stdout, stderr)
 }
 
 // tryAll tries mutations of the checkout that the working directory is in, and reports.
-func tryAll(ctx context.Context, f flags, chosen []mutation, stdout, stderr io.Writer) (err error) {
+func runAll(ctx context.Context, f flags, chosen []mutation, stdout, stderr io.Writer) (err error) {
 	root, err := controlplane.ModuleRoot()
 	if err != nil {
 		return err
 	}
-	lab, err := newLab(ctx, root, chosen, stderr)
+	runner, err := newRunner(ctx, root, chosen, stderr)
 	if err != nil {
 		return err
 	}
-	lab.verbose, lab.keep = f.verbose, f.keep
-	defer func() { err = errors.Join(err, lab.close()) }()
-	results, err := lab.tryAll(ctx, chosen)
+	runner.verbose, runner.keep = f.verbose, f.keep
+	defer func() { err = errors.Join(err, runner.close()) }()
+	results, err := runner.runAll(ctx, chosen)
 	if err != nil {
 		return err
 	}
-	return report(stdout, lab.pristine, results)
+	return report(stdout, runner.pristine, results)
 }

@@ -15,14 +15,14 @@ import (
 // apart makes a command the leader of a session of its own. Whatever it starts stays in
 // that session: an API server does, which has a process group of its own, and would be
 // left behind by a test that is killed.
-func apart(cmd *exec.Cmd) {
+func setNewSession(cmd *exec.Cmd) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Pdeathsig: syscall.SIGKILL}
 }
 
 // endSession kills what is left of the session of a command that was started apart.
-func endSession(leader int) {
+func killSession(leader int) {
 	for range 200 { // A process takes a moment to die, and may have started another one meanwhile.
-		left := session(leader)
+		left := listSession(leader)
 		if len(left) == 0 {
 			return
 		}
@@ -33,7 +33,7 @@ func endSession(leader int) {
 }
 
 // session is the processes of a session that still run.
-func session(leader int) []int {
+func listSession(leader int) []int {
 	stats, _ := filepath.Glob("/proc/[0-9]*/stat")
 	var out []int
 	for _, path := range stats {

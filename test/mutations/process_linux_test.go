@@ -16,17 +16,17 @@ import (
 
 // A shell that starts two processes, one of them in a process group of its own as an
 // API server is, says which, and goes on or ends.
-const family = `set -m; sleep 600 & echo $!; set +m; sleep 600 & echo $!; `
+const spawnChildren = `set -m; sleep 600 & echo $!; set +m; sleep 600 & echo $!; `
 
-func TestNothingIsLeftBehind(t *testing.T) {
+func TestCommandLeavesNoChildProcesses(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		ends string
 		code int
 		// stop cancels the command once its children run; else it has little time, or ends.
-		stop  bool
-		limit time.Duration
-		cause error
+		stop    bool
+		timeout time.Duration
+		cause   error
 	}{
 		"by one that ends":           {"exit 3", 3, false, time.Minute, nil},
 		"by one that takes too long": {"wait", -1, false, 2 * time.Second, context.DeadlineExceeded},
@@ -43,7 +43,7 @@ func TestNothingIsLeftBehind(t *testing.T) {
 					waitFor(ctx, filepath.Join(dir, "ready"))
 				}()
 			}
-			out, _, code, err := command{dir: dir, env: os.Environ(), limit: c.limit}.run(ctx, "sh", "-c", family+"touch ready; "+c.ends)
+			out, _, code, err := command{dir: dir, env: os.Environ(), timeout: c.timeout}.run(ctx, "sh", "-c", spawnChildren+"touch ready; "+c.ends)
 			if code != c.code || !errors.Is(err, c.cause) {
 				t.Errorf("got exit status %d and %v", code, err)
 			}

@@ -7,9 +7,9 @@ package main
 
 import "os/exec"
 
-// apart does nothing here: there is no portable way to find what a process has started.
-func apart(*exec.Cmd) {}
+// setNewSession does nothing here: there is no portable way to find what a process has started.
+func setNewSession(*exec.Cmd) {}
 
-// endSession does nothing here either: a test that is killed leaves the API server
+// killSession does nothing here either: a test that is killed leaves the API server
 // behind that it has started.
-func endSession(int) {}
+func killSession(int) {}

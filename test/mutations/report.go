@@ -15,25 +15,25 @@ import (
 type result struct {
 	mutation
 
-	verdict verdict
+	outcomeKind outcomeKind
 	// by are the tests that failed, if it was caught.
-	by []string
+	failedTests []string
 	// err says why the try says nothing, if it is broken, and output what its commands
 	// wrote last.
 	err    error
 	output string
 	// took is how long the try took, and tested how long its tests ran.
-	took, tested time.Duration
+	duration, testDuration time.Duration
 }
 
 // outcome is what the table and the progress say of a result.
 func (r result) outcome() string {
-	switch r.verdict {
+	switch r.outcomeKind {
 	case caught:
-		return strings.Join(r.by, ", ")
+		return strings.Join(r.failedTests, ", ")
 	case survived:
 		return "SURVIVED " + strings.Join(r.names(), ", ")
-	case broken:
+	case errored:
 	}
 	return "ERROR " + r.err.Error()
 }
@@ -45,26 +45,26 @@ func report(out io.Writer, tree string, results []result) error {
 	fmt.Fprintln(table, "MUTATION\tMECHANISM\tCAUGHT BY\tSECONDS")
 	sum := 0
 	for _, r := range results {
-		if r.verdict == caught {
+		if r.outcomeKind == caught {
 			sum++
 		}
-		fmt.Fprintf(table, "%s\t%s %s\t%s\t%.1f\n", r.Name, strings.Join(r.Protects, ","), r.Mechanism, r.outcome(), r.took.Seconds())
+		fmt.Fprintf(table, "%s\t%s %s\t%s\t%.1f\n", r.Name, strings.Join(r.Protects, ","), r.Mechanism, r.outcome(), r.duration.Seconds())
 	}
 	if err := table.Flush(); err != nil {
 		return fmt.Errorf("writing the report: %w", err)
 	}
 	for _, r := range results {
-		switch r.verdict {
+		switch r.outcomeKind {
 		case survived:
 			fmt.Fprintf(out, "\n%s survived: %s passes although %s\n%s", r.Name, strings.Join(r.names(), ", "), r.Change, diff(tree, r.mutation))
-		case broken:
+		case errored:
 			fmt.Fprintf(out, "\n%s: %v\n%s%s\n", r.Name, r.err, diff(tree, r.mutation), r.output)
 		case caught:
 		}
 	}
 	fmt.Fprintf(out, "\nmutations: %d of %d caught\n", sum, len(results))
 	if sum < len(results) {
-		return errFound
+		return errNotAllCaught
 	}
 	return nil
 }

@@ -21,7 +21,7 @@ func TestReport(t *testing.T) {
 	m := func(name string) mutation {
 		return mutation{Name: name, Protects: []string{"I3", "W1"}, Mechanism: "two", Change: "it is four", File: "x.go", Old: "two", New: "four", Tests: "^TestTwo$"}
 	}
-	good := result{mutation: m("good"), verdict: caught, by: []string{"TestTwo"}, took: 1500 * time.Millisecond}
+	good := result{mutation: m("good"), outcomeKind: caught, failedTests: []string{"TestTwo"}, duration: 1500 * time.Millisecond}
 	var out strings.Builder
 	if err := report(&out, tree, []result{good}); err != nil {
 		t.Errorf("all are caught, and it returns %v", err)
@@ -30,8 +30,8 @@ func TestReport(t *testing.T) {
 		t.Errorf("the report is\n%s", text)
 	}
 	out.Reset()
-	bad := []result{good, {mutation: m("bad"), verdict: survived}, {mutation: m("worse"), err: errors.New("it does not compile"), output: "its words"}}
-	if err := report(&out, tree, bad); !errors.Is(err, errFound) {
+	bad := []result{good, {mutation: m("bad"), outcomeKind: survived}, {mutation: m("worse"), err: errors.New("it does not compile"), output: "its words"}}
+	if err := report(&out, tree, bad); !errors.Is(err, errNotAllCaught) {
 		t.Errorf("one survived, and it returns %v", err)
 	}
 	for _, want := range []string{

@@ -10,20 +10,20 @@ import (
 	"testing"
 )
 
-func TestMutateWantsTheTextOnce(t *testing.T) {
+func TestMutateRequiresExactlyOneMatch(t *testing.T) {
 	t.Parallel()
 	m := mutation{File: "x.go", Old: "b", New: "c"}
 	if got, err := mutate("a b a", m); err != nil || got != "a c a" {
 		t.Errorf("got %q, %v", got, err)
 	}
-	for text, says := range map[string]string{"a a": "0 times in x.go", "b a b": "2 times in x.go"} {
-		if _, err := mutate(text, m); err == nil || !strings.Contains(err.Error(), says) {
-			t.Errorf("in %q: got %v, want it to say %q", text, err, says)
+	for text, wantErr := range map[string]string{"a a": "0 times in x.go", "b a b": "2 times in x.go"} {
+		if _, err := mutate(text, m); err == nil || !strings.Contains(err.Error(), wantErr) {
+			t.Errorf("in %q: got %v, want it to say %q", text, err, wantErr)
 		}
 	}
 }
 
-func TestAMutationLeavesTheOriginalAlone(t *testing.T) {
+func TestApplyChangesOnlyTheCopy(t *testing.T) {
 	t.Parallel()
 	from, to := t.TempDir(), filepath.Join(t.TempDir(), "copy")
 	for _, path := range []string{"a/x.go", ".git/HEAD", "bin/tool", "a/bin/y.go"} {

@@ -28,7 +28,7 @@ type Arrival struct {
 	// By is the identity of the manager that made it.
 	By string
 	// Way is the trap that it met; empty if it met none.
-	Way Way
+	Fault Fault
 	// Seen tells that the provider got it.
 	Seen bool
 }
@@ -89,7 +89,7 @@ func (l *Ledger) WaitEnded(ctx context.Context) error {
 	}
 }
 
-func (l *Ledger) arrive(req *http.Request, body []byte) *Arrival {
+func (l *Ledger) recordArrival(req *http.Request, body []byte) *Arrival {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	a := &Arrival{By: req.UserAgent(), Call: deliverytest.Call{
@@ -119,10 +119,10 @@ func (l *Ledger) end(a *Arrival, status int) {
 	}
 }
 
-func (l *Ledger) note(a *Arrival, way Way, seen bool) {
+func (l *Ledger) recordFault(a *Arrival, fault Fault, seen bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	a.Way, a.Seen = way, seen
+	a.Fault, a.Seen = fault, seen
 }
 
 // serve answers a call to a provider of any world.
@@ -143,17 +143,17 @@ func (all *Worlds) serve(w http.ResponseWriter, req *http.Request) {
 			frozen = []byte(ob.Spec.Payload.Body)
 		}
 	}
-	c := &call{world: world, provider: all.gateway.Provider(), w: w, req: req, body: body, arrival: world.Ledger.arrive(req, frozen)}
+	c := &call{world: world, provider: all.gateway.Provider(), w: w, req: req, body: body, arrival: world.Ledger.recordArrival(req, frozen)}
 	defer func() { world.Ledger.end(c.arrival, c.status) }()
 	m := world.manager(req.UserAgent())
 	if m != nil {
-		c.trap = m.Track.pass(CallName(c.arrival.Key))
+		c.trap = m.Trace.reach(CallName(c.arrival.Key))
 	}
 	if c.trap == nil {
 		c.forward(req.Context(), w)
 		return
 	}
-	c.spring(m) //nolint:contextcheck // The call of a process that crashes may outlive its request.
+	c.injectFault(m) //nolint:contextcheck // The call of a process that crashes may outlive its request.
 }
 
 // notificationOf finds the notification whose bytes a call has, for a service that is sent no key in a header. What
@@ -186,20 +186,20 @@ type call struct {
 
 // forward lets the provider answer, into w. It panics if the provider drops the call.
 func (c *call) forward(ctx context.Context, w http.ResponseWriter) {
-	way := Way("")
+	fault := Fault("")
 	if c.trap != nil {
-		way = c.trap.Way
+		fault = c.trap.Fault
 	}
-	c.world.Ledger.note(c.arrival, way, true)
+	c.world.Ledger.recordFault(c.arrival, fault, true)
 	req := c.req.Clone(ctx)
 	req.Body = io.NopCloser(bytes.NewReader(c.body))
-	kept := &statusKeeper{ResponseWriter: w}
-	c.provider.ServeHTTP(kept, req)
-	c.status = kept.status
+	recorder := &statusRecorder{ResponseWriter: w}
+	c.provider.ServeHTTP(recorder, req)
+	c.status = recorder.status
 }
 
 // aside has the provider answer, and nobody hears of it.
-func (c *call) aside() (status int) {
+func (c *call) forwardAndDropResponse() (status int) {
 	defer func() {
 		status, c.status = c.status, 0
 		if cause := recover(); cause != nil && cause != http.ErrAbortHandler { //nolint:errorlint // panic values are compared as net/http does
@@ -211,11 +211,11 @@ func (c *call) aside() (status int) {
 }
 
 // spring does to a call what the way of its trap says.
-func (c *call) spring(m *Manager) {
+func (c *call) injectFault(m *Manager) {
 	t := c.trap
-	c.world.Ledger.note(c.arrival, t.Way, false)
-	c.world.Journal.Add("%s meets the trap %s at %s", m.Name, t.Way, t.Point)
-	if code, plain := statusOf[t.Way]; plain {
+	c.world.Ledger.recordFault(c.arrival, t.Fault, false)
+	c.world.Journal.Add("%s meets the trap %s at %s", m.Name, t.Fault, t.Point)
+	if code, plain := statusOf[t.Fault]; plain {
 		if code == http.StatusTooManyRequests {
 			c.w.Header().Set("Retry-After", "1")
 		}
@@ -224,43 +224,43 @@ func (c *call) spring(m *Manager) {
 		t.done(nil)
 		return
 	}
-	switch t.Way {
+	switch t.Fault {
 	case Outage:
-		t.away(m)
+		t.startOutage(m)
 		c.forward(c.req.Context(), c.w)
 		return
 	case CrashBefore:
 		m.Crash()
 	case CrashLate:
-		t.deliver = func() (int, error) { return c.aside(), nil }
+		t.deliver = func() (int, error) { return c.forwardAndDropResponse(), nil }
 		m.Crash()
 	case CrashAfter:
-		c.aside()
+		c.forwardAndDropResponse()
 		m.Crash()
-	case Lost:
-		c.aside()
+	case ResponseLost:
+		c.forwardAndDropResponse()
 	case Reset:
-		if isLetter(c.req) {
+		if isEmail(c.req) {
 			break // The mail server ends the connection.
 		}
 		if err := framework.Reset(c.req); err != nil {
 			t.done(err)
 		}
-	case Conflict, ServerError, GatewayTimeout, TooMany, TimedOut, Raced:
-		t.done(fmt.Errorf("a call cannot go the way %s", t.Way))
+	case Conflict, ServerError, GatewayTimeout, TooManyRequests, TimedOut, Raced:
+		t.done(fmt.Errorf("a call cannot go the way %s", t.Fault))
 	}
 	t.done(nil)
 	panic(http.ErrAbortHandler)
 }
 
 // statusKeeper remembers what was answered.
-type statusKeeper struct {
+type statusRecorder struct {
 	http.ResponseWriter
 	status int
 }
 
 // WriteHeader implements http.ResponseWriter.
-func (k *statusKeeper) WriteHeader(status int) {
+func (k *statusRecorder) WriteHeader(status int) {
 	if k.status == 0 {
 		k.status = status
 	}
@@ -268,7 +268,7 @@ func (k *statusKeeper) WriteHeader(status int) {
 }
 
 // Unwrap lets http.ResponseController reach what is below.
-func (k *statusKeeper) Unwrap() http.ResponseWriter { return k.ResponseWriter }
+func (k *statusRecorder) Unwrap() http.ResponseWriter { return k.ResponseWriter }
 
 // By returns the calls that a manager made.
 func (l *Ledger) By(identity string) []Arrival {

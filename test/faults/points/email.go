@@ -21,16 +21,16 @@ import (
 )
 
 // letterKey is in the context of a call that is an e-mail.
-type letterKey struct{}
+type emailKey struct{}
 
-func isLetter(req *http.Request) bool { return req.Context().Value(letterKey{}) != nil }
+func isEmail(req *http.Request) bool { return req.Context().Value(emailKey{}) != nil }
 
 // MailServer starts a mail server, and returns where it is. Its e-mails are calls to the endpoint at a path of this
 // world, from the final dot on: what that answers is the reply to them.
 func (w *World) MailServer(t *testing.T, path string) (host string, port int32) {
 	t.Helper()
 	server, err := channels.StartMailServer(t.Context(), channels.NoTLS, func(s *channels.MailServer) {
-		s.MessageReply = func(letter providertest.Arrival) string { return w.take(t.Context(), path, letter.Body) }
+		s.MessageReply = func(message providertest.Arrival) string { return w.handleEmail(t.Context(), path, message.Body) }
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -49,7 +49,7 @@ func (w *World) MailServer(t *testing.T, path string) (host string, port int32) 
 }
 
 // take is the reply to an e-mail; empty for none.
-func (w *World) take(ctx context.Context, path string, body []byte) (reply string) {
+func (w *World) handleEmail(ctx context.Context, path string, body []byte) (reply string) {
 	sender := w.holderOf(ctx, body)
 	if m := w.manager(sender); m != nil && m.Crashed() {
 		return "" // As the gateway does with the calls of a process that is gone.
@@ -59,11 +59,11 @@ func (w *World) take(ctx context.Context, path string, body []byte) (reply strin
 			panic(cause)
 		}
 	}()
-	answer := httptest.NewRecorder()
-	req := httptest.NewRequestWithContext(context.WithValue(ctx, letterKey{}, true), http.MethodPost, "/"+path, bytes.NewReader(body))
+	recorder := httptest.NewRecorder()
+	req := httptest.NewRequestWithContext(context.WithValue(ctx, emailKey{}, true), http.MethodPost, "/"+path, bytes.NewReader(body))
 	req.Header.Set("User-Agent", sender)
-	w.all.serve(answer, req)
-	if answer.Code >= http.StatusMultipleChoices {
+	w.all.serve(recorder, req)
+	if recorder.Code >= http.StatusMultipleChoices {
 		return "451 4.3.0 try again later"
 	}
 	return "250 2.0.0 queued"

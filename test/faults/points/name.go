@@ -24,7 +24,7 @@ import (
 // stand for themselves in a regular expression. Discovery has none: a manager whose
 // discovery fails has done nothing yet. The election has none either: it goes on all the time.
 func nameOf(r *wire.Request) string {
-	if r.Verb == "discover" || electing(r) {
+	if r.Verb == "discover" || isLeaderElection(r) {
 		return ""
 	}
 	name := r.Verb + "." + strings.ReplaceAll(r.Resource, "/", "-")
@@ -36,7 +36,7 @@ func nameOf(r *wire.Request) string {
 
 // electing tells whether a request belongs to the election of a leader: to its Lease, or to
 // the Events that tell who leads, which are the only ones of the old kind.
-func electing(r *wire.Request) bool {
+func isLeaderElection(r *wire.Request) bool {
 	return strings.HasSuffix(r.Name, controllers.ElectionName) || r.Resource == "events" && r.Group == ""
 }
 
@@ -47,15 +47,15 @@ func detailOf(r *wire.Request) string {
 			return ""
 		}
 		if r.Resource == "leases" && r.Verb == "update" {
-			return join(Stem(r.Name), tenure(r))
+			return join(Stem(r.Name), classifyLeaseUpdate(r))
 		}
 		return Stem(r.Name)
 	case "notificationoutboxes/status":
-		return join(Stem(r.Name), outboxClass(r))
+		return join(Stem(r.Name), describeOutboxStatus(r))
 	case "workitems/status":
-		return itemClass(r)
+		return describeItemStatus(r)
 	case "notificationproviders/status":
-		return providerClass(r)
+		return describeProviderStatus(r)
 	case "events":
 		ev := &eventsv1.Event{}
 		if r.Decode(ev) == nil {
@@ -79,7 +79,7 @@ var (
 func Stem(name string) string { return due.ReplaceAllString(digest.ReplaceAllString(name, ""), "$1") }
 
 // tenure tells a renewal of a claim from its acquisition.
-func tenure(r *wire.Request) string {
+func classifyLeaseUpdate(r *wire.Request) string {
 	lease := &coordinationv1.Lease{}
 	if err := r.Decode(lease); err != nil || lease.Spec.AcquireTime == nil || lease.Spec.RenewTime == nil {
 		return "unreadable"
@@ -90,7 +90,7 @@ func tenure(r *wire.Request) string {
 	return "renew"
 }
 
-func outboxClass(r *wire.Request) string {
+func describeOutboxStatus(r *wire.Request) string {
 	ob := &v1alpha1.NotificationOutbox{}
 	if r.Decode(ob) != nil {
 		return "unreadable"
@@ -98,7 +98,7 @@ func outboxClass(r *wire.Request) string {
 	return fmt.Sprintf("%s-%s-%d", ob.Status.Phase, framework.DeliveredReason(ob), ob.Status.Attempts)
 }
 
-func itemClass(r *wire.Request) string {
+func describeItemStatus(r *wire.Request) string {
 	item := &v1alpha1.WorkItem{}
 	if r.Decode(item) != nil {
 		return "unreadable"
@@ -111,7 +111,7 @@ func itemClass(r *wire.Request) string {
 	return join(parts...)
 }
 
-func providerClass(r *wire.Request) string {
+func describeProviderStatus(r *wire.Request) string {
 	p := &v1alpha1.NotificationProvider{}
 	if r.Decode(p) != nil {
 		return "unreadable"
@@ -128,8 +128,8 @@ func providerClass(r *wire.Request) string {
 // CallName is the name of a call with a key among the points: what it tells, of which occurrence,
 // and to whom.
 func CallName(key string) string {
-	if _, told, found := strings.Cut(key, ":status:"); found {
-		key = told
+	if _, suffix, found := strings.Cut(key, ":status:"); found {
+		key = suffix
 	}
 	return "call." + strings.ReplaceAll(due.ReplaceAllString(key, "$1"), ":", "-")
 }

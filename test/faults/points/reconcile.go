@@ -25,45 +25,45 @@ import (
 
 // Disturbed is what a pass that had nothing to do did to the worlds, by namespace: requests
 // that are no reads, and calls.
-type Disturbed map[string][]string
+type SideEffects map[string][]string
 
 // SecondPass starts a fresh manager for all worlds at once, waits until each of its
 // controllers has reconciled every object that it looks after, and returns what it did in
 // the worlds that are named (I10). passed is how many reconciles there were.
-func (all *Worlds) SecondPass(ctx context.Context, t *testing.T, namespaces map[string]bool) (did Disturbed, passed int, err error) {
+func (all *Worlds) ReconcileAll(ctx context.Context, t *testing.T, namespaces map[string]bool) (effects SideEffects, reconciled int, err error) {
 	t.Helper()
 	before := all.callsOf(namespaces)
-	done := newPasses()
+	done := newReconcileTracker()
 	e := &framework.Env{T: t, Client: all.Client, Journal: framework.NewJournal(), Gateway: all.gateway}
 	//nolint:contextcheck // It lives until Crash, as every manager of a test.
-	m := e.BeginManager(all.economical(), framework.Adjust(done.watched), framework.WatchAllNamespaces, framework.Unattended)
+	m := e.BeginManager(all.shareSchemeAndMapper(), framework.Adjust(done.installLogger), framework.WatchAllNamespaces, framework.Unattended)
 	defer m.Crash()
 	if !m.Synced(ctx) {
 		return nil, 0, errors.New("the caches of the fresh manager do not sync")
 	}
-	wanted, err := all.reconciles(ctx, namespaces)
+	wanted, err := all.expectedReconciles(ctx, namespaces)
 	if err != nil {
 		return nil, 0, err
 	}
 	if err := done.wait(ctx, wanted); err != nil {
 		return nil, 0, err
 	}
-	did = Disturbed{}
-	for _, r := range m.Wire.Requests(changes) {
+	effects = SideEffects{}
+	for _, r := range m.Wire.Requests(isMutating) {
 		if namespaces[r.Namespace] {
-			did[r.Namespace] = append(did[r.Namespace], fmt.Sprintf("I10: a fresh manager that has nothing to do makes the request %s: %s", r.String(), r.Body))
+			effects[r.Namespace] = append(effects[r.Namespace], fmt.Sprintf("I10: a fresh manager that has nothing to do makes the request %s: %s", r.String(), r.Body))
 		}
 	}
 	for namespace, n := range all.callsOf(namespaces) {
 		if extra := n - before[namespace]; extra != 0 {
-			did[namespace] = append(did[namespace], fmt.Sprintf("I10: a fresh manager that has nothing to do makes %d calls", extra))
+			effects[namespace] = append(effects[namespace], fmt.Sprintf("I10: a fresh manager that has nothing to do makes %d calls", extra))
 		}
 	}
-	return did, len(wanted), nil
+	return effects, len(wanted), nil
 }
 
 // changes matches every request that is no read; Events too.
-func changes(r *wire.Request) bool {
+func isMutating(r *wire.Request) bool {
 	switch r.Verb {
 	case "get", "list", "watch", "discover":
 		return false
@@ -82,7 +82,7 @@ func (all *Worlds) callsOf(namespaces map[string]bool) map[string]int {
 }
 
 // reconciles are the reconciles that a fresh manager has to make.
-func (all *Worlds) reconciles(ctx context.Context, namespaces map[string]bool) (map[string]bool, error) {
+func (all *Worlds) expectedReconciles(ctx context.Context, namespaces map[string]bool) (map[string]bool, error) {
 	out := map[string]bool{}
 	for controller, list := range map[string]client.ObjectList{
 		"workitem": &v1alpha1.WorkItemList{}, "dispatcher": &v1alpha1.NotificationOutboxList{},
@@ -110,31 +110,33 @@ func (all *Worlds) reconciles(ctx context.Context, namespaces map[string]bool) (
 
 // passes notes which reconciles of a manager have ended, from what controller-runtime logs
 // of each one at its fifth level.
-type passes struct {
+type reconcileTracker struct {
 	mu sync.Mutex
 	// ended are those that wait has not looked at yet: there are tens of thousands.
 	ended   []string
 	changed chan struct{}
 }
 
-func newPasses() *passes { return &passes{changed: make(chan struct{}, 1)} }
-
-// watched has a manager log into the passes, besides where it logs anyway.
-func (p *passes) watched(o *ctrl.Options) {
-	o.Logger = logr.New(passSink{passes: p, next: o.Logger.GetSink()})
+func newReconcileTracker() *reconcileTracker {
+	return &reconcileTracker{changed: make(chan struct{}, 1)}
 }
 
-func (p *passes) end(pass string) {
+// watched has a manager log into the passes, besides where it logs anyway.
+func (p *reconcileTracker) installLogger(o *ctrl.Options) {
+	o.Logger = logr.New(reconcileSink{reconcileTracker: p, next: o.Logger.GetSink()})
+}
+
+func (p *reconcileTracker) end(key string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.ended = append(p.ended, pass)
+	p.ended = append(p.ended, key)
 	select {
 	case p.changed <- struct{}{}:
 	default: // It is to look in any case.
 	}
 }
 
-func (p *passes) take() []string {
+func (p *reconcileTracker) takeEnded() []string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	ended := p.ended
@@ -142,11 +144,11 @@ func (p *passes) take() []string {
 	return ended
 }
 
-func (p *passes) wait(ctx context.Context, wanted map[string]bool) error {
+func (p *reconcileTracker) wait(ctx context.Context, wanted map[string]bool) error {
 	missing := maps.Clone(wanted)
 	for {
-		for _, pass := range p.take() {
-			delete(missing, pass)
+		for _, key := range p.takeEnded() {
+			delete(missing, key)
 		}
 		if len(missing) == 0 {
 			return nil
@@ -160,25 +162,25 @@ func (p *passes) wait(ctx context.Context, wanted map[string]bool) error {
 }
 
 // passSink picks the ends of reconciles out of a log.
-type passSink struct {
-	passes *passes
-	next   logr.LogSink
+type reconcileSink struct {
+	reconcileTracker *reconcileTracker
+	next             logr.LogSink
 	// pass names the controller and the object of the lines to come.
 	controller, object string
 }
 
-var _ logr.LogSink = passSink{}
+var _ logr.LogSink = reconcileSink{}
 
 // Init implements logr.LogSink.
-func (s passSink) Init(info logr.RuntimeInfo) { s.next.Init(info) }
+func (s reconcileSink) Init(info logr.RuntimeInfo) { s.next.Init(info) }
 
 // Enabled implements logr.LogSink: the ends of reconciles are of the fifth level.
-func (s passSink) Enabled(level int) bool { return level <= 5 }
+func (s reconcileSink) Enabled(level int) bool { return level <= 5 }
 
 // Info implements logr.LogSink.
-func (s passSink) Info(level int, msg string, kv ...any) {
+func (s reconcileSink) Info(level int, msg string, kv ...any) {
 	if msg == "Reconcile successful" || strings.HasPrefix(msg, "Reconcile done") {
-		s.passes.end(s.controller + " " + s.object)
+		s.reconcileTracker.end(s.controller + " " + s.object)
 	}
 	if s.next.Enabled(level) {
 		s.next.Info(level, msg, kv...)
@@ -186,10 +188,10 @@ func (s passSink) Info(level int, msg string, kv ...any) {
 }
 
 // Error implements logr.LogSink.
-func (s passSink) Error(err error, msg string, kv ...any) { s.next.Error(err, msg, kv...) }
+func (s reconcileSink) Error(err error, msg string, kv ...any) { s.next.Error(err, msg, kv...) }
 
 // WithValues implements logr.LogSink.
-func (s passSink) WithValues(kv ...any) logr.LogSink {
+func (s reconcileSink) WithValues(kv ...any) logr.LogSink {
 	namespace, name := "", ""
 	for i := 0; i+1 < len(kv); i += 2 {
 		value := fmt.Sprint(kv[i+1])
@@ -210,7 +212,7 @@ func (s passSink) WithValues(kv ...any) logr.LogSink {
 }
 
 // WithName implements logr.LogSink.
-func (s passSink) WithName(name string) logr.LogSink {
+func (s reconcileSink) WithName(name string) logr.LogSink {
 	s.next = s.next.WithName(name)
 	return s
 }

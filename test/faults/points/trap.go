@@ -14,63 +14,63 @@ import (
 )
 
 // Way is what becomes of a manager at a point.
-type Way string
+type Fault string
 
 const (
 	// CrashBefore ends the process before the request leaves.
-	CrashBefore Way = "crash-before"
+	CrashBefore Fault = "crash-before"
 	// CrashAfter ends the process when the request was carried out, before it hears of it.
-	CrashAfter Way = "crash-after"
+	CrashAfter Fault = "crash-after"
 	// CrashLate ends the process when the request has left; it arrives when everything is
 	// over, by Trap.Deliver.
-	CrashLate Way = "crash-late"
+	CrashLate Fault = "crash-late"
 	// Conflict answers 409, and nothing is carried out.
-	Conflict Way = "409"
+	Conflict Fault = "409"
 	// ServerError answers 500, and nothing is carried out.
-	ServerError Way = "500"
+	ServerError Fault = "500"
 	// GatewayTimeout answers 504, and nothing is carried out.
-	GatewayTimeout Way = "504"
+	GatewayTimeout Fault = "504"
 	// TooMany answers 429, and nothing is carried out.
-	TooMany Way = "429"
+	TooManyRequests Fault = "429"
 	// Lost lets the request be carried out and loses its answer.
-	Lost Way = "lost"
+	ResponseLost Fault = "lost"
 	// TimedOut lets the request be carried out and answers 504.
-	TimedOut Way = "timed-out"
+	TimedOut Fault = "timed-out"
 	// Raced lets somebody else change the object just before the request arrives.
-	Raced Way = "raced"
+	Raced Fault = "raced"
 	// Reset resets a connection when the call has arrived, and the provider never sees it.
-	Reset Way = "reset"
+	Reset Fault = "reset"
 	// Outage takes the API server away for longer than a leader keeps its lock without a
 	// renewal. A request is carried out when it is back; a call is answered meanwhile.
-	Outage Way = "outage"
+	Outage Fault = "outage"
 )
 
 // outage is how long that is.
-const outage = 18 * time.Second
+const outageDuration = 18 * time.Second
 
-var statusOf = map[Way]int{Conflict: 409, ServerError: 500, GatewayTimeout: 504, TooMany: 429}
+var statusOf = map[Fault]int{Conflict: 409, ServerError: 500, GatewayTimeout: 504, TooManyRequests: 429}
 
 // Crashes tells whether a way ends the process.
-func (w Way) Crashes() bool { return w == CrashBefore || w == CrashAfter || w == CrashLate }
+func (w Fault) IsCrash() bool { return w == CrashBefore || w == CrashAfter || w == CrashLate }
 
 // Trap waits for a manager at one point of its way.
 type Trap struct {
 	// Point is the name of the point.
 	Point string
 	// Way is what happens there.
-	Way Way
+	Fault Fault
 	// Race is who else changes the object, for the way Raced.
 	Race func(r *wire.Request) error
 
 	once    sync.Once
-	sprung  chan struct{}
+	fired   chan struct{}
 	err     error
 	deliver func() (int, error)
 }
 
 // NewTrap returns a trap for one point.
-func NewTrap(point string, way Way) *Trap {
-	return &Trap{Point: point, Way: way, sprung: make(chan struct{})}
+func NewTrap(point string, fault Fault) *Trap {
+	return &Trap{Point: point, Fault: fault, fired: make(chan struct{})}
 }
 
 // Err tells what kept the trap from doing what its way says; it is known once it is
@@ -83,22 +83,22 @@ func (t *Trap) Deliver() (int, error) { return t.deliver() }
 func (t *Trap) done(err error) {
 	t.once.Do(func() {
 		t.err = err
-		close(t.sprung)
+		close(t.fired)
 	})
 }
 
 // request does to a request what the way says.
 func (t *Trap) request(m *Manager, r request) (*http.Response, error) {
-	if code, plain := statusOf[t.Way]; plain {
+	if code, plain := statusOf[t.Fault]; plain {
 		t.done(nil)
-		return refusal(r.http, code), nil
+		return newErrorResponse(r.http, code), nil
 	}
-	switch t.Way {
+	switch t.Fault {
 	case Outage:
-		t.away(m)
+		t.startOutage(m)
 		return r.wire.RoundTrip(r.http)
 	case CrashBefore, CrashLate:
-		t.deliver = r.again
+		t.deliver = r.resend
 		m.Crash()
 		t.done(nil)
 		return nil, wire.ErrCut
@@ -106,9 +106,9 @@ func (t *Trap) request(m *Manager, r request) (*http.Response, error) {
 		err := t.Race(r.parsed)
 		t.done(err)
 		return r.wire.RoundTrip(r.http)
-	case CrashAfter, Lost, TimedOut:
-	case Conflict, ServerError, GatewayTimeout, TooMany, Reset:
-		return nil, fmt.Errorf("a request cannot go the way %s", t.Way)
+	case CrashAfter, ResponseLost, TimedOut:
+	case Conflict, ServerError, GatewayTimeout, TooManyRequests, Reset:
+		return nil, fmt.Errorf("a request cannot go the way %s", t.Fault)
 	}
 	resp, err := r.wire.RoundTrip(r.http)
 	if err != nil {
@@ -119,29 +119,29 @@ func (t *Trap) request(m *Manager, r request) (*http.Response, error) {
 	if resp.StatusCode >= http.StatusBadRequest {
 		err = fmt.Errorf("the request was answered %d", resp.StatusCode)
 	}
-	switch t.Way {
+	switch t.Fault {
 	case CrashAfter:
 		m.Crash()
 	case TimedOut:
 		t.done(err)
-		return refusal(r.http, http.StatusGatewayTimeout), nil
-	case CrashBefore, CrashLate, Lost, Raced, Conflict, ServerError, GatewayTimeout, TooMany, Reset, Outage:
+		return newErrorResponse(r.http, http.StatusGatewayTimeout), nil
+	case CrashBefore, CrashLate, ResponseLost, Raced, Conflict, ServerError, GatewayTimeout, TooManyRequests, Reset, Outage:
 	}
 	t.done(err)
 	return nil, wire.ErrCut
 }
 
 // away takes the API server away from a manager. The trap is sprung when it is back.
-func (t *Trap) away(m *Manager) {
+func (t *Trap) startOutage(m *Manager) {
 	heal := m.Wire.Partition()
-	time.AfterFunc(outage, func() {
+	time.AfterFunc(outageDuration, func() {
 		heal()
 		t.done(nil)
 	})
 }
 
 // refusal is the API server's answer to a request that it does not carry out.
-func refusal(req *http.Request, code int) *http.Response {
+func newErrorResponse(req *http.Request, code int) *http.Response {
 	resp := wire.NewErrorResponse(req, code)
 	if code == http.StatusTooManyRequests {
 		resp.Header.Set("Retry-After", "1")
@@ -152,7 +152,7 @@ func refusal(req *http.Request, code int) *http.Response {
 // Wait waits until the trap is sprung.
 func (t *Trap) Wait(ctx context.Context) error {
 	select {
-	case <-t.sprung:
+	case <-t.fired:
 		return t.err
 	case <-ctx.Done():
 		return fmt.Errorf("the point %s was not reached: %w", t.Point, context.Cause(ctx))

@@ -29,7 +29,7 @@ type Worlds struct {
 	// Client reads from and writes to the API server directly.
 	Client client.Client
 	// Board shows the objects of every world as they are.
-	Board *Board
+	ObjectCache *ObjectCache
 
 	scheme  *runtime.Scheme
 	mapper  meta.RESTMapper
@@ -55,7 +55,7 @@ type World struct {
 type Manager struct {
 	*framework.Manager
 	// Track is the way that it took.
-	Track *Track
+	Trace *Trace
 }
 
 // NewWorlds makes Worlds that last as long as the test.
@@ -74,7 +74,7 @@ func NewWorlds(t *testing.T) *Worlds {
 	if all.Client, err = client.New(cfg, client.Options{Scheme: all.scheme, Mapper: all.mapper}); err != nil {
 		t.Fatal("making a client:", err)
 	}
-	if all.Board, err = newBoard(t, cfg, all.scheme, all.mapper); err != nil {
+	if all.ObjectCache, err = newObjectCache(t, cfg, all.scheme, all.mapper); err != nil {
 		t.Fatal("watching all objects:", err)
 	}
 	t.Cleanup(all.ended.Wait)
@@ -103,12 +103,12 @@ func (w *World) Path(provider string) string { return w.Namespace + "/" + provid
 // Begin starts a manager that keeps track of its way, and does not wait for anything. A
 // trap, if there is one, is set before its first request. The manager is gone at the end
 // of the test at the latest.
-func (w *World) Begin(trap *Trap, opts ...framework.ManagerOption) *Manager {
+func (w *World) StartTracedManager(trap *Trap, opts ...framework.ManagerOption) *Manager {
 	w.T.Helper()
-	m := &Manager{Track: &Track{trap: trap, times: map[string]int{}, changed: make(chan struct{})}}
-	w.BeginManager(append(opts, w.all.economical(), framework.Unattended, framework.Prepare(func(started *framework.Manager) {
+	m := &Manager{Trace: &Trace{trap: trap, times: map[string]int{}, changed: make(chan struct{})}}
+	w.BeginManager(append(opts, w.all.shareSchemeAndMapper(), framework.Unattended, framework.Prepare(func(started *framework.Manager) {
 		m.Manager = started
-		started.Above = func(wire, base http.RoundTripper) http.RoundTripper { return m.tracked(w.Journal, wire, base) }
+		started.Above = func(wire, base http.RoundTripper) http.RoundTripper { return m.traceTransport(w.Journal, wire, base) }
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		w.managers[m.Identity] = m
@@ -126,7 +126,7 @@ func (w *World) manager(identity string) *Manager {
 }
 
 // economical spares a manager what all managers of the worlds find out alike.
-func (all *Worlds) economical() framework.ManagerOption {
+func (all *Worlds) shareSchemeAndMapper() framework.ManagerOption {
 	return framework.Adjust(func(o *ctrl.Options) {
 		o.Scheme = all.scheme
 		o.MapperProvider = func(*rest.Config, *http.Client) (meta.RESTMapper, error) { return all.mapper, nil }
@@ -143,7 +143,7 @@ func (w *World) Forget() {
 	w.managers = nil
 	w.mu.Unlock()
 	w.Ledger.forget()
-	w.all.Board.forget(w.Namespace)
+	w.all.ObjectCache.forget(w.Namespace)
 	w.all.mu.Lock()
 	defer w.all.mu.Unlock()
 	w.all.worlds[w.Namespace] = &World{Env: &framework.Env{Namespace: w.Namespace}, Ledger: w.Ledger, all: w.all}

@@ -24,7 +24,7 @@ const (
 // says; it returns the process that goes on.
 func stopped(end func(*framework.Env, design, *framework.Manager) *framework.Manager, options ...wrappers.ProviderChange) func(*framework.Env, design) cell {
 	return func(env *framework.Env, d design) cell {
-		first, second := heldGate(env), heldGate(env)
+		first, second := newGate(env), newGate(env)
 		provider := env.Provider(ops, func(call deliverytest.Call) deliverytest.Response {
 			switch call.Nth {
 			case 1:
@@ -34,7 +34,7 @@ func stopped(end func(*framework.Env, design, *framework.Manager) *framework.Man
 			}
 			return deliverytest.Response{}
 		}, append(options, keyed)...)
-		ob := recorded(env)
+		ob := createOverdueItem(env)
 		a := d.start(env, framework.WithGracePeriod(0))
 		env.AwaitCalls(provider, 1)
 		m := end(env, d, a)
@@ -45,7 +45,7 @@ func stopped(end func(*framework.Env, design, *framework.Manager) *framework.Man
 		second.Open()
 		awaitSent(env, ob.Name)
 		stop(m)
-		out.Calls, out.Keys, out.Effects = new(len(provider.Calls())), new(keys(provider)), new(provider.Effects())
+		out.Calls, out.Keys, out.Effects = new(len(provider.Calls())), new(countKeys(provider)), new(provider.Effects())
 		return out
 	}
 }
@@ -58,7 +58,7 @@ func cancelled(env *framework.Env, _ design, a *framework.Manager) *framework.Ma
 }
 
 // told tells the process to stop, and starts another one.
-func told(env *framework.Env, d design, a *framework.Manager) *framework.Manager {
+func stoppedGracefully(env *framework.Env, d design, a *framework.Manager) *framework.Manager {
 	a.Stop()
 	return d.start(env)
 }

@@ -16,7 +16,7 @@ import (
 
 // detailed is how many failed worlds print all that they know. The others print what is
 // broken.
-const detailed = 5
+const maxDetailedFailures = 5
 
 // totals is what came of the whole run.
 type totals struct {
@@ -27,7 +27,7 @@ type totals struct {
 	// skipped counts the worlds that ended without reaching their optional point.
 	skipped int
 	// looked and passed are what the second pass looked at.
-	looked, passed int
+	recheckedWorlds, reconciles int
 }
 
 // row is what came of one scenario.
@@ -38,7 +38,7 @@ type row struct {
 // worldRow is one world, by its namespace.
 type worldRow struct {
 	scenario, name string
-	broken         bool
+	violations     bool
 }
 
 var total = &totals{rows: map[string]*row{}, worlds: map[string]*worldRow{}}
@@ -57,20 +57,20 @@ func (s *totals) points(sc *scenario, names []string) {
 	r := s.row(sc.name)
 	r.points = len(names)
 	for _, name := range names {
-		r.variants += len(sc.ways(name))
+		r.variants += len(sc.faultsAt(name))
 	}
 }
 
 // add notes what came of a world.
-func (s *totals) add(w *world, trap *points.Trap, v verdict) {
+func (s *totals) add(w *world, trap *points.Trap, v evaluation) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.worlds[w.Namespace] = &worldRow{scenario: w.scenario.name, name: w.t.Name(), broken: len(v.broken) > 0}
+	s.worlds[w.Namespace] = &worldRow{scenario: w.scenario.name, name: w.t.Name(), violations: len(v.violations) > 0}
 	r := s.row(w.scenario.name)
 	if trap != nil {
 		r.worlds++
 	}
-	if len(v.broken) > 0 {
+	if len(v.violations) > 0 {
 		r.violations++
 	} else {
 		r.extra += v.extra
@@ -87,7 +87,7 @@ func (s *totals) countSkipped() {
 func (s *totals) details(w *world) string {
 	s.mu.Lock()
 	s.failed++
-	many := s.failed > detailed
+	many := s.failed > maxDetailedFailures
 	s.mu.Unlock()
 	if many {
 		return ""
@@ -96,26 +96,26 @@ func (s *totals) details(w *world) string {
 }
 
 // settled are the namespaces of the worlds in which nothing is broken.
-func (s *totals) settled() map[string]bool {
+func (s *totals) passedNamespaces() map[string]bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	out := map[string]bool{}
 	for namespace, w := range s.worlds {
-		if !w.broken {
+		if !w.violations {
 			out[namespace] = true
 		}
 	}
 	return out
 }
 
-func (s *totals) second(worlds, reconciles int) {
+func (s *totals) recordRecheck(worlds, reconciles int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.looked, s.passed = worlds, reconciles
+	s.recheckedWorlds, s.reconciles = worlds, reconciles
 }
 
 // disturbed counts a violation of the second pass, and names the world.
-func (s *totals) disturbed(namespace string) string {
+func (s *totals) recordRecheckViolation(namespace string) string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	w := s.worlds[namespace]
@@ -142,7 +142,7 @@ func (s *totals) print(to io.Writer) {
 		sum.extra += r.extra
 	}
 	_ = table.Flush()
-	fmt.Fprintf(to, "a fresh manager looked at %d worlds in %d reconciles\n", s.looked, s.passed)
+	fmt.Fprintf(to, "a fresh manager looked at %d worlds in %d reconciles\n", s.recheckedWorlds, s.reconciles)
 	fmt.Fprintf(to, "%d worlds were skipped because they did not reach their optional point\n", s.skipped)
 	fmt.Fprintf(to, "faults: %d points, %d variants, %d worlds, %d violations\n", sum.points, sum.variants, sum.worlds, sum.violations)
 }

@@ -22,39 +22,39 @@ import (
 // because its cache may still show what was just refused.
 
 // startToken adds the token design to a manager.
-func startToken(mgr ctrl.Manager, identity string) error {
+func startVersioned(mgr ctrl.Manager, identity string) error {
 	n := newNotifier(mgr.GetClient(), identity)
-	if err := ctrl.NewControllerManagedBy(mgr).For(&v1alpha1.WorkItem{}).Complete(&tokenEntrant{mgr.GetClient(), mgr.GetAPIReader(), n}); err != nil {
+	if err := ctrl.NewControllerManagedBy(mgr).For(&v1alpha1.WorkItem{}).Complete(&versionedEntrant{mgr.GetClient(), mgr.GetAPIReader(), n}); err != nil {
 		return fmt.Errorf("setting up the token entrant: %w", err)
 	}
-	if err := ctrl.NewControllerManagedBy(mgr).For(&v1alpha1.NotificationOutbox{}).Complete(&tokenDispatcher{mgr.GetClient(), mgr.GetAPIReader(), n}); err != nil {
+	if err := ctrl.NewControllerManagedBy(mgr).For(&v1alpha1.NotificationOutbox{}).Complete(&versionedDispatcher{mgr.GetClient(), mgr.GetAPIReader(), n}); err != nil {
 		return fmt.Errorf("setting up the token dispatcher: %w", err)
 	}
 	return nil
 }
 
 // tokenEntrant makes WorkItems overdue.
-type tokenEntrant struct {
+type versionedEntrant struct {
 	client.Client
 	live     client.Reader
 	notifier notifier
 }
 
 // Reconcile makes one pass over one item, and another one after each conflict.
-func (r *tokenEntrant) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	result, err := r.pass(ctx, r.Client, req)
+func (r *versionedEntrant) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	result, err := r.reconcile(ctx, r.Client, req)
 	for apierrors.IsConflict(err) {
-		result, err = r.pass(ctx, r.live, req)
+		result, err = r.reconcile(ctx, r.live, req)
 	}
 	return result, err
 }
 
-func (r *tokenEntrant) pass(ctx context.Context, reader client.Reader, req ctrl.Request) (ctrl.Result, error) {
+func (r *versionedEntrant) reconcile(ctx context.Context, reader client.Reader, req ctrl.Request) (ctrl.Result, error) {
 	item := &v1alpha1.WorkItem{}
 	if err := reader.Get(ctx, req.NamespacedName, item); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	if !open(item) {
+	if !isOpen(item) {
 		return ctrl.Result{}, nil
 	}
 	if left := time.Until(item.Spec.DueTime.Time); left > 0 {
@@ -75,27 +75,27 @@ func (r *tokenEntrant) pass(ctx context.Context, reader client.Reader, req ctrl.
 }
 
 // tokenDispatcher sends NotificationOutboxes.
-type tokenDispatcher struct {
+type versionedDispatcher struct {
 	client.Client
 	live     client.Reader
 	notifier notifier
 }
 
 // Reconcile makes one pass over one outbox, and another one after each conflict.
-func (r *tokenDispatcher) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	result, err := r.pass(ctx, r.Client, req)
+func (r *versionedDispatcher) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	result, err := r.reconcile(ctx, r.Client, req)
 	for apierrors.IsConflict(err) {
-		result, err = r.pass(ctx, r.live, req)
+		result, err = r.reconcile(ctx, r.live, req)
 	}
 	return result, err
 }
 
-func (r *tokenDispatcher) pass(ctx context.Context, reader client.Reader, req ctrl.Request) (ctrl.Result, error) {
+func (r *versionedDispatcher) reconcile(ctx context.Context, reader client.Reader, req ctrl.Request) (ctrl.Result, error) {
 	ob := &v1alpha1.NotificationOutbox{}
 	if err := reader.Get(ctx, req.NamespacedName, ob); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	if !pending(ob) {
+	if !isPending(ob) {
 		return ctrl.Result{}, nil
 	}
 	err := r.notifier.notify(ctx, ob.Namespace, ob.Spec.ProviderName, ob.Spec.Payload.Body)

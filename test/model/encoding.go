@@ -26,7 +26,7 @@ type encoder struct {
 func (e *encoder) sum(s *state) sum {
 	e.b = e.state(e.b[:0], s)
 	least := e.b
-	if e.m.symmetric() {
+	if e.m.isSymmetric() {
 		other := *s
 		other.dispatchers[0], other.dispatchers[1] = s.dispatchers[1], s.dispatchers[0]
 		e.m.exchange(&other, true, noHolder)
@@ -50,8 +50,8 @@ func (e *encoder) state(b []byte, s *state) []byte {
 		b = s.boxes[k].encode(b)
 		b = s.leases[k].encode(b)
 		f := &s.facts[k]
-		b = append(b, bit(f.intended)|bit(f.made)<<1|bit(f.collected)<<2|bit(f.unclear)<<3, f.calls, f.effects, byte(f.beginner), f.number)
-		b = put(b, uint16(f.kept), uint16(f.keptAt), uint16(f.words), uint16(f.barrier))
+		b = append(b, bit(f.intended)|bit(f.created)<<1|bit(f.collected)<<2|bit(f.ambiguous)<<3, f.calls, f.effects, byte(f.attemptHolder), f.number)
+		b = put(b, uint16(f.storedPayload), uint16(f.storedAt), uint16(f.payload), uint16(f.barrier))
 	}
 	for d := range s.dispatchers {
 		b = e.dispatcher(b, &s.dispatchers[d])
@@ -109,19 +109,19 @@ func (e *encoder) entrant(b []byte, w *entrant) []byte {
 
 func (e *encoder) dispatcher(b []byte, w *dispatcher) []byte {
 	b = append(b, bit(w.stalled))
-	b = put(b, uint16(w.born), uint16(w.pause))
+	b = put(b, uint16(w.startedAt), uint16(w.pause))
 	for i := range e.m.itemCount {
 		b = append(b, w.behind.items[i])
 	}
 	for k := range e.m.slots {
 		p := &w.d[k]
 		b = append(b, w.behind.boxes[k], w.behind.leases[k], p.pc, p.lastSentAttempt)
-		b = append(b, bit(p.dirty)|bit(p.hasUncachedLease)<<1|bit(p.confirmed)<<2|bit(p.created)<<3|bit(p.looked)<<4|bit(p.frozen)<<5|bit(p.box.current)<<6|bit(p.lease.current)<<7)
+		b = append(b, bit(p.dirty)|bit(p.hasUncachedLease)<<1|bit(p.confirmed)<<2|bit(p.created)<<3|bit(p.outboxRead)<<4|bit(p.frozen)<<5|bit(p.box.current)<<6|bit(p.lease.current)<<7)
 		b = put(b, uint16(p.timer), uint16(p.since))
 		if p.pc == idle {
 			continue
 		}
-		b = append(b, byte(p.aim), byte(p.act), p.num, byte(p.res), p.renewal, byte(p.lost.who), e.m.ending(p.end))
+		b = append(b, byte(p.aim), byte(p.act), p.num, byte(p.res), p.renewal, byte(p.lost.holder), e.m.ending(p.end))
 		b = put(b, uint16(p.now), uint16(p.box.c), uint16(p.box.next), uint16(p.item), uint16(p.put), uint16(p.lease.c), uint16(p.lease.at),
 			uint16(p.start), uint16(p.ends), uint16(p.startAt), uint16(p.resAt), uint16(p.renewalStart), uint16(p.lost.since))
 	}

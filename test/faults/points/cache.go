@@ -34,17 +34,17 @@ type State struct {
 
 // Board shows the objects of all worlds. It watches each kind once, so that thousands of
 // worlds can wait for their states without asking.
-type Board struct {
-	mu     sync.Mutex
-	spaces map[string]*space
+type ObjectCache struct {
+	mu         sync.Mutex
+	namespaces map[string]*namespaceState
 }
 
-type space struct {
+type namespaceState struct {
 	state   State
 	changed chan struct{}
 }
 
-func newBoard(t *testing.T, cfg *rest.Config, scheme *runtime.Scheme, mapper meta.RESTMapper) (*Board, error) {
+func newObjectCache(t *testing.T, cfg *rest.Config, scheme *runtime.Scheme, mapper meta.RESTMapper) (*ObjectCache, error) {
 	t.Helper()
 	all, err := cache.New(cfg, cache.Options{Scheme: scheme, Mapper: mapper, ByObject: map[client.Object]cache.ByObject{
 		&coordinationv1.Lease{}: {Label: labels.SelectorFromSet(labels.Set{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue})},
@@ -55,20 +55,20 @@ func newBoard(t *testing.T, cfg *rest.Config, scheme *runtime.Scheme, mapper met
 	ctx, stop := context.WithCancel(context.WithoutCancel(t.Context()))
 	t.Cleanup(stop)
 	go func() { _ = all.Start(ctx) }() // It ends with ctx; a start that fails is seen below.
-	b := &Board{spaces: map[string]*space{}}
+	b := &ObjectCache{namespaces: map[string]*namespaceState{}}
 	for _, obj := range []client.Object{&v1alpha1.WorkItem{}, &v1alpha1.NotificationOutbox{}, &v1alpha1.NotificationProvider{}, &coordinationv1.Lease{}} {
 		informer, err := all.GetInformer(ctx, obj)
 		if err != nil {
 			return nil, fmt.Errorf("watching %T: %w", obj, err)
 		}
 		if _, err := informer.AddEventHandler(toolscache.ResourceEventHandlerFuncs{
-			AddFunc:    func(obj any) { b.show(obj, true) },
-			UpdateFunc: func(_, obj any) { b.show(obj, true) },
+			AddFunc:    func(obj any) { b.store(obj, true) },
+			UpdateFunc: func(_, obj any) { b.store(obj, true) },
 			DeleteFunc: func(obj any) {
 				if gone, ok := obj.(toolscache.DeletedFinalStateUnknown); ok {
 					obj = gone.Obj
 				}
-				b.show(obj, false)
+				b.store(obj, false)
 			},
 		}); err != nil {
 			return nil, fmt.Errorf("watching %T: %w", obj, err)
@@ -81,14 +81,14 @@ func newBoard(t *testing.T, cfg *rest.Config, scheme *runtime.Scheme, mapper met
 }
 
 // show notes an object as it is, or that it is gone.
-func (b *Board) show(obj any, exists bool) {
+func (b *ObjectCache) store(obj any, exists bool) {
 	o, ok := obj.(client.Object)
 	if !ok {
 		return
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	s := b.space(o.GetNamespace())
+	s := b.namespaceState(o.GetNamespace())
 	if s == nil {
 		return
 	}
@@ -115,30 +115,30 @@ func put[T client.Object](objects map[string]T, obj T, exists bool) {
 }
 
 // forget drops what is shown of a namespace, and whatever comes later.
-func (b *Board) forget(namespace string) {
+func (b *ObjectCache) forget(namespace string) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.spaces[namespace] = nil
+	b.namespaces[namespace] = nil
 }
 
 // space is what is known of a namespace; nil if it is forgotten. The caller holds the mutex.
-func (b *Board) space(namespace string) *space {
-	s, ok := b.spaces[namespace]
+func (b *ObjectCache) namespaceState(namespace string) *namespaceState {
+	s, ok := b.namespaces[namespace]
 	if !ok {
-		s = &space{changed: make(chan struct{}), state: State{
+		s = &namespaceState{changed: make(chan struct{}), state: State{
 			Items: map[string]*v1alpha1.WorkItem{}, Outboxes: map[string]*v1alpha1.NotificationOutbox{},
 			Providers: map[string]*v1alpha1.NotificationProvider{}, Leases: map[string]*coordinationv1.Lease{},
 		}}
-		b.spaces[namespace] = s
+		b.namespaces[namespace] = s
 	}
 	return s
 }
 
 // look is the state of a namespace, and what is closed when it is another one.
-func (b *Board) look(namespace string) (State, <-chan struct{}) {
+func (b *ObjectCache) snapshot(namespace string) (State, <-chan struct{}) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	s := b.space(namespace)
+	s := b.namespaceState(namespace)
 	return State{
 		Items: maps.Clone(s.state.Items), Outboxes: maps.Clone(s.state.Outboxes),
 		Providers: maps.Clone(s.state.Providers), Leases: maps.Clone(s.state.Leases),
@@ -147,9 +147,9 @@ func (b *Board) look(namespace string) (State, <-chan struct{}) {
 
 // Wait waits until a state of the world is as wanted, and returns it. The error of wanted
 // says what is missing.
-func (b *Board) Wait(ctx context.Context, namespace string, wanted func(State) error) (State, error) {
+func (b *ObjectCache) Wait(ctx context.Context, namespace string, wanted func(State) error) (State, error) {
 	for {
-		state, changed := b.look(namespace)
+		state, changed := b.snapshot(namespace)
 		missing := wanted(state)
 		if missing == nil {
 			return state, nil
@@ -181,12 +181,12 @@ func (all *Worlds) CatchUp(ctx context.Context, namespace string) error {
 			return err
 		}
 	}
-	_, err := all.Board.Wait(ctx, namespace, func(s State) error { return s.covers(wanted) })
+	_, err := all.ObjectCache.Wait(ctx, namespace, func(s State) error { return s.checkVersions(wanted) })
 	return err
 }
 
 // covers says what a state does not show yet.
-func (s State) covers(wanted map[string]string) error {
+func (s State) checkVersions(wanted map[string]string) error {
 	shown := map[string]string{}
 	note := func(obj client.Object) { shown[string(obj.GetUID())] = obj.GetResourceVersion() }
 	for _, o := range s.Items {

@@ -16,24 +16,24 @@ type model struct {
 func newModel(c *config) *model { return &model{rules: newRules(c)} }
 
 // first is the world at dawn: the items are due, and nothing has happened.
-func (m *model) first() state {
-	s := state{now: dawn, left: m.budget, provider: !m.providerLate}
+func (m *model) initialState() state {
+	s := state{now: startTime, left: m.budget, provider: !m.providerInitiallyMissing}
 	for i := range m.itemCount {
-		s.items[i] = register{cur: m.firstItem(i), at: dawn}
+		s.items[i] = register{cur: m.initialItem(i), at: startTime}
 		s.due[i] = 1
 		for e := range s.entrants {
 			s.entrants[e].p[i].dirty = true
 		}
 	}
 	for d := range s.dispatchers {
-		s.dispatchers[d].born = dawn
+		s.dispatchers[d].startedAt = startTime
 	}
 	return s
 }
 
 // urgent says what a process that is not frozen has to do before time goes on; empty if
 // nothing.
-func (m *model) urgent(s *state) string {
+func (m *model) findUrgentDispatcher(s *state) string {
 	for d := range s.dispatchers {
 		if s.dispatchers[d].stalled {
 			continue
@@ -49,7 +49,7 @@ func (m *model) urgent(s *state) string {
 
 // inFlight tells whether a process that is not frozen has a call in flight: it would be
 // cancelled in time.
-func (m *model) inFlight(s *state) bool {
+func (m *model) hasRequestInFlight(s *state) bool {
 	for d := range s.dispatchers {
 		for k := range m.slots {
 			if s.dispatchers[d].d[k].pc == calling && !s.dispatchers[d].stalled {
@@ -61,7 +61,7 @@ func (m *model) inFlight(s *state) bool {
 }
 
 // waits tells whether time can matter: somebody has a timer or a claim.
-func (m *model) waits(s *state) bool {
+func (m *model) hasTimerOrClaim(s *state) bool {
 	for e := range s.entrants {
 		for i := range m.itemCount {
 			if s.entrants[e].p[i].timer > s.now {
@@ -82,7 +82,7 @@ func (m *model) waits(s *state) bool {
 // runNoOpReconciles runs the enqueued reconciliations that make no request. Run later, they would see the same state,
 // or an event would enqueue another one.
 func (m *model) runNoOpReconciles(s *state) {
-	m.blur(s)
+	m.normalizeTimes(s)
 	s.trim()
 	for e := range s.entrants {
 		for i := range m.itemCount {
@@ -104,7 +104,7 @@ func (m *model) runNoOpReconciles(s *state) {
 			}
 			m.reconcileOutbox(s, d, k, cacheVersions{})
 			if p.pc != idle {
-				p.rest(0)
+				p.finishReconcile(0)
 				p.dirty = true
 			}
 		}
@@ -113,7 +113,7 @@ func (m *model) runNoOpReconciles(s *state) {
 
 // exchange exchanges the identities of the dispatchers in everything that is written, or
 // replaces that of a dead one.
-func (m *model) exchange(s *state, swap bool, dead who) {
+func (m *model) exchange(s *state, swap bool, dead holderID) {
 	of := func(kind kind, c *id) {
 		if *c != 0 {
 			*c = m.rename(renameKey{of: kind, c: *c, swap: swap, dead: dead})
@@ -127,7 +127,7 @@ func (m *model) exchange(s *state, swap bool, dead who) {
 				of(kind, &r.old[j])
 			}
 		}
-		s.facts[k].beginner = renameKey{swap: swap, dead: dead}.name(s.facts[k].beginner)
+		s.facts[k].attemptHolder = renameKey{swap: swap, dead: dead}.name(s.facts[k].attemptHolder)
 		for e := range s.entrants {
 			for i := range m.itemCount {
 				of(boxKind, &s.entrants[e].p[i].boxes[k])
@@ -138,7 +138,7 @@ func (m *model) exchange(s *state, swap bool, dead who) {
 			of(boxKind, &p.box.c)
 			of(boxKind, &p.put)
 			of(leaseKind, &p.lease.c)
-			p.lost.who = renameKey{swap: swap, dead: dead}.name(p.lost.who)
+			p.lost.holder = renameKey{swap: swap, dead: dead}.name(p.lost.holder)
 		}
 	}
 }

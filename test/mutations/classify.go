@@ -12,11 +12,11 @@ import (
 )
 
 // verdict is what became of a mutation.
-type verdict int
+type outcomeKind int
 
 const (
 	// broken means that the try says nothing about the tests.
-	broken verdict = iota
+	errored outcomeKind = iota
 	// caught means that a named test failed.
 	caught
 	// survived means that the named tests passed.
@@ -24,24 +24,24 @@ const (
 )
 
 // ended is what a run of a test binary came to.
-type ended struct {
+type testRun struct {
 	// output is what it wrote to its standard output, with -test.v.
 	output string
 	// code is its exit status: 0 if the tests passed, 1 if one failed, 2 after a panic.
 	code int
 	// late tells that it did not end in time.
-	late bool
+	timedOut bool
 }
 
 // tally is the tests that passed and failed in a run, subtests included.
-type tally struct{ passed, failed []string }
+type testResults struct{ passed, failed []string }
 
 // resultLine is the line that the testing package writes when a test has ended. Those
 // of subtests are indented; what tests log is too, and never begins a line.
 var resultLine = regexp.MustCompile(`(?m)^ *--- (PASS|FAIL): (\S+) \([0-9.]+s\)$`)
 
-func tallyOf(output string) tally {
-	var t tally
+func parseTestResults(output string) testResults {
+	var t testResults
 	for _, match := range resultLine.FindAllStringSubmatch(output, -1) {
 		top := !strings.HasPrefix(match[0], " ")
 		if top == strings.Contains(match[2], "/") {
@@ -58,36 +58,36 @@ func tallyOf(output string) tally {
 
 // judge says what became of a mutation from the run of its tests, and which of them
 // failed.
-func judge(m mutation, run ended) (verdict, []string, error) {
-	t := tallyOf(run.output)
+func classify(m mutation, run testRun) (outcomeKind, []string, error) {
+	t := parseTestResults(run.output)
 	switch {
-	case run.late:
-		return broken, nil, errors.New("the tests did not end in time")
+	case run.timedOut:
+		return errored, nil, errors.New("the tests did not end in time")
 	case run.code == 0:
-		if !slices.ContainsFunc(t.passed, m.runs) {
-			return broken, nil, fmt.Errorf("no test ran: none in %s matches %q", m.Package, m.Tests)
+		if !slices.ContainsFunc(t.passed, m.matchesTest) {
+			return errored, nil, fmt.Errorf("no test ran: none in %s matches %q", m.Package, m.Tests)
 		}
 		return survived, nil, nil
 	case run.code != 1:
-		return broken, nil, fmt.Errorf("the tests panicked, or did not get to their end: exit status %d", run.code)
+		return errored, nil, fmt.Errorf("the tests panicked, or did not get to their end: exit status %d", run.code)
 	}
-	var by []string
+	var failedTests []string
 	for _, name := range t.failed {
-		if m.hasTop(name) {
-			by = append(by, name)
+		if m.matchesTopLevel(name) {
+			failedTests = append(failedTests, name)
 		}
 	}
-	if len(by) == 0 {
-		return broken, nil, errors.New("the run failed, and none of the named tests did")
+	if len(failedTests) == 0 {
+		return errored, nil, errors.New("the run failed, and none of the named tests did")
 	}
-	return caught, by, nil
+	return caught, failedTests, nil
 }
 
 // judgeBaseline checks that the tests of mutations passed without any of them.
-func judgeBaseline(list []mutation, run ended) error {
-	t := tallyOf(run.output)
+func checkBaseline(list []mutation, run testRun) error {
+	t := parseTestResults(run.output)
 	switch {
-	case run.late:
+	case run.timedOut:
 		return errors.New("without a mutation, the tests did not end in time")
 	case len(t.failed) > 0:
 		return fmt.Errorf("without a mutation, these tests fail: %s", strings.Join(t.failed, ", "))
@@ -95,7 +95,7 @@ func judgeBaseline(list []mutation, run ended) error {
 		return fmt.Errorf("without a mutation, the tests end with exit status %d", run.code)
 	}
 	for _, m := range list {
-		if !slices.ContainsFunc(t.passed, m.runs) {
+		if !slices.ContainsFunc(t.passed, m.matchesTest) {
 			return fmt.Errorf("no test ran: none in %s matches %q, which has to catch %s", m.Package, m.Tests, m.Name)
 		}
 	}
@@ -103,11 +103,11 @@ func judgeBaseline(list []mutation, run ended) error {
 }
 
 // words is the first line that a test of a run logged; empty if there is none.
-func words(output string) string {
-	return strings.TrimSpace(loggedLine.FindString(output))
+func firstLogLine(output string) string {
+	return strings.TrimSpace(logLinePattern.FindString(output))
 }
 
-var loggedLine = regexp.MustCompile(`(?m)^ +\w+\.go:\d+: .*$`)
+var logLinePattern = regexp.MustCompile(`(?m)^ +\w+\.go:\d+: .*$`)
 
 // tail is the last lines of a text.
 func tail(text string, lines int) string {

@@ -34,13 +34,13 @@ var keyed = wrappers.KeyedIdempotency(v1alpha1.DialectIETF)
 // claimFor is how long a claim lasts. The shortest one is the default; a window in
 // which something has to happen before a claim runs out takes a longer one, so that a
 // slow machine does not decide what is measured.
-func claimFor(d time.Duration) wrappers.ProviderChange {
+func withLeaseDuration(d time.Duration) wrappers.ProviderChange {
 	return func(p *v1alpha1.NotificationProvider) { p.Spec.LeaseDuration.Duration = d }
 }
 
 // patient gives claims that do not run out while a window is measured that is not
 // about that.
-var patient = claimFor(time.Minute)
+var longLease = withLeaseDuration(time.Minute)
 
 // openItem creates the item in phase Open, not due yet.
 func openItem(env *framework.Env) {
@@ -54,17 +54,17 @@ func openItem(env *framework.Env) {
 }
 
 // fallDue moves the item's due time into the past.
-func fallDue(env *framework.Env) {
+func setOverdue(env *framework.Env) {
 	env.T.Helper()
 	env.ChangeItem(report, func(item *v1alpha1.WorkItem) { item.Spec.DueTime = wrappers.DueTime(time.Now().Add(-time.Minute)) })
 }
 
 // recorded creates an item that is Overdue, with its outbox, by passes of the product's
 // entrant: the dispatchers of all designs begin with the same objects.
-func recorded(env *framework.Env) *v1alpha1.NotificationOutbox {
+func createOverdueItem(env *framework.Env) *v1alpha1.NotificationOutbox {
 	env.T.Helper()
 	item := env.Item(report, wrappers.Notify(ops))
-	entrant := workitem.New(env.Client, env.Client, clock.RealClock{}, kube.Recorder{Events: events.NewFakeRecorder(eventsKept)}, sharing.New(env.Client, nil, nil))
+	entrant := workitem.New(env.Client, env.Client, clock.RealClock{}, kube.Recorder{Events: events.NewFakeRecorder(eventBufferSize)}, sharing.New(env.Client, nil, nil))
 	if _, err := entrant.Reconcile(env.T.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(item)}); err != nil {
 		env.T.Fatal("recording the outbox:", err)
 	}
@@ -84,7 +84,7 @@ func awaitSent(env *framework.Env, name string) *v1alpha1.NotificationOutbox {
 }
 
 // awaitAnswered waits until the API server has answered so many requests that match.
-func awaitAnswered(env *framework.Env, match wire.Match, n int, managers ...*framework.Manager) {
+func awaitResponses(env *framework.Env, match wire.Match, n int, managers ...*framework.Manager) {
 	env.T.Helper()
 	for _, m := range managers {
 		env.Await("the answers to "+m.Name, m.Wire.WaitFor(env.Within(framework.Soon), n, match))
@@ -92,17 +92,17 @@ func awaitAnswered(env *framework.Env, match wire.Match, n int, managers ...*fra
 }
 
 // anyCertificate is a client that takes a trigger's certificate, which nobody has signed.
-var anyCertificate = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
+var insecureClient = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
 
 // ask asks for a pass over HTTP and waits for its end.
-func ask(env *framework.Env, url, token string) {
+func callTrigger(env *framework.Env, url, token string) {
 	env.T.Helper()
 	req, err := http.NewRequestWithContext(env.Within(framework.Soon), http.MethodPost, url, http.NoBody)
 	if err != nil {
 		env.T.Fatal("making a request:", err)
 	}
 	req.Header.Set("Authorization", "Bearer "+token)
-	resp, err := anyCertificate.Do(req)
+	resp, err := insecureClient.Do(req)
 	if err != nil {
 		env.T.Fatal("asking for a pass:", err)
 	}
@@ -113,7 +113,7 @@ func ask(env *framework.Env, url, token string) {
 }
 
 // heldGate is a gate that is open at the end of the test, whatever happens.
-func heldGate(env *framework.Env) *wire.Gate {
+func newGate(env *framework.Env) *wire.Gate {
 	gate := wire.NewGate()
 	env.T.Cleanup(gate.Open)
 	return gate

@@ -19,7 +19,7 @@ import (
 
 // Track is the way that a manager took: every request to the API server and
 // every call to a provider, by a name that is the same in every run.
-type Track struct {
+type Trace struct {
 	trap *Trap
 
 	mu sync.Mutex
@@ -31,14 +31,14 @@ type Track struct {
 
 // Names are the points that were reached, each once, in the order of the first time. Of
 // several of one name, the second and all that follow have their number at the end.
-func (t *Track) Names() []string {
+func (t *Trace) Names() []string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return slices.Clone(t.names)
 }
 
 // WaitFor waits until all of these points were reached.
-func (t *Track) WaitFor(ctx context.Context, names []string) error {
+func (t *Trace) WaitFor(ctx context.Context, names []string) error {
 	for {
 		t.mu.Lock()
 		changed := t.changed
@@ -57,7 +57,7 @@ func (t *Track) WaitFor(ctx context.Context, names []string) error {
 
 // pass notes that a point is reached and returns the trap that is set there; nil if there
 // is none.
-func (t *Track) pass(name string) *Trap {
+func (t *Trace) reach(name string) *Trap {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.times[name]++
@@ -74,7 +74,7 @@ func (t *Track) pass(name string) *Trap {
 }
 
 // tracked puts the Track of a manager above its wire; base is the transport below the wire.
-func (m *Manager) tracked(journal *framework.Journal, above, base http.RoundTripper) http.RoundTripper {
+func (m *Manager) traceTransport(journal *framework.Journal, above, base http.RoundTripper) http.RoundTripper {
 	return wire.RoundTripper(func(req *http.Request) (*http.Response, error) {
 		if m.Crashed() {
 			return nil, wire.ErrCut
@@ -88,11 +88,11 @@ func (m *Manager) tracked(journal *framework.Journal, above, base http.RoundTrip
 		if name == "" {
 			return above.RoundTrip(req)
 		}
-		trap := m.Track.pass(name)
+		trap := m.Trace.reach(name)
 		if trap == nil {
 			return above.RoundTrip(req)
 		}
-		journal.Add("%s meets the trap %s at %s", m.Name, trap.Way, trap.Point)
+		journal.Add("%s meets the trap %s at %s", m.Name, trap.Fault, trap.Point)
 		return trap.request(m, request{parsed: r, http: req, wire: above, base: base})
 	})
 }
@@ -105,7 +105,7 @@ type request struct {
 }
 
 // again is the same request, on its way to the API server without the manager.
-func (r request) again() (status int, err error) {
+func (r request) resend() (status int, err error) {
 	ctx, stop := framework.CleanupContext()
 	defer stop()
 	req := r.http.Clone(ctx)

@@ -14,61 +14,61 @@ import (
 
 // bench is where one mutation is tried: a directory with a copy of the tree, with what
 // is built of it, and with the temporary files of its tests.
-type bench struct {
+type trial struct {
 	mutation
 
 	dir      string
 	tree     string
 	pristine string
 	env      []string
-	limit    time.Duration
+	timeout  time.Duration
 	// tested is how long the tests ran.
-	tested time.Duration
+	testDuration time.Duration
 }
 
-func (l *lab) bench(name string, m mutation) *bench {
+func (l *runner) trial(name string, m mutation) *trial {
 	dir := filepath.Join(l.dir, name)
-	b := &bench{mutation: m, dir: dir, tree: filepath.Join(dir, "tree"), pristine: l.pristine, limit: unitLimit}
+	b := &trial{mutation: m, dir: dir, tree: filepath.Join(dir, "tree"), pristine: l.pristine, timeout: unitTimeout}
 	assets := ""
-	if m.integration() {
-		assets, b.limit = l.assets, integrationLimit
+	if m.isIntegration() {
+		assets, b.timeout = l.assets, integrationTimeout
 	}
 	b.env = environment(assets, b.temp())
 	return b
 }
 
-func (b *bench) temp() string   { return filepath.Join(b.dir, "tmp") }
-func (b *bench) binary() string { return filepath.Join(b.dir, "mutated.test") }
+func (b *trial) temp() string   { return filepath.Join(b.dir, "tmp") }
+func (b *trial) binary() string { return filepath.Join(b.dir, "mutated.test") }
 
 // try mutates the tree, builds it and runs the tests.
-func (b *bench) try(ctx context.Context) (v verdict, by []string, output string, err error) {
+func (b *trial) run(ctx context.Context) (v outcomeKind, failedTests []string, output string, err error) {
 	if err := copyTree(b.pristine, b.tree); err != nil {
-		return broken, nil, "", err
+		return errored, nil, "", err
 	}
 	if err := apply(b.tree, b.mutation); err != nil {
-		return broken, nil, "", err
+		return errored, nil, "", err
 	}
 	if err := b.build(ctx); err != nil {
-		return broken, nil, "", err
+		return errored, nil, "", err
 	}
 	run, err := b.test(ctx, b.Tests)
 	if err != nil {
-		return broken, nil, "", err
+		return errored, nil, "", err
 	}
-	v, by, err = judge(b.mutation, run)
+	v, failedTests, err = classify(b.mutation, run)
 	if v == caught {
-		return v, by, words(run.output), err
+		return v, failedTests, firstLogLine(run.output), err
 	}
-	return v, by, tail(run.output, 40), err
+	return v, failedTests, tail(run.output, 40), err
 }
 
 // build compiles every package of the product, and the tests as a program. What does
 // not compile proves nothing.
-func (b *bench) build(ctx context.Context) error {
+func (b *trial) build(ctx context.Context) error {
 	if err := os.MkdirAll(b.temp(), 0o755); err != nil {
 		return fmt.Errorf("making a directory for temporary files: %w", err)
 	}
-	building := command{dir: b.tree, env: b.env, limit: buildLimit}
+	building := command{dir: b.tree, env: b.env, timeout: buildTimeout}
 	for _, args := range [][]string{
 		// This compiles like go build, and does not link the programs.
 		{"list", "-export", "./api/...", "./cmd/...", "./controllers/...", "./internal/..."},
@@ -86,21 +86,21 @@ func (b *bench) build(ctx context.Context) error {
 }
 
 // test runs the tests that match a pattern, and stops after the first that fails.
-func (b *bench) test(ctx context.Context, pattern string) (ended, error) {
-	testing := command{dir: filepath.Join(b.tree, b.Package), env: b.env, limit: b.limit}
+func (b *trial) test(ctx context.Context, pattern string) (testRun, error) {
+	testing := command{dir: filepath.Join(b.tree, b.Package), env: b.env, timeout: b.timeout}
 	start := time.Now()
 	stdout, stderr, code, err := testing.run(ctx, b.binary(), "-test.v", "-test.failfast", "-test.run="+pattern)
-	b.tested = time.Since(start)
+	b.testDuration = time.Since(start)
 	if ctx.Err() != nil {
-		return ended{}, err
+		return testRun{}, err
 	}
 	// For -keep; nothing else reads it.
 	if err := os.WriteFile(filepath.Join(b.dir, "output.txt"), []byte(stdout+stderr), 0o644); err != nil {
-		return ended{}, fmt.Errorf("writing the output of the tests: %w", err)
+		return testRun{}, fmt.Errorf("writing the output of the tests: %w", err)
 	}
-	run := ended{output: stdout, code: code, late: errors.Is(err, context.DeadlineExceeded)}
-	if err != nil && !run.late {
-		return ended{}, err
+	run := testRun{output: stdout, code: code, timedOut: errors.Is(err, context.DeadlineExceeded)}
+	if err != nil && !run.timedOut {
+		return testRun{}, err
 	}
 	return run, os.Remove(b.binary())
 }

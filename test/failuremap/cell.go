@@ -8,38 +8,36 @@ import (
 	"strings"
 )
 
-// cell is what one run of one window showed for one design. What a window is not about
-// is nil or empty.
+// cell is the result of one run of one window for one design. Fields that do not apply to the window are nil or empty.
 type cell struct {
-	// Left is what a fault left behind in the API server.
+	// Left describes the objects in the API server after a fault.
 	Left string
-	// Call is what became of a call that was held.
+	// Call describes what happened to a blocked call.
 	Call string
 	// Phase is the outbox's phase after a fault.
 	Phase string
-	// Claim is what became of the claim after a fault.
+	// Claim describes the claim after a fault.
 	Claim string
-	// Transitions are the accepted writes that made the item Overdue.
+	// Transitions counts the accepted writes that made the item Overdue.
 	Transitions *int
-	// Outboxes are the outboxes that exist at the end.
+	// Outboxes counts the outboxes at the end.
 	Outboxes *int
-	// CallsOfEach are the calls of each process, in the order of their start.
+	// CallsOfEach counts the calls of each process, in start order.
 	CallsOfEach []int
-	// Calls, Keys and Effects are the provider's: the calls that arrived, the distinct
-	// keys that they carried, and how often something happened.
+	// Calls, Keys and Effects count the calls that reached the provider, their distinct idempotency keys, and the calls
+	// that it acted on.
 	Calls, Keys, Effects *int
-	// Accepted and Refused are the writes that say that something was done, by the API
-	// server's answer.
+	// Accepted and Rejected count the writes that record a result, by the API server's response.
 	Accepted, Rejected *int
-	// Late is what became of the write of a process that was overtaken.
+	// Late describes what happened to the write of a process whose claim was taken over.
 	Late string
-	// Outcome is whose outcome is recorded at the end.
+	// Outcome describes which process's outcome is recorded at the end.
 	Outcome string
-	// Label is the guarantee that the outbox shows.
+	// Label is the guarantee that the outbox reports.
 	Label string
 }
 
-// String is the cell in words, the same ones for the same figures.
+// String formats the cell for the table. Equal measurements yield equal text.
 func (c cell) String() string {
 	var figures []string
 	if c.Transitions != nil {
@@ -81,7 +79,7 @@ func (c cell) String() string {
 	return strings.Join(nonEmpty, "; ")
 }
 
-// and joins what is there.
+// joinNonEmpty joins a and b with a comma, omitting an empty one.
 func joinNonEmpty(a, b string) string {
 	if a == "" || b == "" {
 		return a + b
@@ -89,7 +87,7 @@ func joinNonEmpty(a, b string) string {
 	return a + ", " + b
 }
 
-// count is a number of things.
+// pluralize formats a count with its noun.
 func pluralize(n int, noun string) string {
 	switch {
 	case n == 1:

@@ -20,30 +20,27 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// design is one column of the table: how its processes are started, and where the
-// harness has to wait for something else in it than in the others. What is measured is
-// measured in the same way for all of them.
+// design is one column of the table. It defines how to start a process and the waits that differ between designs. The
+// measurements are the same for all of them.
 type design struct {
 	name string
 	// start starts a process: its entrant and its dispatcher.
 	start func(env *framework.Env, opts ...framework.ManagerOption) *framework.Manager
-	// between is the request that a crash is put before, in W2: what has to follow the
-	// first half, which is the call in one design and the transition in the other.
+	// crashBefore is the request before which W2 crashes the process. It follows the call in the drafts, and the
+	// transition in the operator.
 	crashBefore wire.Match
-	// notified waits until whoever an overdue item names was told, and the item says so.
+	// awaitNotified waits until an overdue item's providers are notified and its status reports that.
 	awaitNotified func(env *framework.Env, item string)
-	// considered waits until a second process has had its time to send an outbox whose
-	// first call is held.
+	// awaitSecondDispatcher waits until a second process has had time to send an outbox whose first call is blocked.
 	awaitSecondDispatcher func(env *framework.Env, first *framework.Manager, provider *deliverytest.Endpoint)
-	// held waits until all that is to be said of the outbox of a suspended provider is
-	// written.
+	// awaitSuspended waits until the outbox of a suspended provider has its final status.
 	awaitSuspended func(env *framework.Env, outbox string)
-	// looked is the request by which a process with an old cache that shows a finished
-	// outbox as Pending shows that it has looked.
+	// staleReadRequest matches the request that shows that a process has reconciled a finished outbox that is still
+	// Pending in its stale cache.
 	staleReadRequest wire.Match
-	// entrant is the entrant alone, on the cache of another manager.
+	// entrant returns only the entrant, using the cache of another manager.
 	entrant func(m *framework.Manager) reconcile.Reconciler
-	// trigger is where a process is asked for a pass over HTTP, and the token for that.
+	// trigger returns the URL and token of a process's HTTP trigger.
 	trigger func(env *framework.Env, m *framework.Manager) (url, token string)
 }
 
@@ -81,8 +78,7 @@ func newDraftDesign(name string, setup func(ctrl.Manager, string) error, entrant
 	}
 }
 
-// renewals is how often a claim is renewed until it has lasted for longer than it
-// would have without.
+// renewals is the number of renewals after which a claim has outlived its original term.
 const renewals = 4
 
 func product() design {
@@ -113,5 +109,5 @@ func product() design {
 	}
 }
 
-// eventsKept is more Events than a pass has.
+// eventBufferSize exceeds the number of Events that one reconcile records.
 const eventBufferSize = 100

@@ -13,7 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// firstOnly gives an answer to the first call, and 200 to all others.
+// firstOnly returns response to the first call, and 200 to all others.
 func firstOnly(response deliverytest.Response) deliverytest.Script {
 	return func(call deliverytest.Call) deliverytest.Response {
 		if call.Nth == 1 {
@@ -24,15 +24,14 @@ func firstOnly(response deliverytest.Response) deliverytest.Script {
 }
 
 const (
-	// renewedClaim is what the first process of W3 renews: every third part of it.
+	// renewedClaim is the lease duration in W3. The first process renews it after each third.
 	renewedClaim = 10 * time.Second
-	// stalledClaim is what the first process of W3b cannot renew. Its call has to end a
-	// fifth of this before its claim does.
+	// stalledClaim is the lease duration in W3b, where the first process cannot renew. It must end its call a fifth of
+	// this duration before the claim expires.
 	stalledClaim = 20 * time.Second
 )
 
-// twoDispatchers is W3: a second process sees the same Pending outbox while the first
-// one's call is held.
+// twoDispatchers is W3: a second process sees the same Pending outbox while the first one's call is blocked.
 func twoDispatchers(env *framework.Env, d design) cell {
 	gate := newGate(env)
 	provider := env.Provider(ops, deliverytest.Always(deliverytest.Response{Hold: gate.Opened()}), keyed, withLeaseDuration(renewedClaim))
@@ -44,7 +43,7 @@ func twoDispatchers(env *framework.Env, d design) cell {
 	each := []int{countCalls(provider, a), countCalls(provider, b)}
 	gate.Open()
 	for i, m := range []*framework.Manager{a, b} {
-		awaitResponses(env, record, each[i], m) // Whoever called writes it down.
+		awaitResponses(env, record, each[i], m) // Each process records the outcome of its calls.
 	}
 	awaitSent(env, ob.Name)
 	stop(a, b)
@@ -54,8 +53,8 @@ func twoDispatchers(env *framework.Env, d design) cell {
 	}
 }
 
-// stalledHolder is W3b: the first process stalls in its call, for longer than its claim
-// if it has one, because it cannot renew it; its write comes when all is over.
+// stalledHolder is W3b: the first process stalls in its call and cannot renew its claim, if it has one. Its write
+// arrives after the second process has finished.
 func stalledHolder(env *framework.Env, d design) cell {
 	gate, late := newGate(env), newGate(env)
 	provider := env.Provider(ops, firstOnly(deliverytest.Response{Hold: gate.Opened()}), keyed, withLeaseDuration(stalledClaim))
@@ -71,7 +70,7 @@ func stalledHolder(env *framework.Env, d design) cell {
 		env.Await("the end of the first call", provider.WaitFor(env.Within(framework.Soon), func(calls []deliverytest.Call) bool {
 			return calls[0].ClientGone || len(calls) > 1
 		}))
-		gate.Open() // The provider has the effect, after all.
+		gate.Open() // The provider still acts on the cancelled call.
 	}
 	awaitSent(env, ob.Name)
 	gate.Open()
@@ -94,7 +93,7 @@ func stalledHolder(env *framework.Env, d design) cell {
 	return out
 }
 
-// lostAcknowledgement is W4: the provider accepts, and its answer is lost.
+// lostResponse is W4: the provider accepts a call, but its response is lost.
 func lostResponse(options ...wrappers.ProviderChange) func(*framework.Env, design) cell {
 	return func(env *framework.Env, d design) cell {
 		provider := env.Provider(ops, firstOnly(deliverytest.Response{Effect: true, Drop: true}), options...)
@@ -108,9 +107,8 @@ func lostResponse(options ...wrappers.ProviderChange) func(*framework.Env, desig
 	}
 }
 
-// staleOutbox is a second pass of a dispatcher over the same read: its cache still
-// shows the outbox as Pending when another process has sent it. What makes it look is
-// that it learns that its provider is not suspended any more.
+// staleOutbox has a dispatcher reconcile an outbox that another process has sent, but that is still Pending in its
+// stale cache. Resuming the suspended provider triggers the reconcile.
 func staleOutbox(env *framework.Env, d design) cell {
 	provider := env.Provider(ops, nil, keyed, wrappers.Suspended)
 	ob := createOverdueItem(env)
@@ -129,7 +127,7 @@ func staleOutbox(env *framework.Env, d design) cell {
 	calls, effects := len(provider.Calls()), provider.Effects()
 	mark, seen := stale.Wire.Mark(), countRequests(d.staleReadRequest, stale)
 	thaw()
-	env.Await("a look at the outbox", stale.Wire.WaitFor(env.Within(framework.Later), seen+1, d.staleReadRequest))
+	env.Await("a reconcile of the stale outbox", stale.Wire.WaitFor(env.Within(framework.Later), seen+1, d.staleReadRequest))
 	stop(stale)
 	return cell{
 		Calls: new(len(provider.Calls()) - calls), Effects: new(provider.Effects() - effects),

@@ -16,29 +16,27 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// entrance is a way for a process to find out that an item is due. It starts a process, and
-// returns what has the process look once the item is due.
+// entryPoint is how a process detects that an item is due. It starts a process and returns a function that triggers a
+// reconcile once the item is due.
 type entryPoint func(env *framework.Env, d design, opts ...framework.ManagerOption) (m *framework.Manager, trigger func())
 
-// scheduled is the entrance of a process that watches items and their due times: it looks
-// by itself.
+// scheduled starts a process that watches items and their due times, so it needs no trigger.
 func scheduled(env *framework.Env, d design, opts ...framework.ManagerOption) (m *framework.Manager, trigger func()) {
 	return d.start(env, opts...), func() {}
 }
 
-// called is the entrance of a process that makes a pass when it is asked to, over HTTP, and
-// then only: another replica leads.
+// triggeredByHTTP starts a process that is not the leader, so it reconciles only on an HTTP request.
 func triggeredByHTTP(env *framework.Env, d design, opts ...framework.ManagerOption) (m *framework.Manager, trigger func()) {
 	m = d.start(env, append(opts, framework.AsFollower(), framework.WithTrigger())...)
 	url, token := d.trigger(env, m)
 	return m, func() {
-		m.AwaitCached(&v1alpha1.WorkItem{}, report) // The pass is over what the cache shows.
+		m.AwaitCached(&v1alpha1.WorkItem{}, report) // The trigger reconciles the cached items.
 		callTrigger(env, url, token)
 	}
 }
 
-// twoEntrants is W1: two processes read the same Open item, each by its entrance, and
-// meet at the commit. The first has to look by itself.
+// twoEntrants is W1: two processes read the same Open item, each through its entry point, and race to commit. The first
+// one must not need a trigger.
 func twoEntrants(one, other entryPoint) func(*framework.Env, design) cell {
 	return func(env *framework.Env, d design) cell {
 		provider := env.Provider(ops, nil, keyed, longLease)
@@ -62,7 +60,7 @@ func twoEntrants(one, other entryPoint) func(*framework.Env, design) cell {
 	}
 }
 
-// crashBetween is W2: a process crashes between the first half and the second.
+// crashBetween is W2: a process crashes between the two steps of a notification.
 func crashBetween(env *framework.Env, d design) cell {
 	provider := env.Provider(ops, nil, keyed, longLease)
 	a := d.start(env)
@@ -74,7 +72,7 @@ func crashBetween(env *framework.Env, d design) cell {
 	out := cell{Left: describeLeftovers(env)}
 	b := d.start(env)
 	d.awaitNotified(env, report)
-	awaitResponses(env, commit, 1, b) // The item shows a write before its writer hears of it.
+	awaitResponses(env, commit, 1, b) // A write is visible before its writer gets the response.
 	stop(b)
 	out.Transitions = new(countTransitions(env, a, b))
 	out.countOutboxes(env)
@@ -82,8 +80,7 @@ func crashBetween(env *framework.Env, d design) cell {
 	return out
 }
 
-// staleItem is a second pass of an entrant over the same read: its cache still shows
-// what the item was before the first pass.
+// staleItem has an entrant reconcile an item from a stale cache that predates the first reconcile.
 func staleItem(env *framework.Env, d design) cell {
 	provider := env.Provider(ops, nil, keyed, longLease)
 	openItem(env)
@@ -102,7 +99,7 @@ func staleItem(env *framework.Env, d design) cell {
 
 	request := ctrl.Request{NamespacedName: client.ObjectKey{Namespace: env.Namespace, Name: report}}
 	if _, err := d.entrant(stale).Reconcile(env.T.Context(), request); err != nil {
-		env.T.Fatal("the second pass:", err)
+		env.T.Fatal("reconciling the stale item:", err)
 	}
 	return cell{
 		Transitions: new(countTransitions(env, stale)),
@@ -111,7 +108,7 @@ func staleItem(env *framework.Env, d design) cell {
 	}
 }
 
-// watchesOnly makes a manager that has caches and reconciles nothing.
+// setupCachesOnly sets up a manager with caches but no controllers.
 func setupCachesOnly(ctx context.Context) func(ctrl.Manager, string) error {
 	return func(mgr ctrl.Manager, _ string) error {
 		for _, obj := range []client.Object{&v1alpha1.WorkItem{}, &v1alpha1.NotificationProvider{}, &v1alpha1.NotificationOutbox{}} {
@@ -123,9 +120,8 @@ func setupCachesOnly(ctx context.Context) func(ctrl.Manager, string) error {
 	}
 }
 
-// freshProcess is a second pass by a process that was started after the first one
-// ended. A change of a label has it look at the item, and another item, which comes
-// later, shows that it has.
+// freshProcess has a new process reconcile an item after the first process has stopped. A label change triggers the
+// reconcile, and the notification of a later item shows that it has run.
 func freshProcess(env *framework.Env, d design) cell {
 	provider := env.Provider(ops, nil, keyed, longLease)
 	others := env.Provider("others", nil, keyed, longLease)

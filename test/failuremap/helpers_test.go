@@ -28,18 +28,16 @@ const (
 	ops    = "ops"
 )
 
-// keyed is a provider that keeps keys, which is the best that a design can hope for.
+// keyed makes a provider deduplicate by idempotency key, which is the best case for every design.
 var keyed = wrappers.KeyedIdempotency(v1alpha1.DialectIETF)
 
-// claimFor is how long a claim lasts. The shortest one is the default; a window in
-// which something has to happen before a claim runs out takes a longer one, so that a
-// slow machine does not decide what is measured.
+// withLeaseDuration sets how long a claim lasts. The default is the minimum. Windows in which something must happen
+// before a claim expires use a longer duration, so that a slow machine does not affect the result.
 func withLeaseDuration(d time.Duration) wrappers.ProviderChange {
 	return func(p *v1alpha1.NotificationProvider) { p.Spec.LeaseDuration.Duration = d }
 }
 
-// patient gives claims that do not run out while a window is measured that is not
-// about that.
+// longLease keeps claims from expiring in windows that do not test expiry.
 var longLease = withLeaseDuration(time.Minute)
 
 // openItem creates the item in phase Open, not due yet.
@@ -53,14 +51,14 @@ func openItem(env *framework.Env) {
 	})
 }
 
-// fallDue moves the item's due time into the past.
+// setOverdue moves the item's due time into the past.
 func setOverdue(env *framework.Env) {
 	env.T.Helper()
 	env.ChangeItem(report, func(item *v1alpha1.WorkItem) { item.Spec.DueTime = wrappers.DueTime(time.Now().Add(-time.Minute)) })
 }
 
-// recorded creates an item that is Overdue, with its outbox, by passes of the product's
-// entrant: the dispatchers of all designs begin with the same objects.
+// createOverdueItem creates an Overdue item and its outbox with the operator's WorkItem controller, so that the
+// dispatchers of all designs start from the same objects.
 func createOverdueItem(env *framework.Env) *v1alpha1.NotificationOutbox {
 	env.T.Helper()
 	item := env.Item(report, wrappers.Notify(ops))
@@ -83,43 +81,43 @@ func awaitSent(env *framework.Env, name string) *v1alpha1.NotificationOutbox {
 	return env.EventuallyOutbox(name, "Sent", framework.Later, framework.InPhase(v1alpha1.OutboxSent))
 }
 
-// awaitAnswered waits until the API server has answered so many requests that match.
+// awaitResponses waits until each manager has received responses to n matching requests.
 func awaitResponses(env *framework.Env, match wire.Match, n int, managers ...*framework.Manager) {
 	env.T.Helper()
 	for _, m := range managers {
-		env.Await("the answers to "+m.Name, m.Wire.WaitFor(env.Within(framework.Soon), n, match))
+		env.Await("the responses to "+m.Name, m.Wire.WaitFor(env.Within(framework.Soon), n, match))
 	}
 }
 
-// anyCertificate is a client that takes a trigger's certificate, which nobody has signed.
+// insecureClient accepts the trigger's self-signed certificate.
 var insecureClient = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
 
-// ask asks for a pass over HTTP and waits for its end.
+// callTrigger requests a reconcile over HTTP and waits for it to finish.
 func callTrigger(env *framework.Env, url, token string) {
 	env.T.Helper()
 	req, err := http.NewRequestWithContext(env.Within(framework.Soon), http.MethodPost, url, http.NoBody)
 	if err != nil {
-		env.T.Fatal("making a request:", err)
+		env.T.Fatal("creating the request:", err)
 	}
 	req.Header.Set("Authorization", "Bearer "+token)
 	resp, err := insecureClient.Do(req)
 	if err != nil {
-		env.T.Fatal("asking for a pass:", err)
+		env.T.Fatal("calling the trigger:", err)
 	}
 	defer func() { _ = resp.Body.Close() }()
 	if resp.StatusCode != http.StatusOK {
-		env.T.Fatalf("the pass is answered %s", resp.Status)
+		env.T.Fatalf("the trigger returned %s", resp.Status)
 	}
 }
 
-// heldGate is a gate that is open at the end of the test, whatever happens.
+// newGate returns a closed gate that is opened when the test ends.
 func newGate(env *framework.Env) *wire.Gate {
 	gate := wire.NewGate()
 	env.T.Cleanup(gate.Open)
 	return gate
 }
 
-// stop stops managers in an orderly way: what they had begun is done afterwards.
+// stop shuts managers down gracefully, so their in-flight work is finished when it returns.
 func stop(managers ...*framework.Manager) {
 	for _, m := range managers {
 		m.Stop()

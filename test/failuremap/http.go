@@ -13,8 +13,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// httpEntrance is the drafts' second entrance: a request makes a pass over all items, with
-// the entrant that the schedule has, too. It asks for no token, which decides nothing here.
+// httpTrigger is the drafts' HTTP trigger. A request reconciles all items with the same entrant that the watch uses. It
+// has no authentication, which does not affect the measurements.
 type httpTrigger struct {
 	reader    client.Reader
 	namespace string

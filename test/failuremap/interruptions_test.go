@@ -12,16 +12,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// In the window with a cancellation, the time limit of the provider is what cancels the
-// first call. It is raised while that call is held, because the second call is held, too,
-// and must not run into it.
+// In W5-cancelled, the provider's timeout cancels the first call. The timeout is raised while that call is blocked,
+// because the second call is also blocked and must not time out.
 const (
 	shortTimeout = 3 * time.Second
 	longTimeout  = 2 * time.Minute
 )
 
-// stopped is W5: the first call ends before the provider accepts it, by what the end
-// says; it returns the process that goes on.
+// stopped is W5: end interrupts the first call before the provider accepts it, and returns the process that continues.
 func stopped(end func(*framework.Env, design, *framework.Manager) *framework.Manager, options ...wrappers.ProviderChange) func(*framework.Env, design) cell {
 	return func(env *framework.Env, d design) cell {
 		first, second := newGate(env), newGate(env)
@@ -50,20 +48,20 @@ func stopped(end func(*framework.Env, design, *framework.Manager) *framework.Man
 	}
 }
 
-// cancelled lets the call run into its time limit. The process goes on.
+// cancelled lets the call time out. The same process continues.
 func cancelled(env *framework.Env, _ design, a *framework.Manager) *framework.Manager {
 	env.ChangeProvider(ops, wrappers.Timeout(longTimeout))
 	a.AwaitCached(&v1alpha1.NotificationProvider{}, ops)
 	return a
 }
 
-// told tells the process to stop, and starts another one.
+// stoppedGracefully shuts the process down and starts another one.
 func stoppedGracefully(env *framework.Env, d design, a *framework.Manager) *framework.Manager {
 	a.Stop()
 	return d.start(env)
 }
 
-// crashed has the process crash, and starts another one.
+// crashed crashes the process and starts another one.
 func crashed(env *framework.Env, d design, a *framework.Manager) *framework.Manager {
 	a.Crash()
 	return d.start(env)

@@ -17,29 +17,29 @@ import (
 )
 
 var (
-	repeat = flag.Int("repeat", 10, "how often each window is measured for each design; the figures must be the same each time")
-	write  = flag.Bool("write", false, "write what was measured into docs/failure-windows.md instead of comparing it")
+	repeat = flag.Int("repeat", 10, "how often each window is measured for each design; the results must be identical")
+	write  = flag.Bool("write", false, "write the results to docs/failure-windows.md instead of comparing them")
 )
 
-// parallel is how many runs are under way at once: they wait most of the time.
+// parallel is the default for -test.parallel. It is high because runs spend most of their time waiting.
 const parallel = "24"
 
-// results is what this run of the program measured.
+// results holds the measurements of this run.
 var results = &resultSet{texts: map[cellKey][]string{}}
 
 func TestMain(m *testing.M) {
 	os.Exit(run(m, os.Stdout)) //nolint:forbidigo // TestMain is the main of the test binary.
 }
 
-// run runs the tests and prints the table afterwards, whatever became of them.
+// run runs the tests and then prints the table, even if they failed.
 func run(m *testing.M, out io.Writer) int {
-	if err := flag.Set("test.parallel", parallel); err != nil { // The command line may say otherwise.
+	if err := flag.Set("test.parallel", parallel); err != nil { // The command line may override it.
 		fmt.Fprintln(os.Stderr, "setting -test.parallel:", err)
 		return 1
 	}
 	flag.Parse()
 	if !framework.IsFullRun() {
-		return m.Run() // What is left needs no API server.
+		return m.Run() // The remaining tests need no API server.
 	}
 	code := framework.Main(m)
 	results.print(out)
@@ -56,20 +56,20 @@ func run(m *testing.M, out io.Writer) int {
 	return code
 }
 
-// place is a cell of the table: the window's id, and the number of the design.
+// cellKey identifies a cell of the table by window ID and design index.
 type cellKey struct {
 	window string
 	column int
 }
 
-// ledger keeps what was measured. It is safe for concurrent use.
+// resultSet collects measurements. It is safe for concurrent use.
 type resultSet struct {
 	mu          sync.Mutex
 	texts       map[cellKey][]string
 	differences int
 }
 
-// add notes one repetition. It fails the test if an earlier one showed something else.
+// add records one repetition. It fails the test if an earlier repetition had a different result.
 func (l *resultSet) add(t *testing.T, w window, column int, text string) {
 	t.Helper()
 	l.mu.Lock()
@@ -82,7 +82,7 @@ func (l *resultSet) add(t *testing.T, w window, column int, text string) {
 	}
 }
 
-// line is what was measured of a window, and how often; never if it was not.
+// line returns a window's measurements and the number of runs, which is 0 if it was not measured.
 func (l *resultSet) line(w window) (out line, runs int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -100,7 +100,7 @@ func (l *resultSet) line(w window) (out line, runs int) {
 	return out, runs
 }
 
-// compare fails the test of a window if the page says something else of it.
+// compare fails the test if a window's measurements differ from the page.
 func (l *resultSet) compare(t *testing.T, w window) {
 	t.Helper()
 	if *write {
@@ -123,18 +123,17 @@ func (l *resultSet) compare(t *testing.T, w window) {
 			documented = cells[column]
 		}
 		if text == "" || text == documented {
-			continue // What was not measured is not compared.
+			continue // Unmeasured cells are not compared.
 		}
 		l.mu.Lock()
 		l.differences++
 		l.mu.Unlock()
-		t.Errorf("docs/failure-windows.md says something else; -write records a change that is intended\n  window:   %s\n  design:   %s\n  page:     %s\n  measured: %s",
+		t.Errorf("docs/failure-windows.md differs; run with -write if the change is intended\n  window:   %s\n  design:   %s\n  page:     %s\n  measured: %s",
 			w.name(), header().cells[column], documented, text)
 	}
 }
 
-// print prints what was measured, if anything was. Of the cells that were not measured
-// equally often, the least often measured one counts.
+// print prints the measurements, if there are any. The number of runs that it reports is the minimum over all cells.
 func (l *resultSet) print(out io.Writer) {
 	var lines []line
 	least := 0
@@ -155,7 +154,7 @@ func (l *resultSet) print(out io.Writer) {
 	fmt.Fprintf(out, "failure-map: %s, %s of each, %s\n", pluralize(len(lines), "window"), pluralize(least, "run"), pluralize(l.differences, "difference"))
 }
 
-// write writes what was measured into the page. What was not measured stays.
+// write writes the measurements to the page and keeps the cells that were not measured.
 func (l *resultSet) write() error {
 	path, page, err := readPage()
 	if err != nil {
@@ -185,7 +184,7 @@ func (l *resultSet) write() error {
 	return nil
 }
 
-// readPage reads the page that the table is in.
+// readPage reads the page that contains the table.
 func readPage() (path, page string, err error) {
 	root, err := controlplane.ModuleRoot()
 	if err != nil {

@@ -18,31 +18,31 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// The writes that the figures are about, with and without a resourceVersion.
+// The writes that are counted, with or without a resourceVersion.
 var (
-	// commit says that an item is Overdue.
+	// commit matches a write that marks an item Overdue.
 	commit wire.Match = func(r *wire.Request) bool {
 		return r.Resource == "workitems/status" && r.IsWrite() && wire.BodyHas(`"phase":"Overdue"`)(r)
 	}
-	// record says something of an outbox.
+	// record matches a write of an outbox's status.
 	record wire.Match = func(r *wire.Request) bool {
 		return r.Resource == "notificationoutboxes/status" && r.IsWrite()
 	}
-	// claimed creates, renews or takes over a claim.
+	// claimed matches a write that creates, renews or takes over a claim.
 	claimed wire.Match = func(r *wire.Request) bool { return r.Resource == "leases" && r.IsWrite() }
 )
 
-// accepted narrows a match to requests that the API server carried out.
+// accepted narrows a match to requests that the API server applied.
 func accepted(match wire.Match) wire.Match {
 	return func(r *wire.Request) bool { return match(r) && r.Code >= 200 && r.Code < 300 }
 }
 
-// refused narrows a match to requests that the API server answered 409.
+// rejected narrows a match to requests that failed with 409 Conflict.
 func rejected(match wire.Match) wire.Match {
 	return func(r *wire.Request) bool { return match(r) && r.Code == 409 }
 }
 
-// number is how many requests of some processes match.
+// countRequests counts the matching requests of the managers.
 func countRequests(match wire.Match, managers ...*framework.Manager) int {
 	n := 0
 	for _, m := range managers {
@@ -51,9 +51,8 @@ func countRequests(match wire.Match, managers ...*framework.Manager) int {
 	return n
 }
 
-// transitions is how many accepted writes made the item Overdue: those on top of a
-// version that was not. A write without a version counts as what its writer took it
-// for: whoever writes Overdue without one had read something else.
+// countTransitions counts the accepted writes that changed the item from another phase to Overdue. A write without a
+// resourceVersion always counts, because its writer must have read another phase.
 func countTransitions(env *framework.Env, managers ...*framework.Manager) int {
 	env.T.Helper()
 	n := 0
@@ -71,7 +70,7 @@ func countTransitions(env *framework.Env, managers ...*framework.Manager) int {
 	return n
 }
 
-// phaseAt is the phase of the item in an old version of it.
+// phaseAt returns the item's phase at a resource version.
 func phaseAt(env *framework.Env, version string) v1alpha1.WorkItemPhase {
 	env.T.Helper()
 	var list v1alpha1.WorkItemList
@@ -91,7 +90,7 @@ func phaseAt(env *framework.Env, version string) v1alpha1.WorkItemPhase {
 	return ""
 }
 
-// left is what a fault left behind.
+// describeLeftovers describes the objects after a fault.
 func describeLeftovers(env *framework.Env) string {
 	env.T.Helper()
 	it := env.GetItem(report)
@@ -106,7 +105,7 @@ func (c *cell) countOutboxes(env *framework.Env) {
 	}
 }
 
-// calls are the calls that a process made.
+// countCalls counts the calls that a process made.
 func countCalls(provider *deliverytest.Endpoint, m *framework.Manager) int {
 	n := 0
 	for _, call := range provider.Calls() {
@@ -117,7 +116,7 @@ func countCalls(provider *deliverytest.Endpoint, m *framework.Manager) int {
 	return n
 }
 
-// keys is how many distinct keys the calls had.
+// countKeys counts the distinct idempotency keys of the calls.
 func countKeys(provider *deliverytest.Endpoint) int {
 	distinct := map[string]bool{}
 	for _, call := range provider.Calls() {
@@ -126,9 +125,8 @@ func countKeys(provider *deliverytest.Endpoint) int {
 	return len(distinct)
 }
 
-// claimEnd is when the first term of the claim runs out, as far as the API server was
-// told; there is none if nobody ever claimed. A takeover begins another term, with
-// another acquireTime.
+// claimEnd returns when the claim's first term expires, according to the accepted Lease writes. found is false if no
+// Lease was created. A takeover begins a new term, with a different acquireTime.
 func claimEnd(env *framework.Env, managers ...*framework.Manager) (end time.Time, found bool) {
 	env.T.Helper()
 	var first, acquired time.Time
@@ -154,7 +152,7 @@ func claimEnd(env *framework.Env, managers ...*framework.Manager) (end time.Time
 	return end, !first.IsZero()
 }
 
-// claimAfter is what became of the first claim, seen from the second call.
+// claimAfter describes the state of the first claim at the time of the second call.
 func claimAfter(env *framework.Env, provider *deliverytest.Endpoint, managers ...*framework.Manager) string {
 	env.T.Helper()
 	end, found := claimEnd(env, managers...)
@@ -167,7 +165,7 @@ func claimAfter(env *framework.Env, provider *deliverytest.Endpoint, managers ..
 	return "claim kept to its end"
 }
 
-// phaseOf is the phase of an outbox; one without a phase is Pending.
+// phaseOf returns an outbox's phase, which defaults to Pending.
 func phaseOf(ob *v1alpha1.NotificationOutbox) string {
 	if ob.Status.Phase == "" {
 		return string(v1alpha1.OutboxPending)
@@ -175,7 +173,7 @@ func phaseOf(ob *v1alpha1.NotificationOutbox) string {
 	return string(ob.Status.Phase)
 }
 
-// labelOf is the guarantee that an outbox shows.
+// labelOf describes the guarantee that an outbox reports.
 func labelOf(ob *v1alpha1.NotificationOutbox) string {
 	if ob.Status.Guarantee == "" {
 		return "no label"
@@ -183,7 +181,7 @@ func labelOf(ob *v1alpha1.NotificationOutbox) string {
 	return "labelled " + string(ob.Status.Guarantee)
 }
 
-// outcomeOf is whose outcome an outbox shows.
+// outcomeOf describes which process's outcome an outbox records.
 func outcomeOf(ob *v1alpha1.NotificationOutbox, first, second *framework.Manager) string {
 	last := ob.Status.LastAttempt
 	switch {

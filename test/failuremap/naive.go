@@ -16,8 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// The naive design notifies, and then writes with a merge patch that it did. A patch
-// never conflicts, which is why people like it.
+// The naive design notifies and then records that with a merge patch. Patches are popular because they never conflict.
 
 // startNaive adds the naive design to a manager.
 func startNaive(mgr ctrl.Manager, identity string) error {
@@ -37,7 +36,7 @@ type naiveEntrant struct {
 	notifier notifier
 }
 
-// Reconcile makes one pass over one item.
+// Reconcile reconciles one item.
 func (r *naiveEntrant) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	item := &v1alpha1.WorkItem{}
 	if err := r.Get(ctx, req.NamespacedName, item); err != nil {
@@ -59,7 +58,7 @@ func (r *naiveEntrant) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Re
 	item.Status.TransitionTime = &now
 	item.Status.Occurrence++
 	if err := r.Status().Patch(ctx, item, client.MergeFrom(before)); err != nil { //nolint:forbidigo // The missing precondition is what is measured.
-		return ctrl.Result{}, fmt.Errorf("writing that %s is overdue: %w", item.Name, err)
+		return ctrl.Result{}, fmt.Errorf("marking %s as overdue: %w", item.Name, err)
 	}
 	return ctrl.Result{}, nil
 }
@@ -70,7 +69,7 @@ type naiveDispatcher struct {
 	notifier notifier
 }
 
-// Reconcile makes one pass over one outbox.
+// Reconcile reconciles one outbox.
 func (r *naiveDispatcher) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	ob := &v1alpha1.NotificationOutbox{}
 	if err := r.Get(ctx, req.NamespacedName, ob); err != nil {
@@ -93,7 +92,7 @@ func (r *naiveDispatcher) Reconcile(ctx context.Context, req ctrl.Request) (ctrl
 	ob.Status.Attempts++
 	ob.Status.LastAttempt = &v1alpha1.Attempt{Number: ob.Status.Attempts, Holder: r.notifier.agent, Outcome: v1alpha1.OutcomeAccepted}
 	if err := r.Status().Patch(ctx, ob, client.MergeFrom(before)); err != nil { //nolint:forbidigo // The missing precondition is what is measured.
-		return ctrl.Result{}, fmt.Errorf("writing that %s is sent: %w", ob.Name, err)
+		return ctrl.Result{}, fmt.Errorf("marking %s as sent: %w", ob.Name, err)
 	}
 	return ctrl.Result{}, nil
 }

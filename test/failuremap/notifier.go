@@ -19,18 +19,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// suspendedRetry is how soon a suspended provider is looked at again.
+// suspendedRetry is the requeue delay while a provider is suspended.
 const suspendedRetry = time.Second
 
-// errSuspended is why nobody is called.
 var errSuspended = errors.New("the provider is suspended")
 
-// notifier calls providers for the designs that are not the product.
+// notifier calls providers for the draft designs.
 //
-// Its idempotency key is a random one for each call, which is what client libraries of
-// payment and mail services make when they are given none. A key that stays the same
-// from one attempt to the next is one of the product's mechanisms, and these designs
-// have none of them.
+// It generates a random idempotency key for each call, as the client libraries of payment and mail services do by
+// default. A key that is stable across attempts is one of the operator's mechanisms, which the drafts lack.
 type notifier struct {
 	reader client.Reader
 	http   *http.Client
@@ -41,11 +38,11 @@ func newNotifier(reader client.Reader, identity string) notifier {
 	return notifier{reader: reader, http: &http.Client{Transport: &http.Transport{}}, agent: identity}
 }
 
-// notify calls a provider once and returns nil if it answered 2xx.
+// notify calls a provider once and returns nil for a 2xx response.
 func (n notifier) notify(ctx context.Context, namespace, name, text string) error {
 	provider := &v1alpha1.NotificationProvider{}
 	if err := n.reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, provider); err != nil {
-		return fmt.Errorf("looking for provider %s: %w", name, err)
+		return fmt.Errorf("getting provider %s: %w", name, err)
 	}
 	if provider.Spec.Suspend {
 		return errSuspended
@@ -54,11 +51,11 @@ func (n notifier) notify(ctx context.Context, namespace, name, text string) erro
 	defer stop()
 	body, err := json.Marshal(map[string]string{"text": text})
 	if err != nil {
-		return fmt.Errorf("writing the body: %w", err)
+		return fmt.Errorf("encoding the body: %w", err)
 	}
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, provider.Spec.Webhook.URL, bytes.NewReader(body))
 	if err != nil {
-		return fmt.Errorf("making the request: %w", err)
+		return fmt.Errorf("creating the request: %w", err)
 	}
 	req.Header.Set("Content-Type", "application/json")
 	req.Header.Set("User-Agent", n.agent)
@@ -69,12 +66,12 @@ func (n notifier) notify(ctx context.Context, namespace, name, text string) erro
 	}
 	defer func() { _ = resp.Body.Close() }()
 	if resp.StatusCode < 200 || resp.StatusCode > 299 {
-		return fmt.Errorf("calling %s: it answered %d", name, resp.StatusCode)
+		return fmt.Errorf("calling %s: status %d", name, resp.StatusCode)
 	}
 	return nil
 }
 
-// notifyAll tells everyone whom an item names.
+// notifyAll notifies every provider in the item's spec.notify.
 func (n notifier) notifyAll(ctx context.Context, item *v1alpha1.WorkItem) error {
 	for _, target := range item.Spec.Notify {
 		if err := n.notify(ctx, item.Namespace, target.ProviderName, item.Spec.Title+" is overdue"); err != nil {
@@ -84,12 +81,12 @@ func (n notifier) notifyAll(ctx context.Context, item *v1alpha1.WorkItem) error 
 	return nil
 }
 
-// open tells whether an item may still become overdue.
+// isOpen reports whether an item may still become overdue.
 func isOpen(item *v1alpha1.WorkItem) bool {
 	return item.Spec.DueTime != nil && (item.Status.Phase == "" || item.Status.Phase == v1alpha1.PhaseOpen)
 }
 
-// pending tells whether an outbox is still to be sent.
+// isPending reports whether an outbox has yet to be sent.
 func isPending(ob *v1alpha1.NotificationOutbox) bool {
 	return ob.Status.Phase == "" || ob.Status.Phase == v1alpha1.OutboxPending
 }

@@ -14,7 +14,7 @@ const (
 	endMark   = "<!-- failure-map: end -->"
 )
 
-// errNoBlock is why a page cannot be read.
+// errNoBlock is returned for a page without the table's markers.
 var errNoBlock = errors.New("the page has no line " + beginMark + " with a line " + endMark + " after it")
 
 // line is one line of the table: a window, and a cell for each design. A cell that
@@ -24,7 +24,7 @@ type line struct {
 	cells  []string
 }
 
-// split cuts a page into what is before, in and after the block, without the marks.
+// split returns the text before, between and after the markers.
 func split(page string) (before, block, after string, err error) {
 	before, rest, found := strings.Cut(page, beginMark+"\n")
 	if !found {
@@ -37,7 +37,7 @@ func split(page string) (before, block, after string, err error) {
 	return before, block, after, nil
 }
 
-// readTable reads the table of a page: its cells by the name of the window.
+// readTable returns the cells of a page's table by window name.
 func readTable(page string) (map[string][]string, error) {
 	_, block, _, err := split(page)
 	if err != nil {
@@ -46,7 +46,7 @@ func readTable(page string) (map[string][]string, error) {
 	out := map[string][]string{}
 	for n, text := range strings.Split(strings.TrimSpace(block), "\n") {
 		if n < 2 {
-			continue // The header, and what is below it.
+			continue // The header and its separator.
 		}
 		if !strings.HasPrefix(text, "|") {
 			break // The notes.
@@ -60,7 +60,7 @@ func readTable(page string) (map[string][]string, error) {
 	return out, nil
 }
 
-// writeTable puts a table, and the notes on it, into a page.
+// writeTable replaces the table and its notes in a page.
 func writeTable(page string, header line, lines []line, notes []string) (string, error) {
 	before, _, after, err := split(page)
 	if err != nil {
@@ -85,13 +85,12 @@ func writeMarkdownRow(out *strings.Builder, l line) {
 	fmt.Fprintf(out, "| %s | %s |\n", l.window, strings.Join(l.cells, " | "))
 }
 
-// listed is a note as an item of a list.
+// formatListItem formats a note as a Markdown list item.
 func formatListItem(note string, width int) string {
 	return "- " + strings.Join(wrap(note, width-len("- ")), "\n  ") + "\n"
 }
 
-// The widths of the table in plain text, in characters: 160 in all; and that of the notes
-// in the page.
+// Widths in characters. The plain text table is 160 wide in total. pageWidth applies to the notes in the page.
 const (
 	windowWidth = 34
 	cellWidth   = 40
@@ -99,7 +98,7 @@ const (
 	pageWidth   = 120
 )
 
-// plainTable is the table, and the notes on it, as aligned text.
+// plainTable formats the table and its notes as aligned text.
 func plainTable(header line, lines []line, notes []string) string {
 	var out strings.Builder
 	full := windowWidth + len(header.cells)*(len(gap)+cellWidth)
@@ -142,7 +141,7 @@ func writePlainRow(out *strings.Builder, l line) {
 	}
 }
 
-// wrap cuts a text into lines of at most width characters, between words.
+// wrap breaks text between words into lines of at most width characters.
 func wrap(text string, width int) []string {
 	lines := []string{""}
 	for word := range strings.FieldsSeq(text) {

@@ -25,7 +25,7 @@ func TestTable_RoundTrips(t *testing.T) {
 		t.Fatal(err)
 	}
 	if !strings.HasPrefix(written, "# Title\n\n"+beginMark+"\n| window |") || !strings.HasSuffix(written, "\n- W2: few words\n"+endMark+"\n\ntext\n") {
-		t.Errorf("what is around the table is not as it was:\n%s", written)
+		t.Errorf("the text around the table changed:\n%s", written)
 	}
 	read, err := readTable(written)
 	if err != nil {
@@ -41,7 +41,7 @@ func TestTable_RoundTrips(t *testing.T) {
 	}
 	again, err := writeTable(written, head, lines, sampleNotes)
 	if err != nil || again != written {
-		t.Errorf("writing the same again (%v) changes the page:\n%s", err, again)
+		t.Errorf("writing the same table again (error: %v) changed the page:\n%s", err, again)
 	}
 }
 
@@ -67,7 +67,7 @@ func TestTable_PlainTextFits(t *testing.T) {
 		}
 	}
 	if got, want := strings.Count(text, "several"), 4*20; got != want {
-		t.Errorf("%d words are left of %d:\n%s", got, want, text)
+		t.Errorf("got %d words, want %d:\n%s", got, want, text)
 	}
 }
 
@@ -92,7 +92,7 @@ func TestWindows_HaveUniqueNamesThatFitATable(t *testing.T) {
 	seen := map[string]bool{}
 	for _, w := range windows() {
 		if seen[w.id] || strings.ContainsAny(w.name(), "|\n") {
-			t.Errorf("the window %q cannot be a line of the table", w.name())
+			t.Errorf("the window %q is a duplicate or contains a table separator", w.name())
 		}
 		seen[w.id] = true
 	}
@@ -127,6 +127,6 @@ func TestWindows_MatchTheDocs(t *testing.T) {
 		t.Errorf("the page has a line for %s, which is not measured", name)
 	}
 	if written, err := writeTable(page, header(), lines, notes()); err != nil || written != page {
-		t.Errorf("the text around the table is not what -write would write (%v):\n%s", err, written)
+		t.Errorf("the table's header or notes differ from the output of -write (%v):\n%s", err, written)
 	}
 }

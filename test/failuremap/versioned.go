@@ -17,30 +17,29 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// The token design notifies, and then writes with the resourceVersion that it read.
-// After a conflict it reads and decides again; it reads from the API server then,
-// because its cache may still show what was just refused.
+// The versioned design notifies and then writes with the resourceVersion that it read. After a conflict it reads the
+// object again and repeats the decision. That read goes to the API server, because the cache may still be stale.
 
-// startToken adds the token design to a manager.
+// startVersioned adds the versioned design to a manager.
 func startVersioned(mgr ctrl.Manager, identity string) error {
 	n := newNotifier(mgr.GetClient(), identity)
 	if err := ctrl.NewControllerManagedBy(mgr).For(&v1alpha1.WorkItem{}).Complete(&versionedEntrant{mgr.GetClient(), mgr.GetAPIReader(), n}); err != nil {
-		return fmt.Errorf("setting up the token entrant: %w", err)
+		return fmt.Errorf("setting up the versioned entrant: %w", err)
 	}
 	if err := ctrl.NewControllerManagedBy(mgr).For(&v1alpha1.NotificationOutbox{}).Complete(&versionedDispatcher{mgr.GetClient(), mgr.GetAPIReader(), n}); err != nil {
-		return fmt.Errorf("setting up the token dispatcher: %w", err)
+		return fmt.Errorf("setting up the versioned dispatcher: %w", err)
 	}
 	return nil
 }
 
-// tokenEntrant makes WorkItems overdue.
+// versionedEntrant makes WorkItems overdue.
 type versionedEntrant struct {
 	client.Client
 	live     client.Reader
 	notifier notifier
 }
 
-// Reconcile makes one pass over one item, and another one after each conflict.
+// Reconcile reconciles one item, and retries after each conflict.
 func (r *versionedEntrant) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	result, err := r.reconcile(ctx, r.Client, req)
 	for apierrors.IsConflict(err) {
@@ -69,19 +68,19 @@ func (r *versionedEntrant) reconcile(ctx context.Context, reader client.Reader, 
 	item.Status.TransitionTime = &now
 	item.Status.Occurrence++
 	if err := r.Status().Update(ctx, item); err != nil {
-		return ctrl.Result{}, fmt.Errorf("writing that %s is overdue: %w", item.Name, err)
+		return ctrl.Result{}, fmt.Errorf("marking %s as overdue: %w", item.Name, err)
 	}
 	return ctrl.Result{}, nil
 }
 
-// tokenDispatcher sends NotificationOutboxes.
+// versionedDispatcher sends NotificationOutboxes.
 type versionedDispatcher struct {
 	client.Client
 	live     client.Reader
 	notifier notifier
 }
 
-// Reconcile makes one pass over one outbox, and another one after each conflict.
+// Reconcile reconciles one outbox, and retries after each conflict.
 func (r *versionedDispatcher) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	result, err := r.reconcile(ctx, r.Client, req)
 	for apierrors.IsConflict(err) {
@@ -111,7 +110,7 @@ func (r *versionedDispatcher) reconcile(ctx context.Context, reader client.Reade
 	ob.Status.Attempts++
 	ob.Status.LastAttempt = &v1alpha1.Attempt{Number: ob.Status.Attempts, Holder: r.notifier.agent, Outcome: v1alpha1.OutcomeAccepted}
 	if err := r.Status().Update(ctx, ob); err != nil {
-		return ctrl.Result{}, fmt.Errorf("writing that %s is sent: %w", ob.Name, err)
+		return ctrl.Result{}, fmt.Errorf("marking %s as sent: %w", ob.Name, err)
 	}
 	return ctrl.Result{}, nil
 }

@@ -13,19 +13,18 @@ import (
 
 // window is one line of the table.
 type window struct {
-	// id is its name for -run, and title what it is.
+	// id is the window's name for -run, and title describes it.
 	id, title string
-	// note is what a reader has to know to understand its figures. Windows that are
-	// understood in the same way have a note only once.
+	// note explains the figures. Related windows share the note of the first one.
 	note string
-	// run measures it once for one design, in a world of its own.
+	// run measures the window once for one design, in its own namespace.
 	run func(env *framework.Env, d design) cell
 }
 
-// name is how the table calls the window.
+// name returns the window's label in the table.
 func (w window) name() string { return w.id + ": " + w.title }
 
-// windows are the lines of the table, in its order.
+// windows returns the rows of the table, in order.
 func windows() []window {
 	return []window{
 		{
@@ -81,7 +80,7 @@ func windows() []window {
 	}
 }
 
-// notes are what stands below the table.
+// notes returns the notes below the table.
 func notes() []string {
 	out := []string{
 		"A transition is an accepted write that makes the item Overdue, a call is a request that reaches the provider, " +
@@ -96,7 +95,7 @@ func notes() []string {
 	return out
 }
 
-// header is the first line of the table.
+// header returns the table's header row.
 func header() line {
 	return line{"window", []string{"naive: notify, then write", "resourceVersion alone", "this operator"}}
 }
@@ -109,7 +108,7 @@ func TestFailureMap(t *testing.T) {
 	for _, w := range windows() {
 		t.Run(w.id, func(t *testing.T) {
 			t.Parallel()
-			// It runs when all repetitions of all designs have ended.
+			// The cleanup runs after all repetitions of all designs have finished.
 			t.Cleanup(func() { results.compare(t, w) })
 			for column, d := range designs() {
 				for n := range *repeat {

@@ -13,15 +13,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
-// keyless is the dialect of channels in which people read: none of them knows a repetition.
+// keyless is the dialect of chat and email providers, none of which deduplicates.
 var keyless = []deliverytest.Dialect{deliverytest.None}
 
-// slack is a channel that a bot writes to. It hears that the item is overdue, and of its end.
+// slack notifies a channel through a bot when the item becomes overdue and when it is completed.
 func slack() *scenario {
 	return &scenario{
 		name: "slack",
 		setup: func(w *world) {
-			// An hour passes with each look at the clock, so that nobody writes too fast.
+			// Each read of the clock advances it by an hour, so that the rate limit never applies.
 			now := time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)
 			w.workspace = &channels.Workspace{Channels: []*channels.Channel{{ID: "C0OPS", Name: "ops"}}, Now: func() time.Time {
 				now = now.Add(time.Hour)
@@ -50,21 +50,21 @@ func slack() *scenario {
 	}
 }
 
-// endInThread says which message about the end of the item does not reply to one that said it was overdue.
+// checkResolvedInThread checks that every completion message is a reply to an overdue message.
 func checkResolvedInThread(w *world) (err error) {
 	w.workspace.Change(func() {
 		textByTime := map[string]string{}
 		for _, post := range w.workspace.Channels[0].Posts {
 			textByTime[post.Time] = post.Notification
 			if strings.HasPrefix(post.Notification, "Done: ") && !strings.HasPrefix(textByTime[post.Thread], "Overdue: ") {
-				err = fmt.Errorf("the end of the item is in no thread about it: %+v", post)
+				err = fmt.Errorf("the completion message is not in the thread of an overdue message: %+v", post)
 			}
 		}
 	})
 	return err
 }
 
-// teams is a workflow that posts to a channel in Microsoft Teams.
+// teams notifies a Microsoft Teams channel through a workflow.
 func teams() *scenario {
 	return &scenario{
 		name: "teams",
@@ -76,7 +76,7 @@ func teams() *scenario {
 	}
 }
 
-// email is an e-mail that the server has taken, and whose reply is lost after the final dot.
+// email sends a message that the server accepts, but whose reply to the final dot is lost.
 func email() *scenario {
 	return &scenario{
 		name: "email",

@@ -16,10 +16,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/invariants"
 )
 
-// verdict is what came of one world.
+// evaluation is the result of one world.
 type evaluation struct {
 	violations []string
-	// extra is how many calls there were beyond those of an undisturbed run.
+	// extra counts the calls in excess of the baseline run.
 	extra int
 }
 
@@ -27,12 +27,12 @@ func (v *evaluation) addViolation(format string, args ...any) {
 	v.violations = append(v.violations, fmt.Sprintf(format, args...))
 }
 
-// judge says what is broken in a world that has come to its end.
+// evaluate returns the violations in a world that has reached its final state.
 func (w *world) evaluate(ctx context.Context, rec *invariants.Recorder, trap *points.Trap, subject *points.Manager) evaluation {
 	v := evaluation{}
 	state, err := w.worlds.ObjectCache.Wait(ctx, w.Namespace, w.scenario.finalState.check)
 	if err != nil {
-		v.addViolation("the end does not last: %v", err)
+		v.addViolation("the final state is not stable: %v", err)
 		return v
 	}
 	effects := map[string]int{}
@@ -41,7 +41,7 @@ func (w *world) evaluate(ctx context.Context, rec *invariants.Recorder, trap *po
 	}
 	violations, err := rec.Check(ctx, invariants.World{Namespace: w.Namespace, Calls: w.Ledger.Calls(), Effects: effects})
 	if err != nil {
-		v.addViolation("the history cannot be had: %v", err)
+		v.addViolation("reading the history: %v", err)
 	}
 	v.violations = append(v.violations, violations...)
 	w.checkCalls(&v, state, trap, subject)
@@ -54,9 +54,8 @@ func (w *world) evaluate(ctx context.Context, rec *invariants.Recorder, trap *po
 	return v
 }
 
-// judgeCalls compares the calls with those of an undisturbed run: there is one more for
-// each fault that left an outcome unknown, and for each rejection that a fault made, and
-// none besides.
+// checkCalls compares the calls with the baseline run. One extra call is allowed for a fault that left an outcome
+// unknown or caused a rejection.
 func (w *world) checkCalls(v *evaluation, state points.State, trap *points.Trap, subject *points.Manager) {
 	byName := map[string][]points.Arrival{}
 	for _, a := range w.Ledger.Arrivals() {
@@ -69,30 +68,30 @@ func (w *world) checkCalls(v *evaluation, state points.State, trap *points.Trap,
 		}
 		extra := len(calls) - baseline
 		if extra > allowed {
-			v.addViolation("%s: there are %d calls, %d more than usual, and the fault explains %d: %s", what, len(calls), extra, allowed, describe(calls))
+			v.addViolation("%s: got %d calls, %d more than the baseline, but the fault explains %d: %s", what, len(calls), extra, allowed, describe(calls))
 		}
 		v.extra += max(extra, 0)
 		for i := 1; i < len(calls); i++ {
 			if calls[i].Time.Before(calls[i-1].EndTime) {
-				v.addViolation("%s: call %d comes before the end of the one before it: %s", what, i+1, describe(calls))
+				v.addViolation("%s: call %d overlaps the previous call: %s", what, i+1, describe(calls))
 			}
 		}
 	}
 	for what, baseline := range w.scenario.calls {
 		if baseline > 0 && len(byName[what]) == 0 && !w.scenario.effectOptional {
-			v.addViolation("%s: there is no call", what)
+			v.addViolation("%s: got no calls", what)
 		}
 		if n := len(byName[what]); trap == nil && n != baseline {
-			v.addViolation("%s: an undisturbed run makes %d calls, want %d", what, n, baseline)
+			v.addViolation("%s: the baseline run made %d calls, want %d", what, n, baseline)
 		}
 	}
 }
 
-// repeats tells whether the fault is a reason to make one more of these calls: it hit one
-// of them, or its process crashed when a call was made and no outcome was recorded.
+// explainsExtraCall reports whether the fault justifies one more of these calls: it hit one of them, or the process
+// crashed after a call and before recording the outcome.
 func (w *world) explainsExtraCall(state points.State, trap *points.Trap, subject *points.Manager, calls []points.Arrival) bool {
 	if trap.Fault == points.Outage {
-		return false // Its process lives, and the claim outlasts it.
+		return false // The process survives, and the claim outlasts the outage.
 	}
 	if slices.ContainsFunc(calls, func(a points.Arrival) bool { return a.Fault != "" && a.By == subject.Identity }) {
 		return true
@@ -111,9 +110,8 @@ func (w *world) explainsExtraCall(state points.State, trap *points.Trap, subject
 	return false
 }
 
-// judgeEffects compares the effects with those of an undisturbed run: one for each key at a
-// provider that keeps keys, whatever happens, and at one that does not at most one for each
-// call that it saw.
+// checkEffects compares the effects with the baseline run. A provider that deduplicates must have one per key
+// regardless of the fault. Any other provider may have at most one per call that it received.
 func (w *world) checkEffects(v *evaluation, effects map[string]int) {
 	seen, got := map[string]int{}, map[string]int{}
 	for _, a := range w.Ledger.Arrivals() {
@@ -133,12 +131,12 @@ func (w *world) checkEffects(v *evaluation, effects map[string]int) {
 			least = 0
 		}
 		if n := got[what]; n < least || n > most {
-			v.addViolation("%s: there are %d effects, want %d to %d", what, n, least, most)
+			v.addViolation("%s: got %d effects, want %d to %d", what, n, least, most)
 		}
 	}
 	for what, n := range got {
 		if _, known := w.scenario.effects[what]; !known && n > 0 {
-			v.addViolation("%s: there are %d effects, want none", what, n)
+			v.addViolation("%s: got %d effects, want none", what, n)
 		}
 	}
 }
@@ -146,7 +144,7 @@ func (w *world) checkEffects(v *evaluation, effects map[string]int) {
 func describe(calls []points.Arrival) string {
 	var out strings.Builder
 	for _, a := range calls {
-		fmt.Fprintf(&out, "\n    %s by %s: way %q, seen %t, answered %d", a.Time.Format("15:04:05.000"), a.By, a.Fault, a.Seen, a.Status)
+		fmt.Fprintf(&out, "\n    %s by %s: fault %q, seen %t, status %d", a.Time.Format("15:04:05.000"), a.By, a.Fault, a.Seen, a.Status)
 	}
 	return out.String()
 }

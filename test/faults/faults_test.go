@@ -24,7 +24,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// suite is what all worlds share.
+// suite holds the state that all worlds share.
 type suite struct {
 	worlds   *points.Worlds
 	recorder *invariants.Recorder
@@ -32,8 +32,8 @@ type suite struct {
 	recorded recording
 }
 
-// TestFaults tries a fault at every point of every scenario. One world is
-// TestFaults/<scenario>/<point>/<way>/<dialect>.
+// TestFaults injects a fault at every point of every scenario. Each world is a subtest named
+// TestFaults/<scenario>/<point>/<fault>/<dialect>.
 func TestFaults(t *testing.T) {
 	t.Parallel()
 	s := &suite{worlds: points.NewWorlds(t), recorded: recording{got: pointNames{}}}
@@ -51,7 +51,7 @@ func TestFaults(t *testing.T) {
 		t.Run(sc.name, func(t *testing.T) {
 			t.Parallel()
 			for _, dialect := range sc.supportedDialects() {
-				t.Run("undisturbed/"+string(dialect), func(t *testing.T) {
+				t.Run("baseline/"+string(dialect), func(t *testing.T) {
 					t.Parallel()
 					s.runBaseline(t, sc, dialect)
 				})
@@ -78,7 +78,7 @@ func TestFaults(t *testing.T) {
 	}
 }
 
-// parts reads the flag -sample and returns what tells whether a world is in the part.
+// parseSample parses -sample and returns a function that reports whether a world is in the sample.
 func parseSample(t *testing.T) func(name string) bool {
 	t.Helper()
 	n, m, found := strings.Cut(*sample, "/")
@@ -94,7 +94,7 @@ func parseSample(t *testing.T) func(name string) bool {
 	}
 }
 
-// undisturbed runs a scenario without a fault, and compares its points with the list.
+// runBaseline runs a scenario without a fault and compares its points with testdata/points.txt.
 func (s *suite) runBaseline(t *testing.T, sc *scenario, dialect deliverytest.Dialect) {
 	t.Helper()
 	w, subject := s.run(t, sc, dialect, func() *points.Trap { return nil })
@@ -105,22 +105,22 @@ func (s *suite) runBaseline(t *testing.T, sc *scenario, dialect deliverytest.Dia
 	if !*record {
 		wanted = sc.requiredPoints(s.known[sc.name])
 	}
-	ctx, stop := context.WithTimeoutCause(t.Context(), worldTimeout, fmt.Errorf("not within %s", worldTimeout))
+	ctx, stop := context.WithTimeoutCause(t.Context(), worldTimeout, fmt.Errorf("timed out after %s", worldTimeout))
 	defer stop()
 	if err := subject.Trace.WaitFor(ctx, wanted); err != nil {
-		t.Error("an undisturbed run does not reach all points:", err)
+		t.Error("the baseline run did not reach all points:", err)
 	}
 	got := sc.points(subject.Trace.Names())
 	s.recorded.add(sc.name, got)
 	if !*record {
 		for _, name := range unlistedPoints(sc.requiredPoints(got), s.known[sc.name]) {
-			t.Errorf("an undisturbed run reaches %s, which testdata/points.txt does not list; -record adds a point that is intended", name)
+			t.Errorf("the baseline run reached %s, which is not in testdata/points.txt; run with -record if that is intended", name)
 		}
 	}
 	s.forget(w)
 }
 
-// try runs a scenario with a fault at one point.
+// runWithFault runs a scenario with a fault at one point.
 func (s *suite) runWithFault(t *testing.T, sc *scenario, dialect deliverytest.Dialect, newTrap func() *points.Trap) {
 	t.Helper()
 	if w, subject := s.run(t, sc, dialect, newTrap); subject != nil {
@@ -128,9 +128,8 @@ func (s *suite) runWithFault(t *testing.T, sc *scenario, dialect deliverytest.Di
 	}
 }
 
-// run makes a world, runs it and judges it. It returns no manager if that failed. The invariants
-// compare times of day, so a world in which something is broken does not count if the machine's
-// clock was set meanwhile: another one takes its place.
+// run creates, runs and evaluates a world. The returned manager is nil if the world failed. The invariants compare wall
+// clock times, so a failed world is run again if the system clock jumped during it.
 func (s *suite) run(t *testing.T, sc *scenario, dialect deliverytest.Dialect, newTrap func() *points.Trap) (*world, *points.Manager) {
 	t.Helper()
 	for {
@@ -140,7 +139,7 @@ func (s *suite) run(t *testing.T, sc *scenario, dialect deliverytest.Dialect, ne
 		}
 		subject, v := s.runOnce(w, trap)
 		if by := clockJump(start, time.Now()); len(v.violations) > 0 && by.Abs() > time.Second {
-			t.Logf("the machine's clock was set by %s, running again after: %s", by, strings.Join(v.violations, "; "))
+			t.Logf("the system clock jumped by %s, running again after: %s", by, strings.Join(v.violations, "; "))
 			continue
 		}
 		total.add(w, trap, v)
@@ -152,18 +151,18 @@ func (s *suite) run(t *testing.T, sc *scenario, dialect deliverytest.Dialect, ne
 	}
 }
 
-// clockSet is by how much the time of day has moved further than time has passed.
+// clockJump returns how much further the wall clock moved than the monotonic clock.
 func clockJump(start, end time.Time) time.Duration {
 	return end.Round(0).Sub(start.Round(0)) - end.Sub(start)
 }
 
-// forget lets go of a world: there are thousands.
+// forget releases a world's memory, which matters with thousands of worlds.
 func (s *suite) forget(w *world) {
 	w.Forget()
 	s.recorder.Forget(w.Namespace)
 }
 
-// pass runs a world and judges it.
+// runOnce runs and evaluates a world.
 func (s *suite) runOnce(w *world, trap *points.Trap) (*points.Manager, evaluation) {
 	w.t.Helper()
 	subject, err := w.runScenario(trap)
@@ -182,7 +181,7 @@ func (s *suite) runOnce(w *world, trap *points.Trap) (*points.Manager, evaluatio
 	return subject, w.evaluate(ctx, s.recorder, trap, subject)
 }
 
-// interfere is somebody else who changes the object of a request just before it arrives.
+// interfere modifies the object of a request just before the request arrives.
 func (w *world) interfere(r *wire.Request) error {
 	touch := `{"metadata":{"labels":{"example.com/touched":"yes"}}}`
 	var obj client.Object
@@ -196,13 +195,12 @@ func (w *world) interfere(r *wire.Request) error {
 	case "leases":
 		obj = &coordinationv1.Lease{}
 	default:
-		return fmt.Errorf("nobody else changes %s", r.Resource)
+		return fmt.Errorf("no concurrent change is defined for %s", r.Resource)
 	}
 	return w.patch(obj, r.Name, touch)
 }
 
-// finish ends the run: the list of points is written if that is asked for, and a fresh
-// manager looks at every world that has come to its end (I10).
+// finish writes the list of points if -record is set, and has a new manager reconcile every world that passed (I10).
 func (s *suite) finish(t *testing.T) {
 	t.Helper()
 	if *record {
@@ -212,12 +210,12 @@ func (s *suite) finish(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	ctx, stop := context.WithTimeoutCause(context.Background(), 10*time.Minute, fmt.Errorf("not within %s", 10*time.Minute))
+	ctx, stop := context.WithTimeoutCause(context.Background(), 10*time.Minute, fmt.Errorf("timed out after %s", 10*time.Minute))
 	defer stop()
 	passedNamespaces := total.passedNamespaces()
 	sideEffects, reconciles, err := s.worlds.ReconcileAll(ctx, t, passedNamespaces)
 	if err != nil {
-		t.Error("the second pass over all worlds:", err)
+		t.Error("reconciling all worlds again:", err)
 		return
 	}
 	total.recordRecheck(len(passedNamespaces), reconciles)

@@ -14,16 +14,14 @@ import (
 )
 
 var (
-	record = flag.Bool("record", false, "write the points of the undisturbed runs to testdata/points.txt")
-	sample = flag.String("sample", "1/1", "run only a part of the worlds: n/m is the n-th of m parts")
+	record = flag.Bool("record", false, "write the points of the baseline runs to testdata/points.txt")
+	sample = flag.String("sample", "1/1", "run only one shard of the worlds: n/m is shard n of m")
 )
 
 const (
-	// atOnce is how many worlds go on at once, unless -test.parallel says otherwise: they
-	// wait most of the time.
+	// defaultParallelism is the default for -test.parallel. It is high because worlds spend most of their time waiting.
 	defaultParallelism = "40"
-	// garbage is how much the heap may grow between two collections, in percent, of the
-	// tests and of the API server: memory is cheaper here than time.
+	// gcPercent is the GOGC of the tests and the API server. It trades memory for time.
 	gcPercent = 400
 )
 

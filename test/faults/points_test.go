@@ -25,7 +25,7 @@ var pointsFile = filepath.Join("testdata", "points.txt")
 // pointNames are the names of the points of each scenario, sorted.
 type pointNames map[string][]string
 
-// readPoints reads the list: the name of a scenario, and then its points, indented.
+// readPoints parses pointsFile, in which each scenario name is followed by its indented points.
 func readPoints() (pointNames, error) {
 	raw, err := os.ReadFile(pointsFile)
 	if os.IsNotExist(err) {
@@ -64,7 +64,7 @@ func (p pointNames) write() error {
 	return nil
 }
 
-// recording collects the points of undisturbed runs.
+// recording collects the points of baseline runs.
 type recording struct {
 	mu  sync.Mutex
 	got pointNames
@@ -80,17 +80,18 @@ func (r *recording) add(scenario string, names []string) {
 
 var repeated = regexp.MustCompile(`\.[0-9]+$`)
 
-// isPoint tells whether something that a manager did is a point of a scenario. Lists and
-// watches are points once, where the start is tried. A renewal is one where the call is
-// slow on purpose, once; elsewhere it shows that the machine is slow.
+// isPoint reports whether a manager's request is a point of the scenario. The first list and watch are points if the
+// scenario includes startup. The first renewal is a point if the call is deliberately slow; elsewhere a renewal only
+// indicates a slow machine.
 func (s *scenario) isPoint(name string) bool {
 	first := !repeated.MatchString(name)
 	switch verb, _, _ := strings.Cut(name, "."); {
 	case verb == "list" || verb == "watch":
 		return s.includesStartup && first
 	case strings.HasPrefix(name, "get.secrets"):
-		// Where the start is tried, there are three for certain. More of them show that the machine is slow.
-		return first || s.includesStartup && (name == "get.secrets.2" || name == "get.secrets.3")
+		// A scenario that includes startup always reads the Secret three times. More reads only indicate a slow
+		// machine.
+		return first || (s.includesStartup && (name == "get.secrets.2" || name == "get.secrets.3"))
 	case strings.HasPrefix(name, "update.leases.") && strings.Contains(name, ".renew"):
 		return s.includesRenewal && first
 	}
@@ -135,7 +136,7 @@ func unlistedPoints(reached, listed []string) []string {
 	return unlisted
 }
 
-// spoken are the dialects of the scenario's provider.
+// supportedDialects returns the dialects of the scenario's provider.
 func (s *scenario) supportedDialects() []deliverytest.Dialect {
 	if s.dialects != nil {
 		return s.dialects
@@ -143,7 +144,7 @@ func (s *scenario) supportedDialects() []deliverytest.Dialect {
 	return dialects
 }
 
-// ways are the ways in which things can go wrong at a point of the scenario.
+// faultsAt returns the faults to inject at a point of the scenario.
 func (s *scenario) faultsAt(point string) []points.Fault {
 	if s.leaderElection {
 		return []points.Fault{points.Outage}

@@ -18,72 +18,69 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// scenario is a story in which somebody is told of an item.
+// scenario describes the delivery of an item's notifications and the expected result.
 type scenario struct {
 	name string
-	// setup makes what exists when the manager starts.
+	// setup creates the objects that exist when the manager starts.
 	setup func(w *world)
-	// before runs a manager that is gone when the one that is tried starts; nil for none.
+	// before optionally runs a manager that is gone when the manager under test starts.
 	before func(w *world)
-	// acts are what people do meanwhile, one after the other.
+	// actions are the user's actions while the manager runs, in order.
 	actions []action
-	// end is what everything looks like at the end, disturbed or not.
+	// finalState is the expected state, with or without a fault.
 	finalState finalState
-	// calls is how many calls an undisturbed run makes, by what they tell.
+	// calls is the number of calls in a baseline run, by call name.
 	calls map[string]int
-	// effects is how many effects they have at a provider without keys; with keys it is
-	// one for each that has any.
+	// effects is the number of effects at a provider that does not deduplicate. A provider that does has at most one
+	// per call name.
 	effects map[string]int
-	// maybe tells that a fault may cost the effect, because a person says that it
-	// happened.
+	// effectOptional allows a fault to prevent the effect, because a user marks the notification as sent.
 	effectOptional bool
-	// heard says what is wrong with what people see at the end; nil for nothing to look at.
+	// verify optionally checks what the recipients see at the end.
 	verify func(w *world) error
-	// events are the Events that an undisturbed run records.
+	// events are the Events that a baseline run records.
 	events []string
 	// optional are the requests that depend on the timing of the manager's caches: a reconcile can skip an
 	// intermediate state, or read what is not cached yet. A run may make them or not.
 	optional []string
-	// starts tells that the lists and watches of the start are points, too.
+	// includesStartup makes the lists and watches at startup points, too.
 	includesStartup bool
-	// crashed is what people do when a process has crashed; nil for nothing.
+	// afterCrash optionally runs after the manager has crashed.
 	afterCrash func(w *world, point string)
-	// elected has the manager commit transitions only while it leads. What is tried then is an
-	// outage in which it loses its leadership; the rest does not depend on that.
+	// leaderElection makes the manager commit transitions only while it is the leader. The only fault is then an outage
+	// in which it loses leadership, because the other faults do not depend on leader election.
 	leaderElection bool
-	// renews tells that the renewal of a claim is a point. Elsewhere one only shows that
-	// the machine was slow.
+	// includesRenewal makes the renewal of a claim a point. In other scenarios a renewal only indicates a slow machine.
 	includesRenewal bool
-	// dialects are those of the provider; nil for all.
+	// dialects are the provider's idempotency dialects. nil means all.
 	dialects []deliverytest.Dialect
 }
 
-// act is something that a person does once the world is in some state.
+// action is something that a user does once a condition is met.
 type action struct {
 	description string
 	when        func(s points.State) error
 	do          func(w *world) error
 }
 
-// end is the end of a scenario.
+// finalState is the expected result of a scenario.
 type finalState struct {
 	phase             v1alpha1.WorkItemPhase
 	occurrence, level int32
-	// intents are the notifications that the item has, and outboxes all that there are,
-	// by their names without the digest.
+	// intents are the item's notifications, and outboxes all outboxes, by name without the digest.
 	intents  map[string]v1alpha1.NotificationPhase
 	outboxes map[string]v1alpha1.OutboxPhase
-	// suspended tells that the provider is suspended, and not Ready.
+	// suspended is true if the provider's Ready condition has the reason Suspended.
 	suspended bool
 }
 
 const itemName = "job"
 
-// reached says what of the end is missing; nil if nothing is.
+// check returns an error if s is not the final state.
 func (e finalState) check(s points.State) error {
 	item := s.Items[itemName]
 	if item == nil {
-		return errors.New("there is no item")
+		return errors.New("the item does not exist")
 	}
 	st := &item.Status
 	if st.ObservedGeneration != item.Generation || st.Phase != e.phase || st.Occurrence != e.occurrence || st.EscalationLevel != e.level {
@@ -109,7 +106,7 @@ func (e finalState) check(s points.State) error {
 	return e.checkProviders(s)
 }
 
-// providers says which provider is not as it should be at the end.
+// checkProviders returns an error if a provider is not in its final state.
 func (e finalState) checkProviders(s points.State) error {
 	for name, p := range s.Providers {
 		ready := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady)
@@ -121,7 +118,7 @@ func (e finalState) checkProviders(s points.State) error {
 	return nil
 }
 
-// outbox finds an outbox by its name without the digest; nil if there is none.
+// outbox returns the outbox with the given name, ignoring the digest, or nil.
 func outbox(s points.State, name string) *v1alpha1.NotificationOutbox {
 	for _, full := range slices.Sorted(maps.Keys(s.Outboxes)) {
 		if points.Stem(full) == name {
@@ -131,12 +128,12 @@ func outbox(s points.State, name string) *v1alpha1.NotificationOutbox {
 	return nil
 }
 
-// reported waits until the item says that its first notification is in a phase.
+// reported returns a condition that the item reports its first notification in a phase.
 func reported(phase v1alpha1.NotificationPhase) func(points.State) error {
 	return reportedOf(overdue1, phase)
 }
 
-// reportedOf waits until the item says that a notification is in a phase.
+// reportedOf returns a condition that the item reports the named notification in a phase.
 func reportedOf(name string, phase v1alpha1.NotificationPhase) func(points.State) error {
 	return func(s points.State) error {
 		if item := s.Items[itemName]; item != nil {
@@ -150,7 +147,7 @@ func reportedOf(name string, phase v1alpha1.NotificationPhase) func(points.State
 	}
 }
 
-// inPhase waits until the item is in a phase.
+// inPhase returns a condition that the item is in a phase.
 func inPhase(phase v1alpha1.WorkItemPhase) func(points.State) error {
 	return func(s points.State) error {
 		if item := s.Items[itemName]; item != nil && item.Status.Phase == phase {
@@ -160,7 +157,7 @@ func inPhase(phase v1alpha1.WorkItemPhase) func(points.State) error {
 	}
 }
 
-// because waits until an outbox says why it is not sent.
+// hasReason returns a condition that an outbox's Delivered condition has a reason.
 func hasReason(name, reason string) func(points.State) error {
 	return func(s points.State) error {
 		if ob := outbox(s, name); ob != nil && framework.DeliveredReason(ob) == reason {

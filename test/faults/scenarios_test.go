@@ -35,11 +35,10 @@ const (
 	reportedSent = v1alpha1.NotificationSent
 )
 
-// lostWithEffect is a provider that does what it is told, and whose answer is lost.
+// lostWithEffect makes the provider act on a call and lose the response.
 var lostWithEffect = deliverytest.Response{Effect: true, Drop: true}
 
-// toldOnce is the end of a scenario in which one provider hears once that the item is
-// overdue.
+// notifiedOnce is the final state after one Overdue notification to one provider.
 var notifiedOnce = finalState{
 	phase: v1alpha1.PhaseOverdue, occurrence: 1,
 	intents:  map[string]v1alpha1.NotificationPhase{overdue1: reportedSent},
@@ -67,7 +66,7 @@ func checkProviderReady(s points.State) error {
 	return nil
 }
 
-// first is the first delivery, from before the due time on, to a provider that signs.
+// first is a first delivery with signed requests. It starts before the item is due.
 func first() *scenario {
 	return &scenario{
 		name: "first",
@@ -78,7 +77,7 @@ func first() *scenario {
 		actions: []action{{
 			description: "create the item",
 			when:        checkProviderReady,
-			// Later than the value of a Secret is used without a further read.
+			// The item is due after the cached Secret has expired.
 			do: func(w *world) error {
 				return w.Client.Create(w.t.Context(), w.NewItem(itemName, wrappers.Notify("ops"), wrappers.DueIn(3*time.Second)))
 			},
@@ -88,8 +87,7 @@ func first() *scenario {
 	}
 }
 
-// leader is the first delivery of a manager that commits only while it leads, to a provider
-// that leaves ambiguity to a person.
+// leader is a first delivery with leader election, to a provider that holds ambiguous outcomes.
 func leader() *scenario {
 	return &scenario{
 		name: "leader",
@@ -110,14 +108,14 @@ func slow() *scenario {
 		name:  "slow",
 		setup: func(w *world) { start(w, deliverytest.Always(deliverytest.Response{Hold: w.gate.Opened()})) },
 		actions: []action{{
-			description: "let the provider answer",
+			description: "let the provider respond",
 			when:        renewed,
 			do: func(w *world) error {
 				w.gate.Open()
 				return nil
 			},
 		}},
-		// Whoever would have renewed the claim is gone: its call is answered before the next one.
+		// The process that would have renewed the claim has crashed. Respond to its call before the next one arrives.
 		afterCrash: func(w *world, point string) {
 			if strings.HasPrefix(point, "update.leases.") {
 				w.gate.Open()
@@ -128,7 +126,7 @@ func slow() *scenario {
 	}
 }
 
-// renewed waits until a claim was renewed, or there is nothing to renew any more.
+// renewed is the condition that a claim was renewed, or that the outbox is sent and needs none.
 func renewed(s points.State) error {
 	for _, lease := range s.Leases {
 		if isRenewed(lease) {
@@ -145,7 +143,7 @@ func isRenewed(lease *coordinationv1.Lease) bool {
 	return lease.Spec.AcquireTime != nil && lease.Spec.RenewTime != nil && !lease.Spec.AcquireTime.Equal(lease.Spec.RenewTime)
 }
 
-// editing edits the title of the item during the first call, before it is answered.
+// editing wraps a script to change the item's title during the first call, before the response.
 func editing(w *world, script deliverytest.Script) deliverytest.Script {
 	return func(call deliverytest.Call) deliverytest.Response {
 		if call.NthForKey == 1 {
@@ -157,7 +155,7 @@ func editing(w *world, script deliverytest.Script) deliverytest.Script {
 	}
 }
 
-// rejected is a retry after a rejection, with a title that was edited meanwhile.
+// rejected is a retry after a rejection, with a title change in between.
 func rejected() *scenario {
 	return &scenario{
 		name:     "rejected",
@@ -170,8 +168,7 @@ func rejected() *scenario {
 	}
 }
 
-// ambiguous is a lost answer, and then an accepted call, with a title that was edited
-// meanwhile.
+// ambiguous is a lost response followed by an accepted call, with a title change in between.
 func ambiguous() *scenario {
 	return &scenario{
 		name: "ambiguous",
@@ -183,7 +180,7 @@ func ambiguous() *scenario {
 	}
 }
 
-// takeover is a claim whose holder died in its call, after the provider had accepted it.
+// takeover is a claim whose holder crashed during a call that the provider accepted.
 func takeover() *scenario {
 	return &scenario{
 		name:  "takeover",
@@ -203,7 +200,7 @@ func takeover() *scenario {
 	}
 }
 
-// escalation is a step of escalations, after the first notification.
+// escalation is an escalation step after the first notification.
 func escalation() *scenario {
 	return &scenario{
 		name: "escalation",
@@ -295,7 +292,7 @@ func completedMeanwhile() *scenario {
 	}
 }
 
-// deadLetter is a notification that is refused for good, and replayed by a person.
+// deadLetter is a notification that is rejected permanently and then replayed by a user.
 func deadLetter() *scenario {
 	return &scenario{
 		name:     "dead-letter",
@@ -311,7 +308,7 @@ func deadLetter() *scenario {
 			})
 		},
 		actions: []action{{
-			description: "mend the provider and replay the dead letter",
+			description: "fix the provider and replay the dead letter",
 			when:        reported(v1alpha1.NotificationDeadLettered),
 			do: func(w *world) error {
 				w.gate.Open()
@@ -323,7 +320,7 @@ func deadLetter() *scenario {
 	}
 }
 
-// held is a lost answer of a provider that leaves ambiguity to a person.
+// held is a lost response from a provider that holds ambiguous outcomes.
 func held() *scenario {
 	return &scenario{
 		name: "held",
@@ -340,7 +337,7 @@ func held() *scenario {
 	}
 }
 
-// lateProvider is a provider that is created when the item waits for it.
+// lateProvider is a provider that is created while the item is waiting for it.
 func lateProvider() *scenario {
 	return &scenario{
 		name: "late-provider",
@@ -353,10 +350,10 @@ func lateProvider() *scenario {
 			when: func(s points.State) error {
 				item := s.Items[itemName]
 				if item == nil {
-					return errors.New("there is no item")
+					return errors.New("the item does not exist")
 				}
 				if c := framework.Condition(item, v1alpha1.ConditionReady); c.Reason != v1alpha1.ReasonProviderNotFound {
-					return errors.New("the item does not wait for the provider")
+					return errors.New("the item is not waiting for the provider")
 				}
 				return nil
 			},
@@ -377,8 +374,8 @@ const (
 	callCleared1      = "call.Cleared-1-1-ops"
 )
 
-// reminded is an item of which people are reminded. Somebody takes it, and completes it before it is due.
-// The provider is a webhook that hears of the end, too.
+// reminded is an item with a reminder, which a user acknowledges and completes before it is due. The provider is a
+// webhook that is also notified of the completion.
 func reminded() *scenario {
 	return &scenario{
 		name: "reminded",
@@ -394,7 +391,7 @@ func reminded() *scenario {
 	}
 }
 
-// incident is the same at PagerDuty, where the reminder opens an incident.
+// incident is like reminded, but with PagerDuty, where the reminder triggers an incident.
 func incident() *scenario {
 	return &scenario{
 		name: "incident",
@@ -414,18 +411,18 @@ func incident() *scenario {
 	}
 }
 
-// dueTomorrow creates the item, of which people are reminded at once.
+// createItemWithReminder creates an item that is due tomorrow and whose reminder fires immediately.
 func (w *world) createItemWithReminder() {
 	w.Item(itemName, wrappers.Notify("ops"), wrappers.DueIn(24*time.Hour), func(item *v1alpha1.WorkItem) {
 		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}}
 	})
 }
 
-// answeredOnce are the answers of somebody who hears of an item: it is theirs, and, once the notification last
-// was sent, it is done.
+// acknowledgeAndComplete acknowledges the item after its reminder, and completes it once the notification named last is
+// sent.
 func acknowledgeAndComplete(last string) []action {
 	return []action{{
-		description: "take the item",
+		description: "acknowledge the item",
 		when:        reportedOf(reminder1, reportedSent),
 		do: func(w *world) error {
 			return w.changeItem(`{"acknowledgement":{"by":"ada","occurrence":1,"phase":"Open"}}`)
@@ -434,7 +431,7 @@ func acknowledgeAndComplete(last string) []action {
 		description: "complete it",
 		when: func(s points.State) error {
 			if item := s.Items[itemName]; item == nil || !meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionAcknowledged) {
-				return errors.New("nobody has the item")
+				return errors.New("the item is not acknowledged")
 			}
 			return reportedOf(last, reportedSent)(s)
 		},
@@ -442,7 +439,7 @@ func acknowledgeAndComplete(last string) []action {
 	}}
 }
 
-// doneInTime is the end of an item that was never overdue, with the notifications that were sent.
+// completedBeforeDue returns the final state of an item that was never overdue and sent the named notifications.
 func completedBeforeDue(names ...string) finalState {
 	e := finalState{phase: v1alpha1.PhaseCompleted, intents: map[string]v1alpha1.NotificationPhase{}, outboxes: map[string]v1alpha1.OutboxPhase{}}
 	for _, name := range names {

@@ -14,11 +14,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/faults/points"
 )
 
-// detailed is how many failed worlds print all that they know. The others print what is
-// broken.
+// maxDetailedFailures is how many failed worlds print their full state. The others print only their violations.
 const maxDetailedFailures = 5
 
-// totals is what came of the whole run.
+// totals holds the results of the whole run.
 type totals struct {
 	mu     sync.Mutex
 	rows   map[string]*row
@@ -26,16 +25,16 @@ type totals struct {
 	failed int
 	// skipped counts the worlds that ended without reaching their optional point.
 	skipped int
-	// looked and passed are what the second pass looked at.
+	// recheckedWorlds and reconciles are the size of the final I10 check.
 	recheckedWorlds, reconciles int
 }
 
-// row is what came of one scenario.
+// row holds the results of one scenario.
 type row struct {
 	points, variants, worlds, violations, extra int
 }
 
-// worldRow is one world, by its namespace.
+// worldRow holds the result of one world.
 type worldRow struct {
 	scenario, name string
 	violations     bool
@@ -50,7 +49,7 @@ func (s *totals) row(scenario string) *row {
 	return s.rows[scenario]
 }
 
-// points notes what a scenario has, whether or not all of it is run.
+// points records a scenario's points and variants, including those outside the sample.
 func (s *totals) points(sc *scenario, names []string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -61,7 +60,7 @@ func (s *totals) points(sc *scenario, names []string) {
 	}
 }
 
-// add notes what came of a world.
+// add records the result of a world.
 func (s *totals) add(w *world, trap *points.Trap, v evaluation) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -83,7 +82,7 @@ func (s *totals) countSkipped() {
 	s.skipped++
 }
 
-// details is everything that is known of a failed world, if not too many have failed.
+// details returns the full state of a failed world, or "" after maxDetailedFailures.
 func (s *totals) details(w *world) string {
 	s.mu.Lock()
 	s.failed++
@@ -95,7 +94,7 @@ func (s *totals) details(w *world) string {
 	return w.State()
 }
 
-// settled are the namespaces of the worlds in which nothing is broken.
+// passedNamespaces returns the namespaces of the worlds without violations.
 func (s *totals) passedNamespaces() map[string]bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -114,7 +113,7 @@ func (s *totals) recordRecheck(worlds, reconciles int) {
 	s.recheckedWorlds, s.reconciles = worlds, reconciles
 }
 
-// disturbed counts a violation of the second pass, and names the world.
+// recordRecheckViolation counts a violation of the final I10 check and returns the world's name.
 func (s *totals) recordRecheckViolation(namespace string) string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -142,7 +141,7 @@ func (s *totals) print(to io.Writer) {
 		sum.extra += r.extra
 	}
 	_ = table.Flush()
-	fmt.Fprintf(to, "a fresh manager looked at %d worlds in %d reconciles\n", s.recheckedWorlds, s.reconciles)
+	fmt.Fprintf(to, "a new manager rechecked %d worlds in %d reconciles\n", s.recheckedWorlds, s.reconciles)
 	fmt.Fprintf(to, "%d worlds were skipped because they did not reach their optional point\n", s.skipped)
 	fmt.Fprintf(to, "faults: %d points, %d variants, %d worlds, %d violations\n", sum.points, sum.variants, sum.worlds, sum.violations)
 }

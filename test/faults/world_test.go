@@ -23,12 +23,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// within is how long a world may take. One that passes takes a few seconds; the limit only
-// ends one that has failed.
+// worldTimeout only ends worlds that have failed. A passing world takes a few seconds.
 const worldTimeout = 3 * time.Minute
 
-// claimFor is how long a claim lasts: long enough for a machine that is busy with many
-// worlds to renew it in time, and short enough for thousands that wait for its end.
+// leaseDuration is long enough for a busy machine to renew claims in time, and short enough for thousands of worlds to
+// wait for one to expire.
 const leaseDuration = 10 * time.Second
 
 var dialects = []deliverytest.Dialect{deliverytest.IETF, deliverytest.Raw, deliverytest.SilentReplay, deliverytest.None}
@@ -42,13 +41,13 @@ type world struct {
 	dialect  deliverytest.Dialect
 	// endpoints are the providers, by name.
 	endpoints map[string]*deliverytest.Endpoint
-	// crashed are the identities of the managers that are gone.
+	// crashed holds the identities of the crashed managers.
 	crashed map[string]bool
-	// gate holds the provider's answer in the scenario that wants it.
+	// gate delays the provider's response in the scenarios that use it.
 	gate *wire.Gate
-	// workspace is where the item is told in Slack.
+	// workspace is the mock Slack workspace.
 	workspace *channels.Workspace
-	// later is the provider that comes late.
+	// lateProvider is the provider that the late-provider scenario creates later.
 	lateProvider *v1alpha1.NotificationProvider
 }
 
@@ -58,11 +57,11 @@ func newWorld(t *testing.T, worlds *points.Worlds, s *scenario, dialect delivery
 		World: worlds.New(t, s.name), t: t, worlds: worlds, scenario: s, dialect: dialect,
 		endpoints: map[string]*deliverytest.Endpoint{}, crashed: map[string]bool{}, gate: wire.NewGate(),
 	}
-	t.Cleanup(w.gate.Open) // Nobody is left to wait for it.
+	t.Cleanup(w.gate.Open) // Release any blocked calls.
 	return w
 }
 
-// provider opens the endpoint of a provider and returns the object, which is not created.
+// provider starts a provider's endpoint and returns its NotificationProvider without creating it.
 func (w *world) provider(name string, script deliverytest.Script, options ...wrappers.ProviderChange) *v1alpha1.NotificationProvider {
 	w.t.Helper()
 	p := w.NewProvider(name, options...)
@@ -96,18 +95,18 @@ func (w *world) provider(name string, script deliverytest.Script, options ...wra
 	return p
 }
 
-// secret creates a Secret with one value, and returns where that is.
+// secret creates a Secret with one value and returns a reference to it.
 func (w *world) secret(name, value string) v1alpha1.SecretSource {
 	w.t.Helper()
 	w.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: w.Namespace, Name: name}, StringData: map[string]string{"key": value}})
 	return v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: name, Key: "key"}}
 }
 
-// patch changes an object, whoever else does.
+// patch applies a merge patch without a resourceVersion.
 func (w *world) patch(obj client.Object, name, patch string) error {
 	obj.SetNamespace(w.Namespace)
 	obj.SetName(name)
-	// People do not end with the test of a script that is still running.
+	// A provider script may still call this after the test's context is cancelled.
 	ctx, stop := framework.CleanupContext()
 	defer stop()
 	return w.Client.Patch(ctx, obj, client.RawPatch("application/merge-patch+json", []byte(patch)))
@@ -118,16 +117,16 @@ func (w *world) changeItem(spec string) error {
 	return w.patch(&v1alpha1.WorkItem{}, itemName, `{"spec":`+spec+`}`)
 }
 
-// due sets the due time of the item, from now.
+// setDueIn sets the item's due time relative to now.
 func (w *world) setDueIn(in time.Duration) error {
 	return w.changeItem(fmt.Sprintf(`{"dueTime":%q}`, wrappers.DueTime(time.Now().Add(in)).Format(time.RFC3339)))
 }
 
-// decide puts a person's decision on an outbox.
+// decide annotates an outbox with a manual decision.
 func (w *world) decide(name string, action v1alpha1.DecisionAction) error {
 	ctx, stop := context.WithTimeout(w.t.Context(), worldTimeout)
 	defer stop()
-	// What the board shows of one kind can be ahead of what it shows of another.
+	// The cache of one kind can be ahead of the cache of another.
 	state, err := w.worlds.ObjectCache.Wait(ctx, w.Namespace, func(s points.State) error {
 		if outbox(s, name) == nil {
 			return fmt.Errorf("there is no outbox %s", name)
@@ -138,17 +137,17 @@ func (w *world) decide(name string, action v1alpha1.DecisionAction) error {
 		return err
 	}
 	return w.patch(&v1alpha1.NotificationOutbox{}, outbox(state, name).Name, fmt.Sprintf(
-		`{"metadata":{"annotations":{%q:%q,%q:"a person has looked at it",%q:"a person"}}}`,
+		`{"metadata":{"annotations":{%q:%q,%q:"checked manually",%q:"ada"}}}`,
 		v1alpha1.AnnotationDecision, action, v1alpha1.AnnotationDecisionReason, v1alpha1.AnnotationDecisionBy))
 }
 
-// act does what people do, one thing after the other, until ctx ends.
+// runActions performs the scenario's user actions in order, until ctx is done.
 func (w *world) runActions(ctx context.Context) error {
 	for _, a := range w.scenario.actions {
 		if _, err := w.worlds.ObjectCache.Wait(ctx, w.Namespace, a.when); err != nil {
 			return fmt.Errorf("waiting to %s: %w", a.description, err)
 		}
-		w.Journal.Add("people %s", a.description)
+		w.Journal.Add("user action: %s", a.description)
 		if err := a.do(w); err != nil {
 			return fmt.Errorf("trying to %s: %w", a.description, err)
 		}
@@ -156,10 +155,9 @@ func (w *world) runActions(ctx context.Context) error {
 	return nil
 }
 
-// live runs the scenario to its end, with a trap if there is one. An error means that it
-// did not get there.
+// runScenario runs the scenario with an optional trap. It returns an error if the final state is not reached.
 func (w *world) runScenario(trap *points.Trap) (*points.Manager, error) {
-	limited, stop := context.WithTimeoutCause(w.t.Context(), worldTimeout, fmt.Errorf("not within %s", worldTimeout))
+	limited, stop := context.WithTimeoutCause(w.t.Context(), worldTimeout, fmt.Errorf("timed out after %s", worldTimeout))
 	defer stop()
 	ctx, cancel := context.WithCancelCause(limited)
 	defer cancel(nil)
@@ -176,7 +174,7 @@ func (w *world) runScenario(trap *points.Trap) (*points.Manager, error) {
 	go func() {
 		err := w.runActions(ctx)
 		if err != nil {
-			cancel(err) // Without people the trap may never be reached.
+			cancel(err) // Without the user's actions, the trap may never be reached.
 		}
 		acting <- err
 	}()
@@ -225,10 +223,10 @@ func (w *world) awaitTrap(ctx context.Context, trap *points.Trap, subject *point
 	return trap.Wait(ctx)
 }
 
-// quiet waits until everything has ended as the scenario says.
+// awaitFinalState waits until the scenario's final state is reached and no call is in flight.
 func (w *world) awaitFinalState(ctx context.Context, last *points.Manager) error {
 	if _, err := w.worlds.ObjectCache.Wait(ctx, w.Namespace, w.scenario.finalState.check); err != nil {
-		return fmt.Errorf("the end is not reached: %w", err)
+		return fmt.Errorf("the final state was not reached: %w", err)
 	}
 	if err := w.Ledger.WaitEnded(ctx); err != nil {
 		return err
@@ -236,13 +234,13 @@ func (w *world) awaitFinalState(ctx context.Context, last *points.Manager) error
 	return last.Ended()
 }
 
-// late has the last request of a crashed process arrive now, and waits for the end again.
+// deliverLateRequest delivers the last request of a crashed process and waits for the final state again.
 func (w *world) deliverLateRequest(ctx context.Context, trap *points.Trap, last *points.Manager) error {
 	status, err := trap.Deliver()
 	if err != nil {
 		return err
 	}
-	w.Journal.Add("the late request is answered %d", status)
+	w.Journal.Add("the late request got status %d", status)
 	if err := w.worlds.CatchUp(ctx, w.Namespace); err != nil {
 		return err
 	}

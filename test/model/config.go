@@ -11,60 +11,55 @@ import (
 )
 
 const (
-	// maxItems and maxSlots bound what a world holds. A slot is one notification: the
-	// outbox of one intent, and its Lease.
+	// maxItems and maxSlots limit the size of a state. A slot is one notification: the outbox of one intent, and its
+	// Lease.
 	maxItems = 2
 	maxSlots = 2
-	// maxOld is how many former versions of an object a stale cache may still show.
+	// maxOld is how many previous versions of an object a stale cache may return.
 	maxOld = 6
 
-	// tick is what the clock advances by in one step, in seconds. With leaseFor it makes
-	// a claim be renewable after one tick, no longer trusted by its holder after two,
-	// and expired for those who watched it after three.
+	// tick is how many seconds the clock advances in one step. Given leaseFor, a claim is renewable after one tick, no
+	// longer trusted by its holder after two, and expired for its observers after three.
 	tick     = 4
 	leaseFor = 10
-	// longTick is longer than the shortest time to live of a finished outbox.
+	// longTick is longer than the minimum TTL of a finished outbox.
 	longTick = 11 * 60
 	// dueSoon is how far into the future a user moves a due time.
 	dueSoon = tick
 )
 
-// budget bounds how often the environment interferes. What is not bounded here is
-// free: any order of the actors' steps, conflicts, lost races, a holder that does not
-// renew.
+// budget limits how often the environment interferes. Everything else is unlimited: the order of steps, conflicts, lost
+// races, and holders that fail to renew.
 type budget struct {
 	// Ticks is how often the clock may advance by a tick, Long by a longTick.
 	Ticks, Long uint8
-	// Crashes is how many processes may stop at any instant, their memory lost.
+	// Crashes is how many processes may crash at any instant and lose their memory.
 	Crashes uint8
-	// LostCalls is how many calls may end without an answer, with or without an effect.
+	// LostCalls is how many requests to the provider may get no response, with or without an effect.
 	LostCalls uint8
-	// LostWrites is how many requests to the API server may end without an answer, with
-	// or without an effect.
+	// LostWrites is how many requests to the API server may get no response, with or without an effect.
 	LostWrites uint8
-	// Stalls is how often a process may be frozen in a call, or between its last check
-	// and the network.
+	// Stalls is how often a process may freeze during a request, or between its last claim check and the network.
 	Stalls uint8
-	// Stale is how many objects may be read from a cache in an old version.
+	// Stale is how many cache reads may return a stale version.
 	Stale uint8
 	// Rejections is how many requests may get a response other than 2xx.
 	Rejections uint8
-	// Edits is how often the user changes the WorkItem, Decisions how often a person
-	// decides about an outbox.
+	// Edits limits the user's changes to the WorkItem, and Decisions the manual decisions about an outbox.
 	Edits, Decisions uint8
 }
 
-// slot is one notification that may come to be.
+// slot is one notification that an item may need.
 type slot struct {
 	item       int
 	occurrence int32
 	provider   string
-	// transition is what the notification is about: Overdue if it is empty. An Escalated is that of the
-	// first step, which is due at once; any other has the number 1.
+	// transition defaults to Overdue. Escalated refers to the first step, which is due immediately. Other transitions
+	// have the detail "1".
 	transition v1alpha1.Transition
 }
 
-// about is the transition of a slot.
+// transitionOrDefault returns the slot's transition.
 func (s slot) transitionOrDefault() v1alpha1.Transition {
 	return cmp.Or(s.transition, v1alpha1.TransitionOverdue)
 }
@@ -75,31 +70,29 @@ type config struct {
 	// itemCount is the number of WorkItems, slots are the notifications that they may need.
 	itemCount int
 	slots     []slot
-	// keyed and hold are the provider's kind and policy; window is for how long it
-	// keeps a key, and deadline for how long it is tried, in seconds.
+	// keyed is true if the provider deduplicates by idempotency key, and hold if it holds ambiguous outcomes. window is
+	// the deduplication window and deadline the retry deadline, both in seconds.
 	keyed, hold      bool
 	window, deadline int
 	budget           budget
-	// depth is how many steps are explored; 0 is all that the budget allows.
+	// depth limits the number of steps. If it is 0, only the budget does.
 	depth int
 	// rejectionStatuses are the HTTP statuses with which the provider may reject a request.
 	rejectionStatuses []int
-	// edits and decisions are what users and persons may do.
+	// edits and decisions are the actions available to users.
 	edits     []edit
 	decisions []v1alpha1.DecisionAction
-	// skew is how many seconds the wall clock of each entrant and each dispatcher is
-	// ahead.
+	// entrantSkew and dispatcherSkew are how many seconds each process's wall clock is ahead.
 	entrantSkew, dispatcherSkew [2]int
 	// capabilities is how the provider is notified that an item is no longer overdue.
 	capabilities intent.Capabilities
-	// providerLate tells that the provider does not exist at first.
+	// providerInitiallyMissing is true if the provider is created later than the item.
 	providerInitiallyMissing bool
-	// eventsVeryLate tells that a cache may show an event later than the time for which
-	// a dispatcher trusts it.
+	// eventsVeryLate lets a cache lag for longer than a dispatcher trusts it.
 	eventsVeryLate bool
-	// off is the mechanism that the model leaves out, to show what it is good for.
+	// off is the mechanism to disable, to show which invariant depends on it.
 	off mechanism
-	// sharp tells that nothing is forgotten of a state: see blur.go.
+	// exactTimes disables the normalization in normalize.go.
 	exactTimes bool
 }
 
@@ -111,17 +104,20 @@ const (
 	complete edit = iota + 1
 	cancel
 	reopen   // The due time moves into the future.
-	activate // The state goes back to Active.
+	activate // The state is reset to Active.
 	retitle
-	acknowledge   // Somebody has the item, and says so once it is overdue.
-	unacknowledge // Nobody has it any more.
+	acknowledge   // The user acknowledges the item once it is overdue.
+	unacknowledge // The user removes the acknowledgement.
 )
 
 func (e edit) String() string {
-	return [...]string{"", "completes the item", "cancels the item", "moves the due time into the future", "activates the item again", "changes the title", "takes the item", "gives the item back"}[e]
+	return [...]string{
+		"", "completes the item", "cancels the item", "moves the due time into the future", "reactivates the item",
+		"changes the title", "acknowledges the item", "removes the acknowledgement",
+	}[e]
 }
 
-// identity is what the rules make the name and key of a slot from.
+// identity returns the values from which the rules derive a slot's outbox name and idempotency key.
 func (c *config) identity(k int) intent.Identity {
 	s := c.slots[k]
 	id := intent.Identity{
@@ -138,7 +134,7 @@ func (c *config) identity(k int) intent.Identity {
 	return id
 }
 
-// slotOf is the slot of an intent's outbox; -1 if the space has none.
+// slotOf returns the slot of the named outbox, or -1 if the space has none.
 func (c *config) slotOf(name string) int {
 	for k := range c.slots {
 		if c.identity(k).Name() == name {
@@ -148,5 +144,5 @@ func (c *config) slotOf(name string) int {
 	return -1
 }
 
-// symmetric tells whether dispatchers may be exchanged without changing anything.
+// isSymmetric reports whether the dispatchers are interchangeable.
 func (c *config) isSymmetric() bool { return c.dispatcherSkew[0] == c.dispatcherSkew[1] }

@@ -187,7 +187,7 @@ func (m *model) effect(s *state, k int, payload id) {
 	f.storedPayload, f.storedAt = payload, m.normalizeInstant(s.now)
 }
 
-// sentBy reports whether an outbox is Sent because the provider accepted a request.
+// isSentByRequest reports whether an outbox is Sent because the provider accepted a request.
 func isSentByRequest(b *outboxInfo) bool {
 	return b.phase == v1alpha1.OutboxSent && b.reason == v1alpha1.ReasonSent
 }

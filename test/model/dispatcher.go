@@ -11,22 +11,22 @@ import (
 
 // The API request that a delivery makes next, or the state of its request to the provider; idle if there is none.
 const (
-	toWrite      = toReport + 1 + iota // What a Wait or Block decision changes.
+	toWrite      = toReport + 1 + iota // Write the status of a Wait or Block decision.
 	toConfirm                          // Read the item.
-	toReadLease                        // Read a Lease that the cache does not show.
+	toReadLease                        // Read a Lease that is not in the cache.
 	toClaim                            // Create or update the Lease.
 	toReread                           // Read the outbox after the claim.
 	toBegin                            // Count the attempt.
-	toEnd                              // End without a call.
+	toEnd                              // Finish without a request.
 	toDecide                           // Apply a manual decision.
 	toUnannotate                       // Remove its annotations.
 	toDelete                           // Collect the outbox.
-	toRevive                           // Read the item, because the outbox may have to be sent after all.
-	toLaunch                           // Check the claim and call.
-	toSend                             // Call: frozen between the check and the network.
-	calling                            // The call is in flight.
+	toRevive                           // Read the item, because a superseded outbox may have to be requeued.
+	toLaunch                           // Check the claim and send the request.
+	toSend                             // Send the request after freezing between the check and the network.
+	calling                            // The request is in flight.
 	toRecord                           // Record its outcome.
-	toRebase                           // Read the outbox because that conflicted.
+	toRebase                           // Re-read the outbox after a conflict.
 )
 
 // These delays, in seconds, mirror staleRetry and collectAfter (controllers/dispatcher/reconciler.go) and leaseRetry
@@ -50,7 +50,7 @@ type delivery struct {
 	hasUncachedLease bool
 	since            instant
 
-	// now is the time of the decision, box and item are what it is about.
+	// now is the time of the decision. box and item are its inputs.
 	now  instant
 	box  view
 	item id
@@ -61,7 +61,7 @@ type delivery struct {
 	end ending
 	put id // The status to write.
 
-	// act is what to do about the Lease, lease the Lease as it was read or written.
+	// act is the action on the Lease, and lease the version that was last read or written.
 	act   claim.Action
 	lease view
 	// start is when the claim was requested, and ends is when it expires.
@@ -69,25 +69,25 @@ type delivery struct {
 	created      bool
 	lost         lost
 	num          uint8
-	startAt      instant // When the attempt was begun.
-	outboxRead   bool    // The outbox was looked at after the claim, or needed no look.
+	startAt      instant // When the attempt began.
+	outboxRead   bool    // The outbox was re-read after the claim, or did not need to be.
 	frozen       bool    // The process was frozen during this attempt.
 	res          result
 	resAt        instant
-	renewal      uint8   // Where the renewal stands.
-	renewalStart instant // When the renewal under way was sent.
+	renewal      uint8   // The state of the renewal.
+	renewalStart instant // When the renewal in flight was sent.
 }
 
 // The states of keepClaimRenewed (controllers/dispatcher/deliver.go).
 const (
 	renewalOff uint8 = iota
 	renewalOn
-	renewalRead  // A renewal conflicted: the Lease is to be read.
-	renewalRetry // It was read and is still ours: it is to be renewed.
-	preempted    // It is another's.
+	renewalRead  // A renewal conflicted, so read the Lease.
+	renewalRetry // This process still holds the Lease, so retry the renewal.
+	preempted    // Another process holds the Lease.
 )
 
-// rest ends a reconciliation or a job. The outbox is reconciled again at timer, or after an event.
+// finishReconcile ends a reconciliation or a job. The outbox is reconciled again at timer, or after an event.
 func (p *delivery) finishReconcile(timer instant) {
 	*p = delivery{dirty: p.dirty, timer: timer, lastSentAttempt: p.lastSentAttempt, hasUncachedLease: p.hasUncachedLease, since: p.since}
 }
@@ -113,7 +113,7 @@ func (m *model) reconcileOutbox(s *state, d, k int, at cacheVersions) {
 	}
 	p.box.at = 0
 	if m.budget.Long == 0 {
-		p.box.next = 0 // No cache gets too old to be trusted.
+		p.box.next = 0 // Without long ticks, caches are always trusted.
 	}
 	p.now, p.item = s.now, s.items[m.slots[k].item].back(at.item).c
 	p.lease = s.leases[k].back(at.lease)
@@ -227,7 +227,7 @@ func (m *model) acquireClaim(s *state, d, k int) {
 	m.acquire(s, d, k)
 }
 
-// soon drops a timer that is too far ahead to fire within the space.
+// dropDistantTimer drops a timer that is too far ahead to fire within the space.
 func (m *model) dropDistantTimer(s *state, t instant) instant {
 	if m.budget.Long == 0 && t > s.now+shortTimerHorizon {
 		return 0

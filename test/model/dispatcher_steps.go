@@ -18,7 +18,7 @@ const (
 	apiFailed
 )
 
-// stepBox makes the next request of a delivery and advances to the one after it.
+// stepOutbox makes the next request of a delivery and advances to the one after it.
 func (m *model) stepOutbox(s *state, d, k int, apiRes apiResult) {
 	p := &s.dispatchers[d].d[k]
 	switch p.pc {

@@ -30,8 +30,8 @@
 //     not break any invariant of the outbox.
 //   - Reminders and repeats are delivered like any other notification. They differ only in when they are due, which
 //     TestYearMatchesReferenceModel (internal/rules/lifecycle/simulation_test.go) covers.
-//   - Indistinguishable states are merged: identical processes are interchangeable (canon.go), and times that are never
-//     compared again are dropped (blur.go). Both reductions are tested against unreduced states.
+//   - Indistinguishable states are merged: identical processes are interchangeable (encoding.go), and times that are never
+//     compared again are dropped (normalize.go). Both reductions are tested against unreduced states.
 //
 // By default the tests explore only the first few steps of each space, so that they stay fast under the race detector.
 // To explore everything, run

@@ -5,18 +5,18 @@ package model
 
 import "fmt"
 
-// A state is drained to see that it comes to rest: nothing fails any more, everybody is
-// answered, and time goes on to whenever somebody has a reason to wake. What is found at
-// rest is compared with I9 to I11, and then every process starts anew over the same
-// data.
+// Draining a state checks liveness. No more faults are injected, every request succeeds, and time advances to the next
+// timer until the system is quiescent. The final state is checked against I9 to I11, and then every process is
+// restarted on the same data.
 
-// longestDrain is how many steps a drain may take: more is a world without rest.
+// maxDrainSteps is the number of steps after which a drain is considered not to terminate.
 const maxDrainSteps = 400
 
-// drained remembers the states from which a drain is known to end well.
+// drained is the set of states that are known to drain without a violation.
 type drained map[sum]struct{}
 
-// drain follows a state to its rest. It returns the steps, and what is wrong.
+// drain runs a state until it is quiescent and returns the violation, if any. It passes each step to trace, which may
+// be nil.
 func (m *model) drain(s *state, enc *encoder, known drained, trace func(step, *state, *state)) string {
 	cur := *s
 	cur.left = budget{}
@@ -47,7 +47,7 @@ func (m *model) drain(s *state, enc *encoder, known drained, trace func(step, *s
 			trace(st, &before, &cur)
 		}
 		if len(path) == maxDrainSteps {
-			return fmt.Sprintf("I9: the world does not come to rest within %d steps", maxDrainSteps)
+			return fmt.Sprintf("I9: the system is not quiescent after %d steps", maxDrainSteps)
 		}
 	}
 	for _, key := range path {
@@ -56,8 +56,8 @@ func (m *model) drain(s *state, enc *encoder, known drained, trace func(step, *s
 	return ""
 }
 
-// rested checks a world at rest, and lets every process start anew: a second pass over
-// the same data writes nothing and calls nobody (I10).
+// checkQuiescentState checks a quiescent state and then restarts every process. Reconciling the same data again must
+// cause no writes and no requests to the provider (I10).
 func (m *model) checkQuiescentState(s *state) string {
 	if reason := m.findFinalStateViolation(s); reason != "" {
 		return reason
@@ -80,19 +80,19 @@ func (m *model) checkQuiescentState(s *state) string {
 		}
 		for k := range m.slots {
 			if before.boxes[k].cur != again.boxes[k].cur || before.leases[k].cur != again.leases[k].cur || before.facts[k].calls != again.facts[k].calls {
-				return "I10: a second pass writes or calls"
+				return "I10: restarted processes write an outbox or Lease, or send a request"
 			}
 		}
 		for i := range m.itemCount {
 			if before.items[i].cur != again.items[i].cur {
-				return "I10: a second pass writes"
+				return "I10: restarted processes write an item"
 			}
 		}
 	}
-	return "I10: a second pass does not end"
+	return "I10: restarted processes never become quiescent"
 }
 
-// drainStep makes the first step that is to be made; moved is false if there is none.
+// drainStep takes the first enabled step. moved is false if there is none.
 func (m *model) drainStep(s *state) (st step, moved bool) {
 	for d := range s.dispatchers {
 		if w := &s.dispatchers[d]; w.stalled {
@@ -156,13 +156,13 @@ func (m *model) drainOutbox(s *state, d, k int) (st step, moved bool) {
 	return st, true
 }
 
-// restSoon is how far ahead a timer may be in a space in which no time to live ends.
+// shortTimerHorizon is how many seconds ahead a timer may be and still fire in a space in which no TTL expires.
 const shortTimerHorizon = 300
 
-// restFor is how far ahead a timer may be that is no more than a look from time to time.
+// resyncInterval is the delay, in seconds, from which a timer is only a periodic resync.
 const resyncInterval = 3600
 
-// drainTime lets time go on to the next timer, unless the world is at rest.
+// drainTime advances the clock to the next timer, unless the system is quiescent.
 func (m *model) drainTime(s *state) (st step, moved bool) {
 	next := instant(0)
 	sooner := func(t instant) {

@@ -8,21 +8,20 @@ import (
 	"crypto/sha256"
 )
 
-// sum identifies a state up to the exchange of actors that are alike: 128 bits of a
-// digest of its canonical encoding.
+// sum is a 128-bit hash of a state's canonical encoding. States that differ only by swapping identical actors have the
+// same sum.
 type sum [16]byte
 
-// encoder writes states as bytes.
+// encoder serializes states.
 type encoder struct {
 	m    *model
 	b    []byte
 	swap []byte
 }
 
-// sum is the sum of a state. Entrants have no identity, so they are put in order; the
-// dispatchers' identities stand in what they wrote, so of the state and the one with the
-// identities exchanged the smaller encoding counts. The clock is part of the state as it
-// is: what is left of its budget would tell shifted states apart anyway.
+// sum hashes a state. Entrants have no identity, so they are sorted. Dispatcher identities appear in the objects that
+// they wrote, so the state is also encoded with the identities swapped, and the smaller encoding is used. The clock is
+// not normalized, because the remaining budget would distinguish shifted states anyway.
 func (e *encoder) sum(s *state) sum {
 	e.b = e.state(e.b[:0], s)
 	least := e.b
@@ -91,7 +90,7 @@ func (r *register) encode(b []byte) []byte {
 	return b
 }
 
-// entrant has the same length for every state, so that two can be exchanged.
+// entrant encodes an entrant with a fixed length, so that two encodings can be swapped in place.
 func (e *encoder) entrant(b []byte, w *entrant) []byte {
 	for i := range e.m.itemCount {
 		p := &w.p[i]
@@ -128,7 +127,7 @@ func (e *encoder) dispatcher(b []byte, w *dispatcher) []byte {
 	return b
 }
 
-// ending numbers the ways in which an outbox may end without a call.
+// ending returns a small number that identifies end.
 func (r *rules) ending(end ending) byte {
 	n, ok := r.endings[end]
 	if !ok {

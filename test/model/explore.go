@@ -5,18 +5,17 @@ package model
 
 import "time"
 
-// found is what the exploration of a space found.
+// exploration is the result of exploring a space.
 type exploration struct {
 	states, transitions, drained int
-	// depth is how many steps the farthest state is away; complete tells that nothing is
-	// left to explore within the budget.
+	// depth is the distance of the farthest state, in steps. complete is true if every state within the budget was
+	// visited.
 	depth    int
 	complete bool
-	// gaps is how many calls were made by a process that was frozen for longer than its
-	// claim: the documented gap.
+	// gaps counts the requests of processes that were frozen for longer than their claim, which is the documented gap.
 	gaps    int
 	seconds float64
-	// violation is the first one, and trace the shortest way to it.
+	// violation is the first violation found, and trace the shortest path to it.
 	violation string
 	trace     []string
 }
@@ -27,8 +26,7 @@ type explorer struct {
 	enc  encoder
 	seen map[sum]struct{}
 	ok   drained
-	// origin says for each state, in the order in which they were found, from which one
-	// it was reached and by which of its steps.
+	// origin records each state's predecessor and the step that led to it, in order of discovery.
 	origin []origin
 }
 
@@ -37,14 +35,13 @@ type origin struct {
 	nth  uint16
 }
 
-// frontier is a state that is still to be explored, and its number.
+// frontier is an unexplored state and its index in origin.
 type frontier struct {
 	s state
 	n uint32
 }
 
-// explore explores a space. Nothing in it depends on chance or on the time: the same
-// space always gives the same numbers.
+// explore explores a space. It is deterministic: the same space always yields the same counts.
 func explore(c *config) exploration {
 	began := time.Now()
 	x := &explorer{m: newModel(c), seen: map[sum]struct{}{}, ok: drained{}}
@@ -84,7 +81,7 @@ func (x *explorer) run() (f exploration) {
 	return f
 }
 
-// expand makes every step from one state.
+// expand takes every step from one state and appends the new states to next.
 func (x *explorer) expand(f *exploration, at *frontier, next []frontier) []frontier {
 	var nth uint16
 	x.m.violation, x.m.gaps = "", 0

@@ -10,15 +10,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// broken notes that an invariant is broken by the step that is made. The first one
-// counts.
+// reportViolation records that the current step violates an invariant. Only the first violation is kept.
 func (m *model) reportViolation(format string, args ...any) {
 	if m.violation == "" {
 		m.violation = fmt.Sprintf(format, args...)
 	}
 }
 
-// checkItem is asked before a status of a WorkItem is written.
+// checkItem runs before a WorkItem is written.
 func (m *model) checkItem(s *state, i int, put id, begins int32) {
 	before, after := &m.itemInfo[s.items[i].cur], &m.itemInfo[put]
 	if begins > 0 {
@@ -34,7 +33,7 @@ func (m *model) checkItem(s *state, i int, put id, begins int32) {
 		s.begun[i] |= bit
 	}
 	if after.occurrence < before.occurrence {
-		m.reportViolation("I1: the occurrence goes back from %d to %d", before.occurrence, after.occurrence)
+		m.reportViolation("I1: the occurrence decreases from %d to %d", before.occurrence, after.occurrence)
 	}
 	if after.violation != "" {
 		m.reportViolation("%s", after.violation)
@@ -48,15 +47,15 @@ func (m *model) checkItem(s *state, i int, put id, begins int32) {
 			continue
 		}
 		if after.intents&bit == 0 && (before.open&bit != 0 || before.intent[k].Occurrence >= after.occurrence) {
-			m.reportViolation("I9: the intent of %s leaves the item as %s", m.slotName(k), before.intent[k].Phase)
+			m.reportViolation("I9: the intent of %s is removed from the item while %s", m.slotName(k), before.intent[k].Phase)
 		}
 		if before.open&bit == 0 && after.open&bit != 0 && s.boxes[k].cur == 0 {
-			m.reportViolation("I9: the intent of %s opens again, and there is no outbox", m.slotName(k))
+			m.reportViolation("I9: the intent of %s is reopened without an outbox", m.slotName(k))
 		}
 	}
 }
 
-// checkCreated is asked before an outbox is created.
+// checkCreated runs before an outbox is created.
 func (m *model) checkCreated(s *state, k int, put id) {
 	f := &s.facts[k]
 	if !f.intended {
@@ -71,8 +70,7 @@ func (m *model) checkCreated(s *state, k int, put id) {
 	f.created = true
 }
 
-// checkBox is asked before a status of an outbox is written; op is the state of the
-// delivery that does.
+// checkOutbox runs before the status of an outbox is written. op is the pc of the writing delivery.
 func (m *model) checkOutbox(s *state, k int, put id, op uint8) {
 	before, after := &m.outboxInfo[s.boxes[k].cur], &m.outboxInfo[put]
 	f := &s.facts[k]
@@ -80,7 +78,7 @@ func (m *model) checkOutbox(s *state, k int, put id, op uint8) {
 		m.reportViolation("%s", after.violation)
 	}
 	if after.attempts < before.attempts {
-		m.reportViolation("I8: attempts go back from %d to %d", before.attempts, after.attempts)
+		m.reportViolation("I8: attempts decrease from %d to %d", before.attempts, after.attempts)
 	}
 	replayed := op == toDecide && after.decision == v1alpha1.DecisionReplay
 	if replayed {
@@ -88,19 +86,19 @@ func (m *model) checkOutbox(s *state, k int, put id, op uint8) {
 	}
 	revived := before.phase == v1alpha1.OutboxSuperseded && !before.arrived && after.phase == v1alpha1.OutboxPending
 	if revived && f.effects > 0 {
-		m.reportViolation("I10: the outbox was accepted and is to be sent after all")
+		m.reportViolation("I10: a superseded outbox is requeued although it was accepted")
 	}
 	switch final := before.phase == v1alpha1.OutboxSent || before.phase == v1alpha1.OutboxSuperseded; {
 	case revived:
 	case final && after.phase != before.phase:
 		m.reportViolation("I6: the outbox is %s and becomes %s", before.phase, after.phase)
 	case before.finished && after.phase != before.phase && op != toDecide:
-		m.reportViolation("I6: the outbox is %s and becomes %s without a person's decision", before.phase, after.phase)
+		m.reportViolation("I6: the outbox is %s and becomes %s without a manual decision", before.phase, after.phase)
 	case before.finished && !after.finished && !replayed:
 		m.reportViolation("I6: the outbox is %s and becomes %s without a replay", before.phase, after.phase)
 	}
 	if m.outboxInfo[put].payload != m.outboxInfo[s.boxes[k].cur].payload {
-		m.reportViolation("I4: what is to be sent changes")
+		m.reportViolation("I4: the key or body of the outbox changes")
 	}
 }
 
@@ -115,14 +113,14 @@ func (m *model) checkOutcome(s *state, d, k int, put id) {
 		m.reportViolation("I6: the outcome of attempt %d by %s is written after %s had begun attempt %d", p.num, holderNames[self(d)], holderNames[f.attemptHolder], f.number)
 	}
 	if isSentByRequest(&m.outboxInfo[put]) && f.effects == 0 {
-		m.reportViolation("I9: the outbox becomes Sent, and no call was accepted")
+		m.reportViolation("I9: the outbox becomes Sent, but no request was accepted")
 	}
 	if after := &m.outboxInfo[put]; isSentByRequest(after) && after.guarantee == v1alpha1.GuaranteeEffectivelyOnce && f.effects > 1 {
 		m.reportViolation("I11: the outbox is Sent as EffectivelyOnce, and there were %d effects", f.effects)
 	}
 }
 
-// checkDeleted is asked before an outbox is collected.
+// checkDeleted runs before an outbox is garbage-collected.
 func (m *model) checkDeleted(s *state, k int) {
 	i := m.slots[k].item
 	item, box := &m.itemInfo[s.items[i].cur], &m.outboxInfo[s.boxes[k].cur]
@@ -130,42 +128,42 @@ func (m *model) checkDeleted(s *state, k int) {
 		m.reportViolation("I9: an outbox that is %q is collected", box.phase)
 	}
 	if item.intents&(1<<k) != 0 && item.intent[k].Phase != v1alpha1.NotificationPhase(box.phase) {
-		m.reportViolation("I9: the outbox of %s is collected as %s, and the item says %s", m.slotName(k), box.phase, item.intent[k].Phase)
+		m.reportViolation("I9: the outbox of %s is collected as %s, but the item reports %s", m.slotName(k), box.phase, item.intent[k].Phase)
 	}
 }
 
-// takesOver is asked before a Lease is taken over.
+// checkTakeover runs before a Lease is taken over.
 func (m *model) checkTakeover(s *state, d, k int) {
 	lease := &s.leases[k]
 	if held := s.now - max(lease.at, s.dispatchers[d].startedAt); held < leaseFor {
-		m.reportViolation("I7: %s takes the claim of %s over, which it can have watched for %d s at most", holderNames[self(d)], holderNames[m.leaseInfo[lease.cur].holder], held)
+		m.reportViolation("I7: %s takes over the claim of %s after observing it for at most %d s", holderNames[self(d)], holderNames[m.leaseInfo[lease.cur].holder], held)
 	}
 }
 
-// calls is asked when a call is made.
+// checkRequest runs when a request is sent to the provider.
 func (m *model) checkRequest(s *state, d, k int) {
 	p, f := &s.dispatchers[d].d[k], &s.facts[k]
 	me := holderNames[self(d)]
 	box := &m.outboxInfo[s.boxes[k].cur]
 	if !f.intended {
-		m.reportViolation("I2: %s calls, and there is no committed intent", me)
+		m.reportViolation("I2: %s sends a request, but there is no committed intent", me)
 	}
 	if reason := m.findClaimViolation(s, d, k); reason != "" {
-		m.reportUnlessFrozen(p, "I5: %s calls, and %s", me, reason)
+		m.reportUnlessFrozen(p, "I5: %s sends a request, but %s", me, reason)
 	}
 	switch {
 	case s.boxes[k].cur == 0:
-		m.reportUnlessFrozen(p, "I5: %s calls, and the outbox was collected", me)
+		m.reportUnlessFrozen(p, "I5: %s sends a request, but the outbox was collected", me)
 	case box.finished:
-		m.reportUnlessFrozen(p, "I5: %s calls, and the outbox is %s", me, box.phase)
+		m.reportUnlessFrozen(p, "I5: %s sends a request, but the outbox is %s", me, box.phase)
 	}
 	m.checkOrder(s, d, k)
 	m.checkOverlap(s, d, k)
 	if s.now < f.barrier {
-		m.reportUnlessFrozen(p, "I12: %s calls %d s before the claim of a call runs out whose outcome is not definite", me, f.barrier-s.now)
+		m.reportUnlessFrozen(p, "I12: %s sends a request %d s before the claim of an ambiguous attempt expires", me, f.barrier-s.now)
 	}
 	if m.hold && f.ambiguous {
-		m.reportUnlessFrozen(p, "I12: %s calls after an ambiguous outcome, and the policy is Hold", me)
+		m.reportUnlessFrozen(p, "I12: %s sends a request after an ambiguous outcome, but the policy is Hold", me)
 	}
 	counted := box.attempts
 	if s.leases[k].cur != 0 || m.off == claimFirst {
@@ -173,27 +171,27 @@ func (m *model) checkRequest(s *state, d, k int) {
 	}
 	f.calls = min(f.calls+1, 99)
 	if f.calls > counted && s.boxes[k].cur != 0 {
-		m.reportViolation("I8: %s makes call %d, and %d attempts are counted", me, f.calls, counted)
+		m.reportViolation("I8: %s sends request %d, but %d attempts are counted", me, f.calls, counted)
 	}
 	m.checkPayload(s, d, k)
 }
 
-// inOrder is asked when a call is made: a Cleared is the last thing that is said of an occurrence.
+// checkOrder checks that a Cleared is the last notification of its occurrence.
 func (m *model) checkOrder(s *state, d, k int) {
 	p, me := &s.dispatchers[d].d[k], holderNames[self(d)]
 	for o, other := range m.slots {
 		switch {
 		case other.item != m.slots[k].item || other.occurrence != m.slots[k].occurrence || o == k:
 		case m.slots[k].transitionOrDefault() == v1alpha1.TransitionCleared && s.boxes[o].cur != 0 && !m.outboxInfo[s.boxes[o].cur].finished:
-			m.reportUnlessFrozen(p, "I9: %s sends a Cleared, and what it clears is %q", me, m.outboxInfo[s.boxes[o].cur].phase)
+			m.reportUnlessFrozen(p, "I9: %s sends a Cleared, but the notification that it clears is %q", me, m.outboxInfo[s.boxes[o].cur].phase)
 		case other.transitionOrDefault() == v1alpha1.TransitionCleared && s.facts[o].calls > 0:
-			m.reportUnlessFrozen(p, "I9: %s sends what is cleared already", me)
+			m.reportUnlessFrozen(p, "I9: %s sends a notification that is already cleared", me)
 		}
 	}
 }
 
-// overlaps is asked when a call is made: whoever else has one in flight must have
-// cancelled it before the claim ran out, unless it was frozen.
+// checkOverlap checks that no other dispatcher has a request in flight. Unless that dispatcher was frozen, it must have
+// cancelled its request before its claim expired.
 func (m *model) checkOverlap(s *state, d, k int) {
 	for o := range s.dispatchers {
 		other := &s.dispatchers[o].d[k]
@@ -202,12 +200,12 @@ func (m *model) checkOverlap(s *state, d, k int) {
 		case other.frozen:
 			m.gaps++
 		default:
-			m.reportUnlessFrozen(&s.dispatchers[d].d[k], "I6: %s calls while a call of %s is in flight", holderNames[self(d)], holderNames[self(o)])
+			m.reportUnlessFrozen(&s.dispatchers[d].d[k], "I6: %s sends a request while a request of %s is in flight", holderNames[self(d)], holderNames[self(o)])
 		}
 	}
 }
 
-// unclaimed says what is wrong with the claim under which a call is made.
+// findClaimViolation describes why the dispatcher's claim does not permit a request, or returns "" if it does.
 func (m *model) findClaimViolation(s *state, d, k int) string {
 	p := &s.dispatchers[d].d[k]
 	switch holder := m.leaseInfo[s.leases[k].cur].holder; {
@@ -216,15 +214,15 @@ func (m *model) findClaimViolation(s *state, d, k int) string {
 	case holder != self(d):
 		return "the claim is held by " + holderNames[holder]
 	case s.now >= p.start+leaseFor:
-		return "its claim has run out"
+		return "its claim has expired"
 	case !p.outboxRead:
-		return "it has not looked at the outbox after its claim"
+		return "it has not re-read the outbox after its claim"
 	}
 	return ""
 }
 
-// gapOr reports a violation, unless the process was frozen between its last check and
-// the network: nothing stops such a call. That gap is documented.
+// reportUnlessFrozen reports a violation, unless the process was frozen between its last check and the network. Nothing
+// can prevent such a request, which is the documented gap.
 func (m *model) reportUnlessFrozen(p *delivery, format string, args ...any) {
 	if p.frozen {
 		m.gaps++
@@ -233,7 +231,7 @@ func (m *model) reportUnlessFrozen(p *delivery, format string, args ...any) {
 	m.reportViolation(format, args...)
 }
 
-// sends compares what is sent with what the first call sent.
+// checkPayload checks that a request has the same key and body as the first one.
 func (m *model) checkPayload(s *state, d, k int) {
 	p, f := &s.dispatchers[d].d[k], &s.facts[k]
 	payload := m.sentPayload(s, p, k)
@@ -241,11 +239,11 @@ func (m *model) checkPayload(s *state, d, k int) {
 		f.payload = payload
 	}
 	if f.payload != payload {
-		m.reportViolation("I4: call %d sends %s, and the first call sent %s", f.calls, m.payloads.get(payload), m.payloads.get(f.payload))
+		m.reportViolation("I4: request %d sends %s, but the first request sent %s", f.calls, m.payloads.get(payload), m.payloads.get(f.payload))
 	}
 }
 
-// atRest says what is wrong with a world in which nothing happens any more by itself.
+// findFinalStateViolation describes the violation in a quiescent state, or returns "" if there is none.
 func (m *model) findFinalStateViolation(s *state) string {
 	for k := range m.slots {
 		f, box := &s.facts[k], &m.outboxInfo[s.boxes[k].cur]
@@ -260,9 +258,9 @@ func (m *model) findFinalStateViolation(s *state) string {
 		case s.boxes[k].cur != 0 && !box.finished:
 			return fmt.Sprintf("I9: the outbox of %s stays %q", m.slotName(k), box.phase)
 		case s.boxes[k].cur != 0 && item.intents&bit != 0 && intent != v1alpha1.NotificationPhase(box.phase):
-			return fmt.Sprintf("I9: the outbox of %s is %s, and the item says %s", m.slotName(k), box.phase, intent)
+			return fmt.Sprintf("I9: the outbox of %s is %s, but the item reports %s", m.slotName(k), box.phase, intent)
 		case isSentByRequest(box) && f.effects == 0:
-			return fmt.Sprintf("I9: %s is Sent, and no call was accepted", m.slotName(k))
+			return fmt.Sprintf("I9: %s is Sent, but no request was accepted", m.slotName(k))
 		}
 		if reason := m.findWrongGuarantee(s, k); reason != "" {
 			return reason
@@ -286,7 +284,7 @@ func (m *model) findMissingNotification(s *state, k int) string {
 	switch m.slots[k].transitionOrDefault() {
 	case v1alpha1.TransitionEscalated:
 		if item.active && !item.acknowledged && f.effects == 0 && !m.outboxInfo[s.boxes[k].cur].arrived {
-			return fmt.Sprintf("I9: nobody has the item, and %s is not sent", m.slotName(k))
+			return fmt.Sprintf("I9: the item is unacknowledged, but %s is not sent", m.slotName(k))
 		}
 	case v1alpha1.TransitionOverdue:
 		for o := range m.slots {
@@ -312,7 +310,7 @@ func (m *model) findWrongGuarantee(s *state, k int) string {
 		want = v1alpha1.GuaranteeEffectivelyOnce
 	}
 	if box.guarantee != want {
-		return fmt.Sprintf("I11: %s shows %s, and %s holds", m.slotName(k), box.guarantee, want)
+		return fmt.Sprintf("I11: %s reports %s, want %s", m.slotName(k), box.guarantee, want)
 	}
 	return ""
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-// mechanism is one that can be left out, to see that an invariant breaks without it.
+// mechanism is a part of the protocol that can be disabled, to check that an invariant depends on it.
 type mechanism uint8
 
 // The mechanisms.
@@ -34,45 +34,46 @@ const (
 	sourceRead
 	requeueAfterRequest
 	clearedLast
-	mechanismCount // How many there are.
+	mechanismCount
 )
 
 func (m mechanism) String() string {
 	return [...]string{
-		"nothing", "the precondition", "the intents in the same write", "the claim before the call", "the claim before an end",
-		"the read after the claim", "the watched expiry", "the cancellation in time", "the fence", "the count before the call",
-		"the stable key", "the frozen body", "the claim kept in doubt", "the ambiguous outcome", "the report before the collection",
-		"the time between report and collection", "the final report", "the read before an outbox is made again", "the wake-up after a call", "the wait of a Cleared",
+		"nothing", "the precondition", "the intents in the same write", "the claim before the request", "the claim before finishing",
+		"the read after the claim", "the observed expiry", "the timely cancellation", "the fence", "the count before the request",
+		"the stable key", "the frozen body", "the retained claim", "the ambiguous outcome", "the report before the collection",
+		"the collection delay", "the final report", "the read before an outbox is recreated", "the requeue after a request",
+		"the ordering of a Cleared",
 	}[m]
 }
 
-// instead says what happens without the mechanism.
+// describeAbsence describes the behaviour without the mechanism.
 func (m mechanism) describeAbsence() string {
 	return [...]string{
 		"",
-		"the status of an item is written whatever version was read",
+		"the status of an item is written without a resourceVersion",
 		"a transition is committed without its intents",
-		"a dispatcher calls without a claim",
-		"an outbox is ended without a claim",
-		"what the cache showed is believed after a takeover",
-		"a claim has run out when its renewTime says so by one's own wall clock",
-		"a call goes on although its claim runs out",
-		"an outcome is written whatever version the outbox has",
+		"a dispatcher sends a request without a claim",
+		"an outbox is finished without a claim",
+		"the cached outbox is trusted after a takeover",
+		"a claim's expiry is computed from its renewTime and the local wall clock",
+		"a request continues after its claim expires",
+		"an outcome is written without a resourceVersion",
 		"an attempt is counted when its outcome is recorded",
-		"the key has the number of the attempt in it",
+		"the key contains the attempt number",
 		"the body is rendered when it is sent",
 		"the claim is released after an ambiguous outcome",
-		"a call without an answer is recorded as rejected",
-		"an outbox is collected before its end is reported",
-		"an outbox is collected as soon as its end is reported",
-		"a cached outbox opens an intent again whose end was reported",
-		"an outbox is made again from a cached item",
-		"nobody looks at an outbox again when its call has ended",
-		"a Cleared may be sent before what it clears has ended",
+		"a request without a response is recorded as rejected",
+		"an outbox is collected before its terminal phase is reported",
+		"an outbox is collected as soon as its terminal phase is reported",
+		"a cached outbox reopens an intent that is reported as finished",
+		"an outbox is recreated from a cached item",
+		"an outbox is not requeued after its request",
+		"a Cleared may be sent before the notification that it clears has finished",
 	}[m]
 }
 
-// sentWords is what a call sends: the key and the body of the outbox, as the job has it.
+// sentPayload returns the idempotency key and body that a job sends.
 func (m *model) sentPayload(s *state, p *delivery, k int) id {
 	if m.off == stableKey {
 		ob := m.boxes.get(p.box.c)

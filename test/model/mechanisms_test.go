@@ -8,31 +8,31 @@ import (
 	"testing"
 )
 
-// needed says for each mechanism in which space it is missed first, and what breaks.
+// expectedViolations maps each mechanism to a space, and to the violation that is found there without the mechanism.
 var expectedViolations = map[mechanism]struct{ space, breaks string }{
 	precondition:        {"claims", "I1: occurrence 1 begins a second time"},
-	sameWrite:           {"claims", "I2: the item is Overdue, and the intent to tell ops is not there"},
-	claimFirst:          {"claims", "I5: d1 calls, and there is no claim"},
-	endUnderClaim:       {"edits", "I5: d1 calls, and the outbox is Superseded"},
-	readAfterClaim:      {"claims", "I5: d1 calls, and it has not looked at the outbox after its claim"},
+	sameWrite:           {"claims", "I2: the item is Overdue, and has no intent to notify ops"},
+	claimFirst:          {"claims", "I5: d1 sends a request, but there is no claim"},
+	endUnderClaim:       {"edits", "I5: d1 sends a request, but the outbox is Superseded"},
+	readAfterClaim:      {"claims", "I5: d1 sends a request, but it has not re-read the outbox after its claim"},
 	observedExpiry:      {"claims", "I7: "},
-	cancelInTime:        {"claims", "I6: d1 calls while a call of d2 is in flight"},
+	cancelInTime:        {"claims", "I6: d1 sends a request while a request of d2 is in flight"},
 	fence:               {"claims", "I6: the outcome of attempt 1 by d2 is written on an outbox that is Sent"},
-	countFirst:          {"claims", "I8: d1 makes call 2, and 1 attempts are counted"},
-	stableKey:           {"claims", "I4: call 2 sends "},
-	frozenBody:          {"retitled and retried", "I4: call 2 sends "},
+	countFirst:          {"claims", "I8: d1 sends request 2, but 1 attempts are counted"},
+	stableKey:           {"claims", "I4: request 2 sends "},
+	frozenBody:          {"retitled and retried", "I4: request 2 sends "},
 	claimKept:           {"claims", "I12: "},
 	ambiguousOutcome:    {"claims", "I12: "},
-	reportFirst:         {"collection, stale caches", "I9: the outbox of report, occurrence 1, to ops is collected as Sent, and the item says"},
+	reportFirst:         {"collection, stale caches", "I9: the outbox of report, occurrence 1, to ops is collected as Sent, but the item reports"},
 	collectionDelay:     {"collection, stale caches", "I3: the outbox of report, occurrence 1, to ops is created a second time"},
-	reportFinal:         {"collection, stale caches", "I9: the intent of report, occurrence 1, to ops opens again"},
+	reportFinal:         {"collection, stale caches", "I9: the intent of report, occurrence 1, to ops is reopened"},
 	sourceRead:          {"collection, stale caches", "I3: the outbox of report, occurrence 1, to ops is created a second time"},
 	requeueAfterRequest: {"rejected", "I9: the intent of report, occurrence 1, to ops stays Recorded"},
 	clearedLast:         {"cleared", "I9: d1 sends "},
 }
 
-// TestEveryMechanismIsNeeded leaves each mechanism out of the model: an explorer that
-// finds nothing then would find nothing in the product either.
+// TestDisablingAMechanismViolatesAnInvariant tests the model checker itself: if it misses these defects, it would also
+// miss them in the production code.
 func TestDisablingAMechanismViolatesAnInvariant(t *testing.T) {
 	t.Parallel()
 	for off := noMechanism + 1; off < mechanismCount; off++ {
@@ -40,44 +40,44 @@ func TestDisablingAMechanismViolatesAnInvariant(t *testing.T) {
 			t.Parallel()
 			want, ok := expectedViolations[off]
 			if !ok {
-				t.Fatal("nothing is said about it")
+				t.Fatal("expectedViolations has no entry for this mechanism")
 			}
 			c := spaceOf(t, want.space)
 			c.off = off
 			f := explore(c)
 			if !strings.HasPrefix(f.violation, want.breaks) {
-				t.Fatalf("without it the explorer finds %q, want %q", f.violation, want.breaks)
+				t.Fatalf("violation = %q, want prefix %q", f.violation, want.breaks)
 			}
 			if len(f.trace) == 0 {
-				t.Error("there is no trace")
+				t.Error("the violation has no trace")
 			}
 			t.Logf("%s: %s\n  %s", off.describeAbsence(), f.violation, strings.Join(f.trace, "\n  "))
 		})
 	}
 }
 
-// TestBlurHidesNothing compares spaces in which times are forgotten with the same ones in
-// which they are not: the same violation shows, after as many steps.
+// TestTimeNormalizationPreservesViolations checks that the same violation is found after the same number of steps with
+// and without time normalization.
 func TestTimeNormalizationPreservesViolations(t *testing.T) {
 	t.Parallel()
 	for _, off := range []mechanism{precondition, claimFirst, endUnderClaim, readAfterClaim, observedExpiry, countFirst, claimKept, ambiguousOutcome} {
 		t.Run(off.String(), func(t *testing.T) {
 			t.Parallel()
-			blurred, sharp := spaceOf(t, expectedViolations[off].space), spaceOf(t, expectedViolations[off].space)
-			blurred.off, sharp.off, sharp.exactTimes = off, off, true
-			b, s := explore(blurred), explore(sharp)
+			normalized, exact := spaceOf(t, expectedViolations[off].space), spaceOf(t, expectedViolations[off].space)
+			normalized.off, exact.off, exact.exactTimes = off, off, true
+			b, s := explore(normalized), explore(exact)
 			if len(b.trace) != len(s.trace) || b.violation[:3] != s.violation[:3] {
-				t.Errorf("blurred: %s after %d steps; sharp: %s after %d", b.violation, len(b.trace), s.violation, len(s.trace))
+				t.Errorf("normalized: %s after %d steps; exact: %s after %d", b.violation, len(b.trace), s.violation, len(s.trace))
 			}
 			if s.states < b.states {
-				t.Errorf("the sharp space has %d states, the blurred one %d", s.states, b.states)
+				t.Errorf("the exact space has %d states, fewer than the normalized one with %d", s.states, b.states)
 			}
 		})
 	}
 }
 
-// TestProcessesMayBeExchanged follows a world in which the second dispatcher does
-// everything, and the same with the first one: each pair of states has one sum.
+// TestSymmetricStatesHaveTheSameHash checks that swapping the two entrants and the two dispatchers does not change a
+// state's sum.
 func TestSymmetricStatesHaveTheSameHash(t *testing.T) {
 	t.Parallel()
 	m := newModel(spaceOf(t, "claims"))
@@ -107,6 +107,6 @@ func TestSymmetricStatesHaveTheSameHash(t *testing.T) {
 		level = next
 	}
 	if seen == 0 {
-		t.Error("no state differed from its exchanged one")
+		t.Error("swapping the processes did not change any state")
 	}
 }

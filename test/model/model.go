@@ -3,19 +3,18 @@
 
 package model
 
-// model is one world, with its rules, and what the step that is made breaks.
+// model holds the rules of a space and the violation of the current step.
 type model struct {
 	*rules
 	violation string
-	// gaps counts the calls of processes that were frozen between their last check and
-	// the network, for longer than their claims.
+	// gaps counts the requests of processes that were frozen for longer than their claim between their last check and
+	// the network.
 	gaps int
 }
 
-// newModel is a world with the rules of a space.
 func newModel(c *config) *model { return &model{rules: newRules(c)} }
 
-// first is the world at dawn: the items are due, and nothing has happened.
+// initialState returns the state at startTime: the items are due and have not been reconciled.
 func (m *model) initialState() state {
 	s := state{now: startTime, left: m.budget, provider: !m.providerInitiallyMissing}
 	for i := range m.itemCount {
@@ -31,8 +30,8 @@ func (m *model) initialState() state {
 	return s
 }
 
-// urgent says what a process that is not frozen has to do before time goes on; empty if
-// nothing.
+// findUrgentDispatcher returns the name of a running dispatcher that must send or cancel a request before time
+// advances, or "" if there is none.
 func (m *model) findUrgentDispatcher(s *state) string {
 	for d := range s.dispatchers {
 		if s.dispatchers[d].stalled {
@@ -47,8 +46,8 @@ func (m *model) findUrgentDispatcher(s *state) string {
 	return ""
 }
 
-// inFlight tells whether a process that is not frozen has a call in flight: it would be
-// cancelled in time.
+// hasRequestInFlight reports whether a process that is not frozen has a request in flight, which it would cancel in
+// time.
 func (m *model) hasRequestInFlight(s *state) bool {
 	for d := range s.dispatchers {
 		for k := range m.slots {
@@ -60,7 +59,7 @@ func (m *model) hasRequestInFlight(s *state) bool {
 	return false
 }
 
-// waits tells whether time can matter: somebody has a timer or a claim.
+// hasTimerOrClaim reports whether advancing the clock can have any effect.
 func (m *model) hasTimerOrClaim(s *state) bool {
 	for e := range s.entrants {
 		for i := range m.itemCount {
@@ -111,8 +110,7 @@ func (m *model) runNoOpReconciles(s *state) {
 	}
 }
 
-// exchange exchanges the identities of the dispatchers in everything that is written, or
-// replaces that of a dead one.
+// exchange swaps the dispatchers' identities in every object, or replaces the identity of a crashed dispatcher.
 func (m *model) exchange(s *state, swap bool, dead holderID) {
 	of := func(kind kind, c *id) {
 		if *c != 0 {

@@ -16,10 +16,10 @@ import (
 )
 
 var (
-	full    = flag.Bool("full", false, "explore every space to its end, instead of its first steps only")
-	deep    = flag.Int("deep", 1, "with -full, let everything that interferes happen so many times more often")
-	without = flag.String("without", "", "leave a mechanism out, to see what goes wrong then; a wrong name lists them")
-	write   = flag.Bool("write", false, "with -full, record how many states there are in testdata/states.txt")
+	full    = flag.Bool("full", false, "explore every space completely instead of only its first steps")
+	deep    = flag.Int("deep", 1, "with -full, multiply every budget by this factor")
+	without = flag.String("without", "", "disable the named mechanism; an unknown name lists the mechanisms")
+	write   = flag.Bool("write", false, "with -full, record the state counts in testdata/states.txt")
 )
 
 // firstSteps is how deep the spaces are explored without -full.
@@ -40,7 +40,7 @@ func TestMain(m *testing.M) {
 	os.Exit(code) //nolint:forbidigo // TestMain is the main of the test binary.
 }
 
-// TestModel explores every space. A violation is told as the shortest way to it.
+// TestModel explores every space and reports the shortest trace to a violation.
 func TestModel(t *testing.T) {
 	t.Parallel()
 	off := parseMechanism(t, *without)
@@ -63,13 +63,13 @@ func TestModel(t *testing.T) {
 				t.Fatalf("%s\n  %s", f.violation, strings.Join(f.trace, "\n  "))
 			}
 			if got := f.size(); *full && *deep == 1 && !*write && off == noMechanism && got != known[c.name] {
-				t.Errorf("the exploration has %s, and testdata says %q; -write records a change that is intended", got, known[c.name])
+				t.Errorf("explored %s, but testdata has %q; run with -write if the change is intended", got, known[c.name])
 			}
 		})
 	}
 }
 
-// named is the mechanism of a name.
+// parseMechanism returns the mechanism with the given name.
 func parseMechanism(t *testing.T, name string) mechanism {
 	t.Helper()
 	if name == "" {
@@ -82,11 +82,11 @@ func parseMechanism(t *testing.T, name string) mechanism {
 		}
 		names = append(names, fmt.Sprintf("%q: %s", m, m.describeAbsence()))
 	}
-	t.Fatalf("there is no mechanism %q, but\n  %s", name, strings.Join(names, "\n  "))
+	t.Fatalf("unknown mechanism %q; valid names:\n  %s", name, strings.Join(names, "\n  "))
 	return noMechanism
 }
 
-// times is a budget with everything n times as often.
+// multiply returns the budget with every limit multiplied by n.
 func (b budget) multiply(n uint8) budget {
 	for _, of := range []*uint8{&b.Ticks, &b.Long, &b.Crashes, &b.LostCalls, &b.LostWrites, &b.Stalls, &b.Stale, &b.Rejections, &b.Edits, &b.Decisions} {
 		*of *= n
@@ -94,7 +94,7 @@ func (b budget) multiply(n uint8) budget {
 	return b
 }
 
-// size is what is recorded of an exploration.
+// size formats an exploration as it is recorded in recordFile.
 func (f exploration) size() string { return fmt.Sprintf("%d states, depth %d", f.states, f.depth) }
 
 // recordFile has the size of each space, by its name.
@@ -103,7 +103,7 @@ const recordFile = "testdata/states.txt"
 func readRecordedSizes() (map[string]string, error) {
 	raw, err := os.ReadFile(recordFile)
 	if err != nil {
-		return nil, fmt.Errorf("reading how many states there are: %w", err)
+		return nil, fmt.Errorf("reading the state counts: %w", err)
 	}
 	out := map[string]string{}
 	for line := range strings.Lines(string(raw)) {
@@ -114,7 +114,7 @@ func readRecordedSizes() (map[string]string, error) {
 	return out, nil
 }
 
-// explored is what came of the spaces of this run.
+// explored collects the results of this run.
 var explored = &results{by: map[string]exploration{}}
 
 type results struct {
@@ -128,7 +128,7 @@ func (r *results) add(name string, f exploration) {
 	r.by[name] = f
 }
 
-// each calls f for every space that was explored, in their order.
+// each calls f for every explored space, in the order of spaces.
 func (r *results) each(f func(name string, of exploration)) {
 	for _, c := range spaces() {
 		if of, ok := r.by[c.name]; ok {
@@ -142,7 +142,7 @@ func (r *results) print(to io.Writer) {
 		return
 	}
 	table := tabwriter.NewWriter(to, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintln(table, "space\tstates\tsteps\tdepth\tto its end\tdocumented gaps\tseconds\t")
+	fmt.Fprintln(table, "space\tstates\tsteps\tdepth\tcomplete\tdocumented gaps\tseconds\t")
 	states, gaps, violations := 0, 0, 0
 	r.each(func(name string, f exploration) {
 		end := "yes"
@@ -164,18 +164,18 @@ func (r *results) record() error {
 	out.WriteString("# How many states each space has. make test-model PROOF_FLAGS=-write writes this file.\n")
 	r.each(func(name string, f exploration) { fmt.Fprintf(&out, "%s: %s\n", name, f.size()) })
 	if err := os.WriteFile(recordFile, []byte(out.String()), 0o600); err != nil {
-		return fmt.Errorf("recording how many states there are: %w", err)
+		return fmt.Errorf("writing the state counts: %w", err)
 	}
 	return nil
 }
 
-// spaceOf is the space of a name, explored no further than that.
+// spaceOf returns the space with the given name.
 func spaceOf(t *testing.T, name string) *config {
 	t.Helper()
 	all := spaces()
 	i := slices.IndexFunc(all, func(c *config) bool { return c.name == name })
 	if i < 0 {
-		t.Fatalf("there is no space %q", name)
+		t.Fatalf("unknown space %q", name)
 	}
 	return all[i]
 }

@@ -11,22 +11,19 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// States that differ only by times that nobody will ever compare are the same. What is
-// forgotten here is forgotten because no rule, actor or invariant can tell: a claim that
-// has run out has run out however long ago, and in a space that ends long before a
-// window, a deadline or a time to live does, it makes no difference when those began.
+// States that differ only in times that are never compared again are equivalent. This file drops the times that no
+// rule, actor or invariant can observe: it does not matter how long ago a claim expired, or when a window, deadline or
+// TTL began if the space ends long before it does.
 
-// ancient is a time that is longer ago than any duration that is compared.
+// distantPast is older than any duration that the rules compare.
 const distantPast instant = 1
 
-// far is how far away a window or a deadline has to be for its beginning not to matter,
-// in seconds.
+// longWindow is the length, in seconds, from which the start of a window or deadline no longer matters.
 const longWindow = 3600
 
-// timeless tells whether nothing in the space depends on when an attempt was first made
-// or an outbox finished: no window, deadline or time to live ends within it, an item has
-// one notification at a time, so that its end is reported at once, and no due time is
-// moved.
+// isTimeless reports whether the space is independent of when the first attempt was made and when an outbox finished.
+// That requires that no window, deadline or TTL expires within the space, that each item has only one notification (so
+// its result is reported immediately), and that no due time is moved.
 func (c *config) isTimeless() bool {
 	if c.exactTimes {
 		return false
@@ -43,7 +40,7 @@ func (c *config) isTimeless() bool {
 	return c.window >= longWindow && c.deadline >= longWindow && c.budget.Long == 0
 }
 
-// blurBox is an outbox as a timeless space keeps it.
+// normalizeOutboxTimes resets the timestamps of an outbox in a timeless space.
 func (r *rules) normalizeOutboxTimes(st *v1alpha1.NotificationOutboxStatus) {
 	if !r.timeless {
 		return
@@ -55,7 +52,7 @@ func (r *rules) normalizeOutboxTimes(st *v1alpha1.NotificationOutboxStatus) {
 	}
 }
 
-// moment is a time that matters only if the space is not timeless.
+// normalizeInstant returns t, or startTime in a timeless space.
 func (m *model) normalizeInstant(t instant) instant {
 	if m.timeless {
 		return startTime
@@ -63,7 +60,7 @@ func (m *model) normalizeInstant(t instant) instant {
 	return t
 }
 
-// blur forgets what does not matter any more.
+// normalizeTimes drops the times that no longer affect any step.
 func (m *model) normalizeTimes(s *state) {
 	if m.exactTimes {
 		return
@@ -93,7 +90,7 @@ func (m *model) normalizeTimes(s *state) {
 	}
 }
 
-// unseen tells whether no Lease is older than a process that started at born.
+// hasNoOlderLease reports whether no Lease version was written before startedAt.
 func (m *model) hasNoOlderLease(s *state, startedAt instant) bool {
 	for k := range m.slots {
 		lease := &s.leases[k]
@@ -109,8 +106,8 @@ func (m *model) hasNoOlderLease(s *state, startedAt instant) bool {
 	return true
 }
 
-// blurCall forgets the claim of a call once it cannot be trusted any more, and when it
-// runs out once that is of no interest to the outcome.
+// normalizeClaimTimes drops the claim of a request once it is no longer trusted, and its expiry once the outcome does
+// not depend on it.
 func (m *model) normalizeClaimTimes(s *state, p *delivery, k int) {
 	if !p.hasRunningJob() && p.pc != toLaunch && p.pc != toSend {
 		return

@@ -16,12 +16,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// pool gives each different content a number, so that a state is a handful of small
-// integers and the rules are asked once for each different question.
+// pool interns values, so that a state consists of a few small integers and the rules run once for each distinct input.
 type pool[T any] struct {
 	byKey map[string]id
 	all   []T
-	// added looks at each new content.
+	// added is called for each new value.
 	added func(id, T)
 }
 
@@ -38,7 +37,7 @@ func (p *pool[T]) put(v T) id {
 	n, ok := p.byKey[string(key)]
 	if !ok {
 		if len(p.all) > 0xffff {
-			panic("more than 65,535 contents of one kind: make the budget smaller")
+			panic("more than 65,535 values of one kind: reduce the budget")
 		}
 		n = id(len(p.all))
 		p.byKey[string(key)] = n
@@ -60,13 +59,12 @@ var (
 
 const namespace = "ops"
 
-// local is the time that a process with such a clock takes it to be.
+// toWallTime converts t to the wall clock time of a process with the given skew.
 func toWallTime(t instant, skew int) time.Time {
 	return epoch.Add(time.Duration(int(t)+skew) * time.Second)
 }
 
-// global is when a process with such a clock takes it to be the time t; rounded up to
-// whole seconds, 0 for the zero time.
+// toInstant is the inverse of toWallTime, rounded up to whole seconds. It returns 0 for the zero time.
 func toInstant(t time.Time, skew int) instant {
 	if t.IsZero() {
 		return 0
@@ -78,7 +76,7 @@ func toInstant(t time.Time, skew int) instant {
 // rules calls the production rule packages and memoizes the results, which is safe because the functions are pure.
 type rules struct {
 	*config
-	// still tells that the space is timeless.
+	// timeless caches config.isTimeless.
 	timeless  bool
 	providers [maxSlots]*v1alpha1.NotificationProvider
 
@@ -120,7 +118,7 @@ func newRules(c *config) *rules {
 	return r
 }
 
-// providerOf is the provider of a name; all of a space have the same policy.
+// providerOf returns the named provider. All providers of a space have the same policy.
 func (c *config) providerOf(name string) *v1alpha1.NotificationProvider {
 	seconds := func(n int) time.Duration { return time.Duration(n) * time.Second }
 	p := wrappers.MakeProvider(name, namespace).With(wrappers.Timeout(seconds(leaseFor))).LeaseDuration(seconds(leaseFor)).
@@ -137,7 +135,7 @@ func (c *config) providerOf(name string) *v1alpha1.NotificationProvider {
 	return p.Obj()
 }
 
-// normalConditions lets conditions differ only by what a rule reads.
+// normalizeConditions resets the transition times, which no rule reads.
 func normalizeConditions(cs []metav1.Condition) {
 	for i := range cs {
 		cs[i].LastTransitionTime = metav1.Time{Time: epoch}

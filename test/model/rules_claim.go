@@ -12,10 +12,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 )
 
-// leaseInfo is what the model needs to know of the content of a Lease.
+// leaseInfo holds the Lease fields that the model uses.
 type leaseInfo struct {
 	holder holderID
-	// moved tells that it had another holder before; created is when it was created.
+	// moved is true if the Lease had a different holder before.
 	moved   bool
 	created instant
 }
@@ -28,8 +28,8 @@ func summarizeLease(lease *coordinationv1.Lease) leaseInfo {
 	}
 }
 
-// normalLease is a Lease without what no rule reads. The time at which it was renewed
-// matters only to a dispatcher that compares clocks.
+// normalizeLease removes the fields that no rule reads. The renew time matters only to a dispatcher that compares
+// clocks.
 func (r *rules) normalizeLease(lease *coordinationv1.Lease) *coordinationv1.Lease {
 	lease.Spec.AcquireTime = nil
 	if r.off != observedExpiry {
@@ -52,19 +52,19 @@ func (r *rules) claimDecision(lease id, holder holderID, slot int, seen, now ins
 	return d.Action, toInstant(f.Now.Add(d.After), skew)
 }
 
-// claimKey is all that the Lease to be written depends on.
+// claimKey holds the inputs of a Lease write.
 type claimKey struct {
 	action claim.Action
 	lease  id
 	box    id
 	slot   int
 	holder holderID
-	// now is when the holder asked for it, created when the API server created it.
+	// now is when the holder sent the request, and created when the API server created the Lease.
 	now, created instant
 	skew         int
 }
 
-// claim is the Lease that creates, renews or takes over a claim.
+// claim returns the Lease that creates, renews or takes over a claim.
 func (r *rules) claim(q claimKey) id {
 	if n, ok := r.claims[q]; ok {
 		return n
@@ -80,14 +80,14 @@ func (r *rules) claim(q claimKey) id {
 	case claim.TakeOver:
 		lease = claim.TakenOver(r.leases.get(q.lease), r.boxes.get(q.box), holderNames[q.holder], d, now)
 	case claim.Wait:
-		panic("nothing is written to wait")
+		panic("claim.Wait does not write a Lease")
 	}
 	n := r.leases.put(r.normalizeLease(lease))
 	r.claims[q] = n
 	return n
 }
 
-// term is how long a claim that was asked for at start may be trusted.
+// term returns the period for which a claim that was requested at start is trusted.
 func (r *rules) term(start instant, slot int) claim.Term {
 	return claim.NewTerm(toWallTime(start, 0), r.providers[slot].Spec.LeaseDuration.Duration)
 }
@@ -103,7 +103,7 @@ func (r *rules) isRenewable(start, now instant, slot int) bool {
 	return t.IsTrusted(toWallTime(now, 0)) && !toWallTime(now, 0).Before(t.Start.Add(t.RenewInterval()))
 }
 
-// renameKey is a content, and what happens to the identities in it.
+// renameKey is an object and the change to apply to the identities in it.
 type renameKey struct {
 	of   kind
 	c    id
@@ -111,8 +111,7 @@ type renameKey struct {
 	dead holderID
 }
 
-// rename is a content with the dispatchers' identities exchanged, or with that of a
-// dead one replaced.
+// rename returns the object with the dispatchers' identities swapped, or with a crashed dispatcher's identity replaced.
 func (r *rules) rename(q renameKey) id {
 	if q.c == 0 {
 		return 0
@@ -141,7 +140,7 @@ func (r *rules) rename(q renameKey) id {
 	return n
 }
 
-// name is what becomes of one identity.
+// name returns the identity that replaces h.
 func (q renameKey) name(h holderID) holderID {
 	switch {
 	case q.swap && h == first:

@@ -16,7 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// itemInfo is what the model needs to know of the content of a WorkItem.
+// itemInfo holds the WorkItem fields that the model uses.
 type itemInfo struct {
 	phase      v1alpha1.WorkItemPhase
 	occurrence int32
@@ -26,11 +26,11 @@ type itemInfo struct {
 	intents, open, suppressed uint8
 	// acknowledged is true if the item is acknowledged.
 	acknowledged bool
-	// intent is each slot's, as the item reports it.
+	// intent is each slot's entry in the item's status.
 	intent [maxSlots]v1alpha1.Intent
-	// matters is equal for contents between which an outbox sees no difference.
+	// outboxInputs is equal for versions of the item that are equivalent for its outboxes.
 	outboxInputs string
-	// broken says which invariant the content itself breaks.
+	// violation describes the invariant that this version violates by itself.
 	violation string
 }
 
@@ -38,7 +38,7 @@ func (r *rules) summarizeItem(item *v1alpha1.WorkItem) itemInfo {
 	st := &item.Status
 	info := itemInfo{phase: st.Phase, occurrence: st.Occurrence, active: lifecycle.IsActive(item), acknowledged: intent.IsAcknowledged(item), outboxInputs: string(item.Spec.State)}
 	if info.acknowledged {
-		info.outboxInputs += ",taken"
+		info.outboxInputs += ",acknowledged"
 	}
 	for _, in := range st.Notifications {
 		k := r.slotOf(in.OutboxName)
@@ -62,15 +62,14 @@ func (r *rules) summarizeItem(item *v1alpha1.WorkItem) itemInfo {
 	if st.Phase == v1alpha1.PhaseOverdue {
 		for k := range r.slots {
 			if r.slots[k].transitionOrDefault() == v1alpha1.TransitionOverdue && r.slots[k].occurrence == st.Occurrence && itemNames[r.slots[k].item] == item.Name && info.intents&(1<<k) == 0 {
-				info.violation = "I2: the item is Overdue, and the intent to tell " + r.slots[k].provider + " is not there"
+				info.violation = "I2: the item is Overdue, and has no intent to notify " + r.slots[k].provider
 			}
 		}
 	}
 	return info
 }
 
-// normalItem is a WorkItem without what no rule reads: when it was changed, and when
-// conditions did.
+// normalizeItem removes the transition times, which no rule reads.
 func (r *rules) normalizeItem(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	item.Status.TransitionTime = nil
 	if r.timeless && item.Status.OccurrenceTime != nil {
@@ -83,7 +82,7 @@ func (r *rules) normalizeItem(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	return item
 }
 
-// firstItem is an item as its user creates it: due at dawn.
+// initialItem returns an item as the user creates it, due at startTime.
 func (r *rules) initialItem(i int) id {
 	item := wrappers.MakeWorkItem(itemNames[i], namespace).UID(itemUIDs[i]).Due(toWallTime(startTime, 0)).Obj()
 	for _, s := range r.slots {
@@ -99,7 +98,7 @@ func (r *rules) initialItem(i int) id {
 	return r.items.put(item)
 }
 
-// planKey is all that an entrant's plan depends on.
+// planKey holds the inputs of an entrant's plan.
 type planKey struct {
 	item    id
 	boxes   [maxSlots]id
@@ -114,7 +113,7 @@ type planKey struct {
 type plan struct {
 	// changed is true if a transition must be committed. write is true if the status must be written at all.
 	changed, write bool
-	// put is the item with the planned status, begins the occurrence that it begins.
+	// put is the item with the planned status, and begins the occurrence that this status begins.
 	put    id
 	begins int32
 	// unverified marks the slots whose outbox must be read from the API server, reopened those whose cached outbox
@@ -194,7 +193,7 @@ func (r *rules) classifyOutbox(f *lifecycle.Facts, in *v1alpha1.Intent, box id) 
 func (r *rules) findMissingOutboxes(f lifecycle.Facts) (mask uint8) {
 	for _, in := range f.Item.Status.Notifications {
 		if !lifecycle.IsPending(in.Phase) || f.Outboxes[in.OutboxName] != nil || f.NameConflicts[in.OutboxName] || f.MissingProviders[in.ProviderName] ||
-			r.off != clearedLast && lifecycle.IsBlockedByTrigger(f, &in) {
+			(r.off != clearedLast && lifecycle.IsBlockedByTrigger(f, &in)) {
 			continue
 		}
 		if !intent.IsSuppressed(f.Item, &in) {
@@ -240,7 +239,7 @@ type editKey struct {
 	now  instant
 }
 
-// edit is an item after its user changed it; 0 if that changes nothing.
+// edit returns the item after a user's edit, or 0 if the edit changes nothing.
 func (r *rules) edit(q editKey) id {
 	if n, ok := r.edited[q]; ok {
 		return n

@@ -20,7 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// boxInfo is what the model needs to know of the content of an outbox.
+// outboxInfo holds the outbox fields that the model uses.
 type outboxInfo struct {
 	phase              v1alpha1.OutboxPhase
 	reason             string
@@ -30,12 +30,12 @@ type outboxInfo struct {
 	outcome            v1alpha1.AttemptOutcome
 	decision           v1alpha1.DecisionAction
 	decided, annotated bool
-	scheduled          bool // It has a time for the next attempt.
+	scheduled          bool // NextAttemptTime is set.
 	guarantee          v1alpha1.Guarantee
 	first              instant
-	// words are the key and the body that are sent.
+	// payload is the idempotency key and body to send.
 	payload id
-	// broken says which invariant the content itself breaks.
+	// violation describes the invariant that this version violates by itself.
 	violation string
 }
 
@@ -65,9 +65,9 @@ func (r *rules) summarizeOutbox(ob *v1alpha1.NotificationOutbox) outboxInfo {
 	case info.finished && info.reason == "":
 		info.violation = "I9: the outbox is " + string(st.Phase) + " without a reason"
 	case st.Guarantee == v1alpha1.GuaranteeEffectivelyOnce && !r.keyed:
-		info.violation = "I11: EffectivelyOnce is shown for a provider that keeps no keys"
+		info.violation = "I11: EffectivelyOnce is reported for a provider that does not deduplicate"
 	case info.attempts > 0 && st.Guarantee == "":
-		info.violation = "I11: no guarantee is shown after an attempt"
+		info.violation = "I11: no guarantee is reported after an attempt"
 	}
 	return info
 }
@@ -77,7 +77,7 @@ func (b *outboxInfo) isUntouched() bool {
 	return b.attempts == 0 && !b.decided && !b.scheduled && !b.finished
 }
 
-// normalBox removes what no rule reads from an outbox: the times and messages of attempts and decisions. The history
+// normalizeOutbox removes what no rule reads from an outbox: the times and messages of attempts and decisions. The history
 // only records whether the provider rejected every attempt.
 func normalizeOutbox(ob *v1alpha1.NotificationOutbox) *v1alpha1.NotificationOutbox {
 	st := &ob.Status
@@ -126,9 +126,9 @@ const (
 func (r *rules) outcome(res result) outcome.Result {
 	switch {
 	case r.off == ambiguousOutcome && (res == responseLost || res == cancelled):
-		return outcome.NotSent(outcome.ReasonConnectionLost, "no answer")
+		return outcome.NotSent(outcome.ReasonConnectionLost, "no response")
 	case res == responseLost:
-		return outcome.NoResponse(outcome.ReasonConnectionLost, "no answer")
+		return outcome.NoResponse(outcome.ReasonConnectionLost, "no response")
 	case res == cancelled:
 		return outcome.NoResponse(outcome.ReasonCancelled, "cancelled")
 	case res == accepted:
@@ -137,7 +137,7 @@ func (r *rules) outcome(res result) outcome.Result {
 	return httpcall.FromStatus(r.rejectionStatuses[res-firstRejection])
 }
 
-// decisionKey is all that a decision about an outbox depends on.
+// decisionKey holds the inputs of a decision about an outbox.
 type decisionKey struct {
 	box, item           id
 	slot                int
@@ -219,7 +219,7 @@ func (r *rules) waitingStatus(f outbox.Facts, d outbox.Decision) v1alpha1.Notifi
 	return updated.Status
 }
 
-// differs is the outbox with another status; 0 if it is the same.
+// withStatusIfChanged returns the outbox with status st, or 0 if it already has that status.
 func (r *rules) withStatusIfChanged(ob *v1alpha1.NotificationOutbox, st v1alpha1.NotificationOutboxStatus) id {
 	if equality.Semantic.DeepEqual(st, ob.Status) {
 		return 0
@@ -253,7 +253,7 @@ const (
 	opUnannotate
 )
 
-// statusKey is all that a status to be written depends on.
+// statusKey holds the inputs of a status write.
 type statusKey struct {
 	op     outboxWrite
 	box    id
@@ -263,7 +263,7 @@ type statusKey struct {
 	end    ending
 	num    uint8
 	res    result
-	at     instant // When the attempt was begun, for opRecordOutcome.
+	at     instant // When the attempt began, for opRecordOutcome.
 	ends   instant // When the claim ends, for opRecordOutcome.
 	wrote  instant // When the outcome is written, for opRecordOutcome.
 	now    instant

@@ -20,8 +20,8 @@ var (
 // option changes a configuration.
 type option func(*config)
 
-// space is a configuration: one item, one notification, and a provider that keeps keys
-// for longer than the space lasts, unless the options say otherwise.
+// space returns a configuration. By default it has one item, one notification, and a provider whose deduplication
+// window outlasts the space.
 func space(name string, b budget, options ...option) *config {
 	c := &config{name: name, itemCount: 1, slots: oneSlot, keyed: true, window: longWindow, deadline: longWindow, budget: b}
 	for _, o := range options {
@@ -36,8 +36,7 @@ func lateProvider(c *config)  { c.providerInitiallyMissing = true }
 func shortWindow(c *config)   { c.window = 14 } // The provider forgets a key before the space ends.
 func shortDeadline(c *config) { c.deadline = 6 }
 
-// skewed lets the clocks of the processes differ by five minutes: by less than the time
-// for which a finished outbox is kept at the least.
+// skewed sets the clocks of the processes five minutes apart, which is less than the minimum TTL of a finished outbox.
 func skewed(c *config) { c.dispatcherSkew, c.entrantSkew = [2]int{0, 300}, [2]int{0, 300} }
 
 func replayed(c *config) { c.decisions = []v1alpha1.DecisionAction{v1alpha1.DecisionReplay} }
@@ -56,12 +55,12 @@ func upTo(depth int) option            { return func(c *config) { c.depth = dept
 
 func items(n int) option { return func(c *config) { c.itemCount = n } }
 
-// spaces are the configurations that are explored.
+// spaces returns the configurations to explore.
 func spaces() []*config {
 	return []*config{
 		space("claims", budget{Ticks: 4}),
-		space("crash and lost answer, keyed, Retry", budget{Ticks: 3, Crashes: 1, LostCalls: 1}),
-		space("crash and lost answer, key-less, Retry", budget{Ticks: 3, Crashes: 1, LostCalls: 1}, keyless),
+		space("crash and lost response, keyed, Retry", budget{Ticks: 3, Crashes: 1, LostCalls: 1}),
+		space("crash and lost response, key-less, Retry", budget{Ticks: 3, Crashes: 1, LostCalls: 1}, keyless),
 		space("crash, key-less, Hold", budget{Ticks: 3, Crashes: 1}, keyless, holdAmbiguous),
 		space("held, replayed", budget{Ticks: 3, LostCalls: 1, Decisions: 1}, holdAmbiguous, replayed, upTo(24)),
 		space("held, resolved", budget{Ticks: 1, LostCalls: 1, Decisions: 1}, holdAmbiguous, resolved),
@@ -70,7 +69,7 @@ func spaces() []*config {
 		space("frozen, key-less", budget{Ticks: 4, Stalls: 1}, keyless),
 		space("stale caches", budget{Ticks: 3, Stale: 2}),
 		space("rejected", budget{Ticks: 3, Rejections: 2}, rejecting(425, 400)),
-		space("parked", budget{Ticks: 3, Rejections: 1}, rejecting(401, 410)),
+		space("paused", budget{Ticks: 3, Rejections: 1}, rejecting(401, 410)),
 		space("edits", budget{Ticks: 1, Edits: 2}, editing(complete, cancel, retitle)),
 		space("retitled and retried", budget{Ticks: 1, Rejections: 1, Edits: 1}, editing(retitle), rejecting(425)),
 		space("activated again", budget{Ticks: 1, Edits: 2}, over(twoTimes), editing(complete, cancel, activate), upTo(17)),
@@ -84,8 +83,8 @@ func spaces() []*config {
 		space("two occurrences", budget{Ticks: 2, Edits: 1}, over(twoTimes), editing(reopen), upTo(16)),
 		space("cleared", budget{Ticks: 1, LostCalls: 1, Edits: 1}, over(andClear), withIncidents, editing(complete), upTo(18)),
 		space("cleared, stale caches", budget{Stale: 1, Edits: 1}, over(andClear), withIncidents, editing(complete), upTo(18)),
-		space("taken and given back", budget{Ticks: 3, Edits: 2}, over(oneStep), editing(acknowledge, unacknowledge), upTo(16)),
-		space("refused, taken and given back", budget{Ticks: 1, Rejections: 1, Edits: 2}, over(oneStep), rejecting(425), editing(acknowledge, unacknowledge), upTo(18)),
+		space("acknowledged and undone", budget{Ticks: 3, Edits: 2}, over(oneStep), editing(acknowledge, unacknowledge), upTo(16)),
+		space("rejected, acknowledged and undone", budget{Ticks: 1, Rejections: 1, Edits: 2}, over(oneStep), rejecting(425), editing(acknowledge, unacknowledge), upTo(18)),
 		space("two items", budget{Ticks: 1}, over(twoItems), items(2), upTo(16)),
 		space("two providers", budget{Ticks: 1}, over(twoProviders), upTo(16)),
 		space("collection", budget{Ticks: 1, Long: 1}),

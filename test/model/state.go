@@ -3,17 +3,16 @@
 
 package model
 
-// instant is a time in seconds; 0 is none. The clock begins at dawn.
+// instant is a time in seconds, or 0 if unset. The clock starts at startTime.
 type instant uint16
 
 const startTime instant = 1000
 
-// id is the number of a content in a pool; 0 is none.
+// id identifies a value in a pool, or no value if it is 0.
 type id uint16
 
-// who is the identity of a dispatcher as it stands in Leases and attempts. A process
-// that crashed is gone, and the one that takes its place has an identity of its own:
-// which of the dead somebody was makes no difference to anybody.
+// holderID is a dispatcher's identity in Leases and attempts. A crashed process is replaced by one with a new identity.
+// All crashed processes share the identity gone, because nothing distinguishes between them.
 type holderID uint8
 
 // The identities: no holder, the two dispatchers, a crashed one, and the name that the production code uses for an
@@ -28,9 +27,9 @@ const (
 
 var holderNames = [...]string{"", "d1", "d2", "gone", "unknown"}
 
-// register is one object of the API server. cur is its newest version; old are former
-// ones that a stale cache may still show, the newest last, each with the time at which
-// it was written. They are kept only as long as the budget allows a stale read.
+// register is one object in the API server. cur is its latest version. old holds the previous versions that a stale
+// cache may still return, oldest first, and oldAt when each was written. They are kept only while the budget allows a
+// stale read.
 type register struct {
 	cur   id
 	at    instant
@@ -39,18 +38,18 @@ type register struct {
 	oldAt [maxOld]instant
 }
 
-// view is an object as somebody read it: its content, whether that is still the
-// newest version, when it was written, and when the version after it was.
+// view is an object as a process read it: its content, whether that is still the latest version, and when this version
+// and the next were written.
 type view struct {
 	c        id
 	current  bool
 	at, next instant
 }
 
-// newest is what a read from the API server gives.
+// newest returns the result of a read from the API server.
 func (r *register) newest() view { return view{c: r.cur, current: true, at: r.at} }
 
-// back is the version that is b versions older than the newest.
+// back returns the version that is b versions older than the latest.
 func (r *register) back(b uint8) view {
 	if b == 0 {
 		return r.newest()
@@ -63,8 +62,7 @@ func (r *register) back(b uint8) view {
 	return view{c: r.old[i], at: r.oldAt[i], next: next}
 }
 
-// behind says for each object by how many versions a process's cache may be behind.
-// Caches only move forward.
+// behind records for each object by how many versions a process's cache may lag. Caches only move forward.
 type behind struct {
 	items  [maxItems]uint8
 	boxes  [maxSlots]uint8
@@ -80,11 +78,11 @@ type entrant struct {
 // dispatcher is a process that runs the dispatcher.
 type dispatcher struct {
 	behind behind
-	// born is when the process started: it cannot have watched a Lease for longer.
+	// startedAt is when the process started. It cannot have observed a Lease before that.
 	startedAt instant
-	// stalled tells that the process is frozen.
+	// stalled is true while the process is frozen.
 	stalled bool
-	// pause is what it knows of the provider's pause.
+	// pause is the provider's pause as this process knows it.
 	pause id
 	d     [maxSlots]delivery
 }
@@ -95,29 +93,28 @@ type lost struct {
 	since  instant
 }
 
-// fact is what is true of a notification, whoever knows it: invariants speak of it, no
-// actor reads it.
+// fact is the ground truth about a notification. Only the invariants use it; no actor reads it.
 type fact struct {
-	// intended tells that its intent was committed, made that its outbox was created,
-	// collected that it was deleted again.
+	// intended is true once the intent is committed, created once the outbox is created, and collected once it is
+	// deleted.
 	intended, created, collected bool
-	// calls and effects are how many there were.
+	// calls counts the requests to the provider, and effects those that it acted on.
 	calls, effects uint8
-	// kept and keptAt are what the provider keeps of the call that had the last effect.
+	// storedPayload and storedAt are the provider's deduplication record of the last request that had an effect.
 	storedPayload id
 	storedAt      instant
-	// words is what the first call sent: key and body.
+	// payload is the key and body of the first request.
 	payload id
-	// barrier is when the last claim runs out under which a call was made whose outcome
-	// is not definite; unclear tells that there is such a call.
+	// barrier is the latest expiry of a claim under which a request had an ambiguous outcome. ambiguous is true if
+	// there was such a request.
 	barrier   instant
 	ambiguous bool
-	// beginner and number say which attempt was begun last.
+	// attemptHolder and number identify the latest attempt.
 	attemptHolder holderID
 	number        uint8
 }
 
-// state is the whole world at one instant.
+// state is the whole system at one instant.
 type state struct {
 	now      instant
 	left     budget
@@ -125,28 +122,27 @@ type state struct {
 	items    [maxItems]register
 	boxes    [maxSlots]register
 	leases   [maxSlots]register
-	// begun has a bit for each occurrence that was begun, due counts the due times that
-	// an item has had.
+	// begun has a bit for each occurrence that has begun. due counts the due times that an item has had.
 	begun, due  [maxItems]uint8
 	facts       [maxSlots]fact
 	entrants    [2]entrant
 	dispatchers [2]dispatcher
 }
 
-// self is the identity of a dispatcher.
+// self returns the identity of dispatcher d.
 func self(d int) holderID { return holderID(d + 1) }
 
 // kind is a kind of object.
 type kind uint8
 
-// The kinds of which there are caches.
+// The cached kinds.
 const (
 	itemKind kind = iota
 	boxKind
 	leaseKind
 )
 
-// of is by how many versions one object's cache may be behind.
+// of returns the cache lag of one object.
 func (b *behind) of(of kind, i int) *uint8 {
 	switch of {
 	case itemKind:
@@ -171,7 +167,7 @@ func (s *state) register(of kind, i int) *register {
 	return nil
 }
 
-// caches calls f for what each process that watches an object is behind.
+// caches calls f with the cache lag of each process that watches the object.
 func (s *state) caches(of kind, i int, f func(*uint8)) {
 	if of != leaseKind {
 		for e := range s.entrants {
@@ -183,7 +179,7 @@ func (s *state) caches(of kind, i int, f func(*uint8)) {
 	}
 }
 
-// write puts a new version into a register; every cache falls behind by one.
+// write stores a new version in a register, which increases every cache's lag by one.
 func (s *state) write(of kind, i int, c id) {
 	r := s.register(of, i)
 	if s.left.Stale > 0 {
@@ -199,7 +195,7 @@ func (s *state) write(of kind, i int, c id) {
 	r.cur, r.at = c, s.now
 }
 
-// trim forgets former versions that no cache can show any more.
+// trim drops the previous versions that no cache can return any more.
 func (s *state) trim() {
 	for i := range s.items {
 		s.trimOne(itemKind, i)

@@ -7,13 +7,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// step is one atomic step. It says who does what; what came of it, the states before
-// and after say.
+// step is one atomic action of an actor. Its result is the difference between the states before and after it.
 type step struct {
-	// actor is the process, or the environment; index is which item or slot it is about.
+	// actor is a process or the environment. index is the item or slot that the step applies to.
 	actor, index uint8
 	what         what
-	// pc is the request that was waited for, arg an edit, a decision or a result.
+	// pc is the pending request. arg is an edit, a decision or a result.
 	pc        uint8
 	apiResult apiResult
 	arg       uint8
@@ -23,9 +22,9 @@ type step struct {
 
 // The actors of steps.
 const (
-	actorEntrant uint8 = iota // And the second.
+	actorEntrant uint8 = iota // The next value is the second entrant.
 	_
-	actorDispatcher // And the second.
+	actorDispatcher // The next value is the second dispatcher.
 	_
 	actorUser
 	actorProvider
@@ -53,8 +52,7 @@ const (
 	collects
 )
 
-// next calls emit with every step that can be made in a state, and the state that it
-// leads to.
+// next calls emit with every enabled step and the state that it leads to.
 func (m *model) next(s *state, emit func(step, *state)) {
 	for e := range s.entrants {
 		m.nextEntrant(s, e, emit)
@@ -130,7 +128,7 @@ func (m *model) nextItemReconcile(s *state, e, i int, st step, emit func(step, *
 	}
 }
 
-// eachBoxes goes through the versions that a cache may show of an item's outboxes.
+// forEachOutboxVersion calls f for each combination of versions that a cache may return for an item's outboxes.
 func (m *model) forEachOutboxVersion(b *behind, i int, f func([maxSlots]uint8, uint8)) {
 	var at [maxSlots]uint8
 	var visit func(k int, cost uint8)
@@ -156,7 +154,7 @@ func (m *model) reconcileItemAt(s *state, e, i int, at cacheVersions, st step, e
 	n := *s
 	m.reconcileItem(&n, e, i, at)
 	if n.entrants[e].p[i].pc == idle {
-		return // Nothing came of it.
+		return // The reconciliation made no request.
 	}
 	b := &n.entrants[e].behind
 	b.items[i] = at.item
@@ -166,7 +164,7 @@ func (m *model) reconcileItemAt(s *state, e, i int, at cacheVersions, st step, e
 		}
 	}
 	n.left.Stale -= st.stale
-	// The events that are still to come ask for another pass.
+	// The pending watch events will enqueue the item again.
 	n.entrants[e].p[i].dirty = st.stale > 0
 	emit(st, &n)
 }
@@ -203,7 +201,7 @@ func (m *model) nextDispatcher(s *state, d int, emit func(step, *state)) {
 		if m.canRenew(s, d, k) {
 			st.what = renews
 			m.requests(s, st, p.renewal != renewalRead, func(st step, n *state) {
-				if st.apiResult != apiFailed { // That is the same as not to renew.
+				if st.apiResult != apiFailed { // A failed renewal is equivalent to none.
 					emit(st, n)
 				}
 			}, func(n *state, f apiResult) { m.renew(n, d, k, f) })
@@ -211,7 +209,7 @@ func (m *model) nextDispatcher(s *state, d int, emit func(step, *state)) {
 	}
 }
 
-// writes reports whether the next request of a delivery is a write whose response may be lost.
+// isWrite reports whether the next request of a delivery is a write whose response may be lost.
 func (p *delivery) isWrite() bool {
 	switch p.pc {
 	case toClaim, toBegin, toEnd, toDecide, toRecord:
@@ -220,7 +218,7 @@ func (p *delivery) isWrite() bool {
 	return false
 }
 
-// nextStall freezes a process: in the call, or between its last check and the network.
+// nextStall freezes a process during a request, or between its last claim check and the network.
 func (m *model) nextStall(s *state, d, k int, st step, emit func(step, *state)) {
 	pc := s.dispatchers[d].d[k].pc
 	if s.left.Stalls == 0 || (pc != calling && pc != toLaunch) {
@@ -241,7 +239,7 @@ func (m *model) nextStall(s *state, d, k int, st step, emit func(step, *state)) 
 	emit(st, &n)
 }
 
-// nextCall ends a call in flight.
+// nextRequestResult ends a request in flight with each possible result.
 func (m *model) nextRequestResult(s *state, d, k int, st step, emit func(step, *state)) {
 	end := func(res result, effect bool, st step, spend func(*budget)) {
 		n := *s
@@ -352,7 +350,7 @@ func (m *model) reconcileOutboxAt(s *state, d, k int, at cacheVersions, st step,
 	emit(st, &n)
 }
 
-// nextWorld makes the steps of the clock, of people and of the cluster.
+// nextEnvironment emits the steps of the clock, the users and the cluster.
 func (m *model) nextEnvironment(s *state, emit func(step, *state)) {
 	if m.findUrgentDispatcher(s) == "" && m.hasTimerOrClaim(s) {
 		if s.left.Ticks > 0 {
@@ -393,8 +391,8 @@ func (m *model) nextEnvironment(s *state, emit func(step, *state)) {
 	}
 }
 
-// timesOut ends the reconciliations that were running before a long tick, because kube.ReconcileTimeout bounds each of
-// them. Jobs that send a request have their own timeouts.
+// timeOutReconciles ends the reconciliations that were running before a long tick, because kube.ReconcileTimeout bounds
+// each of them. Jobs that send a request have their own timeouts.
 func (m *model) timeOutReconciles(s *state) {
 	for e := range s.entrants {
 		for i := range m.itemCount {
@@ -434,7 +432,7 @@ func (m *model) nextDecision(s *state, k int, emit func(step, *state)) {
 	}
 	for a, action := range m.decisions {
 		if phase := m.outboxInfo[s.boxes[k].cur].phase; action == v1alpha1.DecisionReplay && phase != v1alpha1.OutboxHeld && phase != v1alpha1.OutboxDeadLettered {
-			continue // It would be refused.
+			continue // The dispatcher would reject the decision.
 		}
 		n := *s
 		n.left.Decisions--

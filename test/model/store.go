@@ -3,8 +3,8 @@
 
 package model
 
-// The writes to the API server. Each invalidates the versions that others hold, and
-// wakes whoever watches the object.
+// This file models writes to the API server. Each write makes the versions that other processes hold stale, and
+// enqueues the object for its watchers.
 
 func (m *model) writeItem(s *state, i int, put id, begins int32) {
 	before := s.items[i].cur
@@ -30,8 +30,7 @@ func (m *model) enqueueOutbox(s *state, k int) {
 	}
 }
 
-// boxChanged is the event of an outbox: to the dispatchers, and to the entrants as far
-// as its item has an intent of the name.
+// handleOutboxEvent delivers an outbox event to the dispatchers, and enqueues the owning item for the entrants.
 func (m *model) handleOutboxEvent(s *state, k int) {
 	for d := range s.dispatchers {
 		p := &s.dispatchers[d].d[k]
@@ -49,7 +48,7 @@ func (m *model) storeNewOutbox(s *state, k int, put id) {
 	m.handleOutboxEvent(s, k)
 }
 
-// writeBox writes a status; op is the state of the delivery that does.
+// writeOutbox writes the status of an outbox. op is the pc of the writing delivery.
 func (m *model) writeOutbox(s *state, k int, put id, op uint8) {
 	m.checkOutbox(s, k, put, op)
 	s.write(boxKind, k, put)
@@ -63,7 +62,7 @@ func (m *model) deleteOutbox(s *state, k int) {
 	s.facts[k].collected = true
 }
 
-// writeLease writes a Lease. Nobody is woken: who waits for it has a timer.
+// writeLease writes a Lease. It enqueues nothing, because a dispatcher that waits for a Lease has a timer.
 func (m *model) writeLease(s *state, k int, put id) {
 	s.write(leaseKind, k, put)
 	for d := range s.dispatchers {
@@ -71,7 +70,7 @@ func (m *model) writeLease(s *state, k int, put id) {
 	}
 }
 
-// collectLease is what the garbage collector does with a Lease without an owner.
+// collectLease deletes an orphaned Lease, as the garbage collector does.
 func (m *model) collectLease(s *state, k int) {
 	m.writeLease(s, k, 0)
 	m.enqueueOutbox(s, k)

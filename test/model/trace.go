@@ -43,7 +43,7 @@ func (x *explorer) trace(n uint32, last *step, drain bool) []string {
 			}
 		})
 	case drain:
-		lines = append(lines, "-- from here on nothing fails, and everybody is answered:")
+		lines = append(lines, "-- from here on there are no faults, and every request succeeds:")
 		x.m.drain(&s, &x.enc, drained{}, func(st step, before, after *state) {
 			if line := x.m.describeStep(st, before, after); (len(lines) < 80 && st.what != ticks) || strings.Contains(line, "; ") {
 				lines = append(lines, line)
@@ -69,12 +69,14 @@ func (m *model) actorName(a uint8) string {
 
 var requestNames = map[uint8]string{
 	toObserve: "reads the outbox from the API server", toCommit: "writes the item's status",
-	toSource: "reads the item from the API server", toCreate: "creates the outbox", toFind: "reads the outbox that exists",
-	toReport: "writes what is left to say to the item's status", toWrite: "writes what the outbox waits for",
+	toSource: "reads the item from the API server", toCreate: "creates the outbox", toFind: "reads the existing outbox",
+	toReport: "writes the remaining changes to the item's status", toWrite: "writes why the outbox is waiting",
 	toConfirm: "reads the item from the API server", toReadLease: "reads the Lease from the API server", toClaim: "writes the Lease",
 	toReread: "reads the outbox from the API server after its claim", toBegin: "counts the attempt in the outbox",
-	toEnd: "ends the outbox without a call", toDecide: "carries out the person's decision", toUnannotate: "removes the person's decision",
-	toDelete: "deletes the outbox", toRevive: "reads the item, because the outbox may be sent after all", toLaunch: "checks its claim and calls", toSend: "calls", toRecord: "writes the outcome to the outbox",
+	toEnd: "finishes the outbox without a request", toDecide: "applies the manual decision",
+	toUnannotate: "removes the manual decision",
+	toDelete:     "deletes the outbox", toRevive: "reads the item, because the outbox may have to be requeued",
+	toLaunch: "checks its claim and sends the request", toSend: "sends the request", toRecord: "writes the outcome to the outbox",
 	toRebase: "reads the outbox because its write conflicted",
 }
 
@@ -86,29 +88,29 @@ func (m *model) describeAction(st step, before *state) string {
 	}
 	switch st.what {
 	case reconciles:
-		text := "looks at its cache"
+		text := "reconciles"
 		if st.stale > 0 {
-			text = "looks at its cache, which is behind"
+			text = "reconciles from a stale cache"
 		}
 		return text + suffix
 	case requests:
-		return requestNames[st.pc] + [...]string{"", ", and the answer is lost", ", which fails"}[st.apiResult] + suffix
+		return requestNames[st.pc] + [...]string{"", ", and the response is lost", ", which fails"}[st.apiResult] + suffix
 	case crashes:
-		text := "crashes and starts anew; its former identity is \"gone\""
+		text := "crashes and restarts; its former identity is \"gone\""
 		if st.actor < actorDispatcher {
-			text = "crashes and starts anew"
+			text = "crashes and restarts"
 		}
 		if st.hadEffect {
-			text += "; its call had an effect"
+			text += "; its request had an effect"
 		}
 		return text
 	case resumes:
-		return "goes on"
+		return "resumes"
 	case stalls:
 		if before.dispatchers[st.actor-actorDispatcher].d[st.index].pc == toLaunch {
-			return "checks its claim and is frozen before it calls" + suffix
+			return "checks its claim and freezes before it sends the request" + suffix
 		}
-		return "is frozen in its call" + suffix
+		return "freezes during its request" + suffix
 	case getsResponse, cancels:
 		return m.resultName(st) + suffix
 	case renews:
@@ -116,9 +118,9 @@ func (m *model) describeAction(st step, before *state) string {
 		if before.dispatchers[st.actor-actorDispatcher].d[st.index].renewal == renewalRead {
 			text = "reads the Lease because its renewal conflicted"
 		}
-		return text + [...]string{"", ", and the answer is lost", ", which fails"}[st.apiResult] + suffix
+		return text + [...]string{"", ", and the response is lost", ", which fails"}[st.apiResult] + suffix
 	case ticks, longTicks:
-		return "time goes on"
+		return "time advances"
 	case edits:
 		return edit(st.arg).String() + suffix
 	case decides:
@@ -138,17 +140,17 @@ func (m *model) resultName(st step) string {
 	}
 	switch result(st.arg) {
 	case cancelled:
-		return "cancels its call because its claim ends" + effect
+		return "cancels its request because its claim is expiring" + effect
 	case responseLost:
-		return "gets no answer to its call" + effect
+		return "gets no response to its request" + effect
 	case accepted:
-		return "is answered 200"
+		return "receives HTTP 200"
 	case firstRejection:
 	}
-	return fmt.Sprintf("is answered %d", m.rejectionStatuses[st.arg-uint8(firstRejection)])
+	return fmt.Sprintf("receives HTTP %d", m.rejectionStatuses[st.arg-uint8(firstRejection)])
 }
 
-// changes says what differs between two states of the world.
+// describeChanges describes the differences between two states.
 func (m *model) describeChanges(before, after *state) (out []string) {
 	if before.now != after.now {
 		out = append(out, fmt.Sprintf("it is %d s", after.now-startTime))
@@ -171,7 +173,7 @@ func (m *model) describeChanges(before, after *state) (out []string) {
 		}
 		b, a := &before.facts[k], &after.facts[k]
 		if b.calls != a.calls {
-			out = append(out, fmt.Sprintf("call %d%s is under way", a.calls, name))
+			out = append(out, fmt.Sprintf("request %d%s is in flight", a.calls, name))
 		}
 		if b.effects != a.effects {
 			out = append(out, fmt.Sprintf("effect %d%s", a.effects, name))
@@ -196,14 +198,14 @@ func (m *model) describeItem(c id) string {
 
 func (m *model) describeLease(c id) string {
 	if c == 0 {
-		return "is gone"
+		return "is deleted"
 	}
-	return "is " + holderNames[m.leaseInfo[c].holder] + "'s"
+	return "is held by " + holderNames[m.leaseInfo[c].holder]
 }
 
 func (m *model) describeOutbox(c id) string {
 	if c == 0 {
-		return "is gone"
+		return "is deleted"
 	}
 	info := &m.outboxInfo[c]
 	phase := string(info.phase)

@@ -35,7 +35,7 @@ type reconciliation struct {
 	source       id
 }
 
-// rest ends a reconciliation. The next one begins at timer, or after an event.
+// finishReconcile ends a reconciliation. The next one begins at timer, or after an event.
 func (p *reconciliation) finishReconcile(timer instant) {
 	*p = reconciliation{dirty: p.dirty, timer: timer}
 }
@@ -173,7 +173,8 @@ func (m *model) getCurrentItem(s *state, e, i int) {
 	p := &s.entrants[e].p[i]
 	k := int(p.slot)
 	live := &m.itemInfo[s.items[i].cur]
-	if !live.active && m.slots[k].transitionOrDefault() != v1alpha1.TransitionCleared || live.open&^live.suppressed&(1<<k) == 0 {
+	isObsolete := !live.active && m.slots[k].transitionOrDefault() != v1alpha1.TransitionCleared
+	if isObsolete || live.open&^live.suppressed&(1<<k) == 0 {
 		m.createMissingOutboxes(s, e, i, k+1)
 		return
 	}

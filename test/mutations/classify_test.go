@@ -19,14 +19,14 @@ const (
 func TestParseTestResults(t *testing.T) {
 	t.Parallel()
 	got := parseTestResults(passing + "--- SKIP: TestS (0.00s)\n" + failing +
-		// What tests log about other tests.
+		// Log output that resembles result lines.
 		"    a_test.go:9: --- FAIL: TestL (0.00s)\n    --- FAIL: TestM (0.00s)\nsaid: --- FAIL: TestN (0.00s)\n--- FAIL: TestO/y (0.00s)\n--- FAIL: TestP\n")
 	want := testResults{passed: []string{"TestA", "TestA/x"}, failed: []string{"TestA", "TestA/x"}}
 	if diff := cmp.Diff(want, got, cmp.AllowUnexported(testResults{})); diff != "" {
-		t.Errorf("tally (-want +got):\n%s", diff)
+		t.Errorf("results (-want +got):\n%s", diff)
 	}
 	if got := firstLogLine(failing); got != "a_test.go:7: got 1, want 2" {
-		t.Errorf("its first words are %q", got)
+		t.Errorf("firstLogLine() = %q", got)
 	}
 }
 
@@ -39,19 +39,19 @@ func TestClassify(t *testing.T) {
 		failedTests []string
 		wantErr     string
 	}{
-		"the named test fails":             {"^TestA$", testRun{output: failing, code: 1}, caught, []string{"TestA"}, ""},
-		"a part of the named test fails":   {"^TestA$/^x$", testRun{output: failing, code: 1}, caught, []string{"TestA"}, ""},
-		"one of several fails":             {"TestA|TestB", testRun{output: failing, code: 1}, caught, []string{"TestA"}, ""},
-		"the named test passes":            {"^TestA$", testRun{output: passing}, survived, nil, ""},
-		"another test fails":               {"^TestB$", testRun{output: failing, code: 1}, errored, nil, "none of the named"},
-		"no test ran":                      {"^TestB$", testRun{output: "testing: warning: no tests to run\nPASS\n"}, errored, nil, "no test ran"},
-		"only other tests ran":             {"^TestB$", testRun{output: passing}, errored, nil, "no test ran"},
-		"the part that is named never ran": {"^TestA$/^y$", testRun{output: passing}, errored, nil, "no test ran"},
-		"it was skipped":                   {"^TestA$", testRun{output: "--- SKIP: TestA (0.00s)\nPASS\n"}, errored, nil, "no test ran"},
-		"the API server did not start":     {"^TestA$", testRun{output: "", code: 1}, errored, nil, "none of the named"},
-		"a panic":                          {"^TestA$", testRun{output: failing + "panic: oh\n", code: 2}, errored, nil, "panicked"},
-		"a kill":                           {"^TestA$", testRun{output: "", code: -1}, errored, nil, "panicked"},
-		"the time is up":                   {"^TestA$", testRun{output: failing, code: 1, timedOut: true}, errored, nil, "in time"},
+		"the named test fails":         {"^TestA$", testRun{output: failing, code: 1}, caught, []string{"TestA"}, ""},
+		"a named subtest fails":        {"^TestA$/^x$", testRun{output: failing, code: 1}, caught, []string{"TestA"}, ""},
+		"one of several fails":         {"TestA|TestB", testRun{output: failing, code: 1}, caught, []string{"TestA"}, ""},
+		"the named test passes":        {"^TestA$", testRun{output: passing}, survived, nil, ""},
+		"another test fails":           {"^TestB$", testRun{output: failing, code: 1}, errored, nil, "none of the named"},
+		"no test ran":                  {"^TestB$", testRun{output: "testing: warning: no tests to run\nPASS\n"}, errored, nil, "no test ran"},
+		"only other tests ran":         {"^TestB$", testRun{output: passing}, errored, nil, "no test ran"},
+		"the named subtest never ran":  {"^TestA$/^y$", testRun{output: passing}, errored, nil, "no test ran"},
+		"the named test is skipped":    {"^TestA$", testRun{output: "--- SKIP: TestA (0.00s)\nPASS\n"}, errored, nil, "no test ran"},
+		"the API server did not start": {"^TestA$", testRun{output: "", code: 1}, errored, nil, "none of the named"},
+		"a panic":                      {"^TestA$", testRun{output: failing + "panic: oh\n", code: 2}, errored, nil, "panicked"},
+		"a kill":                       {"^TestA$", testRun{output: "", code: -1}, errored, nil, "panicked"},
+		"a timeout":                    {"^TestA$", testRun{output: failing, code: 1, timedOut: true}, errored, nil, "in time"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -60,7 +60,7 @@ func TestClassify(t *testing.T) {
 				t.Fatalf("got %d by %v, %v; want %d by %v", got, failedTests, err, c.want, c.failedTests)
 			}
 			if err != nil && !strings.Contains(err.Error(), c.wantErr) {
-				t.Errorf("the error is %v, want it to say %q", err, c.wantErr)
+				t.Errorf("error = %v, want it to contain %q", err, c.wantErr)
 			}
 		})
 	}
@@ -74,12 +74,12 @@ func TestCheckBaseline(t *testing.T) {
 		run     testRun
 		wantErr string
 	}{
-		"all pass":           {[]mutation{a, x}, testRun{output: passing}, ""},
-		"one fails":          {[]mutation{a}, testRun{output: failing, code: 1}, "TestA"},
-		"one is not there":   {[]mutation{a, {Name: "b", Tests: "^TestB$"}}, testRun{output: passing}, "has to catch b"},
-		"a part is missing":  {[]mutation{{Name: "y", Tests: "^TestA$/^y$"}}, testRun{output: passing}, "has to catch y"},
-		"it does not end":    {[]mutation{a}, testRun{output: passing, timedOut: true}, "in time"},
-		"it ends in trouble": {[]mutation{a}, testRun{output: passing, code: 1}, "exit status 1"},
+		"all pass":             {[]mutation{a, x}, testRun{output: passing}, ""},
+		"one fails":            {[]mutation{a}, testRun{output: failing, code: 1}, "TestA"},
+		"a test is missing":    {[]mutation{a, {Name: "b", Tests: "^TestB$"}}, testRun{output: passing}, "has to catch b"},
+		"a subtest is missing": {[]mutation{{Name: "y", Tests: "^TestA$/^y$"}}, testRun{output: passing}, "has to catch y"},
+		"the run times out":    {[]mutation{a}, testRun{output: passing, timedOut: true}, "in time"},
+		"nonzero exit status":  {[]mutation{a}, testRun{output: passing, code: 1}, "exit status 1"},
 	} {
 		err := checkBaseline(c.list, c.run)
 		if (err == nil) != (c.wantErr == "") || (err != nil && !strings.Contains(err.Error(), c.wantErr)) {

@@ -16,25 +16,23 @@ import (
 )
 
 const (
-	// buildLimit is how long a build may take: the first one on a machine compiles
-	// everything that the product is made of.
+	// buildTimeout is long because the first build on a machine compiles all dependencies.
 	buildTimeout = 20 * time.Minute
-	// unitLimit and integrationLimit are how long the tests of one mutation may take, and
-	// those of a package without a mutation. The tests themselves give up sooner.
+	// unitTimeout and integrationTimeout limit the tests of one mutation, and the baseline run of a package. The tests'
+	// own timeouts are shorter.
 	unitTimeout        = 2 * time.Minute
 	integrationTimeout = 5 * time.Minute
 )
 
-// command runs a program in a directory, and leaves nothing of what it started behind.
+// command runs a program in a directory and kills any processes that it leaves behind.
 type command struct {
 	dir     string
 	env     []string
 	timeout time.Duration
 }
 
-// run returns what the program wrote and its exit status. The error is for a program
-// that could not be run or that did not end by itself: then it wraps ctx's, or
-// context.DeadlineExceeded if the limit was reached.
+// run returns the program's output and exit status. It returns an error if the program could not be started or did not
+// exit by itself. In the second case the error wraps ctx's error, or context.DeadlineExceeded after the timeout.
 func (c command) run(ctx context.Context, name string, args ...string) (stdout, stderr string, code int, err error) {
 	bounded, stop := context.WithTimeout(ctx, c.timeout)
 	defer stop()
@@ -47,7 +45,7 @@ func (c command) run(ctx context.Context, name string, args ...string) (stdout, 
 		killSession(cmd.Process.Pid)
 		return cmd.Process.Kill()
 	}
-	// What the program left behind may hold its output open.
+	// Orphaned child processes may keep the output pipes open.
 	cmd.WaitDelay = time.Second
 	err = cmd.Run()
 	if cmd.Process != nil {
@@ -65,9 +63,8 @@ func (c command) run(ctx context.Context, name string, args ...string) (stdout, 
 	return out.String(), errs.String(), 0, nil
 }
 
-// environment is this process's environment for building and running tests: with paths
-// left out of what is built, so that every copy of the tree uses what was compiled for
-// another one, and without cgo, which nothing here needs.
+// environment returns the environment for building and running tests. It sets -trimpath, so that all copies of the tree
+// share the build cache, and disables cgo, which is not needed.
 func environment(assets, temp string) []string {
 	env := slices.DeleteFunc(os.Environ(), func(v string) bool {
 		name, _, _ := strings.Cut(v, "=")

@@ -1,19 +1,15 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Mutations proves that the tests can fail: it takes out one mechanism of the product
-// after the other, each in a copy of the tree, and sees the test fail that is named
-// for it. The list is mutations.yaml.
+// Mutations checks that the tests can fail. It removes one mechanism of the operator at a time, each in a copy of the
+// source tree, and expects the test that is named for it to fail. The mutations are listed in mutations.yaml.
 //
-// A mutation is caught when the tree compiles with it and a named test fails. It
-// survives when the named tests pass: then the mechanism could be lost and nobody would
-// notice. Everything else is an error and says nothing about the tests: a text to
-// replace that is not there exactly once, a tree that does not compile, tests that fail
-// without the mutation, that do not end in time, that are not there, or that panic.
-// Survivors and errors make the command fail.
+// A mutation is caught if the mutated tree compiles and a named test fails. It survives if the named tests pass, which
+// means that the mechanism could be removed unnoticed. Any other result is an error and is inconclusive: the text to
+// replace does not occur exactly once, the tree does not compile, or the tests fail without the mutation, time out, do
+// not exist or panic. Survivors and errors make the command fail.
 //
-// The copies lie in a temporary directory; the checkout is only read, once, at the
-// beginning. Mutations that need no API server are tried several at once, the others
-// one after the other, because a busy machine could make a test fail for another
-// reason than the mutation.
+// The copies are in a temporary directory. The checkout is read once, at the start, and never modified. Mutations that
+// need no API server run in parallel. The others run sequentially, because a busy machine could fail a test for a
+// reason other than the mutation.
 package main

@@ -13,36 +13,32 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// listed is the list of mutations.
-//
 //go:embed mutations.yaml
 var mutationsYAML []byte
 
-// mutation takes out one mechanism of the product.
+// mutation removes one mechanism from the operator.
 type mutation struct {
-	// Name tells it from the others, in lower case with hyphens.
+	// Name is a unique name in lower case with hyphens.
 	Name string `json:"name"`
-	// Protects are the promises and windows of docs/guarantees.md and
-	// docs/failure-windows.md that the mechanism serves.
+	// Protects lists the guarantees (docs/guarantees.md) and failure windows (docs/failure-windows.md) that depend on
+	// the mechanism.
 	Protects []string `json:"protects"`
-	// Mechanism is what is taken out, and Change what the product does then.
+	// Mechanism describes what is removed, and Change the resulting behaviour.
 	Mechanism string `json:"mechanism"`
 	Change    string `json:"change"`
-	// File is where, from the root of the module. Old occurs in it exactly once and is
-	// replaced by New.
+	// File is relative to the module root. Old must occur in it exactly once and is replaced by New.
 	File string `json:"file"`
 	Old  string `json:"old"`
 	New  string `json:"new"`
-	// Package is the package of the tests that must catch it, and Tests a regular
-	// expression of their names as in go test -run.
+	// Package contains the tests that must catch the mutation. Tests selects them, like go test -run.
 	Package string `json:"package"`
 	Tests   string `json:"tests"`
 }
 
-// integration tells whether the tests of a mutation need an API server.
+// isIntegration reports whether the mutation's tests need an API server.
 func (m mutation) isIntegration() bool { return strings.HasPrefix(m.Package, "./test/") }
 
-// names are the tests that the expression names, for people.
+// names returns the test names in Tests, for display.
 func (m mutation) names() []string {
 	var out []string
 	for name := range strings.SplitSeq(m.Tests, "|") {
@@ -51,7 +47,7 @@ func (m mutation) names() []string {
 	return out
 }
 
-// load reads a list of mutations. Its errors say what is wrong with it.
+// load parses and validates a list of mutations.
 func load(raw []byte) ([]mutation, error) {
 	var list struct {
 		Mutations []mutation `json:"mutations"`
@@ -84,17 +80,17 @@ func (m mutation) validate() error {
 	case len(m.Protects) == 0 || m.Mechanism == "" || m.Change == "":
 		return fmt.Errorf("protects, mechanism and change must be given")
 	case !filepath.IsLocal(m.File) || strings.HasSuffix(m.File, "_test.go"):
-		return fmt.Errorf("the file %q is not one of the product", m.File)
+		return fmt.Errorf("the file %q is not a production file in this module", m.File)
 	case m.Old == "" || m.Old == m.New:
 		return fmt.Errorf("there is nothing to replace")
 	case !strings.HasPrefix(m.Package, "./"):
 		return fmt.Errorf("the package %q does not begin with ./", m.Package)
 	case strings.Contains(m.Tests, "/") && strings.Contains(m.Tests, "|"):
-		return fmt.Errorf("name either several tests or a part of one")
+		return fmt.Errorf("name either several tests or one subtest")
 	}
 	for _, p := range m.Protects {
 		if !protectsPattern.MatchString(p) {
-			return fmt.Errorf("there is no %q to protect", p)
+			return fmt.Errorf("unknown guarantee or window %q", p)
 		}
 	}
 	for part := range strings.SplitSeq(m.Tests, "/") {
@@ -102,13 +98,13 @@ func (m mutation) validate() error {
 			return fmt.Errorf("the tests %q have an empty part", m.Tests)
 		}
 		if _, err := regexp.Compile(part); err != nil {
-			return fmt.Errorf("the tests: %w", err)
+			return fmt.Errorf("invalid tests pattern: %w", err)
 		}
 	}
 	return nil
 }
 
-// runs tells whether a test or subtest is one of those that catch the mutation.
+// matchesTest reports whether Tests selects a test or subtest.
 func (m mutation) matchesTest(test string) bool {
 	parts, name := strings.Split(m.Tests, "/"), strings.Split(test, "/")
 	if len(name) < len(parts) {
@@ -122,7 +118,7 @@ func (m mutation) matchesTest(test string) bool {
 	return true
 }
 
-// hasTop tells whether a top-level test is one of those, or holds those subtests.
+// matchesTopLevel reports whether test is a top-level test that Tests selects, or the parent of a selected subtest.
 func (m mutation) matchesTopLevel(test string) bool {
 	top, _, _ := strings.Cut(m.Tests, "/")
 	ok, err := regexp.MatchString(top, test)

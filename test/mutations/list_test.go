@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/controlplane"
 )
 
-// checkout is the root of the module and its list of mutations.
+// loadCheckout returns the module root and the list of mutations.
 func loadCheckout(t *testing.T) (root string, list []mutation) {
 	t.Helper()
 	root, err := controlplane.ModuleRoot()
@@ -31,8 +31,7 @@ func loadCheckout(t *testing.T) (root string, list []mutation) {
 	return root, list
 }
 
-// Whoever changes a line that a mutation replaces is told here and at once, and not by
-// the next run of all mutations.
+// TestEveryMutationApplies fails as soon as a line that a mutation replaces is changed, without a full mutation run.
 func TestEveryMutationApplies(t *testing.T) {
 	t.Parallel()
 	root, list := loadCheckout(t)
@@ -51,7 +50,7 @@ func TestEveryMutationApplies(t *testing.T) {
 			continue
 		}
 		if _, err := parser.ParseFile(token.NewFileSet(), m.File, mutated, parser.SkipObjectResolution); err != nil {
-			t.Errorf("%s leaves no Go file: %v", m.Name, err)
+			t.Errorf("%s produces invalid Go: %v", m.Name, err)
 		}
 	}
 }
@@ -70,7 +69,7 @@ func TestEveryNamedTestExists(t *testing.T) {
 	}
 }
 
-// testsIn are the names of the tests in a directory.
+// testsIn returns the names of the tests in a directory.
 func testsIn(t *testing.T, dir string) []string {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join(dir, "*_test.go"))
@@ -103,17 +102,17 @@ func TestEveryGuaranteeAndWindowHasAMutation(t *testing.T) {
 	}
 	for n := 1; n <= 12; n++ {
 		if !protected[fmt.Sprintf("I%d", n)] {
-			t.Errorf("no mutation is about I%d", n)
+			t.Errorf("no mutation protects I%d", n)
 		}
 	}
 	for n := 1; n <= 5; n++ {
 		if !protected[fmt.Sprintf("W%d", n)] {
-			t.Errorf("no mutation is about W%d", n)
+			t.Errorf("no mutation protects W%d", n)
 		}
 	}
 }
 
-// The page names a test and a mutation for each promise; both must be there.
+// TestDocsReferToExistingTestsAndMutations checks the test and the mutation that the page lists for each guarantee.
 func TestDocsReferToExistingTestsAndMutations(t *testing.T) {
 	t.Parallel()
 	root, list := loadCheckout(t)
@@ -124,7 +123,7 @@ func TestDocsReferToExistingTestsAndMutations(t *testing.T) {
 	named := regexp.MustCompile("(?m)^\\| (I[0-9]+) [^|]*\\| `(Test[^`]*)` \\| `([^`]*)` \\|")
 	rows := named.FindAllStringSubmatch(string(page), -1)
 	if len(rows) != 12 {
-		t.Errorf("the page has %d promises, want 12", len(rows))
+		t.Errorf("the page has %d guarantees, want 12", len(rows))
 	}
 	tests := testsIn(t, filepath.Join(root, "test", "integration", "delivery"))
 	for _, dir := range []string{"test/integration/api", "internal/rules/claim", "internal/rules/outbox"} {
@@ -136,7 +135,7 @@ func TestDocsReferToExistingTestsAndMutations(t *testing.T) {
 			t.Errorf("%s: there is no test %s", guarantee, test)
 		}
 		if !slices.ContainsFunc(list, func(m mutation) bool { return m.Name == name && slices.Contains(m.Protects, guarantee) }) {
-			t.Errorf("%s: there is no mutation %s that is about it", guarantee, name)
+			t.Errorf("%s: there is no mutation %s that protects it", guarantee, name)
 		}
 	}
 }
@@ -165,16 +164,16 @@ func TestLoadRejectsInvalidMutations(t *testing.T) {
 	for what, c := range map[string]struct{ list, wantErr string }{
 		"a name with a space":        {with("name: a b"), "form"},
 		"the same name twice":        {render(good...) + render(good...), "twice"},
-		"an unknown promise":         {with("protects: [I13]"), "I13"},
-		"no promise":                 {with("protects: []"), "protects"},
-		"a file elsewhere":           {with("file: ../x.go"), "product"},
+		"an unknown guarantee":       {with("protects: [I13]"), "I13"},
+		"no guarantee":               {with("protects: []"), "protects"},
+		"a file outside the module":  {with("file: ../x.go"), "product"},
 		"a test file":                {with("file: x_test.go"), "product"},
 		"nothing to replace":         {with("old: ''"), "replace"},
 		"no change":                  {with("new: a"), "replace"},
 		"a package by its full name": {with("package: p"), "./"},
 		"no test":                    {with("tests: ''"), "empty"},
-		"a broken expression":        {with("tests: ("), "missing"},
-		"parts of several tests":     {with("tests: TestA|TestB/x"), "several"},
+		"an invalid pattern":         {with("tests: ("), "missing"},
+		"subtests of several tests":  {with("tests: TestA|TestB/x"), "several"},
 		"an unknown field":           {render(append([]string{"what: x"}, good...)...), "what"},
 	} {
 		if _, err := load([]byte("mutations:\n" + c.list)); err == nil || !strings.Contains(err.Error(), c.wantErr) {

@@ -18,12 +18,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/controlplane"
 )
 
-// errFound means that the report has told already what is wrong.
+// errNotAllCaught is not printed, because the report already contains the details.
 var errNotAllCaught = errors.New("not every mutation is caught")
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	// After the first signal the default is back, so that a second one ends the program at once.
+	// Restore the default handler after the first signal, so that a second one exits immediately.
 	context.AfterFunc(ctx, stop)
 	err := run(ctx, os.Args[1:], os.Stdout, os.Stderr)
 	code := 1
@@ -40,7 +40,7 @@ func main() {
 	os.Exit(code) //nolint:forbidigo // This is main.
 }
 
-// flags are what the command line says.
+// flags holds the command-line flags.
 type flags struct {
 	only     *regexp.Regexp
 	sample   int
@@ -54,12 +54,12 @@ func parseFlags(args []string, stderr io.Writer) (flags, error) {
 	var f flags
 	set := flag.NewFlagSet("mutations", flag.ContinueOnError)
 	set.SetOutput(stderr)
-	only := set.String("run", "", "try only the mutations whose name matches this `regexp`")
-	set.IntVar(&f.sample, "sample", 0, "try only `n` of them; the date decides which, and in time it is the turn of each")
-	set.BoolVar(&f.list, "list", false, "list the mutations and try none")
-	set.BoolVar(&f.markdown, "markdown", false, "print the mutations as a Markdown table and try none")
+	only := set.String("run", "", "run only the mutations whose name matches this `regexp`")
+	set.IntVar(&f.sample, "sample", 0, "run only `n` mutations, selected by a daily rotation that covers all of them")
+	set.BoolVar(&f.list, "list", false, "list the mutations without running them")
+	set.BoolVar(&f.markdown, "markdown", false, "print the mutations as a Markdown table without running them")
 	set.BoolVar(&f.keep, "keep", false, "keep the mutated copies and the output of their tests")
-	set.BoolVar(&f.verbose, "v", false, "show the first words of each failure")
+	set.BoolVar(&f.verbose, "v", false, "show the first log line of each failure")
 	if err := set.Parse(args); err != nil {
 		return f, err
 	}
@@ -108,7 +108,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	return runAll(ctx, f, chosen, stdout, stderr)
 }
 
-// tryAll tries mutations of the checkout that the working directory is in, and reports.
+// runAll tests mutations of the checkout that contains the working directory, and prints the report.
 func runAll(ctx context.Context, f flags, chosen []mutation, stdout, stderr io.Writer) (err error) {
 	root, err := controlplane.ModuleRoot()
 	if err != nil {

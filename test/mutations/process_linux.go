@@ -12,16 +12,15 @@ import (
 	"syscall"
 )
 
-// apart makes a command the leader of a session of its own. Whatever it starts stays in
-// that session: an API server does, which has a process group of its own, and would be
-// left behind by a test that is killed.
+// setNewSession makes a command the leader of a new session, which all its descendants inherit. That includes an API
+// server, which has its own process group and would otherwise outlive a killed test.
 func setNewSession(cmd *exec.Cmd) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Pdeathsig: syscall.SIGKILL}
 }
 
-// endSession kills what is left of the session of a command that was started apart.
+// killSession kills the remaining processes of a command that was started with setNewSession.
 func killSession(leader int) {
-	for range 200 { // A process takes a moment to die, and may have started another one meanwhile.
+	for range 200 { // A process takes a moment to die, and may fork in the meantime.
 		left := listSession(leader)
 		if len(left) == 0 {
 			return
@@ -32,16 +31,16 @@ func killSession(leader int) {
 	}
 }
 
-// session is the processes of a session that still run.
+// listSession returns the running processes of a session.
 func listSession(leader int) []int {
 	stats, _ := filepath.Glob("/proc/[0-9]*/stat")
 	var out []int
 	for _, path := range stats {
 		data, err := os.ReadFile(path)
 		if err != nil {
-			continue // It has ended.
+			continue // The process has exited.
 		}
-		// pid (name) state ppid pgrp session: the name may hold anything, brackets too.
+		// pid (name) state ppid pgrp session: the name may contain any character, including parentheses.
 		text := string(data)
 		fields := strings.Fields(text[strings.LastIndex(text, ")")+1:])
 		if len(fields) < 4 || fields[0] == "Z" || fields[3] != strconv.Itoa(leader) {

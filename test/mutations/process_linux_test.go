@@ -14,8 +14,8 @@ import (
 	"time"
 )
 
-// A shell that starts two processes, one of them in a process group of its own as an
-// API server is, says which, and goes on or ends.
+// spawnChildren is a shell script prefix that starts two processes and prints their PIDs. One has its own process
+// group, like an API server.
 const spawnChildren = `set -m; sleep 600 & echo $!; set +m; sleep 600 & echo $!; `
 
 func TestCommandLeavesNoChildProcesses(t *testing.T) {
@@ -23,14 +23,14 @@ func TestCommandLeavesNoChildProcesses(t *testing.T) {
 	for name, c := range map[string]struct {
 		ends string
 		code int
-		// stop cancels the command once its children run; else it has little time, or ends.
+		// stop cancels the command once its children are running. Otherwise it times out or exits.
 		stop    bool
 		timeout time.Duration
 		cause   error
 	}{
-		"by one that ends":           {"exit 3", 3, false, time.Minute, nil},
-		"by one that takes too long": {"wait", -1, false, 2 * time.Second, context.DeadlineExceeded},
-		"by one that is interrupted": {"wait", -1, true, time.Minute, context.Canceled},
+		"the command exits":          {"exit 3", 3, false, time.Minute, nil},
+		"the command times out":      {"wait", -1, false, 2 * time.Second, context.DeadlineExceeded},
+		"the command is interrupted": {"wait", -1, true, time.Minute, context.Canceled},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -49,7 +49,7 @@ func TestCommandLeavesNoChildProcesses(t *testing.T) {
 			}
 			children := strings.Fields(out)
 			if len(children) != 2 {
-				t.Fatalf("it printed %q, want the numbers of two processes", out)
+				t.Fatalf("output = %q, want two PIDs", out)
 			}
 			for _, pid := range children {
 				if state := stateOf(pid); state != "" && state != "Z" {
@@ -76,7 +76,7 @@ func waitFor(ctx context.Context, path string) {
 	}
 }
 
-// stateOf is the state of a process; empty if there is none.
+// stateOf returns the state of a process, or "" if it does not exist.
 func stateOf(pid string) string {
 	data, err := os.ReadFile(fmt.Sprintf("/proc/%s/stat", pid))
 	if err != nil {

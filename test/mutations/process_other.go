@@ -7,9 +7,8 @@ package main
 
 import "os/exec"
 
-// setNewSession does nothing here: there is no portable way to find what a process has started.
+// setNewSession is a no-op, because there is no portable way to find a process's descendants.
 func setNewSession(*exec.Cmd) {}
 
-// killSession does nothing here either: a test that is killed leaves the API server
-// behind that it has started.
+// killSession is a no-op, so a killed test leaves its API server running.
 func killSession(int) {}

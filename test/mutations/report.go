@@ -11,22 +11,21 @@ import (
 	"time"
 )
 
-// result is what became of one mutation.
+// result is the result of one mutation.
 type result struct {
 	mutation
 
 	outcomeKind outcomeKind
-	// by are the tests that failed, if it was caught.
+	// failedTests are the tests that caught the mutation.
 	failedTests []string
-	// err says why the try says nothing, if it is broken, and output what its commands
-	// wrote last.
+	// err is why an errored trial is inconclusive, and output is an excerpt of the test output.
 	err    error
 	output string
-	// took is how long the try took, and tested how long its tests ran.
+	// duration covers the whole trial, and testDuration only its tests.
 	duration, testDuration time.Duration
 }
 
-// outcome is what the table and the progress say of a result.
+// outcome summarizes a result for the table and the progress log.
 func (r result) outcome() string {
 	switch r.outcomeKind {
 	case caught:
@@ -38,8 +37,8 @@ func (r result) outcome() string {
 	return "ERROR " + r.err.Error()
 }
 
-// report writes the table, then the survivors with what they changed in the tree, then
-// the errors, then the sum. It returns an error unless every mutation was caught.
+// report writes the table, the diff of each survivor and error, and the total. It returns an error unless every
+// mutation was caught.
 func report(out io.Writer, tree string, results []result) error {
 	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "MUTATION\tMECHANISM\tCAUGHT BY\tSECONDS")
@@ -69,7 +68,7 @@ func report(out io.Writer, tree string, results []result) error {
 	return nil
 }
 
-// printList writes what there is, without trying it.
+// printList lists the mutations without running them.
 func printList(out io.Writer, list []mutation) error {
 	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "MUTATION\tPROTECTS\tPACKAGE\tTESTS")

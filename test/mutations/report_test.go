@@ -24,22 +24,22 @@ func TestReport(t *testing.T) {
 	good := result{mutation: m("good"), outcomeKind: caught, failedTests: []string{"TestTwo"}, duration: 1500 * time.Millisecond}
 	var out strings.Builder
 	if err := report(&out, tree, []result{good}); err != nil {
-		t.Errorf("all are caught, and it returns %v", err)
+		t.Errorf("report() = %v, want nil when all mutations are caught", err)
 	}
 	if text := out.String(); !strings.HasSuffix(text, "\nmutations: 1 of 1 caught\n") || !strings.Contains(text, "good      I3,W1 two  TestTwo    1.5\n") {
-		t.Errorf("the report is\n%s", text)
+		t.Errorf("unexpected report:\n%s", text)
 	}
 	out.Reset()
-	bad := []result{good, {mutation: m("bad"), outcomeKind: survived}, {mutation: m("worse"), err: errors.New("it does not compile"), output: "its words"}}
+	bad := []result{good, {mutation: m("bad"), outcomeKind: survived}, {mutation: m("worse"), err: errors.New("it does not compile"), output: "test output"}}
 	if err := report(&out, tree, bad); !errors.Is(err, errNotAllCaught) {
-		t.Errorf("one survived, and it returns %v", err)
+		t.Errorf("report() = %v, want errNotAllCaught", err)
 	}
 	for _, want := range []string{
 		"SURVIVED TestTwo", "ERROR it does not compile", "bad survived: TestTwo passes although it is four\n",
-		"--- x.go:2\n+++ bad\n-two 2\n+four 2\n", "its words", "\nmutations: 1 of 3 caught\n",
+		"--- x.go:2\n+++ bad\n-two 2\n+four 2\n", "test output", "\nmutations: 1 of 3 caught\n",
 	} {
 		if !strings.Contains(out.String(), want) {
-			t.Errorf("the report does not say %q:\n%s", want, out.String())
+			t.Errorf("the report does not contain %q:\n%s", want, out.String())
 		}
 	}
 }

@@ -19,8 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/controlplane"
 )
 
-// lab is where mutations are tried: a temporary directory with a copy of the tree as it
-// was in the beginning, and one more for each try.
+// runner tests mutations in a temporary directory, which holds an unmodified copy of the tree and one copy per trial.
 type runner struct {
 	dir      string
 	pristine string
@@ -32,45 +31,44 @@ type runner struct {
 	log io.Writer
 }
 
-// newLab copies the tree. The API server is looked up if a mutation needs it.
+// newRunner copies the tree. It locates the API server binaries if a mutation needs them.
 func newRunner(ctx context.Context, root string, list []mutation, log io.Writer) (*runner, error) {
-	l := &runner{log: log}
+	r := &runner{log: log}
 	if slices.ContainsFunc(list, mutation.isIntegration) {
 		var err error
-		if l.assets, err = controlplane.Assets(ctx, func(format string, args ...any) { l.logf(format, args...) }); err != nil {
+		if r.assets, err = controlplane.Assets(ctx, func(format string, args ...any) { r.logf(format, args...) }); err != nil {
 			return nil, err
 		}
 	}
 	var err error
-	if l.dir, err = os.MkdirTemp("", "workitem-mutations-*"); err != nil {
-		return nil, fmt.Errorf("making a directory for the copies: %w", err)
+	if r.dir, err = os.MkdirTemp("", "workitem-mutations-*"); err != nil {
+		return nil, fmt.Errorf("creating a directory for the copies: %w", err)
 	}
-	l.pristine = filepath.Join(l.dir, "unchanged")
-	if err := copyTree(root, l.pristine); err != nil {
-		return nil, errors.Join(err, os.RemoveAll(l.dir))
+	r.pristine = filepath.Join(r.dir, "unchanged")
+	if err := copyTree(root, r.pristine); err != nil {
+		return nil, errors.Join(err, os.RemoveAll(r.dir))
 	}
-	return l, nil
+	return r, nil
 }
 
-// close removes the copies, unless they are to be kept.
-func (l *runner) close() error {
-	if l.keep {
-		l.logf("The copies and the output of the tests are in %s", l.dir)
+// close removes the copies, unless -keep is set.
+func (r *runner) close() error {
+	if r.keep {
+		r.logf("The copies and the output of the tests are in %s", r.dir)
 		return nil
 	}
-	return os.RemoveAll(l.dir)
+	return os.RemoveAll(r.dir)
 }
 
-func (l *runner) logf(format string, args ...any) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	fmt.Fprintf(l.log, format+"\n", args...)
+func (r *runner) logf(format string, args ...any) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	fmt.Fprintf(r.log, format+"\n", args...)
 }
 
-// tryAll tries mutations and returns what became of each, in their order. It begins
-// with the tests without a mutation: if those fail, or if a mutation does not fit, it
-// returns an error and tries nothing.
-func (l *runner) runAll(ctx context.Context, list []mutation) ([]result, error) {
+// runAll tests the mutations and returns their results in order. It first runs their tests on the unmodified tree, and
+// returns an error without testing any mutation if those fail or are missing.
+func (r *runner) runAll(ctx context.Context, list []mutation) ([]result, error) {
 	results := make([]result, len(list))
 	var quick, slow []int
 	byPackage := map[string][]mutation{}
@@ -83,13 +81,13 @@ func (l *runner) runAll(ctx context.Context, list []mutation) ([]result, error) 
 		}
 	}
 	for pkg, group := range byPackage {
-		if err := l.runBaseline(ctx, pkg, group); err != nil {
+		if err := r.runBaseline(ctx, pkg, group); err != nil {
 			return nil, fmt.Errorf("%s: %w", pkg, err)
 		}
 	}
 	run := func(i int) {
-		results[i] = l.run(ctx, list[i])
-		l.logProgress(results[i])
+		results[i] = r.run(ctx, list[i])
+		r.logProgress(results[i])
 	}
 	work := make(chan int)
 	var workers sync.WaitGroup
@@ -111,21 +109,20 @@ func (l *runner) runAll(ctx context.Context, list []mutation) ([]result, error) 
 	return results, ctx.Err()
 }
 
-func (l *runner) logProgress(r result) {
+func (r *runner) logProgress(res result) {
 	switch {
-	case errors.Is(r.err, context.Canceled):
-	case r.outcomeKind == caught && l.verbose:
-		l.logf("%s: caught by %s in %.1f s, of which the tests took %.1f s: %.300s", r.Name, r.outcome(), r.duration.Seconds(), r.testDuration.Seconds(), r.output)
-	case r.outcomeKind == caught:
-		l.logf("%s: caught by %s in %.1f s", r.Name, r.outcome(), r.duration.Seconds())
+	case errors.Is(res.err, context.Canceled):
+	case res.outcomeKind == caught && r.verbose:
+		r.logf("%s: caught by %s in %.1f s, of which the tests took %.1f s: %.300s", res.Name, res.outcome(), res.duration.Seconds(), res.testDuration.Seconds(), res.output)
+	case res.outcomeKind == caught:
+		r.logf("%s: caught by %s in %.1f s", res.Name, res.outcome(), res.duration.Seconds())
 	default:
-		l.logf("%s: %s", r.Name, r.outcome())
+		r.logf("%s: %s", res.Name, res.outcome())
 	}
 }
 
-// baseline runs the tests that have to catch the mutations of a package without any of
-// them.
-func (l *runner) runBaseline(ctx context.Context, pkg string, group []mutation) error {
+// runBaseline runs the tests of a package's mutations on the unmodified tree.
+func (r *runner) runBaseline(ctx context.Context, pkg string, group []mutation) error {
 	start := time.Now()
 	var patterns []string
 	for _, m := range group {
@@ -133,8 +130,8 @@ func (l *runner) runBaseline(ctx context.Context, pkg string, group []mutation) 
 			patterns = append(patterns, m.Tests)
 		}
 	}
-	trial := l.trial("unchanged-"+strings.Trim(strings.ReplaceAll(pkg, "/", "-"), ".-"), group[0])
-	trial.tree = l.pristine
+	trial := r.trial("unchanged-"+strings.Trim(strings.ReplaceAll(pkg, "/", "-"), ".-"), group[0])
+	trial.tree = r.pristine
 	if err := trial.build(ctx); err != nil {
 		return fmt.Errorf("without a mutation: %w", err)
 	}
@@ -145,22 +142,22 @@ func (l *runner) runBaseline(ctx context.Context, pkg string, group []mutation) 
 	if err := checkBaseline(group, run); err != nil {
 		return fmt.Errorf("%w\n%s", err, tail(run.output, 60))
 	}
-	l.logf("%s: %d tests and subtests pass without a mutation, in %.1f s", pkg, len(parseTestResults(run.output).passed), time.Since(start).Seconds())
+	r.logf("%s: %d tests and subtests pass without a mutation, in %.1f s", pkg, len(parseTestResults(run.output).passed), time.Since(start).Seconds())
 	return nil
 }
 
-// try carries one mutation out and runs the tests that have to catch it.
-func (l *runner) run(ctx context.Context, m mutation) result {
+// run applies one mutation and runs the tests that must catch it.
+func (r *runner) run(ctx context.Context, m mutation) result {
 	start := time.Now()
-	r := result{mutation: m}
-	b := l.trial(m.Name, m)
-	r.outcomeKind, r.failedTests, r.output, r.err = b.run(ctx)
-	r.duration, r.testDuration = time.Since(start), b.testDuration
-	if !l.keep {
-		r.err = errors.Join(r.err, os.RemoveAll(b.dir))
+	res := result{mutation: m}
+	t := r.trial(m.Name, m)
+	res.outcomeKind, res.failedTests, res.output, res.err = t.run(ctx)
+	res.duration, res.testDuration = time.Since(start), t.testDuration
+	if !r.keep {
+		res.err = errors.Join(res.err, os.RemoveAll(t.dir))
 	}
-	if r.err != nil {
-		r.outcomeKind = errored
+	if res.err != nil {
+		res.outcomeKind = errored
 	}
-	return r
+	return res
 }

@@ -11,10 +11,9 @@ import (
 	"time"
 )
 
-// sample is the n mutations whose turn it is on a day, in the order of the list: the
-// same all day (UTC), and in as many days as it takes, every one of them. They are
-// drawn from an order of their own, so that neighbours in the list, which are about the
-// same thing, are not drawn together.
+// sample returns the n mutations for a day (UTC), in list order. Consecutive days rotate through all mutations. The
+// rotation is ordered by a hash of the name, so that neighbours in the list, which cover the same feature, are not
+// selected together.
 func sample(list []mutation, n int, day time.Time) []mutation {
 	if n >= len(list) {
 		return list
@@ -32,7 +31,7 @@ func sample(list []mutation, n int, day time.Time) []mutation {
 	return slices.DeleteFunc(slices.Clone(list), func(m mutation) bool { return !drawn[m.Name] })
 }
 
-// names are the names of mutations, for a line of text.
+// names returns the mutations' names, separated by commas.
 func names(list []mutation) string {
 	var out []string
 	for _, m := range list {

@@ -12,13 +12,12 @@ import (
 	"strings"
 )
 
-// copyTree copies the files of a module that its build and its tests read. What git
-// keeps, and what was built into bin, is left out.
+// copyTree copies a module's files, except for the .git and bin directories.
 func copyTree(from, to string) error {
 	err := filepath.WalkDir(from, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			if errors.Is(err, fs.ErrNotExist) {
-				return nil // Somebody's editor has just removed a file of its own.
+				return nil // An editor may have just removed a temporary file.
 			}
 			return err
 		}
@@ -46,12 +45,12 @@ func copyTree(from, to string) error {
 	return nil
 }
 
-// apply carries out a mutation in a tree.
+// apply applies a mutation to a tree.
 func apply(tree string, m mutation) error {
 	path := filepath.Join(tree, m.File)
 	data, err := os.ReadFile(path)
 	if err != nil {
-		return fmt.Errorf("reading what is to be mutated: %w", err)
+		return fmt.Errorf("reading the file to mutate: %w", err)
 	}
 	mutated, err := mutate(string(data), m)
 	if err != nil {
@@ -60,8 +59,8 @@ func apply(tree string, m mutation) error {
 	return os.WriteFile(path, []byte(mutated), 0o644)
 }
 
-// mutate is a text after a mutation. The text to replace must occur exactly once: a
-// mutation of another place than was meant proves nothing.
+// mutate returns text with the mutation applied. The text to replace must occur exactly once, because mutating an
+// unintended place proves nothing.
 func mutate(text string, m mutation) (string, error) {
 	if n := strings.Count(text, m.Old); n != 1 {
 		return "", fmt.Errorf("the text to replace occurs %d times in %s, want once", n, m.File)
@@ -77,7 +76,7 @@ func diff(tree string, m mutation) string {
 	}
 	text := string(data)
 	if strings.Count(text, m.Old) != 1 {
-		return "the text to replace is not there once\n"
+		return "the text to replace does not occur exactly once\n"
 	}
 	at := strings.Index(text, m.Old)
 	start := strings.LastIndex(text[:at], "\n") + 1

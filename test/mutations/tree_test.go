@@ -18,7 +18,7 @@ func TestMutateRequiresExactlyOneMatch(t *testing.T) {
 	}
 	for text, wantErr := range map[string]string{"a a": "0 times in x.go", "b a b": "2 times in x.go"} {
 		if _, err := mutate(text, m); err == nil || !strings.Contains(err.Error(), wantErr) {
-			t.Errorf("in %q: got %v, want it to say %q", text, err, wantErr)
+			t.Errorf("in %q: got %v, want it to contain %q", text, err, wantErr)
 		}
 	}
 }
@@ -44,7 +44,7 @@ func TestApplyChangesOnlyTheCopy(t *testing.T) {
 		filepath.Join(from, "a/x.go"): "old text", filepath.Join(to, "a/x.go"): "new text", filepath.Join(to, "a/bin/y.go"): "old text",
 	} {
 		if got, err := os.ReadFile(path); err != nil || string(got) != want {
-			t.Errorf("%s holds %q (%v), want %q", path, got, err, want)
+			t.Errorf("%s contains %q (%v), want %q", path, got, err, want)
 		}
 	}
 	for _, path := range []string{".git", "bin"} {

@@ -12,67 +12,65 @@ import (
 	"time"
 )
 
-// bench is where one mutation is tried: a directory with a copy of the tree, with what
-// is built of it, and with the temporary files of its tests.
+// trial tests one mutation in a directory that holds a copy of the tree, the test binary and the tests' temporary
+// files.
 type trial struct {
 	mutation
 
-	dir      string
-	tree     string
-	pristine string
-	env      []string
-	timeout  time.Duration
-	// tested is how long the tests ran.
+	dir          string
+	tree         string
+	pristine     string
+	env          []string
+	timeout      time.Duration
 	testDuration time.Duration
 }
 
-func (l *runner) trial(name string, m mutation) *trial {
-	dir := filepath.Join(l.dir, name)
-	b := &trial{mutation: m, dir: dir, tree: filepath.Join(dir, "tree"), pristine: l.pristine, timeout: unitTimeout}
+func (r *runner) trial(name string, m mutation) *trial {
+	dir := filepath.Join(r.dir, name)
+	t := &trial{mutation: m, dir: dir, tree: filepath.Join(dir, "tree"), pristine: r.pristine, timeout: unitTimeout}
 	assets := ""
 	if m.isIntegration() {
-		assets, b.timeout = l.assets, integrationTimeout
+		assets, t.timeout = r.assets, integrationTimeout
 	}
-	b.env = environment(assets, b.temp())
-	return b
+	t.env = environment(assets, t.temp())
+	return t
 }
 
-func (b *trial) temp() string   { return filepath.Join(b.dir, "tmp") }
-func (b *trial) binary() string { return filepath.Join(b.dir, "mutated.test") }
+func (t *trial) temp() string   { return filepath.Join(t.dir, "tmp") }
+func (t *trial) binary() string { return filepath.Join(t.dir, "mutated.test") }
 
-// try mutates the tree, builds it and runs the tests.
-func (b *trial) run(ctx context.Context) (v outcomeKind, failedTests []string, output string, err error) {
-	if err := copyTree(b.pristine, b.tree); err != nil {
+// run mutates the tree, builds it and runs the tests.
+func (t *trial) run(ctx context.Context) (v outcomeKind, failedTests []string, output string, err error) {
+	if err := copyTree(t.pristine, t.tree); err != nil {
 		return errored, nil, "", err
 	}
-	if err := apply(b.tree, b.mutation); err != nil {
+	if err := apply(t.tree, t.mutation); err != nil {
 		return errored, nil, "", err
 	}
-	if err := b.build(ctx); err != nil {
+	if err := t.build(ctx); err != nil {
 		return errored, nil, "", err
 	}
-	run, err := b.test(ctx, b.Tests)
+	run, err := t.test(ctx, t.Tests)
 	if err != nil {
 		return errored, nil, "", err
 	}
-	v, failedTests, err = classify(b.mutation, run)
+	v, failedTests, err = classify(t.mutation, run)
 	if v == caught {
 		return v, failedTests, firstLogLine(run.output), err
 	}
 	return v, failedTests, tail(run.output, 40), err
 }
 
-// build compiles every package of the product, and the tests as a program. What does
-// not compile proves nothing.
-func (b *trial) build(ctx context.Context) error {
-	if err := os.MkdirAll(b.temp(), 0o755); err != nil {
-		return fmt.Errorf("making a directory for temporary files: %w", err)
+// build compiles every production package and the test binary. A mutation that does not compile proves nothing.
+func (t *trial) build(ctx context.Context) error {
+	if err := os.MkdirAll(t.temp(), 0o755); err != nil {
+		return fmt.Errorf("creating a directory for temporary files: %w", err)
 	}
-	building := command{dir: b.tree, env: b.env, timeout: buildTimeout}
+	building := command{dir: t.tree, env: t.env, timeout: buildTimeout}
 	for _, args := range [][]string{
 		// This compiles like go build, and does not link the programs.
 		{"list", "-export", "./api/...", "./cmd/...", "./controllers/...", "./internal/..."},
-		{"test", "-c", "-ldflags=-s", "-o", b.binary(), b.Package},
+		{"test", "-c", "-ldflags=-s", "-o", t.binary(), t.Package},
 	} {
 		_, stderr, code, err := building.run(ctx, "go", args...)
 		if err != nil {
@@ -86,21 +84,21 @@ func (b *trial) build(ctx context.Context) error {
 }
 
 // test runs the tests that match a pattern, and stops after the first that fails.
-func (b *trial) test(ctx context.Context, pattern string) (testRun, error) {
-	testing := command{dir: filepath.Join(b.tree, b.Package), env: b.env, timeout: b.timeout}
+func (t *trial) test(ctx context.Context, pattern string) (testRun, error) {
+	testing := command{dir: filepath.Join(t.tree, t.Package), env: t.env, timeout: t.timeout}
 	start := time.Now()
-	stdout, stderr, code, err := testing.run(ctx, b.binary(), "-test.v", "-test.failfast", "-test.run="+pattern)
-	b.testDuration = time.Since(start)
+	stdout, stderr, code, err := testing.run(ctx, t.binary(), "-test.v", "-test.failfast", "-test.run="+pattern)
+	t.testDuration = time.Since(start)
 	if ctx.Err() != nil {
 		return testRun{}, err
 	}
 	// For -keep; nothing else reads it.
-	if err := os.WriteFile(filepath.Join(b.dir, "output.txt"), []byte(stdout+stderr), 0o644); err != nil {
+	if err := os.WriteFile(filepath.Join(t.dir, "output.txt"), []byte(stdout+stderr), 0o644); err != nil {
 		return testRun{}, fmt.Errorf("writing the output of the tests: %w", err)
 	}
 	run := testRun{output: stdout, code: code, timedOut: errors.Is(err, context.DeadlineExceeded)}
 	if err != nil && !run.timedOut {
 		return testRun{}, err
 	}
-	return run, os.Remove(b.binary())
+	return run, os.Remove(t.binary())
 }

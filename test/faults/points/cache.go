@@ -24,7 +24,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 )
 
-// State is what the objects of one world look like, by name. They must not be changed.
+// State holds the objects of one world, by name. Callers must not modify them.
 type State struct {
 	Items     map[string]*v1alpha1.WorkItem
 	Outboxes  map[string]*v1alpha1.NotificationOutbox
@@ -32,8 +32,8 @@ type State struct {
 	Leases    map[string]*coordinationv1.Lease
 }
 
-// Board shows the objects of all worlds. It watches each kind once, so that thousands of
-// worlds can wait for their states without asking.
+// ObjectCache caches the objects of all worlds. It watches each kind once, so that thousands of worlds can wait for a
+// state without polling.
 type ObjectCache struct {
 	mu         sync.Mutex
 	namespaces map[string]*namespaceState
@@ -50,11 +50,11 @@ func newObjectCache(t *testing.T, cfg *rest.Config, scheme *runtime.Scheme, mapp
 		&coordinationv1.Lease{}: {Label: labels.SelectorFromSet(labels.Set{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue})},
 	}})
 	if err != nil {
-		return nil, fmt.Errorf("making a cache: %w", err)
+		return nil, fmt.Errorf("creating a cache: %w", err)
 	}
 	ctx, stop := context.WithCancel(context.WithoutCancel(t.Context()))
 	t.Cleanup(stop)
-	go func() { _ = all.Start(ctx) }() // It ends with ctx; a start that fails is seen below.
+	go func() { _ = all.Start(ctx) }() // WaitForCacheSync detects a failed start.
 	b := &ObjectCache{namespaces: map[string]*namespaceState{}}
 	for _, obj := range []client.Object{&v1alpha1.WorkItem{}, &v1alpha1.NotificationOutbox{}, &v1alpha1.NotificationProvider{}, &coordinationv1.Lease{}} {
 		informer, err := all.GetInformer(ctx, obj)
@@ -75,12 +75,12 @@ func newObjectCache(t *testing.T, cfg *rest.Config, scheme *runtime.Scheme, mapp
 		}
 	}
 	if !all.WaitForCacheSync(ctx) {
-		return nil, errors.New("the caches do not sync")
+		return nil, errors.New("the caches did not sync")
 	}
 	return b, nil
 }
 
-// show notes an object as it is, or that it is gone.
+// store adds, updates or removes an object.
 func (b *ObjectCache) store(obj any, exists bool) {
 	o, ok := obj.(client.Object)
 	if !ok {
@@ -114,14 +114,14 @@ func put[T client.Object](objects map[string]T, obj T, exists bool) {
 	}
 }
 
-// forget drops what is shown of a namespace, and whatever comes later.
+// forget drops a namespace's objects and ignores its later events.
 func (b *ObjectCache) forget(namespace string) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.namespaces[namespace] = nil
 }
 
-// space is what is known of a namespace; nil if it is forgotten. The caller holds the mutex.
+// namespaceState returns the state of a namespace, or nil if it was forgotten. The caller holds the mutex.
 func (b *ObjectCache) namespaceState(namespace string) *namespaceState {
 	s, ok := b.namespaces[namespace]
 	if !ok {
@@ -134,7 +134,7 @@ func (b *ObjectCache) namespaceState(namespace string) *namespaceState {
 	return s
 }
 
-// look is the state of a namespace, and what is closed when it is another one.
+// snapshot returns the state of a namespace and a channel that is closed when it changes.
 func (b *ObjectCache) snapshot(namespace string) (State, <-chan struct{}) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -145,8 +145,8 @@ func (b *ObjectCache) snapshot(namespace string) (State, <-chan struct{}) {
 	}, s.changed
 }
 
-// Wait waits until a state of the world is as wanted, and returns it. The error of wanted
-// says what is missing.
+// Wait waits until wanted returns nil for the world's state, and returns that state. If ctx is done first, the error
+// includes the last error of wanted.
 func (b *ObjectCache) Wait(ctx context.Context, namespace string, wanted func(State) error) (State, error) {
 	for {
 		state, changed := b.snapshot(namespace)
@@ -162,8 +162,7 @@ func (b *ObjectCache) Wait(ctx context.Context, namespace string, wanted func(St
 	}
 }
 
-// CatchUp waits until the board shows everything that was committed in a world before the
-// call.
+// CatchUp waits until the cache contains everything that was committed in a world before the call.
 func (all *Worlds) CatchUp(ctx context.Context, namespace string) error {
 	wanted := map[string]string{}
 	for _, list := range []client.ObjectList{
@@ -185,10 +184,10 @@ func (all *Worlds) CatchUp(ctx context.Context, namespace string) error {
 	return err
 }
 
-// covers says what a state does not show yet.
+// checkVersions returns an error if the state lacks one of the wanted resource versions.
 func (s State) checkVersions(wanted map[string]string) error {
-	shown := map[string]string{}
-	note := func(obj client.Object) { shown[string(obj.GetUID())] = obj.GetResourceVersion() }
+	cached := map[string]string{}
+	note := func(obj client.Object) { cached[string(obj.GetUID())] = obj.GetResourceVersion() }
 	for _, o := range s.Items {
 		note(o)
 	}
@@ -202,8 +201,8 @@ func (s State) checkVersions(wanted map[string]string) error {
 		note(o)
 	}
 	for uid, version := range wanted {
-		if kube.IsOlder(shown[uid], version) || shown[uid] == "" {
-			return fmt.Errorf("the version %s of %s is not shown yet", version, uid)
+		if kube.IsOlder(cached[uid], version) || cached[uid] == "" {
+			return fmt.Errorf("version %s of %s is not cached yet", version, uid)
 		}
 	}
 	return nil

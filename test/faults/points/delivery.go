@@ -22,19 +22,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// Arrival is one call that reached the network, and what became of it.
+// Arrival is a call that reached the network, and its result.
 type Arrival struct {
 	deliverytest.Call
 	// By is the identity of the manager that made it.
 	By string
-	// Way is the trap that it met; empty if it met none.
+	// Fault is the fault that was injected into the call, if any.
 	Fault Fault
-	// Seen tells that the provider got it.
+	// Seen is true if the provider received the call.
 	Seen bool
 }
 
-// Ledger is every call that was sent to the providers of one world: those too that a
-// trap kept from the provider.
+// Ledger records every call to the providers of one world, including those that a trap intercepted.
 type Ledger struct {
 	journal *framework.Journal
 
@@ -56,7 +55,7 @@ func (l *Ledger) Arrivals() []Arrival {
 	return out
 }
 
-// Calls are the same as the ledger of an endpoint has them.
+// Calls returns the arrivals in the form in which an endpoint records them.
 func (l *Ledger) Calls() []deliverytest.Call {
 	var out []deliverytest.Call
 	for _, a := range l.Arrivals() {
@@ -65,14 +64,14 @@ func (l *Ledger) Calls() []deliverytest.Call {
 	return out
 }
 
-// forget lets go of the journal.
+// forget releases the journal.
 func (l *Ledger) forget() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.journal = framework.NewJournal()
 }
 
-// WaitEnded waits until no call is under way.
+// WaitEnded waits until no call is in flight.
 func (l *Ledger) WaitEnded(ctx context.Context) error {
 	for {
 		l.mu.Lock()
@@ -84,7 +83,7 @@ func (l *Ledger) WaitEnded(ctx context.Context) error {
 		select {
 		case <-ended:
 		case <-ctx.Done():
-			return fmt.Errorf("waiting for the end of %d calls: %w", open, context.Cause(ctx))
+			return fmt.Errorf("waiting for %d calls to finish: %w", open, context.Cause(ctx))
 		}
 	}
 }
@@ -125,7 +124,7 @@ func (l *Ledger) recordFault(a *Arrival, fault Fault, seen bool) {
 	a.Fault, a.Seen = fault, seen
 }
 
-// serve answers a call to a provider of any world.
+// serve handles a call to a provider of any world.
 func (all *Worlds) serve(w http.ResponseWriter, req *http.Request) {
 	world := all.world(req.URL.Path)
 	if world == nil {
@@ -134,7 +133,7 @@ func (all *Worlds) serve(w http.ResponseWriter, req *http.Request) {
 	}
 	body, err := io.ReadAll(req.Body)
 	if err != nil {
-		panic(http.ErrAbortHandler) // Whoever sent it is gone.
+		panic(http.ErrAbortHandler) // The client has disconnected.
 	}
 	frozen := body
 	if keyOf(req.Header) == "" {
@@ -156,8 +155,9 @@ func (all *Worlds) serve(w http.ResponseWriter, req *http.Request) {
 	c.injectFault(m) //nolint:contextcheck // The call of a process that crashes may outlive its request.
 }
 
-// notificationOf finds the notification whose bytes a call has, for a service that is sent no key in a header. What
-// such a service wants besides stands before them. It returns nil if there is none, and then the invariants complain.
+// notificationOf finds the outbox of a call by its body, for services that get no idempotency key header. Such a
+// service's additional fields precede the stored payload. It returns nil if no outbox matches, which the invariant
+// check then reports.
 func (all *Worlds) notificationOf(ctx context.Context, namespace string, body []byte) *v1alpha1.NotificationOutbox {
 	list := &v1alpha1.NotificationOutboxList{}
 	if err := all.Client.List(ctx, list, client.InNamespace(namespace)); err != nil {
@@ -171,7 +171,7 @@ func (all *Worlds) notificationOf(ctx context.Context, namespace string, body []
 	return nil
 }
 
-// call is one call on its way to a provider.
+// call is an in-flight call to a provider.
 type call struct {
 	world    *World
 	provider http.Handler
@@ -180,11 +180,11 @@ type call struct {
 	body     []byte
 	arrival  *Arrival
 	trap     *Trap
-	// status is what was answered; 0 for nothing.
+	// status is the response status, or 0 if there was no response.
 	status int
 }
 
-// forward lets the provider answer, into w. It panics if the provider drops the call.
+// forward passes the call to the provider, which responds to w. It panics if the provider drops the call.
 func (c *call) forward(ctx context.Context, w http.ResponseWriter) {
 	fault := Fault("")
 	if c.trap != nil {
@@ -198,7 +198,7 @@ func (c *call) forward(ctx context.Context, w http.ResponseWriter) {
 	c.status = recorder.status
 }
 
-// aside has the provider answer, and nobody hears of it.
+// forwardAndDropResponse passes the call to the provider without responding to the caller.
 func (c *call) forwardAndDropResponse() (status int) {
 	defer func() {
 		status, c.status = c.status, 0
@@ -210,11 +210,11 @@ func (c *call) forwardAndDropResponse() (status int) {
 	return 0
 }
 
-// spring does to a call what the way of its trap says.
+// injectFault applies the trap's fault to the call.
 func (c *call) injectFault(m *Manager) {
 	t := c.trap
 	c.world.Ledger.recordFault(c.arrival, t.Fault, false)
-	c.world.Journal.Add("%s meets the trap %s at %s", m.Name, t.Fault, t.Point)
+	c.world.Journal.Add("%s hits fault %s at %s", m.Name, t.Fault, t.Point)
 	if code, plain := statusOf[t.Fault]; plain {
 		if code == http.StatusTooManyRequests {
 			c.w.Header().Set("Retry-After", "1")
@@ -241,19 +241,19 @@ func (c *call) injectFault(m *Manager) {
 		c.forwardAndDropResponse()
 	case Reset:
 		if isEmail(c.req) {
-			break // The mail server ends the connection.
+			break // The mail server closes the connection.
 		}
 		if err := framework.Reset(c.req); err != nil {
 			t.done(err)
 		}
 	case Conflict, ServerError, GatewayTimeout, TooManyRequests, TimedOut, Raced:
-		t.done(fmt.Errorf("a call cannot go the way %s", t.Fault))
+		t.done(fmt.Errorf("fault %s does not apply to a provider call", t.Fault))
 	}
 	t.done(nil)
 	panic(http.ErrAbortHandler)
 }
 
-// statusKeeper remembers what was answered.
+// statusRecorder records the response status.
 type statusRecorder struct {
 	http.ResponseWriter
 	status int
@@ -267,7 +267,7 @@ func (k *statusRecorder) WriteHeader(status int) {
 	k.ResponseWriter.WriteHeader(status)
 }
 
-// Unwrap lets http.ResponseController reach what is below.
+// Unwrap lets http.ResponseController reach the underlying writer.
 func (k *statusRecorder) Unwrap() http.ResponseWriter { return k.ResponseWriter }
 
 // By returns the calls that a manager made.

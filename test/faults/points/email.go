@@ -20,13 +20,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
-// letterKey is in the context of a call that is an e-mail.
+// emailKey is the context key that marks a call as an email.
 type emailKey struct{}
 
 func isEmail(req *http.Request) bool { return req.Context().Value(emailKey{}) != nil }
 
-// MailServer starts a mail server, and returns where it is. Its e-mails are calls to the endpoint at a path of this
-// world, from the final dot on: what that answers is the reply to them.
+// MailServer starts a mail server and returns its address. After the final dot, each message is handled as a call to
+// this world's endpoint at path, whose response determines the SMTP reply.
 func (w *World) MailServer(t *testing.T, path string) (host string, port int32) {
 	t.Helper()
 	server, err := channels.StartMailServer(t.Context(), channels.NoTLS, func(s *channels.MailServer) {
@@ -39,20 +39,20 @@ func (w *World) MailServer(t *testing.T, path string) (host string, port int32) 
 	_, address, _ := strings.Cut(server.Target().URL, "://")
 	host, text, err := net.SplitHostPort(address)
 	if err != nil {
-		t.Fatal("the address of the mail server:", err)
+		t.Fatal("parsing the mail server's address:", err)
 	}
 	number, err := strconv.ParseInt(text, 10, 32)
 	if err != nil {
-		t.Fatal("the port of the mail server:", err)
+		t.Fatal("parsing the mail server's port:", err)
 	}
 	return host, int32(number)
 }
 
-// take is the reply to an e-mail; empty for none.
+// handleEmail returns the SMTP reply to a message, or "" for no reply.
 func (w *World) handleEmail(ctx context.Context, path string, body []byte) (reply string) {
 	sender := w.holderOf(ctx, body)
 	if m := w.manager(sender); m != nil && m.Crashed() {
-		return "" // As the gateway does with the calls of a process that is gone.
+		return "" // The gateway also drops the calls of a crashed process.
 	}
 	defer func() {
 		if cause := recover(); cause != nil && cause != http.ErrAbortHandler { //nolint:errorlint // panic values are compared as net/http does
@@ -69,8 +69,8 @@ func (w *World) handleEmail(ctx context.Context, path string, body []byte) (repl
 	return "250 2.0.0 queued"
 }
 
-// holderOf is the identity of the manager that has the claim on a notification: an e-mail does not say which process
-// sends it.
+// holderOf returns the identity of the manager that holds a notification's claim, because an email does not identify
+// the process that sent it.
 func (w *World) holderOf(ctx context.Context, body []byte) string {
 	ob := w.all.notificationOf(ctx, w.Namespace, body)
 	if ob == nil {

@@ -19,10 +19,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// nameOf is the name of a request among the points: verb, resource, and what its body says,
-// so that it does not depend on what else goes on at the time. It has only characters that
-// stand for themselves in a regular expression. Discovery has none: a manager whose
-// discovery fails has done nothing yet. The election has none either: it goes on all the time.
+// nameOf returns the point name of a request. It consists of the verb, the resource and a summary of the body, so it
+// does not depend on concurrent requests, and it can be used unescaped in a regular expression. Discovery has no name,
+// because a manager whose discovery fails has done nothing yet. Neither has leader election, which runs continuously.
 func nameOf(r *wire.Request) string {
 	if r.Verb == "discover" || isLeaderElection(r) {
 		return ""
@@ -34,10 +33,10 @@ func nameOf(r *wire.Request) string {
 	return name
 }
 
-// electing tells whether a request belongs to the election of a leader: to its Lease, or to
-// the Events that tell who leads, which are the only ones of the old kind.
+// isLeaderElection reports whether a request is for the leader election Lease or for its Events, which are the only
+// core/v1 Events.
 func isLeaderElection(r *wire.Request) bool {
-	return strings.HasSuffix(r.Name, controllers.ElectionName) || r.Resource == "events" && r.Group == ""
+	return strings.HasSuffix(r.Name, controllers.ElectionName) || (r.Resource == "events" && r.Group == "")
 }
 
 func detailOf(r *wire.Request) string {
@@ -74,11 +73,10 @@ var (
 	due    = regexp.MustCompile("-[0-9]{10}([-:])")
 )
 
-// Stem is the name of an outbox without what differs in every world: the digest, and the due time of a
-// reminder.
+// Stem returns an outbox name without the parts that differ between worlds: the digest and a reminder's due time.
 func Stem(name string) string { return due.ReplaceAllString(digest.ReplaceAllString(name, ""), "$1") }
 
-// tenure tells a renewal of a claim from its acquisition.
+// classifyLeaseUpdate distinguishes the renewal of a claim from a takeover.
 func classifyLeaseUpdate(r *wire.Request) string {
 	lease := &coordinationv1.Lease{}
 	if err := r.Decode(lease); err != nil || lease.Spec.AcquireTime == nil || lease.Spec.RenewTime == nil {
@@ -125,8 +123,7 @@ func describeProviderStatus(r *wire.Request) string {
 	return p.Name
 }
 
-// CallName is the name of a call with a key among the points: what it tells, of which occurrence,
-// and to whom.
+// CallName returns the point name of the call with the given idempotency key: its transition, occurrence and provider.
 func CallName(key string) string {
 	if _, suffix, found := strings.Cut(key, ":status:"); found {
 		key = suffix
@@ -134,7 +131,7 @@ func CallName(key string) string {
 	return "call." + strings.ReplaceAll(due.ReplaceAllString(key, "$1"), ":", "-")
 }
 
-// keyOf is the key of a call, as the ledger of deliverytest reads it.
+// keyOf returns a call's idempotency key, read the same way as in deliverytest.
 func keyOf(header http.Header) string {
 	if id := header.Get("Webhook-Id"); id != "" {
 		return id

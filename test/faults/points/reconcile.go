@@ -23,23 +23,21 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// Disturbed is what a pass that had nothing to do did to the worlds, by namespace: requests
-// that are no reads, and calls.
+// SideEffects lists by namespace the writes and calls of a manager that should have had nothing to do.
 type SideEffects map[string][]string
 
-// SecondPass starts a fresh manager for all worlds at once, waits until each of its
-// controllers has reconciled every object that it looks after, and returns what it did in
-// the worlds that are named (I10). passed is how many reconciles there were.
+// ReconcileAll starts one new manager for all worlds, waits until its controllers have reconciled every object, and
+// returns its side effects in the given namespaces (I10) and the number of reconciles.
 func (all *Worlds) ReconcileAll(ctx context.Context, t *testing.T, namespaces map[string]bool) (effects SideEffects, reconciled int, err error) {
 	t.Helper()
 	before := all.callsOf(namespaces)
 	done := newReconcileTracker()
 	e := &framework.Env{T: t, Client: all.Client, Journal: framework.NewJournal(), Gateway: all.gateway}
-	//nolint:contextcheck // It lives until Crash, as every manager of a test.
+	//nolint:contextcheck // Like every test manager, it runs until Crash.
 	m := e.BeginManager(all.shareSchemeAndMapper(), framework.Adjust(done.installLogger), framework.WatchAllNamespaces, framework.Unattended)
 	defer m.Crash()
 	if !m.Synced(ctx) {
-		return nil, 0, errors.New("the caches of the fresh manager do not sync")
+		return nil, 0, errors.New("the caches of the new manager did not sync")
 	}
 	wanted, err := all.expectedReconciles(ctx, namespaces)
 	if err != nil {
@@ -51,18 +49,18 @@ func (all *Worlds) ReconcileAll(ctx context.Context, t *testing.T, namespaces ma
 	effects = SideEffects{}
 	for _, r := range m.Wire.Requests(isMutating) {
 		if namespaces[r.Namespace] {
-			effects[r.Namespace] = append(effects[r.Namespace], fmt.Sprintf("I10: a fresh manager that has nothing to do makes the request %s: %s", r.String(), r.Body))
+			effects[r.Namespace] = append(effects[r.Namespace], fmt.Sprintf("I10: a new manager with nothing to do made the request %s: %s", r.String(), r.Body))
 		}
 	}
 	for namespace, n := range all.callsOf(namespaces) {
 		if extra := n - before[namespace]; extra != 0 {
-			effects[namespace] = append(effects[namespace], fmt.Sprintf("I10: a fresh manager that has nothing to do makes %d calls", extra))
+			effects[namespace] = append(effects[namespace], fmt.Sprintf("I10: a new manager with nothing to do made %d calls", extra))
 		}
 	}
 	return effects, len(wanted), nil
 }
 
-// changes matches every request that is no read; Events too.
+// isMutating matches every request that is not a read, including writes of Events.
 func isMutating(r *wire.Request) bool {
 	switch r.Verb {
 	case "get", "list", "watch", "discover":
@@ -81,7 +79,7 @@ func (all *Worlds) callsOf(namespaces map[string]bool) map[string]int {
 	return out
 }
 
-// reconciles are the reconciles that a fresh manager has to make.
+// expectedReconciles returns the reconciles that a new manager must run.
 func (all *Worlds) expectedReconciles(ctx context.Context, namespaces map[string]bool) (map[string]bool, error) {
 	out := map[string]bool{}
 	for controller, list := range map[string]client.ObjectList{
@@ -94,7 +92,7 @@ func (all *Worlds) expectedReconciles(ctx context.Context, namespaces map[string
 		err := meta.EachListItem(list, func(o runtime.Object) error {
 			obj, ok := o.(client.Object)
 			if !ok {
-				return fmt.Errorf("%T is no object", o)
+				return fmt.Errorf("%T is not a client.Object", o)
 			}
 			if namespaces[obj.GetNamespace()] {
 				out[controller+" "+client.ObjectKeyFromObject(obj).String()] = true
@@ -108,11 +106,10 @@ func (all *Worlds) expectedReconciles(ctx context.Context, namespaces map[string
 	return out, nil
 }
 
-// passes notes which reconciles of a manager have ended, from what controller-runtime logs
-// of each one at its fifth level.
+// reconcileTracker detects finished reconciles from controller-runtime's V(5) log messages.
 type reconcileTracker struct {
 	mu sync.Mutex
-	// ended are those that wait has not looked at yet: there are tens of thousands.
+	// ended holds only the reconciles that wait has not consumed yet, because there are tens of thousands.
 	ended   []string
 	changed chan struct{}
 }
@@ -121,7 +118,7 @@ func newReconcileTracker() *reconcileTracker {
 	return &reconcileTracker{changed: make(chan struct{}, 1)}
 }
 
-// watched has a manager log into the passes, besides where it logs anyway.
+// installLogger makes a manager log to the tracker in addition to its own logger.
 func (p *reconcileTracker) installLogger(o *ctrl.Options) {
 	o.Logger = logr.New(reconcileSink{reconcileTracker: p, next: o.Logger.GetSink()})
 }
@@ -132,7 +129,7 @@ func (p *reconcileTracker) end(key string) {
 	p.ended = append(p.ended, key)
 	select {
 	case p.changed <- struct{}{}:
-	default: // It is to look in any case.
+	default: // A signal is already pending.
 	}
 }
 
@@ -161,11 +158,11 @@ func (p *reconcileTracker) wait(ctx context.Context, wanted map[string]bool) err
 	}
 }
 
-// passSink picks the ends of reconciles out of a log.
+// reconcileSink is a log sink that reports finished reconciles to a tracker.
 type reconcileSink struct {
 	reconcileTracker *reconcileTracker
 	next             logr.LogSink
-	// pass names the controller and the object of the lines to come.
+	// controller and object identify the reconcile that the following messages belong to.
 	controller, object string
 }
 
@@ -174,7 +171,7 @@ var _ logr.LogSink = reconcileSink{}
 // Init implements logr.LogSink.
 func (s reconcileSink) Init(info logr.RuntimeInfo) { s.next.Init(info) }
 
-// Enabled implements logr.LogSink: the ends of reconciles are of the fifth level.
+// Enabled implements logr.LogSink. Finished reconciles are logged at V(5).
 func (s reconcileSink) Enabled(level int) bool { return level <= 5 }
 
 // Info implements logr.LogSink.

@@ -17,20 +17,19 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// Track is the way that a manager took: every request to the API server and
-// every call to a provider, by a name that is the same in every run.
+// Trace records a manager's requests to the API server and calls to providers, by point name.
 type Trace struct {
 	trap *Trap
 
 	mu sync.Mutex
-	// times counts how often each name came up.
+	// times counts the occurrences of each name.
 	times   map[string]int
 	names   []string
 	changed chan struct{}
 }
 
-// Names are the points that were reached, each once, in the order of the first time. Of
-// several of one name, the second and all that follow have their number at the end.
+// Names returns the points that were reached, in order. Repeated names have a numeric suffix from the second occurrence
+// on.
 func (t *Trace) Names() []string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -55,8 +54,7 @@ func (t *Trace) WaitFor(ctx context.Context, names []string) error {
 	}
 }
 
-// pass notes that a point is reached and returns the trap that is set there; nil if there
-// is none.
+// reach records a point and returns the trap that is set there, or nil.
 func (t *Trace) reach(name string) *Trap {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -73,7 +71,7 @@ func (t *Trace) reach(name string) *Trap {
 	return nil
 }
 
-// tracked puts the Track of a manager above its wire; base is the transport below the wire.
+// traceTransport wraps the manager's wire transport, above, to record its Trace. base is the transport below the wire.
 func (m *Manager) traceTransport(journal *framework.Journal, above, base http.RoundTripper) http.RoundTripper {
 	return wire.RoundTripper(func(req *http.Request) (*http.Response, error) {
 		if m.Crashed() {
@@ -92,19 +90,19 @@ func (m *Manager) traceTransport(journal *framework.Journal, above, base http.Ro
 		if trap == nil {
 			return above.RoundTrip(req)
 		}
-		journal.Add("%s meets the trap %s at %s", m.Name, trap.Fault, trap.Point)
+		journal.Add("%s hits fault %s at %s", m.Name, trap.Fault, trap.Point)
 		return trap.request(m, request{parsed: r, http: req, wire: above, base: base})
 	})
 }
 
-// request is a request that has met a trap.
+// request is a request that has hit a trap.
 type request struct {
 	parsed     *wire.Request
 	http       *http.Request
 	wire, base http.RoundTripper
 }
 
-// again is the same request, on its way to the API server without the manager.
+// resend sends the request directly to the API server, bypassing the manager's wire.
 func (r request) resend() (status int, err error) {
 	ctx, stop := framework.CleanupContext()
 	defer stop()

@@ -13,53 +13,52 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// Way is what becomes of a manager at a point.
+// Fault is a failure to inject at a point.
 type Fault string
 
 const (
-	// CrashBefore ends the process before the request leaves.
+	// CrashBefore crashes the process before the request is sent.
 	CrashBefore Fault = "crash-before"
-	// CrashAfter ends the process when the request was carried out, before it hears of it.
+	// CrashAfter crashes the process after the request is applied, before the response arrives.
 	CrashAfter Fault = "crash-after"
-	// CrashLate ends the process when the request has left; it arrives when everything is
-	// over, by Trap.Deliver.
+	// CrashLate crashes the process after the request is sent. Trap.Deliver delivers the request after the scenario has
+	// finished.
 	CrashLate Fault = "crash-late"
-	// Conflict answers 409, and nothing is carried out.
+	// Conflict returns 409 without applying the request.
 	Conflict Fault = "409"
-	// ServerError answers 500, and nothing is carried out.
+	// ServerError returns 500 without applying the request.
 	ServerError Fault = "500"
-	// GatewayTimeout answers 504, and nothing is carried out.
+	// GatewayTimeout returns 504 without applying the request.
 	GatewayTimeout Fault = "504"
-	// TooMany answers 429, and nothing is carried out.
+	// TooManyRequests returns 429 without applying the request.
 	TooManyRequests Fault = "429"
-	// Lost lets the request be carried out and loses its answer.
+	// ResponseLost applies the request and drops the response.
 	ResponseLost Fault = "lost"
-	// TimedOut lets the request be carried out and answers 504.
+	// TimedOut applies the request and returns 504.
 	TimedOut Fault = "timed-out"
-	// Raced lets somebody else change the object just before the request arrives.
+	// Raced modifies the object just before the request arrives.
 	Raced Fault = "raced"
-	// Reset resets a connection when the call has arrived, and the provider never sees it.
+	// Reset resets the connection of a call before the provider receives it.
 	Reset Fault = "reset"
-	// Outage takes the API server away for longer than a leader keeps its lock without a
-	// renewal. A request is carried out when it is back; a call is answered meanwhile.
+	// Outage makes the API server unreachable for longer than a leader keeps its Lease without renewing it. An API
+	// request is applied after the outage; a provider call gets its response during it.
 	Outage Fault = "outage"
 )
 
-// outage is how long that is.
 const outageDuration = 18 * time.Second
 
 var statusOf = map[Fault]int{Conflict: 409, ServerError: 500, GatewayTimeout: 504, TooManyRequests: 429}
 
-// Crashes tells whether a way ends the process.
+// IsCrash reports whether the fault crashes the process.
 func (w Fault) IsCrash() bool { return w == CrashBefore || w == CrashAfter || w == CrashLate }
 
-// Trap waits for a manager at one point of its way.
+// Trap injects a fault when a manager reaches a point.
 type Trap struct {
 	// Point is the name of the point.
 	Point string
-	// Way is what happens there.
+	// Fault is the fault to inject.
 	Fault Fault
-	// Race is who else changes the object, for the way Raced.
+	// Race makes the concurrent change for the fault Raced.
 	Race func(r *wire.Request) error
 
 	once    sync.Once
@@ -73,11 +72,10 @@ func NewTrap(point string, fault Fault) *Trap {
 	return &Trap{Point: point, Fault: fault, fired: make(chan struct{})}
 }
 
-// Err tells what kept the trap from doing what its way says; it is known once it is
-// sprung.
+// Err returns the error that prevented the fault from being injected. It is valid once the trap has fired.
 func (t *Trap) Err() error { return t.err }
 
-// Deliver has the request of a crashed process arrive, and returns what was answered.
+// Deliver delivers the request of a crashed process and returns the response status.
 func (t *Trap) Deliver() (int, error) { return t.deliver() }
 
 func (t *Trap) done(err error) {
@@ -87,7 +85,7 @@ func (t *Trap) done(err error) {
 	})
 }
 
-// request does to a request what the way says.
+// request applies the fault to an API request.
 func (t *Trap) request(m *Manager, r request) (*http.Response, error) {
 	if code, plain := statusOf[t.Fault]; plain {
 		t.done(nil)
@@ -108,16 +106,16 @@ func (t *Trap) request(m *Manager, r request) (*http.Response, error) {
 		return r.wire.RoundTrip(r.http)
 	case CrashAfter, ResponseLost, TimedOut:
 	case Conflict, ServerError, GatewayTimeout, TooManyRequests, Reset:
-		return nil, fmt.Errorf("a request cannot go the way %s", t.Fault)
+		return nil, fmt.Errorf("fault %s does not apply to an API request", t.Fault)
 	}
 	resp, err := r.wire.RoundTrip(r.http)
 	if err != nil {
-		t.done(fmt.Errorf("the request was not carried out: %w", err))
+		t.done(fmt.Errorf("the request was not applied: %w", err))
 		return nil, err
 	}
 	_ = resp.Body.Close()
 	if resp.StatusCode >= http.StatusBadRequest {
-		err = fmt.Errorf("the request was answered %d", resp.StatusCode)
+		err = fmt.Errorf("the request failed with status %d", resp.StatusCode)
 	}
 	switch t.Fault {
 	case CrashAfter:
@@ -131,7 +129,7 @@ func (t *Trap) request(m *Manager, r request) (*http.Response, error) {
 	return nil, wire.ErrCut
 }
 
-// away takes the API server away from a manager. The trap is sprung when it is back.
+// startOutage partitions a manager from the API server. The trap fires when the outage ends.
 func (t *Trap) startOutage(m *Manager) {
 	heal := m.Wire.Partition()
 	time.AfterFunc(outageDuration, func() {
@@ -140,7 +138,7 @@ func (t *Trap) startOutage(m *Manager) {
 	})
 }
 
-// refusal is the API server's answer to a request that it does not carry out.
+// newErrorResponse returns the API server's response to a request that it rejects.
 func newErrorResponse(req *http.Request, code int) *http.Response {
 	resp := wire.NewErrorResponse(req, code)
 	if code == http.StatusTooManyRequests {
@@ -149,7 +147,7 @@ func newErrorResponse(req *http.Request, code int) *http.Response {
 	return resp
 }
 
-// Wait waits until the trap is sprung.
+// Wait waits until the trap has fired.
 func (t *Trap) Wait(ctx context.Context) error {
 	select {
 	case <-t.fired:

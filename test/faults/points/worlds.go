@@ -22,13 +22,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// Worlds are thousands of small worlds on the API server of a test package. What they share
-// makes each of them cheap: one client, one address of all providers, one watch of all
-// objects, and what the API server says of itself.
+// Worlds runs thousands of small worlds on a test package's API server. To keep each one cheap, they share a client, a
+// provider address, a watch of all objects and the discovery results.
 type Worlds struct {
 	// Client reads from and writes to the API server directly.
 	Client client.Client
-	// Board shows the objects of every world as they are.
+	// ObjectCache holds the current objects of every world.
 	ObjectCache *ObjectCache
 
 	scheme  *runtime.Scheme
@@ -40,10 +39,10 @@ type Worlds struct {
 	ended  sync.WaitGroup
 }
 
-// World is a namespace of its own, with managers that keep track of their way.
+// World is a namespace with traced managers.
 type World struct {
 	*framework.Env
-	// Ledger is every call that a provider of this world was sent.
+	// Ledger records every call to this world's providers.
 	Ledger *Ledger
 	all    *Worlds
 
@@ -54,11 +53,11 @@ type World struct {
 // Manager is a manager of a World.
 type Manager struct {
 	*framework.Manager
-	// Track is the way that it took.
+	// Trace records the points that the manager has reached.
 	Trace *Trace
 }
 
-// NewWorlds makes Worlds that last as long as the test.
+// NewWorlds returns Worlds that last as long as the test.
 func NewWorlds(t *testing.T) *Worlds {
 	t.Helper()
 	all := &Worlds{scheme: controllers.NewScheme(), worlds: map[string]*World{}}
@@ -66,13 +65,13 @@ func NewWorlds(t *testing.T) *Worlds {
 	cfg := framework.Config()
 	httpClient, err := rest.HTTPClientFor(cfg)
 	if err != nil {
-		t.Fatal("making a client:", err)
+		t.Fatal("creating a client:", err)
 	}
 	if all.mapper, err = apiutil.NewDynamicRESTMapper(cfg, httpClient); err != nil {
-		t.Fatal("asking for the API server's resources:", err)
+		t.Fatal("creating a REST mapper:", err)
 	}
 	if all.Client, err = client.New(cfg, client.Options{Scheme: all.scheme, Mapper: all.mapper}); err != nil {
-		t.Fatal("making a client:", err)
+		t.Fatal("creating a client:", err)
 	}
 	if all.ObjectCache, err = newObjectCache(t, cfg, all.scheme, all.mapper); err != nil {
 		t.Fatal("watching all objects:", err)
@@ -81,8 +80,8 @@ func NewWorlds(t *testing.T) *Worlds {
 	return all
 }
 
-// New makes a world for a test. What a test says when it fails is up to the caller: it
-// may be one of thousands.
+// New creates a world for a test. It prints no diagnostics on failure; that is left to the caller, because thousands of
+// worlds may fail.
 func (all *Worlds) New(t *testing.T, prefix string) *World {
 	t.Helper()
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: prefix + "-"}}
@@ -97,12 +96,11 @@ func (all *Worlds) New(t *testing.T, prefix string) *World {
 	return w
 }
 
-// Path is where an endpoint of this world is, for Env.Endpoint and Gateway.URL.
+// Path returns the path of a provider's endpoint in this world, for Env.Endpoint and Gateway.URL.
 func (w *World) Path(provider string) string { return w.Namespace + "/" + provider }
 
-// Begin starts a manager that keeps track of its way, and does not wait for anything. A
-// trap, if there is one, is set before its first request. The manager is gone at the end
-// of the test at the latest.
+// StartTracedManager starts a traced manager without waiting for it. The optional trap is set before its first request.
+// The manager is stopped at the end of the test at the latest.
 func (w *World) StartTracedManager(trap *Trap, opts ...framework.ManagerOption) *Manager {
 	w.T.Helper()
 	m := &Manager{Trace: &Trace{trap: trap, times: map[string]int{}, changed: make(chan struct{})}}
@@ -118,14 +116,14 @@ func (w *World) StartTracedManager(trap *Trap, opts ...framework.ManagerOption) 
 	return m
 }
 
-// manager is the manager of an identity.
+// manager returns the manager with the given identity, or nil.
 func (w *World) manager(identity string) *Manager {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.managers[identity]
 }
 
-// economical spares a manager what all managers of the worlds find out alike.
+// shareSchemeAndMapper saves each manager from building a scheme and running discovery.
 func (all *Worlds) shareSchemeAndMapper() framework.ManagerOption {
 	return framework.Adjust(func(o *ctrl.Options) {
 		o.Scheme = all.scheme
@@ -133,8 +131,7 @@ func (all *Worlds) shareSchemeAndMapper() framework.ManagerOption {
 	})
 }
 
-// Forget ends the managers of a world that has come to its end, and drops what is known
-// of it but for its ledger.
+// Forget stops the managers of a finished world and releases everything except its ledger.
 func (w *World) Forget() {
 	w.mu.Lock()
 	for _, m := range w.managers {

@@ -20,51 +20,29 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// wait requeues an outbox that is not due, and keeps the guarantee in its status up to date (I11).
+// wait requeues an outbox that is not due or is blocked, and writes its status if that changes. Every replica makes
+// these writes without a claim.
 func (r *Reconciler) wait(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
-	updated := f.Outbox.DeepCopy()
-	changed, counts := false, false
-	if d.CountsTowardsDeadline {
-		updated.Status, counts = outbox.ResumeDeadline(updated, f.Now)
+	st, next := outbox.RecordWait(f, d)
+	if equality.Semantic.DeepEqual(st, f.Outbox.Status) {
+		return requeueAt(next, f.Now)
 	}
-	updated.Status, changed = outbox.RefreshGuarantee(updated, f.Provider, f.Now)
-	if changed || counts {
-		if err := r.writeWaiting(ctx, f, updated); err != nil {
-			return err
-		}
-	}
-	return requeueAt(d.At, f.Now)
-}
-
-// writeWaiting writes the status of an outbox that keeps waiting. Every replica makes these writes without a claim.
-func (r *Reconciler) writeWaiting(ctx context.Context, f outbox.Facts, updated *v1alpha1.NotificationOutbox) error {
 	if wait := r.versionSkewDelay(f); wait > 0 {
 		return requeueError{wait}
 	}
-	if err := r.updateStatus(ctx, updated); err != nil {
+	if _, err := r.updateStatus(ctx, f.Outbox, st); err != nil {
 		return err
 	}
 	r.tracker.update(f.Outbox, func(known *record) { known.lastWaitWrite = f.Now })
-	return nil
+	r.reportWaiting(ctx, f, d)
+	return requeueAt(next, f.Now)
 }
 
 // reportRateLimitAfter is the shortest wait for a rate limit that is worth a write.
 const reportRateLimitAfter = 10 * time.Second
 
-// waitForSlot requeues an outbox that is due but has no slot. It reports a long wait for the rate limit once.
-func (r *Reconciler) waitForSlot(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
-	if !r.shouldReportRateLimit(f) {
-		return r.wait(ctx, f, d)
-	}
-	updated := f.Outbox.DeepCopy()
-	updated.Status = outbox.MarkRateLimited(f.Outbox, f.Now)
-	if err := r.writeWaiting(ctx, f, updated); err != nil {
-		return err
-	}
-	r.emitRateLimited(f.Provider)
-	return requeueAt(d.At, f.Now)
-}
-
+// shouldReportRateLimit reports whether an outbox without a slot waits so long for the rate limit that its status should
+// show it.
 func (r *Reconciler) shouldReportRateLimit(f outbox.Facts) bool {
 	backlog := r.limiter.EstimateBacklog(f.Provider)
 	if backlog == 0 || outbox.IsRateLimited(&f.Outbox.Status) {
@@ -81,20 +59,6 @@ func (r *Reconciler) shouldReportRateLimit(f outbox.Facts) bool {
 		return false
 	}
 	return f.Now.Sub(known.rateLimited)+backlog >= reportRateLimitAfter
-}
-
-// block records why an outbox cannot be sent. It writes only if the status changes.
-func (r *Reconciler) block(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
-	updated := f.Outbox.DeepCopy()
-	updated.Status = outbox.RecordBlocked(f.Outbox, f.Provider, d, f.Now)
-	if !equality.Semantic.DeepEqual(updated.Status, f.Outbox.Status) {
-		if err := r.writeWaiting(ctx, f, updated); err != nil {
-			return err
-		}
-		logf.FromContext(ctx).Info("NotificationOutbox is held up", "reason", d.Reason)
-		r.emitBlocked(updated, f.Item, d)
-	}
-	return requeueAt(outbox.CapAtWindowEnd(&f.Outbox.Status, f.Provider, d.At, f.Now), f.Now)
 }
 
 // finish moves an outbox to a terminal phase without a request. It claims the outbox first. Otherwise another process
@@ -119,9 +83,8 @@ func (r *Reconciler) finish(ctx context.Context, f outbox.Facts, d outbox.Decisi
 
 // finishClaimed moves an outbox that this process has claimed to a terminal phase.
 func (r *Reconciler) finishClaimed(ctx context.Context, f outbox.Facts, held *heldClaim, d outbox.Decision) error {
-	updated := f.Outbox.DeepCopy()
-	updated.Status = outbox.RecordFinish(f.Outbox, f.Provider, held.lost, d, f.Now)
-	if err := r.updateStatus(ctx, updated); err != nil {
+	updated, err := r.updateStatus(ctx, f.Outbox, outbox.RecordFinish(f.Outbox, f.Provider, held.lost, d, f.Now))
+	if err != nil {
 		return err
 	}
 	logf.FromContext(ctx).Info("Ended NotificationOutbox without a call", "phase", d.Phase, "reason", d.Reason)
@@ -141,9 +104,7 @@ func (r *Reconciler) revive(ctx context.Context, f outbox.Facts) error {
 	if outbox.Decide(f).Action != outbox.Revive {
 		return requeueError{staleRetry}
 	}
-	updated := f.Outbox.DeepCopy()
-	updated.Status = outbox.RecordRevival(f.Outbox, f.Now)
-	if err := r.updateStatus(ctx, updated); err != nil {
+	if _, err := r.updateStatus(ctx, f.Outbox, outbox.RecordRevival(f.Outbox, f.Now)); err != nil {
 		return err
 	}
 	logf.FromContext(ctx).Info("Sending NotificationOutbox after all: the reason fell away for which it was superseded")
@@ -191,9 +152,8 @@ func (r *Reconciler) applyDecision(ctx context.Context, f outbox.Facts, decision
 		}
 		lost = held.lost
 	}
-	updated := f.Outbox.DeepCopy()
-	updated.Status = outbox.RecordDecision(f.Outbox, f.Provider, lost, decision, f.Now)
-	if err := r.updateStatus(ctx, updated); err != nil {
+	updated, err := r.updateStatus(ctx, f.Outbox, outbox.RecordDecision(f.Outbox, f.Provider, lost, decision, f.Now))
+	if err != nil {
 		return nil, err
 	}
 	logf.FromContext(ctx).Info("Carried out decision on NotificationOutbox", "action", decision.Action, "by", decision.By, "phase", updated.Status.Phase)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	clocktesting "k8s.io/utils/clock/testing"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -17,6 +18,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -30,12 +33,7 @@ func TestI10_CollectionWaitsUntilAllReplicasSawTheReport(t *testing.T) {
 	ob := wrappers.MakeOutbox("report-overdue-1-0", "ops").Finished(v1alpha1.OutboxSent, now.Add(-2*365*24*time.Hour)).Obj()
 	ob.Spec.WorkItemRef = v1alpha1.WorkItemReference{Name: item.Name, UID: item.UID}
 	item.Status.Notifications = []v1alpha1.Intent{{OutboxName: ob.Name, Phase: v1alpha1.NotificationSent}}
-	scheme := runtime.NewScheme()
-	if err := v1alpha1.AddToScheme(scheme); err != nil {
-		t.Fatal(err)
-	}
-	api := fake.NewClientBuilder().WithScheme(scheme).WithObjects(item, ob).Build()
-	r := New(Options{Client: api, API: api, Clock: clk, Identity: "a", Pauses: providerstate.NewStore(), Providers: sharing.New(api, nil, nil)})
+	r, api := newFakeReconciler(t, clk, item, ob)
 	reconcile := func() (left time.Duration, exists bool) {
 		t.Helper()
 		key := client.ObjectKeyFromObject(ob)
@@ -60,4 +58,35 @@ func TestI10_CollectionWaitsUntilAllReplicasSawTheReport(t *testing.T) {
 	if _, exists := reconcile(); exists {
 		t.Error("the outbox was not collected")
 	}
+}
+
+func TestI11_SnoozedReminderIsRequeuedAtTheEndOfTheWindow(t *testing.T) {
+	t.Parallel()
+	now := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
+	due := now.Add(10 * time.Hour)
+	provider := wrappers.MakeProvider("hook", "ops").Keyed(10 * time.Minute).Obj()
+	item := wrappers.MakeWorkItem("report", "ops").Due(due).Notify("hook").Phase(v1alpha1.PhaseOpen).Obj()
+	item.Spec.Reminders, item.Spec.SnoozedUntil = []v1alpha1.Reminder{{Before: "24h"}}, &metav1.Time{Time: now.Add(5 * time.Hour)}
+	in := intent.New(intent.Identity{
+		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionReminder,
+		Detail: intent.ReminderDetail(24*time.Hour, due), Occurrence: 1, Provider: "hook",
+	}, now)
+	item.Status.Notifications = []v1alpha1.Intent{in}
+	ob := wrappers.OutboxFrom(wrappers.Desired(item, &in, provider)).Attempts(1, now).LastAttempt("a", v1alpha1.OutcomeAmbiguous, outcome.ReasonTimeout).Obj()
+	ob.Status.Guarantee = v1alpha1.GuaranteeEffectivelyOnce
+	r, _ := newFakeReconciler(t, clocktesting.NewFakeClock(now), item, ob, provider)
+	result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(ob)})
+	if err != nil || result.RequeueAfter != 10*time.Minute {
+		t.Errorf("requeue after %s with error %v, want 10m", result.RequeueAfter, err)
+	}
+}
+
+func newFakeReconciler(t *testing.T, clk *clocktesting.FakeClock, objects ...client.Object) (*Reconciler, client.Client) {
+	t.Helper()
+	scheme := runtime.NewScheme()
+	if err := v1alpha1.AddToScheme(scheme); err != nil {
+		t.Fatal(err)
+	}
+	api := fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).Build()
+	return New(Options{Client: api, API: api, Clock: clk, Identity: "a", Pauses: providerstate.NewStore(), Providers: sharing.New(api, nil, nil)}), api
 }

@@ -55,7 +55,7 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 		// The provider controller finds the same problem and writes it to the provider's status. Until then this
 		// outbox polls.
 		r.Pauses.Enqueue(f.Provider)
-		return r.block(ctx, f, outbox.Decision{
+		return r.wait(ctx, f, outbox.Decision{
 			Action: outbox.Block, Reason: problem.Reason, Message: outbox.NotReadyMessage(f.Outbox, problem.Reason, problem.Message), At: f.Now.Add(problemRetry),
 		})
 	}
@@ -68,7 +68,10 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	if slot == nil {
 		d := outbox.WaitUntil(f, f.Now.Add(wait))
 		d.CountsTowardsDeadline = !admission.NeedsFix
-		return r.waitForSlot(ctx, f, d)
+		if r.shouldReportRateLimit(f) {
+			d.Reason = v1alpha1.ReasonWaitingForRateLimit
+		}
+		return r.wait(ctx, f, d)
 	}
 	job, err := r.prepareAttempt(ctx, f, slot.Reservation)
 	if err != nil || job == nil {
@@ -188,7 +191,7 @@ func (r *Reconciler) acquireClaim(ctx context.Context, f outbox.Facts, reserved 
 
 // blockOnDeniedClaim records that the API server denied the claim, and requeues the outbox for the next try.
 func (r *Reconciler) blockOnDeniedClaim(ctx context.Context, f outbox.Facts, refusal kube.Rejection) error {
-	return r.block(ctx, f, outbox.Decision{
+	return r.wait(ctx, f, outbox.Decision{
 		Action: outbox.Block, Reason: v1alpha1.ReasonClaimRefused, Message: conditions.ClaimDenied.With(refusal.Message), At: refusal.Until,
 	})
 }
@@ -286,11 +289,10 @@ func (r *Reconciler) findUnsentAttempt(ob *v1alpha1.NotificationOutbox, lost *ou
 // beginAttempt records an attempt before its request is sent (I6, I8). After that, a former holder of the claim cannot
 // record anything.
 func (r *Reconciler) beginAttempt(ctx context.Context, f outbox.Facts, held *heldClaim) (*job, error) {
-	updated := f.Outbox.DeepCopy()
-	var start outbox.RunningAttempt
-	updated.Status, start = outbox.BeginAttempt(f.Outbox, f.Provider, held.lost, r.Identity, f.Now)
-	updated.Status.LastAttempt.Recipient = outbox.CurrentRecipient(f)
-	if err := r.updateStatus(ctx, updated); err != nil {
+	st, start := outbox.BeginAttempt(f.Outbox, f.Provider, held.lost, r.Identity, f.Now)
+	st.LastAttempt.Recipient = outbox.CurrentRecipient(f)
+	updated, err := r.updateStatus(ctx, f.Outbox, st)
+	if err != nil {
 		return nil, err
 	}
 	f.Outbox = updated

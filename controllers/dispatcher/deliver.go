@@ -168,9 +168,8 @@ func (r *Reconciler) recordOutcome(ctx context.Context, j *job, res outcome.Resu
 // recordOnce writes an outcome on top of base. If base is an old version, it returns the one to
 // try again with; it returns nil if there is nothing left to do.
 func (r *Reconciler) recordOnce(ctx context.Context, j *job, base *v1alpha1.NotificationOutbox, res outcome.Result, now time.Time) (*v1alpha1.NotificationOutbox, error) {
-	updated := base.DeepCopy()
-	updated.Status = outbox.RestampFinish(outbox.RecordOutcome(base, j.provider, j.start, res, now, j.held.endsAt()), r.Clock.Now())
-	err := r.updateStatus(ctx, updated)
+	st := outbox.RestampFinish(outbox.RecordOutcome(base, j.provider, j.start, res, now, j.held.endsAt()), r.Clock.Now())
+	updated, err := r.updateStatus(ctx, base, st)
 	if apierrors.IsConflict(err) {
 		return r.rebase(ctx, j, res)
 	}
@@ -219,9 +218,7 @@ func (r *Reconciler) abortAttempt(ctx context.Context, j *job) {
 
 // recordAbortOnce records on top of base that the request of a job was not sent. Its results are those of recordOnce.
 func (r *Reconciler) recordAbortOnce(ctx context.Context, j *job, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {
-	kept := base.DeepCopy()
-	kept.Status = outbox.RecordAbort(base, j.provider, j.start, r.Clock.Now())
-	if err := r.updateStatus(ctx, kept); !apierrors.IsConflict(err) {
+	if _, err := r.updateStatus(ctx, base, outbox.RecordAbort(base, j.provider, j.start, r.Clock.Now())); !apierrors.IsConflict(err) {
 		return nil, err
 	}
 	live := &v1alpha1.NotificationOutbox{}

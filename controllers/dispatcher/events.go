@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -77,24 +78,23 @@ func (r *Reconciler) emitFinished(ob *v1alpha1.NotificationOutbox, item *v1alpha
 		"%s to provider %s after %d attempts (%s): %s", ob.Status.Phase, ob.Spec.ProviderName, ob.Status.Attempts, delivered.Reason, delivered.Message)
 }
 
-// emitBlocked reports an outbox that is never sent because no WorkItem requested it, both on the outbox and on the
-// WorkItem that it refers to.
-func (r *Reconciler) emitBlocked(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, d outbox.Decision) {
-	if d.Reason != v1alpha1.ReasonNotRequested {
-		return
+// reportWaiting reports a new reason for which an outbox waits.
+func (r *Reconciler) reportWaiting(ctx context.Context, f outbox.Facts, d outbox.Decision) {
+	if d.Action == outbox.Block {
+		logf.FromContext(ctx).Info("NotificationOutbox is held up", "reason", d.Reason)
 	}
-	r.Events.Eventf(ob, relatedObject(item), corev1.EventTypeWarning, d.Reason, actionDispatch, "%s", d.Message)
-	if item != nil {
-		r.Events.Eventf(item, ob, corev1.EventTypeWarning, d.Reason, actionDispatch,
-			"NotificationOutbox %s claims to be about this WorkItem and is never sent: %s", ob.Name, d.Message)
+	switch d.Reason {
+	case v1alpha1.ReasonWaitingForRateLimit: // The Event names no outbox, so that a backlog forms one series.
+		limit := f.Provider.Spec.RateLimit
+		r.Events.Eventf(f.Provider, nil, corev1.EventTypeNormal, d.Reason, actionDispatch,
+			"Notifications are delayed by the rate limit of %d requests in %s; raise spec.rateLimit if the receiver allows more", limit.Requests, limit.Period.Duration)
+	case v1alpha1.ReasonNotRequested:
+		r.Events.Eventf(f.Outbox, relatedObject(f.Item), corev1.EventTypeWarning, d.Reason, actionDispatch, "%s", d.Message)
+		if f.Item != nil {
+			r.Events.Eventf(f.Item, f.Outbox, corev1.EventTypeWarning, d.Reason, actionDispatch,
+				"NotificationOutbox %s claims to be about this WorkItem and is never sent: %s", f.Outbox.Name, d.Message)
+		}
 	}
-}
-
-// emitRateLimited reports a backlog. It names no outbox, so that the Events form one series.
-func (r *Reconciler) emitRateLimited(provider *v1alpha1.NotificationProvider) {
-	limit := provider.Spec.RateLimit
-	r.Events.Eventf(provider, nil, corev1.EventTypeNormal, v1alpha1.ReasonWaitingForRateLimit, actionDispatch,
-		"Notifications are delayed by the rate limit of %d requests in %s; raise spec.rateLimit if the receiver allows more", limit.Requests, limit.Period.Duration)
 }
 
 // emitLateResult reports an outcome that arrived after another holder had taken over.

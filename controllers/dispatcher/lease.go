@@ -298,9 +298,8 @@ func (r *Reconciler) recordUnsentAttempt(ctx context.Context, ob *v1alpha1.Notif
 	if err != nil || f.Provider == nil {
 		return err // No replica sends without a provider. If it is recreated, one attempt too many is counted.
 	}
-	kept := ob.DeepCopy()
-	kept.Status = outbox.RecordAbort(ob, f.Provider, start, f.Now)
-	return r.updateStatus(ctx, kept)
+	_, err = r.updateStatus(ctx, ob, outbox.RecordAbort(ob, f.Provider, start, f.Now))
+	return err
 }
 
 // ownerOf returns the UID of the outbox that a Lease claims; empty if it claims none.

@@ -234,14 +234,12 @@ func (r *Reconciler) act(ctx context.Context, f outbox.Facts, d outbox.Decision)
 	switch d.Action {
 	case outbox.Ignore:
 		return nil
-	case outbox.Wait:
+	case outbox.Wait, outbox.Block:
 		return r.wait(ctx, f, d)
 	case outbox.Attempt:
 		return r.attempt(ctx, f)
 	case outbox.Finish:
 		return r.finish(ctx, f, d)
-	case outbox.Block:
-		return r.block(ctx, f, d)
 	case outbox.Confirm:
 		return r.confirmItem(ctx, f)
 	case outbox.Collect:
@@ -294,14 +292,16 @@ func (r *Reconciler) trackVersion(ob *v1alpha1.NotificationOutbox) {
 	r.tracker.update(ob, func(known *record) { known.version.Observe(ob, r.Clock.Now()) })
 }
 
-// updateStatus writes the status of an outbox. The resourceVersion that was read is the
+// updateStatus writes the status of an outbox and returns the new version. The resourceVersion of ob is the
 // precondition.
-func (r *Reconciler) updateStatus(ctx context.Context, ob *v1alpha1.NotificationOutbox) error {
-	if err := r.Client.Status().Update(ctx, ob); err != nil {
-		return err
+func (r *Reconciler) updateStatus(ctx context.Context, ob *v1alpha1.NotificationOutbox, st v1alpha1.NotificationOutboxStatus) (*v1alpha1.NotificationOutbox, error) {
+	updated := ob.DeepCopy()
+	updated.Status = st
+	if err := r.Client.Status().Update(ctx, updated); err != nil {
+		return nil, err
 	}
-	r.trackVersion(ob)
-	return nil
+	r.trackVersion(updated)
+	return updated, nil
 }
 
 // urgencyOf returns the urgency of a WorkItem's notifications; Normal if there is no item.

@@ -192,11 +192,9 @@ func (r *rules) decide(q decisionKey) decision {
 		v = decision{action: d.Action, at: toInstant(d.At, q.skew)}
 	}
 	switch d.Action {
-	case outbox.Block:
-		v.put = r.withStatusIfChanged(f.Outbox, outbox.RecordBlocked(f.Outbox, f.Provider, d, f.Now))
-		v.at = toInstant(outbox.CapAtWindowEnd(&f.Outbox.Status, f.Provider, d.At, f.Now), q.skew)
-	case outbox.Wait:
-		v.put = r.withStatusIfChanged(f.Outbox, r.waitingStatus(f, d))
+	case outbox.Wait, outbox.Block:
+		st, next := outbox.RecordWait(f, d)
+		v.put, v.at = r.withStatusIfChanged(f.Outbox, st), toInstant(next, q.skew)
 	case outbox.Ignore, outbox.Attempt, outbox.Finish, outbox.Confirm, outbox.Collect, outbox.ApplyDecision:
 	case outbox.Revive:
 		at := f.Now
@@ -207,16 +205,6 @@ func (r *rules) decide(q decisionKey) decision {
 	}
 	r.outboxDecisions[q] = v
 	return v
-}
-
-// waitingStatus mirrors wait (controllers/dispatcher/actions.go).
-func (r *rules) waitingStatus(f outbox.Facts, d outbox.Decision) v1alpha1.NotificationOutboxStatus {
-	updated := f.Outbox.DeepCopy()
-	if d.CountsTowardsDeadline {
-		updated.Status, _ = outbox.ResumeDeadline(updated, f.Now)
-	}
-	updated.Status, _ = outbox.RefreshGuarantee(updated, f.Provider, f.Now)
-	return updated.Status
 }
 
 // withStatusIfChanged returns the outbox with status st, or 0 if it already has that status.

@@ -388,8 +388,8 @@ mutations:
     mechanism: a further attempt is written to the outbox before its call
     change: a further attempt is counted by its outcome only
     file: controllers/dispatcher/attempt.go
-    old: if err := r.updateStatus(ctx, updated); err != nil {
-    new: if err := ctx.Err(); err != nil {
+    old: updated, err := r.updateStatus(ctx, f.Outbox, st)
+    new: updated, err := f.Outbox.DeepCopy(), ctx.Err(); updated.Status = st
     package: ./test/integration/delivery
     tests: ^TestI8_CrashDuringARequestCountsAsAnAttempt$
 
@@ -413,9 +413,9 @@ mutations:
       		d := outbox.WaitUntil
     new: |-
       if slot == nil {
-      		counted := f.Outbox.DeepCopy()
-      		counted.Status.Attempts++
-      		if err := r.updateStatus(ctx, counted); err != nil {
+      		counted := f.Outbox.Status
+      		counted.Attempts++
+      		if _, err := r.updateStatus(ctx, f.Outbox, counted); err != nil {
       			return err
       		}
       		d := outbox.WaitUntil
@@ -473,14 +473,13 @@ mutations:
     change: an outcome is written on top of whatever the outbox has become
     file: controllers/dispatcher/deliver.go
     old: |-
-      err := r.updateStatus(ctx, updated)
+      updated, err := r.updateStatus(ctx, base, st)
     new: |-
       live := &v1alpha1.NotificationOutbox{}
-      	if err := r.API.Get(ctx, client.ObjectKeyFromObject(updated), live); err != nil {
+      	if err := r.API.Get(ctx, client.ObjectKeyFromObject(base), live); err != nil {
       		return base, nil
       	}
-      	updated.ResourceVersion = live.ResourceVersion
-      	err := r.updateStatus(ctx, updated)
+      	updated, err := r.updateStatus(ctx, live, st)
     package: ./test/integration/delivery
     tests: ^TestI6_LateSuccessOfAFencedHolderChangesNothing$
 

@@ -113,7 +113,7 @@ func TestFirstRejectedNotificationsAlsoWaitForTheFix(t *testing.T) {
 			t.Errorf("%d: after the fix %+v, want to send", status, d)
 		}
 		// Another notification was accepted, so this one gets one more attempt.
-		ob.Status, _ = outbox.ResumeDeadline(ob, noon.Add(time.Minute))
+		ob.Status, _ = outbox.RecordWait(outbox.Facts{Outbox: ob, Now: noon.Add(time.Minute)}, outbox.Decision{Action: outbox.Wait, CountsTowardsDeadline: true})
 		if d := decide(ob, provider, nil, time.Minute); d.Action != outbox.Attempt {
 			t.Errorf("%d: once another one is accepted %+v, want to send", status, d)
 		}

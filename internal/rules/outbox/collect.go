@@ -43,7 +43,7 @@ func awaitsClearing(f Facts) bool {
 func decideCollection(f Facts) Decision {
 	st := &f.Outbox.Status
 	if st.Phase == v1alpha1.OutboxHeld {
-		return Decision{Action: Wait, At: CapAtWindowEnd(st, f.Provider, f.Now.Add(time.Hour), f.Now)}
+		return Decision{Action: Wait, At: f.Now.Add(time.Hour)}
 	}
 	if st.FinishedTime == nil {
 		return Decision{Action: Ignore}

@@ -77,8 +77,8 @@ type Decision struct {
 	// CountsTowardsDeadline is true for a Wait that only awaits the next attempt. That time counts towards the retry
 	// deadline.
 	CountsTowardsDeadline bool
-	// Phase is set for Finish. Reason is set for Finish and Block, and for a Wait that expects the outbox to be
-	// superseded. Message is set for Block, and for Finish if it adds to the reason.
+	// Phase is set for Finish. Reason is set for Finish and Block, and for a Wait that is due to the rate limit or
+	// expects the outbox to be superseded. Message is set for Block, and for Finish if it adds to the reason.
 	Phase   v1alpha1.OutboxPhase
 	Reason  string
 	Message conditions.Message
@@ -183,7 +183,7 @@ func checkProvider(f Facts) (Decision, bool) {
 	if pause := f.Pause; pause != nil && providerhealth.NeedsFix(pause) && !IsReplayedSincePause(&f.Outbox.Status, pause) {
 		if isPausedByOwnAttempt(&f.Outbox.Status) {
 			// The last attempt has already recorded the reason and paused the retry deadline.
-			return Decision{Action: Wait, At: CapAtWindowEnd(&f.Outbox.Status, p, apiutil.TimeOf(pause.Until), f.Now)}, true
+			return Decision{Action: Wait, At: apiutil.TimeOf(pause.Until)}, true
 		}
 		d := blockWith(v1alpha1.ReasonProviderNotReady, conditions.ProviderNotReady.With(name, pause.Reason))
 		d.At = apiutil.TimeOf(pause.Until)
@@ -252,14 +252,10 @@ func checkBackoff(f Facts) (Decision, bool) {
 	return WaitUntil(f, at), true
 }
 
-// WaitUntil returns a Wait until at, or until the retry deadline or the end of the idempotency window if that is
-// sooner.
+// WaitUntil returns a Wait until at, or until the retry deadline if that is sooner.
 func WaitUntil(f Facts, at time.Time) Decision {
-	st := &f.Outbox.Status
-	if end, counting := RetryDeadline(st, f.Provider.Spec.Retry, f.Now); counting && end.Before(at) {
-		at = end
-	}
-	return Decision{Action: Wait, At: CapAtWindowEnd(st, f.Provider, at, f.Now), CountsTowardsDeadline: true}
+	deadline, _ := RetryDeadline(&f.Outbox.Status, f.Provider.Spec.Retry, f.Now)
+	return Decision{Action: Wait, At: apiutil.Earlier(at, deadline), CountsTowardsDeadline: true}
 }
 
 // NextAttempt returns the earliest time that the backoff and the provider's pause allow for the next attempt, or f.Now.

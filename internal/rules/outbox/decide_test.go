@@ -331,18 +331,6 @@ func TestDecide(t *testing.T) {
 				s.provider = makeProvider().Retry(61*time.Minute, time.Second, time.Minute).Obj()
 			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), CountsTowardsDeadline: true},
 		},
-		"the wait is capped at the idempotency window": {
-			func(s *fixture) {
-				retried(s, outcome.ReasonUnavailable, in(time.Hour))
-				s.provider = makeProvider().Keyed(90 * time.Minute).Obj()
-			}, outbox.Decision{Action: outbox.Wait, At: in(30 * time.Minute), CountsTowardsDeadline: true},
-		},
-		"an expired idempotency window does not cap the wait": {
-			func(s *fixture) {
-				retried(s, outcome.ReasonUnavailable, in(time.Minute))
-				s.provider = makeProvider().Keyed(30 * time.Minute).Obj()
-			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), CountsTowardsDeadline: true},
-		},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

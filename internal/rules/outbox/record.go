@@ -57,24 +57,6 @@ var finishMessages = map[string]string{
 	v1alpha1.ReasonLapsed:            "what it was to say does not hold at the moment: the due time was moved, or somebody has the WorkItem",
 }
 
-// RecordBlocked returns the status of a blocked outbox. The status is unchanged if it already records the decision.
-func RecordBlocked(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, d Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
-	st := *ob.Status.DeepCopy()
-	if d.Reason != v1alpha1.ReasonNotRequested {
-		st.Phase = v1alpha1.OutboxPending
-		st.Guarantee = GuaranteeNow(&st, provider, now)
-		switch {
-		case pausesDeadline(d.Reason) && st.ExcusedSince == nil:
-			st.ExcusedSince = apiutil.Timestamp(now)
-		case !pausesDeadline(d.Reason) && st.RetryStartTime != nil:
-			runRetryDeadline(&st, now)
-		}
-	}
-	message := d.Message.Choose(meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionDelivered), d.Reason, ob.Generation)
-	setDelivered(&st, metav1.ConditionFalse, d.Reason, message, ob.Generation, now)
-	return st
-}
-
 // setDelivered sets the Delivered condition and derives Reconciling and Stalled from it. It changes only what differs,
 // so the same facts never cause a second write.
 func setDelivered(st *v1alpha1.NotificationOutboxStatus, status metav1.ConditionStatus, reason, message string, generation int64, now time.Time) {

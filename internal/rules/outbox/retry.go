@@ -100,17 +100,3 @@ func runRetryDeadline(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 func pausesDeadline(reason string) bool {
 	return reason != v1alpha1.ReasonClaimRefused && reason != v1alpha1.ReasonNotRequested
 }
-
-// ResumeDeadline returns the status with the retry deadline running again, for an outbox that is no longer blocked.
-// changed is false if the deadline was not paused.
-func ResumeDeadline(ob *v1alpha1.NotificationOutbox, now time.Time) (st v1alpha1.NotificationOutboxStatus, changed bool) {
-	if ob.Status.ExcusedSince == nil || ob.Status.RetryStartTime == nil {
-		return ob.Status, false
-	}
-	st = *ob.Status.DeepCopy()
-	if isPausedByOwnAttempt(&st) || st.NextAttemptTime == nil {
-		st.NextAttemptTime = apiutil.Timestamp(now) // The attempt was only waiting for the provider.
-	}
-	runRetryDeadline(&st, now)
-	return st, true
-}

@@ -16,7 +16,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
 
@@ -233,89 +232,5 @@ func TestI11_ResponseAfterWindowIsNotEffectivelyOnce(t *testing.T) {
 				t.Errorf("%s as %s, want Sent as %s", st.Phase, st.Guarantee, tc.want)
 			}
 		})
-	}
-}
-
-// I11: the outbox is requeued at the end of the window to refresh its guarantee.
-func TestI11_GuaranteeIsRefreshed(t *testing.T) {
-	t.Parallel()
-	provider := makeProvider().Keyed(time.Hour).Obj()
-	item, _, ob := newItemAndOutbox(provider)
-	ob.Status = v1alpha1.NotificationOutboxStatus{
-		Phase: v1alpha1.OutboxPending, Attempts: 1, FirstAttemptTime: metaTime(noon), RetryStartTime: metaTime(noon),
-		NextAttemptTime: metaTime(noon.Add(2 * time.Hour)), Guarantee: v1alpha1.GuaranteeEffectivelyOnce,
-		LastAttempt: &v1alpha1.Attempt{Number: 1, Outcome: v1alpha1.OutcomeRejected, Reason: outcome.ReasonUnavailable},
-	}
-	d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: noon})
-	if d.Action != outbox.Wait || !d.At.Equal(noon.Add(time.Hour)) {
-		t.Errorf("got %+v, want to wait for the end of the window", d)
-	}
-	if _, changed := outbox.RefreshGuarantee(ob, provider, noon.Add(time.Minute)); changed {
-		t.Error("refreshed within the window")
-	}
-	st, changed := outbox.RefreshGuarantee(ob, provider, d.At)
-	if !changed || st.Guarantee != v1alpha1.GuaranteeAtLeastOnce {
-		t.Errorf("changed %t, guarantee %s", changed, st.Guarantee)
-	}
-	if ob.Status.Guarantee != v1alpha1.GuaranteeEffectivelyOnce {
-		t.Error("RefreshGuarantee modified its argument")
-	}
-	ob.Status = st
-	d = outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: d.At})
-	if d.Action != outbox.Wait || !d.At.Equal(noon.Add(2*time.Hour)) {
-		t.Errorf("got %+v, want to wait for the next attempt", d)
-	}
-	for name, change := range map[string]func(*v1alpha1.NotificationOutbox){
-		"finished":  func(o *v1alpha1.NotificationOutbox) { o.Status.Phase = v1alpha1.OutboxSent },
-		"not shown": func(o *v1alpha1.NotificationOutbox) { o.Status.Guarantee = "" },
-	} {
-		other := ob.DeepCopy()
-		other.Status.Guarantee = v1alpha1.GuaranteeEffectivelyOnce
-		change(other)
-		if _, changed := outbox.RefreshGuarantee(other, provider, noon.Add(9*time.Hour)); changed {
-			t.Errorf("%s: refreshed", name)
-		}
-	}
-	if _, changed := outbox.RefreshGuarantee(ob, nil, noon); changed {
-		t.Error("refreshed without a provider")
-	}
-}
-
-// The retry deadline resumes when the outbox only waits for its backoff, and keeps the earlier extension.
-func TestResumeDeadline(t *testing.T) {
-	t.Parallel()
-	_, _, ob := newItemAndOutbox(makeProvider().Obj())
-	if _, changed := outbox.ResumeDeadline(ob, noon); changed {
-		t.Error("resumed a deadline that was not paused")
-	}
-	ob.Status.ExcusedSince = metaTime(noon.Add(-time.Hour))
-	if _, changed := outbox.ResumeDeadline(ob, noon); changed {
-		t.Error("resumed before the first attempt, when there is no deadline")
-	}
-	ob.Status.RetryStartTime, ob.Status.ExcusedSeconds = metaTime(noon.Add(-2*time.Hour)), 60
-	st, changed := outbox.ResumeDeadline(ob, noon)
-	if !changed || st.ExcusedSince != nil || st.ExcusedSeconds != 3660 {
-		t.Errorf("changed %t, paused for %d s since %s", changed, st.ExcusedSeconds, st.ExcusedSince)
-	}
-	if ob.Status.ExcusedSince == nil {
-		t.Error("ResumeDeadline modified its argument")
-	}
-}
-
-// I11: the guarantee of a Held outbox is refreshed too, because the user's decision depends on it.
-func TestI11_HeldIsRefreshed(t *testing.T) {
-	t.Parallel()
-	provider := makeProvider().Keyed(time.Hour).Obj()
-	item, _, ob := newItemAndOutbox(provider)
-	ob.Status = v1alpha1.NotificationOutboxStatus{
-		Phase: v1alpha1.OutboxHeld, FinishedTime: metaTime(noon), FirstAttemptTime: metaTime(noon), Attempts: 1, Guarantee: v1alpha1.GuaranteeEffectivelyOnce,
-	}
-	d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: noon})
-	if d.Action != outbox.Wait || !d.At.Equal(noon.Add(time.Hour)) {
-		t.Errorf("got %+v, want to wait for the end of the window", d)
-	}
-	st, changed := outbox.RefreshGuarantee(ob, provider, d.At)
-	if !changed || st.Guarantee != v1alpha1.GuaranteeAtLeastOnce || st.Phase != v1alpha1.OutboxHeld {
-		t.Errorf("changed %t: %+v", changed, st)
 	}
 }

@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+)
+
+// newKeyedFacts returns an outbox whose first attempt, at noon, opened an idempotency window of half an hour.
+func newKeyedFacts() outbox.Facts {
+	provider := makeProvider().Keyed(30 * time.Minute).Obj()
+	item, _, ob := newItemAndOutbox(provider)
+	ob.Status = v1alpha1.NotificationOutboxStatus{
+		Phase: v1alpha1.OutboxPending, Attempts: 1, FirstAttemptTime: metaTime(noon), RetryStartTime: metaTime(noon),
+		NextAttemptTime: metaTime(noon.Add(2 * time.Hour)), Guarantee: v1alpha1.GuaranteeEffectivelyOnce,
+		LastAttempt: &v1alpha1.Attempt{Number: 1, Outcome: v1alpha1.OutcomeRejected, Reason: outcome.ReasonUnavailable},
+	}
+	return outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: noon}
+}
+
+// I11: whatever an outbox waits for, it is requeued at the end of the window to refresh its guarantee.
+func TestI11_GuaranteeIsRefreshed(t *testing.T) {
+	t.Parallel()
+	for name, change := range map[string]func(outbox.Facts){
+		"backoff":            func(outbox.Facts) {},
+		"held":               func(f outbox.Facts) { f.Outbox.Status.Phase = v1alpha1.OutboxHeld },
+		"suspended provider": func(f outbox.Facts) { f.Provider.Spec.Suspend = true },
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f := newKeyedFacts()
+			change(f)
+			st, next := outbox.RecordWait(f, outbox.Decide(f))
+			if st.Guarantee != v1alpha1.GuaranteeEffectivelyOnce || !next.Equal(noon.Add(30*time.Minute)) {
+				t.Fatalf("within the window: guarantee %s, requeue at %s", st.Guarantee, next)
+			}
+			f.Outbox.Status, f.Now = st, next
+			d := outbox.Decide(f)
+			got, next := outbox.RecordWait(f, d)
+			if f.Outbox.Status.Guarantee != v1alpha1.GuaranteeEffectivelyOnce {
+				t.Error("RecordWait modified its argument")
+			}
+			st.Guarantee = v1alpha1.GuaranteeAtLeastOnce
+			if diff := cmp.Diff(st, got); diff != "" {
+				t.Errorf("status at the end of the window (-want +got):\n%s", diff)
+			}
+			if !next.Equal(d.At) {
+				t.Errorf("requeue at %s after the window, want %s", next, d.At)
+			}
+		})
+	}
+}
+
+func TestGuaranteeIsNotRefreshed(t *testing.T) {
+	t.Parallel()
+	for name, change := range map[string]func(*outbox.Facts){
+		"finished":     func(f *outbox.Facts) { f.Outbox.Status.Phase = v1alpha1.OutboxSent },
+		"not recorded": func(f *outbox.Facts) { f.Outbox.Status.Guarantee = "" },
+		"no provider":  func(f *outbox.Facts) { f.Provider = nil },
+	} {
+		f := newKeyedFacts()
+		f.Now = noon.Add(time.Hour)
+		change(&f)
+		if st, _ := outbox.RecordWait(f, outbox.Decision{Action: outbox.Wait}); !cmp.Equal(st, f.Outbox.Status) {
+			t.Errorf("%s: the status changed to %+v", name, st)
+		}
+	}
+}
+
+// The retry deadline resumes when the outbox only waits for its backoff, and keeps the earlier extension.
+func TestWaitResumesTheDeadline(t *testing.T) {
+	t.Parallel()
+	f := newKeyedFacts()
+	f.Outbox.Status.ExcusedSince, f.Outbox.Status.ExcusedSeconds = metaTime(noon.Add(-time.Hour)), 60
+	if st, _ := outbox.RecordWait(f, outbox.Decision{Action: outbox.Wait}); st.ExcusedSince == nil {
+		t.Error("resumed although the wait does not count towards the deadline")
+	}
+	backoff := outbox.Decision{Action: outbox.Wait, CountsTowardsDeadline: true}
+	if st, _ := outbox.RecordWait(f, backoff); st.ExcusedSince != nil || st.ExcusedSeconds != 3660 {
+		t.Errorf("paused for %d s since %s, want 3660 s and running", st.ExcusedSeconds, st.ExcusedSince)
+	}
+	f.Outbox.Status.RetryStartTime = nil
+	if st, _ := outbox.RecordWait(f, backoff); !cmp.Equal(st, f.Outbox.Status) {
+		t.Errorf("the status changed before the deadline has started: %+v", st)
+	}
+}

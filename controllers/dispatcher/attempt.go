@@ -95,9 +95,7 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 		job.sender, job.secrets, job.timeout = ep.Sender, ep.Secrets, ep.Timeout
 	}
 	job.admitted, job.prior = admitted, health.PriorRejection(f.Outbox, f.Provider)
-	if !r.workers.launch(job.outbox, func(ctx context.Context) { r.deliver(ctx, job) }) { //nolint:contextcheck // The request outlives this reconcile; the worker pool cancels it.
-		slot.Cancel()
-	}
+	r.workers.launch(job.outbox, func(ctx context.Context) { r.deliver(ctx, job) }) //nolint:contextcheck // The request outlives this reconcile; the worker pool cancels it.
 	return nil
 }
 

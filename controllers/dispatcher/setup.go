@@ -8,7 +8,6 @@ import (
 	"fmt"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -24,8 +23,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
-	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 const (
@@ -47,7 +44,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 		return fmt.Errorf("indexing outboxes by provider: %w", err)
 	}
 	if err := mgr.Add(r.workers); err != nil {
-		return fmt.Errorf("adding the courier: %w", err)
+		return fmt.Errorf("adding the worker pool: %w", err)
 	}
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("dispatcher").
@@ -71,7 +68,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 				q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(e.Object)})
 			},
 		}).
-		Watches(&v1alpha1.WorkItem{}, handler.EnqueueRequestsFromMapFunc(kube.MapByIndex(r.Client, newOutboxes, indexItem)), builder.WithPredicates(affectsOutboxes)).
+		Watches(&v1alpha1.WorkItem{}, handler.EnqueueRequestsFromMapFunc(kube.MapByIndex(r.Client, newOutboxes, indexItem)), builder.WithPredicates(predicate.ResourceVersionChangedPredicate{})).
 		Watches(&v1alpha1.NotificationProvider{}, handler.EnqueueRequestsFromMapFunc(r.Providers.MapToReferrers(newOutboxes, indexProvider))).
 		WatchesRawSource(r.Providers.WatchNamespaceLabels(newOutboxes, indexProvider)).
 		WatchesRawSource(source.Channel(r.workers.requeues, kube.EnqueueReserved[*v1alpha1.NotificationOutbox]())).
@@ -126,18 +123,6 @@ func isLeaseShortened(before, after client.Object) bool {
 	old, ok := before.(*coordinationv1.Lease)
 	lease, also := after.(*coordinationv1.Lease)
 	return ok && also && claim.DurationOf(lease, 0) < claim.DurationOf(old, 0)
-}
-
-// affectsOutboxes selects the changes of a WorkItem that its outboxes depend on.
-var affectsOutboxes = predicate.Funcs{
-	UpdateFunc: func(e event.UpdateEvent) bool {
-		old, ok := e.ObjectOld.(*v1alpha1.WorkItem)
-		item, also := e.ObjectNew.(*v1alpha1.WorkItem)
-		return !ok || !also || outbox.SpecAffectsDelivery(&old.Spec, &item.Spec) || old.Status.Phase != item.Status.Phase || old.Status.Occurrence != item.Status.Occurrence ||
-			old.Status.EscalationLevel != item.Status.EscalationLevel || intent.IsAcknowledged(old) != intent.IsAcknowledged(item) ||
-			(old.DeletionTimestamp == nil) != (item.DeletionTimestamp == nil) ||
-			!equality.Semantic.DeepEqual(old.Status.Notifications, item.Status.Notifications)
-	},
 }
 
 func indexByItem(obj client.Object) []string {

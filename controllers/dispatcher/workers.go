@@ -90,13 +90,11 @@ func (p *workerPool) isRunning(uid types.UID) bool {
 }
 
 // launch runs the job of an outbox in a new goroutine and enqueues the outbox when the job ends. It must be called
-// between beginReconcile and endReconcile. It returns false if the outbox already has a job.
-func (p *workerPool) launch(ob *v1alpha1.NotificationOutbox, run func(context.Context)) bool {
+// between beginReconcile and endReconcile. The outbox has no other job: Reconcile checks isRunning, and
+// the workqueue never runs two reconciles of one outbox.
+func (p *workerPool) launch(ob *v1alpha1.NotificationOutbox, run func(context.Context)) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.cancel[ob.UID] != nil {
-		return false
-	}
 	ctx, cancel := context.WithCancelCause(context.Background())
 	p.cancel[ob.UID] = cancel
 	if p.cancelled {
@@ -107,7 +105,6 @@ func (p *workerPool) launch(ob *v1alpha1.NotificationOutbox, run func(context.Co
 		run(ctx)
 		p.finishJob(ob)
 	})
-	return true
 }
 
 func (p *workerPool) finishJob(ob *v1alpha1.NotificationOutbox) {

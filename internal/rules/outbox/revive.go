@@ -6,7 +6,6 @@ package outbox
 import (
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -37,12 +36,4 @@ func RecordRevival(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.Noti
 	st.FinishedTime, st.NextAttemptTime, st.RetryStartTime = nil, apiutil.Timestamp(now), nil
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonRevived, "it is sent after all: the reason for superseding it no longer holds", ob.Generation, now)
 	return st
-}
-
-// SpecAffectsDelivery reports whether a spec change may suppress or revive notifications of the item.
-func SpecAffectsDelivery(before, after *v1alpha1.WorkItemSpec) bool {
-	return before.Wanted() != after.Wanted() || !before.SnoozedUntil.Equal(after.SnoozedUntil) || !before.DueTime.Equal(after.DueTime) ||
-		!equality.Semantic.DeepEqual(before.Reminders, after.Reminders) ||
-		!equality.Semantic.DeepEqual(before.Notify, after.Notify) ||
-		!equality.Semantic.DeepEqual(before.Escalations, after.Escalations)
 }

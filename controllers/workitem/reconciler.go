@@ -17,6 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -118,11 +119,7 @@ type reconciliation struct {
 }
 
 // requeueBy ensures that the item is requeued no later than t. A zero t is ignored.
-func (p *reconciliation) requeueBy(t time.Time) {
-	if !t.IsZero() && (p.requeueAt.IsZero() || t.Before(p.requeueAt)) {
-		p.requeueAt = t
-	}
-}
+func (p *reconciliation) requeueBy(t time.Time) { p.requeueAt = apiutil.Earlier(p.requeueAt, t) }
 
 func (p *reconciliation) run(ctx context.Context) (ctrl.Result, error) {
 	if err := p.gatherFacts(ctx); err != nil {
@@ -170,7 +167,6 @@ func (p *reconciliation) requeueResult(plan lifecycle.Plan) ctrl.Result {
 		urgency := kube.QueuePriority(p.facts.Item.Spec.Priority)
 		result.Priority = &urgency
 	}
-	p.requeueBy(p.decision.NextAdded)
 	p.requeueBy(plan.ReportAt)
 	if p.requeueAt.IsZero() {
 		return ctrl.Result{}

@@ -69,11 +69,11 @@ func selectUnnotified(steps []v1alpha1.EscalationStep, notified map[string]int) 
 	return out
 }
 
-// findAddedTargets returns the providers that were added to the spec after their transition fired in the latest
+// applyAddedTargets notifies the providers that were added to the spec after their transition fired in the latest
 // occurrence. A provider that already has an escalation in this occurrence does not get another one this way.
 //
-// An inserted step can take the number of one that has fired. If that step is not due yet, next is when it will be.
-func findAddedTargets(item *v1alpha1.WorkItem, now time.Time) (out []Firing, next time.Time) {
+// An inserted step can take the number of one that has fired. Its providers are added when it is due.
+func applyAddedTargets(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	escalated := map[string]bool{}
 	notified := map[string]bool{}
 	for _, in := range item.Status.Notifications {
@@ -94,15 +94,15 @@ func findAddedTargets(item *v1alpha1.WorkItem, now time.Time) (out []Firing, nex
 			}
 		}
 		if len(added) > 0 {
-			out = append(out, Firing{Transition: transition, Level: level, Notify: added})
+			d.Added = append(d.Added, Firing{Transition: transition, Level: level, Notify: added})
 		}
 	}
 	collect(v1alpha1.TransitionOverdue, 0, item.Spec.Notify, notified)
 	for i, step := range intent.FiredSteps(item) {
 		if at := item.Spec.DueAt().Add(step.After.Duration); now.Before(at) {
-			return out, at // Later steps are not due either.
+			d.checkAgainAt(at)
+			return // Later steps are not due either.
 		}
 		collect(v1alpha1.TransitionEscalated, int32(i)+1, step.Notify, escalated)
 	}
-	return out, time.Time{}
 }

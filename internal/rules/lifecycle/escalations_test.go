@@ -29,8 +29,8 @@ func TestRenumberedStepsNotifyOnceAndOnTime(t *testing.T) {
 	w.item.Spec.Escalations = steps[1:]
 	w.converge(t)
 	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Open"})
-	if d := lifecycle.Evaluate(w.item, nil, w.now); !d.NextAdded.Equal(noon.Add(time.Hour)) {
-		t.Errorf("the next notification is at %s, want the time of the last step", d.NextAdded)
+	if d := lifecycle.Evaluate(w.item, nil, w.now); !d.NextCheck.Equal(noon.Add(time.Hour)) {
+		t.Errorf("the next notification is at %s, want the time of the last step", d.NextCheck)
 	}
 	w.send("boss")
 	w.converge(t)

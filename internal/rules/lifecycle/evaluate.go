@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -48,8 +49,6 @@ type Decision struct {
 	// Added lists the providers that were added to transitions that have already fired. They are notified now; see
 	// NotifyOccurrence.
 	Added []Firing
-	// NextAdded is when a step that is not due yet may add providers to Added, or zero if there is no such step.
-	NextAdded time.Time
 	// IsRepeatSkipped is true if a repeat is due but no provider needs it.
 	IsRepeatSkipped bool
 	// HasChanged is true if the phase, occurrence or level differs from the committed status.
@@ -59,11 +58,7 @@ type Decision struct {
 }
 
 // checkAgainAt moves NextCheck to t if that is earlier. It ignores a zero t.
-func (d *Decision) checkAgainAt(t time.Time) {
-	if !t.IsZero() && (d.NextCheck.IsZero() || t.Before(d.NextCheck)) {
-		d.NextCheck = t
-	}
-}
+func (d *Decision) checkAgainAt(t time.Time) { d.NextCheck = apiutil.Earlier(d.NextCheck, t) }
 
 // IsUrgent reports whether the decision must be committed before any other work, because it starts or stops
 // notifications.
@@ -109,7 +104,7 @@ func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, no
 		d.NotifyOccurrence = d.Occurrence
 		d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionOverdue, Notify: item.Spec.Notify})
 	} else if d.NotifyOccurrence == d.Occurrence {
-		d.Added, d.NextAdded = findAddedTargets(item, now)
+		applyAddedTargets(d, item, now)
 	}
 	if d.OverdueTime == nil {
 		d.OverdueTime = &metav1.Time{Time: due}

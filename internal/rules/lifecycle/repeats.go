@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
@@ -28,18 +30,13 @@ func applyRepeat(d *Decision, item *v1alpha1.WorkItem, providers Providers, now 
 	if len(d.Fired) > 0 {
 		return // The transition that fires now replaces the repeat.
 	}
-	since, number := due, 0
-	if began := item.Status.OccurrenceTime; began != nil && began.After(since) {
-		since = began.Time
-	}
+	since, number := datetime.Later(due, apiutil.TimeOf(item.Status.OccurrenceTime)), 0
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		if in.Occurrence != d.Occurrence || in.Transition == v1alpha1.TransitionReminder || intent.IsFollowUp(in.Transition) {
 			continue
 		}
-		if at := in.TransitionTime; at != nil && at.After(since) {
-			since = at.Time
-		}
+		since = datetime.Later(since, apiutil.TimeOf(in.TransitionTime))
 		if in.Transition == v1alpha1.TransitionRepeated {
 			number = max(number, intent.SequenceNumber(in))
 		}

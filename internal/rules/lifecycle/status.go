@@ -63,41 +63,31 @@ func NextStatus(f Facts, d Decision) Plan {
 	if unsynced := buildStatus(f, d, false); !equality.Semantic.DeepEqual(unsynced, *current) {
 		return Plan{Status: buildStatus(f, d, true), ShouldWrite: true}
 	}
-	at, hasResults := findReportTime(f)
-	if !hasResults {
-		return Plan{Status: *current}
-	}
-	if f.Now.Before(at) {
+	if at := findReportTime(f); at.IsZero() || f.Now.Before(at) {
 		return Plan{Status: *current, ReportAt: at}
 	}
 	return Plan{Status: buildStatus(f, d, true), ShouldWrite: true, IsResultsOnly: true}
 }
 
-// findReportTime reports whether any notification results are missing from the status, and the deadline for writing
-// them. The deadline is now if no notification is pending, because there is nothing left to batch.
-func findReportTime(f Facts) (at time.Time, hasResults bool) {
+// findReportTime returns the deadline for writing the notification results that are missing from the status, or zero
+// if there are none. The deadline is now if no notification is pending, because there is nothing left to batch.
+func findReportTime(f Facts) (at time.Time) {
 	hasPending := false
 	for i := range f.Item.Status.Notifications {
 		in := &f.Item.Status.Notifications[i]
 		ob := f.Outboxes[in.OutboxName]
 		phase := PhaseOf(in, ob)
-		if IsPending(phase) {
-			hasPending = true
-		}
+		hasPending = hasPending || IsPending(phase)
 		isUpToDate := phase == in.Phase && !intent.IsGivenUp(&f.Item.Status, in, ob)
 		staysPending := IsPending(phase) && IsPending(in.Phase)
-		if isUpToDate || staysPending {
-			continue
+		if !isUpToDate && !staysPending {
+			at = apiutil.Earlier(at, reportDeadline(ob, f.Now))
 		}
-		if due := reportDeadline(ob, f.Now); !hasResults || due.Before(at) {
-			at = due
-		}
-		hasResults = true
 	}
-	if hasResults && !hasPending {
-		return f.Now, true
+	if !at.IsZero() && !hasPending {
+		return f.Now
 	}
-	return at, hasResults
+	return at
 }
 
 // reportDeadline returns the latest time to report the result of one outbox. finishedTime is truncated to seconds, so
@@ -143,7 +133,7 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	st.ReminderDueTime, st.ReminderStartTime = d.ReminderDueTime, d.ReminderStartTime
 	st.AcknowledgedPhase, st.AcknowledgementDigest = d.AcknowledgedPhase, d.AcknowledgementDigest
 	if d.HasChanged {
-		st.TransitionTime = &metav1.Time{Time: f.Now.UTC().Truncate(time.Second)}
+		st.TransitionTime = apiutil.Timestamp(f.Now)
 	}
 	for _, fired := range d.Fired {
 		if fired.Transition == v1alpha1.TransitionOverdue {

@@ -10,18 +10,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// PendingSince returns when an outbox's transition was committed. It falls back to the creation time of the outbox if
-// neither the outbox nor its intent records that.
-func PendingSince(f Facts) time.Time {
-	if at := f.Outbox.Spec.TransitionTime; at != nil {
-		return at.Time
+// PendingSince returns when an outbox's transition was committed, or its creation time if that is unknown.
+func PendingSince(ob *v1alpha1.NotificationOutbox) time.Time {
+	if at, ok := TransitionTime(ob); ok {
+		return at
 	}
-	if f.Item != nil {
-		if in := f.Item.Status.Notification(f.Outbox.Name); in != nil && in.TransitionTime != nil {
-			return in.TransitionTime.Time
-		}
-	}
-	return f.Outbox.CreationTimestamp.Time
+	return ob.CreationTimestamp.Time
 }
 
 // WasLastAttemptRejected reports whether the provider responded to the last attempt with a rejection. A request to

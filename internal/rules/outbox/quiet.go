@@ -105,7 +105,7 @@ func quietUntil(f Facts) (until time.Time, waits bool) {
 		return time.Time{}, false
 	}
 	next := NextAttempt(f)
-	until, ends := findQuietEnd(f.Provider.Spec.Quiet, datetime.Later(next, findSendTime(f, PendingSince(f))))
+	until, ends := findQuietEnd(f.Provider.Spec.Quiet, datetime.Later(next, findSendTime(f, PendingSince(f.Outbox))))
 	return until, !ends || until.After(next)
 }
 
@@ -152,9 +152,6 @@ func findSendTime(f Facts, committed time.Time) time.Time {
 		}
 		if in.ProviderName == f.Outbox.Spec.ProviderName && !began.After(committed) && (!quietEnd.After(began) || !quietEnd.Equal(ownQuiet)) {
 			own, ownQuiet = notified, quietEnd
-		}
-		if current.notified.IsZero() {
-			current = step{began, notified}
 		}
 		current = step{apiutil.Earlier(current.committed, began), apiutil.Earlier(current.notified, notified)}
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
@@ -119,10 +120,7 @@ func (p *Adaptive) RecordStart(at time.Time) {
 	}
 	spacing := p.Spacing(at)
 	// A request that is slightly late does not delay the next one.
-	if late := at.Add(-spacing / 4); p.next.Before(late) {
-		p.next = late
-	}
-	p.next = p.next.Add(spacing)
+	p.next = datetime.Later(p.next, at.Add(-spacing/4)).Add(spacing)
 }
 
 // RecordResponse records the end of a request that did not get a 429. Only accepted requests count towards the estimate of
@@ -150,11 +148,7 @@ func (p *Adaptive) updateCeiling() {
 		return
 	}
 	// The provider may have reacted late, and the rate may have risen since.
-	at := r.at.Add(-reactionTime)
-	if at.Before(p.since) {
-		at = p.since
-	}
-	p.ceiling, p.isEstimate = p.rate(at), false
+	p.ceiling, p.isEstimate = p.rate(datetime.Later(r.at.Add(-reactionTime), p.since)), false
 }
 
 // estimateRate estimates the requests per second that a provider accepts after it throttled a burst. It accepts no

@@ -116,7 +116,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		// Outboxes that are already rendered do not need the expression and are still sent.
 		problem = &endpoint.Problem{Reason: v1alpha1.ReasonExpressionInvalid, Message: err.Error()}
 	}
-	learned := r.pauses.LastPause(provider)
+	learned := r.pauses.Health(provider).Pause
 	facts := Facts{
 		Provider: provider, Now: now, Pause: learned, Secrets: ep.Secrets, Problem: problem, Remembered: r.skew.rememberCorrection(provider),
 		Failed: r.pauses.ExpressionFailure(provider), Waiting: r.backlog.takeWaitingStatus(provider, now),

@@ -62,7 +62,7 @@ func TestStateOfAReplacedProviderIsRemoved(t *testing.T) {
 		t.Fatal(err)
 	}
 	reconcile()
-	if known := pauses.LastPause(old); known != nil {
+	if known := pauses.Health(old).Pause; known != nil {
 		t.Errorf("pause of the deleted provider was kept: %+v", known)
 	}
 }

@@ -20,63 +20,51 @@ const (
 	maxLead = 5 * time.Second
 )
 
-// adaptiveState is the state of a provider's adaptive rate limit. The Limiter's mutex guards it.
-type adaptiveState struct {
-	pace *ratelimit.Adaptive
-	// concurrency is the number of requests that may be in flight.
-	concurrency int
+// adaptiveLimit is a provider's adaptive rate limit with the requests that are being prepared under it. The Limiter's
+// mutex guards it.
+type adaptiveLimit struct {
+	ratelimit.Adaptive
 	// preparing is the number of slots whose request has not started.
 	preparing int
 	// lead is how long before its scheduled time a request is prepared; 0 means minLead.
 	lead time.Duration
 	// probe is the one request that tests whether the provider accepts requests again after a 429.
 	probe *Slot
-	// timer enqueues the next outbox when it is time to prepare its request.
-	timer *time.Timer
-}
-
-// slotTiming is the part of a Slot that belongs to the adaptive rate limit.
-type slotTiming struct {
-	pace *ratelimit.Adaptive
-	// holds is the value of pace.Throttles when the slot was granted.
-	holds   int
-	granted time.Time
-	// hasStarted is true once the request is scheduled for start.
-	hasStarted bool
-	start      time.Time
 }
 
 // isLimited reports whether a configured or an adaptive rate limit applies.
-func (pl *providerLimiter) isLimited() bool { return pl.rateLimit != nil || pl.pace.IsLimited() }
+func (pl *providerLimiter) isLimited() bool {
+	return pl.rateLimit.limit != nil || pl.adaptive.IsLimited()
+}
 
 // findPrepareTime returns when both limits allow the next request to be prepared. ok is false while that
 // depends on a request in progress.
 func (pl *providerLimiter) findPrepareTime(now time.Time) (at time.Time, ok bool) {
-	at, ok = pl.findPacedTime(now)
-	if pl.rateLimit == nil || !ok {
+	at, ok = pl.adaptive.findPrepareTime(now)
+	if pl.rateLimit.limit == nil || !ok {
 		return at, ok
 	}
-	claimAt, ok := pl.rateLimit.findClaimTime(max(pl.lead, minLead))
+	claimAt, ok := pl.rateLimit.findClaimTime(max(pl.adaptive.lead, minLead))
 	return datetime.Later(at, claimAt), ok
 }
 
-// findPacedTime is findPrepareTime for the adaptive limit. ok is false while a request probes the provider.
-func (pl *providerLimiter) findPacedTime(now time.Time) (at time.Time, ok bool) {
+// findPrepareTime returns when the next request may be prepared. ok is false while a request probes the provider.
+func (a *adaptiveLimit) findPrepareTime(now time.Time) (at time.Time, ok bool) {
 	switch {
-	case !pl.pace.IsLimited():
+	case !a.IsLimited():
 		return now, true
-	case pl.pace.IsProbing():
-		return pl.pace.Next(), pl.probe == nil
+	case a.IsProbing():
+		return a.Next(), a.probe == nil
 	}
-	ahead := time.Duration(pl.preparing) * pl.pace.Spacing(now)
-	return pl.pace.Next().Add(ahead - max(pl.lead, minLead)), true
+	ahead := time.Duration(a.preparing) * a.Spacing(now)
+	return a.Next().Add(ahead - max(a.lead, minLead)), true
 }
 
 // updateLead records how long it took to prepare a request. A late request wastes capacity, while an early one only
 // waits, so the lead grows at once and shrinks slowly.
-func (pl *providerLimiter) updateLead(d time.Duration) {
+func (a *adaptiveLimit) updateLead(d time.Duration) {
 	d = min(d, maxLead)
-	pl.lead = max(d, pl.lead-(pl.lead-d)/16)
+	a.lead = max(d, a.lead-(a.lead-d)/16)
 }
 
 // canPrepare reports whether the rate limits allow another request to be prepared now.
@@ -86,24 +74,20 @@ func (pl *providerLimiter) canPrepare(now time.Time) bool {
 }
 
 // startPreparing records that a slot was granted.
-func (pl *providerLimiter) startPreparing(s *Slot, now time.Time) {
-	s.slotTiming = slotTiming{pace: pl.pace, holds: pl.pace.Throttles, granted: now}
-	pl.preparing++
-	if pl.pace.IsProbing() {
-		pl.probe = s
+func (a *adaptiveLimit) startPreparing(s *Slot) {
+	a.preparing++
+	if a.IsProbing() {
+		a.probe = s
 	}
 }
 
 // stopPreparing records that a slot was released.
-func (pl *providerLimiter) stopPreparing(s *Slot) {
-	if s.pace != pl.pace {
-		return // The spec has changed since.
+func (a *adaptiveLimit) stopPreparing(s *Slot) {
+	if s.start.IsZero() {
+		a.preparing--
 	}
-	if !s.hasStarted {
-		pl.preparing--
-	}
-	if pl.probe == s {
-		pl.probe = nil
+	if a.probe == s {
+		a.probe = nil
 	}
 }
 
@@ -167,31 +151,27 @@ func (s *Slot) scheduleRequest() (at time.Time, ok bool) {
 	if s.isRevoked() {
 		return at, false
 	}
-	at = s.limiter.clock.Now()
-	ready := at.Sub(s.granted)
-	at = datetime.Later(at, s.pace.Next())
-	s.pace.RecordStart(at)
-	s.hasStarted, s.start = true, at
-	if s.owner.pace == s.pace {
-		s.owner.preparing--
-		if s.owner.isLimited() {
-			s.owner.updateLead(ready)
-			s.limiter.offerSlots(s.owner, 1)
-		}
+	now := s.limiter.clock.Now()
+	s.start = datetime.Later(now, s.adaptive.Next())
+	s.adaptive.RecordStart(s.start)
+	s.adaptive.preparing--
+	if s.owner.isLimited() {
+		s.adaptive.updateLead(now.Sub(s.granted))
+		s.limiter.offerSlots(s.owner, 1)
 	}
-	return at, true
+	return s.start, true
 }
 
 // isRevoked reports whether the provider has responded with 429 since the slot was granted.
-func (s *Slot) isRevoked() bool { return s.pace.Throttles != s.holds }
+func (s *Slot) isRevoked() bool { return s.adaptive.Throttles != s.throttles }
 
-// adaptPace updates the adaptive rate limit with the result of a request.
-func (s *Slot) adaptPace(res outcome.Result) {
+// observeResult updates the adaptive rate limit with the result of a request.
+func (s *Slot) observeResult(res outcome.Result) {
 	now := s.limiter.clock.Now()
 	if hold := ratelimit.HoldAfter(s.provider.Spec.Retry, res); hold > 0 {
-		s.pace.RecordThrottle(s.start, now, hold)
+		s.adaptive.RecordThrottle(s.start, now, hold)
 	} else {
-		s.pace.RecordResponse(s.start, now, res.Class == outcome.Accepted)
+		s.adaptive.RecordResponse(s.start, now, res.Class == outcome.Accepted)
 	}
 }
 
@@ -205,8 +185,8 @@ func (l *Limiter) ObservePause(provider *v1alpha1.NotificationProvider, pause *v
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	pl, now := l.getProvider(provider), l.clock.Now()
-	pl.pace.RecordPeerThrottle(now, pause.Until.Time)
-	if end := pl.pace.HeldUntil(); !now.Before(end) && pause.Until.Sub(end) <= time.Second {
+	pl.adaptive.RecordPeerThrottle(now, pause.Until.Time)
+	if end := pl.adaptive.HeldUntil(); !now.Before(end) && pause.Until.Sub(end) <= time.Second {
 		return nil
 	}
 	return pause

@@ -4,6 +4,7 @@
 package flowcontrol
 
 import (
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -15,7 +16,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
-	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
@@ -39,8 +39,6 @@ type Limiter struct {
 	offers map[types.NamespacedName]*providerLimiter
 	// toEnqueue has the new offers, which unlock passes to enqueue.
 	toEnqueue []types.NamespacedName
-	// rateLimits is separate from providers, because a rate limit must outlive an idle providerLimiter.
-	rateLimits map[types.UID]*rateLimit
 }
 
 // providerLimiter holds the slots and the queue of one provider.
@@ -52,15 +50,20 @@ type providerLimiter struct {
 	queue     fairQueue
 	// offered has the outboxes that were offered a slot of this provider, in order.
 	offered []Candidate
-	// rateLimit is nil if the provider has no rate limit.
-	rateLimit *rateLimit
-	adaptiveState
+	// concurrency is the number of requests that may be in flight.
+	concurrency int
+	// timer enqueues the next outbox when it is time to prepare its request.
+	timer *time.Timer
+	// rateLimit counts reservations even before the limit is known, because the Lease watch may deliver them first.
+	rateLimit rateLimit
+	// adaptive is replaced when the spec changes.
+	adaptive *adaptiveLimit
 }
 
 // NewLimiter returns a Limiter that calls enqueue to request a reconcile of an outbox. enqueue may block.
 func NewLimiter(clk clock.WithTicker, enqueue func(types.NamespacedName)) *Limiter {
 	return &Limiter{
-		clock: clk, enqueue: enqueue, providers: map[types.UID]*providerLimiter{}, offers: map[types.NamespacedName]*providerLimiter{}, rateLimits: map[types.UID]*rateLimit{},
+		clock: clk, enqueue: enqueue, providers: map[types.UID]*providerLimiter{}, offers: map[types.NamespacedName]*providerLimiter{},
 	}
 }
 
@@ -72,7 +75,12 @@ type Slot struct {
 	once     sync.Once
 	// Reservation is nil if the provider has no rate limit.
 	Reservation *Reservation
-	slotTiming
+	// adaptive is the adaptive limit under which the slot was granted, and throttles its number of 429s at that time.
+	adaptive  *adaptiveLimit
+	throttles int
+	granted   time.Time
+	// start is the time for which the request is scheduled; zero until then.
+	start time.Time
 }
 
 // Acquire tries to get a slot for an outbox and never blocks. Without a slot it returns how long to wait; the outbox
@@ -120,10 +128,10 @@ func (l *Limiter) grantSlot(pl *providerLimiter, provider *v1alpha1.Notification
 	pl.queue.remove(c.Key)
 	pl.inFlight++
 	metrics.AddInFlight(provider.Namespace, provider.Name, 1)
-	s := &Slot{limiter: l, owner: pl, provider: provider}
-	pl.startPreparing(s, l.clock.Now())
-	if pl.rateLimit != nil {
-		s.Reservation = pl.rateLimit.newReservation(provider.UID, l.clock.Now())
+	s := &Slot{limiter: l, owner: pl, provider: provider, adaptive: pl.adaptive, throttles: pl.adaptive.Throttles, granted: l.clock.Now()}
+	s.adaptive.startPreparing(s)
+	if pl.rateLimit.limit != nil {
+		s.Reservation = pl.rateLimit.newReservation(provider.UID, s.granted)
 	}
 	return s
 }
@@ -165,42 +173,31 @@ func (pl *providerLimiter) countOffersAhead(c Candidate) int {
 // getProvider returns the state of a provider. A configuration change ends the wait after a 429. A change of the spec
 // also drops the adaptive limit, because the receiver may be a different one.
 func (l *Limiter) getProvider(provider *v1alpha1.NotificationProvider) *providerLimiter {
-	pl, ok := l.providers[provider.UID]
-	if !ok {
-		l.pruneIdle()
-		pl = &providerLimiter{queue: newFairQueue()}
-		l.providers[provider.UID] = pl
+	pl, corrected := l.getOrCreate(provider.UID), providerhealth.LastConfigChange(provider)
+	if pl.generation != provider.Generation {
+		pl.adaptive = &adaptiveLimit{}
+	} else if !pl.corrected.Equal(corrected) {
+		pl.adaptive.Lift(l.clock.Now())
 	}
-	pl.rateLimit = nil
-	if limit := provider.Spec.RateLimit; limit != nil {
-		pl.rateLimit = l.getRateLimit(provider.UID)
-		pl.rateLimit.limit = *limit
-	}
-	corrected := providerhealth.LastConfigChange(provider)
-	if ok && pl.generation == provider.Generation && pl.corrected.Equal(corrected) {
-		return pl
-	}
-	if ok && pl.generation == provider.Generation {
-		pl.pace.Lift(l.clock.Now())
-	} else {
-		pl.adaptiveState = adaptiveState{pace: &ratelimit.Adaptive{}, timer: pl.timer, concurrency: pl.concurrency}
-	}
-	pl.generation, pl.corrected = provider.Generation, corrected
+	pl.generation, pl.corrected, pl.rateLimit.limit = provider.Generation, corrected, provider.Spec.RateLimit
 	return pl
 }
 
 // pruneThreshold is the number of providers from which on the state of idle ones is dropped.
 const pruneThreshold = 1024
 
-func (l *Limiter) pruneIdle() {
-	if len(l.providers) < pruneThreshold {
-		return
+func (l *Limiter) getOrCreate(provider types.UID) *providerLimiter {
+	if pl := l.providers[provider]; pl != nil {
+		return pl
 	}
-	for uid, pl := range l.providers {
-		if pl.inFlight == 0 && pl.queue.len() == 0 && len(pl.offered) == 0 {
-			delete(l.providers, uid)
-		}
+	if len(l.providers) >= pruneThreshold {
+		now := l.clock.Now()
+		maps.DeleteFunc(l.providers, func(_ types.UID, pl *providerLimiter) bool {
+			return pl.inFlight == 0 && pl.queue.len() == 0 && len(pl.offered) == 0 && pl.rateLimit.ledger.IsExpired(now)
+		})
 	}
+	l.providers[provider] = &providerLimiter{queue: newFairQueue(), adaptive: &adaptiveLimit{}, rateLimit: rateLimit{unconfirmed: map[string]*Reservation{}}}
+	return l.providers[provider]
 }
 
 // pollInterval returns how long a queued outbox waits if it gets no offer. It grows with the queue; see
@@ -249,7 +246,7 @@ func (l *Limiter) EndReconcile(key types.NamespacedName) {
 }
 
 // Release frees the slot after its request, and offers it to the next outboxes.
-func (s *Slot) Release(res outcome.Result) { s.releaseOnce(func() { s.adaptPace(res) }) }
+func (s *Slot) Release(res outcome.Result) { s.releaseOnce(func() { s.observeResult(res) }) }
 
 // Cancel frees the slot without a request.
 func (s *Slot) Cancel() { s.releaseOnce(func() {}) }
@@ -259,7 +256,7 @@ func (s *Slot) releaseOnce(observe func()) {
 	s.once.Do(func() {
 		s.limiter.mu.Lock()
 		s.owner.inFlight--
-		s.owner.stopPreparing(s)
+		s.adaptive.stopPreparing(s)
 		s.Reservation.release()
 		observe()
 		// Make one offer more than there are slots, because the first outbox may no longer need one.

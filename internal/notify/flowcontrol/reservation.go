@@ -4,8 +4,8 @@
 package flowcontrol
 
 import (
+	"cmp"
 	"context"
-	"maps"
 	"math/rand/v2"
 	"strings"
 	"time"
@@ -25,7 +25,8 @@ const watchTimeout = 15 * time.Second
 // attempt carries a reservation, and a replica sends only once the watch has delivered its own reservation, and with
 // it all earlier ones. The Limiter's mutex guards it.
 type rateLimit struct {
-	limit  v1alpha1.RateLimit
+	// limit is nil if the provider has no rate limit.
+	limit  *v1alpha1.RateLimit
 	ledger ratelimit.Ledger
 	// unconfirmed has this process's reservations that the watch has not delivered yet, by ID.
 	unconfirmed map[string]*Reservation
@@ -36,6 +37,8 @@ type rateLimit struct {
 // Reservation is the position of one request in the schedule of a rate limit.
 type Reservation struct {
 	rateLimit *rateLimit
+	// limit applies if the provider's limit is removed before the reservation is confirmed.
+	limit *v1alpha1.RateLimit
 	// ID is the value of the annotation: provider UID, time and a random part, separated by spaces.
 	ID string
 	// confirmed is closed once sendAt and isGranted are set.
@@ -44,29 +47,19 @@ type Reservation struct {
 	isGranted bool
 }
 
-// getRateLimit returns the rate limit state of a provider. The caller holds the mutex.
-func (l *Limiter) getRateLimit(provider types.UID) *rateLimit {
-	if l.rateLimits[provider] == nil {
-		now := l.clock.Now()
-		maps.DeleteFunc(l.rateLimits, func(uid types.UID, rl *rateLimit) bool { return l.providers[uid] == nil && rl.ledger.IsExpired(now) })
-		l.rateLimits[provider] = &rateLimit{unconfirmed: map[string]*Reservation{}}
-	}
-	return l.rateLimits[provider]
-}
-
 func (rl *rateLimit) newReservation(provider types.UID, now time.Time) *Reservation {
 	id := string(provider) + " " + now.UTC().Format(time.RFC3339Nano) + " " + uuid.NewString()
-	rl.unconfirmed[id] = &Reservation{rateLimit: rl, ID: id, confirmed: make(chan struct{})}
+	rl.unconfirmed[id] = &Reservation{rateLimit: rl, limit: rl.limit, ID: id, confirmed: make(chan struct{})}
 	return rl.unconfirmed[id]
 }
 
 // findClaimTime returns when to claim the next outbox, if a claim takes up to lead. ok is false while
 // enough claims are unconfirmed to sustain the rate: more of them would only collide with other replicas.
 func (rl *rateLimit) findClaimTime(lead time.Duration) (at time.Time, ok bool) {
-	interval := ratelimit.Interval(rl.limit)
+	interval := ratelimit.Interval(*rl.limit)
 	inProgress := time.Duration(len(rl.unconfirmed)) * interval
 	jitter := time.Duration(rl.jitter * float64(min(interval/4, time.Second)))
-	return rl.ledger.Next(rl.limit).Add(inProgress - lead - jitter), inProgress <= lead
+	return rl.ledger.Next(*rl.limit).Add(inProgress - lead - jitter), inProgress <= lead
 }
 
 // ObserveReservation counts a reservation from the Lease watch. Only for those that predate this process
@@ -78,7 +71,7 @@ func (l *Limiter) ObserveReservation(id string, predatesStart bool) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	rl, at := l.getRateLimit(types.UID(parts[0])), l.clock.Now()
+	rl, at := &l.getOrCreate(types.UID(parts[0])).rateLimit, l.clock.Now()
 	rl.jitter = rand.Float64() //nolint:gosec // Jitter need not be unpredictable.
 	if own := rl.unconfirmed[id]; own != nil {
 		own.confirm(at)
@@ -94,7 +87,7 @@ func (l *Limiter) ObserveReservation(id string, predatesStart bool) {
 func (r *Reservation) confirm(now time.Time) {
 	if rl := r.rateLimit; rl.unconfirmed[r.ID] != nil {
 		r.release()
-		r.sendAt, r.isGranted = rl.ledger.Reserve(rl.limit, now)
+		r.sendAt, r.isGranted = rl.ledger.Reserve(*cmp.Or(rl.limit, r.limit), now)
 		close(r.confirmed)
 	}
 }
@@ -131,12 +124,12 @@ func (l *Limiter) EstimateBacklog(provider *v1alpha1.NotificationProvider) time.
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	pl := l.getProvider(provider)
-	if pl.rateLimit == nil {
+	if pl.rateLimit.limit == nil {
 		return 0
 	}
-	wait := pl.rateLimit.ledger.Next(pl.rateLimit.limit).Sub(l.clock.Now())
+	wait := pl.rateLimit.ledger.Next(*pl.rateLimit.limit).Sub(l.clock.Now())
 	if wait <= 0 {
 		return 0
 	}
-	return wait + time.Duration(max(pl.queue.len()-1, 0))*ratelimit.Interval(pl.rateLimit.limit)
+	return wait + time.Duration(max(pl.queue.len()-1, 0))*ratelimit.Interval(*pl.rateLimit.limit)
 }

@@ -4,11 +4,13 @@
 package flowcontrol
 
 import (
+	"strconv"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
@@ -79,4 +81,36 @@ func TestThreeReplicasKeepTheTeamsLimit(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestReservationSurvivesRemovalOfTheLimit(t *testing.T) {
+	t.Parallel()
+	b, p := newFixture(t), newHourlyProvider()
+	reserved := b.mustAcquire(p, "first", 16)
+	unlimited := p.DeepCopy()
+	unlimited.Generation, unlimited.Spec.RateLimit = p.Generation+1, nil
+	if b.mustAcquire(unlimited, "second", 16).Reservation != nil {
+		t.Error("a provider without a limit got a reservation")
+	}
+	b.ObserveReservation(reserved.Reservation.ID, false)
+	if !reserved.Wait(t.Context()) {
+		t.Error("the request that was reserved under the removed limit is not sent")
+	}
+}
+
+func TestPruningKeepsRecentReservations(t *testing.T) {
+	t.Parallel()
+	b, p := newFixture(t), newHourlyProvider()
+	s := b.mustAcquire(p, "first", 16)
+	b.ObserveReservation(s.Reservation.ID, false)
+	s.Cancel()
+	for i := range 2 * pruneThreshold {
+		other := wrappers.MakeProvider("other", "ops").Obj()
+		other.UID = types.UID(strconv.Itoa(i))
+		b.mustAcquire(other, "other", 1).Cancel()
+	}
+	if len(b.providers) > pruneThreshold {
+		t.Errorf("%d providers are tracked, want at most %d", len(b.providers), pruneThreshold)
+	}
+	b.mustWait(p, "second", 16)
 }

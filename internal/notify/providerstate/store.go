@@ -75,11 +75,6 @@ func (s *Store) Health(provider *v1alpha1.NotificationProvider) providerhealth.S
 	return s.mergeLocked(provider).Sync(provider)
 }
 
-// LastPause returns the last pause of a provider, even if it has expired.
-func (s *Store) LastPause(provider *v1alpha1.NotificationProvider) *v1alpha1.ProviderPause {
-	return s.Health(provider).Pause
-}
-
 // Admit returns the health of a provider before a request. From then on the provider has a circuit breaker metric.
 func (s *Store) Admit(provider *v1alpha1.NotificationProvider) providerhealth.State {
 	s.mu.Lock()

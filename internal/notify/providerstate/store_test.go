@@ -96,7 +96,7 @@ func TestObservedPauseAppliesUntilTheStatusShowsIt(t *testing.T) {
 			p := providerstate.NewStore()
 			tc.steps(p)
 			got := ""
-			if pause := p.LastPause(tc.provider); pause != nil {
+			if pause := p.Health(tc.provider).Pause; pause != nil {
 				got = pause.Reason
 			}
 			if got != tc.want {
@@ -119,7 +119,7 @@ func TestResultOfAnOldSpecKeepsTheNewPause(t *testing.T) {
 			p := providerstate.NewStore()
 			setPause(p, current, newPause(outcome.ReasonUnauthorized, 2, time.Minute))
 			late(p)
-			if got := p.LastPause(current); got == nil || got.Reason != outcome.ReasonUnauthorized {
+			if got := p.Health(current).Pause; got == nil || got.Reason != outcome.ReasonUnauthorized {
 				t.Errorf("got pause %+v, want Unauthorized", got)
 			}
 		})

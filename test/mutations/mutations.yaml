@@ -1,17 +1,17 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The mechanisms of the delivery protocol, and for each the change that takes it out and the test that has to
-# notice. `old` occurs exactly once in `file`, and is as short as it can be; the mutated tree compiles. A test
-# checks both. The order is that of a delivery.
+# Mutation tests for the delivery protocol, in the order of a delivery. Each entry describes a mechanism, the code
+# change that disables it and the tests that must then fail. Keep `old` as short as possible. It must occur exactly
+# once in `file`, and the mutated tree must compile; a test checks both.
 mutations:
 
-  # --- The transition and its intents.
+  # --- Transitions and intents.
 
   - name: loser-overwrites
     protects: [I1, W1]
-    mechanism: the status write of a WorkItem carries the version that was read
-    change: who loses the race for a transition reads again and writes all the same
+    mechanism: a WorkItem status update uses the resourceVersion that was read
+    change: a conflicting status update is retried with the latest resourceVersion and overwrites the other write
     file: controllers/workitem/commit.go
     old: |-
       if err := p.client.Status().Update(ctx, item); err != nil {
@@ -36,8 +36,8 @@ mutations:
 
   - name: intents-in-a-second-write
     protects: [I2, W2]
-    mechanism: the transition and its intents are one write
-    change: the phase is written first, and the intents by a second write
+    mechanism: a transition and its intents are committed in one status update
+    change: the phase is written first and the intents in a second update
     file: controllers/workitem/reconciler.go
     old: |-
       if err := p.commitStatus(ctx, plan); err != nil {
@@ -51,20 +51,20 @@ mutations:
     package: ./test/integration/delivery
     tests: ^TestI2_TheTransitionCommitsWithItsIntents$
 
-  - name: repair-trusts-an-old-item
+  - name: outbox-recreated-from-stale-item
     protects: [I9, I10]
-    mechanism: a missing outbox is made from the item that the API server has
-    change: a pass makes a missing outbox from the cached item
+    mechanism: a missing outbox is created only from the live WorkItem
+    change: the controller creates a missing outbox from the cached WorkItem
     file: controllers/workitem/commit.go
     old: if p.committed {
     new: if p.item != nil {
     package: ./test/integration/delivery
     tests: ^TestI10_StaleItemDoesNotRecreateAReportedOutbox$
 
-  - name: old-outbox-opens-the-intent-again
+  - name: stale-outbox-reopens-intent
     protects: [I9, I10]
-    mechanism: an end that was reported is not taken back because of a cached outbox
-    change: what the cache shows of an outbox opens an intent again whose end was reported
+    mechanism: a finished intent is reopened only after its outbox is read from the API server
+    change: a stale cached outbox reopens a finished intent
     file: controllers/workitem/facts.go
     old: if !lifecycle.IsReopened(in, p.facts.Outboxes[in.OutboxName]) {
     new: if !lifecycle.IsReopened(in, nil) {
@@ -73,96 +73,96 @@ mutations:
 
   - name: every-pass-writes
     protects: [I10]
-    mechanism: the status of a WorkItem is written only if it differs
-    change: every pass over an item writes its status
+    mechanism: the WorkItem status is updated only if it has changed
+    change: a reconcile that schedules no requeue writes the status even if it is unchanged
     file: controllers/workitem/reconciler.go
     old: if plan.ShouldWrite {
     new: if plan.ShouldWrite || p.requeueAt.IsZero() {
     package: ./test/integration/delivery
     tests: ^TestI10_SecondReconcileSendsAndWritesNothing$
 
-  - name: every-pass-is-an-occurrence
+  - name: every-reconcile-starts-occurrence
     protects: [I1, I10]
-    mechanism: an occurrence begins once for each time the item becomes overdue
-    change: an item that is overdue becomes overdue again with each pass
+    mechanism: one occurrence starts each time the item becomes overdue
+    change: every reconcile of an overdue item starts a new occurrence
     file: internal/rules/lifecycle/evaluate.go
     old: if item.Status.Phase != v1alpha1.PhaseOverdue ||
     new: if item.Status.Phase != "" ||
     package: ./internal/rules/lifecycle
     tests: ^TestI10_SecondEvaluationWritesNothing$
 
-  - name: what-holds-up-is-dated-anew
+  - name: deadline-pause-restamped
     protects: [I10]
-    mechanism: what holds an outbox up is recorded once
-    change: every look at a held up outbox excuses it anew, which is a write
+    mechanism: the start of a retry deadline pause is recorded once
+    change: every reconcile of a blocked outbox resets excusedSince, which causes a write
     file: internal/rules/outbox/record.go
     old: 'case pausesDeadline(d.Reason) && st.ExcusedSince == nil:'
     new: 'case pausesDeadline(d.Reason):'
     package: ./internal/rules/outbox
     tests: ^TestI10_WaitingIsRecordedOnce$
 
-  - name: idle-item-is-polled
+  - name: idle-provider-is-rewritten
     protects: [I10]
-    mechanism: an idle provider is left alone
-    change: every look at a provider writes its status and comes back a second later
+    mechanism: an unchanged provider status is neither written nor requeued
+    change: every reconcile of a provider writes its status and enqueues it again
     file: controllers/provider/reconciler.go
     old: |-
-      r.pauses.MarkWritten(provider, learned)
+      r.pauses.MarkWritten(provider, lastPause)
       		return nil
       	}
     new: |-
-      r.pauses.MarkWritten(provider, learned)
+      r.pauses.MarkWritten(provider, lastPause)
       		r.pauses.Enqueue(provider)
       	}
     package: ./test/integration/delivery
     tests: ^TestIdleItemsCauseNoAPIRequests$
 
-  # --- The identity of a notification, and its request.
+  # --- Notification identity and request content.
 
-  - name: name-from-the-clock
+  - name: outbox-name-depends-on-time
     protects: [I3]
-    mechanism: the name of an outbox follows from its intent
-    change: the name of an outbox depends on the time too
+    mechanism: the outbox name is derived from its intent alone
+    change: the outbox name also depends on the current time
     file: internal/rules/intent/identity.go
     old: sum := sha256.Sum256([]byte(id.Key()))
     new: sum := sha256.Sum256([]byte(id.Key() + time.Now().String()))
     package: ./internal/rules/intent
     tests: ^TestI3_NameAndKeyAreDerived$
 
-  - name: squatter-of-another-owner
+  - name: outbox-owner-not-checked
     protects: [I3]
-    mechanism: the owner of an outbox is compared
-    change: an outbox may be owned by another item
+    mechanism: the owner reference of an outbox must match its workItemRef
+    change: an outbox owned by another item matches the intent
     file: internal/rules/outbox/object.go
     old: owner.UID == ob.Spec.WorkItemRef.UID &&
     new: owner.UID != "" &&
     package: ./internal/rules/outbox
     tests: ^TestI3_MatchesIntent$
 
-  - name: squatter-of-another-uid
+  - name: outbox-item-uid-not-checked
     protects: [I3]
-    mechanism: the UID of the item is compared
-    change: an outbox may be that of an item of the same name
+    mechanism: an outbox must reference the UID of its item
+    change: an outbox of another item with the same name matches the intent
     file: internal/rules/outbox/object.go
     old: ob.Spec.WorkItemRef.UID == item.UID &&
     new: ob.Spec.WorkItemRef.UID != "" &&
     package: ./internal/rules/outbox
     tests: ^TestI3_MatchesIntent$
 
-  - name: squatter-with-another-key
+  - name: outbox-key-not-checked
     protects: [I3]
-    mechanism: the key of an outbox is compared with that of the intent
-    change: an outbox may have another key than its intent
+    mechanism: an outbox must have the idempotency key of its intent
+    change: an outbox with a different idempotency key matches the intent
     file: internal/rules/outbox/object.go
     old: ob.Spec.IdempotencyKey == in.IdempotencyKey
     new: ob.Spec.IdempotencyKey != ""
     package: ./internal/rules/outbox
     tests: ^TestI3_MatchesIntent$
 
-  - name: squatter-with-other-bytes
+  - name: payload-digest-not-checked
     protects: [I3, I4]
-    mechanism: the bytes of an outbox are compared with their digest
-    change: the digest of an outbox is not looked at
+    mechanism: the payload of an outbox must match its digest
+    change: any non-empty payload digest is accepted
     file: internal/rules/outbox/object.go
     old: apiutil.Digest(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest
     new: ob.Spec.PayloadDigest != ""
@@ -171,8 +171,8 @@ mutations:
 
   - name: squatter-is-adopted
     protects: [I3]
-    mechanism: an object that has the name of an outbox is told from the outbox
-    change: whatever has the name is taken for the outbox of the intent
+    mechanism: a foreign outbox with the expected name is not adopted
+    change: any outbox with the expected name is adopted for the intent
     file: controllers/workitem/facts.go
     old: if outbox.MatchesIntent(ob, p.item, in) {
     new: if outbox.MatchesIntent(ob, p.item, in) || ob.Name == in.OutboxName {
@@ -181,8 +181,8 @@ mutations:
 
   - name: outbox-without-an-intent
     protects: [I2]
-    mechanism: an outbox is sent only if its item has an intent for it
-    change: an outbox that nobody asked for is sent
+    mechanism: an outbox is sent only if its item has a matching intent
+    change: an outbox without an intent is sent
     file: internal/rules/outbox/decide.go
     old: in != nil && MatchesIntent(f.Outbox, f.Item, in) {
     new: in == nil || MatchesIntent(f.Outbox, f.Item, in) {
@@ -191,8 +191,8 @@ mutations:
 
   - name: body-rendered-for-each-attempt
     protects: [I4]
-    mechanism: the body is rendered once, when the outbox is made
-    change: the body of every attempt has something of the item as it is then
+    mechanism: the body is rendered once, when the outbox is created
+    change: each attempt appends the current title of the item to the body
     file: controllers/dispatcher/attempt.go
     old: 'r.signBody(f.Outbox),'
     new: 'append(r.signBody(f.Outbox), f.Item.Spec.Title...),'
@@ -201,18 +201,18 @@ mutations:
 
   - name: spec-may-change
     protects: [I4]
-    mechanism: admission refuses every change of the spec of an outbox
-    change: the spec of an outbox may be changed
+    mechanism: CRD validation makes the outbox spec immutable
+    change: the outbox spec can be updated
     file: config/crd/bases/workitem.dev_notificationoutboxes.yaml
     old: 'rule: self == oldSelf'
     new: 'rule: self == self || self == oldSelf'
     package: ./test/integration/api
     tests: ^TestI4_OutboxSpecIsImmutable$
 
-  - name: key-of-the-attempt
+  - name: new-key-per-attempt
     protects: [I4, W4]
-    mechanism: the key is the same in every attempt
-    change: every attempt has a key of its own
+    mechanism: every attempt uses the same idempotency key
+    change: each attempt uses a different idempotency key
     file: controllers/dispatcher/attempt.go
     old: 'Key: f.Outbox.Spec.IdempotencyKey,'
     new: 'Key: fmt.Sprintf("%s-%d", f.Outbox.Spec.IdempotencyKey, start.Number),'
@@ -221,8 +221,8 @@ mutations:
 
   - name: replay-with-a-new-key
     protects: [I4]
-    mechanism: a replay keeps the key
-    change: what a person asked to send again gets a new key
+    mechanism: a manual replay keeps the idempotency key
+    change: a manual replay uses a new idempotency key
     file: controllers/dispatcher/attempt.go
     old: 'Key: f.Outbox.Spec.IdempotencyKey,'
     new: |-
@@ -235,32 +235,32 @@ mutations:
     package: ./test/integration/delivery
     tests: ^TestReplayAfterAnEffectIsDeduplicatedByTheReceiver$
 
-  - name: bare-key-on-the-wire
+  - name: ietf-key-not-quoted
     protects: [I4, W4]
-    mechanism: the dialect IETF sends the key in quotes
-    change: the key is sent as it is, whatever the dialect
+    mechanism: the IETF dialect quotes the idempotency key
+    change: the IETF dialect sends the idempotency key unquoted
     file: internal/notify/provider/webhook/sender.go
     old: if s.dialect == IETF {
     new: if s.dialect == "" {
     package: ./internal/notify/provider/webhook
     tests: ^TestHeaders$
 
-  # --- The claim.
+  # --- Claims.
 
   - name: no-claim
     protects: [I5, W3]
-    mechanism: a call is made only after the Lease was created
-    change: no Lease is created, and everybody believes to hold the claim
+    mechanism: a request is sent only after the Lease is created
+    change: no Lease is created, and every replica assumes that it holds the claim
     file: controllers/dispatcher/lease.go
     old: err := c.client.Create(ctx, lease)
     new: var err error
     package: ./test/integration/delivery
     tests: ^TestI12_ADefiniteRejectionIsRetriedByItsHolderAtOnce$
 
-  - name: lost-claim-taken-for-won
+  - name: existing-lease-treated-as-acquired
     protects: [I5, W3]
-    mechanism: of several that create the Lease, one holds the claim
-    change: a Lease that exists already is taken for one that was created
+    mechanism: only the replica that creates the Lease holds the claim
+    change: a replica holds the claim even if the Lease already exists
     file: controllers/dispatcher/lease.go
     old: |-
       metrics.RecordClaim("lost")
@@ -276,37 +276,37 @@ mutations:
   - name: takeover-reads-the-cache
     protects: [I5]
     mechanism: after a takeover the outbox is read from the API server
-    change: after a takeover the cached outbox is believed
+    change: after a takeover the cached outbox is used
     file: controllers/dispatcher/attempt.go
     old: return held.created && isUntouched(f.Outbox)
     new: return isUntouched(f.Outbox)
     package: ./test/integration/delivery
     tests: ^TestI5_StaleOutboxCacheCausesNoDelivery$
 
-  - name: late-cache-is-trusted
+  - name: cache-trusted-too-long
     protects: [I5]
-    mechanism: a cache that is late by more than a moment is not believed
-    change: a cache of outboxes is trusted for minutes
+    mechanism: the outbox cache is trusted for only 2 seconds after its last event
+    change: the outbox cache is trusted for 150 seconds after its last event
     file: controllers/dispatcher/freshness.go
     old: const trustCacheFor = 2 * time.Second
     new: const trustCacheFor = 150 * time.Second
     package: ./test/integration/delivery
     tests: ^TestI5_DeletedOutboxInAStaleCacheCausesNoDelivery$
 
-  - name: silent-cache-is-trusted
+  - name: cache-trusted-indefinitely
     protects: [I5]
-    mechanism: a cache that has shown nothing for long is not believed
-    change: a cache of outboxes is trusted for ever
+    mechanism: an outbox cache without a recent event is not trusted
+    change: the outbox cache is trusted indefinitely after its first event
     file: controllers/dispatcher/freshness.go
     old: return ok && max(now.Sub(at), now.Round(0).Sub(at.Round(0))) < trustCacheFor
     new: return ok && !now.Before(at)
     package: ./controllers/dispatcher
     tests: ^TestI5_StaleCacheIsNotTrusted$
 
-  - name: expiry-compared
+  - name: expiry-uses-renew-time
     protects: [I7]
-    mechanism: a claim has run out when it was watched unchanged for its duration
-    change: a claim has run out when its renewTime is old
+    mechanism: a claim expires once its Lease has been observed unchanged for its duration
+    change: expiry is computed from renewTime, which depends on the clock of the holder
     file: internal/rules/claim/claim.go
     old: if left := DurationOf(f.Lease, f.Duration) - f.Now.Sub(f.ObservedAt); left > 0 {
     new: |-
@@ -320,8 +320,8 @@ mutations:
 
   - name: no-renewal
     protects: [I6, W3]
-    mechanism: a claim is renewed while its call is in flight
-    change: no claim is ever renewed
+    mechanism: a claim is renewed while its request is in flight
+    change: a claim is not renewed during its request
     file: controllers/dispatcher/deliver.go
     old: err := r.claims.renew(bounded, j.held, j.outbox)
     new: err := bounded.Err()
@@ -330,8 +330,8 @@ mutations:
 
   - name: no-cancellation
     protects: [I6]
-    mechanism: a call is cancelled before a claim runs out that cannot be renewed
-    change: a call goes on although its claim has run out
+    mechanism: a request is cancelled before its claim expires if renewal fails
+    change: a request continues after its claim has expired
     file: controllers/dispatcher/deliver.go
     old: |-
       cancel(errClaimLost)
@@ -343,8 +343,8 @@ mutations:
 
   - name: no-margin
     protects: [I6]
-    mechanism: a holder stops a fifth of the duration before its claim runs out
-    change: a holder trusts its claim to the last moment
+    mechanism: a holder stops a fifth of the Lease duration before its claim expires
+    change: a holder uses its claim until it expires
     file: internal/rules/claim/term.go
     old: t.Duration / 5
     new: t.Duration * 0
@@ -353,18 +353,18 @@ mutations:
 
   - name: claim-of-another-life
     protects: [I7]
-    mechanism: a Lease of another outbox of the same name is no claim on this one
-    change: the UID of a Lease's owner is not looked at
+    mechanism: the Lease of an earlier outbox with the same name is not a claim on the current one
+    change: the owner UID of a Lease is not compared with the outbox UID
     file: internal/rules/claim/claim.go
     old: ref.UID == outbox {
     new: ref.UID != "" && outbox != "" {
     package: ./internal/rules/claim
     tests: ^TestHeldBy$
 
-  - name: same-host-same-process
+  - name: identity-reused-after-restart
     protects: [I5, W5]
-    mechanism: the identity of a process is unique per start
-    change: a process that starts again on the same host has the same identity
+    mechanism: a process gets a unique identity at each start
+    change: a process that restarts on the same host reuses its identity
     file: cmd/manager/main.go
     old: uuid.NewString()
     new: uuid.Nil.String()
@@ -373,40 +373,40 @@ mutations:
 
   - name: own-claim-taken-for-anothers
     protects: [I8, I9]
-    mechanism: a claim whose answer was lost is known to be one's own
-    change: the own Lease without a call is taken for the attempt of another process
+    mechanism: a process recognizes its own Lease after the create response was lost
+    change: a process counts its own Lease as a lost attempt even if it sent no request
     file: controllers/dispatcher/lease.go
     old: if claim.IsHeldBy(lease, c.self, ob.UID) && !own.hasSent {
     new: if claim.IsHeldBy(lease, c.self, ob.UID) && own.hasSent {
     package: ./test/integration/delivery
     tests: ^TestI9_LostResponseToAnyWriteCausesNoLossOrDuplicate$/^claim_
 
-  # --- The attempt.
+  # --- Delivery attempts.
 
   - name: attempt-not-counted
     protects: [I8]
-    mechanism: a further attempt is written to the outbox before its call
-    change: a further attempt is counted by its outcome only
+    mechanism: a retry is recorded in the outbox before its request is sent
+    change: a retry is recorded only with its outcome
     file: controllers/dispatcher/attempt.go
     old: updated, err := r.updateStatus(ctx, f.Outbox, st)
     new: updated, err := f.Outbox.DeepCopy(), ctx.Err(); updated.Status = st
     package: ./test/integration/delivery
     tests: ^TestI8_CrashDuringARequestCountsAsAnAttempt$
 
-  - name: claim-without-a-call-unsaid
+  - name: unsent-attempt-not-recorded
     protects: [I8, W5]
-    mechanism: before a claim is handed over of which no call came, the outbox says so
-    change: it is handed over as it is, and the next holder counts a lost attempt
+    mechanism: an unsent attempt is recorded in the outbox before its claim is handed over
+    change: the claim is handed over without that record, so the next holder counts a lost attempt
     file: controllers/dispatcher/lease.go
     old: ok && r.recordUnsentAttempt(ctx, ob, start) != nil {
     new: ok && start.Number == 0 {
     package: ./controllers/dispatcher
     tests: ^TestI8_ClaimWithoutARequestIsNotALostAttempt$
 
-  - name: slot-counts-as-attempt
+  - name: waiting-counts-as-attempt
     protects: [I8]
-    mechanism: what gets no slot, or meets an open breaker, is no attempt
-    change: an attempt is counted although no call could be made
+    mechanism: waiting for a limiter slot or an open circuit breaker does not count as an attempt
+    change: an attempt is counted when the limiter grants no slot
     file: controllers/dispatcher/attempt.go
     old: |-
       if slot == nil {
@@ -422,20 +422,20 @@ mutations:
     package: ./test/integration/delivery
     tests: ^TestAnOpenBreakerUsesUpNoAttempts$
 
-  - name: unused-slot-is-a-verdict
+  - name: unused-slot-counts-as-success
     protects: [I8]
-    mechanism: a call that was not made says nothing to the breaker
-    change: a slot that was given back without a call counts as a success
+    mechanism: an unsent request does not affect the circuit breaker
+    change: a slot released without a request counts as a success
     file: controllers/dispatcher/deliver.go
     old: j.slot.Cancel()
     new: 'r.observeResult(j, outcome.Result{Class: outcome.Accepted}, r.Clock.Now()); j.slot.Cancel()'
     package: ./controllers/dispatcher
     tests: ^TestUnusedSlotDoesNotAffectTheBreaker$
 
-  - name: transport-repeats
+  - name: transport-retries
     protects: [I8, W4]
-    mechanism: the HTTP transport makes one request for one call
-    change: the transport may send the body again by itself
+    mechanism: the HTTP transport sends one request per attempt
+    change: the transport can resend the request automatically
     file: internal/notify/provider/httpcall/client.go
     old: |-
       ContentLength: int64(len(r.Body)),
@@ -448,7 +448,7 @@ mutations:
   - name: redirects-followed
     protects: [I12]
     mechanism: redirects are not followed
-    change: a redirect leads to a second request at another address
+    change: a redirect causes a second request to another URL
     file: internal/notify/provider/httpcall/client.go
     old: c.transport.RoundTrip(req)
     new: '(&http.Client{Transport: c.transport}).Do(req)'
@@ -457,20 +457,20 @@ mutations:
 
   - name: secrets-in-messages
     protects: [I9]
-    mechanism: secrets are taken out of everything that is recorded or logged
-    change: an answer is recorded with the secrets that it repeats
+    mechanism: secrets are redacted from recorded and logged messages
+    change: secrets echoed in a response are recorded unredacted
     file: internal/notify/delivery/redactor.go
     old: return bound(r.redact(text))
     new: return bound(text)
     package: ./internal/notify/delivery
     tests: ^TestRedactor
 
-  # --- What comes of it.
+  # --- Outcomes, retries and garbage collection.
 
   - name: fence-passed
     protects: [I6]
-    mechanism: an outcome is written with the version of the outbox that was read
-    change: an outcome is written on top of whatever the outbox has become
+    mechanism: an outcome is written with the outbox resourceVersion that the holder last read
+    change: an outcome is written with the latest resourceVersion and overwrites newer status
     file: controllers/dispatcher/deliver.go
     old: |-
       updated, err := r.updateStatus(ctx, base, st)
@@ -485,8 +485,8 @@ mutations:
 
   - name: late-outcome-recorded
     protects: [I6]
-    mechanism: the outcome of an attempt that was overtaken is not recorded
-    change: a late outcome is recorded whoever has the outbox now
+    mechanism: the outcome of a fenced attempt is discarded
+    change: a late outcome is recorded after another replica has taken over the outbox
     file: internal/rules/outbox/attempt.go
     old: |-
       return StillRunning
@@ -501,8 +501,8 @@ mutations:
 
   - name: early-release
     protects: [I12]
-    mechanism: a claim is not given up after an ambiguous outcome
-    change: the Lease is deleted once an ambiguous outcome is recorded
+    mechanism: a claim is not released after an ambiguous outcome
+    change: the Lease is deleted as soon as an ambiguous outcome is recorded
     file: controllers/dispatcher/deliver.go
     old: |-
       if err == nil {
@@ -516,20 +516,20 @@ mutations:
     package: ./test/integration/delivery
     tests: ^TestI12_AmbiguousOutcomeIsNotRetriedBeforeTheClaimExpires$/^500$
 
-  - name: sends-before-the-claim-runs-out
+  - name: retry-before-claim-expires
     protects: [I12]
-    mechanism: after an ambiguous outcome the next attempt waits for the end of the claim
-    change: the next attempt is due after the backoff alone
+    mechanism: after an ambiguous outcome the next attempt waits for the claim to expire
+    change: the next attempt waits only for the backoff
     file: internal/rules/outbox/retry.go
     old: if res.Class == outcome.Ambiguous && at.Before(claimEnds) {
     new: if res.Class == outcome.Accepted && at.Before(claimEnds) {
     package: ./internal/rules/outbox
     tests: ^TestI12_AmbiguousWaitsForTheClaim$
 
-  - name: stop-releases-the-claim
+  - name: shutdown-releases-claim
     protects: [I12, W5]
-    mechanism: an orderly stop does not give up the claims of calls that it cancels
-    change: the Leases of calls that a stop cancels are deleted
+    mechanism: graceful shutdown keeps the claims of the requests that it cancels
+    change: shutdown deletes the Leases of the requests that it cancels
     file: controllers/dispatcher/deliver.go
     old: |-
       r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now)
@@ -541,40 +541,40 @@ mutations:
     package: ./test/integration/delivery
     tests: ^TestSIGTERMDuringARequestKeepsTheClaimAndIsAmbiguous$
 
-  - name: stop-hands-over-what-is-in-doubt
+  - name: shutdown-hands-over-ambiguous-claim
     protects: [I12, W5]
-    mechanism: an orderly stop hands a claim over only if no call under it may have had an effect
-    change: it hands over every claim on an outbox that is not finished
+    mechanism: graceful shutdown hands over a claim only if none of its requests can still take effect
+    change: shutdown hands over the claim on every unfinished outbox
     file: controllers/dispatcher/lease.go
     old: return !apiutil.IsFinished(&ob.Status) && r.tracker.get(ob).lastSentAttempt <= ob.Status.Attempts && r.getOwnRequests(ob).areSettled
     new: return !apiutil.IsFinished(&ob.Status)
     package: ./test/integration/delivery
     tests: ^TestSIGTERMDuringARequestKeepsTheClaimAndIsAmbiguous$
 
-  - name: lost-answer-is-a-no
+  - name: lost-response-is-rejection
     protects: [I12, W4]
-    mechanism: a call without an answer may have had its effect
-    change: a call that was begun and not answered counts as rejected
+    mechanism: a request without a response is Ambiguous
+    change: a request that was sent but got no response is Rejected
     file: internal/rules/outcome/outcome.go
     old: 'return Result{Class: Ambiguous, Follow: FollowRetry, Reason: reason, Message: message}'
     new: 'return Result{Class: Rejected, Follow: FollowRetry, Reason: reason, Message: message}'
     package: ./internal/rules/outcome
     tests: ^TestResultsWithoutAResponse$
 
-  - name: conflict-of-keys-retried
+  - name: key-conflict-retried
     protects: [I12, W4]
-    mechanism: a key that is known with another body (422) is not tried again
-    change: 422 is retried
+    mechanism: a 422 response (idempotency key reused with a different body) is not retried
+    change: a 422 response is retried
     file: internal/notify/provider/httpcall/status.go
     old: '422: {Class: outcome.Rejected, Follow: outcome.FollowDeadLetter,'
     new: '422: {Class: outcome.Rejected, Follow: outcome.FollowRetry,'
     package: ./internal/notify/provider/httpcall
     tests: ^TestFromStatus$
 
-  - name: key-in-progress-refused
+  - name: key-in-progress-rejected
     protects: [I12]
-    mechanism: a key that is in progress (409) leaves the outcome open
-    change: 409 is a refusal for good
+    mechanism: a 409 response (request with this idempotency key in progress) is Ambiguous
+    change: a 409 response is a permanent rejection
     file: internal/notify/provider/httpcall/status.go
     old: '409: {Class: outcome.Ambiguous, Follow: outcome.FollowRetry,'
     new: '409: {Class: outcome.Rejected, Follow: outcome.FollowDeadLetter,'
@@ -583,8 +583,8 @@ mutations:
 
   - name: hold-ignored
     protects: [I12]
-    mechanism: with onAmbiguous Hold nothing is sent until a person decides
-    change: an ambiguous outcome is retried whatever the policy
+    mechanism: with onAmbiguous set to Hold, an ambiguous outcome waits for a manual decision
+    change: an ambiguous outcome is retried despite the Hold policy
     file: internal/rules/outbox/attempt.go
     old: 'case res.Class == outcome.Ambiguous && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:'
     new: 'case res.Class == outcome.Ambiguous && provider.Spec.OnAmbiguous == "":'
@@ -593,18 +593,18 @@ mutations:
 
   - name: window-without-end
     protects: [I11]
-    mechanism: EffectivelyOnce ends with the window for which the provider keeps the key
-    change: a Keyed provider is EffectivelyOnce for ever
+    mechanism: EffectivelyOnce applies only within the deduplication window of the provider
+    change: a Keyed provider remains EffectivelyOnce after the window expires
     file: internal/rules/outbox/guarantee.go
     old: ok && !now.Before(end) {
     new: ok && now.IsZero() && !now.Before(end) {
     package: ./internal/rules/outbox
     tests: ^TestI11_GuaranteeHoldsWithinTheWindow$
 
-  - name: guarantee-of-the-beginning
+  - name: guarantee-from-attempt-start
     protects: [I11]
-    mechanism: only an answer within the window shows that the key was still known
-    change: what is recorded with an outcome is the guarantee that held when the attempt was begun
+    mechanism: EffectivelyOnce requires a response within the deduplication window
+    change: an outcome records the guarantee that applied when the attempt started
     file: internal/rules/outbox/attempt.go
     old: |-
       st.Guarantee = GuaranteeNow(&st, provider, now)
@@ -615,10 +615,10 @@ mutations:
     package: ./internal/rules/outbox
     tests: ^TestI11_ResponseAfterWindowIsNotEffectivelyOnce$
 
-  - name: made-too-late-stays
+  - name: late-outbox-not-superseded
     protects: [I9]
-    mechanism: an outbox that was made after its intent was reported and gone ends
-    change: such an outbox is held up for ever
+    mechanism: an outbox of an earlier occurrence whose intent was already pruned is superseded
+    change: an outbox created after its intent was pruned stays blocked indefinitely
     file: internal/rules/outbox/decide.go
     old: f.Outbox.Spec.Occurrence < f.Item.Status.Occurrence {
     new: f.Outbox.Spec.Occurrence < 0 {
@@ -627,8 +627,8 @@ mutations:
 
   - name: no-deadline
     protects: [I9]
-    mechanism: retries end at the deadline
-    change: a notification is retried for ever
+    mechanism: retries stop at the retry deadline
+    change: a notification is retried indefinitely
     file: internal/rules/outbox/decide.go
     old: counting && !f.Now.Before(at) {
     new: counting && f.Now.IsZero() && !f.Now.Before(at) {
@@ -637,28 +637,28 @@ mutations:
 
   - name: outage-counts-towards-the-deadline
     protects: [I9]
-    mechanism: time in which the provider cannot be called does not count
-    change: time that is excused counts towards the retry deadline
+    mechanism: the retry deadline is paused while no request can be sent to the provider
+    change: paused time counts towards the retry deadline
     file: internal/rules/outbox/retry.go
     old: policy.Deadline.Duration + excused
     new: policy.Deadline.Duration + excused*0
     package: ./internal/rules/outbox
     tests: ^TestDeadlineExcludesPausedTime$
 
-  - name: waits-for-a-probe-in-writing
+  - name: waiting-for-probe-writes-status
     protects: [I10]
-    mechanism: who waits for another notification's probe goes on being excused, and writes nothing
-    change: the time of each counts again while one probes
+    mechanism: an outbox that waits for a probe in flight keeps its retry deadline paused and writes nothing
+    change: the retry deadline of each waiting outbox resumes during a probe, which causes a write
     file: controllers/dispatcher/attempt.go
     old: d.CountsTowardsDeadline = !admission.NeedsFix
     new: d.CountsTowardsDeadline = true
     package: ./controllers/dispatcher
     tests: ^TestI10_WaitingForAProbeWritesNothing$
 
-  - name: leaves-the-probe-in-writing
+  - name: yielding-probe-writes-status
     protects: [I10]
-    mechanism: who leaves the probe of a parked provider to another notification writes nothing
-    change: the time of each counts again once another one is chosen
+    mechanism: an outbox that yields the probe of a paused provider to another outbox writes nothing
+    change: the retry deadline of an outbox resumes when another is chosen as the probe, which causes a write
     file: controllers/dispatcher/attempt.go
     old: "outbox.Decision{Action: outbox.Wait, At: f.Now.Add(wait)}"
     new: "outbox.Decision{Action: outbox.Wait, At: f.Now.Add(wait), CountsTowardsDeadline: true}"
@@ -667,38 +667,38 @@ mutations:
 
   - name: retry-after-ignored
     protects: [I9]
-    mechanism: Retry-After is obeyed
-    change: a provider's wish to be left alone is dropped
+    mechanism: the Retry-After header is honored
+    change: the Retry-After delay is always zero
     file: internal/rules/ratelimit/adaptive.go
     old: return min(max(requested, 0), policy.MaxBackoff.Duration)
     new: return min(max(requested, 0), policy.MaxBackoff.Duration, 0)
     package: ./internal/rules/outbox
-    tests: ^TestRetryAfterIsObeyedWithinReason$
+    tests: ^TestRetryAfterIsClamped$
 
-  - name: completed-item-is-told-of
+  - name: completed-item-notifies
     protects: [I9]
-    mechanism: a notification of an item that was completed is Superseded
-    change: the notification of a completed item is sent
+    mechanism: a pending notification for a completed item is superseded
+    change: a pending notification for a completed item is sent
     file: internal/rules/intent/evaluate.go
     old: 'return v1alpha1.ReasonWorkItemCompleted'
     new: 'return ""'
     package: ./internal/rules/outbox
     tests: ^TestDecide$
 
-  - name: snoozed-item-is-told-of
+  - name: snoozed-item-notifies
     protects: [I9]
-    mechanism: nothing is said of an item that was put off after it had become overdue
-    change: a snooze silences nothing
+    mechanism: snoozing an overdue item suppresses its notifications
+    change: a snooze suppresses no notifications
     file: internal/rules/intent/item.go
     old: return until != nil && began != nil && until.After(began.Time)
     new: return until != nil && began != nil && until.After(began.Time) && false
     package: ./internal/rules/lifecycle
     tests: ^TestSnoozeSuppressesNotifications$
 
-  - name: tried-notification-comes-back
+  - name: possibly-delivered-outbox-requeued
     protects: [I10]
-    mechanism: what was superseded comes back only if no attempt may have arrived
-    change: it comes back in any case
+    mechanism: a superseded outbox is requeued only if no attempt may have been delivered
+    change: a superseded outbox is requeued even if it may have been delivered
     file: internal/rules/outbox/revive.go
     old: st.Phase != v1alpha1.OutboxSuperseded || apiutil.MayHaveArrived(f.Outbox) || f.Item == nil
     new: st.Phase != v1alpha1.OutboxSuperseded || f.Item == nil
@@ -707,8 +707,8 @@ mutations:
 
   - name: collected-before-reported
     protects: [I9, I10]
-    mechanism: an outbox is collected only after its end was reported
-    change: an outbox is collected when its time is up
+    mechanism: an outbox is garbage collected only after the item status reports its result
+    change: an outbox is deleted when its TTL expires, even if its result is unreported
     file: internal/rules/outbox/collect.go
     old: if f.Item != nil && !isReported(f.Item, f.Outbox) {
     new: if f.Item != nil && f.Now.IsZero() && !isReported(f.Item, f.Outbox) {
@@ -717,18 +717,18 @@ mutations:
 
   - name: collected-when-reported
     protects: [I9, I10]
-    mechanism: an outbox is collected when nobody can still act on an item from before the report
-    change: an outbox is collected as soon as its end is reported
+    mechanism: garbage collection waits for reconciles that read the item before the result was reported
+    change: an outbox can be deleted as soon as its result is reported
     file: controllers/dispatcher/reconciler.go
     old: collectAfter = 2 * kube.ReconcileTimeout
     new: collectAfter = 0 * kube.ReconcileTimeout
     package: ./controllers/dispatcher
     tests: ^TestI10_CollectionWaitsUntilAllReplicasSawTheReport$
 
-  - name: kept-from-the-answer-on
+  - name: ttl-starts-at-response
     protects: [I10]
-    mechanism: an outbox is kept from when its end can be seen
-    change: the time to live begins with the provider's answer, however late that is recorded
+    mechanism: the TTL of an outbox starts when its result is written
+    change: the TTL starts at the provider response, even if the result is written much later
     file: internal/rules/outbox/record.go
     old: |-
       if apiutil.IsFinished(&st) {
@@ -739,72 +739,72 @@ mutations:
     package: ./internal/rules/outbox
     tests: ^TestI10_TTLStartsWhenResultIsRecorded$
 
-  - name: lost-attempt-promises-nothing
+  - name: lost-attempt-has-no-guarantee
     protects: [I11]
-    mechanism: an outbox shows a guarantee from its first attempt on, also if that one was lost
-    change: an outbox that ends after a lost attempt shows no guarantee
+    mechanism: an outbox reports a guarantee from its first attempt, even if that attempt was lost
+    change: an outbox that finishes after a lost attempt reports no guarantee
     file: internal/rules/outbox/record.go
     old: if st.Attempts > 0 && st.Guarantee == "" {
     new: if st.Attempts < 0 {
     package: ./internal/rules/outbox
     tests: ^TestI9_FinishRecordsReason$
 
-  # --- What is said before the due time, again, and afterwards.
+  # --- Reminders, repeats, acknowledgements and Cleared notifications.
 
-  - name: moved-date-is-announced-late
+  - name: past-reminder-sent-after-reschedule
     protects: [I10]
-    mechanism: when a due time was moved, reminders whose time lies behind are not sent
-    change: they are sent at once
+    mechanism: after a due time change, reminders whose time has already passed are skipped
+    change: a reminder whose time has already passed is sent immediately after a due time change
     file: internal/rules/lifecycle/reminders.go
     old: 'case d.ReminderStartTime != nil && !at.After(d.ReminderStartTime.Time):'
     new: 'case d.ReminderStartTime != nil && now.IsZero():'
     package: ./internal/rules/lifecycle
     tests: ^TestReminder_NotRepeatedWhenDueTimeIsRestored$
 
-  - name: returning-date-is-announced-twice
+  - name: restored-due-time-repeats-reminder
     protects: [I10]
-    mechanism: a reminder stays in the status as long as its due time may come back
-    change: it leaves the status as soon as it does not hold
+    mechanism: a reminder stays in the status while its due time may be restored
+    change: a reminder is pruned as soon as it no longer applies, and is sent again if its due time is restored
     file: internal/rules/lifecycle/prune.go
     old: 'i.desired == resolved && slices.ContainsFunc('
     new: 'i.desired == resolved || slices.ContainsFunc('
     package: ./internal/rules/lifecycle
     tests: ^TestReminder_NotRepeatedWhenDueTimeIsRestored$
 
-  - name: reminder-of-any-date
+  - name: reminder-key-without-due-time
     protects: [I3, I10]
-    mechanism: a reminder belongs to its due time
-    change: its key has the length alone
+    mechanism: the idempotency key of a reminder includes its due time
+    change: reminders with the same lead time share a key across due times
     file: internal/rules/intent/identity.go
     old: strconv.FormatInt(due.Unix(), 10)
     new: strconv.FormatInt(due.Unix()*0, 10)
     package: ./internal/rules/lifecycle
     tests: ^TestReminder_NotRepeatedWhenDueTimeIsRestored$
 
-  - name: key-without-its-detail
+  - name: key-without-detail
     protects: [I3]
-    mechanism: notifications of one transition that may come several times have a key each
-    change: they have the same key
+    mechanism: each notification of a repeatable transition has its own idempotency key
+    change: all notifications of a repeatable transition share one idempotency key
     file: internal/rules/intent/identity.go
     old: return string(id.Transition) + "-" + id.Detail
     new: return string(id.Transition)
     package: ./internal/rules/intent
     tests: ^TestI3_RemindersAndRepeatsHaveDistinctKeys$
 
-  - name: all-reminders-wait
+  - name: outdated-reminders-not-superseded
     protects: [I10]
-    mechanism: at most one reminder or repetition waits for a provider that is away
-    change: it hears them all when it is back
+    mechanism: at most one reminder or repeat is pending for an unavailable provider
+    change: all pending reminders and repeats are sent when the provider recovers
     file: internal/rules/intent/evaluate.go
     old: 'later.Phase != v1alpha1.NotificationSuperseded'
     new: 'later.Phase == ""'
     package: ./internal/rules/lifecycle
     tests: ^TestReminder_OnlyTheNewestWaits$
 
-  - name: missed-repetitions-one-by-one
+  - name: missed-repeats-not-combined
     protects: [I10]
-    mechanism: missed repetitions are one
-    change: each of them is sent
+    mechanism: missed repeats are combined into one
+    change: each missed repeat is sent separately
     file: internal/rules/lifecycle/repeats.go
     old: 'if now.Before(nextMultiple(due, every, since)) {'
     new: 'if now.Before(due.Add(time.Duration(number+1)*every)) || since.IsZero() {'
@@ -813,8 +813,8 @@ mutations:
 
   - name: acknowledgement-of-any-occurrence
     protects: [I9]
-    mechanism: an acknowledgement holds in the occurrence that it names
-    change: it holds in every occurrence, and nobody hears of the later ones
+    mechanism: an acknowledgement applies only to the overdue period of the occurrence that it specifies
+    change: an acknowledgement also suppresses the notifications of later overdue periods
     file: internal/rules/lifecycle/acknowledgement.go
     old: '!intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) ||'
     new: '!intent.IsSameOverduePeriod(item, occurrence, occurrence) || (ack.Occurrence == 0 && occurrence > 0) ||'
@@ -823,28 +823,28 @@ mutations:
 
   - name: acknowledgement-of-any-phase
     protects: [I9]
-    mechanism: an acknowledgement holds in the phase in which the person saw the item
-    change: who has an item before it is due silences it when it is overdue
+    mechanism: an acknowledgement applies only to the phase in which the user acknowledged the item
+    change: an acknowledgement made before the due time suppresses overdue notifications
     file: internal/rules/lifecycle/acknowledgement.go
     old: if cmp.Or(ack.Phase, d.AcknowledgedPhase) != d.Phase {
     new: if cmp.Or(ack.Phase, d.AcknowledgedPhase) == "" {
     package: ./internal/rules/lifecycle
     tests: ^TestAcknowledgement_AppliesToItsOccurrenceAndPhase$
 
-  - name: acknowledgement-takes-an-older-ones-phase
+  - name: acknowledgement-inherits-old-phase
     protects: [I9]
-    mechanism: the phase that the status keeps belongs to one acknowledgement
-    change: whoever answers after somebody who had the item before it was due is ignored
+    mechanism: the acknowledged phase in the status is tied to one acknowledgement by its digest
+    change: a new acknowledgement inherits the phase of one made before the due time and is ignored
     file: internal/rules/lifecycle/compat.go
     old: 'st.AcknowledgementDigest == "" || st.AcknowledgementDigest == digest'
     new: 'digest != ""'
     package: ./internal/rules/lifecycle
     tests: ^TestAcknowledgement_WithoutPhaseBindsToCurrentPhase$
 
-  - name: step-ignores-the-acknowledgement
+  - name: escalation-ignores-acknowledgement
     protects: [I9]
-    mechanism: a step that waits is not sent while somebody has the item
-    change: it is sent all the same
+    mechanism: a pending escalation is suppressed while the item is acknowledged
+    change: a pending escalation is sent for an acknowledged item
     file: internal/rules/intent/evaluate.go
     old: 'f.IsAcknowledged && in.Occurrence == f.Item.Status.Occurrence'
     new: 'f.IsAcknowledged && in.Occurrence == 0'
@@ -853,18 +853,18 @@ mutations:
 
   - name: resolved-incident-is-acknowledged
     protects: [I10]
-    mechanism: an acknowledgement leaves alone what is cleared
-    change: it goes to incidents that are resolved
+    mechanism: no Acknowledged notification is sent for a resolved incident
+    change: an Acknowledged notification is sent for a resolved incident
     file: internal/rules/lifecycle/incident.go
     old: 'case i.has(v1alpha1.TransitionCleared):'
     new: 'case i.has(""):'
     package: ./internal/rules/lifecycle
     tests: ^TestAcknowledged_SentOncePerOpenIncident$
 
-  - name: sent-after-its-cleared
+  - name: reminder-sent-after-cleared
     protects: [I9]
-    mechanism: a reminder that was cleared is not sent any more
-    change: it is sent when its due time comes back, and nothing clears it again
+    mechanism: a reminder is not sent after its Cleared notification
+    change: a cleared reminder is sent when its due time is restored, and its incident is never resolved
     file: internal/rules/intent/evaluate.go
     old: 'case isCleared, !isReminderOfDueTime'
     new: 'case !isReminderOfDueTime'
@@ -873,38 +873,38 @@ mutations:
 
   - name: cleared-too-early
     protects: [I9]
-    mechanism: a Cleared waits until what it clears has ended
-    change: it may come first, and the incident stays open
+    mechanism: a Cleared notification waits until its triggers have finished
+    change: a Cleared notification can be sent before its trigger, which leaves the incident open
     file: internal/rules/lifecycle/followups.go
     old: 'return !mayHaveArrived || !isFinished'
     new: 'return !mayHaveArrived && isFinished'
     package: ./internal/rules/lifecycle
     tests: ^TestCleared_WaitsForItsTrigger$
 
-  - name: cleared-while-it-holds
+  - name: cleared-while-reminder-applies
     protects: [I9]
-    mechanism: a reminder whose due time came back is cleared when that goes again
-    change: its incident is resolved as soon as it is open
+    mechanism: a superseded Cleared notification is requeued only when its reminder no longer applies
+    change: the incident of a reminder that still applies is resolved as soon as it is triggered
     file: internal/rules/lifecycle/followups.go
     old: 'case isDormant && mayHaveArrived && isDesired:'
     new: 'case isDormant && mayHaveArrived && (isDesired || in.Phase != ""):'
     package: ./internal/rules/lifecycle
     tests: ^TestReminder_RevivedWhenDueTimeIsRestored$
 
-  - name: number-used-twice
+  - name: cleared-sequence-number-reused
     protects: [I3, I9]
-    mechanism: each Cleared of an occurrence has a number of its own
-    change: a later one has the key of the first, and its incident stays open
+    mechanism: each Cleared notification of an occurrence has its own sequence number
+    change: a later Cleared notification reuses the key of the first, which leaves its incident open
     file: internal/rules/lifecycle/followups.go
     old: 'number = max(number, intent.SequenceNumber(other)+1)'
     new: 'number = max(number, 1)'
     package: ./internal/rules/lifecycle
     tests: ^TestCleared_SequenceContinuesIntoNextOccurrence$
 
-  - name: open-notification-is-forgotten
+  - name: pending-intent-pruned
     protects: [I9]
-    mechanism: an intent leaves the status only after its end was reported
-    change: it leaves it while its notification waits
+    mechanism: an intent is pruned from the status only after its result is reported
+    change: an intent is pruned while its notification is pending
     file: internal/rules/lifecycle/prune.go
     old: '!isReported(f, in) || isNeeded[in]'
     new: 'isNeeded[in]'
@@ -915,8 +915,8 @@ mutations:
 
   - name: partial-acceptance-is-sent
     protects: [I9]
-    mechanism: an e-mail is Sent only when every recipient was accepted
-    change: one accepted recipient is enough
+    mechanism: an email is Sent only when every recipient has been accepted
+    change: an email is Sent as soon as one recipient is accepted
     file: internal/rules/outbox/attempt.go
     old: 'case res.IsComplete():'
     new: 'case res.Class == outcome.Accepted:'
@@ -926,19 +926,19 @@ mutations:
   - name: reservation-is-not-awaited
     protects: [I9]
     mechanism: a replica sends only after the watch has delivered its rate limit reservation
-    change: it ignores reservations that it has not seen yet
+    change: a replica does not wait for the watch and misses competing reservations
     file: internal/notify/flowcontrol/reservation.go
     old: l.sleep(ctx, watchTimeout, r.confirmed)
     new: l.sleep(ctx, 0, r.confirmed)
     package: ./internal/notify/flowcontrol
     tests: ^TestOnlyTheFirstOfTwoRacingReservationsIsGranted$
 
-  # --- Who commits on the schedule.
+  # --- Leader election.
 
-  - name: leadership-ends-the-process
+  - name: lost-leadership-exits-process
     protects: [I9]
-    mechanism: a replica that loses its leadership lives on
-    change: the election ends with the first term, and the process with it
+    mechanism: a replica keeps running after it loses leadership
+    change: the process exits when its first term as leader ends
     file: internal/kube/leaderelection/election.go
     old: |-
       wait.UntilWithContext(logr.NewContext(ctx, e.log), e.elector.Run, retryPeriod)
@@ -951,8 +951,8 @@ mutations:
 
   - name: leader-waits-for-events
     protects: [I9]
-    mechanism: a replica that begins to lead looks at every item
-    change: it looks at those that change from then on
+    mechanism: a new leader enqueues every item
+    change: a new leader reconciles only the items that change after its election
     file: internal/kube/leaderelection/controller.go
     old: if isLeader {
     new: if isLeader && ctx.Err() != nil {

@@ -29,7 +29,7 @@ TEST_JOBS ?= $(if $(RACE_FLAG),2,3)
 # GOGC trades memory for CPU in the compiler, the API servers and the tests.
 GO_TEST = $(RECEIVER_ENV) GOGC=400 go test $(RACE_FLAG) -shuffle=on -p $(TEST_JOBS)
 # go test starts packages in argument order. These wait longest, so the others run in the meantime.
-SLOW_PACKAGES := $(addprefix ./test/integration/,delivery dates install rights) ./test/upgrade
+SLOW_PACKAGES := $(addprefix ./test/integration/,delivery dates install permissions) ./test/upgrade
 # The interpreter and libraries for the sample receivers. Debian installs Flask for the system's Python only.
 PYTHON ?= $(shell python3 -c 'import flask' 2>/dev/null && echo python3 || echo /usr/bin/python3)
 RECEIVER_ENV = PYTHON="$(PYTHON)" NODE_PATH="$(CURDIR)/bin/node_modules$(if $(NODE_PATH),:$(NODE_PATH))"
@@ -58,7 +58,7 @@ generate: ## Write the DeepCopy methods of the API types.
 	$(CONTROLLER_GEN) object:headerFile=hack/boilerplate.go.txt paths=./api/...
 
 # role writes the ClusterRole of a part from the markers in its packages.
-# The manager has a copy, and asks the API server whether it has these rights.
+# The manager has a copy, and asks the API server whether it has these permissions.
 role = $(CONTROLLER_GEN) rbac:roleName=workitem-operator-$(1) $(2) output:rbac:artifacts:config=config/rbac/$(1) \
   && cp config/rbac/$(1)/role.yaml internal/kube/auth/roles/$(1).yaml
 

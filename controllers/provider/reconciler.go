@@ -116,9 +116,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		// Outboxes that are already rendered do not need the expression and are still sent.
 		problem = &endpoint.Problem{Reason: v1alpha1.ReasonExpressionInvalid, Message: err.Error()}
 	}
-	learned := r.pauses.Health(provider).Pause
+	lastPause := r.pauses.Health(provider).Pause
 	facts := Facts{
-		Provider: provider, Now: now, Pause: learned, Secrets: ep.Secrets, Problem: problem, Remembered: r.skew.rememberCorrection(provider),
+		Provider: provider, Now: now, Pause: lastPause, Secrets: ep.Secrets, Problem: problem, Remembered: r.skew.rememberCorrection(provider),
 		Failed: r.pauses.ExpressionFailure(provider), Waiting: r.backlog.takeWaitingStatus(provider, now),
 	}
 	status := Next(facts)
@@ -126,15 +126,15 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if wait := r.skew.remainingOverwriteBackoff(provider, status, now); wait > 0 {
 		return ctrl.Result{RequeueAfter: wait}, nil
 	}
-	if err := r.writeStatus(ctx, provider, status, learned); err != nil {
+	if err := r.writeStatus(ctx, provider, status, lastPause); err != nil {
 		return r.handleWriteError(ctx, provider, err)
 	}
 	return r.requeueResult(provider, facts, status), nil
 }
 
-func (r *Reconciler) writeStatus(ctx context.Context, provider *v1alpha1.NotificationProvider, status v1alpha1.NotificationProviderStatus, learned *v1alpha1.ProviderPause) error {
+func (r *Reconciler) writeStatus(ctx context.Context, provider *v1alpha1.NotificationProvider, status v1alpha1.NotificationProviderStatus, lastPause *v1alpha1.ProviderPause) error {
 	if equality.Semantic.DeepEqual(status, provider.Status) {
-		r.pauses.MarkWritten(provider, learned)
+		r.pauses.MarkWritten(provider, lastPause)
 		return nil
 	}
 	updated := provider.DeepCopy()
@@ -145,7 +145,7 @@ func (r *Reconciler) writeStatus(ctx context.Context, provider *v1alpha1.Notific
 	r.versions.Observe(updated, r.clock.Now())
 	r.skew.recordWrite(updated, r.clock.Now())
 	r.messages.RecordWrite(provider.UID, provider.Status.Conditions, status.Conditions)
-	r.pauses.MarkWritten(updated, learned)
+	r.pauses.MarkWritten(updated, lastPause)
 	ready := readyCondition(status)
 	logf.FromContext(ctx).Info("Committed status of NotificationProvider", "ready", ready.Status, "reason", ready.Reason, "guarantee", status.Guarantee)
 	return nil

@@ -44,10 +44,10 @@
 // test/integration/cli. A test there opens a terminal, creates objects or starts a manager in its namespace, and
 // runs commands through a real kubectl:
 //
-//	term := open(t)
+//	term := openTerminal(t)
 //	term.Item("renew-ingress-certificate")
-//	term.shows("kubectl workitem complete renew-ingress-certificate")
-//	term.keep("complete")
+//	term.record("kubectl workitem complete renew-ingress-certificate")
+//	term.checkGolden("complete")
 //
 // The last line compares the transcript with the golden file testdata/complete.txt, ignoring timestamps, UIDs and
 // column widths (terminal_test.go has the full list). Every command needs a golden file named after it, with - for a

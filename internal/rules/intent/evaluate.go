@@ -51,14 +51,14 @@ type Action int
 const (
 	// Send means that the notification is due.
 	Send Action = iota + 1
-	// Wait means that the notification is due at Verdict.Until.
+	// Wait means that the notification is due at Result.Until.
 	Wait
-	// Suppress means that the notification must not be sent, for Verdict.Reason.
+	// Suppress means that the notification must not be sent, for Result.Reason.
 	Suppress
 )
 
-// Verdict is the result of Evaluate.
-type Verdict struct {
+// Result is the result of Evaluate.
+type Result struct {
 	Action Action
 	Until  time.Time
 	Reason string
@@ -79,20 +79,20 @@ var checks = map[v1alpha1.Transition][]check{
 
 // Evaluate decides whether a notification that has not been delivered is sent, delayed or suppressed. Suppression
 // never depends on Facts.Now, so replicas agree on it even if their clocks differ.
-func Evaluate(f Facts, in *v1alpha1.Intent) Verdict {
+func Evaluate(f Facts, in *v1alpha1.Intent) Result {
 	if f.Item.DeletionTimestamp != nil {
-		return Verdict{Action: Suppress, Reason: v1alpha1.ReasonWorkItemGone}
+		return Result{Action: Suppress, Reason: v1alpha1.ReasonWorkItemGone}
 	}
 	for _, check := range checks[in.Transition] {
 		if reason := check(f, in); reason != "" {
-			return Verdict{Action: Suppress, Reason: reason}
+			return Result{Action: Suppress, Reason: reason}
 		}
 	}
 	// A snooze that ends before the due time only delays a reminder.
 	if until := f.Item.Spec.SnoozedUntil; in.Transition == v1alpha1.TransitionReminder && until != nil && f.Now.Before(until.Time) {
-		return Verdict{Action: Wait, Until: until.Time}
+		return Result{Action: Wait, Until: until.Time}
 	}
-	return Verdict{Action: Send}
+	return Result{Action: Send}
 }
 
 // IsSuppressed reports whether Evaluate suppresses a notification for the item's committed status.

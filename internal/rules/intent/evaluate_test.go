@@ -92,7 +92,7 @@ func TestEvaluate(t *testing.T) {
 			for _, apply := range tc.changes {
 				apply(&facts)
 			}
-			want := intent.Verdict{Action: intent.Suppress, Reason: tc.want[i]}
+			want := intent.Result{Action: intent.Suppress, Reason: tc.want[i]}
 			if tc.want[i] == send {
 				want.Action = intent.Send
 			}
@@ -108,7 +108,7 @@ func TestSnoozeBeforeTheDueTimeDelaysAReminder(t *testing.T) {
 	facts, in := newFacts(v1alpha1.TransitionReminder)
 	until := noon.Add(-time.Minute)
 	facts.Now, facts.Item.Spec.SnoozedUntil = noon.Add(-time.Hour), &metav1.Time{Time: until}
-	if got, want := intent.Evaluate(facts, in), (intent.Verdict{Action: intent.Wait, Until: until}); got != want {
+	if got, want := intent.Evaluate(facts, in), (intent.Result{Action: intent.Wait, Until: until}); got != want {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 }

@@ -23,8 +23,8 @@ type Notice struct {
 	Description string
 	// Links are the item's links. Each has a title.
 	Links []Link
-	// Answers are the actions that the recipient can take. A test notification has none.
-	Answers []Action
+	// Actions are what the recipient can do. A test notification has none.
+	Actions []Action
 	// AnswerURL is the answer link, which offers the actions in a browser. It may be empty.
 	AnswerURL string
 }
@@ -42,8 +42,8 @@ type Fact struct {
 
 // Action is an action that a recipient can take on an item.
 type Action struct {
-	// Does is the label of the action.
-	Does string
+	// Label describes the action.
+	Label string
 	// Command is the shell command that performs the action.
 	Command string
 }
@@ -79,7 +79,7 @@ func (e Event) Notice() Notice {
 	}
 	if e.Type != TypeTest {
 		at := " " + e.Data.Name + " -n " + e.Data.Namespace
-		n.Answers = []Action{
+		n.Actions = []Action{
 			{"It is done", "kubectl workitem complete" + at},
 			{"Not now", "kubectl workitem snooze" + at + " --for 2h"},
 		}

@@ -154,11 +154,11 @@ func checkSuppression(f Facts) (Decision, bool) {
 	facts.Provider.SendsResolved = sendsResolved(f.Provider)
 	facts.IsReplayed = f.Outbox.Status.Decision != nil
 	facts.IsDelayed = apiutil.DeliveredCondition(&f.Outbox.Status).Reason == v1alpha1.ReasonQuietHours
-	switch verdict := intent.Evaluate(facts, in); verdict.Action {
+	switch result := intent.Evaluate(facts, in); result.Action {
 	case intent.Suppress:
-		return finishAs(v1alpha1.OutboxSuperseded, verdict.Reason), true
+		return finishAs(v1alpha1.OutboxSuperseded, result.Reason), true
 	case intent.Wait:
-		return Decision{Action: Wait, At: verdict.Until}, true
+		return Decision{Action: Wait, At: result.Until}, true
 	case intent.Send:
 	}
 	return Decision{}, false

@@ -142,7 +142,7 @@ func TestTwoHourOutageDoesNotDeadLetter(t *testing.T) {
 	}
 }
 
-func TestRetryAfterIsObeyedWithinReason(t *testing.T) {
+func TestRetryAfterIsClamped(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct{ retryAfter, want time.Duration }{
 		"none": {0, 0}, "seven seconds": {7 * time.Second, 7 * time.Second}, "unbounded": {math.MaxInt64, 10 * time.Minute},

@@ -40,9 +40,9 @@ const (
 	FollowRetryRejection Follow = "RetryRejection"
 	// FollowPause pauses the provider, which is then not Ready. It is retried when its spec or one of its Secrets
 	// changes, or else after the longest backoff.
-	FollowPause Follow = "Park"
+	FollowPause Follow = "Pause"
 	// FollowDisable pauses the provider, which is then not Ready, until its configuration changes.
-	FollowDisable Follow = "Close"
+	FollowDisable Follow = "Disable"
 	// FollowDeadLetter means that the provider rejected this notification permanently: it would reject the same
 	// request again.
 	FollowDeadLetter Follow = "DeadLetter"

@@ -80,10 +80,10 @@ func (term *terminal) awaitPage(address string, texts ...string) {
 // retries.
 func TestBoard(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	term.Provider("ops-webhook", nil, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	address := term.startBoard()
-	term.keep("board")
+	term.checkGolden("board")
 	term.awaitPage(address, "Nothing is overdue")
 
 	term.StartManager(framework.Run(options.WorkItem))

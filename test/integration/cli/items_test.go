@@ -43,7 +43,7 @@ func readDocsPage(t *testing.T, name string) string {
 
 func TestManifestsInTheDocsWorkUnchanged(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	page := readItemsPage(t) + readDocsPage(t, "providers.md") + readDocsPage(t, "jobs.md") + readDocsPage(t, "schedules.md")
 	manifests := yamlBlock.FindAllStringSubmatch(page, -1)
 	for i, m := range manifests {
@@ -78,7 +78,7 @@ func TestDocsExplainEveryNoticeValue(t *testing.T) {
 
 func TestAlternativeCommandFormsAreAccepted(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	for _, name := range []string{"renew-ingress-certificate", "rotate-database-password"} {
 		term.Item(name, wrappers.Notify("ops-webhook"))
 	}
@@ -89,7 +89,7 @@ func TestAlternativeCommandFormsAreAccepted(t *testing.T) {
 		"complete workitem renew-ingress-certificate",
 		"complete workitems/nope",
 	} {
-		term.shows("kubectl workitem " + line)
+		term.record("kubectl workitem " + line)
 	}
-	term.keep("meant")
+	term.checkGolden("meant")
 }

@@ -14,7 +14,7 @@ import (
 
 func TestList(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	term.Provider("ops-webhook", nil)
 	term.StartManager()
 	term.Item("renew-ingress-certificate", wrappers.DueIn(-90*time.Minute), wrappers.Notify("ops-webhook"),
@@ -33,15 +33,15 @@ func TestList(t *testing.T) {
 		term.EventuallyItem(name, "reconciled", framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Status.Phase != "" })
 	}
 
-	term.shows("kubectl workitem list")
-	term.shows("kubectl workitem list -l team=sre -o wide")
-	term.shows("kubectl workitem list -l team=nobody")
-	term.keep("list")
+	term.record("kubectl workitem list")
+	term.record("kubectl workitem list -l team=sre -o wide")
+	term.record("kubectl workitem list -l team=nobody")
+	term.checkGolden("list")
 
 	term.transcript.Reset()
 	for _, format := range []string{"name", "json", "yaml", "jsonpath={.items[*].spec.title}"} {
-		term.shows("kubectl workitem list -l team=sre -o " + format)
+		term.record("kubectl workitem list -l team=sre -o " + format)
 	}
-	term.shows("kubectl workitem list -o xml")
-	term.keep("formats/list")
+	term.record("kubectl workitem list -o xml")
+	term.checkGolden("formats/list")
 }

@@ -29,7 +29,7 @@ func createDeadLetter(term *terminal) string {
 
 func TestOutboxList(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	createDeadLetter(term)
 	term.Provider("pager", deliverytest.AlwaysStatus(500), wrappers.HoldAmbiguous)
 	term.Provider("chat", nil)
@@ -41,26 +41,26 @@ func TestOutboxList(t *testing.T) {
 		term.EventuallyOutbox(term.OutboxOf("rotate-database-password", provider).Name, string(phase), framework.Soon, framework.InPhase(phase))
 	}
 
-	term.shows("kubectl workitem outbox list")
-	term.shows("kubectl workitem outbox list renew-ingress-certificate -o wide")
-	term.keep("outbox-list")
+	term.record("kubectl workitem outbox list")
+	term.record("kubectl workitem outbox list renew-ingress-certificate -o wide")
+	term.checkGolden("outbox-list")
 
 	term.transcript.Reset()
 	for _, format := range []string{"name", "json", "yaml"} {
-		term.shows("kubectl workitem outbox list renew-ingress-certificate -o " + format)
+		term.record("kubectl workitem outbox list renew-ingress-certificate -o " + format)
 	}
-	term.keep("formats/outbox-list")
+	term.checkGolden("formats/outbox-list")
 }
 
 func TestOutboxReplay(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	name := createDeadLetter(term)
-	term.shows("kubectl workitem outbox replay " + name + ` --reason "the channel is open again"`)
+	term.record("kubectl workitem outbox replay " + name + ` --reason "the channel is open again"`)
 	term.AwaitReported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
-	term.shows("kubectl workitem outbox list")
-	term.shows("kubectl workitem outbox replay " + name)
-	term.keep("outbox-replay")
+	term.record("kubectl workitem outbox list")
+	term.record("kubectl workitem outbox replay " + name)
+	term.checkGolden("outbox-replay")
 	if ob := term.GetOutbox(name); ob.Status.Decision == nil || ob.Status.Decision.By == "" || ob.Status.Attempts != 2 {
 		t.Errorf("the outbox is %+v", ob.Status)
 	}
@@ -68,23 +68,23 @@ func TestOutboxReplay(t *testing.T) {
 
 func TestOutboxResolve(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	name := createDeadLetter(term)
-	term.shows("kubectl workitem outbox resolve " + name + " --mark sent")
-	term.shows("kubectl workitem outbox resolve " + name + ` --mark sent --reason "told by telephone" --yes`)
-	term.shows("kubectl workitem outbox resolve " + name + ` --mark abandoned --reason "not needed" --yes`)
-	term.keep("outbox-resolve")
+	term.record("kubectl workitem outbox resolve " + name + " --mark sent")
+	term.record("kubectl workitem outbox resolve " + name + ` --mark sent --reason "told by telephone" --yes`)
+	term.record("kubectl workitem outbox resolve " + name + ` --mark abandoned --reason "not needed" --yes`)
+	term.checkGolden("outbox-resolve")
 }
 
 func TestProviderTest(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	provider := term.Provider("ops-webhook", deliverytest.Sequence(deliverytest.Response{}), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	term.placeholders["hooks.example.com"] = strings.TrimPrefix(term.Gateway.URL(""), "http://")
-	term.shows("kubectl workitem provider test ops-webhook --dry-run")
-	term.shows("kubectl workitem provider test ops-webhook")
-	term.shows("kubectl workitem provider test ops-webhook --allow-provider-cidr 127.0.0.1/32")
-	term.keep("provider-test")
+	term.record("kubectl workitem provider test ops-webhook --dry-run")
+	term.record("kubectl workitem provider test ops-webhook")
+	term.record("kubectl workitem provider test ops-webhook --allow-provider-cidr 127.0.0.1/32")
+	term.checkGolden("provider-test")
 	if n := len(provider.Calls()); n != 1 {
 		t.Errorf("the provider received %d requests, want 1", n)
 	}
@@ -98,7 +98,7 @@ func TestProviderCreate(t *testing.T) {
 	} {
 		t.Run(service, func(t *testing.T) {
 			t.Parallel()
-			term := open(t)
+			term := openTerminal(t)
 			credential := "https://hooks.example.com/s3cret"
 			if service == "pagerduty" {
 				credential = "0123456789abcdef0123456789abcdef"
@@ -106,8 +106,8 @@ func TestProviderCreate(t *testing.T) {
 			if err := os.WriteFile(filepath.Join(term.dir, "credential"), []byte(credential+"\n"), 0o600); err != nil {
 				t.Fatal(err)
 			}
-			term.shows("kubectl workitem provider create " + service + " my-" + service + flags + " < credential")
-			term.keep("provider-create-" + service)
+			term.record("kubectl workitem provider create " + service + " my-" + service + flags + " < credential")
+			term.checkGolden("provider-create-" + service)
 			again := "kubectl workitem provider create " + service + " other" + flags + " --dry-run=server < credential && kubectl get np other"
 			if output, code := term.run(again); code != 1 || !strings.Contains(output, "other created (server dry run)") {
 				t.Errorf("unexpected dry run output (exit code %d):\n%s", code, output)

@@ -20,7 +20,7 @@ import (
 
 func TestProcess(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	cert, key, err := certutil.GenerateSelfSignedCertKey("localhost", []net.IP{net.IPv4(127, 0, 0, 1)}, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -40,16 +40,16 @@ func TestProcess(t *testing.T) {
 
 	// The administrator authenticates with a client certificate, so the request uses a ServiceAccount token.
 	command := "kubectl workitem process --url https://workitem-operator.example:9443 --url-ca ca.crt"
-	term.shows(command)
-	term.shows(command + " --service-account importer")
+	term.record(command)
+	term.record(command + " --service-account importer")
 	term.GrantTrigger("importer")
-	term.shows(command + " --service-account importer --wait 30s")
-	term.keep("process")
+	term.record(command + " --service-account importer --wait 30s")
+	term.checkGolden("process")
 
 	term.transcript.Reset()
 	term.login(term.Account(term.Namespace, "importer"))
 	for _, format := range []string{"json", "yaml", "name"} {
-		term.shows(command + " -o " + format)
+		term.record(command + " -o " + format)
 	}
-	term.keep("formats/process")
+	term.checkGolden("formats/process")
 }

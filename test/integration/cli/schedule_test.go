@@ -39,32 +39,32 @@ func createReconciledSchedule(term *terminal, name string, change func(*v1alpha1
 
 func TestSchedule(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	createReconciledSchedule(term, "access-review", func(*v1alpha1.WorkItemSchedule) {})
 	createReconciledSchedule(term, "fire-drill", func(s *v1alpha1.WorkItemSchedule) { s.Spec.Suspend = true })
 	createReconciledSchedule(term, "inventory", func(s *v1alpha1.WorkItemSchedule) { s.Spec.Schedule = "0 9 31 2 *" })
-	term.shows("kubectl workitem schedule list")
-	term.shows("kubectl workitem schedule list -l team=nobody")
-	term.keep("schedule-list")
+	term.record("kubectl workitem schedule list")
+	term.record("kubectl workitem schedule list -l team=nobody")
+	term.checkGolden("schedule-list")
 
 	term.transcript.Reset()
-	term.shows("kubectl workitem schedule run-now access-review")
-	term.shows("kubectl workitem schedule run-now access-review")
-	term.shows("kubectl workitem schedule run-now inventory")
-	term.keep("schedule-run-now")
+	term.record("kubectl workitem schedule run-now access-review")
+	term.record("kubectl workitem schedule run-now access-review")
+	term.record("kubectl workitem schedule run-now inventory")
+	term.checkGolden("schedule-run-now")
 	if items := term.Items(); len(items) != 2 || items[0].Labels[v1alpha1.LabelSchedule] != "access-review" {
 		t.Errorf("got %d items", len(items))
 	}
 
 	term.transcript.Reset()
-	term.shows("kubectl workitem schedule suspend access-review fire-drill")
-	term.shows("kubectl workitem schedule suspend")
-	term.keep("schedule-suspend")
+	term.record("kubectl workitem schedule suspend access-review fire-drill")
+	term.record("kubectl workitem schedule suspend")
+	term.checkGolden("schedule-suspend")
 
 	term.transcript.Reset()
-	term.shows("kubectl workitem schedule resume access-review")
-	term.shows("kubectl workitem schedule resume misspelt")
-	term.keep("schedule-resume")
+	term.record("kubectl workitem schedule resume access-review")
+	term.record("kubectl workitem schedule resume misspelt")
+	term.checkGolden("schedule-resume")
 	s := &v1alpha1.WorkItemSchedule{}
 	framework.Change(term.Env, s, "access-review", func(*v1alpha1.WorkItemSchedule) {})
 	if s.Spec.Suspend {

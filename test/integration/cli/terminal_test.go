@@ -29,8 +29,8 @@ type terminal struct {
 	transcript   strings.Builder
 }
 
-// open opens a terminal with administrator credentials.
-func open(t *testing.T) *terminal {
+// openTerminal opens a terminal with administrator credentials.
+func openTerminal(t *testing.T) *terminal {
 	t.Helper()
 	return openWithConfig(t, framework.New(t), framework.Config())
 }
@@ -77,8 +77,8 @@ func (term *terminal) command(line string) *exec.Cmd {
 	return cmd
 }
 
-// shows runs a shell command and adds it and its output to the transcript.
-func (term *terminal) shows(line string) {
+// record runs a shell command and adds it and its output to the transcript.
+func (term *terminal) record(line string) {
 	term.T.Helper()
 	output, code := term.run(line)
 	if term.transcript.Len() > 0 {
@@ -130,9 +130,9 @@ func normalizeOutput(transcript string) string {
 	return columnPadding.ReplaceAllString(maskVolatile(transcript), "  ")
 }
 
-// keep compares the transcript with testdata/<name>.txt, or with -write updates that file. A file that differs only in
+// checkGolden compares the transcript with testdata/<name>.txt, or with -write updates that file. A file that differs only in
 // volatile values is not rewritten, which keeps diffs small. Files that the docs do not include are stored masked.
-func (term *terminal) keep(name string) {
+func (term *terminal) checkGolden(name string) {
 	term.T.Helper()
 	path := filepath.Join("testdata", name+".txt")
 	got := strings.ReplaceAll(term.transcript.String(), term.Namespace, "ops")

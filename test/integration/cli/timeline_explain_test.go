@@ -14,8 +14,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// keepWithStableNames is like keep, but replaces the test's field manager and host name with realistic fixed ones.
-func (term *terminal) keepWithStableNames(name string) {
+// checkGoldenWithStableNames is like checkGolden, but replaces the test's field manager and host name with realistic fixed ones.
+func (term *terminal) checkGoldenWithStableNames(name string) {
 	term.T.Helper()
 	host, err := os.Hostname()
 	if err != nil {
@@ -24,41 +24,41 @@ func (term *terminal) keepWithStableNames(name string) {
 	transcript := strings.NewReplacer(" on "+host, " on worker-1", "cli.test", "kubectl-create").Replace(term.transcript.String())
 	term.transcript.Reset()
 	term.transcript.WriteString(transcript)
-	term.keep(name)
+	term.checkGolden(name)
 }
 
 func TestTimeline(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	lost := deliverytest.Response{Effect: true, Drop: true}
 	term.Provider("ops-webhook", deliverytest.Sequence(lost, deliverytest.Response{}), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	term.StartManager()
 	term.Item("renew-ingress-certificate", wrappers.Notify("ops-webhook"))
 	term.AwaitReported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
 	term.EventuallyEvent(v1alpha1.KindWorkItem, "renew-ingress-certificate", "Overdue")
-	term.shows("kubectl workitem timeline renew-ingress-certificate")
-	term.keepWithStableNames("timeline")
+	term.record("kubectl workitem timeline renew-ingress-certificate")
+	term.checkGoldenWithStableNames("timeline")
 	term.transcript.Reset()
 	for _, format := range []string{"json", "yaml", "wide"} {
-		term.shows("kubectl workitem timeline renew-ingress-certificate -o " + format)
+		term.record("kubectl workitem timeline renew-ingress-certificate -o " + format)
 	}
-	term.keepWithStableNames("formats/timeline")
+	term.checkGoldenWithStableNames("formats/timeline")
 }
 
 func TestExplain(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	term.Provider("ops-webhook", deliverytest.AlwaysStatus(400))
 	term.Provider("pager", nil, wrappers.Suspended)
 	term.StartManager()
 	term.Item("renew-ingress-certificate", wrappers.Notify("ops-webhook", "pager"))
 	term.EventuallyOutbox(term.OutboxOf("renew-ingress-certificate", "ops-webhook").Name, "dead-lettered", framework.Soon, framework.InPhase(v1alpha1.OutboxDeadLettered))
 	term.EventuallyOutbox(term.OutboxOf("renew-ingress-certificate", "pager").Name, "suspended", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))
-	term.shows("kubectl workitem explain renew-ingress-certificate")
-	term.keepWithStableNames("explain")
+	term.record("kubectl workitem explain renew-ingress-certificate")
+	term.checkGoldenWithStableNames("explain")
 	term.transcript.Reset()
 	for _, format := range []string{"json", "yaml", "wide"} {
-		term.shows("kubectl workitem explain renew-ingress-certificate -o " + format)
+		term.record("kubectl workitem explain renew-ingress-certificate -o " + format)
 	}
-	term.keepWithStableNames("formats/explain")
+	term.checkGoldenWithStableNames("formats/explain")
 }

@@ -24,33 +24,33 @@ func checkOutputFormats(term *terminal, verb, name string) {
 	term.T.Helper()
 	term.transcript.Reset()
 	for _, format := range []string{"name", "json", "yaml", "jsonpath={.spec.state}", "xml"} {
-		term.shows("kubectl workitem " + verb + " -o " + format)
+		term.record("kubectl workitem " + verb + " -o " + format)
 	}
-	term.keep("formats/" + name)
+	term.checkGolden("formats/" + name)
 }
 
 func TestComplete(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	term.Item("renew-ingress-certificate")
 	term.Item("rotate-database-password")
-	term.shows("kubectl workitem complete renew-ingress-certificate")
-	term.shows("kubectl workitem complete $(kubectl workitem list -o name) misspelt")
-	term.keep("complete")
+	term.record("kubectl workitem complete renew-ingress-certificate")
+	term.record("kubectl workitem complete $(kubectl workitem list -o name) misspelt")
+	term.checkGolden("complete")
 	checkOutputFormats(term, "complete renew-ingress-certificate", "complete")
 }
 
 func TestCreate(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	term.Provider("team-chat", nil)
 	term.Provider("boss", nil)
-	term.shows(`kubectl workitem create renew-ingress-certificate --due "2030-03-01 09:00" --notify team-chat --remind 30d,7d,1d --repeat 1d --escalate 1h=boss`)
-	term.shows("kubectl workitem create rotate-database-password --due 2030-03-01 --notify team-chat --dry-run=client -o yaml")
-	term.shows("kubectl workitem create renew-ingress-certificate --due 14d --notify team-chat")
-	term.shows("kubectl workitem create rotate-database-password --due 1.3.2030")
-	term.shows("kubectl workitem create rotate-database-password --due tomorrow --repeat 1m --notify team-chat")
-	term.keep("create")
+	term.record(`kubectl workitem create renew-ingress-certificate --due "2030-03-01 09:00" --notify team-chat --remind 30d,7d,1d --repeat 1d --escalate 1h=boss`)
+	term.record("kubectl workitem create rotate-database-password --due 2030-03-01 --notify team-chat --dry-run=client -o yaml")
+	term.record("kubectl workitem create renew-ingress-certificate --due 14d --notify team-chat")
+	term.record("kubectl workitem create rotate-database-password --due 1.3.2030")
+	term.record("kubectl workitem create rotate-database-password --due tomorrow --repeat 1m --notify team-chat")
+	term.checkGolden("create")
 	if output, code := term.run("kubectl workitem create upgrade-cluster --due 30d --dry-run=server && kubectl workitem list upgrade-cluster"); code != 4 {
 		t.Errorf("a dry run created an item (exit code %d):\n%s", code, output)
 	}
@@ -59,9 +59,9 @@ func TestCreate(t *testing.T) {
 	}
 	term.transcript.Reset()
 	for _, format := range []string{"name", "json", "yaml", "jsonpath={.spec.title}", "xml"} {
-		term.shows("kubectl workitem create rotate-database-password --due 2030-03-01 --dry-run=client -o " + format)
+		term.record("kubectl workitem create rotate-database-password --due 2030-03-01 --dry-run=client -o " + format)
 	}
-	term.keep("formats/create")
+	term.checkGolden("formats/create")
 	const template = `'go-template={{.kind}} {{exists . "spec" "dueTime"}} {{base64decode "b2s="}}'`
 	if output, _ := term.run("kubectl workitem create audit --due 30d --dry-run=client -o " + template); !strings.Contains(output, "WorkItem true ok") {
 		t.Errorf("the template with kubectl's functions printed:\n%s", output)
@@ -70,16 +70,16 @@ func TestCreate(t *testing.T) {
 
 func TestAck(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	term.StartManager()
 	term.Item("renew-ingress-certificate")
 	term.Item("rotate-database-password", wrappers.DueIn(50*time.Hour))
 	for name, phase := range map[string]v1alpha1.WorkItemPhase{"renew-ingress-certificate": v1alpha1.PhaseOverdue, "rotate-database-password": v1alpha1.PhaseOpen} {
 		term.EventuallyItem(name, string(phase), framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Status.Phase == phase })
 	}
-	term.shows(`kubectl workitem ack renew-ingress-certificate --for 4h --note "waiting for the CA"`)
-	term.shows("kubectl workitem ack rotate-database-password")
-	term.keep("ack")
+	term.record(`kubectl workitem ack renew-ingress-certificate --for 4h --note "waiting for the CA"`)
+	term.record("kubectl workitem ack rotate-database-password")
+	term.checkGolden("ack")
 	term.EventuallyItem("renew-ingress-certificate", "acknowledged", framework.Soon, func(item *v1alpha1.WorkItem) bool {
 		return meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionAcknowledged)
 	})
@@ -88,43 +88,43 @@ func TestAck(t *testing.T) {
 
 func TestCancel(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	term.Item("renew-ingress-certificate")
-	term.shows("kubectl workitem cancel renew-ingress-certificate </dev/null")
-	term.shows("kubectl workitem cancel renew-ingress-certificate --yes")
-	term.keep("cancel")
+	term.record("kubectl workitem cancel renew-ingress-certificate </dev/null")
+	term.record("kubectl workitem cancel renew-ingress-certificate --yes")
+	term.checkGolden("cancel")
 	checkOutputFormats(term, "cancel renew-ingress-certificate --yes", "cancel")
 }
 
 func TestReopen(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	done := func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }
 	term.Item("renew-ingress-certificate", done, wrappers.Notify("ops-webhook"))
 	term.Item("rotate-database-password", done)
-	term.shows("kubectl workitem reopen renew-ingress-certificate --for 2d")
-	term.shows("kubectl workitem reopen rotate-database-password")
-	term.keep("reopen")
+	term.record("kubectl workitem reopen renew-ingress-certificate --for 2d")
+	term.record("kubectl workitem reopen rotate-database-password")
+	term.checkGolden("reopen")
 	checkOutputFormats(term, "reopen renew-ingress-certificate", "reopen")
 }
 
 func TestSnooze(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	term.Item("renew-ingress-certificate")
 	term.Item("upgrade-cluster", func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
-	term.shows("kubectl workitem snooze renew-ingress-certificate --for 2h")
-	term.shows(`kubectl workitem snooze renew-ingress-certificate --until "2030-12-02 09:00"`)
-	term.shows("kubectl workitem snooze renew-ingress-certificate --until 2020-01-01T00:00:00Z")
-	term.shows("kubectl workitem snooze upgrade-cluster --for 1w")
-	term.shows("kubectl workitem snooze --overdue --until tomorrow")
-	term.keep("snooze")
+	term.record("kubectl workitem snooze renew-ingress-certificate --for 2h")
+	term.record(`kubectl workitem snooze renew-ingress-certificate --until "2030-12-02 09:00"`)
+	term.record("kubectl workitem snooze renew-ingress-certificate --until 2020-01-01T00:00:00Z")
+	term.record("kubectl workitem snooze upgrade-cluster --for 1w")
+	term.record("kubectl workitem snooze --overdue --until tomorrow")
+	term.checkGolden("snooze")
 	checkOutputFormats(term, "snooze renew-ingress-certificate --until 2030-12-02T09:00:00Z", "snooze")
 }
 
 func TestActionsAreWrittenWithTheirOwnFieldManager(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	term.Item("renew-ingress-certificate", wrappers.DueIn(time.Minute))
 	for _, line := range []string{"snooze renew-ingress-certificate --for 1h", "ack renew-ingress-certificate", "complete renew-ingress-certificate --note 4711"} {
 		if output, code := term.run("kubectl workitem " + line); code != 0 {
@@ -151,19 +151,19 @@ func TestActionsAreWrittenWithTheirOwnFieldManager(t *testing.T) {
 
 func TestForbiddenErrorNamesTheMissingPermission(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	term.Item("renew-ingress-certificate")
 	term.Token("reader")
 	term.Allow("reader", rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{"workitems"}, Verbs: []string{"get"}})
 	term.login(term.Account(term.Namespace, "reader"))
-	term.shows("kubectl workitem complete renew-ingress-certificate")
-	term.shows("kubectl workitem list -A")
-	term.keep("refusals")
+	term.record("kubectl workitem complete renew-ingress-certificate")
+	term.record("kubectl workitem list -A")
+	term.checkGolden("refusals")
 }
 
 func TestListWatchShowsChanges(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	term.Item("renew-ingress-certificate", wrappers.DueIn(time.Hour))
 	output, _ := term.run(`mkfifo lines; kubectl workitem list -w >lines & watch=$!
 { read head; read first; kubectl workitem complete renew-ingress-certificate -o name; read second; echo "$head/$first/$second"; } <lines
@@ -177,7 +177,7 @@ kill $watch`)
 
 func TestShellCompletesNames(t *testing.T) {
 	t.Parallel()
-	term := open(t)
+	term := openTerminal(t)
 	term.Item("renew-ingress-certificate")
 	term.Item("rotate-database-password")
 	for typed, want := range map[string]string{

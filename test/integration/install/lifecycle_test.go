@@ -29,7 +29,7 @@ import (
 
 // TestManagerHasExactlyThePermissionsItUses exercises every permission in each installation and compares three sets:
 // the permissions granted to the ServiceAccounts, those that their processes used, and those documented in
-// testdata/rights.txt.
+// testdata/permissions.txt.
 func TestManagerHasExactlyThePermissionsItUses(t *testing.T) {
 	t.Parallel()
 	const everyNamespace, itsNamespace = true, false

@@ -73,10 +73,10 @@ func checkSamePermissions(t *testing.T, what string, want, got permissionSet) {
 
 var columns = regexp.MustCompile(` {2,}`)
 
-// readDocumentedPermissions returns the permissions that testdata/rights.txt lists for the given parts.
+// readDocumentedPermissions returns the permissions that testdata/permissions.txt lists for the given parts.
 func readDocumentedPermissions(t *testing.T, parts ...string) permissionSet {
 	t.Helper()
-	file, err := os.Open(filepath.Join("testdata", "rights.txt"))
+	file, err := os.Open(filepath.Join("testdata", "permissions.txt"))
 	if err != nil {
 		t.Fatal(err)
 	}

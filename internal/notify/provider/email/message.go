@@ -62,8 +62,8 @@ func renderText(notice message.Notice) string {
 		}
 		fmt.Fprintf(&b, "\n%s:\n%s\n", link.Title, link.URL)
 	}
-	for _, action := range notice.Answers {
-		fmt.Fprintf(&b, "\n%s:\n%s\n", action.Does, action.Command)
+	for _, action := range notice.Actions {
+		fmt.Fprintf(&b, "\n%s:\n%s\n", action.Label, action.Command)
 	}
 	return b.String()
 }
@@ -98,8 +98,8 @@ var htmlTemplate = template.Must(template.New("").Funcs(template.FuncMap{
 {{- range .Links}}
 <p dir="auto"><a href="{{.URL}}">{{.Title}}</a></p>
 {{- end}}
-{{- range .Answers}}
-<p style="margin-bottom:4px">{{.Does}}:</p>
+{{- range .Actions}}
+<p style="margin-bottom:4px">{{.Label}}:</p>
 <pre style="margin-top:0;padding:8px;border:1px solid #888;font-family:monospace;white-space:pre-wrap">{{.Command}}</pre>
 {{- end}}
 </div>

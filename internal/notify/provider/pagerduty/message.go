@@ -106,8 +106,8 @@ func buildDetails(notice message.Notice) map[string]string {
 	if notice.Description != "" {
 		details["Description"] = notice.Description
 	}
-	for _, action := range notice.Answers {
-		details[action.Does] = action.Command
+	for _, action := range notice.Actions {
+		details[action.Label] = action.Command
 	}
 	return details
 }

@@ -100,10 +100,10 @@ func encodeNotice(n message.Notice) string {
 	if len(n.Links) > 0 {
 		out.Blocks = append(out.Blocks, block(renderLinks(n.Links)))
 	}
-	if len(n.Answers) > 0 {
+	if len(n.Actions) > 0 {
 		var actions []part
-		for _, action := range n.Answers {
-			actions = append(actions, section(text(action.Does+":")), preformatted(text(action.Command)))
+		for _, action := range n.Actions {
+			actions = append(actions, section(text(action.Label+":")), preformatted(text(action.Command)))
 		}
 		out.Blocks = append(out.Blocks, block(actions...))
 	}

@@ -105,8 +105,8 @@ func renderElements(notice message.Notice) []element {
 	if notice.Description != "" {
 		elements = append(elements, paragraph("", run{Text: notice.Description}))
 	}
-	for _, command := range notice.Answers {
-		elements = append(elements, labelledLine(command.Does, run{Text: command.Command, Font: "Monospace"}))
+	for _, command := range notice.Actions {
+		elements = append(elements, labelledLine(command.Label, run{Text: command.Command, Font: "Monospace"}))
 	}
 	if notice.AnswerURL != "" {
 		elements = append(elements, element{Type: "ActionSet", Actions: []action{{Type: "Action.OpenUrl", Title: message.AnswerTitle, URL: notice.AnswerURL}}})

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package rights tests that the manager needs every RBAC permission that it is granted. It has its own API server,
+// Package permissions tests that the manager needs every RBAC permission that it is granted. It has its own API server,
 // because the admission policies of an installation would deny the requests of its managers and tests.
-package rights
+package permissions
 
 import (
 	"os"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package rights
+package permissions
 
 import (
 	"errors"
@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-// checksByPermission maps each permission to the check that fails without it, grouped by the parts of rights.txt.
+// checksByPermission maps each permission to the check that fails without it, grouped by the parts of permissions.txt.
 var checksByPermission = map[string]map[string]func(*scenario){
 	"workitem": {
 		"list workitems.workitem.dev":              (*scenario).checkDelivery,
@@ -114,10 +114,10 @@ func TestEachPermissionIsRequired(t *testing.T) {
 	}
 }
 
-// readDocumentedPermissions returns the permissions that the install suite's rights.txt lists for a part.
+// readDocumentedPermissions returns the permissions that the install suite's permissions.txt lists for a part.
 func readDocumentedPermissions(t *testing.T, part string) []string {
 	t.Helper()
-	content, err := os.ReadFile("../install/testdata/rights.txt")
+	content, err := os.ReadFile("../install/testdata/permissions.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

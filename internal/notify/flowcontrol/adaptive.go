@@ -40,7 +40,7 @@ func (pl *providerLimiter) isLimited() bool {
 // findPrepareTime returns when both limits allow the next request to be prepared. ok is false while that
 // depends on a request in progress.
 func (pl *providerLimiter) findPrepareTime(now time.Time) (at time.Time, ok bool) {
-	at, ok = pl.adaptive.findPrepareTime(now)
+	at, ok = pl.adaptive.findPacedTime(now)
 	if pl.rateLimit.limit == nil || !ok {
 		return at, ok
 	}
@@ -48,8 +48,8 @@ func (pl *providerLimiter) findPrepareTime(now time.Time) (at time.Time, ok bool
 	return datetime.Later(at, claimAt), ok
 }
 
-// findPrepareTime returns when the next request may be prepared. ok is false while a request probes the provider.
-func (a *adaptiveLimit) findPrepareTime(now time.Time) (at time.Time, ok bool) {
+// findPacedTime returns when the next request may be prepared. ok is false while a request probes the provider.
+func (a *adaptiveLimit) findPacedTime(now time.Time) (at time.Time, ok bool) {
 	switch {
 	case !a.IsLimited():
 		return now, true

@@ -35,6 +35,8 @@ type Limiter struct {
 
 	mu        sync.Mutex
 	providers map[types.UID]*providerLimiter
+	// survivors is the number of providers that the last pruning kept.
+	survivors int
 	// offers has the outboxes that were offered a slot and have not called Acquire yet.
 	offers map[types.NamespacedName]*providerLimiter
 	// toEnqueue has the new offers, which unlock passes to enqueue.
@@ -75,8 +77,9 @@ type Slot struct {
 	once     sync.Once
 	// Reservation is nil if the provider has no rate limit.
 	Reservation *Reservation
-	// adaptive is the adaptive limit under which the slot was granted, and throttles its number of 429s at that time.
-	adaptive  *adaptiveLimit
+	// adaptive is the adaptive limit under which the slot was granted.
+	adaptive *adaptiveLimit
+	// throttles is the value of adaptive.Throttles when the slot was granted.
 	throttles int
 	granted   time.Time
 	// start is the time for which the request is scheduled; zero until then.
@@ -173,7 +176,7 @@ func (pl *providerLimiter) countOffersAhead(c Candidate) int {
 // getProvider returns the state of a provider. A configuration change ends the wait after a 429. A change of the spec
 // also drops the adaptive limit, because the receiver may be a different one.
 func (l *Limiter) getProvider(provider *v1alpha1.NotificationProvider) *providerLimiter {
-	pl, corrected := l.getOrCreate(provider.UID), providerhealth.LastConfigChange(provider)
+	pl, corrected := l.getOrCreateProvider(provider.UID), providerhealth.LastConfigChange(provider)
 	if pl.generation != provider.Generation {
 		pl.adaptive = &adaptiveLimit{}
 	} else if !pl.corrected.Equal(corrected) {
@@ -183,18 +186,21 @@ func (l *Limiter) getProvider(provider *v1alpha1.NotificationProvider) *provider
 	return pl
 }
 
-// pruneThreshold is the number of providers from which on the state of idle ones is dropped.
+// pruneThreshold is the number of new providers at which the state of idle ones is dropped.
 const pruneThreshold = 1024
 
-func (l *Limiter) getOrCreate(provider types.UID) *providerLimiter {
+// getOrCreateProvider returns the state of a provider. Creating one may prune the idle providers whose reservations
+// have expired.
+func (l *Limiter) getOrCreateProvider(provider types.UID) *providerLimiter {
 	if pl := l.providers[provider]; pl != nil {
 		return pl
 	}
-	if len(l.providers) >= pruneThreshold {
+	if len(l.providers) >= l.survivors+pruneThreshold {
 		now := l.clock.Now()
 		maps.DeleteFunc(l.providers, func(_ types.UID, pl *providerLimiter) bool {
 			return pl.inFlight == 0 && pl.queue.len() == 0 && len(pl.offered) == 0 && pl.rateLimit.ledger.IsExpired(now)
 		})
+		l.survivors = len(l.providers)
 	}
 	l.providers[provider] = &providerLimiter{queue: newFairQueue(), adaptive: &adaptiveLimit{}, rateLimit: rateLimit{unconfirmed: map[string]*Reservation{}}}
 	return l.providers[provider]

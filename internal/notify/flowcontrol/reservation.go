@@ -71,7 +71,7 @@ func (l *Limiter) ObserveReservation(id string, predatesStart bool) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	rl, at := &l.getOrCreate(types.UID(parts[0])).rateLimit, l.clock.Now()
+	rl, at := &l.getOrCreateProvider(types.UID(parts[0])).rateLimit, l.clock.Now()
 	rl.jitter = rand.Float64() //nolint:gosec // Jitter need not be unpredictable.
 	if own := rl.unconfirmed[id]; own != nil {
 		own.confirm(at)

@@ -109,8 +109,23 @@ func TestPruningKeepsRecentReservations(t *testing.T) {
 		other.UID = types.UID(strconv.Itoa(i))
 		b.mustAcquire(other, "other", 1).Cancel()
 	}
-	if len(b.providers) > pruneThreshold {
-		t.Errorf("%d providers are tracked, want at most %d", len(b.providers), pruneThreshold)
+	if len(b.providers) > pruneThreshold+1 {
+		t.Errorf("%d providers are tracked, want at most %d", len(b.providers), pruneThreshold+1)
 	}
 	b.mustWait(p, "second", 16)
+}
+
+// Idle providers would otherwise evict each other and lose their adaptive limits.
+func TestManyRateLimitedProvidersDoNotCauseConstantPruning(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	for i := range pruneThreshold + 1 {
+		b.ObserveReservation(strconv.Itoa(i)+" reservation", false)
+	}
+	one, other := wrappers.MakeProvider("one", "ops").Obj(), wrappers.MakeProvider("other", "ops").Obj()
+	b.mustAcquire(one, "a", 1).Cancel()
+	b.mustAcquire(other, "b", 1).Cancel()
+	if b.providers[one.UID] == nil {
+		t.Error("the second provider evicted the first")
+	}
 }

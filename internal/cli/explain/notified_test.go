@@ -14,6 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/stage"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -45,5 +46,15 @@ func TestListAndConditionAgree(t *testing.T) {
 		if c := meta.FindStatusCondition(tc.stage.Item.Status.Conditions, v1alpha1.ConditionNotified); got != tc.want || c == nil || c.Status != want {
 			t.Errorf("%s: got summary %s and condition %+v; want %s and %s", name, got, c, tc.want, want)
 		}
+	}
+}
+
+func TestRevivedNotificationIsListedAsPending(t *testing.T) {
+	t.Parallel()
+	s := newOverdueStage(makeWebhookProvider().Obj())
+	ob := s.LastOutboxFor("hook")
+	ob.Status = outbox.RecordRevival(ob, s.Now)
+	if got := diagnosis.Notified(s.Item, s.Outbox); got != diagnosis.NoticePending {
+		t.Errorf("the list shows %s, although nothing has to be fixed", got)
 	}
 }

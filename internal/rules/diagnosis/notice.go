@@ -112,7 +112,7 @@ func pendingNotice(ob *v1alpha1.NotificationOutbox) Notice {
 	st := &ob.Status
 	last := st.LastAttempt
 	switch reason := apiutil.DeliveredCondition(st).Reason; {
-	case len(st.Conditions) == 0 || reason == v1alpha1.ReasonAttemptRunning || reason == v1alpha1.ReasonReplayed:
+	case len(st.Conditions) == 0 || reason == v1alpha1.ReasonAttemptRunning || reason == v1alpha1.ReasonReplayed || reason == v1alpha1.ReasonRevived:
 		return NoticePending
 	case outbox.IsRateLimited(st) && (last == nil || reason != last.Reason):
 		return NoticePending

@@ -163,14 +163,14 @@ var actionCases = []actionCase{
 		calls: map[string]int{"a": 1},
 	},
 	{
-		name: "handed-over",
+		name: "reassigned",
 		patch: func(time.Time) map[string]any {
-			return map[string]any{"assignee": "ben", "notify": []any{map[string]any{"providerName": "b"}}}
+			return map[string]any{"assignee": "ben"}
 		},
 		isIntact: func(it *v1alpha1.WorkItem) bool {
 			return it.Status.Phase == v1alpha1.PhaseOverdue && it.Spec.Assignee == "ben"
 		},
-		calls: map[string]int{"a": 1, "b": 1},
+		calls: map[string]int{"a": 1},
 	},
 }
 
@@ -200,7 +200,7 @@ func testTools(t *testing.T, a actionCase) {
 	t.Helper()
 	t.Parallel()
 	env := framework.New(t)
-	endpoints := createProviders(env, "a", "b")
+	endpoints := createProviders(env, "a")
 	env.StartManager()
 	due := time.Now().Add(-time.Minute).Truncate(time.Second)
 	for tool, deploy := range tools {
@@ -236,9 +236,10 @@ func testTools(t *testing.T, a actionCase) {
 	}
 }
 
-func TestASnoozeOutlivesEveryDeployment(t *testing.T)     { testTools(t, actionCases[1]) }
-func TestACompletionOutlivesEveryDeployment(t *testing.T) { testTools(t, actionCases[0]) }
-func TestAHandoverOutlivesEveryDeployment(t *testing.T)   { testTools(t, actionCases[2]) }
+func TestASnoozeOutlivesEveryDeployment(t *testing.T)           { testTools(t, actionCases[1]) }
+func TestACompletionOutlivesEveryDeployment(t *testing.T)       { testTools(t, actionCases[0]) }
+func TestAnAcknowledgementOutlivesEveryDeployment(t *testing.T) { testTools(t, actionCases[2]) }
+func TestANewAssigneeOutlivesEveryDeployment(t *testing.T)      { testTools(t, actionCases[3]) }
 
 // The deployment methods that the docs warn about must really undo an action.
 func TestDeploymentMethodsThatUndoAnAction(t *testing.T) {

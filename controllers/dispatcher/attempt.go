@@ -166,14 +166,14 @@ func (r *Reconciler) prepareAttempt(ctx context.Context, f outbox.Facts, reserve
 
 // acquireClaim claims an outbox. It returns an error unless this process holds the claim.
 func (r *Reconciler) acquireClaim(ctx context.Context, f outbox.Facts, reserved *flowcontrol.Reservation) (*heldClaim, error) {
-	if refusal := r.tracker.get(f.Outbox).denial; refusal.IsActive(f.Now) {
-		return nil, r.blockOnDeniedClaim(ctx, f, refusal)
+	if denial := r.tracker.get(f.Outbox).denial; denial.IsActive(f.Now) {
+		return nil, r.blockOnDeniedClaim(ctx, f, denial)
 	}
 	held, err := r.claims.acquire(ctx, f.Outbox, leaseDuration(f.Provider), r.getOwnRequests(f.Outbox), reserved)
-	if refused, ok := errors.AsType[deniedError](err); ok {
-		refusal := kube.NewRejection(refused, f.Now.Add(deniedClaimRetry))
-		r.tracker.update(f.Outbox, func(known *record) { known.denial = refusal })
-		return nil, r.blockOnDeniedClaim(ctx, f, refusal)
+	if denied, ok := errors.AsType[deniedError](err); ok {
+		denial := kube.NewRejection(denied, f.Now.Add(deniedClaimRetry))
+		r.tracker.update(f.Outbox, func(known *record) { known.denial = denial })
+		return nil, r.blockOnDeniedClaim(ctx, f, denial)
 	}
 	if err != nil {
 		return nil, err
@@ -188,9 +188,9 @@ func (r *Reconciler) acquireClaim(ctx context.Context, f outbox.Facts, reserved 
 }
 
 // blockOnDeniedClaim records that the API server denied the claim, and requeues the outbox for the next try.
-func (r *Reconciler) blockOnDeniedClaim(ctx context.Context, f outbox.Facts, refusal kube.Rejection) error {
+func (r *Reconciler) blockOnDeniedClaim(ctx context.Context, f outbox.Facts, denial kube.Rejection) error {
 	return r.wait(ctx, f, outbox.Decision{
-		Action: outbox.Block, Reason: v1alpha1.ReasonClaimRefused, Message: conditions.ClaimDenied.With(refusal.Message), At: refusal.Until,
+		Action: outbox.Block, Reason: v1alpha1.ReasonClaimRefused, Message: conditions.ClaimDenied.With(denial.Message), At: denial.Until,
 	})
 }
 

@@ -225,8 +225,8 @@ func (r *Reconciler) recordAbortOnce(ctx context.Context, j *job, base *v1alpha1
 	if err := r.API.Get(ctx, client.ObjectKeyFromObject(j.outbox), live); err != nil {
 		return nil, err
 	}
-	known := live.Status.Attempts == 0 && live.Status.NextAttemptTime != nil
-	if live.UID != j.outbox.UID || known || outbox.StateOfAttempt(live, j.start) != outbox.StillRunning {
+	isRecorded := live.Status.Attempts == 0 && live.Status.NextAttemptTime != nil
+	if live.UID != j.outbox.UID || isRecorded || outbox.StateOfAttempt(live, j.start) != outbox.StillRunning {
 		return nil, nil
 	}
 	return live, nil

@@ -78,14 +78,14 @@ func (r *Reconciler) emitFinished(ob *v1alpha1.NotificationOutbox, item *v1alpha
 		"%s to provider %s after %d attempts (%s): %s", ob.Status.Phase, ob.Spec.ProviderName, ob.Status.Attempts, delivered.Reason, delivered.Message)
 }
 
-// reportWaiting reports a new reason for which an outbox waits.
+// reportWaiting reports a status write of an outbox that waits.
 func (r *Reconciler) reportWaiting(ctx context.Context, f outbox.Facts, d outbox.Decision) {
 	if d.Action == outbox.Block {
 		logf.FromContext(ctx).Info("NotificationOutbox is held up", "reason", d.Reason)
 	}
 	switch d.Reason {
 	case v1alpha1.ReasonWaitingForRateLimit: // The Event names no outbox, so that a backlog forms one series.
-		limit := f.Provider.Spec.RateLimit
+		limit := f.Provider.Spec.RateLimit // Only a provider with a limit causes this reason.
 		r.Events.Eventf(f.Provider, nil, corev1.EventTypeNormal, d.Reason, actionDispatch,
 			"Notifications are delayed by the rate limit of %d requests in %s; raise spec.rateLimit if the receiver allows more", limit.Requests, limit.Period.Duration)
 	case v1alpha1.ReasonNotRequested:

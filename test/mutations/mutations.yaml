@@ -95,7 +95,7 @@ mutations:
     protects: [I10]
     mechanism: the start of a retry deadline pause is recorded once
     change: every reconcile of a blocked outbox resets excusedSince, which causes a write
-    file: internal/rules/outbox/record.go
+    file: internal/rules/outbox/wait.go
     old: 'case pausesDeadline(d.Reason) && st.ExcusedSince == nil:'
     new: 'case pausesDeadline(d.Reason):'
     package: ./internal/rules/outbox

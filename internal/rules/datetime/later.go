@@ -5,7 +5,7 @@ package datetime
 
 import "time"
 
-// Later returns the later of two times.
+// Later returns the later of two times. The zero time is earlier than any other.
 func Later(a, b time.Time) time.Time {
 	if b.After(a) {
 		return b

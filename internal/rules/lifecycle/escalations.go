@@ -69,7 +69,7 @@ func selectUnnotified(steps []v1alpha1.EscalationStep, notified map[string]int) 
 	return out
 }
 
-// applyAddedTargets notifies the providers that were added to the spec after their transition fired in the latest
+// applyAddedTargets sets d.Added to the providers that were added to the spec after their transition fired in the latest
 // occurrence. A provider that already has an escalation in this occurrence does not get another one this way.
 //
 // An inserted step can take the number of one that has fired. Its providers are added when it is due.

@@ -91,7 +91,7 @@ func newFollowUp(f Facts, d Decision, transition v1alpha1.Transition, i *inciden
 	return out
 }
 
-// clearReason says why an item is not overdue any more.
+// clearReason returns why an item is no longer overdue.
 func clearReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
 	switch {
 	case d.Phase == v1alpha1.PhaseCompleted:

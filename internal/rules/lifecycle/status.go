@@ -40,7 +40,7 @@ type Facts struct {
 	NameConflicts map[string]bool
 	// Providers has the capabilities of the providers that the item or its intents name.
 	Providers Providers
-	// CreateErrors holds the API server's error message for each outbox that it refused to create, by name.
+	// CreateErrors holds the API server's error message for each outbox whose creation it denied, by name.
 	CreateErrors map[string]string
 }
 

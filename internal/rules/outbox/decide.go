@@ -72,12 +72,12 @@ type Facts struct {
 type Decision struct {
 	// Action is the next step.
 	Action Action
-	// At is the time for the actions that have one. Zero means never.
+	// At is the time for the actions that have one. Zero means never. RecordWait may requeue an outbox sooner.
 	At time.Time
 	// CountsTowardsDeadline is true for a Wait that only awaits the next attempt. That time counts towards the retry
 	// deadline.
 	CountsTowardsDeadline bool
-	// Phase is set for Finish. Reason is set for Finish and Block, and for a Wait that is due to the rate limit or
+	// Phase is set for Finish. Reason is set for Finish and Block, and for a Wait that the rate limit causes or that
 	// expects the outbox to be superseded. Message is set for Block, and for Finish if it adds to the reason.
 	Phase   v1alpha1.OutboxPhase
 	Reason  string

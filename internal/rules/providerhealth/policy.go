@@ -25,7 +25,7 @@ const (
 	classRejected
 	// classTimeout is a request that was sent and got no response in time.
 	classTimeout
-	// classRateLimited is a 429 with Retry-After. The pace after the pause is up to ratelimit.Adaptive.
+	// classRateLimited is a 429 with Retry-After. ratelimit.Adaptive sets the rate after the pause.
 	classRateLimited
 	// classRetryAfter is any other rejection with Retry-After, such as 503.
 	classRetryAfter

@@ -159,7 +159,7 @@ func (s *Stage) Dispatch(provider string) *Stage {
 	f := outbox.Facts{Outbox: ob, Item: s.Item, IsItemLive: true, Provider: p, Quiet: outbox.QuietHours(s.Item, p, s.Provider), Now: s.Now}
 	switch d := outbox.Decide(f); d.Action {
 	case outbox.Block:
-		ob.Status = outbox.RecordBlocked(ob, p, d, s.Now)
+		ob.Status, _ = outbox.RecordWait(f, d)
 	case outbox.Finish:
 		ob.Status = outbox.RecordFinish(ob, p, nil, d, s.Now)
 	case outbox.Ignore, outbox.Wait, outbox.Attempt, outbox.Confirm, outbox.Collect, outbox.ApplyDecision, outbox.Revive:

@@ -28,18 +28,13 @@ type itemInfo struct {
 	acknowledged bool
 	// intent is each slot's entry in the item's status.
 	intent [maxSlots]v1alpha1.Intent
-	// outboxInputs is equal for versions of the item that are equivalent for its outboxes.
-	outboxInputs string
 	// violation describes the invariant that this version violates by itself.
 	violation string
 }
 
 func (r *rules) summarizeItem(item *v1alpha1.WorkItem) itemInfo {
 	st := &item.Status
-	info := itemInfo{phase: st.Phase, occurrence: st.Occurrence, active: lifecycle.IsActive(item), acknowledged: intent.IsAcknowledged(item), outboxInputs: string(item.Spec.State)}
-	if info.acknowledged {
-		info.outboxInputs += ",acknowledged"
-	}
+	info := itemInfo{phase: st.Phase, occurrence: st.Occurrence, active: lifecycle.IsActive(item), acknowledged: intent.IsAcknowledged(item)}
 	for _, in := range st.Notifications {
 		k := r.slotOf(in.OutboxName)
 		must(k >= 0, "the space has no slot for %s", in.OutboxName)
@@ -51,7 +46,6 @@ func (r *rules) summarizeItem(item *v1alpha1.WorkItem) itemInfo {
 		if intent.IsSuppressed(item, &in) {
 			info.suppressed |= 1 << k
 		}
-		info.outboxInputs += "," + in.OutboxName + string(in.Phase) + in.Reason
 		if !lifecycle.IsPending(in.Phase) && in.Phase != v1alpha1.NotificationSent && in.Reason == "" {
 			info.violation = "I9: " + in.OutboxName + " ended as " + string(in.Phase) + " without a reason"
 		}

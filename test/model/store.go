@@ -7,15 +7,11 @@ package model
 // enqueues the object for its watchers.
 
 func (m *model) writeItem(s *state, i int, put id, begins int32) {
-	before := s.items[i].cur
 	m.checkItem(s, i, put, begins)
 	s.write(itemKind, i, put)
 	for e := range s.entrants {
 		p := &s.entrants[e].p[i]
 		p.item.current, p.dirty = false, true
-	}
-	if m.itemInfo[before].outboxInputs == m.itemInfo[put].outboxInputs && m.itemInfo[before].occurrence == m.itemInfo[put].occurrence {
-		return
 	}
 	for k := range m.slots {
 		if m.slots[k].item == i {

@@ -59,7 +59,7 @@ func newWebhookChannel(endpoint *deliverytest.Endpoint, name string) channel {
 	}}
 }
 
-// chat=>// newSlackChannel
+// newSlackChannel starts a mock Slack workspace with one channel.
 func newSlackChannel(server *deliverytest.Server) channel {
 	ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
 	workspace, endpoint := channels.NewWorkspace(server, time.Now, ops)

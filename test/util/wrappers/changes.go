@@ -13,7 +13,6 @@ import (
 
 // ItemChange modifies a WorkItem. Each change function in this file sets one aspect of an object. Use them for drafts,
 // in test tables, and to update existing objects.
-
 type ItemChange = func(item *v1alpha1.WorkItem)
 
 // ProviderChange modifies a NotificationProvider.

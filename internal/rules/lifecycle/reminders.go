@@ -14,7 +14,8 @@ import (
 )
 
 // applyReminders fires the reminder that is due. If several are, only the one closest to the due time fires. After the
-// due time was moved, reminders that were already in the past at that point are skipped.
+// due time was moved, reminders that were already in the past at that point are skipped. A reminder that
+// intent.Evaluate suppresses or delays is not recorded, so it can still fire later.
 func applyReminders(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	if len(item.Spec.Reminders) == 0 {
 		return
@@ -34,17 +35,20 @@ func applyReminders(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 		return
 	}
 	reminder, before := findDueReminder(item, d, now)
-	if until := item.Spec.SnoozedUntil; until != nil && now.Before(until.Time) {
-		d.checkAgainAt(until.Time)
+	if reminder == nil || wasReminded(item, d, before) {
 		return
 	}
-	if reminder == nil || d.IsAcknowledged || wasReminded(item, d, before) {
-		return
+	firing := Firing{Transition: v1alpha1.TransitionReminder, Detail: intent.ReminderDetail(before, due.Time)}
+	facts := intent.Facts{Item: item, Now: now, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}
+	for _, target := range intent.ReminderTargets(item, reminder) {
+		result := intent.Evaluate(facts, new(firing.newIntent(item, *d, target, now)))
+		d.checkAgainAt(result.Until)
+		if result.Action == intent.Send {
+			firing.Notify = append(firing.Notify, target)
+		}
 	}
-	if targets := intent.ReminderTargets(item, reminder); len(targets) > 0 {
-		d.Fired = append(d.Fired, Firing{
-			Transition: v1alpha1.TransitionReminder, Detail: intent.ReminderDetail(before, due.Time), Notify: targets,
-		})
+	if len(firing.Notify) > 0 {
+		d.Fired = append(d.Fired, firing)
 	}
 }
 

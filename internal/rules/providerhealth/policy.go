@@ -45,7 +45,7 @@ type policy struct {
 	reason string
 }
 
-// policies is the one place that specifies when a provider is paused. docs/providers.md documents the values.
+// policies specifies how many failures pause a provider, and for how long. docs/providers.md documents the values.
 // Pauses are published in status.pause and apply to all replicas, except that of classUnreachable.
 var policies = map[failureClass]policy{
 	// These count different notifications that failed in the same way, with no request accepted in between.
@@ -60,8 +60,9 @@ var policies = map[failureClass]policy{
 	classRateLimited: {threshold: 1},
 	classRetryAfter:  {threshold: 3},
 
-	// This counts requests since the last definite response. It opens this replica's circuit breaker for BreakDuration.
-	classUnreachable: {threshold: BreakerThreshold},
+	// This counts requests since the last definite response. It opens this replica's circuit breaker, whose pause does
+	// not double; see BreakDuration.
+	classUnreachable: {threshold: BreakerThreshold, firstPause: 15 * time.Second},
 }
 
 const (
@@ -79,7 +80,6 @@ const (
 	// BreakerThreshold is the number of consecutive failed requests that opens a replica's circuit breaker.
 	BreakerThreshold = 10
 	minBreak         = time.Second
-	maxBreak         = 15 * time.Second
 )
 
 // classify returns the failure class of a result. It never returns classUnreachable.
@@ -116,5 +116,5 @@ const (
 
 // BreakDuration returns how long the circuit breaker stays open before one request probes the provider.
 func BreakDuration(retry v1alpha1.RetryPolicy) time.Duration {
-	return min(max(retry.MaxBackoff.Duration, minBreak), maxBreak)
+	return min(max(retry.MaxBackoff.Duration, minBreak), policies[classUnreachable].firstPause)
 }

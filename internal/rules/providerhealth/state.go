@@ -156,7 +156,7 @@ func (s *State) pause(class failureClass, o Observation) {
 	if length == 0 {
 		length = ratelimit.RetryAfter(retry, o.Result.RetryAfter)
 	} else if length != untilFixed {
-		length = min(max(2*s.lastPauseLength(p.reason), length), retry.MaxBackoff.Duration)
+		length = min(max(2*s.lastPauseLength(cmp.Or(p.reason, o.Result.Reason)), length), retry.MaxBackoff.Duration)
 	}
 	s.publish(newPause(class, o, length), o)
 }

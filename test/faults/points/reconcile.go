@@ -30,6 +30,9 @@ type SideEffects map[string][]string
 // returns its side effects in the given namespaces (I10) and the number of reconciles.
 func (all *Worlds) ReconcileAll(ctx context.Context, t *testing.T, namespaces map[string]bool) (effects SideEffects, reconciled int, err error) {
 	t.Helper()
+	if err := all.clearBacklogCounts(ctx, t, namespaces); err != nil {
+		return nil, 0, err
+	}
 	before := all.callsOf(namespaces)
 	done := newReconcileTracker()
 	e := &framework.Env{T: t, Client: all.Client, Journal: framework.NewJournal(), Gateway: all.gateway}
@@ -58,6 +61,28 @@ func (all *Worlds) ReconcileAll(ctx context.Context, t *testing.T, namespaces ma
 		}
 	}
 	return effects, len(wanted), nil
+}
+
+// clearBacklogCounts removes status.waiting from the providers. Managers update it periodically, so a slow world can end
+// with an outdated count, which the new manager would rightly correct.
+func (all *Worlds) clearBacklogCounts(ctx context.Context, t *testing.T, namespaces map[string]bool) error {
+	t.Helper()
+	var providers v1alpha1.NotificationProviderList
+	if err := all.Client.List(ctx, &providers); err != nil {
+		return fmt.Errorf("listing providers: %w", err)
+	}
+	for i := range providers.Items {
+		p := &providers.Items[i]
+		if !namespaces[p.Namespace] || p.Status.Waiting == nil {
+			continue
+		}
+		t.Logf("clearing the outdated backlog count of provider %s/%s", p.Namespace, p.Name)
+		p.Status.Waiting = nil
+		if err := all.Client.Status().Update(ctx, p); err != nil {
+			return fmt.Errorf("clearing status.waiting: %w", err)
+		}
+	}
+	return nil
 }
 
 // isMutating matches every request that is not a read, including writes of Events.

@@ -77,8 +77,8 @@ type Decision struct {
 	// CountsTowardsDeadline is true for a Wait that only awaits the next attempt. That time counts towards the retry
 	// deadline.
 	CountsTowardsDeadline bool
-	// Phase is set for Finish. Reason is set for Finish and Block, and for a Wait that the rate limit causes or that
-	// expects the outbox to be superseded. Message is set for Block, and for Finish if it adds to the reason.
+	// Phase is set for Finish. Reason is set for Finish and Block. A Wait has a Reason only if it waits for the rate
+	// limit or for a later notification. Message is set for Block, and for Finish if it adds to the reason.
 	Phase   v1alpha1.OutboxPhase
 	Reason  string
 	Message conditions.Message

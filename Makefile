@@ -16,7 +16,7 @@ LINT_SOURCES := $(addprefix $(TOOLS)/golangci-lint/,go.mod go.sum main.go)
 LINT_ID = $(shell { cat $(LINT_SOURCES); go env GOVERSION; } | cksum | cut -d' ' -f1)
 GOLANGCI_LINT = bin/golangci-lint-$(LINT_ID)
 
-# The Kubernetes version of the local control plane, for example 1.30. See docs/testing.md for the default.
+# The Kubernetes version of the local control plane, for example 1.30. See docs/development/testing.md for the default.
 export ENVTEST_K8S_VERSION ?=
 # The control plane's binaries are looked up when a recipe needs them, and installed the first time.
 ASSETS = $$(go run ./cmd/devplane assets)
@@ -170,7 +170,7 @@ deflake: ## Repeat the tests FOCUS of the packages PKG until one fails.
 	echo "round $$round failed" >&2; exit 1
 
 .PHONY: cli-docs
-cli-docs: ## Record what the kubectl plugin shows into docs/cli.md, unless only times or column widths differ.
+cli-docs: ## Record what the kubectl plugin shows into docs/reference/cli.md, unless only times or column widths differ.
 	@assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" go test -count=1 ./test/integration/cli -write
 
 ##@ Proofs
@@ -182,7 +182,7 @@ proof = assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" WORKITEM_TEST_FULL=1 \
 	go -C test/$(1) test -count=1 -timeout 60m $(PROOF_FLAGS)
 
 .PHONY: failure-map
-failure-map: ## Measure every failure window in three designs and compare with docs/failure-windows.md.
+failure-map: ## Measure every failure window in three designs and compare with docs/development/failure-windows.md.
 	@$(call proof,failuremap)
 
 .PHONY: test-faults

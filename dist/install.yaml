@@ -4144,7 +4144,7 @@ spec:
               resource:
                 description: |-
                   resource names the kind of objects. It may be installed later. The operator needs the right to read
-                  it: see docs/sources.md.
+                  it: see docs/guides/sources.md.
                 properties:
                   group:
                     description: group is the API group, for example cert-manager.io.

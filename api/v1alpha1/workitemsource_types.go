@@ -34,7 +34,7 @@ type SourceResource struct {
 // WorkItemSourceSpec says which objects have dates, and what is to be done by then.
 type WorkItemSourceSpec struct {
 	// resource names the kind of objects. It may be installed later. The operator needs the right to read
-	// it: see docs/sources.md.
+	// it: see docs/guides/sources.md.
 	// +required
 	Resource SourceResource `json:"resource,omitzero"`
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Optional: messages have a link to a page on which people answer, for config/default and config/split. List this
-# directory under components in your overlay. docs/answers.md says what else it needs: a Secret with a key, a ConfigMap with
+# directory under components in your overlay. docs/guides/answer-links.md says what else it needs: a Secret with a key, a ConfigMap with
 # the page's address, and a way to its Service from outside.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Optional: has kube-state-metrics make a few series for each WorkItem, for those who want to see single items in
-# Prometheus. docs/observability.md says how.
+# Prometheus. docs/operations/monitoring.md says how.
 kind: CustomResourceStateMetrics
 spec:
   resources:

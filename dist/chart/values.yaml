@@ -50,7 +50,7 @@ planner:
   # Make items from schedules and from the dates of other objects, in a Deployment of its own. It is left out with `watchNamespaces`.
   enabled: true
 answers:
-  # Have messages link to a page on which people answer, which runs in a Deployment of its own. See docs/answers.md.
+  # Have messages link to a page on which people answer, which runs in a Deployment of its own. See docs/guides/answer-links.md.
   enabled: false
   # The address under which people reach that page, such as `https://workitems.example.com`.
   url: ""

@@ -51,6 +51,6 @@
 //
 // The last line compares the transcript with the golden file testdata/complete.txt, ignoring timestamps, UIDs and
 // column widths (terminal_test.go has the full list). Every command needs a golden file named after it, with - for a
-// space (outbox-list); docs/cli.md shows it below the command's help. Golden files for other output formats belong
+// space (outbox-list); docs/reference/cli.md shows it below the command's help. Golden files for other output formats belong
 // in testdata/formats. `make cli-docs` writes new and changed golden files and regenerates the page.
 package cli

@@ -21,7 +21,7 @@ const (
 	tableEnd   = "<!-- values: end -->\n"
 )
 
-// TestValuesAreDocumented compares the table in docs/chart.md with the comments in
+// TestValuesAreDocumented compares the table in docs/operations/helm.md with the comments in
 // values.yaml, and both with the schema.
 func TestValuesAreDocumented(t *testing.T) {
 	content, err := os.ReadFile(chartDir + "/values.yaml")
@@ -34,7 +34,7 @@ func TestValuesAreDocumented(t *testing.T) {
 	}
 	table := "| value | default | says |\n|---|---|---|\n" + formatTableRows(t, doc.Content[0], "")
 
-	const path = root + "/docs/chart.md"
+	const path = root + "/docs/operations/helm.md"
 	page, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)

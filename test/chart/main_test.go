@@ -34,7 +34,7 @@ const (
 	namespace = "workitem-system"
 )
 
-var write = flag.Bool("write", false, "write the golden file and the table in docs/chart.md instead of comparing them")
+var write = flag.Bool("write", false, "write the golden file and the table in docs/operations/helm.md instead of comparing them")
 
 func TestMain(m *testing.M) {
 	flag.Parse()

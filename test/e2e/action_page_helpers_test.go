@@ -34,10 +34,10 @@ func withActionLinks(p *v1alpha1.NotificationProvider) {
 	p.Spec.Webhook.AnswerURL = v1alpha1.AnswerURLInclude
 }
 
-// deployWithActionPage deploys two manager replicas with the overlay from docs/answers.md.
+// deployWithActionPage deploys two manager replicas with the overlay from docs/guides/answer-links.md.
 func deployWithActionPage(t *testing.T) {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join(cluster.root, "docs", "answers.md"))
+	text, err := os.ReadFile(filepath.Join(cluster.root, "docs", "guides", "answer-links.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -45,7 +45,7 @@ func deployWithActionPage(t *testing.T) {
 	more, _, found := strings.Cut(after, "```")
 	checkout, err := filepath.Rel(t.TempDir(), cluster.root)
 	if err != nil || !found {
-		t.Fatalf("docs/answers.md has no overlay: %v", err)
+		t.Fatalf("docs/guides/answer-links.md has no overlay: %v", err)
 	}
 	t.Cleanup(func() {
 		ctx, stop := framework.CleanupContext()

@@ -22,7 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestActionPage enables the page as described in docs/answers.md and checks its actions, permissions and availability.
+// TestActionPage enables the page as described in docs/guides/answer-links.md and checks its actions, permissions and availability.
 func TestActionPage(t *testing.T) {
 	deployWithActionPage(t)
 	w := newWorldWithoutDeploy(t, 0, withActionLinks)

@@ -77,7 +77,7 @@ func readInstallManifest(t *testing.T) string {
 	return string(content)
 }
 
-// renderOverlay renders a kustomize overlay as described in docs/install.md. It sets the replica count and image tag and allows
+// renderOverlay renders a kustomize overlay as described in docs/operations/install.md. It sets the replica count and image tag and allows
 // requests to the receiver's cluster IP. more holds additional kustomization fields.
 func renderOverlay(t *testing.T, manifests, tag string, replicas int, more ...string) string {
 	t.Helper()
@@ -101,7 +101,7 @@ patches:
 	return kubectl(t, "", "kustomize", dir)
 }
 
-// apply applies manifests as described in docs/install.md.
+// apply applies manifests as described in docs/operations/install.md.
 func apply(t *testing.T, manifests string, flags ...string) {
 	t.Helper()
 	kubectl(t, manifests, append([]string{"apply", "--server-side", "--validate=strict", "--warnings-as-errors", "-f", "-"}, flags...)...)

@@ -25,7 +25,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestInstallByFile follows docs/install.md: it installs the unmodified manifest, applies an overlay and the samples, and
+// TestInstallByFile follows docs/operations/install.md: it installs the unmodified manifest, applies an overlay and the samples, and
 // uninstalls.
 func TestInstallByFile(t *testing.T) {
 	resetInstallation(t)

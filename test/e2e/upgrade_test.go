@@ -20,7 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestUpgrade upgrades from the previous commit and rolls back as described in docs/upgrade.md, with items and notifications in
+// TestUpgrade upgrades from the previous commit and rolls back as described in docs/operations/upgrade.md, with items and notifications in
 // every phase.
 func TestUpgrade(t *testing.T) {
 	if !framework.IsFullRun() {

@@ -8,7 +8,7 @@
 // The first two, the drafts, are in naive.go and versioned.go. They take the obvious approach: notify, then record
 // the result. They are separate implementations, not the operator with features disabled.
 //
-// The result is the table in docs/failure-windows.md. A run fails if its measurements differ from the table, or
+// The result is the table in docs/development/failure-windows.md. A run fails if its measurements differ from the table, or
 // if two repetitions differ.
 //
 //	make failure-map                               measure, print and compare

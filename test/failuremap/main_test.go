@@ -18,7 +18,7 @@ import (
 
 var (
 	repeat = flag.Int("repeat", 10, "how often each window is measured for each design; the results must be identical")
-	write  = flag.Bool("write", false, "write the results to docs/failure-windows.md instead of comparing them")
+	write  = flag.Bool("write", false, "write the results to docs/development/failure-windows.md instead of comparing them")
 )
 
 // parallel is the default for -test.parallel. It is high because runs spend most of their time waiting.
@@ -128,7 +128,7 @@ func (l *resultSet) compare(t *testing.T, w window) {
 		l.mu.Lock()
 		l.differences++
 		l.mu.Unlock()
-		t.Errorf("docs/failure-windows.md differs; run with -write if the change is intended\n  window:   %s\n  design:   %s\n  page:     %s\n  measured: %s",
+		t.Errorf("docs/development/failure-windows.md differs; run with -write if the change is intended\n  window:   %s\n  design:   %s\n  page:     %s\n  measured: %s",
 			w.name(), header().cells[column], documented, text)
 	}
 }
@@ -190,7 +190,7 @@ func readPage() (path, page string, err error) {
 	if err != nil {
 		return "", "", err
 	}
-	path = filepath.Join(root, "docs", "failure-windows.md")
+	path = filepath.Join(root, "docs", "development", "failure-windows.md")
 	raw, err := os.ReadFile(path)
 	if err != nil {
 		return "", "", fmt.Errorf("reading the page: %w", err)

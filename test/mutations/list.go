@@ -20,7 +20,7 @@ var mutationsYAML []byte
 type mutation struct {
 	// Name is a unique name in lower case with hyphens.
 	Name string `json:"name"`
-	// Protects lists the guarantees (docs/guarantees.md) and failure windows (docs/failure-windows.md) that depend on
+	// Protects lists the guarantees (docs/concepts/guarantees.md) and failure windows (docs/development/failure-windows.md) that depend on
 	// the mechanism.
 	Protects []string `json:"protects"`
 	// Mechanism describes what is removed, and Change the resulting behaviour.

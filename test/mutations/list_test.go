@@ -116,7 +116,7 @@ func TestEveryGuaranteeAndWindowHasAMutation(t *testing.T) {
 func TestDocsReferToExistingTestsAndMutations(t *testing.T) {
 	t.Parallel()
 	root, list := loadCheckout(t)
-	page, err := os.ReadFile(filepath.Join(root, "docs", "failure-windows.md"))
+	page, err := os.ReadFile(filepath.Join(root, "docs", "development", "failure-windows.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,7 +21,7 @@ import (
 // The documented example manifests notify the providers at the documented times if no user acts for several days.
 func TestDocumentedExamples(t *testing.T) {
 	t.Parallel()
-	page, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "jobs.md"))
+	page, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "guides", "examples.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -263,7 +263,7 @@ func TestDeploymentMethodsThatUndoAnAction(t *testing.T) {
 		patchSpec(env, name, way.manager, map[string]any{"state": "Completed"})
 		way.again(env, m)
 		if state := env.GetItem(name).Spec.State; state != v1alpha1.StateActive {
-			t.Errorf("%s keeps the state %s: correct docs/gitops.md", name, state)
+			t.Errorf("%s keeps the state %s: correct docs/guides/gitops.md", name, state)
 		}
 	}
 }

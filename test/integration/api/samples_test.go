@@ -40,7 +40,7 @@ func TestSamplesAreAccepted(t *testing.T) {
 
 // TestManifestsInTheProviderDocsAreAccepted submits the manifests verbatim, as users copy them.
 func TestManifestsInTheProviderDocsAreAccepted(t *testing.T) {
-	text, err := os.ReadFile("../../../docs/providers.md")
+	text, err := os.ReadFile("../../../docs/concepts/delivery.md")
 	if err != nil {
 		t.Fatal(err)
 	}

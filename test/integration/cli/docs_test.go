@@ -42,7 +42,7 @@ func TestDocsCoverEveryCommandAndItsOutput(t *testing.T) {
 		t.Fatal(err)
 	}
 	if diff := cmp.Diff(page, want); diff != "" {
-		t.Errorf("docs/cli.md is outdated; regenerate it with -write (- page, + commands)\n%s", diff)
+		t.Errorf("docs/reference/cli.md is outdated; regenerate it with -write (- page, + commands)\n%s", diff)
 	}
 }
 
@@ -51,7 +51,7 @@ func readPage() (path, page string, err error) {
 	if err != nil {
 		return "", "", err
 	}
-	path = filepath.Join(root, "docs", "cli.md")
+	path = filepath.Join(root, "docs", "reference", "cli.md")
 	raw, err := os.ReadFile(path)
 	return path, string(raw), err
 }

@@ -24,7 +24,7 @@ var patchCommand = regexp.MustCompile(`(?m)^kubectl patch .*$`)
 
 func readItemsPage(t *testing.T) string {
 	t.Helper()
-	return readDocsPage(t, "items.md")
+	return readDocsPage(t, "guides/work-items.md")
 }
 
 // readDocsPage returns the content of a file in docs/.
@@ -44,7 +44,7 @@ func readDocsPage(t *testing.T, name string) string {
 func TestManifestsInTheDocsWorkUnchanged(t *testing.T) {
 	t.Parallel()
 	term := openTerminal(t)
-	page := readItemsPage(t) + readDocsPage(t, "providers.md") + readDocsPage(t, "jobs.md") + readDocsPage(t, "schedules.md")
+	page := readItemsPage(t) + readDocsPage(t, "concepts/delivery.md") + readDocsPage(t, "guides/examples.md") + readDocsPage(t, "guides/schedules.md")
 	manifests := yamlBlock.FindAllStringSubmatch(page, -1)
 	for i, m := range manifests {
 		file := strconv.Itoa(i) + ".yaml"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package cli tests the kubectl plugin as users run it: as a binary that kubectl finds in PATH, against a real API
-// server. The output is compared with golden files in testdata and with docs/cli.md; -write regenerates both.
+// server. The output is compared with golden files in testdata and with docs/reference/cli.md; -write regenerates both.
 package cli
 
 import (
@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
-var write = flag.Bool("write", false, "regenerate testdata and docs/cli.md instead of comparing them")
+var write = flag.Bool("write", false, "regenerate testdata and docs/reference/cli.md instead of comparing them")
 
 func TestMain(m *testing.M) {
 	code := framework.Main(m)

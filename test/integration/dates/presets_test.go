@@ -148,11 +148,11 @@ func TestPresetsCreateTheDocumentedItems(t *testing.T) {
 
 var yamlBlock = regexp.MustCompile("(?s)```yaml\n(.*?)```")
 
-// The examples in docs/sources.md must work unchanged.
+// The examples in docs/guides/sources.md must work unchanged.
 func TestExamplesInTheSourceDocsWork(t *testing.T) {
 	env := framework.New(t)
 	startSources(env)
-	text, err := os.ReadFile(repository + "/docs/sources.md")
+	text, err := os.ReadFile(repository + "/docs/guides/sources.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -133,7 +133,7 @@ func (i *installation) checkStatusCode(method, url, token string, want int) {
 	}
 }
 
-// uninstall removes the manager as described in docs/install.md. Only the CRDs and the namespace may remain; no
+// uninstall removes the manager as described in docs/operations/install.md. Only the CRDs and the namespace may remain; no
 // namespace controller runs here.
 func (i *installation) uninstall() {
 	i.T.Helper()

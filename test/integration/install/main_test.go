@@ -60,7 +60,7 @@ func build(t *testing.T, dir string) string {
 	return string(out)
 }
 
-// apply applies manifests as described in docs/install.md. Unknown fields and warnings fail the test.
+// apply applies manifests as described in docs/operations/install.md. Unknown fields and warnings fail the test.
 func apply(env *framework.Env, manifests string) {
 	env.T.Helper()
 	args := []string{"apply", "--server-side", "--validate=strict", "--warnings-as-errors", "-f", "-"}

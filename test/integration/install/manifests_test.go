@@ -32,30 +32,30 @@ func buildAllInstallations(t *testing.T) map[string]string {
 		"dist/install.yaml": readInstallManifest(t),
 		"config/namespaced": build(t, "config/namespaced"),
 		"config/split":      build(t, "config/split"),
-		"docs/install.md":   buildDocumentedOverlay(t),
-		"docs/answers.md":   buildActionPageOverlay(t),
+		"docs/operations/install.md":   buildDocumentedOverlay(t),
+		"docs/guides/answer-links.md":   buildActionPageOverlay(t),
 	}
 }
 
-// buildActionPageOverlay builds an installation with the additions from docs/answers.md.
+// buildActionPageOverlay builds an installation with the additions from docs/guides/answer-links.md.
 func buildActionPageOverlay(t *testing.T) string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join(root(t), "docs", "answers.md"))
+	text, err := os.ReadFile(filepath.Join(root(t), "docs", "guides", "answer-links.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, after, _ := strings.Cut(string(text), "```yaml\n")
 	more, _, found := strings.Cut(after, "```")
 	if !found {
-		t.Fatal("docs/answers.md has no overlay")
+		t.Fatal("docs/guides/answer-links.md has no overlay")
 	}
 	return buildOverlay(t, "resources: [../workitem-operator/config/default]\n"+strings.ReplaceAll(more, "\n   ", "\n")[3:], nil)
 }
 
-// buildDocumentedOverlay builds the first overlay in docs/install.md, which has every component.
+// buildDocumentedOverlay builds the first overlay in docs/operations/install.md, which has every component.
 func buildDocumentedOverlay(t *testing.T) string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join(root(t), "docs", "install.md"))
+	text, err := os.ReadFile(filepath.Join(root(t), "docs", "operations", "install.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -63,7 +63,7 @@ func buildDocumentedOverlay(t *testing.T) string {
 	_, after, _ = strings.Cut(after, "```yaml\n")
 	overlay, _, found := strings.Cut(after, "```")
 	if !found {
-		t.Fatal("docs/install.md has no overlay")
+		t.Fatal("docs/operations/install.md has no overlay")
 	}
 	return buildOverlay(t, overlay, nil)
 }

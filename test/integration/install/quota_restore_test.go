@@ -23,10 +23,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// readDocumentedBlock returns the first code block in a language after a heading of docs/install.md.
+// readDocumentedBlock returns the first code block in a language after a heading of docs/operations/install.md.
 func readDocumentedBlock(t *testing.T, heading, language string) string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join(root(t), "docs", "install.md"))
+	text, err := os.ReadFile(filepath.Join(root(t), "docs", "operations", "install.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,13 +34,13 @@ func readDocumentedBlock(t *testing.T, heading, language string) string {
 	_, after, _ = strings.Cut(after, "```"+language+"\n")
 	block, _, found := strings.Cut(after, "```")
 	if !found {
-		t.Fatalf("docs/install.md has no %s below %s", language, heading)
+		t.Fatalf("docs/operations/install.md has no %s below %s", language, heading)
 	}
 	return block
 }
 
 // TestResourceQuotaAdmitsThePods creates three pods, as during a rolling update, under a quota on all pod resources.
-// It uses the patch and the numbers from docs/install.md.
+// It uses the patch and the numbers from docs/operations/install.md.
 func TestResourceQuotaAdmitsThePods(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -82,7 +82,7 @@ func TestResourceQuotaAdmitsThePods(t *testing.T) {
 	}
 }
 
-// TestRestoreDoesNotRepeatNotifications follows the restore procedure in docs/install.md: an item that is restored
+// TestRestoreDoesNotRepeatNotifications follows the restore procedure in docs/operations/install.md: an item that is restored
 // with a new UID does not notify its providers again.
 func TestRestoreDoesNotRepeatNotifications(t *testing.T) {
 	t.Parallel()

@@ -29,11 +29,11 @@ import (
 func buildAllInstallations(t *testing.T) map[string]string {
 	t.Helper()
 	return map[string]string{
-		"dist/install.yaml": readInstallManifest(t),
-		"config/namespaced": build(t, "config/namespaced"),
-		"config/split":      build(t, "config/split"),
-		"docs/operations/install.md":   buildDocumentedOverlay(t),
-		"docs/guides/answer-links.md":   buildActionPageOverlay(t),
+		"dist/install.yaml":           readInstallManifest(t),
+		"config/namespaced":           build(t, "config/namespaced"),
+		"config/split":                build(t, "config/split"),
+		"docs/operations/install.md":  buildDocumentedOverlay(t),
+		"docs/guides/answer-links.md": buildActionPageOverlay(t),
 	}
 }
 
@@ -55,17 +55,7 @@ func buildActionPageOverlay(t *testing.T) string {
 // buildDocumentedOverlay builds the first overlay in docs/operations/install.md, which has every component.
 func buildDocumentedOverlay(t *testing.T) string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join(root(t), "docs", "operations", "install.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, after, _ := strings.Cut(string(text), "## An overlay of your own")
-	_, after, _ = strings.Cut(after, "```yaml\n")
-	overlay, _, found := strings.Cut(after, "```")
-	if !found {
-		t.Fatal("docs/operations/install.md has no overlay")
-	}
-	return buildOverlay(t, overlay, nil)
+	return buildOverlay(t, readDocumentedBlock(t, "## Customizing with Kustomize", "yaml"), nil)
 }
 
 // TestManifestsAreAcceptedAndPodsAdmitted applies every manifest with strict field

@@ -39,15 +39,15 @@ func readDocumentedBlock(t *testing.T, heading, language string) string {
 	return block
 }
 
-// TestResourceQuotaAdmitsThePods creates three pods, as during a rolling update, under a quota on all pod resources.
-// It uses the patch and the numbers from docs/operations/install.md.
+// TestResourceQuotaAdmitsThePods creates the pods that every Deployment has during a rolling update, under a quota on all
+// pod resources. It uses the patch and the numbers from docs/operations/install.md.
 func TestResourceQuotaAdmitsThePods(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	quota := corev1.ResourceList{
-		corev1.ResourceLimitsCPU: quantity.MustParse("3"), corev1.ResourceLimitsMemory: quantity.MustParse("1536Mi"),
-		corev1.ResourceRequestsCPU: quantity.MustParse("300m"), corev1.ResourceRequestsMemory: quantity.MustParse("384Mi"),
-		corev1.ResourcePods: quantity.MustParse("3"),
+		corev1.ResourceLimitsCPU: quantity.MustParse("5"), corev1.ResourceLimitsMemory: quantity.MustParse("2560Mi"),
+		corev1.ResourceRequestsCPU: quantity.MustParse("500m"), corev1.ResourceRequestsMemory: quantity.MustParse("640Mi"),
+		corev1.ResourcePods: quantity.MustParse("5"),
 	}
 	limited := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "limited"}, Spec: corev1.ResourceQuotaSpec{Hard: quota}}
 	env.Create(limited)
@@ -60,30 +60,35 @@ func TestResourceQuotaAdmitsThePods(t *testing.T) {
 		t.Fatal(err)
 	}
 	const base = "resources: [../workitem-operator/config/default]\n"
-	env.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "workitem-operator"}})
-	pod := func(manifests string, options ...client.CreateOption) error {
-		template := decodeAll[appsv1.Deployment](t, manifests, "Deployment")[0].Spec.Template
+	for _, name := range []string{"workitem-operator", "workitem-operator-planner"} {
+		env.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: name}})
+	}
+	createPod := func(d *appsv1.Deployment, options ...client.CreateOption) error {
 		return env.Client.Create(t.Context(), &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, GenerateName: "manager-"}, Spec: template.Spec,
+			ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, GenerateName: "manager-"}, Spec: d.Spec.Template.Spec,
 		}, options...)
 	}
-	released := buildOverlay(t, base, nil)
+	released := decodeAll[appsv1.Deployment](t, buildOverlay(t, base, nil), "Deployment")
 	env.Eventually("the quota requires a CPU limit", framework.Soon, func() error {
-		if err := pod(released, client.DryRunAll); !apierrors.IsForbidden(err) || !strings.Contains(err.Error(), "limits.cpu") {
+		if err := createPod(&released[0], client.DryRunAll); !apierrors.IsForbidden(err) || !strings.Contains(err.Error(), "limits.cpu") {
 			return fmt.Errorf("creating a pod without a limit returned %w", err)
 		}
 		return nil
 	})
-	patched := buildOverlay(t, base+readDocumentedBlock(t, "### A namespace with a quota", "yaml"), nil)
-	for range 3 {
-		if err := pod(patched); err != nil {
-			t.Error("a pod is denied:", err)
+	patched := buildOverlay(t, base+readDocumentedBlock(t, "### Resource quotas", "yaml"), nil)
+	deployments := decodeAll[appsv1.Deployment](t, patched, "Deployment")
+	for i := range deployments {
+		d := &deployments[i]
+		for range *d.Spec.Replicas + d.Spec.Strategy.RollingUpdate.MaxSurge.IntVal {
+			if err := createPod(d); err != nil {
+				t.Errorf("a pod of %s is denied: %v", d.Name, err)
+			}
 		}
 	}
 }
 
-// TestRestoreDoesNotRepeatNotifications follows the restore procedure in docs/operations/install.md: an item that is restored
-// with a new UID does not notify its providers again.
+// TestRestoreDoesNotRepeatNotifications follows the restore procedure in docs/operations/backup-and-restore.md: an item
+// that is restored with a new UID does not notify its providers again.
 func TestRestoreDoesNotRepeatNotifications(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)

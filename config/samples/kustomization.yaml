@@ -1,7 +1,9 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# All samples at once: kubectl apply -n ops -k config/samples
+# The basic samples, which notify only hooks.example.com. README.md lists the others.
+#
+#   kubectl apply -n NAMESPACE -k config/samples
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# A webhook that recognises idempotency keys: if a call is repeated after a crash or
-# a timeout, it does not take effect again.
+# A webhook whose receiver deduplicates requests by idempotency key, so a retry after a crash or timeout has
+# no further effect.
 apiVersion: workitem.dev/v1alpha1
 kind: NotificationProvider
 metadata:
@@ -11,7 +11,7 @@ spec:
   type: Webhook
   webhook:
     url: https://hooks.example.com/ops
-    # Each call carries a Standard Webhooks signature made with this key.
+    # The operator signs each request with this Standard Webhooks key.
     signingSecretRef:
       name: ops-webhook
       key: whsec
@@ -19,9 +19,9 @@ spec:
     - name: X-Team
       value: sre
   idempotency:
-    # Set Keyed only if the receiver's documentation promises it.
+    # Set Keyed only if the receiver's documentation guarantees deduplication.
     mode: Keyed
     window: 24h
-  # The receiver forgets the key after 24h, so do not try for longer.
+  # Stop retrying when the idempotency window ends.
   retry:
     deadline: 24h

@@ -1,9 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# A service that does not recognise idempotency keys and wakes people up. If it is
-# not known whether a call arrived, it is not repeated: the outbox becomes Held, and
-# a person decides.
+# A webhook for a paging service that does not deduplicate requests. If the outcome of a request is unknown,
+# the operator does not retry it. The NotificationOutbox becomes Held until a user decides what to do.
 apiVersion: workitem.dev/v1alpha1
 kind: NotificationProvider
 metadata:
@@ -13,22 +12,20 @@ spec:
   webhook:
     url: https://hooks.example.com/pager
     headers:
-    # Put a credential into a Secret: everybody who may read the provider can read a
-    # plain value.
+    # Keep credentials in a Secret. Every user who can read the provider can see a plain value.
     - name: Authorization
       valueFrom:
         secretKeyRef:
           name: ops-webhook
           key: pager-token
-  # Items in namespaces with this label can use it, too. If it is in the namespace ops, they call it ops/pager.
+  # WorkItems in namespaces with this label can use the provider as NAMESPACE/pager.
   sharedWith:
     namespaceSelector:
       matchLabels:
         tier: product
   onAmbiguous: Hold
   timeout: 5s
-  # A page that is an hour late is useless. maxBackoff must not be longer than
-  # deadline.
+  # Stop retrying after an hour. maxBackoff must not be longer than deadline.
   retry:
     deadline: 1h
     maxBackoff: 1m

@@ -1,14 +1,14 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The signing key of the provider ops-webhook, and the credential of the provider
-# pager. Both values are examples: everybody can read them here.
+# The signing key of the provider ops-webhook, and the token of the provider pager. Both values are public
+# examples. Replace them before you use the providers.
 #
-# Make a signing key of your own, and give the same one to the receiver:
+# Generate a signing key, and configure the same key in the receiver:
+#
 #   echo "whsec_$(openssl rand -base64 32)"
 #
-# To rotate the key, put two keys into the value, separated by a space, until every
-# receiver knows the new one. Calls are then signed with both.
+# To rotate the key, see docs/providers/webhook.md#rotating-a-signing-key.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# An item that notifies more people the longer it stays overdue. The times of the
-# steps count from dueTime, and are in increasing order.
+# A WorkItem with two escalation steps. Each delay counts from dueTime, and the steps must be in increasing
+# order.
 apiVersion: workitem.dev/v1alpha1
 kind: WorkItem
 metadata:
@@ -10,10 +10,10 @@ metadata:
 spec:
   title: Rotate the password of the orders database
   description: |
-    1. Add the new password beside the old one.
-    2. Restart the services that use it.
-    3. Remove the old one.
-  # Nine in the morning in Berlin.
+    1. Add the new password and keep the old one.
+    2. Restart the services that use the database.
+    3. Remove the old password.
+  # 09:00 in Berlin.
   dueTime: "2026-12-01T09:00:00+01:00"
   assignee: team-orders
   priority: High

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# A completed item. Nobody is notified, although its dueTime has passed. To open it
-# again, set state to Active.
+# A completed WorkItem. It sends no notifications, although its due time has passed. To reopen it, set state
+# to Active.
 apiVersion: workitem.dev/v1alpha1
 kind: WorkItem
 metadata:

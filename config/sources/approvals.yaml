@@ -1,8 +1,9 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Tekton approvals that are still pending after half of their timeout, or after an hour if that is sooner. An ApprovalTask
-# is rejected when it times out, by default after an hour. A decision cancels the item.
+# Creates a WorkItem for each pending Tekton approval. The item is due after half of the approval's timeout,
+# or after an hour if that is sooner. Tekton rejects an ApprovalTask when it times out, by default after an
+# hour. Approving or rejecting the task cancels the item.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,13 +1,16 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# cert-manager Certificates whose renewal is late. An item is due at status.renewalTime plus a grace period, and a
-# successful renewal moves it before that. Do not add reminders: they would fire before every healthy renewal.
+# Creates a WorkItem for each issued cert-manager Certificate, to detect late renewals. The item is due at
+# status.renewalTime plus a grace period. A successful renewal moves the due time before the item becomes
+# overdue. Do not add reminders, because they would fire before every healthy renewal.
 #
-# The grace period is 2 hours, which allows for cert-manager's first retry, or a quarter of the time from renewal to expiry
-# if that is shorter. If no renewal is scheduled before expiry, two thirds of the lifetime take its place.
+# The grace period is 2 hours, which allows for cert-manager's first retry, or a quarter of the time from
+# renewal to expiry if that is shorter. If no renewal is scheduled before expiry, the source expects one after
+# two thirds of the lifetime.
 #
-# The two sources differ only in the lifetime that they select: more than 100 days, or at most that.
+# The two sources differ only in the certificate lifetime that they select: more than 100 days, or up to 100
+# days.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

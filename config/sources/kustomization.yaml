@@ -1,9 +1,11 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Ready-made sources: each with the right that it needs. All may be applied, whatever is installed: a source waits for its
-# kind. Items are in many namespaces, and all of them name the provider team-chat of the namespace platform, which has to
-# share it (spec.sharedWith). Change that to the name of yours.
+# WorkItemSource presets, each with the RBAC permissions that it needs. You can apply all of them, because a
+# source waits until its CRD is installed.
+#
+# The presets create items in many namespaces, and all items notify the provider platform/team-chat. Replace
+# that name with a provider of yours that sets spec.sharedWith. See docs/guides/sources.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -13,5 +15,5 @@ resources:
 - namespaces.yaml
 - policyexceptions.yaml
 - rollouts.yaml
-# Off: the right to list Secrets is the right to read what is in them. secrets.yaml says more.
+# Disabled by default, because permission to list Secrets includes their data. See secrets.yaml.
 # - secrets.yaml

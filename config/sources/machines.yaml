@@ -1,8 +1,9 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Machines of the Cluster API whose certificates end: those of control planes. A new machine has new ones, so that the item
-# of the old one is cancelled. Whoever has them renewed by a rollout before that is never reminded.
+# Creates a WorkItem for each Cluster API control plane Machine, due when its certificates expire. Replacing
+# the Machine renews the certificates and cancels the item. If a rollout replaces it before the first
+# reminder, no notification is sent.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -19,7 +20,7 @@ kind: WorkItemSource
 metadata:
   name: machines
 spec:
-  # No version: Cluster API serves v1beta2 only from 1.11 on, and the field is the same in v1beta1.
+  # The version is omitted because v1beta2 requires Cluster API 1.11, and v1beta1 has the same field.
   resource: {group: cluster.x-k8s.io, resource: machines}
   dueTimeExpression: object.?status.certificatesExpiryDate
   dueAt: "09:00"

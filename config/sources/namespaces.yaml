@@ -1,8 +1,11 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Namespaces that somebody has to look at by a day: kubectl annotate namespace shop workitem.dev/review=2027-03-01
-# The annotation workitem.dev/owner says who. Every installation may read namespaces.
+# Creates a WorkItem for each namespace that has a review date:
+#
+#   kubectl annotate namespace shop workitem.dev/review=2027-03-01
+#
+# The annotation workitem.dev/owner sets the assignee. This source needs no additional RBAC permissions.
 apiVersion: workitem.dev/v1alpha1
 kind: WorkItemSource
 metadata:

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Kyverno PolicyExceptions that end on the day in the annotation workitem.dev/end. Exceptions for CEL policies, in the
-# group policies.kyverno.io, use spec.expiresAt if it is set.
+# Creates a WorkItem for each Kyverno PolicyException, due on the date in the annotation workitem.dev/end. For
+# exceptions to CEL policies, in the group policies.kyverno.io, spec.expiresAt takes precedence if it is set.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,8 +1,9 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Argo Rollouts that have waited a day for a user: paused by spec.paused, an indefinite pause step, a manual promotion or
-# an inconclusive analysis. Timed pauses end by themselves and get no item. Resuming the rollout cancels the item.
+# Creates a WorkItem for each Argo Rollout that is waiting for a user, due after a day. This covers
+# spec.paused, an indefinite pause step, a manual promotion and an inconclusive analysis. Timed pauses end
+# automatically and get no item. Resuming the rollout cancels the item.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,11 +1,12 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Secrets that expire on a day, which stands in the annotation workitem.dev/expires.
+# Creates a WorkItem for each Secret that has an expiry date in the annotation workitem.dev/expires.
 #
-# Kubernetes has no right to metadata alone: this ClusterRole lets the ServiceAccount workitem-operator-planner read what is
-# in every Secret of the cluster. The operator asks for metadata only, so expressions see no data. But whoever gets hold of
-# that ServiceAccount could read all Secrets. If that is too much, annotate something else, such as a ConfigMap.
+# Kubernetes RBAC cannot restrict access to metadata, so this ClusterRole lets the ServiceAccount
+# workitem-operator-planner read every Secret in the cluster. The operator requests only metadata, and
+# expressions cannot access Secret data. However, an attacker who obtains the ServiceAccount's token can read
+# all Secrets. To avoid this risk, put the annotation on another object, such as a ConfigMap.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

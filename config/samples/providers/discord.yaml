@@ -1,13 +1,12 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# A channel in Discord. In its settings, choose Integrations, then Webhooks. Make one, copy
-# its URL into the Secret, and keep ?wait=true at the end: without that, Discord answers 204
+# Posts to a Discord channel. In the channel settings, open Integrations > Webhooks, create a webhook, and
+# copy its URL into the Secret. Keep ?wait=true at the end of the URL. Without it, Discord responds with 204
 # even if it does not post the message.
 #
-# allowed_mentions keeps @everyone from notifying anybody, and the backslashes keep texts
-# from being Markdown. A message has at most 2,000 characters, so the description is cut. A
-# repeated call posts a second message.
+# The expression escapes Markdown, and allowed_mentions disables mentions such as @everyone. It truncates the
+# description, because Discord allows 2,000 characters per message. A retry can post a duplicate message.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,14 +1,14 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Issues in a repository on GitHub. Make a fine-grained token that may write issues there,
-# and put it and the repository into the Secret. Each notification is an issue, so name this
-# provider in notify, and others in escalations.
+# Creates issues in a GitHub repository. Create a fine-grained token with write access to the repository's
+# issues, and put the token and the repository into the Secret. Each notification creates an issue, so use
+# this provider in spec.notify and other providers for escalations.
 #
-# The description is a block of code: there it is no Markdown, and @name notifies nobody.
-# GitHub answers 404 if the token may not see the repository, and 403 if issues are made too
-# fast. Both stop the provider until a later call is accepted. A repeated call makes a
-# second issue; with onAmbiguous: Hold a person decides instead.
+# The expression formats the description as a code block, which disables Markdown and @mentions. GitHub
+# responds with 404 if the token cannot access the repository, and with 403 if issues are created too quickly.
+# Both responses pause the provider until GitHub accepts a later request. A retry can create a duplicate
+# issue. To decide manually instead, set onAmbiguous: Hold.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,13 +1,14 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# A service in GoAlert. Add an integration key of the type Generic API to it, and copy its
-# URL into the Secret.
+# Creates alerts in GoAlert. Add a Generic API integration key to the service, and copy its URL into the
+# Secret.
 #
-# All notifications of one occurrence share a dedup key, so they open one alert, which is
-# closed when the item is completed, cancelled, rescheduled or snoozed. GoAlert shortens a
-# summary that is too long for it. The details are Markdown, in which a block of code keeps
-# a text as it is.
+# All notifications of one occurrence have the same dedup key, so they open one alert. The operator resolves
+# it when the item is completed, cancelled, rescheduled or snoozed.
+#
+# GoAlert truncates long summaries and renders the details as Markdown. The expression formats the description
+# as a code block to keep it unchanged.
 apiVersion: v1
 kind: Secret
 metadata:

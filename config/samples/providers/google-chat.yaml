@@ -1,12 +1,11 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# A space in Google Chat. Under the space's name, choose Apps & integrations, then Webhooks.
-# Add one, and copy its URL into the Secret.
+# Posts to a Google Chat space. In the menu of the space, open Apps & integrations > Webhooks, add a webhook,
+# and copy its URL into the Secret.
 #
-# The message is a card, because in any other text *this* is bold and <users/all> notifies
-# everybody. In a card only HTML is markup, which the expression escapes. A repeated call
-# posts a second message.
+# The expression sends a card, because Google Chat interprets *bold* and <users/all> in a text message. A card
+# interprets only HTML, which the expression escapes. A retry can post a duplicate message.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,15 +1,15 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# An integration of Grafana IRM or Grafana OnCall. Add one of the type Formatted webhook,
-# and copy its URL into the Secret.
+# Creates alerts in Grafana IRM or Grafana OnCall. Add a Formatted webhook integration, and copy its URL into
+# the Secret.
 #
-# All notifications of one occurrence share an alert_uid, so they form one alert group,
-# which is resolved when the item is completed, cancelled, rescheduled or snoozed.
+# All notifications of one occurrence have the same alert_uid, so they form one alert group. The operator
+# resolves it when the item is completed, cancelled, rescheduled or snoozed.
 #
-# Grafana answers 200 before it looks at the alert: if nobody was paged,
-# look there. It hands texts on to Slack, where <!channel> would notify everybody, so the
-# expression puts an invisible character behind each <.
+# Grafana responds with 200 before it processes the alert, so check Grafana if a page is missing. Grafana can
+# forward the text to Slack. The expression inserts an invisible character after each < to disable mentions
+# such as <!channel>.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,15 +1,14 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# An alert source in incident.io. Under Alerts, add a source of the type HTTP, and copy its
-# URL and its token into the Secret.
+# Creates alerts in incident.io. Under Alerts, add an HTTP source, and copy its URL and token into the Secret.
 #
-# All notifications of one occurrence share a deduplication_key, so they are one alert,
-# which is resolved when the item is completed, cancelled, rescheduled or snoozed.
+# All notifications of one occurrence have the same deduplication_key, so they form one alert. The operator
+# resolves it when the item is completed, cancelled, rescheduled or snoozed.
 #
-# incident.io answers 202 before it decides whether to page anybody: if nobody was
-# paged, look there. The description is Markdown, in which a block of code keeps a text as
-# it is. The title may be forwarded to Slack, so an invisible character follows each <.
+# incident.io responds with 202 before it routes the alert, so check incident.io if a page is missing. The
+# expression formats the description as a code block to disable Markdown. The title can be forwarded to Slack,
+# so the expression inserts an invisible character after each < to disable mentions.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,18 +1,16 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# A team's alerts in Jira Service Management. Under the team's Operations, add an
-# integration of the type API, and copy its key into the Secret. Opsgenie takes the same at
-# https://api.opsgenie.com/v2/alerts.
+# Creates alerts in Jira Service Management. Under the team's Operations, add an API integration, and copy its
+# key into the Secret. For Opsgenie, change the URL to https://api.opsgenie.com/v2/alerts.
 #
-# All notifications of one occurrence share an alias, so they open one alert and increase
-# its count. This provider cannot close the alert: that takes a request to a different URL
-# for each alias. Close alerts in Jira Service Management, and keep onEnd: Ignore, because
-# a completion sent to this URL would open an alert again.
+# All notifications of one occurrence have the same alias, so they open one alert and increase its count. This
+# provider cannot close the alert, because that requires a different URL for each alias. Close alerts in Jira
+# Service Management. Keep onEnd: Ignore, because a Cleared notification to this URL would open an alert
+# again.
 #
-# The service responds with 202 before it creates the alert; later errors appear only in the
-# log of the integration. It reads texts as HTML, so the expression puts an invisible
-# character behind each <.
+# The service responds with 202 before it creates the alert, and reports later errors only in the
+# integration's log. It renders text as HTML, so the expression inserts an invisible character after each <.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,13 +1,14 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# A channel in Mattermost. Under Integrations, add an incoming webhook, and copy its URL
-# into the Secret.
+# Posts to a Mattermost channel. Under Integrations, add an incoming webhook, and copy its URL into the
+# Secret.
 #
-# What people wrote is a block of code, with four spaces before each line: there it is no
-# Markdown, and @channel notifies nobody. For a webhook that was deleted, Mattermost answers
-# 400, as for a message that it cannot read. So the provider is not Ready only after the
-# third one. A repeated call posts a second message.
+# The expression formats the title and description as a code block, which disables Markdown and mentions such
+# as @channel. A retry can post a duplicate message.
+#
+# Mattermost responds with 400 for a deleted webhook, and also for an invalid message. The provider therefore
+# becomes not Ready only after three different notifications are rejected.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,12 +1,12 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# A topic of ntfy, at ntfy.sh or on a server of your own. Put its name into the URL in the
-# Secret. Whoever knows the name can read along, so choose one that nobody guesses.
+# Publishes to an ntfy topic, on ntfy.sh or your own server. Put the topic name into the URL in the Secret.
+# Anyone who knows the name can subscribe, so choose one that is hard to guess.
 #
-# The expression gives a string, which is sent as text/plain. ntfy makes an attachment of
-# more than 4,096 bytes, so the description is cut. It answers 200 whether or not a phone
-# has subscribed. A repeated call sends a second message.
+# The expression returns a string, which the operator sends as text/plain. It truncates the description,
+# because ntfy converts messages over 4,096 bytes to attachments. ntfy responds with 200 even if the topic has
+# no subscribers. A retry can post a duplicate message.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,13 +1,15 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# A phone with Pushover. Register an application at pushover.net. Put its API token and your
-# user key, or a group's, into the URL in the Secret.
+# Sends push notifications through Pushover. Register an application at pushover.net. Put its API token and
+# your user or group key into the URL in the Secret.
 #
-# A message has at most 1,024 characters, so the description is cut. For a wrong token or
-# key, Pushover answers 400, as for a message that it cannot read. So the provider is not
-# Ready only after the third one. Once the month's messages are used up, it answers 429
-# until the next month. A repeated call sends a second message.
+# The expression truncates the description, because Pushover allows 1,024 characters per message. A retry can
+# post a duplicate message.
+#
+# Pushover responds with 400 for a wrong token or key, and also for an invalid message. The provider therefore
+# becomes not Ready only after three different notifications are rejected. When the monthly quota is used up,
+# Pushover responds with 429 until the next month.
 apiVersion: v1
 kind: Secret
 metadata:

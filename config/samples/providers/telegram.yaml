@@ -1,13 +1,14 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# A chat, group or channel in Telegram. Make a bot with @BotFather and add it there. Put the
-# bot's token and the chat's ID into the URL in the Secret.
+# Posts to a Telegram chat, group or channel. Create a bot with @BotFather and add it to the chat. Put the bot
+# token and the chat ID into the URL in the Secret.
 #
-# Without parse_mode the message is plain text, but @name still notifies a member of that
-# name. It has at most 4,096 characters, so the description is cut. For a chat that it does
-# not know, Telegram answers 400, as for a message that it cannot read. So the provider is
-# not Ready only after the third one. A repeated call sends a second message.
+# The message is plain text, but @name still mentions the member with that name. The expression truncates the
+# description, because Telegram allows 4,096 characters per message. A retry can post a duplicate message.
+#
+# Telegram responds with 400 for an unknown chat, and also for an invalid message. The provider therefore
+# becomes not Ready only after three different notifications are rejected.
 apiVersion: v1
 kind: Secret
 metadata:

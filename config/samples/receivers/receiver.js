@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// A receiver for providers of type Webhook with format: JSON and idempotency.mode: Keyed. It makes a
-// ticket of each event, as a file.
+// A sample receiver for a Webhook provider with format: JSON and idempotency.mode: Keyed. It verifies
+// the signature and writes one ticket file per event.
 //
 //   npm install express
 //   WHSEC=whsec_... TICKETS=tickets PORT=8080 node receiver.js
@@ -15,7 +15,7 @@ const keys = process.env.WHSEC.split(/\s+/).map((key) => Buffer.from(key.replace
 const tickets = process.env.TICKETS ?? "tickets";
 const app = express();
 
-// signed tells whether the sender knows one of the keys, and sent this in the last five minutes.
+// signed reports whether the request has a valid signature and a timestamp within five minutes.
 function signed(req) {
   const id = req.get("webhook-id") ?? "", stamp = req.get("webhook-timestamp") ?? "";
   if (!/^\d+$/.test(stamp) || Math.abs(Date.now() / 1000 - Number(stamp)) > 300) return false;
@@ -27,18 +27,18 @@ function signed(req) {
   });
 }
 
-// The signature is over the bytes as they came, so nothing may parse them before.
+// The signature covers the raw body, so verify it before parsing.
 app.post("/", express.raw({ type: "application/json" }), (req, res) => {
   if (!Buffer.isBuffer(req.body) || !signed(req)) return res.sendStatus(401);
   const event = JSON.parse(req.body);
   if (event.type === "dev.workitem.test.v1") return res.sendStatus(204);
-  // The key names the ticket, so one write is the effect and the memory of it. In a database, give the
-  // row a unique column for the key. Keep it for as long as idempotency.window says.
+  // The file is named after the idempotency key, so one write creates the ticket and records the key.
+  // In a database, use a unique column for the key. Keep each key for at least idempotency.window.
   const name = crypto.createHash("sha256").update(req.get("webhook-id")).digest("hex");
   try {
     fs.writeFileSync(path.join(tickets, name), event.data.title + "\n", { flag: "wx" });
   } catch (err) {
-    if (err.code !== "EEXIST") throw err; // Otherwise the call was repeated.
+    if (err.code !== "EEXIST") throw err; // EEXIST means that the request is a duplicate.
   }
   res.sendStatus(204);
 });

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# A receiver for providers of type Webhook with format: JSON and idempotency.mode: Keyed. It makes a
-# ticket of each event, as a file.
+# A sample receiver for a Webhook provider with format: JSON and idempotency.mode: Keyed. It verifies
+# the signature and writes one ticket file per event.
 #
 #   pip install flask
 #   WHSEC=whsec_... TICKETS=tickets PORT=8080 python receiver.py
@@ -21,7 +21,7 @@ app = Flask(__name__)
 
 
 def signed(key: str, stamp: str, body: bytes) -> bool:
-    """Tell whether the sender knows one of the keys, and sent this in the last five minutes."""
+    """Return whether the request has a valid signature and a timestamp within five minutes."""
     if not stamp.isdecimal() or abs(time.time() - int(stamp)) > 300:
         return False
     given = request.headers.get("webhook-signature", "").encode().split()
@@ -38,13 +38,13 @@ def receive() -> tuple[str, int]:
     event = request.get_json()
     if event["type"] == "dev.workitem.test.v1":
         return "", 204
-    # The key names the ticket, so one write is the effect and the memory of it. In a database, give the
-    # row a unique column for the key. Keep it for as long as idempotency.window says.
+    # The file is named after the idempotency key, so one write creates the ticket and records the key.
+    # In a database, use a unique column for the key. Keep each key for at least idempotency.window.
     try:
         with open(TICKETS / hashlib.sha256(key.encode()).hexdigest(), "x", encoding="utf-8") as ticket:
             ticket.write(event["data"]["title"] + "\n")
     except FileExistsError:
-        pass  # The call was repeated.
+        pass  # The request is a duplicate.
     return "", 204
 
 

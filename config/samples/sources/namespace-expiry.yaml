@@ -1,0 +1,27 @@
+# SPDX-FileCopyrightText: The WorkItem Operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# Creates a WorkItem in each namespace that has an expiry date:
+#
+#   kubectl annotate namespace NAMESPACE example.com/expires=2027-03-01
+#
+# The items notify the provider ops-webhook in their own namespace. A WorkItemSource is cluster-scoped. For
+# details, see docs/guides/sources.md, and for more sources, see config/sources.
+apiVersion: workitem.dev/v1alpha1
+kind: WorkItemSource
+metadata:
+  name: namespace-expiry
+spec:
+  resource: {version: v1, resource: namespaces}
+  # Namespaces without the annotation get no item.
+  dueTimeExpression: object.metadata.?annotations[?'example.com/expires']
+  # The time of day for a date that has none.
+  dueAt: "09:00"
+  timeZone: Europe/Berlin
+  titleExpression: "'Delete or extend the namespace ' + object.metadata.name"
+  template:
+    spec:
+      notify:
+      - providerName: ops-webhook
+      reminders:
+      - before: 7d

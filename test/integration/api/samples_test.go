@@ -7,83 +7,194 @@ import (
 	"bufio"
 	"bytes"
 	"errors"
+	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
+	"k8s.io/client-go/discovery"
+	"k8s.io/client-go/restmapper"
+	"sigs.k8s.io/yaml"
+
+	"github.com/workitem-operator/workitem-operator/test/docs"
 )
 
 const kustomization = "kustomization.yaml"
 
+// thirdPartyGroups are the API groups in the docs that the test API server does not serve. They are listed explicitly,
+// so that a misspelled group is an error.
+var thirdPartyGroups = []string{
+	"argoproj.io",
+	"cert-manager.io",
+	"gateway.networking.k8s.io",
+	"helm.toolkit.fluxcd.io",
+	"kustomize.config.k8s.io",
+	"kustomize.toolkit.fluxcd.io",
+	"monitoring.coreos.com",
+	"source.toolkit.fluxcd.io",
+}
+
+var (
+	apiVersionKey = regexp.MustCompile(`(?m)^apiVersion:`)
+	kindKey       = regexp.MustCompile(`(?m)^kind:`)
+)
+
 func TestSamplesAreAccepted(t *testing.T) {
-	services, err := filepath.Glob(filepath.Join(samplesDir, "providers", "*.yaml"))
-	if err != nil || len(services) == 0 {
-		t.Fatalf("no provider samples: %v", err)
+	mapper := newRESTMapper(t)
+	others, err := fs.Glob(os.DirFS(samplesDir), "*/*.yaml")
+	if err != nil || len(others) == 0 {
+		t.Fatalf("no samples in the subdirectories: %v", err)
 	}
-	files := listSampleFiles(t)
-	for _, path := range services {
-		files = append(files, filepath.Join("providers", filepath.Base(path)))
-	}
-	for _, file := range files {
+	for _, file := range append(listSampleFiles(t), others...) {
 		t.Run(file, func(t *testing.T) {
 			for _, document := range readSampleDocuments(t, file) {
-				checkAccepted(t, document)
+				if got := field(parse(t, string(document)), "metadata", "namespace"); got != nil {
+					t.Errorf("got namespace %v, want none: the user chooses with kubectl -n", got)
+				}
+				if err := dryRunManifest(t, mapper, document); err != nil {
+					t.Error(err)
+				}
 			}
 		})
 	}
 }
 
-// TestManifestsInTheProviderDocsAreAccepted submits the manifests verbatim, as users copy them.
-func TestManifestsInTheProviderDocsAreAccepted(t *testing.T) {
-	text, err := os.ReadFile("../../../docs/concepts/delivery.md")
+// TestManifestsInTheDocsAreAccepted submits the manifests verbatim, as users copy them.
+func TestManifestsInTheDocsAreAccepted(t *testing.T) {
+	mapper := newRESTMapper(t)
+	pages, err := docs.ReadPages(os.DirFS("../../.."))
 	if err != nil {
 		t.Fatal(err)
 	}
-	sections := regexp.MustCompile("(?ms)^##+ ([^\n]+)$|^```yaml\n(.*?)^```$").FindAllSubmatch(text, -1)
-	heading, blocks := "", 0
-	for _, found := range sections {
-		if len(found[1]) > 0 {
-			heading = string(found[1])
+	manifests := 0
+	for name, page := range pages {
+		if name != "README.md" && !strings.HasPrefix(name, "docs/") {
 			continue
 		}
-		blocks++
-		t.Run(heading, func(t *testing.T) {
-			for _, document := range splitDocuments(t, found[2]) {
-				checkAccepted(t, document)
+		for _, block := range page.YAML {
+			for _, document := range findManifests(t, block.Text) {
+				manifests++
+				if err := dryRunManifest(t, mapper, document); err != nil {
+					t.Errorf("%s#%s: %v", name, block.Section, err)
+				}
 			}
-		})
+		}
 	}
-	if blocks < 5 { // At least one per provider type.
-		t.Errorf("the page has %d manifests", blocks)
+	if manifests < 20 {
+		t.Errorf("found only %d manifests: the search is broken", manifests)
 	}
 }
 
-// checkAccepted validates a manifest with a server-side dry run. The manifest must leave the namespace to the user.
-func checkAccepted(t *testing.T, document []byte) {
+func TestDryRunDetectsFaultsInManifests(t *testing.T) {
+	mapper := newRESTMapper(t)
+	const item = "apiVersion: workitem.dev/v1alpha1\nkind: WorkItem\nmetadata: {name: a, namespace: not-created-yet}\n" +
+		"spec:\n  title: A\n  dueTime: '2027-01-01T00:00:00Z'\n  notify: [{providerName: a}]\n"
+	const duplicateEnv = "apiVersion: v1\nkind: PodTemplate\nmetadata: {name: a}\n" +
+		"template: {spec: {containers: [{name: a, image: a, env: [{name: A, value: a}, {name: A, value: b}]}]}}\n"
+	for name, c := range map[string]struct{ block, want string }{
+		"valid":              {item, ""},
+		"existing namespace": {"apiVersion: v1\nkind: Namespace\nmetadata: {name: default}\n", ""},
+		"third-party kind":   {"apiVersion: cert-manager.io/v1\nkind: Certificate\n", ""},
+		"fragment":           {"spec:\n  kind: Unknown\n", ""},
+		"unknown field":      {item + "  asignee: ada\n", "unknown field"},
+		"duplicate field":    {item + "  title: B\n", "already set"},
+		"invalid value":      {item + "  priority: Urgent\n", "Unsupported value"},
+		"invalid YAML":       {item + "  links: [\n", "invalid YAML"},
+		"second document":    {item + "---\n" + item + "  asignee: ada\n", "unknown field"},
+		"misspelled group":   {strings.Replace(item, "workitem.dev", "workitems.dev", 1), "no matches for kind"},
+		"misspelled kind":    {strings.Replace(item, "WorkItem", "Workitem", 1), "no matches for kind"},
+		"unknown version":    {strings.Replace(item, "v1alpha1", "v1", 1), "no matches for kind"},
+		"warning":            {duplicateEnv, "warning"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var err error
+			for _, document := range findManifests(t, c.block) {
+				err = errors.Join(err, dryRunManifest(t, mapper, document))
+			}
+			if (err == nil) != (c.want == "") || !strings.Contains(fmt.Sprint(err), c.want) {
+				t.Errorf("got error %v, want %q", err, c.want)
+			}
+		})
+	}
+}
+
+// findManifests returns the documents of a code block that have a top-level apiVersion and kind. The others are fragments.
+func findManifests(t *testing.T, block string) [][]byte {
 	t.Helper()
-	collections := map[any]string{
-		"WorkItem":             workItem.url(),
-		"NotificationProvider": provider.url(),
-		"NotificationOutbox":   outbox.url(),
-		"Secret":               "/api/v1/namespaces/" + namespace + "/secrets",
+	return slices.DeleteFunc(splitDocuments(t, []byte(block)), func(document []byte) bool {
+		return !apiVersionKey.Match(document) || !kindKey.Match(document)
+	})
+}
+
+func newRESTMapper(t *testing.T) meta.RESTMapper {
+	t.Helper()
+	client, err := discovery.NewDiscoveryClientForConfig(plane.Config())
+	if err != nil {
+		t.Fatal(err)
 	}
-	manifest := parse(t, string(document))
-	url, ok := collections[manifest["kind"]]
-	if !ok {
-		t.Fatalf("got kind %v, want one of the API or a Secret", manifest["kind"])
+	groups, err := restmapper.GetAPIGroupResources(client)
+	if err != nil {
+		t.Fatal(err)
 	}
-	if got := field(manifest, "metadata", "namespace"); got != nil {
-		t.Errorf("got namespace %v, want none: the user chooses with kubectl -n", got)
+	return restmapper.NewDiscoveryRESTMapper(groups)
+}
+
+// dryRunManifest validates a manifest with a strict server-side dry run. A warning is an error.
+func dryRunManifest(t *testing.T, mapper meta.RESTMapper, document []byte) error {
+	t.Helper()
+	var manifest metav1.PartialObjectMetadata
+	if err := yaml.Unmarshal(document, &manifest); err != nil {
+		return fmt.Errorf("invalid YAML: %w", err)
+	}
+	gvk := manifest.GroupVersionKind()
+	if slices.Contains(thirdPartyGroups, gvk.Group) {
+		return nil
+	}
+	mapping, err := mapper.RESTMapping(gvk.GroupKind(), gvk.Version)
+	if err != nil {
+		return fmt.Errorf("%w; if the group belongs to another project, add it to thirdPartyGroups", err)
+	}
+	request := apiServer.Post().AbsPath("/apis", gvk.Group, gvk.Version)
+	if gvk.Group == "" {
+		request = apiServer.Post().AbsPath("/api", gvk.Version)
+	}
+	if mapping.Scope.Name() == meta.RESTScopeNameNamespace {
+		request = request.Namespace(ensureNamespace(t, manifest.Namespace))
 	}
 	// Send the original text, so that duplicate keys are also errors.
-	if _, err := send(t, "POST", url, "application/yaml", document, dryRun); err != nil {
-		t.Errorf("rejected: %v", err)
+	result := request.Resource(mapping.Resource.Resource).Param("dryRun", "All").Param("fieldValidation", "Strict").
+		SetHeader("Content-Type", "application/yaml").Body(document).Do(t.Context())
+	// The server validates an object before it checks whether the name is taken.
+	if err := result.Error(); err != nil && !apierrors.IsAlreadyExists(err) {
+		return fmt.Errorf("%s %s is rejected: %w", gvk.Kind, manifest.Name, err)
 	}
+	if warnings := result.Warnings(); len(warnings) > 0 {
+		return fmt.Errorf("%s %s causes a warning: %s", gvk.Kind, manifest.Name, warnings[0].Text)
+	}
+	return nil
+}
+
+// ensureNamespace creates a namespace if it does not exist, and returns its name. An empty name selects the default.
+func ensureNamespace(t *testing.T, name string) string {
+	t.Helper()
+	if name == "" {
+		return namespace
+	}
+	body := encode(t, object{"apiVersion": "v1", "kind": "Namespace", "metadata": object{"name": name}})
+	if _, err := send(t, "POST", "/api/v1/namespaces", "application/json", body, nil); err != nil && !apierrors.IsAlreadyExists(err) {
+		t.Errorf("creating the namespace %q: %v", name, err)
+	}
+	return name
 }
 
 func TestKustomizationListsEverySample(t *testing.T) {
@@ -191,7 +302,7 @@ func readSampleDocuments(t *testing.T, file string) [][]byte {
 	return out
 }
 
-// splitDocuments returns the non-empty documents of a YAML stream.
+// splitDocuments returns the documents of a YAML stream without parsing them.
 func splitDocuments(t *testing.T, text []byte) [][]byte {
 	t.Helper()
 	reader := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(text)))
@@ -204,8 +315,6 @@ func splitDocuments(t *testing.T, text []byte) [][]byte {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if len(parse(t, string(document))) > 0 {
-			out = append(out, document)
-		}
+		out = append(out, document)
 	}
 }

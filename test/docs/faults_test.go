@@ -66,7 +66,8 @@ func TestChecksDetectFaults(t *testing.T) {
 
 func TestAnchorsFollowGitHubRules(t *testing.T) {
 	t.Parallel()
-	page, err := parsePage([]byte("# I4: A `frozen` request\n## Q&amp;A (SSRF)\n## `--flag`, snake_case\n## [Größe](a.md) *now*?\nSetext\n---\n"))
+	const source = "# I4: A `frozen` request\n## Q&amp;A (SSRF)\n## `--flag`, snake_case\n## [Größe](a.md) *now*?\nSetext\n---\n"
+	page, err := parsePage([]byte(source))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -4,6 +4,7 @@
 package lifecycle_test
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -18,19 +19,23 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// The documented example manifests notify the providers at the documented times if no user acts for several days.
-func TestDocumentedExamples(t *testing.T) {
-	t.Parallel()
+// loadExamples returns a world for each WorkItem in docs/guides/examples.md, by the name of the item.
+func loadExamples(t *testing.T) map[string]*world {
+	t.Helper()
 	page, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "guides", "examples.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	got := map[string][]string{}
+	worlds := map[string]*world{}
 	for _, m := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(string(page), -1) {
-		w := newWorld(nil, "ops-webhook", "pager", "boss")
+		if strings.Contains(m[1], "\nkind: WorkItemSource\n") {
+			continue // Sources are tested in test/integration/dates.
+		}
+		w := newWorld(nil, "ops-webhook", "pager")
 		for manifest := range strings.SplitSeq(m[1], "\n---\n") {
 			provider, item := &v1alpha1.NotificationProvider{}, wrappers.MakeWorkItem("", "ops").Obj()
 			if err := yaml.UnmarshalStrict([]byte(manifest), provider); err == nil {
+				w.providers[provider.Name] = true
 				w.provider(provider.Name).Spec.Quiet = provider.Spec.Quiet
 			} else if err := yaml.UnmarshalStrict([]byte(manifest), item); err != nil {
 				t.Fatalf("%v:\n%s", err, manifest)
@@ -39,7 +44,19 @@ func TestDocumentedExamples(t *testing.T) {
 				w.item = item
 			}
 		}
-		got[w.item.Name] = w.simulateUntil(t, w.item.Spec.DueTime.Add(-40*24*time.Hour), w.item.Spec.DueTime.Add(54*time.Hour))
+		worlds[w.item.Name] = w
+	}
+	return worlds
+}
+
+// The documented example manifests notify the providers at the documented times if no user acts for several days.
+func TestDocumentedExamples(t *testing.T) {
+	t.Parallel()
+	worlds := loadExamples(t)
+	delete(worlds, "heartbeat") // See TestDocumentedHeartbeatRepeatsIndefinitely.
+	got := map[string][]string{}
+	for name, w := range worlds {
+		got[name] = w.simulateUntil(t, w.item.Spec.DueTime.Add(-40*24*time.Hour), w.item.Spec.DueTime.Add(54*time.Hour))
 	}
 	want := map[string][]string{
 		"renew-ingress-certificate": {
@@ -51,7 +68,7 @@ func TestDocumentedExamples(t *testing.T) {
 		},
 		// 16:00 UTC is 17:00 in Berlin. The second step falls into the night.
 		"approve-release-4-2": {
-			"02-01 12:00 ops-webhook: Overdue:1", "02-01 16:00 boss: Escalated-1:1", "02-02 07:00 boss: Escalated-2:1",
+			"02-01 12:00 ops-webhook: Overdue:1", "02-01 16:00 team-lead: Escalated-1:1", "02-02 07:00 team-lead: Escalated-2:1",
 		},
 		"upgrade-database": {
 			"04-09 22:00 ops-webhook: Reminder-1500:1", "04-10 21:00 ops-webhook: Reminder-120:1", "04-10 23:00 pager: Overdue:1",
@@ -59,6 +76,36 @@ func TestDocumentedExamples(t *testing.T) {
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("notifications (-want +got):\n%s", diff)
+	}
+}
+
+// The documented heartbeat starts immediately, repeats every five minutes without growing the status, and sends one
+// request for all that it missed during an outage.
+func TestDocumentedHeartbeatRepeatsIndefinitely(t *testing.T) {
+	t.Parallel()
+	w := loadExamples(t)["heartbeat"]
+	if w == nil {
+		t.Fatal("the page has no WorkItem named heartbeat")
+	}
+	const interval, perDay = 5 * time.Minute, 288
+	midnight := time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)
+	want := []string{"01-01 00:02 heartbeat: Overdue:1"}
+	for n := 1; n <= perDay; n++ {
+		at := midnight.Add(time.Duration(n) * interval)
+		want = append(want, fmt.Sprintf("%s heartbeat: Repeated-%d:1", at.Format("01-02 15:04"), n))
+	}
+	got := w.simulateUntil(t, midnight.Add(2*time.Minute), midnight.Add(24*time.Hour+time.Minute))
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("heartbeats of the first day (-want +got):\n%s", diff)
+	}
+	if n := len(w.item.Status.Notifications); n > 3 {
+		t.Errorf("the status has %d notifications after a day, want at most 3", n)
+	}
+
+	restart := midnight.Add(27*time.Hour + 2*time.Minute)
+	want = []string{"01-02 03:02 heartbeat: Repeated-289:1", "01-02 03:05 heartbeat: Repeated-290:1"}
+	if diff := cmp.Diff(want, w.simulateUntil(t, restart, restart.Add(interval))); diff != "" {
+		t.Errorf("heartbeats after an outage (-want +got):\n%s", diff)
 	}
 }
 

@@ -14,8 +14,11 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -171,4 +174,77 @@ func TestExamplesInTheSourceDocsWork(t *testing.T) {
 		t.Fatal(err)
 	}
 	awaitItems(env, "the date has an item", 1, isDueAt(time.Date(2027, 3, 1, 9, 0, 0, 0, berlin)))
+}
+
+// The CronJob example in docs/guides/examples.md counts from the creation of a CronJob until its first success, then
+// follows lastSuccessfulTime, and withdraws the item while the CronJob is suspended.
+func TestCronJobExampleFollowsTheLastSuccess(t *testing.T) {
+	env := framework.New(t)
+	startSources(env)
+	manifest := readCronJobExample(t)
+	checkRoleGrantsCronJobs(t, manifest)
+	apply(env, manifest)
+	const spec = ", spec: {schedule: '0 3 * * *', jobTemplate: {spec: {template: {spec: " +
+		"{restartPolicy: Never, containers: [{name: job, image: example.com/job}]}}}}}}"
+	unlabeled := decode(env, "{apiVersion: batch/v1, kind: CronJob, metadata: {name: unlabeled}"+spec)
+	backup := decode(env, "{apiVersion: batch/v1, kind: CronJob, metadata: {name: backup, labels: {example.com/expect-success: daily}}"+spec)
+	for _, cronJob := range []client.Object{unlabeled, backup} {
+		cronJob.SetNamespace(env.Namespace)
+		env.Create(cronJob)
+	}
+	const allowed = 25 * time.Hour
+	first := awaitItems(env, "the item counts from the creation", 1, isDueAt(backup.GetCreationTimestamp().Add(allowed)))[0]
+	if want := "CronJob backup must succeed every 25 hours"; first.Spec.Title != want {
+		t.Errorf("got the title %q, want %q", first.Spec.Title, want)
+	}
+
+	for _, success := range []time.Time{day(1), day(2)} {
+		backup.Object["status"] = map[string]any{"lastSuccessfulTime": success.Format(time.RFC3339)}
+		if err := env.Client.Status().Update(t.Context(), backup); err != nil {
+			t.Fatal("recording a success:", err)
+		}
+		awaitItems(env, "a success reschedules the same item", 1, func(item *v1alpha1.WorkItem) bool {
+			return item.UID == first.UID && isDueAt(success.Add(allowed))(item)
+		})
+	}
+
+	suspend := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"suspend":true}}`))
+	if err := env.Client.Patch(t.Context(), backup, suspend); err != nil {
+		t.Fatal("suspending the CronJob:", err)
+	}
+	awaitItems(env, "suspending the CronJob withdraws the item", 1, func(item *v1alpha1.WorkItem) bool {
+		return item.Spec.State == v1alpha1.StateCancelled
+	})
+}
+
+func readCronJobExample(t *testing.T) string {
+	t.Helper()
+	text, err := os.ReadFile(repository + "/docs/guides/examples.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, section, _ := strings.Cut(string(text), "\n## Monitor a CronJob\n")
+	found := yamlBlock.FindStringSubmatch(section)
+	if found == nil {
+		t.Fatal("docs/guides/examples.md has no CronJob example")
+	}
+	return found[1]
+}
+
+// checkRoleGrantsCronJobs inspects the ClusterRole at the start of a manifest, because the test control plane has no
+// controller that aggregates roles.
+func checkRoleGrantsCronJobs(t *testing.T, manifest string) {
+	t.Helper()
+	document, _, _ := strings.Cut(manifest, "\n---\n")
+	var role rbacv1.ClusterRole
+	if err := yaml.UnmarshalStrict([]byte(document), &role); err != nil {
+		t.Fatal(err)
+	}
+	canRead := slices.ContainsFunc(role.Rules, func(r rbacv1.PolicyRule) bool {
+		return slices.Contains(r.APIGroups, "batch") && slices.Contains(r.Resources, "cronjobs") &&
+			slices.Contains(r.Verbs, "list") && slices.Contains(r.Verbs, "watch")
+	})
+	if !canRead || role.Labels[v1alpha1.LabelAggregateToSource] != "true" {
+		t.Errorf("the role does not allow the planner to list and watch CronJobs:\n%s", document)
+	}
 }

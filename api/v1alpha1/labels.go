@@ -7,34 +7,34 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// LabelValue is the value of a label; at most 63 characters.
+// LabelValue is a label value of at most 63 characters.
 // +kubebuilder:validation:MinLength=0
 // +kubebuilder:validation:MaxLength=63
 type LabelValue string
 
-// AnnotationValue is the value of an annotation; at most 4096 characters.
+// AnnotationValue is an annotation value of at most 4096 characters.
 // +kubebuilder:validation:MinLength=0
 // +kubebuilder:validation:MaxLength=4096
 type AnnotationValue string
 
-// Selector selects objects by their labels. It is written like any selector of Kubernetes, whose own type
-// has no bounds.
+// Selector is a label selector. It has the same syntax as a standard Kubernetes label selector,
+// with size limits.
 type Selector struct {
-	// matchLabels has labels that an object must have, with their values; at most 32.
+	// matchLabels contains up to 32 labels that an object must have.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
 	MatchLabels map[string]LabelValue `json:"matchLabels,omitempty"`
 
-	// matchExpressions lists what else must be true of the labels; at most 32.
+	// matchExpressions lists up to 32 requirements that an object's labels must meet.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	MatchExpressions []SelectorRequirement `json:"matchExpressions,omitempty"`
 }
 
-// SelectorRequirement is what must be true of one label.
+// SelectorRequirement is a requirement on one label.
 type SelectorRequirement struct {
-	// key is the name of the label.
+	// key is the label key.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=317
@@ -45,7 +45,7 @@ type SelectorRequirement struct {
 	// +kubebuilder:validation:Enum=In;NotIn;Exists;DoesNotExist
 	Operator metav1.LabelSelectorOperator `json:"operator,omitempty"`
 
-	// values are those that In and NotIn compare with; at most 256.
+	// values lists up to 256 values for the In and NotIn operators.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=256

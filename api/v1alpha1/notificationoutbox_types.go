@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// OutboxPhase is the phase of one notification. An outbox without a phase is Pending.
+// OutboxPhase is the delivery phase of a NotificationOutbox. An empty phase means Pending.
 // +kubebuilder:validation:Enum=Pending;Sent;DeadLettered;Held;Superseded
 type OutboxPhase string
 
@@ -25,7 +25,7 @@ const (
 	OutboxSuperseded OutboxPhase = "Superseded"
 )
 
-// Guarantee says how often a notification can take effect.
+// Guarantee is a delivery guarantee. It indicates whether a retry can cause a duplicate.
 // +kubebuilder:validation:Enum=AtLeastOnce;EffectivelyOnce
 type Guarantee string
 
@@ -38,7 +38,7 @@ const (
 	GuaranteeEffectivelyOnce Guarantee = "EffectivelyOnce"
 )
 
-// AttemptOutcome is what is known of one attempt.
+// AttemptOutcome is the result of a delivery attempt.
 // +kubebuilder:validation:Enum=Accepted;Rejected;Ambiguous
 type AttemptOutcome string
 
@@ -52,7 +52,7 @@ const (
 	OutcomeAmbiguous AttemptOutcome = "Ambiguous"
 )
 
-// DecisionAction is what a person decides about an outbox.
+// DecisionAction is a manual action on a NotificationOutbox.
 // +kubebuilder:validation:Enum=Replay;MarkSent;Abandon
 type DecisionAction string
 
@@ -67,164 +67,163 @@ const (
 	DecisionAbandon DecisionAction = "Abandon"
 )
 
-// Payload is the request body. It never changes.
+// Payload is the rendered content of a notification. It is immutable.
 type Payload struct {
-	// format is the type of provider that the body was rendered for.
+	// format is the provider type that the body was rendered for.
 	// +required
 	Format ProviderType `json:"format,omitempty"`
 
-	// body is the request body, byte for byte, at most 20 kB.
+	// body is the rendered request body. The maximum size is 20480 bytes.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=20480
 	// +kubebuilder:validation:XValidation:rule="bytes(self).size() <= 20480",message="body must be at most 20480 bytes in UTF-8; shorten the description"
 	Body string `json:"body,omitempty"`
 
-	// contentType is the media type of the body. It is absent if the provider decides that with
-	// each call.
+	// contentType is the media type of the body. If omitted, the provider's configuration determines
+	// it for each request.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=128
 	ContentType string `json:"contentType,omitempty"`
 
-	// replyTo is the receipt of the earlier notification that this one refers to, for example of
-	// the incident that it resolves. It is absent if there is none.
+	// replyTo is the receipt of the earlier notification that this one follows up on, for example the
+	// incident to resolve.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	ReplyTo string `json:"replyTo,omitempty"`
 
-	// recipient is who got the earlier notification that this one refers to. It is absent if that
-	// was the provider's usual recipient.
+	// recipient is the recipient of the earlier notification that this one follows up on. It is
+	// omitted for the provider's default recipient.
 	// +optional
 	Recipient Recipient `json:"recipient,omitempty"`
 
-	// expressionError says why the provider's expression failed for this event, which is sent in
-	// the form that the provider's type has of its own. It is absent if that did not happen.
+	// expressionError is the error from evaluating the provider's CEL expression for this event. If it
+	// is set, the body has the default format of the provider type.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	ExpressionError string `json:"expressionError,omitempty"`
 
-	// providerGeneration is the provider's metadata.generation that had the expression. It is
-	// present together with expressionError.
+	// providerGeneration is the metadata.generation of the provider whose expression failed. It is set
+	// together with expressionError.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ProviderGeneration int64 `json:"providerGeneration,omitempty"`
 }
 
-// NotificationOutboxSpec is the request to the provider. It is immutable.
+// NotificationOutboxSpec defines the notification to deliver. It is immutable.
 //
-// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="spec is immutable: every attempt sends the same key and the same bytes; to send it again, annotate the outbox with workitem.dev/decision=Replay"
-// +kubebuilder:validation:XValidation:rule="(self.transition == 'Escalated') == has(self.escalationLevel)",message="escalationLevel must be set for the transition Escalated, and only for it"
-// +kubebuilder:validation:XValidation:rule="self.payload.format == 'Webhook' && self.transition in ['Overdue', 'Escalated'] || has(self.payload.contentType)",message="payload.contentType must be set unless payload.format is Webhook and transition is Overdue or Escalated; an earlier version of the operator, which renders webhooks only, must not make this outbox"
-// +kubebuilder:validation:XValidation:rule="self.idempotencyKey.split(':') == ['work-item', self.workItemRef.uid, 'status', has(self.escalationLevel) ? ['Escalated-1', 'Escalated-2', 'Escalated-3', 'Escalated-4', 'Escalated-5', 'Escalated-6', 'Escalated-7', 'Escalated-8'][self.escalationLevel - 1] : self.transition == 'Overdue' ? 'Overdue' : self.idempotencyKey.contains(':status:' + self.transition + '-') ? self.idempotencyKey.split(':')[3] : '-', string(self.occurrence), self.providerName]",message="idempotencyKey must be work-item:<workItemRef.uid>:status:<transition>:<occurrence>:<providerName>; outboxes are made by the operator, not by hand"
+// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="spec is immutable because every delivery attempt must send the same key and payload; to resend the notification, annotate the outbox with workitem.dev/decision=Replay"
+// +kubebuilder:validation:XValidation:rule="(self.transition == 'Escalated') == has(self.escalationLevel)",message="escalationLevel must be set if and only if transition is Escalated"
+// +kubebuilder:validation:XValidation:rule="self.payload.format == 'Webhook' && self.transition in ['Overdue', 'Escalated'] || has(self.payload.contentType)",message="payload.contentType must be set unless payload.format is Webhook and transition is Overdue or Escalated; older operator versions that support only webhooks cannot create this outbox"
+// +kubebuilder:validation:XValidation:rule="self.idempotencyKey.split(':') == ['work-item', self.workItemRef.uid, 'status', has(self.escalationLevel) ? ['Escalated-1', 'Escalated-2', 'Escalated-3', 'Escalated-4', 'Escalated-5', 'Escalated-6', 'Escalated-7', 'Escalated-8'][self.escalationLevel - 1] : self.transition == 'Overdue' ? 'Overdue' : self.idempotencyKey.contains(':status:' + self.transition + '-') ? self.idempotencyKey.split(':')[3] : '-', string(self.occurrence), self.providerName]",message="idempotencyKey must be work-item:<workItemRef.uid>:status:<transition>:<occurrence>:<providerName>; only the operator should create outboxes"
 type NotificationOutboxSpec struct {
-	// workItemRef names the WorkItem that the notification is about.
+	// workItemRef references the WorkItem that the notification is about.
 	// +required
 	WorkItemRef WorkItemReference `json:"workItemRef,omitzero"`
 
-	// transition is what the provider is notified of: Overdue, Escalated, Reminder, Repeated,
+	// transition is the event that triggered the notification: Overdue, Escalated, Reminder, Repeated,
 	// Acknowledged or Cleared.
 	// +required
 	Transition Transition `json:"transition,omitempty"`
 
-	// escalationLevel is the number of the escalation step that fired, counted from 1. It is
-	// absent for the other transitions.
+	// escalationLevel is the number of the escalation step that fired, starting at 1. It is set only
+	// for the Escalated transition.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=8
 	EscalationLevel int32 `json:"escalationLevel,omitempty"`
 
-	// occurrence says which occurrence this is, counted from 1. An occurrence begins each time
-	// the item becomes overdue.
+	// occurrence is the number of the occurrence, starting at 1. A new occurrence begins each time the
+	// item becomes overdue.
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=2147483647
 	Occurrence int32 `json:"occurrence,omitempty"`
 
-	// transitionTime is when the operator committed the transition. Outboxes of earlier
-	// versions do not have it.
+	// transitionTime is when the operator recorded the transition. Outboxes created by older operator
+	// versions omit it.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="transitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	TransitionTime *metav1.Time `json:"transitionTime,omitempty"`
 
-	// providerName names the NotificationProvider to notify: one in the same namespace, such as
-	// ops-webhook, or one that another namespace shares, such as platform/pager.
+	// providerName is the NotificationProvider to notify: a name in the same namespace, such as
+	// ops-webhook, or the namespace/name of a shared provider, such as platform/pager.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=127
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')`,message="providerName must be a DNS label: lower-case letters, digits and '-', beginning and ending with a letter or digit, at most 63, for example ops-webhook; or two with a slash between them, for example platform/pager"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')`,message="providerName must be a DNS label such as ops-webhook (up to 63 lowercase letters, digits and '-', starting and ending with a letter or digit), or namespace/name for a shared provider, such as platform/pager"
 	ProviderName string `json:"providerName,omitempty"`
 
-	// idempotencyKey identifies the notification at the provider. Every attempt sends the same
+	// idempotencyKey identifies the notification to the receiver. Every delivery attempt uses the same
 	// key.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
 	IdempotencyKey string `json:"idempotencyKey,omitempty"`
 
-	// payload is the request body that every attempt sends.
+	// payload is the content that every delivery attempt sends.
 	// +required
 	Payload Payload `json:"payload,omitzero"`
 
-	// payloadDigest is the SHA-256 digest of payload.body: sha256: and 64 lower-case
+	// payloadDigest is the digest of payload.body. Its format is `sha256:` followed by 64 lowercase
 	// hexadecimal digits.
 	// +required
 	// +kubebuilder:validation:MinLength=71
 	// +kubebuilder:validation:MaxLength=71
-	// +kubebuilder:validation:XValidation:rule="self.matches('^sha256:[0-9a-f]{64}$')",message="payloadDigest must be sha256: and 64 lower-case hexadecimal digits, of the bytes of payload.body"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^sha256:[0-9a-f]{64}$')",message="payloadDigest must be the digest of payload.body, as sha256: followed by 64 lowercase hexadecimal digits"
 	PayloadDigest string `json:"payloadDigest,omitempty"`
 }
 
-// Attempt is one attempt to send a notification.
+// Attempt describes one delivery attempt.
 type Attempt struct {
-	// number is the number of this attempt, counted from 1.
+	// number is the sequence number of the attempt, starting at 1.
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=2147483647
 	Number int32 `json:"number,omitempty"`
 
-	// holder is the process that made the attempt. It is the holderIdentity of the Lease.
+	// holder identifies the replica that ran the attempt. It matches the holderIdentity of the Lease.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=253
 	Holder string `json:"holder,omitempty"`
 
-	// recipient is who was to get the notification, by the provider's recipients. It is absent if
-	// that was the provider's usual recipient.
+	// recipient is the recipient selected from the provider's spec.recipients. It is omitted for the
+	// provider's default recipient.
 	// +optional
 	Recipient Recipient `json:"recipient,omitempty"`
 
-	// startTime is when the attempt began.
+	// startTime is when the attempt started.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="startTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	StartTime *metav1.Time `json:"startTime,omitempty"`
 
-	// finishTime is when the outcome was known. It is absent while the attempt is running, and
-	// if the process that made it was lost.
+	// finishTime is when the attempt finished. It is omitted while the attempt is in progress, and if
+	// the replica stopped before recording the outcome.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="finishTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	FinishTime *metav1.Time `json:"finishTime,omitempty"`
 
-	// outcome is Accepted, Rejected or Ambiguous. It is absent while the attempt is running.
+	// outcome is Accepted, Rejected or Ambiguous. It is omitted while the attempt is in progress.
 	// +optional
 	Outcome AttemptOutcome `json:"outcome,omitempty"`
 
-	// reason says in one CamelCase word why the attempt had this outcome.
+	// reason is a CamelCase reason for the outcome.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=128
 	Reason string `json:"reason,omitempty"`
 
-	// httpStatus is the HTTP status of the provider's answer. It is absent if there was no
-	// answer.
+	// httpStatus is the HTTP status code of the response. It is omitted if there was no HTTP response.
 	// +optional
 	// +kubebuilder:validation:Minimum=100
 	// +kubebuilder:validation:Maximum=999
 	HTTPStatus int32 `json:"httpStatus,omitempty"`
 
-	// message has the details. It never contains a secret.
+	// message is a human-readable description of the outcome. It never contains credentials.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=2048
@@ -245,7 +244,7 @@ const (
 	RecipientRejected RecipientState = "Rejected"
 )
 
-// RecipientStatus is the delivery state of one recipient of an e-mail.
+// RecipientStatus is the delivery state of one email recipient.
 type RecipientStatus struct {
 	// id is a hash of the idempotency key and the address.
 	// +required
@@ -253,54 +252,56 @@ type RecipientStatus struct {
 	// +kubebuilder:validation:MaxLength=64
 	ID string `json:"id,omitempty"`
 
-	// state is Accepted, Deferred or Rejected. Deferred recipients are retried automatically, and
-	// Rejected ones by a replay.
+	// state is Accepted, Deferred or Rejected. Deferred recipients are retried automatically. Rejected
+	// recipients are retried only by a manual replay.
 	// +required
 	State RecipientState `json:"state,omitempty"`
 
-	// address is the e-mail address. It is omitted if the provider is in another namespace.
+	// address is the email address. It is omitted if the provider is in another namespace.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=320
 	Address string `json:"address,omitempty"`
 
-	// message is the server's error. It is omitted if the provider is in another namespace.
+	// message is the error from the SMTP server. It is omitted if the provider is in another
+	// namespace.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=256
 	Message string `json:"message,omitempty"`
 }
 
-// Decision is a person's decision about an outbox, as the operator carried it out.
+// Decision records a manual decision that the operator applied to a NotificationOutbox.
 type Decision struct {
-	// action is what was decided.
+	// action is the requested action: Replay, MarkSent or Abandon.
 	// +required
 	Action DecisionAction `json:"action,omitempty"`
 
-	// reason is why the person decided so, in their own words.
+	// reason is the justification that the user gave.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=1024
 	Reason string `json:"reason,omitempty"`
 
-	// by is who decided: the annotation workitem.dev/decision-by, or the name of the client
-	// that set the annotation workitem.dev/decision.
+	// by is the user who made the decision. It is the value of the workitem.dev/decision-by annotation
+	// or, if that is not set, the field manager that set workitem.dev/decision.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=253
 	By string `json:"by,omitempty"`
 
-	// time is when the operator carried the decision out.
+	// time is when the operator applied the decision.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="time must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	Time *metav1.Time `json:"time,omitempty"`
 }
 
-// NotificationOutboxStatus is the state of the delivery. Only the dispatcher writes it.
-// Attempts and ends are written by the holder of the claim. What holds the outbox up, and a
-// decision about a finished outbox, need no claim.
+// NotificationOutboxStatus is the observed state of a delivery. Only the dispatcher writes it. A
+// replica must hold the claim to record an attempt or a final phase, but not to report that
+// delivery is blocked or to apply a decision to a finished outbox.
 type NotificationOutboxStatus struct {
-	// conditions has Delivered, and Reconciling or Stalled while one of them is True.
+	// conditions contains the Delivered condition. Reconciling and Stalled are present only while they
+	// are True.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -308,37 +309,37 @@ type NotificationOutboxStatus struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(c, c.lastTransitionTime.getFullYear() >= 1970 && c.lastTransitionTime.getFullYear() <= 9999)",message="lastTransitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// observedGeneration is the metadata.generation that this status is based on. It is -1
-	// until the operator has processed the outbox.
+	// observedGeneration is the last metadata.generation that the operator reconciled. It is -1 before
+	// the first reconciliation.
 	// +optional
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// phase is Pending, Sent, DeadLettered, Held or Superseded. Without a phase the outbox is
-	// Pending.
+	// phase is the delivery phase: Pending, Sent, DeadLettered, Held or Superseded. An empty phase
+	// means Pending.
 	// +optional
 	Phase OutboxPhase `json:"phase,omitempty"`
 
-	// guarantee is what holds for this notification now. With EffectivelyOnce a repeated call
-	// does not take effect again. With AtLeastOnce it may.
+	// guarantee is the current delivery guarantee for this notification. A retry can cause a duplicate
+	// with AtLeastOnce, but not with EffectivelyOnce.
 	// +optional
 	Guarantee Guarantee `json:"guarantee,omitempty"`
 
-	// attempts is the number of attempts. An attempt counts even if it may not have reached the
-	// provider.
+	// attempts is the number of delivery attempts, including attempts that might not have reached the
+	// receiver.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=2147483647
 	Attempts int32 `json:"attempts,omitempty"`
 
-	// firstAttemptTime is when the first attempt began. The provider's idempotency.window
-	// counts from here.
+	// firstAttemptTime is when the first attempt started. The provider's idempotency.window is
+	// measured from this time.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="firstAttemptTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	FirstAttemptTime *metav1.Time `json:"firstAttemptTime,omitempty"`
 
-	// retryStartTime is when the provider's retry.deadline began to count: at the first
-	// attempt, or at the last replay by a person.
+	// retryStartTime is the time of the first attempt or of the last manual replay. The provider's
+	// retry.deadline is measured from this time.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="retryStartTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	RetryStartTime *metav1.Time `json:"retryStartTime,omitempty"`
@@ -348,45 +349,43 @@ type NotificationOutboxStatus struct {
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="nextAttemptTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	NextAttemptTime *metav1.Time `json:"nextAttemptTime,omitempty"`
 
-	// observedCorrectionTime is when the provider had last been created or corrected, as known
-	// at the last attempt. A later correction makes the next attempt due at once, whatever
-	// nextAttemptTime is.
+	// observedCorrectionTime is the time of the provider's creation or last configuration change, as
+	// observed at the last attempt. A later configuration change triggers an immediate retry,
+	// regardless of nextAttemptTime.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="observedCorrectionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	ObservedCorrectionTime *metav1.Time `json:"observedCorrectionTime,omitempty"`
 
-	// excusedSince is when the retry deadline stopped counting, because the provider is
-	// suspended, missing, without its Secret, or not Ready. It is absent while the deadline
-	// counts.
+	// excusedSince is when the retry deadline was paused, for example because the provider is
+	// suspended, missing, not Ready or missing its Secret. It is omitted while the deadline is
+	// running.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="excusedSince must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	ExcusedSince *metav1.Time `json:"excusedSince,omitempty"`
 
-	// excusedSeconds is the sum of earlier times that did not count towards the retry deadline,
-	// in seconds.
+	// excusedSeconds is the total length of earlier pauses of the retry deadline, in seconds.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ExcusedSeconds int64 `json:"excusedSeconds,omitempty"`
 
-	// lastAttempt is the attempt that is running, or else the last one.
+	// lastAttempt is the current or most recent delivery attempt.
 	// +optional
 	LastAttempt *Attempt `json:"lastAttempt,omitempty"`
 
-	// history has the last 10 finished attempts, the oldest first.
+	// history contains the last 10 finished attempts, oldest first.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=10
 	History []Attempt `json:"history,omitempty"`
 
-	// earlierRejections counts the attempts before those of history that the provider certainly
-	// did not take over.
+	// earlierRejections is the number of rejected attempts that are no longer listed in history.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=2147483647
 	EarlierRejections int32 `json:"earlierRejections,omitempty"`
 
-	// recipients has the state of each recipient. It is present only after an attempt that the
-	// server accepted for some recipients but not for all.
+	// recipients contains the delivery state of each email recipient. It is set only after the server
+	// accepted the message for some recipients but not for all.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=50
@@ -397,26 +396,26 @@ type NotificationOutboxStatus struct {
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="sentTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	SentTime *metav1.Time `json:"sentTime,omitempty"`
 
-	// receipt is what the provider calls the message that it accepted, if it told that. Later
-	// notifications refer to it, for example to answer in the same thread.
+	// receipt is the identifier that the receiver assigned to the message, if any. Follow-up
+	// notifications use it, for example to reply in the same thread.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=1024
 	Receipt string `json:"receipt,omitempty"`
 
-	// finishedTime is when the phase became Sent, DeadLettered, Held or Superseded. The
-	// provider's ttlAfterFinished counts from here.
+	// finishedTime is when the phase became Sent, DeadLettered, Held or Superseded. The provider's
+	// ttlAfterFinished is measured from this time.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="finishedTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	FinishedTime *metav1.Time `json:"finishedTime,omitempty"`
 
-	// decision is the last decision that a person made about this outbox.
+	// decision is the last manual decision that was applied to this outbox.
 	// +optional
 	Decision *Decision `json:"decision,omitempty"`
 }
 
-// NotificationOutbox is one notification on its way to one provider. Only the operator creates
-// outboxes, from the notifications in the status of a WorkItem.
+// NotificationOutbox tracks the delivery of one notification to one provider. The operator creates
+// it from an entry in a WorkItem's status.notifications. Do not create outboxes manually.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -434,16 +433,16 @@ type NotificationOutboxStatus struct {
 type NotificationOutbox struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the object's standard metadata.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec is the request to the provider. It is immutable.
+	// spec defines the notification to deliver. It is immutable.
 	// +required
 	// +structType=atomic
 	Spec NotificationOutboxSpec `json:"spec"`
 
-	// status is the state of the delivery. Only the operator writes it.
+	// status is the observed state of the delivery. Only the operator writes it.
 	// +optional
 	// +kubebuilder:default:={"observedGeneration":-1}
 	// +structType=atomic

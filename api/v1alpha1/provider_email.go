@@ -6,13 +6,14 @@ package v1alpha1
 // ProviderEmail sends e-mail through an SMTP server.
 const ProviderEmail ProviderType = "Email"
 
-// EmailTLSMode says when the connection to a mail server is encrypted.
+// EmailTLSMode is the encryption mode for the connection to an SMTP server.
 // +kubebuilder:validation:Enum=StartTLS;Implicit;None
 type EmailTLSMode string
 
 // TLS modes.
 const (
-	// EmailStartTLS upgrades a plaintext connection with STARTTLS, as on port 587. A server that does not offer it is not used.
+	// EmailStartTLS upgrades a plaintext connection with STARTTLS, as on port 587. Delivery fails if
+	// the server does not support it.
 	EmailStartTLS EmailTLSMode = "StartTLS"
 	// EmailImplicitTLS encrypts from the first byte, as on port 465.
 	EmailImplicitTLS EmailTLSMode = "Implicit"
@@ -20,17 +21,16 @@ const (
 	EmailNoTLS EmailTLSMode = "None"
 )
 
-// EmailTLS says how the connection to a mail server is encrypted.
+// EmailTLS configures TLS for the connection to an SMTP server.
 // +kubebuilder:validation:MinProperties=1
 type EmailTLS struct {
-	// mode says when the connection is encrypted: after the command STARTTLS (StartTLS, the
-	// default), from the beginning (Implicit), or never (None).
+	// mode is StartTLS (upgrade the connection with STARTTLS), Implicit (use TLS from the start) or
+	// None (no encryption). Defaults to StartTLS.
 	// +optional
 	Mode EmailTLSMode `json:"mode,omitempty"`
 
-	// caSecretRef names a bundle of certificate authorities in PEM. The server's certificate
-	// must be issued by one of them. Without it, the operator trusts the certificate
-	// authorities of its system.
+	// caSecretRef references a PEM-encoded CA bundle for verifying the server's certificate. Defaults
+	// to the system CAs.
 	// +optional
 	CASecretRef *SecretKeyReference `json:"caSecretRef,omitempty"`
 
@@ -43,18 +43,18 @@ type EmailTLS struct {
 	ServerName string `json:"serverName,omitempty"`
 }
 
-// EmailAuth is the account at a mail server.
+// EmailAuth configures SMTP authentication.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.passwordFrom) != has(self.oauth2)",message="exactly one of passwordFrom and oauth2 must be set; use oauth2 if the server has disabled passwords"
 type EmailAuth struct {
-	// username is the name of the account.
+	// username is the SMTP user name.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x1f\\x7f-\\x{9f}]')`,message="username must not contain control characters; remove them"
 	Username string `json:"username,omitempty"`
 
-	// passwordFrom takes the password from a Secret.
+	// passwordFrom reads the password from a Secret.
 	// +optional
 	PasswordFrom SecretSource `json:"passwordFrom,omitzero"` //nolint:kubeapilinter // A pointer would break the released Go API; omitzero omits the struct.
 
@@ -63,65 +63,64 @@ type EmailAuth struct {
 	OAuth2 *OAuth2 `json:"oauth2,omitempty"`
 }
 
-// EmailAddress is an e-mail address, with or without a name: ops@example.com or
-// "Ops <ops@example.com>".
+// EmailAddress is an email address with an optional display name, for example `ops@example.com` or
+// `Ops <ops@example.com>`.
 // +kubebuilder:validation:MinLength=3
 // +kubebuilder:validation:MaxLength=320
-// +kubebuilder:validation:XValidation:rule=`self.matches('^([-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+|([^\\x00-\\x1f\\x7f<>,;:@\"]*|\"[^\\x00-\\x1f\\x7f\"]*\") *<[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+>)$')`,message="each entry of to must be one e-mail address, such as ops@example.com"
+// +kubebuilder:validation:XValidation:rule=`self.matches('^([-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+|([^\\x00-\\x1f\\x7f<>,;:@\"]*|\"[^\\x00-\\x1f\\x7f\"]*\") *<[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+>)$')`,message="each entry in to must be a single email address, such as ops@example.com"
 type EmailAddress string
 
-// EmailProvider says who gets e-mails, and which server takes them.
+// EmailProvider configures the SMTP server, sender and recipients of an Email provider.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.auth) || !has(self.tls) || !has(self.tls.mode) || self.tls.mode != 'None'",message="auth must not be set if tls.mode is None: anybody on the way could read the password"
+// +kubebuilder:validation:XValidation:rule="!has(self.auth) || !has(self.tls) || !has(self.tls.mode) || self.tls.mode != 'None'",message="auth must not be set if tls.mode is None, because the credentials would be sent unencrypted; enable TLS or remove auth"
 type EmailProvider struct {
-	// host is the name or the address of the mail server.
+	// host is the host name or IP address of the SMTP server.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[A-Za-z0-9_]([-A-Za-z0-9_.]*[A-Za-z0-9])?[.]?$') || self.matches('^[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*$')`,message="host must be the name of a mail server without a port, such as smtp.example.com, or its IP address"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[A-Za-z0-9_]([-A-Za-z0-9_.]*[A-Za-z0-9])?[.]?$') || self.matches('^[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*$')`,message="host must be a host name or IP address without a port, such as smtp.example.com"
 	Host string `json:"host,omitempty"`
 
-	// port is the port of the mail server. By default it is 587 for StartTLS, 465 for Implicit
-	// and 25 for None.
+	// port is the port of the SMTP server. The default depends on tls.mode: 587 for StartTLS, 465 for
+	// Implicit and 25 for None.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	Port int32 `json:"port,omitempty"`
 
-	// hello is the host name that the operator sends in EHLO. Defaults to the domain of from.
+	// hello is the host name that the operator sends in the EHLO command. Defaults to the domain of
+	// the from address.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([-A-Za-z0-9_.]+|\\[(IPv6:)?[0-9A-Fa-f:.]+\\])$')`,message="hello must be a host name such as egress.example.com, or an address in brackets such as [192.0.2.1]"
 	Hello string `json:"hello,omitempty"`
 
-	// tls says how the connection is encrypted. Without it, the operator uses STARTTLS.
+	// tls configures encryption. If omitted, the operator uses STARTTLS.
 	// +optional
 	TLS *EmailTLS `json:"tls,omitempty"`
 
-	// auth is the account with which the operator logs in. Without it, it does not log in.
+	// auth configures SMTP authentication. If omitted, the operator does not authenticate.
 	// +optional
 	Auth *EmailAuth `json:"auth,omitempty"`
 
-	// from is the sender's address, such as work@example.com, or
-	// "Work items <work@example.com>".
+	// from is the sender address, for example `work@example.com` or `Work items <work@example.com>`.
 	// +required
 	// +kubebuilder:validation:MinLength=3
 	// +kubebuilder:validation:MaxLength=320
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+|([^\\x00-\\x1f\\x7f<>,;:@\"]*|\"[^\\x00-\\x1f\\x7f\"]*\") *<[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+>)$')`,message="from must be an e-mail address, such as work@example.com or 'Work items <work@example.com>'"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+|([^\\x00-\\x1f\\x7f<>,;:@\"]*|\"[^\\x00-\\x1f\\x7f\"]*\") *<[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+>)$')`,message="from must be an email address, such as work@example.com or 'Work items <work@example.com>'"
 	From string `json:"from,omitempty"`
 
-	// to lists who gets the e-mails: at least 1 address, at most 50. All see each other's.
+	// to lists 1 to 50 recipient addresses. Recipients can see each other's addresses.
 	// +required
 	// +listType=set
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=50
 	To []EmailAddress `json:"to,omitempty"`
 
-	// replyTimeout is how long the operator waits for the server's answer once it has sent the
-	// whole e-mail. Defaults to 10m: a server may take so long, and an e-mail that is sent again
-	// too soon arrives twice. Minimum 1s, maximum 1h. What comes before that has the time of
-	// spec.timeout.
+	// replyTimeout is how long the operator waits for the server's response after sending the complete
+	// message. Earlier steps of the SMTP session use spec.timeout. Defaults to 10m, because a server
+	// can take that long and an early retry would deliver a duplicate. It must be between 1s and 1h.
 	// +optional
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=32

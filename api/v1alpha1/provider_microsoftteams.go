@@ -3,14 +3,14 @@
 
 package v1alpha1
 
-// ProviderMicrosoftTeams is a channel or chat in Microsoft Teams.
+// ProviderMicrosoftTeams posts to a Microsoft Teams channel or chat.
 const ProviderMicrosoftTeams ProviderType = "MicrosoftTeams"
 
-// MicrosoftTeamsProvider says which workflow in Microsoft Teams posts the notifications.
+// MicrosoftTeamsProvider configures the Microsoft Teams workflow that posts notifications.
 type MicrosoftTeamsProvider struct {
-	// urlFrom takes the URL of a workflow from a Secret: in Teams, open the Workflows app, and
-	// create a workflow that posts to a channel or chat when it receives a webhook request. The
-	// URLs of the former connectors do not work any more.
+	// urlFrom reads the workflow URL from a Secret. To get the URL, open the Workflows app in Teams
+	// and create a workflow that posts to a channel or chat when it receives a webhook request. Legacy
+	// Office 365 connector URLs are not supported.
 	// +required
 	URLFrom SecretSource `json:"urlFrom,omitzero"`
 }

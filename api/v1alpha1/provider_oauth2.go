@@ -11,7 +11,8 @@ type OAuth2Parameter string
 // OAuth2TLS configures TLS for the token endpoint.
 // +kubebuilder:validation:MinProperties=1
 type OAuth2TLS struct {
-	// caSecretRef names a CA bundle in PEM that is trusted instead of the system's CAs.
+	// caSecretRef references a PEM-encoded CA bundle for verifying the token endpoint's certificate.
+	// Defaults to the system CAs.
 	// +optional
 	CASecretRef *SecretKeyReference `json:"caSecretRef,omitempty"`
 
@@ -26,31 +27,31 @@ type OAuth2TLS struct {
 
 // OAuth2 configures the OAuth 2.0 client credentials grant.
 type OAuth2 struct {
-	// clientID identifies the application.
+	// clientID is the OAuth 2.0 client ID.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	ClientID string `json:"clientID,omitempty"`
 
-	// clientSecretFrom takes the client secret from a Secret.
+	// clientSecretFrom reads the client secret from a Secret.
 	// +required
 	ClientSecretFrom SecretSource `json:"clientSecretFrom,omitzero"`
 
-	// tokenURL is the token endpoint. Addresses that are blocked for providers are blocked for
-	// it, too.
+	// tokenURL is the URL of the token endpoint. The operator's blocked address ranges also apply to
+	// it.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[\\x21-\\x7e]+$') && isURL(self) && url(self).getScheme() in ['http', 'https'] && url(self).getHostname() != '' && (url(self).getPort() == '' || int(url(self).getPort()) < 65536) && !self.matches('^[^/?#]*//[^/?#]*@') && !self.contains('#')`,message="tokenURL must be an http or https URL without user and fragment, for example https://login.example.com/oauth2/token"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[\\x21-\\x7e]+$') && isURL(self) && url(self).getScheme() in ['http', 'https'] && url(self).getHostname() != '' && (url(self).getPort() == '' || int(url(self).getPort()) < 65536) && !self.matches('^[^/?#]*//[^/?#]*@') && !self.contains('#')`,message="tokenURL must be an http or https URL without user information or a fragment, for example https://login.example.com/oauth2/token"
 	TokenURL string `json:"tokenURL,omitempty"`
 
-	// scopes are the scopes to request; at most 32.
+	// scopes lists up to 32 scopes to request.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	Scopes []OAuth2Parameter `json:"scopes,omitempty"`
 
-	// endpointParams are additional parameters of the token request, such as audience; at most 32.
+	// endpointParams contains up to 32 additional parameters for the token request, such as audience.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
 	EndpointParams map[string]OAuth2Parameter `json:"endpointParams,omitempty"`

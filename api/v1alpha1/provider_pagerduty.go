@@ -3,10 +3,10 @@
 
 package v1alpha1
 
-// ProviderPagerDuty is a service in PagerDuty.
+// ProviderPagerDuty triggers incidents in a PagerDuty service.
 const ProviderPagerDuty ProviderType = "PagerDuty"
 
-// PagerDutyRegion is where a PagerDuty account is kept.
+// PagerDutyRegion is the service region of a PagerDuty account.
 // +kubebuilder:validation:Enum=US;EU
 type PagerDutyRegion string
 
@@ -18,25 +18,25 @@ const (
 	PagerDutyEU PagerDutyRegion = "EU"
 )
 
-// PagerDutyProvider says which service in PagerDuty gets an incident for each notification.
+// PagerDutyProvider configures the PagerDuty service in which incidents are triggered.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.region) || !has(self.url)",message="only one of region and url must be set"
+// +kubebuilder:validation:XValidation:rule="!has(self.region) || !has(self.url)",message="region and url must not both be set; remove one of them"
 type PagerDutyProvider struct {
-	// routingKeyFrom takes the integration key of the service from a Secret. The service needs
-	// an integration of the type Events API v2. During a rotation the value may have the new
-	// and the old key, in this order, separated by a space.
+	// routingKeyFrom reads the key of an Events API v2 integration from a Secret. During a key
+	// rotation, the value can contain the new key followed by a space and the old key.
 	// +required
 	RoutingKeyFrom SecretSource `json:"routingKeyFrom,omitzero"`
 
-	// region is where the account is kept: US (the default), or EU if its address ends in
-	// .eu.pagerduty.com.
+	// region is the service region of the account: US or EU. Use EU if the account's address ends in
+	// .eu.pagerduty.com. Defaults to US.
 	// +optional
 	Region PagerDutyRegion `json:"region,omitempty"`
 
-	// url is where events are sent instead, for a service that takes PagerDuty's Events API v2.
+	// url overrides the endpoint, for services that are compatible with the PagerDuty Events API v2.
+	// It is mutually exclusive with region.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[\\x21-\\x7e]+$') && isURL(self) && url(self).getScheme() in ['http', 'https'] && url(self).getHostname() != '' && !self.matches('^[^/?#]*//[^/?#]*@') && !self.contains('#')`,message="url must be an http or https URL without user and fragment, for example https://events.example.com/v2/enqueue"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[\\x21-\\x7e]+$') && isURL(self) && url(self).getScheme() in ['http', 'https'] && url(self).getHostname() != '' && !self.matches('^[^/?#]*//[^/?#]*@') && !self.contains('#')`,message="url must be an http or https URL without user information or a fragment, for example https://events.example.com/v2/enqueue"
 	URL string `json:"url,omitempty"`
 }

@@ -3,39 +3,39 @@
 
 package v1alpha1
 
-// ProviderSlack is a channel in Slack.
+// ProviderSlack posts to a Slack channel.
 const ProviderSlack ProviderType = "Slack"
 
-// SlackProvider says which channel in Slack is told, and with which credential.
+// SlackProvider configures the channel and credentials of a Slack provider.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.webhookURLFrom) != has(self.tokenFrom)",message="exactly one of webhookURLFrom and tokenFrom must be set: the URL of an incoming webhook, or the token of a bot"
-// +kubebuilder:validation:XValidation:rule="has(self.channel) == has(self.tokenFrom)",message="channel must be set together with tokenFrom, and only then: an incoming webhook has a channel of its own"
+// +kubebuilder:validation:XValidation:rule="has(self.webhookURLFrom) != has(self.tokenFrom)",message="exactly one of webhookURLFrom and tokenFrom must be set; use webhookURLFrom for an incoming webhook or tokenFrom for a bot token"
+// +kubebuilder:validation:XValidation:rule="has(self.channel) == has(self.tokenFrom)",message="channel must be set with tokenFrom and omitted with webhookURLFrom, because an incoming webhook posts to a fixed channel"
 // +kubebuilder:validation:XValidation:rule="!has(self.apiURL) || has(self.tokenFrom)",message="apiURL must only be set together with tokenFrom"
 type SlackProvider struct {
-	// webhookURLFrom takes the URL of an incoming webhook from a Secret. Each notification is a
-	// message of its own. Set either webhookURLFrom, or tokenFrom and channel.
+	// webhookURLFrom reads the URL of an incoming webhook from a Secret. Each notification is posted
+	// as a separate message. Set either webhookURLFrom, or tokenFrom and channel.
 	// +optional
 	WebhookURLFrom *SecretSource `json:"webhookURLFrom,omitempty"`
 
-	// tokenFrom takes the token of a bot (xoxb-…) from a Secret. The bot needs the scope
-	// chat:write and must be in the channel. What follows after the first notification of an
-	// overdue item goes into its thread.
+	// tokenFrom reads a bot token (xoxb-...) from a Secret. The bot needs the chat:write scope and
+	// must be a member of the channel. Follow-up notifications for an overdue item are posted in the
+	// thread of the first message.
 	// +optional
 	TokenFrom *SecretSource `json:"tokenFrom,omitempty"`
 
-	// channel is the channel to write to with tokenFrom: its ID, such as C0123456789, or its
-	// name, such as #ops. An ID stays the same when the channel is renamed.
+	// channel is the ID or name of the channel to post to, for example C0123456789 or #ops. It is
+	// required with tokenFrom. Prefer the ID, which does not change when the channel is renamed.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=81
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^#?[^#@\\s\\x00-\\x1f]+$')`,message="channel must be the ID of a channel, such as C0123456789, or its name, such as #ops"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^#?[^#@\\s\\x00-\\x1f]+$')`,message="channel must be a channel ID, such as C0123456789, or a channel name, such as #ops"
 	Channel string `json:"channel,omitempty"`
 
-	// apiURL is where Slack's Web API is, if it is not https://slack.com/api/. GovSlack has
-	// https://slack-gov.com/api/.
+	// apiURL is the base URL of the Slack Web API. Defaults to https://slack.com/api/. For GovSlack,
+	// use https://slack-gov.com/api/.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[\\x21-\\x7e]+$') && isURL(self) && url(self).getScheme() in ['http', 'https'] && url(self).getHostname() != '' && !self.matches('^[^/?#]*//[^/?#]*@') && !self.matches('[?#]')`,message="apiURL must be an http or https URL without user, query and fragment, for example https://slack-gov.com/api/"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[\\x21-\\x7e]+$') && isURL(self) && url(self).getScheme() in ['http', 'https'] && url(self).getHostname() != '' && !self.matches('^[^/?#]*//[^/?#]*@') && !self.matches('[?#]')`,message="apiURL must be an http or https URL without user information, a query or a fragment, for example https://slack-gov.com/api/"
 	APIURL string `json:"apiURL,omitempty"`
 }

@@ -5,8 +5,8 @@ package v1alpha1
 
 // The condition types of a WorkItem. The WorkItem controller sets all of them.
 const (
-	// ConditionReady is True when the status is up to date with the spec and every open
-	// notification has its outbox. kstatus reads it.
+	// ConditionReady is True when the status is up to date with the spec and every pending
+	// notification has an outbox. kstatus reads it.
 	ConditionReady = "Ready"
 	// ConditionReconciling is True while the operator waits for a dependency, such as a provider. It is absent otherwise. kstatus reads it.
 	ConditionReconciling = "Reconciling"
@@ -19,9 +19,9 @@ const (
 	// ConditionNotified is True when every notification of the latest occurrence was sent, and False before that. It stays False if one
 	// finished without being sent. It is Unknown when there is no provider to notify.
 	ConditionNotified = "Notified"
-	// ConditionProviderMissing is True while the item names a NotificationProvider that does
-	// not exist. It is absent otherwise. It does not change Ready. Create the provider, or name
-	// another one, to remove it.
+	// ConditionProviderMissing is True while the item references a NotificationProvider that does not
+	// exist. It is absent otherwise, and does not affect Ready. To clear it, create the provider or
+	// reference a different one.
 	ConditionProviderMissing = "ProviderMissing"
 )
 

@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// WorkItemState is the state that the user gives a WorkItem.
+// WorkItemState is the desired state of a WorkItem.
 // +kubebuilder:validation:Enum=Active;Completed;Cancelled
 type WorkItemState string
 
@@ -22,8 +22,8 @@ const (
 	StateCancelled WorkItemState = "Cancelled"
 )
 
-// WorkItemPriority is how important a WorkItem is. Of the notifications that wait for the same
-// provider, those with the highest priority are sent first.
+// WorkItemPriority is the priority of a WorkItem. When several notifications are queued for one
+// provider, higher priorities are sent first.
 // +kubebuilder:validation:Enum=Low;Normal;High;Critical
 type WorkItemPriority string
 
@@ -39,7 +39,7 @@ const (
 	PriorityCritical WorkItemPriority = "Critical"
 )
 
-// WorkItemPhase is the phase of a WorkItem, as the operator last recorded it.
+// WorkItemPhase is the observed phase of a WorkItem.
 // +kubebuilder:validation:Enum=Open;Overdue;Completed;Cancelled
 type WorkItemPhase string
 
@@ -55,7 +55,7 @@ const (
 	PhaseCancelled WorkItemPhase = "Cancelled"
 )
 
-// Transition is a change of a WorkItem that people are notified of.
+// Transition is a WorkItem lifecycle event that triggers a notification.
 // +kubebuilder:validation:Enum=Overdue;Escalated;Reminder;Repeated;Acknowledged;Cleared
 type Transition string
 
@@ -77,7 +77,7 @@ const (
 	TransitionCleared Transition = "Cleared"
 )
 
-// ClearReason says why a WorkItem is not overdue any more.
+// ClearReason is the reason why a WorkItem is no longer overdue.
 // +kubebuilder:validation:Enum=Completed;Cancelled;Rescheduled;Snoozed
 type ClearReason string
 
@@ -93,22 +93,21 @@ const (
 	ClearSnoozed ClearReason = "Snoozed"
 )
 
-// Clearing says what a notification of the transition Cleared is about.
+// Clearing contains the details of a Cleared notification.
 type Clearing struct {
-	// reason says why the item is not overdue any more: Completed, Cancelled, Rescheduled or
-	// Snoozed.
+	// reason is why the item is no longer overdue: Completed, Cancelled, Rescheduled or Snoozed.
 	// +required
 	Reason ClearReason `json:"reason,omitempty"`
 
-	// outboxName names the notification whose incident is resolved. It is absent if the provider
-	// hears of all notifications of the occurrence at once.
+	// outboxName is the name of the NotificationOutbox whose incident this notification resolves. It
+	// is omitted if the provider receives one Cleared notification for the whole occurrence.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	OutboxName string `json:"outboxName,omitempty"`
 }
 
-// NotificationPhase is the phase of a notification, as its WorkItem reports it.
+// NotificationPhase is the delivery phase of a notification, as reported in the WorkItem status.
 // +kubebuilder:validation:Enum=Recorded;Pending;Sent;DeadLettered;Held;Superseded
 type NotificationPhase string
 
@@ -128,30 +127,30 @@ const (
 	NotificationSuperseded NotificationPhase = "Superseded"
 )
 
-// NotifyTarget names one provider to notify.
+// NotifyTarget references a NotificationProvider to notify.
 type NotifyTarget struct {
-	// providerName is the name of a NotificationProvider in the same namespace, such as
-	// ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-	// its namespace, a slash and its name. The provider may be created later.
+	// providerName is the name of a NotificationProvider in the same namespace, for example
+	// ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+	// example platform/pager. The provider does not need to exist yet.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=127
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')`,message="providerName must be a DNS label: lower-case letters, digits and '-', beginning and ending with a letter or digit, at most 63, for example ops-webhook; or two with a slash between them for a provider that another namespace shares, for example platform/pager"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')`,message="providerName must be a DNS label such as ops-webhook (up to 63 lowercase letters, digits and '-', starting and ending with a letter or digit), or namespace/name for a shared provider, such as platform/pager"
 	ProviderName string `json:"providerName,omitempty"`
 }
 
-// EscalationStep notifies more providers when an item stays overdue.
+// EscalationStep notifies additional providers when an item remains overdue.
 type EscalationStep struct {
-	// after is how long after the due time the step fires, for example 2h or 90m. With 0s it
-	// fires at the due time. Maximum 87600h. If the item is snoozed, the time counts from
-	// snoozedUntil.
+	// after is the delay between the due time and this step, for example 2h or 90m. A step with 0s
+	// fires at the due time. For a snoozed item, the delay is measured from snoozedUntil. The maximum
+	// is 87600h.
 	// +required
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && (duration(self) == duration('0s') || duration(self) >= duration('1ms') && duration(self) <= duration('87600h'))`,message="after must be a duration such as 2h or 1h30m: 0s, or between 1ms and 87600h",messageExpression=`self.matches('^[0-9]+[dw]') ? 'after must be in hours, minutes and seconds: write 24h for 1d, and 168h for 1w' : 'after must be a duration such as 2h or 1h30m: 0s, or between 1ms and 87600h'`
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && (duration(self) == duration('0s') || duration(self) >= duration('1ms') && duration(self) <= duration('87600h'))`,message="after must be a duration such as 2h or 1h30m, either 0s or between 1ms and 87600h",messageExpression=`self.matches('^[0-9]+[dw]') ? 'after must be in hours, minutes and seconds; use 24h for 1d and 168h for 1w' : 'after must be a duration such as 2h or 1h30m, either 0s or between 1ms and 87600h'`
 	After metav1.Duration `json:"after"`
 
-	// notify lists the providers to notify at this step; at least 1, at most 16.
+	// notify lists the providers to notify at this step. It must have 1 to 16 entries.
 	// +required
 	// +listType=map
 	// +listMapKey=providerName
@@ -160,75 +159,76 @@ type EscalationStep struct {
 	Notify []NotifyTarget `json:"notify,omitempty"`
 }
 
-// Link is a page that helps with an item.
+// Link is a web page related to an item, such as a runbook.
 type Link struct {
-	// title is what the link is called, for example Runbook; at most 128 characters. Without it,
-	// people see the URL.
+	// title is the link text, for example Runbook. Defaults to the URL. The maximum length is 128
+	// characters.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x1f\\x7f-\\x{9f}]')`,message="title must not contain control characters; remove them"
-	// +kubebuilder:validation:XValidation:rule=`!self.contains('\ufffd')`,message="title must not have damaged characters (U+FFFD): save the file as UTF-8"
+	// +kubebuilder:validation:XValidation:rule=`!self.contains('\ufffd')`,message="title must not contain the Unicode replacement character (U+FFFD); save the file as UTF-8"
 	Title string `json:"title,omitempty"`
 
-	// url is an http or https URL; at most 1024 characters.
+	// url is the HTTP or HTTPS address of the page. The maximum length is 1024 characters.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[\\x21-\\x7e]+$') && isURL(self) && url(self).getScheme() in ['http', 'https'] && url(self).getHostname() != ''`,message="url must be an http or https URL without spaces or letters beyond ASCII, for example https://wiki.example.com/certs"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[\\x21-\\x7e]+$') && isURL(self) && url(self).getScheme() in ['http', 'https'] && url(self).getHostname() != ''`,message="url must be an http or https URL without spaces or non-ASCII characters, for example https://wiki.example.com/certs"
 	URL string `json:"url,omitempty"`
 }
 
-// Completion says who completed an item, when, and what they noted. It is written as a whole.
-// It does not complete the item: state does.
+// Completion records who completed an item and when. Setting it does not complete the item; set
+// spec.state to do that. Server-side apply replaces it as a whole.
 // +kubebuilder:validation:MinProperties=1
 type Completion struct {
-	// by is who completed the item; at most 253 characters.
+	// by is the user who completed the item. The maximum length is 253 characters.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x1f\\x7f-\\x{9f}]')`,message="by must not contain control characters; remove them"
 	By string `json:"by,omitempty"`
 
-	// time is when the item was completed, in RFC 3339 with whole seconds. It is for readers;
-	// the operator does not use it.
+	// time is when the item was completed, in RFC 3339 format with whole seconds. It is informational
+	// and does not affect the item's phase.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z')`,message="time must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole seconds, from 1970 to 9999"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z')`,message="time must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999"
 	Time *metav1.Time `json:"time,omitempty"`
 
-	// note is a remark, for example a serial number; at most 4096 characters.
+	// note is a free-form comment, for example a certificate serial number. The maximum length is 4096
+	// characters.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=4096
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]')`,message="note must not contain control characters other than tab, newline and carriage return; remove them"
 	Note string `json:"note,omitempty"`
 
-	// dueTime is the dueTime that the item had when it was completed, in RFC 3339 with whole
-	// seconds. If the item has a later dueTime, it has to be done again: it is active, although
-	// its state is Completed.
+	// dueTime is the value of spec.dueTime when the item was completed, in RFC 3339 format with whole
+	// seconds. If spec.dueTime moves past this time, the item becomes active again even though
+	// spec.state is Completed.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z')`,message="dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole seconds, from 1970 to 9999"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z')`,message="dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999"
 	DueTime *metav1.Time `json:"dueTime,omitempty"`
 }
 
-// Reminder notifies people before an item is due.
+// Reminder sends a notification before an item is due.
 type Reminder struct {
-	// before is how long before dueTime the reminder is sent: weeks, days, hours and minutes, for
-	// example 30d, 2w, 36h or 1d12h. A day has 24 hours. Minimum 1m, maximum 520w.
+	// before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
+	// example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w.
 	// +required
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=16
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$') && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 <= 314496000`,message="before must be a period such as 30d, 2w, 36h or 1d12h, between 1m and 520w"
 	Before string `json:"before,omitempty"`
 
-	// notify lists the providers to notify; at most 16. Without it, those of spec.notify are
-	// notified.
+	// notify lists up to 16 providers that receive the reminder. Defaults to the providers in
+	// spec.notify.
 	// +optional
 	// +listType=map
 	// +listMapKey=providerName
@@ -236,236 +236,237 @@ type Reminder struct {
 	Notify []NotifyTarget `json:"notify,omitempty"`
 }
 
-// Acknowledgement says that somebody has an item that is not done yet. It is written as a whole.
+// Acknowledgement records that a user is working on an item. Server-side apply replaces it as a
+// whole.
 type Acknowledgement struct {
-	// by is who has the item; at most 253 characters.
+	// by is the user who acknowledged the item. The maximum length is 253 characters.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x1f\\x7f-\\x{9f}]')`,message="by must not contain control characters; remove them"
 	By string `json:"by,omitempty"`
 
-	// time is when they said so, in RFC 3339 with whole seconds. It is for readers; the operator does
-	// not use it.
+	// time is when the item was acknowledged, in RFC 3339 format with whole seconds. It is
+	// informational and does not affect how long the acknowledgement applies.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z')`,message="time must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole seconds, from 1970 to 9999"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z')`,message="time must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999"
 	Time *metav1.Time `json:"time,omitempty"`
 
-	// until is when the acknowledgement ends, in RFC 3339 with whole seconds. Without it, it holds
-	// until the occurrence is over.
+	// until is when the acknowledgement expires, in RFC 3339 format with whole seconds. If omitted,
+	// the acknowledgement lasts until the occurrence ends.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z')`,message="until must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole seconds, from 1970 to 9999"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z')`,message="until must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999"
 	Until *metav1.Time `json:"until,omitempty"`
 
-	// dueTime is the dueTime that the item had, in RFC 3339 with whole seconds. Before the item is due, the
-	// acknowledgement holds only for that one: people are reminded of another one.
+	// dueTime is the value of spec.dueTime when the item was acknowledged, in RFC 3339 format with
+	// whole seconds. An acknowledgement given before the item is due applies only to this due time, so
+	// reminders resume if the item is rescheduled.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z')`,message="dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole seconds, from 1970 to 9999"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z')`,message="dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999"
 	DueTime *metav1.Time `json:"dueTime,omitempty"`
 
-	// note is a remark; at most 4096 characters.
+	// note is a free-form comment. The maximum length is 4096 characters.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=4096
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]')`,message="note must not contain control characters other than tab, newline and carriage return; remove them"
 	Note string `json:"note,omitempty"`
 
-	// uid is the metadata.uid of the item. An item that is copied or restored has another one, and
-	// begins without an acknowledgement.
+	// uid is the metadata.uid of the acknowledged item. A copied or restored item has a different UID,
+	// so the acknowledgement does not apply to it.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
 	UID types.UID `json:"uid,omitempty"`
 
-	// occurrence is the occurrence that is acknowledged: status.occurrence of an item that is
-	// overdue, and one more before the item is due.
+	// occurrence is the occurrence that the acknowledgement applies to. Use status.occurrence for an
+	// overdue item, and status.occurrence plus 1 for an item that is not due yet.
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=2147483647
 	Occurrence int32 `json:"occurrence,omitempty"`
 
-	// phase is the phase of the item that the person saw: Open or Overdue. The acknowledgement
-	// holds only in that phase. Without it, that is the phase in which the operator sees the
-	// acknowledgement first. An acknowledgement that is changed counts as a new one.
+	// phase is the phase of the item when the user acknowledged it: Open or Overdue. The
+	// acknowledgement applies only in that phase. Defaults to the phase in which the operator first
+	// observes the acknowledgement. A modified acknowledgement is treated as a new one.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="self in ['Open', 'Overdue']",message="phase must be Open or Overdue, as status.phase was; an item that has ended cannot be acknowledged"
+	// +kubebuilder:validation:XValidation:rule="self in ['Open', 'Overdue']",message="phase must be Open or Overdue; a completed or cancelled item cannot be acknowledged"
 	Phase WorkItemPhase `json:"phase,omitempty"`
 }
 
-// WorkItemSpec says what has to be done, by when, and who is notified.
+// WorkItemSpec defines a task, its due time and the providers to notify.
 type WorkItemSpec struct {
-	// title says in one line what has to be done; 1 to 256 characters. It is part of every
-	// notification.
+	// title is a one-line summary of the task, included in notifications. It must be 1 to 256
+	// characters long.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]')`,message="title must not contain control characters other than tab, newline and carriage return; remove them"
-	// +kubebuilder:validation:XValidation:rule=`!self.contains('\ufffd') || (oldSelf.hasValue() && oldSelf.value() == self)`,optionalOldSelf=true,message="title must not have damaged characters (U+FFFD): save the file as UTF-8"
+	// +kubebuilder:validation:XValidation:rule=`!self.contains('\ufffd') || (oldSelf.hasValue() && oldSelf.value() == self)`,optionalOldSelf=true,message="title must not contain the Unicode replacement character (U+FFFD); save the file as UTF-8"
 	Title string `json:"title,omitempty"`
 
-	// description has the details; at most 4096 characters. It is part of every notification,
-	// where it is shortened if the whole body would be longer than 20 kB.
+	// description contains the details of the task. The maximum length is 4096 characters.
+	// Notifications include it, truncated if the payload would exceed 20 kB.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=4096
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]')`,message="description must not contain control characters other than tab, newline and carriage return; remove them"
-	// +kubebuilder:validation:XValidation:rule=`!self.contains('\ufffd') || (oldSelf.hasValue() && oldSelf.value() == self)`,optionalOldSelf=true,message="description must not have damaged characters (U+FFFD): save the file as UTF-8"
+	// +kubebuilder:validation:XValidation:rule=`!self.contains('\ufffd') || (oldSelf.hasValue() && oldSelf.value() == self)`,optionalOldSelf=true,message="description must not contain the Unicode replacement character (U+FFFD); save the file as UTF-8"
 	Description string `json:"description,omitempty"`
 
-	// links lists pages that help with the item, such as a runbook; at most 8. They are part of
-	// every notification.
+	// links lists up to 8 related pages, such as a runbook. Notifications include them.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	Links []Link `json:"links,omitempty"`
 
-	// dueTime is when the item becomes overdue, in RFC 3339 with whole seconds, for example
-	// 2026-12-01T09:00:00Z. Without it the item never becomes overdue. To open an overdue item
-	// again, move dueTime into the future.
+	// dueTime is when the item becomes overdue, in RFC 3339 format with whole seconds, for example
+	// 2026-12-01T09:00:00Z. If omitted, the item never becomes overdue. Moving dueTime into the future
+	// returns an overdue item to the Open phase.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z') && self.matches('T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]') && self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))`,message="dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole seconds, from 1970 to 9999",messageExpression=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}$') ? 'dueTime lacks a time of day: write ' + self + 'T09:00:00Z' : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2} ') ? 'dueTime has a space between the date and the time: write a T there, as in 2026-12-01T09:00:00Z' : self.matches('T[0-9:.]+[+-][0-9]{4}$') ? 'dueTime has a time zone without a colon: write ' + self.substring(0, self.size() - 2) + ':' + self.substring(self.size() - 2) : self.matches('T[0-9:.]+$') ? 'dueTime lacks a time zone: add Z for UTC, or an offset such as +01:00' : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T') && !(self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))) ? 'dueTime names a day that does not exist: ' + self.substring(0, 10) : 'dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole seconds, from 1970 to 9999'`
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z') && self.matches('T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]') && self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))`,message="dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999",messageExpression=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}$') ? 'dueTime is missing the time of day; use ' + self + 'T09:00:00Z' : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2} ') ? 'dueTime has a space between the date and the time; use T as the separator, as in 2026-12-01T09:00:00Z' : self.matches('T[0-9:.]+[+-][0-9]{4}$') ? 'dueTime is missing the colon in its UTC offset; use ' + self.substring(0, self.size() - 2) + ':' + self.substring(self.size() - 2) : self.matches('T[0-9:.]+$') ? 'dueTime is missing the time zone; add Z for UTC, or an offset such as +01:00' : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T') && !(self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))) ? 'dueTime is not a valid calendar date: ' + self.substring(0, 10) : 'dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999'`
 	DueTime *metav1.Time `json:"dueTime,omitempty"`
 
-	// assignee is who has to do it; at most 253 characters. It is part of every notification.
-	// The operator does not use it.
+	// assignee is the user or team responsible for the item. Notifications include it, and Slack and
+	// Email providers can route by it with spec.recipients. The maximum length is 253 characters.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x1f\\x7f-\\x{9f}]')`,message="assignee must not contain control characters; remove them"
-	// +kubebuilder:validation:XValidation:rule=`!self.contains('\ufffd') || (oldSelf.hasValue() && oldSelf.value() == self)`,optionalOldSelf=true,message="assignee must not have damaged characters (U+FFFD): save the file as UTF-8"
+	// +kubebuilder:validation:XValidation:rule=`!self.contains('\ufffd') || (oldSelf.hasValue() && oldSelf.value() == self)`,optionalOldSelf=true,message="assignee must not contain the Unicode replacement character (U+FFFD); save the file as UTF-8"
 	Assignee string `json:"assignee,omitempty"`
 
-	// priority is Low, Normal, High or Critical. Defaults to Normal. Of the notifications that
-	// wait for the same provider, those with the highest priority are sent first.
+	// priority is Low, Normal, High or Critical. Defaults to Normal. When several notifications are
+	// queued for one provider, higher priorities are sent first.
 	// +optional
 	// +kubebuilder:default=Normal
 	Priority WorkItemPriority `json:"priority,omitempty"`
 
-	// state is Active, Completed or Cancelled. Defaults to Active. Once the item is completed
-	// or cancelled, notifications that were not accepted yet are no longer sent. To open the
-	// item again, set state to Active, or set a dueTime that is later than completion.dueTime.
+	// state is the desired state: Active, Completed or Cancelled. Defaults to Active. Completing or
+	// cancelling an item stops its undelivered notifications. To reopen the item, set state to Active,
+	// or set dueTime to a time after completion.dueTime.
 	// +optional
 	// +kubebuilder:default=Active
 	State WorkItemState `json:"state,omitempty"`
 
-	// completion says who completed the item and when. It goes with the state Completed. Leave
-	// it out of manifests: then deploying them again does not undo it.
+	// completion records who completed the item and when. Set it together with state: Completed. Omit
+	// it from manifests in Git so that reapplying them does not overwrite it.
 	// +optional
 	// +structType=atomic
 	Completion *Completion `json:"completion,omitempty"`
 
-	// snoozedUntil puts the item off until a time, in RFC 3339 with whole seconds. The item is
-	// due at dueTime or at snoozedUntil, whichever is later, and nobody is notified before.
-	// Leave it out of manifests: then deploying them again does not undo it.
+	// snoozedUntil snoozes the item until the given time, in RFC 3339 format with whole seconds. The
+	// item becomes overdue at the later of dueTime and snoozedUntil, and notifications are suppressed
+	// during the snooze. Omit it from manifests in Git so that reapplying them does not overwrite it.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z') && self.matches('T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]') && self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))`,message="snoozedUntil must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole seconds, from 1970 to 9999",messageExpression=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}$') ? 'snoozedUntil lacks a time of day: write ' + self + 'T09:00:00Z' : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2} ') ? 'snoozedUntil has a space between the date and the time: write a T there, as in 2026-12-01T09:00:00Z' : self.matches('T[0-9:.]+[+-][0-9]{4}$') ? 'snoozedUntil has a time zone without a colon: write ' + self.substring(0, self.size() - 2) + ':' + self.substring(self.size() - 2) : self.matches('T[0-9:.]+$') ? 'snoozedUntil lacks a time zone: add Z for UTC, or an offset such as +01:00' : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T') && !(self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))) ? 'snoozedUntil names a day that does not exist: ' + self.substring(0, 10) : 'snoozedUntil must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole seconds, from 1970 to 9999'`
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z') && self.matches('T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]') && self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))`,message="snoozedUntil must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999",messageExpression=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}$') ? 'snoozedUntil is missing the time of day; use ' + self + 'T09:00:00Z' : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2} ') ? 'snoozedUntil has a space between the date and the time; use T as the separator, as in 2026-12-01T09:00:00Z' : self.matches('T[0-9:.]+[+-][0-9]{4}$') ? 'snoozedUntil is missing the colon in its UTC offset; use ' + self.substring(0, self.size() - 2) + ':' + self.substring(self.size() - 2) : self.matches('T[0-9:.]+$') ? 'snoozedUntil is missing the time zone; add Z for UTC, or an offset such as +01:00' : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T') && !(self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))) ? 'snoozedUntil is not a valid calendar date: ' + self.substring(0, 10) : 'snoozedUntil must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999'`
 	SnoozedUntil *metav1.Time `json:"snoozedUntil,omitempty"`
 
-	// notify lists the providers to notify when the item becomes overdue; at most 16. Without
-	// it nobody is notified at that time.
+	// notify lists up to 16 providers to notify when the item becomes overdue. If omitted, no Overdue
+	// notification is sent.
 	// +optional
 	// +listType=map
 	// +listMapKey=providerName
 	// +kubebuilder:validation:MaxItems=16
 	Notify []NotifyTarget `json:"notify,omitempty"`
 
-	// acknowledgement says who has the item while it is not done. As long as it holds, no reminder, no
-	// repetition and no further step of escalations is sent. Leave it out of manifests: then
-	// deploying them again does not undo it.
+	// acknowledgement records that a user is working on the item. While it applies, reminders, repeats
+	// and further escalation steps are suppressed. Omit it from manifests in Git so that reapplying
+	// them does not overwrite it.
 	// +optional
 	// +structType=atomic
 	Acknowledgement *Acknowledgement `json:"acknowledgement,omitempty"`
 
-	// reminders notify people before dueTime; at most 8. If the times of several have passed at once,
-	// only the last one is sent.
+	// reminders lists up to 8 notifications to send before dueTime. If several reminders are due at
+	// once, only the latest is sent.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
-	// +kubebuilder:validation:XValidation:rule="[self.map(r, int('0'+r.before.find('[0-9]+w').replace('w',''))*604800+int('0'+r.before.find('[0-9]+d').replace('d',''))*86400+int('0'+r.before.find('[0-9]+h').replace('h',''))*3600+int('0'+r.before.find('[0-9]+m').replace('m',''))*60)].all(all, all.all(s, all.exists_one(o, o == s)))",message="each reminder must have another length of time before dueTime; 1d and 24h are the same"
+	// +kubebuilder:validation:XValidation:rule="[self.map(r, int('0'+r.before.find('[0-9]+w').replace('w',''))*604800+int('0'+r.before.find('[0-9]+d').replace('d',''))*86400+int('0'+r.before.find('[0-9]+h').replace('h',''))*3600+int('0'+r.before.find('[0-9]+m').replace('m',''))*60)].all(all, all.all(s, all.exists_one(o, o == s)))",message="each reminder must have a different before value; 1d and 24h count as the same value"
 	Reminders []Reminder `json:"reminders,omitempty"`
 
-	// repeatEvery notifies those again who were notified last, as long as the item is overdue: every
-	// so many weeks, days, hours and minutes, for example 1d or 4h. It counts from the time from
-	// which the item is overdue. Minimum 5m, maximum 520w. PagerDuty repeats by itself.
+	// repeatEvery is the interval for re-notifying the most recently notified providers while the item
+	// is overdue, in weeks, days, hours and minutes, for example 1d or 4h. Intervals are measured from
+	// the time the item became overdue. It must be between 5m and 520w. Repeats to PagerDuty are
+	// skipped while its incident is unacknowledged.
 	// +optional
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=16
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$') && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 >= 300 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 <= 314496000`,message="repeatEvery must be a period such as 1d, 4h or 30m, between 5m and 520w"
 	RepeatEvery string `json:"repeatEvery,omitempty"`
 
-	// escalations notify more providers the longer the item stays overdue; at most 8 steps, in
-	// increasing order of `after`.
+	// escalations lists up to 8 steps that notify additional providers while the item remains overdue.
+	// The steps must be in increasing order of `after`.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
-	// +kubebuilder:validation:XValidation:rule="self.exists(e, !e.after.matches('^([0-9.]+(ms|s|m|h))+$')) || (self.map(e, duration(e.after)).isSorted() && self.all(e, self.exists_one(o, duration(o.after) == duration(e.after))))",message="escalations must be in increasing order of after, each longer than the one before; reorder or change them"
+	// +kubebuilder:validation:XValidation:rule="self.exists(e, !e.after.matches('^([0-9.]+(ms|s|m|h))+$')) || (self.map(e, duration(e.after)).isSorted() && self.all(e, self.exists_one(o, duration(o.after) == duration(e.after))))",message="escalations must be in increasing order of after, without duplicates; reorder the steps or change their after values"
 	Escalations []EscalationStep `json:"escalations,omitempty"`
 }
 
-// Intent is the decision to notify one provider of one transition. It is recorded in the same
-// write as the transition. The operator makes the outbox from it.
+// Intent records that one provider must be notified of one transition. The operator stores it in
+// the same status update as the transition, and then creates a NotificationOutbox from it.
 type Intent struct {
-	// outboxName is the name of the notification's NotificationOutbox.
+	// outboxName is the name of the NotificationOutbox that delivers the notification.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	OutboxName string `json:"outboxName,omitempty"`
 
-	// idempotencyKey identifies the notification at the provider:
-	// work-item:<uid>:status:<transition>:<occurrence>:<providerName>.
+	// idempotencyKey identifies the notification to the receiver. Its format is
+	// `work-item:<uid>:status:<transition>:<occurrence>:<providerName>`.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
 	IdempotencyKey string `json:"idempotencyKey,omitempty"`
 
-	// transition is what the provider is notified of: Overdue, Escalated, Reminder, Repeated,
+	// transition is the event that triggered the notification: Overdue, Escalated, Reminder, Repeated,
 	// Acknowledged or Cleared.
 	// +required
 	Transition Transition `json:"transition,omitempty"`
 
-	// cleared says what a notification of the transition Cleared is about. It is absent for the
-	// other transitions.
+	// cleared contains the details of a Cleared notification. It is omitted for other transitions.
 	// +optional
 	Cleared *Clearing `json:"cleared,omitempty"`
 
-	// acknowledges names the notification whose incident is acknowledged. It is absent for the
-	// transitions other than Acknowledged.
+	// acknowledges is the name of the NotificationOutbox whose incident this notification
+	// acknowledges. It is set only for the Acknowledged transition.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Acknowledges string `json:"acknowledges,omitempty"`
 
-	// escalationLevel is the number of the escalation step that fired, counted from 1. It is
-	// absent for the other transitions.
+	// escalationLevel is the number of the escalation step that fired, starting at 1. It is set only
+	// for the Escalated transition.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=8
 	EscalationLevel int32 `json:"escalationLevel,omitempty"`
 
-	// occurrence says which occurrence this is, counted from 1. An occurrence begins each time
-	// the item becomes overdue. A reminder belongs to the one to come.
+	// occurrence is the number of the occurrence, starting at 1. A new occurrence begins each time the
+	// item becomes overdue. Reminders belong to the upcoming occurrence.
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=2147483647
 	Occurrence int32 `json:"occurrence,omitempty"`
 
-	// providerName names the NotificationProvider to notify, as the item does.
+	// providerName is the NotificationProvider to notify, as referenced in the item's spec.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=127
@@ -476,24 +477,23 @@ type Intent struct {
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="transitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	TransitionTime *metav1.Time `json:"transitionTime,omitempty"`
 
-	// phase is Recorded, Pending, Sent, DeadLettered, Held or Superseded. It can lag behind the
-	// outbox, whose phase is always up to date.
+	// phase is the delivery phase: Recorded, Pending, Sent, DeadLettered, Held or Superseded. It can
+	// lag behind the phase of the NotificationOutbox, which is authoritative.
 	// +required
 	Phase NotificationPhase `json:"phase,omitempty"`
 
-	// reason says in one CamelCase word why the notification ended, or is about to end. It is
-	// absent if phase says enough.
+	// reason is a CamelCase reason why the notification finished or is about to finish. It is omitted
+	// if the phase needs no explanation.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=128
 	Reason string `json:"reason,omitempty"`
 }
 
-// WorkItemStatus is what the operator last recorded about the item. Only the WorkItem
-// controller writes it.
+// WorkItemStatus is the observed state of a WorkItem. Only the WorkItem controller writes it.
 type WorkItemStatus struct {
-	// conditions has Ready, Overdue and Notified. Acknowledged, Reconciling, Stalled and
-	// ProviderMissing are present only while they are True.
+	// conditions contains the Ready, Overdue and Notified conditions. Acknowledged, Reconciling,
+	// Stalled and ProviderMissing are present only while they are True.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -501,17 +501,17 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(c, c.lastTransitionTime.getFullYear() >= 1970 && c.lastTransitionTime.getFullYear() <= 9999)",message="lastTransitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// observedGeneration is the metadata.generation that this status is based on. It is -1
-	// until the operator has processed the item.
+	// observedGeneration is the last metadata.generation that the operator reconciled. It is -1 before
+	// the first reconciliation.
 	// +optional
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// phase is Open, Overdue, Completed or Cancelled.
+	// phase is the observed phase: Open, Overdue, Completed or Cancelled.
 	// +optional
 	Phase WorkItemPhase `json:"phase,omitempty"`
 
-	// overdueTime is the due time that passed when the latest occurrence began.
+	// overdueTime is the due time that started the latest occurrence.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="overdueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	OverdueTime *metav1.Time `json:"overdueTime,omitempty"`
@@ -527,59 +527,58 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="transitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	TransitionTime *metav1.Time `json:"transitionTime,omitempty"`
 
-	// occurrence is how many times the item has become overdue.
+	// occurrence is the number of times that the item has become overdue.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=2147483647
 	Occurrence int32 `json:"occurrence,omitempty"`
 
-	// escalationLevel is how many escalation steps have fired in the latest occurrence.
+	// escalationLevel is the number of escalation steps that have fired in the latest occurrence.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=8
 	EscalationLevel int32 `json:"escalationLevel,omitempty"`
 
-	// notifyOccurrence is the latest occurrence that follows changes of notify and escalations.
-	// While it lasts, a provider that is added to them is notified, and one that is removed is
-	// not. An occurrence that an earlier version of the operator began does not follow such
-	// changes.
+	// notifyOccurrence is the latest occurrence to which changes of spec.notify and spec.escalations
+	// apply. During that occurrence, added providers are notified and removed providers are not. Such
+	// changes do not apply to an occurrence that an older operator version started.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=2147483647
 	NotifyOccurrence int32 `json:"notifyOccurrence,omitempty"`
 
-	// completedDueTime is the dueTime that the item had when the operator last saw it
-	// completed. It is absent for an item that is not completed.
+	// completedDueTime is the value of spec.dueTime when the operator last observed the item as
+	// completed. It is omitted unless the item is completed.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="completedDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	CompletedDueTime *metav1.Time `json:"completedDueTime,omitempty"`
 
-	// reminderDueTime is the dueTime for which reminders are sent. If it was moved, reminderStartTime
-	// is when the operator saw that: reminders whose time had passed by then are not sent. Both are
-	// absent for an item without reminders.
+	// reminderDueTime is the due time that the current reminders refer to. It is omitted if the item
+	// has no reminders.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="reminderDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	ReminderDueTime *metav1.Time `json:"reminderDueTime,omitempty"`
 
-	// reminderStartTime belongs to reminderDueTime.
+	// reminderStartTime is when the operator observed that the due time moved to reminderDueTime.
+	// Reminders that were already due at that time are skipped.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="reminderStartTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	ReminderStartTime *metav1.Time `json:"reminderStartTime,omitempty"`
 
-	// acknowledgedPhase is the phase in which the operator first saw an acknowledgement that names
-	// none.
+	// acknowledgedPhase is the phase in which the operator first observed an acknowledgement that does
+	// not specify a phase.
 	// +optional
 	AcknowledgedPhase WorkItemPhase `json:"acknowledgedPhase,omitempty"`
 
-	// acknowledgementDigest says which acknowledgement acknowledgedPhase is about: sha256: and the SHA-256
-	// digest of it, in 64 lower-case hexadecimal digits.
+	// acknowledgementDigest identifies the acknowledgement that acknowledgedPhase refers to. Its
+	// format is `sha256:` followed by 64 lowercase hexadecimal digits.
 	// +optional
 	// +kubebuilder:validation:MinLength=71
 	// +kubebuilder:validation:MaxLength=71
 	AcknowledgementDigest string `json:"acknowledgementDigest,omitempty"`
 
-	// notifications has one entry for each notification of the latest occurrence. Entries of
-	// earlier occurrences stay until their end is reported.
+	// notifications contains one entry for each notification of the latest occurrence. Entries from
+	// earlier occurrences remain until their final phase is reported.
 	// +optional
 	// +listType=map
 	// +listMapKey=outboxName
@@ -587,8 +586,8 @@ type WorkItemStatus struct {
 	Notifications []Intent `json:"notifications,omitempty"`
 }
 
-// WorkItem is something that has to be done by a due time. When that time passes, the operator
-// notifies the providers that the item names.
+// WorkItem is a task with a due time. When the due time passes, the operator notifies the
+// configured providers and escalates while the item remains overdue.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -600,20 +599,20 @@ type WorkItemStatus struct {
 // +kubebuilder:printcolumn:name="Priority",type=string,JSONPath=`.spec.priority`
 // +kubebuilder:printcolumn:name="Due",type=string,JSONPath=`.spec.dueTime`,description="When the item becomes overdue"
 // +kubebuilder:printcolumn:name="Assignee",type=string,JSONPath=`.spec.assignee`
-// +kubebuilder:printcolumn:name="Notified",type=string,JSONPath=`.status.conditions[?(@.type=="Notified")].status`,description="Whether everybody who has to be notified was notified"
+// +kubebuilder:printcolumn:name="Notified",type=string,JSONPath=`.status.conditions[?(@.type=="Notified")].status`,description="Whether all notifications of the latest occurrence were sent"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type WorkItem struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the object's standard metadata.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec says what has to be done, by when, and who is notified.
+	// spec defines the task, its due time and the providers to notify.
 	// +required
 	Spec WorkItemSpec `json:"spec"`
 
-	// status is what the operator last recorded. Only the operator writes it.
+	// status is the observed state of the item. Only the operator writes it.
 	// +optional
 	// +kubebuilder:default:={"observedGeneration":-1}
 	// +structType=atomic
@@ -631,7 +630,7 @@ type WorkItemList struct {
 	Items []WorkItem `json:"items"`
 }
 
-// WorkItemReference names one WorkItem by its name and UID.
+// WorkItemReference identifies a WorkItem by name and UID.
 type WorkItemReference struct {
 	// name is the name of a WorkItem in the same namespace.
 	// +required
@@ -639,8 +638,8 @@ type WorkItemReference struct {
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name,omitempty"`
 
-	// uid is the WorkItem's UID. A WorkItem that is deleted and created again has the same
-	// name, but another UID.
+	// uid is the UID of the WorkItem. It distinguishes the item from a deleted or recreated item with
+	// the same name.
 	// +required
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MinLength=1

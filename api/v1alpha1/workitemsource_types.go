@@ -7,8 +7,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// SourceResource names a kind of objects.
-// +kubebuilder:validation:XValidation:rule="!has(self.group) || self.group != 'workitem.dev'",message="group must not be workitem.dev: a source makes WorkItems, and must not make them of its own"
+// SourceResource identifies the Kubernetes resource that a source watches.
+// +kubebuilder:validation:XValidation:rule="!has(self.group) || self.group != 'workitem.dev'",message="group must not be workitem.dev, because a source cannot watch the operator's own resources"
 type SourceResource struct {
 	// group is the API group, for example cert-manager.io. It is empty for the core group.
 	// +optional
@@ -16,110 +16,118 @@ type SourceResource struct {
 	// +kubebuilder:validation:MaxLength=253
 	Group string `json:"group,omitempty"`
 
-	// version is the version of the group, for example v1. Without it, the source uses the highest served
-	// version, preferring stable ones.
+	// version is the API version, for example v1. Defaults to the highest served version, preferring
+	// stable versions.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Version string `json:"version,omitempty"`
 
-	// resource is the plural name, for example certificates.
+	// resource is the plural resource name, for example certificates.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')`,message="resource must be the plural name in lower-case letters, for example certificates, as kubectl api-resources shows it"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')`,message="resource must be the lowercase plural name shown by kubectl api-resources, for example certificates"
 	Resource string `json:"resource,omitempty"`
 }
 
-// WorkItemSourceSpec says which objects have dates, and what is to be done by then.
+// WorkItemSourceSpec defines the objects to watch and how to derive WorkItems from them.
 type WorkItemSourceSpec struct {
-	// resource names the kind of objects. It may be installed later. The operator needs the right to read
-	// it: see docs/guides/sources.md.
+	// resource identifies the resource to watch. Its CRD does not need to be installed yet. The
+	// operator needs RBAC permission to read it; see docs/guides/sources.md.
 	// +required
 	Resource SourceResource `json:"resource,omitzero"`
 
-	// namespaceSelector selects the namespaces whose objects count, by their labels. Without it, all do.
+	// namespaceSelector restricts the source to objects in namespaces with matching labels. Defaults
+	// to all namespaces.
 	// +optional
 	NamespaceSelector *Selector `json:"namespaceSelector,omitempty"`
 
-	// selector selects the objects by their labels. Without it, all do.
+	// selector restricts the source to objects with matching labels. Defaults to all objects.
 	// +optional
 	Selector *Selector `json:"selector,omitempty"`
 
-	// dueTimeExpression gives the date of an object, in CEL over object and namespace: a time, a text such
-	// as 2027-03-01T09:00:00Z or 2027-03-01, or null if the object has none. For example,
-	// object.status.notAfter. A field that an object lacks means that it has no date.
+	// dueTimeExpression is a CEL expression that returns the date of an object, for example
+	// `object.status.notAfter`. It can use the variables object and namespace. The result is a
+	// timestamp, a string such as 2027-03-01T09:00:00Z or 2027-03-01, or null. If the result is null
+	// or a referenced field is missing, the object has no date.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
 	DueTimeExpression string `json:"dueTimeExpression,omitempty"`
 
-	// dueAt is the time of day at which items are due, for example 09:00: the last one before the date's
-	// time, or that of the day if the date has no time. Without it, items are due at the time itself, and
-	// at 00:00 for a day.
+	// dueAt is the time of day at which items are due, for example 09:00. For a timestamp, the item is
+	// due at the last such time before it. For a date without a time, the item is due at this time on
+	// that day. If omitted, items are due at the timestamp itself, or at 00:00 for a date without a
+	// time.
 	// +optional
 	// +kubebuilder:validation:MinLength=5
 	// +kubebuilder:validation:MaxLength=5
 	// +kubebuilder:validation:XValidation:rule="self.matches('^([01][0-9]|2[0-3]):[0-5][0-9]$')",message="dueAt must be a time of day between 00:00 and 23:59, for example 09:00"
 	DueAt string `json:"dueAt,omitempty"`
 
-	// timeZone is the time zone of dueAt and of dates without an offset, by its name in the IANA database.
-	// Without it, that is UTC.
+	// timeZone is the IANA time zone of dueAt and of dates without a UTC offset. Defaults to UTC.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule="self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')",message="timeZone must be the name of a time zone, for example Europe/Berlin or UTC"
+	// +kubebuilder:validation:XValidation:rule="self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')",message="timeZone must be an IANA time zone name, for example Europe/Berlin or UTC"
 	TimeZone string `json:"timeZone,omitempty"`
 
-	// titleExpression gives the title of an item, in CEL over object and namespace, instead of that of the
-	// template. For example, 'Certificate ' + object.metadata.name + ' expires'.
+	// titleExpression is a CEL expression that overrides the template's title, for example
+	// `'Certificate ' + object.metadata.name + ' expires'`. It can use the variables object and
+	// namespace.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
 	TitleExpression string `json:"titleExpression,omitempty"`
 
-	// descriptionExpression gives the description in the same way.
+	// descriptionExpression is a CEL expression that overrides the template's description. It can use
+	// the variables object and namespace.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
 	DescriptionExpression string `json:"descriptionExpression,omitempty"`
 
-	// assigneeExpression gives the assignee in the same way.
+	// assigneeExpression is a CEL expression that overrides the template's assignee. It can use the
+	// variables object and namespace.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
 	AssigneeExpression string `json:"assigneeExpression,omitempty"`
 
-	// itemNamespace is the namespace of the items of objects that are in no namespace. An object in a
-	// namespace has its item there. A Namespace has it in itself, unless this is set.
+	// itemNamespace is the namespace in which items for cluster-scoped objects are created. Items for
+	// namespaced objects are always created in the object's namespace. The item for a Namespace is
+	// created in that namespace unless this field is set.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')`,message="itemNamespace must be the name of a namespace, for example platform"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')`,message="itemNamespace must be a valid namespace name, for example platform"
 	ItemNamespace string `json:"itemNamespace,omitempty"`
 
-	// limitPerNamespace is how many items the source makes in one namespace at most. Defaults to 1000.
+	// limitPerNamespace is the maximum number of items that the source creates in one namespace.
+	// Defaults to 1000.
 	// +optional
 	// +kubebuilder:default=1000
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=10000
 	LimitPerNamespace int32 `json:"limitPerNamespace,omitempty"`
 
-	// suspend stops the source from making and changing items.
+	// suspend stops the source from creating and updating items.
 	// +optional
 	Suspend bool `json:"suspend,omitempty"`
 
-	// template has the fields of new items. It is reapplied to an open item when its date moves, except for
-	// fields that a user has changed.
+	// template describes the items to create. It is reapplied to an open item when the object's date
+	// changes, except for fields that a user has edited.
 	// +optional
 	Template WorkItemTemplate `json:"template,omitempty,omitzero"`
 }
 
-// WorkItemSourceStatus is what the operator last recorded about a source.
+// WorkItemSourceStatus is the observed state of a WorkItemSource.
 type WorkItemSourceStatus struct {
-	// conditions has Ready. Reconciling and Stalled are present only while they are True. ObjectsFailed is
-	// True while an expression fails for some objects, LimitReached while a namespace has more dates than
-	// limitPerNamespace, and ItemsOutdated while open items have values from an earlier template.
+	// conditions contains the Ready condition. Reconciling and Stalled are present only while they are
+	// True. ObjectsFailed is True while some objects cannot be processed, LimitReached while a
+	// namespace has more dates than limitPerNamespace, and ItemsOutdated while open items have values
+	// from an earlier template.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -127,24 +135,24 @@ type WorkItemSourceStatus struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(c, c.lastTransitionTime.getFullYear() >= 1970 && c.lastTransitionTime.getFullYear() <= 9999)",message="lastTransitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// observedGeneration is the metadata.generation that this status is based on.
+	// observedGeneration is the last metadata.generation that the operator reconciled.
 	// +optional
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// objects is how many objects are selected.
+	// objects is the number of selected objects.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=2147483647
 	Objects int32 `json:"objects,omitempty"`
 
-	// undated is how many of them have no date.
+	// undated is the number of selected objects that have no date.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=2147483647
 	Undated int32 `json:"undated,omitempty"`
 
-	// openItems is how many items of the source are not done.
+	// openItems is the number of the source's items that are neither completed nor cancelled.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=2147483647
@@ -163,31 +171,32 @@ type WorkItemSourceStatus struct {
 	OutdatedItems int32 `json:"outdatedItems,omitempty"`
 }
 
-// WorkItemSource makes a WorkItem for each date that other objects have, such as the end of a certificate.
+// WorkItemSource creates WorkItems from dates in other Kubernetes objects, such as the expiry time
+// of a certificate. It is cluster-scoped.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:scope=Cluster,shortName=wisrc
-// +kubebuilder:validation:XValidation:rule="self.metadata.name.size() <= 63",message="metadata.name must have at most 63 characters: it is a label of the items"
+// +kubebuilder:validation:XValidation:rule="self.metadata.name.size() <= 63",message="metadata.name must have at most 63 characters, because it is used as a label value on the items"
 // +kubebuilder:printcolumn:name="Resource",type=string,JSONPath=`.spec.resource.resource`
 // +kubebuilder:printcolumn:name="Objects",type=integer,JSONPath=`.status.objects`
 // +kubebuilder:printcolumn:name="Undated",type=integer,JSONPath=`.status.undated`,description="Objects that have no date"
-// +kubebuilder:printcolumn:name="Open",type=integer,JSONPath=`.status.openItems`,description="How many of its items are not done"
+// +kubebuilder:printcolumn:name="Open",type=integer,JSONPath=`.status.openItems`,description="Number of items that are neither completed nor cancelled"
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:printcolumn:name="Failed",type=integer,JSONPath=`.status.failed`,description="Objects whose item could not be created or updated"
 type WorkItemSource struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the object's standard metadata.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec says which objects have dates, and what is to be done by then.
+	// spec defines the objects to watch and how to derive WorkItems from them.
 	// +required
 	Spec WorkItemSourceSpec `json:"spec,omitzero"`
 
-	// status is what the operator last recorded. Only the operator writes it.
+	// status is the observed state of the source. Only the operator writes it.
 	// +optional
 	// +kubebuilder:default:={"observedGeneration":-1}
 	// +structType=atomic

@@ -50,8 +50,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          NotificationOutbox is one notification on its way to one provider. Only the operator creates
-          outboxes, from the notifications in the status of a WorkItem.
+          NotificationOutbox tracks the delivery of one notification to one provider. The operator creates
+          it from an entry in a WorkItem's status.notifications. Do not create outboxes manually.
         properties:
           apiVersion:
             description: |-
@@ -71,37 +71,37 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is the request to the provider. It is immutable.
+            description: spec defines the notification to deliver. It is immutable.
             properties:
               escalationLevel:
                 description: |-
-                  escalationLevel is the number of the escalation step that fired, counted from 1. It is
-                  absent for the other transitions.
+                  escalationLevel is the number of the escalation step that fired, starting at 1. It is set only
+                  for the Escalated transition.
                 format: int32
                 maximum: 8
                 minimum: 1
                 type: integer
               idempotencyKey:
                 description: |-
-                  idempotencyKey identifies the notification at the provider. Every attempt sends the same
+                  idempotencyKey identifies the notification to the receiver. Every delivery attempt uses the same
                   key.
                 maxLength: 255
                 minLength: 1
                 type: string
               occurrence:
                 description: |-
-                  occurrence says which occurrence this is, counted from 1. An occurrence begins each time
-                  the item becomes overdue.
+                  occurrence is the number of the occurrence, starting at 1. A new occurrence begins each time the
+                  item becomes overdue.
                 format: int32
                 maximum: 2147483647
                 minimum: 1
                 type: integer
               payload:
-                description: payload is the request body that every attempt sends.
+                description: payload is the content that every delivery attempt sends.
                 properties:
                   body:
-                    description: body is the request body, byte for byte, at most
-                      20 kB.
+                    description: body is the rendered request body. The maximum size
+                      is 20480 bytes.
                     maxLength: 20480
                     minLength: 1
                     type: string
@@ -111,21 +111,21 @@ spec:
                       rule: bytes(self).size() <= 20480
                   contentType:
                     description: |-
-                      contentType is the media type of the body. It is absent if the provider decides that with
-                      each call.
+                      contentType is the media type of the body. If omitted, the provider's configuration determines
+                      it for each request.
                     maxLength: 128
                     minLength: 1
                     type: string
                   expressionError:
                     description: |-
-                      expressionError says why the provider's expression failed for this event, which is sent in
-                      the form that the provider's type has of its own. It is absent if that did not happen.
+                      expressionError is the error from evaluating the provider's CEL expression for this event. If it
+                      is set, the body has the default format of the provider type.
                     maxLength: 1024
                     minLength: 1
                     type: string
                   format:
-                    description: format is the type of provider that the body was
-                      rendered for.
+                    description: format is the provider type that the body was rendered
+                      for.
                     enum:
                     - Webhook
                     - Slack
@@ -135,22 +135,22 @@ spec:
                     type: string
                   providerGeneration:
                     description: |-
-                      providerGeneration is the provider's metadata.generation that had the expression. It is
-                      present together with expressionError.
+                      providerGeneration is the metadata.generation of the provider whose expression failed. It is set
+                      together with expressionError.
                     format: int64
                     minimum: 0
                     type: integer
                   recipient:
                     description: |-
-                      recipient is who got the earlier notification that this one refers to. It is absent if that
-                      was the provider's usual recipient.
+                      recipient is the recipient of the earlier notification that this one follows up on. It is
+                      omitted for the provider's default recipient.
                     maxLength: 320
                     minLength: 1
                     type: string
                   replyTo:
                     description: |-
-                      replyTo is the receipt of the earlier notification that this one refers to, for example of
-                      the incident that it resolves. It is absent if there is none.
+                      replyTo is the receipt of the earlier notification that this one follows up on, for example the
+                      incident to resolve.
                     maxLength: 1024
                     minLength: 1
                     type: string
@@ -160,31 +160,31 @@ spec:
                 type: object
               payloadDigest:
                 description: |-
-                  payloadDigest is the SHA-256 digest of payload.body: sha256: and 64 lower-case
+                  payloadDigest is the digest of payload.body. Its format is `sha256:` followed by 64 lowercase
                   hexadecimal digits.
                 maxLength: 71
                 minLength: 71
                 type: string
                 x-kubernetes-validations:
-                - message: 'payloadDigest must be sha256: and 64 lower-case hexadecimal
-                    digits, of the bytes of payload.body'
+                - message: 'payloadDigest must be the digest of payload.body, as sha256:
+                    followed by 64 lowercase hexadecimal digits'
                   rule: self.matches('^sha256:[0-9a-f]{64}$')
               providerName:
                 description: |-
-                  providerName names the NotificationProvider to notify: one in the same namespace, such as
-                  ops-webhook, or one that another namespace shares, such as platform/pager.
+                  providerName is the NotificationProvider to notify: a name in the same namespace, such as
+                  ops-webhook, or the namespace/name of a shared provider, such as platform/pager.
                 maxLength: 127
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: 'providerName must be a DNS label: lower-case letters,
-                    digits and ''-'', beginning and ending with a letter or digit,
-                    at most 63, for example ops-webhook; or two with a slash between
-                    them, for example platform/pager'
+                - message: providerName must be a DNS label such as ops-webhook (up
+                    to 63 lowercase letters, digits and '-', starting and ending with
+                    a letter or digit), or namespace/name for a shared provider, such
+                    as platform/pager
                   rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
               transition:
                 description: |-
-                  transition is what the provider is notified of: Overdue, Escalated, Reminder, Repeated,
+                  transition is the event that triggered the notification: Overdue, Escalated, Reminder, Repeated,
                   Acknowledged or Cleared.
                 enum:
                 - Overdue
@@ -196,15 +196,15 @@ spec:
                 type: string
               transitionTime:
                 description: |-
-                  transitionTime is when the operator committed the transition. Outboxes of earlier
-                  versions do not have it.
+                  transitionTime is when the operator recorded the transition. Outboxes created by older operator
+                  versions omit it.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
                 - message: transitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               workItemRef:
-                description: workItemRef names the WorkItem that the notification
+                description: workItemRef references the WorkItem that the notification
                   is about.
                 properties:
                   name:
@@ -214,8 +214,8 @@ spec:
                     type: string
                   uid:
                     description: |-
-                      uid is the WorkItem's UID. A WorkItem that is deleted and created again has the same
-                      name, but another UID.
+                      uid is the UID of the WorkItem. It distinguishes the item from a deleted or recreated item with
+                      the same name.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -238,19 +238,19 @@ spec:
             type: object
             x-kubernetes-map-type: atomic
             x-kubernetes-validations:
-            - message: 'spec is immutable: every attempt sends the same key and the
-                same bytes; to send it again, annotate the outbox with workitem.dev/decision=Replay'
+            - message: spec is immutable because every delivery attempt must send
+                the same key and payload; to resend the notification, annotate the
+                outbox with workitem.dev/decision=Replay
               rule: self == oldSelf
-            - message: escalationLevel must be set for the transition Escalated, and
-                only for it
+            - message: escalationLevel must be set if and only if transition is Escalated
               rule: (self.transition == 'Escalated') == has(self.escalationLevel)
             - message: payload.contentType must be set unless payload.format is Webhook
-                and transition is Overdue or Escalated; an earlier version of the
-                operator, which renders webhooks only, must not make this outbox
+                and transition is Overdue or Escalated; older operator versions that
+                support only webhooks cannot create this outbox
               rule: self.payload.format == 'Webhook' && self.transition in ['Overdue',
                 'Escalated'] || has(self.payload.contentType)
             - message: idempotencyKey must be work-item:<workItemRef.uid>:status:<transition>:<occurrence>:<providerName>;
-                outboxes are made by the operator, not by hand
+                only the operator should create outboxes
               rule: 'self.idempotencyKey.split('':'') == [''work-item'', self.workItemRef.uid,
                 ''status'', has(self.escalationLevel) ? [''Escalated-1'', ''Escalated-2'',
                 ''Escalated-3'', ''Escalated-4'', ''Escalated-5'', ''Escalated-6'',
@@ -261,20 +261,21 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: status is the state of the delivery. Only the operator writes
-              it.
+            description: status is the observed state of the delivery. Only the operator
+              writes it.
             properties:
               attempts:
                 description: |-
-                  attempts is the number of attempts. An attempt counts even if it may not have reached the
-                  provider.
+                  attempts is the number of delivery attempts, including attempts that might not have reached the
+                  receiver.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
                 type: integer
               conditions:
-                description: conditions has Delivered, and Reconciling or Stalled
-                  while one of them is True.
+                description: |-
+                  conditions contains the Delivered condition. Reconciling and Stalled are present only while they
+                  are True.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -339,11 +340,12 @@ spec:
                   rule: self.all(c, c.lastTransitionTime.getFullYear() >= 1970 &&
                     c.lastTransitionTime.getFullYear() <= 9999)
               decision:
-                description: decision is the last decision that a person made about
-                  this outbox.
+                description: decision is the last manual decision that was applied
+                  to this outbox.
                 properties:
                   action:
-                    description: action is what was decided.
+                    description: 'action is the requested action: Replay, MarkSent
+                      or Abandon.'
                     enum:
                     - Replay
                     - MarkSent
@@ -351,19 +353,18 @@ spec:
                     type: string
                   by:
                     description: |-
-                      by is who decided: the annotation workitem.dev/decision-by, or the name of the client
-                      that set the annotation workitem.dev/decision.
+                      by is the user who made the decision. It is the value of the workitem.dev/decision-by annotation
+                      or, if that is not set, the field manager that set workitem.dev/decision.
                     maxLength: 253
                     minLength: 0
                     type: string
                   reason:
-                    description: reason is why the person decided so, in their own
-                      words.
+                    description: reason is the justification that the user gave.
                     maxLength: 1024
                     minLength: 0
                     type: string
                   time:
-                    description: time is when the operator carried the decision out.
+                    description: time is when the operator applied the decision.
                     format: date-time
                     type: string
                     x-kubernetes-validations:
@@ -373,25 +374,23 @@ spec:
                 - action
                 type: object
               earlierRejections:
-                description: |-
-                  earlierRejections counts the attempts before those of history that the provider certainly
-                  did not take over.
+                description: earlierRejections is the number of rejected attempts
+                  that are no longer listed in history.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
                 type: integer
               excusedSeconds:
-                description: |-
-                  excusedSeconds is the sum of earlier times that did not count towards the retry deadline,
-                  in seconds.
+                description: excusedSeconds is the total length of earlier pauses
+                  of the retry deadline, in seconds.
                 format: int64
                 minimum: 0
                 type: integer
               excusedSince:
                 description: |-
-                  excusedSince is when the retry deadline stopped counting, because the provider is
-                  suspended, missing, without its Secret, or not Ready. It is absent while the deadline
-                  counts.
+                  excusedSince is when the retry deadline was paused, for example because the provider is
+                  suspended, missing, not Ready or missing its Secret. It is omitted while the deadline is
+                  running.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -399,8 +398,8 @@ spec:
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               finishedTime:
                 description: |-
-                  finishedTime is when the phase became Sent, DeadLettered, Held or Superseded. The
-                  provider's ttlAfterFinished counts from here.
+                  finishedTime is when the phase became Sent, DeadLettered, Held or Superseded. The provider's
+                  ttlAfterFinished is measured from this time.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -408,8 +407,8 @@ spec:
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               firstAttemptTime:
                 description: |-
-                  firstAttemptTime is when the first attempt began. The provider's idempotency.window
-                  counts from here.
+                  firstAttemptTime is when the first attempt started. The provider's idempotency.window is
+                  measured from this time.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -417,22 +416,22 @@ spec:
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               guarantee:
                 description: |-
-                  guarantee is what holds for this notification now. With EffectivelyOnce a repeated call
-                  does not take effect again. With AtLeastOnce it may.
+                  guarantee is the current delivery guarantee for this notification. A retry can cause a duplicate
+                  with AtLeastOnce, but not with EffectivelyOnce.
                 enum:
                 - AtLeastOnce
                 - EffectivelyOnce
                 type: string
               history:
-                description: history has the last 10 finished attempts, the oldest
+                description: history contains the last 10 finished attempts, oldest
                   first.
                 items:
-                  description: Attempt is one attempt to send a notification.
+                  description: Attempt describes one delivery attempt.
                   properties:
                     finishTime:
                       description: |-
-                        finishTime is when the outcome was known. It is absent while the attempt is running, and
-                        if the process that made it was lost.
+                        finishTime is when the attempt finished. It is omitted while the attempt is in progress, and if
+                        the replica stopped before recording the outcome.
                       format: date-time
                       type: string
                       x-kubernetes-validations:
@@ -440,54 +439,53 @@ spec:
                         rule: self.getFullYear() >= 1970 && self.getFullYear() <=
                           9999
                     holder:
-                      description: holder is the process that made the attempt. It
-                        is the holderIdentity of the Lease.
+                      description: holder identifies the replica that ran the attempt.
+                        It matches the holderIdentity of the Lease.
                       maxLength: 253
                       minLength: 0
                       type: string
                     httpStatus:
-                      description: |-
-                        httpStatus is the HTTP status of the provider's answer. It is absent if there was no
-                        answer.
+                      description: httpStatus is the HTTP status code of the response.
+                        It is omitted if there was no HTTP response.
                       format: int32
                       maximum: 999
                       minimum: 100
                       type: integer
                     message:
-                      description: message has the details. It never contains a secret.
+                      description: message is a human-readable description of the
+                        outcome. It never contains credentials.
                       maxLength: 2048
                       minLength: 0
                       type: string
                     number:
-                      description: number is the number of this attempt, counted from
-                        1.
+                      description: number is the sequence number of the attempt, starting
+                        at 1.
                       format: int32
                       maximum: 2147483647
                       minimum: 1
                       type: integer
                     outcome:
                       description: outcome is Accepted, Rejected or Ambiguous. It
-                        is absent while the attempt is running.
+                        is omitted while the attempt is in progress.
                       enum:
                       - Accepted
                       - Rejected
                       - Ambiguous
                       type: string
                     reason:
-                      description: reason says in one CamelCase word why the attempt
-                        had this outcome.
+                      description: reason is a CamelCase reason for the outcome.
                       maxLength: 128
                       minLength: 0
                       type: string
                     recipient:
                       description: |-
-                        recipient is who was to get the notification, by the provider's recipients. It is absent if
-                        that was the provider's usual recipient.
+                        recipient is the recipient selected from the provider's spec.recipients. It is omitted for the
+                        provider's default recipient.
                       maxLength: 320
                       minLength: 1
                       type: string
                     startTime:
-                      description: startTime is when the attempt began.
+                      description: startTime is when the attempt started.
                       format: date-time
                       type: string
                       x-kubernetes-validations:
@@ -501,67 +499,65 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               lastAttempt:
-                description: lastAttempt is the attempt that is running, or else the
-                  last one.
+                description: lastAttempt is the current or most recent delivery attempt.
                 properties:
                   finishTime:
                     description: |-
-                      finishTime is when the outcome was known. It is absent while the attempt is running, and
-                      if the process that made it was lost.
+                      finishTime is when the attempt finished. It is omitted while the attempt is in progress, and if
+                      the replica stopped before recording the outcome.
                     format: date-time
                     type: string
                     x-kubernetes-validations:
                     - message: finishTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                       rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
                   holder:
-                    description: holder is the process that made the attempt. It is
-                      the holderIdentity of the Lease.
+                    description: holder identifies the replica that ran the attempt.
+                      It matches the holderIdentity of the Lease.
                     maxLength: 253
                     minLength: 0
                     type: string
                   httpStatus:
-                    description: |-
-                      httpStatus is the HTTP status of the provider's answer. It is absent if there was no
-                      answer.
+                    description: httpStatus is the HTTP status code of the response.
+                      It is omitted if there was no HTTP response.
                     format: int32
                     maximum: 999
                     minimum: 100
                     type: integer
                   message:
-                    description: message has the details. It never contains a secret.
+                    description: message is a human-readable description of the outcome.
+                      It never contains credentials.
                     maxLength: 2048
                     minLength: 0
                     type: string
                   number:
-                    description: number is the number of this attempt, counted from
-                      1.
+                    description: number is the sequence number of the attempt, starting
+                      at 1.
                     format: int32
                     maximum: 2147483647
                     minimum: 1
                     type: integer
                   outcome:
                     description: outcome is Accepted, Rejected or Ambiguous. It is
-                      absent while the attempt is running.
+                      omitted while the attempt is in progress.
                     enum:
                     - Accepted
                     - Rejected
                     - Ambiguous
                     type: string
                   reason:
-                    description: reason says in one CamelCase word why the attempt
-                      had this outcome.
+                    description: reason is a CamelCase reason for the outcome.
                     maxLength: 128
                     minLength: 0
                     type: string
                   recipient:
                     description: |-
-                      recipient is who was to get the notification, by the provider's recipients. It is absent if
-                      that was the provider's usual recipient.
+                      recipient is the recipient selected from the provider's spec.recipients. It is omitted for the
+                      provider's default recipient.
                     maxLength: 320
                     minLength: 1
                     type: string
                   startTime:
-                    description: startTime is when the attempt began.
+                    description: startTime is when the attempt started.
                     format: date-time
                     type: string
                     x-kubernetes-validations:
@@ -579,9 +575,9 @@ spec:
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               observedCorrectionTime:
                 description: |-
-                  observedCorrectionTime is when the provider had last been created or corrected, as known
-                  at the last attempt. A later correction makes the next attempt due at once, whatever
-                  nextAttemptTime is.
+                  observedCorrectionTime is the time of the provider's creation or last configuration change, as
+                  observed at the last attempt. A later configuration change triggers an immediate retry,
+                  regardless of nextAttemptTime.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -590,15 +586,15 @@ spec:
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               observedGeneration:
                 description: |-
-                  observedGeneration is the metadata.generation that this status is based on. It is -1
-                  until the operator has processed the outbox.
+                  observedGeneration is the last metadata.generation that the operator reconciled. It is -1 before
+                  the first reconciliation.
                 format: int64
                 minimum: -1
                 type: integer
               phase:
                 description: |-
-                  phase is Pending, Sent, DeadLettered, Held or Superseded. Without a phase the outbox is
-                  Pending.
+                  phase is the delivery phase: Pending, Sent, DeadLettered, Held or Superseded. An empty phase
+                  means Pending.
                 enum:
                 - Pending
                 - Sent
@@ -608,21 +604,21 @@ spec:
                 type: string
               receipt:
                 description: |-
-                  receipt is what the provider calls the message that it accepted, if it told that. Later
-                  notifications refer to it, for example to answer in the same thread.
+                  receipt is the identifier that the receiver assigned to the message, if any. Follow-up
+                  notifications use it, for example to reply in the same thread.
                 maxLength: 1024
                 minLength: 0
                 type: string
               recipients:
                 description: |-
-                  recipients has the state of each recipient. It is present only after an attempt that the
-                  server accepted for some recipients but not for all.
+                  recipients contains the delivery state of each email recipient. It is set only after the server
+                  accepted the message for some recipients but not for all.
                 items:
-                  description: RecipientStatus is the delivery state of one recipient
-                    of an e-mail.
+                  description: RecipientStatus is the delivery state of one email
+                    recipient.
                   properties:
                     address:
-                      description: address is the e-mail address. It is omitted if
+                      description: address is the email address. It is omitted if
                         the provider is in another namespace.
                       maxLength: 320
                       minLength: 0
@@ -633,15 +629,16 @@ spec:
                       minLength: 1
                       type: string
                     message:
-                      description: message is the server's error. It is omitted if
-                        the provider is in another namespace.
+                      description: |-
+                        message is the error from the SMTP server. It is omitted if the provider is in another
+                        namespace.
                       maxLength: 256
                       minLength: 0
                       type: string
                     state:
                       description: |-
-                        state is Accepted, Deferred or Rejected. Deferred recipients are retried automatically, and
-                        Rejected ones by a replay.
+                        state is Accepted, Deferred or Rejected. Deferred recipients are retried automatically. Rejected
+                        recipients are retried only by a manual replay.
                       enum:
                       - Accepted
                       - Deferred
@@ -656,8 +653,8 @@ spec:
                 x-kubernetes-list-type: atomic
               retryStartTime:
                 description: |-
-                  retryStartTime is when the provider's retry.deadline began to count: at the first
-                  attempt, or at the last replay by a person.
+                  retryStartTime is the time of the first attempt or of the last manual replay. The provider's
+                  retry.deadline is measured from this time.
                 format: date-time
                 type: string
                 x-kubernetes-validations:

@@ -41,8 +41,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          NotificationProvider is a service that the operator sends notifications to, such as a
-          webhook.
+          NotificationProvider is a destination for notifications: a Slack channel, a Microsoft Teams
+          workflow, a PagerDuty service, email recipients or a webhook.
         properties:
           apiVersion:
             description: |-
@@ -62,53 +62,52 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec says where notifications are sent, and how.
+            description: spec defines where and how notifications are sent.
             properties:
               email:
-                description: email says who gets e-mails, and which server takes them.
-                  It must be set if type is Email.
+                description: email configures the SMTP server, sender and recipients.
+                  It is required if type is Email.
                 properties:
                   auth:
-                    description: auth is the account with which the operator logs
-                      in. Without it, it does not log in.
+                    description: auth configures SMTP authentication. If omitted,
+                      the operator does not authenticate.
                     properties:
                       oauth2:
                         description: oauth2 authenticates with an access token (XOAUTH2)
                           instead of a password.
                         properties:
                           clientID:
-                            description: clientID identifies the application.
+                            description: clientID is the OAuth 2.0 client ID.
                             maxLength: 1024
                             minLength: 1
                             type: string
                           clientSecretFrom:
-                            description: clientSecretFrom takes the client secret
+                            description: clientSecretFrom reads the client secret
                               from a Secret.
                             properties:
                               secretKeyRef:
-                                description: secretKeyRef names the Secret and the
-                                  key within it.
+                                description: secretKeyRef references the Secret and
+                                  key that contain the value.
                                 properties:
                                   key:
-                                    description: key is a key in the Secret's data.
+                                    description: key is the key in the Secret's data.
                                     maxLength: 253
                                     minLength: 1
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'key must be a key of a Secret: letters,
-                                        digits, ''-'', ''_'' and ''.'', for example
-                                        whsec'
+                                    - message: key must be a valid Secret key (letters,
+                                        digits, '-', '_' and '.'), for example whsec
                                       rule: self.matches('^[-._a-zA-Z0-9]+$')
                                   name:
-                                    description: name is the Secret's name. The Secret
-                                      may be created later.
+                                    description: name is the name of the Secret. The
+                                      Secret does not need to exist yet.
                                     maxLength: 253
                                     minLength: 1
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'name must be the name of a Secret:
-                                        lower-case letters, digits, ''-'' and ''.'',
-                                        for example ops-webhook'
+                                    - message: name must be a valid Secret name (lowercase
+                                        letters, digits, '-' and '.'), for example
+                                        ops-webhook
                                       rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                                 required:
                                 - key
@@ -123,13 +122,12 @@ spec:
                               maxLength: 1024
                               minLength: 1
                               type: string
-                            description: endpointParams are additional parameters
-                              of the token request, such as audience; at most 32.
+                            description: endpointParams contains up to 32 additional
+                              parameters for the token request, such as audience.
                             maxProperties: 32
                             type: object
                           scopes:
-                            description: scopes are the scopes to request; at most
-                              32.
+                            description: scopes lists up to 32 scopes to request.
                             items:
                               description: OAuth2Parameter is a value in a token request.
                               maxLength: 1024
@@ -144,29 +142,29 @@ spec:
                             minProperties: 1
                             properties:
                               caSecretRef:
-                                description: caSecretRef names a CA bundle in PEM
-                                  that is trusted instead of the system's CAs.
+                                description: |-
+                                  caSecretRef references a PEM-encoded CA bundle for verifying the token endpoint's certificate.
+                                  Defaults to the system CAs.
                                 properties:
                                   key:
-                                    description: key is a key in the Secret's data.
+                                    description: key is the key in the Secret's data.
                                     maxLength: 253
                                     minLength: 1
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'key must be a key of a Secret: letters,
-                                        digits, ''-'', ''_'' and ''.'', for example
-                                        whsec'
+                                    - message: key must be a valid Secret key (letters,
+                                        digits, '-', '_' and '.'), for example whsec
                                       rule: self.matches('^[-._a-zA-Z0-9]+$')
                                   name:
-                                    description: name is the Secret's name. The Secret
-                                      may be created later.
+                                    description: name is the name of the Secret. The
+                                      Secret does not need to exist yet.
                                     maxLength: 253
                                     minLength: 1
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'name must be the name of a Secret:
-                                        lower-case letters, digits, ''-'' and ''.'',
-                                        for example ops-webhook'
+                                    - message: name must be a valid Secret name (lowercase
+                                        letters, digits, '-' and '.'), for example
+                                        ops-webhook
                                       rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                                 required:
                                 - key
@@ -186,14 +184,14 @@ spec:
                             type: object
                           tokenURL:
                             description: |-
-                              tokenURL is the token endpoint. Addresses that are blocked for providers are blocked for
-                              it, too.
+                              tokenURL is the URL of the token endpoint. The operator's blocked address ranges also apply to
+                              it.
                             maxLength: 2048
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
                             - message: tokenURL must be an http or https URL without
-                                user and fragment, for example https://login.example.com/oauth2/token
+                                user information or a fragment, for example https://login.example.com/oauth2/token
                               rule: self.matches('^[\\x21-\\x7e]+$') && isURL(self)
                                 && url(self).getScheme() in ['http', 'https'] && url(self).getHostname()
                                 != '' && (url(self).getPort() == '' || int(url(self).getPort())
@@ -205,31 +203,30 @@ spec:
                         - tokenURL
                         type: object
                       passwordFrom:
-                        description: passwordFrom takes the password from a Secret.
+                        description: passwordFrom reads the password from a Secret.
                         properties:
                           secretKeyRef:
-                            description: secretKeyRef names the Secret and the key
-                              within it.
+                            description: secretKeyRef references the Secret and key
+                              that contain the value.
                             properties:
                               key:
-                                description: key is a key in the Secret's data.
+                                description: key is the key in the Secret's data.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'key must be a key of a Secret: letters,
-                                    digits, ''-'', ''_'' and ''.'', for example whsec'
+                                - message: key must be a valid Secret key (letters,
+                                    digits, '-', '_' and '.'), for example whsec
                                   rule: self.matches('^[-._a-zA-Z0-9]+$')
                               name:
-                                description: name is the Secret's name. The Secret
-                                  may be created later.
+                                description: name is the name of the Secret. The Secret
+                                  does not need to exist yet.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'name must be the name of a Secret: lower-case
-                                    letters, digits, ''-'' and ''.'', for example
-                                    ops-webhook'
+                                - message: name must be a valid Secret name (lowercase
+                                    letters, digits, '-' and '.'), for example ops-webhook
                                   rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                             required:
                             - key
@@ -239,7 +236,7 @@ spec:
                         - secretKeyRef
                         type: object
                       username:
-                        description: username is the name of the account.
+                        description: username is the SMTP user name.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -255,20 +252,20 @@ spec:
                         use oauth2 if the server has disabled passwords
                       rule: has(self.passwordFrom) != has(self.oauth2)
                   from:
-                    description: |-
-                      from is the sender's address, such as work@example.com, or
-                      "Work items <work@example.com>".
+                    description: from is the sender address, for example `work@example.com`
+                      or `Work items <work@example.com>`.
                     maxLength: 320
                     minLength: 3
                     type: string
                     x-kubernetes-validations:
-                    - message: from must be an e-mail address, such as work@example.com
+                    - message: from must be an email address, such as work@example.com
                         or 'Work items <work@example.com>'
                       rule: self.matches('^([-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+|([^\\x00-\\x1f\\x7f<>,;:@\"]*|\"[^\\x00-\\x1f\\x7f\"]*\")
                         *<[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+>)$')
                   hello:
-                    description: hello is the host name that the operator sends in
-                      EHLO. Defaults to the domain of from.
+                    description: |-
+                      hello is the host name that the operator sends in the EHLO command. Defaults to the domain of
+                      the from address.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -277,29 +274,28 @@ spec:
                         or an address in brackets such as [192.0.2.1]
                       rule: self.matches('^([-A-Za-z0-9_.]+|\\[(IPv6:)?[0-9A-Fa-f:.]+\\])$')
                   host:
-                    description: host is the name or the address of the mail server.
+                    description: host is the host name or IP address of the SMTP server.
                     maxLength: 253
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: host must be the name of a mail server without a port,
-                        such as smtp.example.com, or its IP address
+                    - message: host must be a host name or IP address without a port,
+                        such as smtp.example.com
                       rule: self.matches('^[A-Za-z0-9_]([-A-Za-z0-9_.]*[A-Za-z0-9])?[.]?$')
                         || self.matches('^[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*$')
                   port:
                     description: |-
-                      port is the port of the mail server. By default it is 587 for StartTLS, 465 for Implicit
-                      and 25 for None.
+                      port is the port of the SMTP server. The default depends on tls.mode: 587 for StartTLS, 465 for
+                      Implicit and 25 for None.
                     format: int32
                     maximum: 65535
                     minimum: 1
                     type: integer
                   replyTimeout:
                     description: |-
-                      replyTimeout is how long the operator waits for the server's answer once it has sent the
-                      whole e-mail. Defaults to 10m: a server may take so long, and an e-mail that is sent again
-                      too soon arrives twice. Minimum 1s, maximum 1h. What comes before that has the time of
-                      spec.timeout.
+                      replyTimeout is how long the operator waits for the server's response after sending the complete
+                      message. Earlier steps of the SMTP session use spec.timeout. Defaults to 10m, because a server
+                      can take that long and an early retry would deliver a duplicate. It must be between 1s and 1h.
                     maxLength: 32
                     minLength: 2
                     type: string
@@ -309,34 +305,33 @@ spec:
                       rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
                         >= duration('1s') && duration(self) <= duration('1h')
                   tls:
-                    description: tls says how the connection is encrypted. Without
-                      it, the operator uses STARTTLS.
+                    description: tls configures encryption. If omitted, the operator
+                      uses STARTTLS.
                     minProperties: 1
                     properties:
                       caSecretRef:
                         description: |-
-                          caSecretRef names a bundle of certificate authorities in PEM. The server's certificate
-                          must be issued by one of them. Without it, the operator trusts the certificate
-                          authorities of its system.
+                          caSecretRef references a PEM-encoded CA bundle for verifying the server's certificate. Defaults
+                          to the system CAs.
                         properties:
                           key:
-                            description: key is a key in the Secret's data.
+                            description: key is the key in the Secret's data.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'key must be a key of a Secret: letters, digits,
-                                ''-'', ''_'' and ''.'', for example whsec'
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
                               rule: self.matches('^[-._a-zA-Z0-9]+$')
                           name:
-                            description: name is the Secret's name. The Secret may
-                              be created later.
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'name must be the name of a Secret: lower-case
-                                letters, digits, ''-'' and ''.'', for example ops-webhook'
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
                               rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         required:
                         - key
@@ -344,8 +339,8 @@ spec:
                         type: object
                       mode:
                         description: |-
-                          mode says when the connection is encrypted: after the command STARTTLS (StartTLS, the
-                          default), from the beginning (Implicit), or never (None).
+                          mode is StartTLS (upgrade the connection with STARTTLS), Implicit (use TLS from the start) or
+                          None (no encryption). Defaults to StartTLS.
                         enum:
                         - StartTLS
                         - Implicit
@@ -364,18 +359,18 @@ spec:
                           rule: self.matches('^[-A-Za-z0-9_.]+$')
                     type: object
                   to:
-                    description: 'to lists who gets the e-mails: at least 1 address,
-                      at most 50. All see each other''s.'
+                    description: to lists 1 to 50 recipient addresses. Recipients
+                      can see each other's addresses.
                     items:
                       description: |-
-                        EmailAddress is an e-mail address, with or without a name: ops@example.com or
-                        "Ops <ops@example.com>".
+                        EmailAddress is an email address with an optional display name, for example `ops@example.com` or
+                        `Ops <ops@example.com>`.
                       maxLength: 320
                       minLength: 3
                       type: string
                       x-kubernetes-validations:
-                      - message: each entry of to must be one e-mail address, such
-                          as ops@example.com
+                      - message: each entry in to must be a single email address,
+                          such as ops@example.com
                         rule: self.matches('^([-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+|([^\\x00-\\x1f\\x7f<>,;:@\"]*|\"[^\\x00-\\x1f\\x7f\"]*\")
                           *<[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+>)$')
                     maxItems: 50
@@ -388,8 +383,8 @@ spec:
                 - to
                 type: object
                 x-kubernetes-validations:
-                - message: 'auth must not be set if tls.mode is None: anybody on the
-                    way could read the password'
+                - message: auth must not be set if tls.mode is None, because the credentials
+                    would be sent unencrypted; enable TLS or remove auth
                   rule: '!has(self.auth) || !has(self.tls) || !has(self.tls.mode)
                     || self.tls.mode != ''None'''
               idempotency:
@@ -398,14 +393,14 @@ spec:
                   mode: None
                   window: 24h
                 description: |-
-                  idempotency says how the webhook treats idempotency keys. Without it, every call may take
-                  effect. For other types the operator knows that, and ignores this field.
+                  idempotency describes how a webhook receiver handles idempotency keys. By default, the operator
+                  assumes that a retry can cause a duplicate. Other provider types ignore this field.
                 properties:
                   dialect:
                     default: IETF
                     description: |-
-                      dialect is how the key is written in the header Idempotency-Key: in double quotes (IETF,
-                      the default) or without them (Raw).
+                      dialect is the encoding of the key in the Idempotency-Key header: IETF (in double quotes) or Raw
+                      (without quotes). Defaults to IETF.
                     enum:
                     - IETF
                     - Raw
@@ -413,8 +408,8 @@ spec:
                   mode:
                     default: None
                     description: |-
-                      mode is Keyed if the provider recognises a repeated call by its key, so that the call
-                      does not take effect again. It is None (the default) if the provider does not.
+                      mode is Keyed if the receiver deduplicates requests by idempotency key, and None if it does not.
+                      Defaults to None.
                     enum:
                     - Keyed
                     - None
@@ -422,8 +417,8 @@ spec:
                   window:
                     default: 24h
                     description: |-
-                      window is how long the provider recognises a key, counted from the first attempt.
-                      Defaults to 24h. Minimum 1s, maximum 87600h.
+                      window is how long the receiver remembers a key, measured from the first delivery attempt.
+                      Defaults to 24h. It must be between 1s and 87600h.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -435,9 +430,9 @@ spec:
               leaseDuration:
                 default: 60s
                 description: |-
-                  leaseDuration is how long a replica's claim on a notification lasts unless the replica
-                  renews it. Defaults to 60s. Minimum 5s, maximum 1h, rounded up to whole seconds. If a
-                  replica stops during a call, the next attempt waits until its claim has run out.
+                  leaseDuration is how long a replica's claim on a notification lasts without renewal. If a
+                  replica crashes during a request, the next delivery attempt waits until the claim expires.
+                  Defaults to 60s. It must be between 5s and 1h, and is rounded up to whole seconds.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -448,45 +443,45 @@ spec:
               maxInFlight:
                 default: 16
                 description: |-
-                  maxInFlight is how many calls to this provider each replica makes at the same time.
-                  Defaults to 16. Minimum 1, maximum 1000.
+                  maxInFlight is the maximum number of concurrent requests to this provider per replica. Defaults
+                  to 16. It must be between 1 and 1000.
                 format: int32
                 maximum: 1000
                 minimum: 1
                 type: integer
               microsoftTeams:
                 description: |-
-                  microsoftTeams says which workflow in Microsoft Teams posts the notifications. It must be
-                  set if type is MicrosoftTeams.
+                  microsoftTeams configures the Microsoft Teams workflow. It is required if type is
+                  MicrosoftTeams.
                 properties:
                   urlFrom:
                     description: |-
-                      urlFrom takes the URL of a workflow from a Secret: in Teams, open the Workflows app, and
-                      create a workflow that posts to a channel or chat when it receives a webhook request. The
-                      URLs of the former connectors do not work any more.
+                      urlFrom reads the workflow URL from a Secret. To get the URL, open the Workflows app in Teams
+                      and create a workflow that posts to a channel or chat when it receives a webhook request. Legacy
+                      Office 365 connector URLs are not supported.
                     properties:
                       secretKeyRef:
-                        description: secretKeyRef names the Secret and the key within
-                          it.
+                        description: secretKeyRef references the Secret and key that
+                          contain the value.
                         properties:
                           key:
-                            description: key is a key in the Secret's data.
+                            description: key is the key in the Secret's data.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'key must be a key of a Secret: letters, digits,
-                                ''-'', ''_'' and ''.'', for example whsec'
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
                               rule: self.matches('^[-._a-zA-Z0-9]+$')
                           name:
-                            description: name is the Secret's name. The Secret may
-                              be created later.
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'name must be the name of a Secret: lower-case
-                                letters, digits, ''-'' and ''.'', for example ops-webhook'
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
                               rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         required:
                         - key
@@ -501,63 +496,62 @@ spec:
               onAmbiguous:
                 default: Retry
                 description: |-
-                  onAmbiguous says what to do when the provider may or may not have accepted a
-                  notification, for example after a timeout. Retry (the default) sends it again with the
-                  same key. Hold leaves the decision to a person.
+                  onAmbiguous specifies what to do when it is unknown whether the receiver accepted a
+                  notification, for example after a timeout. Retry resends it with the same idempotency key. Hold
+                  waits for a manual decision. Defaults to Retry.
                 enum:
                 - Retry
                 - Hold
                 type: string
               onEnd:
                 description: |-
-                  onEnd says whether the provider hears that an item is not overdue any more: completed,
-                  cancelled, rescheduled or snoozed. Tell notifies it after what it was notified of before,
-                  and resolves incidents. Ignore does not. Without it, PagerDuty is told and others are not.
+                  onEnd specifies whether the provider is notified when an overdue item is completed, cancelled,
+                  rescheduled or snoozed. Tell sends a follow-up after the earlier notifications and resolves
+                  incidents. Ignore sends no follow-up. Defaults to Tell for PagerDuty and to Ignore for other
+                  types.
                 enum:
                 - Tell
                 - Ignore
                 type: string
               pagerDuty:
-                description: |-
-                  pagerDuty says which service in PagerDuty gets the incidents. It must be set if type is
-                  PagerDuty.
+                description: pagerDuty configures the PagerDuty service. It is required
+                  if type is PagerDuty.
                 properties:
                   region:
                     description: |-
-                      region is where the account is kept: US (the default), or EU if its address ends in
-                      .eu.pagerduty.com.
+                      region is the service region of the account: US or EU. Use EU if the account's address ends in
+                      .eu.pagerduty.com. Defaults to US.
                     enum:
                     - US
                     - EU
                     type: string
                   routingKeyFrom:
                     description: |-
-                      routingKeyFrom takes the integration key of the service from a Secret. The service needs
-                      an integration of the type Events API v2. During a rotation the value may have the new
-                      and the old key, in this order, separated by a space.
+                      routingKeyFrom reads the key of an Events API v2 integration from a Secret. During a key
+                      rotation, the value can contain the new key followed by a space and the old key.
                     properties:
                       secretKeyRef:
-                        description: secretKeyRef names the Secret and the key within
-                          it.
+                        description: secretKeyRef references the Secret and key that
+                          contain the value.
                         properties:
                           key:
-                            description: key is a key in the Secret's data.
+                            description: key is the key in the Secret's data.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'key must be a key of a Secret: letters, digits,
-                                ''-'', ''_'' and ''.'', for example whsec'
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
                               rule: self.matches('^[-._a-zA-Z0-9]+$')
                           name:
-                            description: name is the Secret's name. The Secret may
-                              be created later.
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'name must be the name of a Secret: lower-case
-                                letters, digits, ''-'' and ''.'', for example ops-webhook'
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
                               rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         required:
                         - key
@@ -567,14 +561,15 @@ spec:
                     - secretKeyRef
                     type: object
                   url:
-                    description: url is where events are sent instead, for a service
-                      that takes PagerDuty's Events API v2.
+                    description: |-
+                      url overrides the endpoint, for services that are compatible with the PagerDuty Events API v2.
+                      It is mutually exclusive with region.
                     maxLength: 2048
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: url must be an http or https URL without user and fragment,
-                        for example https://events.example.com/v2/enqueue
+                    - message: url must be an http or https URL without user information
+                        or a fragment, for example https://events.example.com/v2/enqueue
                       rule: self.matches('^[\\x21-\\x7e]+$') && isURL(self) && url(self).getScheme()
                         in ['http', 'https'] && url(self).getHostname() != '' && !self.matches('^[^/?#]*//[^/?#]*@')
                         && !self.contains('#')
@@ -582,26 +577,26 @@ spec:
                 - routingKeyFrom
                 type: object
                 x-kubernetes-validations:
-                - message: only one of region and url must be set
+                - message: region and url must not both be set; remove one of them
                   rule: '!has(self.region) || !has(self.url)'
               quiet:
                 description: |-
-                  quiet says when the provider is left alone, for example at night. Notifications wait, and the
-                  wait does not count towards their retry deadline. Afterwards the newest one of each item is
+                  quiet configures quiet hours, such as nights and weekends. During quiet hours, notifications are
+                  delayed and their retry deadline is paused. Afterward, the latest notification for each item is
                   sent.
                 properties:
                   dates:
-                    description: dates lists whole days and ranges of them, for example
-                      holidays; at most 100.
+                    description: dates lists up to 100 whole days or ranges of days,
+                      such as public holidays.
                     items:
                       description: |-
-                        QuietDate is a day such as 2026-12-25, or a range such as 2026-12-24/2027-01-01, whose last day is
-                        quiet, too.
+                        QuietDate is a day such as 2026-12-25, or an inclusive range of days such as
+                        2026-12-24/2027-01-01.
                       maxLength: 21
                       minLength: 10
                       type: string
                       x-kubernetes-validations:
-                      - message: dates must have days such as 2026-12-25, or ranges
+                      - message: dates must contain days such as 2026-12-25, or ranges
                           such as 2026-12-24/2027-01-01
                         rule: self.matches('^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])(/[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01]))?$')
                           && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))
@@ -610,27 +605,26 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   timeZone:
-                    description: |-
-                      timeZone is the time zone of all times and dates, by its name in the IANA database, for example
-                      Europe/Berlin.
+                    description: timeZone is the IANA time zone of all times and dates,
+                      for example Europe/Berlin.
                     maxLength: 64
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: timeZone must be the name of a time zone, for example
+                    - message: timeZone must be an IANA time zone name, for example
                         Europe/Berlin or UTC
                       rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
                   weekly:
-                    description: weekly lists quiet times that come back each week;
-                      at most 16.
+                    description: weekly lists up to 16 time ranges that recur every
+                      week.
                     items:
-                      description: QuietTime is a time of day at which a provider
-                        is left alone.
+                      description: QuietTime is a recurring time range during which
+                        a provider is not notified.
                       properties:
                         from:
                           description: |-
-                            from and to are times of day such as 20:00, in the time zone of the quiet hours. If to is not
-                            later than from, it is on the next day. 24:00 is the end of the day.
+                            from is the start of the range, as a time of day in the time zone of the quiet hours, for
+                            example 20:00.
                           maxLength: 5
                           minLength: 5
                           type: string
@@ -639,7 +633,9 @@ spec:
                               23:59, for example 20:00
                             rule: self.matches('^([01][0-9]|2[0-3]):[0-5][0-9]$')
                         to:
-                          description: to is the end; see from.
+                          description: |-
+                            to is the end of the range, for example 07:00. If it is not later than from, the range ends on
+                            the next day. Use 24:00 for the end of the day.
                           maxLength: 5
                           minLength: 5
                           type: string
@@ -648,8 +644,8 @@ spec:
                               for example 07:00
                             rule: self.matches('^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$')
                         weekdays:
-                          description: weekdays are the days on which this begins.
-                            Without them it begins on each day.
+                          description: weekdays lists the days on which the range
+                            starts. Defaults to every day.
                           items:
                             description: Weekday is a day of the week.
                             enum:
@@ -676,18 +672,18 @@ spec:
                 - timeZone
                 type: object
                 x-kubernetes-validations:
-                - message: 'weekly or dates must be set: say when it is quiet'
+                - message: weekly or dates must be set to define the quiet hours
                   rule: has(self.weekly) || has(self.dates)
               rateLimit:
                 description: |-
-                  rateLimit limits delivery attempts across all replicas. It replaces the default of the type:
-                  25 in 5m with a burst of 5 for MicrosoftTeams, 1 per second for Slack, 2 per second for
-                  PagerDuty, and no limit for Webhook and Email.
+                  rateLimit limits delivery attempts across all replicas. The default depends on the type: 25 per
+                  5m with a burst of 5 for MicrosoftTeams, 1 per second for Slack, 2 per second for PagerDuty, and
+                  no limit for Webhook and Email.
                 properties:
                   burst:
                     description: |-
-                      burst is how many attempts may be made at once. Further ones are spaced evenly. Without it,
-                      all requests of a period may be made at once.
+                      burst is the number of delivery attempts that can start at once. Further attempts are spaced
+                      evenly. Defaults to the value of requests.
                     format: int32
                     maximum: 10000
                     minimum: 1
@@ -695,7 +691,7 @@ spec:
                   period:
                     default: 1m
                     description: period is the length of the sliding window. Defaults
-                      to 1m. Minimum 1s, maximum 24h.
+                      to 1m. It must be between 1s and 24h.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -704,8 +700,9 @@ spec:
                       rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
                         >= duration('1s') && duration(self) <= duration('24h')
                   requests:
-                    description: requests is the maximum number of attempts within
-                      any period. Minimum 1, maximum 10000.
+                    description: |-
+                      requests is the maximum number of delivery attempts in any period. It must be between 1 and
+                      10000.
                     format: int32
                     maximum: 10000
                     minimum: 1
@@ -714,42 +711,42 @@ spec:
                 - requests
                 type: object
                 x-kubernetes-validations:
-                - message: burst must not be greater than requests; lower it or leave
-                    it out
+                - message: burst must not be greater than requests; lower or omit
+                    it
                   rule: '!has(self.burst) || self.burst <= self.requests'
               recipients:
                 additionalProperties:
                   description: |-
-                    Recipient is who gets a notification in place of a provider's usual recipient: a channel or a
-                    person in Slack, or an e-mail address.
+                    Recipient is a Slack channel, a Slack member ID or an email address that overrides the default
+                    recipient of a provider.
                   maxLength: 320
                   minLength: 1
                   type: string
                 description: |-
-                  recipients says who is told of the items of an assignee, in place of the provider's usual
-                  recipient. Each key is an assignee; at most 200. For Slack, a value is a channel, such as
-                  #payments, or a person whom the message mentions, by the member ID. For Email it is an address.
-                  If the service refuses a recipient, the usual one is told. Other types do without this field.
+                  recipients routes notifications by assignee. It maps up to 200 assignees to a recipient that
+                  overrides the default one. For Slack, a value is a channel such as #payments, or the member ID
+                  of a user to mention. For Email, a value is an address. If the service rejects a recipient, the
+                  notification goes to the default recipient. Only Slack and Email providers support this field.
                 maxProperties: 200
                 type: object
                 x-kubernetes-validations:
-                - message: recipients must have assignees as keys, of 1 to 253 characters;
-                    items without an assignee go to the usual recipient
+                - message: recipients keys must be assignees of 1 to 253 characters;
+                    items without an assignee use the default recipient
                   rule: self.all(a, a.size() >= 1 && a.size() <= 253)
               retry:
                 default:
                   deadline: 24h
                   initialBackoff: 1s
                   maxBackoff: 10m
-                description: retry says how often, and for how long, the operator
-                  tries to send a notification.
+                description: retry configures the backoff and the deadline for retrying
+                  failed deliveries.
                 properties:
                   deadline:
                     default: 24h
                     description: |-
-                      deadline is how long the operator goes on trying, counted from the first attempt.
-                      Defaults to 24h. Minimum 1s, maximum 87600h. Time does not count while the provider is
-                      suspended, missing, without its Secret or not Ready.
+                      deadline is how long the operator retries a notification, measured from the first delivery
+                      attempt. The deadline is paused while the provider is suspended, missing, not Ready or missing
+                      its Secret. Defaults to 24h. It must be between 1s and 87600h.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -760,9 +757,9 @@ spec:
                   initialBackoff:
                     default: 1s
                     description: |-
-                      initialBackoff is the shortest pause between two attempts. Defaults to 1s. Minimum 100ms,
-                      maximum 87600h. The longest possible pause doubles with each attempt, up to maxBackoff.
-                      The actual pause is random between the two.
+                      initialBackoff is the minimum delay between two delivery attempts. Each delay is chosen at
+                      random between initialBackoff and an upper bound that doubles with every attempt, up to
+                      maxBackoff. Defaults to 1s. It must be between 100ms and 87600h.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -773,9 +770,9 @@ spec:
                   maxBackoff:
                     default: 10m
                     description: |-
-                      maxBackoff is the longest pause between two attempts. Defaults to 10m. Minimum 100ms,
-                      maximum 87600h. It also limits the provider's Retry-After. It must not be longer than
-                      deadline: if deadline is under 10m, set maxBackoff too.
+                      maxBackoff is the maximum delay between two delivery attempts. It also caps the receiver's
+                      Retry-After value. Defaults to 10m. It must be between 100ms and 87600h and must not exceed
+                      deadline, so set it if deadline is shorter than 10m.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -795,23 +792,23 @@ spec:
                     || duration(self.maxBackoff) <= duration(self.deadline)'
               sharedWith:
                 description: |-
-                  sharedWith lets items of other namespaces use the provider, without a provider or a Secret of
-                  their own. Without it, only items of the same namespace can.
+                  sharedWith allows items in other namespaces to use this provider without access to its Secrets.
+                  If omitted, only items in the same namespace can use it.
                 properties:
                   namespaceSelector:
                     description: |-
-                      namespaceSelector selects the namespaces by their labels. Their items name the provider with
-                      its namespace, for example platform/pager.
+                      namespaceSelector selects the namespaces by label. Items in those namespaces reference the
+                      provider as namespace/name, for example platform/pager.
                     properties:
                       matchExpressions:
-                        description: matchExpressions lists what else must be true
-                          of the labels; at most 32.
+                        description: matchExpressions lists up to 32 requirements
+                          that an object's labels must meet.
                         items:
-                          description: SelectorRequirement is what must be true of
-                            one label.
+                          description: SelectorRequirement is a requirement on one
+                            label.
                           properties:
                             key:
-                              description: key is the name of the label.
+                              description: key is the label key.
                               maxLength: 317
                               minLength: 1
                               type: string
@@ -824,11 +821,11 @@ spec:
                               - DoesNotExist
                               type: string
                             values:
-                              description: values are those that In and NotIn compare
-                                with; at most 256.
+                              description: values lists up to 256 values for the In
+                                and NotIn operators.
                               items:
-                                description: LabelValue is the value of a label; at
-                                  most 63 characters.
+                                description: LabelValue is a label value of at most
+                                  63 characters.
                                 maxLength: 63
                                 minLength: 0
                                 type: string
@@ -844,26 +841,25 @@ spec:
                         x-kubernetes-list-type: atomic
                       matchLabels:
                         additionalProperties:
-                          description: LabelValue is the value of a label; at most
-                            63 characters.
+                          description: LabelValue is a label value of at most 63 characters.
                           maxLength: 63
                           minLength: 0
                           type: string
-                        description: matchLabels has labels that an object must have,
-                          with their values; at most 32.
+                        description: matchLabels contains up to 32 labels that an
+                          object must have.
                         maxProperties: 32
                         type: object
                     type: object
                     x-kubernetes-validations:
                     - message: 'namespaceSelector must not be empty; to share with
-                        all namespaces, write matchExpressions: [{key: kubernetes.io/metadata.name,
+                        all namespaces, use matchExpressions: [{key: kubernetes.io/metadata.name,
                         operator: Exists}]'
                       rule: has(self.matchLabels) && self.matchLabels.size() > 0 ||
                         has(self.matchExpressions) && self.matchExpressions.size()
                         > 0
                     - fieldPath: .matchExpressions
-                      message: matchExpressions must have values for the operators
-                        In and NotIn, and for no others
+                      message: matchExpressions must have values for the In and NotIn
+                        operators, and no values for other operators
                       rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
                         (e.operator in [''In'', ''NotIn'']) == (has(e.values) && e.values.size()
                         > 0))'
@@ -871,61 +867,61 @@ spec:
                 - namespaceSelector
                 type: object
               slack:
-                description: slack says which channel in Slack is told. It must be
-                  set if type is Slack.
+                description: slack configures the Slack channel and credentials. It
+                  is required if type is Slack.
                 properties:
                   apiURL:
                     description: |-
-                      apiURL is where Slack's Web API is, if it is not https://slack.com/api/. GovSlack has
-                      https://slack-gov.com/api/.
+                      apiURL is the base URL of the Slack Web API. Defaults to https://slack.com/api/. For GovSlack,
+                      use https://slack-gov.com/api/.
                     maxLength: 2048
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: apiURL must be an http or https URL without user, query
-                        and fragment, for example https://slack-gov.com/api/
+                    - message: apiURL must be an http or https URL without user information,
+                        a query or a fragment, for example https://slack-gov.com/api/
                       rule: self.matches('^[\\x21-\\x7e]+$') && isURL(self) && url(self).getScheme()
                         in ['http', 'https'] && url(self).getHostname() != '' && !self.matches('^[^/?#]*//[^/?#]*@')
                         && !self.matches('[?#]')
                   channel:
                     description: |-
-                      channel is the channel to write to with tokenFrom: its ID, such as C0123456789, or its
-                      name, such as #ops. An ID stays the same when the channel is renamed.
+                      channel is the ID or name of the channel to post to, for example C0123456789 or #ops. It is
+                      required with tokenFrom. Prefer the ID, which does not change when the channel is renamed.
                     maxLength: 81
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'channel must be the ID of a channel, such as C0123456789,
-                        or its name, such as #ops'
+                    - message: 'channel must be a channel ID, such as C0123456789,
+                        or a channel name, such as #ops'
                       rule: self.matches('^#?[^#@\\s\\x00-\\x1f]+$')
                   tokenFrom:
                     description: |-
-                      tokenFrom takes the token of a bot (xoxb-…) from a Secret. The bot needs the scope
-                      chat:write and must be in the channel. What follows after the first notification of an
-                      overdue item goes into its thread.
+                      tokenFrom reads a bot token (xoxb-...) from a Secret. The bot needs the chat:write scope and
+                      must be a member of the channel. Follow-up notifications for an overdue item are posted in the
+                      thread of the first message.
                     properties:
                       secretKeyRef:
-                        description: secretKeyRef names the Secret and the key within
-                          it.
+                        description: secretKeyRef references the Secret and key that
+                          contain the value.
                         properties:
                           key:
-                            description: key is a key in the Secret's data.
+                            description: key is the key in the Secret's data.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'key must be a key of a Secret: letters, digits,
-                                ''-'', ''_'' and ''.'', for example whsec'
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
                               rule: self.matches('^[-._a-zA-Z0-9]+$')
                           name:
-                            description: name is the Secret's name. The Secret may
-                              be created later.
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'name must be the name of a Secret: lower-case
-                                letters, digits, ''-'' and ''.'', for example ops-webhook'
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
                               rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         required:
                         - key
@@ -936,31 +932,31 @@ spec:
                     type: object
                   webhookURLFrom:
                     description: |-
-                      webhookURLFrom takes the URL of an incoming webhook from a Secret. Each notification is a
-                      message of its own. Set either webhookURLFrom, or tokenFrom and channel.
+                      webhookURLFrom reads the URL of an incoming webhook from a Secret. Each notification is posted
+                      as a separate message. Set either webhookURLFrom, or tokenFrom and channel.
                     properties:
                       secretKeyRef:
-                        description: secretKeyRef names the Secret and the key within
-                          it.
+                        description: secretKeyRef references the Secret and key that
+                          contain the value.
                         properties:
                           key:
-                            description: key is a key in the Secret's data.
+                            description: key is the key in the Secret's data.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'key must be a key of a Secret: letters, digits,
-                                ''-'', ''_'' and ''.'', for example whsec'
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
                               rule: self.matches('^[-._a-zA-Z0-9]+$')
                           name:
-                            description: name is the Secret's name. The Secret may
-                              be created later.
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'name must be the name of a Secret: lower-case
-                                letters, digits, ''-'' and ''.'', for example ops-webhook'
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
                               rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         required:
                         - key
@@ -971,33 +967,33 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: 'exactly one of webhookURLFrom and tokenFrom must be set:
-                    the URL of an incoming webhook, or the token of a bot'
+                - message: exactly one of webhookURLFrom and tokenFrom must be set;
+                    use webhookURLFrom for an incoming webhook or tokenFrom for a
+                    bot token
                   rule: has(self.webhookURLFrom) != has(self.tokenFrom)
-                - message: 'channel must be set together with tokenFrom, and only
-                    then: an incoming webhook has a channel of its own'
+                - message: channel must be set with tokenFrom and omitted with webhookURLFrom,
+                    because an incoming webhook posts to a fixed channel
                   rule: has(self.channel) == has(self.tokenFrom)
                 - message: apiURL must only be set together with tokenFrom
                   rule: '!has(self.apiURL) || has(self.tokenFrom)'
               suspend:
                 description: |-
-                  suspend stops all calls to this provider while it is true. Notifications wait, and the
-                  wait does not count towards their retry deadline.
+                  suspend stops all delivery to this provider. Notifications remain pending and their retry
+                  deadline is paused.
                 type: boolean
               text:
                 description: |-
-                  text gives the words of each notification, instead of those that the type has for people.
-                  It is an expression in CEL over event, the event that webhooks are sent, and gives a
-                  string; at most 4096 characters. The first line is the headline. For example
-                  event.data.title + ' is due'. If it fails for an event, the type's own words are sent.
-                  Webhooks ignore this field; they have webhook.body.
+                  text is a CEL expression that returns a custom message text, for example
+                  `event.data.title + ' is due'`. The variable event contains the webhook event. The first line of
+                  the result is the headline. If evaluation fails, the default message is sent. Webhook providers
+                  ignore this field and use webhook.body. The maximum length is 4096 characters.
                 maxLength: 4096
                 minLength: 1
                 type: string
               timeout:
                 default: 10s
-                description: timeout is how long one call may take. Defaults to 10s.
-                  Minimum 100ms, maximum 1h.
+                description: timeout is the time limit for one request. Defaults to
+                  10s. It must be between 100ms and 1h.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -1008,20 +1004,20 @@ spec:
               ttlAfterFinished:
                 default: 168h
                 description: |-
-                  ttlAfterFinished is how long a finished outbox and its Lease are kept. Defaults to 168h.
-                  Minimum 10m, maximum 87600h.
+                  ttlAfterFinished is the retention period for a finished NotificationOutbox and its Lease.
+                  Defaults to 168h. It must be between 10m and 87600h.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: 'ttlAfterFinished must be a duration such as 168h, between
-                    10m and 87600h: a replica with an old cache relies on the outbox
-                    being kept that long'
+                - message: ttlAfterFinished must be a duration such as 168h, between
+                    10m and 87600h; the minimum prevents duplicates from a replica
+                    with a stale cache
                   rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
                     >= duration('10m') && duration(self) <= duration('87600h')
               type:
                 description: |-
-                  type is the kind of service: Webhook, Slack, MicrosoftTeams, PagerDuty or Email. The
-                  member that belongs to it, such as webhook, must be set too.
+                  type is the type of service: Webhook, Slack, MicrosoftTeams, PagerDuty or Email. The matching
+                  field, such as webhook, must also be set.
                 enum:
                 - Webhook
                 - Slack
@@ -1030,31 +1026,33 @@ spec:
                 - Email
                 type: string
               webhook:
-                description: webhook says where the webhook is and how to call it.
-                  It must be set if type is Webhook.
+                description: webhook configures the HTTP endpoint. It is required
+                  if type is Webhook.
                 properties:
                   answerURL:
                     description: |-
-                      answerURL says whether events have data.answerURL (Include) or not (Omit, the default): the
-                      address of a page on which people can answer. Whoever has it can do so, also from the
-                      receiver's logs. Events have it only if the operator runs with --answer-url.
+                      answerURL is Include to add an answer link to events as data.answerURL, or Omit to leave it out.
+                      Defaults to Omit. Anyone who obtains the link, for example from the receiver's logs, can act on
+                      the item. Links require the operator's --answer-url flag.
                     enum:
                     - Include
                     - Omit
                     type: string
                   body:
                     description: |-
-                      body makes the body of each call with format: Expression. It is an expression in CEL over
-                      event, the event that other formats send; at most 4096 characters. A map or list becomes
-                      JSON, a string is sent as text/plain. For example {'text': event.data.title + ' is due'}.
-                      If it fails for an event, that event is sent as with CloudEvents.
+                      body is a CEL expression that returns the request body if format is Expression, for example
+                      `{'text': event.data.title + ' is due'}`. The variable event contains the event that the other
+                      formats send. A map or list is encoded as JSON, and a string is sent as text/plain. If
+                      evaluation fails, the event is sent in the CloudEvents format. The maximum length is 4096
+                      characters.
                     maxLength: 4096
                     minLength: 1
                     type: string
                   contentType:
                     description: |-
-                      contentType is the media type of what body returns. With application/x-www-form-urlencoded,
-                      a map is encoded as a form. Defaults to application/json, or text/plain for a string.
+                      contentType is the media type of the result of the body expression. With
+                      application/x-www-form-urlencoded, a map is encoded as a form. Defaults to application/json, or
+                      text/plain for a string.
                     maxLength: 128
                     minLength: 3
                     type: string
@@ -1063,36 +1061,38 @@ spec:
                       rule: self.matches('^[-+.A-Za-z0-9_]+/[-+.A-Za-z0-9_]+(;[\\x20-\\x7e]+)?$')
                   format:
                     description: |-
-                      format is the form of the body. With CloudEvents (the default) and JSON it is the event,
-                      as application/cloudevents+json or as application/json. With Expression it is what body
-                      gives.
+                      format is the format of the request body. CloudEvents sends the event as
+                      application/cloudevents+json, JSON sends it as application/json, and Expression sends the result
+                      of the body expression. Defaults to CloudEvents.
                     enum:
                     - CloudEvents
                     - JSON
                     - Expression
                     type: string
                   headers:
-                    description: headers are added to each call; at most 32.
+                    description: headers lists up to 32 additional headers for each
+                      request.
                     items:
-                      description: WebhookHeader is an additional header of each call.
+                      description: WebhookHeader is an additional HTTP header for
+                        webhook requests.
                       properties:
                         name:
                           description: |-
-                            name is the name of the header. It must not be one that the operator or HTTP itself sets,
-                            such as Idempotency-Key, webhook-id, webhook-timestamp, webhook-signature, Content-Type
-                            or Host.
+                            name is the header name. Headers that the operator or the HTTP transport sets are not allowed,
+                            such as Idempotency-Key, webhook-id, webhook-timestamp, webhook-signature, Content-Type and
+                            Host.
                           maxLength: 128
                           minLength: 1
                           type: string
                           x-kubernetes-validations:
-                          - message: name must be the name of an HTTP header, for
-                              example X-Team
+                          - message: name must be a valid HTTP header name, for example
+                              X-Team
                             rule: self.matches("^[-!#$%&'*+.^_|~0-9a-zA-Z]+$")
-                          - message: 'name must not be one of the headers that the
-                              operator or the transport sets: Idempotency-Key, webhook-id,
+                          - message: name must not be a header that the operator or
+                              the HTTP transport sets, such as Idempotency-Key, webhook-id,
                               webhook-timestamp, webhook-signature, Content-Type (see
-                              webhook.format), Host, Connection and the like; choose
-                              another'
+                              webhook.format), Host or Connection; choose a different
+                              name
                             rule: '!(self.lowerAscii() in [''idempotency-key'', ''x-idempotency-key'',
                               ''webhook-id'', ''webhook-timestamp'', ''webhook-signature'',
                               ''content-type'', ''content-length'', ''content-encoding'',
@@ -1101,43 +1101,40 @@ spec:
                               ''upgrade'', ''expect'', ''http2-settings''])'
                         value:
                           description: |-
-                            value is the value of the header. Everybody who may read the provider can see it: use
-                            valueFrom for credentials.
+                            value is the header value. It is visible to any user who can read the provider, so use valueFrom
+                            for credentials.
                           maxLength: 4096
                           minLength: 1
                           type: string
                           x-kubernetes-validations:
                           - message: value must consist of printable ASCII characters,
-                              without line breaks; encode anything else
+                              without line breaks; encode other characters
                             rule: self.matches('^[\\t\\x20-\\x7e]*$')
                         valueFrom:
-                          description: valueFrom takes the value of the header from
-                            a Secret.
+                          description: valueFrom reads the header value from a Secret.
                           properties:
                             secretKeyRef:
-                              description: secretKeyRef names the Secret and the key
-                                within it.
+                              description: secretKeyRef references the Secret and
+                                key that contain the value.
                               properties:
                                 key:
-                                  description: key is a key in the Secret's data.
+                                  description: key is the key in the Secret's data.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                   x-kubernetes-validations:
-                                  - message: 'key must be a key of a Secret: letters,
-                                      digits, ''-'', ''_'' and ''.'', for example
-                                      whsec'
+                                  - message: key must be a valid Secret key (letters,
+                                      digits, '-', '_' and '.'), for example whsec
                                     rule: self.matches('^[-._a-zA-Z0-9]+$')
                                 name:
-                                  description: name is the Secret's name. The Secret
-                                    may be created later.
+                                  description: name is the name of the Secret. The
+                                    Secret does not need to exist yet.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                   x-kubernetes-validations:
-                                  - message: 'name must be the name of a Secret: lower-case
-                                      letters, digits, ''-'' and ''.'', for example
-                                      ops-webhook'
+                                  - message: name must be a valid Secret name (lowercase
+                                      letters, digits, '-' and '.'), for example ops-webhook
                                     rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                               required:
                               - key
@@ -1150,8 +1147,8 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: exactly one of value and valueFrom must be set; a
-                          credential belongs in a Secret, under valueFrom
+                      - message: exactly one of value and valueFrom must be set; use
+                          valueFrom to read a credential from a Secret
                         rule: has(self.value) != has(self.valueFrom)
                     maxItems: 32
                     type: array
@@ -1159,53 +1156,53 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                     x-kubernetes-validations:
-                    - message: headers must not repeat a name, whatever its case;
-                        keep one of them
+                    - message: headers must have unique names (case-insensitive);
+                        remove the duplicate
                       rule: self.all(h, self.exists_one(o, o.name.lowerAscii() ==
                         h.name.lowerAscii()))
                   method:
-                    description: 'method is the HTTP method: POST (the default), PUT
-                      or PATCH.'
+                    description: 'method is the HTTP method: POST, PUT or PATCH. Defaults
+                      to POST.'
                     enum:
                     - POST
                     - PUT
                     - PATCH
                     type: string
                   oauth2:
-                    description: oauth2 adds a bearer token to each request.
+                    description: oauth2 authenticates each request with an OAuth 2.0
+                      bearer token.
                     properties:
                       clientID:
-                        description: clientID identifies the application.
+                        description: clientID is the OAuth 2.0 client ID.
                         maxLength: 1024
                         minLength: 1
                         type: string
                       clientSecretFrom:
-                        description: clientSecretFrom takes the client secret from
+                        description: clientSecretFrom reads the client secret from
                           a Secret.
                         properties:
                           secretKeyRef:
-                            description: secretKeyRef names the Secret and the key
-                              within it.
+                            description: secretKeyRef references the Secret and key
+                              that contain the value.
                             properties:
                               key:
-                                description: key is a key in the Secret's data.
+                                description: key is the key in the Secret's data.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'key must be a key of a Secret: letters,
-                                    digits, ''-'', ''_'' and ''.'', for example whsec'
+                                - message: key must be a valid Secret key (letters,
+                                    digits, '-', '_' and '.'), for example whsec
                                   rule: self.matches('^[-._a-zA-Z0-9]+$')
                               name:
-                                description: name is the Secret's name. The Secret
-                                  may be created later.
+                                description: name is the name of the Secret. The Secret
+                                  does not need to exist yet.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'name must be the name of a Secret: lower-case
-                                    letters, digits, ''-'' and ''.'', for example
-                                    ops-webhook'
+                                - message: name must be a valid Secret name (lowercase
+                                    letters, digits, '-' and '.'), for example ops-webhook
                                   rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                             required:
                             - key
@@ -1220,12 +1217,12 @@ spec:
                           maxLength: 1024
                           minLength: 1
                           type: string
-                        description: endpointParams are additional parameters of the
-                          token request, such as audience; at most 32.
+                        description: endpointParams contains up to 32 additional parameters
+                          for the token request, such as audience.
                         maxProperties: 32
                         type: object
                       scopes:
-                        description: scopes are the scopes to request; at most 32.
+                        description: scopes lists up to 32 scopes to request.
                         items:
                           description: OAuth2Parameter is a value in a token request.
                           maxLength: 1024
@@ -1240,28 +1237,28 @@ spec:
                         minProperties: 1
                         properties:
                           caSecretRef:
-                            description: caSecretRef names a CA bundle in PEM that
-                              is trusted instead of the system's CAs.
+                            description: |-
+                              caSecretRef references a PEM-encoded CA bundle for verifying the token endpoint's certificate.
+                              Defaults to the system CAs.
                             properties:
                               key:
-                                description: key is a key in the Secret's data.
+                                description: key is the key in the Secret's data.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'key must be a key of a Secret: letters,
-                                    digits, ''-'', ''_'' and ''.'', for example whsec'
+                                - message: key must be a valid Secret key (letters,
+                                    digits, '-', '_' and '.'), for example whsec
                                   rule: self.matches('^[-._a-zA-Z0-9]+$')
                               name:
-                                description: name is the Secret's name. The Secret
-                                  may be created later.
+                                description: name is the name of the Secret. The Secret
+                                  does not need to exist yet.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'name must be the name of a Secret: lower-case
-                                    letters, digits, ''-'' and ''.'', for example
-                                    ops-webhook'
+                                - message: name must be a valid Secret name (lowercase
+                                    letters, digits, '-' and '.'), for example ops-webhook
                                   rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                             required:
                             - key
@@ -1281,14 +1278,14 @@ spec:
                         type: object
                       tokenURL:
                         description: |-
-                          tokenURL is the token endpoint. Addresses that are blocked for providers are blocked for
-                          it, too.
+                          tokenURL is the URL of the token endpoint. The operator's blocked address ranges also apply to
+                          it.
                         maxLength: 2048
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
                         - message: tokenURL must be an http or https URL without user
-                            and fragment, for example https://login.example.com/oauth2/token
+                            information or a fragment, for example https://login.example.com/oauth2/token
                           rule: self.matches('^[\\x21-\\x7e]+$') && isURL(self) &&
                             url(self).getScheme() in ['http', 'https'] && url(self).getHostname()
                             != '' && (url(self).getPort() == '' || int(url(self).getPort())
@@ -1300,36 +1297,36 @@ spec:
                     type: object
                   proxy:
                     description: |-
-                      proxy says whether the operator calls the receiver through the HTTP proxy of its flag
-                      --provider-proxy (Cluster, the default) or directly (None).
+                      proxy is Cluster to send requests through the HTTP proxy set by the --provider-proxy flag, or
+                      None to connect directly. Defaults to Cluster.
                     enum:
                     - Cluster
                     - None
                     type: string
                   signingSecretRef:
                     description: |-
-                      signingSecretRef names a Standard Webhooks key (whsec_…) to sign each call with. During a
-                      key rotation, the value may have two keys, separated by a space. Without it, calls are
-                      not signed.
+                      signingSecretRef references a Standard Webhooks key (whsec_...) for signing requests. During a
+                      key rotation, the value can contain two keys separated by a space. If omitted, requests are not
+                      signed.
                     properties:
                       key:
-                        description: key is a key in the Secret's data.
+                        description: key is the key in the Secret's data.
                         maxLength: 253
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: 'key must be a key of a Secret: letters, digits,
-                            ''-'', ''_'' and ''.'', for example whsec'
+                        - message: key must be a valid Secret key (letters, digits,
+                            '-', '_' and '.'), for example whsec
                           rule: self.matches('^[-._a-zA-Z0-9]+$')
                       name:
-                        description: name is the Secret's name. The Secret may be
-                          created later.
+                        description: name is the name of the Secret. The Secret does
+                          not need to exist yet.
                         maxLength: 253
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: 'name must be the name of a Secret: lower-case
-                            letters, digits, ''-'' and ''.'', for example ops-webhook'
+                        - message: name must be a valid Secret name (lowercase letters,
+                            digits, '-' and '.'), for example ops-webhook
                           rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                     required:
                     - key
@@ -1337,33 +1334,32 @@ spec:
                     type: object
                   tls:
                     description: |-
-                      tls has the certificates for HTTPS calls. Without it, the operator trusts the certificate
-                      authorities of its system and shows no client certificate.
+                      tls configures a custom CA, a client certificate or a server name. If omitted, the operator
+                      trusts the system CAs and presents no client certificate.
                     properties:
                       caSecretRef:
                         description: |-
-                          caSecretRef names a bundle of certificate authorities in PEM. The receiver's certificate
-                          must be issued by one of them. Without it, the operator trusts the certificate
-                          authorities of its system.
+                          caSecretRef references a PEM-encoded CA bundle for verifying the receiver's certificate.
+                          Defaults to the system CAs.
                         properties:
                           key:
-                            description: key is a key in the Secret's data.
+                            description: key is the key in the Secret's data.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'key must be a key of a Secret: letters, digits,
-                                ''-'', ''_'' and ''.'', for example whsec'
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
                               rule: self.matches('^[-._a-zA-Z0-9]+$')
                           name:
-                            description: name is the Secret's name. The Secret may
-                              be created later.
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'name must be the name of a Secret: lower-case
-                                letters, digits, ''-'' and ''.'', for example ops-webhook'
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
                               rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         required:
                         - key
@@ -1371,30 +1367,29 @@ spec:
                         type: object
                       clientCertSecretRef:
                         description: |-
-                          clientCertSecretRef names a client certificate, for a receiver that asks for one. The
-                          value has the certificate, intermediate certificates if there are any, and the private
-                          key, all in PEM. If the key's name ends in .crt, the private key may be under the same
-                          name with .key instead. So for a Secret of the type kubernetes.io/tls, use the key
-                          tls.crt.
+                          clientCertSecretRef references a client certificate for mutual TLS. The value contains the
+                          PEM-encoded certificate, any intermediate certificates and the private key. If the key name ends
+                          in .crt, the private key can instead be stored under the matching .key name. For a Secret of
+                          type kubernetes.io/tls, use the key tls.crt.
                         properties:
                           key:
-                            description: key is a key in the Secret's data.
+                            description: key is the key in the Secret's data.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'key must be a key of a Secret: letters, digits,
-                                ''-'', ''_'' and ''.'', for example whsec'
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
                               rule: self.matches('^[-._a-zA-Z0-9]+$')
                           name:
-                            description: name is the Secret's name. The Secret may
-                              be created later.
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'name must be the name of a Secret: lower-case
-                                letters, digits, ''-'' and ''.'', for example ops-webhook'
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
                               rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         required:
                         - key
@@ -1415,54 +1410,52 @@ spec:
                     x-kubernetes-validations:
                     - fieldPath: .caSecretRef
                       message: tls must have caSecretRef, clientCertSecretRef or serverName;
-                        leave tls out to trust the system's certificate authorities
+                        omit tls to trust the system CAs
                       reason: FieldValueRequired
                       rule: has(self.caSecretRef) || has(self.clientCertSecretRef)
                         || has(self.serverName)
                   url:
-                    description: |-
-                      url is the http or https address that notifications are posted to. Set either url or
-                      urlFrom.
+                    description: url is the HTTP or HTTPS address of the receiver.
+                      Set either url or urlFrom.
                     maxLength: 2048
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
                     - message: url must be an absolute http or https URL with a host
-                        and without spaces or letters beyond ASCII, for example https://hooks.example.com/ops
+                        and without spaces or non-ASCII characters, for example https://hooks.example.com/ops
                       rule: self.matches('^[\\x21-\\x7e]+$') && isURL(self) && url(self).getScheme()
                         in ['http', 'https'] && url(self).getHostname() != '' && (url(self).getPort()
                         == '' || (int(url(self).getPort()) > 0 && int(url(self).getPort())
                         < 65536))
-                    - message: url must have neither user information nor a fragment;
-                        put credentials into a Secret and use urlFrom or headers[].valueFrom
+                    - message: url must not contain user information or a fragment;
+                        store credentials in a Secret and use urlFrom or headers[].valueFrom
                       rule: '!self.matches(''^[^/?#]*//[^/?#]*@'') && !self.contains(''#'')'
                   urlFrom:
-                    description: |-
-                      urlFrom takes the URL from a Secret. Use it for a service whose URL is itself a
-                      credential.
+                    description: urlFrom reads the URL from a Secret. Use it if the
+                      URL contains a credential.
                     properties:
                       secretKeyRef:
-                        description: secretKeyRef names the Secret and the key within
-                          it.
+                        description: secretKeyRef references the Secret and key that
+                          contain the value.
                         properties:
                           key:
-                            description: key is a key in the Secret's data.
+                            description: key is the key in the Secret's data.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'key must be a key of a Secret: letters, digits,
-                                ''-'', ''_'' and ''.'', for example whsec'
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
                               rule: self.matches('^[-._a-zA-Z0-9]+$')
                           name:
-                            description: name is the Secret's name. The Secret may
-                              be created later.
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'name must be the name of a Secret: lower-case
-                                letters, digits, ''-'' and ''.'', for example ops-webhook'
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
                               rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         required:
                         - key
@@ -1473,11 +1466,10 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: exactly one of url and urlFrom must be set; a URL that
-                    is itself a credential belongs in a Secret, under urlFrom
+                - message: exactly one of url and urlFrom must be set; use urlFrom
+                    if the URL contains a credential
                   rule: has(self.url) != has(self.urlFrom)
-                - message: 'body must be set together with format: Expression, and
-                    only then'
+                - message: body must be set if and only if format is Expression
                   rule: has(self.body) == (has(self.format) && self.format == 'Expression')
                 - message: 'contentType must only be set together with format: Expression
                     and body'
@@ -1490,51 +1482,51 @@ spec:
             - type
             type: object
             x-kubernetes-validations:
-            - message: 'webhook must be set when type is Webhook: give webhook.url
-                or webhook.urlFrom'
+            - message: webhook must be set when type is Webhook; specify webhook.url
+                or webhook.urlFrom
               rule: self.type != 'Webhook' || has(self.webhook)
-            - message: 'slack must be set when type is Slack: give slack.webhookURLFrom,
-                or slack.tokenFrom and slack.channel'
+            - message: slack must be set when type is Slack; specify slack.webhookURLFrom,
+                or slack.tokenFrom and slack.channel
               rule: self.type != 'Slack' || has(self.slack)
-            - message: 'microsoftTeams must be set when type is MicrosoftTeams: give
-                microsoftTeams.urlFrom'
+            - message: microsoftTeams must be set when type is MicrosoftTeams; specify
+                microsoftTeams.urlFrom
               rule: self.type != 'MicrosoftTeams' || has(self.microsoftTeams)
-            - message: 'pagerDuty must be set when type is PagerDuty: give pagerDuty.routingKeyFrom'
+            - message: pagerDuty must be set when type is PagerDuty; specify pagerDuty.routingKeyFrom
               rule: self.type != 'PagerDuty' || has(self.pagerDuty)
-            - message: 'email must be set when type is Email: give email.host, email.from
-                and email.to'
+            - message: email must be set when type is Email; specify email.host, email.from
+                and email.to
               rule: self.type != 'Email' || has(self.email)
             - fieldPath: .recipients
-              message: 'recipients must only be set when type is Slack or Email: a
-                webhook finds the assignee in the event (data.assignee), and PagerDuty
-                and MicrosoftTeams need a provider for each team; remove recipients'
+              message: recipients must only be set when type is Slack or Email; remove
+                recipients, and route by data.assignee in the webhook receiver or
+                create one PagerDuty or MicrosoftTeams provider per team
               rule: '!has(self.recipients) || self.type in [''Slack'', ''Email'']'
             - fieldPath: .recipients
               message: 'recipients must be channels, such as #payments or C0123456789,
-                or people by their member ID, such as U0614TZR7, when type is Slack'
+                or member IDs, such as U0614TZR7, when type is Slack'
               rule: '!has(self.recipients) || self.type != ''Slack'' || self.recipients.all(a,
                 self.recipients[a].matches(''^(#[^#@\\s\\x00-\\x1f]{1,80}|[CDGUW][A-Z0-9]{1,31})$''))'
             - fieldPath: .recipients
-              message: 'recipients must be people by their member ID, such as U0614TZR7,
-                when slack.webhookURLFrom is set: an incoming webhook cannot choose
-                its channel; to name channels, use slack.tokenFrom'
+              message: recipients must be member IDs, such as U0614TZR7, when slack.webhookURLFrom
+                is set, because an incoming webhook posts to a fixed channel; use
+                slack.tokenFrom to route to channels
               rule: '!has(self.recipients) || self.type != ''Slack'' || !has(self.slack)
                 || !has(self.slack.webhookURLFrom) || self.recipients.all(a, self.recipients[a].matches(''^[UW]''))'
             - fieldPath: .recipients
-              message: recipients must be e-mail addresses without a name, such as
-                ada@example.com, when type is Email
+              message: recipients must be email addresses without a display name,
+                such as ada@example.com, when type is Email
               rule: '!has(self.recipients) || self.type != ''Email'' || self.recipients.all(a,
                 self.recipients[a].matches(''^[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+$''))'
           status:
             default:
               observedGeneration: -1
-            description: status says whether the provider can be called. Only the
-              operator writes it.
+            description: status is the observed state of the provider. Only the operator
+              writes it.
             properties:
               conditions:
                 description: |-
-                  conditions has Ready, and Reconciling, Stalled, ExpressionFailed or QuietHoursInvalid while one
-                  of them is True.
+                  conditions contains the Ready condition. Reconciling, Stalled, ExpressionFailed and
+                  QuietHoursInvalid are present only while they are True.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1599,34 +1591,32 @@ spec:
                   rule: self.all(c, c.lastTransitionTime.getFullYear() >= 1970 &&
                     c.lastTransitionTime.getFullYear() <= 9999)
               correction:
-                description: correction says when somebody last corrected the provider.
+                description: correction records the last configuration change.
                 properties:
                   generation:
-                    description: generation is the metadata.generation that the operator
-                      saw last.
+                    description: generation is the last observed metadata.generation.
                     format: int64
                     minimum: 0
                     type: integer
                   retryNow:
                     description: |-
-                      retryNow is the last value of the annotation workitem.dev/retry-now that the operator
-                      handled; at most its first 1,024 bytes.
+                      retryNow is the last handled value of the workitem.dev/retry-now annotation, truncated to 1024
+                      bytes.
                     maxLength: 1024
                     minLength: 0
                     type: string
                   secrets:
                     description: |-
-                      secrets lists the versions of the provider's Secrets that the operator saw last, as
-                      name@resourceVersion separated by commas. The operator reads Secrets only while a
-                      notification needs them.
+                      secrets lists the last observed Secret versions, as comma-separated name@resourceVersion pairs.
+                      The operator reads Secrets only while a notification needs them.
                     maxLength: 16384
                     minLength: 0
                     type: string
                   time:
                     description: |-
-                      time is when the operator last noticed a correction: a change of the spec or of a Secret,
-                      or a new value of the annotation workitem.dev/retry-now. Notifications that failed before
-                      are then sent again at once. It is absent if there was no correction.
+                      time is when the operator last detected a change to the spec, a Secret or the
+                      workitem.dev/retry-now annotation. Notifications that failed before this time are retried
+                      immediately. It is omitted if the configuration has never changed.
                     format: date-time
                     type: string
                     x-kubernetes-validations:
@@ -1635,41 +1625,40 @@ spec:
                 type: object
               guarantee:
                 description: |-
-                  guarantee is EffectivelyOnce if the provider recognises idempotency keys, and AtLeastOnce
-                  otherwise.
+                  guarantee is the delivery guarantee: EffectivelyOnce if the receiver deduplicates requests by
+                  idempotency key, and AtLeastOnce otherwise.
                 enum:
                 - AtLeastOnce
                 - EffectivelyOnce
                 type: string
               observedGeneration:
                 description: |-
-                  observedGeneration is the metadata.generation that this status is based on. It is -1
-                  until the operator has processed the provider.
+                  observedGeneration is the last metadata.generation that the operator reconciled. It is -1 before
+                  the first reconciliation.
                 format: int64
                 minimum: -1
                 type: integer
               pause:
-                description: pause is present while nothing is sent to the provider
-                  because of one of its answers.
+                description: pause is set while delivery is paused because of a response
+                  from the receiver.
                 properties:
                   generation:
                     description: |-
-                      generation is the provider's metadata.generation at the time of the call. A change of the
-                      spec ends the pause.
+                      generation is the provider's metadata.generation at the time of the request. Changing the spec
+                      ends the pause.
                     format: int64
                     minimum: 0
                     type: integer
                   message:
-                    description: |-
-                      message describes the provider's answer and what to do about it. It never contains a
-                      secret.
+                    description: message describes the response and how to fix the
+                      problem. It never contains credentials.
                     maxLength: 2048
                     minLength: 0
                     type: string
                   observedCorrectionTime:
                     description: |-
-                      observedCorrectionTime is when the provider had last been created or corrected, as known
-                      at the time of the call. A later correction ends the pause.
+                      observedCorrectionTime is the time of the provider's creation or last configuration change, as
+                      observed at the time of the request. A later configuration change ends the pause.
                     format: date-time
                     type: string
                     x-kubernetes-validations:
@@ -1678,22 +1667,23 @@ spec:
                       rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
                   reason:
                     description: |-
-                      reason says why. With RateLimited, Unavailable, RequestTimeout or TooEarly the provider
-                      asked for a pause. With Redirected, Unauthorized, Forbidden, EndpointNotFound,
-                      EndpointGone, RefusesAll or TimesOut the provider or its receiver has to be corrected.
+                      reason is the cause of the pause. RateLimited, Unavailable, RequestTimeout and TooEarly mean
+                      that the receiver requested the pause. Redirected, Unauthorized, Forbidden, EndpointNotFound,
+                      EndpointGone, RefusesAll and TimesOut mean that the provider's configuration or the receiver
+                      must be fixed.
                     maxLength: 128
                     minLength: 1
                     type: string
                   secrets:
                     description: |-
-                      secrets lists the versions of the provider's Secrets that the call used, as
-                      name@resourceVersion separated by commas. A change of one of them ends the pause.
+                      secrets lists the Secret versions that the request used, as comma-separated name@resourceVersion
+                      pairs. Changing one of these Secrets ends the pause.
                     maxLength: 16384
                     minLength: 0
                     type: string
                   since:
-                    description: since is when the provider gave the answer that caused
-                      the pause.
+                    description: since is the time of the response that caused the
+                      pause.
                     format: date-time
                     type: string
                     x-kubernetes-validations:
@@ -1701,8 +1691,8 @@ spec:
                       rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
                   until:
                     description: |-
-                      until is when the next call may be made. It is absent if only a correction ends the
-                      pause.
+                      until is the earliest time for the next request. It is omitted if only a configuration change
+                      can end the pause.
                     format: date-time
                     type: string
                     x-kubernetes-validations:
@@ -1712,24 +1702,27 @@ spec:
                 - reason
                 type: object
               waiting:
-                description: waiting is present while notifications have been waiting
-                  for the provider for some time.
+                description: |-
+                  waiting describes the backlog. It is set only after notifications have been waiting for some
+                  time.
                 properties:
                   notifications:
-                    description: notifications is about how many wait. It is written
-                      again when it has changed by more than a quarter.
+                    description: |-
+                      notifications is the approximate number of waiting notifications. It is updated when the number
+                      changes by more than 25%.
                     format: int32
                     maximum: 2147483647
                     minimum: 1
                     type: integer
                   since:
-                    description: since is when the oldest of them was recorded.
+                    description: since is when the oldest waiting notification was
+                      recorded.
                     format: date-time
                     type: string
                   until:
                     description: |-
-                      until is about when the last of them is sent, if nothing but the service's own limit delays them. It is
-                      absent if that limit is not known.
+                      until is the estimated time at which the backlog is cleared, assuming that only the rate limit
+                      delays it. It is omitted if the rate limit is unknown.
                     format: date-time
                     type: string
                 required:
@@ -1742,7 +1735,7 @@ spec:
         type: object
         x-kubernetes-validations:
         - message: metadata.name must be a DNS label of at most 63 characters, without
-            dots, because it is a part of every idempotency key; for example ops-webhook
+            dots, because it is part of every idempotency key; for example ops-webhook
           rule: self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') && self.metadata.name.size()
             <= 63
     selectableFields:

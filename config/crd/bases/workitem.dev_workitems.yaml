@@ -33,7 +33,7 @@ spec:
     - jsonPath: .spec.assignee
       name: Assignee
       type: string
-    - description: Whether everybody who has to be notified was notified
+    - description: Whether all notifications of the latest occurrence were sent
       jsonPath: .status.conditions[?(@.type=="Notified")].status
       name: Notified
       type: string
@@ -44,8 +44,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          WorkItem is something that has to be done by a due time. When that time passes, the operator
-          notifies the providers that the item names.
+          WorkItem is a task with a due time. When the due time passes, the operator notifies the
+          configured providers and escalates while the item remains overdue.
         properties:
           apiVersion:
             description: |-
@@ -65,16 +65,18 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec says what has to be done, by when, and who is notified.
+            description: spec defines the task, its due time and the providers to
+              notify.
             properties:
               acknowledgement:
                 description: |-
-                  acknowledgement says who has the item while it is not done. As long as it holds, no reminder, no
-                  repetition and no further step of escalations is sent. Leave it out of manifests: then
-                  deploying them again does not undo it.
+                  acknowledgement records that a user is working on the item. While it applies, reminders, repeats
+                  and further escalation steps are suppressed. Omit it from manifests in Git so that reapplying
+                  them does not overwrite it.
                 properties:
                   by:
-                    description: by is who has the item; at most 253 characters.
+                    description: by is the user who acknowledged the item. The maximum
+                      length is 253 characters.
                     maxLength: 253
                     minLength: 0
                     type: string
@@ -83,19 +85,21 @@ spec:
                       rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
                   dueTime:
                     description: |-
-                      dueTime is the dueTime that the item had, in RFC 3339 with whole seconds. Before the item is due, the
-                      acknowledgement holds only for that one: people are reminded of another one.
+                      dueTime is the value of spec.dueTime when the item was acknowledged, in RFC 3339 format with
+                      whole seconds. An acknowledgement given before the item is due applies only to this due time, so
+                      reminders resume if the item is rescheduled.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
-                    - message: 'dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
-                        or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole
-                        seconds, from 1970 to 9999'
+                    - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
                   note:
-                    description: note is a remark; at most 4096 characters.
+                    description: note is a free-form comment. The maximum length is
+                      4096 characters.
                     maxLength: 4096
                     minLength: 0
                     type: string
@@ -105,17 +109,17 @@ spec:
                       rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
                   occurrence:
                     description: |-
-                      occurrence is the occurrence that is acknowledged: status.occurrence of an item that is
-                      overdue, and one more before the item is due.
+                      occurrence is the occurrence that the acknowledgement applies to. Use status.occurrence for an
+                      overdue item, and status.occurrence plus 1 for an item that is not due yet.
                     format: int32
                     maximum: 2147483647
                     minimum: 1
                     type: integer
                   phase:
                     description: |-
-                      phase is the phase of the item that the person saw: Open or Overdue. The acknowledgement
-                      holds only in that phase. Without it, that is the phase in which the operator sees the
-                      acknowledgement first. An acknowledgement that is changed counts as a new one.
+                      phase is the phase of the item when the user acknowledged it: Open or Overdue. The
+                      acknowledgement applies only in that phase. Defaults to the phase in which the operator first
+                      observes the acknowledgement. A modified acknowledgement is treated as a new one.
                     enum:
                     - Open
                     - Overdue
@@ -123,39 +127,39 @@ spec:
                     - Cancelled
                     type: string
                     x-kubernetes-validations:
-                    - message: phase must be Open or Overdue, as status.phase was;
-                        an item that has ended cannot be acknowledged
+                    - message: phase must be Open or Overdue; a completed or cancelled
+                        item cannot be acknowledged
                       rule: self in ['Open', 'Overdue']
                   time:
                     description: |-
-                      time is when they said so, in RFC 3339 with whole seconds. It is for readers; the operator does
-                      not use it.
+                      time is when the item was acknowledged, in RFC 3339 format with whole seconds. It is
+                      informational and does not affect how long the acknowledgement applies.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
-                    - message: 'time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
-                        or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole
-                        seconds, from 1970 to 9999'
+                    - message: time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
                   uid:
                     description: |-
-                      uid is the metadata.uid of the item. An item that is copied or restored has another one, and
-                      begins without an acknowledgement.
+                      uid is the metadata.uid of the acknowledged item. A copied or restored item has a different UID,
+                      so the acknowledgement does not apply to it.
                     maxLength: 64
                     minLength: 1
                     type: string
                   until:
                     description: |-
-                      until is when the acknowledgement ends, in RFC 3339 with whole seconds. Without it, it holds
-                      until the occurrence is over.
+                      until is when the acknowledgement expires, in RFC 3339 format with whole seconds. If omitted,
+                      the acknowledgement lasts until the occurrence ends.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
-                    - message: 'until must be an RFC 3339 time such as 2026-12-01T09:00:00Z
-                        or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole
-                        seconds, from 1970 to 9999'
+                    - message: until must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
@@ -165,27 +169,28 @@ spec:
                 x-kubernetes-map-type: atomic
               assignee:
                 description: |-
-                  assignee is who has to do it; at most 253 characters. It is part of every notification.
-                  The operator does not use it.
+                  assignee is the user or team responsible for the item. Notifications include it, and Slack and
+                  Email providers can route by it with spec.recipients. The maximum length is 253 characters.
                 maxLength: 253
                 minLength: 0
                 type: string
                 x-kubernetes-validations:
                 - message: assignee must not contain control characters; remove them
                   rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
-                - message: 'assignee must not have damaged characters (U+FFFD): save
-                    the file as UTF-8'
+                - message: assignee must not contain the Unicode replacement character
+                    (U+FFFD); save the file as UTF-8
                   optionalOldSelf: true
                   rule: '!self.contains(''\ufffd'') || (oldSelf.hasValue() && oldSelf.value()
                     == self)'
               completion:
                 description: |-
-                  completion says who completed the item and when. It goes with the state Completed. Leave
-                  it out of manifests: then deploying them again does not undo it.
+                  completion records who completed the item and when. Set it together with state: Completed. Omit
+                  it from manifests in Git so that reapplying them does not overwrite it.
                 minProperties: 1
                 properties:
                   by:
-                    description: by is who completed the item; at most 253 characters.
+                    description: by is the user who completed the item. The maximum
+                      length is 253 characters.
                     maxLength: 253
                     minLength: 0
                     type: string
@@ -194,21 +199,22 @@ spec:
                       rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
                   dueTime:
                     description: |-
-                      dueTime is the dueTime that the item had when it was completed, in RFC 3339 with whole
-                      seconds. If the item has a later dueTime, it has to be done again: it is active, although
-                      its state is Completed.
+                      dueTime is the value of spec.dueTime when the item was completed, in RFC 3339 format with whole
+                      seconds. If spec.dueTime moves past this time, the item becomes active again even though
+                      spec.state is Completed.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
-                    - message: 'dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
-                        or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole
-                        seconds, from 1970 to 9999'
+                    - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
                   note:
-                    description: note is a remark, for example a serial number; at
-                      most 4096 characters.
+                    description: |-
+                      note is a free-form comment, for example a certificate serial number. The maximum length is 4096
+                      characters.
                     maxLength: 4096
                     minLength: 0
                     type: string
@@ -218,14 +224,14 @@ spec:
                       rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
                   time:
                     description: |-
-                      time is when the item was completed, in RFC 3339 with whole seconds. It is for readers;
-                      the operator does not use it.
+                      time is when the item was completed, in RFC 3339 format with whole seconds. It is informational
+                      and does not affect the item's phase.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
-                    - message: 'time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
-                        or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole
-                        seconds, from 1970 to 9999'
+                    - message: time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
@@ -233,8 +239,8 @@ spec:
                 x-kubernetes-map-type: atomic
               description:
                 description: |-
-                  description has the details; at most 4096 characters. It is part of every notification,
-                  where it is shortened if the whole body would be longer than 20 kB.
+                  description contains the details of the task. The maximum length is 4096 characters.
+                  Notifications include it, truncated if the payload would exceed 20 kB.
                 maxLength: 4096
                 minLength: 0
                 type: string
@@ -242,38 +248,39 @@ spec:
                 - message: description must not contain control characters other than
                     tab, newline and carriage return; remove them
                   rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
-                - message: 'description must not have damaged characters (U+FFFD):
-                    save the file as UTF-8'
+                - message: description must not contain the Unicode replacement character
+                    (U+FFFD); save the file as UTF-8
                   optionalOldSelf: true
                   rule: '!self.contains(''\ufffd'') || (oldSelf.hasValue() && oldSelf.value()
                     == self)'
               dueTime:
                 description: |-
-                  dueTime is when the item becomes overdue, in RFC 3339 with whole seconds, for example
-                  2026-12-01T09:00:00Z. Without it the item never becomes overdue. To open an overdue item
-                  again, move dueTime into the future.
+                  dueTime is when the item becomes overdue, in RFC 3339 format with whole seconds, for example
+                  2026-12-01T09:00:00Z. If omitted, the item never becomes overdue. Moving dueTime into the future
+                  returns an overdue item to the Open phase.
                 maxLength: 64
                 type: string
                 x-kubernetes-validations:
-                - message: 'dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
-                    or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole
-                    seconds, from 1970 to 9999'
+                - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                    or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                    a time zone and a year from 1970 to 9999
                   messageExpression: 'self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2}$'')
-                    ? ''dueTime lacks a time of day: write '' + self + ''T09:00:00Z''
+                    ? ''dueTime is missing the time of day; use '' + self + ''T09:00:00Z''
                     : self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2} '') ? ''dueTime has
-                    a space between the date and the time: write a T there, as in
-                    2026-12-01T09:00:00Z'' : self.matches(''T[0-9:.]+[+-][0-9]{4}$'')
-                    ? ''dueTime has a time zone without a colon: write '' + self.substring(0,
+                    a space between the date and the time; use T as the separator,
+                    as in 2026-12-01T09:00:00Z'' : self.matches(''T[0-9:.]+[+-][0-9]{4}$'')
+                    ? ''dueTime is missing the colon in its UTC offset; use '' + self.substring(0,
                     self.size() - 2) + '':'' + self.substring(self.size() - 2) : self.matches(''T[0-9:.]+$'')
-                    ? ''dueTime lacks a time zone: add Z for UTC, or an offset such
-                    as +01:00'' : self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2}T'') &&
-                    !(self.matches(''^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T'')
+                    ? ''dueTime is missing the time zone; add Z for UTC, or an offset
+                    such as +01:00'' : self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2}T'')
+                    && !(self.matches(''^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T'')
                     && (!self.matches(''^[0-9]{4}-02-29'') || int(self.substring(0,
                     4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0,
-                    4)) % 400 == 0))) ? ''dueTime names a day that does not exist:
-                    '' + self.substring(0, 10) : ''dueTime must be an RFC 3339 time
-                    such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00: with
-                    a T, a time zone and whole seconds, from 1970 to 9999'''
+                    4)) % 400 == 0))) ? ''dueTime is not a valid calendar date: ''
+                    + self.substring(0, 10) : ''dueTime must be an RFC 3339 time such
+                    as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T
+                    separator, whole seconds, a time zone and a year from 1970 to
+                    9999'''
                   rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                     && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self)
                     <= timestamp('9999-12-31T23:59:59Z') && self.matches('T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]')
@@ -283,49 +290,49 @@ spec:
                     4)) % 400 == 0))
               escalations:
                 description: |-
-                  escalations notify more providers the longer the item stays overdue; at most 8 steps, in
-                  increasing order of `after`.
+                  escalations lists up to 8 steps that notify additional providers while the item remains overdue.
+                  The steps must be in increasing order of `after`.
                 items:
-                  description: EscalationStep notifies more providers when an item
-                    stays overdue.
+                  description: EscalationStep notifies additional providers when an
+                    item remains overdue.
                   properties:
                     after:
                       description: |-
-                        after is how long after the due time the step fires, for example 2h or 90m. With 0s it
-                        fires at the due time. Maximum 87600h. If the item is snoozed, the time counts from
-                        snoozedUntil.
+                        after is the delay between the due time and this step, for example 2h or 90m. A step with 0s
+                        fires at the due time. For a snoozed item, the delay is measured from snoozedUntil. The maximum
+                        is 87600h.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
-                      - message: 'after must be a duration such as 2h or 1h30m: 0s,
-                          or between 1ms and 87600h'
+                      - message: after must be a duration such as 2h or 1h30m, either
+                          0s or between 1ms and 87600h
                         messageExpression: 'self.matches(''^[0-9]+[dw]'') ? ''after
-                          must be in hours, minutes and seconds: write 24h for 1d,
-                          and 168h for 1w'' : ''after must be a duration such as 2h
-                          or 1h30m: 0s, or between 1ms and 87600h'''
+                          must be in hours, minutes and seconds; use 24h for 1d and
+                          168h for 1w'' : ''after must be a duration such as 2h or
+                          1h30m, either 0s or between 1ms and 87600h'''
                         rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') &&
                           (duration(self) == duration('0s') || duration(self) >= duration('1ms')
                           && duration(self) <= duration('87600h'))
                     notify:
-                      description: notify lists the providers to notify at this step;
-                        at least 1, at most 16.
+                      description: notify lists the providers to notify at this step.
+                        It must have 1 to 16 entries.
                       items:
-                        description: NotifyTarget names one provider to notify.
+                        description: NotifyTarget references a NotificationProvider
+                          to notify.
                         properties:
                           providerName:
                             description: |-
-                              providerName is the name of a NotificationProvider in the same namespace, such as
-                              ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                              its namespace, a slash and its name. The provider may be created later.
+                              providerName is the name of a NotificationProvider in the same namespace, for example
+                              ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                              example platform/pager. The provider does not need to exist yet.
                             maxLength: 127
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'providerName must be a DNS label: lower-case
-                                letters, digits and ''-'', beginning and ending with
-                                a letter or digit, at most 63, for example ops-webhook;
-                                or two with a slash between them for a provider that
-                                another namespace shares, for example platform/pager'
+                            - message: providerName must be a DNS label such as ops-webhook
+                                (up to 63 lowercase letters, digits and '-', starting
+                                and ending with a letter or digit), or namespace/name
+                                for a shared provider, such as platform/pager
                               rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                         required:
                         - providerName
@@ -344,22 +351,21 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
                 x-kubernetes-validations:
-                - message: escalations must be in increasing order of after, each
-                    longer than the one before; reorder or change them
+                - message: escalations must be in increasing order of after, without
+                    duplicates; reorder the steps or change their after values
                   rule: self.exists(e, !e.after.matches('^([0-9.]+(ms|s|m|h))+$'))
                     || (self.map(e, duration(e.after)).isSorted() && self.all(e, self.exists_one(o,
                     duration(o.after) == duration(e.after))))
               links:
-                description: |-
-                  links lists pages that help with the item, such as a runbook; at most 8. They are part of
-                  every notification.
+                description: links lists up to 8 related pages, such as a runbook.
+                  Notifications include them.
                 items:
-                  description: Link is a page that helps with an item.
+                  description: Link is a web page related to an item, such as a runbook.
                   properties:
                     title:
                       description: |-
-                        title is what the link is called, for example Runbook; at most 128 characters. Without it,
-                        people see the URL.
+                        title is the link text, for example Runbook. Defaults to the URL. The maximum length is 128
+                        characters.
                       maxLength: 128
                       minLength: 0
                       type: string
@@ -367,17 +373,18 @@ spec:
                       - message: title must not contain control characters; remove
                           them
                         rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
-                      - message: 'title must not have damaged characters (U+FFFD):
-                          save the file as UTF-8'
+                      - message: title must not contain the Unicode replacement character
+                          (U+FFFD); save the file as UTF-8
                         rule: '!self.contains(''\ufffd'')'
                     url:
-                      description: url is an http or https URL; at most 1024 characters.
+                      description: url is the HTTP or HTTPS address of the page. The
+                        maximum length is 1024 characters.
                       maxLength: 1024
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
                       - message: url must be an http or https URL without spaces or
-                          letters beyond ASCII, for example https://wiki.example.com/certs
+                          non-ASCII characters, for example https://wiki.example.com/certs
                         rule: self.matches('^[\\x21-\\x7e]+$') && isURL(self) && url(self).getScheme()
                           in ['http', 'https'] && url(self).getHostname() != ''
                   required:
@@ -388,25 +395,24 @@ spec:
                 x-kubernetes-list-type: atomic
               notify:
                 description: |-
-                  notify lists the providers to notify when the item becomes overdue; at most 16. Without
-                  it nobody is notified at that time.
+                  notify lists up to 16 providers to notify when the item becomes overdue. If omitted, no Overdue
+                  notification is sent.
                 items:
-                  description: NotifyTarget names one provider to notify.
+                  description: NotifyTarget references a NotificationProvider to notify.
                   properties:
                     providerName:
                       description: |-
-                        providerName is the name of a NotificationProvider in the same namespace, such as
-                        ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                        its namespace, a slash and its name. The provider may be created later.
+                        providerName is the name of a NotificationProvider in the same namespace, for example
+                        ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                        example platform/pager. The provider does not need to exist yet.
                       maxLength: 127
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
-                      - message: 'providerName must be a DNS label: lower-case letters,
-                          digits and ''-'', beginning and ending with a letter or
-                          digit, at most 63, for example ops-webhook; or two with
-                          a slash between them for a provider that another namespace
-                          shares, for example platform/pager'
+                      - message: providerName must be a DNS label such as ops-webhook
+                          (up to 63 lowercase letters, digits and '-', starting and
+                          ending with a letter or digit), or namespace/name for a
+                          shared provider, such as platform/pager
                         rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                   required:
                   - providerName
@@ -419,8 +425,8 @@ spec:
               priority:
                 default: Normal
                 description: |-
-                  priority is Low, Normal, High or Critical. Defaults to Normal. Of the notifications that
-                  wait for the same provider, those with the highest priority are sent first.
+                  priority is Low, Normal, High or Critical. Defaults to Normal. When several notifications are
+                  queued for one provider, higher priorities are sent first.
                 enum:
                 - Low
                 - Normal
@@ -429,15 +435,15 @@ spec:
                 type: string
               reminders:
                 description: |-
-                  reminders notify people before dueTime; at most 8. If the times of several have passed at once,
-                  only the last one is sent.
+                  reminders lists up to 8 notifications to send before dueTime. If several reminders are due at
+                  once, only the latest is sent.
                 items:
-                  description: Reminder notifies people before an item is due.
+                  description: Reminder sends a notification before an item is due.
                   properties:
                     before:
                       description: |-
-                        before is how long before dueTime the reminder is sent: weeks, days, hours and minutes, for
-                        example 30d, 2w, 36h or 1d12h. A day has 24 hours. Minimum 1m, maximum 520w.
+                        before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
+                        example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w.
                       maxLength: 16
                       minLength: 2
                       type: string
@@ -450,25 +456,25 @@ spec:
                           <= 314496000
                     notify:
                       description: |-
-                        notify lists the providers to notify; at most 16. Without it, those of spec.notify are
-                        notified.
+                        notify lists up to 16 providers that receive the reminder. Defaults to the providers in
+                        spec.notify.
                       items:
-                        description: NotifyTarget names one provider to notify.
+                        description: NotifyTarget references a NotificationProvider
+                          to notify.
                         properties:
                           providerName:
                             description: |-
-                              providerName is the name of a NotificationProvider in the same namespace, such as
-                              ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                              its namespace, a slash and its name. The provider may be created later.
+                              providerName is the name of a NotificationProvider in the same namespace, for example
+                              ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                              example platform/pager. The provider does not need to exist yet.
                             maxLength: 127
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'providerName must be a DNS label: lower-case
-                                letters, digits and ''-'', beginning and ending with
-                                a letter or digit, at most 63, for example ops-webhook;
-                                or two with a slash between them for a provider that
-                                another namespace shares, for example platform/pager'
+                            - message: providerName must be a DNS label such as ops-webhook
+                                (up to 63 lowercase letters, digits and '-', starting
+                                and ending with a letter or digit), or namespace/name
+                                for a shared provider, such as platform/pager
                               rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                         required:
                         - providerName
@@ -485,15 +491,16 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
                 x-kubernetes-validations:
-                - message: each reminder must have another length of time before dueTime;
-                    1d and 24h are the same
+                - message: each reminder must have a different before value; 1d and
+                    24h count as the same value
                   rule: '[self.map(r, int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
                     all.all(s, all.exists_one(o, o == s)))'
               repeatEvery:
                 description: |-
-                  repeatEvery notifies those again who were notified last, as long as the item is overdue: every
-                  so many weeks, days, hours and minutes, for example 1d or 4h. It counts from the time from
-                  which the item is overdue. Minimum 5m, maximum 520w. PagerDuty repeats by itself.
+                  repeatEvery is the interval for re-notifying the most recently notified providers while the item
+                  is overdue, in weeks, days, hours and minutes, for example 1d or 4h. Intervals are measured from
+                  the time the item became overdue. It must be between 5m and 520w. Repeats to PagerDuty are
+                  skipped while its incident is unacknowledged.
                 maxLength: 16
                 minLength: 2
                 type: string
@@ -506,31 +513,32 @@ spec:
                     <= 314496000
               snoozedUntil:
                 description: |-
-                  snoozedUntil puts the item off until a time, in RFC 3339 with whole seconds. The item is
-                  due at dueTime or at snoozedUntil, whichever is later, and nobody is notified before.
-                  Leave it out of manifests: then deploying them again does not undo it.
+                  snoozedUntil snoozes the item until the given time, in RFC 3339 format with whole seconds. The
+                  item becomes overdue at the later of dueTime and snoozedUntil, and notifications are suppressed
+                  during the snooze. Omit it from manifests in Git so that reapplying them does not overwrite it.
                 maxLength: 64
                 type: string
                 x-kubernetes-validations:
-                - message: 'snoozedUntil must be an RFC 3339 time such as 2026-12-01T09:00:00Z
-                    or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole
-                    seconds, from 1970 to 9999'
+                - message: snoozedUntil must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                    or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                    a time zone and a year from 1970 to 9999
                   messageExpression: 'self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2}$'')
-                    ? ''snoozedUntil lacks a time of day: write '' + self + ''T09:00:00Z''
+                    ? ''snoozedUntil is missing the time of day; use '' + self + ''T09:00:00Z''
                     : self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2} '') ? ''snoozedUntil
-                    has a space between the date and the time: write a T there, as
-                    in 2026-12-01T09:00:00Z'' : self.matches(''T[0-9:.]+[+-][0-9]{4}$'')
-                    ? ''snoozedUntil has a time zone without a colon: write '' + self.substring(0,
-                    self.size() - 2) + '':'' + self.substring(self.size() - 2) : self.matches(''T[0-9:.]+$'')
-                    ? ''snoozedUntil lacks a time zone: add Z for UTC, or an offset
-                    such as +01:00'' : self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2}T'')
-                    && !(self.matches(''^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T'')
+                    has a space between the date and the time; use T as the separator,
+                    as in 2026-12-01T09:00:00Z'' : self.matches(''T[0-9:.]+[+-][0-9]{4}$'')
+                    ? ''snoozedUntil is missing the colon in its UTC offset; use ''
+                    + self.substring(0, self.size() - 2) + '':'' + self.substring(self.size()
+                    - 2) : self.matches(''T[0-9:.]+$'') ? ''snoozedUntil is missing
+                    the time zone; add Z for UTC, or an offset such as +01:00'' :
+                    self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2}T'') && !(self.matches(''^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T'')
                     && (!self.matches(''^[0-9]{4}-02-29'') || int(self.substring(0,
                     4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0,
-                    4)) % 400 == 0))) ? ''snoozedUntil names a day that does not exist:
+                    4)) % 400 == 0))) ? ''snoozedUntil is not a valid calendar date:
                     '' + self.substring(0, 10) : ''snoozedUntil must be an RFC 3339
-                    time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00:
-                    with a T, a time zone and whole seconds, from 1970 to 9999'''
+                    time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00,
+                    with a T separator, whole seconds, a time zone and a year from
+                    1970 to 9999'''
                   rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                     && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self)
                     <= timestamp('9999-12-31T23:59:59Z') && self.matches('T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]')
@@ -541,9 +549,9 @@ spec:
               state:
                 default: Active
                 description: |-
-                  state is Active, Completed or Cancelled. Defaults to Active. Once the item is completed
-                  or cancelled, notifications that were not accepted yet are no longer sent. To open the
-                  item again, set state to Active, or set a dueTime that is later than completion.dueTime.
+                  state is the desired state: Active, Completed or Cancelled. Defaults to Active. Completing or
+                  cancelling an item stops its undelivered notifications. To reopen the item, set state to Active,
+                  or set dueTime to a time after completion.dueTime.
                 enum:
                 - Active
                 - Completed
@@ -551,8 +559,8 @@ spec:
                 type: string
               title:
                 description: |-
-                  title says in one line what has to be done; 1 to 256 characters. It is part of every
-                  notification.
+                  title is a one-line summary of the task, included in notifications. It must be 1 to 256
+                  characters long.
                 maxLength: 256
                 minLength: 1
                 type: string
@@ -560,8 +568,8 @@ spec:
                 - message: title must not contain control characters other than tab,
                     newline and carriage return; remove them
                   rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
-                - message: 'title must not have damaged characters (U+FFFD): save
-                    the file as UTF-8'
+                - message: title must not contain the Unicode replacement character
+                    (U+FFFD); save the file as UTF-8
                   optionalOldSelf: true
                   rule: '!self.contains(''\ufffd'') || (oldSelf.hasValue() && oldSelf.value()
                     == self)'
@@ -571,13 +579,13 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: status is what the operator last recorded. Only the operator
+            description: status is the observed state of the item. Only the operator
               writes it.
             properties:
               acknowledgedPhase:
                 description: |-
-                  acknowledgedPhase is the phase in which the operator first saw an acknowledgement that names
-                  none.
+                  acknowledgedPhase is the phase in which the operator first observed an acknowledgement that does
+                  not specify a phase.
                 enum:
                 - Open
                 - Overdue
@@ -586,15 +594,15 @@ spec:
                 type: string
               acknowledgementDigest:
                 description: |-
-                  acknowledgementDigest says which acknowledgement acknowledgedPhase is about: sha256: and the SHA-256
-                  digest of it, in 64 lower-case hexadecimal digits.
+                  acknowledgementDigest identifies the acknowledgement that acknowledgedPhase refers to. Its
+                  format is `sha256:` followed by 64 lowercase hexadecimal digits.
                 maxLength: 71
                 minLength: 71
                 type: string
               completedDueTime:
                 description: |-
-                  completedDueTime is the dueTime that the item had when the operator last saw it
-                  completed. It is absent for an item that is not completed.
+                  completedDueTime is the value of spec.dueTime when the operator last observed the item as
+                  completed. It is omitted unless the item is completed.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -602,8 +610,8 @@ spec:
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               conditions:
                 description: |-
-                  conditions has Ready, Overdue and Notified. Acknowledged, Reconciling, Stalled and
-                  ProviderMissing are present only while they are True.
+                  conditions contains the Ready, Overdue and Notified conditions. Acknowledged, Reconciling,
+                  Stalled and ProviderMissing are present only while they are True.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -668,44 +676,42 @@ spec:
                   rule: self.all(c, c.lastTransitionTime.getFullYear() >= 1970 &&
                     c.lastTransitionTime.getFullYear() <= 9999)
               escalationLevel:
-                description: escalationLevel is how many escalation steps have fired
-                  in the latest occurrence.
+                description: escalationLevel is the number of escalation steps that
+                  have fired in the latest occurrence.
                 format: int32
                 maximum: 8
                 minimum: 0
                 type: integer
               notifications:
                 description: |-
-                  notifications has one entry for each notification of the latest occurrence. Entries of
-                  earlier occurrences stay until their end is reported.
+                  notifications contains one entry for each notification of the latest occurrence. Entries from
+                  earlier occurrences remain until their final phase is reported.
                 items:
                   description: |-
-                    Intent is the decision to notify one provider of one transition. It is recorded in the same
-                    write as the transition. The operator makes the outbox from it.
+                    Intent records that one provider must be notified of one transition. The operator stores it in
+                    the same status update as the transition, and then creates a NotificationOutbox from it.
                   properties:
                     acknowledges:
                       description: |-
-                        acknowledges names the notification whose incident is acknowledged. It is absent for the
-                        transitions other than Acknowledged.
+                        acknowledges is the name of the NotificationOutbox whose incident this notification
+                        acknowledges. It is set only for the Acknowledged transition.
                       maxLength: 253
                       minLength: 1
                       type: string
                     cleared:
-                      description: |-
-                        cleared says what a notification of the transition Cleared is about. It is absent for the
-                        other transitions.
+                      description: cleared contains the details of a Cleared notification.
+                        It is omitted for other transitions.
                       properties:
                         outboxName:
                           description: |-
-                            outboxName names the notification whose incident is resolved. It is absent if the provider
-                            hears of all notifications of the occurrence at once.
+                            outboxName is the name of the NotificationOutbox whose incident this notification resolves. It
+                            is omitted if the provider receives one Cleared notification for the whole occurrence.
                           maxLength: 253
                           minLength: 1
                           type: string
                         reason:
-                          description: |-
-                            reason says why the item is not overdue any more: Completed, Cancelled, Rescheduled or
-                            Snoozed.
+                          description: 'reason is why the item is no longer overdue:
+                            Completed, Cancelled, Rescheduled or Snoozed.'
                           enum:
                           - Completed
                           - Cancelled
@@ -717,36 +723,37 @@ spec:
                       type: object
                     escalationLevel:
                       description: |-
-                        escalationLevel is the number of the escalation step that fired, counted from 1. It is
-                        absent for the other transitions.
+                        escalationLevel is the number of the escalation step that fired, starting at 1. It is set only
+                        for the Escalated transition.
                       format: int32
                       maximum: 8
                       minimum: 1
                       type: integer
                     idempotencyKey:
                       description: |-
-                        idempotencyKey identifies the notification at the provider:
-                        work-item:<uid>:status:<transition>:<occurrence>:<providerName>.
+                        idempotencyKey identifies the notification to the receiver. Its format is
+                        `work-item:<uid>:status:<transition>:<occurrence>:<providerName>`.
                       maxLength: 255
                       minLength: 1
                       type: string
                     occurrence:
                       description: |-
-                        occurrence says which occurrence this is, counted from 1. An occurrence begins each time
-                        the item becomes overdue. A reminder belongs to the one to come.
+                        occurrence is the number of the occurrence, starting at 1. A new occurrence begins each time the
+                        item becomes overdue. Reminders belong to the upcoming occurrence.
                       format: int32
                       maximum: 2147483647
                       minimum: 1
                       type: integer
                     outboxName:
-                      description: outboxName is the name of the notification's NotificationOutbox.
+                      description: outboxName is the name of the NotificationOutbox
+                        that delivers the notification.
                       maxLength: 253
                       minLength: 1
                       type: string
                     phase:
                       description: |-
-                        phase is Recorded, Pending, Sent, DeadLettered, Held or Superseded. It can lag behind the
-                        outbox, whose phase is always up to date.
+                        phase is the delivery phase: Recorded, Pending, Sent, DeadLettered, Held or Superseded. It can
+                        lag behind the phase of the NotificationOutbox, which is authoritative.
                       enum:
                       - Recorded
                       - Pending
@@ -756,21 +763,21 @@ spec:
                       - Superseded
                       type: string
                     providerName:
-                      description: providerName names the NotificationProvider to
-                        notify, as the item does.
+                      description: providerName is the NotificationProvider to notify,
+                        as referenced in the item's spec.
                       maxLength: 127
                       minLength: 1
                       type: string
                     reason:
                       description: |-
-                        reason says in one CamelCase word why the notification ended, or is about to end. It is
-                        absent if phase says enough.
+                        reason is a CamelCase reason why the notification finished or is about to finish. It is omitted
+                        if the phase needs no explanation.
                       maxLength: 128
                       minLength: 0
                       type: string
                     transition:
                       description: |-
-                        transition is what the provider is notified of: Overdue, Escalated, Reminder, Repeated,
+                        transition is the event that triggered the notification: Overdue, Escalated, Reminder, Repeated,
                         Acknowledged or Cleared.
                       enum:
                       - Overdue
@@ -803,23 +810,23 @@ spec:
                 x-kubernetes-list-type: map
               notifyOccurrence:
                 description: |-
-                  notifyOccurrence is the latest occurrence that follows changes of notify and escalations.
-                  While it lasts, a provider that is added to them is notified, and one that is removed is
-                  not. An occurrence that an earlier version of the operator began does not follow such
-                  changes.
+                  notifyOccurrence is the latest occurrence to which changes of spec.notify and spec.escalations
+                  apply. During that occurrence, added providers are notified and removed providers are not. Such
+                  changes do not apply to an occurrence that an older operator version started.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
                 type: integer
               observedGeneration:
                 description: |-
-                  observedGeneration is the metadata.generation that this status is based on. It is -1
-                  until the operator has processed the item.
+                  observedGeneration is the last metadata.generation that the operator reconciled. It is -1 before
+                  the first reconciliation.
                 format: int64
                 minimum: -1
                 type: integer
               occurrence:
-                description: occurrence is how many times the item has become overdue.
+                description: occurrence is the number of times that the item has become
+                  overdue.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
@@ -832,15 +839,15 @@ spec:
                 - message: occurrenceTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               overdueTime:
-                description: overdueTime is the due time that passed when the latest
-                  occurrence began.
+                description: overdueTime is the due time that started the latest occurrence.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
                 - message: overdueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               phase:
-                description: phase is Open, Overdue, Completed or Cancelled.
+                description: 'phase is the observed phase: Open, Overdue, Completed
+                  or Cancelled.'
                 enum:
                 - Open
                 - Overdue
@@ -849,16 +856,17 @@ spec:
                 type: string
               reminderDueTime:
                 description: |-
-                  reminderDueTime is the dueTime for which reminders are sent. If it was moved, reminderStartTime
-                  is when the operator saw that: reminders whose time had passed by then are not sent. Both are
-                  absent for an item without reminders.
+                  reminderDueTime is the due time that the current reminders refer to. It is omitted if the item
+                  has no reminders.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
                 - message: reminderDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               reminderStartTime:
-                description: reminderStartTime belongs to reminderDueTime.
+                description: |-
+                  reminderStartTime is when the operator observed that the due time moved to reminderDueTime.
+                  Reminders that were already due at that time are skipped.
                 format: date-time
                 type: string
                 x-kubernetes-validations:

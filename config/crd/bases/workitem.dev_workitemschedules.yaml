@@ -28,11 +28,11 @@ spec:
     - jsonPath: .spec.suspend
       name: Suspend
       type: boolean
-    - description: When work is due next
+    - description: Next due time
       jsonPath: .status.upcomingDueTime
       name: Next due
       type: string
-    - description: How many of its items are not done
+    - description: Number of items that are neither completed nor cancelled
       jsonPath: .status.openItems
       name: Open
       type: integer
@@ -45,7 +45,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: WorkItemSchedule makes a WorkItem each time that work comes back.
+        description: WorkItemSchedule creates WorkItems for a recurring task on a
+          cron schedule.
         properties:
           apiVersion:
             description: |-
@@ -65,19 +66,20 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec says when work comes back, and what it is.
+            description: spec defines the recurring task and its cron schedule.
             properties:
               each:
                 description: |-
-                  each lists those for whom an item of their own is made each time; at most 200. Without it, there is
-                  one item each time.
+                  each lists up to 200 entries, such as teams, that get a separate item at each due time. If
+                  omitted, the schedule creates one item per due time.
                 items:
-                  description: ScheduledFor is one of those for whom a schedule makes
-                    an item each time.
+                  description: |-
+                    ScheduledFor is an entry, such as a team, for which a schedule creates a separate item at each
+                    due time.
                   properties:
                     assignee:
-                      description: assignee is who has to do it, instead of the assignee
-                        of the template; at most 253 characters.
+                      description: assignee overrides the template's assignee for
+                        this entry. The maximum length is 253 characters.
                       maxLength: 253
                       minLength: 0
                       type: string
@@ -85,19 +87,20 @@ spec:
                       - message: assignee must not contain control characters; remove
                           them
                         rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
-                      - message: 'assignee must not have damaged characters (U+FFFD):
-                          save the file as UTF-8'
+                      - message: assignee must not contain the Unicode replacement
+                          character (U+FFFD); save the file as UTF-8
                         rule: '!self.contains(''\ufffd'')'
                     name:
-                      description: 'name is a part of the item''s name: at most 40
-                        lower-case letters, digits and ''-''.'
+                      description: |-
+                        name identifies the entry and becomes part of the item's name. It must be a DNS label of at most
+                        40 characters.
                       maxLength: 40
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
-                      - message: 'name must be a DNS label: lower-case letters, digits
-                          and ''-'', beginning and ending with a letter or digit,
-                          for example billing'
+                      - message: name must be a DNS label (lowercase letters, digits
+                          and '-', starting and ending with a letter or digit), for
+                          example billing
                         rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                   required:
                   - name
@@ -109,8 +112,9 @@ spec:
                 x-kubernetes-list-type: map
               keepFinished:
                 description: |-
-                  keepFinished is how long an item is kept once it is completed or cancelled, as evidence: weeks, days,
-                  hours and minutes, for example 104w. Without it, items are kept until somebody deletes them.
+                  keepFinished is the retention period for completed and cancelled items, in weeks, days, hours
+                  and minutes, for example 104w. It must be between 1m and 520w. If omitted, finished items are
+                  not deleted automatically.
                 maxLength: 16
                 minLength: 2
                 type: string
@@ -123,65 +127,70 @@ spec:
                     <= 314496000
               schedule:
                 description: |-
-                  schedule says when the work is due, in the five fields of cron: minute, hour, day, month and
-                  weekday. For example, "0 9 15 1,4,7,10 *" is 09:00 on the 15th of each quarter's
-                  first month. An item is made at its first reminder, or when it is due if it has none.
+                  schedule is a cron expression for the due times, with the five fields minute, hour, day of
+                  month, month and day of week. For example, `0 9 15 1,4,7,10 *` is 09:00 on the 15th of January,
+                  April, July and October. Each item is created at the time of its first reminder, or at its due
+                  time if it has no reminders.
                 maxLength: 128
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: schedule must have no time zone; set timeZone instead
+                - message: schedule must not contain a time zone; set timeZone instead
                   rule: '!self.contains(''TZ='')'
-                - message: 'schedule must say when, not how often: write five fields,
-                    for example 0 9 * * 1 for 09:00 on each Monday'
+                - message: schedule must not use @every; use a five-field cron expression,
+                    for example 0 9 * * 1 for 09:00 every Monday
                   rule: '!self.startsWith(''@every'')'
-                - message: 'schedule must have five fields: minute, hour, day, month
-                    and weekday, for example 0 9 1 * * for 09:00 on the first of each
-                    month'
+                - message: schedule must have five fields (minute, hour, day of month,
+                    month and day of week), for example 0 9 1 * * for 09:00 on the
+                    first day of every month
                   rule: self.startsWith('@') || self.trim().matches('^\\S+(\\s+\\S+){4}$')
               suspend:
-                description: suspend stops the schedule from making items. What was
-                  due meanwhile is not made up for.
+                description: |-
+                  suspend stops the schedule from creating items. Due times that pass while it is suspended are
+                  skipped.
                 type: boolean
               template:
                 description: |-
-                  template is what the items are made of. It must have a title. A change of it is for items that are made
-                  later.
+                  template describes the items to create. It must specify a title. Changes to the template do not
+                  affect existing items.
                 properties:
                   metadata:
-                    description: metadata has the labels and annotations of each item.
+                    description: metadata contains the labels and annotations of each
+                      item.
                     properties:
                       annotations:
                         additionalProperties:
-                          description: AnnotationValue is the value of an annotation;
-                            at most 4096 characters.
+                          description: AnnotationValue is an annotation value of at
+                            most 4096 characters.
                           maxLength: 4096
                           minLength: 0
                           type: string
-                        description: annotations are those of each item; at most 32.
+                        description: annotations contains up to 32 annotations to
+                          set on each item.
                         maxProperties: 32
                         type: object
                       labels:
                         additionalProperties:
-                          description: LabelValue is the value of a label; at most
-                            63 characters.
+                          description: LabelValue is a label value of at most 63 characters.
                           maxLength: 63
                           minLength: 0
                           type: string
-                        description: labels are those of each item; at most 32.
+                        description: labels contains up to 32 labels to set on each
+                          item.
                         maxProperties: 32
                         type: object
                         x-kubernetes-validations:
-                        - message: labels must have values of letters, digits, '-',
-                            '_' and '.', beginning and ending with a letter or digit;
-                            put other text into annotations
+                        - message: labels must have values that consist of letters,
+                            digits, '-', '_' and '.' and start and end with a letter
+                            or digit; use annotations for other text
                           rule: self.all(key, self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))
                     type: object
                   spec:
-                    description: spec has the other fields of each item.
+                    description: spec is the spec of each item.
                     properties:
                       assignee:
-                        description: assignee is who has to do it; at most 253 characters.
+                        description: assignee is the user or team responsible for
+                          the item. The maximum length is 253 characters.
                         maxLength: 253
                         minLength: 0
                         type: string
@@ -189,11 +198,12 @@ spec:
                         - message: assignee must not contain control characters; remove
                             them
                           rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
-                        - message: 'assignee must not have damaged characters (U+FFFD):
-                            save the file as UTF-8'
+                        - message: assignee must not contain the Unicode replacement
+                            character (U+FFFD); save the file as UTF-8
                           rule: '!self.contains(''\ufffd'')'
                       description:
-                        description: description has the details; at most 4096 characters.
+                        description: description contains the details of the task.
+                          The maximum length is 4096 characters.
                         maxLength: 4096
                         minLength: 0
                         type: string
@@ -201,56 +211,56 @@ spec:
                         - message: description must not contain control characters
                             other than tab, newline and carriage return; remove them
                           rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
-                        - message: 'description must not have damaged characters (U+FFFD):
-                            save the file as UTF-8'
+                        - message: description must not contain the Unicode replacement
+                            character (U+FFFD); save the file as UTF-8
                           rule: '!self.contains(''\ufffd'')'
                       escalations:
                         description: |-
-                          escalations notify more providers the longer an item stays overdue; at most 8 steps, in increasing
-                          order of `after`.
+                          escalations lists up to 8 steps that notify additional providers while an item remains overdue.
+                          The steps must be in increasing order of `after`.
                         items:
-                          description: EscalationStep notifies more providers when
-                            an item stays overdue.
+                          description: EscalationStep notifies additional providers
+                            when an item remains overdue.
                           properties:
                             after:
                               description: |-
-                                after is how long after the due time the step fires, for example 2h or 90m. With 0s it
-                                fires at the due time. Maximum 87600h. If the item is snoozed, the time counts from
-                                snoozedUntil.
+                                after is the delay between the due time and this step, for example 2h or 90m. A step with 0s
+                                fires at the due time. For a snoozed item, the delay is measured from snoozedUntil. The maximum
+                                is 87600h.
                               maxLength: 32
                               type: string
                               x-kubernetes-validations:
-                              - message: 'after must be a duration such as 2h or 1h30m:
-                                  0s, or between 1ms and 87600h'
+                              - message: after must be a duration such as 2h or 1h30m,
+                                  either 0s or between 1ms and 87600h
                                 messageExpression: 'self.matches(''^[0-9]+[dw]'')
-                                  ? ''after must be in hours, minutes and seconds:
-                                  write 24h for 1d, and 168h for 1w'' : ''after must
-                                  be a duration such as 2h or 1h30m: 0s, or between
-                                  1ms and 87600h'''
+                                  ? ''after must be in hours, minutes and seconds;
+                                  use 24h for 1d and 168h for 1w'' : ''after must
+                                  be a duration such as 2h or 1h30m, either 0s or
+                                  between 1ms and 87600h'''
                                 rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$')
                                   && (duration(self) == duration('0s') || duration(self)
                                   >= duration('1ms') && duration(self) <= duration('87600h'))
                             notify:
                               description: notify lists the providers to notify at
-                                this step; at least 1, at most 16.
+                                this step. It must have 1 to 16 entries.
                               items:
-                                description: NotifyTarget names one provider to notify.
+                                description: NotifyTarget references a NotificationProvider
+                                  to notify.
                                 properties:
                                   providerName:
                                     description: |-
-                                      providerName is the name of a NotificationProvider in the same namespace, such as
-                                      ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                                      its namespace, a slash and its name. The provider may be created later.
+                                      providerName is the name of a NotificationProvider in the same namespace, for example
+                                      ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                                      example platform/pager. The provider does not need to exist yet.
                                     maxLength: 127
                                     minLength: 1
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'providerName must be a DNS label:
-                                        lower-case letters, digits and ''-'', beginning
-                                        and ending with a letter or digit, at most
-                                        63, for example ops-webhook; or two with a
-                                        slash between them for a provider that another
-                                        namespace shares, for example platform/pager'
+                                    - message: providerName must be a DNS label such
+                                        as ops-webhook (up to 63 lowercase letters,
+                                        digits and '-', starting and ending with a
+                                        letter or digit), or namespace/name for a
+                                        shared provider, such as platform/pager
                                       rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                                 required:
                                 - providerName
@@ -270,20 +280,22 @@ spec:
                         x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
                         - message: escalations must be in increasing order of after,
-                            each longer than the one before; reorder or change them
+                            without duplicates; reorder the steps or change their
+                            after values
                           rule: self.exists(e, !e.after.matches('^([0-9.]+(ms|s|m|h))+$'))
                             || (self.map(e, duration(e.after)).isSorted() && self.all(e,
                             self.exists_one(o, duration(o.after) == duration(e.after))))
                       links:
-                        description: links lists pages that help with the item, such
-                          as a runbook; at most 8.
+                        description: links lists up to 8 related pages, such as a
+                          runbook.
                         items:
-                          description: Link is a page that helps with an item.
+                          description: Link is a web page related to an item, such
+                            as a runbook.
                           properties:
                             title:
                               description: |-
-                                title is what the link is called, for example Runbook; at most 128 characters. Without it,
-                                people see the URL.
+                                title is the link text, for example Runbook. Defaults to the URL. The maximum length is 128
+                                characters.
                               maxLength: 128
                               minLength: 0
                               type: string
@@ -291,18 +303,18 @@ spec:
                               - message: title must not contain control characters;
                                   remove them
                                 rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
-                              - message: 'title must not have damaged characters (U+FFFD):
-                                  save the file as UTF-8'
+                              - message: title must not contain the Unicode replacement
+                                  character (U+FFFD); save the file as UTF-8
                                 rule: '!self.contains(''\ufffd'')'
                             url:
-                              description: url is an http or https URL; at most 1024
-                                characters.
+                              description: url is the HTTP or HTTPS address of the
+                                page. The maximum length is 1024 characters.
                               maxLength: 1024
                               minLength: 1
                               type: string
                               x-kubernetes-validations:
                               - message: url must be an http or https URL without
-                                  spaces or letters beyond ASCII, for example https://wiki.example.com/certs
+                                  spaces or non-ASCII characters, for example https://wiki.example.com/certs
                                 rule: self.matches('^[\\x21-\\x7e]+$') && isURL(self)
                                   && url(self).getScheme() in ['http', 'https'] &&
                                   url(self).getHostname() != ''
@@ -313,26 +325,26 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       notify:
-                        description: notify lists the providers to notify when an
-                          item becomes overdue; at most 16.
+                        description: notify lists up to 16 providers to notify when
+                          an item becomes overdue.
                         items:
-                          description: NotifyTarget names one provider to notify.
+                          description: NotifyTarget references a NotificationProvider
+                            to notify.
                           properties:
                             providerName:
                               description: |-
-                                providerName is the name of a NotificationProvider in the same namespace, such as
-                                ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                                its namespace, a slash and its name. The provider may be created later.
+                                providerName is the name of a NotificationProvider in the same namespace, for example
+                                ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                                example platform/pager. The provider does not need to exist yet.
                               maxLength: 127
                               minLength: 1
                               type: string
                               x-kubernetes-validations:
-                              - message: 'providerName must be a DNS label: lower-case
-                                  letters, digits and ''-'', beginning and ending
-                                  with a letter or digit, at most 63, for example
-                                  ops-webhook; or two with a slash between them for
-                                  a provider that another namespace shares, for example
-                                  platform/pager'
+                              - message: providerName must be a DNS label such as
+                                  ops-webhook (up to 63 lowercase letters, digits
+                                  and '-', starting and ending with a letter or digit),
+                                  or namespace/name for a shared provider, such as
+                                  platform/pager
                                 rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                           required:
                           - providerName
@@ -343,8 +355,8 @@ spec:
                         - providerName
                         x-kubernetes-list-type: map
                       priority:
-                        description: priority is Low, Normal, High or Critical. Without
-                          it, it is Normal.
+                        description: priority is Low, Normal, High or Critical. Defaults
+                          to Normal.
                         enum:
                         - Low
                         - Normal
@@ -352,16 +364,16 @@ spec:
                         - Critical
                         type: string
                       reminders:
-                        description: reminders notify people before an item is due;
-                          at most 8.
+                        description: reminders lists up to 8 notifications to send
+                          before an item is due.
                         items:
-                          description: Reminder notifies people before an item is
-                            due.
+                          description: Reminder sends a notification before an item
+                            is due.
                           properties:
                             before:
                               description: |-
-                                before is how long before dueTime the reminder is sent: weeks, days, hours and minutes, for
-                                example 30d, 2w, 36h or 1d12h. A day has 24 hours. Minimum 1m, maximum 520w.
+                                before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
+                                example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w.
                               maxLength: 16
                               minLength: 2
                               type: string
@@ -374,26 +386,26 @@ spec:
                                   <= 314496000
                             notify:
                               description: |-
-                                notify lists the providers to notify; at most 16. Without it, those of spec.notify are
-                                notified.
+                                notify lists up to 16 providers that receive the reminder. Defaults to the providers in
+                                spec.notify.
                               items:
-                                description: NotifyTarget names one provider to notify.
+                                description: NotifyTarget references a NotificationProvider
+                                  to notify.
                                 properties:
                                   providerName:
                                     description: |-
-                                      providerName is the name of a NotificationProvider in the same namespace, such as
-                                      ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                                      its namespace, a slash and its name. The provider may be created later.
+                                      providerName is the name of a NotificationProvider in the same namespace, for example
+                                      ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                                      example platform/pager. The provider does not need to exist yet.
                                     maxLength: 127
                                     minLength: 1
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'providerName must be a DNS label:
-                                        lower-case letters, digits and ''-'', beginning
-                                        and ending with a letter or digit, at most
-                                        63, for example ops-webhook; or two with a
-                                        slash between them for a provider that another
-                                        namespace shares, for example platform/pager'
+                                    - message: providerName must be a DNS label such
+                                        as ops-webhook (up to 63 lowercase letters,
+                                        digits and '-', starting and ending with a
+                                        letter or digit), or namespace/name for a
+                                        shared provider, such as platform/pager
                                       rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                                 required:
                                 - providerName
@@ -410,14 +422,14 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
-                        - message: each reminder must have another length of time
-                            before dueTime; 1d and 24h are the same
+                        - message: each reminder must have a different before value;
+                            1d and 24h count as the same value
                           rule: '[self.map(r, int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
                             all.all(s, all.exists_one(o, o == s)))'
                       repeatEvery:
                         description: |-
-                          repeatEvery notifies those again who were notified last, as long as an item is overdue; see the
-                          field of a WorkItem.
+                          repeatEvery is the interval for re-notifying the most recently notified providers while an item
+                          is overdue, for example 1d or 4h. It must be between 5m and 520w.
                         maxLength: 16
                         minLength: 2
                         type: string
@@ -429,8 +441,8 @@ spec:
                             >= 300 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                             <= 314496000
                       title:
-                        description: title says in one line what has to be done; at
-                          most 256 characters.
+                        description: title is a one-line summary of the task. The
+                          maximum length is 256 characters.
                         maxLength: 256
                         minLength: 0
                         type: string
@@ -438,40 +450,39 @@ spec:
                         - message: title must not contain control characters other
                             than tab, newline and carriage return; remove them
                           rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
-                        - message: 'title must not have damaged characters (U+FFFD):
-                            save the file as UTF-8'
+                        - message: title must not contain the Unicode replacement
+                            character (U+FFFD); save the file as UTF-8
                           rule: '!self.contains(''\ufffd'')'
                     type: object
                 type: object
               timeZone:
-                description: |-
-                  timeZone is the time zone of schedule, by its name in the IANA database, for example Europe/Berlin.
-                  Without it, that is UTC.
+                description: timeZone is the IANA time zone of the schedule, for example
+                  Europe/Berlin. Defaults to UTC.
                 maxLength: 64
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: timeZone must be the name of a time zone, for example Europe/Berlin
+                - message: timeZone must be an IANA time zone name, for example Europe/Berlin
                     or UTC
                   rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
             required:
             - schedule
             type: object
             x-kubernetes-validations:
-            - message: template.spec.title must say what has to be done
+            - message: template.spec.title must be set
               rule: has(self.template) && has(self.template.spec) && has(self.template.spec.title)
                 && self.template.spec.title.size() > 0
           status:
             default:
               observedGeneration: -1
-            description: status is what the operator last recorded. Only the operator
+            description: status is the observed state of the schedule. Only the operator
               writes it.
             properties:
               conditions:
                 description: |-
-                  conditions has Ready. Stalled is present only while it is True. MissedTimes is present, and True, if
-                  due times passed without items, for example because no operator ran. It stays until the next items
-                  are made in time.
+                  conditions contains the Ready condition. Stalled and MissedTimes are present only while they are
+                  True. MissedTimes means that due times passed without items being created, for example because
+                  the operator was down. It is removed when the next items are created on time.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -537,43 +548,43 @@ spec:
                     c.lastTransitionTime.getFullYear() <= 9999)
               lastDueTime:
                 description: |-
-                  lastDueTime is the latest due time for which items were made. It may be ahead. An item that
-                  somebody deletes is not made again.
+                  lastDueTime is the latest due time for which items were created. It can be in the future.
+                  Deleted items are not recreated.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
                 - message: lastDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               nextDueTime:
-                description: nextDueTime is the due time of the items that are made
-                  next.
+                description: nextDueTime is the due time of the next items to be created.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
                 - message: nextDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               observedGeneration:
-                description: observedGeneration is the metadata.generation that this
-                  status is based on.
+                description: observedGeneration is the last metadata.generation that
+                  the operator reconciled.
                 format: int64
                 minimum: -1
                 type: integer
               observedSchedule:
-                description: observedSchedule is the schedule that the operator follows,
-                  with its time zone at the end.
+                description: observedSchedule is the cron expression in effect, followed
+                  by its time zone.
                 maxLength: 256
                 minLength: 0
                 type: string
               openItems:
-                description: openItems is how many items of the schedule are not done.
+                description: openItems is the number of the schedule's items that
+                  are neither completed nor cancelled.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
                 type: integer
               startTime:
                 description: |-
-                  startTime is when the operator began to follow that schedule: when it was created or changed, or
-                  when suspend was taken out. Earlier due times get no items. It is absent while the schedule is
+                  startTime is when observedSchedule took effect: when the schedule was created, changed or
+                  resumed. No items are created for earlier due times. It is omitted while the schedule is
                   suspended or invalid.
                 format: date-time
                 type: string
@@ -582,14 +593,15 @@ spec:
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               startedDueTimes:
                 description: |-
-                  startedDueTimes lists due times after lastDueTime that have items already: others of the same due time,
-                  or of an earlier one, were refused. An item that somebody deletes is not made again. At most 100.
+                  startedDueTimes lists up to 100 due times after lastDueTime that already have items. A due time
+                  is listed while an item for it or for an earlier due time cannot be created. Deleted items are
+                  not recreated.
                 items:
-                  description: StartedDueTime is a due time of a schedule that has
-                    items already, perhaps not all.
+                  description: StartedDueTime is a due time for which a schedule has
+                    created some or all of its items.
                   properties:
                     dueTime:
-                      description: dueTime is when the items are due.
+                      description: dueTime is the due time of the items.
                       format: date-time
                       type: string
                       x-kubernetes-validations:
@@ -597,11 +609,12 @@ spec:
                         rule: self.getFullYear() >= 1970 && self.getFullYear() <=
                           9999
                     missing:
-                      description: missing has the names of those in spec.each whose
-                        items were refused. They are tried again.
+                      description: |-
+                        missing lists the entries in spec.each whose items could not be created. The operator retries
+                        them.
                       items:
-                        description: EntryName is the name of one of those for whom
-                          a schedule makes an item each time.
+                        description: EntryName is the name of an entry in a schedule's
+                          spec.each.
                         maxLength: 40
                         minLength: 1
                         type: string
@@ -616,8 +629,8 @@ spec:
                 x-kubernetes-list-type: atomic
               upcomingDueTime:
                 description: |-
-                  upcomingDueTime is when work is due next: nextDueTime, or the earliest future due time of an open item if
-                  that is sooner. With reminders, items exist before they are due.
+                  upcomingDueTime is the earlier of nextDueTime and the earliest future due time of an open item.
+                  It can differ from nextDueTime because items with reminders are created before they are due.
                 format: date-time
                 type: string
                 x-kubernetes-validations:

@@ -27,7 +27,7 @@ spec:
       jsonPath: .status.undated
       name: Undated
       type: integer
-    - description: How many of its items are not done
+    - description: Number of items that are neither completed nor cancelled
       jsonPath: .status.openItems
       name: Open
       type: integer
@@ -44,8 +44,9 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: WorkItemSource makes a WorkItem for each date that other objects
-          have, such as the end of a certificate.
+        description: |-
+          WorkItemSource creates WorkItems from dates in other Kubernetes objects, such as the expiry time
+          of a certificate. It is cluster-scoped.
         properties:
           apiVersion:
             description: |-
@@ -65,25 +66,29 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec says which objects have dates, and what is to be done
-              by then.
+            description: spec defines the objects to watch and how to derive WorkItems
+              from them.
             properties:
               assigneeExpression:
-                description: assigneeExpression gives the assignee in the same way.
+                description: |-
+                  assigneeExpression is a CEL expression that overrides the template's assignee. It can use the
+                  variables object and namespace.
                 maxLength: 4096
                 minLength: 1
                 type: string
               descriptionExpression:
-                description: descriptionExpression gives the description in the same
-                  way.
+                description: |-
+                  descriptionExpression is a CEL expression that overrides the template's description. It can use
+                  the variables object and namespace.
                 maxLength: 4096
                 minLength: 1
                 type: string
               dueAt:
                 description: |-
-                  dueAt is the time of day at which items are due, for example 09:00: the last one before the date's
-                  time, or that of the day if the date has no time. Without it, items are due at the time itself, and
-                  at 00:00 for a day.
+                  dueAt is the time of day at which items are due, for example 09:00. For a timestamp, the item is
+                  due at the last such time before it. For a date without a time, the item is due at this time on
+                  that day. If omitted, items are due at the timestamp itself, or at 00:00 for a date without a
+                  time.
                 maxLength: 5
                 minLength: 5
                 type: string
@@ -93,44 +98,47 @@ spec:
                   rule: self.matches('^([01][0-9]|2[0-3]):[0-5][0-9]$')
               dueTimeExpression:
                 description: |-
-                  dueTimeExpression gives the date of an object, in CEL over object and namespace: a time, a text such
-                  as 2027-03-01T09:00:00Z or 2027-03-01, or null if the object has none. For example,
-                  object.status.notAfter. A field that an object lacks means that it has no date.
+                  dueTimeExpression is a CEL expression that returns the date of an object, for example
+                  `object.status.notAfter`. It can use the variables object and namespace. The result is a
+                  timestamp, a string such as 2027-03-01T09:00:00Z or 2027-03-01, or null. If the result is null
+                  or a referenced field is missing, the object has no date.
                 maxLength: 4096
                 minLength: 1
                 type: string
               itemNamespace:
                 description: |-
-                  itemNamespace is the namespace of the items of objects that are in no namespace. An object in a
-                  namespace has its item there. A Namespace has it in itself, unless this is set.
+                  itemNamespace is the namespace in which items for cluster-scoped objects are created. Items for
+                  namespaced objects are always created in the object's namespace. The item for a Namespace is
+                  created in that namespace unless this field is set.
                 maxLength: 63
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: itemNamespace must be the name of a namespace, for example
+                - message: itemNamespace must be a valid namespace name, for example
                     platform
                   rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
               limitPerNamespace:
                 default: 1000
-                description: limitPerNamespace is how many items the source makes
-                  in one namespace at most. Defaults to 1000.
+                description: |-
+                  limitPerNamespace is the maximum number of items that the source creates in one namespace.
+                  Defaults to 1000.
                 format: int32
                 maximum: 10000
                 minimum: 1
                 type: integer
               namespaceSelector:
-                description: namespaceSelector selects the namespaces whose objects
-                  count, by their labels. Without it, all do.
+                description: |-
+                  namespaceSelector restricts the source to objects in namespaces with matching labels. Defaults
+                  to all namespaces.
                 properties:
                   matchExpressions:
-                    description: matchExpressions lists what else must be true of
-                      the labels; at most 32.
+                    description: matchExpressions lists up to 32 requirements that
+                      an object's labels must meet.
                     items:
-                      description: SelectorRequirement is what must be true of one
-                        label.
+                      description: SelectorRequirement is a requirement on one label.
                       properties:
                         key:
-                          description: key is the name of the label.
+                          description: key is the label key.
                           maxLength: 317
                           minLength: 1
                           type: string
@@ -143,11 +151,11 @@ spec:
                           - DoesNotExist
                           type: string
                         values:
-                          description: values are those that In and NotIn compare
-                            with; at most 256.
+                          description: values lists up to 256 values for the In and
+                            NotIn operators.
                           items:
-                            description: LabelValue is the value of a label; at most
-                              63 characters.
+                            description: LabelValue is a label value of at most 63
+                              characters.
                             maxLength: 63
                             minLength: 0
                             type: string
@@ -163,20 +171,19 @@ spec:
                     x-kubernetes-list-type: atomic
                   matchLabels:
                     additionalProperties:
-                      description: LabelValue is the value of a label; at most 63
-                        characters.
+                      description: LabelValue is a label value of at most 63 characters.
                       maxLength: 63
                       minLength: 0
                       type: string
-                    description: matchLabels has labels that an object must have,
-                      with their values; at most 32.
+                    description: matchLabels contains up to 32 labels that an object
+                      must have.
                     maxProperties: 32
                     type: object
                 type: object
               resource:
                 description: |-
-                  resource names the kind of objects. It may be installed later. The operator needs the right to read
-                  it: see docs/guides/sources.md.
+                  resource identifies the resource to watch. Its CRD does not need to be installed yet. The
+                  operator needs RBAC permission to read it; see docs/guides/sources.md.
                 properties:
                   group:
                     description: group is the API group, for example cert-manager.io.
@@ -185,18 +192,19 @@ spec:
                     minLength: 0
                     type: string
                   resource:
-                    description: resource is the plural name, for example certificates.
+                    description: resource is the plural resource name, for example
+                      certificates.
                     maxLength: 63
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: resource must be the plural name in lower-case letters,
-                        for example certificates, as kubectl api-resources shows it
+                    - message: resource must be the lowercase plural name shown by
+                        kubectl api-resources, for example certificates
                       rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                   version:
                     description: |-
-                      version is the version of the group, for example v1. Without it, the source uses the highest served
-                      version, preferring stable ones.
+                      version is the API version, for example v1. Defaults to the highest served version, preferring
+                      stable versions.
                     maxLength: 63
                     minLength: 1
                     type: string
@@ -204,22 +212,21 @@ spec:
                 - resource
                 type: object
                 x-kubernetes-validations:
-                - message: 'group must not be workitem.dev: a source makes WorkItems,
-                    and must not make them of its own'
+                - message: group must not be workitem.dev, because a source cannot
+                    watch the operator's own resources
                   rule: '!has(self.group) || self.group != ''workitem.dev'''
               selector:
-                description: selector selects the objects by their labels. Without
-                  it, all do.
+                description: selector restricts the source to objects with matching
+                  labels. Defaults to all objects.
                 properties:
                   matchExpressions:
-                    description: matchExpressions lists what else must be true of
-                      the labels; at most 32.
+                    description: matchExpressions lists up to 32 requirements that
+                      an object's labels must meet.
                     items:
-                      description: SelectorRequirement is what must be true of one
-                        label.
+                      description: SelectorRequirement is a requirement on one label.
                       properties:
                         key:
-                          description: key is the name of the label.
+                          description: key is the label key.
                           maxLength: 317
                           minLength: 1
                           type: string
@@ -232,11 +239,11 @@ spec:
                           - DoesNotExist
                           type: string
                         values:
-                          description: values are those that In and NotIn compare
-                            with; at most 256.
+                          description: values lists up to 256 values for the In and
+                            NotIn operators.
                           items:
-                            description: LabelValue is the value of a label; at most
-                              63 characters.
+                            description: LabelValue is a label value of at most 63
+                              characters.
                             maxLength: 63
                             minLength: 0
                             type: string
@@ -252,58 +259,60 @@ spec:
                     x-kubernetes-list-type: atomic
                   matchLabels:
                     additionalProperties:
-                      description: LabelValue is the value of a label; at most 63
-                        characters.
+                      description: LabelValue is a label value of at most 63 characters.
                       maxLength: 63
                       minLength: 0
                       type: string
-                    description: matchLabels has labels that an object must have,
-                      with their values; at most 32.
+                    description: matchLabels contains up to 32 labels that an object
+                      must have.
                     maxProperties: 32
                     type: object
                 type: object
               suspend:
-                description: suspend stops the source from making and changing items.
+                description: suspend stops the source from creating and updating items.
                 type: boolean
               template:
                 description: |-
-                  template has the fields of new items. It is reapplied to an open item when its date moves, except for
-                  fields that a user has changed.
+                  template describes the items to create. It is reapplied to an open item when the object's date
+                  changes, except for fields that a user has edited.
                 properties:
                   metadata:
-                    description: metadata has the labels and annotations of each item.
+                    description: metadata contains the labels and annotations of each
+                      item.
                     properties:
                       annotations:
                         additionalProperties:
-                          description: AnnotationValue is the value of an annotation;
-                            at most 4096 characters.
+                          description: AnnotationValue is an annotation value of at
+                            most 4096 characters.
                           maxLength: 4096
                           minLength: 0
                           type: string
-                        description: annotations are those of each item; at most 32.
+                        description: annotations contains up to 32 annotations to
+                          set on each item.
                         maxProperties: 32
                         type: object
                       labels:
                         additionalProperties:
-                          description: LabelValue is the value of a label; at most
-                            63 characters.
+                          description: LabelValue is a label value of at most 63 characters.
                           maxLength: 63
                           minLength: 0
                           type: string
-                        description: labels are those of each item; at most 32.
+                        description: labels contains up to 32 labels to set on each
+                          item.
                         maxProperties: 32
                         type: object
                         x-kubernetes-validations:
-                        - message: labels must have values of letters, digits, '-',
-                            '_' and '.', beginning and ending with a letter or digit;
-                            put other text into annotations
+                        - message: labels must have values that consist of letters,
+                            digits, '-', '_' and '.' and start and end with a letter
+                            or digit; use annotations for other text
                           rule: self.all(key, self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))
                     type: object
                   spec:
-                    description: spec has the other fields of each item.
+                    description: spec is the spec of each item.
                     properties:
                       assignee:
-                        description: assignee is who has to do it; at most 253 characters.
+                        description: assignee is the user or team responsible for
+                          the item. The maximum length is 253 characters.
                         maxLength: 253
                         minLength: 0
                         type: string
@@ -311,11 +320,12 @@ spec:
                         - message: assignee must not contain control characters; remove
                             them
                           rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
-                        - message: 'assignee must not have damaged characters (U+FFFD):
-                            save the file as UTF-8'
+                        - message: assignee must not contain the Unicode replacement
+                            character (U+FFFD); save the file as UTF-8
                           rule: '!self.contains(''\ufffd'')'
                       description:
-                        description: description has the details; at most 4096 characters.
+                        description: description contains the details of the task.
+                          The maximum length is 4096 characters.
                         maxLength: 4096
                         minLength: 0
                         type: string
@@ -323,56 +333,56 @@ spec:
                         - message: description must not contain control characters
                             other than tab, newline and carriage return; remove them
                           rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
-                        - message: 'description must not have damaged characters (U+FFFD):
-                            save the file as UTF-8'
+                        - message: description must not contain the Unicode replacement
+                            character (U+FFFD); save the file as UTF-8
                           rule: '!self.contains(''\ufffd'')'
                       escalations:
                         description: |-
-                          escalations notify more providers the longer an item stays overdue; at most 8 steps, in increasing
-                          order of `after`.
+                          escalations lists up to 8 steps that notify additional providers while an item remains overdue.
+                          The steps must be in increasing order of `after`.
                         items:
-                          description: EscalationStep notifies more providers when
-                            an item stays overdue.
+                          description: EscalationStep notifies additional providers
+                            when an item remains overdue.
                           properties:
                             after:
                               description: |-
-                                after is how long after the due time the step fires, for example 2h or 90m. With 0s it
-                                fires at the due time. Maximum 87600h. If the item is snoozed, the time counts from
-                                snoozedUntil.
+                                after is the delay between the due time and this step, for example 2h or 90m. A step with 0s
+                                fires at the due time. For a snoozed item, the delay is measured from snoozedUntil. The maximum
+                                is 87600h.
                               maxLength: 32
                               type: string
                               x-kubernetes-validations:
-                              - message: 'after must be a duration such as 2h or 1h30m:
-                                  0s, or between 1ms and 87600h'
+                              - message: after must be a duration such as 2h or 1h30m,
+                                  either 0s or between 1ms and 87600h
                                 messageExpression: 'self.matches(''^[0-9]+[dw]'')
-                                  ? ''after must be in hours, minutes and seconds:
-                                  write 24h for 1d, and 168h for 1w'' : ''after must
-                                  be a duration such as 2h or 1h30m: 0s, or between
-                                  1ms and 87600h'''
+                                  ? ''after must be in hours, minutes and seconds;
+                                  use 24h for 1d and 168h for 1w'' : ''after must
+                                  be a duration such as 2h or 1h30m, either 0s or
+                                  between 1ms and 87600h'''
                                 rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$')
                                   && (duration(self) == duration('0s') || duration(self)
                                   >= duration('1ms') && duration(self) <= duration('87600h'))
                             notify:
                               description: notify lists the providers to notify at
-                                this step; at least 1, at most 16.
+                                this step. It must have 1 to 16 entries.
                               items:
-                                description: NotifyTarget names one provider to notify.
+                                description: NotifyTarget references a NotificationProvider
+                                  to notify.
                                 properties:
                                   providerName:
                                     description: |-
-                                      providerName is the name of a NotificationProvider in the same namespace, such as
-                                      ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                                      its namespace, a slash and its name. The provider may be created later.
+                                      providerName is the name of a NotificationProvider in the same namespace, for example
+                                      ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                                      example platform/pager. The provider does not need to exist yet.
                                     maxLength: 127
                                     minLength: 1
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'providerName must be a DNS label:
-                                        lower-case letters, digits and ''-'', beginning
-                                        and ending with a letter or digit, at most
-                                        63, for example ops-webhook; or two with a
-                                        slash between them for a provider that another
-                                        namespace shares, for example platform/pager'
+                                    - message: providerName must be a DNS label such
+                                        as ops-webhook (up to 63 lowercase letters,
+                                        digits and '-', starting and ending with a
+                                        letter or digit), or namespace/name for a
+                                        shared provider, such as platform/pager
                                       rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                                 required:
                                 - providerName
@@ -392,20 +402,22 @@ spec:
                         x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
                         - message: escalations must be in increasing order of after,
-                            each longer than the one before; reorder or change them
+                            without duplicates; reorder the steps or change their
+                            after values
                           rule: self.exists(e, !e.after.matches('^([0-9.]+(ms|s|m|h))+$'))
                             || (self.map(e, duration(e.after)).isSorted() && self.all(e,
                             self.exists_one(o, duration(o.after) == duration(e.after))))
                       links:
-                        description: links lists pages that help with the item, such
-                          as a runbook; at most 8.
+                        description: links lists up to 8 related pages, such as a
+                          runbook.
                         items:
-                          description: Link is a page that helps with an item.
+                          description: Link is a web page related to an item, such
+                            as a runbook.
                           properties:
                             title:
                               description: |-
-                                title is what the link is called, for example Runbook; at most 128 characters. Without it,
-                                people see the URL.
+                                title is the link text, for example Runbook. Defaults to the URL. The maximum length is 128
+                                characters.
                               maxLength: 128
                               minLength: 0
                               type: string
@@ -413,18 +425,18 @@ spec:
                               - message: title must not contain control characters;
                                   remove them
                                 rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
-                              - message: 'title must not have damaged characters (U+FFFD):
-                                  save the file as UTF-8'
+                              - message: title must not contain the Unicode replacement
+                                  character (U+FFFD); save the file as UTF-8
                                 rule: '!self.contains(''\ufffd'')'
                             url:
-                              description: url is an http or https URL; at most 1024
-                                characters.
+                              description: url is the HTTP or HTTPS address of the
+                                page. The maximum length is 1024 characters.
                               maxLength: 1024
                               minLength: 1
                               type: string
                               x-kubernetes-validations:
                               - message: url must be an http or https URL without
-                                  spaces or letters beyond ASCII, for example https://wiki.example.com/certs
+                                  spaces or non-ASCII characters, for example https://wiki.example.com/certs
                                 rule: self.matches('^[\\x21-\\x7e]+$') && isURL(self)
                                   && url(self).getScheme() in ['http', 'https'] &&
                                   url(self).getHostname() != ''
@@ -435,26 +447,26 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       notify:
-                        description: notify lists the providers to notify when an
-                          item becomes overdue; at most 16.
+                        description: notify lists up to 16 providers to notify when
+                          an item becomes overdue.
                         items:
-                          description: NotifyTarget names one provider to notify.
+                          description: NotifyTarget references a NotificationProvider
+                            to notify.
                           properties:
                             providerName:
                               description: |-
-                                providerName is the name of a NotificationProvider in the same namespace, such as
-                                ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                                its namespace, a slash and its name. The provider may be created later.
+                                providerName is the name of a NotificationProvider in the same namespace, for example
+                                ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                                example platform/pager. The provider does not need to exist yet.
                               maxLength: 127
                               minLength: 1
                               type: string
                               x-kubernetes-validations:
-                              - message: 'providerName must be a DNS label: lower-case
-                                  letters, digits and ''-'', beginning and ending
-                                  with a letter or digit, at most 63, for example
-                                  ops-webhook; or two with a slash between them for
-                                  a provider that another namespace shares, for example
-                                  platform/pager'
+                              - message: providerName must be a DNS label such as
+                                  ops-webhook (up to 63 lowercase letters, digits
+                                  and '-', starting and ending with a letter or digit),
+                                  or namespace/name for a shared provider, such as
+                                  platform/pager
                                 rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                           required:
                           - providerName
@@ -465,8 +477,8 @@ spec:
                         - providerName
                         x-kubernetes-list-type: map
                       priority:
-                        description: priority is Low, Normal, High or Critical. Without
-                          it, it is Normal.
+                        description: priority is Low, Normal, High or Critical. Defaults
+                          to Normal.
                         enum:
                         - Low
                         - Normal
@@ -474,16 +486,16 @@ spec:
                         - Critical
                         type: string
                       reminders:
-                        description: reminders notify people before an item is due;
-                          at most 8.
+                        description: reminders lists up to 8 notifications to send
+                          before an item is due.
                         items:
-                          description: Reminder notifies people before an item is
-                            due.
+                          description: Reminder sends a notification before an item
+                            is due.
                           properties:
                             before:
                               description: |-
-                                before is how long before dueTime the reminder is sent: weeks, days, hours and minutes, for
-                                example 30d, 2w, 36h or 1d12h. A day has 24 hours. Minimum 1m, maximum 520w.
+                                before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
+                                example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w.
                               maxLength: 16
                               minLength: 2
                               type: string
@@ -496,26 +508,26 @@ spec:
                                   <= 314496000
                             notify:
                               description: |-
-                                notify lists the providers to notify; at most 16. Without it, those of spec.notify are
-                                notified.
+                                notify lists up to 16 providers that receive the reminder. Defaults to the providers in
+                                spec.notify.
                               items:
-                                description: NotifyTarget names one provider to notify.
+                                description: NotifyTarget references a NotificationProvider
+                                  to notify.
                                 properties:
                                   providerName:
                                     description: |-
-                                      providerName is the name of a NotificationProvider in the same namespace, such as
-                                      ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                                      its namespace, a slash and its name. The provider may be created later.
+                                      providerName is the name of a NotificationProvider in the same namespace, for example
+                                      ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                                      example platform/pager. The provider does not need to exist yet.
                                     maxLength: 127
                                     minLength: 1
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'providerName must be a DNS label:
-                                        lower-case letters, digits and ''-'', beginning
-                                        and ending with a letter or digit, at most
-                                        63, for example ops-webhook; or two with a
-                                        slash between them for a provider that another
-                                        namespace shares, for example platform/pager'
+                                    - message: providerName must be a DNS label such
+                                        as ops-webhook (up to 63 lowercase letters,
+                                        digits and '-', starting and ending with a
+                                        letter or digit), or namespace/name for a
+                                        shared provider, such as platform/pager
                                       rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                                 required:
                                 - providerName
@@ -532,14 +544,14 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
-                        - message: each reminder must have another length of time
-                            before dueTime; 1d and 24h are the same
+                        - message: each reminder must have a different before value;
+                            1d and 24h count as the same value
                           rule: '[self.map(r, int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
                             all.all(s, all.exists_one(o, o == s)))'
                       repeatEvery:
                         description: |-
-                          repeatEvery notifies those again who were notified last, as long as an item is overdue; see the
-                          field of a WorkItem.
+                          repeatEvery is the interval for re-notifying the most recently notified providers while an item
+                          is overdue, for example 1d or 4h. It must be between 5m and 520w.
                         maxLength: 16
                         minLength: 2
                         type: string
@@ -551,8 +563,8 @@ spec:
                             >= 300 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                             <= 314496000
                       title:
-                        description: title says in one line what has to be done; at
-                          most 256 characters.
+                        description: title is a one-line summary of the task. The
+                          maximum length is 256 characters.
                         maxLength: 256
                         minLength: 0
                         type: string
@@ -560,26 +572,26 @@ spec:
                         - message: title must not contain control characters other
                             than tab, newline and carriage return; remove them
                           rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
-                        - message: 'title must not have damaged characters (U+FFFD):
-                            save the file as UTF-8'
+                        - message: title must not contain the Unicode replacement
+                            character (U+FFFD); save the file as UTF-8
                           rule: '!self.contains(''\ufffd'')'
                     type: object
                 type: object
               timeZone:
-                description: |-
-                  timeZone is the time zone of dueAt and of dates without an offset, by its name in the IANA database.
-                  Without it, that is UTC.
+                description: timeZone is the IANA time zone of dueAt and of dates
+                  without a UTC offset. Defaults to UTC.
                 maxLength: 64
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: timeZone must be the name of a time zone, for example Europe/Berlin
+                - message: timeZone must be an IANA time zone name, for example Europe/Berlin
                     or UTC
                   rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
               titleExpression:
                 description: |-
-                  titleExpression gives the title of an item, in CEL over object and namespace, instead of that of the
-                  template. For example, 'Certificate ' + object.metadata.name + ' expires'.
+                  titleExpression is a CEL expression that overrides the template's title, for example
+                  `'Certificate ' + object.metadata.name + ' expires'`. It can use the variables object and
+                  namespace.
                 maxLength: 4096
                 minLength: 1
                 type: string
@@ -590,14 +602,15 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: status is what the operator last recorded. Only the operator
+            description: status is the observed state of the source. Only the operator
               writes it.
             properties:
               conditions:
                 description: |-
-                  conditions has Ready. Reconciling and Stalled are present only while they are True. ObjectsFailed is
-                  True while an expression fails for some objects, LimitReached while a namespace has more dates than
-                  limitPerNamespace, and ItemsOutdated while open items have values from an earlier template.
+                  conditions contains the Ready condition. Reconciling and Stalled are present only while they are
+                  True. ObjectsFailed is True while some objects cannot be processed, LimitReached while a
+                  namespace has more dates than limitPerNamespace, and ItemsOutdated while open items have values
+                  from an earlier template.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -669,19 +682,20 @@ spec:
                 minimum: 0
                 type: integer
               objects:
-                description: objects is how many objects are selected.
+                description: objects is the number of selected objects.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
                 type: integer
               observedGeneration:
-                description: observedGeneration is the metadata.generation that this
-                  status is based on.
+                description: observedGeneration is the last metadata.generation that
+                  the operator reconciled.
                 format: int64
                 minimum: -1
                 type: integer
               openItems:
-                description: openItems is how many items of the source are not done.
+                description: openItems is the number of the source's items that are
+                  neither completed nor cancelled.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
@@ -694,7 +708,8 @@ spec:
                 minimum: 0
                 type: integer
               undated:
-                description: undated is how many of them have no date.
+                description: undated is the number of selected objects that have no
+                  date.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
@@ -705,8 +720,8 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: 'metadata.name must have at most 63 characters: it is a label of
-            the items'
+        - message: metadata.name must have at most 63 characters, because it is used
+            as a label value on the items
           rule: self.metadata.name.size() <= 63
     served: true
     storage: true

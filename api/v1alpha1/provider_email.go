@@ -3,7 +3,7 @@
 
 package v1alpha1
 
-// ProviderEmail sends e-mail through an SMTP server.
+// ProviderEmail sends email through an SMTP server.
 const ProviderEmail ProviderType = "Email"
 
 // EmailTLSMode is the encryption mode for the connection to an SMTP server.

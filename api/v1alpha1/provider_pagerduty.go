@@ -12,9 +12,9 @@ type PagerDutyRegion string
 
 // The regions.
 const (
-	// PagerDutyUS is for accounts whose address is NAME.pagerduty.com.
+	// PagerDutyUS is the region of accounts at NAME.pagerduty.com.
 	PagerDutyUS PagerDutyRegion = "US"
-	// PagerDutyEU is for accounts whose address is NAME.eu.pagerduty.com.
+	// PagerDutyEU is the region of accounts at NAME.eu.pagerduty.com.
 	PagerDutyEU PagerDutyRegion = "EU"
 )
 

@@ -12,9 +12,9 @@ type WebhookFormat string
 
 // Webhook formats. CloudEvents and JSON have the same body.
 const (
-	// FormatCloudEvents is application/cloudevents+json.
+	// FormatCloudEvents sends the event as application/cloudevents+json.
 	FormatCloudEvents WebhookFormat = "CloudEvents"
-	// FormatJSON is application/json.
+	// FormatJSON sends the event as application/json.
 	FormatJSON WebhookFormat = "JSON"
 	// FormatExpression sends the result of the expression in body.
 	FormatExpression WebhookFormat = "Expression"

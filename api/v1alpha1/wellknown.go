@@ -70,7 +70,7 @@ const AnnotationTraceParent = GroupName + "/traceparent"
 const (
 	// AnnotationDecision is the decision: one of the DecisionAction values.
 	AnnotationDecision = GroupName + "/decision"
-	// AnnotationDecisionReason is the user's reason. It is required and limited to 1,024 characters.
+	// AnnotationDecisionReason is the user's reason. It is required and truncated to 1,024 bytes.
 	AnnotationDecisionReason = GroupName + "/decision-reason"
 	// AnnotationDecisionBy is the user's name. Only the installation's admission policy verifies that it matches the authenticated user.
 	AnnotationDecisionBy = GroupName + "/decision-by"

@@ -14,7 +14,7 @@ type WorkItemState string
 
 // The states of a WorkItem.
 const (
-	// StateActive means that the item is still to be done.
+	// StateActive means that the item is neither completed nor cancelled.
 	StateActive WorkItemState = "Active"
 	// StateCompleted means that the item is done. Notifications stop.
 	StateCompleted WorkItemState = "Completed"
@@ -29,13 +29,13 @@ type WorkItemPriority string
 
 // The priorities of a WorkItem.
 const (
-	// PriorityLow is below the default.
+	// PriorityLow is the lowest priority.
 	PriorityLow WorkItemPriority = "Low"
-	// PriorityNormal is the default.
+	// PriorityNormal is the default priority.
 	PriorityNormal WorkItemPriority = "Normal"
-	// PriorityHigh is above the default.
+	// PriorityHigh is the second-highest priority.
 	PriorityHigh WorkItemPriority = "High"
-	// PriorityCritical is the highest.
+	// PriorityCritical is the highest priority.
 	PriorityCritical WorkItemPriority = "Critical"
 )
 
@@ -45,7 +45,7 @@ type WorkItemPhase string
 
 // The phases of a WorkItem. docs/concepts/lifecycle.md shows the transitions.
 const (
-	// PhaseOpen means that the due time has not passed, or that there is none.
+	// PhaseOpen means that the due time has not passed, or the item has no due time.
 	PhaseOpen WorkItemPhase = "Open"
 	// PhaseOverdue means that the due time has passed. The status lists the resulting notifications.
 	PhaseOverdue WorkItemPhase = "Overdue"
@@ -87,7 +87,7 @@ const (
 	ClearCompleted ClearReason = "Completed"
 	// ClearCancelled means that the item was cancelled.
 	ClearCancelled ClearReason = "Cancelled"
-	// ClearRescheduled means that dueTime was changed or removed.
+	// ClearRescheduled means that the due time was changed or removed.
 	ClearRescheduled ClearReason = "Rescheduled"
 	// ClearSnoozed means that the item was snoozed.
 	ClearSnoozed ClearReason = "Snoozed"

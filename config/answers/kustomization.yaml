@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Optional: messages have a link to a page on which people answer, for config/default and config/split. List this
-# directory under components in your overlay. docs/guides/answer-links.md says what else it needs: a Secret with a key, a ConfigMap with
-# the page's address, and a way to its Service from outside.
+# Optional: adds answer links to notifications and deploys the answer page. Works with config/default and config/split.
+# Add this directory to components in your overlay. It also needs a Secret with a signing key, a ConfigMap with the
+# page's URL, and external access to the Service. See docs/guides/answer-links.md.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:
@@ -11,7 +11,7 @@ resources:
 - network
 - rbac
 patches:
-# Its metrics are for callers with a token, about which it asks the API server.
+# The metrics endpoint authenticates and authorizes clients through the API server.
 - target:
     kind: ClusterRoleBinding
     name: workitem-operator-callers
@@ -59,4 +59,4 @@ patches:
           - name: answer-keys
             secret:
               secretName: workitem-operator-answers
-              optional: true # Without it, people are told all the same.
+              optional: true # Notifications are still sent if it is missing.

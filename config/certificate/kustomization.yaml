@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Optional: a certificate that callers can verify, for metrics and the trigger of config/default. The manager reads
-# it from the Secret workitem-operator-tls (tls.crt, tls.key) in workitem-system, and again when that changes. List
-# this directory under components in your overlay.
+# Optional: serves the metrics and trigger endpoints of config/default with your own TLS certificate. The manager reads
+# tls.crt and tls.key from the Secret workitem-operator-tls in workitem-system, and reloads them when they change. Add
+# this directory to components in your overlay.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Optional: a dashboard, in the form in which Grafana's sidecar finds it. Others import dashboard.json. List this
-# directory under resources in your overlay.
+# Optional: a dashboard ConfigMap for the Grafana sidecar. Add this directory to resources in your overlay. Without the
+# sidecar, import dashboard.json manually.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 configMapGenerator:

@@ -1,8 +1,7 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Optional: has kube-state-metrics make a few series for each WorkItem, for those who want to see single items in
-# Prometheus. docs/operations/monitoring.md says how.
+# Optional: configures kube-state-metrics to export metrics for individual WorkItems. See docs/operations/monitoring.md.
 kind: CustomResourceStateMetrics
 spec:
   resources:
@@ -11,14 +10,14 @@ spec:
       version: v1alpha1
       kind: WorkItem
     metricNamePrefix: workitem
-    # An item need not have a due time, and a new one has no status. Neither is an error to be logged.
+    # The due time is optional and new items have no status, so missing fields must not be logged as errors.
     errorLogV: 10
     labelsFromPath:
       namespace: [metadata, namespace]
       name: [metadata, name]
     metrics:
     - name: item_info
-      help: Who has to do an item, and how important it is.
+      help: Assignee and priority of the WorkItem.
       each:
         type: Info
         info:
@@ -26,7 +25,7 @@ spec:
             assignee: [spec, assignee]
             priority: [spec, priority]
     - name: item_phase
-      help: 1 for the phase that an item is in.
+      help: Phase of the WorkItem. The value is 1 for the current phase.
       each:
         type: StateSet
         stateSet:
@@ -34,19 +33,19 @@ spec:
           path: [status, phase]
           list: [Open, Overdue, Completed, Cancelled]
     - name: item_due_timestamp_seconds
-      help: The dueTime of an item. If it is snoozed for longer, it is due then.
+      help: Due time of the WorkItem as a Unix timestamp, ignoring any snooze.
       each:
         type: Gauge
         gauge:
           path: [spec, dueTime]
     - name: item_snoozed_until_timestamp_seconds
-      help: Until when an item is snoozed.
+      help: End of the WorkItem's snooze as a Unix timestamp.
       each:
         type: Gauge
         gauge:
           path: [spec, snoozedUntil]
     - name: item_condition
-      help: 1 if a condition of an item is True, 0 if it is False or Unknown.
+      help: Status of a WorkItem condition. The value is 1 for True, and 0 for False or Unknown.
       each:
         type: Gauge
         gauge:

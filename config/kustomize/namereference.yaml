@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The fields in which items name providers, and providers name Secrets. kustomize renames them together.
+# The fields that reference providers and Secrets. kustomize updates them when it renames the referenced object.
 nameReference:
 - kind: NotificationProvider
   group: workitem.dev

@@ -27,10 +27,10 @@ spec:
     spec:
       serviceAccountName: workitem-operator
       enableServiceLinks: false
-      # Longer than the manager takes to stop: 5s for the preStop hook, --grace-period (10s) for running calls, 8s to
-      # record them, and 5s for the rest. If you raise --grace-period, raise this too.
+      # Must exceed the graceful shutdown time: 5s for the preStop hook, --grace-period (10s) for in-flight requests, 8s
+      # to record their outcomes, and 5s for cleanup. Increase it if you increase --grace-period.
       terminationGracePeriodSeconds: 30
-      # The image runs as user 65532. Any user except root works, because some clusters assign one.
+      # The image runs as user 65532, but any non-root user works, for clusters that assign user IDs.
       securityContext:
         runAsNonRoot: true
         seccompProfile:
@@ -63,8 +63,7 @@ spec:
         - --health-probe-bind-address=:8081
         - --trigger-bind-address=:9443
         env:
-        # The share of the container's memory limit at which the garbage collector works harder. GOMEMLIMIT, in
-        # bytes, would replace it.
+        # Sets the Go soft memory limit to this fraction of the container's memory limit. GOMEMLIMIT takes precedence.
         - name: AUTOMEMLIMIT
           value: "0.9"
         ports:
@@ -91,7 +90,7 @@ spec:
             port: health
           periodSeconds: 20
           timeoutSeconds: 5
-        # A replica is ready when its caches are synced and it has the rights that it needs.
+        # A replica is ready when its caches are synced and it has the required RBAC permissions.
         readinessProbe:
           httpGet:
             path: /readyz

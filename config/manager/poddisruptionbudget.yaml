@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/name: workitem-operator
 spec:
   maxUnavailable: 1
-  # A pod that is not ready does no work, so an eviction does not interrupt anything.
+  # An unready pod does no work, so evicting it is safe.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:

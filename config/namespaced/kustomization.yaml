@@ -3,8 +3,8 @@
 
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-# One Deployment that watches only the namespace team-a, with Roles in that namespace. To add another namespace,
-# copy the directory team-a, change the namespace in it, list it here, and name both in --watch-namespaces.
+# One Deployment that watches only the namespace team-a, with Roles in that namespace. To add a namespace, copy the
+# team-a directory, change the namespace in the copy, list it here, and add it to --watch-namespaces.
 resources:
 - ../crd
 - ../namespace

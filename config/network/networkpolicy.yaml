@@ -9,7 +9,7 @@ metadata:
   labels:
     app.kubernetes.io/name: workitem-operator
 spec:
-  # The planner and the page for answers call no providers, and have policies of their own.
+  # The planner and the answer page do not connect to providers and have separate policies.
   podSelector:
     matchLabels:
       app.kubernetes.io/name: workitem-operator
@@ -22,7 +22,7 @@ spec:
   policyTypes:
   - Ingress
   - Egress
-  # Metrics and the trigger require a token from every caller. The health checks only say yes or no.
+  # The metrics and trigger endpoints require a token. The health endpoints report only success or failure.
   ingress:
   - ports:
     - port: metrics
@@ -40,9 +40,8 @@ spec:
     - port: 443
     - port: 6443
     - port: 8443
-  # Providers: receivers in this cluster and anywhere else. The author of a NotificationProvider chooses the
-  # address. The manager itself refuses loopback addresses, link-local addresses and those of the API server. The
-  # exceptions here also block the metadata services of clouds.
+  # Receivers inside and outside the cluster, at addresses that NotificationProviders specify. The manager itself blocks
+  # loopback, link-local and API server addresses. These exceptions also block cloud metadata services.
   - to:
     - namespaceSelector: {}
     - ipBlock:

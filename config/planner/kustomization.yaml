@@ -3,8 +3,8 @@
 
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-# Makes items from schedules and from the dates of other objects. It has a ServiceAccount of its own, because it may read
-# what the manager must not, and write items; it cannot read the Secrets of providers, nor reach them.
+# The planner creates WorkItems from schedules and sources. It has a separate ServiceAccount because it writes items and
+# reads resources that the manager must not. It cannot read provider Secrets or connect to receivers.
 resources:
 - deployment
 - network

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Limits users who may patch a WorkItem but not update it: they may complete, cancel, reopen, snooze and
-# acknowledge it. RBAC cannot do that, because it does not look into a spec.
+# Restricts users who can patch but not update a WorkItem to completing, cancelling, reopening, snoozing and
+# acknowledging it. RBAC alone cannot restrict individual fields.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -22,7 +22,7 @@ spec:
       resources:
       - workitems
   matchConditions:
-  - name: may-not-update
+  - name: lacks-update-permission
     expression: >-
       !authorizer.group('workitem.dev').resource('workitems').namespace(request.namespace).name(request.name).check('update').allowed()
   variables:
@@ -38,15 +38,15 @@ spec:
       (field in variables.oldSpec && variables.spec[field] == variables.oldSpec[field])) &&
       variables.oldSpec.all(field, field in variables.answers || field in variables.spec)
     message: >-
-      you may only answer this WorkItem: change state, completion, acknowledgement or snoozedUntil, or ask for the role
-      workitem-editor to change more
+      you can only change state, completion, acknowledgement and snoozedUntil on this WorkItem; changing other fields
+      requires the workitem-editor role
   - expression: >-
       object.metadata.?labels.orValue({}) == oldObject.metadata.?labels.orValue({}) &&
       object.metadata.?annotations.orValue({}) == oldObject.metadata.?annotations.orValue({}) &&
       object.metadata.?ownerReferences.orValue([]) == oldObject.metadata.?ownerReferences.orValue([]) &&
       object.metadata.?finalizers.orValue([]) == oldObject.metadata.?finalizers.orValue([])
     message: >-
-      you may only answer this WorkItem: its labels, annotations, owners and finalizers must not be changed
+      changing the labels, annotations, owner references or finalizers of this WorkItem requires the workitem-editor role
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -59,12 +59,12 @@ spec:
   validationActions:
   - Deny
 ---
-# completion.by and acknowledgement.by must be the user's own name. Only changes are checked: a restored backup has
-# the names of other users.
+# completion.by and acknowledgement.by must match the authenticated user. Only updates are checked, because a restored
+# backup contains the names of other users.
 #
-# The page for answers writes link: and the provider whose message had the link. It may answer in this way and do nothing else:
-# neither cancel an item, nor open it again. It is recognised like the operator in records.yaml, by a right that only an
-# installation gives in the whole cluster.
+# The answer page sets by to "link:" followed by the provider that sent the link. It can only acknowledge, complete and
+# snooze items; it cannot cancel or reopen them. Like the operator in records.yaml, it is identified by a cluster-wide
+# permission that only an installation grants.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -113,7 +113,7 @@ spec:
       (!variables.acknowledged || object.spec.?acknowledgement.?by.orValue('').startsWith('link:')) &&
       (object.spec.?state == oldObject.spec.?state || (object.spec.?state.orValue('') == 'Completed' && variables.completed)))
     message: >-
-      the page for answers may only acknowledge, complete and snooze a WorkItem, and by must begin with link:
+      the answer page can only acknowledge, complete and snooze a WorkItem, and the by field must start with link:
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -126,8 +126,8 @@ spec:
   validationActions:
   - Deny
 ---
-# Flux takes over the fields of every manager whose name begins with kubectl. Then it removes those that the
-# manifest does not have. This is only a warning: if nothing deploys the item again, the change stays.
+# Flux takes ownership of fields whose field manager starts with "kubectl", and removes those that are not in the
+# manifest. This policy only warns, because the change persists on items that Flux does not manage.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -158,7 +158,7 @@ spec:
       object.spec.?completion == oldObject.spec.?completion &&
       object.spec.?acknowledgement == oldObject.spec.?acknowledgement
     message: >-
-      if Flux deploys this WorkItem, it undoes this change: use kubectl workitem, or add --field-manager=workitem-cli
+      if Flux manages this WorkItem, it will revert this change; use kubectl workitem, or add --field-manager=workitem-cli
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

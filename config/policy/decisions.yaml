@@ -1,9 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Limits what people may change in an outbox, for which they need the right to patch it. They may set a decision,
-# with a reason and their own name. The operator only removes decisions. Owners and finalizers are left to the
-# controllers of Kubernetes.
+# Restricts how users with the patch permission can change an outbox. A decision must include a reason and the user's
+# own name. The operator only removes decisions. Only Kubernetes controllers can change owner references and finalizers.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -41,7 +40,7 @@ spec:
       request.userInfo.username.startsWith('system:serviceaccount:kube-system:')
   validations:
   - expression: "!variables.decides || variables.reason.trim() != ''"
-    message: "a decision needs a reason: set the annotation workitem.dev/decision-reason as well"
+    message: "a decision requires a reason; also set the annotation workitem.dev/decision-reason"
   - expression: "!variables.decides || variables.by == request.userInfo.username"
     message: the annotation workitem.dev/decision-by must be your own user name
     messageExpression: >-
@@ -52,7 +51,7 @@ spec:
       object.metadata.?finalizers.orValue([]) == oldObject.metadata.?finalizers.orValue([]) &&
       object.metadata.?labels[?'workitem.dev/workitem-uid'].orValue('') ==
       oldObject.metadata.?labels[?'workitem.dev/workitem-uid'].orValue(''))
-    message: the owner, the finalizers and the label workitem.dev/workitem-uid of a NotificationOutbox must not be changed
+    message: the owner references, finalizers and workitem.dev/workitem-uid label of a NotificationOutbox must not be changed
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

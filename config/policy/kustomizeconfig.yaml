@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The kustomize in kubectl 1.30 does not know this reference. With a name prefix, the bindings would name no policy.
+# The kustomize version in kubectl 1.30 lacks this name reference. Without it, a name prefix would break the bindings.
 nameReference:
 - kind: ValidatingAdmissionPolicy
   group: admissionregistration.k8s.io

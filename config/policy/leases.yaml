@@ -1,13 +1,12 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Limits the operator to its own Leases. RBAC cannot do that: a right to create cannot be limited to names, and the
-# names of the claims are not known beforehand. A Lease must be the operator's before the write as well as after it.
-# Otherwise the operator could take over the Lease of another component by adding an owner reference.
+# Restricts the operator to its own Leases. RBAC cannot restrict create by name, and claim names are not known in
+# advance. A Lease must belong to the operator both before and after a write. Otherwise the operator could take over
+# another component's Lease by adding an owner reference.
 #
-# kustomize changes namespaces and names, but not inside an expression. So these ServiceAccounts count as the
-# operator: all of workitem-system, and in other namespaces those with workitem-operator in their name, whatever
-# prefix or suffix an overlay adds.
+# kustomize does not rewrite names inside expressions. The policy therefore applies to every ServiceAccount in
+# workitem-system, and to ServiceAccounts in other namespaces whose name contains workitem-operator.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -28,7 +27,7 @@ spec:
       resources:
       - leases
   matchConditions:
-  - name: the-operator-asks
+  - name: is-operator
     expression: >-
       request.userInfo.username.startsWith('system:serviceaccount:workitem-system:') ||
       request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator[^:]*$')
@@ -53,13 +52,13 @@ spec:
       owner.name == oldObject.metadata.name))
   validations:
   - expression: "!(request.namespace in ['kube-system', 'kube-node-lease'])"
-    message: the WorkItem operator must not write Leases in kube-system and kube-node-lease
+    message: the WorkItem operator must not write Leases in kube-system or kube-node-lease
   - expression: variables.election || variables.claim
     message: >-
-      the WorkItem operator writes only its election's Lease, and Leases that have the label workitem.dev/claim=outbox and
-      belong to the NotificationOutbox of their own name
+      the WorkItem operator can only write its leader election Lease, and Leases that have the label workitem.dev/claim=outbox
+      and are owned by the NotificationOutbox with the same name
   - expression: variables.election || variables.claimBefore
-    message: the WorkItem operator does not take over a Lease that is no claim on a NotificationOutbox
+    message: the WorkItem operator must not take over a Lease that is not a claim on a NotificationOutbox
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -1,12 +1,12 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Keeps others from writing a status or creating an outbox. The operator's decisions follow from these, so a status
-# that somebody else has written can repeat a notification or lose it.
+# Allows only the operator to write a status or create an outbox. Delivery depends on these records, so a write by
+# another client could duplicate or lose a notification.
 #
-# Outside of workitem-system, the operator is recognised by its name, as in leases.yaml, and by a cluster-wide right
-# that every kind of installation gives it (config/rbac/callers). The administrator of one namespace can create a
-# ServiceAccount of that name there, but cannot give it that right.
+# Outside workitem-system, the operator is identified by its name, as in leases.yaml, and by a cluster-wide permission
+# that every installation grants (config/rbac/callers). A namespace administrator can create a ServiceAccount with a
+# matching name, but cannot grant that permission.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -38,16 +38,16 @@ spec:
       resources:
       - notificationoutboxes
   matchConditions:
-  - name: somebody-else-asks
+  - name: is-not-operator
     expression: >-
       !request.userInfo.username.startsWith('system:serviceaccount:workitem-system:') &&
       !(request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator[^:]*$') &&
       authorizer.group('authentication.k8s.io').resource('tokenreviews').check('create').allowed())
   validations:
   - expression: request.operation != 'UPDATE'
-    message: "only the WorkItem operator writes a status: change spec, or annotate the NotificationOutbox with a decision"
+    message: "only the WorkItem operator can write the status; change the spec, or annotate the NotificationOutbox with a decision"
   - expression: request.operation != 'CREATE'
-    message: "only the WorkItem operator creates a NotificationOutbox: create a WorkItem that names the provider"
+    message: "only the WorkItem operator can create a NotificationOutbox; create a WorkItem that references the provider"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

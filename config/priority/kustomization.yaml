@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Optional: a higher priority than that of ordinary pods. List this directory under components in your overlay.
+# Optional: gives the operator a higher priority than ordinary pods. Add this directory to components in your overlay.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

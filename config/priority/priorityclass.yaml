@@ -7,5 +7,5 @@ metadata:
   name: workitem-operator
   labels:
     app.kubernetes.io/name: workitem-operator
-description: The WorkItem operator, which tells people what is overdue.
+description: Priority for the WorkItem operator's pods.
 value: 1000000

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Optional: for clusters with the Prometheus operator. It has Prometheus scrape every pod, and ring when notifications
-# do not leave. List this directory under resources in your overlay.
+# Optional: a ServiceMonitor and alerting rules for the Prometheus Operator. Add this directory to resources in your
+# overlay.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -16,14 +16,15 @@ spec:
   endpoints:
   - port: https
     scheme: https
-    # Prometheus shows the token of its own ServiceAccount, which needs the role workitem-metrics-reader or one like it.
+    # Prometheus authenticates with its ServiceAccount token, which needs the workitem-metrics-reader role or
+    # equivalent.
     bearerTokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token
     tlsConfig:
       insecureSkipVerify: true
-    # Otherwise the label namespace would be that of the pod, and not that of the item.
+    # Keeps the item's namespace in the namespace label, which Prometheus would otherwise set to the pod's namespace.
     honorLabels: true
     relabelings:
-    # The Service of the trigger has a port of the same name.
+    # The trigger Service has a port with the same name.
     - action: keep
       sourceLabels:
       - __meta_kubernetes_pod_container_port_name

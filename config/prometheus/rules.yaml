@@ -14,7 +14,7 @@ spec:
   - name: workitem-operator
     rules:
     - alert: WorkItemNotificationsWait
-      # A provider that fails has an alert of its own, also for those that were not tried yet.
+      # Excludes failing providers. WorkItemProviderFails covers them, including their unattempted notifications.
       expr: |-
         max by (namespace, provider) (workitem_notification_oldest_wait_seconds{reason=~"NotRecorded|OutboxRefused|Pending"}) > 30
           unless on (namespace, provider) max_over_time(workitem_notification_oldest_wait_seconds{reason=~"AttemptFailed|ProviderNotReady"}[2m])
@@ -22,8 +22,8 @@ spec:
       labels:
         severity: critical
       annotations:
-        summary: Notifications do not leave the operator
-        description: A notification for the provider {{ $labels.provider }} in {{ $labels.namespace }} has waited for {{ $value | humanizeDuration }}, and not because of the provider.
+        summary: Notifications are delayed in the operator
+        description: A notification for provider {{ $labels.provider }} in namespace {{ $labels.namespace }} has been pending for {{ $value | humanizeDuration }}, although the provider is not failing.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemnotificationswait
     - alert: WorkItemNotificationsRateLimited
       # A short wait is the purpose of a rate limit, so the threshold is higher than for other waits.
@@ -34,18 +34,18 @@ spec:
         severity: warning
       annotations:
         summary: A rate limit is delaying notifications
-        description: A notification for the provider {{ $labels.provider }} in {{ $labels.namespace }} is {{ $value | humanizeDuration }} old and waiting for the rate limit.
+        description: A notification for provider {{ $labels.provider }} in namespace {{ $labels.namespace }} is {{ $value | humanizeDuration }} old and waiting for the rate limit.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemnotificationsratelimited
     - alert: WorkItemProviderFails
-      # A provider that accepts some notifications has failed ones only now and then.
+      # max_over_time bridges the gaps when a provider fails intermittently.
       expr: |-
         max by (namespace, provider) (max_over_time(workitem_notification_oldest_wait_seconds{reason=~"AttemptFailed|ProviderNotReady"}[2m])) > 30
       for: 5m
       labels:
         severity: critical
       annotations:
-        summary: Notifications to a provider fail
-        description: At least one notification for the provider {{ $labels.provider }} in {{ $labels.namespace }} has failed for {{ $value | humanizeDuration }}.
+        summary: Notification delivery is failing
+        description: Delivery to provider {{ $labels.provider }} in namespace {{ $labels.namespace }} is failing. The oldest affected notification has been waiting for {{ $value | humanizeDuration }}.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemproviderfails
     - alert: WorkItemProviderMissing
       expr: |-
@@ -54,8 +54,8 @@ spec:
       labels:
         severity: critical
       annotations:
-        summary: A provider that has to notify somebody does not exist
-        description: Nobody was notified through {{ $labels.provider }} for {{ $value | humanizeDuration }}, because {{ $labels.namespace }} has no such NotificationProvider.
+        summary: A referenced NotificationProvider does not exist
+        description: A notification in namespace {{ $labels.namespace }} has been blocked for {{ $value | humanizeDuration }} because NotificationProvider {{ $labels.provider }} was not found.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemprovidermissing
     - alert: WorkItemNotificationsGivenUp
       expr: |-
@@ -64,11 +64,11 @@ spec:
       labels:
         severity: critical
       annotations:
-        summary: Somebody will not hear of an overdue item unless a person decides
-        description: Notifications of {{ $value }} overdue items in {{ $labels.namespace }} are {{ $labels.reason }}.
+        summary: Undelivered notifications need manual action
+        description: Namespace {{ $labels.namespace }} has {{ $value }} overdue WorkItems with {{ $labels.reason }} notifications, which are not retried automatically.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemnotificationsgivenup
     - alert: WorkItemNotificationsHeld
-      # Those of overdue items have the alert above. These are others, such as the end of an incident.
+      # The previous alert covers overdue items. This one covers other notifications, such as incident resolutions.
       expr: |-
         max by (namespace, provider) (workitem_outboxes{phase="Held"}) > 0
           unless on (namespace) workitem_items_untold{reason="Held"}
@@ -76,12 +76,12 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: Notifications wait for a person
-        description: "{{ $value }} notifications for the provider {{ $labels.provider }} in {{ $labels.namespace }} are Held. If one is the end of an incident, that stays open."
+        summary: Held notifications need a manual decision
+        description: "{{ $value }} notifications for provider {{ $labels.provider }} in namespace {{ $labels.namespace }} are Held. Incidents that they would resolve might still be open."
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemnotificationsheld
     - alert: WorkItemOperatorAbsent
-      # Of several installations, one that is away still has a target or, if there is kube-state-metrics, its Deployment.
-      # One that was removed has neither.
+      # With several installations, one that is down still has a scrape target or, with kube-state-metrics, a
+      # Deployment. An uninstalled one has neither.
       expr: |-
         absent(workitem_controller_info{controller="workitem"}) or absent(workitem_controller_info{controller="dispatcher"})
           or on (controller) (
@@ -96,8 +96,8 @@ spec:
       labels:
         severity: critical
       annotations:
-        summary: The operator is away
-        description: Prometheus sees no replica with the controller {{ $labels.controller }}{{ with $labels.namespace }} in {{ . }}{{ end }}, so nobody is notified.
+        summary: The WorkItem operator is down
+        description: Prometheus cannot find a replica of the {{ $labels.controller }} controller{{ with $labels.namespace }} in namespace {{ . }}{{ end }}. Notifications are not sent while it is down.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemoperatorabsent
     - alert: WorkItemLeaderMissing
       expr: |-
@@ -106,11 +106,11 @@ spec:
       labels:
         severity: critical
       annotations:
-        summary: No replica makes items overdue
-        description: The replicas run, and none of them holds the Lease {{ $labels.name }}.
+        summary: The WorkItem operator has no leader
+        description: No running replica holds the leader election Lease {{ $labels.name }}, so WorkItems do not become overdue.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemleadermissing
     - alert: WorkItemPlannerAbsent
-      # Not every installation has a planner, so this rings only if there was one lately, and something of it is still there.
+      # The planner is optional, so this fires only if one ran recently and its scrape target still exists.
       expr: |-
         max by (job, namespace, controller) (max_over_time(workitem_controller_info{controller=~"schedule|source"}[2d]))
           unless on (job, namespace, controller) workitem_controller_info
@@ -119,11 +119,11 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: The planner is away
-        description: No replica runs the controller {{ $labels.controller }}, so no new items are made.
+        summary: The planner is down
+        description: No replica is running the {{ $labels.controller }} controller, so it creates no new WorkItems.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemplannerabsent
     - alert: WorkItemAnswersAbsent
-      # As above: the page is optional, too.
+      # The answer page is optional, so the same conditions apply as for the planner.
       expr: |-
         max by (job, namespace, controller) (max_over_time(workitem_controller_info{controller="answers"}[2d]))
           unless on (job, namespace, controller) workitem_controller_info
@@ -132,8 +132,8 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: The page for answers is away
-        description: The links in messages do not work, so nobody can answer by them.
+        summary: The answer page is down
+        description: No replica is serving the answer page, so the answer links in notifications do not work.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemanswersabsent
     - alert: WorkItemPlannerStuck
       expr: |-
@@ -142,8 +142,8 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: A schedule or a source makes no items
-        description: "{{ $value }} objects of the kind {{ $labels.kind }}{{ with $labels.namespace }} in {{ . }}{{ end }} are not ready: {{ $labels.reason }}."
+        summary: A schedule or source is not creating WorkItems
+        description: "{{ $value }} {{ $labels.kind }} objects{{ with $labels.namespace }} in namespace {{ . }}{{ end }} are not ready: {{ $labels.reason }}."
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemplannerstuck
     - alert: WorkItemSourceObjectsFailed
       expr: |-
@@ -165,7 +165,7 @@ spec:
       labels:
         severity: critical
       annotations:
-        summary: A reconcile does not finish
+        summary: A reconciliation is stuck
         description: A worker of the {{ $labels.controller }} controller has been reconciling one object for {{ $value | humanizeDuration }}.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemworkerstuck
     - alert: WorkItemRightsMissing
@@ -175,6 +175,6 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: The operator lacks rights
-        description: A replica lacks {{ $value }} rights{{ with $labels.namespace }} in {{ . }}{{ end }}, and cannot do all of its work.
+        summary: The WorkItem operator is missing RBAC permissions
+        description: A replica is missing {{ $value }} required permissions{{ with $labels.namespace }} in namespace {{ . }}{{ end }}, so some of its API requests are denied.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemrightsmissing

@@ -3,8 +3,8 @@
 
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-# Two Deployments for all namespaces, each with its own ServiceAccount and rights. Only the dispatcher reads Secrets
-# and calls providers.
+# Two Deployments that watch all namespaces, each with its own ServiceAccount and RBAC permissions. Only the dispatcher
+# reads Secrets and connects to receivers.
 resources:
 - ../crd
 - ../namespace

@@ -3,10 +3,10 @@
 
 apiVersion: v2
 name: workitem-operator
-description: Tells people through webhooks when something is overdue, and keeps a record of every attempt.
+description: A Kubernetes operator that tracks deadlines and sends notifications to Slack, Microsoft Teams, PagerDuty, email and webhooks.
 type: application
 version: 0.0.0-dev
-# The tag of the image, unless image.tag sets another one.
+# The default image tag. image.tag overrides it.
 appVersion: dev
 # The first version with ValidatingAdmissionPolicy v1.
 kubeVersion: ">=1.30.0-0"

@@ -2,108 +2,114 @@
 # SPDX-License-Identifier: Apache-2.0
 
 image:
-  # Where the image is.
+  # Container image repository.
   repository: ghcr.io/workitem-operator/manager
-  # Its tag; empty is the chart's appVersion.
+  # Image tag. Defaults to the chart's appVersion.
   tag: ""
-  # Its digest, `sha256:…`, which counts instead of the tag.
+  # Image digest (`sha256:...`). Takes precedence over the tag.
   digest: ""
-  # `Always`, `IfNotPresent` or `Never`; empty leaves it to Kubernetes.
+  # Image pull policy: `Always`, `IfNotPresent` or `Never`. If empty, the Kubernetes default applies.
   pullPolicy: ""
-# Secrets with the registry's credentials, by name or as `{name: …}`.
+# Image pull Secrets, as names or as `{name: ...}` objects.
 imagePullSecrets: []
 
-# Pods of each Deployment; `null` leaves the number to an autoscaler.
+# Number of replicas per Deployment. Set to `null` if an autoscaler manages it. The planner always has one replica.
 replicas: 2
-# Run two Deployments: one commits transitions, the other reads Secrets and calls providers.
+# Run the WorkItem controller and the dispatcher as separate Deployments, so that only the dispatcher can read Secrets.
 split: false
-# The namespaces to serve, which must exist; empty is all. The manager has no rights on items and Secrets elsewhere.
+# Namespaces to watch, which must already exist. RBAC for items and Secrets is limited to them. If empty, all namespaces
+# are watched.
 watchNamespaces: []
-# Closed address ranges that providers may reach, such as `100.64.0.0/10`.
+# CIDR ranges that providers can connect to although they are blocked by default, such as `100.64.0.0/10`.
 allowProviderCidrs: []
-# How long calls may go on after a stop has begun. The pod's own grace period follows it.
+# Seconds that in-flight requests have to finish during graceful shutdown. The pod's termination grace period is 20
+# seconds longer.
 gracePeriodSeconds: 10
-# More flags for the manager, such as `--zap-log-level=debug`.
+# Additional manager flags, such as `--zap-log-level=debug`.
 extraArgs: []
-# Environment variables, as `{name: …, value: …}` or with `valueFrom`.
+# Additional environment variables, with `name` and either `value` or `valueFrom`.
 env: []
-# More volumes of the pods, such as a Secret with certificates.
+# Additional pod volumes, such as a Secret with certificates.
 extraVolumes: []
-# Where the container has them.
+# Additional container volume mounts.
 extraVolumeMounts: []
 
 metrics:
-  # Serve metrics over HTTPS, with a Service.
+  # Serve Prometheus metrics over HTTPS and create a Service for them.
   enabled: true
 monitoring:
-  # Have Prometheus scrape the pods and ring when notifications do not leave, with a dashboard for Grafana. It needs the Prometheus operator.
+  # Create a ServiceMonitor, a PrometheusRule and a Grafana dashboard. Requires `metrics.enabled` and the
+  # Prometheus Operator.
   enabled: false
-  # More labels for these objects, such as `release: kube-prometheus-stack`, by which a Prometheus may select them.
+  # Additional labels for the monitoring objects, such as `release: kube-prometheus-stack`, to match your Prometheus
+  # selectors.
   labels: {}
 trigger:
-  # Serve the HTTP trigger, with a Service.
+  # Serve the trigger API and create a Service for it.
   enabled: true
-# A Secret with `tls.crt` and `tls.key` for metrics and trigger; empty is a self-signed certificate.
+# Secret with `tls.crt` and `tls.key` for the metrics and trigger endpoints. If empty, a self-signed certificate is
+# used.
 tlsSecretName: ""
 
 planner:
-  # Make items from schedules and from the dates of other objects, in a Deployment of its own. It is left out with `watchNamespaces`.
+  # Deploy the planner, which creates WorkItems from schedules and sources. It is not deployed if `watchNamespaces` is
+  # set.
   enabled: true
 answers:
-  # Have messages link to a page on which people answer, which runs in a Deployment of its own. See docs/guides/answer-links.md.
+  # Add answer links to notifications and deploy the answer page.
   enabled: false
-  # The address under which people reach that page, such as `https://workitems.example.com`.
+  # External URL of the answer page, such as `https://workitems.example.com`. Required if `answers.enabled` is true.
   url: ""
-  # The Secret with the keys that sign the links; empty is the release's name followed by `-operator-answers`.
+  # Secret with the keys that sign answer links. Defaults to `<release>-operator-answers`.
   secretName: ""
-  # The time zone of the page for browsers without scripts, such as `Europe/Berlin`; empty is UTC.
+  # Time zone that the answer page uses in browsers without JavaScript, such as `Europe/Berlin`. Defaults to UTC.
   timeZone: ""
 crds:
-  # Install and upgrade the definitions. They stay when the release is uninstalled.
+  # Install and upgrade the CRDs. They are kept when the release is uninstalled.
   enabled: true
 policies:
-  # Admission policies that limit the operator and other writers.
+  # Install the ValidatingAdmissionPolicies that restrict writes by the operator and by users.
   enabled: true
 userRoles:
-  # ClusterRoles for people, and for reading metrics.
+  # Create the ClusterRoles for users and for metrics scraping.
   enabled: true
 networkPolicy:
-  # Limit the traffic of the pods.
+  # Create NetworkPolicies for the operator's pods.
   enabled: true
-  # The ports of the API server: that of the Service `kubernetes` and those of its endpoints.
+  # API server ports to allow for egress. Include the ports of the `kubernetes` Service and of its endpoints.
   apiServerPorts: [443, 6443, 8443]
 podDisruptionBudget:
-  # Let a drain evict one pod at a time.
+  # Create PodDisruptionBudgets that allow one eviction at a time.
   enabled: true
 priorityClass:
-  # Create and use a PriorityClass above that of ordinary pods.
+  # Create and use a PriorityClass with a higher priority than ordinary pods.
   create: false
-  # An existing PriorityClass to use instead.
+  # Name of an existing PriorityClass to use instead.
   name: ""
 
-# Requests and limits of each pod. A limit of CPU is only for quotas that ask for one: set it to `1` or more.
+# Resource requests and limits for each pod. Set a CPU limit only if a quota requires one, and use at least `1`.
 resources:
   requests:
     cpu: 100m
     memory: 128Mi
   limits:
     memory: 512Mi
-# More labels for the pods.
+# Additional pod labels.
 podLabels: {}
-# More annotations for the pods.
+# Additional pod annotations.
 podAnnotations: {}
-# More annotations for the ServiceAccounts.
+# Additional ServiceAccount annotations.
 serviceAccountAnnotations: {}
-# Labels of the nodes that the pods may run on.
+# Node selector for the pods.
 nodeSelector: {}
-# Taints that the pods tolerate.
+# Tolerations for the pods.
 tolerations: []
-# The pods' affinity; empty prefers different nodes.
+# Affinity rules for the pods. If empty, replicas prefer different nodes.
 affinity: {}
-# How the pods are spread; empty prefers different zones.
+# Topology spread constraints for the pods. If empty, replicas prefer different zones.
 topologySpreadConstraints: []
 
-# What follows the release's name in every name; empty is `operator`.
+# Replaces `operator` in the `<release>-operator` prefix of resource names.
 nameOverride: ""
-# The prefix of every name, in place of both.
+# Replaces the whole `<release>-operator` prefix of resource names.
 fullnameOverride: ""

@@ -32,7 +32,7 @@ func TestValuesAreDocumented(t *testing.T) {
 	if err := yaml.Unmarshal(content, &doc); err != nil {
 		t.Fatal(err)
 	}
-	table := "| value | default | says |\n|---|---|---|\n" + formatTableRows(t, doc.Content[0], "")
+	table := "| Value | Default | Description |\n|---|---|---|\n" + formatTableRows(t, doc.Content[0], "")
 
 	const path = root + "/docs/operations/helm.md"
 	page, err := os.ReadFile(path)

@@ -1,7 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The same as config/planner, but for its name, its component, its arguments, its ports, its end, the keys and the number of replicas.
+# Matches config/planner except for the name, component, arguments, ports, shutdown settings, signing keys and replica
+# count.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -95,7 +96,7 @@ spec:
         - name: AUTOMEMLIMIT
           value: "0.9"
         image: ghcr.io/workitem-operator/manager:dev
-        # New connections come until every node knows that the pod is ending.
+        # New connections keep arriving until every node has observed that the pod is terminating.
         lifecycle:
           preStop:
             sleep:

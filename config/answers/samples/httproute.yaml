@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The page for answers behind a Gateway that has a listener with TLS. Replace the host and the Gateway.
+# Exposes the answer page through a Gateway with a TLS listener. Replace the host name and the Gateway.
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The page for answers behind an Ingress, for example that of your cloud. Replace the host and the class.
+# Exposes the answer page through an Ingress. Replace the host name and the ingress class.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:

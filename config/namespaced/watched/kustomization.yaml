@@ -3,7 +3,7 @@
 
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-# The manager's rights in a namespace that it watches: those of config/default, as Roles.
+# The manager's permissions in a watched namespace: the ClusterRoles of config/default, converted to Roles.
 resources:
 - ../../rbac/workitem
 - ../../rbac/dispatcher

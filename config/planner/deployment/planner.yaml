@@ -1,8 +1,9 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The same as config/manager, but for its name, its component, its arguments and one replica: items are made ahead, and their
-# names follow from their dates. It is no overlay of config/manager: kustomize would take the two ServiceAccounts for one.
+# Matches config/manager except for the name, component, arguments and replica count. One replica is enough, because
+# items are created in advance and have deterministic names. This is not an overlay of config/manager, because kustomize
+# would treat the two ServiceAccounts as the same object.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -20,7 +20,7 @@ spec:
   - ports:
     - port: metrics
     - port: health
-  # DNS and the API server alone. No selector matches an API server on every network, so its usual ports are open.
+  # Allow only DNS and the API server. No selector matches the API server on every network, so its usual ports are open.
   egress:
   - ports:
     - port: 53

@@ -16,9 +16,9 @@ subjects:
   name: workitem-operator-planner
   namespace: workitem-system
 ---
-# The right to read the kinds that sources name. Each ClusterRole with the label workitem.dev/aggregate-to-source adds
-# to it. Do not set rules, not even to an empty list: the aggregation controller owns the field, and server-side apply
-# would conflict with it.
+# Permission to read the resources that sources watch, aggregated from ClusterRoles with the label
+# workitem.dev/aggregate-to-source. Do not set rules, even to an empty list: the aggregation controller owns the field,
+# and server-side apply would conflict with it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The election of the replica that commits transitions. The Lease's name depends on --watch-namespaces, so it is
-# the admission policy workitem-operator-leases that limits it.
+# Leader election for the WorkItem controller. The Lease name depends on --watch-namespaces, so the admission policy
+# workitem-operator-leases restricts it instead of resourceNames.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

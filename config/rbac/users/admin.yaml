@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# May do everything that an editor may, and also write NotificationProviders. A provider can send values of the
-# namespace's Secrets as headers to any address. So give this role only to people who may know them. It may also
-# delete an outbox, which the runbook asks for if another object has taken its name.
+# Grants the editor permissions and write access to NotificationProviders. A provider can send any Secret in its
+# namespace to any address, so grant this role only to users who are allowed to read those Secrets. The role also allows
+# deleting outboxes, which the runbook requires to resolve a name conflict.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

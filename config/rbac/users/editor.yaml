@@ -1,9 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# May write items, have due items processed at once, and decide about notifications that are stuck, by annotations
-# (patch). It must not write a NotificationProvider: that would allow sending to any address, including values of
-# the namespace's Secrets.
+# Allows writing items, triggering reconciliation of due items, and annotating outboxes with manual decisions. It does
+# not allow writing NotificationProviders, which can send the namespace's Secrets to any address.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# For the ServiceAccount of the program that scrapes the metrics.
+# Allows scraping the metrics endpoint. Bind it to the ServiceAccount of Prometheus or another scraper.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

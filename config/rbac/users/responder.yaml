@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# May complete, cancel, reopen, snooze and acknowledge items. RBAC does not look into a spec. So this role may patch
-# items but not update them, and the policy workitem-operator-answers limits users with only that right to these
+# Allows completing, cancelling, reopening, snoozing and acknowledging items. RBAC cannot restrict individual fields, so
+# the role grants patch but not update, and the admission policy workitem-operator-answers restricts such users to these
 # changes.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# May read items, their notifications and the providers. It has no right on Secrets. If the address of a provider is
-# itself a secret, put it under webhook.urlFrom.
+# Grants read-only access to the operator's resources, but not to Secrets. Viewers can see provider URLs, so use
+# webhook.urlFrom for a URL that contains a credential.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

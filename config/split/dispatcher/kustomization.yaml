@@ -3,7 +3,7 @@
 
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-# Sends notifications and reports the state of providers. It has no trigger.
+# The dispatcher sends notifications and reports provider status. It does not serve the trigger endpoint.
 resources:
 - ../../manager
 nameSuffix: -dispatcher

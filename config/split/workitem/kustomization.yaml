@@ -3,7 +3,7 @@
 
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-# Commits transitions and creates outboxes.
+# The WorkItem controller records transitions and creates outboxes.
 resources:
 - ../../manager
 nameSuffix: -workitem

@@ -49,8 +49,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          NotificationOutbox is one notification on its way to one provider. Only the operator creates
-          outboxes, from the notifications in the status of a WorkItem.
+          NotificationOutbox tracks the delivery of one notification to one provider. The operator creates
+          it from an entry in a WorkItem's status.notifications. Do not create outboxes manually.
         properties:
           apiVersion:
             description: |-
@@ -70,37 +70,37 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is the request to the provider. It is immutable.
+            description: spec defines the notification to deliver. It is immutable.
             properties:
               escalationLevel:
                 description: |-
-                  escalationLevel is the number of the escalation step that fired, counted from 1. It is
-                  absent for the other transitions.
+                  escalationLevel is the number of the escalation step that fired, starting at 1. It is set only
+                  for the Escalated transition.
                 format: int32
                 maximum: 8
                 minimum: 1
                 type: integer
               idempotencyKey:
                 description: |-
-                  idempotencyKey identifies the notification at the provider. Every attempt sends the same
+                  idempotencyKey identifies the notification to the receiver. Every delivery attempt uses the same
                   key.
                 maxLength: 255
                 minLength: 1
                 type: string
               occurrence:
                 description: |-
-                  occurrence says which occurrence this is, counted from 1. An occurrence begins each time
-                  the item becomes overdue.
+                  occurrence is the number of the occurrence, starting at 1. A new occurrence begins each time the
+                  item becomes overdue.
                 format: int32
                 maximum: 2147483647
                 minimum: 1
                 type: integer
               payload:
-                description: payload is the request body that every attempt sends.
+                description: payload is the content that every delivery attempt sends.
                 properties:
                   body:
-                    description: body is the request body, byte for byte, at most
-                      20 kB.
+                    description: body is the rendered request body. The maximum size
+                      is 20480 bytes.
                     maxLength: 20480
                     minLength: 1
                     type: string
@@ -110,21 +110,21 @@ spec:
                       rule: bytes(self).size() <= 20480
                   contentType:
                     description: |-
-                      contentType is the media type of the body. It is absent if the provider decides that with
-                      each call.
+                      contentType is the media type of the body. If omitted, the provider's configuration determines
+                      it for each request.
                     maxLength: 128
                     minLength: 1
                     type: string
                   expressionError:
                     description: |-
-                      expressionError says why the provider's expression failed for this event, which is sent in
-                      the form that the provider's type has of its own. It is absent if that did not happen.
+                      expressionError is the error from evaluating the provider's CEL expression for this event. If it
+                      is set, the body has the default format of the provider type.
                     maxLength: 1024
                     minLength: 1
                     type: string
                   format:
-                    description: format is the type of provider that the body was
-                      rendered for.
+                    description: format is the provider type that the body was rendered
+                      for.
                     enum:
                     - Webhook
                     - Slack
@@ -134,22 +134,22 @@ spec:
                     type: string
                   providerGeneration:
                     description: |-
-                      providerGeneration is the provider's metadata.generation that had the expression. It is
-                      present together with expressionError.
+                      providerGeneration is the metadata.generation of the provider whose expression failed. It is set
+                      together with expressionError.
                     format: int64
                     minimum: 0
                     type: integer
                   recipient:
                     description: |-
-                      recipient is who got the earlier notification that this one refers to. It is absent if that
-                      was the provider's usual recipient.
+                      recipient is the recipient of the earlier notification that this one follows up on. It is
+                      omitted for the provider's default recipient.
                     maxLength: 320
                     minLength: 1
                     type: string
                   replyTo:
                     description: |-
-                      replyTo is the receipt of the earlier notification that this one refers to, for example of
-                      the incident that it resolves. It is absent if there is none.
+                      replyTo is the receipt of the earlier notification that this one follows up on, for example the
+                      incident to resolve.
                     maxLength: 1024
                     minLength: 1
                     type: string
@@ -159,31 +159,31 @@ spec:
                 type: object
               payloadDigest:
                 description: |-
-                  payloadDigest is the SHA-256 digest of payload.body: sha256: and 64 lower-case
+                  payloadDigest is the digest of payload.body. Its format is `sha256:` followed by 64 lowercase
                   hexadecimal digits.
                 maxLength: 71
                 minLength: 71
                 type: string
                 x-kubernetes-validations:
-                - message: 'payloadDigest must be sha256: and 64 lower-case hexadecimal
-                    digits, of the bytes of payload.body'
+                - message: 'payloadDigest must be the digest of payload.body, as sha256:
+                    followed by 64 lowercase hexadecimal digits'
                   rule: self.matches('^sha256:[0-9a-f]{64}$')
               providerName:
                 description: |-
-                  providerName names the NotificationProvider to notify: one in the same namespace, such as
-                  ops-webhook, or one that another namespace shares, such as platform/pager.
+                  providerName is the NotificationProvider to notify: a name in the same namespace, such as
+                  ops-webhook, or the namespace/name of a shared provider, such as platform/pager.
                 maxLength: 127
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: 'providerName must be a DNS label: lower-case letters,
-                    digits and ''-'', beginning and ending with a letter or digit,
-                    at most 63, for example ops-webhook; or two with a slash between
-                    them, for example platform/pager'
+                - message: providerName must be a DNS label such as ops-webhook (up
+                    to 63 lowercase letters, digits and '-', starting and ending with
+                    a letter or digit), or namespace/name for a shared provider, such
+                    as platform/pager
                   rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
               transition:
                 description: |-
-                  transition is what the provider is notified of: Overdue, Escalated, Reminder, Repeated,
+                  transition is the event that triggered the notification: Overdue, Escalated, Reminder, Repeated,
                   Acknowledged or Cleared.
                 enum:
                 - Overdue
@@ -195,15 +195,15 @@ spec:
                 type: string
               transitionTime:
                 description: |-
-                  transitionTime is when the operator committed the transition. Outboxes of earlier
-                  versions do not have it.
+                  transitionTime is when the operator recorded the transition. Outboxes created by older operator
+                  versions omit it.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
                 - message: transitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               workItemRef:
-                description: workItemRef names the WorkItem that the notification
+                description: workItemRef references the WorkItem that the notification
                   is about.
                 properties:
                   name:
@@ -213,8 +213,8 @@ spec:
                     type: string
                   uid:
                     description: |-
-                      uid is the WorkItem's UID. A WorkItem that is deleted and created again has the same
-                      name, but another UID.
+                      uid is the UID of the WorkItem. It distinguishes the item from a deleted or recreated item with
+                      the same name.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -237,19 +237,19 @@ spec:
             type: object
             x-kubernetes-map-type: atomic
             x-kubernetes-validations:
-            - message: 'spec is immutable: every attempt sends the same key and the
-                same bytes; to send it again, annotate the outbox with workitem.dev/decision=Replay'
+            - message: spec is immutable because every delivery attempt must send
+                the same key and payload; to resend the notification, annotate the
+                outbox with workitem.dev/decision=Replay
               rule: self == oldSelf
-            - message: escalationLevel must be set for the transition Escalated, and
-                only for it
+            - message: escalationLevel must be set if and only if transition is Escalated
               rule: (self.transition == 'Escalated') == has(self.escalationLevel)
             - message: payload.contentType must be set unless payload.format is Webhook
-                and transition is Overdue or Escalated; an earlier version of the
-                operator, which renders webhooks only, must not make this outbox
+                and transition is Overdue or Escalated; older operator versions that
+                support only webhooks cannot create this outbox
               rule: self.payload.format == 'Webhook' && self.transition in ['Overdue',
                 'Escalated'] || has(self.payload.contentType)
             - message: idempotencyKey must be work-item:<workItemRef.uid>:status:<transition>:<occurrence>:<providerName>;
-                outboxes are made by the operator, not by hand
+                only the operator should create outboxes
               rule: 'self.idempotencyKey.split('':'') == [''work-item'', self.workItemRef.uid,
                 ''status'', has(self.escalationLevel) ? [''Escalated-1'', ''Escalated-2'',
                 ''Escalated-3'', ''Escalated-4'', ''Escalated-5'', ''Escalated-6'',
@@ -260,20 +260,21 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: status is the state of the delivery. Only the operator writes
-              it.
+            description: status is the observed state of the delivery. Only the operator
+              writes it.
             properties:
               attempts:
                 description: |-
-                  attempts is the number of attempts. An attempt counts even if it may not have reached the
-                  provider.
+                  attempts is the number of delivery attempts, including attempts that might not have reached the
+                  receiver.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
                 type: integer
               conditions:
-                description: conditions has Delivered, and Reconciling or Stalled
-                  while one of them is True.
+                description: |-
+                  conditions contains the Delivered condition. Reconciling and Stalled are present only while they
+                  are True.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -338,11 +339,12 @@ spec:
                   rule: self.all(c, c.lastTransitionTime.getFullYear() >= 1970 &&
                     c.lastTransitionTime.getFullYear() <= 9999)
               decision:
-                description: decision is the last decision that a person made about
-                  this outbox.
+                description: decision is the last manual decision that was applied
+                  to this outbox.
                 properties:
                   action:
-                    description: action is what was decided.
+                    description: 'action is the requested action: Replay, MarkSent
+                      or Abandon.'
                     enum:
                     - Replay
                     - MarkSent
@@ -350,19 +352,18 @@ spec:
                     type: string
                   by:
                     description: |-
-                      by is who decided: the annotation workitem.dev/decision-by, or the name of the client
-                      that set the annotation workitem.dev/decision.
+                      by is the user who made the decision. It is the value of the workitem.dev/decision-by annotation
+                      or, if that is not set, the field manager that set workitem.dev/decision.
                     maxLength: 253
                     minLength: 0
                     type: string
                   reason:
-                    description: reason is why the person decided so, in their own
-                      words.
+                    description: reason is the justification that the user gave.
                     maxLength: 1024
                     minLength: 0
                     type: string
                   time:
-                    description: time is when the operator carried the decision out.
+                    description: time is when the operator applied the decision.
                     format: date-time
                     type: string
                     x-kubernetes-validations:
@@ -372,25 +373,23 @@ spec:
                 - action
                 type: object
               earlierRejections:
-                description: |-
-                  earlierRejections counts the attempts before those of history that the provider certainly
-                  did not take over.
+                description: earlierRejections is the number of rejected attempts
+                  that are no longer listed in history.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
                 type: integer
               excusedSeconds:
-                description: |-
-                  excusedSeconds is the sum of earlier times that did not count towards the retry deadline,
-                  in seconds.
+                description: excusedSeconds is the total length of earlier pauses
+                  of the retry deadline, in seconds.
                 format: int64
                 minimum: 0
                 type: integer
               excusedSince:
                 description: |-
-                  excusedSince is when the retry deadline stopped counting, because the provider is
-                  suspended, missing, without its Secret, or not Ready. It is absent while the deadline
-                  counts.
+                  excusedSince is when the retry deadline was paused, for example because the provider is
+                  suspended, missing, not Ready or missing its Secret. It is omitted while the deadline is
+                  running.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -398,8 +397,8 @@ spec:
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               finishedTime:
                 description: |-
-                  finishedTime is when the phase became Sent, DeadLettered, Held or Superseded. The
-                  provider's ttlAfterFinished counts from here.
+                  finishedTime is when the phase became Sent, DeadLettered, Held or Superseded. The provider's
+                  ttlAfterFinished is measured from this time.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -407,8 +406,8 @@ spec:
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               firstAttemptTime:
                 description: |-
-                  firstAttemptTime is when the first attempt began. The provider's idempotency.window
-                  counts from here.
+                  firstAttemptTime is when the first attempt started. The provider's idempotency.window is
+                  measured from this time.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -416,22 +415,22 @@ spec:
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               guarantee:
                 description: |-
-                  guarantee is what holds for this notification now. With EffectivelyOnce a repeated call
-                  does not take effect again. With AtLeastOnce it may.
+                  guarantee is the current delivery guarantee for this notification. A retry can cause a duplicate
+                  with AtLeastOnce, but not with EffectivelyOnce.
                 enum:
                 - AtLeastOnce
                 - EffectivelyOnce
                 type: string
               history:
-                description: history has the last 10 finished attempts, the oldest
+                description: history contains the last 10 finished attempts, oldest
                   first.
                 items:
-                  description: Attempt is one attempt to send a notification.
+                  description: Attempt describes one delivery attempt.
                   properties:
                     finishTime:
                       description: |-
-                        finishTime is when the outcome was known. It is absent while the attempt is running, and
-                        if the process that made it was lost.
+                        finishTime is when the attempt finished. It is omitted while the attempt is in progress, and if
+                        the replica stopped before recording the outcome.
                       format: date-time
                       type: string
                       x-kubernetes-validations:
@@ -439,54 +438,53 @@ spec:
                         rule: self.getFullYear() >= 1970 && self.getFullYear() <=
                           9999
                     holder:
-                      description: holder is the process that made the attempt. It
-                        is the holderIdentity of the Lease.
+                      description: holder identifies the replica that ran the attempt.
+                        It matches the holderIdentity of the Lease.
                       maxLength: 253
                       minLength: 0
                       type: string
                     httpStatus:
-                      description: |-
-                        httpStatus is the HTTP status of the provider's answer. It is absent if there was no
-                        answer.
+                      description: httpStatus is the HTTP status code of the response.
+                        It is omitted if there was no HTTP response.
                       format: int32
                       maximum: 999
                       minimum: 100
                       type: integer
                     message:
-                      description: message has the details. It never contains a secret.
+                      description: message is a human-readable description of the
+                        outcome. It never contains credentials.
                       maxLength: 2048
                       minLength: 0
                       type: string
                     number:
-                      description: number is the number of this attempt, counted from
-                        1.
+                      description: number is the sequence number of the attempt, starting
+                        at 1.
                       format: int32
                       maximum: 2147483647
                       minimum: 1
                       type: integer
                     outcome:
                       description: outcome is Accepted, Rejected or Ambiguous. It
-                        is absent while the attempt is running.
+                        is omitted while the attempt is in progress.
                       enum:
                       - Accepted
                       - Rejected
                       - Ambiguous
                       type: string
                     reason:
-                      description: reason says in one CamelCase word why the attempt
-                        had this outcome.
+                      description: reason is a CamelCase reason for the outcome.
                       maxLength: 128
                       minLength: 0
                       type: string
                     recipient:
                       description: |-
-                        recipient is who was to get the notification, by the provider's recipients. It is absent if
-                        that was the provider's usual recipient.
+                        recipient is the recipient selected from the provider's spec.recipients. It is omitted for the
+                        provider's default recipient.
                       maxLength: 320
                       minLength: 1
                       type: string
                     startTime:
-                      description: startTime is when the attempt began.
+                      description: startTime is when the attempt started.
                       format: date-time
                       type: string
                       x-kubernetes-validations:
@@ -500,67 +498,65 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               lastAttempt:
-                description: lastAttempt is the attempt that is running, or else the
-                  last one.
+                description: lastAttempt is the current or most recent delivery attempt.
                 properties:
                   finishTime:
                     description: |-
-                      finishTime is when the outcome was known. It is absent while the attempt is running, and
-                      if the process that made it was lost.
+                      finishTime is when the attempt finished. It is omitted while the attempt is in progress, and if
+                      the replica stopped before recording the outcome.
                     format: date-time
                     type: string
                     x-kubernetes-validations:
                     - message: finishTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                       rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
                   holder:
-                    description: holder is the process that made the attempt. It is
-                      the holderIdentity of the Lease.
+                    description: holder identifies the replica that ran the attempt.
+                      It matches the holderIdentity of the Lease.
                     maxLength: 253
                     minLength: 0
                     type: string
                   httpStatus:
-                    description: |-
-                      httpStatus is the HTTP status of the provider's answer. It is absent if there was no
-                      answer.
+                    description: httpStatus is the HTTP status code of the response.
+                      It is omitted if there was no HTTP response.
                     format: int32
                     maximum: 999
                     minimum: 100
                     type: integer
                   message:
-                    description: message has the details. It never contains a secret.
+                    description: message is a human-readable description of the outcome.
+                      It never contains credentials.
                     maxLength: 2048
                     minLength: 0
                     type: string
                   number:
-                    description: number is the number of this attempt, counted from
-                      1.
+                    description: number is the sequence number of the attempt, starting
+                      at 1.
                     format: int32
                     maximum: 2147483647
                     minimum: 1
                     type: integer
                   outcome:
                     description: outcome is Accepted, Rejected or Ambiguous. It is
-                      absent while the attempt is running.
+                      omitted while the attempt is in progress.
                     enum:
                     - Accepted
                     - Rejected
                     - Ambiguous
                     type: string
                   reason:
-                    description: reason says in one CamelCase word why the attempt
-                      had this outcome.
+                    description: reason is a CamelCase reason for the outcome.
                     maxLength: 128
                     minLength: 0
                     type: string
                   recipient:
                     description: |-
-                      recipient is who was to get the notification, by the provider's recipients. It is absent if
-                      that was the provider's usual recipient.
+                      recipient is the recipient selected from the provider's spec.recipients. It is omitted for the
+                      provider's default recipient.
                     maxLength: 320
                     minLength: 1
                     type: string
                   startTime:
-                    description: startTime is when the attempt began.
+                    description: startTime is when the attempt started.
                     format: date-time
                     type: string
                     x-kubernetes-validations:
@@ -578,9 +574,9 @@ spec:
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               observedCorrectionTime:
                 description: |-
-                  observedCorrectionTime is when the provider had last been created or corrected, as known
-                  at the last attempt. A later correction makes the next attempt due at once, whatever
-                  nextAttemptTime is.
+                  observedCorrectionTime is the time of the provider's creation or last configuration change, as
+                  observed at the last attempt. A later configuration change triggers an immediate retry,
+                  regardless of nextAttemptTime.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -589,15 +585,15 @@ spec:
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               observedGeneration:
                 description: |-
-                  observedGeneration is the metadata.generation that this status is based on. It is -1
-                  until the operator has processed the outbox.
+                  observedGeneration is the last metadata.generation that the operator reconciled. It is -1 before
+                  the first reconciliation.
                 format: int64
                 minimum: -1
                 type: integer
               phase:
                 description: |-
-                  phase is Pending, Sent, DeadLettered, Held or Superseded. Without a phase the outbox is
-                  Pending.
+                  phase is the delivery phase: Pending, Sent, DeadLettered, Held or Superseded. An empty phase
+                  means Pending.
                 enum:
                 - Pending
                 - Sent
@@ -607,21 +603,21 @@ spec:
                 type: string
               receipt:
                 description: |-
-                  receipt is what the provider calls the message that it accepted, if it told that. Later
-                  notifications refer to it, for example to answer in the same thread.
+                  receipt is the identifier that the receiver assigned to the message, if any. Follow-up
+                  notifications use it, for example to reply in the same thread.
                 maxLength: 1024
                 minLength: 0
                 type: string
               recipients:
                 description: |-
-                  recipients has the state of each recipient. It is present only after an attempt that the
-                  server accepted for some recipients but not for all.
+                  recipients contains the delivery state of each email recipient. It is set only after the server
+                  accepted the message for some recipients but not for all.
                 items:
-                  description: RecipientStatus is the delivery state of one recipient
-                    of an e-mail.
+                  description: RecipientStatus is the delivery state of one email
+                    recipient.
                   properties:
                     address:
-                      description: address is the e-mail address. It is omitted if
+                      description: address is the email address. It is omitted if
                         the provider is in another namespace.
                       maxLength: 320
                       minLength: 0
@@ -632,15 +628,16 @@ spec:
                       minLength: 1
                       type: string
                     message:
-                      description: message is the server's error. It is omitted if
-                        the provider is in another namespace.
+                      description: |-
+                        message is the error from the SMTP server. It is omitted if the provider is in another
+                        namespace.
                       maxLength: 256
                       minLength: 0
                       type: string
                     state:
                       description: |-
-                        state is Accepted, Deferred or Rejected. Deferred recipients are retried automatically, and
-                        Rejected ones by a replay.
+                        state is Accepted, Deferred or Rejected. Deferred recipients are retried automatically. Rejected
+                        recipients are retried only by a manual replay.
                       enum:
                       - Accepted
                       - Deferred
@@ -655,8 +652,8 @@ spec:
                 x-kubernetes-list-type: atomic
               retryStartTime:
                 description: |-
-                  retryStartTime is when the provider's retry.deadline began to count: at the first
-                  attempt, or at the last replay by a person.
+                  retryStartTime is the time of the first attempt or of the last manual replay. The provider's
+                  retry.deadline is measured from this time.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -724,8 +721,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          NotificationProvider is a service that the operator sends notifications to, such as a
-          webhook.
+          NotificationProvider is a destination for notifications: a Slack channel, a Microsoft Teams
+          workflow, a PagerDuty service, email recipients or a webhook.
         properties:
           apiVersion:
             description: |-
@@ -745,53 +742,52 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec says where notifications are sent, and how.
+            description: spec defines where and how notifications are sent.
             properties:
               email:
-                description: email says who gets e-mails, and which server takes them.
-                  It must be set if type is Email.
+                description: email configures the SMTP server, sender and recipients.
+                  It is required if type is Email.
                 properties:
                   auth:
-                    description: auth is the account with which the operator logs
-                      in. Without it, it does not log in.
+                    description: auth configures SMTP authentication. If omitted,
+                      the operator does not authenticate.
                     properties:
                       oauth2:
                         description: oauth2 authenticates with an access token (XOAUTH2)
                           instead of a password.
                         properties:
                           clientID:
-                            description: clientID identifies the application.
+                            description: clientID is the OAuth 2.0 client ID.
                             maxLength: 1024
                             minLength: 1
                             type: string
                           clientSecretFrom:
-                            description: clientSecretFrom takes the client secret
+                            description: clientSecretFrom reads the client secret
                               from a Secret.
                             properties:
                               secretKeyRef:
-                                description: secretKeyRef names the Secret and the
-                                  key within it.
+                                description: secretKeyRef references the Secret and
+                                  key that contain the value.
                                 properties:
                                   key:
-                                    description: key is a key in the Secret's data.
+                                    description: key is the key in the Secret's data.
                                     maxLength: 253
                                     minLength: 1
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'key must be a key of a Secret: letters,
-                                        digits, ''-'', ''_'' and ''.'', for example
-                                        whsec'
+                                    - message: key must be a valid Secret key (letters,
+                                        digits, '-', '_' and '.'), for example whsec
                                       rule: self.matches('^[-._a-zA-Z0-9]+$')
                                   name:
-                                    description: name is the Secret's name. The Secret
-                                      may be created later.
+                                    description: name is the name of the Secret. The
+                                      Secret does not need to exist yet.
                                     maxLength: 253
                                     minLength: 1
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'name must be the name of a Secret:
-                                        lower-case letters, digits, ''-'' and ''.'',
-                                        for example ops-webhook'
+                                    - message: name must be a valid Secret name (lowercase
+                                        letters, digits, '-' and '.'), for example
+                                        ops-webhook
                                       rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                                 required:
                                 - key
@@ -806,13 +802,12 @@ spec:
                               maxLength: 1024
                               minLength: 1
                               type: string
-                            description: endpointParams are additional parameters
-                              of the token request, such as audience; at most 32.
+                            description: endpointParams contains up to 32 additional
+                              parameters for the token request, such as audience.
                             maxProperties: 32
                             type: object
                           scopes:
-                            description: scopes are the scopes to request; at most
-                              32.
+                            description: scopes lists up to 32 scopes to request.
                             items:
                               description: OAuth2Parameter is a value in a token request.
                               maxLength: 1024
@@ -827,29 +822,29 @@ spec:
                             minProperties: 1
                             properties:
                               caSecretRef:
-                                description: caSecretRef names a CA bundle in PEM
-                                  that is trusted instead of the system's CAs.
+                                description: |-
+                                  caSecretRef references a PEM-encoded CA bundle for verifying the token endpoint's certificate.
+                                  Defaults to the system CAs.
                                 properties:
                                   key:
-                                    description: key is a key in the Secret's data.
+                                    description: key is the key in the Secret's data.
                                     maxLength: 253
                                     minLength: 1
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'key must be a key of a Secret: letters,
-                                        digits, ''-'', ''_'' and ''.'', for example
-                                        whsec'
+                                    - message: key must be a valid Secret key (letters,
+                                        digits, '-', '_' and '.'), for example whsec
                                       rule: self.matches('^[-._a-zA-Z0-9]+$')
                                   name:
-                                    description: name is the Secret's name. The Secret
-                                      may be created later.
+                                    description: name is the name of the Secret. The
+                                      Secret does not need to exist yet.
                                     maxLength: 253
                                     minLength: 1
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'name must be the name of a Secret:
-                                        lower-case letters, digits, ''-'' and ''.'',
-                                        for example ops-webhook'
+                                    - message: name must be a valid Secret name (lowercase
+                                        letters, digits, '-' and '.'), for example
+                                        ops-webhook
                                       rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                                 required:
                                 - key
@@ -869,14 +864,14 @@ spec:
                             type: object
                           tokenURL:
                             description: |-
-                              tokenURL is the token endpoint. Addresses that are blocked for providers are blocked for
-                              it, too.
+                              tokenURL is the URL of the token endpoint. The operator's blocked address ranges also apply to
+                              it.
                             maxLength: 2048
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
                             - message: tokenURL must be an http or https URL without
-                                user and fragment, for example https://login.example.com/oauth2/token
+                                user information or a fragment, for example https://login.example.com/oauth2/token
                               rule: self.matches('^[\\x21-\\x7e]+$') && isURL(self)
                                 && url(self).getScheme() in ['http', 'https'] && url(self).getHostname()
                                 != '' && (url(self).getPort() == '' || int(url(self).getPort())
@@ -888,31 +883,30 @@ spec:
                         - tokenURL
                         type: object
                       passwordFrom:
-                        description: passwordFrom takes the password from a Secret.
+                        description: passwordFrom reads the password from a Secret.
                         properties:
                           secretKeyRef:
-                            description: secretKeyRef names the Secret and the key
-                              within it.
+                            description: secretKeyRef references the Secret and key
+                              that contain the value.
                             properties:
                               key:
-                                description: key is a key in the Secret's data.
+                                description: key is the key in the Secret's data.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'key must be a key of a Secret: letters,
-                                    digits, ''-'', ''_'' and ''.'', for example whsec'
+                                - message: key must be a valid Secret key (letters,
+                                    digits, '-', '_' and '.'), for example whsec
                                   rule: self.matches('^[-._a-zA-Z0-9]+$')
                               name:
-                                description: name is the Secret's name. The Secret
-                                  may be created later.
+                                description: name is the name of the Secret. The Secret
+                                  does not need to exist yet.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'name must be the name of a Secret: lower-case
-                                    letters, digits, ''-'' and ''.'', for example
-                                    ops-webhook'
+                                - message: name must be a valid Secret name (lowercase
+                                    letters, digits, '-' and '.'), for example ops-webhook
                                   rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                             required:
                             - key
@@ -922,7 +916,7 @@ spec:
                         - secretKeyRef
                         type: object
                       username:
-                        description: username is the name of the account.
+                        description: username is the SMTP user name.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -938,20 +932,20 @@ spec:
                         use oauth2 if the server has disabled passwords
                       rule: has(self.passwordFrom) != has(self.oauth2)
                   from:
-                    description: |-
-                      from is the sender's address, such as work@example.com, or
-                      "Work items <work@example.com>".
+                    description: from is the sender address, for example `work@example.com`
+                      or `Work items <work@example.com>`.
                     maxLength: 320
                     minLength: 3
                     type: string
                     x-kubernetes-validations:
-                    - message: from must be an e-mail address, such as work@example.com
+                    - message: from must be an email address, such as work@example.com
                         or 'Work items <work@example.com>'
                       rule: self.matches('^([-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+|([^\\x00-\\x1f\\x7f<>,;:@\"]*|\"[^\\x00-\\x1f\\x7f\"]*\")
                         *<[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+>)$')
                   hello:
-                    description: hello is the host name that the operator sends in
-                      EHLO. Defaults to the domain of from.
+                    description: |-
+                      hello is the host name that the operator sends in the EHLO command. Defaults to the domain of
+                      the from address.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -960,29 +954,28 @@ spec:
                         or an address in brackets such as [192.0.2.1]
                       rule: self.matches('^([-A-Za-z0-9_.]+|\\[(IPv6:)?[0-9A-Fa-f:.]+\\])$')
                   host:
-                    description: host is the name or the address of the mail server.
+                    description: host is the host name or IP address of the SMTP server.
                     maxLength: 253
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: host must be the name of a mail server without a port,
-                        such as smtp.example.com, or its IP address
+                    - message: host must be a host name or IP address without a port,
+                        such as smtp.example.com
                       rule: self.matches('^[A-Za-z0-9_]([-A-Za-z0-9_.]*[A-Za-z0-9])?[.]?$')
                         || self.matches('^[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*$')
                   port:
                     description: |-
-                      port is the port of the mail server. By default it is 587 for StartTLS, 465 for Implicit
-                      and 25 for None.
+                      port is the port of the SMTP server. The default depends on tls.mode: 587 for StartTLS, 465 for
+                      Implicit and 25 for None.
                     format: int32
                     maximum: 65535
                     minimum: 1
                     type: integer
                   replyTimeout:
                     description: |-
-                      replyTimeout is how long the operator waits for the server's answer once it has sent the
-                      whole e-mail. Defaults to 10m: a server may take so long, and an e-mail that is sent again
-                      too soon arrives twice. Minimum 1s, maximum 1h. What comes before that has the time of
-                      spec.timeout.
+                      replyTimeout is how long the operator waits for the server's response after sending the complete
+                      message. Earlier steps of the SMTP session use spec.timeout. Defaults to 10m, because a server
+                      can take that long and an early retry would deliver a duplicate. It must be between 1s and 1h.
                     maxLength: 32
                     minLength: 2
                     type: string
@@ -992,34 +985,33 @@ spec:
                       rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
                         >= duration('1s') && duration(self) <= duration('1h')
                   tls:
-                    description: tls says how the connection is encrypted. Without
-                      it, the operator uses STARTTLS.
+                    description: tls configures encryption. If omitted, the operator
+                      uses STARTTLS.
                     minProperties: 1
                     properties:
                       caSecretRef:
                         description: |-
-                          caSecretRef names a bundle of certificate authorities in PEM. The server's certificate
-                          must be issued by one of them. Without it, the operator trusts the certificate
-                          authorities of its system.
+                          caSecretRef references a PEM-encoded CA bundle for verifying the server's certificate. Defaults
+                          to the system CAs.
                         properties:
                           key:
-                            description: key is a key in the Secret's data.
+                            description: key is the key in the Secret's data.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'key must be a key of a Secret: letters, digits,
-                                ''-'', ''_'' and ''.'', for example whsec'
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
                               rule: self.matches('^[-._a-zA-Z0-9]+$')
                           name:
-                            description: name is the Secret's name. The Secret may
-                              be created later.
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'name must be the name of a Secret: lower-case
-                                letters, digits, ''-'' and ''.'', for example ops-webhook'
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
                               rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         required:
                         - key
@@ -1027,8 +1019,8 @@ spec:
                         type: object
                       mode:
                         description: |-
-                          mode says when the connection is encrypted: after the command STARTTLS (StartTLS, the
-                          default), from the beginning (Implicit), or never (None).
+                          mode is StartTLS (upgrade the connection with STARTTLS), Implicit (use TLS from the start) or
+                          None (no encryption). Defaults to StartTLS.
                         enum:
                         - StartTLS
                         - Implicit
@@ -1047,18 +1039,18 @@ spec:
                           rule: self.matches('^[-A-Za-z0-9_.]+$')
                     type: object
                   to:
-                    description: 'to lists who gets the e-mails: at least 1 address,
-                      at most 50. All see each other''s.'
+                    description: to lists 1 to 50 recipient addresses. Recipients
+                      can see each other's addresses.
                     items:
                       description: |-
-                        EmailAddress is an e-mail address, with or without a name: ops@example.com or
-                        "Ops <ops@example.com>".
+                        EmailAddress is an email address with an optional display name, for example `ops@example.com` or
+                        `Ops <ops@example.com>`.
                       maxLength: 320
                       minLength: 3
                       type: string
                       x-kubernetes-validations:
-                      - message: each entry of to must be one e-mail address, such
-                          as ops@example.com
+                      - message: each entry in to must be a single email address,
+                          such as ops@example.com
                         rule: self.matches('^([-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+|([^\\x00-\\x1f\\x7f<>,;:@\"]*|\"[^\\x00-\\x1f\\x7f\"]*\")
                           *<[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+>)$')
                     maxItems: 50
@@ -1071,8 +1063,8 @@ spec:
                 - to
                 type: object
                 x-kubernetes-validations:
-                - message: 'auth must not be set if tls.mode is None: anybody on the
-                    way could read the password'
+                - message: auth must not be set if tls.mode is None, because the credentials
+                    would be sent unencrypted; enable TLS or remove auth
                   rule: '!has(self.auth) || !has(self.tls) || !has(self.tls.mode)
                     || self.tls.mode != ''None'''
               idempotency:
@@ -1081,14 +1073,14 @@ spec:
                   mode: None
                   window: 24h
                 description: |-
-                  idempotency says how the webhook treats idempotency keys. Without it, every call may take
-                  effect. For other types the operator knows that, and ignores this field.
+                  idempotency describes how a webhook receiver handles idempotency keys. By default, the operator
+                  assumes that a retry can cause a duplicate. Other provider types ignore this field.
                 properties:
                   dialect:
                     default: IETF
                     description: |-
-                      dialect is how the key is written in the header Idempotency-Key: in double quotes (IETF,
-                      the default) or without them (Raw).
+                      dialect is the encoding of the key in the Idempotency-Key header: IETF (in double quotes) or Raw
+                      (without quotes). Defaults to IETF.
                     enum:
                     - IETF
                     - Raw
@@ -1096,8 +1088,8 @@ spec:
                   mode:
                     default: None
                     description: |-
-                      mode is Keyed if the provider recognises a repeated call by its key, so that the call
-                      does not take effect again. It is None (the default) if the provider does not.
+                      mode is Keyed if the receiver deduplicates requests by idempotency key, and None if it does not.
+                      Defaults to None.
                     enum:
                     - Keyed
                     - None
@@ -1105,8 +1097,8 @@ spec:
                   window:
                     default: 24h
                     description: |-
-                      window is how long the provider recognises a key, counted from the first attempt.
-                      Defaults to 24h. Minimum 1s, maximum 87600h.
+                      window is how long the receiver remembers a key, measured from the first delivery attempt.
+                      Defaults to 24h. It must be between 1s and 87600h.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -1118,9 +1110,9 @@ spec:
               leaseDuration:
                 default: 60s
                 description: |-
-                  leaseDuration is how long a replica's claim on a notification lasts unless the replica
-                  renews it. Defaults to 60s. Minimum 5s, maximum 1h, rounded up to whole seconds. If a
-                  replica stops during a call, the next attempt waits until its claim has run out.
+                  leaseDuration is how long a replica's claim on a notification lasts without renewal. If a
+                  replica crashes during a request, the next delivery attempt waits until the claim expires.
+                  Defaults to 60s. It must be between 5s and 1h, and is rounded up to whole seconds.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -1131,45 +1123,45 @@ spec:
               maxInFlight:
                 default: 16
                 description: |-
-                  maxInFlight is how many calls to this provider each replica makes at the same time.
-                  Defaults to 16. Minimum 1, maximum 1000.
+                  maxInFlight is the maximum number of concurrent requests to this provider per replica. Defaults
+                  to 16. It must be between 1 and 1000.
                 format: int32
                 maximum: 1000
                 minimum: 1
                 type: integer
               microsoftTeams:
                 description: |-
-                  microsoftTeams says which workflow in Microsoft Teams posts the notifications. It must be
-                  set if type is MicrosoftTeams.
+                  microsoftTeams configures the Microsoft Teams workflow. It is required if type is
+                  MicrosoftTeams.
                 properties:
                   urlFrom:
                     description: |-
-                      urlFrom takes the URL of a workflow from a Secret: in Teams, open the Workflows app, and
-                      create a workflow that posts to a channel or chat when it receives a webhook request. The
-                      URLs of the former connectors do not work any more.
+                      urlFrom reads the workflow URL from a Secret. To get the URL, open the Workflows app in Teams
+                      and create a workflow that posts to a channel or chat when it receives a webhook request. Legacy
+                      Office 365 connector URLs are not supported.
                     properties:
                       secretKeyRef:
-                        description: secretKeyRef names the Secret and the key within
-                          it.
+                        description: secretKeyRef references the Secret and key that
+                          contain the value.
                         properties:
                           key:
-                            description: key is a key in the Secret's data.
+                            description: key is the key in the Secret's data.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'key must be a key of a Secret: letters, digits,
-                                ''-'', ''_'' and ''.'', for example whsec'
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
                               rule: self.matches('^[-._a-zA-Z0-9]+$')
                           name:
-                            description: name is the Secret's name. The Secret may
-                              be created later.
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'name must be the name of a Secret: lower-case
-                                letters, digits, ''-'' and ''.'', for example ops-webhook'
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
                               rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         required:
                         - key
@@ -1184,63 +1176,62 @@ spec:
               onAmbiguous:
                 default: Retry
                 description: |-
-                  onAmbiguous says what to do when the provider may or may not have accepted a
-                  notification, for example after a timeout. Retry (the default) sends it again with the
-                  same key. Hold leaves the decision to a person.
+                  onAmbiguous specifies what to do when it is unknown whether the receiver accepted a
+                  notification, for example after a timeout. Retry resends it with the same idempotency key. Hold
+                  waits for a manual decision. Defaults to Retry.
                 enum:
                 - Retry
                 - Hold
                 type: string
               onEnd:
                 description: |-
-                  onEnd says whether the provider hears that an item is not overdue any more: completed,
-                  cancelled, rescheduled or snoozed. Tell notifies it after what it was notified of before,
-                  and resolves incidents. Ignore does not. Without it, PagerDuty is told and others are not.
+                  onEnd specifies whether the provider is notified when an overdue item is completed, cancelled,
+                  rescheduled or snoozed. Tell sends a follow-up after the earlier notifications and resolves
+                  incidents. Ignore sends no follow-up. Defaults to Tell for PagerDuty and to Ignore for other
+                  types.
                 enum:
                 - Tell
                 - Ignore
                 type: string
               pagerDuty:
-                description: |-
-                  pagerDuty says which service in PagerDuty gets the incidents. It must be set if type is
-                  PagerDuty.
+                description: pagerDuty configures the PagerDuty service. It is required
+                  if type is PagerDuty.
                 properties:
                   region:
                     description: |-
-                      region is where the account is kept: US (the default), or EU if its address ends in
-                      .eu.pagerduty.com.
+                      region is the service region of the account: US or EU. Use EU if the account's address ends in
+                      .eu.pagerduty.com. Defaults to US.
                     enum:
                     - US
                     - EU
                     type: string
                   routingKeyFrom:
                     description: |-
-                      routingKeyFrom takes the integration key of the service from a Secret. The service needs
-                      an integration of the type Events API v2. During a rotation the value may have the new
-                      and the old key, in this order, separated by a space.
+                      routingKeyFrom reads the key of an Events API v2 integration from a Secret. During a key
+                      rotation, the value can contain the new key followed by a space and the old key.
                     properties:
                       secretKeyRef:
-                        description: secretKeyRef names the Secret and the key within
-                          it.
+                        description: secretKeyRef references the Secret and key that
+                          contain the value.
                         properties:
                           key:
-                            description: key is a key in the Secret's data.
+                            description: key is the key in the Secret's data.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'key must be a key of a Secret: letters, digits,
-                                ''-'', ''_'' and ''.'', for example whsec'
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
                               rule: self.matches('^[-._a-zA-Z0-9]+$')
                           name:
-                            description: name is the Secret's name. The Secret may
-                              be created later.
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'name must be the name of a Secret: lower-case
-                                letters, digits, ''-'' and ''.'', for example ops-webhook'
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
                               rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         required:
                         - key
@@ -1250,14 +1241,15 @@ spec:
                     - secretKeyRef
                     type: object
                   url:
-                    description: url is where events are sent instead, for a service
-                      that takes PagerDuty's Events API v2.
+                    description: |-
+                      url overrides the endpoint, for services that are compatible with the PagerDuty Events API v2.
+                      It is mutually exclusive with region.
                     maxLength: 2048
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: url must be an http or https URL without user and fragment,
-                        for example https://events.example.com/v2/enqueue
+                    - message: url must be an http or https URL without user information
+                        or a fragment, for example https://events.example.com/v2/enqueue
                       rule: self.matches('^[\\x21-\\x7e]+$') && isURL(self) && url(self).getScheme()
                         in ['http', 'https'] && url(self).getHostname() != '' && !self.matches('^[^/?#]*//[^/?#]*@')
                         && !self.contains('#')
@@ -1265,26 +1257,26 @@ spec:
                 - routingKeyFrom
                 type: object
                 x-kubernetes-validations:
-                - message: only one of region and url must be set
+                - message: region and url must not both be set; remove one of them
                   rule: '!has(self.region) || !has(self.url)'
               quiet:
                 description: |-
-                  quiet says when the provider is left alone, for example at night. Notifications wait, and the
-                  wait does not count towards their retry deadline. Afterwards the newest one of each item is
+                  quiet configures quiet hours, such as nights and weekends. During quiet hours, notifications are
+                  delayed and their retry deadline is paused. Afterward, the latest notification for each item is
                   sent.
                 properties:
                   dates:
-                    description: dates lists whole days and ranges of them, for example
-                      holidays; at most 100.
+                    description: dates lists up to 100 whole days or ranges of days,
+                      such as public holidays.
                     items:
                       description: |-
-                        QuietDate is a day such as 2026-12-25, or a range such as 2026-12-24/2027-01-01, whose last day is
-                        quiet, too.
+                        QuietDate is a day such as 2026-12-25, or an inclusive range of days such as
+                        2026-12-24/2027-01-01.
                       maxLength: 21
                       minLength: 10
                       type: string
                       x-kubernetes-validations:
-                      - message: dates must have days such as 2026-12-25, or ranges
+                      - message: dates must contain days such as 2026-12-25, or ranges
                           such as 2026-12-24/2027-01-01
                         rule: self.matches('^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])(/[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01]))?$')
                           && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))
@@ -1293,27 +1285,26 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   timeZone:
-                    description: |-
-                      timeZone is the time zone of all times and dates, by its name in the IANA database, for example
-                      Europe/Berlin.
+                    description: timeZone is the IANA time zone of all times and dates,
+                      for example Europe/Berlin.
                     maxLength: 64
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: timeZone must be the name of a time zone, for example
+                    - message: timeZone must be an IANA time zone name, for example
                         Europe/Berlin or UTC
                       rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
                   weekly:
-                    description: weekly lists quiet times that come back each week;
-                      at most 16.
+                    description: weekly lists up to 16 time ranges that recur every
+                      week.
                     items:
-                      description: QuietTime is a time of day at which a provider
-                        is left alone.
+                      description: QuietTime is a recurring time range during which
+                        a provider is not notified.
                       properties:
                         from:
                           description: |-
-                            from and to are times of day such as 20:00, in the time zone of the quiet hours. If to is not
-                            later than from, it is on the next day. 24:00 is the end of the day.
+                            from is the start of the range, as a time of day in the time zone of the quiet hours, for
+                            example 20:00.
                           maxLength: 5
                           minLength: 5
                           type: string
@@ -1322,7 +1313,9 @@ spec:
                               23:59, for example 20:00
                             rule: self.matches('^([01][0-9]|2[0-3]):[0-5][0-9]$')
                         to:
-                          description: to is the end; see from.
+                          description: |-
+                            to is the end of the range, for example 07:00. If it is not later than from, the range ends on
+                            the next day. Use 24:00 for the end of the day.
                           maxLength: 5
                           minLength: 5
                           type: string
@@ -1331,8 +1324,8 @@ spec:
                               for example 07:00
                             rule: self.matches('^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$')
                         weekdays:
-                          description: weekdays are the days on which this begins.
-                            Without them it begins on each day.
+                          description: weekdays lists the days on which the range
+                            starts. Defaults to every day.
                           items:
                             description: Weekday is a day of the week.
                             enum:
@@ -1359,18 +1352,18 @@ spec:
                 - timeZone
                 type: object
                 x-kubernetes-validations:
-                - message: 'weekly or dates must be set: say when it is quiet'
+                - message: weekly or dates must be set to define the quiet hours
                   rule: has(self.weekly) || has(self.dates)
               rateLimit:
                 description: |-
-                  rateLimit limits delivery attempts across all replicas. It replaces the default of the type:
-                  25 in 5m with a burst of 5 for MicrosoftTeams, 1 per second for Slack, 2 per second for
-                  PagerDuty, and no limit for Webhook and Email.
+                  rateLimit limits delivery attempts across all replicas. The default depends on the type: 25 per
+                  5m with a burst of 5 for MicrosoftTeams, 1 per second for Slack, 2 per second for PagerDuty, and
+                  no limit for Webhook and Email.
                 properties:
                   burst:
                     description: |-
-                      burst is how many attempts may be made at once. Further ones are spaced evenly. Without it,
-                      all requests of a period may be made at once.
+                      burst is the number of delivery attempts that can start at once. Further attempts are spaced
+                      evenly. Defaults to the value of requests.
                     format: int32
                     maximum: 10000
                     minimum: 1
@@ -1378,7 +1371,7 @@ spec:
                   period:
                     default: 1m
                     description: period is the length of the sliding window. Defaults
-                      to 1m. Minimum 1s, maximum 24h.
+                      to 1m. It must be between 1s and 24h.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -1387,8 +1380,9 @@ spec:
                       rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
                         >= duration('1s') && duration(self) <= duration('24h')
                   requests:
-                    description: requests is the maximum number of attempts within
-                      any period. Minimum 1, maximum 10000.
+                    description: |-
+                      requests is the maximum number of delivery attempts in any period. It must be between 1 and
+                      10000.
                     format: int32
                     maximum: 10000
                     minimum: 1
@@ -1397,42 +1391,42 @@ spec:
                 - requests
                 type: object
                 x-kubernetes-validations:
-                - message: burst must not be greater than requests; lower it or leave
-                    it out
+                - message: burst must not be greater than requests; lower or omit
+                    it
                   rule: '!has(self.burst) || self.burst <= self.requests'
               recipients:
                 additionalProperties:
                   description: |-
-                    Recipient is who gets a notification in place of a provider's usual recipient: a channel or a
-                    person in Slack, or an e-mail address.
+                    Recipient is a Slack channel, a Slack member ID or an email address that overrides the default
+                    recipient of a provider.
                   maxLength: 320
                   minLength: 1
                   type: string
                 description: |-
-                  recipients says who is told of the items of an assignee, in place of the provider's usual
-                  recipient. Each key is an assignee; at most 200. For Slack, a value is a channel, such as
-                  #payments, or a person whom the message mentions, by the member ID. For Email it is an address.
-                  If the service refuses a recipient, the usual one is told. Other types do without this field.
+                  recipients routes notifications by assignee. It maps up to 200 assignees to a recipient that
+                  overrides the default one. For Slack, a value is a channel such as #payments, or the member ID
+                  of a user to mention. For Email, a value is an address. If the service rejects a recipient, the
+                  notification goes to the default recipient. Only Slack and Email providers support this field.
                 maxProperties: 200
                 type: object
                 x-kubernetes-validations:
-                - message: recipients must have assignees as keys, of 1 to 253 characters;
-                    items without an assignee go to the usual recipient
+                - message: recipients keys must be assignees of 1 to 253 characters;
+                    items without an assignee use the default recipient
                   rule: self.all(a, a.size() >= 1 && a.size() <= 253)
               retry:
                 default:
                   deadline: 24h
                   initialBackoff: 1s
                   maxBackoff: 10m
-                description: retry says how often, and for how long, the operator
-                  tries to send a notification.
+                description: retry configures the backoff and the deadline for retrying
+                  failed deliveries.
                 properties:
                   deadline:
                     default: 24h
                     description: |-
-                      deadline is how long the operator goes on trying, counted from the first attempt.
-                      Defaults to 24h. Minimum 1s, maximum 87600h. Time does not count while the provider is
-                      suspended, missing, without its Secret or not Ready.
+                      deadline is how long the operator retries a notification, measured from the first delivery
+                      attempt. The deadline is paused while the provider is suspended, missing, not Ready or missing
+                      its Secret. Defaults to 24h. It must be between 1s and 87600h.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -1443,9 +1437,9 @@ spec:
                   initialBackoff:
                     default: 1s
                     description: |-
-                      initialBackoff is the shortest pause between two attempts. Defaults to 1s. Minimum 100ms,
-                      maximum 87600h. The longest possible pause doubles with each attempt, up to maxBackoff.
-                      The actual pause is random between the two.
+                      initialBackoff is the minimum delay between two delivery attempts. Each delay is chosen at
+                      random between initialBackoff and an upper bound that doubles with every attempt, up to
+                      maxBackoff. Defaults to 1s. It must be between 100ms and 87600h.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -1456,9 +1450,9 @@ spec:
                   maxBackoff:
                     default: 10m
                     description: |-
-                      maxBackoff is the longest pause between two attempts. Defaults to 10m. Minimum 100ms,
-                      maximum 87600h. It also limits the provider's Retry-After. It must not be longer than
-                      deadline: if deadline is under 10m, set maxBackoff too.
+                      maxBackoff is the maximum delay between two delivery attempts. It also caps the receiver's
+                      Retry-After value. Defaults to 10m. It must be between 100ms and 87600h and must not exceed
+                      deadline, so set it if deadline is shorter than 10m.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -1478,23 +1472,23 @@ spec:
                     || duration(self.maxBackoff) <= duration(self.deadline)'
               sharedWith:
                 description: |-
-                  sharedWith lets items of other namespaces use the provider, without a provider or a Secret of
-                  their own. Without it, only items of the same namespace can.
+                  sharedWith allows items in other namespaces to use this provider without access to its Secrets.
+                  If omitted, only items in the same namespace can use it.
                 properties:
                   namespaceSelector:
                     description: |-
-                      namespaceSelector selects the namespaces by their labels. Their items name the provider with
-                      its namespace, for example platform/pager.
+                      namespaceSelector selects the namespaces by label. Items in those namespaces reference the
+                      provider as namespace/name, for example platform/pager.
                     properties:
                       matchExpressions:
-                        description: matchExpressions lists what else must be true
-                          of the labels; at most 32.
+                        description: matchExpressions lists up to 32 requirements
+                          that an object's labels must meet.
                         items:
-                          description: SelectorRequirement is what must be true of
-                            one label.
+                          description: SelectorRequirement is a requirement on one
+                            label.
                           properties:
                             key:
-                              description: key is the name of the label.
+                              description: key is the label key.
                               maxLength: 317
                               minLength: 1
                               type: string
@@ -1507,11 +1501,11 @@ spec:
                               - DoesNotExist
                               type: string
                             values:
-                              description: values are those that In and NotIn compare
-                                with; at most 256.
+                              description: values lists up to 256 values for the In
+                                and NotIn operators.
                               items:
-                                description: LabelValue is the value of a label; at
-                                  most 63 characters.
+                                description: LabelValue is a label value of at most
+                                  63 characters.
                                 maxLength: 63
                                 minLength: 0
                                 type: string
@@ -1527,26 +1521,25 @@ spec:
                         x-kubernetes-list-type: atomic
                       matchLabels:
                         additionalProperties:
-                          description: LabelValue is the value of a label; at most
-                            63 characters.
+                          description: LabelValue is a label value of at most 63 characters.
                           maxLength: 63
                           minLength: 0
                           type: string
-                        description: matchLabels has labels that an object must have,
-                          with their values; at most 32.
+                        description: matchLabels contains up to 32 labels that an
+                          object must have.
                         maxProperties: 32
                         type: object
                     type: object
                     x-kubernetes-validations:
                     - message: 'namespaceSelector must not be empty; to share with
-                        all namespaces, write matchExpressions: [{key: kubernetes.io/metadata.name,
+                        all namespaces, use matchExpressions: [{key: kubernetes.io/metadata.name,
                         operator: Exists}]'
                       rule: has(self.matchLabels) && self.matchLabels.size() > 0 ||
                         has(self.matchExpressions) && self.matchExpressions.size()
                         > 0
                     - fieldPath: .matchExpressions
-                      message: matchExpressions must have values for the operators
-                        In and NotIn, and for no others
+                      message: matchExpressions must have values for the In and NotIn
+                        operators, and no values for other operators
                       rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
                         (e.operator in [''In'', ''NotIn'']) == (has(e.values) && e.values.size()
                         > 0))'
@@ -1554,61 +1547,61 @@ spec:
                 - namespaceSelector
                 type: object
               slack:
-                description: slack says which channel in Slack is told. It must be
-                  set if type is Slack.
+                description: slack configures the Slack channel and credentials. It
+                  is required if type is Slack.
                 properties:
                   apiURL:
                     description: |-
-                      apiURL is where Slack's Web API is, if it is not https://slack.com/api/. GovSlack has
-                      https://slack-gov.com/api/.
+                      apiURL is the base URL of the Slack Web API. Defaults to https://slack.com/api/. For GovSlack,
+                      use https://slack-gov.com/api/.
                     maxLength: 2048
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: apiURL must be an http or https URL without user, query
-                        and fragment, for example https://slack-gov.com/api/
+                    - message: apiURL must be an http or https URL without user information,
+                        a query or a fragment, for example https://slack-gov.com/api/
                       rule: self.matches('^[\\x21-\\x7e]+$') && isURL(self) && url(self).getScheme()
                         in ['http', 'https'] && url(self).getHostname() != '' && !self.matches('^[^/?#]*//[^/?#]*@')
                         && !self.matches('[?#]')
                   channel:
                     description: |-
-                      channel is the channel to write to with tokenFrom: its ID, such as C0123456789, or its
-                      name, such as #ops. An ID stays the same when the channel is renamed.
+                      channel is the ID or name of the channel to post to, for example C0123456789 or #ops. It is
+                      required with tokenFrom. Prefer the ID, which does not change when the channel is renamed.
                     maxLength: 81
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: 'channel must be the ID of a channel, such as C0123456789,
-                        or its name, such as #ops'
+                    - message: 'channel must be a channel ID, such as C0123456789,
+                        or a channel name, such as #ops'
                       rule: self.matches('^#?[^#@\\s\\x00-\\x1f]+$')
                   tokenFrom:
                     description: |-
-                      tokenFrom takes the token of a bot (xoxb-…) from a Secret. The bot needs the scope
-                      chat:write and must be in the channel. What follows after the first notification of an
-                      overdue item goes into its thread.
+                      tokenFrom reads a bot token (xoxb-...) from a Secret. The bot needs the chat:write scope and
+                      must be a member of the channel. Follow-up notifications for an overdue item are posted in the
+                      thread of the first message.
                     properties:
                       secretKeyRef:
-                        description: secretKeyRef names the Secret and the key within
-                          it.
+                        description: secretKeyRef references the Secret and key that
+                          contain the value.
                         properties:
                           key:
-                            description: key is a key in the Secret's data.
+                            description: key is the key in the Secret's data.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'key must be a key of a Secret: letters, digits,
-                                ''-'', ''_'' and ''.'', for example whsec'
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
                               rule: self.matches('^[-._a-zA-Z0-9]+$')
                           name:
-                            description: name is the Secret's name. The Secret may
-                              be created later.
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'name must be the name of a Secret: lower-case
-                                letters, digits, ''-'' and ''.'', for example ops-webhook'
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
                               rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         required:
                         - key
@@ -1619,31 +1612,31 @@ spec:
                     type: object
                   webhookURLFrom:
                     description: |-
-                      webhookURLFrom takes the URL of an incoming webhook from a Secret. Each notification is a
-                      message of its own. Set either webhookURLFrom, or tokenFrom and channel.
+                      webhookURLFrom reads the URL of an incoming webhook from a Secret. Each notification is posted
+                      as a separate message. Set either webhookURLFrom, or tokenFrom and channel.
                     properties:
                       secretKeyRef:
-                        description: secretKeyRef names the Secret and the key within
-                          it.
+                        description: secretKeyRef references the Secret and key that
+                          contain the value.
                         properties:
                           key:
-                            description: key is a key in the Secret's data.
+                            description: key is the key in the Secret's data.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'key must be a key of a Secret: letters, digits,
-                                ''-'', ''_'' and ''.'', for example whsec'
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
                               rule: self.matches('^[-._a-zA-Z0-9]+$')
                           name:
-                            description: name is the Secret's name. The Secret may
-                              be created later.
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'name must be the name of a Secret: lower-case
-                                letters, digits, ''-'' and ''.'', for example ops-webhook'
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
                               rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         required:
                         - key
@@ -1654,33 +1647,33 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: 'exactly one of webhookURLFrom and tokenFrom must be set:
-                    the URL of an incoming webhook, or the token of a bot'
+                - message: exactly one of webhookURLFrom and tokenFrom must be set;
+                    use webhookURLFrom for an incoming webhook or tokenFrom for a
+                    bot token
                   rule: has(self.webhookURLFrom) != has(self.tokenFrom)
-                - message: 'channel must be set together with tokenFrom, and only
-                    then: an incoming webhook has a channel of its own'
+                - message: channel must be set with tokenFrom and omitted with webhookURLFrom,
+                    because an incoming webhook posts to a fixed channel
                   rule: has(self.channel) == has(self.tokenFrom)
                 - message: apiURL must only be set together with tokenFrom
                   rule: '!has(self.apiURL) || has(self.tokenFrom)'
               suspend:
                 description: |-
-                  suspend stops all calls to this provider while it is true. Notifications wait, and the
-                  wait does not count towards their retry deadline.
+                  suspend stops all delivery to this provider. Notifications remain pending and their retry
+                  deadline is paused.
                 type: boolean
               text:
                 description: |-
-                  text gives the words of each notification, instead of those that the type has for people.
-                  It is an expression in CEL over event, the event that webhooks are sent, and gives a
-                  string; at most 4096 characters. The first line is the headline. For example
-                  event.data.title + ' is due'. If it fails for an event, the type's own words are sent.
-                  Webhooks ignore this field; they have webhook.body.
+                  text is a CEL expression that returns a custom message text, for example
+                  `event.data.title + ' is due'`. The variable event contains the webhook event. The first line of
+                  the result is the headline. If evaluation fails, the default message is sent. Webhook providers
+                  ignore this field and use webhook.body. The maximum length is 4096 characters.
                 maxLength: 4096
                 minLength: 1
                 type: string
               timeout:
                 default: 10s
-                description: timeout is how long one call may take. Defaults to 10s.
-                  Minimum 100ms, maximum 1h.
+                description: timeout is the time limit for one request. Defaults to
+                  10s. It must be between 100ms and 1h.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -1691,20 +1684,20 @@ spec:
               ttlAfterFinished:
                 default: 168h
                 description: |-
-                  ttlAfterFinished is how long a finished outbox and its Lease are kept. Defaults to 168h.
-                  Minimum 10m, maximum 87600h.
+                  ttlAfterFinished is the retention period for a finished NotificationOutbox and its Lease.
+                  Defaults to 168h. It must be between 10m and 87600h.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: 'ttlAfterFinished must be a duration such as 168h, between
-                    10m and 87600h: a replica with an old cache relies on the outbox
-                    being kept that long'
+                - message: ttlAfterFinished must be a duration such as 168h, between
+                    10m and 87600h; the minimum prevents duplicates from a replica
+                    with a stale cache
                   rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
                     >= duration('10m') && duration(self) <= duration('87600h')
               type:
                 description: |-
-                  type is the kind of service: Webhook, Slack, MicrosoftTeams, PagerDuty or Email. The
-                  member that belongs to it, such as webhook, must be set too.
+                  type is the type of service: Webhook, Slack, MicrosoftTeams, PagerDuty or Email. The matching
+                  field, such as webhook, must also be set.
                 enum:
                 - Webhook
                 - Slack
@@ -1713,31 +1706,33 @@ spec:
                 - Email
                 type: string
               webhook:
-                description: webhook says where the webhook is and how to call it.
-                  It must be set if type is Webhook.
+                description: webhook configures the HTTP endpoint. It is required
+                  if type is Webhook.
                 properties:
                   answerURL:
                     description: |-
-                      answerURL says whether events have data.answerURL (Include) or not (Omit, the default): the
-                      address of a page on which people can answer. Whoever has it can do so, also from the
-                      receiver's logs. Events have it only if the operator runs with --answer-url.
+                      answerURL is Include to add an answer link to events as data.answerURL, or Omit to leave it out.
+                      Defaults to Omit. Anyone who obtains the link, for example from the receiver's logs, can act on
+                      the item. Links require the operator's --answer-url flag.
                     enum:
                     - Include
                     - Omit
                     type: string
                   body:
                     description: |-
-                      body makes the body of each call with format: Expression. It is an expression in CEL over
-                      event, the event that other formats send; at most 4096 characters. A map or list becomes
-                      JSON, a string is sent as text/plain. For example {'text': event.data.title + ' is due'}.
-                      If it fails for an event, that event is sent as with CloudEvents.
+                      body is a CEL expression that returns the request body if format is Expression, for example
+                      `{'text': event.data.title + ' is due'}`. The variable event contains the event that the other
+                      formats send. A map or list is encoded as JSON, and a string is sent as text/plain. If
+                      evaluation fails, the event is sent in the CloudEvents format. The maximum length is 4096
+                      characters.
                     maxLength: 4096
                     minLength: 1
                     type: string
                   contentType:
                     description: |-
-                      contentType is the media type of what body returns. With application/x-www-form-urlencoded,
-                      a map is encoded as a form. Defaults to application/json, or text/plain for a string.
+                      contentType is the media type of the result of the body expression. With
+                      application/x-www-form-urlencoded, a map is encoded as a form. Defaults to application/json, or
+                      text/plain for a string.
                     maxLength: 128
                     minLength: 3
                     type: string
@@ -1746,36 +1741,38 @@ spec:
                       rule: self.matches('^[-+.A-Za-z0-9_]+/[-+.A-Za-z0-9_]+(;[\\x20-\\x7e]+)?$')
                   format:
                     description: |-
-                      format is the form of the body. With CloudEvents (the default) and JSON it is the event,
-                      as application/cloudevents+json or as application/json. With Expression it is what body
-                      gives.
+                      format is the format of the request body. CloudEvents sends the event as
+                      application/cloudevents+json, JSON sends it as application/json, and Expression sends the result
+                      of the body expression. Defaults to CloudEvents.
                     enum:
                     - CloudEvents
                     - JSON
                     - Expression
                     type: string
                   headers:
-                    description: headers are added to each call; at most 32.
+                    description: headers lists up to 32 additional headers for each
+                      request.
                     items:
-                      description: WebhookHeader is an additional header of each call.
+                      description: WebhookHeader is an additional HTTP header for
+                        webhook requests.
                       properties:
                         name:
                           description: |-
-                            name is the name of the header. It must not be one that the operator or HTTP itself sets,
-                            such as Idempotency-Key, webhook-id, webhook-timestamp, webhook-signature, Content-Type
-                            or Host.
+                            name is the header name. Headers that the operator or the HTTP transport sets are not allowed,
+                            such as Idempotency-Key, webhook-id, webhook-timestamp, webhook-signature, Content-Type and
+                            Host.
                           maxLength: 128
                           minLength: 1
                           type: string
                           x-kubernetes-validations:
-                          - message: name must be the name of an HTTP header, for
-                              example X-Team
+                          - message: name must be a valid HTTP header name, for example
+                              X-Team
                             rule: self.matches("^[-!#$%&'*+.^_|~0-9a-zA-Z]+$")
-                          - message: 'name must not be one of the headers that the
-                              operator or the transport sets: Idempotency-Key, webhook-id,
+                          - message: name must not be a header that the operator or
+                              the HTTP transport sets, such as Idempotency-Key, webhook-id,
                               webhook-timestamp, webhook-signature, Content-Type (see
-                              webhook.format), Host, Connection and the like; choose
-                              another'
+                              webhook.format), Host or Connection; choose a different
+                              name
                             rule: '!(self.lowerAscii() in [''idempotency-key'', ''x-idempotency-key'',
                               ''webhook-id'', ''webhook-timestamp'', ''webhook-signature'',
                               ''content-type'', ''content-length'', ''content-encoding'',
@@ -1784,43 +1781,40 @@ spec:
                               ''upgrade'', ''expect'', ''http2-settings''])'
                         value:
                           description: |-
-                            value is the value of the header. Everybody who may read the provider can see it: use
-                            valueFrom for credentials.
+                            value is the header value. It is visible to any user who can read the provider, so use valueFrom
+                            for credentials.
                           maxLength: 4096
                           minLength: 1
                           type: string
                           x-kubernetes-validations:
                           - message: value must consist of printable ASCII characters,
-                              without line breaks; encode anything else
+                              without line breaks; encode other characters
                             rule: self.matches('^[\\t\\x20-\\x7e]*$')
                         valueFrom:
-                          description: valueFrom takes the value of the header from
-                            a Secret.
+                          description: valueFrom reads the header value from a Secret.
                           properties:
                             secretKeyRef:
-                              description: secretKeyRef names the Secret and the key
-                                within it.
+                              description: secretKeyRef references the Secret and
+                                key that contain the value.
                               properties:
                                 key:
-                                  description: key is a key in the Secret's data.
+                                  description: key is the key in the Secret's data.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                   x-kubernetes-validations:
-                                  - message: 'key must be a key of a Secret: letters,
-                                      digits, ''-'', ''_'' and ''.'', for example
-                                      whsec'
+                                  - message: key must be a valid Secret key (letters,
+                                      digits, '-', '_' and '.'), for example whsec
                                     rule: self.matches('^[-._a-zA-Z0-9]+$')
                                 name:
-                                  description: name is the Secret's name. The Secret
-                                    may be created later.
+                                  description: name is the name of the Secret. The
+                                    Secret does not need to exist yet.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                   x-kubernetes-validations:
-                                  - message: 'name must be the name of a Secret: lower-case
-                                      letters, digits, ''-'' and ''.'', for example
-                                      ops-webhook'
+                                  - message: name must be a valid Secret name (lowercase
+                                      letters, digits, '-' and '.'), for example ops-webhook
                                     rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                               required:
                               - key
@@ -1833,8 +1827,8 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: exactly one of value and valueFrom must be set; a
-                          credential belongs in a Secret, under valueFrom
+                      - message: exactly one of value and valueFrom must be set; use
+                          valueFrom to read a credential from a Secret
                         rule: has(self.value) != has(self.valueFrom)
                     maxItems: 32
                     type: array
@@ -1842,53 +1836,53 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                     x-kubernetes-validations:
-                    - message: headers must not repeat a name, whatever its case;
-                        keep one of them
+                    - message: headers must have unique names (case-insensitive);
+                        remove the duplicate
                       rule: self.all(h, self.exists_one(o, o.name.lowerAscii() ==
                         h.name.lowerAscii()))
                   method:
-                    description: 'method is the HTTP method: POST (the default), PUT
-                      or PATCH.'
+                    description: 'method is the HTTP method: POST, PUT or PATCH. Defaults
+                      to POST.'
                     enum:
                     - POST
                     - PUT
                     - PATCH
                     type: string
                   oauth2:
-                    description: oauth2 adds a bearer token to each request.
+                    description: oauth2 authenticates each request with an OAuth 2.0
+                      bearer token.
                     properties:
                       clientID:
-                        description: clientID identifies the application.
+                        description: clientID is the OAuth 2.0 client ID.
                         maxLength: 1024
                         minLength: 1
                         type: string
                       clientSecretFrom:
-                        description: clientSecretFrom takes the client secret from
+                        description: clientSecretFrom reads the client secret from
                           a Secret.
                         properties:
                           secretKeyRef:
-                            description: secretKeyRef names the Secret and the key
-                              within it.
+                            description: secretKeyRef references the Secret and key
+                              that contain the value.
                             properties:
                               key:
-                                description: key is a key in the Secret's data.
+                                description: key is the key in the Secret's data.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'key must be a key of a Secret: letters,
-                                    digits, ''-'', ''_'' and ''.'', for example whsec'
+                                - message: key must be a valid Secret key (letters,
+                                    digits, '-', '_' and '.'), for example whsec
                                   rule: self.matches('^[-._a-zA-Z0-9]+$')
                               name:
-                                description: name is the Secret's name. The Secret
-                                  may be created later.
+                                description: name is the name of the Secret. The Secret
+                                  does not need to exist yet.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'name must be the name of a Secret: lower-case
-                                    letters, digits, ''-'' and ''.'', for example
-                                    ops-webhook'
+                                - message: name must be a valid Secret name (lowercase
+                                    letters, digits, '-' and '.'), for example ops-webhook
                                   rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                             required:
                             - key
@@ -1903,12 +1897,12 @@ spec:
                           maxLength: 1024
                           minLength: 1
                           type: string
-                        description: endpointParams are additional parameters of the
-                          token request, such as audience; at most 32.
+                        description: endpointParams contains up to 32 additional parameters
+                          for the token request, such as audience.
                         maxProperties: 32
                         type: object
                       scopes:
-                        description: scopes are the scopes to request; at most 32.
+                        description: scopes lists up to 32 scopes to request.
                         items:
                           description: OAuth2Parameter is a value in a token request.
                           maxLength: 1024
@@ -1923,28 +1917,28 @@ spec:
                         minProperties: 1
                         properties:
                           caSecretRef:
-                            description: caSecretRef names a CA bundle in PEM that
-                              is trusted instead of the system's CAs.
+                            description: |-
+                              caSecretRef references a PEM-encoded CA bundle for verifying the token endpoint's certificate.
+                              Defaults to the system CAs.
                             properties:
                               key:
-                                description: key is a key in the Secret's data.
+                                description: key is the key in the Secret's data.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'key must be a key of a Secret: letters,
-                                    digits, ''-'', ''_'' and ''.'', for example whsec'
+                                - message: key must be a valid Secret key (letters,
+                                    digits, '-', '_' and '.'), for example whsec
                                   rule: self.matches('^[-._a-zA-Z0-9]+$')
                               name:
-                                description: name is the Secret's name. The Secret
-                                  may be created later.
+                                description: name is the name of the Secret. The Secret
+                                  does not need to exist yet.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'name must be the name of a Secret: lower-case
-                                    letters, digits, ''-'' and ''.'', for example
-                                    ops-webhook'
+                                - message: name must be a valid Secret name (lowercase
+                                    letters, digits, '-' and '.'), for example ops-webhook
                                   rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                             required:
                             - key
@@ -1964,14 +1958,14 @@ spec:
                         type: object
                       tokenURL:
                         description: |-
-                          tokenURL is the token endpoint. Addresses that are blocked for providers are blocked for
-                          it, too.
+                          tokenURL is the URL of the token endpoint. The operator's blocked address ranges also apply to
+                          it.
                         maxLength: 2048
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
                         - message: tokenURL must be an http or https URL without user
-                            and fragment, for example https://login.example.com/oauth2/token
+                            information or a fragment, for example https://login.example.com/oauth2/token
                           rule: self.matches('^[\\x21-\\x7e]+$') && isURL(self) &&
                             url(self).getScheme() in ['http', 'https'] && url(self).getHostname()
                             != '' && (url(self).getPort() == '' || int(url(self).getPort())
@@ -1983,36 +1977,36 @@ spec:
                     type: object
                   proxy:
                     description: |-
-                      proxy says whether the operator calls the receiver through the HTTP proxy of its flag
-                      --provider-proxy (Cluster, the default) or directly (None).
+                      proxy is Cluster to send requests through the HTTP proxy set by the --provider-proxy flag, or
+                      None to connect directly. Defaults to Cluster.
                     enum:
                     - Cluster
                     - None
                     type: string
                   signingSecretRef:
                     description: |-
-                      signingSecretRef names a Standard Webhooks key (whsec_…) to sign each call with. During a
-                      key rotation, the value may have two keys, separated by a space. Without it, calls are
-                      not signed.
+                      signingSecretRef references a Standard Webhooks key (whsec_...) for signing requests. During a
+                      key rotation, the value can contain two keys separated by a space. If omitted, requests are not
+                      signed.
                     properties:
                       key:
-                        description: key is a key in the Secret's data.
+                        description: key is the key in the Secret's data.
                         maxLength: 253
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: 'key must be a key of a Secret: letters, digits,
-                            ''-'', ''_'' and ''.'', for example whsec'
+                        - message: key must be a valid Secret key (letters, digits,
+                            '-', '_' and '.'), for example whsec
                           rule: self.matches('^[-._a-zA-Z0-9]+$')
                       name:
-                        description: name is the Secret's name. The Secret may be
-                          created later.
+                        description: name is the name of the Secret. The Secret does
+                          not need to exist yet.
                         maxLength: 253
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: 'name must be the name of a Secret: lower-case
-                            letters, digits, ''-'' and ''.'', for example ops-webhook'
+                        - message: name must be a valid Secret name (lowercase letters,
+                            digits, '-' and '.'), for example ops-webhook
                           rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                     required:
                     - key
@@ -2020,33 +2014,32 @@ spec:
                     type: object
                   tls:
                     description: |-
-                      tls has the certificates for HTTPS calls. Without it, the operator trusts the certificate
-                      authorities of its system and shows no client certificate.
+                      tls configures a custom CA, a client certificate or a server name. If omitted, the operator
+                      trusts the system CAs and presents no client certificate.
                     properties:
                       caSecretRef:
                         description: |-
-                          caSecretRef names a bundle of certificate authorities in PEM. The receiver's certificate
-                          must be issued by one of them. Without it, the operator trusts the certificate
-                          authorities of its system.
+                          caSecretRef references a PEM-encoded CA bundle for verifying the receiver's certificate.
+                          Defaults to the system CAs.
                         properties:
                           key:
-                            description: key is a key in the Secret's data.
+                            description: key is the key in the Secret's data.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'key must be a key of a Secret: letters, digits,
-                                ''-'', ''_'' and ''.'', for example whsec'
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
                               rule: self.matches('^[-._a-zA-Z0-9]+$')
                           name:
-                            description: name is the Secret's name. The Secret may
-                              be created later.
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'name must be the name of a Secret: lower-case
-                                letters, digits, ''-'' and ''.'', for example ops-webhook'
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
                               rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         required:
                         - key
@@ -2054,30 +2047,29 @@ spec:
                         type: object
                       clientCertSecretRef:
                         description: |-
-                          clientCertSecretRef names a client certificate, for a receiver that asks for one. The
-                          value has the certificate, intermediate certificates if there are any, and the private
-                          key, all in PEM. If the key's name ends in .crt, the private key may be under the same
-                          name with .key instead. So for a Secret of the type kubernetes.io/tls, use the key
-                          tls.crt.
+                          clientCertSecretRef references a client certificate for mutual TLS. The value contains the
+                          PEM-encoded certificate, any intermediate certificates and the private key. If the key name ends
+                          in .crt, the private key can instead be stored under the matching .key name. For a Secret of
+                          type kubernetes.io/tls, use the key tls.crt.
                         properties:
                           key:
-                            description: key is a key in the Secret's data.
+                            description: key is the key in the Secret's data.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'key must be a key of a Secret: letters, digits,
-                                ''-'', ''_'' and ''.'', for example whsec'
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
                               rule: self.matches('^[-._a-zA-Z0-9]+$')
                           name:
-                            description: name is the Secret's name. The Secret may
-                              be created later.
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'name must be the name of a Secret: lower-case
-                                letters, digits, ''-'' and ''.'', for example ops-webhook'
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
                               rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         required:
                         - key
@@ -2098,54 +2090,52 @@ spec:
                     x-kubernetes-validations:
                     - fieldPath: .caSecretRef
                       message: tls must have caSecretRef, clientCertSecretRef or serverName;
-                        leave tls out to trust the system's certificate authorities
+                        omit tls to trust the system CAs
                       reason: FieldValueRequired
                       rule: has(self.caSecretRef) || has(self.clientCertSecretRef)
                         || has(self.serverName)
                   url:
-                    description: |-
-                      url is the http or https address that notifications are posted to. Set either url or
-                      urlFrom.
+                    description: url is the HTTP or HTTPS address of the receiver.
+                      Set either url or urlFrom.
                     maxLength: 2048
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
                     - message: url must be an absolute http or https URL with a host
-                        and without spaces or letters beyond ASCII, for example https://hooks.example.com/ops
+                        and without spaces or non-ASCII characters, for example https://hooks.example.com/ops
                       rule: self.matches('^[\\x21-\\x7e]+$') && isURL(self) && url(self).getScheme()
                         in ['http', 'https'] && url(self).getHostname() != '' && (url(self).getPort()
                         == '' || (int(url(self).getPort()) > 0 && int(url(self).getPort())
                         < 65536))
-                    - message: url must have neither user information nor a fragment;
-                        put credentials into a Secret and use urlFrom or headers[].valueFrom
+                    - message: url must not contain user information or a fragment;
+                        store credentials in a Secret and use urlFrom or headers[].valueFrom
                       rule: '!self.matches(''^[^/?#]*//[^/?#]*@'') && !self.contains(''#'')'
                   urlFrom:
-                    description: |-
-                      urlFrom takes the URL from a Secret. Use it for a service whose URL is itself a
-                      credential.
+                    description: urlFrom reads the URL from a Secret. Use it if the
+                      URL contains a credential.
                     properties:
                       secretKeyRef:
-                        description: secretKeyRef names the Secret and the key within
-                          it.
+                        description: secretKeyRef references the Secret and key that
+                          contain the value.
                         properties:
                           key:
-                            description: key is a key in the Secret's data.
+                            description: key is the key in the Secret's data.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'key must be a key of a Secret: letters, digits,
-                                ''-'', ''_'' and ''.'', for example whsec'
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
                               rule: self.matches('^[-._a-zA-Z0-9]+$')
                           name:
-                            description: name is the Secret's name. The Secret may
-                              be created later.
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
                             maxLength: 253
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'name must be the name of a Secret: lower-case
-                                letters, digits, ''-'' and ''.'', for example ops-webhook'
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
                               rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         required:
                         - key
@@ -2156,11 +2146,10 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: exactly one of url and urlFrom must be set; a URL that
-                    is itself a credential belongs in a Secret, under urlFrom
+                - message: exactly one of url and urlFrom must be set; use urlFrom
+                    if the URL contains a credential
                   rule: has(self.url) != has(self.urlFrom)
-                - message: 'body must be set together with format: Expression, and
-                    only then'
+                - message: body must be set if and only if format is Expression
                   rule: has(self.body) == (has(self.format) && self.format == 'Expression')
                 - message: 'contentType must only be set together with format: Expression
                     and body'
@@ -2173,51 +2162,51 @@ spec:
             - type
             type: object
             x-kubernetes-validations:
-            - message: 'webhook must be set when type is Webhook: give webhook.url
-                or webhook.urlFrom'
+            - message: webhook must be set when type is Webhook; specify webhook.url
+                or webhook.urlFrom
               rule: self.type != 'Webhook' || has(self.webhook)
-            - message: 'slack must be set when type is Slack: give slack.webhookURLFrom,
-                or slack.tokenFrom and slack.channel'
+            - message: slack must be set when type is Slack; specify slack.webhookURLFrom,
+                or slack.tokenFrom and slack.channel
               rule: self.type != 'Slack' || has(self.slack)
-            - message: 'microsoftTeams must be set when type is MicrosoftTeams: give
-                microsoftTeams.urlFrom'
+            - message: microsoftTeams must be set when type is MicrosoftTeams; specify
+                microsoftTeams.urlFrom
               rule: self.type != 'MicrosoftTeams' || has(self.microsoftTeams)
-            - message: 'pagerDuty must be set when type is PagerDuty: give pagerDuty.routingKeyFrom'
+            - message: pagerDuty must be set when type is PagerDuty; specify pagerDuty.routingKeyFrom
               rule: self.type != 'PagerDuty' || has(self.pagerDuty)
-            - message: 'email must be set when type is Email: give email.host, email.from
-                and email.to'
+            - message: email must be set when type is Email; specify email.host, email.from
+                and email.to
               rule: self.type != 'Email' || has(self.email)
             - fieldPath: .recipients
-              message: 'recipients must only be set when type is Slack or Email: a
-                webhook finds the assignee in the event (data.assignee), and PagerDuty
-                and MicrosoftTeams need a provider for each team; remove recipients'
+              message: recipients must only be set when type is Slack or Email; remove
+                recipients, and route by data.assignee in the webhook receiver or
+                create one PagerDuty or MicrosoftTeams provider per team
               rule: '!has(self.recipients) || self.type in [''Slack'', ''Email'']'
             - fieldPath: .recipients
               message: 'recipients must be channels, such as #payments or C0123456789,
-                or people by their member ID, such as U0614TZR7, when type is Slack'
+                or member IDs, such as U0614TZR7, when type is Slack'
               rule: '!has(self.recipients) || self.type != ''Slack'' || self.recipients.all(a,
                 self.recipients[a].matches(''^(#[^#@\\s\\x00-\\x1f]{1,80}|[CDGUW][A-Z0-9]{1,31})$''))'
             - fieldPath: .recipients
-              message: 'recipients must be people by their member ID, such as U0614TZR7,
-                when slack.webhookURLFrom is set: an incoming webhook cannot choose
-                its channel; to name channels, use slack.tokenFrom'
+              message: recipients must be member IDs, such as U0614TZR7, when slack.webhookURLFrom
+                is set, because an incoming webhook posts to a fixed channel; use
+                slack.tokenFrom to route to channels
               rule: '!has(self.recipients) || self.type != ''Slack'' || !has(self.slack)
                 || !has(self.slack.webhookURLFrom) || self.recipients.all(a, self.recipients[a].matches(''^[UW]''))'
             - fieldPath: .recipients
-              message: recipients must be e-mail addresses without a name, such as
-                ada@example.com, when type is Email
+              message: recipients must be email addresses without a display name,
+                such as ada@example.com, when type is Email
               rule: '!has(self.recipients) || self.type != ''Email'' || self.recipients.all(a,
                 self.recipients[a].matches(''^[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+$''))'
           status:
             default:
               observedGeneration: -1
-            description: status says whether the provider can be called. Only the
-              operator writes it.
+            description: status is the observed state of the provider. Only the operator
+              writes it.
             properties:
               conditions:
                 description: |-
-                  conditions has Ready, and Reconciling, Stalled, ExpressionFailed or QuietHoursInvalid while one
-                  of them is True.
+                  conditions contains the Ready condition. Reconciling, Stalled, ExpressionFailed and
+                  QuietHoursInvalid are present only while they are True.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -2282,34 +2271,32 @@ spec:
                   rule: self.all(c, c.lastTransitionTime.getFullYear() >= 1970 &&
                     c.lastTransitionTime.getFullYear() <= 9999)
               correction:
-                description: correction says when somebody last corrected the provider.
+                description: correction records the last configuration change.
                 properties:
                   generation:
-                    description: generation is the metadata.generation that the operator
-                      saw last.
+                    description: generation is the last observed metadata.generation.
                     format: int64
                     minimum: 0
                     type: integer
                   retryNow:
                     description: |-
-                      retryNow is the last value of the annotation workitem.dev/retry-now that the operator
-                      handled; at most its first 1,024 bytes.
+                      retryNow is the last handled value of the workitem.dev/retry-now annotation, truncated to 1024
+                      bytes.
                     maxLength: 1024
                     minLength: 0
                     type: string
                   secrets:
                     description: |-
-                      secrets lists the versions of the provider's Secrets that the operator saw last, as
-                      name@resourceVersion separated by commas. The operator reads Secrets only while a
-                      notification needs them.
+                      secrets lists the last observed Secret versions, as comma-separated name@resourceVersion pairs.
+                      The operator reads Secrets only while a notification needs them.
                     maxLength: 16384
                     minLength: 0
                     type: string
                   time:
                     description: |-
-                      time is when the operator last noticed a correction: a change of the spec or of a Secret,
-                      or a new value of the annotation workitem.dev/retry-now. Notifications that failed before
-                      are then sent again at once. It is absent if there was no correction.
+                      time is when the operator last detected a change to the spec, a Secret or the
+                      workitem.dev/retry-now annotation. Notifications that failed before this time are retried
+                      immediately. It is omitted if the configuration has never changed.
                     format: date-time
                     type: string
                     x-kubernetes-validations:
@@ -2318,41 +2305,40 @@ spec:
                 type: object
               guarantee:
                 description: |-
-                  guarantee is EffectivelyOnce if the provider recognises idempotency keys, and AtLeastOnce
-                  otherwise.
+                  guarantee is the delivery guarantee: EffectivelyOnce if the receiver deduplicates requests by
+                  idempotency key, and AtLeastOnce otherwise.
                 enum:
                 - AtLeastOnce
                 - EffectivelyOnce
                 type: string
               observedGeneration:
                 description: |-
-                  observedGeneration is the metadata.generation that this status is based on. It is -1
-                  until the operator has processed the provider.
+                  observedGeneration is the last metadata.generation that the operator reconciled. It is -1 before
+                  the first reconciliation.
                 format: int64
                 minimum: -1
                 type: integer
               pause:
-                description: pause is present while nothing is sent to the provider
-                  because of one of its answers.
+                description: pause is set while delivery is paused because of a response
+                  from the receiver.
                 properties:
                   generation:
                     description: |-
-                      generation is the provider's metadata.generation at the time of the call. A change of the
-                      spec ends the pause.
+                      generation is the provider's metadata.generation at the time of the request. Changing the spec
+                      ends the pause.
                     format: int64
                     minimum: 0
                     type: integer
                   message:
-                    description: |-
-                      message describes the provider's answer and what to do about it. It never contains a
-                      secret.
+                    description: message describes the response and how to fix the
+                      problem. It never contains credentials.
                     maxLength: 2048
                     minLength: 0
                     type: string
                   observedCorrectionTime:
                     description: |-
-                      observedCorrectionTime is when the provider had last been created or corrected, as known
-                      at the time of the call. A later correction ends the pause.
+                      observedCorrectionTime is the time of the provider's creation or last configuration change, as
+                      observed at the time of the request. A later configuration change ends the pause.
                     format: date-time
                     type: string
                     x-kubernetes-validations:
@@ -2361,22 +2347,23 @@ spec:
                       rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
                   reason:
                     description: |-
-                      reason says why. With RateLimited, Unavailable, RequestTimeout or TooEarly the provider
-                      asked for a pause. With Redirected, Unauthorized, Forbidden, EndpointNotFound,
-                      EndpointGone, RefusesAll or TimesOut the provider or its receiver has to be corrected.
+                      reason is the cause of the pause. RateLimited, Unavailable, RequestTimeout and TooEarly mean
+                      that the receiver requested the pause. Redirected, Unauthorized, Forbidden, EndpointNotFound,
+                      EndpointGone, RefusesAll and TimesOut mean that the provider's configuration or the receiver
+                      must be fixed.
                     maxLength: 128
                     minLength: 1
                     type: string
                   secrets:
                     description: |-
-                      secrets lists the versions of the provider's Secrets that the call used, as
-                      name@resourceVersion separated by commas. A change of one of them ends the pause.
+                      secrets lists the Secret versions that the request used, as comma-separated name@resourceVersion
+                      pairs. Changing one of these Secrets ends the pause.
                     maxLength: 16384
                     minLength: 0
                     type: string
                   since:
-                    description: since is when the provider gave the answer that caused
-                      the pause.
+                    description: since is the time of the response that caused the
+                      pause.
                     format: date-time
                     type: string
                     x-kubernetes-validations:
@@ -2384,8 +2371,8 @@ spec:
                       rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
                   until:
                     description: |-
-                      until is when the next call may be made. It is absent if only a correction ends the
-                      pause.
+                      until is the earliest time for the next request. It is omitted if only a configuration change
+                      can end the pause.
                     format: date-time
                     type: string
                     x-kubernetes-validations:
@@ -2395,24 +2382,27 @@ spec:
                 - reason
                 type: object
               waiting:
-                description: waiting is present while notifications have been waiting
-                  for the provider for some time.
+                description: |-
+                  waiting describes the backlog. It is set only after notifications have been waiting for some
+                  time.
                 properties:
                   notifications:
-                    description: notifications is about how many wait. It is written
-                      again when it has changed by more than a quarter.
+                    description: |-
+                      notifications is the approximate number of waiting notifications. It is updated when the number
+                      changes by more than 25%.
                     format: int32
                     maximum: 2147483647
                     minimum: 1
                     type: integer
                   since:
-                    description: since is when the oldest of them was recorded.
+                    description: since is when the oldest waiting notification was
+                      recorded.
                     format: date-time
                     type: string
                   until:
                     description: |-
-                      until is about when the last of them is sent, if nothing but the service's own limit delays them. It is
-                      absent if that limit is not known.
+                      until is the estimated time at which the backlog is cleared, assuming that only the rate limit
+                      delays it. It is omitted if the rate limit is unknown.
                     format: date-time
                     type: string
                 required:
@@ -2425,7 +2415,7 @@ spec:
         type: object
         x-kubernetes-validations:
         - message: metadata.name must be a DNS label of at most 63 characters, without
-            dots, because it is a part of every idempotency key; for example ops-webhook
+            dots, because it is part of every idempotency key; for example ops-webhook
           rule: self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') && self.metadata.name.size()
             <= 63
     selectableFields:
@@ -2469,7 +2459,7 @@ spec:
     - jsonPath: .spec.assignee
       name: Assignee
       type: string
-    - description: Whether everybody who has to be notified was notified
+    - description: Whether all notifications of the latest occurrence were sent
       jsonPath: .status.conditions[?(@.type=="Notified")].status
       name: Notified
       type: string
@@ -2480,8 +2470,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          WorkItem is something that has to be done by a due time. When that time passes, the operator
-          notifies the providers that the item names.
+          WorkItem is a task with a due time. When the due time passes, the operator notifies the
+          configured providers and escalates while the item remains overdue.
         properties:
           apiVersion:
             description: |-
@@ -2501,16 +2491,18 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec says what has to be done, by when, and who is notified.
+            description: spec defines the task, its due time and the providers to
+              notify.
             properties:
               acknowledgement:
                 description: |-
-                  acknowledgement says who has the item while it is not done. As long as it holds, no reminder, no
-                  repetition and no further step of escalations is sent. Leave it out of manifests: then
-                  deploying them again does not undo it.
+                  acknowledgement records that a user is working on the item. While it applies, reminders, repeats
+                  and further escalation steps are suppressed. Omit it from manifests in Git so that reapplying
+                  them does not overwrite it.
                 properties:
                   by:
-                    description: by is who has the item; at most 253 characters.
+                    description: by is the user who acknowledged the item. The maximum
+                      length is 253 characters.
                     maxLength: 253
                     minLength: 0
                     type: string
@@ -2519,19 +2511,21 @@ spec:
                       rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
                   dueTime:
                     description: |-
-                      dueTime is the dueTime that the item had, in RFC 3339 with whole seconds. Before the item is due, the
-                      acknowledgement holds only for that one: people are reminded of another one.
+                      dueTime is the value of spec.dueTime when the item was acknowledged, in RFC 3339 format with
+                      whole seconds. An acknowledgement given before the item is due applies only to this due time, so
+                      reminders resume if the item is rescheduled.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
-                    - message: 'dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
-                        or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole
-                        seconds, from 1970 to 9999'
+                    - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
                   note:
-                    description: note is a remark; at most 4096 characters.
+                    description: note is a free-form comment. The maximum length is
+                      4096 characters.
                     maxLength: 4096
                     minLength: 0
                     type: string
@@ -2541,17 +2535,17 @@ spec:
                       rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
                   occurrence:
                     description: |-
-                      occurrence is the occurrence that is acknowledged: status.occurrence of an item that is
-                      overdue, and one more before the item is due.
+                      occurrence is the occurrence that the acknowledgement applies to. Use status.occurrence for an
+                      overdue item, and status.occurrence plus 1 for an item that is not due yet.
                     format: int32
                     maximum: 2147483647
                     minimum: 1
                     type: integer
                   phase:
                     description: |-
-                      phase is the phase of the item that the person saw: Open or Overdue. The acknowledgement
-                      holds only in that phase. Without it, that is the phase in which the operator sees the
-                      acknowledgement first. An acknowledgement that is changed counts as a new one.
+                      phase is the phase of the item when the user acknowledged it: Open or Overdue. The
+                      acknowledgement applies only in that phase. Defaults to the phase in which the operator first
+                      observes the acknowledgement. A modified acknowledgement is treated as a new one.
                     enum:
                     - Open
                     - Overdue
@@ -2559,39 +2553,39 @@ spec:
                     - Cancelled
                     type: string
                     x-kubernetes-validations:
-                    - message: phase must be Open or Overdue, as status.phase was;
-                        an item that has ended cannot be acknowledged
+                    - message: phase must be Open or Overdue; a completed or cancelled
+                        item cannot be acknowledged
                       rule: self in ['Open', 'Overdue']
                   time:
                     description: |-
-                      time is when they said so, in RFC 3339 with whole seconds. It is for readers; the operator does
-                      not use it.
+                      time is when the item was acknowledged, in RFC 3339 format with whole seconds. It is
+                      informational and does not affect how long the acknowledgement applies.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
-                    - message: 'time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
-                        or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole
-                        seconds, from 1970 to 9999'
+                    - message: time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
                   uid:
                     description: |-
-                      uid is the metadata.uid of the item. An item that is copied or restored has another one, and
-                      begins without an acknowledgement.
+                      uid is the metadata.uid of the acknowledged item. A copied or restored item has a different UID,
+                      so the acknowledgement does not apply to it.
                     maxLength: 64
                     minLength: 1
                     type: string
                   until:
                     description: |-
-                      until is when the acknowledgement ends, in RFC 3339 with whole seconds. Without it, it holds
-                      until the occurrence is over.
+                      until is when the acknowledgement expires, in RFC 3339 format with whole seconds. If omitted,
+                      the acknowledgement lasts until the occurrence ends.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
-                    - message: 'until must be an RFC 3339 time such as 2026-12-01T09:00:00Z
-                        or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole
-                        seconds, from 1970 to 9999'
+                    - message: until must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
@@ -2601,27 +2595,28 @@ spec:
                 x-kubernetes-map-type: atomic
               assignee:
                 description: |-
-                  assignee is who has to do it; at most 253 characters. It is part of every notification.
-                  The operator does not use it.
+                  assignee is the user or team responsible for the item. Notifications include it, and Slack and
+                  Email providers can route by it with spec.recipients. The maximum length is 253 characters.
                 maxLength: 253
                 minLength: 0
                 type: string
                 x-kubernetes-validations:
                 - message: assignee must not contain control characters; remove them
                   rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
-                - message: 'assignee must not have damaged characters (U+FFFD): save
-                    the file as UTF-8'
+                - message: assignee must not contain the Unicode replacement character
+                    (U+FFFD); save the file as UTF-8
                   optionalOldSelf: true
                   rule: '!self.contains(''\ufffd'') || (oldSelf.hasValue() && oldSelf.value()
                     == self)'
               completion:
                 description: |-
-                  completion says who completed the item and when. It goes with the state Completed. Leave
-                  it out of manifests: then deploying them again does not undo it.
+                  completion records who completed the item and when. Set it together with state: Completed. Omit
+                  it from manifests in Git so that reapplying them does not overwrite it.
                 minProperties: 1
                 properties:
                   by:
-                    description: by is who completed the item; at most 253 characters.
+                    description: by is the user who completed the item. The maximum
+                      length is 253 characters.
                     maxLength: 253
                     minLength: 0
                     type: string
@@ -2630,21 +2625,22 @@ spec:
                       rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
                   dueTime:
                     description: |-
-                      dueTime is the dueTime that the item had when it was completed, in RFC 3339 with whole
-                      seconds. If the item has a later dueTime, it has to be done again: it is active, although
-                      its state is Completed.
+                      dueTime is the value of spec.dueTime when the item was completed, in RFC 3339 format with whole
+                      seconds. If spec.dueTime moves past this time, the item becomes active again even though
+                      spec.state is Completed.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
-                    - message: 'dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
-                        or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole
-                        seconds, from 1970 to 9999'
+                    - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
                   note:
-                    description: note is a remark, for example a serial number; at
-                      most 4096 characters.
+                    description: |-
+                      note is a free-form comment, for example a certificate serial number. The maximum length is 4096
+                      characters.
                     maxLength: 4096
                     minLength: 0
                     type: string
@@ -2654,14 +2650,14 @@ spec:
                       rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
                   time:
                     description: |-
-                      time is when the item was completed, in RFC 3339 with whole seconds. It is for readers;
-                      the operator does not use it.
+                      time is when the item was completed, in RFC 3339 format with whole seconds. It is informational
+                      and does not affect the item's phase.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
-                    - message: 'time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
-                        or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole
-                        seconds, from 1970 to 9999'
+                    - message: time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
@@ -2669,8 +2665,8 @@ spec:
                 x-kubernetes-map-type: atomic
               description:
                 description: |-
-                  description has the details; at most 4096 characters. It is part of every notification,
-                  where it is shortened if the whole body would be longer than 20 kB.
+                  description contains the details of the task. The maximum length is 4096 characters.
+                  Notifications include it, truncated if the payload would exceed 20 kB.
                 maxLength: 4096
                 minLength: 0
                 type: string
@@ -2678,38 +2674,39 @@ spec:
                 - message: description must not contain control characters other than
                     tab, newline and carriage return; remove them
                   rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
-                - message: 'description must not have damaged characters (U+FFFD):
-                    save the file as UTF-8'
+                - message: description must not contain the Unicode replacement character
+                    (U+FFFD); save the file as UTF-8
                   optionalOldSelf: true
                   rule: '!self.contains(''\ufffd'') || (oldSelf.hasValue() && oldSelf.value()
                     == self)'
               dueTime:
                 description: |-
-                  dueTime is when the item becomes overdue, in RFC 3339 with whole seconds, for example
-                  2026-12-01T09:00:00Z. Without it the item never becomes overdue. To open an overdue item
-                  again, move dueTime into the future.
+                  dueTime is when the item becomes overdue, in RFC 3339 format with whole seconds, for example
+                  2026-12-01T09:00:00Z. If omitted, the item never becomes overdue. Moving dueTime into the future
+                  returns an overdue item to the Open phase.
                 maxLength: 64
                 type: string
                 x-kubernetes-validations:
-                - message: 'dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
-                    or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole
-                    seconds, from 1970 to 9999'
+                - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                    or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                    a time zone and a year from 1970 to 9999
                   messageExpression: 'self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2}$'')
-                    ? ''dueTime lacks a time of day: write '' + self + ''T09:00:00Z''
+                    ? ''dueTime is missing the time of day; use '' + self + ''T09:00:00Z''
                     : self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2} '') ? ''dueTime has
-                    a space between the date and the time: write a T there, as in
-                    2026-12-01T09:00:00Z'' : self.matches(''T[0-9:.]+[+-][0-9]{4}$'')
-                    ? ''dueTime has a time zone without a colon: write '' + self.substring(0,
+                    a space between the date and the time; use T as the separator,
+                    as in 2026-12-01T09:00:00Z'' : self.matches(''T[0-9:.]+[+-][0-9]{4}$'')
+                    ? ''dueTime is missing the colon in its UTC offset; use '' + self.substring(0,
                     self.size() - 2) + '':'' + self.substring(self.size() - 2) : self.matches(''T[0-9:.]+$'')
-                    ? ''dueTime lacks a time zone: add Z for UTC, or an offset such
-                    as +01:00'' : self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2}T'') &&
-                    !(self.matches(''^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T'')
+                    ? ''dueTime is missing the time zone; add Z for UTC, or an offset
+                    such as +01:00'' : self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2}T'')
+                    && !(self.matches(''^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T'')
                     && (!self.matches(''^[0-9]{4}-02-29'') || int(self.substring(0,
                     4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0,
-                    4)) % 400 == 0))) ? ''dueTime names a day that does not exist:
-                    '' + self.substring(0, 10) : ''dueTime must be an RFC 3339 time
-                    such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00: with
-                    a T, a time zone and whole seconds, from 1970 to 9999'''
+                    4)) % 400 == 0))) ? ''dueTime is not a valid calendar date: ''
+                    + self.substring(0, 10) : ''dueTime must be an RFC 3339 time such
+                    as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T
+                    separator, whole seconds, a time zone and a year from 1970 to
+                    9999'''
                   rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                     && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self)
                     <= timestamp('9999-12-31T23:59:59Z') && self.matches('T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]')
@@ -2719,49 +2716,49 @@ spec:
                     4)) % 400 == 0))
               escalations:
                 description: |-
-                  escalations notify more providers the longer the item stays overdue; at most 8 steps, in
-                  increasing order of `after`.
+                  escalations lists up to 8 steps that notify additional providers while the item remains overdue.
+                  The steps must be in increasing order of `after`.
                 items:
-                  description: EscalationStep notifies more providers when an item
-                    stays overdue.
+                  description: EscalationStep notifies additional providers when an
+                    item remains overdue.
                   properties:
                     after:
                       description: |-
-                        after is how long after the due time the step fires, for example 2h or 90m. With 0s it
-                        fires at the due time. Maximum 87600h. If the item is snoozed, the time counts from
-                        snoozedUntil.
+                        after is the delay between the due time and this step, for example 2h or 90m. A step with 0s
+                        fires at the due time. For a snoozed item, the delay is measured from snoozedUntil. The maximum
+                        is 87600h.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
-                      - message: 'after must be a duration such as 2h or 1h30m: 0s,
-                          or between 1ms and 87600h'
+                      - message: after must be a duration such as 2h or 1h30m, either
+                          0s or between 1ms and 87600h
                         messageExpression: 'self.matches(''^[0-9]+[dw]'') ? ''after
-                          must be in hours, minutes and seconds: write 24h for 1d,
-                          and 168h for 1w'' : ''after must be a duration such as 2h
-                          or 1h30m: 0s, or between 1ms and 87600h'''
+                          must be in hours, minutes and seconds; use 24h for 1d and
+                          168h for 1w'' : ''after must be a duration such as 2h or
+                          1h30m, either 0s or between 1ms and 87600h'''
                         rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') &&
                           (duration(self) == duration('0s') || duration(self) >= duration('1ms')
                           && duration(self) <= duration('87600h'))
                     notify:
-                      description: notify lists the providers to notify at this step;
-                        at least 1, at most 16.
+                      description: notify lists the providers to notify at this step.
+                        It must have 1 to 16 entries.
                       items:
-                        description: NotifyTarget names one provider to notify.
+                        description: NotifyTarget references a NotificationProvider
+                          to notify.
                         properties:
                           providerName:
                             description: |-
-                              providerName is the name of a NotificationProvider in the same namespace, such as
-                              ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                              its namespace, a slash and its name. The provider may be created later.
+                              providerName is the name of a NotificationProvider in the same namespace, for example
+                              ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                              example platform/pager. The provider does not need to exist yet.
                             maxLength: 127
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'providerName must be a DNS label: lower-case
-                                letters, digits and ''-'', beginning and ending with
-                                a letter or digit, at most 63, for example ops-webhook;
-                                or two with a slash between them for a provider that
-                                another namespace shares, for example platform/pager'
+                            - message: providerName must be a DNS label such as ops-webhook
+                                (up to 63 lowercase letters, digits and '-', starting
+                                and ending with a letter or digit), or namespace/name
+                                for a shared provider, such as platform/pager
                               rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                         required:
                         - providerName
@@ -2780,22 +2777,21 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
                 x-kubernetes-validations:
-                - message: escalations must be in increasing order of after, each
-                    longer than the one before; reorder or change them
+                - message: escalations must be in increasing order of after, without
+                    duplicates; reorder the steps or change their after values
                   rule: self.exists(e, !e.after.matches('^([0-9.]+(ms|s|m|h))+$'))
                     || (self.map(e, duration(e.after)).isSorted() && self.all(e, self.exists_one(o,
                     duration(o.after) == duration(e.after))))
               links:
-                description: |-
-                  links lists pages that help with the item, such as a runbook; at most 8. They are part of
-                  every notification.
+                description: links lists up to 8 related pages, such as a runbook.
+                  Notifications include them.
                 items:
-                  description: Link is a page that helps with an item.
+                  description: Link is a web page related to an item, such as a runbook.
                   properties:
                     title:
                       description: |-
-                        title is what the link is called, for example Runbook; at most 128 characters. Without it,
-                        people see the URL.
+                        title is the link text, for example Runbook. Defaults to the URL. The maximum length is 128
+                        characters.
                       maxLength: 128
                       minLength: 0
                       type: string
@@ -2803,17 +2799,18 @@ spec:
                       - message: title must not contain control characters; remove
                           them
                         rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
-                      - message: 'title must not have damaged characters (U+FFFD):
-                          save the file as UTF-8'
+                      - message: title must not contain the Unicode replacement character
+                          (U+FFFD); save the file as UTF-8
                         rule: '!self.contains(''\ufffd'')'
                     url:
-                      description: url is an http or https URL; at most 1024 characters.
+                      description: url is the HTTP or HTTPS address of the page. The
+                        maximum length is 1024 characters.
                       maxLength: 1024
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
                       - message: url must be an http or https URL without spaces or
-                          letters beyond ASCII, for example https://wiki.example.com/certs
+                          non-ASCII characters, for example https://wiki.example.com/certs
                         rule: self.matches('^[\\x21-\\x7e]+$') && isURL(self) && url(self).getScheme()
                           in ['http', 'https'] && url(self).getHostname() != ''
                   required:
@@ -2824,25 +2821,24 @@ spec:
                 x-kubernetes-list-type: atomic
               notify:
                 description: |-
-                  notify lists the providers to notify when the item becomes overdue; at most 16. Without
-                  it nobody is notified at that time.
+                  notify lists up to 16 providers to notify when the item becomes overdue. If omitted, no Overdue
+                  notification is sent.
                 items:
-                  description: NotifyTarget names one provider to notify.
+                  description: NotifyTarget references a NotificationProvider to notify.
                   properties:
                     providerName:
                       description: |-
-                        providerName is the name of a NotificationProvider in the same namespace, such as
-                        ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                        its namespace, a slash and its name. The provider may be created later.
+                        providerName is the name of a NotificationProvider in the same namespace, for example
+                        ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                        example platform/pager. The provider does not need to exist yet.
                       maxLength: 127
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
-                      - message: 'providerName must be a DNS label: lower-case letters,
-                          digits and ''-'', beginning and ending with a letter or
-                          digit, at most 63, for example ops-webhook; or two with
-                          a slash between them for a provider that another namespace
-                          shares, for example platform/pager'
+                      - message: providerName must be a DNS label such as ops-webhook
+                          (up to 63 lowercase letters, digits and '-', starting and
+                          ending with a letter or digit), or namespace/name for a
+                          shared provider, such as platform/pager
                         rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                   required:
                   - providerName
@@ -2855,8 +2851,8 @@ spec:
               priority:
                 default: Normal
                 description: |-
-                  priority is Low, Normal, High or Critical. Defaults to Normal. Of the notifications that
-                  wait for the same provider, those with the highest priority are sent first.
+                  priority is Low, Normal, High or Critical. Defaults to Normal. When several notifications are
+                  queued for one provider, higher priorities are sent first.
                 enum:
                 - Low
                 - Normal
@@ -2865,15 +2861,15 @@ spec:
                 type: string
               reminders:
                 description: |-
-                  reminders notify people before dueTime; at most 8. If the times of several have passed at once,
-                  only the last one is sent.
+                  reminders lists up to 8 notifications to send before dueTime. If several reminders are due at
+                  once, only the latest is sent.
                 items:
-                  description: Reminder notifies people before an item is due.
+                  description: Reminder sends a notification before an item is due.
                   properties:
                     before:
                       description: |-
-                        before is how long before dueTime the reminder is sent: weeks, days, hours and minutes, for
-                        example 30d, 2w, 36h or 1d12h. A day has 24 hours. Minimum 1m, maximum 520w.
+                        before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
+                        example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w.
                       maxLength: 16
                       minLength: 2
                       type: string
@@ -2886,25 +2882,25 @@ spec:
                           <= 314496000
                     notify:
                       description: |-
-                        notify lists the providers to notify; at most 16. Without it, those of spec.notify are
-                        notified.
+                        notify lists up to 16 providers that receive the reminder. Defaults to the providers in
+                        spec.notify.
                       items:
-                        description: NotifyTarget names one provider to notify.
+                        description: NotifyTarget references a NotificationProvider
+                          to notify.
                         properties:
                           providerName:
                             description: |-
-                              providerName is the name of a NotificationProvider in the same namespace, such as
-                              ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                              its namespace, a slash and its name. The provider may be created later.
+                              providerName is the name of a NotificationProvider in the same namespace, for example
+                              ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                              example platform/pager. The provider does not need to exist yet.
                             maxLength: 127
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: 'providerName must be a DNS label: lower-case
-                                letters, digits and ''-'', beginning and ending with
-                                a letter or digit, at most 63, for example ops-webhook;
-                                or two with a slash between them for a provider that
-                                another namespace shares, for example platform/pager'
+                            - message: providerName must be a DNS label such as ops-webhook
+                                (up to 63 lowercase letters, digits and '-', starting
+                                and ending with a letter or digit), or namespace/name
+                                for a shared provider, such as platform/pager
                               rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                         required:
                         - providerName
@@ -2921,15 +2917,16 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
                 x-kubernetes-validations:
-                - message: each reminder must have another length of time before dueTime;
-                    1d and 24h are the same
+                - message: each reminder must have a different before value; 1d and
+                    24h count as the same value
                   rule: '[self.map(r, int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
                     all.all(s, all.exists_one(o, o == s)))'
               repeatEvery:
                 description: |-
-                  repeatEvery notifies those again who were notified last, as long as the item is overdue: every
-                  so many weeks, days, hours and minutes, for example 1d or 4h. It counts from the time from
-                  which the item is overdue. Minimum 5m, maximum 520w. PagerDuty repeats by itself.
+                  repeatEvery is the interval for re-notifying the most recently notified providers while the item
+                  is overdue, in weeks, days, hours and minutes, for example 1d or 4h. Intervals are measured from
+                  the time the item became overdue. It must be between 5m and 520w. Repeats to PagerDuty are
+                  skipped while its incident is unacknowledged.
                 maxLength: 16
                 minLength: 2
                 type: string
@@ -2942,31 +2939,32 @@ spec:
                     <= 314496000
               snoozedUntil:
                 description: |-
-                  snoozedUntil puts the item off until a time, in RFC 3339 with whole seconds. The item is
-                  due at dueTime or at snoozedUntil, whichever is later, and nobody is notified before.
-                  Leave it out of manifests: then deploying them again does not undo it.
+                  snoozedUntil snoozes the item until the given time, in RFC 3339 format with whole seconds. The
+                  item becomes overdue at the later of dueTime and snoozedUntil, and notifications are suppressed
+                  during the snooze. Omit it from manifests in Git so that reapplying them does not overwrite it.
                 maxLength: 64
                 type: string
                 x-kubernetes-validations:
-                - message: 'snoozedUntil must be an RFC 3339 time such as 2026-12-01T09:00:00Z
-                    or 2026-12-01T10:00:00+01:00: with a T, a time zone and whole
-                    seconds, from 1970 to 9999'
+                - message: snoozedUntil must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                    or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                    a time zone and a year from 1970 to 9999
                   messageExpression: 'self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2}$'')
-                    ? ''snoozedUntil lacks a time of day: write '' + self + ''T09:00:00Z''
+                    ? ''snoozedUntil is missing the time of day; use '' + self + ''T09:00:00Z''
                     : self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2} '') ? ''snoozedUntil
-                    has a space between the date and the time: write a T there, as
-                    in 2026-12-01T09:00:00Z'' : self.matches(''T[0-9:.]+[+-][0-9]{4}$'')
-                    ? ''snoozedUntil has a time zone without a colon: write '' + self.substring(0,
-                    self.size() - 2) + '':'' + self.substring(self.size() - 2) : self.matches(''T[0-9:.]+$'')
-                    ? ''snoozedUntil lacks a time zone: add Z for UTC, or an offset
-                    such as +01:00'' : self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2}T'')
-                    && !(self.matches(''^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T'')
+                    has a space between the date and the time; use T as the separator,
+                    as in 2026-12-01T09:00:00Z'' : self.matches(''T[0-9:.]+[+-][0-9]{4}$'')
+                    ? ''snoozedUntil is missing the colon in its UTC offset; use ''
+                    + self.substring(0, self.size() - 2) + '':'' + self.substring(self.size()
+                    - 2) : self.matches(''T[0-9:.]+$'') ? ''snoozedUntil is missing
+                    the time zone; add Z for UTC, or an offset such as +01:00'' :
+                    self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2}T'') && !(self.matches(''^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T'')
                     && (!self.matches(''^[0-9]{4}-02-29'') || int(self.substring(0,
                     4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0,
-                    4)) % 400 == 0))) ? ''snoozedUntil names a day that does not exist:
+                    4)) % 400 == 0))) ? ''snoozedUntil is not a valid calendar date:
                     '' + self.substring(0, 10) : ''snoozedUntil must be an RFC 3339
-                    time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00:
-                    with a T, a time zone and whole seconds, from 1970 to 9999'''
+                    time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00,
+                    with a T separator, whole seconds, a time zone and a year from
+                    1970 to 9999'''
                   rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                     && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self)
                     <= timestamp('9999-12-31T23:59:59Z') && self.matches('T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]')
@@ -2977,9 +2975,9 @@ spec:
               state:
                 default: Active
                 description: |-
-                  state is Active, Completed or Cancelled. Defaults to Active. Once the item is completed
-                  or cancelled, notifications that were not accepted yet are no longer sent. To open the
-                  item again, set state to Active, or set a dueTime that is later than completion.dueTime.
+                  state is the desired state: Active, Completed or Cancelled. Defaults to Active. Completing or
+                  cancelling an item stops its undelivered notifications. To reopen the item, set state to Active,
+                  or set dueTime to a time after completion.dueTime.
                 enum:
                 - Active
                 - Completed
@@ -2987,8 +2985,8 @@ spec:
                 type: string
               title:
                 description: |-
-                  title says in one line what has to be done; 1 to 256 characters. It is part of every
-                  notification.
+                  title is a one-line summary of the task, included in notifications. It must be 1 to 256
+                  characters long.
                 maxLength: 256
                 minLength: 1
                 type: string
@@ -2996,8 +2994,8 @@ spec:
                 - message: title must not contain control characters other than tab,
                     newline and carriage return; remove them
                   rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
-                - message: 'title must not have damaged characters (U+FFFD): save
-                    the file as UTF-8'
+                - message: title must not contain the Unicode replacement character
+                    (U+FFFD); save the file as UTF-8
                   optionalOldSelf: true
                   rule: '!self.contains(''\ufffd'') || (oldSelf.hasValue() && oldSelf.value()
                     == self)'
@@ -3007,13 +3005,13 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: status is what the operator last recorded. Only the operator
+            description: status is the observed state of the item. Only the operator
               writes it.
             properties:
               acknowledgedPhase:
                 description: |-
-                  acknowledgedPhase is the phase in which the operator first saw an acknowledgement that names
-                  none.
+                  acknowledgedPhase is the phase in which the operator first observed an acknowledgement that does
+                  not specify a phase.
                 enum:
                 - Open
                 - Overdue
@@ -3022,15 +3020,15 @@ spec:
                 type: string
               acknowledgementDigest:
                 description: |-
-                  acknowledgementDigest says which acknowledgement acknowledgedPhase is about: sha256: and the SHA-256
-                  digest of it, in 64 lower-case hexadecimal digits.
+                  acknowledgementDigest identifies the acknowledgement that acknowledgedPhase refers to. Its
+                  format is `sha256:` followed by 64 lowercase hexadecimal digits.
                 maxLength: 71
                 minLength: 71
                 type: string
               completedDueTime:
                 description: |-
-                  completedDueTime is the dueTime that the item had when the operator last saw it
-                  completed. It is absent for an item that is not completed.
+                  completedDueTime is the value of spec.dueTime when the operator last observed the item as
+                  completed. It is omitted unless the item is completed.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -3038,8 +3036,8 @@ spec:
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               conditions:
                 description: |-
-                  conditions has Ready, Overdue and Notified. Acknowledged, Reconciling, Stalled and
-                  ProviderMissing are present only while they are True.
+                  conditions contains the Ready, Overdue and Notified conditions. Acknowledged, Reconciling,
+                  Stalled and ProviderMissing are present only while they are True.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -3104,44 +3102,42 @@ spec:
                   rule: self.all(c, c.lastTransitionTime.getFullYear() >= 1970 &&
                     c.lastTransitionTime.getFullYear() <= 9999)
               escalationLevel:
-                description: escalationLevel is how many escalation steps have fired
-                  in the latest occurrence.
+                description: escalationLevel is the number of escalation steps that
+                  have fired in the latest occurrence.
                 format: int32
                 maximum: 8
                 minimum: 0
                 type: integer
               notifications:
                 description: |-
-                  notifications has one entry for each notification of the latest occurrence. Entries of
-                  earlier occurrences stay until their end is reported.
+                  notifications contains one entry for each notification of the latest occurrence. Entries from
+                  earlier occurrences remain until their final phase is reported.
                 items:
                   description: |-
-                    Intent is the decision to notify one provider of one transition. It is recorded in the same
-                    write as the transition. The operator makes the outbox from it.
+                    Intent records that one provider must be notified of one transition. The operator stores it in
+                    the same status update as the transition, and then creates a NotificationOutbox from it.
                   properties:
                     acknowledges:
                       description: |-
-                        acknowledges names the notification whose incident is acknowledged. It is absent for the
-                        transitions other than Acknowledged.
+                        acknowledges is the name of the NotificationOutbox whose incident this notification
+                        acknowledges. It is set only for the Acknowledged transition.
                       maxLength: 253
                       minLength: 1
                       type: string
                     cleared:
-                      description: |-
-                        cleared says what a notification of the transition Cleared is about. It is absent for the
-                        other transitions.
+                      description: cleared contains the details of a Cleared notification.
+                        It is omitted for other transitions.
                       properties:
                         outboxName:
                           description: |-
-                            outboxName names the notification whose incident is resolved. It is absent if the provider
-                            hears of all notifications of the occurrence at once.
+                            outboxName is the name of the NotificationOutbox whose incident this notification resolves. It
+                            is omitted if the provider receives one Cleared notification for the whole occurrence.
                           maxLength: 253
                           minLength: 1
                           type: string
                         reason:
-                          description: |-
-                            reason says why the item is not overdue any more: Completed, Cancelled, Rescheduled or
-                            Snoozed.
+                          description: 'reason is why the item is no longer overdue:
+                            Completed, Cancelled, Rescheduled or Snoozed.'
                           enum:
                           - Completed
                           - Cancelled
@@ -3153,36 +3149,37 @@ spec:
                       type: object
                     escalationLevel:
                       description: |-
-                        escalationLevel is the number of the escalation step that fired, counted from 1. It is
-                        absent for the other transitions.
+                        escalationLevel is the number of the escalation step that fired, starting at 1. It is set only
+                        for the Escalated transition.
                       format: int32
                       maximum: 8
                       minimum: 1
                       type: integer
                     idempotencyKey:
                       description: |-
-                        idempotencyKey identifies the notification at the provider:
-                        work-item:<uid>:status:<transition>:<occurrence>:<providerName>.
+                        idempotencyKey identifies the notification to the receiver. Its format is
+                        `work-item:<uid>:status:<transition>:<occurrence>:<providerName>`.
                       maxLength: 255
                       minLength: 1
                       type: string
                     occurrence:
                       description: |-
-                        occurrence says which occurrence this is, counted from 1. An occurrence begins each time
-                        the item becomes overdue. A reminder belongs to the one to come.
+                        occurrence is the number of the occurrence, starting at 1. A new occurrence begins each time the
+                        item becomes overdue. Reminders belong to the upcoming occurrence.
                       format: int32
                       maximum: 2147483647
                       minimum: 1
                       type: integer
                     outboxName:
-                      description: outboxName is the name of the notification's NotificationOutbox.
+                      description: outboxName is the name of the NotificationOutbox
+                        that delivers the notification.
                       maxLength: 253
                       minLength: 1
                       type: string
                     phase:
                       description: |-
-                        phase is Recorded, Pending, Sent, DeadLettered, Held or Superseded. It can lag behind the
-                        outbox, whose phase is always up to date.
+                        phase is the delivery phase: Recorded, Pending, Sent, DeadLettered, Held or Superseded. It can
+                        lag behind the phase of the NotificationOutbox, which is authoritative.
                       enum:
                       - Recorded
                       - Pending
@@ -3192,21 +3189,21 @@ spec:
                       - Superseded
                       type: string
                     providerName:
-                      description: providerName names the NotificationProvider to
-                        notify, as the item does.
+                      description: providerName is the NotificationProvider to notify,
+                        as referenced in the item's spec.
                       maxLength: 127
                       minLength: 1
                       type: string
                     reason:
                       description: |-
-                        reason says in one CamelCase word why the notification ended, or is about to end. It is
-                        absent if phase says enough.
+                        reason is a CamelCase reason why the notification finished or is about to finish. It is omitted
+                        if the phase needs no explanation.
                       maxLength: 128
                       minLength: 0
                       type: string
                     transition:
                       description: |-
-                        transition is what the provider is notified of: Overdue, Escalated, Reminder, Repeated,
+                        transition is the event that triggered the notification: Overdue, Escalated, Reminder, Repeated,
                         Acknowledged or Cleared.
                       enum:
                       - Overdue
@@ -3239,23 +3236,23 @@ spec:
                 x-kubernetes-list-type: map
               notifyOccurrence:
                 description: |-
-                  notifyOccurrence is the latest occurrence that follows changes of notify and escalations.
-                  While it lasts, a provider that is added to them is notified, and one that is removed is
-                  not. An occurrence that an earlier version of the operator began does not follow such
-                  changes.
+                  notifyOccurrence is the latest occurrence to which changes of spec.notify and spec.escalations
+                  apply. During that occurrence, added providers are notified and removed providers are not. Such
+                  changes do not apply to an occurrence that an older operator version started.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
                 type: integer
               observedGeneration:
                 description: |-
-                  observedGeneration is the metadata.generation that this status is based on. It is -1
-                  until the operator has processed the item.
+                  observedGeneration is the last metadata.generation that the operator reconciled. It is -1 before
+                  the first reconciliation.
                 format: int64
                 minimum: -1
                 type: integer
               occurrence:
-                description: occurrence is how many times the item has become overdue.
+                description: occurrence is the number of times that the item has become
+                  overdue.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
@@ -3268,15 +3265,15 @@ spec:
                 - message: occurrenceTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               overdueTime:
-                description: overdueTime is the due time that passed when the latest
-                  occurrence began.
+                description: overdueTime is the due time that started the latest occurrence.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
                 - message: overdueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               phase:
-                description: phase is Open, Overdue, Completed or Cancelled.
+                description: 'phase is the observed phase: Open, Overdue, Completed
+                  or Cancelled.'
                 enum:
                 - Open
                 - Overdue
@@ -3285,16 +3282,17 @@ spec:
                 type: string
               reminderDueTime:
                 description: |-
-                  reminderDueTime is the dueTime for which reminders are sent. If it was moved, reminderStartTime
-                  is when the operator saw that: reminders whose time had passed by then are not sent. Both are
-                  absent for an item without reminders.
+                  reminderDueTime is the due time that the current reminders refer to. It is omitted if the item
+                  has no reminders.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
                 - message: reminderDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               reminderStartTime:
-                description: reminderStartTime belongs to reminderDueTime.
+                description: |-
+                  reminderStartTime is when the operator observed that the due time moved to reminderDueTime.
+                  Reminders that were already due at that time are skipped.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -3352,11 +3350,11 @@ spec:
     - jsonPath: .spec.suspend
       name: Suspend
       type: boolean
-    - description: When work is due next
+    - description: Next due time
       jsonPath: .status.upcomingDueTime
       name: Next due
       type: string
-    - description: How many of its items are not done
+    - description: Number of items that are neither completed nor cancelled
       jsonPath: .status.openItems
       name: Open
       type: integer
@@ -3369,7 +3367,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: WorkItemSchedule makes a WorkItem each time that work comes back.
+        description: WorkItemSchedule creates WorkItems for a recurring task on a
+          cron schedule.
         properties:
           apiVersion:
             description: |-
@@ -3389,19 +3388,20 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec says when work comes back, and what it is.
+            description: spec defines the recurring task and its cron schedule.
             properties:
               each:
                 description: |-
-                  each lists those for whom an item of their own is made each time; at most 200. Without it, there is
-                  one item each time.
+                  each lists up to 200 entries, such as teams, that get a separate item at each due time. If
+                  omitted, the schedule creates one item per due time.
                 items:
-                  description: ScheduledFor is one of those for whom a schedule makes
-                    an item each time.
+                  description: |-
+                    ScheduledFor is an entry, such as a team, for which a schedule creates a separate item at each
+                    due time.
                   properties:
                     assignee:
-                      description: assignee is who has to do it, instead of the assignee
-                        of the template; at most 253 characters.
+                      description: assignee overrides the template's assignee for
+                        this entry. The maximum length is 253 characters.
                       maxLength: 253
                       minLength: 0
                       type: string
@@ -3409,19 +3409,20 @@ spec:
                       - message: assignee must not contain control characters; remove
                           them
                         rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
-                      - message: 'assignee must not have damaged characters (U+FFFD):
-                          save the file as UTF-8'
+                      - message: assignee must not contain the Unicode replacement
+                          character (U+FFFD); save the file as UTF-8
                         rule: '!self.contains(''\ufffd'')'
                     name:
-                      description: 'name is a part of the item''s name: at most 40
-                        lower-case letters, digits and ''-''.'
+                      description: |-
+                        name identifies the entry and becomes part of the item's name. It must be a DNS label of at most
+                        40 characters.
                       maxLength: 40
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
-                      - message: 'name must be a DNS label: lower-case letters, digits
-                          and ''-'', beginning and ending with a letter or digit,
-                          for example billing'
+                      - message: name must be a DNS label (lowercase letters, digits
+                          and '-', starting and ending with a letter or digit), for
+                          example billing
                         rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                   required:
                   - name
@@ -3433,8 +3434,9 @@ spec:
                 x-kubernetes-list-type: map
               keepFinished:
                 description: |-
-                  keepFinished is how long an item is kept once it is completed or cancelled, as evidence: weeks, days,
-                  hours and minutes, for example 104w. Without it, items are kept until somebody deletes them.
+                  keepFinished is the retention period for completed and cancelled items, in weeks, days, hours
+                  and minutes, for example 104w. It must be between 1m and 520w. If omitted, finished items are
+                  not deleted automatically.
                 maxLength: 16
                 minLength: 2
                 type: string
@@ -3447,65 +3449,70 @@ spec:
                     <= 314496000
               schedule:
                 description: |-
-                  schedule says when the work is due, in the five fields of cron: minute, hour, day, month and
-                  weekday. For example, "0 9 15 1,4,7,10 *" is 09:00 on the 15th of each quarter's
-                  first month. An item is made at its first reminder, or when it is due if it has none.
+                  schedule is a cron expression for the due times, with the five fields minute, hour, day of
+                  month, month and day of week. For example, `0 9 15 1,4,7,10 *` is 09:00 on the 15th of January,
+                  April, July and October. Each item is created at the time of its first reminder, or at its due
+                  time if it has no reminders.
                 maxLength: 128
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: schedule must have no time zone; set timeZone instead
+                - message: schedule must not contain a time zone; set timeZone instead
                   rule: '!self.contains(''TZ='')'
-                - message: 'schedule must say when, not how often: write five fields,
-                    for example 0 9 * * 1 for 09:00 on each Monday'
+                - message: schedule must not use @every; use a five-field cron expression,
+                    for example 0 9 * * 1 for 09:00 every Monday
                   rule: '!self.startsWith(''@every'')'
-                - message: 'schedule must have five fields: minute, hour, day, month
-                    and weekday, for example 0 9 1 * * for 09:00 on the first of each
-                    month'
+                - message: schedule must have five fields (minute, hour, day of month,
+                    month and day of week), for example 0 9 1 * * for 09:00 on the
+                    first day of every month
                   rule: self.startsWith('@') || self.trim().matches('^\\S+(\\s+\\S+){4}$')
               suspend:
-                description: suspend stops the schedule from making items. What was
-                  due meanwhile is not made up for.
+                description: |-
+                  suspend stops the schedule from creating items. Due times that pass while it is suspended are
+                  skipped.
                 type: boolean
               template:
                 description: |-
-                  template is what the items are made of. It must have a title. A change of it is for items that are made
-                  later.
+                  template describes the items to create. It must specify a title. Changes to the template do not
+                  affect existing items.
                 properties:
                   metadata:
-                    description: metadata has the labels and annotations of each item.
+                    description: metadata contains the labels and annotations of each
+                      item.
                     properties:
                       annotations:
                         additionalProperties:
-                          description: AnnotationValue is the value of an annotation;
-                            at most 4096 characters.
+                          description: AnnotationValue is an annotation value of at
+                            most 4096 characters.
                           maxLength: 4096
                           minLength: 0
                           type: string
-                        description: annotations are those of each item; at most 32.
+                        description: annotations contains up to 32 annotations to
+                          set on each item.
                         maxProperties: 32
                         type: object
                       labels:
                         additionalProperties:
-                          description: LabelValue is the value of a label; at most
-                            63 characters.
+                          description: LabelValue is a label value of at most 63 characters.
                           maxLength: 63
                           minLength: 0
                           type: string
-                        description: labels are those of each item; at most 32.
+                        description: labels contains up to 32 labels to set on each
+                          item.
                         maxProperties: 32
                         type: object
                         x-kubernetes-validations:
-                        - message: labels must have values of letters, digits, '-',
-                            '_' and '.', beginning and ending with a letter or digit;
-                            put other text into annotations
+                        - message: labels must have values that consist of letters,
+                            digits, '-', '_' and '.' and start and end with a letter
+                            or digit; use annotations for other text
                           rule: self.all(key, self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))
                     type: object
                   spec:
-                    description: spec has the other fields of each item.
+                    description: spec is the spec of each item.
                     properties:
                       assignee:
-                        description: assignee is who has to do it; at most 253 characters.
+                        description: assignee is the user or team responsible for
+                          the item. The maximum length is 253 characters.
                         maxLength: 253
                         minLength: 0
                         type: string
@@ -3513,11 +3520,12 @@ spec:
                         - message: assignee must not contain control characters; remove
                             them
                           rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
-                        - message: 'assignee must not have damaged characters (U+FFFD):
-                            save the file as UTF-8'
+                        - message: assignee must not contain the Unicode replacement
+                            character (U+FFFD); save the file as UTF-8
                           rule: '!self.contains(''\ufffd'')'
                       description:
-                        description: description has the details; at most 4096 characters.
+                        description: description contains the details of the task.
+                          The maximum length is 4096 characters.
                         maxLength: 4096
                         minLength: 0
                         type: string
@@ -3525,56 +3533,56 @@ spec:
                         - message: description must not contain control characters
                             other than tab, newline and carriage return; remove them
                           rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
-                        - message: 'description must not have damaged characters (U+FFFD):
-                            save the file as UTF-8'
+                        - message: description must not contain the Unicode replacement
+                            character (U+FFFD); save the file as UTF-8
                           rule: '!self.contains(''\ufffd'')'
                       escalations:
                         description: |-
-                          escalations notify more providers the longer an item stays overdue; at most 8 steps, in increasing
-                          order of `after`.
+                          escalations lists up to 8 steps that notify additional providers while an item remains overdue.
+                          The steps must be in increasing order of `after`.
                         items:
-                          description: EscalationStep notifies more providers when
-                            an item stays overdue.
+                          description: EscalationStep notifies additional providers
+                            when an item remains overdue.
                           properties:
                             after:
                               description: |-
-                                after is how long after the due time the step fires, for example 2h or 90m. With 0s it
-                                fires at the due time. Maximum 87600h. If the item is snoozed, the time counts from
-                                snoozedUntil.
+                                after is the delay between the due time and this step, for example 2h or 90m. A step with 0s
+                                fires at the due time. For a snoozed item, the delay is measured from snoozedUntil. The maximum
+                                is 87600h.
                               maxLength: 32
                               type: string
                               x-kubernetes-validations:
-                              - message: 'after must be a duration such as 2h or 1h30m:
-                                  0s, or between 1ms and 87600h'
+                              - message: after must be a duration such as 2h or 1h30m,
+                                  either 0s or between 1ms and 87600h
                                 messageExpression: 'self.matches(''^[0-9]+[dw]'')
-                                  ? ''after must be in hours, minutes and seconds:
-                                  write 24h for 1d, and 168h for 1w'' : ''after must
-                                  be a duration such as 2h or 1h30m: 0s, or between
-                                  1ms and 87600h'''
+                                  ? ''after must be in hours, minutes and seconds;
+                                  use 24h for 1d and 168h for 1w'' : ''after must
+                                  be a duration such as 2h or 1h30m, either 0s or
+                                  between 1ms and 87600h'''
                                 rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$')
                                   && (duration(self) == duration('0s') || duration(self)
                                   >= duration('1ms') && duration(self) <= duration('87600h'))
                             notify:
                               description: notify lists the providers to notify at
-                                this step; at least 1, at most 16.
+                                this step. It must have 1 to 16 entries.
                               items:
-                                description: NotifyTarget names one provider to notify.
+                                description: NotifyTarget references a NotificationProvider
+                                  to notify.
                                 properties:
                                   providerName:
                                     description: |-
-                                      providerName is the name of a NotificationProvider in the same namespace, such as
-                                      ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                                      its namespace, a slash and its name. The provider may be created later.
+                                      providerName is the name of a NotificationProvider in the same namespace, for example
+                                      ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                                      example platform/pager. The provider does not need to exist yet.
                                     maxLength: 127
                                     minLength: 1
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'providerName must be a DNS label:
-                                        lower-case letters, digits and ''-'', beginning
-                                        and ending with a letter or digit, at most
-                                        63, for example ops-webhook; or two with a
-                                        slash between them for a provider that another
-                                        namespace shares, for example platform/pager'
+                                    - message: providerName must be a DNS label such
+                                        as ops-webhook (up to 63 lowercase letters,
+                                        digits and '-', starting and ending with a
+                                        letter or digit), or namespace/name for a
+                                        shared provider, such as platform/pager
                                       rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                                 required:
                                 - providerName
@@ -3594,20 +3602,22 @@ spec:
                         x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
                         - message: escalations must be in increasing order of after,
-                            each longer than the one before; reorder or change them
+                            without duplicates; reorder the steps or change their
+                            after values
                           rule: self.exists(e, !e.after.matches('^([0-9.]+(ms|s|m|h))+$'))
                             || (self.map(e, duration(e.after)).isSorted() && self.all(e,
                             self.exists_one(o, duration(o.after) == duration(e.after))))
                       links:
-                        description: links lists pages that help with the item, such
-                          as a runbook; at most 8.
+                        description: links lists up to 8 related pages, such as a
+                          runbook.
                         items:
-                          description: Link is a page that helps with an item.
+                          description: Link is a web page related to an item, such
+                            as a runbook.
                           properties:
                             title:
                               description: |-
-                                title is what the link is called, for example Runbook; at most 128 characters. Without it,
-                                people see the URL.
+                                title is the link text, for example Runbook. Defaults to the URL. The maximum length is 128
+                                characters.
                               maxLength: 128
                               minLength: 0
                               type: string
@@ -3615,18 +3625,18 @@ spec:
                               - message: title must not contain control characters;
                                   remove them
                                 rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
-                              - message: 'title must not have damaged characters (U+FFFD):
-                                  save the file as UTF-8'
+                              - message: title must not contain the Unicode replacement
+                                  character (U+FFFD); save the file as UTF-8
                                 rule: '!self.contains(''\ufffd'')'
                             url:
-                              description: url is an http or https URL; at most 1024
-                                characters.
+                              description: url is the HTTP or HTTPS address of the
+                                page. The maximum length is 1024 characters.
                               maxLength: 1024
                               minLength: 1
                               type: string
                               x-kubernetes-validations:
                               - message: url must be an http or https URL without
-                                  spaces or letters beyond ASCII, for example https://wiki.example.com/certs
+                                  spaces or non-ASCII characters, for example https://wiki.example.com/certs
                                 rule: self.matches('^[\\x21-\\x7e]+$') && isURL(self)
                                   && url(self).getScheme() in ['http', 'https'] &&
                                   url(self).getHostname() != ''
@@ -3637,26 +3647,26 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       notify:
-                        description: notify lists the providers to notify when an
-                          item becomes overdue; at most 16.
+                        description: notify lists up to 16 providers to notify when
+                          an item becomes overdue.
                         items:
-                          description: NotifyTarget names one provider to notify.
+                          description: NotifyTarget references a NotificationProvider
+                            to notify.
                           properties:
                             providerName:
                               description: |-
-                                providerName is the name of a NotificationProvider in the same namespace, such as
-                                ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                                its namespace, a slash and its name. The provider may be created later.
+                                providerName is the name of a NotificationProvider in the same namespace, for example
+                                ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                                example platform/pager. The provider does not need to exist yet.
                               maxLength: 127
                               minLength: 1
                               type: string
                               x-kubernetes-validations:
-                              - message: 'providerName must be a DNS label: lower-case
-                                  letters, digits and ''-'', beginning and ending
-                                  with a letter or digit, at most 63, for example
-                                  ops-webhook; or two with a slash between them for
-                                  a provider that another namespace shares, for example
-                                  platform/pager'
+                              - message: providerName must be a DNS label such as
+                                  ops-webhook (up to 63 lowercase letters, digits
+                                  and '-', starting and ending with a letter or digit),
+                                  or namespace/name for a shared provider, such as
+                                  platform/pager
                                 rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                           required:
                           - providerName
@@ -3667,8 +3677,8 @@ spec:
                         - providerName
                         x-kubernetes-list-type: map
                       priority:
-                        description: priority is Low, Normal, High or Critical. Without
-                          it, it is Normal.
+                        description: priority is Low, Normal, High or Critical. Defaults
+                          to Normal.
                         enum:
                         - Low
                         - Normal
@@ -3676,16 +3686,16 @@ spec:
                         - Critical
                         type: string
                       reminders:
-                        description: reminders notify people before an item is due;
-                          at most 8.
+                        description: reminders lists up to 8 notifications to send
+                          before an item is due.
                         items:
-                          description: Reminder notifies people before an item is
-                            due.
+                          description: Reminder sends a notification before an item
+                            is due.
                           properties:
                             before:
                               description: |-
-                                before is how long before dueTime the reminder is sent: weeks, days, hours and minutes, for
-                                example 30d, 2w, 36h or 1d12h. A day has 24 hours. Minimum 1m, maximum 520w.
+                                before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
+                                example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w.
                               maxLength: 16
                               minLength: 2
                               type: string
@@ -3698,26 +3708,26 @@ spec:
                                   <= 314496000
                             notify:
                               description: |-
-                                notify lists the providers to notify; at most 16. Without it, those of spec.notify are
-                                notified.
+                                notify lists up to 16 providers that receive the reminder. Defaults to the providers in
+                                spec.notify.
                               items:
-                                description: NotifyTarget names one provider to notify.
+                                description: NotifyTarget references a NotificationProvider
+                                  to notify.
                                 properties:
                                   providerName:
                                     description: |-
-                                      providerName is the name of a NotificationProvider in the same namespace, such as
-                                      ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                                      its namespace, a slash and its name. The provider may be created later.
+                                      providerName is the name of a NotificationProvider in the same namespace, for example
+                                      ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                                      example platform/pager. The provider does not need to exist yet.
                                     maxLength: 127
                                     minLength: 1
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'providerName must be a DNS label:
-                                        lower-case letters, digits and ''-'', beginning
-                                        and ending with a letter or digit, at most
-                                        63, for example ops-webhook; or two with a
-                                        slash between them for a provider that another
-                                        namespace shares, for example platform/pager'
+                                    - message: providerName must be a DNS label such
+                                        as ops-webhook (up to 63 lowercase letters,
+                                        digits and '-', starting and ending with a
+                                        letter or digit), or namespace/name for a
+                                        shared provider, such as platform/pager
                                       rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                                 required:
                                 - providerName
@@ -3734,14 +3744,14 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
-                        - message: each reminder must have another length of time
-                            before dueTime; 1d and 24h are the same
+                        - message: each reminder must have a different before value;
+                            1d and 24h count as the same value
                           rule: '[self.map(r, int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
                             all.all(s, all.exists_one(o, o == s)))'
                       repeatEvery:
                         description: |-
-                          repeatEvery notifies those again who were notified last, as long as an item is overdue; see the
-                          field of a WorkItem.
+                          repeatEvery is the interval for re-notifying the most recently notified providers while an item
+                          is overdue, for example 1d or 4h. It must be between 5m and 520w.
                         maxLength: 16
                         minLength: 2
                         type: string
@@ -3753,8 +3763,8 @@ spec:
                             >= 300 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                             <= 314496000
                       title:
-                        description: title says in one line what has to be done; at
-                          most 256 characters.
+                        description: title is a one-line summary of the task. The
+                          maximum length is 256 characters.
                         maxLength: 256
                         minLength: 0
                         type: string
@@ -3762,40 +3772,39 @@ spec:
                         - message: title must not contain control characters other
                             than tab, newline and carriage return; remove them
                           rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
-                        - message: 'title must not have damaged characters (U+FFFD):
-                            save the file as UTF-8'
+                        - message: title must not contain the Unicode replacement
+                            character (U+FFFD); save the file as UTF-8
                           rule: '!self.contains(''\ufffd'')'
                     type: object
                 type: object
               timeZone:
-                description: |-
-                  timeZone is the time zone of schedule, by its name in the IANA database, for example Europe/Berlin.
-                  Without it, that is UTC.
+                description: timeZone is the IANA time zone of the schedule, for example
+                  Europe/Berlin. Defaults to UTC.
                 maxLength: 64
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: timeZone must be the name of a time zone, for example Europe/Berlin
+                - message: timeZone must be an IANA time zone name, for example Europe/Berlin
                     or UTC
                   rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
             required:
             - schedule
             type: object
             x-kubernetes-validations:
-            - message: template.spec.title must say what has to be done
+            - message: template.spec.title must be set
               rule: has(self.template) && has(self.template.spec) && has(self.template.spec.title)
                 && self.template.spec.title.size() > 0
           status:
             default:
               observedGeneration: -1
-            description: status is what the operator last recorded. Only the operator
+            description: status is the observed state of the schedule. Only the operator
               writes it.
             properties:
               conditions:
                 description: |-
-                  conditions has Ready. Stalled is present only while it is True. MissedTimes is present, and True, if
-                  due times passed without items, for example because no operator ran. It stays until the next items
-                  are made in time.
+                  conditions contains the Ready condition. Stalled and MissedTimes are present only while they are
+                  True. MissedTimes means that due times passed without items being created, for example because
+                  the operator was down. It is removed when the next items are created on time.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -3861,43 +3870,43 @@ spec:
                     c.lastTransitionTime.getFullYear() <= 9999)
               lastDueTime:
                 description: |-
-                  lastDueTime is the latest due time for which items were made. It may be ahead. An item that
-                  somebody deletes is not made again.
+                  lastDueTime is the latest due time for which items were created. It can be in the future.
+                  Deleted items are not recreated.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
                 - message: lastDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               nextDueTime:
-                description: nextDueTime is the due time of the items that are made
-                  next.
+                description: nextDueTime is the due time of the next items to be created.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
                 - message: nextDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               observedGeneration:
-                description: observedGeneration is the metadata.generation that this
-                  status is based on.
+                description: observedGeneration is the last metadata.generation that
+                  the operator reconciled.
                 format: int64
                 minimum: -1
                 type: integer
               observedSchedule:
-                description: observedSchedule is the schedule that the operator follows,
-                  with its time zone at the end.
+                description: observedSchedule is the cron expression in effect, followed
+                  by its time zone.
                 maxLength: 256
                 minLength: 0
                 type: string
               openItems:
-                description: openItems is how many items of the schedule are not done.
+                description: openItems is the number of the schedule's items that
+                  are neither completed nor cancelled.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
                 type: integer
               startTime:
                 description: |-
-                  startTime is when the operator began to follow that schedule: when it was created or changed, or
-                  when suspend was taken out. Earlier due times get no items. It is absent while the schedule is
+                  startTime is when observedSchedule took effect: when the schedule was created, changed or
+                  resumed. No items are created for earlier due times. It is omitted while the schedule is
                   suspended or invalid.
                 format: date-time
                 type: string
@@ -3906,14 +3915,15 @@ spec:
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               startedDueTimes:
                 description: |-
-                  startedDueTimes lists due times after lastDueTime that have items already: others of the same due time,
-                  or of an earlier one, were refused. An item that somebody deletes is not made again. At most 100.
+                  startedDueTimes lists up to 100 due times after lastDueTime that already have items. A due time
+                  is listed while an item for it or for an earlier due time cannot be created. Deleted items are
+                  not recreated.
                 items:
-                  description: StartedDueTime is a due time of a schedule that has
-                    items already, perhaps not all.
+                  description: StartedDueTime is a due time for which a schedule has
+                    created some or all of its items.
                   properties:
                     dueTime:
-                      description: dueTime is when the items are due.
+                      description: dueTime is the due time of the items.
                       format: date-time
                       type: string
                       x-kubernetes-validations:
@@ -3921,11 +3931,12 @@ spec:
                         rule: self.getFullYear() >= 1970 && self.getFullYear() <=
                           9999
                     missing:
-                      description: missing has the names of those in spec.each whose
-                        items were refused. They are tried again.
+                      description: |-
+                        missing lists the entries in spec.each whose items could not be created. The operator retries
+                        them.
                       items:
-                        description: EntryName is the name of one of those for whom
-                          a schedule makes an item each time.
+                        description: EntryName is the name of an entry in a schedule's
+                          spec.each.
                         maxLength: 40
                         minLength: 1
                         type: string
@@ -3940,8 +3951,8 @@ spec:
                 x-kubernetes-list-type: atomic
               upcomingDueTime:
                 description: |-
-                  upcomingDueTime is when work is due next: nextDueTime, or the earliest future due time of an open item if
-                  that is sooner. With reminders, items exist before they are due.
+                  upcomingDueTime is the earlier of nextDueTime and the earliest future due time of an open item.
+                  It can differ from nextDueTime because items with reminders are created before they are due.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -3985,7 +3996,7 @@ spec:
       jsonPath: .status.undated
       name: Undated
       type: integer
-    - description: How many of its items are not done
+    - description: Number of items that are neither completed nor cancelled
       jsonPath: .status.openItems
       name: Open
       type: integer
@@ -4002,8 +4013,9 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: WorkItemSource makes a WorkItem for each date that other objects
-          have, such as the end of a certificate.
+        description: |-
+          WorkItemSource creates WorkItems from dates in other Kubernetes objects, such as the expiry time
+          of a certificate. It is cluster-scoped.
         properties:
           apiVersion:
             description: |-
@@ -4023,25 +4035,29 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec says which objects have dates, and what is to be done
-              by then.
+            description: spec defines the objects to watch and how to derive WorkItems
+              from them.
             properties:
               assigneeExpression:
-                description: assigneeExpression gives the assignee in the same way.
+                description: |-
+                  assigneeExpression is a CEL expression that overrides the template's assignee. It can use the
+                  variables object and namespace.
                 maxLength: 4096
                 minLength: 1
                 type: string
               descriptionExpression:
-                description: descriptionExpression gives the description in the same
-                  way.
+                description: |-
+                  descriptionExpression is a CEL expression that overrides the template's description. It can use
+                  the variables object and namespace.
                 maxLength: 4096
                 minLength: 1
                 type: string
               dueAt:
                 description: |-
-                  dueAt is the time of day at which items are due, for example 09:00: the last one before the date's
-                  time, or that of the day if the date has no time. Without it, items are due at the time itself, and
-                  at 00:00 for a day.
+                  dueAt is the time of day at which items are due, for example 09:00. For a timestamp, the item is
+                  due at the last such time before it. For a date without a time, the item is due at this time on
+                  that day. If omitted, items are due at the timestamp itself, or at 00:00 for a date without a
+                  time.
                 maxLength: 5
                 minLength: 5
                 type: string
@@ -4051,44 +4067,47 @@ spec:
                   rule: self.matches('^([01][0-9]|2[0-3]):[0-5][0-9]$')
               dueTimeExpression:
                 description: |-
-                  dueTimeExpression gives the date of an object, in CEL over object and namespace: a time, a text such
-                  as 2027-03-01T09:00:00Z or 2027-03-01, or null if the object has none. For example,
-                  object.status.notAfter. A field that an object lacks means that it has no date.
+                  dueTimeExpression is a CEL expression that returns the date of an object, for example
+                  `object.status.notAfter`. It can use the variables object and namespace. The result is a
+                  timestamp, a string such as 2027-03-01T09:00:00Z or 2027-03-01, or null. If the result is null
+                  or a referenced field is missing, the object has no date.
                 maxLength: 4096
                 minLength: 1
                 type: string
               itemNamespace:
                 description: |-
-                  itemNamespace is the namespace of the items of objects that are in no namespace. An object in a
-                  namespace has its item there. A Namespace has it in itself, unless this is set.
+                  itemNamespace is the namespace in which items for cluster-scoped objects are created. Items for
+                  namespaced objects are always created in the object's namespace. The item for a Namespace is
+                  created in that namespace unless this field is set.
                 maxLength: 63
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: itemNamespace must be the name of a namespace, for example
+                - message: itemNamespace must be a valid namespace name, for example
                     platform
                   rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
               limitPerNamespace:
                 default: 1000
-                description: limitPerNamespace is how many items the source makes
-                  in one namespace at most. Defaults to 1000.
+                description: |-
+                  limitPerNamespace is the maximum number of items that the source creates in one namespace.
+                  Defaults to 1000.
                 format: int32
                 maximum: 10000
                 minimum: 1
                 type: integer
               namespaceSelector:
-                description: namespaceSelector selects the namespaces whose objects
-                  count, by their labels. Without it, all do.
+                description: |-
+                  namespaceSelector restricts the source to objects in namespaces with matching labels. Defaults
+                  to all namespaces.
                 properties:
                   matchExpressions:
-                    description: matchExpressions lists what else must be true of
-                      the labels; at most 32.
+                    description: matchExpressions lists up to 32 requirements that
+                      an object's labels must meet.
                     items:
-                      description: SelectorRequirement is what must be true of one
-                        label.
+                      description: SelectorRequirement is a requirement on one label.
                       properties:
                         key:
-                          description: key is the name of the label.
+                          description: key is the label key.
                           maxLength: 317
                           minLength: 1
                           type: string
@@ -4101,11 +4120,11 @@ spec:
                           - DoesNotExist
                           type: string
                         values:
-                          description: values are those that In and NotIn compare
-                            with; at most 256.
+                          description: values lists up to 256 values for the In and
+                            NotIn operators.
                           items:
-                            description: LabelValue is the value of a label; at most
-                              63 characters.
+                            description: LabelValue is a label value of at most 63
+                              characters.
                             maxLength: 63
                             minLength: 0
                             type: string
@@ -4121,20 +4140,19 @@ spec:
                     x-kubernetes-list-type: atomic
                   matchLabels:
                     additionalProperties:
-                      description: LabelValue is the value of a label; at most 63
-                        characters.
+                      description: LabelValue is a label value of at most 63 characters.
                       maxLength: 63
                       minLength: 0
                       type: string
-                    description: matchLabels has labels that an object must have,
-                      with their values; at most 32.
+                    description: matchLabels contains up to 32 labels that an object
+                      must have.
                     maxProperties: 32
                     type: object
                 type: object
               resource:
                 description: |-
-                  resource names the kind of objects. It may be installed later. The operator needs the right to read
-                  it: see docs/guides/sources.md.
+                  resource identifies the resource to watch. Its CRD does not need to be installed yet. The
+                  operator needs RBAC permission to read it; see docs/guides/sources.md.
                 properties:
                   group:
                     description: group is the API group, for example cert-manager.io.
@@ -4143,18 +4161,19 @@ spec:
                     minLength: 0
                     type: string
                   resource:
-                    description: resource is the plural name, for example certificates.
+                    description: resource is the plural resource name, for example
+                      certificates.
                     maxLength: 63
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: resource must be the plural name in lower-case letters,
-                        for example certificates, as kubectl api-resources shows it
+                    - message: resource must be the lowercase plural name shown by
+                        kubectl api-resources, for example certificates
                       rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                   version:
                     description: |-
-                      version is the version of the group, for example v1. Without it, the source uses the highest served
-                      version, preferring stable ones.
+                      version is the API version, for example v1. Defaults to the highest served version, preferring
+                      stable versions.
                     maxLength: 63
                     minLength: 1
                     type: string
@@ -4162,22 +4181,21 @@ spec:
                 - resource
                 type: object
                 x-kubernetes-validations:
-                - message: 'group must not be workitem.dev: a source makes WorkItems,
-                    and must not make them of its own'
+                - message: group must not be workitem.dev, because a source cannot
+                    watch the operator's own resources
                   rule: '!has(self.group) || self.group != ''workitem.dev'''
               selector:
-                description: selector selects the objects by their labels. Without
-                  it, all do.
+                description: selector restricts the source to objects with matching
+                  labels. Defaults to all objects.
                 properties:
                   matchExpressions:
-                    description: matchExpressions lists what else must be true of
-                      the labels; at most 32.
+                    description: matchExpressions lists up to 32 requirements that
+                      an object's labels must meet.
                     items:
-                      description: SelectorRequirement is what must be true of one
-                        label.
+                      description: SelectorRequirement is a requirement on one label.
                       properties:
                         key:
-                          description: key is the name of the label.
+                          description: key is the label key.
                           maxLength: 317
                           minLength: 1
                           type: string
@@ -4190,11 +4208,11 @@ spec:
                           - DoesNotExist
                           type: string
                         values:
-                          description: values are those that In and NotIn compare
-                            with; at most 256.
+                          description: values lists up to 256 values for the In and
+                            NotIn operators.
                           items:
-                            description: LabelValue is the value of a label; at most
-                              63 characters.
+                            description: LabelValue is a label value of at most 63
+                              characters.
                             maxLength: 63
                             minLength: 0
                             type: string
@@ -4210,58 +4228,60 @@ spec:
                     x-kubernetes-list-type: atomic
                   matchLabels:
                     additionalProperties:
-                      description: LabelValue is the value of a label; at most 63
-                        characters.
+                      description: LabelValue is a label value of at most 63 characters.
                       maxLength: 63
                       minLength: 0
                       type: string
-                    description: matchLabels has labels that an object must have,
-                      with their values; at most 32.
+                    description: matchLabels contains up to 32 labels that an object
+                      must have.
                     maxProperties: 32
                     type: object
                 type: object
               suspend:
-                description: suspend stops the source from making and changing items.
+                description: suspend stops the source from creating and updating items.
                 type: boolean
               template:
                 description: |-
-                  template has the fields of new items. It is reapplied to an open item when its date moves, except for
-                  fields that a user has changed.
+                  template describes the items to create. It is reapplied to an open item when the object's date
+                  changes, except for fields that a user has edited.
                 properties:
                   metadata:
-                    description: metadata has the labels and annotations of each item.
+                    description: metadata contains the labels and annotations of each
+                      item.
                     properties:
                       annotations:
                         additionalProperties:
-                          description: AnnotationValue is the value of an annotation;
-                            at most 4096 characters.
+                          description: AnnotationValue is an annotation value of at
+                            most 4096 characters.
                           maxLength: 4096
                           minLength: 0
                           type: string
-                        description: annotations are those of each item; at most 32.
+                        description: annotations contains up to 32 annotations to
+                          set on each item.
                         maxProperties: 32
                         type: object
                       labels:
                         additionalProperties:
-                          description: LabelValue is the value of a label; at most
-                            63 characters.
+                          description: LabelValue is a label value of at most 63 characters.
                           maxLength: 63
                           minLength: 0
                           type: string
-                        description: labels are those of each item; at most 32.
+                        description: labels contains up to 32 labels to set on each
+                          item.
                         maxProperties: 32
                         type: object
                         x-kubernetes-validations:
-                        - message: labels must have values of letters, digits, '-',
-                            '_' and '.', beginning and ending with a letter or digit;
-                            put other text into annotations
+                        - message: labels must have values that consist of letters,
+                            digits, '-', '_' and '.' and start and end with a letter
+                            or digit; use annotations for other text
                           rule: self.all(key, self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))
                     type: object
                   spec:
-                    description: spec has the other fields of each item.
+                    description: spec is the spec of each item.
                     properties:
                       assignee:
-                        description: assignee is who has to do it; at most 253 characters.
+                        description: assignee is the user or team responsible for
+                          the item. The maximum length is 253 characters.
                         maxLength: 253
                         minLength: 0
                         type: string
@@ -4269,11 +4289,12 @@ spec:
                         - message: assignee must not contain control characters; remove
                             them
                           rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
-                        - message: 'assignee must not have damaged characters (U+FFFD):
-                            save the file as UTF-8'
+                        - message: assignee must not contain the Unicode replacement
+                            character (U+FFFD); save the file as UTF-8
                           rule: '!self.contains(''\ufffd'')'
                       description:
-                        description: description has the details; at most 4096 characters.
+                        description: description contains the details of the task.
+                          The maximum length is 4096 characters.
                         maxLength: 4096
                         minLength: 0
                         type: string
@@ -4281,56 +4302,56 @@ spec:
                         - message: description must not contain control characters
                             other than tab, newline and carriage return; remove them
                           rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
-                        - message: 'description must not have damaged characters (U+FFFD):
-                            save the file as UTF-8'
+                        - message: description must not contain the Unicode replacement
+                            character (U+FFFD); save the file as UTF-8
                           rule: '!self.contains(''\ufffd'')'
                       escalations:
                         description: |-
-                          escalations notify more providers the longer an item stays overdue; at most 8 steps, in increasing
-                          order of `after`.
+                          escalations lists up to 8 steps that notify additional providers while an item remains overdue.
+                          The steps must be in increasing order of `after`.
                         items:
-                          description: EscalationStep notifies more providers when
-                            an item stays overdue.
+                          description: EscalationStep notifies additional providers
+                            when an item remains overdue.
                           properties:
                             after:
                               description: |-
-                                after is how long after the due time the step fires, for example 2h or 90m. With 0s it
-                                fires at the due time. Maximum 87600h. If the item is snoozed, the time counts from
-                                snoozedUntil.
+                                after is the delay between the due time and this step, for example 2h or 90m. A step with 0s
+                                fires at the due time. For a snoozed item, the delay is measured from snoozedUntil. The maximum
+                                is 87600h.
                               maxLength: 32
                               type: string
                               x-kubernetes-validations:
-                              - message: 'after must be a duration such as 2h or 1h30m:
-                                  0s, or between 1ms and 87600h'
+                              - message: after must be a duration such as 2h or 1h30m,
+                                  either 0s or between 1ms and 87600h
                                 messageExpression: 'self.matches(''^[0-9]+[dw]'')
-                                  ? ''after must be in hours, minutes and seconds:
-                                  write 24h for 1d, and 168h for 1w'' : ''after must
-                                  be a duration such as 2h or 1h30m: 0s, or between
-                                  1ms and 87600h'''
+                                  ? ''after must be in hours, minutes and seconds;
+                                  use 24h for 1d and 168h for 1w'' : ''after must
+                                  be a duration such as 2h or 1h30m, either 0s or
+                                  between 1ms and 87600h'''
                                 rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$')
                                   && (duration(self) == duration('0s') || duration(self)
                                   >= duration('1ms') && duration(self) <= duration('87600h'))
                             notify:
                               description: notify lists the providers to notify at
-                                this step; at least 1, at most 16.
+                                this step. It must have 1 to 16 entries.
                               items:
-                                description: NotifyTarget names one provider to notify.
+                                description: NotifyTarget references a NotificationProvider
+                                  to notify.
                                 properties:
                                   providerName:
                                     description: |-
-                                      providerName is the name of a NotificationProvider in the same namespace, such as
-                                      ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                                      its namespace, a slash and its name. The provider may be created later.
+                                      providerName is the name of a NotificationProvider in the same namespace, for example
+                                      ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                                      example platform/pager. The provider does not need to exist yet.
                                     maxLength: 127
                                     minLength: 1
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'providerName must be a DNS label:
-                                        lower-case letters, digits and ''-'', beginning
-                                        and ending with a letter or digit, at most
-                                        63, for example ops-webhook; or two with a
-                                        slash between them for a provider that another
-                                        namespace shares, for example platform/pager'
+                                    - message: providerName must be a DNS label such
+                                        as ops-webhook (up to 63 lowercase letters,
+                                        digits and '-', starting and ending with a
+                                        letter or digit), or namespace/name for a
+                                        shared provider, such as platform/pager
                                       rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                                 required:
                                 - providerName
@@ -4350,20 +4371,22 @@ spec:
                         x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
                         - message: escalations must be in increasing order of after,
-                            each longer than the one before; reorder or change them
+                            without duplicates; reorder the steps or change their
+                            after values
                           rule: self.exists(e, !e.after.matches('^([0-9.]+(ms|s|m|h))+$'))
                             || (self.map(e, duration(e.after)).isSorted() && self.all(e,
                             self.exists_one(o, duration(o.after) == duration(e.after))))
                       links:
-                        description: links lists pages that help with the item, such
-                          as a runbook; at most 8.
+                        description: links lists up to 8 related pages, such as a
+                          runbook.
                         items:
-                          description: Link is a page that helps with an item.
+                          description: Link is a web page related to an item, such
+                            as a runbook.
                           properties:
                             title:
                               description: |-
-                                title is what the link is called, for example Runbook; at most 128 characters. Without it,
-                                people see the URL.
+                                title is the link text, for example Runbook. Defaults to the URL. The maximum length is 128
+                                characters.
                               maxLength: 128
                               minLength: 0
                               type: string
@@ -4371,18 +4394,18 @@ spec:
                               - message: title must not contain control characters;
                                   remove them
                                 rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
-                              - message: 'title must not have damaged characters (U+FFFD):
-                                  save the file as UTF-8'
+                              - message: title must not contain the Unicode replacement
+                                  character (U+FFFD); save the file as UTF-8
                                 rule: '!self.contains(''\ufffd'')'
                             url:
-                              description: url is an http or https URL; at most 1024
-                                characters.
+                              description: url is the HTTP or HTTPS address of the
+                                page. The maximum length is 1024 characters.
                               maxLength: 1024
                               minLength: 1
                               type: string
                               x-kubernetes-validations:
                               - message: url must be an http or https URL without
-                                  spaces or letters beyond ASCII, for example https://wiki.example.com/certs
+                                  spaces or non-ASCII characters, for example https://wiki.example.com/certs
                                 rule: self.matches('^[\\x21-\\x7e]+$') && isURL(self)
                                   && url(self).getScheme() in ['http', 'https'] &&
                                   url(self).getHostname() != ''
@@ -4393,26 +4416,26 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       notify:
-                        description: notify lists the providers to notify when an
-                          item becomes overdue; at most 16.
+                        description: notify lists up to 16 providers to notify when
+                          an item becomes overdue.
                         items:
-                          description: NotifyTarget names one provider to notify.
+                          description: NotifyTarget references a NotificationProvider
+                            to notify.
                           properties:
                             providerName:
                               description: |-
-                                providerName is the name of a NotificationProvider in the same namespace, such as
-                                ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                                its namespace, a slash and its name. The provider may be created later.
+                                providerName is the name of a NotificationProvider in the same namespace, for example
+                                ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                                example platform/pager. The provider does not need to exist yet.
                               maxLength: 127
                               minLength: 1
                               type: string
                               x-kubernetes-validations:
-                              - message: 'providerName must be a DNS label: lower-case
-                                  letters, digits and ''-'', beginning and ending
-                                  with a letter or digit, at most 63, for example
-                                  ops-webhook; or two with a slash between them for
-                                  a provider that another namespace shares, for example
-                                  platform/pager'
+                              - message: providerName must be a DNS label such as
+                                  ops-webhook (up to 63 lowercase letters, digits
+                                  and '-', starting and ending with a letter or digit),
+                                  or namespace/name for a shared provider, such as
+                                  platform/pager
                                 rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                           required:
                           - providerName
@@ -4423,8 +4446,8 @@ spec:
                         - providerName
                         x-kubernetes-list-type: map
                       priority:
-                        description: priority is Low, Normal, High or Critical. Without
-                          it, it is Normal.
+                        description: priority is Low, Normal, High or Critical. Defaults
+                          to Normal.
                         enum:
                         - Low
                         - Normal
@@ -4432,16 +4455,16 @@ spec:
                         - Critical
                         type: string
                       reminders:
-                        description: reminders notify people before an item is due;
-                          at most 8.
+                        description: reminders lists up to 8 notifications to send
+                          before an item is due.
                         items:
-                          description: Reminder notifies people before an item is
-                            due.
+                          description: Reminder sends a notification before an item
+                            is due.
                           properties:
                             before:
                               description: |-
-                                before is how long before dueTime the reminder is sent: weeks, days, hours and minutes, for
-                                example 30d, 2w, 36h or 1d12h. A day has 24 hours. Minimum 1m, maximum 520w.
+                                before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
+                                example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w.
                               maxLength: 16
                               minLength: 2
                               type: string
@@ -4454,26 +4477,26 @@ spec:
                                   <= 314496000
                             notify:
                               description: |-
-                                notify lists the providers to notify; at most 16. Without it, those of spec.notify are
-                                notified.
+                                notify lists up to 16 providers that receive the reminder. Defaults to the providers in
+                                spec.notify.
                               items:
-                                description: NotifyTarget names one provider to notify.
+                                description: NotifyTarget references a NotificationProvider
+                                  to notify.
                                 properties:
                                   providerName:
                                     description: |-
-                                      providerName is the name of a NotificationProvider in the same namespace, such as
-                                      ops-webhook, or of one that another namespace shares with this one, such as platform/pager:
-                                      its namespace, a slash and its name. The provider may be created later.
+                                      providerName is the name of a NotificationProvider in the same namespace, for example
+                                      ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                                      example platform/pager. The provider does not need to exist yet.
                                     maxLength: 127
                                     minLength: 1
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'providerName must be a DNS label:
-                                        lower-case letters, digits and ''-'', beginning
-                                        and ending with a letter or digit, at most
-                                        63, for example ops-webhook; or two with a
-                                        slash between them for a provider that another
-                                        namespace shares, for example platform/pager'
+                                    - message: providerName must be a DNS label such
+                                        as ops-webhook (up to 63 lowercase letters,
+                                        digits and '-', starting and ending with a
+                                        letter or digit), or namespace/name for a
+                                        shared provider, such as platform/pager
                                       rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
                                 required:
                                 - providerName
@@ -4490,14 +4513,14 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
-                        - message: each reminder must have another length of time
-                            before dueTime; 1d and 24h are the same
+                        - message: each reminder must have a different before value;
+                            1d and 24h count as the same value
                           rule: '[self.map(r, int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
                             all.all(s, all.exists_one(o, o == s)))'
                       repeatEvery:
                         description: |-
-                          repeatEvery notifies those again who were notified last, as long as an item is overdue; see the
-                          field of a WorkItem.
+                          repeatEvery is the interval for re-notifying the most recently notified providers while an item
+                          is overdue, for example 1d or 4h. It must be between 5m and 520w.
                         maxLength: 16
                         minLength: 2
                         type: string
@@ -4509,8 +4532,8 @@ spec:
                             >= 300 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                             <= 314496000
                       title:
-                        description: title says in one line what has to be done; at
-                          most 256 characters.
+                        description: title is a one-line summary of the task. The
+                          maximum length is 256 characters.
                         maxLength: 256
                         minLength: 0
                         type: string
@@ -4518,26 +4541,26 @@ spec:
                         - message: title must not contain control characters other
                             than tab, newline and carriage return; remove them
                           rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
-                        - message: 'title must not have damaged characters (U+FFFD):
-                            save the file as UTF-8'
+                        - message: title must not contain the Unicode replacement
+                            character (U+FFFD); save the file as UTF-8
                           rule: '!self.contains(''\ufffd'')'
                     type: object
                 type: object
               timeZone:
-                description: |-
-                  timeZone is the time zone of dueAt and of dates without an offset, by its name in the IANA database.
-                  Without it, that is UTC.
+                description: timeZone is the IANA time zone of dueAt and of dates
+                  without a UTC offset. Defaults to UTC.
                 maxLength: 64
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: timeZone must be the name of a time zone, for example Europe/Berlin
+                - message: timeZone must be an IANA time zone name, for example Europe/Berlin
                     or UTC
                   rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
               titleExpression:
                 description: |-
-                  titleExpression gives the title of an item, in CEL over object and namespace, instead of that of the
-                  template. For example, 'Certificate ' + object.metadata.name + ' expires'.
+                  titleExpression is a CEL expression that overrides the template's title, for example
+                  `'Certificate ' + object.metadata.name + ' expires'`. It can use the variables object and
+                  namespace.
                 maxLength: 4096
                 minLength: 1
                 type: string
@@ -4548,14 +4571,15 @@ spec:
           status:
             default:
               observedGeneration: -1
-            description: status is what the operator last recorded. Only the operator
+            description: status is the observed state of the source. Only the operator
               writes it.
             properties:
               conditions:
                 description: |-
-                  conditions has Ready. Reconciling and Stalled are present only while they are True. ObjectsFailed is
-                  True while an expression fails for some objects, LimitReached while a namespace has more dates than
-                  limitPerNamespace, and ItemsOutdated while open items have values from an earlier template.
+                  conditions contains the Ready condition. Reconciling and Stalled are present only while they are
+                  True. ObjectsFailed is True while some objects cannot be processed, LimitReached while a
+                  namespace has more dates than limitPerNamespace, and ItemsOutdated while open items have values
+                  from an earlier template.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -4627,19 +4651,20 @@ spec:
                 minimum: 0
                 type: integer
               objects:
-                description: objects is how many objects are selected.
+                description: objects is the number of selected objects.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
                 type: integer
               observedGeneration:
-                description: observedGeneration is the metadata.generation that this
-                  status is based on.
+                description: observedGeneration is the last metadata.generation that
+                  the operator reconciled.
                 format: int64
                 minimum: -1
                 type: integer
               openItems:
-                description: openItems is how many items of the source are not done.
+                description: openItems is the number of the source's items that are
+                  neither completed nor cancelled.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
@@ -4652,7 +4677,8 @@ spec:
                 minimum: 0
                 type: integer
               undated:
-                description: undated is how many of them have no date.
+                description: undated is the number of selected objects that have no
+                  date.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
@@ -4663,8 +4689,8 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: 'metadata.name must have at most 63 characters: it is a label of
-            the items'
+        - message: metadata.name must have at most 63 characters, because it is used
+            as a label value on the items
           rule: self.metadata.name.size() <= 63
     served: true
     storage: true

@@ -65,8 +65,8 @@ data:
       "panels": [
         {
           "id": 1,
-          "title": "Overdue items, somebody not told",
-          "description": "Without those that wait because of quiet hours or a suspended provider.",
+          "title": "Overdue items not notified",
+          "description": "Excludes notifications that are delayed by quiet hours or a suspended provider.",
           "type": "stat",
           "datasource": {
             "type": "prometheus",
@@ -127,8 +127,8 @@ data:
         },
         {
           "id": 2,
-          "title": "Oldest notification that waits",
-          "description": "Without those that wait because of quiet hours or a suspended provider.",
+          "title": "Oldest pending notification",
+          "description": "Excludes notifications that are delayed by quiet hours or a suspended provider.",
           "type": "stat",
           "datasource": {
             "type": "prometheus",
@@ -190,7 +190,7 @@ data:
         {
           "id": 3,
           "title": "Replicas",
-          "description": "How many run each controller. Without workitem nothing becomes overdue, without dispatcher nothing is sent.",
+          "description": "Number of replicas per controller. The workitem controller marks items overdue, and the dispatcher sends notifications.",
           "type": "stat",
           "datasource": {
             "type": "prometheus",
@@ -252,7 +252,7 @@ data:
         {
           "id": 4,
           "title": "Leader",
-          "description": "Without one, nothing becomes overdue.",
+          "description": "Leader election status. Items do not become overdue without a leader.",
           "type": "stat",
           "datasource": {
             "type": "prometheus",
@@ -326,8 +326,8 @@ data:
         },
         {
           "id": 5,
-          "title": "How long the oldest notification waits",
-          "description": "An alert rings if this stays above the line for five minutes.",
+          "title": "Age of the oldest pending notification",
+          "description": "An alert fires if the age stays above the threshold for five minutes. Rate-limited notifications have a higher threshold.",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -393,8 +393,8 @@ data:
         },
         {
           "id": 6,
-          "title": "Overdue items of which somebody was not told",
-          "description": "By the reason that needs a person most.",
+          "title": "Overdue items not notified, by reason",
+          "description": "Overdue items with undelivered notifications. Each item is counted under its most severe reason.",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -447,8 +447,8 @@ data:
         },
         {
           "id": 7,
-          "title": "From due to told",
-          "description": "95 of 100 notifications were accepted within this time after the due time of their item.",
+          "title": "Delivery latency (p95)",
+          "description": "95th percentile of the time from an item's due time until the receiver accepted the notification.",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -498,8 +498,8 @@ data:
         },
         {
           "id": 8,
-          "title": "Attempts a minute",
-          "description": "Accepted, Rejected, or Ambiguous if nobody knows.",
+          "title": "Delivery attempts per minute",
+          "description": "Delivery attempts by outcome. Ambiguous means that it is unknown whether the receiver accepted the notification.",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",

@@ -8,7 +8,7 @@ spec:
   failurePolicy: Fail
   matchConditions:
   - expression: '!authorizer.group(''workitem.dev'').resource(''workitems'').namespace(request.namespace).name(request.name).check(''update'').allowed()'
-    name: may-not-update
+    name: lacks-update-permission
   matchConstraints:
     resourceRules:
     - apiGroups:
@@ -23,14 +23,14 @@ spec:
   - expression: variables.spec.all(field, field in variables.answers || (field in
       variables.oldSpec && variables.spec[field] == variables.oldSpec[field])) &&
       variables.oldSpec.all(field, field in variables.answers || field in variables.spec)
-    message: 'you may only answer this WorkItem: change state, completion, acknowledgement
-      or snoozedUntil, or ask for the role workitem-editor to change more'
+    message: you can only change state, completion, acknowledgement and snoozedUntil
+      on this WorkItem; changing other fields requires the workitem-editor role
   - expression: object.metadata.?labels.orValue({}) == oldObject.metadata.?labels.orValue({})
       && object.metadata.?annotations.orValue({}) == oldObject.metadata.?annotations.orValue({})
       && object.metadata.?ownerReferences.orValue([]) == oldObject.metadata.?ownerReferences.orValue([])
       && object.metadata.?finalizers.orValue([]) == oldObject.metadata.?finalizers.orValue([])
-    message: 'you may only answer this WorkItem: its labels, annotations, owners and
-      finalizers must not be changed'
+    message: changing the labels, annotations, owner references or finalizers of this
+      WorkItem requires the workitem-editor role
   variables:
   - expression: '[''acknowledgement'', ''completion'', ''snoozedUntil'', ''state'']'
     name: answers
@@ -71,8 +71,8 @@ spec:
       != oldObject.spec.?dueTime))) && (!variables.acknowledged || object.spec.?acknowledgement.?by.orValue('''').startsWith(''link:''))
       && (object.spec.?state == oldObject.spec.?state || (object.spec.?state.orValue('''')
       == ''Completed'' && variables.completed)))'
-    message: 'the page for answers may only acknowledge, complete and snooze a WorkItem,
-      and by must begin with link:'
+    message: 'the answer page can only acknowledge, complete and snooze a WorkItem,
+      and the by field must start with link:'
   variables:
   - expression: request.userInfo.username.matches('^system:serviceaccount:workitem-system:[^:]*-answers[^:]*$')
       || (request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-answers[^:]*$')
@@ -103,8 +103,7 @@ spec:
       - notificationoutboxes
   validations:
   - expression: '!variables.decides || variables.reason.trim() != '''''
-    message: 'a decision needs a reason: set the annotation workitem.dev/decision-reason
-      as well'
+    message: a decision requires a reason; also set the annotation workitem.dev/decision-reason
   - expression: '!variables.decides || variables.by == request.userInfo.username'
     message: the annotation workitem.dev/decision-by must be your own user name
     messageExpression: '"the annotation workitem.dev/decision-by must be your own
@@ -113,8 +112,8 @@ spec:
       == oldObject.metadata.?ownerReferences.orValue([]) && object.metadata.?finalizers.orValue([])
       == oldObject.metadata.?finalizers.orValue([]) && object.metadata.?labels[?'workitem.dev/workitem-uid'].orValue('')
       == oldObject.metadata.?labels[?'workitem.dev/workitem-uid'].orValue(''))
-    message: the owner, the finalizers and the label workitem.dev/workitem-uid of
-      a NotificationOutbox must not be changed
+    message: the owner references, finalizers and workitem.dev/workitem-uid label
+      of a NotificationOutbox must not be changed
   variables:
   - expression: object.metadata.?annotations[?'workitem.dev/decision'].orValue('')
     name: decision
@@ -156,8 +155,8 @@ spec:
   - expression: object.spec.?state == oldObject.spec.?state && object.spec.?snoozedUntil
       == oldObject.spec.?snoozedUntil && object.spec.?completion == oldObject.spec.?completion
       && object.spec.?acknowledgement == oldObject.spec.?acknowledgement
-    message: 'if Flux deploys this WorkItem, it undoes this change: use kubectl workitem,
-      or add --field-manager=workitem-cli'
+    message: if Flux manages this WorkItem, it will revert this change; use kubectl
+      workitem, or add --field-manager=workitem-cli
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -170,7 +169,7 @@ spec:
   matchConditions:
   - expression: request.userInfo.username.startsWith('system:serviceaccount:workitem-system:')
       || request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator[^:]*$')
-    name: the-operator-asks
+    name: is-operator
   matchConstraints:
     resourceRules:
     - apiGroups:
@@ -184,14 +183,14 @@ spec:
       - leases
   validations:
   - expression: '!(request.namespace in [''kube-system'', ''kube-node-lease''])'
-    message: the WorkItem operator must not write Leases in kube-system and kube-node-lease
+    message: the WorkItem operator must not write Leases in kube-system or kube-node-lease
   - expression: variables.election || variables.claim
-    message: the WorkItem operator writes only its election's Lease, and Leases that
-      have the label workitem.dev/claim=outbox and belong to the NotificationOutbox
-      of their own name
+    message: the WorkItem operator can only write its leader election Lease, and Leases
+      that have the label workitem.dev/claim=outbox and are owned by the NotificationOutbox
+      with the same name
   - expression: variables.election || variables.claimBefore
-    message: the WorkItem operator does not take over a Lease that is no claim on
-      a NotificationOutbox
+    message: the WorkItem operator must not take over a Lease that is not a claim
+      on a NotificationOutbox
   variables:
   - expression: request.userInfo.username.startsWith('system:serviceaccount:' + request.namespace
       + ':') && (object.metadata.name == 'workitem-operator.workitem.dev' || object.metadata.name.endsWith('.workitem-operator.workitem.dev'))
@@ -219,7 +218,7 @@ spec:
   - expression: '!request.userInfo.username.startsWith(''system:serviceaccount:workitem-system:'')
       && !(request.userInfo.username.matches(''^system:serviceaccount:[^:]+:[^:]*workitem-operator[^:]*$'')
       && authorizer.group(''authentication.k8s.io'').resource(''tokenreviews'').check(''create'').allowed())'
-    name: somebody-else-asks
+    name: is-not-operator
   matchConstraints:
     resourceRules:
     - apiGroups:
@@ -244,11 +243,11 @@ spec:
       - notificationoutboxes
   validations:
   - expression: request.operation != 'UPDATE'
-    message: 'only the WorkItem operator writes a status: change spec, or annotate
-      the NotificationOutbox with a decision'
+    message: only the WorkItem operator can write the status; change the spec, or
+      annotate the NotificationOutbox with a decision
   - expression: request.operation != 'CREATE'
-    message: 'only the WorkItem operator creates a NotificationOutbox: create a WorkItem
-      that names the provider'
+    message: only the WorkItem operator can create a NotificationOutbox; create a
+      WorkItem that references the provider
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -11,11 +11,11 @@ spec:
     rules:
     - alert: WorkItemNotificationsWait
       annotations:
-        description: A notification for the provider {{ $labels.provider }} in {{
-          $labels.namespace }} has waited for {{ $value | humanizeDuration }}, and
-          not because of the provider.
+        description: A notification for provider {{ $labels.provider }} in namespace
+          {{ $labels.namespace }} has been pending for {{ $value | humanizeDuration
+          }}, although the provider is not failing.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemnotificationswait
-        summary: Notifications do not leave the operator
+        summary: Notifications are delayed in the operator
       expr: |-
         max by (namespace, provider) (workitem_notification_oldest_wait_seconds{reason=~"NotRecorded|OutboxRefused|Pending"}) > 30
           unless on (namespace, provider) max_over_time(workitem_notification_oldest_wait_seconds{reason=~"AttemptFailed|ProviderNotReady"}[2m])
@@ -24,8 +24,8 @@ spec:
         severity: critical
     - alert: WorkItemNotificationsRateLimited
       annotations:
-        description: A notification for the provider {{ $labels.provider }} in {{
-          $labels.namespace }} is {{ $value | humanizeDuration }} old and waiting
+        description: A notification for provider {{ $labels.provider }} in namespace
+          {{ $labels.namespace }} is {{ $value | humanizeDuration }} old and waiting
           for the rate limit.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemnotificationsratelimited
         summary: A rate limit is delaying notifications
@@ -36,11 +36,11 @@ spec:
         severity: warning
     - alert: WorkItemProviderFails
       annotations:
-        description: At least one notification for the provider {{ $labels.provider
-          }} in {{ $labels.namespace }} has failed for {{ $value | humanizeDuration
-          }}.
+        description: Delivery to provider {{ $labels.provider }} in namespace {{ $labels.namespace
+          }} is failing. The oldest affected notification has been waiting for {{
+          $value | humanizeDuration }}.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemproviderfails
-        summary: Notifications to a provider fail
+        summary: Notification delivery is failing
       expr: max by (namespace, provider) (max_over_time(workitem_notification_oldest_wait_seconds{reason=~"AttemptFailed|ProviderNotReady"}[2m]))
         > 30
       for: 5m
@@ -48,10 +48,11 @@ spec:
         severity: critical
     - alert: WorkItemProviderMissing
       annotations:
-        description: Nobody was notified through {{ $labels.provider }} for {{ $value
-          | humanizeDuration }}, because {{ $labels.namespace }} has no such NotificationProvider.
+        description: A notification in namespace {{ $labels.namespace }} has been
+          blocked for {{ $value | humanizeDuration }} because NotificationProvider
+          {{ $labels.provider }} was not found.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemprovidermissing
-        summary: A provider that has to notify somebody does not exist
+        summary: A referenced NotificationProvider does not exist
       expr: max by (namespace, provider) (workitem_notification_oldest_wait_seconds{reason="ProviderNotFound"})
         > 30
       for: 5m
@@ -59,10 +60,10 @@ spec:
         severity: critical
     - alert: WorkItemNotificationsGivenUp
       annotations:
-        description: Notifications of {{ $value }} overdue items in {{ $labels.namespace
-          }} are {{ $labels.reason }}.
+        description: Namespace {{ $labels.namespace }} has {{ $value }} overdue WorkItems
+          with {{ $labels.reason }} notifications, which are not retried automatically.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemnotificationsgivenup
-        summary: Somebody will not hear of an overdue item unless a person decides
+        summary: Undelivered notifications need manual action
       expr: max by (namespace, reason) (sum without (priority) (workitem_items_untold{reason=~"DeadLettered|Held"}))
         > 0
       for: 1m
@@ -70,11 +71,11 @@ spec:
         severity: critical
     - alert: WorkItemNotificationsHeld
       annotations:
-        description: '{{ $value }} notifications for the provider {{ $labels.provider
-          }} in {{ $labels.namespace }} are Held. If one is the end of an incident,
-          that stays open.'
+        description: '{{ $value }} notifications for provider {{ $labels.provider
+          }} in namespace {{ $labels.namespace }} are Held. Incidents that they would
+          resolve might still be open.'
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemnotificationsheld
-        summary: Notifications wait for a person
+        summary: Held notifications need a manual decision
       expr: |-
         max by (namespace, provider) (workitem_outboxes{phase="Held"}) > 0
           unless on (namespace) workitem_items_untold{reason="Held"}
@@ -83,10 +84,11 @@ spec:
         severity: warning
     - alert: WorkItemOperatorAbsent
       annotations:
-        description: Prometheus sees no replica with the controller {{ $labels.controller
-          }}{{ with $labels.namespace }} in {{ . }}{{ end }}, so nobody is notified.
+        description: Prometheus cannot find a replica of the {{ $labels.controller
+          }} controller{{ with $labels.namespace }} in namespace {{ . }}{{ end }}.
+          Notifications are not sent while it is down.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemoperatorabsent
-        summary: The operator is away
+        summary: The WorkItem operator is down
       expr: |-
         absent(workitem_controller_info{controller="workitem"}) or absent(workitem_controller_info{controller="dispatcher"})
           or on (controller) (
@@ -102,10 +104,10 @@ spec:
         severity: critical
     - alert: WorkItemLeaderMissing
       annotations:
-        description: The replicas run, and none of them holds the Lease {{ $labels.name
-          }}.
+        description: No running replica holds the leader election Lease {{ $labels.name
+          }}, so WorkItems do not become overdue.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemleadermissing
-        summary: No replica makes items overdue
+        summary: The WorkItem operator has no leader
       expr: max by (job, namespace, name) (leader_election_master_status{name=~"(.+[.])?workitem-operator[.]workitem[.]dev"})
         == 0
       for: 2m
@@ -113,10 +115,10 @@ spec:
         severity: critical
     - alert: WorkItemPlannerAbsent
       annotations:
-        description: No replica runs the controller {{ $labels.controller }}, so no
-          new items are made.
+        description: No replica is running the {{ $labels.controller }} controller,
+          so it creates no new WorkItems.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemplannerabsent
-        summary: The planner is away
+        summary: The planner is down
       expr: |-
         max by (job, namespace, controller) (max_over_time(workitem_controller_info{controller=~"schedule|source"}[2d]))
           unless on (job, namespace, controller) workitem_controller_info
@@ -126,9 +128,10 @@ spec:
         severity: warning
     - alert: WorkItemAnswersAbsent
       annotations:
-        description: The links in messages do not work, so nobody can answer by them.
+        description: No replica is serving the answer page, so the answer links in
+          notifications do not work.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemanswersabsent
-        summary: The page for answers is away
+        summary: The answer page is down
       expr: |-
         max by (job, namespace, controller) (max_over_time(workitem_controller_info{controller="answers"}[2d]))
           unless on (job, namespace, controller) workitem_controller_info
@@ -138,10 +141,10 @@ spec:
         severity: warning
     - alert: WorkItemPlannerStuck
       annotations:
-        description: '{{ $value }} objects of the kind {{ $labels.kind }}{{ with $labels.namespace
-          }} in {{ . }}{{ end }} are not ready: {{ $labels.reason }}.'
+        description: '{{ $value }} {{ $labels.kind }} objects{{ with $labels.namespace
+          }} in namespace {{ . }}{{ end }} are not ready: {{ $labels.reason }}.'
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemplannerstuck
-        summary: A schedule or a source makes no items
+        summary: A schedule or source is not creating WorkItems
       expr: max by (kind, namespace, reason) (workitem_planner_not_ready) > 0
       for: 15m
       labels:
@@ -161,7 +164,7 @@ spec:
         description: A worker of the {{ $labels.controller }} controller has been
           reconciling one object for {{ $value | humanizeDuration }}.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemworkerstuck
-        summary: A reconcile does not finish
+        summary: A reconciliation is stuck
       expr: |-
         max by (job, namespace, pod, controller) (
           workqueue_longest_running_processor_seconds > 120 and on (job, instance, pod) workitem_controller_info
@@ -171,10 +174,11 @@ spec:
         severity: critical
     - alert: WorkItemRightsMissing
       annotations:
-        description: A replica lacks {{ $value }} rights{{ with $labels.namespace
-          }} in {{ . }}{{ end }}, and cannot do all of its work.
+        description: A replica is missing {{ $value }} required permissions{{ with
+          $labels.namespace }} in namespace {{ . }}{{ end }}, so some of its API requests
+          are denied.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemrightsmissing
-        summary: The operator lacks rights
+        summary: The WorkItem operator is missing RBAC permissions
       expr: max by (namespace) (workitem_missing_rights) > 0
       for: 5m
       labels:

@@ -1,4 +1,4 @@
-{{/* The prefix of every name. Objects of which there is only one have it as their name. */}}
+{{/* The prefix of all resource names. Singleton resources use it as their full name. */}}
 {{- define "workitem.fullname" -}}
 {{- $release := .Release.Name | trunc 31 | trimSuffix "-" -}}
 {{- $fullname := printf "%s-operator" ($release | trimSuffix "-operator") -}}
@@ -9,7 +9,7 @@
 {{- end -}}
 
 {{/*
-A value as text. Helm reads a tag of digits as a number, which it would print as 2.0261201e+07, and a label `true` as a boolean.
+Converts a value to a string. Helm parses a numeric tag as a number, printed as 2.0261201e+07, and a label `true` as a boolean.
 */}}
 {{- define "workitem.text" -}}
 {{- if kindIs "string" . -}}
@@ -19,7 +19,7 @@ A value as text. Helm reads a tag of digits as a number, which it would print as
 {{- end -}}
 {{- end -}}
 
-{{/* The values of several maps, such as labels, as text. If two maps have the same key, the first one counts. */}}
+{{/* Merges maps, such as labels, and converts their values to strings. Earlier maps take precedence. */}}
 {{- define "workitem.strings" -}}
 {{- $all := dict -}}
 {{- range . -}}
@@ -33,8 +33,8 @@ A value as text. Helm reads a tag of digits as a number, which it would print as
 {{- end -}}
 
 {{/*
-Whether a part such as metrics is on. It is, unless enabled is false. The value is null if a parent chart removes it, or if all
-lines below the key are comments.
+Reports whether a feature such as metrics is enabled, which it is unless enabled is false. The feature's value is null if a
+parent chart removes it or if all of its keys are commented out.
 */}}
 {{- define "workitem.on" -}}
 {{- $part := index (index . 0).Values (index . 1) | default dict -}}
@@ -42,8 +42,8 @@ lines below the key are comments.
 {{- end -}}
 
 {{/*
-A file below files/, which kustomize writes from config/, with the names of this release. Names of objects and the namespace
-are replaced. The label app.kubernetes.io/name and the election's Lease keep theirs.
+Renders a file in files/, generated from config/ by kustomize, with this release's resource names and namespace. The
+app.kubernetes.io/name label and the name of the leader election Lease do not change.
 */}}
 {{- define "workitem.generated" -}}
 {{- $root := index . 0 -}}
@@ -71,7 +71,7 @@ without ports would allow all traffic.
 {{- define "workitem.image" -}}
 {{- $image := .Values.image | default dict -}}
 {{- $image.repository | default "ghcr.io/workitem-operator/manager" -}}
-{{- /* A release knows its image by the digest, which another tag replaces. */ -}}
+{{- /* A released chart pins the image by digest, unless image.tag is set. */ -}}
 {{- $digest := index .Chart.Annotations "workitem.dev/image-digest" -}}
 {{- if or $image.digest (and $digest (not $image.tag)) -}}
 @{{ $image.digest | default $digest }}
@@ -81,8 +81,8 @@ without ports would allow all traffic.
 {{- end -}}
 
 {{/*
-The manager's environment variables. AUTOMEMLIMIT is the share of the container's memory limit at which the garbage collector
-works harder.
+The manager's environment variables. AUTOMEMLIMIT sets the Go soft memory limit as a fraction of the container's
+memory limit.
 */}}
 {{- define "workitem.env" -}}
 {{- $ours := dict "name" "AUTOMEMLIMIT" "value" "0.9" -}}
@@ -102,7 +102,7 @@ works harder.
 {{- end }}
 {{- end -}}
 
-{{/* The Deployments, as JSON: the suffix of their names, and their component. */}}
+{{/* The name suffix and component of each Deployment, as JSON. */}}
 {{- define "workitem.parts" -}}
 {{- if .Values.split -}}
 [{"suffix": "-workitem", "component": "workitem"}, {"suffix": "-dispatcher", "component": "dispatcher"}
@@ -118,22 +118,22 @@ works harder.
 ]
 {{- end -}}
 
-{{/* Whether there is a planner. It serves all namespaces, or none. */}}
+{{/* Reports whether the planner is deployed. It cannot be restricted to specific namespaces. */}}
 {{- define "workitem.plans" -}}
 {{- if not .Values.watchNamespaces -}}{{ include "workitem.on" (list . "planner") }}{{- end -}}
 {{- end -}}
 
-{{/* Whether people can answer on a page, to which messages link. */}}
+{{/* Reports whether answer links are enabled. */}}
 {{- define "workitem.answers" -}}
 {{- if (.Values.answers | default dict).enabled -}}true{{- end -}}
 {{- end -}}
 
-{{/* The Secret with the keys of these links. */}}
+{{/* The name of the Secret with the signing keys for answer links. */}}
 {{- define "workitem.answerKeys" -}}
 {{- include "workitem.text" (.Values.answers | default dict).secretName | default (printf "%s-answers" (include "workitem.fullname" .)) -}}
 {{- end -}}
 
-{{/* The labels by which a part is selected. */}}
+{{/* The selector labels of a component. */}}
 {{- define "workitem.labels" -}}
 app.kubernetes.io/name: workitem-operator
 {{- with . }}

@@ -1,4 +1,4 @@
 {{- if include "workitem.on" (list . "crds") }}
-{{- /* Templates and not crds/, which Helm installs once and never updates. */}}
+{{- /* The CRDs are templates because Helm never upgrades the files in crds/. */}}
 {{ .Files.Get "files/crds.yaml" | replace "\n  annotations:\n" "\n  annotations:\n    helm.sh/resource-policy: keep\n" }}
 {{- end }}

@@ -61,7 +61,7 @@ spec:
     spec:
       serviceAccountName: "{{ $fullname }}{{ .suffix }}"
       enableServiceLinks: false
-      {{- /* 5s for the preStop hook, time for running calls, 8s to record them, 5s for the rest, and a reserve. */}}
+      {{- /* 5s for the preStop hook, the grace period for in-flight requests, 8s to record outcomes, 5s for cleanup, and a margin. */}}
       terminationGracePeriodSeconds: {{ add $grace 20 }}
       {{- with $.Values.imagePullSecrets }}
       imagePullSecrets:
@@ -158,7 +158,7 @@ spec:
         {{- end }}
         {{- if $keys }}
         {{- if not $answers }}
-        - --answer-url={{ required "set answers.url to the address under which people reach the page" $.Values.answers.url }}
+        - --answer-url={{ required "answers.url is required when answers.enabled is true; set it to the external URL of the answer page" $.Values.answers.url }}
         {{- end }}
         - --answer-key-dir=/etc/workitem/answers
         {{- end }}

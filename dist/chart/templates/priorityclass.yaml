@@ -5,6 +5,6 @@ metadata:
   name: {{ include "workitem.fullname" . | quote }}
   labels:
     {{- include "workitem.labels" "" | nindent 4 }}
-description: The WorkItem operator, which tells people what is overdue.
+description: Priority for the WorkItem operator's pods.
 value: 1000000
 {{- end }}

@@ -6,7 +6,7 @@ metadata:
   name: "overdue"
   labels:
     app.kubernetes.io/name: workitem-operator
-description: The WorkItem operator, which tells people what is overdue.
+description: Priority for the WorkItem operator's pods.
 value: 1000000
 
 ---

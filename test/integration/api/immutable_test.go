@@ -12,7 +12,7 @@ import (
 )
 
 // immutableMessage is the message of the immutability rule, including the remedy.
-const immutableMessage = "spec is immutable: every attempt sends the same key and the same bytes; to send it again, annotate the outbox with workitem.dev/decision=Replay"
+const immutableMessage = "spec is immutable because every delivery attempt must send the same key and payload; to resend the notification, annotate the outbox with workitem.dev/decision=Replay"
 
 // validSpecChanges violate only the immutability rule: each results in an otherwise valid spec.
 var validSpecChanges = map[string]string{

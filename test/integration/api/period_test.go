@@ -18,7 +18,7 @@ import (
 const (
 	beforeExample     = "before must be a period such as 30d, 2w, 36h or 1d12h"
 	repeatExample     = "repeatEvery must be a period such as 1d, 4h or 30m"
-	duplicateReminder = "each reminder must have another length of time"
+	duplicateReminder = "each reminder must have a different before value"
 )
 
 var badReminders = map[string]invalidCase{

@@ -29,12 +29,12 @@ func TestCarriageReturnsArePreserved(t *testing.T) {
 
 func TestEachTimeFormatErrorHasItsOwnMessage(t *testing.T) {
 	for patch, wantMessage := range map[string]string{
-		`spec: {dueTime: 2027-03-01}`:                                               "dueTime lacks a time of day: write 2027-03-01T09:00:00Z",
+		`spec: {dueTime: 2027-03-01}`:                                               "dueTime is missing the time of day; use 2027-03-01T09:00:00Z",
 		`spec: {dueTime: "2027-01-04 09:00"}`:                                       "dueTime has a space between the date and the time",
-		`spec: {dueTime: "2027-01-04T09:00:00+0100"}`:                               "dueTime has a time zone without a colon: write 2027-01-04T09:00:00+01:00",
-		`spec: {dueTime: "2027-02-30T09:00:00Z"}`:                                   "dueTime names a day that does not exist: 2027-02-30",
-		`spec: {snoozedUntil: 2027-03-01}`:                                          "snoozedUntil lacks a time of day: write 2027-03-01T09:00:00Z",
-		`spec: {escalations: [{after: 1d, notify: [{providerName: a}]}]}`:           "write 24h for 1d",
+		`spec: {dueTime: "2027-01-04T09:00:00+0100"}`:                               "dueTime is missing the colon in its UTC offset; use 2027-01-04T09:00:00+01:00",
+		`spec: {dueTime: "2027-02-30T09:00:00Z"}`:                                   "dueTime is not a valid calendar date: 2027-02-30",
+		`spec: {snoozedUntil: 2027-03-01}`:                                          "snoozedUntil is missing the time of day; use 2027-03-01T09:00:00Z",
+		`spec: {escalations: [{after: 1d, notify: [{providerName: a}]}]}`:           "use 24h for 1d",
 		`spec: {escalations: [{after: 2w, notify: [{providerName: a}]}], title: t}`: "168h for 1w",
 	} {
 		_, err := workItem.create(t, encode(t, workItem.withPatch(t, patch)), dryRun)

@@ -7,7 +7,7 @@ import "strings"
 
 const (
 	keyForm   = "idempotencyKey must be work-item:<workItemRef.uid>:status:<transition>:<occurrence>:<providerName>"
-	levelForm = "escalationLevel must be set for the transition Escalated, and only for it"
+	levelForm = "escalationLevel must be set if and only if transition is Escalated"
 
 	// keyStart is the prefix of the valid manifest's idempotency key.
 	keyStart = "work-item:5d0c3a52-8f0e-4f3b-9a53-0d6f3a1c9e10:status:"
@@ -77,5 +77,5 @@ func badKey(key string) invalidCase {
 }
 
 func badDigest(digest string) invalidCase {
-	return invalidCase{`spec: {payloadDigest: "` + digest + `"}`, "spec.payloadDigest", "sha256: and 64 lower-case hexadecimal digits"}
+	return invalidCase{`spec: {payloadDigest: "` + digest + `"}`, "spec.payloadDigest", "sha256: followed by 64 lowercase hexadecimal digits"}
 }

@@ -9,15 +9,15 @@ import (
 )
 
 const (
-	fiveFields = "schedule must have five fields: minute, hour, day, month and weekday"
-	zoneName   = "timeZone must be the name of a time zone, for example Europe/Berlin or UTC"
+	fiveFields = "schedule must have five fields (minute, hour, day of month, month and day of week)"
+	zoneName   = "timeZone must be an IANA time zone name, for example Europe/Berlin or UTC"
 	keepPeriod = "keepFinished must be a period such as 104w or 730d, between 1m and 520w"
 	timeOfDay  = "dueAt must be a time of day between 00:00 and 23:59"
-	pluralName = "resource must be the plural name in lower-case letters, for example certificates"
-	entryName  = "name must be a DNS label: lower-case letters, digits and '-', beginning and ending with a letter or digit, for example billing"
-	utf8       = "must not have damaged characters (U+FFFD): save the file as UTF-8"
-	needsTitle = "template.spec.title must say what has to be done"
-	labelText  = "labels must have values of letters, digits, '-', '_' and '.'"
+	pluralName = "resource must be the lowercase plural name shown by kubectl api-resources, for example certificates"
+	entryName  = "name must be a DNS label (lowercase letters, digits and '-', starting and ending with a letter or digit), for example billing"
+	utf8       = "must not contain the Unicode replacement character (U+FFFD); save the file as UTF-8"
+	needsTitle = "template.spec.title must be set"
+	labelText  = "labels must have values that consist of letters, digits, '-', '_' and '.'"
 )
 
 var badSchedules = map[string]invalidCase{
@@ -26,8 +26,8 @@ var badSchedules = map[string]invalidCase{
 	"a schedule of four fields":        {`spec: {schedule: "0 9 * *"}`, "spec.schedule", fiveFields},
 	"a schedule with seconds":          {`spec: {schedule: "0 0 9 * * 1"}`, "spec.schedule", fiveFields},
 	"a schedule in words":              {`spec: {schedule: monthly}`, "spec.schedule", fiveFields},
-	"a schedule with a time zone":      {`spec: {schedule: "CRON_TZ=Europe/Berlin 0 9 * * 1"}`, "spec.schedule", "schedule must have no time zone; set timeZone instead"},
-	"a schedule with an interval":      {`spec: {schedule: "@every 24h"}`, "spec.schedule", "schedule must say when, not how often"},
+	"a schedule with a time zone":      {`spec: {schedule: "CRON_TZ=Europe/Berlin 0 9 * * 1"}`, "spec.schedule", "schedule must not contain a time zone; set timeZone instead"},
+	"a schedule with an interval":      {`spec: {schedule: "@every 24h"}`, "spec.schedule", "schedule must not use @every"},
 	"a schedule that is far too long":  {`spec: {schedule: "` + strings.Repeat("1,", 60) + `1 9 * * 1"}`, "spec.schedule", "may not be more than 128"},
 	"the Local time zone":              {`spec: {timeZone: Local}`, "spec.timeZone", zoneName},
 	"a time zone by its offset":        {`spec: {timeZone: "+02:00"}`, "spec.timeZone", zoneName},
@@ -62,7 +62,7 @@ var badSources = map[string]invalidCase{
 	"a time of day of 24:00":               {`spec: {dueAt: "24:00"}`, "spec.dueAt", timeOfDay},
 	"a time of day with pm":                {`spec: {dueAt: "09 pm"}`, "spec.dueAt", timeOfDay},
 	"the Local time zone":                  {`spec: {timeZone: Local}`, "spec.timeZone", zoneName},
-	"an invalid namespace name":            {`spec: {itemNamespace: Platform}`, "spec.itemNamespace", "itemNamespace must be the name of a namespace"},
+	"an invalid namespace name":            {`spec: {itemNamespace: Platform}`, "spec.itemNamespace", "itemNamespace must be a valid namespace name"},
 	"a limit of 0":                         {`spec: {limitPerNamespace: 0}`, "spec.limitPerNamespace", "greater than or equal to 1"},
 	"a limit above the maximum":            {`spec: {limitPerNamespace: 10001}`, "spec.limitPerNamespace", "less than or equal to 10000"},
 	"labels without matchLabels":           {`spec: {selector: {app: web}}`, "spec.selector.app", "unknown field"},
@@ -90,7 +90,7 @@ var badTemplates = map[string]invalidCase{
 	"a link's title with U+FFFD":           badTemplate(`links: [{url: "https://wiki.example.com/", title: "caf\ufffd"}]`, "links[0].title", "title "+utf8),
 	"a provider with a dot":                badTemplate(`notify: [{providerName: ops.webhook}]`, "notify[0].providerName", "providerName "+dnsLabel),
 	"a reminder in years":                  badTemplate(`reminders: [{before: 1y}]`, "reminders[0].before", "before must be a period such as 30d"),
-	"two reminders at the same time":       badTemplate(`reminders: [{before: 1d}, {before: 24h}]`, "reminders", "each reminder must have another length of time before dueTime"),
+	"two reminders at the same time":       badTemplate(`reminders: [{before: 1d}, {before: 24h}]`, "reminders", "each reminder must have a different before value"),
 	"a repeatEvery of 1m":                  badTemplate(`repeatEvery: 1m`, "repeatEvery", "repeatEvery must be a period such as 1d, 4h or 30m, between 5m and 520w"),
 	"an escalation with a junk duration":   badTemplate(`escalations: [{after: later, notify: [{providerName: a}]}]`, "escalations[0].after", "after must be a duration such as 2h"),
 	"escalations that are not in order":    badTemplate(`escalations: [{after: 2h, notify: [{providerName: a}]}, {after: 1h, notify: [{providerName: a}]}]`, "escalations", "escalations must be in increasing order of after"),

@@ -16,7 +16,7 @@ var badProviders = map[string]invalidCase{
 	"a type is required":                   {`spec: {type: null}`, "spec.type", "Required value"},
 	"a type is a known value":              {`spec: {type: Pigeon}`, "spec.type", `supported values: "Webhook"`},
 	"a type is spelled with a capital":     {`spec: {type: webhook}`, "spec.type", `supported values: "Webhook"`},
-	"the member of the type is required":   {`spec: {webhook: null}`, "webhook", "must be set when type is Webhook: give webhook.url or webhook.urlFrom"},
+	"the member of the type is required":   {`spec: {webhook: null}`, "webhook", "must be set when type is Webhook; specify webhook.url or webhook.urlFrom"},
 	"an unknown union member":              {`spec: {pigeon: {to: [ops]}}`, "spec.pigeon", "unknown field"},
 	"a mode is Keyed or None":              {`spec: {idempotency: {mode: Maybe}}`, "spec.idempotency.mode", `supported values: "Keyed", "None"`},
 	"a mode is not a boolean":              {`spec: {idempotency: {mode: true}}`, "spec.idempotency.mode", "must be of type string"},
@@ -46,13 +46,13 @@ var badSharing = map[string]invalidCase{
 	"shared by an empty selector":   {`spec: {sharedWith: {namespaceSelector: {}}}`, "spec.sharedWith.namespaceSelector", emptySelectorMessage},
 	"shared by no labels":           {`spec: {sharedWith: {namespaceSelector: {matchLabels: {}}}}`, "spec.sharedWith.namespaceSelector", emptySelectorMessage},
 	"shared by no expressions":      {`spec: {sharedWith: {namespaceSelector: {matchLabels: {}, matchExpressions: []}}}`, "spec.sharedWith.namespaceSelector", emptySelectorMessage},
-	"shared by In without values":   {`spec: {sharedWith: {namespaceSelector: {matchExpressions: [{key: tier, operator: In}]}}}`, "spec.sharedWith.namespaceSelector.matchExpressions", "must have values for the operators In and NotIn, and for no others"},
-	"shared by Exists with a value": {`spec: {sharedWith: {namespaceSelector: {matchExpressions: [{key: tier, operator: Exists, values: [a]}]}}}`, "spec.sharedWith.namespaceSelector.matchExpressions", "must have values for the operators In and NotIn, and for no others"},
+	"shared by In without values":   {`spec: {sharedWith: {namespaceSelector: {matchExpressions: [{key: tier, operator: In}]}}}`, "spec.sharedWith.namespaceSelector.matchExpressions", "must have values for the In and NotIn operators, and no values for other operators"},
+	"shared by Exists with a value": {`spec: {sharedWith: {namespaceSelector: {matchExpressions: [{key: tier, operator: Exists, values: [a]}]}}}`, "spec.sharedWith.namespaceSelector.matchExpressions", "must have values for the In and NotIn operators, and no values for other operators"},
 	"shared with a list of names":   {`spec: {sharedWith: {namespaces: [team-a]}}`, "spec.sharedWith.namespaces", "unknown field"},
 }
 
 // emptySelectorMessage is the remedy in the error for an empty selector.
-const emptySelectorMessage = "write matchExpressions: [{key: kubernetes.io/metadata.name, operator: Exists}]"
+const emptySelectorMessage = "use matchExpressions: [{key: kubernetes.io/metadata.name, operator: Exists}]"
 
 var badDurations = map[string]invalidCase{
 	"a timeout of zero":                {`spec: {timeout: 0s}`, "spec.timeout", "must be a duration such as 10s, between 100ms and 1h"},
@@ -96,9 +96,9 @@ var badDurations = map[string]invalidCase{
 
 const (
 	urlExample = "must be an absolute http or https URL with a host"
-	urlSecret  = "must have neither user information nor a fragment; put credentials into a Secret"
-	secretName = "name must be the name of a Secret"
-	secretKey  = "key must be a key of a Secret"
+	urlSecret  = "must not contain user information or a fragment; store credentials in a Secret"
+	secretName = "name must be a valid Secret name"
+	secretKey  = "key must be a valid Secret key"
 )
 
 var badWebhooks = map[string]invalidCase{
@@ -154,9 +154,9 @@ var badWebhooks = map[string]invalidCase{
 	"a CA of a Secret with a bad name":   {`spec: {webhook: {tls: {caSecretRef: {name: -s, key: k}}}}`, "tls.caSecretRef.name", secretName},
 	"a client certificate without a key": {`spec: {webhook: {tls: {clientCertSecretRef: {name: s}}}}`, "tls.clientCertSecretRef.key", "Required value"},
 	"an unknown format":                  {`spec: {webhook: {format: XML}}`, "spec.webhook.format", `supported values: "CloudEvents", "JSON"`},
-	"an expression without its format":   {`spec: {webhook: {body: event}}`, "spec.webhook", "body must be set together with format: Expression, and only then"},
-	"an expression with another format":  {`spec: {webhook: {format: JSON, body: event}}`, "spec.webhook", "body must be set together with format: Expression, and only then"},
-	"the format without an expression":   {`spec: {webhook: {format: Expression}}`, "spec.webhook", "body must be set together with format: Expression, and only then"},
+	"an expression without its format":   {`spec: {webhook: {body: event}}`, "spec.webhook", "body must be set if and only if format is Expression"},
+	"an expression with another format":  {`spec: {webhook: {format: JSON, body: event}}`, "spec.webhook", "body must be set if and only if format is Expression"},
+	"the format without an expression":   {`spec: {webhook: {format: Expression}}`, "spec.webhook", "body must be set if and only if format is Expression"},
 	"an expression of 4097 chars":        {`spec: {webhook: {format: Expression, body: ` + strings.Repeat("x", 4097) + `}}`, "spec.webhook.body", "may not be more than 4096"},
 	"a text of 4097 chars":               {`spec: {text: ` + strings.Repeat("x", 4097) + `}`, "spec.text", "may not be more than 4096"},
 	"a URL as answerURL":                 {`spec: {webhook: {answerURL: https://workitems.example.com}}`, "spec.webhook.answerURL", `supported values: "Include", "Omit"`},
@@ -169,8 +169,8 @@ func badURL(url, wantMessage string) invalidCase {
 }
 
 const (
-	headerName     = "name must be the name of an HTTP header, for example X-Team"
-	headerReserved = "name must not be one of the headers that the operator or the transport sets"
+	headerName     = "name must be a valid HTTP header name, for example X-Team"
+	headerReserved = "name must not be a header that the operator or the HTTP transport sets"
 	headerValue    = "value must consist of printable ASCII characters, without line breaks"
 	headerUnion    = "exactly one of value and valueFrom must be set"
 )
@@ -205,7 +205,7 @@ var badHeaders = map[string]invalidCase{
 	"valueFrom without a key":         badHeader(`{name: X-Team, valueFrom: {secretKeyRef: {name: s}}}`, "headers[0].valueFrom.secretKeyRef.key", "Required value"),
 	"valueFrom a ConfigMap":           badHeader(`{name: X-Team, valueFrom: {configMapKeyRef: {name: s, key: k}}}`, "headers[0].valueFrom.configMapKeyRef", "unknown field"),
 	"the same header twice":           badHeader(`{name: X-Team, value: a}, {name: X-Team, value: b}`, "headers[1]", "Duplicate value"),
-	"the same header in another case": badHeader(`{name: X-Team, value: a}, {name: x-team, value: b}`, "spec.webhook.headers", "headers must not repeat a name, whatever its case"),
+	"the same header in another case": badHeader(`{name: X-Team, value: a}, {name: x-team, value: b}`, "spec.webhook.headers", "headers must have unique names (case-insensitive)"),
 	"33 headers":                      {`spec: {webhook: {headers: ` + flowList(33, `{name: X-%d, value: x}`) + `}}`, "spec.webhook.headers", "must have at most 32 items"},
 	"headers as a string":             {`spec: {webhook: {headers: "X-Team: sre"}}`, "spec.webhook.headers", "must be of type array"},
 }

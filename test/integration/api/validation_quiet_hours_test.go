@@ -9,8 +9,8 @@ func badQuiet(fields, field, wantMessage string) invalidCase {
 
 const (
 	quietNight = `weekly: [{from: "20:00", to: "07:00"}]`
-	quietDates = "dates must have days such as 2026-12-25, or ranges such as 2026-12-24/2027-01-01"
-	quietZone  = "timeZone must be the name of a time zone, for example Europe/Berlin or UTC"
+	quietDates = "dates must contain days such as 2026-12-25, or ranges such as 2026-12-24/2027-01-01"
+	quietZone  = "timeZone must be an IANA time zone name, for example Europe/Berlin or UTC"
 	quietFrom  = "from must be a time of day between 00:00 and 23:59"
 	quietTo    = "to must be a time of day between 00:00 and 24:00"
 )
@@ -20,7 +20,7 @@ var badQuietHours = map[string]invalidCase{
 	"quiet hours in the Local zone":   {`spec: {quiet: {timeZone: Local, ` + quietNight + `}}`, "spec.quiet.timeZone", quietZone},
 	"quiet hours by an offset":        {`spec: {quiet: {timeZone: "+02:00", ` + quietNight + `}}`, "spec.quiet.timeZone", quietZone},
 	"quiet hours with a zone path":    {`spec: {quiet: {timeZone: "../../etc/passwd", ` + quietNight + `}}`, "spec.quiet.timeZone", quietZone},
-	"quiet hours without any period":  badQuiet(``, "", "weekly or dates must be set: say when it is quiet"),
+	"quiet hours without any period":  badQuiet(``, "", "weekly or dates must be set to define the quiet hours"),
 	"quiet times without an end":      badQuiet(`weekly: [{from: "20:00"}]`, ".weekly[0].to", "Required value"),
 	"an empty quiet time":             badQuiet(`weekly: [{}]`, ".weekly[0].from", "Required value"),
 	"a quiet time from 24:00":         badQuiet(`weekly: [{from: "24:00", to: "07:00"}]`, ".weekly[0].from", quietFrom),

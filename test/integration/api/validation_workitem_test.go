@@ -11,7 +11,7 @@ import (
 const (
 	noControls = "must not contain control characters"
 	dueExample = "must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
-	dnsLabel   = "must be a DNS label: lower-case letters, digits and '-'"
+	dnsLabel   = "must be a DNS label such as ops-webhook (up to 63 lowercase letters, digits and '-'"
 )
 
 var badWorkItems = map[string]invalidCase{
@@ -52,16 +52,16 @@ var badWorkItems = map[string]invalidCase{
 	"escalations are a list":                   {`spec: {escalations: 1h}`, "spec.escalations", "must be of type array"},
 	"there are at most 8 escalations":          {`spec: {escalations: ` + flowList(9, `{after: %dm, notify: [{providerName: a}]}`) + `}`, "spec.escalations", "must have at most 8 items"},
 	"escalations increase":                     {`spec: {escalations: [{after: 2h, notify: [{providerName: a}]}, {after: 1h, notify: [{providerName: a}]}]}`, "spec.escalations", "must be in increasing order of after"},
-	"escalations are not equal":                {`spec: {escalations: [{after: 1h, notify: [{providerName: a}]}, {after: 60m, notify: [{providerName: a}]}]}`, "spec.escalations", "each longer than the one before"},
+	"escalations are not equal":                {`spec: {escalations: [{after: 1h, notify: [{providerName: a}]}, {after: 60m, notify: [{providerName: a}]}]}`, "spec.escalations", "without duplicates"},
 	"the last escalation is also in order":     {`spec: {escalations: [{after: 1h, notify: [{providerName: a}]}, {after: 2h, notify: [{providerName: a}]}, {after: 90m, notify: [{providerName: a}]}]}`, "spec.escalations", "must be in increasing order of after"},
 	"an escalation requires after":             {`spec: {escalations: [{notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "Required value"},
 	"an escalation is not before the due time": {`spec: {escalations: [{after: -1m, notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "after must be a duration such as 2h"},
 	"after is a duration":                      {`spec: {escalations: [{after: later, notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "after must be a duration such as 2h"},
 	"after is not empty":                       {`spec: {escalations: [{after: "", notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "after must be a duration such as 2h"},
-	"after is not in days":                     {`spec: {escalations: [{after: 1d, notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "write 24h for 1d"},
-	"after is not below 1ms":                   {`spec: {escalations: [{after: 0.1ms, notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "0s, or between 1ms and 87600h"},
-	"an escalation is within ten years":        {`spec: {escalations: [{after: 87600h1ms, notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "0s, or between 1ms and 87600h"},
-	"an escalation does not overflow":          {`spec: {escalations: [{after: 99999999999h, notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "0s, or between 1ms and 87600h"},
+	"after is not in days":                     {`spec: {escalations: [{after: 1d, notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "use 24h for 1d"},
+	"after is not below 1ms":                   {`spec: {escalations: [{after: 0.1ms, notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "either 0s or between 1ms and 87600h"},
+	"an escalation is within ten years":        {`spec: {escalations: [{after: 87600h1ms, notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "either 0s or between 1ms and 87600h"},
+	"an escalation does not overflow":          {`spec: {escalations: [{after: 99999999999h, notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "either 0s or between 1ms and 87600h"},
 	"an escalation has at least 1 provider":    {`spec: {escalations: [{after: 1h, notify: []}]}`, "spec.escalations[0].notify", "at least 1 item"},
 	"an escalation requires notify":            {`spec: {escalations: [{after: 1h}]}`, "spec.escalations[0].notify", "Required value"},
 	"an escalation has at most 16 providers":   {`spec: {escalations: [{after: 1h, notify: ` + flowList(17, `{providerName: p%d}`) + `}]}`, "spec.escalations[0].notify", "must have at most 16 items"},
@@ -71,17 +71,17 @@ var badWorkItems = map[string]invalidCase{
 var badDueTimes = map[string]invalidCase{
 	"tomorrow":                   badDueTime("tomorrow"),
 	"empty":                      badDueTime(""),
-	"a date alone":               badDueTimeWithMessage("2026-12-01", "lacks a time of day: write 2026-12-01T09:00:00Z"),
-	"no zone":                    badDueTimeWithMessage("2026-12-01T09:00:00", "lacks a time zone"),
+	"a date alone":               badDueTimeWithMessage("2026-12-01", "is missing the time of day; use 2026-12-01T09:00:00Z"),
+	"no zone":                    badDueTimeWithMessage("2026-12-01T09:00:00", "is missing the time zone"),
 	"no seconds":                 badDueTime("2026-12-01T09:00Z"),
-	"a space instead of the T":   badDueTimeWithMessage("2026-12-01 09:00:00Z", "write a T there"),
+	"a space instead of the T":   badDueTimeWithMessage("2026-12-01 09:00:00Z", "use T as the separator"),
 	"a lower-case t":             badDueTime("2026-12-01t09:00:00Z"),
 	"a lower-case z":             badDueTime("2026-12-01T09:00:00z"),
 	"a leap second":              badDueTime("2026-12-31T23:59:60Z"),
-	"30 February":                badDueTimeWithMessage("2026-02-30T09:00:00Z", "a day that does not exist: 2026-02-30"),
-	"29 February, non-leap year": badDueTimeWithMessage("2026-02-29T09:00:00Z", "a day that does not exist"),
-	"month 13":                   badDueTimeWithMessage("2026-13-01T09:00:00Z", "a day that does not exist"),
-	"day 0":                      badDueTimeWithMessage("2026-12-00T09:00:00Z", "a day that does not exist"),
+	"30 February":                badDueTimeWithMessage("2026-02-30T09:00:00Z", "not a valid calendar date: 2026-02-30"),
+	"29 February, non-leap year": badDueTimeWithMessage("2026-02-29T09:00:00Z", "not a valid calendar date"),
+	"month 13":                   badDueTimeWithMessage("2026-13-01T09:00:00Z", "not a valid calendar date"),
+	"day 0":                      badDueTimeWithMessage("2026-12-00T09:00:00Z", "not a valid calendar date"),
 	"24:00":                      badDueTime("2026-12-01T24:00:00Z"),
 	"minute 60":                  badDueTime("2026-12-01T09:60:00Z"),
 	"year 10000":                 badDueTime("10000-01-01T00:00:00Z"),
@@ -90,7 +90,7 @@ var badDueTimes = map[string]invalidCase{
 	"a time before 1970":         badDueTime("1969-12-31T23:59:59Z"),
 	"before 1970 by its zone":    badDueTime("1970-01-01T00:00:00+00:01"),
 	"a zone of 24 hours":         badDueTime("2026-12-01T09:00:00+24:00"),
-	"a zone without a colon":     badDueTimeWithMessage("2026-12-01T09:00:00+0100", "write 2026-12-01T09:00:00+01:00"),
+	"a zone without a colon":     badDueTimeWithMessage("2026-12-01T09:00:00+0100", "use 2026-12-01T09:00:00+01:00"),
 	"a zone with 60 minutes":     badDueTime("2026-12-01T09:00:00+01:60"),
 	"a zone by name":             badDueTime("2026-12-01T09:00:00CET"),
 	"half a second":              badDueTime("2026-12-01T09:00:00.5Z"),

@@ -4,21 +4,21 @@
 IMG ?= ghcr.io/workitem-operator/manager:dev
 # The version that the manager and the plugin report.
 VERSION ?= $$(git describe --tags --always --abbrev=12 --dirty)
-# More flags for hack/release/image.sh, which lists them.
+# Additional flags for hack/release/image.sh. See the script for the list.
 IMAGE_FLAGS ?=
-# SBOM=false builds the image without SBOMs, and so without installing Syft.
+# SBOM=false builds the image without SBOMs, and does not install Syft.
 SBOM ?= true
 # The command that image-load passes the archive to.
 IMAGE_LOAD ?= kind load image-archive
 # The node architecture for image-load.
 IMAGE_ARCH ?= $$(go env GOARCH)
-# A release's image is REGISTRY/manager, and its chart REGISTRY/charts/workitem-operator.
+# A release pushes the image to REGISTRY/manager and the chart to REGISTRY/charts/workitem-operator.
 REGISTRY ?= ghcr.io/workitem-operator
-# The directory of a release, and the platforms of its image and its kubectl plugin.
+# The output directory for a release, and the target platforms of the image and the kubectl plugin.
 RELEASE ?= bin/release
 PLATFORMS ?= linux/amd64,linux/arm64
 PLUGIN_PLATFORMS ?= linux/amd64,linux/arm64,darwin/amd64,darwin/arm64,windows/amd64,windows/arm64
-# More flags for cosign, such as --key. Without them it signs with the workflow's identity.
+# Additional flags for cosign, such as --key. By default, cosign signs with the workflow's identity.
 COSIGN_FLAGS ?=
 
 IMAGE_TOOLS := bin/crane bin/go-licenses bin/ko
@@ -26,7 +26,7 @@ RELEASE_TOOLS := $(IMAGE_TOOLS) bin/goreleaser bin/helm bin/syft
 BUILD_ENV = VERSION="$(VERSION)" COMMIT=$$(git describe --always --abbrev=40 --exclude='*' --dirty) \
 	SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct)
 
-require_version = $(if $(filter file,$(origin VERSION)),$(error Set the version: make $@ VERSION=v1.2.3))
+require_version = $(if $(filter file,$(origin VERSION)),$(error VERSION is required. Example: make $@ VERSION=v1.2.3))
 # release.sh writes checksums.txt last.
 require_release = [[ -f "$(RELEASE)/checksums.txt" ]] && grep -qF '"$(VERSION)"' "$(RELEASE)/oci/index.json" || \
 	{ echo "$(RELEASE) has no complete build of $(VERSION). Run make release VERSION=$(VERSION) first." >&2; exit 1; }
@@ -37,7 +37,7 @@ chart: bin/helm ## Package the Helm chart in bin.
 
 .PHONY: image
 image: $(IMAGE_TOOLS) $(if $(filter false,$(SBOM)),,bin/syft) ## Build the amd64 and arm64 image and its SBOMs in bin/image, and print its digest.
-	@echo "Building the image: about a minute, or several minutes the first time." >&2
+	@echo "Building the image. This takes about a minute, or several minutes the first time." >&2
 	@$(BUILD_ENV) hack/release/image.sh -name "$(IMG)" -sbom $(SBOM) $(IMAGE_FLAGS)
 
 .PHONY: image-load
@@ -45,15 +45,15 @@ image-load: image ## Build the image and load it into a cluster with IMAGE_LOAD.
 	$(IMAGE_LOAD) bin/image/image-linux-$(IMAGE_ARCH).tar
 
 .PHONY: image-push
-image-push: image ## Push the image to IMG, with the credentials of docker login.
+image-push: image ## Build the image and push it to IMG, using the credentials from docker login.
 	bin/crane push bin/image/oci $(IMG)
 
 .PHONY: release
-release: $(RELEASE_TOOLS) ## Build all files of the release VERSION, such as v1.2.3, in bin/release.
+release: $(RELEASE_TOOLS) ## Build the artifacts for release VERSION, such as v1.2.3, in bin/release.
 	@$(require_version)$(BUILD_ENV) hack/release/release.sh "$(RELEASE)" "$(REGISTRY)/manager" "$(PLATFORMS)" "$(PLUGIN_PLATFORMS)"
 
 .PHONY: release-push
-release-push: bin/crane ## Push the image and the chart in bin/release to REGISTRY, with the credentials of docker login.
+release-push: bin/crane ## Push the image and chart in bin/release to REGISTRY, using the credentials from docker login.
 	@$(require_version)$(require_release)
 	bin/crane push "$(RELEASE)/oci" $(REGISTRY)/manager:$(VERSION)
 	bin/crane push "$(RELEASE)/oci-chart" $(REGISTRY)/charts/workitem-operator:$(VERSION:v%=%)
@@ -63,12 +63,12 @@ release-sign: bin/cosign bin/crane ## Sign the pushed image, SBOMs and chart, an
 	hack/release/sign.sh "$(RELEASE)" $(REGISTRY) $(COSIGN_FLAGS)
 
 .PHONY: release-page
-release-page: ## Publish the files in bin/release as the GitHub release VERSION, with gh.
+release-page: ## Publish the artifacts in bin/release as GitHub release VERSION. Requires gh.
 	@$(require_version)$(require_release)
 	cd "$(RELEASE)" && gh release create $(VERSION) $(if $(findstring -,$(VERSION)),--prerelease) --repo $(MODULE:github.com/%=%) --verify-tag --notes-file notes.md -- *.*
 
 .PHONY: verify-release
-verify-release: $(RELEASE_TOOLS) ## Build a release twice, compare the files and inspect them; COLD=1 compiles everything twice.
+verify-release: $(RELEASE_TOOLS) ## Check that a release is reproducible and inspect its artifacts. COLD=1 compiles everything twice.
 	@go -C test/release test -tags release -count=1 -timeout 60m -v $(if $(COLD),-cold)
 
 # Existing scripts call these two targets.

@@ -53,7 +53,7 @@ func (w *world) checkAcknowledgeByLink() {
 		}
 		return nil
 	})
-	form := url.Values{"seal": {w.expectPageText(link, "will be told that it is still overdue")}, "answer": {"have"}, "name": {"Ada"}, "note": {"I look at it"}}
+	form := url.Values{"seal": {w.expectPageText(link, "Escalation to ")}, "answer": {"have"}, "name": {"Ada"}, "note": {"Investigating"}}
 	if status, page := w.visit(link, form); status != http.StatusOK {
 		w.T.Fatalf("the action returned status %d:\n%s", status, page)
 	}
@@ -66,11 +66,11 @@ func (w *world) checkAcknowledgeByLink() {
 		w.T.Errorf("the acknowledged item has condition %+v and notifications %+v", cond, item.Status.Notifications)
 	}
 	timeline, err := runCommand(w.T.Context(), "", os.Getenv("PLUGIN"), "timeline", "--namespace", w.Namespace, "approve")
-	if err != nil || !regexp.MustCompile(`Acknowledged .*Ada: I look at it; by link:ops`).MatchString(timeline) {
+	if err != nil || !regexp.MustCompile(`Acknowledged .*Ada: Investigating; by link:ops`).MatchString(timeline) {
 		w.T.Errorf("the timeline does not show who acknowledged the item and how: %v\n%s", err, timeline)
 	}
-	w.expectPageText(link, "Somebody with the message to ops")
-	w.expectPageText(link, "Nobody else is told.")
+	w.expectPageText(link, "a recipient (via ops link)")
+	w.expectPageText(link, "No further notifications are scheduled.")
 	if n := len(w.endpoint.ledger().Calls); n != 3 {
 		w.T.Errorf("got %d requests, want one for the acknowledged item and two for the other", n)
 	}

@@ -32,11 +32,11 @@ type snoozeOption struct {
 }
 
 var snoozeOptions = []snoozeOption{
-	{"hour", "An hour", false, func(now time.Time) time.Time { return now.Add(time.Hour) }},
+	{"hour", "1 hour", false, func(now time.Time) time.Time { return now.Add(time.Hour) }},
 	{"tomorrow", "Tomorrow, 09:00", true, func(now time.Time) time.Time {
 		return time.Date(now.Year(), now.Month(), now.Day()+1, 9, 0, 0, 0, now.Location())
 	}},
-	{"week", "A week", false, func(now time.Time) time.Time { return now.AddDate(0, 0, 7) }},
+	{"week", "1 week", false, func(now time.Time) time.Time { return now.AddDate(0, 0, 7) }},
 }
 
 // endTime returns the end of a snooze that starts at now, truncated to the minute.
@@ -125,19 +125,19 @@ func (a action) isApplied(item *v1alpha1.WorkItem) bool {
 // describeSuccess returns the confirmation for an action that was written.
 func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
 	if a.kind == actionComplete {
-		return ui.Sentence{Before: "Your answer was written: this is done. Nobody is told any more that it is late."}
+		return ui.Sentence{Before: "Marked as done. Reminders and escalation have stopped."}
 	}
 	_, isSnooze := a.findSnoozeOption()
 	if notice := obsoleteLinkNotice(item, a.grant, a.receivedAt); notice != nil && (!isSnooze || !lifecycle.IsActive(item)) {
 		return notice.Message // The form was resubmitted and the item has changed since.
 	}
 	if isSnooze {
-		return ui.Sentence{Before: "Your answer was written: this is put off until", At: item.Spec.SnoozedUntil.Time, After: ". There will be another message then, if it is not done."}
+		return ui.Sentence{Before: "Snoozed until", At: item.Spec.SnoozedUntil.Time, After: ". " + adviceNotifiedWhenDue}
 	}
 	if due := item.Spec.DueAt(); a.pageState.phase == v1alpha1.PhaseOpen && due != nil {
-		return ui.Sentence{Before: "Your answer was written: you have it. If it is not done by", At: due.Time, After: ", people are told all the same."}
+		return ui.Sentence{Before: "Acknowledged. If the item is not done by", At: due.Time, After: ", overdue notifications are still sent."}
 	}
-	return ui.Sentence{Before: "Your answer was written: you have it, and nobody else is called for now. Say here when it is done."}
+	return ui.Sentence{Before: "Acknowledged. Escalation is paused. Mark the item as done when you finish."}
 }
 
 const (

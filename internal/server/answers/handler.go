@@ -17,6 +17,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
+// Texts that several responses share.
+const (
+	titleNotSaved    = "Action not saved"
+	titleUnavailable = "Temporarily unavailable"
+
+	adviceRetry           = "Nothing was changed. Try again in a minute."
+	adviceReopenLink      = "Open the link in your notification and try again."
+	adviceUseLatestLink   = "Open the link in the latest notification."
+	adviceNotifiedWhenDue = "Notifications resume at that time unless the item is done."
+)
+
 // handler serves the action page.
 type handler struct {
 	itemWriter
@@ -54,8 +65,8 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	metrics.AnswerRequestObserver(classifyRequest(req.Method, r.status)).Observe(h.clock.Since(start).Seconds())
 	var body bytes.Buffer
 	if err := r.page.Write(&body); err != nil {
-		h.log.Error(err, "Page could not be written")
-		http.Error(w, "This page could not be written.", http.StatusInternalServerError)
+		h.log.Error(err, "Failed to render the answer page")
+		http.Error(w, "The page could not be rendered.", http.StatusInternalServerError)
 		return
 	}
 	if r.status == http.StatusTooManyRequests || r.status == http.StatusServiceUnavailable {
@@ -97,25 +108,28 @@ func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) respon
 	case http.MethodGet, http.MethodHead, http.MethodPost:
 	default:
 		w.Header().Set("Allow", "GET, HEAD, POST")
-		return noticeResponse(http.StatusMethodNotAllowed, "This does not work", "This page can be opened and answered, and nothing else.", "")
+		return noticeResponse(http.StatusMethodNotAllowed, "Method not allowed", "This page supports only GET, HEAD and POST requests.", "")
 	}
 	token := signedlink.TokenFromPath(req.URL.Path)
 	if token == "" {
-		return noticeResponse(http.StatusNotFound, "There is no page here", "A link in a message about a work item leads to its page.", "Open the link in the message.")
+		return noticeResponse(http.StatusNotFound, "Page not found", "This address is not the link to a work item.",
+			"Open the link in your notification.")
 	}
 	keys, err := h.keys()
 	if err != nil {
-		h.log.Error(err, "Not all links can be read")
+		h.log.Error(err, "Failed to load one or more link signing keys")
 	}
 	if len(keys) == 0 {
-		return noticeResponse(http.StatusServiceUnavailable, "This does not work at the moment", "The links in messages cannot be checked.", "Try again later. Nothing was changed.")
+		return noticeResponse(http.StatusServiceUnavailable, titleUnavailable, "The server cannot verify links because it has no signing key.",
+			"Nothing was changed. Try again later, or contact your cluster administrator.")
 	}
 	grant, err := signedlink.Verify(token, keys)
 	if err != nil {
-		return noticeResponse(http.StatusNotFound, "This link does not work", "The link is not complete, or no longer valid.", "Open it from the message again. If you copied it, copy all of it.")
+		return noticeResponse(http.StatusNotFound, "Invalid link", "The link is incomplete or no longer valid.",
+			"Open it from the notification again. If you copied it, make sure that you copied the whole link.")
 	}
 	if grant.IsExpired(h.clock.Now()) {
-		return noticeResponse(http.StatusGone, "This link is too old", "A link can be used for "+formatDuration(signedlink.Lifetime)+".", "Open the link in the latest message.")
+		return noticeResponse(http.StatusGone, "Link expired", "Links expire after "+formatDuration(signedlink.Lifetime)+".", adviceUseLatestLink)
 	}
 	var parseErr error
 	if req.Method == http.MethodPost { // Read the body first, so that a slow client does not hold a limiter slot.
@@ -124,7 +138,7 @@ func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) respon
 	}
 	release, ok := h.limiter.tryAcquire(token)
 	if !ok {
-		return noticeResponse(http.StatusTooManyRequests, "Too many requests", "This page was opened too often just now.", "Try again in a minute. Nothing was changed.")
+		return noticeResponse(http.StatusTooManyRequests, "Too many requests", "The rate limit for this page was exceeded.", adviceRetry)
 	}
 	defer release()
 	if req.Method == http.MethodPost {
@@ -137,8 +151,8 @@ func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) respon
 func (h *handler) handleGet(ctx context.Context, g signedlink.Grant, keys signedlink.Keys) response {
 	item, err := h.getItem(ctx, g)
 	if err != nil {
-		h.log.V(1).Info("Could not read a work item", "cause", err.Error())
-		return noticeResponse(http.StatusServiceUnavailable, "This does not work at the moment", "The cluster with the work item does not answer.", "Try again in a minute. Nothing was changed.")
+		h.log.V(1).Info("Failed to read WorkItem", "cause", err.Error())
+		return noticeResponse(http.StatusServiceUnavailable, titleUnavailable, "The cluster is not responding.", adviceRetry)
 	}
 	if notice := obsoleteLinkNotice(item, g, h.clock.Now()); notice != nil {
 		return response{http.StatusGone, *notice}
@@ -157,22 +171,23 @@ func (h *handler) buildActionPage(item *v1alpha1.WorkItem, g signedlink.Grant, k
 // handlePost validates a submitted form and writes its action. parseErr is the error from parsing the form, if any.
 func (h *handler) handlePost(req *http.Request, parseErr error, g signedlink.Grant, keys signedlink.Keys) response {
 	if isCrossSite(req) {
-		return noticeResponse(http.StatusForbidden, "This answer was not written", "It came from a page of another site.", "Open the link in the message, and answer there.")
+		return noticeResponse(http.StatusForbidden, titleNotSaved, "The form was submitted from another site.", adviceReopenLink)
 	}
 	if parseErr != nil {
-		return noticeResponse(http.StatusBadRequest, "This answer was not written", "It is too long, or did not arrive complete.", "Go back, and try again with a shorter note.")
+		return noticeResponse(http.StatusBadRequest, titleNotSaved, "The request was too large or incomplete.",
+			"Go back and try again with a shorter note.")
 	}
 	form := req.PostForm
 	a := action{grant: g, kind: form.Get("answer"), zone: parseTimeZone(form.Get("zone")), receivedAt: h.clock.Now()}
 	var ok bool
 	if a.pageState, a.openedAt, ok = unsealState(form.Get("seal"), g, keys); !ok {
-		return noticeResponse(http.StatusForbidden, "This answer was not written", "It did not come from the page of this link.", "Open the link in the message, and answer there.")
+		return noticeResponse(http.StatusForbidden, titleNotSaved, "The form does not belong to this link.", adviceReopenLink)
 	}
 	if a.note, ok = buildNote(form.Get("name"), form.Get("note")); !ok {
-		return noticeResponse(http.StatusBadRequest, "This answer was not written", "The name or the note is too long.", "Go back, and shorten it.")
+		return noticeResponse(http.StatusBadRequest, titleNotSaved, "The name or the note is too long.", "Go back and shorten it.")
 	}
 	if _, isSnooze := a.findSnoozeOption(); !isSnooze && a.kind != actionAcknowledge && a.kind != actionComplete {
-		return noticeResponse(http.StatusBadRequest, "This answer was not written", "It does not say what it is.", "Open the link in the message, and choose one of the answers.")
+		return noticeResponse(http.StatusBadRequest, titleNotSaved, "The requested action is not supported.", adviceReopenLink)
 	}
 	item, res := h.writeAction(req.Context(), a)
 	return h.buildResultResponse(a, item, res, form.Get("name"), form.Get("note"), keys)
@@ -190,27 +205,32 @@ func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res res
 		return response{http.StatusOK, p}
 	case resultLinkObsolete:
 		notice := obsoleteLinkNotice(item, a.grant, a.receivedAt)
-		notice.Advice, notice.IsNeutral = "Your answer was not written. "+notice.Advice, false
+		notice.Advice, notice.IsNeutral = "Your action was not saved. "+notice.Advice, false
 		return response{http.StatusConflict, *notice}
 	case resultItemChanged:
 		p := h.buildActionPage(item, a.grant, keys)
-		p.Result = &ui.ActionResult{Message: ui.Sentence{Before: "Your answer was not written: this has changed since you opened the page. Look at it, and answer again."}}
+		p.Result = &ui.ActionResult{Message: ui.Sentence{
+			Before: "Your action was not saved: the item has changed since you opened the page. Review it and try again.",
+		}}
 		if s, ok := a.findSnoozeOption(); ok && !lifecycle.CanSnooze(item, s.endTime(a.receivedAt, a.zone)) {
-			p.Result.Message = ui.Sentence{Before: "Your answer was not written: this is not due before", At: item.Spec.DueTime.Time, After: ". Choose a later time."}
+			p.Result.Message = ui.Sentence{
+				Before: "Your action was not saved: the item is not due until", At: item.Spec.DueTime.Time, After: ". Choose a longer snooze.",
+			}
 		} else if p.Acknowledgement != nil {
-			p.Result.Message.Before = "Your answer was not written: somebody else has answered meanwhile. Look at it, and answer again if you have to."
+			p.Result.Message.Before = "Your action was not saved: the item has changed and is already acknowledged. Review it and try again if needed."
 		}
 		p.Form.Name, p.Form.Note = name, note
 		return response{http.StatusConflict, p}
 	case resultRejected:
-		return noticeResponse(http.StatusForbidden, "This answer was not written", "The cluster does not take it.", "Tell whoever runs the WorkItem operator there. Nothing was changed.")
+		return noticeResponse(http.StatusForbidden, titleNotSaved, "The cluster rejected the change.",
+			"Nothing was changed. Ask your cluster administrator to check the logs of the answer page.")
 	case resultOutdatedCRD:
-		return noticeResponse(http.StatusServiceUnavailable, "This answer was not written", "The CRD workitems.workitem.dev is outdated.",
-			"Ask the cluster administrator to upgrade the CRDs of the WorkItem operator. Nothing was changed.")
+		return noticeResponse(http.StatusServiceUnavailable, titleNotSaved, "The CRD workitems.workitem.dev is outdated.",
+			"Nothing was changed. Ask your cluster administrator to upgrade the CRDs of the WorkItem operator.")
 	case resultReadFailed:
-		return noticeResponse(http.StatusServiceUnavailable, "This answer was not written", "The cluster with the work item does not answer.", "Go back, and try again in a minute.")
+		return noticeResponse(http.StatusServiceUnavailable, titleNotSaved, "The cluster is not responding.", "Go back and try again in a minute.")
 	case resultUnknown:
 	}
-	return noticeResponse(http.StatusServiceUnavailable, "This answer may not have been written", "The cluster with the work item stopped answering.",
-		"Reload this page in a minute, and let the browser send your answer again. It counts once.")
+	return noticeResponse(http.StatusServiceUnavailable, "Action may not have been saved", "The cluster stopped responding.",
+		"Reload this page in a minute and let the browser resubmit the form. The action is applied only once.")
 }

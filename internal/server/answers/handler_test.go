@@ -32,6 +32,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
+// successBanner starts the confirmation of any action that was saved.
+const successBanner = `<p class="news good" role="status">`
+
 var keys = signedlink.Keys{{Secret: []byte(strings.Repeat("k", 32))}}
 
 // fixture is the handler with a fake API server that stores one item. It normally runs in a synctest bubble, where time
@@ -168,8 +171,8 @@ func TestOpeningALinkChangesNothing(t *testing.T) {
 func TestAcknowledgeViaLink(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		status, page := s.submitForm(s.openPage(), "have", "name", " Ada\x00 ", "note", "waiting for\r\nthe CA ")
-		s.expectPage(status, page, http.StatusOK, "you have it, and nobody else is called for now")
-		s.expectPage(status, page, http.StatusOK, "Somebody with the message to pager has it since")
+		s.expectPage(status, page, http.StatusOK, "Acknowledged. Escalation is paused.")
+		s.expectPage(status, page, http.StatusOK, "Acknowledged by a recipient (via pager link) on")
 		item := s.getItem()
 		now := metav1.Time{Time: time.Now()}
 		if ack := item.Spec.Acknowledgement; ack == nil || ack.By != "link:pager" || ack.Note != "Ada: waiting for\nthe CA" || ack.UID != item.UID ||
@@ -204,14 +207,14 @@ func TestResubmittedActionShowsCurrentState(t *testing.T) {
 			runWithFixture(t, func(s *fixture) {
 				seal := s.openPage()
 				status, page := s.submitForm(seal, kind)
-				s.expectPage(status, page, http.StatusOK, "Your answer was written")
+				s.expectPage(status, page, http.StatusOK, successBanner)
 				item := s.getItem()
 				item.Spec.State, item.Spec.Completion = v1alpha1.StateCompleted, &v1alpha1.Completion{By: "ben", DueTime: item.Spec.DueTime}
 				if err := s.client.Update(s.Context(), item); err != nil {
 					s.Fatal(err)
 				}
 				status, page = s.submitForm(seal, kind)
-				s.expectPage(status, page, http.StatusOK, "This is done: ben said so")
+				s.expectPage(status, page, http.StatusOK, "Completed by ben.")
 				if s.writes != 1 {
 					s.Errorf("unexpected number of writes: %d", s.writes)
 				}
@@ -225,7 +228,7 @@ func TestCompleteViaLink(t *testing.T) {
 		seal := s.openPage()
 		for range 2 { // A double click.
 			status, page := s.submitForm(seal, "done", "note", "4.2 is out")
-			s.expectPage(status, page, http.StatusOK, "this is done")
+			s.expectPage(status, page, http.StatusOK, "Marked as done.")
 			time.Sleep(time.Second)
 		}
 		if done := s.getItem().Spec.Completion; s.writes != 1 || s.getItem().Spec.State != v1alpha1.StateCompleted || done.By != "link:pager" || done.Note != "4.2 is out" ||
@@ -233,7 +236,7 @@ func TestCompleteViaLink(t *testing.T) {
 			s.Errorf("%d writes, %+v", s.writes, done)
 		}
 		status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
-		s.expectPage(status, page, http.StatusGone, "This is done: somebody with the message to pager said so")
+		s.expectPage(status, page, http.StatusGone, "Completed by a recipient (via pager link) on")
 	})
 }
 
@@ -247,7 +250,7 @@ func TestSnoozeViaLink(t *testing.T) {
 				seal := s.openPage()
 				for range 2 {
 					status, page := s.submitForm(seal, kind, "zone", "Europe/Berlin", "name", "Ada")
-					s.expectPage(status, page, http.StatusOK, "this is put off until "+want.Format("Monday, 2 January 2006, 15:04 MST"))
+					s.expectPage(status, page, http.StatusOK, "Snoozed until "+want.Format("Monday, 2 January 2006, 15:04 MST"))
 				}
 				spec := s.getItem().Spec
 				if !spec.SnoozedUntil.Time.Equal(want) || s.writes != 1 || spec.State != v1alpha1.StateActive {
@@ -258,7 +261,7 @@ func TestSnoozeViaLink(t *testing.T) {
 					s.Errorf("got %+v", ack)
 				}
 				status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
-				s.expectPage(status, page, http.StatusGone, "This was put off until")
+				s.expectPage(status, page, http.StatusGone, "This work item is snoozed until")
 			})
 		})
 	}
@@ -277,18 +280,18 @@ func TestReminderLinkIsValidForNextOccurrence(t *testing.T) {
 		}
 		seal := s.openPage()
 		status, page := s.submitForm(seal, "hour")
-		s.expectPage(status, page, http.StatusConflict, "Your answer was not written: this is not due before Monday, 3 January 2000, 00:00 UTC. Choose a later time.")
+		s.expectPage(status, page, http.StatusConflict, "Your action was not saved: the item is not due until Monday, 3 January 2000, 00:00 UTC. Choose a longer snooze.")
 		status, page = s.submitForm(seal, "have")
-		s.expectPage(status, page, http.StatusOK, "If it is not done by Monday, 3 January 2000, 00:00 UTC, people are told all the same")
+		s.expectPage(status, page, http.StatusOK, "If the item is not done by Monday, 3 January 2000, 00:00 UTC, overdue notifications are still sent")
 		if ack := s.getItem().Spec.Acknowledgement; ack.Phase != v1alpha1.PhaseOpen || ack.Occurrence != 1 {
 			s.Errorf("got %+v", ack)
 		}
 		seal = s.openPage()
 		time.Sleep(49 * time.Hour)
 		status, page = s.submitForm(seal, "have", "name", "Bob")
-		s.expectPage(status, page, http.StatusConflict, "this has changed since you opened the page") // It is overdue now.
+		s.expectPage(status, page, http.StatusConflict, "the item has changed since you opened the page") // It is overdue now.
 		status, page = s.submitForm(s.openPage(), "done")
-		s.expectPage(status, page, http.StatusOK, "this is done")
+		s.expectPage(status, page, http.StatusOK, "Marked as done.")
 	}, tomorrow)
 }
 
@@ -303,7 +306,7 @@ func TestReminderLinkIsObsoleteWithoutDueTime(t *testing.T) {
 		}
 		for _, kind := range []string{"week", "have"} {
 			status, page := s.submitForm(seal, kind)
-			s.expectPage(status, page, http.StatusConflict, "This has no due time any more.")
+			s.expectPage(status, page, http.StatusConflict, "This work item no longer has a due time.")
 		}
 	}, func(item *v1alpha1.WorkItem) {
 		item.Spec.DueTime = &metav1.Time{Time: time.Now().Add(time.Hour)}
@@ -315,7 +318,7 @@ func TestReminderLinkIsObsoleteWithoutDueTime(t *testing.T) {
 func TestReminderLinkIsObsoleteAfterRescheduling(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
-		s.expectPage(status, page, http.StatusOK, "I have it")
+		s.expectPage(status, page, http.StatusOK, ">Acknowledge<")
 		seal := s.openPage()
 		time.Sleep(time.Minute)
 		item := s.getItem()
@@ -324,7 +327,7 @@ func TestReminderLinkIsObsoleteAfterRescheduling(t *testing.T) {
 			s.Fatal(err)
 		}
 		status, page = s.submitForm(seal, "done")
-		s.expectPage(status, page, http.StatusConflict, "The date was moved: this is due")
+		s.expectPage(status, page, http.StatusConflict, "This work item was rescheduled to")
 	}, func(item *v1alpha1.WorkItem) {
 		item.Spec.DueTime = &metav1.Time{Time: time.Now().Add(20 * 24 * time.Hour)}
 		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}}
@@ -353,7 +356,7 @@ func TestPageListsUpcomingNotifications(t *testing.T) {
 			runWithFixture(t, func(s *fixture) {
 				_, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
 				var got []string
-				for _, found := range regexp.MustCompile(`<strong>([a-z]+)</strong> will be told`).FindAllStringSubmatch(page, -1) {
+				for _, found := range regexp.MustCompile(` to <strong>([a-z]+)</strong>`).FindAllStringSubmatch(page, -1) {
 					got = append(got, found[1])
 				}
 				if !slices.Equal(got, tc.want) {
@@ -369,9 +372,9 @@ func TestSecondSnoozeWithNoteReportsConflict(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		seal := s.openPage()
 		status, page := s.submitForm(seal, "hour")
-		s.expectPage(status, page, http.StatusOK, "this is put off until")
+		s.expectPage(status, page, http.StatusOK, "Snoozed until")
 		status, page = s.submitForm(seal, "hour", "note", "waiting for the CA")
-		s.expectPage(status, page, http.StatusConflict, "Your answer was not written")
+		s.expectPage(status, page, http.StatusConflict, "Your action was not saved")
 	})
 }
 
@@ -385,23 +388,23 @@ func TestActionIsRejectedAfterItemChanged(t *testing.T) {
 	}{
 		"completed": {func(i *v1alpha1.WorkItem) {
 			i.Spec.State, i.Spec.Completion = v1alpha1.StateCompleted, &v1alpha1.Completion{By: "ada@example.com", Note: "4.2\nis out"}
-		}, "This is done: ada@example.com said so (4.2 is out).", "Your answer was not written. There"},
-		"cancelled": {func(i *v1alpha1.WorkItem) { i.Spec.State = v1alpha1.StateCancelled }, "This was cancelled.", "Your answer was not written. There"},
+		}, "Completed by ada@example.com. Note: 4.2 is out", "Your action was not saved. No further action"},
+		"cancelled": {func(i *v1alpha1.WorkItem) { i.Spec.State = v1alpha1.StateCancelled }, "This work item was cancelled.", "Your action was not saved. No further action"},
 		"snoozed": {
 			func(i *v1alpha1.WorkItem) { i.Spec.SnoozedUntil = &metav1.Time{Time: time.Now().Add(time.Minute)} },
-			"This was put off until Saturday, 1 January 2000, 00:01 UTC.", "Your answer was not written. There will be another message then.",
+			"This work item is snoozed until Saturday, 1 January 2000, 00:01 UTC.", "Your action was not saved. Notifications resume at that time",
 		},
 		"rescheduled": {
 			func(i *v1alpha1.WorkItem) { i.Spec.DueTime = &metav1.Time{Time: time.Now().Add(time.Hour)} },
-			"The date was moved: this is due Saturday, 1 January 2000, 01:00 UTC.", "Your answer was not written. There will be another message then.",
+			"This work item was rescheduled to Saturday, 1 January 2000, 01:00 UTC.", "Your action was not saved. Notifications resume at that time",
 		},
-		"overdue again":                {func(i *v1alpha1.WorkItem) { i.Status.Occurrence = 2 }, "This link is of an earlier message", "Open the link in the latest message"},
+		"overdue again":                {func(i *v1alpha1.WorkItem) { i.Status.Occurrence = 2 }, "This link is from an earlier notification", "Open the link in the latest notification"},
 		"recreated with the same name": {func(i *v1alpha1.WorkItem) { i.UID = "another" }, "This work item was deleted.", "This work item was deleted."},
-		"without a due time":           {func(i *v1alpha1.WorkItem) { i.Spec.DueTime = nil }, "This has no due time any more.", "This has no due time any more."},
+		"without a due time":           {func(i *v1alpha1.WorkItem) { i.Spec.DueTime = nil }, "This work item no longer has a due time.", "This work item no longer has a due time."},
 		"acknowledged": {func(i *v1alpha1.WorkItem) {
 			i.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "bob@example.com", Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
-		}, "", "somebody else has answered meanwhile"},
-		"edited": {func(i *v1alpha1.WorkItem) { i.Spec.Title = "Approve release 5" }, "", "this has changed since you opened the page"},
+		}, "", "is already acknowledged"},
+		"edited": {func(i *v1alpha1.WorkItem) { i.Spec.Title = "Approve release 5" }, "", "the item has changed since you opened the page"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			runWithFixture(t, func(s *fixture) {
@@ -418,7 +421,7 @@ func TestActionIsRejectedAfterItemChanged(t *testing.T) {
 				if tc.opened != "" {
 					s.expectPage(status, page, http.StatusGone, tc.opened)
 				} else {
-					s.expectPage(status, page, http.StatusOK, "I have it")
+					s.expectPage(status, page, http.StatusOK, ">Acknowledge<")
 				}
 				if s.writes > 0 {
 					s.Errorf("unexpected number of writes: %d", s.writes)
@@ -446,23 +449,23 @@ func TestInvalidLinksAndFormsAreRejected(t *testing.T) {
 			status        int
 			message       string
 		}{
-			"truncated token":            {"GET", token[:len(token)-3], nil, nil, 404, "The link is not complete"},
-			"no token":                   {"GET", "", nil, nil, 404, "There is no page here"},
+			"truncated token":            {"GET", token[:len(token)-3], nil, nil, 404, "The link is incomplete"},
+			"no token":                   {"GET", "", nil, nil, 404, "Page not found"},
 			"deleted item":               {"GET", other.Token(keys), nil, nil, 410, "This work item was deleted."},
-			"unsupported method":         {"DELETE", token, nil, nil, 405, "nothing else"},
-			"POST with an invalid token": {"POST", token + "x", form, nil, 404, "The link is not complete"},
-			"cross-site":                 {"POST", token, form, []string{"Sec-Fetch-Site", "cross-site"}, 403, "It came from a page of another site"},
-			"same-site, other origin":    {"POST", token, form, []string{"Sec-Fetch-Site", "same-site"}, 403, "It came from a page of another site"},
+			"unsupported method":         {"DELETE", token, nil, nil, 405, "only GET, HEAD and POST"},
+			"POST with an invalid token": {"POST", token + "x", form, nil, 404, "The link is incomplete"},
+			"cross-site":                 {"POST", token, form, []string{"Sec-Fetch-Site", "cross-site"}, 403, "submitted from another site"},
+			"same-site, other origin":    {"POST", token, form, []string{"Sec-Fetch-Site", "same-site"}, 403, "submitted from another site"},
 			"cross-site without Sec-Fetch-Site": {
-				"POST", token, form, []string{"Sec-Fetch-Site", "", "Origin", "https://evil.example.com"}, 403, "It came from a page of another site",
+				"POST", token, form, []string{"Sec-Fetch-Site", "", "Origin", "https://evil.example.com"}, 403, "submitted from another site",
 			},
-			"missing seal":         {"POST", token, with("seal", ""), nil, 403, "It did not come from the page of this link"},
-			"seal of another link": {"POST", token, with("seal", "1.Overdue.0."+other.Seal("1.Overdue.0", keys)), nil, 403, "It did not come from the page of this link"},
-			"tampered seal":        {"POST", token, with("seal", "9"+seal), nil, 403, "It did not come from the page of this link"},
-			"unknown action":       {"POST", token, with("answer", "cancel"), nil, 400, "It does not say what it is"},
+			"missing seal":         {"POST", token, with("seal", ""), nil, 403, "does not belong to this link"},
+			"seal of another link": {"POST", token, with("seal", "1.Overdue.0."+other.Seal("1.Overdue.0", keys)), nil, 403, "does not belong to this link"},
+			"tampered seal":        {"POST", token, with("seal", "9"+seal), nil, 403, "does not belong to this link"},
+			"unknown action":       {"POST", token, with("answer", "cancel"), nil, 400, "action is not supported"},
 			"name too long":        {"POST", token, with("name", strings.Repeat("ä", 101)), nil, 400, "The name or the note is too long"},
 			"note too long":        {"POST", token, with("note", strings.Repeat("ä", 2001)), nil, 400, "The name or the note is too long"},
-			"body too large":       {"POST", token, with("note", strings.Repeat("ä", 20000)), nil, 400, "It is too long"},
+			"body too large":       {"POST", token, with("note", strings.Repeat("ä", 20000)), nil, 400, "The request was too large"},
 		} {
 			status, page := s.request(tc.method, tc.token, tc.form, tc.headers...)
 			if status != tc.status || !strings.Contains(page, tc.message) || strings.Contains(page, "Title of approve") {
@@ -474,10 +477,10 @@ func TestInvalidLinksAndFormsAreRejected(t *testing.T) {
 		}
 		// Browsers without Sec-Fetch-Site send Origin: null, because the page sets no-referrer.
 		status, page := s.request("POST", token, form, "Sec-Fetch-Site", "", "Origin", "null")
-		s.expectPage(status, page, http.StatusOK, "this is done")
+		s.expectPage(status, page, http.StatusOK, "Marked as done.")
 		time.Sleep(signedlink.Lifetime)
 		status, page = s.request("GET", token, nil)
-		s.expectPage(status, page, http.StatusGone, "A link can be used for 30 days.")
+		s.expectPage(status, page, http.StatusGone, "Links expire after 30 days.")
 	})
 }
 
@@ -501,20 +504,20 @@ func TestActionIsWrittenAtMostOnce(t *testing.T) {
 							status, page := s.submitForm(seal, kind, "name", "Ada")
 							switch {
 							case times < 1000:
-								s.expectPage(status, page, http.StatusOK, "Your answer was written")
+								s.expectPage(status, page, http.StatusOK, successBanner)
 							case verb == "get":
-								s.expectPage(status, page, http.StatusServiceUnavailable, "This answer was not written")
+								s.expectPage(status, page, http.StatusServiceUnavailable, "Action not saved")
 							case after: // The patch succeeded, and the retry detects that.
-								s.expectPage(status, page, http.StatusOK, "Your answer was written")
+								s.expectPage(status, page, http.StatusOK, successBanner)
 							default:
-								s.expectPage(status, page, http.StatusServiceUnavailable, "This answer may not have been written")
+								s.expectPage(status, page, http.StatusServiceUnavailable, "Action may not have been saved")
 							}
 							if want := map[bool]int{true: 1}[status == http.StatusOK]; s.writes != want {
 								s.Errorf("got %d writes with status %d", s.writes, status)
 							}
 							remaining = 0
 							status, page = s.submitForm(seal, kind, "name", "Ada")
-							s.expectPage(status, page, http.StatusOK, "Your answer was written")
+							s.expectPage(status, page, http.StatusOK, successBanner)
 							if s.writes != 1 {
 								s.Errorf("got %d writes after resubmitting, want 1", s.writes)
 							}
@@ -565,7 +568,7 @@ func TestRequestsAreRateLimitedPerLink(t *testing.T) {
 func TestPageQualifiesRepeats(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		_, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
-		if !strings.Contains(page, "that it is still overdue</span>") || !strings.Contains(page, "every hour. An incident service") {
+		if !strings.Contains(page, "Repeat notification to <strong>pager</strong></span>") || !strings.Contains(page, "every hour. Repeats to an incident service") {
 			s.Errorf("want one note about incidents:\n%s", page)
 		}
 	}, func(i *v1alpha1.WorkItem) { i.Spec.RepeatEvery = "1h" })

@@ -55,14 +55,14 @@ func (s *Server) Handler() http.Handler {
 // Start serves until ctx is done and then shuts down gracefully.
 func (s *Server) Start(ctx context.Context) error {
 	if _, err := s.Keys(); err != nil {
-		s.Log.Error(err, "Links cannot be read until this is corrected")
+		s.Log.Error(err, "Failed to load link signing keys; links that depend on them cannot be verified")
 	}
 	for _, outcome := range []string{outcomeShown, outcomeAnswered, outcomeRefused, outcomeUnavailable} {
 		metrics.AnswerRequestObserver(outcome) // Initialize the series, or rate() would miss its first request.
 	}
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.Address)
 	if err != nil {
-		return fmt.Errorf("listening for answers: %w", err)
+		return fmt.Errorf("listening on the answer page address: %w", err)
 	}
 	server := &http.Server{
 		Handler:           s.Handler(),
@@ -77,9 +77,9 @@ func (s *Server) Start(ctx context.Context) error {
 		defer cancel()
 		_ = server.Shutdown(shutdownCtx)
 	}()
-	s.Log.Info("Serving the page for answers", "address", listener.Addr().String())
+	s.Log.Info("Serving the answer page", "address", listener.Addr().String())
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
-		return fmt.Errorf("serving the page for answers: %w", err)
+		return fmt.Errorf("serving the answer page: %w", err)
 	}
 	<-stopped
 	return nil

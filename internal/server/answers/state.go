@@ -41,60 +41,60 @@ func observeState(item *v1alpha1.WorkItem, now time.Time) itemState {
 // nil if it does not exist.
 func obsoleteLinkNotice(item *v1alpha1.WorkItem, g signedlink.Grant, now time.Time) *ui.Notice {
 	if item == nil || string(item.UID) != g.UID || item.DeletionTimestamp != nil {
-		return &ui.Notice{Title: "There is nothing left to do", Message: ui.Sentence{Before: "This work item was deleted."}, IsNeutral: true}
+		return &ui.Notice{Title: "Work item not found", Message: ui.Sentence{Before: "This work item was deleted."}, IsNeutral: true}
 	}
-	n := &ui.Notice{Title: item.Spec.Title, Advice: "There is nothing left to do here.", IsNeutral: true}
+	n := &ui.Notice{Title: item.Spec.Title, Advice: "No further action is needed.", IsNeutral: true}
 	state := observeState(item, now)
 	switch item.Spec.Wanted() {
 	case v1alpha1.StateCompleted:
 		n.IsSuccess, n.Message = true, describeCompletion(item.Spec.Completion)
 		return n
 	case v1alpha1.StateCancelled:
-		n.Message.Before = "This was cancelled."
+		n.Message.Before = "This work item was cancelled."
 		return n
 	case v1alpha1.StateActive:
 	}
 	due := item.Spec.DueAt()
 	switch {
 	case due == nil: // Checked first: a reminder's link is for the next occurrence, which would still match.
-		n.Message.Before = "This has no due time any more."
+		n.Message.Before = "This work item no longer has a due time."
 	case state.occurrence == g.Occurrence && !state.dueTimeChangedAt.After(g.Since): // A reminder's link is tied to its due time.
 		return nil
 	case state.phase == v1alpha1.PhaseOverdue:
-		n.Message.Before, n.Advice = "This link is of an earlier message, and the item is overdue again.", "Open the link in the latest message."
+		n.Message.Before, n.Advice = "This link is from an earlier notification, and the item is overdue again.", adviceUseLatestLink
 	case due != item.Spec.DueTime:
-		n.Message, n.Advice = ui.Sentence{Before: "This was put off until", At: due.Time, After: "."}, "There will be another message then."
+		n.Message, n.Advice = ui.Sentence{Before: "This work item is snoozed until", At: due.Time, After: "."}, adviceNotifiedWhenDue
 	default:
-		n.Message, n.Advice = ui.Sentence{Before: "The date was moved: this is due", At: due.Time, After: "."}, "There will be another message then."
+		n.Message, n.Advice = ui.Sentence{Before: "This work item was rescheduled to", At: due.Time, After: "."}, adviceNotifiedWhenDue
 	}
 	return n
 }
 
 func describeCompletion(completion *v1alpha1.Completion) ui.Sentence {
 	if completion == nil {
-		return ui.Sentence{Before: "This is done."}
+		return ui.Sentence{Before: "Completed."}
 	}
-	s := ui.Sentence{Before: "This is done: " + describeActor(completion.By) + " said so", After: "."}
+	s := ui.Sentence{Before: "Completed by " + describeActor(completion.By), After: "."}
 	if completion.Time != nil {
-		s.At = completion.Time.Time
+		s.Before, s.At = s.Before+" on", completion.Time.Time
 	}
 	if note := strings.Join(strings.Fields(completion.Note), " "); note != "" {
-		s.After = " (" + note + ")."
+		s.After = ". Note: " + note
 	}
 	return s
 }
 
 // linkActorPrefix starts the actor name of a user who acts through a link. Such a user is identified only by the
-// provider that delivered the link.
+// provider that delivered the link. The admission policy for the page requires this prefix.
 const linkActorPrefix = "link:"
 
 // describeActor returns the display name of an actor.
 func describeActor(by string) string {
 	if by == "" {
-		return "somebody"
+		return "an unknown user"
 	}
 	if provider, ok := strings.CutPrefix(by, linkActorPrefix); ok {
-		return "somebody with the message to " + provider
+		return "a recipient (via " + provider + " link)"
 	}
 	return by
 }

@@ -32,7 +32,7 @@ func buildItemPage(item *v1alpha1.WorkItem, now time.Time) ui.Item {
 		p.Due = spec.DueTime.Local()
 	}
 	if until := spec.SnoozedUntil; until != nil && until.After(now) {
-		p.State, p.SnoozedUntil = "Put off", until.Local()
+		p.State, p.SnoozedUntil = "Snoozed", until.Local()
 	}
 	for _, fact := range []ui.Fact{{Name: "Assignee", Value: spec.Assignee}, {Name: "Priority", Value: string(spec.Priority)}} {
 		if fact.Value != "" {
@@ -47,11 +47,7 @@ func buildItemPage(item *v1alpha1.WorkItem, now time.Time) ui.Item {
 		p.Links = append(p.Links, ui.Link{Title: title, URL: l.URL})
 	}
 	if ack := spec.Acknowledgement; state.isAcknowledged {
-		name := describeActor(ack.By)
-		p.Acknowledgement = &ui.Acknowledgement{By: strings.ToUpper(name[:1]) + name[1:], Note: ack.Note}
-		if name == ack.By {
-			p.Acknowledgement.By = name // Do not capitalize a user name.
-		}
+		p.Acknowledgement = &ui.Acknowledgement{By: describeActor(ack.By), Note: ack.Note}
 		if ack.Time != nil {
 			p.Acknowledgement.Since = ack.Time.Local()
 		}
@@ -64,15 +60,15 @@ func buildItemPage(item *v1alpha1.WorkItem, now time.Time) ui.Item {
 
 // transitionLabels describes the transitions that the page lists.
 var transitionLabels = map[v1alpha1.Transition]string{
-	v1alpha1.TransitionReminder: "due soon", v1alpha1.TransitionOverdue: "overdue",
-	v1alpha1.TransitionEscalated: "still overdue", v1alpha1.TransitionRepeated: "still overdue",
+	v1alpha1.TransitionReminder: "Reminder", v1alpha1.TransitionOverdue: "Overdue notification",
+	v1alpha1.TransitionEscalated: "Escalation", v1alpha1.TransitionRepeated: "Repeat notification",
 }
 
 // listHistory returns the item's notifications, newest first. It omits superseded ones.
 func listHistory(item *v1alpha1.WorkItem) []ui.Event {
 	problems := map[v1alpha1.NotificationPhase]string{
-		v1alpha1.NotificationRecorded: "on its way", v1alpha1.NotificationPending: "on its way",
-		v1alpha1.NotificationHeld: "may not have arrived", v1alpha1.NotificationDeadLettered: "has not arrived",
+		v1alpha1.NotificationRecorded: "pending", v1alpha1.NotificationPending: "pending",
+		v1alpha1.NotificationHeld: "delivery unconfirmed", v1alpha1.NotificationDeadLettered: "delivery failed",
 	}
 	var out []ui.Event
 	for _, in := range slices.Backward(item.Status.Notifications) {
@@ -80,7 +76,7 @@ func listHistory(item *v1alpha1.WorkItem) []ui.Event {
 		if !ok || in.Phase == v1alpha1.NotificationSuperseded || in.TransitionTime == nil {
 			continue
 		}
-		out = append(out, ui.Event{At: in.TransitionTime.Local(), Recipient: in.ProviderName, Description: "was told that it is " + label, Problem: problems[in.Phase]})
+		out = append(out, ui.Event{At: in.TransitionTime.Local(), Recipient: in.ProviderName, Description: label, Problem: problems[in.Phase]})
 	}
 	slices.SortStableFunc(out, func(a, b ui.Event) int { return b.At.Compare(a.At) })
 	return out[:min(len(out), maxHistory)]
@@ -97,21 +93,21 @@ func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 	}
 	if every, err := period.Parse(item.Spec.RepeatEvery); err == nil && every > 0 && len(out) > 0 {
 		// This server has no permission to read providers, so it cannot know which repeats are skipped.
-		out = append(out, ui.Event{Description: "Whoever was told last is told again every " + formatDuration(every) +
-			". An incident service such as PagerDuty gets no repeats while its incident is unacknowledged."})
+		out = append(out, ui.Event{Description: "The latest notification repeats every " + formatDuration(every) +
+			". Repeats to an incident service such as PagerDuty are skipped while its incident is unacknowledged."})
 	}
 	return out
 }
 
 func describeUpcoming(at time.Time, transition v1alpha1.Transition, targets []v1alpha1.NotifyTarget) ui.Event {
 	if len(targets) == 0 {
-		return ui.Event{At: at.Local(), Description: "It is " + transitionLabels[transition] + ", and nobody is told."}
+		return ui.Event{At: at.Local(), Description: transitionLabels[transition] + " (no recipients configured)"}
 	}
 	var names []string
 	for _, target := range targets {
 		names = append(names, target.ProviderName)
 	}
-	return ui.Event{At: at.Local(), Recipient: strings.Join(names, ", "), Description: "will be told that it is " + transitionLabels[transition]}
+	return ui.Event{At: at.Local(), Recipient: strings.Join(names, ", "), Description: transitionLabels[transition]}
 }
 
 // formatDuration formats a duration as text, such as "day", "2 days" or "90 minutes".

@@ -88,17 +88,17 @@ func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkIt
 		}
 		switch {
 		case err == nil:
-			w.log.Info("Wrote an answer", "workItem", klog.KObj(item), "answer", a.kind, "by", a.actor())
+			w.log.Info("Applied action to WorkItem", "workItem", klog.KObj(item), "answer", a.kind, "by", a.actor())
 			return item, resultWritten
 		case apierrors.IsConflict(err), apierrors.IsNotFound(err):
 			continue
 		case kube.IsPermanentRejection(err):
-			w.log.Error(err, "API server refuses an answer", "namespace", a.grant.Namespace, "name", a.grant.Name, "answer", a.kind)
+			w.log.Error(err, "API server rejected the action", "namespace", a.grant.Namespace, "name", a.grant.Name, "answer", a.kind)
 			return item, classifyRejection(err)
 		case item != nil:
 			timeoutResult = resultUnknown
 		}
-		w.log.V(1).Info("Could not write an answer yet", "cause", err.Error())
+		w.log.V(1).Info("Failed to apply the action, retrying", "cause", err.Error())
 		if !kube.Sleep(w.clock, retryInterval, ctx.Done()) || ctx.Err() != nil {
 			return nil, timeoutResult
 		}

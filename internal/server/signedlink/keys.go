@@ -49,7 +49,7 @@ func (k Keys) secretAt(t time.Time) []byte {
 func ReadKeys(dir fs.FS) (Keys, error) {
 	entries, err := fs.ReadDir(dir, ".")
 	if err != nil {
-		return nil, fmt.Errorf("reading the keys for links: %w", err)
+		return nil, fmt.Errorf("reading the link signing keys: %w", err)
 	}
 	var keys Keys
 	var errs []error
@@ -61,7 +61,7 @@ func ReadKeys(dir fs.FS) (Keys, error) {
 		key := Key{}
 		if name != initialKeyName {
 			if key.From, err = time.Parse(time.DateOnly, name); err != nil {
-				errs = append(errs, fmt.Errorf("the key %q for links must be called %s, or as the day from which on it counts, such as 2027-03-01", name, initialKeyName))
+				errs = append(errs, fmt.Errorf("link signing key %q must be named %q or after its start date, such as 2027-03-01", name, initialKeyName))
 				continue
 			}
 		}
@@ -74,7 +74,7 @@ func ReadKeys(dir fs.FS) (Keys, error) {
 		keys = append(keys, key)
 	}
 	if len(keys) == 0 {
-		return nil, errors.Join(append(errs, errors.New("there is no key for links"))...)
+		return nil, errors.Join(append(errs, errors.New("no valid link signing key found"))...)
 	}
 	slices.SortFunc(keys, func(a, b Key) int { return a.From.Compare(b.From) })
 	return keys, errors.Join(errs...)
@@ -83,11 +83,12 @@ func ReadKeys(dir fs.FS) (Keys, error) {
 func readKey(dir fs.FS, name string) ([]byte, error) {
 	content, err := fs.ReadFile(dir, name)
 	if err != nil {
-		return nil, fmt.Errorf("reading a key for links: %w", err)
+		return nil, fmt.Errorf("reading a link signing key: %w", err)
 	}
 	content = bytes.TrimSpace(content) // Key files often end with a newline.
 	if len(content) < minKeyBytes || len(content) > maxKeyBytes {
-		return nil, fmt.Errorf("the key %q for links has %d characters: it needs %d or more, at most %d; make one with: openssl rand -hex 32", name, len(content), minKeyBytes, maxKeyBytes)
+		return nil, fmt.Errorf("link signing key %q has %d characters, but needs %d to %d; generate one with: openssl rand -hex 32",
+			name, len(content), minKeyBytes, maxKeyBytes)
 	}
 	return content, nil
 }

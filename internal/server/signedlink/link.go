@@ -33,7 +33,7 @@ const (
 var signaturePlaceholder = strings.Repeat("x", signatureLength)
 
 // ErrInvalid means that a token is malformed or was not signed with one of the keys.
-var ErrInvalid = errors.New("the token is not valid")
+var ErrInvalid = errors.New("invalid token")
 
 // Grant is the scope of a link: it authorizes actions in response to one notification of a work item.
 type Grant struct {

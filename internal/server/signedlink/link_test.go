@@ -130,10 +130,10 @@ func TestReadKeysReportsInvalidKeys(t *testing.T) {
 	t.Parallel()
 	good := &fstest.MapFile{Data: []byte(secret)}
 	for wantErr, dir := range map[string]fstest.MapFS{
-		"there is no key":                          {"..data": good},
-		`"new" for links must be called key, or`:   {"key": good, "new": good},
-		`"key" for links has 3 characters`:         {"key": {Data: []byte("abc\n")}},
-		`"2026-12-02" for links has 0 characters:`: {"key": good, "2026-12-02": {}},
+		"no valid link signing key":      {"..data": good},
+		`"new" must be named "key" or`:   {"key": good, "new": good},
+		`"key" has 3 characters`:         {"key": {Data: []byte("abc\n")}},
+		`"2026-12-02" has 0 characters,`: {"key": good, "2026-12-02": {}},
 	} {
 		wantKeys := 0
 		for name, file := range dir {

@@ -90,14 +90,14 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 		}
 		writeJSON(w, http.StatusOK, "application/json", result)
 	default:
-		newProblem(http.StatusNotFound, "this path does not exist: use POST "+Path+" or GET "+OpenAPIPath).write(w)
+		newProblem(http.StatusNotFound, "unknown path: use POST "+Path+" or GET "+OpenAPIPath).write(w)
 	}
 }
 
 func serveOpenAPISpec(w http.ResponseWriter, req *http.Request) {
 	if req.Method != http.MethodGet && req.Method != http.MethodHead {
 		w.Header().Set("Allow", "GET, HEAD")
-		newProblem(http.StatusMethodNotAllowed, "this document can only be read: use GET").write(w)
+		newProblem(http.StatusMethodNotAllowed, "method not allowed: use GET").write(w)
 		return
 	}
 	w.Header().Set("Content-Type", "application/yaml")
@@ -108,7 +108,7 @@ func serveOpenAPISpec(w http.ResponseWriter, req *http.Request) {
 func (h *handler) process(w http.ResponseWriter, req *http.Request) (*Result, *problem) {
 	if req.Method != http.MethodPost {
 		w.Header().Set("Allow", http.MethodPost)
-		return nil, newProblem(http.StatusMethodNotAllowed, "a pass changes items: use POST")
+		return nil, newProblem(http.StatusMethodNotAllowed, "method not allowed: use POST")
 	}
 	release, prob := h.limiter.acquire(w)
 	if prob != nil {
@@ -130,14 +130,15 @@ func (h *handler) process(w http.ResponseWriter, req *http.Request) (*Result, *p
 	result, err := h.processor.ProcessDue(ctx, params.namespace, params.wait)
 	if err != nil {
 		done(http.StatusServiceUnavailable)
-		h.log.Info("Pass was not finished", "user", user.Username, "namespace", params.namespace, "cause", err.Error())
-		return nil, newProblem(http.StatusServiceUnavailable, "the pass was not finished; nothing is lost: the schedule, or another call, goes on from here")
+		h.log.Info("Trigger request did not complete", "user", user.Username, "namespace", params.namespace, "cause", err.Error())
+		return nil, newProblem(http.StatusServiceUnavailable,
+			"processing did not complete, but no work is lost: retry the request, or let the controller process the remaining items")
 	}
 	done(http.StatusOK)
 	if result.FailedNotificationWorkItemIDs == nil {
 		result.FailedNotificationWorkItemIDs = []string{}
 	}
-	h.log.Info("Made a pass", "user", user.Username, "namespace", params.namespace, "processed", result.ProcessedCount,
+	h.log.Info("Processed due WorkItems", "user", user.Username, "namespace", params.namespace, "processed", result.ProcessedCount,
 		"notifications", result.NotificationCount, "failed", len(result.FailedNotificationWorkItemIDs))
 	return &result, nil
 }
@@ -146,14 +147,15 @@ func (h *handler) process(w http.ResponseWriter, req *http.Request) (*Result, *p
 func (h *handler) authenticationProblem(w http.ResponseWriter, err error) *problem {
 	if errors.Is(err, auth.ErrUnauthenticated) {
 		w.Header().Set("WWW-Authenticate", "Bearer")
-		return newProblem(http.StatusUnauthorized, "send the header Authorization: Bearer TOKEN, with a token that the API server accepts, for example one from kubectl create token")
+		return newProblem(http.StatusUnauthorized,
+			"missing or invalid token: send the header Authorization: Bearer TOKEN, for example with a token from kubectl create token")
 	}
 	return h.reviewProblem(err)
 }
 
 func (h *handler) reviewProblem(err error) *problem {
-	h.log.Info("Could not ask the API server about a caller", "cause", err.Error())
-	return newProblem(http.StatusServiceUnavailable, "the API server could not be asked who you are; try again")
+	h.log.Info("Failed to authenticate or authorize a trigger request", "cause", err.Error())
+	return newProblem(http.StatusServiceUnavailable, "the API server is unavailable to authenticate or authorize the request: retry later")
 }
 
 // authorize checks the caller's permission in namespace. If namespace is empty, it checks every watched namespace, or
@@ -169,9 +171,10 @@ func (h *handler) authorize(ctx context.Context, user authenticationv1.UserInfo,
 		}})
 		switch {
 		case errors.Is(err, auth.ErrForbidden) && ns == "":
-			return newProblem(http.StatusForbidden, `you need the right to "process" workitems.workitem.dev in all namespaces; if you have it in one, add ?namespace=NAME`)
+			return newProblem(http.StatusForbidden,
+				`you need permission to "process" workitems.workitem.dev in all namespaces; to process one namespace, add ?namespace=NAME`)
 		case errors.Is(err, auth.ErrForbidden):
-			return newProblem(http.StatusForbidden, `you need the right to "process" workitems.workitem.dev in namespace `+ns)
+			return newProblem(http.StatusForbidden, `you need permission to "process" workitems.workitem.dev in namespace `+ns)
 		case err != nil:
 			return h.reviewProblem(err)
 		}

@@ -103,7 +103,7 @@ func TestRejectedRequestsReturnProblemDetails(t *testing.T) {
 		"wait too long":          {method: "POST", target: Path + "?wait=5m1s", token: "good", reviewer: allowAll, status: 400, detail: "5m"},
 		"non-empty body":         {method: "POST", target: Path, token: "good", body: `{"namespace":"ops"}`, reviewer: allowAll, status: 400, detail: "query"},
 		"body too large":         {method: "POST", target: Path, token: "good", body: strings.Repeat(" ", 4097), reviewer: allowAll, status: 413, detail: "4096"},
-		"processing fails":       {method: "POST", target: Path, token: "good", reviewer: allowAll, processor: fakeProcessor{err: errors.New("stopped")}, status: 503, detail: "nothing is lost"},
+		"processing fails":       {method: "POST", target: Path, token: "good", reviewer: allowAll, processor: fakeProcessor{err: errors.New("stopped")}, status: 503, detail: "no work is lost"},
 		"API server unavailable": {method: "POST", target: Path, token: "good", reviewer: fakeReviewer{err: errors.New("connection refused to 10.0.0.1")}, status: 503, detail: "API server"},
 		"wrong OpenAPI path":     {method: "GET", target: "/openapi.json", status: 404, detail: OpenAPIPath},
 	} {

@@ -34,13 +34,13 @@ func newLimiter(clk clock.PassiveClock) *limiter {
 func (l *limiter) acquire(w http.ResponseWriter) (release func(), prob *problem) {
 	if !l.bucket.AllowN(l.clock.Now(), 1) {
 		w.Header().Set("Retry-After", "1")
-		return nil, newProblem(http.StatusTooManyRequests, "too many requests: one pass processes everything that is due, so call again in a second")
+		return nil, newProblem(http.StatusTooManyRequests, "rate limit exceeded: retry in a second; one request processes all due items")
 	}
 	select {
 	case l.inFlight <- struct{}{}:
 		return func() { <-l.inFlight }, nil
 	default:
 		w.Header().Set("Retry-After", "5")
-		return nil, newProblem(http.StatusTooManyRequests, "too many requests are waiting: call again later, or without wait")
+		return nil, newProblem(http.StatusTooManyRequests, "too many concurrent requests: retry later, or omit the wait parameter")
 	}
 }

@@ -1,11 +1,12 @@
 openapi: 3.1.1
 info:
-  title: WorkItem operator trigger
+  title: WorkItem operator trigger API
   version: v1
-  summary: Makes a pass over the work items that are due now.
+  summary: Processes due WorkItems on demand.
   description: >-
-    The operator makes the same pass on schedule. If the schedule or another caller processes an item at the same time, only one
-    of them commits its transition and counts it. If everything is already processed, the answer has 0 and 0.
+    The controller processes each WorkItem automatically when it is due. This API runs the same reconciliation immediately and
+    returns the result. If the controller or another request processes an item concurrently, only one of them commits the
+    transition, and a request counts only its own commits. If all due items are already processed, both counts are 0.
   license:
     name: Apache 2.0
     identifier: Apache-2.0
@@ -13,16 +14,16 @@ paths:
   /v1/overdue:process:
     post:
       operationId: processOverdue
-      summary: Make a pass now.
+      summary: Process all due WorkItems now.
       description: >-
-        The caller needs the right to "process" workitems.workitem.dev, in the namespace that it names, or in all namespaces. If the
-        caller closes the connection, the pass stops. What it has committed stays, and the schedule does the rest.
+        The client needs the RBAC verb "process" on workitems.workitem.dev in every namespace that the request covers. If the client
+        disconnects, processing stops. Committed transitions are kept, and the controller processes the remaining items.
       security:
         - bearer: []
       parameters:
         - name: namespace
           in: query
-          description: The namespace to process. By default all that the operator watches.
+          description: The namespace to process. Defaults to all namespaces that the operator watches.
           schema:
             type: string
             maxLength: 63
@@ -30,14 +31,14 @@ paths:
         - name: wait
           in: query
           description: >-
-            How long to wait for the notifications of this pass to end, as a Go duration from 0s to 5m. A notification that has not
-            ended by then counts as failed, but is still sent. By default the answer does not wait for notifications.
+            How long to wait for the resulting notifications to be delivered, as a Go duration from 0s to 5m. A notification that is
+            still pending after this time is reported as failed, but delivery continues. By default, the server does not wait.
           schema:
             type: string
             examples: [30s]
       responses:
         "200":
-          description: The pass is made.
+          description: Processing completed.
           content:
             application/json:
               schema:
@@ -49,7 +50,7 @@ paths:
         "400":
           $ref: "#/components/responses/Problem"
         "401":
-          description: There is no bearer token, or the API server does not know it.
+          description: The bearer token is missing, or the Kubernetes API server rejected it.
           headers:
             WWW-Authenticate:
               required: true
@@ -75,7 +76,7 @@ paths:
         "413":
           $ref: "#/components/responses/Problem"
         "429":
-          description: Too many requests.
+          description: The rate limit or the limit on concurrent requests was exceeded.
           headers:
             Retry-After:
               required: true
@@ -91,11 +92,11 @@ paths:
   /openapi.yaml:
     get:
       operationId: contract
-      summary: This document.
+      summary: Get the OpenAPI document.
       security: []
       responses:
         "200":
-          description: This document.
+          description: The OpenAPI document of this API.
           content:
             application/yaml:
               schema:
@@ -105,10 +106,10 @@ components:
     bearer:
       type: http
       scheme: bearer
-      description: A token that the cluster's API server accepts, such as that of a ServiceAccount.
+      description: A token that the Kubernetes API server accepts, such as a ServiceAccount token.
   responses:
     Problem:
-      description: The request is refused, or the pass was not finished. The detail says what to do.
+      description: The request was rejected, or processing did not complete. The detail field gives the cause and the remedy.
       content:
         application/problem+json:
           schema:
@@ -122,22 +123,22 @@ components:
         processedCount:
           type: integer
           minimum: 0
-          description: The number of items whose transition this pass has committed.
+          description: The number of items for which this request committed a transition.
         notificationCount:
           type: integer
           minimum: 0
-          description: The number of notifications that follow from these transitions.
+          description: The number of notifications that these transitions produced.
         failedNotificationWorkItemIds:
           type: array
           description: >-
-            The items, sorted, that could not be processed, or that have a notification that failed, could not be recorded yet, or was
-            still on its way when the wait was over.
+            A sorted list of the items that could not be processed, or that have a notification that failed, has no outbox yet, or was
+            still pending when the wait expired.
           items:
             type: string
             description: namespace/name
     Problem:
       type: object
-      description: Problem details after RFC 9457.
+      description: Problem details as defined in RFC 9457.
       required: [type, title, status, detail]
       properties:
         type:

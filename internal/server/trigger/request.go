@@ -35,12 +35,12 @@ type requestParams struct {
 func parseRequest(w http.ResponseWriter, req *http.Request, watched []string) (requestParams, *problem) {
 	query, err := url.ParseQuery(req.URL.RawQuery)
 	if err != nil {
-		return requestParams{}, newProblem(http.StatusBadRequest, "the query cannot be read: "+err.Error())
+		return requestParams{}, newProblem(http.StatusBadRequest, "invalid query string: "+err.Error())
 	}
 	var params requestParams
 	for name, values := range query {
 		if len(values) != 1 {
-			return requestParams{}, newProblem(http.StatusBadRequest, fmt.Sprintf("give the parameter %q once", name))
+			return requestParams{}, newProblem(http.StatusBadRequest, fmt.Sprintf("parameter %q must be specified only once", name))
 		}
 		var p *problem
 		switch name {
@@ -49,7 +49,7 @@ func parseRequest(w http.ResponseWriter, req *http.Request, watched []string) (r
 		case "wait":
 			params.wait, p = parseWait(values[0])
 		default:
-			p = newProblem(http.StatusBadRequest, fmt.Sprintf("there is no parameter %q: use namespace or wait", name))
+			p = newProblem(http.StatusBadRequest, fmt.Sprintf("unknown parameter %q: use namespace or wait", name))
 		}
 		if p != nil {
 			return requestParams{}, p
@@ -60,10 +60,11 @@ func parseRequest(w http.ResponseWriter, req *http.Request, watched []string) (r
 
 func parseNamespace(value string, watched []string) (string, *problem) {
 	if problems := validation.IsDNS1123Label(value); len(problems) > 0 {
-		return "", newProblem(http.StatusBadRequest, fmt.Sprintf("%q is not the name of a namespace: %s", value, strings.Join(problems, ", ")))
+		return "", newProblem(http.StatusBadRequest, fmt.Sprintf("invalid namespace %q: %s", value, strings.Join(problems, ", ")))
 	}
 	if len(watched) > 0 && !slices.Contains(watched, value) {
-		return "", newProblem(http.StatusBadRequest, fmt.Sprintf("this operator does not watch the namespace %s, only %s", value, strings.Join(watched, ", ")))
+		return "", newProblem(http.StatusBadRequest,
+			fmt.Sprintf("the operator does not watch namespace %s; it watches only %s", value, strings.Join(watched, ", ")))
 	}
 	return value, nil
 }
@@ -71,7 +72,7 @@ func parseNamespace(value string, watched []string) (string, *problem) {
 func parseWait(value string) (time.Duration, *problem) {
 	d, err := time.ParseDuration(value)
 	if err != nil || d < 0 || d > MaxWait {
-		return 0, newProblem(http.StatusBadRequest, fmt.Sprintf("wait is %q, but must be a duration from 0s to %s, such as 30s", value, MaxWait))
+		return 0, newProblem(http.StatusBadRequest, fmt.Sprintf("invalid wait %q: must be a duration from 0s to %s, such as 30s", value, MaxWait))
 	}
 	return d, nil
 }
@@ -80,13 +81,13 @@ func parseWait(value string) (time.Duration, *problem) {
 func checkEmptyBody(w http.ResponseWriter, req *http.Request) *problem {
 	body, err := io.ReadAll(http.MaxBytesReader(w, req.Body, maxBodyBytes))
 	if _, large := errors.AsType[*http.MaxBytesError](err); large {
-		return newProblem(http.StatusRequestEntityTooLarge, fmt.Sprintf("the body is larger than %d bytes: send none", maxBodyBytes))
+		return newProblem(http.StatusRequestEntityTooLarge, fmt.Sprintf("request body exceeds %d bytes: omit the body", maxBodyBytes))
 	}
 	if err != nil {
-		return newProblem(http.StatusBadRequest, "the body cannot be read: send none")
+		return newProblem(http.StatusBadRequest, "failed to read the request body: omit the body")
 	}
 	if text := strings.TrimSpace(string(body)); text != "" && text != "{}" {
-		return newProblem(http.StatusBadRequest, "send no body: namespace and wait belong into the query")
+		return newProblem(http.StatusBadRequest, "request body must be empty: set namespace and wait as query parameters")
 	}
 	return nil
 }

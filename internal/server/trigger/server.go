@@ -60,7 +60,7 @@ type Server struct {
 // a certificate takes long enough for a Service to route requests to a closed port otherwise.
 func (s *Server) CheckReady(*http.Request) error {
 	if !s.listening.Load() {
-		return errors.New("the trigger is not listening yet")
+		return errors.New("the trigger API is not listening yet")
 	}
 	return nil
 }
@@ -80,7 +80,7 @@ func (s *Server) serve(ctx context.Context, timeout, drain time.Duration) error 
 	}
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.Address)
 	if err != nil {
-		return fmt.Errorf("listening for the trigger: %w", err)
+		return fmt.Errorf("listening on the trigger API address: %w", err)
 	}
 	s.listening.Store(true)
 	requests, cancelRequests := context.WithCancel(context.WithoutCancel(ctx))
@@ -103,9 +103,9 @@ func (s *Server) serve(ctx context.Context, timeout, drain time.Duration) error 
 		defer stop()
 		_ = server.Shutdown(shutdownCtx)
 	}()
-	s.Log.Info("Serving the trigger", "address", listener.Addr().String())
+	s.Log.Info("Serving the trigger API", "address", listener.Addr().String())
 	if err := server.ServeTLS(listener, "", ""); !errors.Is(err, http.ErrServerClosed) {
-		return fmt.Errorf("serving the trigger: %w", err)
+		return fmt.Errorf("serving the trigger API: %w", err)
 	}
 	<-stopped
 	return nil
@@ -116,25 +116,25 @@ func (s *Server) loadTLSConfig(ctx context.Context) (*tls.Config, error) {
 	// Prefer HTTP/1.1. net/http appends HTTP/2 for clients that support nothing else.
 	config := &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"http/1.1"}}
 	if s.CertDir == "" {
-		s.Log.Info("The trigger uses a self-signed certificate, which callers cannot verify. Set --trigger-cert-dir to use another one")
+		s.Log.Info("Trigger API uses a self-signed certificate that clients cannot verify. Set --trigger-cert-dir to provide a certificate")
 		cert, key, err := certutil.GenerateSelfSignedCertKey("localhost", []net.IP{net.IPv4(127, 0, 0, 1)}, nil)
 		if err != nil {
-			return nil, fmt.Errorf("making a certificate for the trigger: %w", err)
+			return nil, fmt.Errorf("generating the trigger API certificate: %w", err)
 		}
 		pair, err := tls.X509KeyPair(cert, key)
 		if err != nil {
-			return nil, fmt.Errorf("making a certificate for the trigger: %w", err)
+			return nil, fmt.Errorf("generating the trigger API certificate: %w", err)
 		}
 		config.Certificates = []tls.Certificate{pair}
 		return config, nil
 	}
 	watcher, err := certwatcher.New(filepath.Join(s.CertDir, "tls.crt"), filepath.Join(s.CertDir, "tls.key"))
 	if err != nil {
-		return nil, fmt.Errorf("reading the trigger's certificate: %w", err)
+		return nil, fmt.Errorf("loading the trigger API certificate: %w", err)
 	}
 	go func() {
 		if err := watcher.Start(ctx); err != nil {
-			s.Log.Error(err, "Changes of the trigger's certificate are no longer noticed")
+			s.Log.Error(err, "Failed to watch the trigger API certificate; changes will not be reloaded")
 		}
 	}()
 	config.GetCertificate = watcher.GetCertificate

@@ -23,7 +23,7 @@ var (
 	// liveRefreshBlocks keeps a page up to date: in place with JavaScript, and otherwise by reloading it.
 	liveRefreshBlocks = `{{define "head"}}<noscript><meta http-equiv="refresh" content="10"></noscript>
 <style>` + boardStyle + `</style>{{end}}
-{{define "live"}}<p class="news bad" id="ended" role="alert" hidden>This page is no longer kept up to date: its command has ended. Run "kubectl workitem board" again.</p>
+{{define "live"}}<p class="news bad" id="ended" role="alert" hidden>Live updates have stopped. Run "kubectl workitem board" again to resume them.</p>
 <script>` + boardScript + `</script>{{end}}`
 
 	boardTemplate      = NewTemplate(liveRefreshBlocks + boardPage)

@@ -50,7 +50,7 @@ func TestPagesAreAccessible(t *testing.T) {
 		item := fullItem("Renew the certificate")
 		item.IsOverdue, item.Result.IsSuccess = !success, success
 		pages[fmt.Sprintf("item, success: %t", success)] = item
-		pages[fmt.Sprintf("notice, success: %t", success)] = ui.Notice{Title: "It is done", Message: ui.Sentence{Before: "It was done at", At: noon}, Advice: "Nothing", IsSuccess: success}
+		pages[fmt.Sprintf("notice, success: %t", success)] = ui.Notice{Title: "Completed", Message: ui.Sentence{Before: "Completed on", At: noon}, Advice: "Nothing", IsSuccess: success}
 	}
 	for name, page := range pages {
 		address, _ := servePage(t, page)
@@ -106,15 +106,15 @@ func TestBoardRefreshesInPlace(t *testing.T) {
 		}
 		return ui.Board{Summary: summary, Sections: []ui.Section{section}}
 	}
-	address, replace := servePage(t, board("1 is overdue", "mine"))
+	address, replace := servePage(t, board("1 overdue", "mine"))
 	waitFor := func(condition string) {
 		t.Helper()
 		must(t, window.Evaluate("new Promise(resolve => { const poll = () => "+condition+" ? resolve() : setTimeout(poll, 50); poll(); })", nil))
 	}
 	must(t, window.SetView(browser.View{Width: 390, Scale: 1, Zone: "Asia/Kolkata"}), window.Open(address), window.Press("Tab"))
 	waitFor(`document.activeElement.id === "mine"`)
-	replace(board("40 are overdue", append(strings.Split(strings.Repeat("other ", 39), " ")[:39], "mine")...))
-	waitFor(`document.querySelector("h1").innerText === "40 are overdue" && document.title.startsWith("40")`)
+	replace(board("40 overdue", append(strings.Split(strings.Repeat("other ", 39), " ")[:39], "mine")...))
+	waitFor(`document.querySelector("h1").innerText === "40 overdue" && document.title.startsWith("40")`)
 	waitFor(`document.activeElement.id === "mine" && document.activeElement.closest("li").querySelector("time").innerText.includes("17:30")`)
 	must(t, window.Evaluate("scrollTo(0, document.body.scrollHeight)", nil))
 	replace(nil)

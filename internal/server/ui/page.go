@@ -122,7 +122,7 @@ func (n Notice) Write(w io.Writer) error { return render(w, noticeTemplate, n) }
 
 func render(w io.Writer, t *template.Template, data any) error {
 	if err := t.Execute(w, data); err != nil {
-		return fmt.Errorf("writing a page: %w", err)
+		return fmt.Errorf("rendering the page: %w", err)
 	}
 	return nil
 }

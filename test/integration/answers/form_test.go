@@ -103,12 +103,12 @@ func TestActionIsWrittenOnceDespiteFailures(t *testing.T) {
 				form := url.Values{"seal": {extractSeal(t, page)}, "answer": {"done"}, "name": {"Ada"}}
 				fail(m, wire.Is(verb, "workitems"))
 				status, text := requestPage(t, first.URL+path, form)
-				if isSuccessShown := strings.Contains(text, "Your answer was written"); isSuccessShown != (status == http.StatusOK) || isSuccessShown && env.GetItem("approve").Spec.Completion == nil ||
+				if isSuccessShown := strings.Contains(text, "Marked as done."); isSuccessShown != (status == http.StatusOK) || isSuccessShown && env.GetItem("approve").Spec.Completion == nil ||
 					!isSuccessShown && !m.Crashed() {
 					t.Errorf("the page has the status %d:\n%s", status, text)
 				}
 
-				if status, text := requestPage(t, second.URL+path, form); status != http.StatusOK || !strings.Contains(text, "Your answer was written") {
+				if status, text := requestPage(t, second.URL+path, form); status != http.StatusOK || !strings.Contains(text, "Marked as done.") {
 					t.Errorf("a retry on another replica has the status %d:\n%s", status, text)
 				}
 				if now := env.GetItem("approve"); now.Generation != item.Generation+1 || now.Spec.Completion == nil || now.Spec.Completion.Note != "Ada" {

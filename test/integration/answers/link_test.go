@@ -97,7 +97,7 @@ func extractLink(t *testing.T, raw []byte) string {
 	_, text, html := channels.ReadMail(m)
 	found := regexp.MustCompile(`Answer:\n(\S+)\n`).FindStringSubmatch(text)
 	if found == nil || !strings.Contains(html, `<a href="`+found[1]+`"`) {
-		t.Fatalf("the parts of the e-mail have no link, or not the same:\n%s\n%s", text, html)
+		t.Fatalf("the parts of the email have no link, or not the same:\n%s\n%s", text, html)
 	}
 	return found[1]
 }
@@ -142,14 +142,14 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 	// Use only the keyboard, and the recipient's time zone.
 	must(window.SetView(browser.View{Width: 390, Scale: 1, Zone: "Europe/Berlin"}))
 	must(window.Open(extractLink(t, inbox.Mails()[0])))
-	wantText("Overdue", "Approve release <4.2>", "boss will be told that it is still overdue", "slack was told that it is overdue", "CE") // CET or CEST.
+	wantText("Overdue", "Approve release <4.2>", "Escalation to boss", "Overdue notification to slack", "CE") // CET or CEST.
 	must(window.Evaluate(`document.querySelector("input[name=name]").focus()`, nil))
 	must(window.Type("Ada"))
 	must(window.Press("Tab"))
 	must(window.Type("Investigating"))
 	must(window.Press("Tab"))
 	must(window.Submit())
-	wantText("Your answer was written: you have it", "Somebody with the message to mail has it", "Ada: Investigating")
+	wantText("Acknowledged. Escalation is paused.", "Acknowledged by a recipient (via mail link)", "Ada: Investigating")
 
 	env.ChangeItem("approve", func(it *v1alpha1.WorkItem) { it.Spec.Escalations[0].After = metav1.Duration{Duration: time.Second} })
 	env.Consistently("the escalation is not sent", 3*time.Second, func() error {
@@ -161,7 +161,7 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 	must(window.Open(ops.Posts[0].Buttons["Answer"]))
 	must(window.Evaluate(`document.querySelector("button[value=done]").focus()`, nil))
 	must(window.Submit())
-	wantText("Your answer was written: this is done.")
+	wantText("Marked as done.")
 
 	env.Eventually("the incident is resolved", framework.Soon, func() error {
 		var actions []string

@@ -18,7 +18,7 @@ import (
 // errStatus is an unexpected response status.
 type errStatus int
 
-func (e errStatus) Error() string { return fmt.Sprintf("the answer is %d", int(e)) }
+func (e errStatus) Error() string { return fmt.Sprintf("the response status is %d", int(e)) }
 
 // The client disconnects after the trigger has committed some items, while it is processing others.
 func TestClientDisconnectLosesNothing(t *testing.T) {
@@ -98,7 +98,7 @@ func TestShutdownDuringARequestReturns503(t *testing.T) {
 		if got.status != http.StatusServiceUnavailable {
 			t.Errorf("the trigger returned %d: %s", got.status, got.body)
 		}
-		wantProblem(t, got, "nothing is lost")
+		wantProblem(t, got, "no work is lost")
 	case err := <-failed:
 		t.Error("the trigger request got no response:", err)
 	}

@@ -135,7 +135,9 @@ func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
 		return ui.Sentence{Before: "Snoozed until", At: item.Spec.SnoozedUntil.Time, After: ". " + adviceNotifiedWhenDue}
 	}
 	if due := item.Spec.DueAt(); a.pageState.phase == v1alpha1.PhaseOpen && due != nil {
-		return ui.Sentence{Before: "Acknowledged. If the item is not done by", At: due.Time, After: ", overdue notifications are still sent."}
+		return ui.Sentence{
+			Before: "Acknowledged. If the item is not done by", At: due.Time, After: ", overdue notifications are still sent.",
+		}
 	}
 	return ui.Sentence{Before: "Acknowledged. Escalation is paused. Mark the item as done when you finish."}
 }

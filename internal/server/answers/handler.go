@@ -120,7 +120,7 @@ func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) respon
 		h.log.Error(err, "Failed to load one or more link signing keys")
 	}
 	if len(keys) == 0 {
-		return noticeResponse(http.StatusServiceUnavailable, titleUnavailable, "The server cannot verify links because it has no signing key.",
+		return noticeResponse(http.StatusServiceUnavailable, titleUnavailable, "The link signing key is unavailable.",
 			"Nothing was changed. Try again later, or contact your cluster administrator.")
 	}
 	grant, err := signedlink.Verify(token, keys)
@@ -129,7 +129,8 @@ func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) respon
 			"Open it from the notification again. If you copied it, make sure that you copied the whole link.")
 	}
 	if grant.IsExpired(h.clock.Now()) {
-		return noticeResponse(http.StatusGone, "Link expired", "Links expire after "+formatDuration(signedlink.Lifetime)+".", adviceUseLatestLink)
+		return noticeResponse(http.StatusGone, "Link expired", "Links expire after "+formatDuration(signedlink.Lifetime)+".",
+			adviceUseLatestLink)
 	}
 	var parseErr error
 	if req.Method == http.MethodPost { // Read the body first, so that a slow client does not hold a limiter slot.
@@ -214,10 +215,12 @@ func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res res
 		}}
 		if s, ok := a.findSnoozeOption(); ok && !lifecycle.CanSnooze(item, s.endTime(a.receivedAt, a.zone)) {
 			p.Result.Message = ui.Sentence{
-				Before: "Your action was not saved: the item is not due until", At: item.Spec.DueTime.Time, After: ". Choose a longer snooze.",
+				Before: "Your action was not saved: the item is not due until", At: item.Spec.DueTime.Time,
+				After: ". Choose a longer snooze.",
 			}
 		} else if p.Acknowledgement != nil {
-			p.Result.Message.Before = "Your action was not saved: the item has changed and is already acknowledged. Review it and try again if needed."
+			p.Result.Message.Before = "Your action was not saved: the item has changed and is already acknowledged. " +
+				"Review it and try again if needed."
 		}
 		p.Form.Name, p.Form.Note = name, note
 		return response{http.StatusConflict, p}
@@ -228,7 +231,8 @@ func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res res
 		return noticeResponse(http.StatusServiceUnavailable, titleNotSaved, "The CRD workitems.workitem.dev is outdated.",
 			"Nothing was changed. Ask your cluster administrator to upgrade the CRDs of the WorkItem operator.")
 	case resultReadFailed:
-		return noticeResponse(http.StatusServiceUnavailable, titleNotSaved, "The cluster is not responding.", "Go back and try again in a minute.")
+		return noticeResponse(http.StatusServiceUnavailable, titleNotSaved, "The cluster is not responding.",
+			"Go back and try again in a minute.")
 	case resultUnknown:
 	}
 	return noticeResponse(http.StatusServiceUnavailable, "Action may not have been saved", "The cluster stopped responding.",

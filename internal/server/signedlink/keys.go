@@ -61,7 +61,8 @@ func ReadKeys(dir fs.FS) (Keys, error) {
 		key := Key{}
 		if name != initialKeyName {
 			if key.From, err = time.Parse(time.DateOnly, name); err != nil {
-				errs = append(errs, fmt.Errorf("link signing key %q must be named %q or after its start date, such as 2027-03-01", name, initialKeyName))
+				errs = append(errs, fmt.Errorf("link signing key %q must be named %q or after its start date, such as 2027-03-01",
+					name, initialKeyName))
 				continue
 			}
 		}

@@ -72,7 +72,8 @@ func parseNamespace(value string, watched []string) (string, *problem) {
 func parseWait(value string) (time.Duration, *problem) {
 	d, err := time.ParseDuration(value)
 	if err != nil || d < 0 || d > MaxWait {
-		return 0, newProblem(http.StatusBadRequest, fmt.Sprintf("invalid wait %q: must be a duration from 0s to %s, such as 30s", value, MaxWait))
+		return 0, newProblem(http.StatusBadRequest,
+			fmt.Sprintf("invalid wait %q: must be a duration from 0s to %s, such as 30s", value, MaxWait))
 	}
 	return d, nil
 }

@@ -24,11 +24,11 @@ func (s *environment) prepareActionPage(ctx context.Context) ([]string, error) {
 	}
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0")
 	if err != nil {
-		return nil, fmt.Errorf("looking for a free port: %w", err)
+		return nil, fmt.Errorf("finding a free port: %w", err)
 	}
 	address := listener.Addr().String()
 	if err := listener.Close(); err != nil {
-		return nil, fmt.Errorf("letting go of a port: %w", err)
+		return nil, fmt.Errorf("releasing the port: %w", err)
 	}
 	return []string{
 		"--controllers=workitem,dispatcher,answers", "--answer-url=http://" + address, "--answer-bind-address=" + address, "--answer-key-dir=" + keys,

@@ -51,7 +51,7 @@ func newWebhookChannel(endpoint *deliverytest.Endpoint, name string) channel {
 			_ = json.Unmarshal(call.Body, &event)
 			text := fmt.Sprintf("%s %q", event.Type, event.Data.Title)
 			if event.Data.AnswerURL != "" {
-				text += ", to be answered at " + event.Data.AnswerURL
+				text += ", answer link " + event.Data.AnswerURL
 			}
 			all = append(all, message{key: call.Key, text: text, raw: call.Body})
 		}
@@ -64,7 +64,7 @@ func newSlackChannel(server *deliverytest.Server) channel {
 	ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
 	workspace, endpoint := channels.NewWorkspace(server, time.Now, ops)
 	return channel{
-		name: "chat", extension: ".json", await: endpoint.WaitForCalls,
+		name: "slack", extension: ".json", await: endpoint.WaitForCalls,
 		effects: func() (posts int) {
 			workspace.Change(func() { posts = len(ops.Posts) })
 			return posts
@@ -78,7 +78,7 @@ func newSlackChannel(server *deliverytest.Server) channel {
 				}
 				text := fmt.Sprintf("%q", post.Notification)
 				if post.Thread != "" {
-					text += " in the thread"
+					text += " (thread reply)"
 				}
 				all = append(all, message{text: text, raw: call.Body})
 			}
@@ -102,7 +102,7 @@ func newMailChannel(server *channels.MailServer) channel {
 		}
 		return all
 	}
-	return channel{name: "e-mail", extension: ".eml", await: server.WaitForMessages, received: received, effects: func() int { return len(received()) }}
+	return channel{name: "email", extension: ".eml", await: server.WaitForMessages, received: received, effects: func() int { return len(received()) }}
 }
 
 // countMessages sums the requests, side effects and distinct notifications of the given channels.

@@ -51,7 +51,7 @@ func newEnvironment(ctx context.Context) (s *environment, err error) {
 	if err := os.MkdirAll(filepath.Dir(s.managerPath()), 0o750); err != nil {
 		return s, err
 	}
-	s.out.printLine("Starting kube-apiserver and etcd on this machine.")
+	s.out.printLine("Starting a local kube-apiserver and etcd.")
 	s.plane, err = launch.StartPlane(ctx, launch.PlaneOptions{
 		Source: s.root, Kubeconfig: filepath.Join(s.root, "bin", "workitem.kubeconfig"), Logf: s.out.printLine,
 	})
@@ -59,7 +59,7 @@ func newEnvironment(ctx context.Context) (s *environment, err error) {
 		return s, err
 	}
 	if s.client, err = client.NewWithWatch(s.plane.Config(), client.Options{Scheme: controllers.NewScheme()}); err != nil {
-		return s, fmt.Errorf("making a client: %w", err)
+		return s, fmt.Errorf("creating a client: %w", err)
 	}
 	s.receiver, err = deliverytest.NewServer(deliverytest.ServerOptions{}) //nolint:contextcheck // Close ends it.
 	if err != nil {

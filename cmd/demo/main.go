@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Command demo runs the operator locally: a real kube-apiserver and etcd, the manager as a process, and receivers
-// for webhooks, Slack messages and e-mail.
+// for webhooks, Slack messages and email.
 //
 // Without an argument it runs a script and exits. "demo run" leaves everything running for use with kubectl.
 package main

@@ -50,7 +50,7 @@ func (f *monitor) stop() {
 func (f *monitor) watchList(ctx context.Context, c client.WithWatch, list client.ObjectList) {
 	w, err := c.Watch(ctx, list, client.InNamespace(namespace))
 	if err != nil {
-		f.out.printLine("  cannot watch: %v", err)
+		f.out.printLine("  failed to watch: %v", err)
 		return
 	}
 	defer w.Stop()
@@ -89,11 +89,12 @@ func (f *monitor) printEvent(e watch.Event) {
 func (f *monitor) printItem(item *v1alpha1.WorkItem) {
 	st := item.Status
 	if f.recordState("item/"+item.Name, fmt.Sprint(st.Phase, st.Occurrence, st.EscalationLevel)) && st.Phase != "" {
-		f.out.printEntry("item", "%s is %s (occurrence %d, escalation level %d, %d intents)", item.Name, st.Phase, st.Occurrence, st.EscalationLevel, len(st.Notifications))
+		f.out.printEntry("item", "%s is %s (occurrence %d, escalation level %d, notifications: %d)",
+			item.Name, st.Phase, st.Occurrence, st.EscalationLevel, len(st.Notifications))
 	}
 	for _, in := range st.Notifications {
 		if f.recordState("intent/"+in.OutboxName, string(in.Phase)) && in.Phase != v1alpha1.NotificationRecorded {
-			f.out.printEntry("reported", "%s says %s of %s", item.Name, in.Phase, in.OutboxName)
+			f.out.printEntry("reported", "%s reports %s as %s", item.Name, in.OutboxName, in.Phase)
 		}
 	}
 }
@@ -103,7 +104,8 @@ func (f *monitor) printOutbox(kind watch.EventType, ob *v1alpha1.NotificationOut
 		f.out.printEntry("outbox", "%s created for provider %s", ob.Name, ob.Spec.ProviderName)
 	}
 	if f.recordState("outbox/"+ob.Name, string(ob.Status.Phase)) && ob.Status.Phase != "" {
-		f.out.printEntry("outcome", "%s is %s after %d attempts, %s", ob.Name, ob.Status.Phase, ob.Status.Attempts, ob.Status.Guarantee)
+		f.out.printEntry("outcome", "%s is %s (attempts: %d, guarantee: %s)",
+			ob.Name, ob.Status.Phase, ob.Status.Attempts, ob.Status.Guarantee)
 	}
 }
 

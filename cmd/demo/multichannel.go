@@ -41,7 +41,7 @@ func renderMultichannel(chat string, mail *channels.MailServer, due time.Time) (
 
 // completeItem completes the shared item as its assignee would, and returns the result of waitForDelivery.
 func (s *environment) completeItem(ctx context.Context, mon *monitor) (items, notifications int, err error) {
-	s.out.printLine("\nSomebody renews the certificate, and says so:")
+	s.out.printLine("\nMarking the certificate renewal as completed:")
 	if err := s.kubectl(ctx, nil, "-n", namespace, "patch", "workitems.workitem.dev", sharedItem, "--type=merge", "-p", `{"spec":{"state":"Completed"}}`); err != nil {
 		return 0, 0, err
 	}
@@ -51,11 +51,11 @@ func (s *environment) completeItem(ctx context.Context, mon *monitor) (items, no
 // reportMessages prints the messages that each channel received for the shared item, and saves them to files. Only providers
 // that opted in may be notified of the completion.
 func (s *environment) reportMessages(hook, chat, mail channel) error {
-	dir := filepath.Join(s.root, "bin", "told")
+	dir := filepath.Join(s.root, "bin", "notifications")
 	if err := os.MkdirAll(dir, 0o750); err != nil {
 		return err
 	}
-	s.out.printLine("\nWhat each channel got of %s:", sharedItem)
+	s.out.printLine("\nNotifications received for %s:", sharedItem)
 	for _, to := range []struct {
 		channel
 		messages int
@@ -73,9 +73,9 @@ func (s *environment) reportMessages(hook, chat, mail channel) error {
 		}
 		s.out.printLine("  %-8s %s", to.name, strings.Join(got, ", then "))
 		if len(got) != to.messages {
-			return fmt.Errorf("%s got %d messages about %s, and should have got %d", to.name, len(got), sharedItem, to.messages)
+			return fmt.Errorf("%s received %d notifications for %s, expected %d", to.name, len(got), sharedItem, to.messages)
 		}
 	}
-	s.out.printLine("All of it is in bin/told.")
+	s.out.printLine("The full messages are saved in bin/notifications.")
 	return nil
 }

@@ -64,7 +64,8 @@ func (s *environment) apply(ctx context.Context, mail *channels.MailServer, due 
 	if err := s.kubectl(ctx, nil, "create", "namespace", namespace); err != nil {
 		return err
 	}
-	s.out.printLine("\nThe samples of config/samples, sent to %s, and an item of which a chat and a mailbox on this machine are told, too.\nAll are due at %s:",
+	s.out.printLine("\nApplying config/samples with a local webhook receiver (%s), and one more item that also\n"+
+		"notifies a mock Slack channel and a mock SMTP server. All items are due at %s.",
 		s.receiver.URL(), due.Local().Format("15:04:05"))
 	return s.kubectl(ctx, strings.NewReader(text+"---\n"+more), "-n", namespace, "apply", "-f", "-")
 }

@@ -54,7 +54,7 @@ func runScript(ctx context.Context) (err error) {
 	if err := s.apply(ctx, mailServer, time.Now().Add(dueIn+time.Second).Truncate(time.Second)); err != nil {
 		return err
 	}
-	s.out.printLine("\nWhat happens, as the API server and those who are told see it:")
+	s.out.printLine("\nWatching the API server and the receivers:")
 	if _, _, err := s.waitForDelivery(ctx, mon); err != nil {
 		return err
 	}
@@ -78,9 +78,10 @@ func (s *environment) verifyDelivery(ctx context.Context, mon *monitor, items, e
 	if err != nil {
 		return err
 	}
+	// Scripts parse this line, so its format must not change.
 	s.out.printLine("\ndemo: %d items, %d calls, %d effects, %d repeated on the second pass", items, calls, effects, repeated)
 	if calls != expected || effects != expected || distinct != expected || repeated != 0 {
-		return fmt.Errorf("each of %d notifications should have arrived once, and no more: %d calls, %d effects, %d different ones, %d repeated",
+		return fmt.Errorf("expected %d notifications to arrive once each, got %d requests, %d effects, %d distinct and %d repeated",
 			expected, calls, effects, distinct, repeated)
 	}
 	return nil
@@ -102,7 +103,7 @@ func (s *environment) waitForDelivery(ctx context.Context, mon *monitor) (items,
 		}
 		select {
 		case <-ctx.Done():
-			return 0, 0, errors.New("not every notification ended in time; the manager's log is bin/manager.log")
+			return 0, 0, errors.New("timed out waiting for notifications; see bin/manager.log")
 		case <-mon.changed:
 		}
 	}
@@ -148,7 +149,7 @@ func (s *environment) printResources(ctx context.Context) error {
 // and must find nothing to do.
 func (s *environment) restartManager(ctx context.Context, mon *monitor, all []channel) (int, error) {
 	before, _, _ := countMessages(all)
-	s.out.printLine("\nStopping the manager, and starting a new one over the same data.")
+	s.out.printLine("\nRestarting the manager to check that it sends no duplicates.")
 	if err := s.stopManager(); err != nil {
 		return 0, err
 	}
@@ -161,6 +162,6 @@ func (s *environment) restartManager(ctx context.Context, mon *monitor, all []ch
 		return 0, err
 	}
 	calls, _, _ := countMessages(all)
-	s.out.printLine("The second pass wrote %d objects and made %d calls.", mon.countEvents()-written, calls-before)
+	s.out.printLine("After the restart, the manager wrote %d objects and sent %d notifications.", mon.countEvents()-written, calls-before)
 	return calls - before, nil
 }

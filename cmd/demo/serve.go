@@ -39,14 +39,14 @@ func serve(ctx context.Context) (err error) {
 		s.out.printLine("\nStopping.")
 		return nil
 	case <-s.manager.Ended():
-		return fmt.Errorf("the manager ended (its log is bin/manager.log): %w", s.manager.Err())
+		return fmt.Errorf("the manager exited (see bin/manager.log): %w", s.manager.Err())
 	}
 }
 
 // printUsage prints usage instructions.
 func (s *environment) printUsage() {
 	s.out.printLine(`
-Everything runs; Ctrl-C ends it. In another terminal:
+The operator is running. Press Ctrl-C to stop it. To try it, run this in another terminal:
 
   export KUBECONFIG=%[1]s
   alias kubectl=%[2]s
@@ -70,11 +70,15 @@ YAML
   kubectl -n %[3]s get workitems.workitem.dev --watch
   kubectl -n %[3]s get notificationoutboxes.workitem.dev -o wide
 
-The receiver takes POST on %[4]s/ops (keeps idempotency keys) and
-%[4]s/pager (keeps none), and prints below every call that it gets;
-of the namespace %[3]s you see each step. The call has the address of a page
-on which you can answer it. To test a provider that calls it,
-add --allow-provider-cidr 127.0.0.1/32 to "kubectl workitem provider test".
+A local webhook receiver accepts POST requests at two URLs:
+
+  %[4]s/ops     deduplicates by idempotency key
+  %[4]s/pager   does not deduplicate
+
+Received notifications and state changes in the namespace %[3]s are printed below.
+Open the answer link in a notification to acknowledge, complete or snooze the item.
+To test a provider that uses this receiver, run "kubectl workitem provider test"
+with --allow-provider-cidr 127.0.0.1/32.
 The manager logs to bin/manager.log.
 `, s.plane.Kubeconfig(), s.plane.KubectlPath(), namespace, s.receiver.URL(), time.Now().Add(time.Minute).UTC().Format(time.RFC3339))
 }

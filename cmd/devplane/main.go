@@ -24,13 +24,13 @@ import (
 
 const usage = `Usage:
   devplane assets
-        Print the directory with etcd, kube-apiserver and kubectl; download or build them first if needed.
+        Print the directory that contains etcd, kube-apiserver and kubectl. Downloads or builds them if needed.
   devplane node-assets
-        Print the directory with kubelet and the rest of a node, for hack/cluster; build them first if needed.
+        Print the directory that contains kubelet and the other node binaries for hack/cluster. Builds them if needed.
   devplane up [flags]
-        Run the control plane until it is interrupted.
+        Run a local control plane until interrupted.
 
-Flags of "devplane up":
+Flags for "devplane up":
 `
 
 // errUsage is returned after the usage text has been printed.
@@ -112,9 +112,9 @@ func (c *upCommand) flags(output io.Writer) *flag.FlagSet {
 	flags := flag.NewFlagSet("devplane", flag.ContinueOnError)
 	flags.SetOutput(output)
 	flags.StringVar(&c.kubeconfig, "kubeconfig", "devplane.kubeconfig", "`file` to write the administrator's kubeconfig to")
-	flags.StringVar(&c.crds, "crds", "", "`directory` of custom resource definitions to install (default config/crd/bases of this checkout)")
-	flags.StringVar(&c.dataDir, "data-dir", "", "`directory` that keeps the data for the next run (default: the data ends with the run)")
-	flags.IntVar(&c.port, "port", 0, "`port` of the API server on 127.0.0.1 (default: any that is free)")
+	flags.StringVar(&c.crds, "crds", "", "`directory` of CRDs to install (default: config/crd/bases in this checkout)")
+	flags.StringVar(&c.dataDir, "data-dir", "", "`directory` in which to persist data between runs (default: data is deleted on exit)")
+	flags.IntVar(&c.port, "port", 0, "`port` of the API server on 127.0.0.1 (default: a free port)")
 	flags.Usage = func() {
 		fmt.Fprint(output, usage)
 		flags.PrintDefaults()
@@ -126,7 +126,7 @@ func (c *upCommand) run(ctx context.Context) (err error) {
 	if c.crds == "" {
 		root, err := controlplane.ModuleRoot()
 		if err != nil {
-			return fmt.Errorf("finding the custom resource definitions (--crds names their directory): %w", err)
+			return fmt.Errorf("finding the CRDs (set their directory with --crds): %w", err)
 		}
 		c.crds = filepath.Join(root, "config", "crd", "bases")
 	}
@@ -159,8 +159,8 @@ func (c *upCommand) run(ctx context.Context) (err error) {
 
 func (c *upCommand) printUsage(plane *controlplane.Plane, kubeconfig string) {
 	fmt.Fprintf(c.stdout, `The API server is ready at %s
-It serves the custom resources from %s.
-No controller, no scheduler and no operator runs here.
+The CRDs from %s are installed.
+The controller manager, the scheduler and the operator are not running.
 
 To use it from another terminal:
 

@@ -10,12 +10,12 @@ usage() {
   cat >&2 <<'EOF'
 Usage: hack/cluster/cluster.sh COMMAND
   up                 start the cluster and wait until it can run pods
-  down               end the cluster and remove its data
+  down               stop the cluster and remove its data
   kubeconfig         print the path of the administrator's kubeconfig
   load FILE          load the images of a tar archive (docker save or OCI layout) into the node
   enter COMMAND...   run a command in the namespaces of the node, as root
-  restart-apiserver  kill kube-apiserver, and wait until its successor is ready
-If E2E_KUBECONFIG names a kubeconfig, the first three are about its cluster, and the others are refused.
+  restart-apiserver  kill kube-apiserver and wait until it is ready again
+If E2E_KUBECONFIG is set, up, down and kubeconfig refer to that external cluster, and the other commands are not supported.
 EOF
   exit 2
 }
@@ -35,7 +35,7 @@ await() {
   local what=$1 seconds=$2 end=$((SECONDS + $2))
   shift 2
   until ("$@") &>/dev/null; do
-    ((SECONDS < end)) || fail "waited $seconds s for $what in vain; the logs are in $directory/log"
+    ((SECONDS < end)) || fail "timed out after $seconds s waiting for $what; see the logs in $directory/log"
     sleep 0.2
   done
 }
@@ -49,13 +49,13 @@ node_pid() {
 
 enter() {
   local pid
-  pid=$(node_pid) || fail 'no cluster runs here; make cluster-up starts one'
+  pid=$(node_pid) || fail 'no local cluster is running; start one with make cluster-up'
   nsenter --target "$pid" --mount --pid --net --uts --ipc -- "$@"
 }
 
 # require_local_cluster rejects a command that is not supported on an external cluster.
 require_local_cluster() {
-  [[ -z ${E2E_KUBECONFIG:-} ]] || fail "$1 is not for the cluster that E2E_KUBECONFIG names"
+  [[ -z ${E2E_KUBECONFIG:-} ]] || fail "$1 is not supported on an external cluster; unset E2E_KUBECONFIG"
 }
 
 # check_packages checks for the commands that the node needs, and reports or installs the missing Debian packages.
@@ -68,7 +68,7 @@ check_packages() {
   ((${#missing[@]} > 0)) || return 0
   local install="apt-get install --yes --no-install-recommends ${missing[*]}"
   [[ ${CI:-} == true || ${INSTALL_PACKAGES:-} == true ]] ||
-    fail "packages are missing. Install them, or set INSTALL_PACKAGES=true to let this script do it: $install"
+    fail "required packages are missing. Install them, or set INSTALL_PACKAGES=true to let this script do it: $install"
   log "installing ${missing[*]}"
   { apt-get update && DEBIAN_FRONTEND=noninteractive $install; } >&2
 }
@@ -108,7 +108,7 @@ start_node() {
   hack/cluster/pki.sh "$directory/lib/cluster/pki" "$node_address"
   setsid unshare --mount --pid --fork --net --uts --ipc \
     hack/cluster/node.sh "$directory" "$node_address" </dev/null &>"$directory/log/node.log" &
-  await "the node's first process" 10 node_pid
+  await "the node's init process" 10 node_pid
   ip link add "$link" type veth peer name eth0 netns "$(node_pid)"
   ip address add "$machine_address/30" dev "$link"
   ip link set "$link" up
@@ -125,7 +125,7 @@ start_node() {
 finish_start() {
   export KUBECONFIG=$kubeconfig
   await kube-apiserver 120 kubectl get --raw /readyz
-  await 'the Service of the DNS' 30 kubectl apply -f hack/cluster/config/kube-dns.yaml
+  await 'the DNS Service' 30 kubectl apply -f hack/cluster/config/kube-dns.yaml
   await containerd 30 enter ctr version
   build_pause_image | import_images &>"$directory/log/pause-image.log"
   await 'a ready node' 120 kubectl wait --for=condition=Ready node/node
@@ -137,10 +137,10 @@ finish_start() {
 up() {
   if [[ -n ${E2E_KUBECONFIG:-} ]]; then
     kubectl --kubeconfig "$E2E_KUBECONFIG" get --raw /readyz >/dev/null
-    log "using the cluster of $E2E_KUBECONFIG"
+    log "using the external cluster in $E2E_KUBECONFIG"
     return
   fi
-  ((EUID == 0)) || fail 'only root can start the node; with E2E_KUBECONFIG=FILE, a cluster of yours is used instead'
+  ((EUID == 0)) || fail 'starting the node requires root; to use an existing cluster instead, set E2E_KUBECONFIG=FILE'
   local start=$SECONDS
   if ! node_pid >/dev/null; then
     check_packages
@@ -165,9 +165,9 @@ down() {
   if pid=$(node_pid); then
     # The kernel kills all processes of the node before this one exits, and then removes its links and mounts.
     kill -KILL "$pid"
-    await "the end of the node's processes" 30 test ! -e "/proc/$pid"
+    await "the node's processes to exit" 30 test ! -e "/proc/$pid"
   fi
-  await 'the removal of the cgroups' 10 remove_cgroups
+  await 'the cgroups to be removed' 10 remove_cgroups
   rm -rf --one-file-system "${directory:?}"/{bin,lib,node.pid}
 }
 
@@ -178,7 +178,7 @@ restart_apiserver() {
   pid=$(enter cat /run/kube-apiserver.pid)
   # A graceful shutdown waits a minute for open watches, and serves no new requests during that time.
   enter bash -c "kill -KILL $pid"
-  await "kube-apiserver's successor" 30 apiserver_pid_is_not "$pid"
+  await "kube-apiserver to restart" 30 apiserver_pid_is_not "$pid"
   await kube-apiserver 90 kubectl --kubeconfig "$kubeconfig" get --raw /readyz
   log "kube-apiserver is ready again after $((SECONDS - start)) s"
 }
@@ -190,7 +190,7 @@ case ${1:-} in
     if [[ -n ${E2E_KUBECONFIG:-} ]]; then
       realpath -e "$E2E_KUBECONFIG"
     else
-      node_pid >/dev/null || fail 'no cluster runs here; make cluster-up starts one'
+      node_pid >/dev/null || fail 'no local cluster is running; start one with make cluster-up'
       echo "$kubeconfig"
     fi
     ;;

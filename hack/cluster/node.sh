@@ -37,7 +37,7 @@ serve() {
   while :; do
     "$@" >>"/var/log/$1.log" 2>&1 &
     echo $! >"/run/$1.pid"
-    wait $! || echo "$1 ended with status $?."
+    wait $! || echo "$1 exited with status $?."
     sleep 1
   done &
 }

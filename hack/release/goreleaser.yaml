@@ -40,8 +40,8 @@ krews:
     Lists, creates, acknowledges, snoozes and completes WorkItems, and shows
     which notifications were sent, which are pending, and why.
   caveats: |
-    The plugin needs a cluster with the WorkItem operator:
-    https://{{ .Env.MODULE }}#in-a-cluster
+    This plugin requires the WorkItem operator to be installed in the cluster:
+    https://{{ .Env.MODULE }}/blob/{{ .Env.VERSION }}/docs/operations/install.md
   url_template: https://{{ .Env.MODULE }}/releases/download/{{ .Env.VERSION }}/{{ .ArtifactName }}
   # GoReleaser writes the manifest only if an index repository is named.
   repository: {owner: kubernetes-sigs, name: krew-index}

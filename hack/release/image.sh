@@ -24,7 +24,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 name='' out=bin/image platforms=linux/amd64,linux/arm64 package=./cmd/manager checkout=$root sbom=true
 while (($# > 0)); do
   [[ $1 != *=* ]] || set -- "${1%%=*}" "${1#*=}" "${@:2}"
-  (($# > 1)) || fail "$1 needs a value. hack/release/image.sh lists the flags."
+  (($# > 1)) || fail "$1 needs a value. See the top of hack/release/image.sh for usage."
   case ${1/#--/-} in
     -name) name=$2 ;;
     -out) out=$2 ;;
@@ -35,7 +35,7 @@ while (($# > 0)); do
     -version) VERSION=$2 ;;
     -commit) COMMIT=$2 ;;
     -time) SOURCE_DATE_EPOCH=$2 ;;
-    *) fail "Unknown flag $1. hack/release/image.sh lists the flags." ;;
+    *) fail "Unknown flag $1. See the top of hack/release/image.sh for usage." ;;
   esac
   shift 2
 done

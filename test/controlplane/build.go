@@ -56,8 +56,8 @@ func (b builder) targets() []target {
 
 // build compiles the control plane's binaries into dir.
 func (b builder) build(ctx context.Context, dir string) error {
-	b.logf("Building etcd %s and Kubernetes %s from source. This happens once: about ten minutes on two cores, "+
-		"and about 2 GB of downloads and compiled packages in Go's own caches. The binaries are kept in %s.",
+	b.logf("Building etcd %s and Kubernetes %s from source. This one-time build takes about ten minutes on two cores "+
+		"and adds about 2 GB to the Go module and build caches. The binaries are cached in %s.",
 		b.pins.etcd, b.pins.kubernetes, dir)
 	return b.compile(ctx, dir, b.targets())
 }

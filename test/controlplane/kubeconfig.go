@@ -32,7 +32,7 @@ func writeKubeconfig(path string, content []byte) error {
 		return errForeignKubeconfig
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("looking for an existing file: %w", err)
+		return fmt.Errorf("checking for an existing file: %w", err)
 	}
 	// Replace the file atomically, so that readers never see a partial one. CreateTemp uses mode 0600.
 	temp, err := os.CreateTemp(filepath.Dir(path), ".kubeconfig-*")
@@ -45,7 +45,7 @@ func writeKubeconfig(path string, content []byte) error {
 		return fmt.Errorf("writing a temporary file: %w", err)
 	}
 	if err := os.Rename(temp.Name(), path); err != nil {
-		return fmt.Errorf("putting the file in place: %w", err)
+		return fmt.Errorf("renaming the temporary file: %w", err)
 	}
 	return nil
 }

@@ -80,7 +80,7 @@ func Start(ctx context.Context, opts Options) (*Plane, error) {
 func (p *Plane) install(ctx context.Context, dirs []string) error {
 	for _, dir := range dirs {
 		if err := ctx.Err(); err != nil {
-			return fmt.Errorf("installing custom resource definitions: %w", err)
+			return fmt.Errorf("installing CRDs: %w", err)
 		}
 		if err := p.InstallCRDs(dir); err != nil {
 			return err
@@ -169,7 +169,7 @@ func (p *Plane) KubectlPath() string {
 func (p *Plane) InstallCRDs(dir string) error {
 	_, err := envtest.InstallCRDs(p.env.Config, envtest.CRDInstallOptions{Paths: []string{dir}, ErrorIfPathMissing: true})
 	if err != nil {
-		return fmt.Errorf("installing the custom resource definitions in %s: %w", dir, err)
+		return fmt.Errorf("installing the CRDs in %s: %w", dir, err)
 	}
 	return nil
 }

@@ -16,7 +16,7 @@ const stagingPattern = "staging-*"
 func newStaging(dir string) (string, error) {
 	staging, err := os.MkdirTemp(filepath.Dir(dir), stagingPattern)
 	if err != nil {
-		return "", fmt.Errorf("making a directory for unfinished files: %w", err)
+		return "", fmt.Errorf("creating the staging directory: %w", err)
 	}
 	return staging, nil
 }
@@ -25,11 +25,11 @@ func newStaging(dir string) (string, error) {
 func removeStaging(root string) error {
 	left, err := filepath.Glob(filepath.Join(root, stagingPattern))
 	if err != nil {
-		return fmt.Errorf("looking for unfinished files: %w", err)
+		return fmt.Errorf("listing stale staging files: %w", err)
 	}
 	for _, dir := range left {
 		if err := os.RemoveAll(dir); err != nil {
-			return fmt.Errorf("removing unfinished files: %w", err)
+			return fmt.Errorf("removing stale staging files: %w", err)
 		}
 	}
 	return nil

@@ -77,8 +77,8 @@ func benchBurst(ctx context.Context, l *lab, s sizes, r *report) error {
 		slices.Reverse(order)
 	}
 	r.add(
-		figure{name, "floor: four writes and nothing else", median(floors), "items/s", ""},
-		figure{name, "floor: CPU of the API server", median(used), "s per 1,000", ""},
+		figure{name, "floor: four API writes per item, without the operator", median(floors), "items/s", ""},
+		figure{name, "floor: API server CPU", median(used), "s per 1,000", ""},
 	)
 	r.add(summarizeRuns(name, results[l.binary])...)
 	for _, binary := range l.others {
@@ -135,7 +135,7 @@ func (f *fixture) objectSizes(ctx context.Context) (map[string]int, error) {
 		path := fmt.Sprintf("/apis/%s/namespaces/%s/%s", group, f.namespace, kind)
 		list, err := f.discovery.RESTClient().Get().AbsPath(path).Param("limit", "1").DoRaw(ctx)
 		if err != nil {
-			return nil, fmt.Errorf("reading one of the %s: %w", kind, err)
+			return nil, fmt.Errorf("reading a sample of the %s: %w", kind, err)
 		}
 		out[kind] = len(list)
 	}
@@ -159,7 +159,7 @@ func summarizeRuns(name string, runs []*measurement) []figure {
 	last := runs[len(runs)-1]
 	out = append(out, last.costs(name)...)
 	for _, kind := range slices.Sorted(maps.Keys(last.sizes)) {
-		out = append(out, figure{name, "size of one of the " + kind, float64(last.sizes[kind]), "bytes", ""})
+		out = append(out, figure{name, "object size, " + kind, float64(last.sizes[kind]), "bytes", ""})
 	}
 	return append(out, errorFigures(name, duplicates, losses)...)
 }
@@ -178,8 +178,8 @@ func (r *measurement) costs(name string) []figure {
 		{name, "writes until Sent", (all - statuses + n) / n, "per delivery", "<= 4"},
 		{name, "writes to report", (statuses - n) / n, "per delivery", "<= 1"},
 		{name, "uncached reads", r.reads() / n, "per delivery", "<= 1"},
-		{name, "CPU of the manager", 1000 * r.cpu / n, "s per 1,000", ""},
-		{name, "CPU of the API server", 1000 * r.serverCPU / n, "s per 1,000", ""},
+		{name, "manager CPU", 1000 * r.cpu / n, "s per 1,000", ""},
+		{name, "API server CPU", 1000 * r.serverCPU / n, "s per 1,000", ""},
 		{name, "allocated by the manager", r.allocated / n / 1024, "KiB per delivery", ""},
 	}
 	for _, what := range slices.Sorted(maps.Keys(r.requests)) {
@@ -306,8 +306,8 @@ func benchSteady(ctx context.Context, l *lab, s sizes, r *report) error {
 	const name = "steady"
 	r.add(
 		figure{name, "rate", rate, "items/s", ""},
-		figure{name, "due to call, p50", quantile(waits, 0.5), "ms", ""},
-		figure{name, "due to call, p99", quantile(waits, 0.99), "ms", "<= 250"},
+		figure{name, "latency from due time to request, p50", quantile(waits, 0.5), "ms", ""},
+		figure{name, "latency from due time to request, p99", quantile(waits, 0.99), "ms", "<= 250"},
 	)
 	r.add(errorFigures(name, result.duplicates, result.losses)...)
 	return nil

@@ -38,13 +38,14 @@ func benchReplicas(ctx context.Context, l *lab, s sizes, r *report) error {
 				}
 			}
 			rates[n] = last.rate()
-			l.logf("%s: %d deliver %.1f items/s, %.0f of %.0f writes lost a race", name, n, last.rate(), last.conflicts, last.writes(matchAll))
-			r.add(figure{name, fmt.Sprintf("delivered by %d", n), last.rate(), "items/s", ""})
+			l.logf("%s: %d replicas deliver %.1f items/s, %.0f of %.0f writes conflicted",
+				name, n, last.rate(), last.conflicts, last.writes(matchAll))
+			r.add(figure{name, fmt.Sprintf("delivered, replicas: %d", n), last.rate(), "items/s", ""})
 			r.add(errorFigures(fmt.Sprintf("%s: %d", name, n), last.duplicates, last.losses)...)
 		}
 		r.add(
-			figure{name, "3 over 1", rates[3] / rates[1], "", ">= 2.7"},
-			figure{name, "writes that lost a race, 3 replicas", 100 * last.conflicts / last.writes(matchAll), "%", "<= 5"},
+			figure{name, "speedup, 3 replicas over 1", rates[3] / rates[1], "", ">= 2.7"},
+			figure{name, "write conflicts, 3 replicas", 100 * last.conflicts / last.writes(matchAll), "%", "<= 5"},
 		)
 		return nil
 	})
@@ -85,12 +86,12 @@ func benchNeighbour(ctx context.Context, l *lab, s sizes, r *report) error {
 			}
 			managers[0].Kill()
 			rates = append(rates, result.rate())
-			l.logf("%s: troubled %t, %.1f items/s", name, troubled, result.rate())
-			r.add(errorFigures(fmt.Sprintf("%s: troubled %t", name, troubled), result.duplicates, result.losses)...)
+			l.logf("%s: faulty providers %t, %.1f items/s", name, troubled, result.rate())
+			r.add(errorFigures(fmt.Sprintf("%s: faulty providers %t", name, troubled), result.duplicates, result.losses)...)
 		}
 		r.add(
-			figure{name, "delivered alone", rates[0], "items/s", ""},
-			figure{name, "delivered beside a dead and a hanging provider", rates[1], "items/s", ""},
+			figure{name, "delivered without faulty providers", rates[0], "items/s", ""},
+			figure{name, "delivered with one unreachable and one hanging provider", rates[1], "items/s", ""},
 			figure{name, "ratio", rates[1] / rates[0], "", ">= 0.95"},
 		)
 		return nil
@@ -138,9 +139,9 @@ func benchLate(ctx context.Context, l *lab, s sizes, r *report) error {
 	}
 	const name = "late"
 	r.add(
-		figure{name, "items due at the start", float64(s.late), "", ""},
-		figure{name, "start to first call", quantile(result.waits, 0), "ms", ""},
-		figure{name, "start to last outcome", result.took.Seconds(), "s", ""},
+		figure{name, "items due at startup", float64(s.late), "", ""},
+		figure{name, "startup to first request", quantile(result.waits, 0), "ms", ""},
+		figure{name, "startup to last outcome", result.took.Seconds(), "s", ""},
 		figure{name, "delivered", result.rate(), "items/s", ""},
 	)
 	r.add(errorFigures(name, result.duplicates, result.losses)...)

@@ -69,7 +69,7 @@ func (f *fixture) createItems(ctx context.Context, b batch) ([]*v1alpha1.WorkIte
 
 func newItem(namespace, name string, due time.Time, provider string) *v1alpha1.WorkItem {
 	return wrappers.DraftWorkItem(name, namespace, wrappers.Notify(provider), func(item *v1alpha1.WorkItem) {
-		item.Spec.Title, item.Spec.Description = "Renew the certificate of "+name, "It expires soon, and nobody else looks after it."
+		item.Spec.Title, item.Spec.Description = "Renew the certificate of "+name, "It expires soon and is not renewed automatically."
 		item.Spec.Assignee, item.Spec.DueTime = "sre-oncall", &metav1.Time{Time: due}
 	})
 }

@@ -85,7 +85,7 @@ func (f *fixture) measureStartup(ctx context.Context, provider *v1alpha1.Notific
 		return nil, err
 	}
 	first := f.receiver.arrivals(keysOf(items))[keyOf(items[0])]
-	r.add(figure{"idle", fmt.Sprintf("start to first delivery, %d items", n), first.Sub(m.started).Seconds(), "s", "<= 30"})
+	r.add(figure{"idle", fmt.Sprintf("startup to first delivery, %d items", n), first.Sub(m.started).Seconds(), "s", "<= 30"})
 	return m, awaitIdle(ctx, []*manager{m}, deliveryTimeout)
 }
 
@@ -114,7 +114,7 @@ func (m *manager) measureIdle(ctx context.Context, name string, n int, base floa
 	r.add(
 		figure{name, fmt.Sprintf("requests in %s, %d items", idleWindow, n), used("rest_client_requests_total"), "", "<= 0"},
 		figure{name, fmt.Sprintf("CPU in %s, %d items", idleWindow, n), 1000 * used("process_cpu_seconds_total"), "ms", ""},
-		figure{name, fmt.Sprintf("memory per item above an empty manager's, %d items", n), (live - base) / float64(n) / 1024, "KiB", memoryTarget},
+		figure{name, fmt.Sprintf("additional memory per item, %d items", n), (live - base) / float64(n) / 1024, "KiB", memoryTarget},
 		figure{name, fmt.Sprintf("resident memory, %d items", n), after.sum("process_resident_memory_bytes") / (1 << 20), "MiB", ""},
 	)
 	return nil

@@ -27,7 +27,7 @@ import (
 )
 
 // errTargetMissed means that a figure missed its target. The table shows the details.
-var errTargetMissed = errors.New("some figures missed their targets")
+var errTargetMissed = errors.New("some results missed their targets")
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -55,19 +55,19 @@ func parseFlags(args []string, stderr io.Writer) (flags, error) {
 	f := flags{sizes: core}
 	set := flag.NewFlagSet("bench", flag.ContinueOnError)
 	set.SetOutput(stderr)
-	only := set.String("run", "", "measure only the cases whose name matches this `regexp`")
-	everything := set.Bool("full", false, "measure with more items and for longer")
-	set.BoolVar(&f.strict, "gate", false, "measure little, and fail if a target is missed that holds on any machine")
-	set.StringVar(&f.json, "json", "", "write the figures to this `file`")
+	only := set.String("run", "", "run only the cases whose name matches this `regexp`")
+	everything := set.Bool("full", false, "run with more items and for longer")
+	set.BoolVar(&f.strict, "gate", false, "run a short benchmark and fail if a hardware-independent target is missed")
+	set.StringVar(&f.json, "json", "", "write the results as JSON to this `file`")
 	set.StringVar(&f.profile, "profile", "", "write CPU profiles of the bursts to this `directory`")
-	set.Func("other", "compare the burst with this manager, too: a `binary`; may be repeated", func(path string) error {
+	set.Func("other", "also run the burst with this manager `binary` (repeatable)", func(path string) error {
 		f.others = append(f.others, path)
 		return nil
 	})
-	set.DurationVar(&f.soak, "soak", 0, "measure nothing, but make, complete and delete items for this `time` while managers are killed")
-	items := set.Int("burst", 0, "how many `items` a burst has")
-	objects := set.Int("sources", 0, "how many `objects` with a date a source has")
-	pairs := set.Int("pairs", 0, "how many `runs` of floor and operator are compared")
+	set.DurationVar(&f.soak, "soak", 0, "run a soak test for this `duration`: create, complete and delete items while managers are killed")
+	items := set.Int("burst", 0, "number of `items` in a burst")
+	objects := set.Int("sources", 0, "number of `objects` that the WorkItemSource selects")
+	pairs := set.Int("pairs", 0, "number of `runs` that compare the operator with the floor (the API writes alone)")
 	if err := set.Parse(args); err != nil {
 		return f, err
 	}

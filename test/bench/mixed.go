@@ -30,7 +30,7 @@ func benchRefusing(ctx context.Context, l *lab, s sizes, r *report) error {
 	}
 	const name = "refusing"
 	r.add(
-		figure{name, "until the last outcome, with 5 % refused once", result.took.Seconds(), "s", durationTarget(s.burst)},
+		figure{name, "time to last outcome, 5% rejected once", result.took.Seconds(), "s", durationTarget(s.burst)},
 	)
 	r.add(errorFigures(name, result.duplicates, result.losses)...)
 	return nil
@@ -77,8 +77,8 @@ func benchMixed(ctx context.Context, l *lab, s sizes, r *report) error {
 	}
 	const name = "mixed"
 	r.add(
-		figure{name, "called, of the 85 % with a prompt provider", float64(len(prompt)) / took.Seconds(), "items/s", ""},
-		figure{name, "until the last outcome, with 10 % slow and 5 % refused once", result.took.Seconds(), "s", durationTarget(s.burst)},
+		figure{name, "delivered, for the 85% with a fast provider", float64(len(prompt)) / took.Seconds(), "items/s", ""},
+		figure{name, "time to last outcome, 10% slow and 5% rejected once", result.took.Seconds(), "s", durationTarget(s.burst)},
 		figure{name, "writes", result.writes(matchAll) / float64(result.items), "per delivery", ""},
 	)
 	r.add(errorFigures(name, result.duplicates, result.losses)...)

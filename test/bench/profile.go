@@ -31,7 +31,7 @@ func (p *profiler) begin(ctx context.Context, f *fixture, managers []*manager, a
 			err = os.WriteFile(filepath.Join(p.dir, fmt.Sprintf("%s-%d.pprof", process, p.runs)), text, 0o600)
 		}
 		if err != nil {
-			f.logf("No profile of the %s: %v", process, err)
+			f.logf("Failed to profile the %s: %v", process, err)
 		}
 	}
 	for name, what := range map[string]string{"manager": "profile", "manager-allocations": "allocs"} {

@@ -92,7 +92,7 @@ func soak(ctx context.Context, l *lab, d time.Duration, r *report) error {
 		return err
 	}
 	s.report(r, killed)
-	r.add(figure{"soak", "objects that outlived their items", float64(left), "", "<= 0"})
+	r.add(figure{"soak", "orphaned objects", float64(left), "", "<= 0"})
 	return nil
 }
 
@@ -190,7 +190,7 @@ func (s *soakRun) takeSample(ctx context.Context) error {
 		objects += server.sum("apiserver_resource_objects", "resource="+kind)
 	}
 	s.samples = append(s.samples, sample{time.Now(), map[string]float64{
-		"live heap, KiB": heap / 1024, "goroutines": all.sum("go_goroutines"), "series of metrics": float64(series), "objects": objects,
+		"live heap, KiB": heap / 1024, "goroutines": all.sum("go_goroutines"), "metric series": float64(series), "objects": objects,
 	}})
 	return nil
 }
@@ -209,7 +209,7 @@ func (s *soakRun) report(r *report, killed int) {
 	} else {
 		settled = skipWarmup(settled, soakItemLifetime+20*time.Second)
 	}
-	for _, what := range []string{"live heap, KiB", "goroutines", "series of metrics", "objects"} {
+	for _, what := range []string{"live heap, KiB", "goroutines", "metric series", "objects"} {
 		mean, slope := trend(settled, what)
 		r.add(figure{name, what, mean, "", ""}, figure{name, what + ": growth", slope, "per minute", ""})
 	}
@@ -217,7 +217,7 @@ func (s *soakRun) report(r *report, killed int) {
 	r.add(
 		figure{name, "items", float64(len(s.keys)), "", ""},
 		figure{name, "managers killed", float64(killed), "", ""},
-		figure{name, "calls repeated with the same key", float64(repeated), "", ""},
+		figure{name, "requests repeated with the same key", float64(repeated), "", ""},
 		figure{name, "losses", float64(losses), "", "<= 0"},
 	)
 }

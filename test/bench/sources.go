@@ -99,7 +99,7 @@ func benchSources(ctx context.Context, l *lab, s sizes, r *report) error {
 	if err := f.awaitSourceItems(ctx, source, s.sources); err != nil {
 		return err
 	}
-	r.add(figure{"sources", fmt.Sprintf("items made of %d objects", s.sources), float64(s.sources) / time.Since(m.started).Seconds(), "items/s", ""})
+	r.add(figure{"sources", fmt.Sprintf("items created from %d objects", s.sources), float64(s.sources) / time.Since(m.started).Seconds(), "items/s", ""})
 	if err := m.Stop(); err != nil {
 		return err
 	}
@@ -117,8 +117,8 @@ func benchSources(ctx context.Context, l *lab, s sizes, r *report) error {
 		return err
 	}
 	r.add(
-		figure{"sources", fmt.Sprintf("start until at rest, %d objects", s.sources), since.Sub(m.started).Seconds(), "s", ""},
-		figure{"sources", fmt.Sprintf("requests at the start, %d objects", s.sources), at.sum("rest_client_requests_total"), "", ""},
+		figure{"sources", fmt.Sprintf("startup to idle, %d objects", s.sources), since.Sub(m.started).Seconds(), "s", ""},
+		figure{"sources", fmt.Sprintf("requests at startup, %d objects", s.sources), at.sum("rest_client_requests_total"), "", ""},
 	)
 	return m.measureIdle(ctx, "sources", s.sources, base, r)
 }
@@ -156,7 +156,7 @@ func (f *fixture) awaitCRD(ctx context.Context) error {
 	list := &unstructured.UnstructuredList{}
 	list.SetAPIVersion("bench.example.com/v1")
 	list.SetKind("CertificateList")
-	return await(ctx, "the new kind", func() (bool, error) {
+	return await(ctx, "the CRD to be served", func() (bool, error) {
 		return f.client.List(ctx, list, client.Limit(1)) == nil, nil
 	})
 }

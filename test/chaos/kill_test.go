@@ -100,7 +100,7 @@ func TestKillDuringDelivery(t *testing.T) {
 			w.kill(victim)
 			w.awaitRequestsClosed()
 			gate.Open()
-			w.finish("SIGKILL in the call, " + name)
+			w.finish("SIGKILL during a request, " + name)
 			w.wantCalls(2)
 		})
 	}

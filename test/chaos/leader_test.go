@@ -55,7 +55,7 @@ func TestPartitionOfTheLeader(t *testing.T) {
 		t.Error("the partitioned leader sent a request")
 	}
 	heal()
-	w.finish("partition of the leader during its call, until another one leads")
+	w.finish("partition of the leader during its request, until a new leader is elected")
 	w.wantCalls(2)
 	w.expectRunning(time.Second)
 }
@@ -82,7 +82,7 @@ func TestOutageLongerThanTheLeaderLease(t *testing.T) {
 	}
 	endIncident()
 	w.createItem("next")
-	w.finish("API server and etcd stopped during a call, until nobody leads")
+	w.finish("API server and etcd stopped during a request, until the leader Lease expires")
 	w.wantCalls(2)
 	w.expectRunning(time.Second)
 }

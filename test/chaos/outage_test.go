@@ -64,7 +64,7 @@ func TestOutage(t *testing.T) { //nolint:tparallel // Its subtests share the API
 			waiting.finish("API server and etcd " + mode.name + " while items wait")
 			waiting.wantCalls(items)
 			waiting.checkIdempotentReconcile()
-			calling.finish("API server and etcd " + mode.name + " during a call")
+			calling.finish("API server and etcd " + mode.name + " during a request")
 			calling.wantCalls(2)
 		})
 	}

@@ -27,7 +27,7 @@ func TestPartitionDuringDelivery(t *testing.T) {
 	heal()
 	w.awaitLateResultEvent()
 	s.expectUnchanged()
-	w.finish("partition of one manager during its call")
+	w.finish("partition of one manager during its request")
 	w.wantCalls(2)
 }
 

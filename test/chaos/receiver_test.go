@@ -50,7 +50,7 @@ func (w *world) startReceiver(script deliverytest.Script, options ...wrappers.Pr
 		Handler: http.HandlerFunc(func(rw http.ResponseWriter, req *http.Request) {
 			name, _ := req.Context().Value(callerKey{}).(string)
 			req.Header.Set(callerHeader, name)
-			w.Journal.Add("%s calls with %s", name, req.Header.Get("Webhook-Id"))
+			w.Journal.Add("%s sends a request with %s", name, req.Header.Get("Webhook-Id"))
 			server.ServeHTTP(rw, req)
 		}),
 	}

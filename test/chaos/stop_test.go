@@ -66,7 +66,7 @@ func TestStopDuringDelivery(t *testing.T) {
 	resume()
 	w.awaitLateResultEvent()
 	s.expectUnchanged()
-	w.finish("SIGSTOP in the call, past the claim")
+	w.finish("SIGSTOP during a request, until the claim expires")
 	w.wantCalls(2)
 }
 
@@ -84,7 +84,7 @@ func TestStopBetweenClaimAndDelivery(t *testing.T) {
 	resume()
 	w.Eventually("the manager detects the expired claim", framework.Soon, victim.HasLogged("Claim ran out before the call"))
 	s.expectUnchanged()
-	w.finish("SIGSTOP between the claim and the call")
+	w.finish("SIGSTOP between the claim and the request")
 	w.wantCalls(1)
 }
 
@@ -103,6 +103,6 @@ func TestStopWhileTheOutcomeWriteIsInFlight(t *testing.T) {
 	resume()
 	w.awaitLateResultEvent()
 	s.expectUnchanged()
-	w.finish("SIGSTOP while the outcome is in the network")
+	w.finish("SIGSTOP while the outcome write is in flight")
 	w.wantCalls(2)
 }

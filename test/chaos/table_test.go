@@ -47,7 +47,7 @@ func (t *table) print(to io.Writer) {
 	defer t.mu.Unlock()
 	slices.SortFunc(t.results, func(a, b result) int { return cmp.Compare(a.fault, b.fault) })
 	w := tabwriter.NewWriter(to, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "fault\tprocesses\titems\tcalls\teffects\tlost\tunexplained\textra calls explained")
+	fmt.Fprintln(w, "fault\tprocesses\titems\trequests\teffects\tlost\tunexplained\texplained retries")
 	var sum result
 	explained := 0
 	for _, r := range t.results {

@@ -45,7 +45,7 @@ func TestTermWithAGracePeriodShorterThanTheRequest(t *testing.T) {
 	}
 	w.awaitRequestsClosed()
 	gate.Open()
-	w.finish("SIGTERM in a call longer than the grace period")
+	w.finish("SIGTERM during a request longer than the grace period")
 	w.wantCalls(2)
 }
 
@@ -62,7 +62,7 @@ func TestTermWithAGracePeriodLongerThanTheRequest(t *testing.T) {
 		t.Errorf("the process exited with %v, want 0", err)
 	}
 	endIncident()
-	w.finish("SIGTERM in a call shorter than the grace period")
+	w.finish("SIGTERM during a request shorter than the grace period")
 	w.wantCalls(1)
 }
 
@@ -79,6 +79,6 @@ func TestTermTwice(t *testing.T) {
 	endIncident()
 	w.awaitRequestsClosed()
 	gate.Open()
-	w.finish("SIGTERM twice in a call")
+	w.finish("SIGTERM twice during a request")
 	w.wantCalls(2)
 }

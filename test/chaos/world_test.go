@@ -185,7 +185,7 @@ const (
 	terminated  = "terminated"
 	stopped     = "stopped"
 	partitioned = "parted"
-	serverDown  = "API server away"
+	serverDown  = "API server down"
 )
 
 // recordIncident records the start of a fault. The returned function records its end.

@@ -36,7 +36,7 @@ func TestInstallByFile(t *testing.T) {
 	checkPolicyTypes(env)
 
 	deployManager(t, 2)
-	r := result{scenario: "install by file, samples, uninstall", items: 3}
+	r := result{scenario: "install from manifest, samples, uninstall", items: 3}
 	checkSamples(env, &r)
 
 	kubectl(t, "", "delete", "-f", "dist/install.yaml", "-l", "app.kubernetes.io/name=workitem-operator")
@@ -62,7 +62,7 @@ func TestInstallByChart(t *testing.T) {
 	helm("install", "workitem", "dist/chart", "--take-ownership", "--set", "image.tag=dev,allowProviderCidrs={"+receiverAddress(t)+"/32}",
 		"--set", "answers.enabled=true,answers.url=https://workitems.example.com", "--wait")
 	awaitRollout(t, 2)
-	r := result{scenario: "install by chart, samples, action link, uninstall", items: 3}
+	r := result{scenario: "install from chart, samples, answer link, uninstall", items: 3}
 	checkSamples(env, &r)
 	w := &world{Env: env}
 	w.createProvider(0, withActionLinks)

@@ -76,7 +76,7 @@ func TestInstallFromRelease(t *testing.T) {
 					t.Errorf("%s runs %s, want %s", pods[i].Name, got, image)
 				}
 			}
-			r := result{scenario: "install a release by its " + name + ", samples", items: 3}
+			r := result{scenario: "install a release from its " + name + ", samples", items: 3}
 			checkSamples(framework.In(t, cluster.config), &r)
 			r.took = time.Since(began)
 			results.add(r)

@@ -46,7 +46,7 @@ func (t *table) print(to io.Writer) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	w := tabwriter.NewWriter(to, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "scenario\titems\tcalls\teffects\tlost\tunexplained\tlongest pause\tseconds\textra calls explained")
+	fmt.Fprintln(w, "scenario\titems\trequests\teffects\tlost\tunexplained\tlongest pause\tseconds\texplained retries")
 	var sum result
 	for _, r := range t.results {
 		fmt.Fprintf(w, "%s\t%d\t%d\t%d\t%d\t%d\t%.1f s\t%.0f\t%s\n", r.scenario, r.items, r.calls, r.effects, r.lost, r.unexplained,

@@ -47,7 +47,7 @@ func TestUpgrade(t *testing.T) {
 	deployPrevious()
 	awaitPhases(existing, before)
 	stop()
-	w.finish("upgrade from the previous commit and back, under 5 items/s")
+	w.finish("upgrade from the previous commit and roll back, under 5 items/s")
 }
 
 // TestUpgradeIncludingCRDs upgrades a full installation of the previous commit, including its CRDs. Stored objects must keep

@@ -68,21 +68,21 @@ func (w *world) checkCalls(v *evaluation, state points.State, trap *points.Trap,
 		}
 		extra := len(calls) - baseline
 		if extra > allowed {
-			v.addViolation("%s: got %d calls, %d more than the baseline, but the fault explains %d: %s", what, len(calls), extra, allowed, describe(calls))
+			v.addViolation("%s: got %d requests, %d more than the baseline, but the fault explains %d: %s", what, len(calls), extra, allowed, describe(calls))
 		}
 		v.extra += max(extra, 0)
 		for i := 1; i < len(calls); i++ {
 			if calls[i].Time.Before(calls[i-1].EndTime) {
-				v.addViolation("%s: call %d overlaps the previous call: %s", what, i+1, describe(calls))
+				v.addViolation("%s: request %d overlaps the previous request: %s", what, i+1, describe(calls))
 			}
 		}
 	}
 	for what, baseline := range w.scenario.calls {
 		if baseline > 0 && len(byName[what]) == 0 && !w.scenario.effectOptional {
-			v.addViolation("%s: got no calls", what)
+			v.addViolation("%s: got no requests", what)
 		}
 		if n := len(byName[what]); trap == nil && n != baseline {
-			v.addViolation("%s: the baseline run made %d calls, want %d", what, n, baseline)
+			v.addViolation("%s: the baseline run sent %d requests, want %d", what, n, baseline)
 		}
 	}
 }

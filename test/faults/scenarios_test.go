@@ -192,7 +192,7 @@ func takeover() *scenario {
 			_, err := w.worlds.ObjectCache.Wait(w.Within(worldTimeout), w.Namespace, checkProviderReady)
 			w.Await("the provider is Ready", err)
 			w.Item(itemName, wrappers.Notify("ops"))
-			w.Await("the call of the first holder", trap.Wait(w.Within(worldTimeout)))
+			w.Await("the request of the first holder", trap.Wait(w.Within(worldTimeout)))
 			w.crashed[m.Identity] = true
 		},
 		finalState: notifiedOnce, calls: map[string]int{callOverdue1: 2}, effects: map[string]int{callOverdue1: 2},

@@ -129,7 +129,7 @@ func (s *totals) print(to io.Writer) {
 		return
 	}
 	table := tabwriter.NewWriter(to, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintln(table, "scenario\tpoints\tvariants\tworlds\tviolations\textra calls explained\t")
+	fmt.Fprintln(table, "scenario\tpoints\tvariants\tworlds\tviolations\texplained retries\t")
 	sum := row{}
 	for _, name := range slices.Sorted(maps.Keys(s.rows)) {
 		r := s.rows[name]

@@ -161,7 +161,7 @@ func (r *results) print(to io.Writer) {
 
 func (r *results) record() error {
 	var out strings.Builder
-	out.WriteString("# How many states each space has. make test-model PROOF_FLAGS=-write writes this file.\n")
+	out.WriteString("# The number of states in each space. make test-model PROOF_FLAGS=-write writes this file.\n")
 	r.each(func(name string, f exploration) { fmt.Fprintf(&out, "%s: %s\n", name, f.size()) })
 	if err := os.WriteFile(recordFile, []byte(out.String()), 0o600); err != nil {
 		return fmt.Errorf("writing the state counts: %w", err)

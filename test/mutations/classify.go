@@ -94,7 +94,7 @@ func checkBaseline(list []mutation, run testRun) error {
 	}
 	for _, m := range list {
 		if !slices.ContainsFunc(t.passed, m.matchesTest) {
-			return fmt.Errorf("no test ran: none in %s matches %q, which has to catch %s", m.Package, m.Tests, m.Name)
+			return fmt.Errorf("no test ran: none in %s matches %q, which must catch %s", m.Package, m.Tests, m.Name)
 		}
 	}
 	return nil

@@ -76,8 +76,8 @@ func TestCheckBaseline(t *testing.T) {
 	}{
 		"all pass":             {[]mutation{a, x}, testRun{output: passing}, ""},
 		"one fails":            {[]mutation{a}, testRun{output: failing, code: 1}, "TestA"},
-		"a test is missing":    {[]mutation{a, {Name: "b", Tests: "^TestB$"}}, testRun{output: passing}, "has to catch b"},
-		"a subtest is missing": {[]mutation{{Name: "y", Tests: "^TestA$/^y$"}}, testRun{output: passing}, "has to catch y"},
+		"a test is missing":    {[]mutation{a, {Name: "b", Tests: "^TestB$"}}, testRun{output: passing}, "must catch b"},
+		"a subtest is missing": {[]mutation{{Name: "y", Tests: "^TestA$/^y$"}}, testRun{output: passing}, "must catch y"},
 		"the run times out":    {[]mutation{a}, testRun{output: passing, timedOut: true}, "in time"},
 		"nonzero exit status":  {[]mutation{a}, testRun{output: passing, code: 1}, "exit status 1"},
 	} {

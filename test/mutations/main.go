@@ -19,7 +19,7 @@ import (
 )
 
 // errNotAllCaught is not printed, because the report already contains the details.
-var errNotAllCaught = errors.New("not every mutation is caught")
+var errNotAllCaught = errors.New("some mutations were not caught")
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -97,7 +97,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	if f.sample > 0 {
 		today := time.Now().UTC()
 		chosen = sample(chosen, f.sample, today)
-		fmt.Fprintf(stdout, "The sample of %s: %s\n", today.Format(time.DateOnly), names(chosen))
+		fmt.Fprintf(stdout, "Sample for %s: %s\n", today.Format(time.DateOnly), names(chosen))
 	}
 	switch {
 	case f.list:

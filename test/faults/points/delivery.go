@@ -83,7 +83,7 @@ func (l *Ledger) WaitEnded(ctx context.Context) error {
 		select {
 		case <-ended:
 		case <-ctx.Done():
-			return fmt.Errorf("waiting for %d calls to finish: %w", open, context.Cause(ctx))
+			return fmt.Errorf("waiting for %d requests to finish: %w", open, context.Cause(ctx))
 		}
 	}
 }
@@ -102,7 +102,7 @@ func (l *Ledger) recordArrival(req *http.Request, body []byte) *Arrival {
 	}
 	l.calls = append(l.calls, a)
 	l.open++
-	l.journal.Add("call %d with %s to %s by %s", a.Nth, a.Key, a.Path, a.By)
+	l.journal.Add("request %d with %s to %s by %s", a.Nth, a.Key, a.Path, a.By)
 	return a
 }
 
@@ -114,7 +114,7 @@ func (l *Ledger) end(a *Arrival, status int) {
 		l.open--
 		close(l.ended)
 		l.ended = make(chan struct{})
-		l.journal.Add("call %d ends with %d", a.Nth, status)
+		l.journal.Add("request %d ends with %d", a.Nth, status)
 	}
 }
 
@@ -247,7 +247,7 @@ func (c *call) injectFault(m *Manager) {
 			t.done(err)
 		}
 	case Conflict, ServerError, GatewayTimeout, TooManyRequests, TimedOut, Raced:
-		t.done(fmt.Errorf("fault %s does not apply to a provider call", t.Fault))
+		t.done(fmt.Errorf("fault %s does not apply to a provider request", t.Fault))
 	}
 	t.done(nil)
 	panic(http.ErrAbortHandler)

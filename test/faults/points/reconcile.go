@@ -57,7 +57,7 @@ func (all *Worlds) ReconcileAll(ctx context.Context, t *testing.T, namespaces ma
 	}
 	for namespace, n := range all.callsOf(namespaces) {
 		if extra := n - before[namespace]; extra != 0 {
-			effects[namespace] = append(effects[namespace], fmt.Sprintf("I10: a new manager with nothing to do made %d calls", extra))
+			effects[namespace] = append(effects[namespace], fmt.Sprintf("I10: a new manager with nothing to do sent %d notifications", extra))
 		}
 	}
 	return effects, len(wanted), nil

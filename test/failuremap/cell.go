@@ -47,12 +47,12 @@ func (c cell) String() string {
 		figures = append(figures, pluralize(*c.Outboxes, "outbox"))
 	}
 	if c.CallsOfEach != nil {
-		figures = append(figures, strings.Trim(strings.Join(strings.Fields(fmt.Sprint(c.CallsOfEach)), " and "), "[]")+" calls")
+		figures = append(figures, strings.Trim(strings.Join(strings.Fields(fmt.Sprint(c.CallsOfEach)), " and "), "[]")+" requests")
 	}
 	for _, f := range []struct {
 		n    *int
 		noun string
-	}{{c.Calls, "call"}, {c.Keys, "key"}, {c.Effects, "effect"}} {
+	}{{c.Calls, "request"}, {c.Keys, "key"}, {c.Effects, "effect"}} {
 		if f.n != nil {
 			figures = append(figures, pluralize(*f.n, f.noun))
 		}
@@ -61,11 +61,11 @@ func (c cell) String() string {
 		figures = append(figures, pluralize(*c.Accepted, "write")+" accepted")
 	}
 	if c.Rejected != nil {
-		figures = append(figures, fmt.Sprint(*c.Rejected)+" refused")
+		figures = append(figures, fmt.Sprint(*c.Rejected)+" rejected")
 	}
 	counted := strings.Join(figures, ", ")
 	if c.Left != "" {
-		counted = "in all " + counted // Before the fault and after it.
+		counted = "total: " + counted // Before the fault and after it.
 	}
 	groups := []string{
 		c.Left, joinNonEmpty(c.Phase, c.Claim), c.Call, counted, joinNonEmpty(c.Late, c.Outcome), c.Label,

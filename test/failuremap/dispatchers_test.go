@@ -65,9 +65,9 @@ func stalledHolder(env *framework.Env, d design) cell {
 	}))
 	env.AwaitCalls(provider, 1)
 	b := d.start(env)
-	out := cell{Call: "call goes on"}
+	out := cell{Call: "request continues"}
 	if _, claims := claimEnd(env, a); claims {
-		env.Await("the end of the first call", provider.WaitFor(env.Within(framework.Soon), func(calls []deliverytest.Call) bool {
+		env.Await("the end of the first request", provider.WaitFor(env.Within(framework.Soon), func(calls []deliverytest.Call) bool {
 			return calls[0].ClientGone || len(calls) > 1
 		}))
 		gate.Open() // The provider still acts on the cancelled call.
@@ -79,14 +79,14 @@ func stalledHolder(env *framework.Env, d design) cell {
 	ob = env.GetOutbox(ob.Name)
 	stop(a, b)
 	if call := provider.Calls()[0]; call.ClientGone {
-		out.Call = "call cancelled after the claim's end"
+		out.Call = "request cancelled after claim expiry"
 		if end, _ := claimEnd(env, a); call.EndTime.Before(end) {
-			out.Call = "call cancelled before the claim's end"
+			out.Call = "request cancelled before claim expiry"
 		}
 	}
 	out.Late = "late write accepted"
 	if countRequests(accepted(record), a) == 0 {
-		out.Late = "late write refused"
+		out.Late = "late write rejected"
 	}
 	out.Calls, out.Keys, out.Effects = new(len(provider.Calls())), new(countKeys(provider)), new(provider.Effects())
 	out.Outcome = outcomeOf(ob, a, b)

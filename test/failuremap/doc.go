@@ -5,7 +5,7 @@
 // a resourceVersion precondition, and this operator. All three use the same API server, scripted provider, manager
 // setup and instrumented transport. Races are arranged with gates, not with sleeps.
 //
-// The first two, the drafts, are in naive.go and versioned.go. They take the obvious approach: notify, then record
+// The first two, the baselines, are in naive.go and versioned.go. They take the obvious approach: notify, then record
 // the result. They are separate implementations, not the operator with features disabled.
 //
 // The result is the table in docs/development/failure-windows.md. A run fails if its measurements differ from the table, or

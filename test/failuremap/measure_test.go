@@ -94,7 +94,8 @@ func phaseAt(env *framework.Env, version string) v1alpha1.WorkItemPhase {
 func describeLeftovers(env *framework.Env) string {
 	env.T.Helper()
 	it := env.GetItem(report)
-	return fmt.Sprintf("left: %s, %s, %s", it.Status.Phase, pluralize(len(it.Status.Notifications), "intent"), pluralize(len(env.Outboxes()), "outbox"))
+	return fmt.Sprintf("after crash: %s, %s, %s",
+		it.Status.Phase, pluralize(len(it.Status.Notifications), "intent"), pluralize(len(env.Outboxes()), "outbox"))
 }
 
 // countOutboxes counts the outboxes, in a design that has any.
@@ -160,9 +161,9 @@ func claimAfter(env *framework.Env, provider *deliverytest.Endpoint, managers ..
 	case !found:
 		return "no claim"
 	case provider.Calls()[1].Time.Before(end):
-		return "claim not waited out"
+		return "retried before claim expiry"
 	}
-	return "claim kept to its end"
+	return "claim held until expiry"
 }
 
 // phaseOf returns an outbox's phase, which defaults to Pending.
@@ -176,9 +177,9 @@ func phaseOf(ob *v1alpha1.NotificationOutbox) string {
 // labelOf describes the guarantee that an outbox reports.
 func labelOf(ob *v1alpha1.NotificationOutbox) string {
 	if ob.Status.Guarantee == "" {
-		return "no label"
+		return "no guarantee reported"
 	}
-	return "labelled " + string(ob.Status.Guarantee)
+	return "reports " + string(ob.Status.Guarantee)
 }
 
 // outcomeOf describes which process's outcome an outbox records.
@@ -186,11 +187,11 @@ func outcomeOf(ob *v1alpha1.NotificationOutbox, first, second *framework.Manager
 	last := ob.Status.LastAttempt
 	switch {
 	case last == nil:
-		return "nobody's outcome stands"
+		return "no outcome recorded"
 	case last.Holder == first.Identity:
-		return "the first's outcome stands"
+		return "first process's outcome kept"
 	case last.Holder == second.Identity:
-		return "the second's outcome stands"
+		return "second process's outcome kept"
 	}
-	return "the outcome of " + strings.SplitN(last.Holder, "_", 2)[0] + " stands"
+	return "outcome of " + strings.SplitN(last.Holder, "_", 2)[0] + " kept"
 }

@@ -22,7 +22,7 @@ import (
 func startNaive(mgr ctrl.Manager, identity string) error {
 	n := newNotifier(mgr.GetClient(), identity)
 	if err := ctrl.NewControllerManagedBy(mgr).For(&v1alpha1.WorkItem{}).Complete(&naiveEntrant{mgr.GetClient(), n}); err != nil {
-		return fmt.Errorf("setting up the naive entrant: %w", err)
+		return fmt.Errorf("setting up the naive WorkItem controller: %w", err)
 	}
 	if err := ctrl.NewControllerManagedBy(mgr).For(&v1alpha1.NotificationOutbox{}).Complete(&naiveDispatcher{mgr.GetClient(), n}); err != nil {
 		return fmt.Errorf("setting up the naive dispatcher: %w", err)

@@ -14,7 +14,7 @@ import (
 var (
 	head        = line{"window", []string{"a", "b"}}
 	sampleNotes = []string{"W1: " + strings.Repeat("many words ", 30), "W2: few words"}
-	lines       = []line{{"W1: one", []string{"1 call; no claim", ""}}, {"W2: two", []string{"2 calls, 1 key", "0 calls"}}}
+	lines       = []line{{"W1: one", []string{"1 request; no claim", ""}}, {"W2: two", []string{"2 requests, 1 key", "0 requests"}}}
 )
 
 func TestTable_RoundTrips(t *testing.T) {
@@ -74,12 +74,12 @@ func TestTable_PlainTextFits(t *testing.T) {
 func TestCell_ShowsTheMeasurement(t *testing.T) {
 	t.Parallel()
 	for want, c := range map[string]cell{
-		"1 transition, 2 calls, 0 effects":                               {Transitions: new(1), Calls: new(2), Effects: new(0)},
-		"Pending, no claim; 2 calls, 1 key":                              {Phase: "Pending", Claim: "no claim", Calls: new(2), Keys: new(1)},
-		"1 and 0 calls, 1 write accepted, 2 refused":                     {CallsOfEach: []int{1, 0}, Accepted: new(1), Rejected: new(2)},
-		"left: nothing; in all 2 outboxes; late write refused; no label": {Left: "left: nothing", Outboxes: new(2), Late: "late write refused", Label: "no label"},
-		"call goes on; 1 effect; late write accepted, it stands":         {Call: "call goes on", Effects: new(1), Late: "late write accepted", Outcome: "it stands"},
-		"claim kept to its end; 0 writes accepted; nobody's stands":      {Claim: "claim kept to its end", Accepted: new(0), Outcome: "nobody's stands"},
+		"1 transition, 2 requests, 0 effects":                                                 {Transitions: new(1), Calls: new(2), Effects: new(0)},
+		"Pending, no claim; 2 requests, 1 key":                                                {Phase: "Pending", Claim: "no claim", Calls: new(2), Keys: new(1)},
+		"1 and 0 requests, 1 write accepted, 2 rejected":                                      {CallsOfEach: []int{1, 0}, Accepted: new(1), Rejected: new(2)},
+		"after crash: nothing; total: 2 outboxes; late write rejected; no guarantee reported": {Left: "after crash: nothing", Outboxes: new(2), Late: "late write rejected", Label: "no guarantee reported"},
+		"request continues; 1 effect; late write accepted, outcome kept":                      {Call: "request continues", Effects: new(1), Late: "late write accepted", Outcome: "outcome kept"},
+		"claim held until expiry; 0 writes accepted; no outcome recorded":                     {Claim: "claim held until expiry", Accepted: new(0), Outcome: "no outcome recorded"},
 	} {
 		if got := c.String(); got != want {
 			t.Errorf("got %q, want %q", got, want)

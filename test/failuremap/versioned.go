@@ -24,7 +24,7 @@ import (
 func startVersioned(mgr ctrl.Manager, identity string) error {
 	n := newNotifier(mgr.GetClient(), identity)
 	if err := ctrl.NewControllerManagedBy(mgr).For(&v1alpha1.WorkItem{}).Complete(&versionedEntrant{mgr.GetClient(), mgr.GetAPIReader(), n}); err != nil {
-		return fmt.Errorf("setting up the versioned entrant: %w", err)
+		return fmt.Errorf("setting up the versioned WorkItem controller: %w", err)
 	}
 	if err := ctrl.NewControllerManagedBy(mgr).For(&v1alpha1.NotificationOutbox{}).Complete(&versionedDispatcher{mgr.GetClient(), mgr.GetAPIReader(), n}); err != nil {
 		return fmt.Errorf("setting up the versioned dispatcher: %w", err)

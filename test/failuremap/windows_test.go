@@ -28,64 +28,65 @@ func (w window) name() string { return w.id + ": " + w.title }
 func windows() []window {
 	return []window{
 		{
-			"W1", "two entrants read the same Open item",
-			"W1: both processes have read the item as Open before either commits. With a precondition the second commit " +
-				"conflicts, but too late for a call that was made before it.",
+			"W1", "two replicas read the same Open item",
+			"W1: both processes read the item as Open before either commits. A precondition makes the second commit " +
+				"conflict, but by then the baseline has already sent its request.",
 			twoEntrants(scheduled, scheduled),
 		},
 		{
-			"W1-HTTP", "HTTP and schedule meet",
-			"W1-HTTP: the second process does not lead. It makes its pass when it is asked over HTTP.",
+			"W1-HTTP", "a trigger request races with the controller",
+			"W1-HTTP: the second process is not the leader. It reconciles the item in response to a trigger API request.",
 			twoEntrants(scheduled, triggeredByHTTP),
 		},
 		{
-			"W2", "crash between transition and outbox; in the drafts, between call and write",
-			"W2: the first figures are what the API server has after the crash, the others are the totals after a restart.",
+			"W2", "crash between the transition and the outbox (baselines: between request and write)",
+			"W2: the first figures show the state in the API server after the crash. The totals are counted after a restart.",
 			crashBetween,
 		},
 		{
-			"W3", "two dispatchers see the same Pending outbox, the first call is held",
-			"W3: the calls are those of each process. The second one starts while the provider holds the first one's call. " +
-				"The writes are those that record an outcome.",
+			"W3", "two dispatchers see the same Pending outbox",
+			"W3: requests are counted per process. The second process starts while the first one's request is in flight. " +
+				"Only writes that record an outcome are counted.",
 			twoDispatchers,
 		},
 		{
-			"W3b", "the holder stalls past its claim",
-			"W3b: the first process cannot renew its claim. The second one sends; then the first one's write arrives.",
+			"W3b", "the claim holder stalls until its claim expires",
+			"W3b: the first process cannot renew its claim. The second process sends the notification, and the first " +
+				"process's write arrives afterward.",
 			stalledHolder,
 		},
 		{
-			"W4-keys", "the acknowledgement is lost, the provider keeps keys",
-			"W4: the connection breaks after the provider has accepted. A provider that keeps keys has one effect per key, " +
-				"any other has one per call.",
+			"W4-keys", "the response is lost and the receiver deduplicates",
+			"W4: the connection breaks after the receiver accepts the request. A receiver that deduplicates has one effect " +
+				"per idempotency key. Any other receiver has one effect per request.",
 			lostResponse(keyed),
 		},
-		{"W4-no-keys", "the acknowledgement is lost, the provider keeps no keys", "", lostResponse()},
+		{"W4-no-keys", "the response is lost and the receiver does not deduplicate", "", lostResponse()},
 		{
-			"W5-cancelled", "the call is cancelled before it is accepted",
-			"W5: phase and claim are those between the two calls. While a claim is kept, nobody calls. One key means that " +
-				"the provider can recognise the repetition.",
+			"W5-cancelled", "the request is cancelled before it is accepted",
+			"W5: the phase and the claim are observed between the two requests. No replica retries while the claim is held. " +
+				"A single key means that the receiver can detect the duplicate.",
 			stopped(cancelled, wrappers.Timeout(shortTimeout)),
 		},
-		{"W5-stopped", "orderly stop during the call", "", stopped(stoppedGracefully)},
-		{"W5-crashed", "crash during the call", "", stopped(crashed)},
+		{"W5-stopped", "graceful shutdown during the request", "", stopped(stoppedGracefully)},
+		{"W5-crashed", "crash during the request", "", stopped(crashed)},
 		{
-			"again-stale-item", "second pass of an entrant over the same read",
-			"again: when all is done, somebody looks once more, with an old cache or a fresh one. Only this second pass is " +
-				"counted.",
+			"again-stale-item", "an item is reconciled again from a stale cache",
+			"again: after delivery has finished, a process reconciles once more, from a stale or a fresh cache. Only this " +
+				"second reconciliation is counted.",
 			staleItem,
 		},
-		{"again-stale-outbox", "second pass of a dispatcher over the same read", "", staleOutbox},
-		{"again-restarted", "second pass by a fresh process", "", freshProcess},
+		{"again-stale-outbox", "an outbox is reconciled again from a stale cache", "", staleOutbox},
+		{"again-restarted", "a restarted process reconciles again", "", freshProcess},
 	}
 }
 
 // notes returns the notes below the table.
 func notes() []string {
 	out := []string{
-		"A transition is an accepted write that makes the item Overdue, a call is a request that reaches the provider, " +
-			"and an effect is what the provider does. Entrants make items overdue, dispatchers send their outboxes. The " +
-			"drafts make a new key for each call.",
+		"A transition is an accepted write that marks the item Overdue. A request is counted when it reaches the " +
+			"receiver, and an effect when the receiver acts on it. A key is a distinct idempotency key; the baselines " +
+			"generate a new one for each request.",
 	}
 	for _, w := range windows() {
 		if w.note != "" {
@@ -97,7 +98,7 @@ func notes() []string {
 
 // header returns the table's header row.
 func header() line {
-	return line{"window", []string{"naive: notify, then write", "resourceVersion alone", "this operator"}}
+	return line{"Window", []string{"Naive: notify, then write", "resourceVersion precondition only", "This operator"}}
 }
 
 func TestFailureMap(t *testing.T) {

@@ -25,7 +25,7 @@ func addAnswers(mgr ctrl.Manager, s Settings) error {
 		Clock: s.Clock, Log: mgr.GetLogger().WithName("answers"),
 	}}
 	if err := mgr.Add(server); err != nil {
-		return fmt.Errorf("adding the page for answers: %w", err)
+		return fmt.Errorf("adding the answer page server: %w", err)
 	}
 	return nil
 }

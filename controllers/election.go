@@ -36,10 +36,10 @@ func addElection(mgr ctrl.Manager, s Settings) (*leaderelection.Election, error)
 	}
 	election, err := leaderelection.New(electionID(s.Options), lock, mgr.GetLogger().WithName("leaderelection"))
 	if err != nil {
-		return nil, fmt.Errorf("setting up the election: %w", err)
+		return nil, fmt.Errorf("setting up leader election: %w", err)
 	}
 	if err := mgr.Add(election); err != nil {
-		return nil, fmt.Errorf("adding the election: %w", err)
+		return nil, fmt.Errorf("adding leader election: %w", err)
 	}
 	return election, nil
 }
@@ -52,7 +52,7 @@ func newLock(mgr ctrl.Manager, o options.Options) (resourcelock.Interface, error
 		RenewDeadline: leaderelection.RenewDeadline,
 	})
 	if err != nil {
-		return nil, fmt.Errorf("making the lock of the election, whose namespace is set with --leader-election-namespace: %w", err)
+		return nil, fmt.Errorf("creating the leader election lock (set its namespace with --leader-election-namespace): %w", err)
 	}
 	return lock, nil
 }

@@ -19,7 +19,7 @@ import (
 func Run(ctx context.Context, mgr ctrl.Manager) error {
 	synced := make(chan struct{})
 	if err := mgr.Add(cacheSyncSignal(synced)); err != nil {
-		return fmt.Errorf("adding the signal for synced caches: %w", err)
+		return fmt.Errorf("adding the cache sync signal: %w", err)
 	}
 	mgrCtx, stop := context.WithCancel(context.WithoutCancel(ctx))
 	done := make(chan error, 1)

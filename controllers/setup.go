@@ -118,11 +118,11 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 func addProviders(mgr ctrl.Manager, o options.Options) (*sharing.Providers, error) {
 	metadataClient, err := metadata.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
-		return nil, fmt.Errorf("making a client for metadata: %w", err)
+		return nil, fmt.Errorf("creating the metadata client: %w", err)
 	}
 	namespaces := sharing.NewNamespaces(metadataClient)
 	if err := mgr.Add(namespaces); err != nil {
-		return nil, fmt.Errorf("adding the labels of namespaces: %w", err)
+		return nil, fmt.Errorf("adding the namespace label cache: %w", err)
 	}
 	return sharing.New(mgr.GetClient(), namespaces, o.WatchNamespaces), nil
 }

@@ -31,7 +31,7 @@ func addTrigger(mgr ctrl.Manager, r *workitem.Reconciler, s Settings) error {
 		Processor: dueProcessor{r}, Reviewer: reviewer, Clock: s.Clock, Log: mgr.GetLogger().WithName("trigger"),
 	}}
 	if err := mgr.AddReadyzCheck("trigger", server.CheckReady); err != nil {
-		return fmt.Errorf("adding the readiness check of the trigger: %w", err)
+		return fmt.Errorf("adding the trigger readiness check: %w", err)
 	}
 	if err := mgr.Add(server); err != nil {
 		return fmt.Errorf("adding the trigger: %w", err)
@@ -46,7 +46,7 @@ type dueProcessor struct{ reconciler *workitem.Reconciler }
 func (p dueProcessor) ProcessDue(ctx context.Context, namespace string, wait time.Duration) (trigger.Result, error) {
 	processed, err := p.reconciler.ProcessDue(ctx, namespace)
 	if err != nil {
-		return trigger.Result{}, fmt.Errorf("processing what is due: %w", err)
+		return trigger.Result{}, fmt.Errorf("processing due items: %w", err)
 	}
 	failed := slices.Clone(processed.Failed)
 	result := trigger.Result{ProcessedCount: len(processed.Committed)}

@@ -50,9 +50,10 @@ func newAddressLogger(log logr.Logger) func([]netip.AddrPort, error) {
 		switch message {
 		case lastMessage:
 		case "":
-			log.Info("Providers cannot reach any API server: all addresses are known", "known", found)
+			log.Info("Blocked provider requests to all API server addresses", "known", found)
 		default:
-			log.Info("Not all addresses of the API servers are known, so providers may reach some of them", "cause", message, "known", found)
+			log.Info("Failed to discover all API server addresses; "+
+				"provider requests to the unknown ones are not blocked", "cause", message, "known", found)
 		}
 		lastMessage = message
 	}

@@ -30,7 +30,7 @@ func addHealthChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) e
 		}
 		return nil
 	}); err != nil {
-		return fmt.Errorf("adding the readiness check of the caches: %w", err)
+		return fmt.Errorf("adding the cache readiness check: %w", err)
 	}
 	var components []string
 	for controller, component := range map[string]string{options.WorkItem: auth.ComponentWorkItem, options.Dispatcher: auth.ComponentDispatcher, options.Schedule: auth.ComponentPlanner, options.Source: auth.ComponentPlanner, options.Answers: auth.ComponentAnswers} {
@@ -40,17 +40,17 @@ func addHealthChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) e
 	}
 	namespaced, err := auth.RequiredPermissions(components...)
 	if err != nil {
-		return fmt.Errorf("reading which rights are needed: %w", err)
+		return fmt.Errorf("loading the required permissions: %w", err)
 	}
 	var clusterWide []auth.Permission
 	if o.Triggers() || o.MetricsSecure {
 		if clusterWide, err = auth.RequiredPermissions(auth.ComponentCallers); err != nil {
-			return fmt.Errorf("reading which rights are needed: %w", err)
+			return fmt.Errorf("loading the required permissions: %w", err)
 		}
 	}
 	reviews, err := authorizationclient.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
-		return fmt.Errorf("making a client for access reviews: %w", err)
+		return fmt.Errorf("creating the access review client: %w", err)
 	}
 	checker := auth.NewPermissionChecker(reviews.SelfSubjectAccessReviews(), reviews.SelfSubjectRulesReviews(), mgr.GetLogger().WithName("rights"), o.WatchNamespaces, namespaced, clusterWide)
 	// Do not wait for the caches: a missing permission may be what keeps them from syncing.
@@ -58,7 +58,7 @@ func addHealthChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) e
 	// Manifests of earlier versions probe /readyz/claims.
 	for _, name := range []string{"rights", "claims"} {
 		if err := mgr.AddReadyzCheck(name, func(*http.Request) error { return checker.Ready() }); err != nil {
-			return fmt.Errorf("adding the readiness check of %s: %w", name, err)
+			return fmt.Errorf("adding the %s readiness check: %w", name, err)
 		}
 	}
 	return nil

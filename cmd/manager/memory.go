@@ -25,7 +25,7 @@ func limitMemory(logger logr.Logger, container memlimit.Provider) {
 	}
 	heap, err := memlimit.Set(memlimit.WithProvider(memlimit.Limit(limit)))
 	if err != nil {
-		logger.Info("The memory is not limited, because AUTOMEMLIMIT is invalid: correct or remove it", "cause", err.Error())
+		logger.Info("Memory limit not set because AUTOMEMLIMIT is invalid; fix or unset the variable", "cause", err.Error())
 		return
 	}
 	logger.V(1).Info("Set the memory limit", "container", limit, "heap", heap)

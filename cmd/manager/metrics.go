@@ -35,7 +35,7 @@ func addMetrics(mgr ctrl.Manager, o options.Options) error {
 	}
 	for _, collector := range collectors {
 		if err := crmetrics.Registry.Register(collector); err != nil {
-			return fmt.Errorf("registering what is counted at each scrape: %w", err)
+			return fmt.Errorf("registering a metrics collector: %w", err)
 		}
 	}
 	return nil

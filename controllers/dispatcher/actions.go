@@ -87,7 +87,7 @@ func (r *Reconciler) finishClaimed(ctx context.Context, f outbox.Facts, held *he
 	if err != nil {
 		return err
 	}
-	logf.FromContext(ctx).Info("Ended NotificationOutbox without a call", "phase", d.Phase, "reason", d.Reason)
+	logf.FromContext(ctx).Info("Finished NotificationOutbox without a delivery attempt", "phase", d.Phase, "reason", d.Reason)
 	r.reportFinished(updated, f.Item)
 	return nil
 }
@@ -107,7 +107,7 @@ func (r *Reconciler) revive(ctx context.Context, f outbox.Facts) error {
 	if _, err := r.updateStatus(ctx, f.Outbox, outbox.RecordRevival(f.Outbox, f.Now)); err != nil {
 		return err
 	}
-	logf.FromContext(ctx).Info("Sending NotificationOutbox after all: the reason fell away for which it was superseded")
+	logf.FromContext(ctx).Info("Requeued superseded NotificationOutbox")
 	return nil
 }
 
@@ -156,7 +156,7 @@ func (r *Reconciler) applyDecision(ctx context.Context, f outbox.Facts, decision
 	if err != nil {
 		return nil, err
 	}
-	logf.FromContext(ctx).Info("Carried out decision on NotificationOutbox", "action", decision.Action, "by", decision.By, "phase", updated.Status.Phase)
+	logf.FromContext(ctx).Info("Applied manual decision to NotificationOutbox", "action", decision.Action, "by", decision.By, "phase", updated.Status.Phase)
 	r.emitDecision(updated, f.Item, decision)
 	return updated, nil
 }
@@ -186,6 +186,6 @@ func (r *Reconciler) collect(ctx context.Context, f outbox.Facts) error {
 	if err != nil {
 		return err
 	}
-	logf.FromContext(ctx).Info("Collected NotificationOutbox", "phase", f.Outbox.Status.Phase)
+	logf.FromContext(ctx).Info("Garbage-collected NotificationOutbox", "phase", f.Outbox.Status.Phase)
 	return nil
 }

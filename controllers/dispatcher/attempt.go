@@ -90,7 +90,7 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	// The Secrets may have become too old while the claim was acquired.
 	if ep, err := r.Resolver.Resolve(ctx, f.Provider, endpoint.Recent); err != nil {
 		r.Pauses.Enqueue(f.Provider)
-		logf.FromContext(ctx).V(1).Info("Provider cannot be called any more since the claim was made", "cause", err.Error())
+		logf.FromContext(ctx).V(1).Info("Provider became unusable after the claim was acquired", "cause", err.Error())
 	} else {
 		job.sender, job.secrets, job.timeout = ep.Sender, ep.Secrets, ep.Timeout
 	}

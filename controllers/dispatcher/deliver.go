@@ -78,7 +78,7 @@ func (r *Reconciler) deliver(ctx context.Context, j *job) {
 	}
 	res, wasSent := r.sendRequest(ctx, j)
 	if !wasSent {
-		r.log(j).V(1).Info("Claim ran out before the call, claiming again")
+		r.log(j).V(1).Info("Claim expired before the request was sent, reacquiring it")
 		r.abortAttempt(ctx, j)
 		return
 	}
@@ -151,8 +151,9 @@ func (r *Reconciler) sendRequest(ctx context.Context, j *job) (res outcome.Resul
 func send(ctx context.Context, j *job) (res outcome.Result) {
 	defer func() {
 		if cause := recover(); cause != nil {
-			logf.Log.WithName("dispatcher").Error(fmt.Errorf("panic: %T", cause), "Provider's implementation failed", "stack", string(debug.Stack()))
-			res = outcome.NoResponse(outcome.ReasonConnectionLost, "the provider's implementation failed; this is a bug of the operator")
+			logf.Log.WithName("dispatcher").Error(fmt.Errorf("panic: %T", cause), "Provider implementation panicked", "stack", string(debug.Stack()))
+			res = outcome.NoResponse(outcome.ReasonConnectionLost, "the provider implementation panicked; this is a bug in the operator, "+
+				"please report it")
 		}
 	}()
 	return j.sender.Send(ctx, j.message)
@@ -198,7 +199,7 @@ func (r *Reconciler) rebase(ctx context.Context, j *job, res outcome.Result) (*v
 	case outbox.TooLate:
 		r.trackVersion(live)
 		metrics.RecordLateResult()
-		r.log(j).Info("Outcome came too late to be recorded", "outcome", res.Class, "reason", res.Reason, "httpStatus", res.HTTPStatus)
+		r.log(j).Info("Discarded late outcome of attempt", "outcome", res.Class, "reason", res.Reason, "httpStatus", res.HTTPStatus)
 		r.emitLateResult(live, j, res)
 	}
 	return nil, nil
@@ -246,13 +247,14 @@ func (r *Reconciler) retryWrite(ctx context.Context, j *job, what string, once f
 		case err == nil:
 			base = next
 		case kube.IsPermanentRejection(err):
-			r.log(j).Error(err, "API server refuses the outcome of an attempt, trying again", "outcome", what)
+			r.log(j).Error(err, "API server rejected the outcome of an attempt, retrying", "outcome", what)
 			retry = lastRecordRetry
 		default:
-			r.log(j).V(1).Info("Could not record the outcome of an attempt yet", "cause", err.Error())
+			r.log(j).V(1).Info("Failed to record the outcome of an attempt, retrying", "cause", err.Error())
 		}
 		if !kube.Sleep(r.Clock, retry, r.workers.halt) {
-			r.log(j).Error(err, "Outcome of an attempt is not recorded because the process stops; the next holder records it as Ambiguous", "outcome", what)
+			r.log(j).Error(err, "Failed to record the outcome of an attempt before shutdown; "+
+				"the next Lease holder will record it as Ambiguous", "outcome", what)
 			return
 		}
 	}

@@ -75,24 +75,25 @@ func (r *Reconciler) emitFinished(ob *v1alpha1.NotificationOutbox, item *v1alpha
 	}
 	delivered := apiutil.DeliveredCondition(&ob.Status)
 	r.Events.Eventf(ob, relatedObject(item), kind, string(ob.Status.Phase), actionDispatch,
-		"%s to provider %s after %d attempts (%s): %s", ob.Status.Phase, ob.Spec.ProviderName, ob.Status.Attempts, delivered.Reason, delivered.Message)
+		"%s (provider: %s, attempts: %d, reason: %s): %s", ob.Status.Phase, ob.Spec.ProviderName, ob.Status.Attempts, delivered.Reason, delivered.Message)
 }
 
 // reportWaiting reports a status write of an outbox that waits.
 func (r *Reconciler) reportWaiting(ctx context.Context, f outbox.Facts, d outbox.Decision) {
 	if d.Action == outbox.Block {
-		logf.FromContext(ctx).Info("NotificationOutbox is held up", "reason", d.Reason)
+		logf.FromContext(ctx).Info("NotificationOutbox is blocked", "reason", d.Reason)
 	}
 	switch d.Reason {
 	case v1alpha1.ReasonWaitingForRateLimit: // The Event names no outbox, so that a backlog forms one series.
 		limit := f.Provider.Spec.RateLimit // Only a provider with a limit causes this reason.
 		r.Events.Eventf(f.Provider, nil, corev1.EventTypeNormal, d.Reason, actionDispatch,
-			"Notifications are delayed by the rate limit of %d requests in %s; raise spec.rateLimit if the receiver allows more", limit.Requests, limit.Period.Duration)
+			"Notifications are delayed by the rate limit of %d requests per %s; "+
+				"increase spec.rateLimit if the receiver allows more", limit.Requests, limit.Period.Duration)
 	case v1alpha1.ReasonNotRequested:
 		r.Events.Eventf(f.Outbox, relatedObject(f.Item), corev1.EventTypeWarning, d.Reason, actionDispatch, "%s", d.Message)
 		if f.Item != nil {
 			r.Events.Eventf(f.Item, f.Outbox, corev1.EventTypeWarning, d.Reason, actionDispatch,
-				"NotificationOutbox %s claims to be about this WorkItem and is never sent: %s", f.Outbox.Name, d.Message)
+				"NotificationOutbox %s references this WorkItem but is ignored: %s", f.Outbox.Name, d.Message)
 		}
 	}
 }
@@ -100,7 +101,8 @@ func (r *Reconciler) reportWaiting(ctx context.Context, f outbox.Facts, d outbox
 // emitLateResult reports an outcome that arrived after another holder had taken over.
 func (r *Reconciler) emitLateResult(ob *v1alpha1.NotificationOutbox, j *job, res outcome.Result) {
 	r.Events.Eventf(ob, relatedObject(j.item), corev1.EventTypeNormal, "LateResult", actionDispatch,
-		"Attempt %d ended as %s (%s) after another replica had taken the outbox over; it changes nothing", j.start.Number, res.Class, res.Reason)
+		"Attempt %d finished as %s (%s) after another replica took over the outbox; "+
+			"the result was discarded", j.start.Number, res.Class, res.Reason)
 }
 
 // emitDecision reports a manual decision that was applied.
@@ -111,7 +113,7 @@ func (r *Reconciler) emitDecision(ob *v1alpha1.NotificationOutbox, item *v1alpha
 
 // emitDecisionRejected reports a manual decision that is invalid.
 func (r *Reconciler) emitDecisionRejected(ob *v1alpha1.NotificationOutbox, decision v1alpha1.Decision, why string) {
-	r.Events.Eventf(ob, nil, corev1.EventTypeWarning, "DecisionRefused", actionDecide, "%q by %s is refused: %s", decision.Action, decision.By, why)
+	r.Events.Eventf(ob, nil, corev1.EventTypeWarning, "DecisionRefused", actionDecide, "Decision %q by %s was rejected: %s", decision.Action, decision.By, why)
 }
 
 // Outboxes counts the outboxes that a cache shows, by provider and phase.

@@ -259,7 +259,7 @@ func (r *Reconciler) handOver(ctx context.Context) {
 	log := logf.Log.WithName("dispatcher")
 	var outboxes v1alpha1.NotificationOutboxList
 	if err := r.Client.List(ctx, &outboxes, client.UnsafeDisableDeepCopy); err != nil {
-		log.V(1).Info("Claims are not handed over", "cause", err.Error())
+		log.V(1).Info("Failed to hand over claims", "cause", err.Error())
 		return
 	}
 	handed := 0
@@ -269,7 +269,7 @@ func (r *Reconciler) handOver(ctx context.Context) {
 		}
 	}
 	if handed > 0 {
-		log.Info("Handed over the claims of notifications that wait for their next attempt", "claims", handed)
+		log.Info("Handed over the claims of notifications awaiting a retry", "claims", handed)
 	}
 }
 

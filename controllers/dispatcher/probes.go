@@ -85,7 +85,7 @@ func (r *Reconciler) chooseProbe(ctx context.Context, f outbox.Facts, p *probe) 
 	for _, options := range sharing.ListOptionsFor(f.Provider, indexProvider) {
 		list := &v1alpha1.NotificationOutboxList{}
 		if err := r.Client.List(ctx, list, append(options, client.UnsafeDisableDeepCopy)...); err != nil {
-			logf.FromContext(ctx).V(1).Info("Could not choose the notification that tries the provider", "cause", err.Error())
+			logf.FromContext(ctx).V(1).Info("Failed to select a notification to probe the provider", "cause", err.Error())
 			return
 		}
 		waiting = append(waiting, list.Items...)

@@ -153,7 +153,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	case apierrors.IsConflict(err):
 		metrics.RecordConflict(v1alpha1.KindNotificationOutbox)
 		r.tracker.update(ob, func(known *record) { known.version.RecordConflict(ob, r.Clock.Now()) })
-		logf.FromContext(ctx).V(1).Info("NotificationOutbox changed meanwhile, deciding again")
+		logf.FromContext(ctx).V(1).Info("NotificationOutbox was modified concurrently, retrying")
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
 	case apierrors.IsNotFound(err):
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
@@ -215,7 +215,7 @@ func (r *Reconciler) getItem(ctx context.Context, reader client.Reader, ob *v1al
 		return nil, nil
 	}
 	if err != nil {
-		return nil, fmt.Errorf("looking for WorkItem %s: %w", ob.Spec.WorkItemRef.Name, err)
+		return nil, fmt.Errorf("getting WorkItem %s: %w", ob.Spec.WorkItemRef.Name, err)
 	}
 	return item, nil
 }

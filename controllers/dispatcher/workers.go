@@ -22,7 +22,7 @@ import (
 const RecordGrace = 8 * time.Second
 
 // errStopping cancels the requests that are still in flight at the end of the grace period.
-var errStopping = errors.New("the process is stopping")
+var errStopping = errors.New("the process is shutting down")
 
 // workerPool owns the goroutines that send requests. It is a Runnable. On graceful shutdown it accepts no new jobs and
 // lets requests in flight continue for a grace period. Then it cancels them and waits until their outcomes are

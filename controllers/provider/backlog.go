@@ -58,7 +58,7 @@ func (b *backlog) Start(ctx context.Context) error {
 		case <-ticker.C():
 		}
 		if err := b.refresh(ctx); err != nil && ctx.Err() == nil {
-			logf.FromContext(ctx).Error(err, "Could not count the notifications that wait")
+			logf.FromContext(ctx).Error(err, "Failed to count pending notifications")
 		}
 	}
 }

@@ -79,7 +79,7 @@ func New(c client.Client, known *sharing.Providers, resolver *endpoint.Resolver,
 // SetupWithManager registers the reconciler and its watches with a manager.
 func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 	if err := mgr.Add(r.backlog); err != nil {
-		return fmt.Errorf("adding the count of what waits: %w", err)
+		return fmt.Errorf("adding the backlog counter: %w", err)
 	}
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("notificationprovider").
@@ -147,7 +147,7 @@ func (r *Reconciler) writeStatus(ctx context.Context, provider *v1alpha1.Notific
 	r.messages.RecordWrite(provider.UID, provider.Status.Conditions, status.Conditions)
 	r.pauses.MarkWritten(updated, lastPause)
 	ready := readyCondition(status)
-	logf.FromContext(ctx).Info("Committed status of NotificationProvider", "ready", ready.Status, "reason", ready.Reason, "guarantee", status.Guarantee)
+	logf.FromContext(ctx).Info("Updated status of NotificationProvider", "ready", ready.Status, "reason", ready.Reason, "guarantee", status.Guarantee)
 	return nil
 }
 
@@ -158,7 +158,7 @@ func (r *Reconciler) handleWriteError(ctx context.Context, provider *v1alpha1.No
 	case apierrors.IsConflict(err):
 		metrics.RecordConflict(v1alpha1.KindNotificationProvider)
 		r.versions.RecordConflict(provider, r.clock.Now())
-		logf.FromContext(ctx).V(1).Info("NotificationProvider changed meanwhile, deciding again")
+		logf.FromContext(ctx).V(1).Info("NotificationProvider was modified concurrently, retrying")
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
 	}
 	return ctrl.Result{}, fmt.Errorf("reconciling NotificationProvider: %w", err)

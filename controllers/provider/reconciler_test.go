@@ -81,7 +81,7 @@ func TestInvalidExpressionIsNotRequeued(t *testing.T) {
 		t.Fatal(err)
 	}
 	ready := meta.FindStatusCondition(hook.Status.Conditions, v1alpha1.ConditionReady)
-	if ready.Reason != v1alpha1.ReasonExpressionInvalid || !strings.Contains(ready.Message, "undefined field 'titel'; event has specversion") {
+	if ready.Reason != v1alpha1.ReasonExpressionInvalid || !strings.Contains(ready.Message, "undefined field 'titel'; event has the fields specversion") {
 		t.Errorf("got %+v", ready)
 	}
 }

@@ -76,7 +76,7 @@ func computeReadiness(f Facts, pause *v1alpha1.ProviderPause) (ready metav1.Cond
 	case f.Provider.Spec.Suspend:
 		// Suspension is the desired state, so tools that wait for Ready must not block on it.
 		ready.Status, ready.Reason = metav1.ConditionTrue, v1alpha1.ReasonSuspended
-		ready.Message = "spec.suspend is set: nothing is sent, and nothing is lost"
+		ready.Message = "spec.suspend is set: notifications are queued until the provider is resumed"
 		return ready, ""
 	case f.Problem != nil:
 		ready.Reason, ready.Message = f.Problem.Reason, f.Problem.Message
@@ -88,10 +88,10 @@ func computeReadiness(f Facts, pause *v1alpha1.ProviderPause) (ready metav1.Cond
 		ready.Reason, ready.Message = pause.Reason, pause.Message
 		return ready, v1alpha1.ConditionStalled
 	}
-	ready.Status, ready.Reason, ready.Message = metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the provider can be called"
+	ready.Status, ready.Reason, ready.Message = metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the provider is ready to send notifications"
 	if c, invalid := quietHoursCondition(f); invalid {
 		// The provider stays Ready because notifications are still sent. kubectl get shows the reason.
-		ready.Reason, ready.Message = v1alpha1.ReasonQuietHoursInvalid, "the provider can be called, but "+c.Message
+		ready.Reason, ready.Message = v1alpha1.ReasonQuietHoursInvalid, "the provider is ready to send notifications, but "+c.Message
 	}
 	return ready, ""
 }
@@ -116,7 +116,7 @@ func setConditions(st *v1alpha1.NotificationProviderStatus, f Facts, ready metav
 	case f.Failed != nil:
 		set(metav1.Condition{
 			Type: v1alpha1.ConditionExpressionFailed, Status: metav1.ConditionTrue, Reason: v1alpha1.ConditionExpressionFailed,
-			Message: f.Failed.Error + "; the event " + f.Failed.Key + " was sent in the type's own form",
+			Message: f.Failed.Error + "; event " + f.Failed.Key + " was sent in the default format",
 		})
 	default:
 		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionExpressionFailed)
@@ -133,7 +133,8 @@ func quietHoursCondition(f Facts) (c metav1.Condition, invalid bool) {
 	c = metav1.Condition{Type: v1alpha1.ConditionQuietHoursInvalid, Status: metav1.ConditionTrue}
 	hours, err := quiethours.Parse(f.Provider.Spec.Quiet)
 	if until, isQuiet := hours.At(f.Now); isQuiet && until.IsZero() {
-		c.Reason, c.Message = v1alpha1.ReasonQuietHoursEndless, "spec.quiet never ends, so nothing is sent: leave some time, or set spec.suspend instead"
+		c.Reason, c.Message = v1alpha1.ReasonQuietHoursEndless, "spec.quiet covers all times, so no notifications are sent; "+
+			"leave a gap in the quiet hours, or set spec.suspend instead"
 		return c, true
 	}
 	if err != nil {

@@ -145,8 +145,8 @@ func TestExpressionFailureIsReported(t *testing.T) {
 		}
 		return text
 	}
-	const ready = "Ready True Reconciled: the provider can be called\n"
-	const failed = ready + "ExpressionFailed True ExpressionFailed: spec.text failed: no such key; the event a was sent in the type's own form\n"
+	const ready = "Ready True Reconciled: the provider is ready to send notifications\n"
+	const failed = ready + "ExpressionFailed True ExpressionFailed: spec.text failed: no such key; event a was sent in the default format\n"
 	first, second := &providerstate.ExpressionFailure{Key: "a", Error: "spec.text failed: no such key"}, &providerstate.ExpressionFailure{Key: "b", Error: "x"}
 	for i, step := range []struct {
 		generation int64
@@ -169,9 +169,9 @@ func TestInvalidQuietHoursAreReported(t *testing.T) {
 	}{
 		"none":                 {nil, ""},
 		"nights":               {&v1alpha1.QuietHours{TimeZone: "Europe/Berlin", Weekly: nights}, ""},
-		"an unknown time zone": {&v1alpha1.QuietHours{TimeZone: "Berlin", Weekly: nights}, "Unknown: spec.quiet.timeZone Berlin is unknown, so it is never quiet: write Europe/Berlin"},
-		"no such day":          {&v1alpha1.QuietHours{TimeZone: "UTC", Weekly: nights, Dates: []v1alpha1.QuietDate{"2027-02-29"}}, "Unknown: spec.quiet.dates has no day 2027-02-29: write a day such as 2026-12-25, or a range such as 2026-12-24/2027-01-01"},
-		"always quiet":         {&v1alpha1.QuietHours{TimeZone: "UTC", Weekly: append(nights, v1alpha1.QuietTime{From: "07:00", To: "20:00"})}, "Endless: spec.quiet never ends, so nothing is sent: leave some time, or set spec.suspend instead"},
+		"an unknown time zone": {&v1alpha1.QuietHours{TimeZone: "Berlin", Weekly: nights}, "Unknown: spec.quiet.timeZone Berlin is unknown, so quiet hours are disabled: use Europe/Berlin"},
+		"no such day":          {&v1alpha1.QuietHours{TimeZone: "UTC", Weekly: nights, Dates: []v1alpha1.QuietDate{"2027-02-29"}}, "Unknown: spec.quiet.dates has the invalid entry 2027-02-29: use a date such as 2026-12-25, or a range such as 2026-12-24/2027-01-01"},
+		"always quiet":         {&v1alpha1.QuietHours{TimeZone: "UTC", Weekly: append(nights, v1alpha1.QuietTime{From: "07:00", To: "20:00"})}, "Endless: spec.quiet covers all times, so no notifications are sent; leave a gap in the quiet hours, or set spec.suspend instead"},
 	} {
 		p := wrappers.MakeProvider("hook", "ops").Generation(3).Obj()
 		for _, spec := range []*v1alpha1.QuietHours{{TimeZone: "Nowhere"}, tc.quiet} {

@@ -83,9 +83,9 @@ func (p *reconciliation) createItemsForDueTime(ctx context.Context, due time.Tim
 
 func formatCreatedMessage(created []*v1alpha1.WorkItem, due time.Time) string {
 	if len(created) == 1 {
-		return fmt.Sprintf("Made WorkItem %s, due at %s", created[0].Name, due.UTC().Format(time.RFC3339))
+		return fmt.Sprintf("Created WorkItem %s, due at %s", created[0].Name, due.UTC().Format(time.RFC3339))
 	}
-	return fmt.Sprintf("Made %d WorkItems, due at %s; the first one is %s", len(created), due.UTC().Format(time.RFC3339), created[0].Name)
+	return fmt.Sprintf("Created %d WorkItems, due at %s; the first is %s", len(created), due.UTC().Format(time.RFC3339), created[0].Name)
 }
 
 // createItem creates an item and adds it to p.items, unless it is rejected.
@@ -96,13 +96,13 @@ func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem
 	err = p.client.Create(ctx, item)
 	switch {
 	case err == nil:
-		logf.FromContext(ctx).Info("Made WorkItem", "workItem", klog.KObj(item), "dueTime", item.Spec.DueTime.Time)
+		logf.FromContext(ctx).Info("Created WorkItem", "workItem", klog.KObj(item), "dueTime", item.Spec.DueTime.Time)
 		p.items[item.Name] = item
 		return true, nil
 	case apierrors.IsAlreadyExists(err):
 		return false, p.resolveNameConflict(ctx, item)
 	case kube.IsPermanentRejection(err):
-		p.recordRejection(item, "be made", err)
+		p.recordRejection(item, "be created", err)
 		return false, nil
 	}
 	return false, fmt.Errorf("creating WorkItem %s: %w", item.Name, err)
@@ -118,12 +118,13 @@ func (p *reconciliation) resolveNameConflict(ctx context.Context, item *v1alpha1
 		p.items[item.Name] = item
 		return nil
 	case err != nil:
-		return fmt.Errorf("looking for WorkItem %s: %w", item.Name, err)
+		return fmt.Errorf("getting WorkItem %s: %w", item.Name, err)
 	case recurrence.BelongsToSchedule(p.schedule, live):
 		p.items[item.Name] = live
 		return nil
 	}
-	p.recordRejection(item, "be made", fmt.Errorf("there is one of this name without the label %s=%s: delete it, or add the label",
+	p.recordRejection(item, "be created", fmt.Errorf("a WorkItem with this name already exists without the label %s=%s; "+
+		"delete it or add the label",
 		v1alpha1.LabelSchedule, recurrence.LabelValue(p.schedule.Name)))
 	return nil
 }
@@ -147,7 +148,7 @@ func (p *reconciliation) deleteExpired(ctx context.Context) error {
 		err := p.client.Delete(ctx, item.DeepCopy(), client.Preconditions{UID: &item.UID, ResourceVersion: &item.ResourceVersion})
 		switch {
 		case err == nil:
-			logf.FromContext(ctx).Info("Deleted WorkItem, which was kept long enough", "workItem", klog.KObj(item), "keepFinished", p.schedule.Spec.KeepFinished)
+			logf.FromContext(ctx).Info("Deleted finished WorkItem after its retention period", "workItem", klog.KObj(item), "keepFinished", p.schedule.Spec.KeepFinished)
 		case apierrors.IsNotFound(err), apierrors.IsConflict(err): // The change triggers another reconcile.
 		case kube.IsPermanentRejection(err):
 			p.recordRejection(item, "be deleted", err)

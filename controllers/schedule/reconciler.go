@@ -68,7 +68,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	case apierrors.IsNotFound(err): // The schedule was deleted during the reconcile.
 		return ctrl.Result{}, nil
 	case apierrors.IsConflict(err):
-		logf.FromContext(ctx).V(1).Info("WorkItemSchedule changed meanwhile, deciding again")
+		logf.FromContext(ctx).V(1).Info("WorkItemSchedule was modified concurrently, retrying")
 		metrics.RecordConflict(v1alpha1.KindWorkItemSchedule)
 		r.versions.RecordConflict(p.schedule, r.clock.Now())
 		return ctrl.Result{RequeueAfter: staleCacheDelay}, nil

@@ -72,7 +72,7 @@ func (r *Reconciler) listRequests(ctx context.Context, options ...client.ListOpt
 	var list v1alpha1.WorkItemScheduleList
 	if err := r.client.List(ctx, &list, append(options, client.UnsafeDisableDeepCopy)...); err != nil {
 		// Not expected: a started cache serves lists from memory.
-		logf.FromContext(ctx).Error(err, "Could not list the WorkItemSchedules to process")
+		logf.FromContext(ctx).Error(err, "Failed to list WorkItemSchedules")
 		return nil
 	}
 	out := make([]ctrl.Request, 0, len(list.Items))

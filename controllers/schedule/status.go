@@ -47,7 +47,7 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 	}
 	p.messages.RecordWrite(after.UID, before.Status.Conditions, after.Status.Conditions)
 	p.versions.Observe(after, p.clock.Now())
-	logf.FromContext(ctx).V(1).Info("Committed status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.decision.Next)
+	logf.FromContext(ctx).V(1).Info("Updated status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.decision.Next)
 	for _, kind := range []string{v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes} {
 		previous, current := meta.FindStatusCondition(before.Status.Conditions, kind), meta.FindStatusCondition(after.Status.Conditions, kind)
 		if current != nil && (previous == nil || previous.Message != current.Message) {
@@ -126,11 +126,12 @@ func (p *reconciliation) computeReadiness() (ready metav1.ConditionStatus, reaso
 	case p.rejection != "":
 		return metav1.ConditionFalse, v1alpha1.ReasonItemRefused, p.rejection
 	case p.schedule.Spec.Suspend:
-		return metav1.ConditionTrue, v1alpha1.ReasonSuspended, "spec.suspend is set: no items are made, and what is due meanwhile is not made up for"
+		return metav1.ConditionTrue, v1alpha1.ReasonSuspended, "spec.suspend is set: no items are created, " +
+			"and due times that pass during the suspension are skipped"
 	case p.decision.RequeueAt.IsZero():
-		return metav1.ConditionTrue, v1alpha1.ReasonReconciled, "no due time is left"
+		return metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the schedule has no more due times"
 	}
-	return metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the next items are made at " + p.decision.RequeueAt.UTC().Format(time.RFC3339)
+	return metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the next items will be created at " + p.decision.RequeueAt.UTC().Format(time.RFC3339)
 }
 
 // describeMissedTimes lists the due times that passed without items, or returns "" if there are none. It checks the
@@ -147,11 +148,11 @@ func (p *reconciliation) describeMissedTimes() string {
 	if len(times) == 0 {
 		return ""
 	}
-	text := "No items were made for " + strings.Join(times, ", ")
+	text := "No items were created for " + strings.Join(times, ", ")
 	if p.decision.MoreMissed {
 		text += " and later due times"
 	}
-	return text + ": no operator ran, or the items were refused. Only the latest due time that has passed gets its items"
+	return text + " because the operator was down or the items were rejected. Items are created only for the most recent missed due time"
 }
 
 // toAPITime converts t to the form the API stores: UTC in whole seconds, or nil for the zero time.

@@ -49,7 +49,7 @@ func (s *objectSync) createItem(ctx context.Context) error {
 		case found.Labels[v1alpha1.LabelSource] != s.state.source.Name || found.Annotations[v1alpha1.AnnotationObject] != s.object.Name:
 			taken[item.Name] = true
 		case found.DeletionTimestamp != nil:
-			return fmt.Errorf("WorkItem %s is being deleted and waits for its finalizers", found.Name)
+			return fmt.Errorf("WorkItem %s is being deleted and still has finalizers", found.Name)
 		default:
 			return errStaleCache // Another replica created it, or it was restored from a backup.
 		}
@@ -116,7 +116,7 @@ func (s *objectSync) listLiveItems(ctx context.Context) (map[types.NamespacedNam
 		page := &metav1.PartialObjectMetadataList{}
 		page.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("WorkItemList"))
 		if err := s.api.List(ctx, page, client.InNamespace(s.namespace), labelled, client.Limit(pageSize), client.Continue(next)); err != nil {
-			return nil, fmt.Errorf("asking for items of the source: %w", err)
+			return nil, fmt.Errorf("listing the WorkItems of the source: %w", err)
 		}
 		for i := range page.Items {
 			all[client.ObjectKeyFromObject(&page.Items[i])] = page.Items[i].Labels[v1alpha1.LabelObjectUID]

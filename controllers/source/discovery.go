@@ -81,7 +81,7 @@ func (s servedResources) suggestResources(matches func(metav1.APIResource) bool)
 // explainRejection explains a 403, 404 or 405. A wrong name gets a 403 too, because RBAC is checked first.
 func (s servedResources) explainRejection(kind schema.GroupVersionResource, err error) watchFailure {
 	group := cmp.Or(kind.Group, "the core group")
-	name := strings.TrimSpace(kind.Version+" "+kind.Resource) + " of " + group
+	name := strings.TrimSpace(kind.Version+" "+kind.Resource) + " in " + group
 	inGroup := func(r metav1.APIResource) bool { return r.Group == kind.Group }
 	hasName := func(r metav1.APIResource) bool {
 		return slices.Contains(append([]string{r.Name, r.SingularName, strings.ToLower(r.Kind)}, r.ShortNames...), kind.Resource)
@@ -100,9 +100,9 @@ func (s servedResources) explainRejection(kind schema.GroupVersionResource, err 
 	case apierrors.IsNotFound(err):
 		return watchFailure{reason: v1alpha1.ReasonKindNotInstalled, message: "waiting for " + name + " to be installed" + hint}
 	case apierrors.IsMethodNotSupported(err):
-		return watchFailure{reason: v1alpha1.ReasonKindForbidden, isStalled: true, message: name + " cannot be listed and watched"}
+		return watchFailure{reason: v1alpha1.ReasonKindForbidden, isStalled: true, message: name + " does not support list and watch"}
 	}
 	return watchFailure{reason: v1alpha1.ReasonKindForbidden, message: fmt.Sprintf(
-		`waiting for permission to read %[1]s of %[2]s: create a ClusterRole with the label %[3]s: "true" and the rule {apiGroups: [%[4]q], resources: [%[1]s], verbs: [list, watch]}`,
+		`waiting for permission to read %[1]s in %[2]s: create a ClusterRole with the label %[3]s: "true" and the rule {apiGroups: [%[4]q], resources: [%[1]s], verbs: [list, watch]}`,
 		kind.Resource, group, v1alpha1.LabelAggregateToSource, kind.Group) + hint}
 }

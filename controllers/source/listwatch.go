@@ -141,7 +141,7 @@ func (lw *listWatcher) forwardEvents(ctx context.Context, from <-chan watch.Even
 		case event, isOpen := <-from:
 			switch {
 			case !isOpen && stable != nil:
-				lw.recordFailure(ctx, errors.New("the watch ended as soon as it started"))
+				lw.recordFailure(ctx, errors.New("the watch closed immediately"))
 				return
 			case !isOpen:
 				return

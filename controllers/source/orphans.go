@@ -29,7 +29,7 @@ func (r *Reconciler) warnIfOrphaned(ctx context.Context, req ctrl.Request, sourc
 		r.warnings.forgetRequest(req.NamespacedName)
 		return ctrl.Result{}, nil
 	}
-	message := fmt.Sprintf("WorkItemSource %s does not exist, so this item is no longer updated and notifies at its current due time; "+
+	message := fmt.Sprintf("WorkItemSource %s does not exist, so this item is no longer updated and keeps its current due time; "+
 		"restore the source, set the label %s to its new name, or cancel the item", source, v1alpha1.LabelSource)
 	isDue, recheck := r.warnings.shouldEmit(req.NamespacedName, message, r.clock.Now())
 	if isDue {

@@ -42,11 +42,11 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	httpClient := kube.WithoutRetries(mgr.GetHTTPClient())
 	dynamicClient, err := dynamic.NewForConfigAndClient(mgr.GetConfig(), httpClient)
 	if err != nil {
-		return fmt.Errorf("making a client for objects of any kind: %w", err)
+		return fmt.Errorf("creating the dynamic client: %w", err)
 	}
 	metadataClient, err := metadata.NewForConfigAndClient(mgr.GetConfig(), httpClient)
 	if err != nil {
-		return fmt.Errorf("making a client for metadata: %w", err)
+		return fmt.Errorf("creating the metadata client: %w", err)
 	}
 	discoveryClient, err := discovery.NewDiscoveryClientForConfigAndClient(mgr.GetConfig(), httpClient)
 	if err != nil {
@@ -100,7 +100,7 @@ func (r *Reconciler) enqueueAffectedObjects(source string, kind schema.GroupVers
 func (r *Reconciler) resyncSources(ctx context.Context) []ctrl.Request {
 	var list v1alpha1.WorkItemSourceList
 	if err := r.client.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil { // A started cache serves lists from memory.
-		logf.FromContext(ctx).Error(err, "Could not list the WorkItemSources that the new leader has to process")
+		logf.FromContext(ctx).Error(err, "Failed to list WorkItemSources after becoming leader")
 		return nil
 	}
 	out := make([]ctrl.Request, 0, len(list.Items))

@@ -109,14 +109,14 @@ func (st *sourceState) computeReadiness(sum *summary, failure watchFailure) read
 	case st.compileError != nil:
 		return readiness{stalled, v1alpha1.ReasonExpressionInvalid, st.compileError.Error()}
 	case st.source.Spec.Suspend:
-		return readiness{"", v1alpha1.ReasonSuspended, "spec.suspend is set: no item is created or updated"}
+		return readiness{"", v1alpha1.ReasonSuspended, "spec.suspend is set: no items are created or updated"}
 	case failure.isStalled:
 		return readiness{stalled, failure.reason, failure.message}
 	case failure.reason != "":
 		return readiness{reconciling, failure.reason, failure.message}
 	case st.editError != nil:
 		return readiness{stalled, v1alpha1.ReasonDateFieldMissing, fmt.Sprintf(
-			"spec.dueTimeExpression may have a typo: it gives %v. No item is created or updated until you fix it; "+
+			"spec.dueTimeExpression may have a typo: it returns %v. No items are created or updated until you fix it; "+
 				"to withdraw the items, return null or use optional syntax (.?)", st.editError)}
 	case !st.hasStarted():
 		return readiness{reconciling, v1alpha1.ReasonReadingObjects, "listing the objects"}
@@ -128,7 +128,7 @@ func (st *sourceState) computeReadiness(sum *summary, failure watchFailure) read
 		// One tenant's bad object must not fail the health check of a cluster-wide source.
 		return readiness{"", v1alpha1.ReasonReconciled, fmt.Sprintf("%d of %d objects failed; see the other conditions", sum.countFailures(), sum.objects)}
 	case sum.objects == 0:
-		return readiness{"", v1alpha1.ReasonReconciled, "no object is selected"}
+		return readiness{"", v1alpha1.ReasonReconciled, "no objects are selected"}
 	case sum.withItem == 0 && sum.missingField != "":
 		return readiness{"", v1alpha1.ReasonReconciled, "the selected objects have " + sum.missingField}
 	}

@@ -102,7 +102,8 @@ func (s *summary) describeProblems(src *v1alpha1.WorkItemSource) map[string]stri
 	}
 	if len(s.outdated) > 0 {
 		problems[v1alpha1.ConditionItemsOutdated] = fmt.Sprintf(
-			"%d of %d open items have values from an earlier template or expression, including those for %s. They are updated when their dates move; "+
+			"%d of %d open items have values from an earlier template or expression, including those for %s. "+
+				"They are updated when their dates change; "+
 				"to update them now, run: kubectl annotate workitems -A -l %s=%s %s=true",
 			len(s.outdated), s.openItems, joinExamples(s.outdated, ", "), v1alpha1.LabelSource, src.Name, v1alpha1.AnnotationReapplyTemplate)
 	}
@@ -122,7 +123,7 @@ func (s *summary) describeLimit(limit int32) string {
 	for _, namespace := range slices.Sorted(maps.Keys(waiting)) {
 		named = append(named, fmt.Sprintf("%s (%d dates without an item)", namespace, waiting[namespace]))
 	}
-	return fmt.Sprintf("%d namespaces have reached the limit of %d open items: %s; complete some, or raise spec.limitPerNamespace",
+	return fmt.Sprintf("%d namespaces have reached the limit of %d open items: %s; complete some items or increase spec.limitPerNamespace",
 		len(waiting), limit, joinExamples(named, ", "))
 }
 

@@ -66,7 +66,7 @@ func isLostRace(err error) bool { return apierrors.IsConflict(err) || apierrors.
 
 // recordLostRace logs a lost race, which is not an error. After a conflict it marks the cached item as stale.
 func (r *Reconciler) recordLostRace(ctx context.Context, item *v1alpha1.WorkItem, err error) {
-	logf.FromContext(ctx).V(1).Info("WorkItem changed meanwhile, deciding again", "cause", err.Error())
+	logf.FromContext(ctx).V(1).Info("WorkItem was modified concurrently, retrying", "cause", err.Error())
 	if apierrors.IsConflict(err) {
 		metrics.RecordConflict(v1alpha1.KindWorkItem)
 		r.versions.RecordConflict(item, r.clock.Now())
@@ -133,7 +133,7 @@ func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) e
 		recordSpan()
 		p.created.Set(key, nil, createdTTL)
 		p.facts.Outboxes[in.OutboxName] = ob
-		logf.FromContext(ctx).Info("Recorded NotificationOutbox", "notificationOutbox", klog.KObj(ob), "provider", in.ProviderName)
+		logf.FromContext(ctx).Info("Created NotificationOutbox", "notificationOutbox", klog.KObj(ob), "provider", in.ProviderName)
 		return nil
 	case apierrors.IsAlreadyExists(err):
 		return p.observeOutbox(ctx, p.api, &in)

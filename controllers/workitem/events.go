@@ -59,9 +59,9 @@ func (p *reconciliation) recordTransitionEvents(item *v1alpha1.WorkItem, fired [
 }
 
 func (p *reconciliation) recordReminderOrRepeatEvent(item *v1alpha1.WorkItem, f lifecycle.Firing) {
-	prefix, due := "Is due at", item.Spec.DueTime
+	prefix, due := "Reminder: due at", item.Spec.DueTime
 	if f.Transition == v1alpha1.TransitionRepeated {
-		prefix, due = "Is still overdue, due at", item.Status.OverdueTime
+		prefix, due = "Still overdue: due at", item.Status.OverdueTime
 	}
 	p.events.Eventf(item, nil, corev1.EventTypeNormal, string(f.Transition), actionTransition,
 		"%s %s; providers to notify: %d", prefix, due.UTC().Format(time.RFC3339), len(f.Notify))
@@ -77,7 +77,7 @@ func (p *reconciliation) recordAcknowledgementEvent(before, after *v1alpha1.Work
 		c := meta.FindStatusCondition(after.Status.Conditions, v1alpha1.ConditionAcknowledged)
 		p.events.Eventf(after, nil, corev1.EventTypeNormal, v1alpha1.ConditionAcknowledged, actionTransition, "%s", c.Message)
 	case wasAcknowledged && !isAcknowledged && lifecycle.IsActive(after):
-		p.events.Eventf(after, nil, corev1.EventTypeNormal, reasonReleased, actionTransition, "The acknowledgement does not hold any more")
+		p.events.Eventf(after, nil, corev1.EventTypeNormal, reasonReleased, actionTransition, "The acknowledgement expired or no longer applies")
 	}
 }
 
@@ -101,7 +101,8 @@ func (p *reconciliation) recordMissingProviderEvent(ctx context.Context, before,
 	eventType := corev1.EventTypeNormal
 	if current.Reason == v1alpha1.ReasonNotTold {
 		eventType = corev1.EventTypeWarning
-		logf.FromContext(ctx).Info("Somebody was not notified of WorkItem, because a NotificationProvider does not exist", "providers", p.facts.ReportedMissing)
+		logf.FromContext(ctx).Info("Cannot send notification because the NotificationProvider "+
+			"does not exist", "providers", p.facts.ReportedMissing)
 	}
 	p.events.Eventf(after, nil, eventType, current.Reason, actionRecord, "%s", current.Message)
 }
@@ -116,7 +117,7 @@ func (p *reconciliation) recordProviderAddedEvent(item *v1alpha1.WorkItem, added
 	}
 	if len(names) > 0 {
 		p.events.Eventf(item, nil, corev1.EventTypeNormal, reasonAdded, actionRecord,
-			"Providers were added to this overdue item and are notified now: %s", strings.Join(names, ", "))
+			"Notifying providers that were added to this overdue item: %s", strings.Join(names, ", "))
 	}
 }
 
@@ -128,14 +129,15 @@ func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkIte
 		return
 	}
 	p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
-		"dueTime changed from %s to %s, but the item is still Completed: nobody will be notified. If it has to be done again, set state to Active",
+		"dueTime changed from %s to %s, but the item is still Completed, so no notifications will be sent. To reopen it, "+
+			"set spec.state to Active",
 		previous.UTC().Format(time.RFC3339), current.UTC().Format(time.RFC3339))
 }
 
 // recordPhaseEvent emits an Event for a phase change that a user caused.
 func (p *reconciliation) recordPhaseEvent(item *v1alpha1.WorkItem) {
 	p.events.Eventf(item, nil, corev1.EventTypeNormal, string(item.Status.Phase), actionTransition,
-		"The item is now %s%s", item.Status.Phase, describeCompletion(item))
+		"Phase changed to %s%s", item.Status.Phase, describeCompletion(item))
 }
 
 // maxNoteRunes limits the completion note in an Event, whose whole message may be at most 1,024 bytes.
@@ -149,7 +151,7 @@ func describeCompletion(item *v1alpha1.WorkItem) string {
 	}
 	text := ""
 	if completion.By != "" {
-		text = ", says " + completion.By
+		text = " by " + completion.By
 	}
 	if note := []rune(completion.Note); len(note) > maxNoteRunes {
 		text += ": " + string(note[:maxNoteRunes-1]) + "…"

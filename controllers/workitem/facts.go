@@ -81,7 +81,7 @@ func (p *reconciliation) observeOutbox(ctx context.Context, reader client.Reader
 	case apierrors.IsNotFound(err):
 		return nil
 	case err != nil:
-		return fmt.Errorf("looking for outbox %s: %w", key.Name, err)
+		return fmt.Errorf("getting outbox %s: %w", key.Name, err)
 	}
 	p.created.Delete(key)
 	p.classifyOutbox(ob, in)

@@ -71,7 +71,7 @@ func (r *Reconciler) listAllRequests(ctx context.Context) []ctrl.Request {
 		err = r.client.List(ctx, &list, client.UnsafeDisableDeepCopy)
 	}
 	if err != nil { // Not expected: a started cache makes no API requests.
-		logf.FromContext(ctx).Error(err, "Could not list the WorkItems that the new leader has to process")
+		logf.FromContext(ctx).Error(err, "Failed to list WorkItems after becoming leader")
 		return nil
 	}
 	out := make([]ctrl.Request, 0, len(due)+len(list.Items))

@@ -66,7 +66,7 @@ func (r *Reconciler) ProcessDue(ctx context.Context, namespace string) (Pass, er
 				mu.Lock()
 				switch {
 				case err != nil:
-					logf.FromContext(ctx).V(1).Info("Triggered pass could not process WorkItem", "workItem", key.String(), "cause", err.Error())
+					logf.FromContext(ctx).V(1).Info("Triggered reconcile of WorkItem failed", "workItem", key.String(), "cause", err.Error())
 					out.Failed = append(out.Failed, key)
 				case committed != nil:
 					out.Committed = append(out.Committed, *committed)
@@ -165,7 +165,7 @@ func (r *Reconciler) processDueItem(ctx context.Context, key types.NamespacedNam
 // the transition: the controller completes the remaining steps.
 func (p *reconciliation) committedResult(ctx context.Context, err error) *Committed {
 	if err != nil && !isLostRace(err) {
-		logf.FromContext(ctx).V(1).Info("Triggered pass committed a transition but could not finish", "workItem", p.item.Name, "cause", err.Error())
+		logf.FromContext(ctx).V(1).Info("Triggered reconcile failed after committing a transition", "workItem", p.item.Name, "cause", err.Error())
 	}
 	out := &Committed{Key: client.ObjectKeyFromObject(p.item), UID: p.item.UID}
 	for _, in := range p.fired {

@@ -132,7 +132,7 @@ func endpointSliceListOptions(version string) metav1.ListOptions {
 func (s *APIServers) listEndpoints(ctx context.Context) (addresses []netip.AddrPort, version string, err error) {
 	client, err := discoveryclient.NewForConfig(s.cfg)
 	if err != nil {
-		return nil, "", fmt.Errorf("making a client for EndpointSlices: %w", err)
+		return nil, "", fmt.Errorf("creating the EndpointSlice client: %w", err)
 	}
 	list, err := client.EndpointSlices(metav1.NamespaceDefault).List(ctx, endpointSliceListOptions(""))
 	if err != nil {
@@ -147,7 +147,7 @@ func (s *APIServers) listEndpoints(ctx context.Context) (addresses []netip.AddrP
 func (s *APIServers) watch(ctx context.Context, version string) (watch.Interface, error) {
 	client, err := discoveryclient.NewForConfig(s.cfg)
 	if err != nil {
-		return nil, fmt.Errorf("making a client for EndpointSlices: %w", err)
+		return nil, fmt.Errorf("creating the EndpointSlice client: %w", err)
 	}
 	events, err := client.EndpointSlices(metav1.NamespaceDefault).Watch(ctx, endpointSliceListOptions(version))
 	if err != nil {
@@ -207,11 +207,11 @@ func isHostname(hostport string) bool {
 func fetchAdvertisedAddresses(ctx context.Context, cfg *rest.Config) ([]string, error) {
 	client, err := discovery.NewDiscoveryClientForConfig(cfg)
 	if err != nil {
-		return nil, fmt.Errorf("making a discovery client: %w", err)
+		return nil, fmt.Errorf("creating a discovery client: %w", err)
 	}
 	versions := &metav1.APIVersions{}
 	if err := client.RESTClient().Get().AbsPath("/api").Do(ctx).Into(versions); err != nil {
-		return nil, fmt.Errorf("asking the API server for its address: %w", err)
+		return nil, fmt.Errorf("discovering the API server address: %w", err)
 	}
 	var out []string
 	for _, s := range versions.ServerAddressByClientCIDRs {
@@ -237,15 +237,15 @@ func hostPort(s string) string {
 func (s *APIServers) resolve(ctx context.Context, hostport string) ([]netip.AddrPort, error) {
 	host, port, err := net.SplitHostPort(hostport)
 	if err != nil {
-		return nil, fmt.Errorf("reading the address %q: %w", hostport, err)
+		return nil, fmt.Errorf("parsing the address %q: %w", hostport, err)
 	}
 	number, err := strconv.ParseUint(port, 10, 16)
 	if err != nil {
-		return nil, fmt.Errorf("reading the port of %q: %w", hostport, err)
+		return nil, fmt.Errorf("parsing the port of %q: %w", hostport, err)
 	}
 	addrs, err := s.lookup(ctx, "ip", host)
 	if err != nil {
-		return nil, fmt.Errorf("resolving the API server's name: %w", err)
+		return nil, fmt.Errorf("resolving the API server hostname: %w", err)
 	}
 	var out []netip.AddrPort
 	for _, addr := range addrs {

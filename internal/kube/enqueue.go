@@ -36,7 +36,7 @@ func ListRequests(ctx context.Context, reader client.Reader, list client.ObjectL
 		})
 	}
 	if err != nil {
-		logf.FromContext(ctx).Error(err, "Could not list the objects that an event concerns")
+		logf.FromContext(ctx).Error(err, "Failed to list the objects affected by a watch event")
 		return nil
 	}
 	return out

@@ -115,5 +115,5 @@ func (h *tolerantListWatch) WatchWithContext(ctx context.Context, o metav1.ListO
 	}); err != nil {
 		return nil, err
 	}
-	return nil, apierrors.NewResourceExpired("the namespace can be read again")
+	return nil, apierrors.NewResourceExpired("the namespace is readable again")
 }

@@ -20,7 +20,7 @@ import (
 func NewMapper(cfg *rest.Config, c *http.Client) (meta.RESTMapper, error) {
 	mapper, err := apiutil.NewDynamicRESTMapper(cfg, c)
 	if err != nil {
-		return nil, fmt.Errorf("making a mapper of kinds: %w", err)
+		return nil, fmt.Errorf("creating the REST mapper: %w", err)
 	}
 	return &cachingMapper{RESTMapper: mapper}, nil
 }

@@ -71,37 +71,57 @@ type Options struct {
 // Bind adds the flags to fs. The kubeconfig and logging flags are added by the libraries that own them.
 func (o *Options) Bind(fs *flag.FlagSet) {
 	o.Controllers = []string{WorkItem, Dispatcher}
-	fs.StringVar(&o.MetricsAddress, "metrics-bind-address", ":8080", "The address to serve metrics on. 0 turns them off.")
-	fs.BoolVar(&o.MetricsSecure, "metrics-secure", false, "Serve metrics over HTTPS, and only to callers with a bearer token who may get /metrics.")
-	fs.StringVar(&o.MetricsCertDir, "metrics-cert-dir", "", "The directory with tls.crt and tls.key for --metrics-secure. The files are read again when they change. (default a self-signed certificate)")
-	fs.StringVar(&o.HealthAddress, "health-probe-bind-address", ":8081", "The address to serve /healthz and /readyz on. 0 turns them off.")
-	fs.StringVar(&o.ProfileAddress, "pprof-bind-address", "0", "The address to serve profiles for go tool pprof on. Everybody who can reach it can read them. 0 turns them off.")
-	fs.StringVar(&o.TriggerAddress, "trigger-bind-address", "0", "The address to serve the HTTP trigger on. 0 turns it off.")
-	fs.StringVar(&o.TriggerCertDir, "trigger-cert-dir", "", "The directory with tls.crt and tls.key for the HTTP trigger. The files are read again when they change. (default a self-signed certificate)")
-	fs.BoolVar(&o.LeaderElect, "leader-elect", false, "Elect a leader, so that only one replica at a time makes items overdue. Every replica sends notifications in any case.")
-	fs.StringVar(&o.LeaderElectionNamespace, "leader-election-namespace", "", "The namespace of the leader election's Lease. It must exist. (default the manager's own namespace; outside of a cluster the first one of --watch-namespaces, or \"default\")")
-	fs.Func("controllers", "The controllers to run, separated by commas: workitem, dispatcher, schedule, source, answers. (default workitem,dispatcher)", o.setControllers)
-	fs.Func("watch-namespaces", "The namespaces to watch, separated by commas. (default all)", o.setNamespaces)
-	fs.Func("allow-provider-cidr", "An address range that providers may have although it is blocked by default, such as 127.0.0.0/8. The flag may be repeated.", o.addCIDR)
+	fs.StringVar(&o.MetricsAddress, "metrics-bind-address", ":8080", "The address the metrics endpoint binds to. Set to 0 to disable it.")
+	fs.BoolVar(&o.MetricsSecure, "metrics-secure", false,
+		"Serve metrics over HTTPS and require a bearer token that is authorized to get /metrics.")
+	fs.StringVar(&o.MetricsCertDir, "metrics-cert-dir", "",
+		"The directory that contains tls.crt and tls.key for --metrics-secure. The files are reloaded when they change. If unset, "+
+			"a self-signed certificate is used.")
+	fs.StringVar(&o.HealthAddress, "health-probe-bind-address", ":8081",
+		"The address the /healthz and /readyz endpoints bind to. Set to 0 to disable them.")
+	fs.StringVar(&o.ProfileAddress, "pprof-bind-address", "0",
+		"The address the pprof endpoint binds to. The endpoint has no authentication. Set to 0 to disable it.")
+	fs.StringVar(&o.TriggerAddress, "trigger-bind-address", "0",
+		"The address the HTTP trigger binds to. Requires the workitem controller. Set to 0 to disable it.")
+	fs.StringVar(&o.TriggerCertDir, "trigger-cert-dir", "",
+		"The directory that contains tls.crt and tls.key for the HTTP trigger. The files are reloaded when they change. If unset, "+
+			"a self-signed certificate is used.")
+	fs.BoolVar(&o.LeaderElect, "leader-elect", false,
+		"Enable leader election, so that only one replica commits WorkItem transitions. All replicas still deliver notifications.")
+	fs.StringVar(&o.LeaderElectionNamespace, "leader-election-namespace", "",
+		"The namespace of the leader election Lease, which must exist. If unset, the manager's own namespace is used or, outside a cluster, "+
+			"the first of --watch-namespaces or \"default\".")
+	fs.Func("controllers",
+		"Comma-separated list of controllers to run: workitem, dispatcher, schedule, source, answers. "+
+			"(default workitem,dispatcher)", o.setControllers)
+	fs.Func("watch-namespaces",
+		"Comma-separated list of namespaces to watch. Cannot be used with the source controller. (default all)", o.setNamespaces)
+	fs.Func("allow-provider-cidr",
+		"Allow provider requests to a CIDR range that is blocked by default, such as 127.0.0.0/8. Can be repeated.", o.addCIDR)
 	o.Proxy.bind(fs)
-	fs.StringVar(&o.AnswerURL, "answer-url", "", "The address under which people reach the page of the controller answers, such as https://workitems.example.com. Messages then have a link to it. (default no links)")
-	fs.StringVar(&o.AnswerKeyDir, "answer-key-dir", "", "The directory with the keys that sign these links, as a mounted Secret has them. The files are read again when they change.")
-	fs.StringVar(&o.AnswerAddress, "answer-bind-address", ":8082", "The address on which the controller answers serves the page.")
-	fs.DurationVar(&o.GracePeriod, "grace-period", 10*time.Second, "How long running calls may go on when the manager stops. After that they are cancelled and recorded as Ambiguous. At most 10m.")
+	fs.StringVar(&o.AnswerURL, "answer-url", "",
+		"The external URL of the answer page, such as https://workitems.example.com. If set, notifications include an answer link.")
+	fs.StringVar(&o.AnswerKeyDir, "answer-key-dir", "",
+		"The directory that contains the signing keys for answer links, usually a mounted Secret. The files are reloaded when they change.")
+	fs.StringVar(&o.AnswerAddress, "answer-bind-address", ":8082", "The address the answer page binds to.")
+	fs.DurationVar(&o.GracePeriod, "grace-period", 10*time.Second,
+		"How long in-flight delivery attempts may continue during graceful shutdown before they are cancelled and recorded as Ambiguous. "+
+			"The maximum is 10m.")
 }
 
 func (o *Options) setControllers(value string) error {
 	o.Controllers = nil
 	for _, name := range splitList(value) {
 		if !slices.Contains(knownControllers, name) {
-			return fmt.Errorf("unknown controller %q: write one or more of workitem, dispatcher, schedule, source and answers, separated by commas", name)
+			return fmt.Errorf("unknown controller %q: specify a comma-separated list of workitem, dispatcher, schedule, source or answers", name)
 		}
 		if !slices.Contains(o.Controllers, name) {
 			o.Controllers = append(o.Controllers, name)
 		}
 	}
 	if len(o.Controllers) == 0 {
-		return errors.New("at least one controller must run: write one or more of workitem, dispatcher, schedule, source and answers, separated by commas")
+		return errors.New("at least one controller is required: specify a comma-separated list of workitem, dispatcher, schedule, " +
+			"source or answers")
 	}
 	return nil
 }
@@ -110,7 +130,7 @@ func (o *Options) setNamespaces(value string) error {
 	o.WatchNamespaces = nil
 	for _, name := range splitList(value) {
 		if problems := validation.IsDNS1123Label(name); len(problems) > 0 {
-			return fmt.Errorf("%q is not the name of a namespace: %s", name, strings.Join(problems, ", "))
+			return fmt.Errorf("%q is not a valid namespace name: %s", name, strings.Join(problems, ", "))
 		}
 		o.WatchNamespaces = append(o.WatchNamespaces, name)
 	}
@@ -120,7 +140,7 @@ func (o *Options) setNamespaces(value string) error {
 func (o *Options) addCIDR(value string) error {
 	prefix, err := netip.ParsePrefix(strings.TrimSpace(value))
 	if err != nil {
-		return fmt.Errorf("%q is not an address range: write one such as 10.0.0.0/8 or 127.0.0.1/32", value)
+		return fmt.Errorf("%q is not a valid CIDR range: use a value such as 10.0.0.0/8 or 127.0.0.1/32", value)
 	}
 	o.AllowProviderCIDRs = append(o.AllowProviderCIDRs, prefix)
 	return nil
@@ -147,19 +167,19 @@ func (o *Options) Triggers() bool { return o.TriggerAddress != "0" && o.TriggerA
 // Validate checks flags that depend on each other.
 func (o *Options) Validate() error {
 	if o.Triggers() && !o.Runs(WorkItem) {
-		return errors.New("--trigger-bind-address needs the controller workitem: add it to --controllers, or leave the trigger at 0")
+		return errors.New("--trigger-bind-address requires the workitem controller: add it to --controllers, or set the address to 0")
 	}
 	if o.TriggerCertDir != "" && !o.Triggers() {
-		return errors.New("--trigger-cert-dir needs --trigger-bind-address")
+		return errors.New("--trigger-cert-dir requires --trigger-bind-address")
 	}
 	if o.MetricsCertDir != "" && !o.MetricsSecure {
-		return errors.New("--metrics-cert-dir needs --metrics-secure")
+		return errors.New("--metrics-cert-dir requires --metrics-secure")
 	}
 	if o.GracePeriod < 0 || o.GracePeriod > 10*time.Minute {
 		return errors.New("--grace-period must be between 0s and 10m")
 	}
 	if o.Runs(Source) && len(o.WatchNamespaces) > 0 {
-		return errors.New("the controller source serves all namespaces: leave --watch-namespaces out, or source out of --controllers")
+		return errors.New("the source controller watches all namespaces: remove --watch-namespaces, or remove source from --controllers")
 	}
 	if err := o.validateAnswers(); err != nil {
 		return err
@@ -169,18 +189,18 @@ func (o *Options) Validate() error {
 
 func (o *Options) validateAnswers() error {
 	if o.Runs(Answers) && o.AnswerKeyDir == "" {
-		return errors.New("the controller answers needs --answer-key-dir")
+		return errors.New("the answers controller requires --answer-key-dir")
 	}
 	if o.AnswerURL == "" {
 		return nil
 	}
 	if o.Runs(Dispatcher) && o.AnswerKeyDir == "" {
-		return errors.New("--answer-url needs --answer-key-dir, or nobody could use the links")
+		return errors.New("--answer-url requires --answer-key-dir to sign the links")
 	}
 	u, err := url.Parse(o.AnswerURL)
 	if err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Hostname() == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" ||
 		len(o.AnswerURL) > maxAnswerURLLength || strings.ContainsFunc(o.AnswerURL, needsEscaping) {
-		return fmt.Errorf("--answer-url is %q: write an address such as https://workitems.example.com", o.AnswerURL)
+		return fmt.Errorf("invalid --answer-url %q: use a URL such as https://workitems.example.com", o.AnswerURL)
 	}
 	return nil
 }

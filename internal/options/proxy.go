@@ -24,8 +24,12 @@ type Proxy struct {
 
 func (p *Proxy) bind(fs *flag.FlagSet) {
 	// The URL is checked in validate because the flag package would print an invalid value, including its password.
-	fs.StringVar(&p.URL, "provider-proxy", "", "The HTTP proxy for calls to providers, such as http://proxy.example.com:3128. Take a user and a password from environment variables, as in http://$(PROXY_USER):$(PROXY_PASSWORD)@proxy.example.com:3128.")
-	fs.StringVar(&p.Exceptions, "provider-no-proxy", "", "The hosts, domains and address ranges to call without --provider-proxy, separated by commas, such as .corp.example.com,10.0.0.0/8. Names that end in .svc or .cluster.local are always called without it.")
+	fs.StringVar(&p.URL, "provider-proxy", "",
+		"The HTTP proxy for requests to providers, such as http://proxy.example.com:3128. In a Pod, "+
+			"pass credentials through environment variables, as in http://$(PROXY_USER):$(PROXY_PASSWORD)@proxy.example.com:3128.")
+	fs.StringVar(&p.Exceptions, "provider-no-proxy", "",
+		"Comma-separated list of hosts, domains and CIDR ranges that bypass --provider-proxy, such as .corp.example.com,10.0.0.0/8. "+
+			"Names that end in .svc or .cluster.local always bypass it.")
 }
 
 func (p *Proxy) validate() error {
@@ -35,7 +39,7 @@ func (p *Proxy) validate() error {
 	}
 	p.Parsed = parsed
 	if p.Exceptions != "" && p.URL == "" {
-		return errors.New("--provider-no-proxy needs --provider-proxy")
+		return errors.New("--provider-no-proxy requires --provider-proxy")
 	}
 	return nil
 }

@@ -21,10 +21,10 @@ func TestProxyFlags(t *testing.T) {
 		t.Error("the parsed proxy is not set")
 	}
 	for wantErr, args := range map[string][]string{
-		"--provider-proxy: the proxy's URL must be http://":     {"--provider-proxy=socks5://team:hunter2222@proxy.example.com"},
-		"--provider-proxy: the proxy's URL cannot be parsed":    {"--provider-proxy=http://team:hunter2222%@proxy.example.com"},
-		"--provider-no-proxy needs --provider-proxy":            {"--provider-no-proxy=.corp.example.com"},
-		"--provider-proxy: the proxy's URL must be http:// wit": {"--provider-proxy=proxy.example.com:3128"},
+		"--provider-proxy: the proxy URL must use http://":     {"--provider-proxy=socks5://team:hunter2222@proxy.example.com"},
+		"--provider-proxy: the proxy URL cannot be parsed":     {"--provider-proxy=http://team:hunter2222%@proxy.example.com"},
+		"--provider-no-proxy requires --provider-proxy":        {"--provider-no-proxy=.corp.example.com"},
+		"--provider-proxy: the proxy URL must use http:// and": {"--provider-proxy=proxy.example.com:3128"},
 	} {
 		_, err := parseFlags(args...)
 		if err == nil || !strings.Contains(err.Error(), wantErr) {

@@ -37,10 +37,10 @@ func (r *Reviewer) filter(log logr.Logger, next http.Handler) (http.Handler, err
 			w.Header().Set("WWW-Authenticate", "Bearer")
 			http.Error(w, err.Error(), http.StatusUnauthorized)
 		case errors.Is(err, ErrForbidden):
-			http.Error(w, "not allowed to get "+req.URL.Path, http.StatusForbidden)
+			http.Error(w, "permission denied: cannot get "+req.URL.Path, http.StatusForbidden)
 		default:
-			log.Error(err, "Could not review a request for metrics")
-			http.Error(w, "the API server could not be asked who you are", http.StatusInternalServerError)
+			log.Error(err, "Failed to authorize a metrics request")
+			http.Error(w, "failed to verify the request with the API server", http.StatusInternalServerError)
 		}
 	}), nil
 }

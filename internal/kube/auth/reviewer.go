@@ -29,9 +29,9 @@ const reviewTimeout = 10 * time.Second
 
 var (
 	// ErrUnauthenticated means that a request has no bearer token that the API server accepts.
-	ErrUnauthenticated = errors.New("a bearer token that the API server accepts is needed")
+	ErrUnauthenticated = errors.New("a valid bearer token is required")
 	// ErrForbidden means that the caller is not authorized for the request.
-	ErrForbidden = errors.New("not allowed")
+	ErrForbidden = errors.New("permission denied")
 )
 
 // TokenReviews is a client for TokenReviews.
@@ -59,11 +59,11 @@ func New(tokens TokenReviews, access SubjectReviews) *Reviewer {
 func NewForConfig(cfg *rest.Config, c *http.Client) (*Reviewer, error) {
 	tokens, err := authenticationclient.NewForConfigAndClient(cfg, c)
 	if err != nil {
-		return nil, fmt.Errorf("making a client for token reviews: %w", err)
+		return nil, fmt.Errorf("creating the token review client: %w", err)
 	}
 	access, err := authorizationclient.NewForConfigAndClient(cfg, c)
 	if err != nil {
-		return nil, fmt.Errorf("making a client for access reviews: %w", err)
+		return nil, fmt.Errorf("creating the access review client: %w", err)
 	}
 	return New(tokens.TokenReviews(), access.SubjectAccessReviews()), nil
 }

@@ -143,7 +143,7 @@ func (o *PermissionChecker) check(ctx context.Context, toCheck map[string][]Perm
 	for namespace, permissions := range toCheck {
 		missing, err := o.findMissing(ctx, namespace, permissions)
 		if err != nil {
-			o.log.V(1).Info("Could not ask the API server for the rights of this process, trying again", "cause", err.Error())
+			o.log.V(1).Info("Failed to check RBAC permissions, retrying", "cause", err.Error())
 			return false
 		}
 		complete = complete && len(missing) == 0
@@ -167,7 +167,7 @@ func (o *PermissionChecker) findMissing(ctx context.Context, namespace string, p
 		}}, metav1.CreateOptions{})
 		stop()
 		if err != nil {
-			return nil, fmt.Errorf("asking for the right to %s: %w", permission, err)
+			return nil, fmt.Errorf("checking the permission to %s: %w", permission, err)
 		}
 		if !review.Status.Allowed {
 			missing = append(missing, permission)
@@ -187,15 +187,16 @@ func (o *PermissionChecker) recordMissing(namespace string, missing []Permission
 	switch {
 	case summary == previous:
 	case summary == "":
-		o.log.Info("This process has the rights that were missing", "namespace", namespace)
+		o.log.Info("Missing RBAC permissions were granted", "namespace", namespace)
 	case slices.ContainsFunc(missing, Permission.isEssential):
-		o.log.Error(errMissingPermissions, "Cannot work in a namespace: the namespace, a role or a role binding is missing", "namespace", namespace, "missing", summary)
+		o.log.Error(errMissingPermissions, "Cannot reconcile namespace: the namespace, "+
+			"a role or a role binding is missing", "namespace", namespace, "missing", summary)
 	default:
-		o.log.Error(errMissingPermissions, "Cannot do everything, because some rights are missing", "namespace", namespace, "missing", summary)
+		o.log.Error(errMissingPermissions, "Some features are unavailable because RBAC permissions are missing", "namespace", namespace, "missing", summary)
 	}
 }
 
-var errMissingPermissions = errors.New("this process does not have all rights that it needs")
+var errMissingPermissions = errors.New("required RBAC permissions are missing")
 
 // Ready returns nil if this process can work in at least one namespace, so that one misconfigured namespace does not
 // block the others. Otherwise the error lists the missing permissions.
@@ -203,7 +204,7 @@ func (o *PermissionChecker) Ready() error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if !o.checked {
-		return errors.New("the API server has not answered yet which rights this process has")
+		return errors.New("the RBAC permission check has not completed yet")
 	}
 	var problems []string
 	for _, namespace := range o.namespaces {
@@ -214,7 +215,7 @@ func (o *PermissionChecker) Ready() error {
 		problems = append(problems, fmt.Sprintf("in namespace %q: %s", namespace, formatPermissions(missing)))
 	}
 	slices.Sort(problems)
-	return fmt.Errorf("rights are missing %s", strings.Join(problems, "; "))
+	return fmt.Errorf("missing RBAC permissions %s", strings.Join(problems, "; "))
 }
 
 // formatPermissions returns a sorted, comma-separated list.

@@ -54,11 +54,11 @@ func TestReadinessRequiresEssentialPermissions(t *testing.T) {
 		log string
 	}{
 		"all permissions":             {authorizer: &fakeAuthorizer{}},
-		"cannot update item status":   {authorizer: &fakeAuthorizer{denied: []string{": update workitems/status"}}, wantErr: "update workitems.workitem.dev/status", log: "Cannot work in a namespace"},
-		"cannot update outbox status": {authorizer: &fakeAuthorizer{denied: []string{": update notificationoutboxes/status"}}, wantErr: "update notificationoutboxes.workitem.dev/status", log: "Cannot work in a namespace"},
-		"cannot create Leases":        {authorizer: &fakeAuthorizer{denied: []string{": create leases"}}, wantErr: "create leases.coordination.k8s.io", log: "Cannot work in a namespace"},
+		"cannot update item status":   {authorizer: &fakeAuthorizer{denied: []string{": update workitems/status"}}, wantErr: "update workitems.workitem.dev/status", log: "Cannot reconcile namespace"},
+		"cannot update outbox status": {authorizer: &fakeAuthorizer{denied: []string{": update notificationoutboxes/status"}}, wantErr: "update notificationoutboxes.workitem.dev/status", log: "Cannot reconcile namespace"},
+		"cannot create Leases":        {authorizer: &fakeAuthorizer{denied: []string{": create leases"}}, wantErr: "create leases.coordination.k8s.io", log: "Cannot reconcile namespace"},
 		"cannot create Events":        {authorizer: &fakeAuthorizer{denied: []string{": create events"}}, log: "create events.events.k8s.io"},
-		"API server unavailable":      {authorizer: &fakeAuthorizer{err: errUnavailable}, wantErr: "has not answered yet"},
+		"API server unavailable":      {authorizer: &fakeAuthorizer{err: errUnavailable}, wantErr: "has not completed yet"},
 		"denied in one namespace":     {namespaces: []string{"a", "b"}, authorizer: &fakeAuthorizer{denied: []string{"b: list workitems"}}, log: `"namespace"="b"`},
 		"denied in all namespaces":    {namespaces: []string{"a", "b"}, authorizer: &fakeAuthorizer{denied: []string{"a: list workitems", "b: list workitems"}}, wantErr: `"b": list workitems.workitem.dev`, log: `"namespace"="a"`},
 	} {

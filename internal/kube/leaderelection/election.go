@@ -59,7 +59,7 @@ func New(name string, lock resourcelock.Interface, log logr.Logger) (*Election, 
 		Callbacks:       leaderelection.LeaderCallbacks{OnStartedLeading: e.onStartedLeading, OnStoppedLeading: func() {}},
 	})
 	if err != nil {
-		return nil, fmt.Errorf("making an elector: %w", err)
+		return nil, fmt.Errorf("creating the leader elector: %w", err)
 	}
 	return e, nil
 }
@@ -76,9 +76,9 @@ func (e *Election) onStartedLeading(term context.Context) {
 	if !e.beginTerm(term) {
 		return
 	}
-	e.log.Info("This replica leads and commits transitions")
+	e.log.Info("Became leader; this replica now commits transitions")
 	<-term.Done()
-	e.log.Info("This replica leads no longer, and goes on delivering")
+	e.log.Info("Lost leadership; this replica continues to deliver notifications")
 }
 
 func (e *Election) beginTerm(term context.Context) bool {

@@ -26,7 +26,8 @@ func (l *diagnosticLock) Create(ctx context.Context, record resourcelock.LeaderE
 	err := l.Interface.Create(ctx, record)
 	missing := apierrors.IsNotFound(err)
 	if missing && !l.logged {
-		l.log.Error(err, "No replica can lead, so no WorkItem becomes overdue on schedule: the namespace of the election's Lease does not exist. Create it, or name another one with --leader-election-namespace",
+		l.log.Error(err, "Leader election namespace does not exist, so WorkItems will not become overdue on time; "+
+			"create the namespace or set --leader-election-namespace",
 			"lease", l.Describe())
 	}
 	l.logged = missing

@@ -20,7 +20,7 @@ func ParseCABundle(bundle []byte) (*x509.CertPool, error) {
 	}
 	pool := x509.NewCertPool()
 	if !pool.AppendCertsFromPEM(bundle) {
-		return nil, errors.New("the CA bundle holds no certificate in PEM")
+		return nil, errors.New("the CA bundle contains no PEM certificate")
 	}
 	return pool, nil
 }

@@ -13,10 +13,10 @@ import (
 )
 
 // ErrAddressForbidden is wrapped by every error that a Guard returns.
-var ErrAddressForbidden = errors.New("providers may not reach this address")
+var ErrAddressForbidden = errors.New("the address is blocked for providers")
 
 // exactPrefixRemedy is the remedy for an address that cannot be allowed as part of a wider range.
-const exactPrefixRemedy = "only --allow-provider-cidr with this very address, as a /32 or /128, opens it"
+const exactPrefixRemedy = "to allow it, pass this exact address to --allow-provider-cidr as a /32 or /128"
 
 // Guard restricts the addresses that providers may connect to (SSRF protection). It runs at dial time, after name
 // resolution, on the address that is actually used, so neither a crafted URL nor DNS rebinding can bypass it.
@@ -65,7 +65,7 @@ func (g *Guard) Control(_, address string, _ syscall.RawConn) error {
 	addrPort, err := netip.ParseAddrPort(address)
 	if err != nil {
 		// Providers only need TCP addresses.
-		return fmt.Errorf("%w: it is not an IP address and a port", ErrAddressForbidden)
+		return fmt.Errorf("%w: it is not a valid IP address and port", ErrAddressForbidden)
 	}
 	return g.Check(addrPort)
 }
@@ -84,7 +84,7 @@ func (g *Guard) Check(addr netip.AddrPort) error {
 		if g.isAllowedExactly(forms) {
 			return nil
 		}
-		return fmt.Errorf("%w: it is the API server's own; %s", ErrAddressForbidden, exactPrefixRemedy)
+		return fmt.Errorf("%w: it belongs to the API server; %s", ErrAddressForbidden, exactPrefixRemedy)
 	}
 	for _, form := range forms {
 		class := blockedClass(form)
@@ -95,13 +95,13 @@ func (g *Guard) Check(addr netip.AddrPort) error {
 		case g.isAllowedExactly(forms):
 			return nil
 		case slices.Contains(metadataAddrs, form):
-			return fmt.Errorf("%w: it is %s, and a cloud's metadata service; %s", ErrAddressForbidden, class, exactPrefixRemedy)
+			return fmt.Errorf("%w: it is %s used by a cloud metadata service; %s", ErrAddressForbidden, class, exactPrefixRemedy)
 		case g.isAllowed(forms):
 			return nil
 		case slices.ContainsFunc(serviceRanges, func(p netip.Prefix) bool { return p.Contains(form) }):
-			class += ", as the Services of some clusters have"
+			class += ", which some clusters use for Services"
 		}
-		return fmt.Errorf("%w: it is %s; the manager's flag --allow-provider-cidr opens what is needed", ErrAddressForbidden, class)
+		return fmt.Errorf("%w: it is %s; to allow it, start the manager with --allow-provider-cidr", ErrAddressForbidden, class)
 	}
 	return nil
 }

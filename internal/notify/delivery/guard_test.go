@@ -127,10 +127,10 @@ func TestGuardAllowsConfiguredPrefixes(t *testing.T) {
 func TestGuardErrorGivesRemedy(t *testing.T) {
 	t.Parallel()
 	for addr, want := range map[string]string{
-		"fd00:10:96::a":   "a unique-local address, as the Services of some clusters have; the manager's flag --allow-provider-cidr",
-		"100.64.0.10":     "a shared address (carrier-grade NAT), as the Services of some clusters have; the manager's flag --allow-provider-cidr",
-		"fd00:ec2::254":   "a cloud's metadata service; only --allow-provider-cidr with this very address",
-		"100.100.100.200": "a cloud's metadata service; only --allow-provider-cidr with this very address",
+		"fd00:10:96::a":   "a unique-local address, which some clusters use for Services; to allow it, start the manager with --allow-provider-cidr",
+		"100.64.0.10":     "a shared address (carrier-grade NAT), which some clusters use for Services; to allow it, start the manager with --allow-provider-cidr",
+		"fd00:ec2::254":   "a cloud metadata service; to allow it, pass this exact address to --allow-provider-cidr",
+		"100.100.100.200": "a cloud metadata service; to allow it, pass this exact address to --allow-provider-cidr",
 	} {
 		err := (&delivery.Guard{}).Check(netip.AddrPortFrom(netip.MustParseAddr(addr), 80))
 		if err == nil || !strings.Contains(err.Error(), want) {

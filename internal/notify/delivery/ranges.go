@@ -21,8 +21,8 @@ var blockedRanges = []struct {
 	{netip.MustParsePrefix("fc00::/7"), "a unique-local address"},
 	{netip.MustParsePrefix("100.64.0.0/10"), "a shared address (carrier-grade NAT)"},
 	// Metadata and platform services outside of the link-local range.
-	{netip.MustParsePrefix("168.63.129.16/32"), "a cloud's platform address"},
-	{netip.MustParsePrefix("192.0.0.0/24"), "an address for protocol assignments"},
+	{netip.MustParsePrefix("168.63.129.16/32"), "a cloud platform address"},
+	{netip.MustParsePrefix("192.0.0.0/24"), "an IETF protocol assignment address"},
 	{netip.MustParsePrefix("224.0.0.0/4"), "a multicast address"},
 	{netip.MustParsePrefix("ff00::/8"), "a multicast address"},
 	{netip.MustParsePrefix("255.255.255.255/32"), "the broadcast address"},

@@ -54,14 +54,14 @@ type Previewer interface {
 // message includes the cause, sanitized by redactor, which may be nil.
 func StoppedBefore(ctx context.Context, redactor *Redactor) outcome.Result {
 	reason, detail := describeCancellation(ctx, redactor)
-	return outcome.NotSent(reason, "stopped before the request was written: "+detail)
+	return outcome.NotSent(reason, "aborted before the request was sent: "+detail)
 }
 
 // StoppedInFlight returns the result for a context that was done after writing the request started but before a
 // response arrived: Ambiguous. The reason and message are as for StoppedBefore.
 func StoppedInFlight(ctx context.Context, redactor *Redactor) outcome.Result {
 	reason, detail := describeCancellation(ctx, redactor)
-	return outcome.NoResponse(reason, "stopped while waiting for the answer: "+detail)
+	return outcome.NoResponse(reason, "aborted while waiting for the response: "+detail)
 }
 
 func describeCancellation(ctx context.Context, redactor *Redactor) (reason, detail string) {

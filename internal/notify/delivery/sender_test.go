@@ -31,11 +31,11 @@ func TestCancellationResults(t *testing.T) {
 	for name, tc := range cases {
 		ctx, cancel := context.WithCancelCause(t.Context())
 		cancel(tc.cause)
-		before := outcome.NotSent(tc.reason, "stopped before the request was written: "+tc.detail)
+		before := outcome.NotSent(tc.reason, "aborted before the request was sent: "+tc.detail)
 		if diff := cmp.Diff(before, delivery.StoppedBefore(ctx, redactor)); diff != "" {
 			t.Errorf("%s, before (-want +got):\n%s", name, diff)
 		}
-		inFlight := outcome.NoResponse(tc.reason, "stopped while waiting for the answer: "+tc.detail)
+		inFlight := outcome.NoResponse(tc.reason, "aborted while waiting for the response: "+tc.detail)
 		if diff := cmp.Diff(inFlight, delivery.StoppedInFlight(ctx, redactor)); diff != "" {
 			t.Errorf("%s, in flight (-want +got):\n%s", name, diff)
 		}

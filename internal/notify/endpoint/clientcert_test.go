@@ -47,7 +47,7 @@ func TestClientCertificateSecretLayouts(t *testing.T) {
 		"combined PEM in tls.crt":    {map[string]string{"tls.crt": key + cert, "tls.key": other}, "tls.crt", "", ""},
 		"two files":                  {map[string]string{"client.crt": cert, "client.key": key}, "client.crt", "", ""},
 		"missing tls.key":            {map[string]string{"tls.crt": cert}, "tls.crt", v1alpha1.ReasonSecretNotFound, "under the key tls.key"},
-		"PEM without a private key":  {map[string]string{"client.pem": cert}, "client.pem", v1alpha1.ReasonSecretInvalid, "client.pem of the Secret client cannot be used: it has no private key"},
+		"PEM without a private key":  {map[string]string{"client.pem": cert}, "client.pem", v1alpha1.ReasonSecretInvalid, "client.pem of the Secret client is invalid: the value contains no private key"},
 		"mismatched private key":     {map[string]string{"tls.crt": cert, "tls.key": other}, "tls.crt", v1alpha1.ReasonSecretInvalid, "does not match"},
 		"private key as certificate": {map[string]string{"tls.key": key}, "tls.key", v1alpha1.ReasonSecretInvalid, "certificate"},
 		"empty Secret":               {nil, "tls.crt", v1alpha1.ReasonSecretNotFound, "tls.crt"},

@@ -46,7 +46,7 @@ func TypeOf(p *v1alpha1.NotificationProvider) (Type, error) {
 	if t, known := types[p.Spec.Type]; known {
 		return t, nil
 	}
-	return nil, fmt.Errorf("this version of the operator has no providers of the type %q", p.Spec.Type)
+	return nil, fmt.Errorf("this version of the operator does not support the provider type %q", p.Spec.Type)
 }
 
 // RateLimited is a Type whose service has a known rate limit.

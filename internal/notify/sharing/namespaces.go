@@ -31,7 +31,7 @@ import (
 const syncTimeout = 5 * time.Second
 
 // ErrNotSynced is returned while the namespace cache has not synced.
-var ErrNotSynced = errors.New("the labels of namespaces are not known yet")
+var ErrNotSynced = errors.New("the namespace label cache is not synced yet")
 
 // Namespaces caches the labels of all namespaces, if RBAC permits. The watch starts on the first lookup, so it never
 // runs in installations without cross-namespace references.

@@ -45,7 +45,7 @@ func (p *Providers) Find(ctx context.Context, namespace, name string) (*v1alpha1
 		var err error
 		// Read the labels first, so that timing does not reveal whether the provider exists.
 		if labels, known, err = p.getLabels(ctx, namespace); err != nil {
-			return nil, fmt.Errorf("looking for provider %s: %w", name, err)
+			return nil, fmt.Errorf("getting provider %s: %w", name, err)
 		}
 		if !known { // A selector that only excludes labels would match the empty set.
 			return nil, nil
@@ -69,7 +69,7 @@ func (p *Providers) FindIgnoringSharing(ctx context.Context, namespace, name str
 	if err := p.reader.Get(ctx, key, provider); apierrors.IsNotFound(err) {
 		return nil, nil
 	} else if err != nil {
-		return nil, fmt.Errorf("looking for provider %s: %w", name, err)
+		return nil, fmt.Errorf("getting provider %s: %w", name, err)
 	}
 	return provider, nil
 }

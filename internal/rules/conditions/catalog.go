@@ -12,15 +12,24 @@ import (
 // The Ready condition of a WorkItem. Arguments are lists of names.
 var (
 	UpToDate           = Message{"the status is up to date with the spec", "the status answers to the spec"}
-	OutboxNameConflict = Message{"another object has the name of the outbox, delete it: $1"}
-	OutboxCreateDenied = Message{"the API server refuses to create the outbox $1"}
+	OutboxNameConflict = Message{
+		"the outbox name is in use by another object, which must be deleted: $1",
+		"another object has the name of the outbox, delete it: $1",
+	}
+	OutboxCreateDenied = Message{"the API server denied the creation of the outbox $1", "the API server refuses to create the outbox $1"}
 	AwaitingProviders  = Message{"waiting for the NotificationProvider to be created: $1"}
 )
 
 // The ProviderMissing condition of a WorkItem. The argument is a list of providers.
 var (
-	MissingProviderIsDue = Message{"nobody was notified through $1: this namespace has no such NotificationProvider; create it, or correct its name in the item"}
-	MissingProvider      = Message{"this namespace has no NotificationProvider $1; create it before the item is due, or correct its name in the item"}
+	MissingProviderIsDue = Message{
+		"cannot notify $1: NotificationProvider not found; create it, or fix the provider name in the WorkItem",
+		"nobody was notified through $1: this namespace has no such NotificationProvider; create it, or correct its name in the item",
+	}
+	MissingProvider = Message{
+		"NotificationProvider $1 not found; create it before the item is due, or fix the provider name in the WorkItem",
+		"this namespace has no NotificationProvider $1; create it before the item is due, or correct its name in the item",
+	}
 )
 
 // The Overdue and Acknowledged conditions of a WorkItem. Arguments are times, except the user of AcknowledgedBy.
@@ -30,38 +39,52 @@ var (
 	NoDueTime         = Message{"the item has no dueTime"}
 	Completed         = Message{"the item is completed"}
 	Cancelled         = Message{"the item is cancelled"}
-	Acknowledged      = Message{"somebody has it"}
-	AcknowledgedBy    = Message{"$1 has it"}
+	Acknowledged      = Message{"acknowledged", "somebody has it"}
+	AcknowledgedBy    = Message{"acknowledged by $1", "$1 has it"}
 	AcknowledgedUntil = Message{" until $1"}
 )
 
 // The Notified condition of a WorkItem.
 var (
-	FinishedBeforeDue = Message{"the item ended before anybody had to be notified"}
-	NoTargets         = Message{"spec.notify and spec.escalations name nobody"}
-	NothingDue        = Message{"nobody had to be notified yet"}
-	SomePending       = Message{"at least one notification is not finished"}
-	AllSent           = Message{"every notification is Sent"}
-	SomeNotSent       = Message{"at least one notification ended without being sent; see status.notifications"}
+	FinishedBeforeDue = Message{
+		"the item was completed or cancelled before any notification was due",
+		"the item ended before anybody had to be notified",
+	}
+	NoTargets   = Message{"spec.notify and spec.escalations list no providers", "spec.notify and spec.escalations name nobody"}
+	NothingDue  = Message{"no notification is due yet", "nobody had to be notified yet"}
+	SomePending = Message{"at least one notification is pending", "at least one notification is not finished"}
+	AllSent     = Message{"all notifications were sent", "every notification is Sent"}
+	SomeNotSent = Message{"at least one notification ended without being sent; see status.notifications"}
 )
 
 // The Delivered condition of a blocked NotificationOutbox. The first argument is the provider, except in QuietUntil
 // and ClaimDenied.
 var (
-	NotRequested      = Message{"no WorkItem has an intent for this outbox, so it is never sent; outboxes are made by the operator, not by hand: delete it"}
+	NotRequested = Message{
+		"no WorkItem requested this outbox, so it will not be sent; only the operator should create outboxes, so delete this one",
+		"no WorkItem has an intent for this outbox, so it is never sent; outboxes are made by the operator, not by hand: delete it",
+	}
 	AwaitingProvider  = Message{"waiting for the NotificationProvider $1 to be created"}
 	ProviderSuspended = Message{"the NotificationProvider $1 is suspended"}
 	ProviderNotReady  = Message{"the NotificationProvider $1 is not Ready: $2"}
 	FormatMismatch    = Message{"the body was rendered for a provider of type $2, and $1 is now of type $3"}
 	QuietForever      = Message{"the quiet hours of the NotificationProvider $1 never end"}
-	QuietUntil        = Message{"quiet hours delay it until $1"}
-	ClaimDenied       = Message{"the API server refuses the claim: $1"}
+	QuietUntil        = Message{"delayed by quiet hours until $1", "quiet hours delay it until $1"}
+	ClaimDenied       = Message{"the API server denied the Lease for the claim: $1", "the API server refuses the claim: $1"}
 )
 
 // Hints about a missing provider in another namespace. fcd4b56 has no shared providers and writes no hint.
 var (
-	mustBeShared         = Message{"; a provider of another namespace must also be shared with this one", ""}
-	cannotReadNamespaces = Message{"; this operator may not read the labels of namespaces, so it uses no provider of another one", ""}
+	mustBeShared = Message{
+		"; a provider in another namespace must also be shared with this namespace",
+		"; a provider of another namespace must also be shared with this one",
+		"",
+	}
+	cannotReadNamespaces = Message{
+		"; the operator lacks permission to read namespace labels, so it cannot use providers in other namespaces",
+		"; this operator may not read the labels of namespaces, so it uses no provider of another one",
+		"",
+	}
 )
 
 // SharingHint returns the suffix for a message about missing providers. It is the same for a provider that does not

@@ -49,9 +49,10 @@ func rewriteNamespaceVariable(source string) string {
 }
 
 var compileHints = []celrules.Hint{
-	{Substring: "undeclared reference", Suggestion: "the variables are object and namespace, and a text stands in quotes, as in 'Renew ' + object.metadata.name"},
-	{Substring: "token recognition error", Suggestion: "a text stands in quotes, and ends on the same line"},
-	{Substring: "Syntax error", Suggestion: "a text stands in quotes, as in 'Renew ' + object.metadata.name"},
+	{Substring: "undeclared reference", Suggestion: "the variables are object and namespace, and strings must be quoted, " +
+		"as in 'Renew ' + object.metadata.name"},
+	{Substring: "token recognition error", Suggestion: "strings must be quoted and end on the same line"},
+	{Substring: "Syntax error", Suggestion: "strings must be quoted, as in 'Renew ' + object.metadata.name"},
 }
 
 func compileExpression(source string, want resultType) (*expression, error) {
@@ -90,9 +91,10 @@ func compileExpression(source string, want resultType) (*expression, error) {
 
 func newTypeError(want resultType, actual string) error {
 	if want == resultDate {
-		return fmt.Errorf("it gives %s and must give a time, a text such as 2027-03-01T09:00:00Z or 2027-03-01, or null", actual)
+		return fmt.Errorf("the expression returns %s, but must return a timestamp, "+
+			"a string such as 2027-03-01T09:00:00Z or 2027-03-01, or null", actual)
 	}
-	return fmt.Errorf("it gives %s and must give a string: put string(…) around it", actual)
+	return fmt.Errorf("the expression returns %s, but must return a string; convert it with string(…)", actual)
 }
 
 // evaluate evaluates the expression for an object. It returns ErrMissingField if a field does not exist.

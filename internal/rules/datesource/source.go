@@ -38,7 +38,7 @@ func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 	s.textDigest = digestValue([]string{spec.TitleExpression, spec.DescriptionExpression, spec.AssigneeExpression})
 	var err error
 	if s.zone, err = time.LoadLocation(spec.TimeZone); err != nil {
-		return nil, fmt.Errorf("spec.timeZone: there is no time zone %s; write a name such as Europe/Berlin", spec.TimeZone)
+		return nil, fmt.Errorf("spec.timeZone: unknown time zone %s; use an IANA name such as Europe/Berlin", spec.TimeZone)
 	}
 	for _, field := range []struct {
 		name string

@@ -100,13 +100,13 @@ func TestDueTimeIsDerivedFromDate(t *testing.T) {
 func TestCompileRejectsInvalidSpec(t *testing.T) {
 	t.Parallel()
 	for want, change := range map[string]func(*v1alpha1.WorkItemSourceSpec){
-		"spec.dueTimeExpression: it gives int and must give a time": func(s *v1alpha1.WorkItemSourceSpec) { s.DueTimeExpression = "1" },
+		"spec.dueTimeExpression: the expression returns int, but must return a timestamp": func(s *v1alpha1.WorkItemSourceSpec) { s.DueTimeExpression = "1" },
 		"spec.dueTimeExpression: line 1, column 1: undeclared reference to 'certificate'; the variables are object and namespace": func(s *v1alpha1.WorkItemSourceSpec) {
 			s.DueTimeExpression = "certificate.notAfter"
 		},
-		"spec.assigneeExpression: it gives timestamp and must give a string": func(s *v1alpha1.WorkItemSourceSpec) { s.AssigneeExpression = "timestamp('2027-03-01T00:00:00Z')" },
-		"spec.titleExpression: line 1, column 1: ":                           func(s *v1alpha1.WorkItemSourceSpec) { s.TitleExpression = "'Renew" },
-		"there is no time zone Europe/Belin":                                 func(s *v1alpha1.WorkItemSourceSpec) { s.TimeZone = "Europe/Belin" },
+		"spec.assigneeExpression: the expression returns timestamp, but must return a string": func(s *v1alpha1.WorkItemSourceSpec) { s.AssigneeExpression = "timestamp('2027-03-01T00:00:00Z')" },
+		"spec.titleExpression: line 1, column 1: ":                                            func(s *v1alpha1.WorkItemSourceSpec) { s.TitleExpression = "'Renew" },
+		"unknown time zone Europe/Belin":                                                      func(s *v1alpha1.WorkItemSourceSpec) { s.TimeZone = "Europe/Belin" },
 		"spec.selector: ": func(s *v1alpha1.WorkItemSourceSpec) {
 			s.Selector = &v1alpha1.Selector{MatchExpressions: []v1alpha1.SelectorRequirement{{Key: "a", Operator: "Is"}}}
 		},
@@ -123,7 +123,7 @@ func TestEvaluationErrorsAreReported(t *testing.T) {
 	for expression, want := range map[string]string{
 		"object.status.odd":       `dueTimeExpression: cannot parse "1 March" as a date: unknown format; use 2027-03-01 or 2027-03-01T09:00:00Z`,
 		"'01/03/2027'":            "day and month are ambiguous; write the year first: 2027-03-01 or 2027-01-03",
-		"object.spec.replicas":    "dueTimeExpression: it gives int and must give a time",
+		"object.spec.replicas":    "dueTimeExpression: the expression returns int, but must return a timestamp",
 		"object.spec.dnsNames[1]": "dueTimeExpression: line 1, column 21: index out of bounds",
 		"'1969-12-31'":            "is not between 1970 and 9999",
 	} {

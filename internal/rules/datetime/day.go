@@ -39,7 +39,7 @@ func parseDay(text string) (time.Time, error) {
 		case err == nil && !slices.ContainsFunc(days, day.Equal):
 			days = append(days, day)
 		case err != nil && strings.HasSuffix(err.Error(), "day out of range"):
-			cause = errors.New("that month has no such day")
+			cause = errors.New("the day is out of range for the month")
 		}
 	}
 	switch {

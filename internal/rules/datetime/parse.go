@@ -143,7 +143,7 @@ func expandUnixTime(text string) (string, error) {
 	}
 	at := time.Unix(parseNumber(m[1]), 0).UTC()
 	if hour, err := time.Parse("2006010215", text); err == nil && hour.Year()/100 == 20 {
-		return "", fmt.Errorf("the number is ambiguous; write %s or %s", at.Format(time.RFC3339), hour.Format("2006-01-02 15:04"))
+		return "", fmt.Errorf("the number is ambiguous; use %s or %s", at.Format(time.RFC3339), hour.Format("2006-01-02 15:04"))
 	}
 	return at.Format(time.DateTime + " MST"), nil
 }

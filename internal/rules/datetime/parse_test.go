@@ -61,7 +61,7 @@ func TestParse_NamesTheCause(t *testing.T) {
 		"the number is ambiguous":                                   {"2027030117"},
 		"CST is unknown or ambiguous":                               {"2027-03-01 17:00 CST"},
 		"unknown time zone Europe/Belin":                            {"2027-03-01 17:00 Europe/Belin"},
-		"no such day":                                               {"2027-02-29", "31 Apr 2027"},
+		"out of range for the month":                                {"2027-02-29", "31 Apr 2027"},
 		"out of range":                                              {"2027-03-01 25:00", "2027-03-01 13:00 PM", "2027-03-01 17:00+99:00"},
 		"is a Monday, not a Friday":                                 {"Fri 1 Mar 2027"},
 		"longer than 128 bytes":                                     {strings.Repeat("1", 1<<20)},

@@ -51,7 +51,7 @@ func parseZone(words []string, wall time.Time, fallback *time.Location) (*time.L
 	if hours, ok := abbreviationHours[name]; ok {
 		return time.FixedZone(name, hours*3600), nil
 	}
-	return nil, fmt.Errorf("time zone %s is unknown or ambiguous; write the zone as Z, or as an offset such as +01:00", name)
+	return nil, fmt.Errorf("time zone %s is unknown or ambiguous; use Z or an offset such as +01:00", name)
 }
 
 func parseOffset(word string) (*time.Location, error) {

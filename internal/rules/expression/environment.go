@@ -103,7 +103,7 @@ func boundedJoin(args ...ref.Val) ref.Val {
 	for it := list.Iterator(); it.HasNext() == types.True; {
 		part, ok := it.Next().(types.String)
 		if !ok {
-			return types.NewErr("join takes strings only; put string(…) around the others")
+			return types.NewErr("join accepts only strings; convert other values with string(…)")
 		}
 		if size += len(part) + len(separator); size > maxSize+len(separator) {
 			return newSizeLimitError()
@@ -114,7 +114,7 @@ func boundedJoin(args ...ref.Val) ref.Val {
 }
 
 // newSizeLimitError returns a new value each time, because CEL stores the error's location in it.
-func newSizeLimitError() ref.Val { return types.NewErr("text size limit exceeded") }
+func newSizeLimitError() ref.Val { return types.NewErr("string size limit exceeded") }
 
 func toString(value ref.Val) string {
 	text, _ := value.(types.String) // CEL has checked the type.

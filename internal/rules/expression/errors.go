@@ -16,7 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-const unclosedQuoteHint = `a text ends with the quote that it begins with, on the same line; write \n for a line break`
+const unclosedQuoteHint = `close the string with a matching quote on the same line; use \n for a line break`
 
 // Hint maps a CEL error message to a suggested fix.
 type Hint struct {
@@ -29,17 +29,17 @@ type Hint struct {
 // commonHints apply to all expressions. The first match wins.
 var commonHints = []Hint{
 	{"did you mean", ""}, // CEL already suggests a fix.
-	{"undeclared reference", "the only variable is event, and a text stands in quotes, as in 'Due: ' + event.data.title"},
+	{"undeclared reference", "the only variable is event, and strings must be quoted, as in 'Due: ' + event.data.title"},
 	{"token recognition error at: ''", unclosedQuoteHint},
 	{"token recognition error at: '\"", unclosedQuoteHint},
-	{"Syntax error", "a text stands in quotes, as in 'Due: ' + event.data.title"},
-	{"'_+_'", "join texts with texts, and put string(…) around a number"},
-	{"'_?_:_'", "both values must have the same type; if they are to differ, put dyn(…) around the first"},
-	{"'_[_]'", "write event.data.title, with dots"},
-	{"index out of bounds", "ask for size() first, as in parts.size() > 1 ? parts[1] : ''"},
-	{"index out of range", "ask for size() first, as in text.size() > 80 ? text.substring(0, 80) : text"},
-	{"no such key", "ask with 'key' in map first"},
-	{"limit exceeded", "it takes too long or makes too long a text; make it simpler"},
+	{"Syntax error", "strings must be quoted, as in 'Due: ' + event.data.title"},
+	{"'_+_'", "both operands must have the same type; convert a number with string(…)"},
+	{"'_?_:_'", "both values must have the same type; to mix types, wrap the first in dyn(…)"},
+	{"'_[_]'", "use dot notation, as in event.data.title"},
+	{"index out of bounds", "check size() first, as in parts.size() > 1 ? parts[1] : ''"},
+	{"index out of range", "check size() first, as in text.size() > 80 ? text.substring(0, 80) : text"},
+	{"no such key", "check for the key first, as in 'key' in map"},
+	{"limit exceeded", "the expression is too expensive or its result is too long; simplify it"},
 }
 
 // newEventCompileError is like NewCompileError, but lists the event's available fields if the issue is an undefined field.
@@ -97,11 +97,11 @@ func describeFieldsAt(source string, location common.Location) string {
 	before := string([]rune(line)[:location.Column()])
 	switch {
 	case strings.HasSuffix(before, variable+".data"):
-		return "event.data has " + listJSONFields(reflect.TypeFor[message.Data]())
+		return "event.data has the fields " + listJSONFields(reflect.TypeFor[message.Data]())
 	case strings.HasSuffix(before, variable):
-		return "event has " + listJSONFields(reflect.TypeFor[message.Event]())
+		return "event has the fields " + listJSONFields(reflect.TypeFor[message.Event]())
 	}
-	return "a link has " + listJSONFields(reflect.TypeFor[message.Link]())
+	return "a link has the fields " + listJSONFields(reflect.TypeFor[message.Link]())
 }
 
 func listJSONFields(t reflect.Type) string {

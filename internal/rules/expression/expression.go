@@ -77,9 +77,10 @@ func (r Result) allowsType(t *cel.Type) bool {
 
 func (r Result) newTypeError(actual string) error {
 	if r == Text {
-		return fmt.Errorf("it gives %s and must give a string: put string(…) around a number, and take one field of a map", actual)
+		return fmt.Errorf("the expression returns %s, but must return a string; convert a number with string(…), "+
+			"or select one field of a map", actual)
 	}
-	return fmt.Errorf("it gives %s and must give a map, a list or a string: put string(…) around a number", actual)
+	return fmt.Errorf("the expression returns %s, but must return a map, a list or a string; convert a number with string(…)", actual)
 }
 
 // Evaluate evaluates the expression for an event. The result is a non-blank string, or a map or slice that encodes as
@@ -91,7 +92,7 @@ func (p *Program) Evaluate(event message.Event) (any, error) {
 	}
 	if text, ok := out.(types.String); ok {
 		if strings.TrimSpace(string(text)) == "" {
-			return nil, errors.New("it gives an empty text")
+			return nil, errors.New("the expression returned an empty string")
 		}
 		return string(text), nil
 	}
@@ -100,7 +101,7 @@ func (p *Program) Evaluate(event message.Event) (any, error) {
 	}
 	value, err := out.ConvertToNative(reflect.TypeFor[*structpb.Value]())
 	if err != nil {
-		return nil, fmt.Errorf("its value cannot be written as JSON: %w", err)
+		return nil, fmt.Errorf("the result cannot be encoded as JSON: %w", err)
 	}
 	if document, ok := value.(*structpb.Value); ok {
 		switch plain := document.AsInterface().(type) {

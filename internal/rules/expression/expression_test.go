@@ -86,21 +86,21 @@ func TestCompileErrorsHaveLocationAndHint(t *testing.T) {
 		result expression.Result
 		want   []string
 	}{
-		"unknown data field":      {"'Due: ' +\n  event.data.titel", expression.Text, []string{"line 2, column 13: undefined field 'titel'", "event.data has namespace, name, uid, title"}},
-		"unknown event field":     {"event.title", expression.Text, []string{"line 1, column 6: undefined field 'title'", "event has specversion, id"}},
-		"unknown link field":      {"event.data.links[0].href", expression.Text, []string{"undefined field 'href'", "a link has title, url"}},
-		"unquoted text":           {"Certificate expires", expression.Text, []string{"line 1, column 13: ", "a text stands in quotes"}},
-		"unquoted word":           {"Expired", expression.Text, []string{"line 1, column 1: undeclared reference to 'Expired'", "a text stands in quotes"}},
-		"a template":              {"{{ .Title }}", expression.Document, []string{"line 1, column ", "a text stands in quotes"}},
-		"unclosed quote":          {"'Due: + event.data.title", expression.Text, []string{"line 1, column 1: ", "a text ends with the quote"}},
-		"line break in a string":  {"event.data.title + \" is\ndue\"", expression.Text, []string{"line 1, column 20: ", `write \n for a line break`}},
-		"missing operand":         {"event.data.title +", expression.Text, []string{"line 1, column 19: Syntax error: mismatched input '<EOF>'; a text"}},
+		"unknown data field":      {"'Due: ' +\n  event.data.titel", expression.Text, []string{"line 2, column 13: undefined field 'titel'", "event.data has the fields namespace, name, uid, title"}},
+		"unknown event field":     {"event.title", expression.Text, []string{"line 1, column 6: undefined field 'title'", "event has the fields specversion, id"}},
+		"unknown link field":      {"event.data.links[0].href", expression.Text, []string{"undefined field 'href'", "a link has the fields title, url"}},
+		"unquoted text":           {"Certificate expires", expression.Text, []string{"line 1, column 13: ", "strings must be quoted"}},
+		"unquoted word":           {"Expired", expression.Text, []string{"line 1, column 1: undeclared reference to 'Expired'", "strings must be quoted"}},
+		"a template":              {"{{ .Title }}", expression.Document, []string{"line 1, column ", "strings must be quoted"}},
+		"unclosed quote":          {"'Due: + event.data.title", expression.Text, []string{"line 1, column 1: ", "close the string with a matching quote"}},
+		"line break in a string":  {"event.data.title + \" is\ndue\"", expression.Text, []string{"line 1, column 20: ", `use \n for a line break`}},
+		"missing operand":         {"event.data.title +", expression.Text, []string{"line 1, column 19: Syntax error: mismatched input '<EOF>'; strings must be quoted"}},
 		"string plus number":      {"'Step ' + event.data.escalationLevel", expression.Text, []string{"line 1, column 9: ", "string(…)"}},
 		"unknown function":        {"event.data.title.upper()", expression.Text, []string{"did you mean 'upperAscii'?"}},
 		"mismatched branch types": {"event.subject == '' ? {'a': 1} : [1]", expression.Document, []string{"dyn(…)"}},
-		"brackets":                {"event.data['title']", expression.Text, []string{"with dots"}},
-		"a number":                {"event.data.occurrence", expression.Document, []string{"gives int", "string(…)"}},
-		"map instead of a string": {"{'text': event.data.title}", expression.Text, []string{"gives map(string, string) and must give a string"}},
+		"brackets":                {"event.data['title']", expression.Text, []string{"use dot notation"}},
+		"a number":                {"event.data.occurrence", expression.Document, []string{"returns int", "string(…)"}},
+		"map instead of a string": {"{'text': event.data.title}", expression.Text, []string{"returns map(string, string), but must return a string"}},
 		"source too long":         {"'" + strings.Repeat("x", 4096) + "'", expression.Text, []string{"4096"}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -124,12 +124,12 @@ func TestCompileErrorsHaveLocationAndHint(t *testing.T) {
 func TestEvaluationErrorsAreReported(t *testing.T) {
 	t.Parallel()
 	for source, want := range map[string]string{
-		"'To ' + event.data.assignee.split('@')[1]": "line 1, column 39: index out of bounds: 1; ask for size() first",
-		"event.data.title.substring(0, 80)":         "line 1, column 27: index out of range: 80; ask for size() first",
-		"{'Low': 'P4'}[event.data.priority]":        "no such key: High; ask with 'key' in map first",
-		"event.data.assignee":                       "an empty text",
-		"dyn(event.data.occurrence)":                "gives int",
-		"{1: 'x'}":                                  "cannot be written as JSON",
+		"'To ' + event.data.assignee.split('@')[1]": "line 1, column 39: index out of bounds: 1; check size() first",
+		"event.data.title.substring(0, 80)":         "line 1, column 27: index out of range: 80; check size() first",
+		"{'Low': 'P4'}[event.data.priority]":        "no such key: High; check for the key first",
+		"event.data.assignee":                       "an empty string",
+		"dyn(event.data.occurrence)":                "returns int",
+		"{1: 'x'}":                                  "cannot be encoded as JSON",
 	} {
 		program, err := expression.Compile(source, expression.Document)
 		if err != nil {
@@ -169,7 +169,7 @@ func TestEvaluationIsBounded(t *testing.T) {
 			began := time.Now()
 			_, err = program.Evaluate(ev)
 			took := time.Since(began)
-			if err == nil || !strings.Contains(err.Error(), "make it simpler") {
+			if err == nil || !strings.Contains(err.Error(), "simplify it") {
 				t.Errorf("got %v", err)
 			}
 			t.Logf("%s: %v", took, err)

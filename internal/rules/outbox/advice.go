@@ -21,12 +21,13 @@ func rejectionAdvice(ob *v1alpha1.NotificationOutbox, res outcome.Result) string
 	if res.HTTPStatus == outcome.StatusTooLarge {
 		shorter = "shorten the item's description and "
 	}
-	return "; a replay sends the same " + strconv.Itoa(len(ob.Spec.Payload.Body)) + " bytes again, so the receiver must accept them first. To send another message, " +
-		shorter + `run "` + apiutil.PluginCommand(ob.Namespace, "snooze "+ob.Spec.WorkItemRef.Name+" --for 1m") + `": the item becomes overdue again, and everybody is notified again`
+	return "; a replay sends the same " + strconv.Itoa(len(ob.Spec.Payload.Body)) + " bytes, so fix the receiver first. " +
+		"To send a new message instead, " +
+		shorter + `run "` + apiutil.PluginCommand(ob.Namespace, "snooze "+ob.Spec.WorkItemRef.Name+" --for 1m") + `": the item becomes overdue again and all its providers are notified again`
 }
 
 // timeoutAdvice returns the remedy to append to the message of a timeout.
 func timeoutAdvice(provider *v1alpha1.NotificationProvider) string {
 	field, _ := provider.Spec.AnswerTimeout()
-	return "; if the receiver needs more time, set a longer " + field + ", or have it answer before it does its work"
+	return "; if the receiver needs more time, increase " + field + ", or make the receiver respond before it processes the request"
 }

@@ -161,7 +161,7 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 // A first attempt is not counted, which nextAttemptTime marks as it does after a revival. An attempt that was already
 // counted is recorded as Rejected.
 func RecordAbort(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt, now time.Time) v1alpha1.NotificationOutboxStatus {
-	res := outcome.NotSent(outcome.ReasonCancelled, "the call was cancelled before it was made")
+	res := outcome.NotSent(outcome.ReasonCancelled, "the attempt was cancelled before the request was sent")
 	st := *ob.Status.DeepCopy()
 	if st.Attempts > 0 {
 		st = RecordOutcome(ob, provider, start, res, now, now)

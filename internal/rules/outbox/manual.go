@@ -54,7 +54,7 @@ func findDecisionManager(ob *v1alpha1.NotificationOutbox) string {
 func ValidateDecision(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision) (validity DecisionValidity, why string) {
 	phase := ob.Status.Phase
 	if requested.Reason == "" {
-		return DecisionInvalid, "the annotation " + v1alpha1.AnnotationDecisionReason + " must say why"
+		return DecisionInvalid, "the annotation " + v1alpha1.AnnotationDecisionReason + " is required"
 	}
 	switch requested.Action {
 	case v1alpha1.DecisionReplay:
@@ -82,7 +82,7 @@ func validateReplay(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision
 	case !apiutil.IsFinished(st) && (hasCountedAttempt(st) || apiutil.DeliveredCondition(st).Reason == v1alpha1.ReasonProviderNotReady):
 		return DecisionValid, ""
 	}
-	return DecisionInvalid, "only an outbox that is Held or DeadLettered can be replayed, or one that waits for its next attempt"
+	return DecisionInvalid, "only an outbox that is Held, DeadLettered or waiting for a retry can be replayed"
 }
 
 // NeedsClaim reports whether the dispatcher must hold the claim to apply a manual decision. A decision that finishes

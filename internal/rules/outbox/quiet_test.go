@@ -313,7 +313,7 @@ func TestQuietHours_MessageShowsEndTime(t *testing.T) {
 		until   time.Time
 		message string
 	}{
-		"one period": {wrappers.Quiet("11:00", "13:00"), noon.Add(time.Hour), "quiet hours delay it until 2026-12-01T13:00:00Z"},
+		"one period": {wrappers.Quiet("11:00", "13:00"), noon.Add(time.Hour), "delayed by quiet hours until 2026-12-01T13:00:00Z"},
 		"permanent":  {wrappers.Quiet("00:00", "24:00"), time.Time{}, "never end"},
 	} {
 		s := newFixture()

@@ -50,10 +50,10 @@ func RerouteRejection(res outcome.Result, to v1alpha1.Recipient, item *v1alpha1.
 	}
 	subject := string(to)
 	if item != nil && provider.Spec.Recipients[item.Spec.Assignee] == to {
-		subject += ", the recipient for the assignee " + strconv.Quote(item.Spec.Assignee) + ","
+		subject += ", the recipient for assignee " + strconv.Quote(item.Spec.Assignee) + ","
 	}
 	res.Follow, res.Reason = outcome.FollowRetry, outcome.ReasonRecipientRefused
-	res.Message = subject + " was refused, and the usual recipient is told instead. Correct spec.recipients of the provider " +
-		provider.Name + ", or the service: " + res.Message
+	res.Message = subject + " was rejected, so the default recipient is notified instead. Check spec.recipients of the provider " +
+		provider.Name + " and the receiver's settings: " + res.Message
 	return res
 }

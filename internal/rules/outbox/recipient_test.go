@@ -62,7 +62,7 @@ func TestRecipientIsResolvedForEachAttempt(t *testing.T) {
 	expect("after a timeout", "#payments")
 	res := recordAttempt(&f, channelNotFound(true))
 	expect("after a rejection", "")
-	if res.Reason != outcome.ReasonRecipientRefused || !strings.Contains(res.Message, `"payments"`) || !strings.HasSuffix(res.Message, "Correct spec.recipients of the provider ops, or the service: channel_not_found") {
+	if res.Reason != outcome.ReasonRecipientRefused || !strings.Contains(res.Message, `"payments"`) || !strings.HasSuffix(res.Message, "Check spec.recipients of the provider ops and the receiver's settings: channel_not_found") {
 		t.Errorf("got %+v", res)
 	}
 	if st := &f.Outbox.Status; apiutil.IsFinished(st) || providerhealth.IsUnattributedRejection(st) || st.ExcusedSince != nil || outbox.WasLastAttemptRejected(st) ||

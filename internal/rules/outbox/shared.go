@@ -4,8 +4,6 @@
 package outbox
 
 import (
-	"strconv"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
@@ -17,16 +15,16 @@ import (
 func redactForOtherNamespace(res outcome.Result) outcome.Result {
 	switch {
 	case res.IsComplete():
-		res.Message = "the provider accepted it"
+		res.Message = "the receiver accepted the notification"
 	case res.HTTPStatus != 0:
-		res.Message = "the provider answered with the status " + strconv.Itoa(res.HTTPStatus) + seeEvents
+		res.Message = outcome.StatusMessage(res.HTTPStatus) + seeEvents
 	default:
-		res.Message = "the call to the provider ended as " + res.Reason + seeEvents
+		res.Message = "the delivery attempt failed with reason " + res.Reason + seeEvents
 	}
 	return res
 }
 
-const seeEvents = "; the Events of its own namespace say more"
+const seeEvents = "; for details, see the Events in the provider's namespace"
 
 // NotReadyMessage returns the message for an outbox whose provider is not Ready. Across namespaces it omits the
 // provider's own message, which can name a Secret.

@@ -10,6 +10,7 @@ package outcome
 
 import (
 	"strconv"
+	"strings"
 	"time"
 )
 
@@ -101,4 +102,13 @@ func (r Result) HasResponse() bool { return r.HTTPStatus != 0 || !isNoResponseRe
 const StatusTooLarge = 413
 
 // StatusMessage returns the start of the message for a response with a status.
-func StatusMessage(status int) string { return "the provider answered " + strconv.Itoa(status) }
+func StatusMessage(status int) string { return "the receiver returned HTTP " + strconv.Itoa(status) }
+
+// StatusPrefix returns the wording of StatusMessage that a stored message uses. Attempts that earlier versions recorded
+// keep their wording.
+func StatusPrefix(message string, status int) string {
+	if previous := "the provider answered " + strconv.Itoa(status); strings.HasPrefix(message, previous) {
+		return previous
+	}
+	return StatusMessage(status)
+}

@@ -33,3 +33,16 @@ func TestResultsWithoutAResponse(t *testing.T) {
 		}
 	}
 }
+
+func TestStatusPrefixRecognizesEveryWording(t *testing.T) {
+	t.Parallel()
+	for message, want := range map[string]string{
+		"the receiver returned HTTP 500: oops": "the receiver returned HTTP 500",
+		"the provider answered 500: oops":      "the provider answered 500",
+		"Slack returned fatal_error":           "the receiver returned HTTP 500",
+	} {
+		if got := outcome.StatusPrefix(message, 500); got != want {
+			t.Errorf("StatusPrefix(%q) = %q, want %q", message, got, want)
+		}
+	}
+}

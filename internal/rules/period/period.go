@@ -47,15 +47,15 @@ func Parse(text string) (time.Duration, error) {
 		}
 		count, err := strconv.Atoi(parts[i+1])
 		if err != nil {
-			return 0, fmt.Errorf("read a number: %w", err) // Unreachable: periodPattern limits the digits.
+			return 0, fmt.Errorf("parsing a number: %w", err) // Unreachable: periodPattern limits the digits.
 		}
 		length += time.Duration(count) * unit
 	}
 	if length < Shortest {
-		return 0, errors.New("the shortest period is 1m")
+		return 0, errors.New("the minimum period is 1m")
 	}
 	if length > Longest {
-		return 0, errors.New("the longest period is 520w")
+		return 0, errors.New("the maximum period is 520w")
 	}
 	return length, nil
 }
@@ -73,19 +73,19 @@ var (
 func explainSyntaxError(text string) string {
 	switch {
 	case text == "":
-		return "it is empty: write a period such as 30d, 2w, 36h or 1d12h"
+		return "the period is empty: use a value such as 30d, 2w, 36h or 1d12h"
 	case strings.HasPrefix(text, "-"):
-		return "a period has no sign: write it without the minus"
+		return "a period cannot be negative: remove the minus sign"
 	case unitlessPattern.MatchString(text):
-		return fmt.Sprintf("the unit is missing: write %[1]sm, %[1]sh, %[1]sd or %[1]sw", text)
+		return fmt.Sprintf("the unit is missing: use %[1]sm, %[1]sh, %[1]sd or %[1]sw", text)
 	case decimalPattern.MatchString(text):
-		return "write whole numbers, such as 1d12h for one and a half days"
+		return "use whole numbers, such as 1d12h for one and a half days"
 	case overflowPattern.MatchString(text):
-		return "the longest period is 520w"
+		return "the maximum period is 520w"
 	case unorderedPattern.MatchString(text):
-		return "write each unit once, and the longest first: weeks (w), days (d), hours (h), minutes (m), as in 1d12h"
+		return "use each unit at most once, largest first: weeks (w), days (d), hours (h), minutes (m), as in 1d12h"
 	case secondsPattern.MatchString(text):
-		return "a period has no seconds: the shortest is 1m"
+		return "seconds are not supported: the minimum period is 1m"
 	}
-	return "write a period such as 30d, 2w, 36h or 1d12h: weeks (w), days (d), hours (h) and minutes (m), without blanks"
+	return "use a period such as 30d, 2w, 36h or 1d12h: weeks (w), days (d), hours (h) and minutes (m), without spaces"
 }

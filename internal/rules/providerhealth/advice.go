@@ -18,11 +18,11 @@ func pauseMessage(class failureClass, res outcome.Result, provider *v1alpha1.Not
 	case classMisconfigured, classGone:
 		return appendAdvice(res.Message, adviceFor(res), provider)
 	case classRejected:
-		cause := "it refused several different notifications in the same way; the last answer: " + res.Message
+		cause := "the receiver rejected several different notifications with the same error; last response: " + res.Message
 		return appendAdvice(cause, faultAdvice(v1alpha1.ReasonRefusesAll, provider), provider)
 	case classTimeout:
 		field, limit := provider.Spec.AnswerTimeout()
-		return appendAdvice("it did not answer within "+field+" ("+limit.String()+")", faultAdvice(v1alpha1.ReasonTimesOut, provider), provider)
+		return appendAdvice("the receiver did not respond within "+field+" ("+limit.String()+")", faultAdvice(v1alpha1.ReasonTimesOut, provider), provider)
 	case classNone, classRateLimited, classRetryAfter, classUnreachable:
 	}
 	return res.Message
@@ -30,11 +30,11 @@ func pauseMessage(class failureClass, res outcome.Result, provider *v1alpha1.Not
 
 // adviceByReason has the remedy for each response that pauses a provider.
 var adviceByReason = map[string]string{
-	outcome.ReasonRedirected:       "give the provider the new address",
-	outcome.ReasonUnauthorized:     "correct the credentials of the provider",
-	outcome.ReasonForbidden:        "correct the credentials of the provider, or allow them at the receiver",
-	outcome.ReasonEndpointNotFound: "correct the address of the provider",
-	outcome.ReasonEndpointGone:     "the receiver takes no more calls: give the provider another address",
+	outcome.ReasonRedirected:       "update the provider with the new URL",
+	outcome.ReasonUnauthorized:     "fix the provider's credentials",
+	outcome.ReasonForbidden:        "fix the provider's credentials, or grant them access at the receiver",
+	outcome.ReasonEndpointNotFound: "fix the provider's address",
+	outcome.ReasonEndpointGone:     "the endpoint was removed permanently, so update the provider with a new address",
 }
 
 // adviceFor returns the remedy for a response that pauses a provider; empty if its message already has one.
@@ -42,7 +42,7 @@ func adviceFor(res outcome.Result) string {
 	if res.HasAdvice {
 		return ""
 	}
-	return cmp.Or(adviceByReason[res.Reason], "correct the provider or its receiver")
+	return cmp.Or(adviceByReason[res.Reason], "fix the provider or its receiver")
 }
 
 // maxCauseBytes limits the cause, so that the advice also fits into the message of a pause.
@@ -50,7 +50,10 @@ const maxCauseBytes = 1024
 
 // nextSteps begins the general advice at the end of a pause's message. MessageWithoutAdvice cuts stored messages at
 // this text, so after a rewording it must still recognize the old text.
-const nextSteps = ". Waiting notifications are sent when "
+const nextSteps = ". Pending notifications are sent when "
+
+// previousNextSteps is the wording of nextSteps in pauses that earlier versions stored.
+const previousNextSteps = ". Waiting notifications are sent when "
 
 // appendAdvice joins the cause, the remedy, and what to do after the fix.
 func appendAdvice(cause, advice string, provider *v1alpha1.NotificationProvider) string {
@@ -58,12 +61,13 @@ func appendAdvice(cause, advice string, provider *v1alpha1.NotificationProvider)
 		advice = "; " + advice
 	}
 	return apiutil.Truncate(apiutil.Truncate(cause, maxCauseBytes)+advice+nextSteps+"the provider or one of its Secrets changes. "+
-		"If you corrected only the receiver, run: "+retryNowCommand(provider), 2048)
+		"If you fixed only the receiver, run: "+retryNowCommand(provider), 2048)
 }
 
 // MessageWithoutAdvice returns the message of a pause without the general advice at its end.
 func MessageWithoutAdvice(pause *v1alpha1.ProviderPause) string {
 	cause, _, _ := strings.Cut(pause.Message, nextSteps)
+	cause, _, _ = strings.Cut(cause, previousNextSteps)
 	return cause
 }
 
@@ -76,13 +80,13 @@ func retryNowCommand(provider *v1alpha1.NotificationProvider) string {
 func faultAdvice(reason string, provider *v1alpha1.NotificationProvider) string {
 	if reason == v1alpha1.ReasonTimesOut {
 		field, _ := provider.Spec.AnswerTimeout()
-		return "set a longer " + field + ", or have the receiver answer before it does its work"
+		return "increase " + field + ", or make the receiver respond before it processes the request"
 	}
 	others := ""
 	if provider.Spec.SharedWith != nil {
-		others = ", and in other namespaces with --provider " + provider.Namespace + "/" + provider.Name
+		others = "; in other namespaces, use --provider " + provider.Namespace + "/" + provider.Name
 	}
-	return "correct it until this succeeds: " + apiutil.PluginCommand(provider.Namespace, "provider test "+provider.Name) +
-		". Then send the notifications again that the operator has given up: " +
-		apiutil.PluginCommand(provider.Namespace, "outbox replay --provider "+provider.Name+" --phase DeadLettered --reason corrected") + others
+	return "fix the provider or its receiver, and verify the fix with: " + apiutil.PluginCommand(provider.Namespace, "provider test "+provider.Name) +
+		". Then replay the dead-lettered notifications: " +
+		apiutil.PluginCommand(provider.Namespace, "outbox replay --provider "+provider.Name+" --phase DeadLettered --reason fixed") + others
 }

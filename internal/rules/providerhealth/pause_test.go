@@ -122,3 +122,18 @@ func TestClearsPause(t *testing.T) {
 		}
 	}
 }
+
+// A pause keeps its message across an upgrade, so both wordings of the advice occur.
+func TestMessageWithoutAdviceRecognizesEveryWording(t *testing.T) {
+	t.Parallel()
+	const cause = "401; fix the credentials"
+	for _, advice := range []string{
+		"",
+		". Pending notifications are sent when the provider or one of its Secrets changes. If you fixed only the receiver, run: kubectl",
+		". Waiting notifications are sent when the provider or one of its Secrets changes. If you corrected only the receiver, run: kubectl",
+	} {
+		if got := providerhealth.MessageWithoutAdvice(&v1alpha1.ProviderPause{Message: cause + advice}); got != cause {
+			t.Errorf("with the advice %q: got %q, want %q", advice, got, cause)
+		}
+	}
+}

@@ -93,7 +93,7 @@ func getZone(name string) (*time.Location, error) {
 // loadZone loads a time zone. It rejects the empty name and the two names of the host's local zone.
 func loadZone(name string) (*time.Location, error) {
 	if name == "" || strings.EqualFold(name, "Local") || strings.EqualFold(name, "localtime") {
-		return nil, errors.New("not the name of a time zone")
+		return nil, errors.New("invalid time zone name")
 	}
 	return time.LoadLocation(name)
 }
@@ -102,7 +102,7 @@ func loadZone(name string) (*time.Location, error) {
 type unknownZoneError string
 
 func (name unknownZoneError) Error() string {
-	return fmt.Sprintf("timeZone %s is unknown, so it is never quiet: write %s", string(name), suggestZone(string(name)))
+	return fmt.Sprintf("timeZone %s is unknown, so quiet hours are disabled: use %s", string(name), suggestZone(string(name)))
 }
 
 // suggestZone returns the likely intended name for an unknown time zone, or a general hint.
@@ -123,7 +123,7 @@ func suggestZone(name string) string {
 			return full
 		}
 	}
-	return "the name of a time zone in the IANA database, such as Europe/Berlin, America/New_York or UTC"
+	return "an IANA time zone name, such as Europe/Berlin, America/New_York or UTC"
 }
 
 func isKnownZone(name string) bool {
@@ -135,7 +135,7 @@ func parseWindow(w v1alpha1.QuietTime) (window, error) {
 	from, okFrom := parseTimeOfDay(w.From)
 	to, okTo := parseTimeOfDay(w.To)
 	if !okFrom || !okTo || from == day {
-		return window{}, fmt.Errorf("weekly has no time from %s to %s: write times of day such as 20:00 and 07:00", w.From, w.To)
+		return window{}, fmt.Errorf("weekly has an invalid window from %s to %s: use times of day such as 20:00 and 07:00", w.From, w.To)
 	}
 	if to <= from {
 		to += day
@@ -167,7 +167,8 @@ func parseDateRange(text string) (dateRange, error) {
 	from, err := time.Parse(time.DateOnly, first)
 	to, errTo := time.Parse(time.DateOnly, last)
 	if err != nil || errTo != nil || to.Before(from) {
-		return dateRange{}, fmt.Errorf("dates has no day %s: write a day such as 2026-12-25, or a range such as 2026-12-24/2027-01-01", text)
+		return dateRange{}, fmt.Errorf("dates has the invalid entry %s: use a date such as 2026-12-25, "+
+			"or a range such as 2026-12-24/2027-01-01", text)
 	}
 	return dateRange{from: from.Unix(), to: to.Unix() + day}, nil
 }

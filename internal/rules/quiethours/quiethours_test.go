@@ -90,17 +90,17 @@ func TestParse_SuggestsAFix(t *testing.T) {
 		q    v1alpha1.QuietHours
 		want string
 	}{
-		"a city":         {v1alpha1.QuietHours{TimeZone: "Berlin"}, "write Europe/Berlin"},
-		"lower case":     {v1alpha1.QuietHours{TimeZone: "america/new_york"}, "write America/New_York"},
-		"lower-case utc": {v1alpha1.QuietHours{TimeZone: "utc"}, "write UTC"},
+		"a city":         {v1alpha1.QuietHours{TimeZone: "Berlin"}, "use Europe/Berlin"},
+		"lower case":     {v1alpha1.QuietHours{TimeZone: "america/new_york"}, "use America/New_York"},
+		"lower-case utc": {v1alpha1.QuietHours{TimeZone: "utc"}, "use UTC"},
 		"an offset":      {v1alpha1.QuietHours{TimeZone: "UTC+2"}, "such as Europe/Berlin"},
 		"a slash":        {v1alpha1.QuietHours{TimeZone: "/"}, "such as Europe/Berlin"},
 		"Local":          {v1alpha1.QuietHours{TimeZone: "Local"}, "such as Europe/Berlin"},
 		"localtime":      {v1alpha1.QuietHours{TimeZone: "localtime"}, "such as Europe/Berlin"},
 		"empty":          {v1alpha1.QuietHours{}, "such as Europe/Berlin"},
-		"invalid time":   {v1alpha1.QuietHours{TimeZone: "UTC", Weekly: []v1alpha1.QuietTime{{From: "8:00", To: "25:00"}}}, "write times of day such as 20:00"},
-		"invalid day":    {v1alpha1.QuietHours{TimeZone: "UTC", Dates: []v1alpha1.QuietDate{"2027-02-29"}}, "write a day such as 2026-12-25"},
-		"reversed range": {v1alpha1.QuietHours{TimeZone: "UTC", Dates: []v1alpha1.QuietDate{"2027-02-02/2027-02-01"}}, "write a day such as 2026-12-25"},
+		"invalid time":   {v1alpha1.QuietHours{TimeZone: "UTC", Weekly: []v1alpha1.QuietTime{{From: "8:00", To: "25:00"}}}, "use times of day such as 20:00"},
+		"invalid day":    {v1alpha1.QuietHours{TimeZone: "UTC", Dates: []v1alpha1.QuietDate{"2027-02-29"}}, "use a date such as 2026-12-25"},
+		"reversed range": {v1alpha1.QuietHours{TimeZone: "UTC", Dates: []v1alpha1.QuietDate{"2027-02-02/2027-02-01"}}, "use a date such as 2026-12-25"},
 	} {
 		hours, err := quiethours.Parse(&tc.q)
 		if err == nil || !strings.Contains(err.Error(), tc.want) {

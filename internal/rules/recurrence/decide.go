@@ -61,7 +61,8 @@ func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Decision, error) {
 	}
 	if hasTooManyDueTimes(rule, now, now.Add(lead)) {
 		idle.RequeueAt = now.Add(time.Hour) // There may be fewer due times later in the year.
-		return idle, fmt.Errorf("more than %d due times lie between now and the longest reminder: shorten the reminders, or let schedule come less often", maxAhead)
+		return idle, fmt.Errorf("more than %d due times fall within the longest reminder period: "+
+			"shorten the reminders or make the schedule less frequent", maxAhead)
 	}
 	return newDecisionBuilder(s, idle, now).build(rule, lead, now), nil
 }
@@ -86,7 +87,7 @@ func LeadTime(template *v1alpha1.WorkItemTemplateSpec) (time.Duration, error) {
 	for _, reminder := range template.Reminders {
 		before, err := period.Parse(reminder.Before)
 		if err != nil {
-			return 0, fmt.Errorf("template.spec.reminders has before: %q: %w", reminder.Before, err)
+			return 0, fmt.Errorf("template.spec.reminders has an invalid before value %q: %w", reminder.Before, err)
 		}
 		lead = max(lead, before)
 	}

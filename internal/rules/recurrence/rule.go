@@ -30,11 +30,11 @@ type Rule struct {
 // Parse parses a five-field cron expression and a time zone name, which defaults to UTC. Errors suggest a fix.
 func Parse(schedule, timeZone string) (Rule, error) {
 	if timeZone == "Local" {
-		return Rule{}, errors.New("timeZone is Local, which is another one on each machine: write its name, for example Europe/Berlin")
+		return Rule{}, errors.New("timeZone Local is not supported because it depends on the host: use an IANA name such as Europe/Berlin")
 	}
 	zone, err := time.LoadLocation(timeZone)
 	if err != nil {
-		return Rule{}, fmt.Errorf("timeZone %q is not known: write a name of the IANA database, for example Europe/Berlin or UTC", timeZone)
+		return Rule{}, fmt.Errorf("timeZone %q is unknown: use an IANA name such as Europe/Berlin or UTC", timeZone)
 	}
 	spec, err := parseCron(schedule)
 	if err != nil {
@@ -43,7 +43,8 @@ func Parse(schedule, timeZone string) (Rule, error) {
 	spec.Location = time.UTC
 	// 2000 is a leap year, so it contains every possible day.
 	if spec.Next(time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC).Add(-time.Second)).IsZero() {
-		return Rule{}, fmt.Errorf("schedule %q never comes, because no month that it names has that day: write a day that exists, for example 28", schedule)
+		return Rule{}, fmt.Errorf("schedule %q never matches because none of its months has that day: "+
+			"use a day that exists, such as 28", schedule)
 	}
 	return Rule{spec: spec, zone: zone}, nil
 }
@@ -60,26 +61,29 @@ var cronFields = [...]struct{ name, allowed string }{
 func parseCron(schedule string) (*cron.SpecSchedule, error) {
 	parts := strings.Fields(schedule)
 	if strings.Contains(schedule, "TZ=") { // The parser accepts this prefix, and panics if nothing follows it.
-		return nil, errors.New("schedule must have no time zone: set timeZone instead")
+		return nil, errors.New("schedule must not include a time zone: set timeZone instead")
 	}
 	if len(parts) != len(cronFields) && !strings.HasPrefix(schedule, "@") {
-		return nil, fmt.Errorf("schedule %q has %d fields: write five, the minute, hour, day of the month, month and day of the week, for example 0 9 1 * *", schedule, len(parts))
+		return nil, fmt.Errorf("schedule %q has %d fields, but must have five (minute, hour, day of the month, month, day of the week), "+
+			"such as 0 9 1 * *", schedule, len(parts))
 	}
 	parsed, err := cron.ParseStandard(schedule)
 	if spec, ok := parsed.(*cron.SpecSchedule); ok && err == nil {
 		return spec, nil
 	}
 	if strings.HasPrefix(schedule, "@") {
-		return nil, fmt.Errorf("schedule %q is not known: write five fields, for example 0 9 1 * *, or @monthly, @weekly, @daily or @hourly", schedule)
+		return nil, fmt.Errorf("schedule %q is not supported: use five fields, such as 0 9 1 * *, or @monthly, @weekly, "+
+			"@daily or @hourly", schedule)
 	}
 	for i, part := range parts {
 		isolated := []string{"*", "*", "*", "*", "*"}
 		isolated[i] = part
 		if _, err := cron.ParseStandard(strings.Join(isolated, " ")); err != nil {
-			return nil, fmt.Errorf("schedule has %q as the %s: write %s; * is any, 1,4 is a list, 1-5 a range, */2 every second one", part, cronFields[i].name, cronFields[i].allowed)
+			return nil, fmt.Errorf("schedule has the invalid value %q for the %s: use %s; * matches any value, 1,4 is a list, "+
+				"1-5 is a range and */2 is a step", part, cronFields[i].name, cronFields[i].allowed)
 		}
 	}
-	return nil, fmt.Errorf("schedule %q cannot be read: %w", schedule, err)
+	return nil, fmt.Errorf("schedule %q cannot be parsed: %w", schedule, err)
 }
 
 // Next returns the first due time after the given time, or zero if there is none.

@@ -22,23 +22,24 @@ var sinceDueBuckets = []float64{.1, .5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1800
 var (
 	transitions = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "workitem_transitions_total",
-		Help: "Transitions of WorkItems that were committed: Overdue, Escalated, Reminder, Repeated, Acknowledged, Open, Completed or Cancelled.",
+		Help: "Total number of committed WorkItem transitions: Overdue, Escalated, Reminder, Repeated, Acknowledged, Open, " +
+			"Completed or Cancelled.",
 	}, []string{"transition"})
 	conflicts = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "workitem_transition_conflicts_total",
-		Help: "Status writes that conflicted with another write and were tried again, by kind.",
+		Help: "Total number of status updates that were retried after a conflict, by kind.",
 	}, []string{"kind"})
 	attempts = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "workitem_notification_attempts_total",
-		Help: "Attempts to send a notification, by provider, outcome and reason. Counted when the outcome is recorded.",
+		Help: "Total number of delivery attempts with a recorded outcome, by provider, outcome and reason.",
 	}, []string{"namespace", "provider", "outcome", "reason"})
 	finished = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "workitem_notifications_finished_total",
-		Help: "Notifications that have ended, by provider and phase.",
+		Help: "Total number of finished notifications, by provider and phase.",
 	}, []string{"namespace", "provider", "phase"})
 	claims = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "workitem_claims_total",
-		Help: "Attempts to claim a NotificationOutbox, by result.",
+		Help: "Total number of attempts to claim a NotificationOutbox, by result.",
 	}, []string{"result"})
 	transitionToSent = prometheus.NewHistogramVec(prometheus.HistogramOpts{
 		Name:    "workitem_transition_to_sent_seconds",
@@ -47,7 +48,7 @@ var (
 	}, []string{"namespace", "provider"})
 	dueToCall = prometheus.NewHistogramVec(prometheus.HistogramOpts{
 		Name:    "workitem_due_to_call_seconds",
-		Help:    "Time from the due time of a WorkItem until the first call that tells the provider of it.",
+		Help:    "Time from the due time of a WorkItem until the first delivery attempt.",
 		Buckets: sinceDueBuckets,
 	}, []string{"namespace", "provider"})
 	dueToAccepted = prometheus.NewHistogramVec(prometheus.HistogramOpts{
@@ -57,24 +58,24 @@ var (
 	}, []string{"namespace", "provider"})
 	inFlight = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "workitem_notification_calls_in_flight",
-		Help: "Calls to providers that this replica is making now.",
+		Help: "Number of requests to providers that are in flight on this replica.",
 	}, []string{"namespace", "provider"})
 	breakerOpen = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "workitem_provider_breaker_open",
-		Help: "Whether this replica's circuit breaker for a provider is open or probing: 1 if it is, 0 if not.",
+		Help: "Whether this replica's circuit breaker for a provider is open or probing (1) or closed (0).",
 	}, []string{"namespace", "provider"})
 	lateResults = prometheus.NewCounter(prometheus.CounterOpts{
 		Name: "workitem_late_results_total",
-		Help: "Outcomes that were not recorded, because another replica had taken over the NotificationOutbox.",
+		Help: "Total number of attempt outcomes that were discarded because another replica had taken over the NotificationOutbox.",
 	})
 	answerRequests = prometheus.NewHistogramVec(prometheus.HistogramOpts{
 		Name:    "workitem_answer_request_seconds",
-		Help:    "How long requests to the page for answers took, by outcome: shown, answered, refused or unavailable.",
+		Help:    "Duration of requests to the answer page, by outcome: shown, answered, refused or unavailable.",
 		Buckets: []float64{.01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10},
 	}, []string{"outcome"})
 	missingPermissions = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "workitem_missing_rights",
-		Help: "Permissions that this replica needs but does not have, by namespace. An empty namespace means the whole cluster.",
+		Help: "Number of required RBAC permissions that this replica lacks, by namespace. An empty namespace means cluster scope.",
 	}, []string{"namespace"})
 	controllerInfo = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "workitem_controller_info",
@@ -82,7 +83,7 @@ var (
 	}, []string{"controller"})
 	buildInfo = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "workitem_build_info",
-		Help: "The build of this replica, in the labels. The value is always 1.",
+		Help: "Build information for this replica. The value is always 1.",
 	}, []string{"version", "commit", "goversion", "platform"})
 )
 

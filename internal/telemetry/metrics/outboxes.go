@@ -17,7 +17,7 @@ type OutboxCollector struct {
 	Count func() map[OutboxLabels]int
 }
 
-var outboxesDesc = prometheus.NewDesc("workitem_outboxes", "NotificationOutboxes that exist now, by provider and phase.",
+var outboxesDesc = prometheus.NewDesc("workitem_outboxes", "Number of NotificationOutboxes, by provider and phase.",
 	[]string{"namespace", "provider", "phase"}, nil)
 
 // Describe implements prometheus.Collector.

@@ -18,7 +18,7 @@ type PlannerCollector struct {
 }
 
 var plannerNotReadyDesc = prometheus.NewDesc("workitem_planner_not_ready",
-	"WorkItemSchedules and WorkItemSources whose condition Ready is False, by its reason. Sources that wait for a kind that never was there do not count.",
+	"Number of WorkItemSchedules and WorkItemSources that are not Ready, by reason. Excludes sources whose kind was never installed.",
 	[]string{"kind", "namespace", "reason"}, nil)
 
 // Describe implements prometheus.Collector.

@@ -16,11 +16,11 @@ type SourceCollector func() map[string]SourceProblems
 
 var (
 	failedObjectsDesc = prometheus.NewDesc("workitem_source_failed_objects",
-		"Objects whose WorkItem the source could not create or update.", []string{"source"}, nil)
+		"Number of objects whose WorkItem the source could not create or update.", []string{"source"}, nil)
 	outdatedItemsDesc = prometheus.NewDesc("workitem_source_outdated_items",
-		"Open WorkItems that have values from an earlier template of the source.", []string{"source"}, nil)
+		"Number of open WorkItems that have values from an earlier template of the source.", []string{"source"}, nil)
 	orphanedItemsDesc = prometheus.NewDesc("workitem_source_orphaned_items",
-		"Open WorkItems that are no longer updated because the source does not exist.", []string{"source"}, nil)
+		"Number of open WorkItems that are no longer updated because the source does not exist.", []string{"source"}, nil)
 )
 
 // Describe implements prometheus.Collector.

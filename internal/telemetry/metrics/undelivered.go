@@ -39,13 +39,13 @@ type WaitingLabels struct {
 
 var (
 	missingProviderDesc = prometheus.NewDesc("workitem_items_with_missing_provider",
-		"WorkItems of which somebody was not notified, because a NotificationProvider that they name does not exist.",
+		"Number of WorkItems with a notification that is undelivered because its NotificationProvider does not exist.",
 		[]string{"namespace"}, nil)
 	undeliveredItemsDesc = prometheus.NewDesc("workitem_items_untold",
-		"Overdue WorkItems of which somebody was not notified yet, by priority and by the reason that needs a person most.",
+		"Number of overdue, unacknowledged WorkItems with an undelivered notification, by priority and most severe reason.",
 		[]string{"namespace", "priority", "reason"}, nil)
 	oldestWaitDesc = prometheus.NewDesc("workitem_notification_oldest_wait_seconds",
-		"How long the oldest notification waits that no provider has accepted yet, by provider and reason.",
+		"Age of the oldest pending notification, by provider and reason.",
 		[]string{"namespace", "provider", "reason"}, nil)
 )
 

@@ -32,7 +32,7 @@ func newExporter(ctx context.Context, endpoint *url.URL) (*otlptrace.Exporter, e
 	}
 	timeout, err := strconv.Atoi(cmp.Or(exporterEnv("TIMEOUT"), "10000"))
 	if err != nil || timeout <= 0 {
-		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_TIMEOUT is %q: give a number of milliseconds", exporterEnv("TIMEOUT"))
+		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_TIMEOUT is %q, but must be a positive number of milliseconds", exporterEnv("TIMEOUT"))
 	}
 	config, err := loadTLSConfig()
 	if err != nil {

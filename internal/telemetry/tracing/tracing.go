@@ -81,7 +81,7 @@ func Start(ctx context.Context, p Process) (stop func(), err error) {
 	if err != nil {
 		return func() {}, err
 	}
-	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { p.Log.Info("Traces are not complete", "cause", err.Error()) }))
+	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { p.Log.Info("Failed to export traces", "cause", err.Error()) }))
 	// The SDK reads OTEL_TRACES_SAMPLER, OTEL_BSP_* and the limits by itself.
 	provider := sdktrace.NewTracerProvider(sdktrace.WithBatcher(exporter), sdktrace.WithResource(source), sdktrace.WithIDGenerator(seededIDGenerator{}))
 	tracer = provider.Tracer("github.com/workitem-operator/workitem-operator")
@@ -90,7 +90,7 @@ func Start(ctx context.Context, p Process) (stop func(), err error) {
 		flushCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), flushTimeout)
 		defer cancel()
 		if err := provider.Shutdown(flushCtx); err != nil {
-			p.Log.Info("The last traces were not sent", "cause", err.Error())
+			p.Log.Info("Failed to flush traces during shutdown", "cause", err.Error())
 		}
 	}, nil
 }
@@ -113,7 +113,7 @@ func isEnabled() (bool, error) {
 		return false, fmt.Errorf("OTEL_TRACES_EXPORTER is %q: only otlp and none are supported", exporter)
 	}
 	if protocol := exporterEnv("PROTOCOL"); protocol != "" && protocol != "http/protobuf" {
-		return false, fmt.Errorf("OTEL_EXPORTER_OTLP_PROTOCOL is %q: only http/protobuf is supported, usually at port 4318", protocol)
+		return false, fmt.Errorf("OTEL_EXPORTER_OTLP_PROTOCOL is %q: only http/protobuf is supported, usually on port 4318", protocol)
 	}
 	return true, nil
 }

@@ -305,7 +305,7 @@ func TestSourceWaitsForItsCRD(t *testing.T) {
 	startSources(env)
 	src := createSource(env, "late", func(s *v1alpha1.WorkItemSourceSpec) { s.Resource.Group = group })
 	isWaiting := func(s *v1alpha1.WorkItemSource) bool {
-		return strings.HasPrefix(findCondition(s, v1alpha1.ConditionReconciling).Message, "waiting for v1 certificates of "+group+" to be installed")
+		return strings.HasPrefix(findCondition(s, v1alpha1.ConditionReconciling).Message, "waiting for v1 certificates in "+group+" to be installed")
 	}
 	awaitSource(env, src.Name, "waits", isWaiting)
 	for _, n := range []int{10, 20} {
@@ -410,7 +410,7 @@ func TestInvalidSourceIsRejectedOrReported(t *testing.T) {
 	src = awaitSource(env, src.Name, "is stalled", func(s *v1alpha1.WorkItemSource) bool {
 		return findCondition(s, v1alpha1.ConditionStalled).Status == metav1.ConditionTrue
 	})
-	if c := findCondition(src, v1alpha1.ConditionReady); !strings.Contains(c.Message, "spec.titleExpression: line 1, column 13: ") || !strings.Contains(c.Message, "quotes") {
+	if c := findCondition(src, v1alpha1.ConditionReady); !strings.Contains(c.Message, "spec.titleExpression: line 1, column 13: ") || !strings.Contains(c.Message, "must be quoted") {
 		t.Errorf("the condition is %+v", c)
 	}
 }

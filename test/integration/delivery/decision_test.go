@@ -192,9 +192,9 @@ func TestDecision_IsRejectedIfNotApplicable(t *testing.T) {
 		sent     bool
 		wantNote string
 	}{
-		"replay of a sent outbox":  {v1alpha1.DecisionReplay, "once more", true, "only an outbox that is Held or DeadLettered"},
+		"replay of a sent outbox":  {v1alpha1.DecisionReplay, "once more", true, "only an outbox that is Held, DeadLettered or waiting for a retry"},
 		"abandon of a sent outbox": {v1alpha1.DecisionAbandon, "no more need", true, "final"},
-		"without a reason":         {v1alpha1.DecisionReplay, "", false, "must say why"},
+		"without a reason":         {v1alpha1.DecisionReplay, "", false, "is required"},
 		"unknown":                  {"Explode", "because", false, "must be Replay, MarkSent or Abandon"},
 	} {
 		t.Run(name, func(t *testing.T) {

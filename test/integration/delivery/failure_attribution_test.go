@@ -163,7 +163,7 @@ func TestReceiverThatTimesOutGetsFewRequests(t *testing.T) {
 				env.Item(fmt.Sprintf("report-%d", n), wrappers.Notify("ops"))
 			}
 			if items > 1 {
-				awaitNotReady(env, v1alpha1.ReasonTimesOut, "spec.timeout", "500ms", "answer before")
+				awaitNotReady(env, v1alpha1.ReasonTimesOut, "spec.timeout", "500ms", "respond before")
 			}
 			env.Consistently("there are few requests", 3*framework.MinLease, func() error {
 				if n := len(provider.Calls()); n > 3 {

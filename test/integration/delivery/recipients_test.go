@@ -77,7 +77,7 @@ func TestRecipients_AreRoutedByAssigneeUntilTheItemEnds(t *testing.T) {
 		t.Errorf("the provider is not Ready: %s", ready.Message)
 	}
 	event := env.EventuallyEvent(v1alpha1.KindNotificationProvider, "slack", outcome.ReasonRecipientRefused)
-	if event.Type != corev1.EventTypeWarning || !strings.Contains(event.Note, `"former team"`) || !strings.Contains(event.Note, "Correct spec.recipients") {
+	if event.Type != corev1.EventTypeWarning || !strings.Contains(event.Note, `"former team"`) || !strings.Contains(event.Note, "Check spec.recipients") {
 		t.Errorf("the Event is %s: %s", event.Type, event.Note)
 	}
 

@@ -58,7 +58,7 @@ func TestReminder_IsSentAcknowledgedAndCleared(t *testing.T) {
 	})
 	env.EventuallyItem("renew", "the item and the incident are acknowledged", framework.Later, func(it *v1alpha1.WorkItem) bool {
 		return slices.ContainsFunc(it.Status.Conditions, func(c metav1.Condition) bool {
-			return c.Type == v1alpha1.ConditionAcknowledged && c.Status == metav1.ConditionTrue && c.Message == "ada has it"
+			return c.Type == v1alpha1.ConditionAcknowledged && c.Status == metav1.ConditionTrue && c.Message == "acknowledged by ada"
 		}) && slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool {
 			return in.Transition == v1alpha1.TransitionAcknowledged && in.Phase == v1alpha1.NotificationSent
 		})
@@ -88,7 +88,7 @@ func TestAcknowledgement_WithoutAPhaseAppliesAgainAfterTheDueTime(t *testing.T) 
 	awaitAcknowledged := func(by string) {
 		env.EventuallyItem("renew", "acknowledged by "+by, framework.Later, func(it *v1alpha1.WorkItem) bool {
 			return slices.ContainsFunc(it.Status.Conditions, func(c metav1.Condition) bool {
-				return c.Type == v1alpha1.ConditionAcknowledged && c.Status == metav1.ConditionTrue && c.Message == by+" has it"
+				return c.Type == v1alpha1.ConditionAcknowledged && c.Status == metav1.ConditionTrue && c.Message == "acknowledged by "+by
 			})
 		})
 	}

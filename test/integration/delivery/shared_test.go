@@ -97,7 +97,7 @@ func TestUnsharedProviderAppearsMissing(t *testing.T) {
 	if reported["pager"] != reported["none"] || reported["mine"] != reported["none"] {
 		t.Errorf("the cases are distinguishable: %q", reported)
 	}
-	if !strings.Contains(reported["none"], "must also be shared with this one") || len(team.Outboxes()) > 0 {
+	if !strings.Contains(reported["none"], "must also be shared with this namespace") || len(team.Outboxes()) > 0 {
 		t.Errorf("%d outboxes, and it reports %s", len(team.Outboxes()), reported["none"])
 	}
 	lacking := metrics.UndeliveredLabels{Namespace: team.Namespace, Priority: "Normal", Reason: string(diagnosis.ObstacleProviderNotFound)}
@@ -159,7 +159,7 @@ func TestSharingRequiresPermissionToReadNamespaces(t *testing.T) {
 	team.EventuallyOutbox(team.OutboxOf("report", "own").Name, "Sent", framework.Soon, isSent)
 	team.EventuallyItem("report", "it reports the cause", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		c := meta.FindStatusCondition(it.Status.Conditions, v1alpha1.ConditionProviderMissing)
-		return c != nil && strings.Contains(c.Message, "this operator may not read the labels of namespaces, so it uses no provider of another one")
+		return c != nil && strings.Contains(c.Message, "lacks permission to read namespace labels, so it cannot use providers in other namespaces")
 	})
 	wantCalls(t, pager, 0, 0)
 	wantCalls(t, chat, 0, 0)
@@ -205,7 +205,7 @@ func TestSharedProviderDetailsAreHiddenFromOtherNamespaces(t *testing.T) {
 	ended := team.EventuallyOutbox(team.OutboxOf("report", rejecting).Name, "dead-lettered", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool {
 		return ob.Status.Phase == v1alpha1.OutboxDeadLettered
 	})
-	if last := ended.Status.LastAttempt; last.HTTPStatus != http.StatusBadRequest || last.Message != "the provider answered with the status 400; the Events of its own namespace say more" {
+	if last := ended.Status.LastAttempt; last.HTTPStatus != http.StatusBadRequest || last.Message != "the receiver returned HTTP 400; for details, see the Events in the provider's namespace" {
 		t.Errorf("the outbox reports %d %s", last.HTTPStatus, last.Message)
 	}
 	team.EventuallyOutbox(team.OutboxOf("report", keyless).Name, "no Secret", framework.Soon, framework.HasReason(v1alpha1.ReasonSecretNotFound))

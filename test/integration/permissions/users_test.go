@@ -97,7 +97,7 @@ func TestMissingNamespaceDoesNotBlockOthers(t *testing.T) {
 	other.Item("report", wrappers.Notify("ops"))
 	grantRules(env, other.Namespace, allPermissions)
 	other.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	env.Eventually("it logs the recovery", framework.Soon, manager.HasLogged("has the rights that were missing"))
+	env.Eventually("it logs the recovery", framework.Soon, manager.HasLogged("Missing RBAC permissions were granted"))
 }
 
 // A manager whose Role is bound in the wrong namespace or is too narrow is not ready, and logs the reason.

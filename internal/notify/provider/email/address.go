@@ -15,17 +15,18 @@ import (
 func parseAddress(text string) (*mail.Address, error) {
 	address, err := parseLeniently(text)
 	if err != nil {
-		return nil, fmt.Errorf("%q is not an e-mail address: %w", text, err)
+		return nil, fmt.Errorf("%q is not a valid email address: %w", text, err)
 	}
 	at := strings.LastIndexByte(address.Address, '@')
 	local, domain := address.Address[:at], domainOf(address)
 	if !isASCII(domain) {
 		if domain, err = idna.Lookup.ToASCII(domain); err != nil {
-			return nil, fmt.Errorf("%q has a domain that does not exist: %w", text, err)
+			return nil, fmt.Errorf("%q has an invalid domain: %w", text, err)
 		}
 	}
 	if !isASCII(local) {
-		return nil, fmt.Errorf("%q cannot be used: before the @ it must have letters without accents, digits and signs only, as many mail servers take nothing else", text)
+		return nil, fmt.Errorf("%q is not supported: the part before the @ must contain only ASCII characters, "+
+			"because many mail servers reject others", text)
 	}
 	address.Address = local + "@" + domain
 	return address, nil

@@ -17,7 +17,7 @@ import (
 
 const xoauth2 = "XOAUTH2"
 
-var errNoXOAuth2 = errors.New("oauth2 needs the mechanism " + xoauth2)
+var errNoXOAuth2 = errors.New("oauth2 requires the authentication mechanism " + xoauth2)
 
 // authenticate runs SMTP AUTH if a username is configured.
 func (s *Sender) authenticate(client *smtp.Client, mechanisms []string) error {
@@ -80,7 +80,7 @@ func (s boundedSCRAM) Next(challenge []byte, more bool) ([]byte, error) {
 	if _, rest, found := strings.Cut(string(challenge), ",i="); found {
 		rounds, _, _ := strings.Cut(rest, ",")
 		if n, err := strconv.Atoi(rounds); err != nil || n > maxSCRAMIterations {
-			return nil, errors.New("the server wants the password hashed too often")
+			return nil, errors.New("the server requested too many password hash iterations")
 		}
 	}
 	return s.Auth.Next(challenge, more)

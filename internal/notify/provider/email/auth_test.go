@@ -138,7 +138,7 @@ func TestAuthenticationErrorsListTheOfferedMechanisms(t *testing.T) {
 		{"LOGIN XOAUTH2", "AUTH", "535 5.7.139 basic authentication is disabled", "set spec.email.auth.oauth2", false},
 		{"LOGIN XOAUTH2", "MAIL", "550 5.7.30 Basic authentication is not supported", "set spec.email.auth.oauth2", false},
 		{"GSSAPI NTLM", "AUTH", "504 5.7.4 unrecognized type", "504", false},
-		{"LOGIN PLAIN", "AUTH", "235 ok", "needs the mechanism XOAUTH2", true},
+		{"LOGIN PLAIN", "AUTH", "235 ok", "requires the authentication mechanism XOAUTH2", true},
 		{"XOAUTH2", "AUTH", "535 bad " + token, "bad " + delivery.Redacted, true},
 	} {
 		server := startServer(t, email.StartTLS, func(s *channels.MailServer) {

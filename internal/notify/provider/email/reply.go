@@ -25,13 +25,13 @@ type step struct {
 }
 
 var (
-	stepConnect  = step{"no connection to the mail server", outcome.ReasonForbidden}
-	stepGreeting = step{"the mail server did not welcome the operator", outcome.ReasonForbidden}
-	stepTLS      = step{"no TLS with the mail server (spec.email.tls)", outcome.ReasonTLSFailed}
-	stepAuth     = step{"the mail server did not accept the account (spec.email.auth)", outcome.ReasonUnauthorized}
+	stepConnect  = step{"cannot connect to the mail server", outcome.ReasonForbidden}
+	stepGreeting = step{"the SMTP handshake with the mail server failed", outcome.ReasonForbidden}
+	stepTLS      = step{"cannot establish TLS with the mail server (spec.email.tls)", outcome.ReasonTLSFailed}
+	stepAuth     = step{"authentication with the mail server failed (spec.email.auth)", outcome.ReasonUnauthorized}
 	stepMail     = step{"the mail server did not accept the sender (spec.email.from)", outcome.ReasonForbidden}
-	stepRcpt     = step{"the mail server accepted no recipient (spec.email.to or spec.recipients)", outcome.ReasonEndpointNotFound}
-	stepData     = step{"the mail server did not want the e-mail", outcome.ReasonForbidden}
+	stepRcpt     = step{"the mail server did not accept any recipient (spec.email.to or spec.recipients)", outcome.ReasonEndpointNotFound}
+	stepData     = step{"the mail server did not accept the message", outcome.ReasonForbidden}
 )
 
 // stepError is an error annotated with the step at which it occurred.
@@ -82,7 +82,7 @@ func (s *Sender) classifyUnsent(ctx context.Context, err error) outcome.Result {
 		result := delivery.StoppedBefore(ctx, s.redactor)
 		result.Message += "; " + at.description
 		if at == stepGreeting && s.cfg.TLS != Implicit {
-			result.Message += ", as one does that expects TLS from the beginning (spec.email.tls.mode: Implicit)"
+			result.Message += "; if the server expects implicit TLS, set spec.email.tls.mode: Implicit"
 		}
 		result.Message = s.redactor.Text(result.Message)
 		return result

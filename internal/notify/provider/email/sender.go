@@ -95,7 +95,7 @@ var _ delivery.Previewer = (*Sender)(nil)
 // New validates cfg and returns a Sender. Errors never contain the password.
 func New(cfg Config) (*Sender, error) {
 	if cfg.TLS == None && cfg.Username != "" {
-		return nil, errors.New("an account needs TLS: anybody on the way could read the password")
+		return nil, errors.New("authentication requires TLS, because the credentials would be sent in plain text")
 	}
 	from, err := parseAddress(cfg.From)
 	if err != nil {
@@ -143,7 +143,7 @@ func (s *Sender) Preview(msg delivery.Message) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	commands := []string{fmt.Sprintf("To the mail server %s (TLS: %s)", s.address(), s.cfg.TLS), "", "MAIL FROM:" + formatPath(s.from.Address)}
+	commands := []string{fmt.Sprintf("Mail server: %s (TLS: %s)", s.address(), s.cfg.TLS), "", "MAIL FROM:" + formatPath(s.from.Address)}
 	for _, to := range out.recipients.listPending() {
 		commands = append(commands, "RCPT TO:"+formatPath(to.Address))
 	}
@@ -169,7 +169,7 @@ func (s *Sender) send(ctx context.Context, msg delivery.Message) outcome.Result 
 	if out.recipients.hasNothingToResend() {
 		return s.summarizeUnsent(out) // The outstanding recipients were removed from the provider.
 	}
-	sendCtx, cancel := context.WithTimeoutCause(ctx, s.cfg.Timeout, fmt.Errorf("spec.timeout (%s) is over: %w", s.cfg.Timeout, context.DeadlineExceeded))
+	sendCtx, cancel := context.WithTimeoutCause(ctx, s.cfg.Timeout, fmt.Errorf("spec.timeout (%s) expired: %w", s.cfg.Timeout, context.DeadlineExceeded))
 	defer cancel()
 	if sendCtx.Err() != nil {
 		return delivery.StoppedBefore(sendCtx, s.redactor)
@@ -201,7 +201,7 @@ func (s *Sender) transmit(ctx, sendCtx context.Context, out outgoingMessage) out
 	case !stopCloseOnCancel():
 		return delivery.StoppedBefore(sendCtx, s.redactor)
 	}
-	replyCtx, cancel := context.WithTimeoutCause(ctx, s.cfg.ReplyTimeout, fmt.Errorf("spec.email.replyTimeout (%s) is over: %w", s.cfg.ReplyTimeout, context.DeadlineExceeded))
+	replyCtx, cancel := context.WithTimeoutCause(ctx, s.cfg.ReplyTimeout, fmt.Errorf("spec.email.replyTimeout (%s) expired: %w", s.cfg.ReplyTimeout, context.DeadlineExceeded))
 	defer cancel()
 	defer context.AfterFunc(replyCtx, func() { _ = conn.Close() })()
 	return s.finishTransfer(replyCtx, t, out)
@@ -228,7 +228,7 @@ func (s *Sender) finishTransfer(ctx context.Context, t transfer, out outgoingMes
 	case !replied && ctx.Err() != nil:
 		return delivery.StoppedInFlight(ctx, s.redactor)
 	case !replied:
-		return outcome.NoResponse(outcome.ReasonConnectionLost, "the mail server has the e-mail, and did not reply: "+s.redactor.Error(err))
+		return outcome.NoResponse(outcome.ReasonConnectionLost, "the message was sent, but the mail server did not confirm it: "+s.redactor.Error(err))
 	}
 	sendQuit(t.client)
 	return s.classifyFinalReply(reply, out)
@@ -236,7 +236,7 @@ func (s *Sender) finishTransfer(ctx context.Context, t transfer, out outgoingMes
 
 // classifyFinalReply applies the reply to the whole message to the recipients that passed RCPT.
 func (s *Sender) classifyFinalReply(reply *textproto.Error, out outgoingMessage) outcome.Result {
-	result, text := classifyDataReply(reply), "the mail server answered "+formatReply(reply)
+	result, text := classifyDataReply(reply), "the mail server replied "+formatReply(reply)
 	switch {
 	case result.Class == outcome.Accepted:
 		out.recipients.setPendingState(outcome.RecipientAccepted, "")

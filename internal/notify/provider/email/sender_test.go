@@ -159,7 +159,7 @@ func TestServerCannotExhaustResources(t *testing.T) {
 	cfg := configFor(t, server.Target())
 	cfg.Username, cfg.Password = "operator", "s3cret"
 	got := newSender(t, cfg).Send(t.Context(), overdueMessage())
-	expectResult(t, "an endless login", got, retryResult(outcome.ReasonConnectionFailed), "hashed too often")
+	expectResult(t, "an endless login", got, retryResult(outcome.ReasonConnectionFailed), "too many password hash iterations")
 }
 
 func TestConnectionFailureReasons(t *testing.T) {

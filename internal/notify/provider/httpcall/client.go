@@ -26,7 +26,7 @@ import (
 const bodyTimeout = time.Second
 
 // errBodyTimeout cancels a request whose response headers arrived but whose body stalls.
-var errBodyTimeout = errors.New("the rest of the body is not waited for")
+var errBodyTimeout = errors.New("timed out reading the response body")
 
 // Client makes requests to one URL. It is safe for concurrent use.
 type Client struct {
@@ -186,7 +186,7 @@ func (c *Client) newRequest(r Request) *http.Request {
 func (c *Client) classifyResponse(resp *http.Response, now time.Time, classify Classifier) outcome.Result {
 	if c.proxy != nil && resp.StatusCode == http.StatusProxyAuthRequired {
 		// Only a proxy responds with 407, and it does so instead of forwarding the request.
-		result := outcome.NotSent(outcome.ReasonConnectionFailed, c.notSentPrefix()+"it answered "+c.redactor.Text(resp.Status))
+		result := outcome.NotSent(outcome.ReasonConnectionFailed, c.notSentPrefix()+"the proxy returned "+c.redactor.Text(resp.Status))
 		result.HTTPStatus = resp.StatusCode
 		return result
 	}
@@ -201,7 +201,7 @@ func (c *Client) classifyResponse(resp *http.Response, now time.Time, classify C
 	result := classify(response)
 	if c.proxy != nil && c.url.Scheme == "http" && result.Class != outcome.Accepted {
 		// A forwarded response is indistinguishable from one that the proxy generated.
-		result.Message += ", or the proxy " + c.proxy.Host + " in its place"
+		result.Message += " (possibly from the proxy " + c.proxy.Host + ")"
 	}
 	switch {
 	case result.Reason == outcome.ReasonRedirected:

@@ -25,7 +25,7 @@ func loadClientCertificate(bundle []byte) (func(*tls.CertificateRequestInfo) (*t
 	}
 	identity, err := tls.X509KeyPair(bundle, bundle)
 	if err != nil {
-		return nil, fmt.Errorf("the client certificate cannot be used with its private key: %w", err)
+		return nil, fmt.Errorf("invalid client certificate or private key: %w", err)
 	}
 	return func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return &identity, nil }, nil
 }

@@ -53,13 +53,13 @@ func parseURL(raw string) (*url.URL, error) {
 	}
 	switch {
 	case u.Scheme != "http" && u.Scheme != "https":
-		return nil, errors.New("the URL is neither http nor https")
+		return nil, errors.New("the URL scheme must be http or https")
 	case u.Opaque != "" || u.Hostname() == "":
 		return nil, errors.New("the URL has no host")
 	}
 	if port := u.Port(); port != "" {
 		if _, err := strconv.ParseUint(port, 10, 16); err != nil {
-			return nil, errors.New("the URL's port is not one")
+			return nil, errors.New("the URL has an invalid port")
 		}
 	}
 	// Fragments are never sent to the server.
@@ -83,7 +83,7 @@ func (c Config) buildHeader(u *url.URL) (http.Header, error) {
 		return out, nil
 	}
 	if out.Get("Authorization") != "" {
-		return nil, errors.New("header Authorization is given twice, once by the user in the URL")
+		return nil, errors.New("the Authorization header conflicts with the credentials in the URL")
 	}
 	basic := &http.Request{Header: out}
 	password, _ := u.User.Password()

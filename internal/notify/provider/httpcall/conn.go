@@ -59,7 +59,7 @@ func (c *countingConn) Write(p []byte) (int, error) {
 	c.mu.Lock()
 	if c.sealed {
 		c.mu.Unlock()
-		return 0, fmt.Errorf("writing to a connection that was given up: %w", net.ErrClosed)
+		return 0, fmt.Errorf("writing to an abandoned connection: %w", net.ErrClosed)
 	}
 	c.writes++
 	c.mu.Unlock()

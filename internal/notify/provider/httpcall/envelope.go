@@ -21,7 +21,7 @@ type Member struct {
 func PrependMembers(object []byte, members ...Member) ([]byte, error) {
 	rest, isObject := bytes.CutPrefix(bytes.TrimLeft(object, " \t\r\n"), []byte("{"))
 	if !isObject {
-		return nil, errors.New("the body is no JSON object")
+		return nil, errors.New("the body is not a JSON object")
 	}
 	out := []byte("{")
 	for _, member := range members {

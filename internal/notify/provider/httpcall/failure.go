@@ -15,7 +15,7 @@ import (
 // classifyError returns the result of a request that failed before a response arrived.
 func (c *Client) classifyError(ctx context.Context, tracker *requestTracker, err error) outcome.Result {
 	if isHandshakeRejected(err) {
-		return outcome.NotSent(outcome.ReasonTLSFailed, "the receiver refused the TLS connection: "+c.describeError(err))
+		return outcome.NotSent(outcome.ReasonTLSFailed, "the receiver rejected the TLS connection: "+c.describeError(err))
 	}
 	if tracker.isHTTP2() && isStreamUnprocessed(err) {
 		return outcome.NotSent(outcome.ReasonNotProcessed, "the receiver did not process the request: "+c.describeError(err))
@@ -24,7 +24,7 @@ func (c *Client) classifyError(ctx context.Context, tracker *requestTracker, err
 		if ctx.Err() != nil {
 			return delivery.StoppedInFlight(ctx, c.redactor)
 		}
-		return outcome.NoResponse(outcome.ReasonConnectionLost, "no answer came: "+c.describeError(err))
+		return outcome.NoResponse(outcome.ReasonConnectionLost, "no response was received: "+c.describeError(err))
 	}
 	if ctx.Err() != nil {
 		return delivery.StoppedBefore(ctx, c.redactor)
@@ -36,9 +36,9 @@ func (c *Client) classifyError(ctx context.Context, tracker *requestTracker, err
 // cause.
 func (c *Client) notSentPrefix() string {
 	if c.proxy != nil {
-		return "nothing was sent through the proxy " + c.proxy.Host + ": "
+		return "the request was not sent through the proxy " + c.proxy.Host + ": "
 	}
-	return "nothing was sent: "
+	return "the request was not sent: "
 }
 
 // connectFailureReason returns the reason for a failure to connect.

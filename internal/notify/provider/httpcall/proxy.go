@@ -40,9 +40,10 @@ func NewProxy(address, exceptions string) (delivery.Proxy, error) {
 	u, err := url.Parse(address)
 	switch {
 	case err != nil:
-		return nil, errors.New("the proxy's URL cannot be parsed; in its user and password, percent-encode what is no letter or digit: %40 is @")
+		return nil, errors.New("the proxy URL cannot be parsed; percent-encode special characters in the username and password, " +
+			"such as %40 for @")
 	case u.Scheme != "http" || u.Hostname() == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "":
-		return nil, errors.New("the proxy's URL must be http:// with a host and a port, such as http://proxy.example.com:3128")
+		return nil, errors.New("the proxy URL must use http:// and include a host and a port, such as http://proxy.example.com:3128")
 	}
 	choice := httpproxy.Config{HTTPProxy: address, HTTPSProxy: address, NoProxy: exceptions + "," + clusterDomains}
 	choose := choice.ProxyFunc()
@@ -66,7 +67,8 @@ func checkProxyTarget(ctx context.Context, guard *delivery.Guard, target *url.UR
 		return guard.Check(netip.AddrPortFrom(addr, port))
 	}
 	if isDisguisedAddress(host) {
-		return fmt.Errorf("%w: the proxy may take the host for an address of its own; write the name or the address in full", delivery.ErrAddressForbidden)
+		return fmt.Errorf("%w: the proxy may interpret the host as a local address; "+
+			"use a fully qualified name or a complete IP address", delivery.ErrAddressForbidden)
 	}
 	bounded, cancel := context.WithTimeout(ctx, lookupTimeout)
 	defer cancel()
@@ -89,7 +91,7 @@ func parseHostPort(target *url.URL) (string, uint16, error) {
 	if strings.IndexFunc(host, func(c rune) bool { return c > unicode.MaxASCII }) >= 0 {
 		var err error
 		if host, err = idna.Lookup.ToASCII(host); err != nil {
-			return "", 0, errors.New("the URL's host is no name")
+			return "", 0, errors.New("the URL has an invalid hostname")
 		}
 	}
 	port := uint64(80)
@@ -99,7 +101,7 @@ func parseHostPort(target *url.URL) (string, uint16, error) {
 	if given := target.Port(); given != "" {
 		var err error
 		if port, err = strconv.ParseUint(given, 10, 16); err != nil {
-			return "", 0, errors.New("the URL's port is not one")
+			return "", 0, errors.New("the URL has an invalid port")
 		}
 	}
 	return host, uint16(port), nil
@@ -123,6 +125,6 @@ func configureProxy(transport *http.Transport, proxy *url.URL, userAgent string)
 		if resp.StatusCode == http.StatusOK {
 			return nil
 		}
-		return errors.New("it answered " + resp.Status)
+		return errors.New("the proxy returned " + resp.Status)
 	}
 }

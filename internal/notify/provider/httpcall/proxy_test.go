@@ -106,7 +106,7 @@ func TestProxyRejectionNamesProxy(t *testing.T) {
 	proxyServer.RejectWith(403)
 	got := newSender(t, httpcall.Config{URL: "http://hooks.test/hook", Network: delivery.Network{Proxy: proxy}}).Send(t.Context(), newMessage())
 	checkResult(t, "response from the proxy or the receiver", got, httpcall.FromStatus(403))
-	if !strings.Contains(got.Message, "or the proxy "+address) {
+	if !strings.Contains(got.Message, "possibly from the proxy "+address) {
 		t.Errorf("%q does not name the proxy", got.Message)
 	}
 	proxyServer.Close()

@@ -14,9 +14,9 @@ const maxLocationBytes = 256
 // describeRedirect appends the redirect target and the remedy to a message. Redirects are never followed.
 func (c *Client) describeRedirect(message string, resp *http.Response) string {
 	if address := c.redactedLocation(resp); address != "" {
-		message += " and points to " + address
+		message += " with a redirect to " + address
 	}
-	return message + "; redirects are not followed, so correct the provider's URL"
+	return message + "; redirects are not followed, so update the provider's URL"
 }
 
 // redactedLocation returns the part of the Location header that is safe to show, or "" if it is not an HTTP URL. It

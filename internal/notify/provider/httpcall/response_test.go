@@ -28,10 +28,10 @@ func TestMessageIncludesBodyOf200Response(t *testing.T) {
 	t.Parallel()
 	token := httpcall.Config{Secrets: []string{"hunter2222"}}
 	for name, tc := range map[string]struct{ body, want string }{
-		"a failure": {"Webhook message delivery failed with error:\r\n\tHTTP error 429", "the provider answered 200: Webhook message delivery failed with error:   HTTP error 429"},
-		"empty":     {"", "the provider answered 200"},
-		"a secret":  {"no room for hunter2222", "the provider answered 200: no room for [REDACTED]"},
-		"too long":  {strings.Repeat("no ", 1000), ("the provider answered 200: " + strings.Repeat("no ", 1000))[:delivery.MaxText]},
+		"a failure": {"Webhook message delivery failed with error:\r\n\tHTTP error 429", "the receiver returned HTTP 200: Webhook message delivery failed with error:   HTTP error 429"},
+		"empty":     {"", "the receiver returned HTTP 200"},
+		"a secret":  {"no room for hunter2222", "the receiver returned HTTP 200: no room for [REDACTED]"},
+		"too long":  {strings.Repeat("no ", 1000), ("the receiver returned HTTP 200: " + strings.Repeat("no ", 1000))[:delivery.MaxText]},
 	} {
 		if got := resultMessage(t, token, deliverytest.Response{Body: tc.body}); got != tc.want {
 			t.Errorf("%s: %q, want %q", name, got, tc.want)
@@ -48,20 +48,20 @@ func TestRedirectMessageIncludesLocation(t *testing.T) {
 		cfg            httpcall.Config
 		location, want string
 	}{
-		"another host":        {open, "https://new.example.com/hooks/ops", " and points to https://new.example.com/hooks/ops"},
-		"a path":              {open, "/v2/hook", " and points to {server}/v2/hook"},
-		"credentials":         {open, "https://ada:hunter2222@example.com/login?token=hunter2222#hunter2222", " and points to https://example.com/login"},
-		"a header's value":    {token, "https://example.com/hunter2222/x", " and points to https://example.com/[REDACTED]/x"},
-		"escaped controls":    {open, "https://example.com/a%0d%0ab", " and points to https://example.com/a%0d%0ab"},
-		"long URL":            {open, "https://example.com/" + strings.Repeat("a", 2000), " and points to https://example.com/" + strings.Repeat("a", 236) + "…"},
-		"a secret URL":        {secret, "https://new.example.com/hooks/ops", " and points to https://new.example.com"},
-		"a secret URL's host": {secret, "/v2/hunter2222", " and points to http://[REDACTED]"},
+		"another host":        {open, "https://new.example.com/hooks/ops", " with a redirect to https://new.example.com/hooks/ops"},
+		"a path":              {open, "/v2/hook", " with a redirect to {server}/v2/hook"},
+		"credentials":         {open, "https://ada:hunter2222@example.com/login?token=hunter2222#hunter2222", " with a redirect to https://example.com/login"},
+		"a header's value":    {token, "https://example.com/hunter2222/x", " with a redirect to https://example.com/[REDACTED]/x"},
+		"escaped controls":    {open, "https://example.com/a%0d%0ab", " with a redirect to https://example.com/a%0d%0ab"},
+		"long URL":            {open, "https://example.com/" + strings.Repeat("a", 2000), " with a redirect to https://example.com/" + strings.Repeat("a", 236) + "…"},
+		"a secret URL":        {secret, "https://new.example.com/hooks/ops", " with a redirect to https://new.example.com"},
+		"a secret URL's host": {secret, "/v2/hunter2222", " with a redirect to http://[REDACTED]"},
 		"another scheme":      {open, "mailto:ada@example.com", ""},
 		"none":                {open, "", ""},
 		"invalid URL":         {open, "https://exa mple.com:x/", ""},
 	} {
 		response := deliverytest.Response{Status: 308, Body: "<a href=x>Moved</a>", Header: http.Header{"Location": {tc.location}}}
-		want := "the provider answered 308" + tc.want + "; redirects are not followed, so correct the provider's URL"
+		want := "the receiver returned HTTP 308" + tc.want + "; redirects are not followed, so update the provider's URL"
 		if got := resultMessage(t, tc.cfg, response); got != want {
 			t.Errorf("%s: %q, want %q", name, got, want)
 		}

@@ -32,7 +32,7 @@ var _ delivery.Previewer = Sender{}
 func New(service httpcall.Config, routingKeys string) (delivery.Sender, error) {
 	keys := strings.Fields(routingKeys)
 	if len(keys) == 0 {
-		return nil, errors.New("the routing key is blank")
+		return nil, errors.New("the routing key is empty")
 	}
 	service.Header = http.Header{"Content-Type": {mediaType}}
 	service.Secrets = keys
@@ -61,14 +61,14 @@ func New(service httpcall.Config, routingKeys string) (delivery.Sender, error) {
 func (s Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
 	key, event, ok := s.selectRoutingKey(msg)
 	if !ok {
-		return newHeldResult(event, "was opened with a routing key that the Secret does not have any more", "")
+		return newHeldResult(event, "was triggered with a routing key that is no longer in the Secret", "")
 	}
 	result := s.Sender.Send(ctx, msg)
 	switch {
 	case result.Receipt != "":
 		result.Receipt = keyFingerprint(key)
 	case result.Follow == outcome.FollowPause && key != s.keys[0]:
-		return newHeldResult(event, "was opened with an earlier routing key, which PagerDuty refuses", result.Message)
+		return newHeldResult(event, "was triggered with a previous routing key, which PagerDuty rejects", result.Message)
 	}
 	return result
 }
@@ -131,14 +131,14 @@ func classifyResponse(response httpcall.Response, receipt string) outcome.Result
 	switch {
 	case response.Status == http.StatusBadRequest && parsed.isRoutingKeyError():
 		result.Follow, result.Reason, result.HasAdvice = outcome.FollowPause, outcome.ReasonUnauthorized, true
-		result.Message += " because of the routing key, which must be the integration key of an Events API v2 integration in the region of the provider"
+		result.Message += " because the routing key is invalid; use the key of an Events API v2 integration in the provider's region"
 	case result.Class != outcome.Accepted:
 	case response.Status == http.StatusAccepted || parsed.Status == "success":
 		result.Receipt = receipt
 	default:
 		// This may be a proxy's page, for example. The deduplication key makes a retry safe.
 		result.Class, result.Follow, result.Reason = outcome.Ambiguous, outcome.FollowRetry, outcome.ReasonUnclearAnswer
-		result.Message += " and not 202, as PagerDuty does; something in between may have answered"
+		result.Message += " instead of 202; the response may come from a proxy and not from PagerDuty"
 	}
 	return result
 }

@@ -132,7 +132,7 @@ func TestEachNotificationOpensSeparateIncident(t *testing.T) {
 	s, sender := startService(t, newKey+"\n"+oldKey+"\n")
 	for _, event := range []message.Event{overdueEvent(), overdueEvent(), escalatedEvent(), testEvent()} {
 		got := send(t, sender, event)
-		if got.Class != outcome.Accepted || got.Receipt != "f02ae380606c48d6" || got.Message != "the provider answered 202" {
+		if got.Class != outcome.Accepted || got.Receipt != "f02ae380606c48d6" || got.Message != "the receiver returned HTTP 202" {
 			t.Errorf("got %+v", got)
 		}
 	}
@@ -162,7 +162,7 @@ func TestClearedEventResolvesIncident(t *testing.T) {
 
 	// The key has been rotated. PagerDuty accepts the old one for as long as its integration exists.
 	for keys, want := range map[string]string{
-		oldKey:                "the Secret does not have any more",
+		oldKey:                "no longer in the Secret",
 		oldKey + " " + newKey: "",
 	} {
 		if got := openSender(t, manifest+"    url: "+s.url+"\n", keys).Send(t.Context(), msg); (want == "" && got.Class != outcome.Accepted) ||
@@ -171,7 +171,7 @@ func TestClearedEventResolvesIncident(t *testing.T) {
 		}
 	}
 	s.key = "another"
-	if got := openSender(t, manifest+"    url: "+s.url+"\n", oldKey+" "+newKey).Send(t.Context(), msg); got.Follow != outcome.FollowHold || !strings.Contains(got.Message, "PagerDuty refuses") {
+	if got := openSender(t, manifest+"    url: "+s.url+"\n", oldKey+" "+newKey).Send(t.Context(), msg); got.Follow != outcome.FollowHold || !strings.Contains(got.Message, "PagerDuty rejects") {
 		t.Errorf("old key rejected: got %+v", got)
 	}
 }
@@ -182,7 +182,7 @@ func TestRejectionsAreClassified(t *testing.T) {
 		_, sender := startService(t, keys)
 		got := send(t, sender, overdueEvent())
 		if got.Class != outcome.Rejected || got.Follow != outcome.FollowPause || got.Reason != outcome.ReasonUnauthorized || got.HTTPStatus != 400 ||
-			!strings.Contains(got.Message, "must be the integration key of") || strings.Contains(got.Message, keys) {
+			!strings.Contains(got.Message, "use the key of an Events API v2 integration") || strings.Contains(got.Message, keys) {
 			t.Errorf("a key %s: got %+v", name, got)
 		}
 	}

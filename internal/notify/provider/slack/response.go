@@ -89,7 +89,7 @@ func (s *Sender) classifyResponse(response httpcall.Response) outcome.Result {
 	failure, known := errorResults[parsed.err]
 	switch {
 	case known:
-		failure.Message = "Slack answered " + parsed.err + ": " + failure.Message
+		failure.Message = "Slack returned " + parsed.err + ": " + failure.Message
 	case result.Class != outcome.Accepted:
 		return result
 	case parsed.ok:
@@ -115,11 +115,11 @@ var (
 	// fault: dead-lettering could lose this message, and pausing the provider could lose all others.
 	unknownErrorResult = outcome.Result{
 		Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonNotProcessed,
-		Message: "Slack refused the message for a reason that this version of the operator does not know",
+		Message: "Slack rejected the message with an unrecognized error",
 	}
 	// unclearResult is the result for a 2xx response that contains neither a confirmation nor an error code.
 	unclearResult = outcome.Result{
 		Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonUnclearAnswer,
-		Message: "the answer does not say whether Slack has posted the message",
+		Message: "the response does not confirm that Slack posted the message",
 	}
 )

@@ -46,7 +46,7 @@ var _ delivery.Previewer = (*Sender)(nil)
 func New(cfg Config) (*Sender, error) {
 	if cfg.Token != "" {
 		if !httpguts.ValidHeaderFieldValue(cfg.Token) {
-			return nil, errors.New("the token has characters that no token has")
+			return nil, errors.New("the token contains invalid characters")
 		}
 		cfg.HTTP.Header = http.Header{"Authorization": {"Bearer " + cfg.Token}}
 		cfg.HTTP.Secrets = []string{cfg.Token}
@@ -81,7 +81,7 @@ func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result 
 		s.rejectedThreads.Store(msg.Thread, true)
 		// The thread may be the cause, so do not attribute the failure to the provider or the message yet.
 		result.Follow, result.Reason = outcome.FollowRetry, outcome.ReasonNotProcessed
-		result.Message = s.Client.Redactor().Text("the next attempt leaves the thread, in which " + result.Message)
+		result.Message = s.Client.Redactor().Text("replying in the thread failed, so the next attempt posts outside it: " + result.Message)
 	}
 	return result
 }
@@ -97,7 +97,7 @@ func (s *Sender) buildRequest(msg delivery.Message) (httpcall.Request, error) {
 	case channel == "":
 		return req, nil
 	case s.channel == "":
-		return req, errors.New("an incoming webhook cannot write to another channel than its own")
+		return req, errors.New("an incoming webhook can post only to its own channel")
 	}
 	envelope := []httpcall.Member{{Name: "channel", Value: channel}}
 	if t, ok := parseThread(msg.Thread, channel); ok {

@@ -57,7 +57,7 @@ func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body,
 func (t Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error) {
 	refs := t.Secrets(p)
 	if len(refs) == 0 {
-		return nil, errors.New("spec.slack names neither an incoming webhook nor a token")
+		return nil, errors.New("spec.slack must set webhookURLFrom or tokenFrom")
 	}
 	value, err := secret(refs[0])
 	if err != nil {
@@ -65,7 +65,7 @@ func (t Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.Secret
 	}
 	value = strings.TrimSpace(value)
 	if err := checkCredentialKind(value, p.Spec.Slack.TokenFrom != nil); err != nil {
-		return nil, fmt.Errorf("the key %s of the Secret %s cannot be used: %w", refs[0].Key, refs[0].Name, err)
+		return nil, fmt.Errorf("the key %s of the Secret %s is invalid: %w", refs[0].Key, refs[0].Name, err)
 	}
 	cfg := Config{HTTP: httpcall.Config{URL: value, URLIsSecret: true, Network: network}}
 	if slack := p.Spec.Slack; slack.WebhookURLFrom == nil {
@@ -85,11 +85,11 @@ func checkCredentialKind(value string, wantsToken bool) error {
 	isURL := strings.HasPrefix(value, "http")
 	switch {
 	case wantsToken && isURL:
-		return errors.New("it is a URL, and no token: use webhookURLFrom for it, without a channel")
+		return errors.New("the value is a URL, not a token; use webhookURLFrom and remove channel")
 	case !wantsToken && strings.HasPrefix(value, "xox"):
-		return errors.New("it is a token, and no URL: use tokenFrom for it, and set channel")
+		return errors.New("the value is a token, not a URL; use tokenFrom and set channel")
 	case !wantsToken && isURL && strings.Contains(value, "/triggers/"):
-		return errors.New("it is the URL of a workflow; create an incoming webhook, whose URL has /services/ in it")
+		return errors.New("the value is a Slack workflow URL; create an incoming webhook, whose URL contains /services/")
 	}
 	return nil
 }

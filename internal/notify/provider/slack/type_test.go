@@ -146,7 +146,7 @@ func TestRejectedReplyFallsBackToChannel(t *testing.T) {
 		w.change(func() { mutate(w, ops) })
 
 		msg := renderMessage(escalated(), receipt)
-		if got := send(t, w, sender, msg); got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry || !strings.Contains(got.Message, "leaves the thread") {
+		if got := send(t, w, sender, msg); got.Class != outcome.Rejected || got.Follow != outcome.FollowRetry || !strings.Contains(got.Message, "replying in the thread failed") {
 			t.Errorf("%s: got %+v", name, got)
 		}
 		expectAccepted(t, send(t, w, sender, msg))
@@ -192,7 +192,7 @@ func TestIncomingWebhookFromManifest(t *testing.T) {
 		t.Errorf("got %q, %+v", receipt, ops.Posts)
 	}
 	w.change(func() { ops.Closed = true })
-	if got := send(t, w, sender, msg); got.Follow != outcome.FollowPause || !strings.Contains(got.Message, "no_service: create another incoming webhook") {
+	if got := send(t, w, sender, msg); got.Follow != outcome.FollowPause || !strings.Contains(got.Message, "no_service: create a new incoming webhook") {
 		t.Errorf("got %+v", got)
 	}
 }
@@ -213,10 +213,10 @@ func TestDefaultAPIURL(t *testing.T) {
 func TestOpenReportsConfigurationErrors(t *testing.T) {
 	t.Parallel()
 	for spec, tc := range map[string]struct{ value, wantErr string }{
-		`{webhookURLFrom: {secretKeyRef: {name: slack, key: k}}}`:          {"xoxb-hunter22", "the key k of the Secret slack cannot be used: it is a token, and no URL: use tokenFrom"},
-		`{tokenFrom: {secretKeyRef: {name: slack, key: k}}, channel: ops}`: {"hunter22\nand more", "the key k of the Secret slack: the token has characters"},
+		`{webhookURLFrom: {secretKeyRef: {name: slack, key: k}}}`:          {"xoxb-hunter22", "the key k of the Secret slack is invalid: the value is a token, not a URL; use tokenFrom"},
+		`{tokenFrom: {secretKeyRef: {name: slack, key: k}}, channel: ops}`: {"hunter22\nand more", "the key k of the Secret slack: the token contains invalid characters"},
 		`{tokenFrom: {secretKeyRef: {name: other, key: k}}, channel: ops}`: {"hunter22", "no such Secret"},
-		`null`: {"hunter22", "spec.slack names neither"},
+		`null`: {"hunter22", "spec.slack must set webhookURLFrom or tokenFrom"},
 	} {
 		sender, err := open(t, map[string]string{"slack/k": tc.value}, spec)
 		if err == nil || sender != nil || !strings.Contains(err.Error(), tc.wantErr) || strings.Contains(err.Error(), "hunter22") {

@@ -19,8 +19,8 @@ import (
 // New returns a Sender for a workflow. The workflow URL is a secret and never appears in errors.
 func New(workflow httpcall.Config) (delivery.Sender, error) {
 	if isConnector(workflow.URL) {
-		return nil, errors.New("it has the URL of a connector, and these no longer work; in Teams, create a workflow that posts when it " +
-			"receives a webhook request, and use the URL of that")
+		return nil, errors.New("the value is a connector URL, and connectors are retired; in Teams, create a workflow that posts when it " +
+			"receives a webhook request, and use its URL")
 	}
 	workflow.URLIsSecret = true
 	workflow.Header = http.Header{"Content-Type": {mediaType}}
@@ -49,7 +49,8 @@ func buildRequest(msg delivery.Message) (httpcall.Request, error) {
 // in every workflow URL, such as "workflows", because those are redacted.
 var remedies = map[string]string{
 	"WorkflowTriggerIsNotEnabled": "the workflow is turned off or deleted; turn it on in Teams, or create another one and use its URL",
-	"TriggerInputSchemaMismatch":  "the workflow expects another message; create one that posts when it receives a webhook request, and use its URL",
+	"TriggerInputSchemaMismatch": "the workflow expects a different message format; " +
+		"create one that posts when it receives a webhook request, and use its URL",
 }
 
 func classifyResponse(response httpcall.Response) outcome.Result {
@@ -67,7 +68,7 @@ func classifyResponse(response httpcall.Response) outcome.Result {
 		result.Follow, result.Reason = outcome.FollowPause, outcome.ReasonEndpointNotFound
 		result.Message, result.HasAdvice = result.Message+", because "+advice, true
 	case result.Follow == outcome.FollowPause && result.Reason != outcome.ReasonRedirected:
-		result.Message += ", as it does if a part of the URL is missing; copy the whole URL again from the workflow"
+		result.Message += "; the URL may be incomplete, so copy the full URL from the workflow again"
 		result.HasAdvice = true
 	}
 	return result

@@ -56,7 +56,7 @@ func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKe
 	}
 	sender, err := New(httpcall.Config{URL: url, Network: network})
 	if err != nil {
-		return nil, fmt.Errorf("the key %s of the Secret %s cannot be used: %w", ref.Key, ref.Name, err)
+		return nil, fmt.Errorf("the key %s of the Secret %s is invalid: %w", ref.Key, ref.Name, err)
 	}
 	return sender, nil
 }

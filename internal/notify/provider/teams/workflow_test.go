@@ -154,7 +154,7 @@ func TestWorkflowErrorClassification(t *testing.T) {
 		"truncated URL": {
 			&workflow{state: "Started"}, "&sig=" + signature,
 			outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonUnauthorized, HTTPStatus: 401},
-			[]string{"AuthorizationRequired", "copy the whole URL again"},
+			[]string{"AuthorizationRequired", "copy the full URL"},
 		},
 		"rate limited": {
 			&workflow{state: "Started", busy: true}, "",

@@ -93,9 +93,9 @@ func (c Config) buildHeader() (http.Header, error) {
 		case reservedHeaders[name]:
 			return nil, fmt.Errorf("header %s is set by the operator", name)
 		case !httpguts.ValidHeaderFieldValue(value):
-			return nil, fmt.Errorf("header %s has a value that no header can have", name)
+			return nil, fmt.Errorf("header %s has an invalid value", name)
 		case name == "Authorization" && out.Get(name) != "":
-			return nil, errors.New("header Authorization is given twice")
+			return nil, errors.New("the Authorization header is set twice")
 		}
 		if name == "User-Agent" {
 			out.Del(name)

@@ -91,8 +91,8 @@ func TestNewRejectsInvalidConfig(t *testing.T) {
 		wantErr string
 	}{
 		"no URL":                       {webhook.Config{}, "URL"},
-		"a relative URL":               {webhook.Config{URL: "/hunter22"}, "neither http nor https"},
-		"another scheme":               {webhook.Config{URL: "file:///hunter22"}, "neither http nor https"},
+		"a relative URL":               {webhook.Config{URL: "/hunter22"}, "must be http or https"},
+		"another scheme":               {webhook.Config{URL: "file:///hunter22"}, "must be http or https"},
 		"no host":                      {webhook.Config{URL: "https:///hunter22"}, "no host"},
 		"only a port":                  {webhook.Config{URL: "https://:443/hunter22"}, "no host"},
 		"opaque":                       {webhook.Config{URL: "https:hunter22"}, "no host"},

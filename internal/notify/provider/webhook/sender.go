@@ -55,7 +55,7 @@ func (c Config) newSender() (*Sender, error) {
 		dialect = IETF
 	}
 	if dialect != IETF && dialect != Raw {
-		return nil, fmt.Errorf("there is no dialect %q", string(dialect))
+		return nil, fmt.Errorf("unknown dialect %q", string(dialect))
 	}
 	contentType := c.ContentType
 	if contentType == "" {
@@ -80,7 +80,7 @@ func (c Config) newSender() (*Sender, error) {
 		return sender, nil
 	}
 	if client.HasAuthorization() {
-		return nil, errors.New("spec.webhook.oauth2 cannot be combined with a user in the URL or an Authorization header")
+		return nil, errors.New("spec.webhook.oauth2 cannot be combined with credentials in the URL or an Authorization header")
 	}
 	sender.tokens, err = oauth.NewSource(*c.OAuth2, c.Network)
 	return sender, err
@@ -116,7 +116,7 @@ func (s *Sender) withToken(token string) httpcall.Sender {
 
 func (s *Sender) buildRequest(msg delivery.Message) (httpcall.Request, error) {
 	if !isValidKey(msg.Key) {
-		return httpcall.Request{}, errors.New("the idempotency key is empty or not printable ASCII without spaces")
+		return httpcall.Request{}, errors.New("the idempotency key must be non-empty printable ASCII without spaces")
 	}
 	key := msg.Key
 	if s.dialect == IETF {

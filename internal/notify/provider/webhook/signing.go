@@ -28,7 +28,7 @@ const (
 func ParseSigningKeys(value string) ([]string, error) {
 	keys := strings.Fields(value)
 	if len(keys) == 0 || len(keys) > maxKeys {
-		return nil, fmt.Errorf("parsing the signing keys: there are %d, and must be one or two", len(keys))
+		return nil, fmt.Errorf("parsing the signing keys: expected one or two keys, got %d", len(keys))
 	}
 	for i, key := range keys {
 		if err := checkKey(key); err != nil {
@@ -41,14 +41,14 @@ func ParseSigningKeys(value string) ([]string, error) {
 func checkKey(key string) error {
 	encoded, ok := strings.CutPrefix(key, keyPrefix)
 	if !ok {
-		return errors.New("it does not begin with " + keyPrefix)
+		return errors.New("the key must start with " + keyPrefix)
 	}
 	secret, err := base64.StdEncoding.DecodeString(encoded)
 	if err != nil {
-		return errors.New("what follows " + keyPrefix + " is not base64")
+		return errors.New("the text after " + keyPrefix + " is not valid base64")
 	}
 	if len(secret) < minKeyBytes || len(secret) > maxKeyBytes {
-		return fmt.Errorf("it has %d bytes, and must have %d to %d", len(secret), minKeyBytes, maxKeyBytes)
+		return fmt.Errorf("the key has %d bytes, but must have %d to %d", len(secret), minKeyBytes, maxKeyBytes)
 	}
 	return nil
 }
@@ -67,7 +67,7 @@ func newSigner(keys []string) (signer, error) {
 	for i, key := range keys {
 		hook, err := standardwebhooks.NewWebhook(key)
 		if err != nil {
-			return nil, fmt.Errorf("using signing key %d: not a key", i+1)
+			return nil, fmt.Errorf("using signing key %d: invalid key", i+1)
 		}
 		s = append(s, hook)
 	}

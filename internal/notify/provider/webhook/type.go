@@ -178,7 +178,7 @@ func (c *Config) loadTLS(spec *v1alpha1.WebhookTLS, secret func(v1alpha1.SecretK
 	// Look for the private key under the matching name: tls.key for tls.crt, as in kubernetes.io/tls Secrets.
 	name, paired := strings.CutSuffix(ref.Key, ".crt")
 	if !paired {
-		return invalidSecretError(*ref, errors.New("it has no private key; put it there too, in PEM"))
+		return invalidSecretError(*ref, errors.New("the value contains no private key; add the PEM-encoded key"))
 	}
 	key, err := secret(v1alpha1.SecretKeyReference{Name: ref.Name, Key: name + ".key"})
 	c.ClientCertificate = []byte(cert + "\n" + key)
@@ -186,5 +186,5 @@ func (c *Config) loadTLS(spec *v1alpha1.WebhookTLS, secret func(v1alpha1.SecretK
 }
 
 func invalidSecretError(ref v1alpha1.SecretKeyReference, err error) error {
-	return fmt.Errorf("the key %s of the Secret %s cannot be used: %w", ref.Key, ref.Name, err)
+	return fmt.Errorf("the key %s of the Secret %s is invalid: %w", ref.Key, ref.Name, err)
 }

@@ -28,20 +28,25 @@ import (
 
 func main() {
 	if err := run(); err != nil {
-		ctrl.Log.Error(err, "Manager ended")
+		ctrl.Log.Error(err, "Manager exited with an error")
 		os.Exit(1)
 	}
 }
 
+// bindFlags adds the manager's flags to fs and returns the value of --version. controller-runtime adds --kubeconfig to
+// flag.CommandLine by itself.
+func bindFlags(fs *flag.FlagSet, opts *options.Options, logging *zap.Options) (showVersion *bool) {
+	opts.Bind(fs)
+	logging.BindFlags(fs)
+	return fs.Bool("version", false, "Print the version and exit.")
+}
+
 func run() error {
 	var opts options.Options
-	opts.Bind(flag.CommandLine)
-	var showVersion bool
-	flag.BoolVar(&showVersion, "version", false, "Print the version and exit.")
-	logging := zap.Options{}
-	logging.BindFlags(flag.CommandLine)
+	var logging zap.Options
+	showVersion := bindFlags(flag.CommandLine, &opts, &logging)
 	flag.Parse()
-	if showVersion {
+	if *showVersion {
 		fmt.Println("workitem-operator", version.Get())
 		return nil
 	}
@@ -51,7 +56,7 @@ func run() error {
 	build := version.Get()
 	logger.Info("WorkItem operator", "version", build.Version, "commit", build.Commit, "go", build.GoVersion, "platform", build.Platform)
 	if flag.NArg() > 0 {
-		return fmt.Errorf("unexpected argument %q: the manager takes flags only", flag.Arg(0))
+		return fmt.Errorf("unexpected argument %q: the manager accepts only flags", flag.Arg(0))
 	}
 	if err := opts.Validate(); err != nil {
 		return err
@@ -72,7 +77,7 @@ func serve(ctx context.Context, cfg *rest.Config, opts options.Options) error {
 	cfg.UserAgent = "workitem-operator/" + version.Get().Version
 	mgr, err := ctrl.NewManager(cfg, controllers.ManagerOptions(opts))
 	if err != nil {
-		return fmt.Errorf("making the manager: %w", err)
+		return fmt.Errorf("creating the manager: %w", err)
 	}
 	//nolint:contextcheck // Prometheus collectors receive no context.
 	if err := addMetrics(mgr, opts); err != nil {
@@ -84,7 +89,7 @@ func serve(ctx context.Context, cfg *rest.Config, opts options.Options) error {
 	}
 	stop, err := tracing.Start(ctx, tracing.Process{Version: version.Get().Version, Identity: identity, Log: ctrl.Log.WithName("tracing")})
 	if err != nil {
-		ctrl.Log.Error(err, "Sending no traces") // Not fatal: notifications must still be delivered.
+		ctrl.Log.Error(err, "Failed to set up tracing; continuing without it") // Not fatal: notifications must still be delivered.
 	}
 	defer stop()
 	settings := controllers.Settings{Options: opts, Identity: identity, UserAgent: cfg.UserAgent, Clock: clock.RealClock{}}
@@ -109,7 +114,7 @@ func serve(ctx context.Context, cfg *rest.Config, opts options.Options) error {
 func newIdentity() (string, error) {
 	host, err := os.Hostname()
 	if err != nil {
-		return "", fmt.Errorf("reading the host name: %w", err)
+		return "", fmt.Errorf("reading the hostname: %w", err)
 	}
 	return fmt.Sprintf("%.200s_%s", host, uuid.NewString()), nil
 }

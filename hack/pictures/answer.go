@@ -67,7 +67,7 @@ func newReleaseItem(due time.Time) *v1alpha1.WorkItem {
 		Spec: v1alpha1.WorkItemSpec{
 			Title: "Approve release 4.2 of the shop", Description: "All checks have passed. The window closes at 18:00.", DueTime: at(0),
 			Assignee: "ada", Priority: v1alpha1.PriorityHigh, State: v1alpha1.StateActive,
-			Links:  []v1alpha1.Link{{Title: "What is in it", URL: "https://example.com/releases/4.2"}},
+			Links:  []v1alpha1.Link{{Title: "Release notes", URL: "https://example.com/releases/4.2"}},
 			Notify: []v1alpha1.NotifyTarget{{ProviderName: "release-chat"}, {ProviderName: "mail"}},
 			Escalations: []v1alpha1.EscalationStep{
 				{After: metav1.Duration{Duration: 30 * time.Minute}, Notify: []v1alpha1.NotifyTarget{{ProviderName: "head-of-shop"}}},

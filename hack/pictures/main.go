@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Command pictures creates the screenshots for the README: the action page, and the e-mail and Slack messages that
-// the last "make demo" saved in bin/told. With the argument board, it captures "kubectl workitem board" for
+// the last "make demo" saved in bin/notifications. With the argument board, it captures "kubectl workitem board" for
 // docs/reference/cli.md. With outage, it captures the dashboard for the outage that "make picture-outage" recorded. It
 // requires chromium.
 package main
@@ -26,7 +26,7 @@ import (
 )
 
 const (
-	messagesDir = "bin/told"
+	messagesDir = "bin/notifications"
 	images      = "docs/images"
 	// width is the width of an image in the README, in pixels.
 	width = 740
@@ -86,13 +86,13 @@ func run(ctx context.Context) error {
 	if err := drawActionPage(ctx, browser); err != nil {
 		return err
 	}
-	received, err := readMail(filepath.Join(messagesDir, "e-mail-1.eml"))
+	received, err := readMail(filepath.Join(messagesDir, "email-1.eml"))
 	if err != nil {
 		return err
 	}
 	chat := content{Posts: make([]post, 2)}
 	for i := range chat.Posts {
-		raw, err := os.ReadFile(filepath.Join(messagesDir, fmt.Sprintf("chat-%d.json", i+1)))
+		raw, err := os.ReadFile(filepath.Join(messagesDir, fmt.Sprintf("slack-%d.json", i+1)))
 		if err == nil {
 			err = json.Unmarshal(raw, &chat.Posts[i])
 		}

@@ -82,7 +82,7 @@ func TestStopBetweenClaimAndDelivery(t *testing.T) {
 	held.gate.Open() // The response waits in the process's socket buffer.
 	s := w.snapshotWhenSent()
 	resume()
-	w.Eventually("the manager detects the expired claim", framework.Soon, victim.HasLogged("Claim ran out before the call"))
+	w.Eventually("the manager detects the expired claim", framework.Soon, victim.HasLogged("Claim expired before the request was sent"))
 	s.expectUnchanged()
 	w.finish("SIGSTOP between the claim and the request")
 	w.wantCalls(1)

@@ -90,14 +90,14 @@ func (w *world) checkPageAdmissionPolicy(page client.Client, meta metav1.ObjectM
 		}
 	})
 	for change, wantErr := range map[string]string{
-		`{"spec":{"title":"Another"}}`:                                        "you may only answer this WorkItem",
-		`{"spec":{"dueTime":"2099-01-01T09:00:00Z"}}`:                         "you may only answer this WorkItem",
-		`{"spec":{"notify":[{"providerName":"ops"}]}}`:                        "you may only answer this WorkItem",
-		`{"metadata":{"annotations":{"team":"sre"}}}`:                         "you may only answer this WorkItem",
-		`{"spec":{"state":"Cancelled"}}`:                                      "by must begin with link:",
-		`{"spec":{"acknowledgement":{"by":"ada","occurrence":1}}}`:            "by must begin with link:",
+		`{"spec":{"title":"Another"}}`:                                        "requires the workitem-editor role",
+		`{"spec":{"dueTime":"2099-01-01T09:00:00Z"}}`:                         "requires the workitem-editor role",
+		`{"spec":{"notify":[{"providerName":"ops"}]}}`:                        "requires the workitem-editor role",
+		`{"metadata":{"annotations":{"team":"sre"}}}`:                         "requires the workitem-editor role",
+		`{"spec":{"state":"Cancelled"}}`:                                      "the by field must start with link:",
+		`{"spec":{"acknowledgement":{"by":"ada","occurrence":1}}}`:            "the by field must start with link:",
 		`{"spec":{"acknowledgement":{"by":"link:ops","occurrence":1}}}`:       "",
-		`{"spec":{"state":"Completed","completion":{"by":"ada","note":"x"}}}`: "by must begin with link:",
+		`{"spec":{"state":"Completed","completion":{"by":"ada","note":"x"}}}`: "the by field must start with link:",
 	} {
 		err := page.Patch(w.T.Context(), item.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(change)), client.DryRunAll)
 		if wantErr == "" && err != nil || wantErr != "" && (err == nil || !strings.Contains(err.Error(), wantErr)) {

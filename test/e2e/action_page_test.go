@@ -62,7 +62,7 @@ func (w *world) checkAcknowledgeByLink() {
 	}
 	w.AwaitReported("unanswered", v1alpha1.NotificationSent, 2)
 	item := w.EventuallyItem("approve", "is reconciled", framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Status.ObservedGeneration == item.Generation })
-	if cond := framework.Condition(item, v1alpha1.ConditionAcknowledged); cond.Status != metav1.ConditionTrue || cond.Message != "link:ops has it" || len(item.Status.Notifications) != 1 {
+	if cond := framework.Condition(item, v1alpha1.ConditionAcknowledged); cond.Status != metav1.ConditionTrue || cond.Message != "acknowledged by link:ops" || len(item.Status.Notifications) != 1 {
 		w.T.Errorf("the acknowledged item has condition %+v and notifications %+v", cond, item.Status.Notifications)
 	}
 	timeline, err := runCommand(w.T.Context(), "", os.Getenv("PLUGIN"), "timeline", "--namespace", w.Namespace, "approve")

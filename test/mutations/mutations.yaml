@@ -8,7 +8,7 @@ mutations:
 
   # --- Transitions and intents.
 
-  - name: loser-overwrites
+  - name: status-conflict-overwritten
     protects: [I1, W1]
     mechanism: a WorkItem status update uses the resourceVersion that was read
     change: a conflicting status update is retried with the latest resourceVersion and overwrites the other write
@@ -71,7 +71,7 @@ mutations:
     package: ./test/integration/delivery
     tests: ^TestI9_StaleOutboxDoesNotReopenAReportedNotification$
 
-  - name: every-pass-writes
+  - name: every-reconcile-writes
     protects: [I10]
     mechanism: the WorkItem status is updated only if it has changed
     change: a reconcile that schedules no requeue writes the status even if it is unchanged
@@ -169,7 +169,7 @@ mutations:
     package: ./internal/rules/outbox
     tests: ^TestI3_MatchesIntent$
 
-  - name: squatter-is-adopted
+  - name: foreign-outbox-adopted
     protects: [I3]
     mechanism: a foreign outbox with the expected name is not adopted
     change: any outbox with the expected name is adopted for the intent
@@ -199,7 +199,7 @@ mutations:
     package: ./test/integration/delivery
     tests: ^TestEveryAttemptSendsTheSameBytes$
 
-  - name: spec-may-change
+  - name: outbox-spec-is-mutable
     protects: [I4]
     mechanism: CRD validation makes the outbox spec immutable
     change: the outbox spec can be updated
@@ -351,7 +351,7 @@ mutations:
     package: ./internal/rules/claim
     tests: ^TestTerm$
 
-  - name: claim-of-another-life
+  - name: lease-owner-uid-not-checked
     protects: [I7]
     mechanism: the Lease of an earlier outbox with the same name is not a claim on the current one
     change: the owner UID of a Lease is not compared with the outbox UID
@@ -371,7 +371,7 @@ mutations:
     package: ./test/integration/delivery
     tests: ^TestRestartOnTheSameHostGetsANewIdentity$
 
-  - name: own-claim-taken-for-anothers
+  - name: own-lease-not-recognized
     protects: [I8, I9]
     mechanism: a process recognizes its own Lease after the create response was lost
     change: a process counts its own Lease as a lost attempt even if it sent no request
@@ -467,7 +467,7 @@ mutations:
 
   # --- Outcomes, retries and garbage collection.
 
-  - name: fence-passed
+  - name: outcome-write-not-fenced
     protects: [I6]
     mechanism: an outcome is written with the outbox resourceVersion that the holder last read
     change: an outcome is written with the latest resourceVersion and overwrites newer status
@@ -591,7 +591,7 @@ mutations:
     package: ./internal/rules/outbox
     tests: ^TestRecordOutcome$
 
-  - name: window-without-end
+  - name: deduplication-window-never-expires
     protects: [I11]
     mechanism: EffectivelyOnce applies only within the deduplication window of the provider
     change: a Keyed provider remains EffectivelyOnce after the window expires

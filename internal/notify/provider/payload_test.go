@@ -46,8 +46,8 @@ func TestExpressionRendersBody(t *testing.T) {
 		"{'text': event.data.title, 'level': event.data.escalationLevel}": {Body: `{"level":0,"text":"<b> & \"c\""}`, ContentType: "application/json"},
 		"[event.data.priority]":                   {Body: `["Normal"]`, ContentType: "application/json"},
 		"event.data.title + ' is due'":            {Body: `<b> & "c" is due`, ContentType: "text/plain; charset=utf-8"},
-		"event.data.assignee.split('@')[1]":       {Body: event.JSON(), ExpressionError: "spec.webhook.body failed: line 1, column 31: index out of bounds: 1; ask for size() first, as in parts.size() > 1 ? parts[1] : ''", ProviderGeneration: 7},
-		"dyn(event.data.occurrence)":              {Body: event.JSON(), ExpressionError: "spec.webhook.body failed: it gives int and must give a map, a list or a string: put string(…) around a number", ProviderGeneration: 7},
+		"event.data.assignee.split('@')[1]":       {Body: event.JSON(), ExpressionError: "spec.webhook.body failed: line 1, column 31: index out of bounds: 1; check size() first, as in parts.size() > 1 ? parts[1] : ''", ProviderGeneration: 7},
+		"dyn(event.data.occurrence)":              {Body: event.JSON(), ExpressionError: "spec.webhook.body failed: the expression returns int, but must return a map, a list or a string; convert a number with string(…)", ProviderGeneration: 7},
 		"event.data.title.matches('(') ? '' : ''": {Body: event.JSON(), ExpressionError: "spec.webhook.body failed: line 1, column 25: error parsing regexp: missing closing ): `(`", ProviderGeneration: 7},
 	} {
 		want.Format = v1alpha1.ProviderWebhook

@@ -29,7 +29,7 @@ func TestResponderRoleAllowsOnlyActions(t *testing.T) {
 	}
 	responder, editor := env.As("responder"), env.As("editor")
 	item := env.Item("renew", wrappers.Notify("ops"))
-	const actionsOnly, wrongUser = "you may only answer this WorkItem", "must be your own user name, responder"
+	const actionsOnly, wrongUser = "requires the workitem-editor role", "must be your own user name, responder"
 	renamed := patch(item, `{"spec":{"title":"Another"}}`)
 	for change, wantError := range map[string]string{`{"title":"x"}`: actionsOnly, `{"completion":{"by":"ada"}}`: wrongUser} {
 		env.Eventually("the policies are enforced", framework.Soon, func() error {
@@ -71,7 +71,7 @@ func TestActionPageMayOnlyWriteActions(t *testing.T) {
 	apply(env, build(t, "config/answers/rbac"))
 	page, admin := env.As("system:serviceaccount:"+system+":workitem-operator-answers"), env.As("admin", masters)
 	item, done := env.Item("renew", wrappers.Notify("ops")), env.Item("done")
-	const actionsOnly, link, forbidden = "you may only answer this WorkItem", "by must begin with link:", "is forbidden: User"
+	const actionsOnly, link, forbidden = "requires the workitem-editor role", "the by field must start with link:", "is forbidden: User"
 	env.Eventually("the policies are enforced", framework.Soon, func() error {
 		for change, wantError := range map[string]string{`{"title":"x"}`: actionsOnly, `{"state":"Cancelled"}`: link} {
 			raw := client.RawPatch(types.MergePatchType, []byte(`{"spec":`+change+`}`))
@@ -128,7 +128,7 @@ func TestActionByKubectlReturnsAWarning(t *testing.T) {
 		}
 		return out
 	}
-	const warning = "if Flux deploys this WorkItem, it undoes this change"
+	const warning = "if Flux manages this WorkItem, it will revert this change"
 	env.Eventually("the warning", framework.Soon, func() error {
 		if out := patchItem(`{"spec":{"state":"Completed"}}`); !strings.Contains(out, warning) {
 			return fmt.Errorf("kubectl printed %s", out)

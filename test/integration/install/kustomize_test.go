@@ -91,8 +91,8 @@ func (i *installation) checkPoliciesDenyOthers() {
 		{"a status by an administrator", i.As("root", masters), patchStatus(item, `{"status":{"phase":"Completed"}}`), "only the WorkItem operator"},
 		{"a status by a same-named account", i.As("system:serviceaccount:" + i.Namespace + ":" + name), patchStatus(item, `{"status":{"phase":"Completed"}}`), "only the WorkItem operator"},
 		{"the election Lease", operator, create(newLease(i.managerNamespace, "0a1b2c3d.workitem-operator.workitem.dev")), ""},
-		{"the election Lease elsewhere", operator, create(newLease(i.Namespace, "workitem-operator.workitem.dev")), "writes only its election's Lease"},
-		{"a Lease without an owner", operator, create(newLease(i.Namespace, "stray")), "writes only its election's Lease"},
+		{"the election Lease elsewhere", operator, create(newLease(i.Namespace, "workitem-operator.workitem.dev")), "can only write its leader election Lease"},
+		{"a Lease without an owner", operator, create(newLease(i.Namespace, "stray")), "can only write its leader election Lease"},
 	})
 }
 

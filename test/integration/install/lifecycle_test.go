@@ -227,7 +227,7 @@ func (i *installation) exerciseForeignLease() {
 	i.Provider("late", deliverytest.Sequence())
 	i.EventuallyOutbox(name, "the claim is denied", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool {
 		c := meta.FindStatusCondition(ob.Status.Conditions, v1alpha1.ConditionDelivered)
-		return c != nil && c.Reason == v1alpha1.ReasonClaimRefused && strings.Contains(c.Message, "does not take over a Lease")
+		return c != nil && c.Reason == v1alpha1.ReasonClaimRefused && strings.Contains(c.Message, "must not take over a Lease")
 	})
 	if now := i.GetLease(name); now.ResourceVersion != existing.ResourceVersion {
 		i.T.Errorf("the foreign Lease was changed: %v", now)

@@ -145,16 +145,16 @@ func TestOperatorMayWriteOnlyItsOwnLeases(t *testing.T) {
 	runAttempts(t, []attempt{
 		{"a claim", operator, create(mine), ""},
 		{"a renewal", operator, patch(mine, `{"spec":{"holderIdentity":"another replica"}}`), ""},
-		{"removing the owner of a claim", operator, patch(mine, `{"metadata":{"ownerReferences":null}}`), "writes only its election's Lease"},
+		{"removing the owner of a claim", operator, patch(mine, `{"metadata":{"ownerReferences":null}}`), "can only write its leader election Lease"},
 		{"the election Lease", operator, create(newLease(system, "workitem-operator.workitem.dev")), ""},
 		{"a namespaced manager's election Lease", operator, create(newLease(system, "0a1b2c3d.workitem-operator.workitem.dev")), ""},
-		{"the election Lease elsewhere", operator, create(newLease(env.Namespace, "workitem-operator.workitem.dev")), "writes only its election's Lease"},
-		{"a Lease without an owner", operator, create(newLease(env.Namespace, "stray")), "writes only its election's Lease"},
-		{"a claim under another name", operator, create(misnamed), "writes only its election's Lease"},
-		{"a claim without the label", operator, create(unlabelled), "writes only its election's Lease"},
-		{"a foreign Lease", operator, takeOver(foreign), "does not take over a Lease"},
-		{"a claim in kube-system", operator, create(newClaim("kube-system", "claim")), "in kube-system and kube-node-lease"},
-		{"the scheduler's Lease", operator, takeOver(scheduler), "in kube-system and kube-node-lease"},
+		{"the election Lease elsewhere", operator, create(newLease(env.Namespace, "workitem-operator.workitem.dev")), "can only write its leader election Lease"},
+		{"a Lease without an owner", operator, create(newLease(env.Namespace, "stray")), "can only write its leader election Lease"},
+		{"a claim under another name", operator, create(misnamed), "can only write its leader election Lease"},
+		{"a claim without the label", operator, create(unlabelled), "can only write its leader election Lease"},
+		{"a foreign Lease", operator, takeOver(foreign), "must not take over a Lease"},
+		{"a claim in kube-system", operator, create(newClaim("kube-system", "claim")), "in kube-system or kube-node-lease"},
+		{"the scheduler's Lease", operator, takeOver(scheduler), "in kube-system or kube-node-lease"},
 		{"the scheduler's Lease by the scheduler", env.As("system:kube-scheduler", masters), patch(scheduler, `{"spec":{"holderIdentity":"me"}}`), ""},
 	})
 }
@@ -167,12 +167,12 @@ func TestOnlyOperatorMayWriteStatusAndCreateOutboxes(t *testing.T) {
 	item, other := env.GetItem("report"), env.Item("other")
 	ob := newOutbox(env, item)
 	recorded := env.GetOutbox(ob.Name)
-	const operatorOnly = "only the WorkItem operator writes a status"
+	const operatorOnly = "only the WorkItem operator can write the status"
 	runAttempts(t, []attempt{
 		{"an item's status", admin, patchStatus(item, `{"status":{"phase":"Completed"}}`), operatorOnly},
 		{"an outbox's status", admin, patchStatus(ob, `{"status":{"phase":"Sent"}}`), operatorOnly},
 		{"a provider's status", admin, patchStatus(provider, `{"status":{"guarantee":"AtLeastOnce"}}`), operatorOnly},
-		{"an outbox", admin, create(newOutbox(env, other)), "only the WorkItem operator creates a NotificationOutbox"},
+		{"an outbox", admin, create(newOutbox(env, other)), "only the WorkItem operator can create a NotificationOutbox"},
 		{"an item's spec", admin, patch(item, `{"spec":{"state":"Completed"}}`), ""},
 		{"a provider's spec", admin, patch(provider, `{"spec":{"suspend":true}}`), ""},
 		{"deleting an outbox", admin, func(ctx context.Context, c client.Client) error { return c.Delete(ctx, ob, client.DryRunAll) }, ""},
@@ -193,7 +193,7 @@ func TestDecisionMustNameItsReasonAndAuthor(t *testing.T) {
 	}
 	const immutable = "must not be changed"
 	runAttempts(t, []attempt{
-		{"without a reason", anna, decide(" ", "anna"), "a decision needs a reason"},
+		{"without a reason", anna, decide(" ", "anna"), "a decision requires a reason"},
 		{"as another user", anna, decide("lost", "ben"), "must be your own user name, anna"},
 		{"without an author", admin, patch(ob, `{"metadata":{"annotations":{"workitem.dev/decision":"Replay","workitem.dev/decision-reason":"lost"}}}`), "must be your own user name, root"},
 		{"with a reason and a name", anna, decide("lost", "anna"), ""},

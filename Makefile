@@ -95,6 +95,10 @@ api-docs: ## Generate the API reference, docs/reference/api.md.
 	$(CRD_REF_DOCS) --log-level=WARN --renderer=markdown --source-path=api --config=$(TOOLS)/crd-ref-docs/config.yaml \
 	  --templates-dir=$(TOOLS)/crd-ref-docs/templates --output-path=docs/reference/api.md
 
+.PHONY: flag-docs
+flag-docs: ## Update the flags in docs/reference/manager-flags.md.
+	go test -count=1 ./cmd/manager -run TestFlagReference -write
+
 .PHONY: fmt
 fmt: $(GOLANGCI_LINT) ## Format the Go code.
 	$(GOLANGCI_LINT) fmt

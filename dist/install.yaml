@@ -1077,6 +1077,15 @@ spec:
                     would be sent unencrypted; enable TLS or remove auth
                   rule: '!has(self.auth) || !has(self.tls) || !has(self.tls.mode)
                     || self.tls.mode != ''None'''
+              headline:
+                description: |-
+                  headline is a CEL expression over `event` that replaces only the headline of a message, which
+                  is also the email subject and the PagerDuty summary. For example:
+                  `'Billing: ' + event.data.headline`. If the expression fails for an event, the default headline
+                  is used. It cannot be combined with text.
+                maxLength: 4096
+                minLength: 1
+                type: string
               idempotency:
                 default:
                   dialect: IETF
@@ -1413,10 +1422,10 @@ spec:
                   minLength: 1
                   type: string
                 description: |-
-                  recipients routes notifications by assignee. It maps up to 200 assignees to a recipient that
-                  overrides the default one. For Slack, a value is a channel such as #payments, or the member ID
-                  of a user to mention. For Email, a value is an address. If the service rejects a recipient, the
-                  notification goes to the default recipient. Only Slack and Email providers support this field.
+                  recipients maps assignees to recipients. For Slack, a value is a channel to post to, or a member
+                  ID, user group ID, @here or @channel to mention. For MicrosoftTeams, it is a user to mention. For
+                  Email, it is an address that replaces email.to. If the service rejects a recipient, the
+                  notification goes to the default recipient.
                 maxProperties: 200
                 type: object
                 x-kubernetes-validations:
@@ -1584,6 +1593,15 @@ spec:
                     - message: 'channel must be a channel ID, such as C0123456789,
                         or a channel name, such as #ops'
                       rule: self.matches('^#?[^#@\\s\\x00-\\x1f]+$')
+                  followUps:
+                    description: |-
+                      followUps controls the message that `onEnd: Tell` sends when an item is no longer overdue.
+                      Broadcast (the default) shows it in the channel and mentions the recipient. Quiet keeps it in
+                      the thread and mentions no one. Reminders, escalations and repeats are always broadcast.
+                    enum:
+                    - Broadcast
+                    - Quiet
+                    type: string
                   tokenFrom:
                     description: |-
                       tokenFrom reads a bot token (xoxb-...) from a Secret. The bot needs the chat:write scope and
@@ -1673,13 +1691,24 @@ spec:
                 type: boolean
               text:
                 description: |-
-                  text is a CEL expression that returns a custom message text, for example
-                  `event.data.title + ' is due'`. The variable event contains the webhook event. The first line of
-                  the result is the headline. If evaluation fails, the default message is sent. Webhook providers
-                  ignore this field and use webhook.body. The maximum length is 4096 characters.
+                  text is a CEL expression over `event` that replaces the whole message. Its first line is the
+                  headline. For Email and PagerDuty, a result of one line replaces only the subject or summary.
+                  If the expression fails for an event, the default message is sent. Webhook providers ignore this
+                  field and use webhook.body.
                 maxLength: 4096
                 minLength: 1
                 type: string
+              timeZone:
+                description: |-
+                  timeZone is the IANA time zone in which messages show times, such as Europe/Berlin. Defaults to
+                  quiet.timeZone, or to UTC if there are no quiet hours.
+                maxLength: 64
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - message: timeZone must be an IANA time zone name, such as Europe/Berlin
+                    or UTC
+                  rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
               timeout:
                 default: 10s
                 description: timeout is the time limit for one request. Defaults to
@@ -2187,21 +2216,35 @@ spec:
                 and email.to
               rule: self.type != 'Email' || has(self.email)
             - fieldPath: .recipients
-              message: recipients must only be set when type is Slack or Email; remove
-                recipients, and route by data.assignee in the webhook receiver or
-                create one PagerDuty or MicrosoftTeams provider per team
-              rule: '!has(self.recipients) || self.type in [''Slack'', ''Email'']'
+              message: recipients must only be set when type is Slack, MicrosoftTeams
+                or Email; a webhook can route by data.assignee, and PagerDuty needs
+                one provider per team
+              rule: '!has(self.recipients) || self.type in [''Slack'', ''MicrosoftTeams'',
+                ''Email'']'
             - fieldPath: .recipients
-              message: 'recipients must be channels, such as #payments or C0123456789,
-                or member IDs, such as U0614TZR7, when type is Slack'
+              message: recipients must be channels (#payments or C0123456789), member
+                IDs (U0614TZR7), user group IDs (S0614TZR7), @here or @channel when
+                type is Slack
               rule: '!has(self.recipients) || self.type != ''Slack'' || self.recipients.all(a,
-                self.recipients[a].matches(''^(#[^#@\\s\\x00-\\x1f]{1,80}|[CDGUW][A-Z0-9]{1,31})$''))'
+                self.recipients[a].matches(''^(#[^#@\\s\\x00-\\x1f]{1,80}|[CDGSUW][A-Z0-9]{1,31}|@here|@channel)$''))'
             - fieldPath: .recipients
-              message: recipients must be member IDs, such as U0614TZR7, when slack.webhookURLFrom
-                is set, because an incoming webhook posts to a fixed channel; use
-                slack.tokenFrom to route to channels
+              message: recipients must not be channels when slack.webhookURLFrom is
+                set, because an incoming webhook posts to one channel; use mentions,
+                or use slack.tokenFrom
               rule: '!has(self.recipients) || self.type != ''Slack'' || !has(self.slack)
-                || !has(self.slack.webhookURLFrom) || self.recipients.all(a, self.recipients[a].matches(''^[UW]''))'
+                || !has(self.slack.webhookURLFrom) || self.recipients.all(a, self.recipients[a].matches(''^[SUW@]''))'
+            - fieldPath: .recipients
+              message: recipients must be user principal names, such as ada@example.com,
+                or Microsoft Entra object IDs when type is MicrosoftTeams
+              rule: '!has(self.recipients) || self.type != ''MicrosoftTeams'' || self.recipients.all(a,
+                self.recipients[a].matches(''^([-!#\\x27+^_~.0-9A-Za-z]{1,64}@[-.0-9A-Za-z]{1,48}|[0-9A-Fa-f]{8}(-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12})$''))'
+            - fieldPath: .headline
+              message: headline must not be set together with text, whose first line
+                is the headline
+              rule: '!has(self.headline) || !has(self.text)'
+            - fieldPath: .headline
+              message: headline must not be set when type is Webhook; use webhook.body
+              rule: '!has(self.headline) || self.type != ''Webhook'''
             - fieldPath: .recipients
               message: recipients must be email addresses without a display name,
                 such as ada@example.com, when type is Email

@@ -23,6 +23,8 @@ const (
 	ReasonSuspended = "Suspended"
 	// ReasonQuietHoursInvalid means that the provider is Ready but spec.quiet is invalid. The condition of the same name has the details.
 	ReasonQuietHoursInvalid = ConditionQuietHoursInvalid
+	// ReasonTimeZoneUnknown means that the provider is Ready but spec.timeZone is unknown, so messages use the default time zone.
+	ReasonTimeZoneUnknown = "TimeZoneUnknown"
 	// ReasonEndpointGone means that the endpoint responded with 410. Nothing is sent until the provider's configuration changes.
 	ReasonEndpointGone = "EndpointGone"
 	// ReasonRefusesAll means that the provider rejected several consecutive, different notifications with the same error. Other

@@ -258,9 +258,12 @@ type RateLimit struct {
 // +kubebuilder:validation:XValidation:rule="self.type != 'MicrosoftTeams' || has(self.microsoftTeams)",message="microsoftTeams must be set when type is MicrosoftTeams; specify microsoftTeams.urlFrom"
 // +kubebuilder:validation:XValidation:rule="self.type != 'PagerDuty' || has(self.pagerDuty)",message="pagerDuty must be set when type is PagerDuty; specify pagerDuty.routingKeyFrom"
 // +kubebuilder:validation:XValidation:rule="self.type != 'Email' || has(self.email)",message="email must be set when type is Email; specify email.host, email.from and email.to"
-// +kubebuilder:validation:XValidation:rule="!has(self.recipients) || self.type in ['Slack', 'Email']",message="recipients must only be set when type is Slack or Email; remove recipients, and route by data.assignee in the webhook receiver or create one PagerDuty or MicrosoftTeams provider per team",fieldPath=".recipients"
-// +kubebuilder:validation:XValidation:rule=`!has(self.recipients) || self.type != 'Slack' || self.recipients.all(a, self.recipients[a].matches('^(#[^#@\\s\\x00-\\x1f]{1,80}|[CDGUW][A-Z0-9]{1,31})$'))`,message="recipients must be channels, such as #payments or C0123456789, or member IDs, such as U0614TZR7, when type is Slack",fieldPath=".recipients"
-// +kubebuilder:validation:XValidation:rule=`!has(self.recipients) || self.type != 'Slack' || !has(self.slack) || !has(self.slack.webhookURLFrom) || self.recipients.all(a, self.recipients[a].matches('^[UW]'))`,message="recipients must be member IDs, such as U0614TZR7, when slack.webhookURLFrom is set, because an incoming webhook posts to a fixed channel; use slack.tokenFrom to route to channels",fieldPath=".recipients"
+// +kubebuilder:validation:XValidation:rule="!has(self.recipients) || self.type in ['Slack', 'MicrosoftTeams', 'Email']",message="recipients must only be set when type is Slack, MicrosoftTeams or Email; a webhook can route by data.assignee, and PagerDuty needs one provider per team",fieldPath=".recipients"
+// +kubebuilder:validation:XValidation:rule=`!has(self.recipients) || self.type != 'Slack' || self.recipients.all(a, self.recipients[a].matches('^(#[^#@\\s\\x00-\\x1f]{1,80}|[CDGSUW][A-Z0-9]{1,31}|@here|@channel)$'))`,message="recipients must be channels (#payments or C0123456789), member IDs (U0614TZR7), user group IDs (S0614TZR7), @here or @channel when type is Slack",fieldPath=".recipients"
+// +kubebuilder:validation:XValidation:rule=`!has(self.recipients) || self.type != 'Slack' || !has(self.slack) || !has(self.slack.webhookURLFrom) || self.recipients.all(a, self.recipients[a].matches('^[SUW@]'))`,message="recipients must not be channels when slack.webhookURLFrom is set, because an incoming webhook posts to one channel; use mentions, or use slack.tokenFrom",fieldPath=".recipients"
+// +kubebuilder:validation:XValidation:rule=`!has(self.recipients) || self.type != 'MicrosoftTeams' || self.recipients.all(a, self.recipients[a].matches('^([-!#\\x27+^_~.0-9A-Za-z]{1,64}@[-.0-9A-Za-z]{1,48}|[0-9A-Fa-f]{8}(-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12})$'))`,message="recipients must be user principal names, such as ada@example.com, or Microsoft Entra object IDs when type is MicrosoftTeams",fieldPath=".recipients"
+// +kubebuilder:validation:XValidation:rule="!has(self.headline) || !has(self.text)",message="headline must not be set together with text, whose first line is the headline",fieldPath=".headline"
+// +kubebuilder:validation:XValidation:rule="!has(self.headline) || self.type != 'Webhook'",message="headline must not be set when type is Webhook; use webhook.body",fieldPath=".headline"
 // +kubebuilder:validation:XValidation:rule=`!has(self.recipients) || self.type != 'Email' || self.recipients.all(a, self.recipients[a].matches('^[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+$'))`,message="recipients must be email addresses without a display name, such as ada@example.com, when type is Email",fieldPath=".recipients"
 type NotificationProviderSpec struct {
 	// type is the type of service: Webhook, Slack, MicrosoftTeams, PagerDuty or Email. The matching
@@ -289,19 +292,36 @@ type NotificationProviderSpec struct {
 	// +optional
 	Email *EmailProvider `json:"email,omitempty"`
 
-	// text is a CEL expression that returns a custom message text, for example
-	// `event.data.title + ' is due'`. The variable event contains the webhook event. The first line of
-	// the result is the headline. If evaluation fails, the default message is sent. Webhook providers
-	// ignore this field and use webhook.body. The maximum length is 4096 characters.
+	// text is a CEL expression over `event` that replaces the whole message. Its first line is the
+	// headline. For Email and PagerDuty, a result of one line replaces only the subject or summary.
+	// If the expression fails for an event, the default message is sent. Webhook providers ignore this
+	// field and use webhook.body.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
 	Text string `json:"text,omitempty"`
 
-	// recipients routes notifications by assignee. It maps up to 200 assignees to a recipient that
-	// overrides the default one. For Slack, a value is a channel such as #payments, or the member ID
-	// of a user to mention. For Email, a value is an address. If the service rejects a recipient, the
-	// notification goes to the default recipient. Only Slack and Email providers support this field.
+	// headline is a CEL expression over `event` that replaces only the headline of a message, which
+	// is also the email subject and the PagerDuty summary. For example:
+	// `'Billing: ' + event.data.headline`. If the expression fails for an event, the default headline
+	// is used. It cannot be combined with text.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=4096
+	Headline string `json:"headline,omitempty"`
+
+	// timeZone is the IANA time zone in which messages show times, such as Europe/Berlin. Defaults to
+	// quiet.timeZone, or to UTC if there are no quiet hours.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	// +kubebuilder:validation:XValidation:rule="self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')",message="timeZone must be an IANA time zone name, such as Europe/Berlin or UTC"
+	TimeZone string `json:"timeZone,omitempty"`
+
+	// recipients maps assignees to recipients. For Slack, a value is a channel to post to, or a member
+	// ID, user group ID, @here or @channel to mention. For MicrosoftTeams, it is a user to mention. For
+	// Email, it is an address that replaces email.to. If the service rejects a recipient, the
+	// notification goes to the default recipient.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=200
 	// +kubebuilder:validation:XValidation:rule="self.all(a, a.size() >= 1 && a.size() <= 253)",message="recipients keys must be assignees of 1 to 253 characters; items without an assignee use the default recipient"

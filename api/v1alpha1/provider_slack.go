@@ -6,6 +6,18 @@ package v1alpha1
 // ProviderSlack posts to a Slack channel.
 const ProviderSlack ProviderType = "Slack"
 
+// SlackFollowUps specifies how Slack shows that an item was completed, cancelled, rescheduled or snoozed.
+// +kubebuilder:validation:Enum=Broadcast;Quiet
+type SlackFollowUps string
+
+// Values of SlackFollowUps.
+const (
+	// SlackFollowUpsBroadcast also shows the reply in the channel, and mentions the recipient.
+	SlackFollowUpsBroadcast SlackFollowUps = "Broadcast"
+	// SlackFollowUpsQuiet shows the reply only in its thread, without a mention.
+	SlackFollowUpsQuiet SlackFollowUps = "Quiet"
+)
+
 // SlackProvider configures the channel and credentials of a Slack provider.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.webhookURLFrom) != has(self.tokenFrom)",message="exactly one of webhookURLFrom and tokenFrom must be set; use webhookURLFrom for an incoming webhook or tokenFrom for a bot token"
@@ -30,6 +42,12 @@ type SlackProvider struct {
 	// +kubebuilder:validation:MaxLength=81
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^#?[^#@\\s\\x00-\\x1f]+$')`,message="channel must be a channel ID, such as C0123456789, or a channel name, such as #ops"
 	Channel string `json:"channel,omitempty"`
+
+	// followUps controls the message that `onEnd: Tell` sends when an item is no longer overdue.
+	// Broadcast (the default) shows it in the channel and mentions the recipient. Quiet keeps it in
+	// the thread and mentions no one. Reminders, escalations and repeats are always broadcast.
+	// +optional
+	FollowUps SlackFollowUps `json:"followUps,omitempty"`
 
 	// apiURL is the base URL of the Slack Web API. Defaults to https://slack.com/api/. For GovSlack,
 	// use https://slack-gov.com/api/.

@@ -35,6 +35,8 @@ const LabelWorkItemUID = GroupName + "/workitem-uid"
 const (
 	// LabelSchedule contains the name of the WorkItemSchedule in the same namespace.
 	LabelSchedule = GroupName + "/schedule"
+	// LabelEntry contains the name of the entry of the schedule's spec.each for which the item was created.
+	LabelEntry = GroupName + "/entry"
 	// LabelSource contains the name of the WorkItemSource, and LabelObjectUID the UID of the object that the item tracks.
 	LabelSource    = GroupName + "/source"
 	LabelObjectUID = GroupName + "/object-uid"

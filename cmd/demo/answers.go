@@ -31,6 +31,6 @@ func (s *environment) prepareActionPage(ctx context.Context) ([]string, error) {
 		return nil, fmt.Errorf("releasing the port: %w", err)
 	}
 	return []string{
-		"--controllers=workitem,dispatcher,answers", "--answer-url=http://" + address, "--answer-bind-address=" + address, "--answer-key-dir=" + keys,
+		"--answer-url=http://" + address, "--answer-bind-address=" + address, "--answer-key-dir=" + keys,
 	}, nil
 }

@@ -25,7 +25,7 @@ func serve(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := s.startManager(ctx, page...); err != nil {
+	if err := s.startManager(ctx, append(page, "--controllers=workitem,dispatcher,schedule,source,answers")...); err != nil {
 		return err
 	}
 	mon := s.watch(ctx, newWebhookChannel(ops, "/ops"), newWebhookChannel(pager, "/pager"))

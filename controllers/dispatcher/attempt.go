@@ -22,6 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/flowcontrol"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
@@ -302,7 +303,7 @@ func (r *Reconciler) newJob(f outbox.Facts, held *heldClaim, start outbox.Runnin
 	return &job{
 		outbox: f.Outbox, item: f.Item, provider: f.Provider, held: held, start: start,
 		message: delivery.Message{
-			Key: f.Outbox.Spec.IdempotencyKey, Body: r.signBody(f.Outbox),
+			Key: f.Outbox.Spec.IdempotencyKey, Body: r.signBody(f.Outbox), IsFollowUp: intent.IsFollowUp(f.Outbox.Spec.Transition),
 			ContentType: f.Outbox.Spec.Payload.ContentType, Recipient: string(start.Recipient), Time: f.Now,
 			FirstAttemptTime: ptr.Deref(f.Outbox.Status.FirstAttemptTime, metav1.Time{}).Time, Progress: outbox.ReadProgress(&f.Outbox.Status),
 		},

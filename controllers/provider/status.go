@@ -4,6 +4,7 @@
 package provider
 
 import (
+	"fmt"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -11,7 +12,9 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
@@ -89,6 +92,10 @@ func computeReadiness(f Facts, pause *v1alpha1.ProviderPause) (ready metav1.Cond
 		return ready, v1alpha1.ConditionStalled
 	}
 	ready.Status, ready.Reason, ready.Message = metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the provider is ready to send notifications"
+	if zone, ok := provider.TimeZone(f.Provider); !ok {
+		ready.Reason, ready.Message = v1alpha1.ReasonTimeZoneUnknown, fmt.Sprintf(
+			"spec.timeZone %s is unknown, so messages show times in %s: use %s", f.Provider.Spec.TimeZone, zone, datetime.SuggestZone(f.Provider.Spec.TimeZone))
+	}
 	if c, invalid := quietHoursCondition(f); invalid {
 		// The provider stays Ready because notifications are still sent. kubectl get shows the reason.
 		ready.Reason, ready.Message = v1alpha1.ReasonQuietHoursInvalid, "the provider is ready to send notifications, but "+c.Message

@@ -4,6 +4,7 @@
 package provider_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -193,5 +194,15 @@ func TestInvalidQuietHoursAreReported(t *testing.T) {
 		if c := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady); c == nil || c.Reason != reason {
 			t.Errorf("%s: Ready is %+v, want the reason %s", name, c, reason)
 		}
+	}
+}
+
+func TestUnknownTimeZoneIsReportedWithoutBlocking(t *testing.T) {
+	t.Parallel()
+	p := wrappers.MakeProvider("hook", "ops").Obj()
+	p.Spec.TimeZone = "Berlin"
+	c := meta.FindStatusCondition(provider.Next(provider.Facts{Provider: p, Now: noon}).Conditions, v1alpha1.ConditionReady)
+	if c == nil || c.Status != metav1.ConditionTrue || c.Reason != v1alpha1.ReasonTimeZoneUnknown || !strings.Contains(c.Message, "Europe/Berlin") {
+		t.Errorf("Ready is %+v", c)
 	}
 }

@@ -152,6 +152,7 @@ func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) e
 // that it refers to, and replyTo is the provider's ID for the first of those messages that went to that recipient.
 func (p *reconciliation) buildEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (event message.Event, replyTo string, recipient v1alpha1.Recipient) {
 	event = message.NewEvent(item, in)
+	event.Data.Cluster = p.clusterName
 	if !intent.IsFollowUp(in.Transition) {
 		if grant, ok := signedlink.GrantForIntent(item, in); ok && p.answerURL != "" {
 			event.Data.AnswerURL = grant.UnsignedURL(p.answerURL)

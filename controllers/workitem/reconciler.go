@@ -59,6 +59,8 @@ type Reconciler struct {
 	reports    reportLimiter
 	// answerURL is the URL of the action page. If it is empty, messages contain no answer link.
 	answerURL string
+	// clusterName identifies the cluster in messages. It may be empty.
+	clusterName string
 }
 
 // New returns a Reconciler. It reads from the cache of c, and from api where a stale object would be unsafe.
@@ -68,6 +70,9 @@ func New(c client.Client, api client.Reader, clk clock.WithTicker, recorder kube
 
 // LinkTo sets the URL of the action page that messages link to. Call it before the first reconciliation.
 func (r *Reconciler) LinkTo(address string) { r.answerURL = address }
+
+// SetClusterName sets the cluster name that messages show. Call it before the first reconciliation.
+func (r *Reconciler) SetClusterName(name string) { r.clusterName = name }
 
 // Reconcile reconciles one item. See the package documentation for the steps.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {

@@ -20,6 +20,8 @@ split: false
 # Namespaces to watch, which must already exist. RBAC for items and Secrets is limited to them. If empty, all namespaces
 # are watched.
 watchNamespaces: []
+# The cluster name that notifications and the answer page show, such as `prod-eu`.
+clusterName: ""
 # CIDR ranges that providers can connect to although they are blocked by default, such as `100.64.0.0/10`.
 allowProviderCidrs: []
 # Seconds that in-flight requests have to finish during graceful shutdown. The pod's termination grace period is 20

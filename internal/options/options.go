@@ -13,6 +13,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"k8s.io/apimachinery/pkg/util/validation"
 )
@@ -58,6 +60,8 @@ type Options struct {
 	AllowProviderCIDRs []netip.Prefix
 	// Proxy is the HTTP proxy for requests to providers.
 	Proxy Proxy
+	// ClusterName identifies the cluster in notifications and on the action page. It may be empty.
+	ClusterName string
 	// AnswerURL is the external base URL of the action page. If it is empty, messages contain no answer links.
 	AnswerURL string
 	// AnswerKeyDir holds the keys that sign answer links. It is re-read on every use.
@@ -99,6 +103,7 @@ func (o *Options) Bind(fs *flag.FlagSet) {
 	fs.Func("allow-provider-cidr",
 		"Allow provider requests to a CIDR range that is blocked by default, such as 127.0.0.0/8. Can be repeated.", o.addCIDR)
 	o.Proxy.bind(fs)
+	fs.Func("cluster-name", "The cluster name that notifications and the answer page show, such as prod-eu. At most 100 characters.", o.setClusterName)
 	fs.StringVar(&o.AnswerURL, "answer-url", "",
 		"The external URL of the answer page, such as https://workitems.example.com. If set, notifications include an answer link.")
 	fs.StringVar(&o.AnswerKeyDir, "answer-key-dir", "",
@@ -136,6 +141,18 @@ func (o *Options) setNamespaces(value string) error {
 	}
 	return nil
 }
+
+func (o *Options) setClusterName(value string) error {
+	const maxLength = 100
+	value = strings.TrimSpace(value)
+	if !utf8.ValidString(value) || utf8.RuneCountInString(value) > maxLength || strings.ContainsFunc(value, isUnprintable) {
+		return fmt.Errorf("must be one line of at most %d printable characters", maxLength)
+	}
+	o.ClusterName = value
+	return nil
+}
+
+func isUnprintable(c rune) bool { return !unicode.IsPrint(c) }
 
 func (o *Options) addCIDR(value string) error {
 	prefix, err := netip.ParsePrefix(strings.TrimSpace(value))

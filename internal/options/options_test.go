@@ -53,6 +53,7 @@ func TestValidFlags(t *testing.T) {
 		"both, with spaces":               {[]string{"--controllers= workitem , dispatcher "}, base},
 		"duplicate controller":            {[]string{"--controllers=workitem,workitem"}, with(func(o *options.Options) { o.Controllers = []string{options.WorkItem} })},
 		"last --controllers wins":         {[]string{"--controllers=workitem", "--controllers=dispatcher"}, with(func(o *options.Options) { o.Controllers = []string{options.Dispatcher} })},
+		"cluster name":                    {[]string{"--cluster-name= Zürich 2 "}, with(func(o *options.Options) { o.ClusterName = "Zürich 2" })},
 		"namespaces":                      {[]string{"--watch-namespaces=ops, dev,"}, with(func(o *options.Options) { o.WatchNamespaces = []string{"ops", "dev"} })},
 		"empty list means all namespaces": {[]string{"--watch-namespaces="}, base},
 		"repeated CIDR flag": {[]string{"--allow-provider-cidr=127.0.0.0/8", "--allow-provider-cidr= fd00::/8 "}, with(func(o *options.Options) {
@@ -114,6 +115,8 @@ func TestInvalidFlags(t *testing.T) {
 	}{
 		"an unknown controller":              {[]string{"--controllers=workitem,sender"}, []string{`"sender"`, "workitem", "dispatcher"}},
 		"no controller":                      {[]string{"--controllers="}, []string{"at least one"}},
+		"a cluster name with a line break":   {[]string{"--cluster-name=prod\neu"}, []string{"one line"}},
+		"a cluster name that is too long":    {[]string{"--cluster-name=" + strings.Repeat("x", 101)}, []string{"at most 100"}},
 		"only commas":                        {[]string{"--controllers=,,"}, []string{"at least one"}},
 		"invalid namespace":                  {[]string{"--watch-namespaces=ops,Not_One"}, []string{`"Not_One"`}},
 		"address without a prefix length":    {[]string{"--allow-provider-cidr=10.0.0.1"}, []string{`"10.0.0.1"`, "10.0.0.0/8"}},

@@ -56,7 +56,7 @@ func checkResolvedInThread(w *world) (err error) {
 		textByTime := map[string]string{}
 		for _, post := range w.workspace.Channels[0].Posts {
 			textByTime[post.Time] = post.Notification
-			if strings.HasPrefix(post.Notification, "Done: ") && !strings.HasPrefix(textByTime[post.Thread], "Overdue: ") {
+			if strings.HasPrefix(post.Notification, "Completed: ") && !strings.Contains(strings.ToLower(textByTime[post.Thread]), "overdue: ") {
 				err = fmt.Errorf("the completion message is not in the thread of an overdue message: %+v", post)
 			}
 		}

@@ -27,7 +27,7 @@ spec:
     body: |-
       {
         'content':
-          (event.data.transition + ': ' + event.data.title + '\nDue ' + event.data.dueTime + '\n' +
+          (event.data.headline + '\nDue ' + event.data.dueTime + '\n' +
             (event.data.description.size() > 450 ? event.data.description.substring(0, 450) + '…' : event.data.description))
             .replace('\\', '\\\\').replace('*', '\\*').replace('`', '\\`').replace('[', '\\[').replace('<', '\\<')
             .replace(' _', ' \\_').replace('\n_', '\n\\_').replace('~~', '\\~\\~').replace('||', '\\|\\|')

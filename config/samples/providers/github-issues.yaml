@@ -37,7 +37,7 @@ spec:
       {
         'title': event.data.title,
         'body':
-          event.data.transition + ', due ' + event.data.dueTime + '\n\n    '
-          + event.data.description.replace('\r\n', '\n').replace('\r', '\n').replace('\n', '\n    ')
+          'Due ' + event.data.dueTime + '\n\n    '
+          + (event.data.headline + '\n\n' + event.data.description).replace('\r\n', '\n').replace('\r', '\n').replace('\n', '\n    ')
           + event.data.links.map(link, '\n\n' + link.url.replace('<', '%3C').replace('>', '%3E')).join()
       }

@@ -31,7 +31,7 @@ spec:
       {
         'dedup': event.data.transition == 'Test' ? event.id : event.data.uid + ':' + string(event.data.occurrence),
         'action': event.data.transition == 'Cleared' ? 'close' : '',
-        'summary': event.data.transition + ': ' + event.data.title,
+        'summary': event.data.headline,
         'details':
           'Due ' + event.data.dueTime + '\n\n    '
           + event.data.description.replace('\r\n', '\n').replace('\r', '\n').replace('\n', '\n    ')

@@ -25,10 +25,10 @@ spec:
     format: Expression
     body: |-
       {
-        'fallbackText': event.data.transition + ': ' + event.data.title,
+        'fallbackText': event.data.headline,
         'cardsV2': [{'card': {'sections': [{'widgets':
           [dyn({'textParagraph': {'text':
-            (event.data.transition + ': ' + event.data.title + '\nDue ' + event.data.dueTime + '\n\n' + event.data.description)
+            (event.data.headline + '\nDue ' + event.data.dueTime + '\n\n' + event.data.description)
               .replace('&', '&amp;').replace('<', '&lt;').replace('>', '&gt;').replace('\n', '<br>')
           }})]
           + event.data.links.map(link, dyn({'buttonList': {'buttons': [{

@@ -32,7 +32,7 @@ spec:
       {
         'alert_uid': event.data.transition == 'Test' ? event.id : event.data.uid + ':' + string(event.data.occurrence),
         'state': event.data.transition == 'Cleared' ? 'ok' : 'alerting',
-        'title': event.data.transition + ': ' + event.data.title.replace('<', '<\u2060'),
+        'title': event.data.headline.replace('<', '<\u2060'),
         'message': 'Due ' + event.data.dueTime + '\n\n' + event.data.description.replace('<', '<\u2060'),
         'link_to_upstream_details': has(event.data.links) ? event.data.links[0].url.replace('<', '%3C').replace('>', '%3E') : ''
       }

@@ -36,7 +36,7 @@ spec:
       {
         'deduplication_key': event.data.transition == 'Test' ? event.id : event.data.uid + ':' + string(event.data.occurrence),
         'status': event.data.transition == 'Cleared' ? 'resolved' : 'firing',
-        'title': event.data.transition + ': ' + event.data.title.replace('<', '<\u2060'),
+        'title': event.data.headline.replace('<', '<\u2060'),
         'description':
           'Due ' + event.data.dueTime + '\n\n    '
           + event.data.description.replace('\r\n', '\n').replace('\r', '\n').replace('\n', '\n    ')

@@ -37,8 +37,7 @@ spec:
     body: |-
       {
         'alias': event.data.transition == 'Test' ? event.id : event.data.uid + ':' + string(event.data.occurrence),
-        'message': event.data.transition + ': '
-          + [event.data.title.replace('<', '<\u2060')].map(t, t.size() > 115 ? t.substring(0, 115) + '…' : t)[0],
+        'message': [event.data.headline.replace('<', '<\u2060')].map(t, t.size() > 128 ? t.substring(0, 128) + '…' : t)[0],
         'description':
           (event.data.title + '\nDue ' + event.data.dueTime + '\n\n' + event.data.description).replace('<', '<\u2060')
           + event.data.links.map(link, '\n\n' + link.url.replace('<', '%3C').replace('>', '%3E')).join(),

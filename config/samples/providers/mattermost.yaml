@@ -29,8 +29,8 @@ spec:
     body: |-
       {
         'text':
-          event.data.transition + ', due ' + event.data.dueTime + '\n\n    '
-          + (event.data.title + '\n\n' + event.data.description)
+          'Due ' + event.data.dueTime + '\n\n    '
+          + (event.data.headline + '\n\n' + event.data.description)
             .replace('\r\n', '\n').replace('\r', '\n').replace('\n', '\n    ')
           + event.data.links.map(link, '\n\n' + link.url.replace('<', '%3C').replace('>', '%3E')).join()
       }

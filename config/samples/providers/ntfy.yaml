@@ -27,6 +27,6 @@ spec:
     - {name: Title, value: Work items}
     format: Expression
     body: |-
-      event.data.transition + ': ' + event.data.title + '\nDue ' + event.data.dueTime + '\n\n'
+      event.data.headline + '\nDue ' + event.data.dueTime + '\n\n'
       + (event.data.description.size() > 400 ? event.data.description.substring(0, 400) + '…' : event.data.description)
       + (has(event.data.links) ? '\n\n' + event.data.links[0].url : '')

@@ -129,6 +129,9 @@ spec:
         {{- with $watched }}
         - --watch-namespaces={{ join "," . }}
         {{- end }}
+        {{- if and $.Values.clusterName (or $commits $answers) }}
+        - {{ print "--cluster-name=" $.Values.clusterName | quote }}
+        {{- end }}
         {{- if $commits }}
         - --leader-elect
         {{- end }}

@@ -21,6 +21,8 @@ type Message struct {
 	ContentType string
 	// Thread is the outcome.Result.Receipt of an earlier message that this one follows up on, if any.
 	Thread string
+	// IsFollowUp is true if the message only updates an earlier one and needs no action.
+	IsFollowUp bool
 	// Recipient, if set, overrides the provider's default recipient. Its format depends on the provider type.
 	Recipient string
 	// Time is the time of this attempt. It is sent in whole seconds.

@@ -31,12 +31,12 @@ func TestUserFacingPayloadsIncludeAnswerLink(t *testing.T) {
 	grant, url := longestLink()
 	keys := signedlink.Keys{{Secret: []byte(strings.Repeat("k", 32))}}
 	for kind, parts := range map[v1alpha1.ProviderType][]string{
-		v1alpha1.ProviderSlack:          {`"attachments":[{"fallback":"Answer: URL","actions":[{"type":"button","text":"Answer","url":"URL","style":"primary"}]}]`},
-		v1alpha1.ProviderMicrosoftTeams: {`{"type":"ActionSet","actions":[{"type":"Action.OpenUrl","title":"Answer","url":"URL"}]}`},
+		v1alpha1.ProviderSlack:          {`"attachments":[{"fallback":"Take action: URL","actions":[{"type":"button","text":"Take action","url":"URL","style":"primary"}]}]`},
+		v1alpha1.ProviderMicrosoftTeams: {`{"type":"ActionSet","actions":[{"type":"Action.OpenUrl","title":"Take action","url":"URL"}]}`},
 		v1alpha1.ProviderPagerDuty:      {`"client_url":"URL"`},
-		v1alpha1.ProviderEmail:          {`\nAnswer:\nURL\n`, `<a href=\"URL\" style=`},
+		v1alpha1.ProviderEmail:          {`\nTake action:\nURL\n`, `<a href=\"URL\" style=`},
 	} {
-		for _, text := range []string{"", "'Words: ' + event.data.title"} {
+		for _, text := range []string{"", "'Custom: ' + event.data.title"} {
 			p := wrappers.MakeProvider("p", "ops").Obj()
 			p.Spec.Type, p.Spec.Text = kind, text
 			event := newEvent(message.TypeOverdue, strings.Repeat("ü", 256), strings.Repeat("ü", 4096))
@@ -52,7 +52,7 @@ func TestUserFacingPayloadsIncludeAnswerLink(t *testing.T) {
 			signed := string(grant.Sign([]byte(got.Body), keys))
 			token := grant.Token(keys)
 			for _, part := range parts {
-				if part = strings.ReplaceAll(part, "URL", url[:len(url)-len(token)]+token); !strings.Contains(signed, part) || strings.Contains(without.Body, "Answer") {
+				if part = strings.ReplaceAll(part, "URL", url[:len(url)-len(token)]+token); !strings.Contains(signed, part) || strings.Contains(without.Body, "Take action") {
 					t.Errorf("%s: want %s in\n%s", kind, part, signed)
 				}
 			}
@@ -67,11 +67,11 @@ func TestUserFacingPayloadsIncludeAnswerLink(t *testing.T) {
 func TestWebhookAnswerLinkIsOptIn(t *testing.T) {
 	t.Parallel()
 	event := newEvent(message.TypeOverdue, "Renew", "")
-	before := event.JSON()
+	before := event.In(time.UTC).JSON()
 	event.Data.AnswerURL = "https://workitems.example.com/a/abc"
 	for setting, want := range map[v1alpha1.WebhookAnswerURL]string{
 		"": before, v1alpha1.AnswerURLOmit: before,
-		v1alpha1.AnswerURLInclude: strings.TrimSuffix(before, "}}") + `,"answerURL":"https://workitems.example.com/a/abc"}}`,
+		v1alpha1.AnswerURLInclude: strings.Replace(before, `,"headline":`, `,"answerURL":"https://workitems.example.com/a/abc","headline":`, 1),
 	} {
 		p := wrappers.MakeProvider("p", "ops").Obj()
 		p.Spec.Webhook.AnswerURL = setting

@@ -20,7 +20,7 @@ const (
 )
 
 // CustomBodyType is a Type that lets users build the whole request body with an expression. For other types, users can
-// customize only the message text, with spec.text.
+// customize only the message text, with spec.text or spec.headline.
 type CustomBodyType interface {
 	Type
 	// Body returns the body expression, or "" if the type renders the body.
@@ -36,29 +36,37 @@ type AnswerURLFilter interface {
 	ShouldIncludeAnswerURL(p *v1alpha1.NotificationProvider) bool
 }
 
-// customization is a provider's compiled text or body expression.
+// The spec fields that hold an expression.
+const (
+	fieldHeadline = "spec.headline"
+	fieldText     = "spec.text"
+	fieldBody     = "spec.webhook.body"
+)
+
+// customization is a provider's compiled expression.
 type customization struct {
-	// field is the path of the expression in the spec, or empty if the provider has none.
+	// field is the field that holds the expression, or empty if the provider has none.
 	field   string
 	program *expression.Program
-	// isBody is true if the expression produces the whole body rather than the message text.
-	isBody bool
 	// contentType is the configured media type of the body, if any.
 	contentType string
 }
 
 // compileCustomization compiles the provider's expression, if it has one.
 func compileCustomization(t Type, p *v1alpha1.NotificationProvider) (customization, error) {
-	c, source, resultType := customization{field: "spec.text"}, p.Spec.Text, expression.Text
+	c, source, resultType := customization{field: fieldText}, p.Spec.Text, expression.Text
+	if p.Spec.Headline != "" {
+		c.field, source = fieldHeadline, p.Spec.Headline
+	}
 	if custom, ok := t.(CustomBodyType); ok {
-		c, source, resultType = customization{field: "spec.webhook.body", isBody: true, contentType: custom.ContentType(p)}, custom.Body(p), expression.Document
+		c, source, resultType = customization{field: fieldBody, contentType: custom.ContentType(p)}, custom.Body(p), expression.Document
 	}
 	if source == "" {
 		return customization{}, nil
 	}
 	program, err := expression.Compile(source, resultType)
 	if err != nil {
-		return customization{}, fmt.Errorf("%s cannot be used: %w", c.field, err)
+		return customization{}, fmt.Errorf("%s is invalid: %w", c.field, err)
 	}
 	c.program = program
 	return c, nil
@@ -88,6 +96,8 @@ func RenderPayload(p *v1alpha1.NotificationProvider, event message.Event) (v1alp
 	if filter, ok := t.(AnswerURLFilter); ok && !filter.ShouldIncludeAnswerURL(p) {
 		event.Data.AnswerURL = ""
 	}
+	zone, _ := TimeZone(p) // The provider's status reports an unknown time zone.
+	event = event.In(zone)
 	payload := v1alpha1.Payload{Format: p.Spec.Type}
 	if c.field != "" {
 		text, contentType, err := c.render(event)
@@ -95,9 +105,11 @@ func RenderPayload(p *v1alpha1.NotificationProvider, event message.Event) (v1alp
 		case err != nil:
 			payload.ExpressionError = truncateError(c.field + " failed: " + err.Error())
 			payload.ProviderGeneration = p.Generation
-		case c.isBody:
+		case c.field == fieldBody:
 			payload.Body, payload.ContentType = text, contentType
 			return payload, nil
+		case c.field == fieldHeadline:
+			event.Data.Headline = text
 		default:
 			event.Text = text
 		}
@@ -113,7 +125,7 @@ func (c customization) render(event message.Event) (text, contentType string, er
 		return text
 	})
 	if err == nil && len(text) > maxBodyBytes {
-		err = fmt.Errorf("it gives %d bytes, and at most %d can be sent; make it shorter", len(text), maxBodyBytes)
+		err = fmt.Errorf("the result has %d bytes, which exceeds the limit of %d", len(text), maxBodyBytes)
 	}
 	return text, contentType, err
 }

@@ -6,6 +6,7 @@ package provider_test
 import (
 	"strings"
 	"testing"
+	"time"
 	"unicode/utf8"
 
 	"github.com/google/go-cmp/cmp"
@@ -46,9 +47,9 @@ func TestExpressionRendersBody(t *testing.T) {
 		"{'text': event.data.title, 'level': event.data.escalationLevel}": {Body: `{"level":0,"text":"<b> & \"c\""}`, ContentType: "application/json"},
 		"[event.data.priority]":                   {Body: `["Normal"]`, ContentType: "application/json"},
 		"event.data.title + ' is due'":            {Body: `<b> & "c" is due`, ContentType: "text/plain; charset=utf-8"},
-		"event.data.assignee.split('@')[1]":       {Body: event.JSON(), ExpressionError: "spec.webhook.body failed: line 1, column 31: index out of bounds: 1; check size() first, as in parts.size() > 1 ? parts[1] : ''", ProviderGeneration: 7},
-		"dyn(event.data.occurrence)":              {Body: event.JSON(), ExpressionError: "spec.webhook.body failed: the expression returns int, but must return a map, a list or a string; convert a number with string(…)", ProviderGeneration: 7},
-		"event.data.title.matches('(') ? '' : ''": {Body: event.JSON(), ExpressionError: "spec.webhook.body failed: line 1, column 25: error parsing regexp: missing closing ): `(`", ProviderGeneration: 7},
+		"event.data.assignee.split('@')[1]":       {Body: event.In(time.UTC).JSON(), ExpressionError: "spec.webhook.body failed: line 1, column 31: index out of bounds: 1; check size() first, as in parts.size() > 1 ? parts[1] : ''", ProviderGeneration: 7},
+		"dyn(event.data.occurrence)":              {Body: event.In(time.UTC).JSON(), ExpressionError: "spec.webhook.body failed: the expression returns int, but must return a map, a list or a string; convert a number with string(…)", ProviderGeneration: 7},
+		"event.data.title.matches('(') ? '' : ''": {Body: event.In(time.UTC).JSON(), ExpressionError: "spec.webhook.body failed: line 1, column 25: error parsing regexp: missing closing ): `(`", ProviderGeneration: 7},
 	} {
 		want.Format = v1alpha1.ProviderWebhook
 		got, err := provider.RenderPayload(newExpressionWebhook(body), event)
@@ -73,7 +74,7 @@ func TestLongBodyIsTruncated(t *testing.T) {
 		t.Errorf("%d bytes, ending with %s", len(got.Body), got.Body[len(got.Body)-30:])
 	}
 	got, err = provider.RenderPayload(newExpressionWebhook("{'a': '"+strings.Repeat("x", 4000)+"'.replace('x', 'xxxxxx')}"), event)
-	if err != nil || !strings.Contains(got.ExpressionError, "it gives 24008 bytes, and at most 20000 can be sent") || !strings.HasPrefix(got.Body, `{"specversion"`) {
+	if err != nil || !strings.Contains(got.ExpressionError, "24008 bytes, which exceeds the limit of 20000") || !strings.HasPrefix(got.Body, `{"specversion"`) {
 		t.Errorf("got %v, %s", err, got.ExpressionError)
 	}
 }
@@ -91,8 +92,8 @@ func TestNothingIsRenderedForABrokenExpression(t *testing.T) {
 	slack := wrappers.MakeProvider("ops", "ops").Obj()
 	slack.Spec.Type, slack.Spec.Text = v1alpha1.ProviderSlack, "event.data.titel"
 	for want, p := range map[string]*v1alpha1.NotificationProvider{
-		"spec.webhook.body cannot be used: line 1, column 11: undefined field 'titel'; event.data has ": newExpressionWebhook("event.data.titel"),
-		"spec.text cannot be used: line 1, column 11: undefined field 'titel'; event.data has ":         slack,
+		"spec.webhook.body is invalid: line 1, column 11: undefined field 'titel'; event.data has ": newExpressionWebhook("event.data.titel"),
+		"spec.text is invalid: line 1, column 11: undefined field 'titel'; event.data has ":         slack,
 	} {
 		if err := provider.Validate(p); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("got %v, want %s", err, want)

@@ -141,6 +141,7 @@ func TestSamplesMatchServiceAPIs(t *testing.T) {
 			}
 			for _, unit := range []string{"x", "😀", "*", "&", "<", "_ ", "\n", "\r\n", "`", "|", "@a "} {
 				long := newEvent(message.TypeOverdue, "T"+repeatToLength(unit, 255), repeatToLength(unit, 4096))
+				long.Data.Cluster, long.Data.Entry = repeatToLength("c", 100), repeatToLength("e", 40)
 				for range 8 {
 					long.Data.Links = append(long.Data.Links, message.Link{Title: repeatToLength("😀", 128), URL: "https://" + repeatToLength("x", 1016)})
 				}

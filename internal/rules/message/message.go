@@ -17,6 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
 // Event types.
@@ -52,6 +53,11 @@ type Event struct {
 	Data            Data   `json:"data"`
 	// Text, if set, replaces the human-readable message generated from Data. Its first line is the headline.
 	Text string `json:"-"`
+	// IsAcknowledged is true if the item is already acknowledged, so the message does not offer that action.
+	IsAcknowledged bool `json:"-"`
+
+	// zone is the time zone of human-readable times. nil means UTC.
+	zone *time.Location
 }
 
 // Data describes the work item of an Event.
@@ -85,6 +91,15 @@ type Data struct {
 	Acknowledges string `json:"acknowledges,omitempty"`
 	// AnswerURL is the answer link, on which the recipient can act on the item. It may be empty.
 	AnswerURL string `json:"answerURL,omitempty"`
+	// Headline is a one-line summary for display. In sets it.
+	Headline string `json:"headline,omitempty"`
+	// Cluster is the name of the cluster, if the manager has one.
+	Cluster string `json:"cluster,omitempty"`
+	// Entry is the entry of a schedule's spec.each for which the item was created, if any.
+	Entry string `json:"entry,omitempty"`
+	// CompletedBy and CompletionNote are from the item's spec.completion. They are set only for the reason Completed.
+	CompletedBy    string `json:"completedBy,omitempty"`
+	CompletionNote string `json:"completionNote,omitempty"`
 }
 
 // Link is a link to a page related to a work item.
@@ -105,6 +120,7 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 		Type:            TypeOverdue,
 		Subject:         item.Name,
 		DataContentType: "application/json",
+		IsAcknowledged:  intent.IsAcknowledged(item),
 		Data: Data{
 			Namespace:       item.Namespace,
 			Name:            item.Name,
@@ -119,6 +135,7 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 			Occurrence:      in.Occurrence,
 			EscalationLevel: in.EscalationLevel,
 			Links:           convertLinks(item),
+			Entry:           item.Labels[v1alpha1.LabelEntry],
 		},
 	}
 	switch in.Transition {
@@ -134,12 +151,28 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 		if in.Cleared != nil {
 			ev.Type, ev.Data.Reason = TypeCleared, string(in.Cleared.Reason)
 		}
+		if c := item.Spec.Completion; ev.Data.Reason == string(v1alpha1.ClearCompleted) && isCurrentCompletion(item) {
+			ev.Data.CompletedBy, ev.Data.CompletionNote = toValidUTF8(c.By), toValidUTF8(c.Note)
+		}
 	case v1alpha1.TransitionOverdue:
 	}
 	if in.TransitionTime != nil {
 		ev.Time = in.TransitionTime.UTC().Format(time.RFC3339)
 	}
 	return ev
+}
+
+// isCurrentCompletion reports whether spec.completion is set and is not left over from an earlier due time.
+func isCurrentCompletion(item *v1alpha1.WorkItem) bool {
+	c := item.Spec.Completion
+	return c != nil && (c.DueTime == nil || item.Spec.DueTime == nil || !c.DueTime.Before(item.Spec.DueTime))
+}
+
+// In returns the event with its default headline, and with human-readable times in zone.
+func (e Event) In(zone *time.Location) Event {
+	e.zone = zone
+	e.Data.Headline = e.defaultHeadline()
+	return e
 }
 
 // NewTestEvent builds the event for a test notification. It resembles a real event, but its type and text show that no
@@ -156,8 +189,8 @@ func NewTestEvent(provider *v1alpha1.NotificationProvider, key string, now time.
 		DataContentType: "application/json",
 		Data: Data{
 			Namespace: provider.Namespace, Name: provider.Name, UID: string(provider.UID),
-			Title:       "Test of the notification provider " + provider.Name,
-			Description: "Somebody tries whether notifications arrive. There is nothing to do.",
+			Title:       "Notification from the provider " + provider.Name,
+			Description: "This is a test notification from the WorkItem operator. No action is needed.",
 			Priority:    string(v1alpha1.PriorityLow), DueTime: at, Transition: "Test",
 		},
 	}

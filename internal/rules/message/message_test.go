@@ -283,7 +283,7 @@ func TestCustomTextReplacesGeneratedMessage(t *testing.T) {
 	event.Data.Links = []message.Link{{URL: "https://wiki.example.com"}}
 	event.Text = "\n Renew is\tdue \r\n\r\nAsk Ada.\nSoon.\n"
 	want := message.Notice{
-		Headline: "Renew is due", Description: "Ask Ada.\nSoon.",
+		Headline: "Renew is due", Title: "Renew is due", Description: "Ask Ada.\nSoon.",
 		Links: []message.Link{{Title: "https://wiki.example.com", URL: "https://wiki.example.com"}},
 	}
 	if diff := cmp.Diff(want, event.Notice()); diff != "" {

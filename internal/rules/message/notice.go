@@ -4,18 +4,24 @@
 package message
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // Notice is the human-readable form of an event. All fields are plain text; each provider type must encode them so
 // that its service does not interpret them as markup.
 type Notice struct {
-	// Headline is a one-line summary of the item and its transition.
+	// Headline is the one-line summary for a subject or a push notification.
 	Headline string
-	// Due is the missed or upcoming due time, or the new one of a rescheduled item. It is zero if the event has none.
+	// State and Title are the parts of the default headline, such as "3 days overdue" and the item's title. For custom
+	// text, State is empty and Title is its first line.
+	State, Title string
+	// Due is the missed or upcoming due time, or the new one of a rescheduled item, in the provider's time zone. It is
+	// zero if the event has none.
 	Due time.Time
 	// Facts are short name-value pairs, most important first.
 	Facts []Fact
@@ -23,14 +29,14 @@ type Notice struct {
 	Description string
 	// Links are the item's links. Each has a title.
 	Links []Link
-	// Actions are what the recipient can do. A test notification has none.
+	// Actions are the commands that have an effect on the item in this state.
 	Actions []Action
 	// AnswerURL is the answer link, which offers the actions in a browser. It may be empty.
 	AnswerURL string
 }
 
 // AnswerTitle is the link text for AnswerURL.
-const AnswerTitle = "Answer"
+const AnswerTitle = "Take action"
 
 // Fact is a labelled property of an item.
 type Fact struct {
@@ -48,102 +54,101 @@ type Action struct {
 	Command string
 }
 
-// Notice returns the human-readable form of the event. If Text is set, the result contains only that text and the
-// links.
+// Notice returns the human-readable form of the event. If Text is set, the result contains only that text, the cluster
+// and the links.
 func (e Event) Notice() Notice {
-	if e.Text != "" {
+	n := Notice{Headline: cmp.Or(collapseSpace(e.Data.Headline), e.defaultHeadline()), State: e.describeState(), Title: e.describeItem()}
+	cluster, object := Fact{"Cluster", e.Data.Cluster}, e.Data.Namespace+"/"+e.Data.Name
+	switch {
+	case e.Text != "":
 		headline, rest, _ := strings.Cut(strings.TrimSpace(e.Text), "\n")
-		return Notice{Headline: collapseSpace(headline), Description: strings.TrimSpace(rest), Links: e.links(), AnswerURL: e.Data.AnswerURL}
-	}
-	if e.Type == TypeCleared {
-		return e.clearedNotice()
-	}
-	n := Notice{Headline: e.headline(), Description: strings.TrimSpace(e.Data.Description), Links: e.links(), AnswerURL: e.Data.AnswerURL}
-	if due, err := time.Parse(time.RFC3339, e.Data.DueTime); err == nil {
-		n.Due = due.UTC()
-	}
-	about := "Work item"
-	if e.Type == TypeTest {
-		about = "Provider"
-	}
-	snoozed := ""
-	if until, err := time.Parse(time.RFC3339, e.Data.SnoozedUntil); err == nil {
-		snoozed = formatForDisplay(until.UTC())
-	}
-	for _, fact := range []Fact{
-		{"Snoozed until", snoozed}, {"Assignee", collapseSpace(e.Data.Assignee)}, {"Priority", e.Data.Priority}, {about, e.Data.Namespace + "/" + e.Data.Name},
-	} {
-		if fact.Value != "" {
-			n.Facts = append(n.Facts, fact)
+		headline = collapseSpace(headline)
+		n = Notice{Headline: headline, Title: headline, Description: rest, Facts: dropEmpty(cluster), Links: e.links(), AnswerURL: e.Data.AnswerURL}
+	case e.Type == TypeTest:
+		n.Description, n.Facts = e.Data.Description, dropEmpty(Fact{"Provider", object}, Fact{"Sent", formatTime(e.parseTime(e.Time))})
+	case e.Type == TypeCleared: // The recipients already have the details.
+		if e.Data.Reason == string(v1alpha1.ClearRescheduled) {
+			n.Due = e.parseTime(e.Data.DueTime)
 		}
+		n.Description = e.Data.CompletionNote
+		n.Facts = dropEmpty(Fact{"Snoozed until", formatTime(e.parseTime(e.Data.SnoozedUntil))},
+			Fact{"Completed by", apiutil.DescribeActor(collapseSpace(e.Data.CompletedBy))}, cluster, Fact{"Work item", object})
+	default:
+		n.Due, n.Description = e.parseTime(e.Data.DueTime), e.Data.Description
+		n.Facts = dropEmpty(Fact{"Assignee", collapseSpace(e.Data.Assignee)}, Fact{"Priority", e.Data.Priority}, cluster, Fact{"Work item", object})
+		n.Links, n.Actions, n.AnswerURL = e.links(), e.listActions(), e.Data.AnswerURL
 	}
-	if e.Type != TypeTest {
-		at := " " + e.Data.Name + " -n " + e.Data.Namespace
-		n.Actions = []Action{
-			{"It is done", "kubectl workitem complete" + at},
-			{"Not now", "kubectl workitem snooze" + at + " --for 2h"},
-		}
-	}
+	n.Description = strings.TrimSpace(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(n.Description))
 	return n
 }
 
-// clearedNotice returns the notice for an item that is no longer overdue. It omits the details, which the recipients
-// already have.
-func (e Event) clearedNotice() Notice {
-	prefixes := map[v1alpha1.ClearReason]string{
-		v1alpha1.ClearCompleted: "Done: ", v1alpha1.ClearCancelled: "Cancelled: ",
-		v1alpha1.ClearRescheduled: "Rescheduled: ", v1alpha1.ClearSnoozed: "Snoozed: ",
+// WithBody returns an event whose notice has a body, for services that show the headline separately from it. A Text of
+// one line then replaces only the headline.
+func (e Event) WithBody() Event {
+	if text := strings.TrimSpace(e.Text); text != "" && !strings.Contains(text, "\n") {
+		e.Data.Headline, e.Text = text, ""
 	}
-	reason := v1alpha1.ClearReason(e.Data.Reason)
-	n := Notice{Headline: prefixes[reason] + collapseSpace(e.Data.Title), Facts: []Fact{{"Work item", e.Data.Namespace + "/" + e.Data.Name}}}
-	if due, err := time.Parse(time.RFC3339, e.Data.DueTime); err == nil && reason == v1alpha1.ClearRescheduled {
-		n.Due = due.UTC()
+	return e
+}
+
+func (e Event) listActions() []Action {
+	item := " " + e.Data.Name + " -n " + e.Data.Namespace
+	var actions []Action
+	if !e.IsAcknowledged {
+		actions = append(actions, Action{"Acknowledge", "kubectl workitem ack" + item})
 	}
-	if until, err := time.Parse(time.RFC3339, e.Data.SnoozedUntil); err == nil {
-		n.Facts = append([]Fact{{"Snoozed until", formatForDisplay(until.UTC())}}, n.Facts...)
+	if e.Type != TypeReminder { // A snooze that ends before the due time does not postpone it.
+		actions = append(actions, Action{"Snooze", "kubectl workitem snooze" + item + " --for 2h"})
 	}
-	return n
+	return append(actions, Action{"Mark as done", "kubectl workitem complete" + item})
 }
 
 // links returns the event's links, using the URL where the title is empty.
 func (e Event) links() []Link {
 	var links []Link
 	for _, link := range e.Data.Links {
-		link.Title = collapseSpace(link.Title)
-		if link.Title == "" {
-			link.Title = link.URL
-		}
-		links = append(links, link)
+		links = append(links, Link{Title: cmp.Or(collapseSpace(link.Title), link.URL), URL: link.URL})
 	}
 	return links
 }
 
-func (e Event) headline() string {
-	title := collapseSpace(e.Data.Title)
-	switch e.Type {
-	case TypeTest:
-		return title
-	case TypeReminder:
-		if due, err := time.Parse(time.RFC3339, e.Data.DueTime); err == nil {
-			return "Due " + due.UTC().Format("2 January 2006, 15:04 MST") + ": " + title
-		}
-		return "Due soon: " + title
-	case TypeEscalated, TypeRepeated:
-		return "Still overdue: " + title
+// DueText returns the formatted due time with its time zone, or "" if there is none.
+func (n Notice) DueText() string { return formatTime(n.Due) }
+
+// parseTime returns one of the event's times in the provider's time zone, or zero if it is empty.
+func (e Event) parseTime(text string) time.Time {
+	t, err := time.Parse(time.RFC3339, text)
+	if err != nil {
+		return time.Time{}
 	}
-	return "Overdue: " + title
+	return t.In(cmp.Or(e.zone, time.UTC))
 }
 
-// DueText returns the formatted due time with its time zone, or "" if there is none.
-func (n Notice) DueText() string {
-	if n.Due.IsZero() {
+// formatTime formats a time with its weekday and time zone. It returns "" for the zero time.
+func formatTime(t time.Time) string {
+	if t.IsZero() {
 		return ""
 	}
-	return formatForDisplay(n.Due)
+	return t.Format("Monday, ") + formatDate(t)
 }
 
-// formatForDisplay formats a time for display, including its time zone.
-func formatForDisplay(t time.Time) string { return t.Format("Monday, 2 January 2006, 15:04 MST") }
+func formatDate(t time.Time) string {
+	zone, _ := t.Zone()
+	if strings.ContainsAny(zone, "+-") { // The zone has no abbreviation.
+		zone = "UTC" + t.Format("-07:00")
+	}
+	return t.Format("2 January 2006, 15:04 ") + zone
+}
+
+func dropEmpty(facts ...Fact) []Fact {
+	var kept []Fact
+	for _, fact := range facts {
+		if fact.Value != "" {
+			kept = append(kept, fact)
+		}
+	}
+	return kept
+}
 
 // collapseSpace collapses white space, because titles may contain line breaks.
 func collapseSpace(s string) string { return strings.Join(strings.Fields(s), " ") }

@@ -9,11 +9,9 @@ package quiethours
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -52,9 +50,9 @@ func Parse(q *v1alpha1.QuietHours) (Hours, error) {
 	if q == nil {
 		return Hours{}, nil
 	}
-	zone, err := getZone(q.TimeZone)
-	if err != nil {
-		return Hours{}, err
+	zone, ok := datetime.LoadZone(q.TimeZone)
+	if !ok {
+		return Hours{}, unknownZoneError(q.TimeZone)
 	}
 	h := Hours{zone: zone}
 	var firstErr error
@@ -75,60 +73,11 @@ func Parse(q *v1alpha1.QuietHours) (Hours, error) {
 	return h, firstErr
 }
 
-// zoneCache caches time zones by name, because loading one reads a file.
-var zoneCache sync.Map
-
-func getZone(name string) (*time.Location, error) {
-	if zone, ok := zoneCache.Load(name); ok {
-		return zone.(*time.Location), nil
-	}
-	zone, err := loadZone(name)
-	if err != nil {
-		return nil, unknownZoneError(name)
-	}
-	zoneCache.Store(name, zone)
-	return zone, nil
-}
-
-// loadZone loads a time zone. It rejects the empty name and the two names of the host's local zone.
-func loadZone(name string) (*time.Location, error) {
-	if name == "" || strings.EqualFold(name, "Local") || strings.EqualFold(name, "localtime") {
-		return nil, errors.New("invalid time zone name")
-	}
-	return time.LoadLocation(name)
-}
-
 // unknownZoneError is the error for an unknown time zone name. It searches for a suggestion only when Error is called.
 type unknownZoneError string
 
 func (name unknownZoneError) Error() string {
-	return fmt.Sprintf("timeZone %s is unknown, so quiet hours are disabled: use %s", string(name), suggestZone(string(name)))
-}
-
-// suggestZone returns the likely intended name for an unknown time zone, or a general hint.
-func suggestZone(name string) string {
-	if upper := strings.ToUpper(name); upper != name && isKnownZone(upper) {
-		return upper
-	}
-	parts := strings.Split(strings.ToLower(name), "/")
-	for i, part := range parts {
-		words := strings.FieldsFunc(part, func(r rune) bool { return r == '_' || r == ' ' || r == '-' })
-		for j, word := range words {
-			words[j] = strings.ToUpper(word[:1]) + word[1:]
-		}
-		parts[i] = strings.Join(words, "_")
-	}
-	for _, region := range []string{"", "Europe/", "America/", "Asia/", "Africa/", "Australia/", "Pacific/", "Atlantic/", "Indian/"} {
-		if full := region + strings.Join(parts, "/"); isKnownZone(full) {
-			return full
-		}
-	}
-	return "an IANA time zone name, such as Europe/Berlin, America/New_York or UTC"
-}
-
-func isKnownZone(name string) bool {
-	_, err := loadZone(name)
-	return err == nil
+	return fmt.Sprintf("timeZone %s is unknown, so quiet hours are disabled: use %s", string(name), datetime.SuggestZone(string(name)))
 }
 
 func parseWindow(w v1alpha1.QuietTime) (window, error) {

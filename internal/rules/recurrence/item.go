@@ -77,6 +77,9 @@ func NewItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time
 	meta := from.Metadata.ObjectMeta()
 	meta.Name, meta.Namespace = ItemName(s.Name, entry.Name, due), s.Namespace
 	meta.Labels[v1alpha1.LabelSchedule] = LabelValue(s.Name)
+	if entry.Name != "" {
+		meta.Labels[v1alpha1.LabelEntry] = entry.Name
+	}
 	return &v1alpha1.WorkItem{
 		ObjectMeta: meta,
 		Spec: v1alpha1.WorkItemSpec{

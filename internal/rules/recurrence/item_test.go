@@ -56,6 +56,9 @@ func TestItem_CopiesTheTemplate(t *testing.T) {
 	if item.Labels["team"] != "sre" || item.Labels[v1alpha1.LabelSchedule] != "review" || len(item.OwnerReferences) > 0 || len(s.Spec.Template.Metadata.Labels) != 2 {
 		t.Errorf("%+v", item.ObjectMeta)
 	}
+	if got := item.Labels[v1alpha1.LabelEntry]; got != "billing" {
+		t.Errorf("the entry label is %q", got)
+	}
 	if got := recurrence.NewItem(s, v1alpha1.ScheduledFor{Name: "billing"}, due).Spec.Assignee; got != "ada" {
 		t.Errorf("the assignee is %q", got)
 	}

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -59,7 +60,7 @@ type action struct {
 	receivedAt time.Time
 }
 
-func (a action) actor() string { return linkActorPrefix + a.grant.Provider }
+func (a action) actor() string { return apiutil.LinkActorPrefix + a.grant.Provider }
 
 // findSnoozeOption returns the selected snooze option. ok is false if the action is not a snooze.
 func (a action) findSnoozeOption() (s snoozeOption, ok bool) {

@@ -32,8 +32,9 @@ const (
 type handler struct {
 	itemWriter
 
-	keys    func() (signedlink.Keys, error)
-	limiter *limiter
+	keys        func() (signedlink.Keys, error)
+	limiter     *limiter
+	clusterName string
 }
 
 // renderer is a page that can write itself as HTML.
@@ -164,7 +165,7 @@ func (h *handler) handleGet(ctx context.Context, g signedlink.Grant, keys signed
 // buildActionPage returns the page for an item, including the form.
 func (h *handler) buildActionPage(item *v1alpha1.WorkItem, g signedlink.Grant, keys signedlink.Keys) ui.Item {
 	now := h.clock.Now()
-	p := buildItemPage(item, now)
+	p := buildItemPage(item, h.clusterName, now)
 	p.Form = buildForm(item, now, g, keys)
 	return p
 }

@@ -30,6 +30,8 @@ const (
 type Options struct {
 	// Address is the address to listen on.
 	Address string
+	// ClusterName is shown on the page. It may be empty.
+	ClusterName string
 	// Keys reads the keys that sign links.
 	Keys func() (signedlink.Keys, error)
 	// Reader reads items from the API server, and Writer patches them.
@@ -49,6 +51,7 @@ func (s *Server) NeedLeaderElection() bool { return false }
 func (s *Server) Handler() http.Handler {
 	return &handler{
 		itemWriter: itemWriter{reader: s.Reader, writer: s.Writer, clock: s.Clock, log: s.Log}, keys: s.Keys, limiter: newLimiter(s.Clock),
+		clusterName: s.ClusterName,
 	}
 }
 

@@ -4,10 +4,12 @@
 package answers
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -84,17 +86,7 @@ func describeCompletion(completion *v1alpha1.Completion) ui.Sentence {
 	return s
 }
 
-// linkActorPrefix starts the actor name of a user who acts through a link. Such a user is identified only by the
-// provider that delivered the link. The admission policy for the page requires this prefix.
-const linkActorPrefix = "link:"
-
 // describeActor returns the display name of an actor.
 func describeActor(by string) string {
-	if by == "" {
-		return "an unknown user"
-	}
-	if provider, ok := strings.CutPrefix(by, linkActorPrefix); ok {
-		return "a recipient (via " + provider + " link)"
-	}
-	return by
+	return cmp.Or(apiutil.DescribeActor(by), "an unknown user")
 }

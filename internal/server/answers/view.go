@@ -19,7 +19,7 @@ import (
 const maxHistory = 20
 
 // buildItemPage returns the page for an item, without the form.
-func buildItemPage(item *v1alpha1.WorkItem, now time.Time) ui.Item {
+func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.Item {
 	spec, state := &item.Spec, observeState(item, now)
 	p := ui.Item{
 		Title: spec.Title, State: "Not due yet", Description: strings.TrimSpace(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(spec.Description)),
@@ -34,7 +34,10 @@ func buildItemPage(item *v1alpha1.WorkItem, now time.Time) ui.Item {
 	if until := spec.SnoozedUntil; until != nil && until.After(now) {
 		p.State, p.SnoozedUntil = "Snoozed", until.Local()
 	}
-	for _, fact := range []ui.Fact{{Name: "Assignee", Value: spec.Assignee}, {Name: "Priority", Value: string(spec.Priority)}} {
+	for _, fact := range []ui.Fact{
+		{Name: "Entry", Value: item.Labels[v1alpha1.LabelEntry]}, {Name: "Assignee", Value: spec.Assignee},
+		{Name: "Priority", Value: string(spec.Priority)}, {Name: "Cluster", Value: cluster},
+	} {
 		if fact.Value != "" {
 			p.Facts = append(p.Facts, fact)
 		}

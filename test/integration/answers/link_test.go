@@ -95,7 +95,7 @@ func extractLink(t *testing.T, raw []byte) string {
 		t.Fatal(err)
 	}
 	_, text, html := channels.ReadMail(m)
-	found := regexp.MustCompile(`Answer:\n(\S+)\n`).FindStringSubmatch(text)
+	found := regexp.MustCompile(`Take action:\n(\S+)\n`).FindStringSubmatch(text)
 	if found == nil || !strings.Contains(html, `<a href="`+found[1]+`"`) {
 		t.Fatalf("the parts of the email have no link, or not the same:\n%s\n%s", text, html)
 	}
@@ -158,7 +158,7 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 		}
 		return nil
 	})
-	must(window.Open(ops.Posts[0].Buttons["Answer"]))
+	must(window.Open(ops.Posts[0].Buttons["Take action"]))
 	must(window.Evaluate(`document.querySelector("button[value=done]").focus()`, nil))
 	must(window.Submit())
 	wantText("Marked as done.")

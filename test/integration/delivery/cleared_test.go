@@ -77,7 +77,7 @@ func TestCleared_ResolvesEachIncidentAndEndsTheThread(t *testing.T) {
 		t.Errorf("these incidents are open: %v", open)
 	}
 	calls := endpoints["slack"].Calls()
-	if last := string(calls[len(calls)-1].Body); len(calls) != 3 || !strings.Contains(last, `"thread_ts":"1796115600.000100"`) || !strings.Contains(last, "Done: ") {
+	if last := string(calls[len(calls)-1].Body); len(calls) != 3 || !strings.Contains(last, `"thread_ts":"1796115600.000100"`) || !strings.Contains(last, "Completed: ") {
 		t.Errorf("the last of %d messages in Slack is %s", len(calls), last)
 	}
 	if got := len(endpoints["hook"].Calls()); got != 1 {

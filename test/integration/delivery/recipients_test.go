@@ -5,6 +5,7 @@ package delivery
 
 import (
 	"encoding/json"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -27,6 +28,9 @@ type slackPost struct {
 	Text    string `json:"text"`
 }
 
+// lateness matches the part of a headline that depends on the speed of the machine.
+var lateness = regexp.MustCompile(`(\d+ minutes )?overdue:`)
+
 // listPostsFor returns the posts about an item whose title is its name.
 func listPostsFor(t *testing.T, slack *deliverytest.Endpoint, item string) []slackPost {
 	t.Helper()
@@ -37,6 +41,7 @@ func listPostsFor(t *testing.T, slack *deliverytest.Endpoint, item string) []sla
 			t.Fatal(err)
 		}
 		if _, title, _ := strings.Cut(post.Text, ": "); title == item {
+			post.Text = lateness.ReplaceAllString(post.Text, "Overdue:")
 			out = append(out, post)
 		}
 	}
@@ -90,10 +95,10 @@ func TestRecipients_AreRoutedByAssigneeUntilTheItemEnds(t *testing.T) {
 	}
 	const inPayments, usual = "1796115600.000900", "1796115600.000100"
 	for name, want := range map[string][]slackPost{
-		"pay":   {{"#payments", "", "Overdue: pay"}, {"C9", inPayments, "Still overdue: pay"}, {"C9", inPayments, "Done: pay"}},
-		"renew": {{"C1", "", "Overdue: renew"}, {"C1", usual, "Done: renew"}},
-		"lost":  {{"#gone", "", "Overdue: lost"}, {"C1", "", "Overdue: lost"}, {"C1", usual, "Done: lost"}},
-		"other": {{"C1", "", "Overdue: other"}, {"C1", usual, "Done: other"}},
+		"pay":   {{"#payments", "", "Overdue: pay"}, {"C9", inPayments, "Escalation 1, Overdue: pay"}, {"C9", inPayments, "Completed: pay"}},
+		"renew": {{"C1", "", "Overdue: renew"}, {"C1", usual, "Completed: renew"}},
+		"lost":  {{"#gone", "", "Overdue: lost"}, {"C1", "", "Overdue: lost"}, {"C1", usual, "Completed: lost"}},
+		"other": {{"C1", "", "Overdue: other"}, {"C1", usual, "Completed: other"}},
 	} {
 		sent := len(want)
 		if name == "lost" {

@@ -203,10 +203,10 @@ func renderPost(req request) Post {
 	return p
 }
 
-// mentionedUser returns the user ID if text consists of a single mention, and "" otherwise.
+// mentionedUser returns the member, user group or broadcast if text consists of a single mention, and "" otherwise.
 func mentionedUser(text string) string {
-	if found := regexp.MustCompile(`^<@([UW][A-Z0-9]+)>$`).FindStringSubmatch(text); found != nil {
-		return found[1]
+	if found := regexp.MustCompile(`^<(?:@([UW][A-Z0-9]+)|!subteam\^(S[A-Z0-9]+)|!(here|channel))>$`).FindStringSubmatch(text); found != nil {
+		return strings.Join(found[1:], "")
 	}
 	return ""
 }

@@ -80,6 +80,11 @@ func WithLeaderElection(e *Env) ManagerOption {
 	return func(c *managerConfig) { c.options.LeaderElect, c.options.LeaderElectionNamespace = true, e.Namespace }
 }
 
+// WithClusterName sets the cluster name that messages show.
+func WithClusterName(name string) ManagerOption {
+	return func(c *managerConfig) { c.options.ClusterName = name }
+}
+
 // WithGracePeriod sets how long in-flight deliveries may continue during a graceful shutdown.
 func WithGracePeriod(d time.Duration) ManagerOption {
 	return func(c *managerConfig) { c.options.GracePeriod = d }

@@ -4,6 +4,7 @@
 package email
 
 import (
+	_ "embed"
 	"fmt"
 	"html/template"
 	"strings"
@@ -25,15 +26,16 @@ type content struct {
 }
 
 // renderPayload renders the payload for an event within maxBody.
-func renderPayload(event message.Event) string { return message.Fit(event, maxBody, encodePayload) }
+func renderPayload(event message.Event) string {
+	return message.Fit(event.WithBody(), maxBody, encodePayload)
+}
 
 func encodePayload(event message.Event) string {
 	notice := event.Notice()
 	if due := notice.DueText(); due != "" {
 		notice.Facts = append([]message.Fact{{Name: "Due", Value: due}}, notice.Facts...)
 	}
-	notice.Description = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(notice.Description)
-	c := content{Subject: notice.Headline, Text: renderText(notice), HTML: renderHTML(notice)}
+	c := content{Subject: notice.Headline, Text: renderText(notice), HTML: renderHTML(notice, accentColor(event))}
 	if urgent := event.Data.Priority == "High" || event.Data.Priority == "Critical"; urgent && event.Type != message.TypeCleared {
 		c.Importance = "high"
 	}
@@ -46,6 +48,13 @@ func encodePayload(event message.Event) string {
 
 func renderText(notice message.Notice) string {
 	var b strings.Builder
+	if notice.State != "" {
+		b.WriteString(notice.State + ": ")
+	}
+	b.WriteString(notice.Title + "\n")
+	if len(notice.Facts) > 0 {
+		b.WriteString("\n")
+	}
 	for _, fact := range notice.Facts {
 		fmt.Fprintf(&b, "%s: %s\n", fact.Name, fact.Value)
 	}
@@ -68,49 +77,39 @@ func renderText(notice message.Notice) string {
 	return b.String()
 }
 
-// htmlTemplate is the HTML body. It sets no text or background colours, so the mail client's light or dark theme
-// applies. Line breaks are <br> elements because some clients ignore styles. Each user-supplied text has its own
-// block, which confines bidirectional control characters.
+// htmlSource is the HTML body. Only elements with their own background set a text color, so the mail client's light or
+// dark theme applies to the rest. Styles are inline and line breaks are <br> elements because some clients ignore style
+// sheets. Each user-supplied text has its own block, which confines bidirectional control characters.
+//
+//go:embed message.html
+var htmlSource string
+
 var htmlTemplate = template.Must(template.New("").Funcs(template.FuncMap{
 	"lines": func(s string) []string { return strings.Split(s, "\n") },
-	"title": func() string { return message.AnswerTitle },
-}).Parse(`<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width">
-<meta name="color-scheme" content="light dark">
-<title>{{.Headline}}</title>
-</head>
-<body>
-<div style="font-family:sans-serif;font-size:16px;line-height:1.5">
-<table>
-{{- range .Facts}}
-<tr><td style="padding-right:12px;vertical-align:top">{{.Name}}</td><td dir="auto"><b>{{.Value}}</b></td></tr>
-{{- end}}
-</table>
-{{- with .Description}}
-<p dir="auto" style="white-space:pre-wrap">{{range $i, $line := lines .}}{{if $i}}<br>{{end}}{{$line}}{{end}}</p>
-{{- end}}
-{{- with .AnswerURL}}
-<p><a href="{{.}}" style="display:inline-block;padding:10px 24px;border:2px solid;border-radius:8px;font-weight:bold;text-decoration:none">{{title}}</a></p>
-{{- end}}
-{{- range .Links}}
-<p dir="auto"><a href="{{.URL}}">{{.Title}}</a></p>
-{{- end}}
-{{- range .Actions}}
-<p style="margin-bottom:4px">{{.Label}}:</p>
-<pre style="margin-top:0;padding:8px;border:1px solid #888;font-family:monospace;white-space:pre-wrap">{{.Command}}</pre>
-{{- end}}
-</div>
-</body>
-</html>
-`))
+}).Parse(htmlSource))
 
-func renderHTML(notice message.Notice) string {
+// accentColor returns the background of the state label. White text on each has a contrast of at least 4.5:1.
+func accentColor(event message.Event) string {
+	switch event.Type {
+	case message.TypeOverdue, message.TypeEscalated, message.TypeRepeated:
+		return "#c62828"
+	case message.TypeReminder:
+		return "#8a5a00"
+	}
+	if event.Data.Reason == "Completed" {
+		return "#1a7f37"
+	}
+	return "#57606a"
+}
+
+func renderHTML(notice message.Notice, accent string) string {
+	page := struct {
+		message.Notice
+		Accent, AnswerTitle string
+	}{notice, accent, message.AnswerTitle}
 	var b strings.Builder
-	if err := htmlTemplate.Execute(&b, notice); err != nil {
-		panic("filling a page with strings cannot fail: " + err.Error())
+	if err := htmlTemplate.Execute(&b, page); err != nil {
+		panic("rendering a template with strings cannot fail: " + err.Error())
 	}
 	return b.String()
 }

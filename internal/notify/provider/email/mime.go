@@ -36,10 +36,10 @@ var crlf = strings.NewReplacer("\n", "\r\n")
 func (s *Sender) buildMessage(msg delivery.Message) (outgoingMessage, error) {
 	var c content
 	if err := json.Unmarshal(msg.Body, &c); err != nil || c.Subject == "" {
-		return outgoingMessage{}, errors.New("the body is not that of an e-mail: it has no subject")
+		return outgoingMessage{}, errors.New("the stored body is not a valid email: it has no subject")
 	}
 	if !isValidKey(msg.Key) {
-		return outgoingMessage{}, errors.New("the idempotency key is empty, or has characters that a Message-ID cannot have")
+		return outgoingMessage{}, errors.New("the idempotency key is empty or contains characters that are invalid in a Message-ID")
 	}
 	to := s.to
 	if msg.Recipient != "" {
@@ -72,7 +72,7 @@ func (s *Sender) buildMessage(msg delivery.Message) (outgoingMessage, error) {
 	m.AddAlternativeString(gomail.TypeTextHTML, crlf.Replace(c.HTML), chooseEncoding(c.HTML))
 	var text bytes.Buffer
 	if _, err := m.WriteTo(&text); err != nil {
-		return outgoingMessage{}, fmt.Errorf("writing the e-mail: %w", err)
+		return outgoingMessage{}, fmt.Errorf("encoding the email: %w", err)
 	}
 	return outgoingMessage{text: text.Bytes(), recipients: newRecipientList(msg, to), thread: id}, nil
 }

@@ -59,7 +59,7 @@ type link struct {
 
 // renderBody returns the request body for an event. PagerDuty treats all fields as plain text.
 func renderBody(event message.Event, severity string) string {
-	return message.Fit(event, maxBodyBytes, func(event message.Event) string {
+	return message.Fit(event.WithBody(), maxBodyBytes, func(event message.Event) string {
 		var apiEvent any = newTriggerEvent(event, severity)
 		switch {
 		case event.Type == message.TypeCleared && len(event.Data.Clears) > 0:
@@ -80,7 +80,7 @@ func newTriggerEvent(event message.Event, severity string) triggerEvent {
 	summary := notice.Headline
 	if event.Type == message.TypeTest {
 		// A test pages a responder, and its incident must be resolved manually.
-		summary += ". Resolve this incident: there is nothing else to do."
+		summary += ". Resolve this incident; no other action is needed."
 	}
 	t := triggerEvent{
 		Action: "trigger", DedupKey: event.ID, Client: "WorkItem operator", ClientURL: notice.AnswerURL,

@@ -100,7 +100,7 @@ func TestUserTextIsNotEscaped(t *testing.T) {
 		event.Data.Title, event.Data.Description, event.Data.Assignee, event.Data.Links[0].Title = text, text, text, text
 		got := parseBody(t, render(event))
 		line := strings.ReplaceAll(text, "\r\n", " ")
-		want := []string{"Overdue: " + line, text, line, line}
+		want := []string{"Overdue: " + line, strings.ReplaceAll(text, "\r", ""), line, line}
 		if diff := cmp.Diff(want, []string{got.Payload.Summary, got.Payload.Details["Description"], got.Payload.Details["Assignee"], got.Links[0].Text}); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}

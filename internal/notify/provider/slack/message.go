@@ -94,8 +94,7 @@ func encodeNotice(n message.Notice) string {
 	escaped := strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;").Replace(n.Headline)
 	out := payload{Text: escaped, Blocks: []part{block(renderSummary(n))}}
 	if n.Description != "" {
-		lines := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(n.Description)
-		out.Blocks = append(out.Blocks, block(section(text(lines))))
+		out.Blocks = append(out.Blocks, block(section(text(n.Description))))
 	}
 	if len(n.Links) > 0 {
 		out.Blocks = append(out.Blocks, block(renderLinks(n.Links)))

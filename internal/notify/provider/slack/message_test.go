@@ -82,7 +82,8 @@ func TestUserTextIsShownLiterally(t *testing.T) {
 		for _, link := range event.Data.Links {
 			want += strings.TrimSpace(link.Title+" "+link.URL) + "\n"
 		}
-		want += "It is done:\nkubectl workitem complete renew -n ops\nNot now:\nkubectl workitem snooze renew -n ops --for 2h\n"
+		want += "Acknowledge:\nkubectl workitem ack renew -n ops\nSnooze:\nkubectl workitem snooze renew -n ops --for 2h\n" +
+			"Mark as done:\nkubectl workitem complete renew -n ops\n"
 		if diff := cmp.Diff(want, post.Text); diff != "" {
 			t.Errorf("%q (-want +got):\n%s", text, diff)
 		}

@@ -5,32 +5,37 @@ package slack
 
 import (
 	"bytes"
+	"cmp"
 	"regexp"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// memberID matches a Slack member ID.
-var memberID = regexp.MustCompile(`^[UW][A-Z0-9]+$`)
+// mentionPattern matches a recipient that is mentioned in the default channel: a member ID, a user group ID, @here or
+// @channel.
+var mentionPattern = regexp.MustCompile(`^(?:[SUW][A-Z0-9]+|@here|@channel)$`)
 
-// resolveRecipient returns the channel to post to and the member to mention. The channel is empty for an incoming
-// webhook's own channel, and the member is empty if there is no mention.
-func (s *Sender) resolveRecipient(msg delivery.Message) (channel, member string) {
+// resolveRecipient returns the channel to post to and the mention in Slack's markup. The channel is empty for an
+// incoming webhook's own channel, and the mention is empty if there is none.
+func (s *Sender) resolveRecipient(msg delivery.Message) (channel, mention string) {
+	to := msg.Recipient
 	switch {
-	case memberID.MatchString(msg.Recipient):
-		return s.channel, msg.Recipient
-	case msg.Recipient != "":
-		return msg.Recipient, ""
+	case !mentionPattern.MatchString(to):
+		return cmp.Or(to, s.channel), ""
+	case to[0] == '@':
+		return s.channel, "<!" + to[1:] + ">"
+	case to[0] == 'S':
+		return s.channel, "<!subteam^" + to + ">"
 	}
-	return s.channel, ""
+	return s.channel, "<@" + to + ">"
 }
 
-// addMention prepends a block that mentions a member, so that Slack notifies them. The byte search cannot match user
+// addMention prepends a block with a mention, so that Slack notifies the recipient. The byte search cannot match user
 // text, because quotation marks in JSON strings are escaped.
-func addMention(body []byte, member string) []byte {
+func addMention(body []byte, mention string) []byte {
 	const blocks = `"blocks":[`
-	return bytes.Replace(body, []byte(blocks), []byte(blocks+`{"type":"section","text":{"type":"mrkdwn","text":"<@`+member+`>"}},`), 1)
+	return bytes.Replace(body, []byte(blocks), []byte(blocks+`{"type":"section","text":{"type":"mrkdwn","text":"`+mention+`"}},`), 1)
 }
 
 // isChannelSpecific reports whether a result may be specific to the message's channel, rather than caused by the

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
@@ -100,5 +101,46 @@ func TestAnIncomingWebhookHasOneChannel(t *testing.T) {
 	msg.Recipient = "#payments" // Left over from when the provider used a bot token.
 	if got := send(t, w, hook, msg); got.Class != outcome.Rejected || !got.IsRecipientSpecific || len(ops.Posts) > 0 {
 		t.Errorf("got %+v, %+v", got, ops.Posts)
+	}
+}
+
+func TestGroupsAndBroadcastsAreMentioned(t *testing.T) {
+	t.Parallel()
+	for recipient, want := range map[string]string{"S0614TZR7": "S0614TZR7", "@here": "here", "@channel": "channel"} {
+		ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
+		w := startWorkspace(t, ops)
+		event := overdue()
+		event.Data.Title, event.Data.Description = "<!everyone> <!subteam^S0EVE>", "<!here>"
+		msg := renderMessage(event, "")
+		msg.Recipient = recipient
+		expectAccepted(t, send(t, w, openBot(t, w, "#ops"), msg))
+		if got := ops.Posts[0].Notified; !slices.Equal(got, []string{want}) {
+			t.Errorf("%s: the post mentions %q", recipient, got)
+		}
+	}
+}
+
+func TestQuietFollowUpsStayInTheThread(t *testing.T) {
+	t.Parallel()
+	for setting, isQuiet := range map[string]bool{"": false, "followUps: Broadcast,": false, "followUps: Quiet,": true} {
+		ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
+		w := startWorkspace(t, ops)
+		sender, err := open(t, map[string]string{"slack/token": channels.Token},
+			`{`+setting+` tokenFrom: {secretKeyRef: {name: slack, key: token}}, channel: "#ops", apiURL: "`+w.URL+`/api"}`)
+		if err != nil {
+			t.Fatal(err)
+		}
+		receipt := ""
+		for _, event := range []message.Event{overdue(), escalated(), cleared()} {
+			msg := renderMessage(event, receipt)
+			msg.Recipient, msg.IsFollowUp = "U0614TZR7", event.Type == message.TypeCleared
+			receipt = expectAccepted(t, send(t, w, sender, msg))
+		}
+		if escalation := ops.Posts[1]; !escalation.Shown || len(escalation.Notified) != 1 {
+			t.Errorf("%q: the escalation is quiet: %+v", setting, escalation)
+		}
+		if last := ops.Posts[2]; last.Thread != ops.Posts[0].Time || last.Shown == isQuiet || (len(last.Notified) == 0) != isQuiet {
+			t.Errorf("%q: the follow-up is %+v", setting, last)
+		}
 	}
 }

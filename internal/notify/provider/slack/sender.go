@@ -29,13 +29,16 @@ type Config struct {
 	// Channel is the name or ID of the bot's default channel. It is empty for an incoming webhook, which is bound to
 	// a channel.
 	Channel string
+	// HasQuietFollowUps is true if follow-ups are neither broadcast from their thread nor mention the recipient.
+	HasQuietFollowUps bool
 }
 
 // Sender sends notifications to the configured channel, unless a message specifies another one. It is safe for
 // concurrent use.
 type Sender struct {
 	httpcall.Sender
-	channel string
+	channel           string
+	hasQuietFollowUps bool
 	// rejectedThreads holds the receipts of threads in which Slack rejected a message.
 	rejectedThreads sync.Map
 }
@@ -55,7 +58,7 @@ func New(cfg Config) (*Sender, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Sender{channel: cfg.Channel}
+	s := &Sender{channel: cfg.Channel, hasQuietFollowUps: cfg.HasQuietFollowUps}
 	s.Sender = httpcall.Sender{Client: client, Request: s.buildRequest, Classify: s.classifyResponse}
 	return s, nil
 }
@@ -89,9 +92,10 @@ func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result 
 // buildRequest builds the HTTP request for msg.
 func (s *Sender) buildRequest(msg delivery.Message) (httpcall.Request, error) {
 	req := httpcall.Request{Header: http.Header{"Content-Type": {mediaType}}, Body: msg.Body, Time: msg.Time}
-	channel, member := s.resolveRecipient(msg)
-	if member != "" {
-		req.Body = addMention(msg.Body, member)
+	channel, mention := s.resolveRecipient(msg)
+	isQuiet := s.hasQuietFollowUps && msg.IsFollowUp
+	if mention != "" && !isQuiet {
+		req.Body = addMention(msg.Body, mention)
 	}
 	switch {
 	case channel == "":
@@ -103,7 +107,7 @@ func (s *Sender) buildRequest(msg delivery.Message) (httpcall.Request, error) {
 	if t, ok := parseThread(msg.Thread, channel); ok {
 		// Slack notifies only a thread's followers of a reply, and a bot's thread has none, so broadcast the reply to
 		// the channel.
-		envelope = []httpcall.Member{{Name: "channel", Value: t.channel}, {Name: "thread_ts", Value: t.first}, {Name: "reply_broadcast", Value: true}}
+		envelope = []httpcall.Member{{Name: "channel", Value: t.channel}, {Name: "thread_ts", Value: t.first}, {Name: "reply_broadcast", Value: !isQuiet}}
 	}
 	var err error
 	req.Body, err = httpcall.PrependMembers(req.Body, envelope...)

@@ -72,6 +72,7 @@ func (t Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.Secret
 		api := strings.TrimSuffix(cmp.Or(slack.APIURL, defaultAPI), "/")
 		cfg = Config{HTTP: httpcall.Config{URL: api + "/chat.postMessage", Network: network}, Token: value, Channel: slack.Channel}
 	}
+	cfg.HasQuietFollowUps = p.Spec.Slack.FollowUps == v1alpha1.SlackFollowUpsQuiet
 	sender, err := New(cfg)
 	if err != nil {
 		return nil, fmt.Errorf("spec.slack cannot be used with the key %s of the Secret %s: %w", refs[0].Key, refs[0].Name, err)

@@ -106,7 +106,7 @@ func TestFollowUpIsThreadedAndBroadcast(t *testing.T) {
 		if again := expectAccepted(t, send(t, w, sender, renderMessage(escalated(), receipt))); again != receipt {
 			t.Errorf("%s: the reply has the receipt %q, and the first message %q", configured, again, receipt)
 		}
-		if reply := ops.Posts[1]; reply.Thread != ops.Posts[0].Time || !reply.Shown || !strings.HasPrefix(reply.Notification, "Still overdue: Renew") {
+		if reply := ops.Posts[1]; reply.Thread != ops.Posts[0].Time || !reply.Shown || !strings.HasPrefix(reply.Notification, "Escalation 2, overdue: Renew") {
 			t.Errorf("%s: got %+v", configured, reply)
 		}
 
@@ -151,7 +151,7 @@ func TestRejectedReplyFallsBackToChannel(t *testing.T) {
 		}
 		expectAccepted(t, send(t, w, sender, msg))
 		posts := w.Channels[len(w.Channels)-1].Posts
-		if last := posts[len(posts)-1]; last.Thread != "" || !strings.HasPrefix(last.Notification, "Still overdue") {
+		if last := posts[len(posts)-1]; last.Thread != "" || !strings.HasPrefix(last.Notification, "Escalation 2") {
 			t.Errorf("%s: got %+v", name, last)
 		}
 	}

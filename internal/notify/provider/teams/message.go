@@ -14,8 +14,8 @@ const (
 	// mediaType is the content type of all requests. Without the charset, Teams may corrupt emoji.
 	mediaType = "application/json; charset=utf-8"
 	// maxBody is the payload size limit in bytes. Teams accepts about 28 KB measured in UTF-16, which can double the
-	// size of the text.
-	maxBody = 14000
+	// size of the text. The limit leaves room for a mention.
+	maxBody = 13400
 	// maxActions is the number of buttons that Teams shows per ActionSet.
 	maxActions = 6
 )

@@ -110,8 +110,9 @@ func TestCardText(t *testing.T) {
 		"Priority: Critical",
 		"Work item: ops/renew",
 		"It expires on the 8th.\nThe CA takes two days.",
-		"It is done: kubectl workitem complete renew -n ops",
-		"Not now: kubectl workitem snooze renew -n ops --for 2h",
+		"Acknowledge: kubectl workitem ack renew -n ops",
+		"Snooze: kubectl workitem snooze renew -n ops --for 2h",
+		"Mark as done: kubectl workitem complete renew -n ops",
 		"[Runbook][https://ca.example.com/]",
 	}, texts); diff != "" {
 		t.Errorf("the card (-want +got):\n%s", diff)
@@ -139,8 +140,8 @@ func TestUserTextIsShownLiterally(t *testing.T) {
 		raw := render(event)
 		got, texts := parseCard(t, raw)
 		line := strings.ReplaceAll(text, "\r\n", " ")
-		want := []string{"Overdue: " + line, "Assignee: " + line, text, "[" + line + "][https://ca.example.com/]"}
-		if diff := cmp.Diff(want, []string{texts[0], texts[2], texts[5], texts[8]}); diff != "" {
+		want := []string{"Overdue: " + line, "Assignee: " + line, strings.ReplaceAll(text, "\r", ""), "[" + line + "][https://ca.example.com/]"}
+		if diff := cmp.Diff(want, []string{texts[0], texts[2], texts[5], texts[9]}); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
 		for _, element := range got.Attachments[0].Content.Body {
@@ -160,15 +161,15 @@ func TestAllLinksAreShownAndLongTextsFit(t *testing.T) {
 		event.Data.Links = append(event.Data.Links, message.Link{Title: "Page", URL: "https://wiki.example.com/"})
 	}
 	_, texts := parseCard(t, render(event))
-	if want := []string{strings.Repeat("[Page]", 6), strings.Repeat("[Page]", 2)}; !cmp.Equal(texts[8:], want) {
-		t.Errorf("got %q, want %q", texts[8:], want)
+	if want := []string{strings.Repeat("[Page]", 6), strings.Repeat("[Page]", 2)}; !cmp.Equal(texts[9:], want) {
+		t.Errorf("got %q, want %q", texts[9:], want)
 	}
 	event.Data.Description = strings.Repeat("\u2028.", 4096)
-	if got := len(render(event)); got > 14000 || got < 14000-16 {
-		t.Errorf("%d bytes, want just under 14000", got)
+	if got := len(render(event)); got > 13400 || got < 13400-16 {
+		t.Errorf("%d bytes, want just under 13400", got)
 	}
-	event.Data.Links[0].URL += strings.Repeat("a", 14000)
-	if got := len(render(event)); got > 14000 {
+	event.Data.Links[0].URL += strings.Repeat("a", 13400)
+	if got := len(render(event)); got > 13400 {
 		t.Errorf("%d bytes", got)
 	}
 }

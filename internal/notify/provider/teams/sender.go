@@ -42,7 +42,12 @@ func isConnector(raw string) bool {
 }
 
 func buildRequest(msg delivery.Message) (httpcall.Request, error) {
-	return httpcall.Request{Body: msg.Body, Time: msg.Time}, nil
+	req := httpcall.Request{Body: msg.Body, Time: msg.Time}
+	var err error
+	if msg.Recipient != "" {
+		req.Body, err = addMention(msg.Body, msg.Recipient)
+	}
+	return req, err
 }
 
 // remedies maps the error codes of a misconfigured workflow to their remedies. The remedies must avoid words that occur

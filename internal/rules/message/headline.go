@@ -1,0 +1,71 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package message
+
+import (
+	"fmt"
+	"time"
+)
+
+// defaultHeadline returns a one-line summary of the event, such as "[prod] 3 days overdue: Renew the certificate".
+func (e Event) defaultHeadline() string {
+	headline := e.describeState() + ": " + e.describeItem()
+	if e.Data.Cluster != "" {
+		return "[" + e.Data.Cluster + "] " + headline
+	}
+	return headline
+}
+
+// describeItem returns the title. The items of one schedule share it, so it includes the entry.
+func (e Event) describeItem() string {
+	if e.Data.Entry != "" {
+		return collapseSpace(e.Data.Title) + " (" + e.Data.Entry + ")"
+	}
+	return collapseSpace(e.Data.Title)
+}
+
+// describeState returns the state of the item. Delivery may be delayed, so the text must stay true: a reminder gives
+// the date instead of the time remaining, and the lateness is a lower bound.
+func (e Event) describeState() string {
+	switch e.Type {
+	case TypeTest:
+		return "Test"
+	case TypeCleared:
+		return e.Data.Reason
+	case TypeAcknowledged:
+		return "Acknowledged"
+	case TypeReminder:
+		if due := e.parseTime(e.Data.DueTime); !due.IsZero() {
+			return "Due " + formatDate(due)
+		}
+		return "Due soon"
+	}
+	lateness := e.describeLateness()
+	switch {
+	case e.Type == TypeEscalated && lateness == "":
+		return fmt.Sprintf("Escalation %d, overdue", e.Data.EscalationLevel)
+	case e.Type == TypeEscalated:
+		return fmt.Sprintf("Escalation %d, %s overdue", e.Data.EscalationLevel, lateness)
+	case lateness == "":
+		return "Overdue"
+	}
+	return lateness + " overdue"
+}
+
+// describeLateness returns the time from the due time to the transition, rounded down. It is empty below two minutes.
+func (e Event) describeLateness() string {
+	due, now := e.parseTime(e.Data.DueTime), e.parseTime(e.Time)
+	if due.IsZero() {
+		return ""
+	}
+	switch late := now.Sub(due); {
+	case late >= 48*time.Hour:
+		return fmt.Sprintf("%d days", late/(24*time.Hour))
+	case late >= 2*time.Hour:
+		return fmt.Sprintf("%d hours", late/time.Hour)
+	case late >= 2*time.Minute:
+		return fmt.Sprintf("%d minutes", late/time.Minute)
+	}
+	return ""
+}

@@ -46,7 +46,7 @@ func wrapHelp(root *cobra.Command) {
 		}
 		_, err = io.WriteString(out, strings.Replace(text,
 			`Use "`+cmd.CommandPath()+` [command] --help" for more information about a command.`,
-			`"`+cmd.CommandPath()+` [command] --help" says more.`, 1))
+			`Use "`+cmd.CommandPath()+` [command] --help" for more information.`, 1))
 		return err
 	})
 	var wrapCommand func(*cobra.Command)

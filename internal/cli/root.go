@@ -46,11 +46,24 @@ func RunWithFactory(ctx context.Context, f *cmdutil.Factory, args []string) int 
 func newRoot(f *cmdutil.Factory) *cobra.Command {
 	root := &cobra.Command{
 		Use:   "kubectl-workitem",
-		Short: "Work with things that have to be done by a given time",
-		Long: `Work with things that have to be done by a given time.
+		Short: "Manage WorkItems and their notifications",
+		Long: `Manage WorkItems and their notifications.
 
-It uses your own credentials, and takes the connection flags of kubectl, which
-"kubectl options" lists.`,
+A WorkItem is a task with a due time. When it becomes overdue, the operator notifies the configured providers
+and escalates until a user responds.
+
+The plugin uses your kubeconfig and accepts kubectl's global flags, such as --namespace and --context. Run
+"kubectl options" to list them.`,
+		Example: `  # Create a Slack provider and send a test notification
+  kubectl workitem provider create slack team-chat
+  kubectl workitem provider test team-chat
+
+  # Create a work item that notifies the provider when it becomes overdue
+  kubectl workitem create renew-certificate --due 14d --notify team-chat
+
+  # List work items and complete one
+  kubectl workitem list
+  kubectl workitem complete renew-certificate`,
 		Version:       version.Get().String(),
 		SilenceErrors: true, // Run prints them.
 		SilenceUsage:  true,
@@ -60,24 +73,34 @@ It uses your own credentials, and takes the connection flags of kubectl, which
 	root.SetOut(f.Out)
 	root.SetErr(f.ErrOut)
 	f.AddFlags(root)
-	root.AddCommand(
+	addGroup(root, "items", "Work Item Commands:",
 		item.NewListCommand(f),
-		board.NewCommand(f),
 		item.NewCreateCommand(f),
 		item.NewAckCommand(f),
 		item.NewCompleteCommand(f),
 		item.NewCancelCommand(f),
 		item.NewReopenCommand(f),
 		item.NewSnoozeCommand(f),
-		process.NewCommand(f),
-		item.NewTimelineCommand(f),
+		board.NewCommand(f),
+	)
+	addGroup(root, "configuration", "Provider and Schedule Commands:", provider.NewCommand(f), schedule.NewCommand(f))
+	addGroup(root, "troubleshooting", "Troubleshooting Commands:",
 		item.NewExplainCommand(f),
+		item.NewTimelineCommand(f),
 		outbox.NewCommand(f),
-		provider.NewCommand(f),
-		schedule.NewCommand(f),
+		process.NewCommand(f),
 	)
 	root.AddCommand(item.NewHintCommands()...)
 	cmdutil.MarkFailures(root)
 	wrapHelp(root)
 	return root
+}
+
+// addGroup adds commands to root and lists them under a heading in its help.
+func addGroup(root *cobra.Command, id, title string, commands ...*cobra.Command) {
+	root.AddGroup(&cobra.Group{ID: id, Title: title})
+	for _, cmd := range commands {
+		cmd.GroupID = id
+		root.AddCommand(cmd)
+	}
 }

@@ -86,3 +86,12 @@ func TestMessages_FitEightyColumns(t *testing.T) {
 		}
 	}
 }
+
+func TestHelp_GroupsEveryCommand(t *testing.T) {
+	t.Parallel()
+	for _, cmd := range cli.New(genericiooptions.NewTestIOStreamsDiscard()).Commands() {
+		if cmd.IsAvailableCommand() && cmd.GroupID == "" {
+			t.Errorf("%s is in no group", cmd.CommandPath())
+		}
+	}
+}

@@ -15,11 +15,11 @@ import (
 )
 
 // errDeclined means that the user declined a confirmation prompt.
-var errDeclined = errors.New("nothing was changed")
+var errDeclined = errors.New("aborted; nothing was changed")
 
 // AddYesFlag adds the --yes flag.
 func AddYesFlag(cmd *cobra.Command) *bool {
-	return cmd.Flags().BoolP("yes", "y", false, "do not ask; needed where nobody can be asked, as in a script")
+	return cmd.Flags().BoolP("yes", "y", false, "skip the confirmation prompt; required when not running in a terminal")
 }
 
 // Confirm asks for confirmation, such as "Cancel 2 work items?", unless yes is set. It returns an error if the user
@@ -29,7 +29,7 @@ func Confirm(ctx context.Context, f *Factory, question string, yes bool) error {
 		return nil
 	}
 	if !f.IsInteractive() {
-		return UsageErrorf("nobody can be asked here, so this needs --yes")
+		return UsageErrorf("cannot prompt for confirmation without a terminal; use --yes")
 	}
 	confirmed := make(chan bool, 1)
 	go func() { confirmed <- askYesNo(f, question) }() // The read cannot be cancelled.

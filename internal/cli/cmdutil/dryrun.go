@@ -14,7 +14,8 @@ type DryRun struct{ value string }
 // AddDryRunFlag adds the --dry-run flag.
 func AddDryRunFlag(cmd *cobra.Command) *DryRun {
 	d := &DryRun{}
-	cmd.Flags().StringVar(&d.value, "dry-run", "none", "client makes nothing, and prints the manifest with -o yaml; server has the cluster check it")
+	cmd.Flags().StringVar(&d.value, "dry-run", "none", "none, client (print the object without sending it; use with -o yaml) or "+
+		"server (validate it without saving it)")
 	cmd.Flags().Lookup("dry-run").NoOptDefVal = "client"
 	// This fails only if the flag does not exist.
 	_ = cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions([]string{"none", "client", "server"}, cobra.ShellCompDirectiveNoFileComp))
@@ -34,7 +35,7 @@ func (d *DryRun) Validate() error {
 		d.value = "none"
 		return nil
 	}
-	return UsageErrorf("--dry-run is %q: write client, server or none", d.value)
+	return UsageErrorf("invalid --dry-run value %q: must be client, server or none", d.value)
 }
 
 // IsEnabled reports whether this is a client or server dry run.

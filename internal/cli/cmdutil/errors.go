@@ -78,7 +78,7 @@ func (p *PermissionError) Error() string {
 	case p.User != "":
 		who = "you (" + p.User + ") lack"
 	}
-	return fmt.Sprintf("%s the permission to %s %s %s; check it with: %s", who, p.Verb, what, where, check)
+	return fmt.Sprintf("%s permission to %s %s %s; to check, run: %s", who, p.Verb, what, where, check)
 }
 
 // forbiddenPattern extracts the permission from the API server's message, which is the only place that names the verb.
@@ -143,11 +143,12 @@ func ClassifyError(err error, server APIServer) (message string, code int) {
 	}
 	switch {
 	case apierrors.IsUnauthorized(err):
-		return server.String() + " does not accept your credentials: log in again, or choose others with --context", ExitDenied
+		return server.String() + " rejected your credentials; log in again or select another context with --context", ExitDenied
 	case meta.IsNoMatchError(err):
-		return server.String() + " knows no such resource: install the operator in that cluster, or choose another one with --context; " + err.Error(), ExitFailed
+		return server.String() + " does not have the required CRD; install the operator or select another cluster with --context: " +
+			err.Error(), ExitFailed
 	case server.connectionError(err) != nil:
-		return server.String() + " cannot be reached: " + server.connectionError(err).Error(), ExitFailed
+		return server.String() + " is unreachable: " + server.connectionError(err).Error(), ExitFailed
 	case apierrors.IsNotFound(err):
 		return err.Error(), ExitNotFound
 	}

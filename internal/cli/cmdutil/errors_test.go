@@ -28,12 +28,12 @@ import (
 func TestClassifyError_NamesMissingPermission(t *testing.T) {
 	t.Parallel()
 	for message, want := range map[string]string{
-		`User "ann" cannot patch resource "workitems" in API group "workitem.dev" in the namespace "ops"`: "you (ann) lack the permission to patch workitems.workitem.dev in namespace ops; " +
-			"check it with: kubectl auth can-i patch workitems.workitem.dev -n ops",
+		`User "ann" cannot patch resource "workitems" in API group "workitem.dev" in the namespace "ops"`: "you (ann) lack permission to patch workitems.workitem.dev in namespace ops; " +
+			"to check, run: kubectl auth can-i patch workitems.workitem.dev -n ops",
 		`User "system:serviceaccount:ops:x" cannot list resource "workitems" in API group "workitem.dev" at the cluster scope: RBAC: more`: "you (system:serviceaccount:ops:x) " +
-			"lack the permission to list workitems.workitem.dev in all namespaces; check it with: kubectl auth can-i list workitems.workitem.dev -A",
-		`User "ann" cannot create resource "pods/portforward" in API group "" in the namespace "workitem-system"`: "you (ann) lack the permission to create pods/portforward " +
-			"in namespace workitem-system; check it with: kubectl auth can-i create pods --subresource=portforward -n workitem-system",
+			"lack permission to list workitems.workitem.dev in all namespaces; to check, run: kubectl auth can-i list workitems.workitem.dev -A",
+		`User "ann" cannot create resource "pods/portforward" in API group "" in the namespace "workitem-system"`: "you (ann) lack permission to create pods/portforward " +
+			"in namespace workitem-system; to check, run: kubectl auth can-i create pods --subresource=portforward -n workitem-system",
 	} {
 		err := fmt.Errorf("doing something: %w", apierrors.NewForbidden(clitest.WorkItemResource, "x", errors.New(message)))
 		if got, code := cmdutil.ClassifyError(err, cmdutil.APIServer{}); got != want || code != cmdutil.ExitDenied {
@@ -64,13 +64,13 @@ func TestClassifyError_NamesFailingCluster(t *testing.T) {
 		var stderr bytes.Buffer
 		f := cmdutil.NewFactory(genericiooptions.IOStreams{In: strings.NewReader(""), Out: io.Discard, ErrOut: &stderr})
 		code := cli.RunWithFactory(t.Context(), f, strings.Fields("list --kubeconfig "+config+flags))
-		if want := "error: the API server " + server.URL + " (context " + context + ") cannot be reached: dial tcp "; code != cmdutil.ExitFailed || !strings.HasPrefix(stderr.String(), want) {
+		if want := "error: the API server " + server.URL + " (context " + context + ") is unreachable: dial tcp "; code != cmdutil.ExitFailed || !strings.HasPrefix(stderr.String(), want) {
 			t.Errorf("got %d %q, want %q", code, stderr.String(), want)
 		}
 	}
 	missing := &meta.NoKindMatchError{GroupKind: schema.GroupKind{Group: "workitem.dev", Kind: "WorkItem"}, SearchedVersions: []string{"v1alpha1"}}
 	got, code := cmdutil.ClassifyError(missing, cmdutil.APIServer{Host: "https://10.0.0.1", Context: "prod"})
-	if want := "the API server https://10.0.0.1 (context prod) knows no such resource: install the operator in that cluster"; code != cmdutil.ExitFailed || !strings.HasPrefix(got, want) {
+	if want := "the API server https://10.0.0.1 (context prod) does not have the required CRD; install the operator"; code != cmdutil.ExitFailed || !strings.HasPrefix(got, want) {
 		t.Errorf("got %d %q, want %q", code, got, want)
 	}
 }

@@ -110,7 +110,7 @@ func newClient(f *Factory) (client.WithWatch, error) {
 	}
 	mapper, err := f.ConfigFlags.ToRESTMapper()
 	if err != nil {
-		return nil, fmt.Errorf("asking what the API server serves: %w", err)
+		return nil, fmt.Errorf("discovering API resources: %w", err)
 	}
 	c, err := client.NewWithWatch(config, client.Options{Scheme: NewScheme(), Mapper: mapper, FieldOwner: fieldOwner})
 	if err != nil {

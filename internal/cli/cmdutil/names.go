@@ -67,7 +67,7 @@ var listCommands = map[string]string{
 func RequireNames(kind string) cobra.PositionalArgs {
 	return func(_ *cobra.Command, args []string) error {
 		if len(args) == 0 {
-			return fmt.Errorf("say which %s; %q shows them", kindDisplayNames[kind], listCommands[kind])
+			return fmt.Errorf("specify a %s name (see %q)", kindDisplayNames[kind], listCommands[kind])
 		}
 		return nil
 	}
@@ -77,7 +77,7 @@ func RequireNames(kind string) cobra.PositionalArgs {
 func RequireOneName(kind string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if n := len(TrimKind(kind, args)); n > 1 {
-			return fmt.Errorf("name one %s, not %d", kindDisplayNames[kind], n)
+			return fmt.Errorf("expected one %s name, got %d", kindDisplayNames[kind], n)
 		}
 		return RequireNames(kind)(cmd, args)
 	}
@@ -90,7 +90,7 @@ func ParseName(kind, arg string) (string, error) {
 		return arg, nil
 	}
 	if name == "" || !IsKind(prefix, kind) {
-		return "", UsageErrorf("%q does not name a %s: write its name, or %s/NAME", arg, kind, strings.ToLower(kind))
+		return "", UsageErrorf("%q is not a %s; use NAME or %s/NAME", arg, kind, strings.ToLower(kind))
 	}
 	return name, nil
 }

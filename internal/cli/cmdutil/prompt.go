@@ -25,14 +25,14 @@ func PromptSecret(ctx context.Context, f *Factory, prompt string) (string, error
 	if !printers.IsTerminal(f.In) {
 		value, err := readLine(f.In)
 		if value == "" {
-			return "", UsageErrorf("write it to the standard input: %s", prompt)
+			return "", UsageErrorf("expected the credential on standard input: %s", prompt)
 		}
 		return value, err
 	}
-	return promptUntilEntered(ctx, f, prompt+" (not shown)", false, func() (string, error) {
+	return promptUntilEntered(ctx, f, prompt+" (input hidden)", false, func() (string, error) {
 		in, ok := f.In.(*os.File)
 		if !ok {
-			return "", errors.New("the standard input is no file")
+			return "", errors.New("standard input is not a file")
 		}
 		value, err := term.ReadPassword(int(in.Fd()))
 		fmt.Fprintln(f.MessageWriter()) // The newline is not echoed either.
@@ -78,7 +78,7 @@ func readLine(in io.Reader) (string, error) {
 			return strings.TrimSpace(line.String()), nil
 		}
 		if err != nil {
-			return "", fmt.Errorf("reading the answer: %w", err)
+			return "", fmt.Errorf("reading input: %w", err)
 		}
 	}
 }

@@ -36,8 +36,8 @@ type TimeFlags struct {
 // AddTimeFlags adds the mutually exclusive flags --for and --until.
 func AddTimeFlags(cmd *cobra.Command) *TimeFlags {
 	m := &TimeFlags{flags: cmd.Flags()}
-	cmd.Flags().StringVar(&m.duration, "for", "", "this `duration` from now: 90m, 2h, 3d, 1w")
-	cmd.Flags().StringVar(&m.until, "until", "", "at this `time`, in this machine's zone unless it has one: "+TimeExamples)
+	cmd.Flags().StringVar(&m.duration, "for", "", "end after this `duration`, such as 90m, 2h, 3d or 1w")
+	cmd.Flags().StringVar(&m.until, "until", "", "end at this `time` (local unless a zone is given), such as "+TimeExamples)
 	cmd.MarkFlagsMutuallyExclusive("for", "until")
 	return m
 }
@@ -53,7 +53,7 @@ func (m *TimeFlags) Resolve(now time.Time) (*metav1.Time, error) {
 	}
 	span, err := model.ParseDuration(m.duration)
 	if err != nil || span <= 0 {
-		return nil, UsageErrorf("--for is %q: %s", m.duration, suggestDuration(m.duration, now))
+		return nil, UsageErrorf("invalid --for value %q: %s", m.duration, suggestDuration(m.duration, now))
 	}
 	return TruncateToSeconds(now.Add(time.Duration(span))), nil
 }
@@ -62,7 +62,7 @@ func (m *TimeFlags) Resolve(now time.Time) (*metav1.Time, error) {
 func CheckNotEmpty(flags *pflag.FlagSet, names ...string) error {
 	for _, name := range names {
 		if flags != nil && flags.Changed(name) && strings.TrimSpace(flags.Lookup(name).Value.String()) == "" {
-			return UsageErrorf("--%s has no value: leave it out, or say when", name)
+			return UsageErrorf("--%s is empty; specify a value or omit the flag", name)
 		}
 	}
 	return nil
@@ -76,10 +76,10 @@ func ParseTimeFlag(flag, text string, now time.Time) (*metav1.Time, error) {
 	}
 	at, err := parseTime(text, now)
 	if err != nil {
-		return nil, UsageErrorf("--%s is %q: %s", flag, text, suggestTime(text, err))
+		return nil, UsageErrorf("invalid --%s value %q: %s", flag, text, suggestTime(text, err))
 	}
 	if !at.After(now) {
-		return nil, UsageErrorf("--%s is %q: %s has passed", flag, text, at.In(now.Location()).Format(time.RFC3339))
+		return nil, UsageErrorf("invalid --%s value %q: %s is in the past", flag, text, at.In(now.Location()).Format(time.RFC3339))
 	}
 	return TruncateToSeconds(at), nil
 }
@@ -144,13 +144,13 @@ var (
 func suggestDuration(text string, now time.Time) string {
 	switch _, err := parseTime(text, now); {
 	case numberPattern.MatchString(text) && strings.Trim(text, "0") != "":
-		return "say of what: " + text + "m, " + text + "h or " + text + "d"
+		return "add a unit, such as " + text + "m, " + text + "h or " + text + "d"
 	case decimalPattern.MatchString(text):
-		return "write whole numbers, such as 1h30m"
+		return "use whole numbers, such as 1h30m"
 	case err == nil:
-		return "that is a time, and belongs to --until"
+		return "this is a time, not a duration; use --until"
 	}
-	return "write a duration such as 90m, 2h, 3d or 1w"
+	return "use a duration such as 90m, 2h, 3d or 1w"
 }
 
 // suggestTime returns a hint for an invalid time.
@@ -161,5 +161,5 @@ func suggestTime(text string, err error) string {
 	case numberPattern.MatchString(text) || decimalPattern.MatchString(text):
 		return suggestDuration(text, time.Time{})
 	}
-	return "write a time such as " + TimeExamples
+	return "use a time such as " + TimeExamples
 }

@@ -89,25 +89,25 @@ func TestTimeFlags_HandlesDSTTransitions(t *testing.T) {
 func TestTimeFlags_ExplainsInvalidValues(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[TimeFlags]string{
-		{duration: "0s"}:            "write a duration such as",
-		{duration: "-2h"}:           "write a duration such as",
-		{duration: "soon"}:          "write a duration such as",
-		{duration: "2"}:             "say of what: 2m, 2h or 2d",
+		{duration: "0s"}:            "use a duration such as",
+		{duration: "-2h"}:           "use a duration such as",
+		{duration: "soon"}:          "use a duration such as",
+		{duration: "2"}:             "add a unit, such as 2m, 2h or 2d",
 		{duration: "1.5h"}:          "such as 1h30m",
-		{until: "soon"}:             "write a time such as",
-		{duration: "tomorrow"}:      "belongs to --until",
-		{until: "next week"}:        "write a time such as",
-		{until: "monday noon"}:      "write a time such as",
-		{until: "9"}:                "say of what: 9m, 9h or 9d",
+		{until: "soon"}:             "use a time such as",
+		{duration: "tomorrow"}:      "not a duration; use --until",
+		{until: "next week"}:        "use a time such as",
+		{until: "monday noon"}:      "use a time such as",
+		{until: "9"}:                "add a unit, such as 9m, 9h or 9d",
 		{until: "1.3.2027"}:         "write the year first: 2027-03-01 or 2027-01-03",
 		{until: "31.02.2027"}:       "that month has no such day",
 		{until: "17:00 CST"}:        "write the zone as Z, or as an offset such as +01:00",
 		{until: "17:00+99:00"}:      "is out of range",
-		{until: "today"}:            "2026-12-01T09:00:00Z has passed",
+		{until: "today"}:            "2026-12-01T09:00:00Z is in the past",
 		{until: "2027-02-30 09:00"}: "that month has no such day",
 		{until: "2027-02-30"}:       "that month has no such day",
 		{until: "25:00"}:            "is out of range",
-		{until: "2026-11-30 09:00"}: "has passed",
+		{until: "2026-11-30 09:00"}: "is in the past",
 	} {
 		if got, err := text.Resolve(now); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%+v: got %s and %v, want %q", text, got, err, want)

@@ -15,7 +15,7 @@ import (
 func CurrentUser(ctx context.Context, c client.Client) (string, error) {
 	review := &authenticationv1.SelfSubjectReview{}
 	if err := c.Create(ctx, review); err != nil {
-		return "", fmt.Errorf("asking the API server who you are: %w", err)
+		return "", fmt.Errorf("looking up your user name: %w", err)
 	}
 	return review.Status.UserInfo.Username, nil
 }

@@ -151,7 +151,7 @@ func finishTime(f *timeline.Fact) time.Time {
 
 // ensureProcess returns the legend entry for a holder, assigning a letter and color on first use.
 func (m *builder) ensureProcess(holder string) ui.Process {
-	name := cmp.Or(snapshot.ShortReplicaName(holder), "not recorded")
+	name := cmp.Or(snapshot.ShortReplicaName(holder), "unknown replica")
 	for _, p := range m.processes {
 		if p.Name == name {
 			return p
@@ -182,18 +182,18 @@ func describeTransition(in *v1alpha1.Intent) string {
 	switch in.Transition {
 	case v1alpha1.TransitionReminder:
 		if before, _, ok := intent.ParseReminder(in); ok {
-			return "Reminder " + snapshot.FormatPeriod(before) + " before"
+			return "Reminder " + snapshot.FormatPeriod(before) + " before the due time"
 		}
 	case v1alpha1.TransitionEscalated:
 		_, level, _ := strings.Cut(in.IdempotencyKey, string(in.Transition)+"-")
 		level, _, _ = strings.Cut(level, ":")
-		name = "Escalation, step " + level
+		name = "Escalation step " + level
 	case v1alpha1.TransitionRepeated:
-		name = "Told again, repetition " + number
+		name = "Repeat " + number
 	case v1alpha1.TransitionCleared:
-		name = "Told that it is over"
+		name = "Resolution notice"
 	case v1alpha1.TransitionAcknowledged:
-		name = "Told that somebody has it"
+		name = "Acknowledgement notice"
 	case v1alpha1.TransitionOverdue:
 	}
 	if in.Occurrence > 1 {
@@ -222,7 +222,7 @@ func (m *builder) buildStrip(s *strip, scale scale) ui.Timeline {
 		}
 		out.Marks = append(out.Marks, ui.Mark{X: formatPercent(scale.position(f.Time.Time, stageAttempted)), Style: style, Symbol: symbol})
 		_, detail, _ := strings.Cut(f.Detail, " ")
-		_, detail, _ = strings.Cut(detail, " ") // Drop "number N": the list order shows it.
+		_, detail, _ = strings.Cut(detail, " ") // Drop "attempt N": the list order shows it.
 		out.Attempts = append(out.Attempts, ui.Attempt{Process: p, Symbol: symbol, Style: style, At: f.Time.Time, Description: detail})
 		if i > 0 {
 			out.Gaps = append(out.Gaps, scale.buildGap(s.attempts[i-1], f)...)
@@ -246,14 +246,14 @@ func (m *builder) buildStrip(s *strip, scale scale) ui.Timeline {
 
 // summarizeStrip returns a one-line summary of a strip's attempts and holders.
 func (m *builder) summarizeStrip(s *strip) string {
-	text := strconv.Itoa(len(s.attempts)) + " calls"
+	text := strconv.Itoa(len(s.attempts)) + " attempts"
 	switch {
 	case len(s.claims) == 0:
-		return "no call"
+		return "no attempts"
 	case len(s.attempts) == 0:
-		return m.ensureProcess(s.claims[len(s.claims)-1].holder).Letter + " has it, and no call is recorded yet"
+		return m.ensureProcess(s.claims[len(s.claims)-1].holder).Letter + " holds the claim; no attempt is recorded yet"
 	case len(s.attempts) == 1:
-		text = "1 call"
+		text = "1 attempt"
 	}
 	for i, h := range s.claims {
 		if i == 0 {

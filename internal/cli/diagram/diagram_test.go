@@ -107,7 +107,7 @@ func TestCrashDuringAttemptShowsBothReplicas(t *testing.T) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("unexpected diagram (-want +got):\n%s", diff)
 	}
-	if want := "2 calls, first by A, taken over by B after 70s"; steps[0].Timelines[0].AltText != want {
+	if want := "2 attempts, first by A, taken over by B after 70s"; steps[0].Timelines[0].AltText != want {
 		t.Errorf("got alt text %q, want %q", steps[0].Timelines[0].AltText, want)
 	}
 	if diff := cmp.Diff([]ui.Process{{Letter: "A", Name: "here_11111111"}, {Letter: "B", Color: 1, Name: "there_33333333"}}, processes); diff != "" {
@@ -159,7 +159,7 @@ func TestOnlyTheLatestRepeatsAreDrawn(t *testing.T) {
 	}
 	explanation := explain.Build(&s.Snapshot)
 	steps, _, omitted := diagram.Build(&s.Snapshot, &explanation)
-	if len(steps) != 10 || omitted != 5 || steps[0].Name != "Told again, repetition 14" {
+	if len(steps) != 10 || omitted != 5 || steps[0].Name != "Repeat 14" {
 		t.Errorf("got %d steps and %d more, the first is %q", len(steps), omitted, steps[0].Name)
 	}
 }

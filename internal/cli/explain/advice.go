@@ -20,13 +20,13 @@ func adviseProviderFix(p *v1alpha1.NotificationProvider, reason string) string {
 		if reason == outcome.ReasonUnauthorized && hasSMTPPassword(p) {
 			return "If the server has disabled password authentication, set spec.email.auth.oauth2. Otherwise check " + locateCredentials(p) + "."
 		}
-		return "Correct the credential: " + locateCredentials(p) + "."
+		return "Fix the credential: " + locateCredentials(p) + "."
 	case outcome.ReasonEndpointNotFound, outcome.ReasonEndpointGone, outcome.ReasonRedirected:
-		return "Correct the address: " + locateAddress(p) + "."
+		return "Fix the address: " + locateAddress(p) + "."
 	case v1alpha1.ReasonTimesOut, outcome.ReasonTimeout:
 		return adviseLongerTimeout(p)
 	}
-	return "Read what it answered, and correct the provider's spec."
+	return "Check the receiver's response and fix the provider's spec."
 }
 
 func hasSMTPPassword(p *v1alpha1.NotificationProvider) bool {
@@ -39,14 +39,14 @@ func hasSMTPPassword(p *v1alpha1.NotificationProvider) bool {
 func adviseWhereToLook(ob *v1alpha1.NotificationOutbox) string {
 	switch ob.Spec.Payload.Format {
 	case v1alpha1.ProviderSlack:
-		return "look for it in Slack, in the channel and its threads"
+		return "check the Slack channel and its threads"
 	case v1alpha1.ProviderMicrosoftTeams:
-		return "look for it in Teams, and in the run history of the workflow, which posts after it has answered"
+		return "check Teams and the workflow's run history (the workflow responds before it posts)"
 	case v1alpha1.ProviderEmail:
-		return "look among the spam, or ask who runs the mail server"
+		return "check the spam folder or ask the mail server's administrator"
 	case v1alpha1.ProviderWebhook, v1alpha1.ProviderPagerDuty:
 	}
-	return "ask the receiver for the key " + ob.Spec.IdempotencyKey
+	return "search the receiver for the idempotency key " + ob.Spec.IdempotencyKey
 }
 
 // locateServiceCredential describes where the credential of a non-webhook provider is configured. That is also its
@@ -67,7 +67,7 @@ func locateServiceCredential(p *v1alpha1.NotificationProvider) string {
 		}
 		return describeSecretKey(s.Email.Auth.PasswordFrom.SecretKeyRef) + ", or spec.email"
 	case s.Type != v1alpha1.ProviderWebhook || s.Webhook == nil:
-		return "the provider's spec names it"
+		return "see the provider's spec"
 	}
 	return ""
 }
@@ -88,13 +88,13 @@ func locateCredentials(p *v1alpha1.NotificationProvider) string {
 		places = append(places, describeSecretKey(hook.OAuth2.ClientSecretFrom.SecretKeyRef)+" (spec.webhook.oauth2)")
 	}
 	if hook.SigningSecretRef != nil {
-		places = append(places, describeSecretKey(*hook.SigningSecretRef)+" (the signature)")
+		places = append(places, describeSecretKey(*hook.SigningSecretRef)+" (signing secret)")
 	}
 	if hook.URLFrom != nil {
-		places = append(places, describeSecretKey(hook.URLFrom.SecretKeyRef)+" (the address)")
+		places = append(places, describeSecretKey(hook.URLFrom.SecretKeyRef)+" (URL)")
 	}
 	if len(places) == 0 {
-		return "the provider has none, and spec.webhook.headers is the place for it"
+		return "the provider has none; add one in spec.webhook.headers"
 	}
 	return strings.Join(places, ", or ")
 }
@@ -112,14 +112,14 @@ func locateAddress(p *v1alpha1.NotificationProvider) string {
 }
 
 func describeSecretKey(ref v1alpha1.SecretKeyReference) string {
-	return "the key " + ref.Key + " of the Secret " + ref.Name
+	return "key " + ref.Key + " in Secret " + ref.Name
 }
 
 // adviseLongerTimeout returns advice for a receiver that does not respond within the timeout.
 func adviseLongerTimeout(p *v1alpha1.NotificationProvider) string {
 	field, limit := p.Spec.AnswerTimeout()
-	return "Set " + field + " of " + p.Name + " (it is " + limit.String() +
-		") to more than the receiver takes, or have the receiver answer first and work afterwards."
+	return "Increase " + field + " of " + p.Name + " (currently " + limit.String() +
+		") to cover the receiver's response time, or make the receiver respond before it processes the request."
 }
 
 // hasCachedFailure reports whether the receiver appears to return a cached failure for the idempotency key, as some
@@ -141,8 +141,9 @@ func hasCachedFailure(ob *v1alpha1.NotificationOutbox, p *v1alpha1.NotificationP
 
 // adviseOnCachedFailure returns advice for an outbox that hasCachedFailure matches.
 func adviseOnCachedFailure(ob *v1alpha1.NotificationOutbox) string {
-	return "It answers 500 each time. A receiver that keeps its answer with the key does so for ever, and no replay helps. " +
-		"Ask it for the key " + ob.Spec.IdempotencyKey + ". If it had its effect, or people know by now, mark it as sent."
+	return "The receiver returns 500 on every attempt. If it caches responses by idempotency key, a replay cannot succeed. " +
+		"Search the receiver for the key " + ob.Spec.IdempotencyKey + ". If it processed the request, or the recipients already " +
+		"know, mark the notification as sent."
 }
 
 // adviseOnDeadLetter returns advice and a command for a dead-lettered notification.
@@ -154,23 +155,29 @@ func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, comm
 	isContentRejected := reason == outcome.ReasonRefused && ob.Spec.Transition != v1alpha1.TransitionCleared
 	switch {
 	case reason == outcome.ReasonPartiallyDelivered:
-		return "Fix or remove the failing addresses in spec.email.to of " + name + ", then replay. Recipients who have the message are skipped.", e.replayCommand(ob)
+		return "Fix or remove the failing addresses in spec.email.to of " + name + ", then replay. Recipients who already " +
+			"received the message are skipped.", e.replayCommand(ob)
 	case reason == outcome.ReasonIdempotencyKeyConflict:
-		return "The receiver knows the key " + ob.Spec.IdempotencyKey + " with another text. Ask it; if that had its effect, mark this as sent.", e.markSentCommand(ob)
+		return "The receiver has already seen the idempotency key " + ob.Spec.IdempotencyKey + " with a different payload. If it " +
+			"processed that request, mark this notification as sent.", e.markSentCommand(ob)
 	case isContentRejected && last != nil && last.HTTPStatus == outcome.StatusTooLarge:
-		return "The text is too long for the receiver, and a replay sends the same again. Shorten title or description, then snooze the item for a " +
-			"minute: after that everybody is told anew, with the new text.", e.renotifyCommand()
+		return "The payload is too large for the receiver, and a replay would send the same payload. Shorten the title or " +
+			"description, then snooze the item for a minute. When the snooze ends, all providers are notified again with " +
+			"the new text.", e.renotifyCommand()
 	case isContentRejected && e.hasAcceptedAny(name):
-		return name + " accepts others, so it refuses this text, and a replay sends the same again. Change title or description, then snooze the " +
-			"item for a minute: after that everybody is told anew, with the new text.", e.renotifyCommand()
+		return name + " accepts other notifications, so it is rejecting this content, and a replay would send the same payload. " +
+			"Change the title or description, then snooze the item for a minute. When the snooze ends, all providers are " +
+			"notified again with the new text.", e.renotifyCommand()
 	case reason == outcome.ReasonRedirected && p != nil:
-		return "Correct the address: " + locateAddress(p) + ". Then send all that " + name + " did not get.", e.replayAllCommand(name)
+		return "Fix the address: " + locateAddress(p) + ". Then replay the dead-lettered notifications for " + name + ".",
+			e.replayAllCommand(name)
 	case hasCachedFailure(ob, p):
 		return adviseOnCachedFailure(ob), e.markSentCommand(ob)
 	case last != nil && last.Reason == outcome.ReasonTimeout && p != nil:
-		return adviseLongerTimeout(p) + " Then send all that it did not get.", e.replayAllCommand(name)
+		return adviseLongerTimeout(p) + " Then replay the provider's dead-lettered notifications.", e.replayAllCommand(name)
 	}
-	return "Put the receiver right, then send all that " + name + " did not get, with the same keys.", e.replayAllCommand(name)
+	return "Fix the receiver, then replay the dead-lettered notifications for " + name + ". They keep their idempotency keys.",
+		e.replayAllCommand(name)
 }
 
 // hasAcceptedAny reports whether a provider is known to have accepted any notification.

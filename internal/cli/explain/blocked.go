@@ -18,7 +18,7 @@ import (
 // formatSentence capitalizes a message from another component and ends it with a period.
 func formatSentence(message string) string {
 	if message == "" {
-		return "No more is known."
+		return "No details are available."
 	}
 	first, size := utf8.DecodeRuneInString(message)
 	return string(unicode.ToUpper(first)) + strings.TrimSuffix(message[size:], ".") + "."
@@ -30,36 +30,42 @@ func (e explainer) explainBlocked(f outbox.Facts, d outbox.Decision) Finding {
 	finding := Finding{
 		State:   State(d.Reason),
 		Why:     formatSentence(d.Message.String()),
-		Next:    "It is sent as soon as that is put right. The wait does not count towards its deadline.",
+		Next:    "The notification is sent once the problem is fixed. Its retry deadline is paused until then.",
 		Command: e.describeProviderCommand(name),
 	}
 	switch d.Reason {
 	case v1alpha1.ReasonProviderNotFound:
 		return e.explainMissingProvider(name)
 	case v1alpha1.ReasonProviderSuspended:
-		finding.Next = "It is sent as soon as the provider is resumed. The wait does not count towards its deadline."
-		finding.Do, finding.Command = "Resume the provider, if its owner agrees.", e.kubectlCommand("patch "+providersResource+" "+name+` --type=merge -p '{"spec":{"suspend":false}}'`)
+		finding.Next = "The notification is sent once the provider is resumed. Its retry deadline is paused until then."
+		finding.Do, finding.Command = "Check with the provider's owner, then resume the provider.",
+			e.kubectlCommand("patch "+providersResource+" "+name+` --type=merge -p '{"spec":{"suspend":false}}'`)
 	case v1alpha1.ReasonQuietHours:
-		finding.Next, finding.Do = "It is sent afterwards, unless a later one tells "+name+" more by then. The wait does not count towards its deadline.", "Nothing, or shorten spec.quiet of the provider."
+		finding.Next, finding.Do = "The notification is sent when quiet hours end, unless a later notification to "+name+
+			" supersedes it. Its retry deadline is paused until then.", "Nothing. To send it sooner, "+
+			"shorten the provider's spec.quiet."
 		if !d.At.IsZero() {
 			return finding.withTime(d.At)
 		}
-		finding.Next = "Nothing, until spec.quiet of " + name + " is changed. The wait does not count towards its deadline."
-		finding.Do, finding.Command = "Leave a time in spec.quiet that is not quiet, or remove it.", e.kubectlCommand("edit "+providersResource+" "+name)
+		finding.Next = "The notification is blocked until spec.quiet of " + name + " changes. Its retry deadline is paused until then."
+		finding.Do, finding.Command = "Change spec.quiet so that quiet hours end at some point, or remove it.",
+			e.kubectlCommand("edit "+providersResource+" "+name)
 	case v1alpha1.ReasonSecretNotFound:
-		finding.Do, finding.Command = "Create the Secret, or the key, that is named; it is noticed within 30s.", e.kubectlCommand("get secrets")
+		finding.Do, finding.Command = "Create the missing Secret or key. The operator detects the change within 30s.",
+			e.kubectlCommand("get secrets")
 	case v1alpha1.ReasonSecretInvalid:
-		finding.Do = "Correct the value in the Secret; it is noticed within 30s."
+		finding.Do = "Fix the value in the Secret. The operator detects the change within 30s."
 	case v1alpha1.ReasonSpecInvalid:
-		finding.Do, finding.Command = "Fix that field of the provider.", e.kubectlCommand("edit "+providersResource+" "+name)
+		finding.Do, finding.Command = "Fix the invalid field in the provider's spec.", e.kubectlCommand("edit "+providersResource+" "+name)
 	case v1alpha1.ReasonSecretForbidden:
-		finding.Do = "Have the operator's role allow it to get Secrets in this namespace."
+		finding.Do = "Grant the operator permission to get Secrets in this namespace."
 	case v1alpha1.ReasonFormatMismatch:
-		finding.Do = "Change the type of the provider back, or abandon the notification."
+		finding.Do = "Restore the provider's previous type, or abandon the notification."
 	case v1alpha1.ReasonProviderNotReady:
 		return e.explainPaused(f)
 	case v1alpha1.ReasonNotRequested:
-		finding.Next, finding.Do, finding.Command = "Nothing: it is never sent.", "Delete it.", e.kubectlCommand("delete "+outboxesResource+" "+f.Outbox.Name)
+		finding.Next, finding.Do, finding.Command = "Nothing. This outbox is never sent.", "Delete the outbox.",
+			e.kubectlCommand("delete "+outboxesResource+" "+f.Outbox.Name)
 	}
 	return finding
 }
@@ -68,9 +74,10 @@ func (e explainer) explainBlocked(f outbox.Facts, d outbox.Decision) Finding {
 // later one.
 func (e explainer) explainOutdated(ob *v1alpha1.NotificationOutbox) Finding {
 	return Finding{
-		State: State(v1alpha1.ReasonOutdated), Why: "Quiet hours delayed it, and a later notification tells " + ob.Spec.ProviderName + " more by now.",
-		Next: "It ends without a call once the later one is sent. If that one is given up, this one is sent.",
-		Do:   "Nothing, or look at the later one.", Command: e.timelineCommand(),
+		State: State(v1alpha1.ReasonOutdated), Why: "Quiet hours delayed the notification, and a later notification to " +
+			ob.Spec.ProviderName + " has newer information.",
+		Next: "It is superseded once the later notification is sent. If the later one is dead-lettered, this one is sent instead.",
+		Do:   "Nothing. The timeline shows the later notification.", Command: e.timelineCommand(),
 	}
 }
 
@@ -80,16 +87,17 @@ func (e explainer) explainPaused(f outbox.Facts) Finding {
 	p := f.Provider
 	finding := Finding{
 		State: State(v1alpha1.ReasonProviderNotReady),
-		Why:   p.Name + " is not called (" + f.Pause.Reason + "): " + formatSentence(providerhealth.MessageWithoutAdvice(f.Pause)),
-		Next:  "It is sent by itself once the provider or its Secret is corrected.",
-		Do:    adviseProviderFix(p, f.Pause.Reason) + " If the receiver was at fault, test the provider once it is well: what waits is sent then.",
+		Why:   p.Name + " is paused (" + f.Pause.Reason + "): " + formatSentence(providerhealth.MessageWithoutAdvice(f.Pause)),
+		Next:  "The notification is sent automatically once the provider or its Secret is fixed.",
+		Do: adviseProviderFix(p, f.Pause.Reason) + " If the problem was at the receiver, test the provider after it recovers. " +
+			"A successful test retries the pending notifications.",
 		// A successful test makes the operator retry immediately.
 		Command: e.testProviderCommand(p.Name),
 	}
 	if f.Pause.Until == nil {
 		return finding
 	}
-	finding.Next += " One call tries it again at " + e.formatTime(f.Pause.Until.Time) + "."
+	finding.Next += " The operator probes the provider again at " + e.formatTime(f.Pause.Until.Time) + "."
 	return finding.withTime(f.Pause.Until.Time)
 }
 
@@ -99,26 +107,28 @@ func (e explainer) explainWaiting(f outbox.Facts) Finding {
 	if f.Pause != nil && providerhealth.NeedsFix(f.Pause) {
 		return e.explainPaused(f)
 	}
-	next, then := "Attempt "+strconv.Itoa(int(st.Attempts)+1)+" is made at "+e.formatTime(at)+", with the same key.", at
+	next, then := "Attempt "+strconv.Itoa(int(st.Attempts)+1)+" is scheduled for "+e.formatTime(at)+", with the same idempotency key.", at
 	switch end, hasDeadline := outbox.RetryDeadline(st, f.Provider.Spec.Retry, e.Now); {
 	case hasDeadline && end.Before(at):
-		next, then = "No further attempt is made: the operator gives up at "+e.formatTime(end)+".", end
+		next, then = "No more attempts are scheduled. The retry deadline expires at "+e.formatTime(end)+".", end
 	case hasDeadline:
-		next += " The operator gives up at " + e.formatTime(end) + "."
+		next += " The retry deadline expires at " + e.formatTime(end) + "."
 	}
-	finding := Finding{State: BackingOff, Next: next, Do: "Put the receiver right, and test it.", Command: e.testProviderCommand(name)}
+	finding := Finding{State: BackingOff, Next: next, Do: "Fix the receiver, then test the provider.", Command: e.testProviderCommand(name)}
 	if f.Pause != nil && !at.After(f.Pause.Until.Time) {
-		finding.State, finding.Why = Throttled, name+" asked to be left alone until "+e.formatTime(at)+" ("+f.Pause.Reason+", Retry-After), for all notifications."
-		finding.Do, finding.Command = "Nothing, or ask whoever runs the receiver to allow more calls.", e.describeProviderCommand(name)
+		finding.State, finding.Why = Throttled, name+" asked the operator to pause all requests until "+e.formatTime(at)+" ("+
+			f.Pause.Reason+", Retry-After)."
+		finding.Do, finding.Command = "Nothing. If this happens often, ask the receiver's administrator to raise its rate limit.",
+			e.describeProviderCommand(name)
 		return finding.withTime(then)
 	}
-	finding.Why = "The operator waits before it tries again."
+	finding.Why = "The operator is backing off before the next attempt."
 	if last := st.LastAttempt; last != nil {
 		finding.Why = "Attempt " + strconv.Itoa(int(last.Number)) + " was " + string(last.Outcome) + " (" + last.Reason +
 			"): " + formatSentence(last.Message)
 		if last.Reason == outcome.ReasonRecipientsDeferred {
 			finding.Why = "The mail server deferred some recipients: " + last.Message + "."
-			finding.Do, finding.Command = "Nothing: only the deferred recipients are retried.", e.timelineCommand()
+			finding.Do, finding.Command = "Nothing. Only the deferred recipients are retried.", e.timelineCommand()
 		}
 		if last.Reason == outcome.ReasonTimeout {
 			finding.Do = adviseLongerTimeout(f.Provider)

@@ -56,7 +56,7 @@ func (e explainer) replayAllCommand(provider string) string {
 }
 
 func (e explainer) markSentCommand(ob *v1alpha1.NotificationOutbox) string {
-	return e.pluginCommand("outbox resolve " + ob.Name + ` --mark sent --reason "the receiver has it"`)
+	return e.pluginCommand("outbox resolve " + ob.Name + ` --mark sent --reason "confirmed at the receiver"`)
 }
 
 // renotifyCommand returns a short snooze, after which the providers are notified again with the item's current text.

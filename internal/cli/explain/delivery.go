@@ -44,13 +44,13 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 	d := outbox.Decide(f)
 	if why := e.UnreadCause(snapshot.KindLease); why != "" && (d.Action == outbox.Attempt || d.Action == outbox.Finish) {
 		return Finding{
-			State: Unknown, Why: "Whether a replica is at it stands in a Lease, which could not be read: " + why + ".",
-			Next: "That depends on the claim.", Do: "Ask for the permission, or ask somebody who has it.",
+			State: Unknown, Why: "The Lease that shows whether a replica is sending the notification could not be read: " + why + ".",
+			Next: "Unknown without the Lease.", Do: "Request the missing permission, or ask a user who has it to run this command.",
 		}
 	}
 	switch d.Action {
 	case outbox.Ignore:
-		return Finding{State: Deleting, Why: "The outbox is being deleted.", Next: "It is not sent.", Do: "Nothing."}
+		return Finding{State: Deleting, Why: "The outbox is being deleted.", Next: "The notification will not be sent.", Do: "Nothing."}
 	case outbox.ApplyDecision:
 		return e.explainPendingDecision(ob)
 	case outbox.Block:
@@ -72,20 +72,20 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 // explainFinishing returns the finding for a notification that is about to finish without another attempt. A replica
 // must hold the claim to record that.
 func (e explainer) explainFinishing(f outbox.Facts, d outbox.Decision) Finding {
-	lease, end := e.Claim(f.Outbox), "It ends as "+string(d.Phase)+" ("+d.Reason+") "
+	lease, end := e.Claim(f.Outbox), "The notification becomes "+string(d.Phase)+" ("+d.Reason+") "
 	if lease != nil && isAttemptInFlight(f.Outbox) {
 		finding := e.explainInFlight(f, lease)
-		finding.Next = end + "after that, unless the call is accepted."
+		finding.Next = end + "when the current attempt ends, unless the receiver accepts it."
 		return finding
 	}
 	if lease != nil {
 		if s := e.evaluateClaim(lease, f.Outbox); s.Action == claim.Wait {
 			finding := e.explainIdleClaim(f.Outbox, lease, e.Now.Add(s.After))
-			finding.Next = end + "without another call, when the claim has run out at the latest."
+			finding.Next = end + "without another attempt, at the latest when the claim expires."
 			return finding
 		}
 	}
-	return e.explainAwaitingOperator("The notification has been due to end as "+string(d.Phase)+" ("+d.Reason+")", e.readySince(f))
+	return e.explainAwaitingOperator("The notification has been waiting to be marked "+string(d.Phase)+" ("+d.Reason+")", e.readySince(f))
 }
 
 // explainFinished returns the finding for a finished outbox.
@@ -101,37 +101,42 @@ func (e explainer) explainFinished(ob *v1alpha1.NotificationOutbox) Finding {
 	}
 	switch st.Phase {
 	case v1alpha1.OutboxSent:
-		finding.Why = name + " accepted it" + e.describeLastRecipient(ob) + " at attempt " + strconv.Itoa(int(st.Attempts)) + ", " + message + "."
+		finding.Why = name + " accepted the notification" + e.describeLastRecipient(ob) + " on attempt " + strconv.Itoa(int(st.Attempts)) +
+			", " + message + "."
 		if reason == v1alpha1.ReasonMarkedSent {
-			finding.Why = "It was marked as sent " + message + "."
+			finding.Why = "The notification was marked as sent " + message + "."
 		}
-		finding.Do = "If nobody saw it, " + adviseWhereToLook(ob) + "."
+		finding.Do = "If the notification did not arrive, " + adviseWhereToLook(ob) + "."
 	case v1alpha1.OutboxDeadLettered:
-		finding.Why = "The operator gave up (" + reason + ") " + message + "."
-		finding.Next = "Nothing, until a person decides. The outbox is kept for the ttlAfterFinished of " + name + "."
+		finding.Why = "The notification was dead-lettered (" + reason + ") " + message + "."
+		finding.Next = "Nothing until you replay or resolve it. The outbox is kept for the ttlAfterFinished period of " + name + "."
 		finding.Do, finding.Command = e.adviseOnDeadLetter(ob)
 	case v1alpha1.OutboxHeld:
-		finding.Why = name + " may or may not have accepted the last attempt" + e.describeLastRecipient(ob) + ", and its onAmbiguous is Hold; " + message + "."
-		finding.Next = "Nothing, until a person decides."
-		finding.Do = "To find out, " + adviseWhereToLook(ob) + ". If it is not there, send it again; if it is, mark it as sent."
+		finding.Why = name + " may or may not have accepted the last attempt" + e.describeLastRecipient(ob) +
+			", and its onAmbiguous policy " +
+			"is Hold. The notification was held " + message + "."
+		finding.Next = "Nothing until you replay or resolve it."
+		finding.Do = "To find out whether it arrived, " + adviseWhereToLook(ob) + ". If it did not arrive, replay it. If it did, " +
+			"mark it as sent."
 		finding.Command = e.replayCommand(ob)
 		switch {
 		case reason == v1alpha1.ReasonDuplicateLimitReached:
 			finding.Why = name + " does not deduplicate requests, and the notification was held " + message + "."
 			finding.Command = e.markSentCommand(ob)
 		case reason == outcome.ReasonKeyGone:
-			finding.Why = "An incident stays open, " + message + "."
-			finding.Do, finding.Command = "Resolve it there, and mark this as sent.", e.markSentCommand(ob)
+			finding.Why = "An incident is still open. The notification was held " + message + "."
+			finding.Do, finding.Command = "Resolve the incident at the receiver, then mark this notification as sent.",
+				e.markSentCommand(ob)
 		case hasCachedFailure(ob, e.Provider(name)):
 			finding.Do, finding.Command = adviseOnCachedFailure(ob), e.markSentCommand(ob)
 		}
 	case v1alpha1.OutboxSuperseded:
-		finding.Why = "There was no more need to send it (" + reason + ") " + message + "."
+		finding.Why = "The notification was superseded (" + reason + ") " + message + "."
 	case v1alpha1.OutboxPending:
 	}
 	if (st.Phase == v1alpha1.OutboxHeld || st.Phase == v1alpha1.OutboxDeadLettered) && !lifecycle.IsActive(e.Item) &&
 		ob.Spec.Transition != v1alpha1.TransitionCleared {
-		finding.Do, finding.Command = "Nothing: the item has ended, so it would not be sent again.", e.timelineCommand()
+		finding.Do, finding.Command = "Nothing. The item is completed or cancelled, so a replay would not be sent.", e.timelineCommand()
 	}
 	return finding
 }
@@ -157,14 +162,14 @@ func readDeliveredCondition(ob *v1alpha1.NotificationOutbox) (reason, message st
 func (e explainer) explainFromStatus(ob *v1alpha1.NotificationOutbox, why string) Finding {
 	finding := Finding{
 		State: Unknown,
-		Next:  "That depends on the NotificationProvider " + ob.Spec.ProviderName + why + ".",
-		Do:    "Ask for the permission, or ask somebody who has it.", Why: "The operator has recorded nothing about it yet.",
+		Next:  "The next step depends on NotificationProvider " + ob.Spec.ProviderName + why + ".",
+		Do:    "Request the missing permission, or ask a user who has it to run this command.", Why: "The outbox has no status yet.",
 	}
 	if reason, message := readDeliveredCondition(ob); len(ob.Status.Conditions) > 0 {
-		finding.State, finding.Why = State(reason), "The operator recorded "+reason+": "+message+"."
+		finding.State, finding.Why = State(reason), "The outbox reports "+reason+": "+message+"."
 	}
 	if next := ob.Status.NextAttemptTime; next != nil && next.After(e.Now) {
-		finding.Next = "The next attempt is due at " + e.formatTime(next.Time) + ". " + finding.Next
+		finding.Next = "The next attempt is scheduled for " + e.formatTime(next.Time) + ". " + finding.Next
 		return finding.withTime(next.Time)
 	}
 	return finding
@@ -173,9 +178,10 @@ func (e explainer) explainFromStatus(ob *v1alpha1.NotificationOutbox, why string
 func (e explainer) explainPendingDecision(ob *v1alpha1.NotificationOutbox) Finding {
 	decision := outbox.ReadDecision(ob)
 	finding := Finding{
-		State: Deciding, Why: decision.By + " decided " + string(decision.Action) + ", and the operator has not carried it out yet.",
-		Next: "It does, or refuses with an Event that says why, as soon as a replica has the claim.",
-		Do:   "If this stays so, look for the operator.", Command: operatorPodsCommand,
+		State: Deciding, Why: decision.By + " submitted the decision " + string(decision.Action) +
+			", which the operator has not applied yet.",
+		Next: "As soon as a replica holds the claim, it applies the decision or rejects it with an Event that gives the reason.",
+		Do:   "If this state persists, check that the operator is running.", Command: operatorPodsCommand,
 	}
 	return finding
 }

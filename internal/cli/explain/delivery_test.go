@@ -37,7 +37,7 @@ func TestIncompleteDeliveriesAppearInExplanationAndTimeline(t *testing.T) {
 	}{
 		"deferred recipient": {
 			newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", stage.PartialResult(outcome.RecipientDeferred), 0),
-			"Accepted: ada@x.test. Deferred: bob@x.test.", "only the deferred", "only some recipients (RecipientsDeferred)",
+			"Accepted: ada@x.test. Deferred: bob@x.test.", "Only the deferred", "only some recipients (RecipientsDeferred)",
 		},
 		"rejected recipient": {
 			newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", stage.PartialResult(outcome.RecipientRejected), 0),

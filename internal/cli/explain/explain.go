@@ -134,7 +134,7 @@ func (e explainer) formatTime(t time.Time) string {
 	case d.Round(time.Second) > 0:
 		return text + ", in " + duration.HumanDuration(d.Round(time.Second))
 	case d > 0:
-		return text + ", in a moment"
+		return text + ", in less than a second"
 	}
 	return text + ", " + duration.HumanDuration(e.Now.Sub(t)) + " ago"
 }
@@ -154,14 +154,17 @@ func (e explainer) explainAwaitingOperator(what string, since time.Time) Finding
 	if e.Now.Sub(since) < reconcileGracePeriod {
 		return Finding{
 			State: Expected, Why: what + " since " + e.formatTime(since) + ".",
-			Next: "The operator does it, normally within a second.", Do: "Nothing; look again in a moment.",
+			Next: "The operator normally handles this within a second.", Do: "Nothing. Check again in a few seconds.",
 		}
 	}
 	return Finding{
-		State:   NotWatched,
-		Why:     what + " since " + e.formatTime(since) + ": no operator runs, or none watches the namespace " + e.Item.Namespace + ".",
-		Next:    "Nothing happens until an operator runs and watches the namespace. It then catches up, and nothing is lost.",
-		Do:      "Look for the operator, and in its log for errors; its flag --watch-namespaces may leave this namespace out.",
+		State: NotWatched,
+		Why: what + " since " + e.formatTime(since) + ". The operator is not running or does not watch namespace " + e.Item.Namespace +
+			".",
+		Next: "Nothing happens until the operator is running and watches this namespace. It then catches up without losing " +
+			"notifications.",
+		Do: "Check that the operator is running, that its log shows no errors, and that --watch-namespaces, if set, " +
+			"includes this namespace.",
 		Command: operatorPodsCommand,
 	}
 }

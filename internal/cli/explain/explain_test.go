@@ -74,35 +74,35 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 		"not yet due": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Reconcile(),
-			want:  explain.NotDue, contains: "due at 2026-12-01T12:00:00Z, in 60m. It becomes overdue then; hook will be notified.",
+			want:  explain.NotDue, contains: "due at 2026-12-01T12:00:00Z, in 60m. The item becomes overdue at that time; hook will be notified.",
 		},
 		"not yet due, misspelled escalation provider": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Escalate(time.Hour, "hook", "pagr").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("pager", "ops").Obj()).Reconcile(),
-			want:  explain.NotDue, contains: "There is no NotificationProvider pagr in the namespace ops. There is one called pager.",
+			want:  explain.NotDue, contains: "NotificationProvider pagr does not exist in namespace ops. A provider named pager exists.",
 		},
 		"just created, misspelled provider": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Notify("pagr").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("pager", "ops").Obj()),
-			want:  explain.Expected, at: -1, contains: "There is no NotificationProvider pagr in the namespace ops. There is one called pager.",
+			want:  explain.Expected, at: -1, contains: "NotificationProvider pagr does not exist in namespace ops. A provider named pager exists.",
 		},
 		"no due time, misspelled provider": {
 			stage: stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Notify("pagr").Obj(), wrappers.MakeProvider("pager", "ops").Obj()).Reconcile(),
-			want:  explain.NoDueTime, at: -1, contains: "There is one called pager.",
+			want:  explain.NoDueTime, at: -1, contains: "A provider named pager exists.",
 		},
 		"not reconciled, misspelled provider": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Notify("pagr").Obj(), wrappers.MakeProvider("pager", "ops").Obj()).AdvanceTime(30 * time.Minute),
-			want:  explain.NotWatched, at: -1, contains: "There is one called pager.",
+			want:  explain.NotWatched, at: -1, contains: "A provider named pager exists.",
 		},
 		"overdue, misspelled escalation provider": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Escalate(time.Hour, "hook", "pagr").Obj(), makeWebhookProvider().Obj(), wrappers.MakeProvider("pager", "ops").Obj()).
 				Reconcile().AdvanceTime(time.Hour).Reconcile(),
-			want: explain.State(v1alpha1.PhaseOverdue), at: time.Hour, contains: "There is one called pager.",
+			want: explain.State(v1alpha1.PhaseOverdue), at: time.Hour, contains: "A provider named pager exists.",
 		},
 		"overdue, without escalations": {
-			stage: newOverdueStage(makeWebhookProvider().Obj()), want: explain.State(v1alpha1.PhaseOverdue), at: -1, contains: "Nothing, until somebody answers.",
+			stage: newOverdueStage(makeWebhookProvider().Obj()), want: explain.State(v1alpha1.PhaseOverdue), at: -1, contains: "No more notifications are scheduled.",
 		},
 		"not yet due, and the provider does not exist": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj()).Reconcile(),
-			want:  explain.NotDue, contains: "as soon as the NotificationProvider exists: hook",
+			want:  explain.NotDue, contains: "once these missing providers exist: hook",
 		},
 		"due time moved earlier": {
 			stage: func() *stage.Stage {
@@ -132,7 +132,7 @@ func TestEachStateIsExplained(t *testing.T) {
 			want:  explain.Snoozed, at: time.Hour, contains: "snoozed until 2026-12-01T13:00:00Z, in 60m; its due time is 2026-12-01T12:00:00Z.",
 		},
 		"snoozed before the outbox was created": {
-			stage: newOverdueStage().UpdateSpec(snoozeItem), notification: firstNotification, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, contains: "The item was put off",
+			stage: newOverdueStage().UpdateSpec(snoozeItem), notification: firstNotification, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, contains: "The item was snoozed",
 		},
 		"the provider's expression does not compile": {
 			stage: func() *stage.Stage {
@@ -148,7 +148,7 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 		"provider removed from the item before the outbox was created": {
 			stage:        newOverdueStage().UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }),
-			notification: firstNotification, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, contains: "does not name hook any more",
+			notification: firstNotification, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, contains: "no longer lists hook as a provider",
 		},
 		"completed": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile(),
@@ -156,11 +156,11 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 		"overdue, with an upcoming escalation": {
 			stage: stage.New(noon, makeItem().Escalate(2*time.Hour, "pager").Obj(), makeWebhookProvider().Obj()).Reconcile(),
-			want:  explain.State(v1alpha1.PhaseOverdue), at: 2 * time.Hour, contains: "It escalates at 2026-12-01T14:00:00Z",
+			want:  explain.State(v1alpha1.PhaseOverdue), at: 2 * time.Hour, contains: "The next escalation is at 2026-12-01T14:00:00Z",
 		},
 		"overdue, without providers": {
 			stage: stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Obj()).Reconcile(),
-			want:  explain.State(v1alpha1.PhaseOverdue), at: -1, contains: "names nobody to notify",
+			want:  explain.State(v1alpha1.PhaseOverdue), at: -1, contains: "no providers to notify",
 		},
 		"just created": {
 			stage: stage.New(noon, makeItem().Obj(), makeWebhookProvider().Obj()).AdvanceTime(time.Second),
@@ -168,7 +168,7 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 		"the namespace is not watched": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).AdvanceTime(time.Minute),
-			want:  explain.NotWatched, at: -1, contains: "since 2026-12-01T11:00:00Z, 60s ago: no operator runs, or none watches the namespace ops",
+			want:  explain.NotWatched, at: -1, contains: "since 2026-12-01T11:00:00Z, 60s ago. The operator is not running or does not watch namespace ops",
 		},
 		"the operator stopped before the item was due": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Reconcile().AdvanceTime(2 * time.Hour),
@@ -201,31 +201,31 @@ func TestEachStateIsExplained(t *testing.T) {
 		"the provider's quiet hours never end": {
 			stage:        newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("00:00", "24:00")).Obj()).Dispatch("hook"),
 			notification: firstNotification, want: explain.State(v1alpha1.ReasonQuietHours), at: -1,
-			contains: "Nothing, until spec.quiet of hook is changed. The wait does not count towards its deadline. Leave a time in spec.quiet that is not quiet, or remove it. " +
+			contains: "The notification is blocked until spec.quiet of hook changes. Its retry deadline is paused until then. Change spec.quiet so that quiet hours end at some point, or remove it. " +
 				"kubectl -n ops edit notificationproviders.workitem.dev hook",
 		},
 		"outdated by a later notification after quiet hours": {
 			stage: newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("08:00", "14:00")).Obj()).Dispatch("hook").
 				UpdateSpec(wrappers.Escalate(time.Hour, "hook")).AdvanceTime(time.Hour).Reconcile().AdvanceTime(time.Hour),
-			notification: firstNotification, want: explain.State(v1alpha1.ReasonOutdated), at: -1, contains: "a later notification tells hook more by now",
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonOutdated), at: -1, contains: "a later notification to hook has newer information",
 		},
 		"the credential is wrong": {
 			stage:        newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(401), 0),
-			notification: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotReady), at: 10 * time.Minute, contains: "hook is not called (Unauthorized)",
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotReady), at: 10 * time.Minute, contains: "hook is paused (Unauthorized)",
 		},
 		"completed after an ambiguous attempt": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(500), 0).AdvanceTime(30 * time.Second).
 				UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile(),
-			notification: firstNotification, want: explain.Claimed, at: time.Minute, contains: "without another call",
+			notification: firstNotification, want: explain.Claimed, at: time.Minute, contains: "without another attempt",
 		},
 		"dead-lettered, then completed": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0).
 				UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile(),
-			notification: firstNotification, want: explain.State(v1alpha1.OutboxDeadLettered), at: -1, contains: "it would not be sent again",
+			notification: firstNotification, want: explain.State(v1alpha1.OutboxDeadLettered), at: -1, contains: "a replay would not be sent",
 		},
 		"the deadline comes before the next attempt": {
 			stage:        newOverdueStage(makeWebhookProvider().Retry(time.Second, time.Hour, time.Hour).Obj()).RunAttempt(replicaA, "hook", unavailableResult(0), 0),
-			notification: firstNotification, want: explain.BackingOff, at: time.Second, contains: "No further attempt is made",
+			notification: firstNotification, want: explain.BackingOff, at: time.Second, contains: "No more attempts are scheduled",
 		},
 		"claims cannot be read": {
 			stage: func() *stage.Stage {
@@ -237,11 +237,11 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 		"the endpoint is gone": {
 			stage:        newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(410), 0),
-			notification: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotReady), at: -1, contains: "once the provider or its Secret is corrected",
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotReady), at: -1, contains: "once the provider or its Secret is fixed",
 		},
 		"throttled by Retry-After": {
 			stage:        newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", unavailableResult(5*time.Minute), 0),
-			notification: firstNotification, want: explain.Throttled, at: 5 * time.Minute, contains: "hook asked to be left alone until 2026-12-01T12:05:00Z",
+			notification: firstNotification, want: explain.Throttled, at: 5 * time.Minute, contains: "hook asked the operator to pause all requests until 2026-12-01T12:05:00Z",
 		},
 		"throttled by maxInFlight": {
 			stage: func() *stage.Stage {
@@ -251,7 +251,7 @@ func TestEachStateIsExplained(t *testing.T) {
 				}
 				return s
 			}(),
-			notification: firstNotification, want: explain.SlotsFull, at: -1, contains: "here_11111111 has 2 calls to hook under way",
+			notification: firstNotification, want: explain.SlotsFull, at: -1, contains: "here_11111111 has 2 requests to hook in flight",
 		},
 		"the circuit breaker is open": {
 			stage: func() *stage.Stage {
@@ -261,7 +261,7 @@ func TestEachStateIsExplained(t *testing.T) {
 				}
 				return s
 			}(),
-			notification: firstNotification, want: explain.BreakerOpen, at: 15 * time.Second, contains: "The last 10 calls of here_11111111 to hook failed",
+			notification: firstNotification, want: explain.BreakerOpen, at: 15 * time.Second, contains: "The last 10 requests from here_11111111 to hook failed",
 		},
 		"nine failures do not open the circuit breaker": {
 			stage: func() *stage.Stage {
@@ -283,7 +283,7 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.BeginAttempt(replicaA, "hook")
 				return s.AdvanceTime(10 * time.Second)
 			}(),
-			notification: firstNotification, want: explain.Claimed, at: time.Minute, contains: "here_11111111 has the claim",
+			notification: firstNotification, want: explain.Claimed, at: time.Minute, contains: "here_11111111 holds the claim",
 		},
 		"claimed by a replica that has stopped": {
 			stage: func() *stage.Stage {
@@ -291,7 +291,7 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.BeginAttempt(replicaA, "hook")
 				return s.AdvanceTime(2 * time.Minute)
 			}(),
-			notification: firstNotification, want: explain.ClaimLeft, at: -1, contains: "it has probably stopped in the middle of a call",
+			notification: firstNotification, want: explain.ClaimLeft, at: -1, contains: "It probably stopped during a request",
 		},
 		"the API server rejects the claim": {
 			stage: func() *stage.Stage {
@@ -306,7 +306,7 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 		"no longer needed, not yet superseded": {
 			stage:        newOverdueStage(makeWebhookProvider().Obj()).AdvanceTime(time.Minute).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }),
-			notification: firstNotification, want: explain.NotWatched, at: -1, contains: "The notification has been due to end as Superseded (WorkItemCompleted)",
+			notification: firstNotification, want: explain.NotWatched, at: -1, contains: "The notification has been waiting to be marked Superseded (WorkItemCompleted)",
 		},
 		"no longer needed, attempt in flight": {
 			stage: func() *stage.Stage {
@@ -314,7 +314,7 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.BeginAttempt(replicaA, "hook")
 				return s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCancelled })
 			}(),
-			notification: firstNotification, want: explain.Claimed, at: time.Minute, contains: "unless the call is accepted",
+			notification: firstNotification, want: explain.Claimed, at: time.Minute, contains: "unless the receiver accepts it",
 		},
 		"ready to send": {stage: newOverdueStage(makeWebhookProvider().Obj()), notification: firstNotification, want: explain.Expected, at: -1},
 
@@ -324,7 +324,7 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 		"dead-lettered": {
 			stage:        newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0),
-			notification: firstNotification, want: explain.State(v1alpha1.OutboxDeadLettered), at: -1, contains: "The operator gave up (Refused)",
+			notification: firstNotification, want: explain.State(v1alpha1.OutboxDeadLettered), at: -1, contains: "The notification was dead-lettered (Refused)",
 		},
 		"a manual decision is pending": {
 			stage: func() *stage.Stage {
@@ -334,7 +334,7 @@ func TestEachStateIsExplained(t *testing.T) {
 				}
 				return s
 			}(),
-			notification: firstNotification, want: explain.Deciding, at: -1, contains: "anna decided Replay",
+			notification: firstNotification, want: explain.Deciding, at: -1, contains: "anna submitted the decision Replay",
 		},
 		"superseded": {
 			stage:        newOverdueStage(makeWebhookProvider().Suspend().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Dispatch("hook").Reconcile(),
@@ -342,7 +342,7 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 		"sent": {
 			stage:        newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile(),
-			notification: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, contains: "hook accepted it at attempt 1",
+			notification: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, contains: "hook accepted the notification on attempt 1",
 		},
 		"sent, to a recipient of the assignee": {
 			stage: func() *stage.Stage {
@@ -350,7 +350,7 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.LastOutboxFor("hook").Status.LastAttempt.Recipient, s.LastOutboxFor("hook").Spec.Payload.Format = "U0ADA", v1alpha1.ProviderSlack
 				return s
 			}(),
-			notification: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, contains: "hook accepted it for U0ADA at attempt 1",
+			notification: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, contains: "hook accepted the notification for U0ADA on attempt 1",
 		},
 		"sent to Slack, which has no lookup by key": {
 			stage: func() *stage.Stage {
@@ -358,11 +358,11 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.LastOutboxFor("hook").Spec.Payload.Format = v1alpha1.ProviderSlack
 				return s
 			}(),
-			notification: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, contains: "If nobody saw it, look for it in Slack",
+			notification: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, contains: "If the notification did not arrive, check the Slack channel",
 		},
 		"sent, outbox garbage-collected": {
 			stage:        newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile().DeleteOutboxes(),
-			notification: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, contains: "there is no outbox for it",
+			notification: firstNotification, want: explain.State(v1alpha1.OutboxSent), at: -1, contains: " and has no outbox",
 		},
 		"outbox name conflict": {
 			stage: func() *stage.Stage {
@@ -427,7 +427,7 @@ func TestClearedNotificationIsExplained(t *testing.T) {
 				s.BeginAttempt(replicaA, "hook")
 				return s.UpdateSpec(done).Reconcile()
 			}(),
-			want: explain.State(v1alpha1.NotificationPending), contains: "It is about hook/overdue-1, and must not come first.",
+			want: explain.State(v1alpha1.NotificationPending), contains: "This notification follows up on hook/overdue-1, which must be delivered first.",
 		},
 		"ready to send": {
 			stage: newOverdueStage(provider.Obj()).RunAttempt(replicaA, "hook", accepted, 0).UpdateSpec(done).Reconcile(), want: explain.Expected, contains: "ready to be sent",
@@ -438,7 +438,7 @@ func TestClearedNotificationIsExplained(t *testing.T) {
 		},
 		"an incident that cannot be resolved": {
 			stage: newOverdueStage(provider.Obj()).RunAttempt(replicaA, "hook", accepted, 0).UpdateSpec(done).Reconcile().RunAttempt(replicaA, "hook", gone, 0),
-			want:  explain.State(v1alpha1.OutboxHeld), contains: "the incident x has another key. Nothing, until a person decides. Resolve it there",
+			want:  explain.State(v1alpha1.OutboxHeld), contains: "the incident x has another key. Nothing until you replay or resolve it. Resolve the incident at the receiver",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -481,28 +481,28 @@ func TestUpcomingNotificationsAreExplained(t *testing.T) {
 	}{
 		"a reminder": {
 			open(), explain.NotDue, -30 * time.Minute, v1alpha1.TransitionReminder,
-			"The next reminder is at 2026-12-01T11:30:00Z, in 30m; boss will be notified. It becomes overdue when it is due; hook will be notified.",
+			"The next reminder is at 2026-12-01T11:30:00Z, in 30m; boss will be notified. The item becomes overdue at its due time; hook will be notified.",
 		},
-		"no reminder is left": {open().AdvanceTime(30 * time.Minute).Reconcile(), explain.NotDue, 0, v1alpha1.TransitionOverdue, "It becomes overdue then; hook will be notified."},
+		"no reminder is left": {open().AdvanceTime(30 * time.Minute).Reconcile(), explain.NotDue, 0, v1alpha1.TransitionOverdue, "The item becomes overdue at that time; hook will be notified."},
 		"acknowledged before the due time": {
-			open().UpdateSpec(acknowledge(0)).Reconcile(), "Acknowledged", 0, v1alpha1.TransitionOverdue, "ada has it (waiting), so nobody is reminded. It becomes overdue then",
+			open().UpdateSpec(acknowledge(0)).Reconcile(), "Acknowledged", 0, v1alpha1.TransitionOverdue, "acknowledged by ada (waiting), so reminders are paused. The item becomes overdue at that time",
 		},
 		"a repeat, then an escalation": {
 			overdue(), "Overdue", time.Hour, v1alpha1.TransitionRepeated,
-			"The next repetition is at 2026-12-01T13:00:00Z, in 60m, and one follows every 1h; hook will be notified. It escalates at 2026-12-01T13:30:00Z, in 90m; boss",
+			"The next repeat is at 2026-12-01T13:00:00Z, in 60m, then every 1h; hook will be notified. The next escalation is at 2026-12-01T13:30:00Z, in 90m; boss",
 		},
 		"an escalation, then a repeat": {
-			overdue().AdvanceTime(time.Hour).Reconcile(), "Overdue", 90 * time.Minute, v1alpha1.TransitionEscalated, "It escalates at 2026-12-01T13:30:00Z, in 30m; boss will be notified. The next repetition is at 2026-12-01T14:00:00Z",
+			overdue().AdvanceTime(time.Hour).Reconcile(), "Overdue", 90 * time.Minute, v1alpha1.TransitionEscalated, "The next escalation is at 2026-12-01T13:30:00Z, in 30m; boss will be notified. The next repeat is at 2026-12-01T14:00:00Z",
 		},
 		"acknowledged for two hours": {
 			overdue().UpdateSpec(acknowledge(2 * time.Hour)).Reconcile(), "Acknowledged", 2 * time.Hour, v1alpha1.TransitionEscalated,
-			"ada has it until 2026-12-01T14:00:00Z, in 120m (waiting), so nobody is told again. It escalates at 2026-12-01T14:00:00Z",
+			"acknowledged by ada until 2026-12-01T14:00:00Z, in 120m (waiting), so repeats and escalations are paused. The next escalation is at 2026-12-01T14:00:00Z",
 		},
 		"a fired escalation step is removed": {
 			overdue().AdvanceTime(100 * time.Minute).Reconcile().UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Escalations = nil }).Reconcile(), "Overdue", 2 * time.Hour,
-			v1alpha1.TransitionRepeated, "The next repetition is at 2026-12-01T14:00:00Z",
+			v1alpha1.TransitionRepeated, "The next repeat is at 2026-12-01T14:00:00Z",
 		},
-		"acknowledged": {overdue().UpdateSpec(acknowledge(0)).Reconcile(), "Acknowledged", -1, "", "ada has it (waiting), so nobody is told again. No further step of its escalations follows."},
+		"acknowledged": {overdue().UpdateSpec(acknowledge(0)).Reconcile(), "Acknowledged", -1, "", "acknowledged by ada (waiting), so repeats and escalations are paused. No escalation steps remain."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -533,11 +533,11 @@ func TestQuietHoursDelayUpcomingNotifications(t *testing.T) {
 		stage    *stage.Stage
 		contains string
 	}{
-		"a reminder":    {open("11:15", "18:00"), "The next reminder is at 2026-12-01T11:30:00Z, in 30m" + after + "7h. It becomes overdue when it is due" + after + "7h."},
-		"a repeat":      {open("11:15", "18:00").AdvanceTime(time.Hour).Reconcile(), "The next repetition is at 2026-12-01T13:00:00Z, in 60m, and one follows every 1h" + after + "6h."},
-		"an escalation": {open("13:30", "18:00").AdvanceTime(time.Hour).Reconcile(), "It escalates at 2026-12-01T14:00:00Z, in 120m; boss will be notified after its quiet hours, which end at 2026-12-01T18:00:00Z, in 6h."},
-		"already ended": {open("11:15", "14:00").AdvanceTime(time.Hour).Reconcile(), "It escalates at 2026-12-01T14:00:00Z, in 120m; boss will be notified."},
-		"never ending":  {open("00:00", "24:00").AdvanceTime(time.Hour).Reconcile(), "It escalates at 2026-12-01T14:00:00Z, in 120m; boss will not be notified, because its quiet hours never end."},
+		"a reminder":    {open("11:15", "18:00"), "The next reminder is at 2026-12-01T11:30:00Z, in 30m" + after + "7h. The item becomes overdue at its due time" + after + "7h."},
+		"a repeat":      {open("11:15", "18:00").AdvanceTime(time.Hour).Reconcile(), "The next repeat is at 2026-12-01T13:00:00Z, in 60m, then every 1h" + after + "6h."},
+		"an escalation": {open("13:30", "18:00").AdvanceTime(time.Hour).Reconcile(), "The next escalation is at 2026-12-01T14:00:00Z, in 120m; boss will be notified after its quiet hours, which end at 2026-12-01T18:00:00Z, in 6h."},
+		"already ended": {open("11:15", "14:00").AdvanceTime(time.Hour).Reconcile(), "The next escalation is at 2026-12-01T14:00:00Z, in 120m; boss will be notified."},
+		"never ending":  {open("00:00", "24:00").AdvanceTime(time.Hour).Reconcile(), "The next escalation is at 2026-12-01T14:00:00Z, in 120m; boss will not be notified, because its quiet hours never end."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -579,7 +579,7 @@ func TestExpiredIdleClaimIsNotReportedAsClaimLeft(t *testing.T) {
 		t.Errorf("unexpected finding: %+v", got)
 	}
 	s.Leases = []coordinationv1.Lease{*wrappers.MakeLease(s.LastOutboxFor("hook").Name, "ops").Owner("x", s.LastOutboxFor("hook").UID).Holder(replicaB).Seconds(60).Renewed(s.Now).Obj()}
-	if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); got.State != explain.Claimed || !strings.Contains(got.Why, "there_33333333 has the claim since attempt 1") {
+	if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); got.State != explain.Claimed || !strings.Contains(got.Why, "there_33333333 has held the claim since attempt 1") {
 		t.Errorf("unexpected finding: %+v", got)
 	}
 }
@@ -600,7 +600,7 @@ func TestAdviceMatchesFailure(t *testing.T) {
 	}{
 		"the text is too long": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(413), 0),
-			do:    "Shorten title or description", command: "snooze renew --for 1m",
+			do:    "Shorten the title or description", command: "snooze renew --for 1m",
 		},
 		"only this message is rejected": {
 			stage: func() *stage.Stage {
@@ -608,36 +608,36 @@ func TestAdviceMatchesFailure(t *testing.T) {
 				addOtherOutbox(s, "other", func(o *stage.Stage) { o.RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0) })
 				return s
 			}(),
-			do: "hook accepts others", command: "snooze renew --for 1m",
+			do: "hook accepts other notifications", command: "snooze renew --for 1m",
 		},
 		"no notification is known to have been accepted": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0),
-			do:    "Put the receiver right", command: "outbox replay --provider hook",
+			do:    "Fix the receiver", command: "outbox replay --provider hook",
 		},
 		"a key conflict is stored for a receiver without keys": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(422), 0),
-			do:    "Put the receiver right", command: "outbox replay",
+			do:    "Fix the receiver", command: "outbox replay",
 		},
 		"idempotency key conflict": {
 			stage: newOverdueStage(makeWebhookProvider().Keyed(time.Hour).Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(422), 0),
-			do:    "mark this as sent", command: "outbox resolve renew-overdue-1-",
+			do:    "mark this notification as sent", command: "outbox resolve renew-overdue-1-",
 		},
-		"the receiver caches a 500 for the key": {stage: repeated, do: "no replay helps", command: "--mark sent"},
+		"the receiver caches a 500 for the key": {stage: repeated, do: "a replay cannot succeed", command: "--mark sent"},
 		"the receiver times out": {
 			stage: newOverdueStage(makeWebhookProvider().Retry(time.Hour, time.Minute, time.Minute).Obj()).RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonTimeout, "late"), 0),
-			do:    "Set spec.timeout of hook (it is 10s)", command: "provider test hook",
+			do:    "Increase spec.timeout of hook (currently 10s)", command: "provider test hook",
 		},
 		"the credential is wrong": {
 			stage: newOverdueStage(makeWebhookProvider().HeaderFrom("Authorization", "keys", "token").Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(401), 0),
-			do:    "the key token of the Secret keys (header Authorization)", command: "provider test hook",
+			do:    "key token in Secret keys (header Authorization)", command: "provider test hook",
 		},
 		"the address is wrong": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(404), 0),
-			do:    "Correct the address: spec.webhook.url.", command: "provider test hook",
+			do:    "Fix the address: spec.webhook.url.", command: "provider test hook",
 		},
 		"the provider name is misspelled": {
 			stage: newOverdueStage(wrappers.MakeProvider("hooks", "ops").Obj()),
-			do:    "correct the name in spec.notify", command: "edit workitems.workitem.dev renew",
+			do:    "fix the name in the item's spec.notify", command: "edit workitems.workitem.dev renew",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -668,6 +668,21 @@ func TestNotifiedSummarizesDeliveryState(t *testing.T) {
 	} {
 		if got := diagnosis.Notified(s.Item, s.Outbox); got != want {
 			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestOccurrenceIsShownAsAnOrdinal(t *testing.T) {
+	t.Parallel()
+	for occurrence, want := range map[int32]string{
+		1: "first", 2: "second", 3: "third", 4: "4th", 11: "11th", 12: "12th", 13: "13th",
+		21: "21st", 22: "22nd", 23: "23rd", 101: "101st", 111: "111th",
+	} {
+		s := newOverdueStage(makeWebhookProvider().Obj())
+		s.Item.Status.Occurrence = occurrence
+		s.Reconcile()
+		if got := getFinding(t, explain.Build(&s.Snapshot), ""); !strings.Contains(got.Why, "for the "+want+" time") {
+			t.Errorf("occurrence %d: got %q, want %s", occurrence, got.Why, want)
 		}
 	}
 }

@@ -44,22 +44,25 @@ func (e explainer) explainMissingOutbox(in *v1alpha1.Intent, conflicting *v1alph
 	case why != "":
 		return Finding{
 			State: Unknown,
-			Why:   "The item says " + string(in.Phase) + ". More stands in the outbox, which could not be read: " + why + ".",
-			Next:  "That depends on the outbox.", Do: "Ask for the permission, or ask somebody who has it.",
+			Why: "The item reports the notification as " + string(in.Phase) + ". The outbox has the details but could not be read: " +
+				why + ".",
+			Next: "Unknown without the outbox.", Do: "Request the missing permission, or ask a user who has it to run this command.",
 		}
 	case conflicting != nil:
 		return Finding{
 			State: State(v1alpha1.ReasonOutboxNameTaken),
-			Why: "Another object has the name of the outbox: " + conflicting.Name +
-				". It was not made for this notification, and is never sent.",
-			Next: "The operator makes the outbox as soon as the name is free, and notifies " + in.ProviderName + " then.",
-			Do:   "Make sure that nobody needs that object, and delete it.", Command: e.kubectlCommand("delete " + outboxesResource + " " + conflicting.Name),
+			Why: "Another object already uses the outbox name " + conflicting.Name +
+				". That object does not belong to this notification and is never sent.",
+			Next:    "The operator creates the outbox and notifies " + in.ProviderName + " as soon as the name is free.",
+			Do:      "Check that the conflicting object is not needed, then delete it.",
+			Command: e.kubectlCommand("delete " + outboxesResource + " " + conflicting.Name),
 		}
 	case len(e.listPendingPredecessors(in)) > 0:
 		return Finding{
 			State: State(v1alpha1.NotificationPending),
-			Why:   "It is about " + strings.Join(e.listPendingPredecessors(in), ", ") + ", and must not come first.",
-			Next:  "It is sent when that has ended, unless " + in.ProviderName + " never heard of it.", Do: "Nothing.",
+			Why: "This notification follows up on " + strings.Join(e.listPendingPredecessors(in), ", ") +
+				", which must be delivered first.",
+			Next: "It is sent afterward, unless " + in.ProviderName + " never received the earlier notification.", Do: "Nothing.",
 		}
 	case intent.IsSuppressed(e.Item, in):
 		return e.explainSuppressed(in)
@@ -68,14 +71,14 @@ func (e explainer) explainMissingOutbox(in *v1alpha1.Intent, conflicting *v1alph
 	case e.findExpressionError(in.ProviderName) != "":
 		return Finding{
 			State: State(v1alpha1.ReasonExpressionInvalid), Why: formatSentence(e.findExpressionError(in.ProviderName)),
-			Next: "The notification is made and sent as soon as that is put right.",
-			Do:   "Correct the expression in the provider's spec.", Command: e.describeProviderCommand(in.ProviderName),
+			Next: "The notification is created and sent once the expression is fixed.",
+			Do:   "Fix the expression in the provider's spec.", Command: e.describeProviderCommand(in.ProviderName),
 		}
 	case ready != nil && ready.Reason == v1alpha1.ReasonOutboxRefused:
 		return Finding{
-			State: State(ready.Reason), Why: "The API server refuses the outbox: " + ready.Message + ".",
-			Next:    "The operator tries again every minute.",
-			Do:      "Put right what the API server names, such as a quota.",
+			State: State(ready.Reason), Why: "The API server rejected the outbox: " + ready.Message + ".",
+			Next:    "The operator retries every minute.",
+			Do:      "Fix the cause that the API server reports, such as an exceeded quota.",
 			Command: e.kubectlCommand("get resourcequota"),
 		}
 	}
@@ -86,7 +89,7 @@ func (e explainer) explainMissingOutbox(in *v1alpha1.Intent, conflicting *v1alph
 	if p := e.Provider(in.ProviderName); p != nil && p.CreationTimestamp.After(since) {
 		since = p.CreationTimestamp.Time
 	}
-	return e.explainAwaitingOperator("The notification has waited for its outbox", since)
+	return e.explainAwaitingOperator("The notification has been waiting for its outbox", since)
 }
 
 // listPendingPredecessors returns the labels of the notifications that must finish before the follow-up notification in
@@ -120,17 +123,17 @@ func (e explainer) findExpressionError(provider string) string {
 // explainSuppressed returns the finding for an intent that gets no outbox in the item's current state.
 func (e explainer) explainSuppressed(in *v1alpha1.Intent) Finding {
 	finding := Finding{
-		State: State(v1alpha1.NotificationSuperseded), Why: "The item ended before the notification had an outbox.",
-		Next: "The operator records that it is not sent.", Do: "Nothing.",
+		State: State(v1alpha1.NotificationSuperseded), Why: "The item was completed or cancelled before the outbox was created.",
+		Next: "The operator marks the notification as Superseded and does not send it.", Do: "Nothing.",
 	}
 	switch reason := intent.Evaluate(intent.NewFacts(e.Item, e.Now), in).Reason; reason {
 	case v1alpha1.ReasonWorkItemCompleted, v1alpha1.ReasonWorkItemCancelled:
 	case v1alpha1.ReasonSnoozed:
-		finding.Why = "The item was put off before the notification had an outbox."
+		finding.Why = "The item was snoozed before the outbox was created."
 	case v1alpha1.ReasonNoLongerNotified:
-		finding.Why = "The item does not name " + in.ProviderName + " any more."
+		finding.Why = "The item no longer lists " + in.ProviderName + " as a provider."
 	default:
-		finding.Why = "The notification was suppressed (" + reason + ") before it had an outbox."
+		finding.Why = "The notification was suppressed (" + reason + ") before its outbox was created."
 	}
 	return finding
 }
@@ -143,11 +146,11 @@ func (e explainer) explainFinishedIntent(in *v1alpha1.Intent, why string) Findin
 		how += " (" + in.Reason + ")"
 	}
 	finding := Finding{
-		State: State(in.Phase), Why: "The notification ended as " + how + ", and there is no outbox for it.",
-		Next: "Nothing.", Do: "Look at what is still known.", Command: e.timelineCommand(),
+		State: State(in.Phase), Why: "The notification ended as " + how + " and has no outbox.",
+		Next: "Nothing.", Do: "See the timeline for the remaining history.", Command: e.timelineCommand(),
 	}
 	if why != "" {
-		finding.Why = "The notification ended as " + how + ". More stands in its outbox, which could not be read: " + why + "."
+		finding.Why = "The notification ended as " + how + ". The outbox has the details but could not be read: " + why + "."
 	}
 	return finding
 }
@@ -157,18 +160,20 @@ func (e explainer) explainMissingProvider(name string) Finding {
 		return e.explainNotShared(name)
 	}
 	finding := Finding{
-		State: State(v1alpha1.ReasonProviderNotFound),
-		Why:   "There is no NotificationProvider " + name + " in the namespace " + e.Item.Namespace + ".",
-		Next:  "The notification is sent as soon as it exists. The wait does not count towards its deadline.",
-		Do:    "Create it, or correct the name in the item; this shows which ones there are.", Command: e.kubectlCommand("get " + providersResource),
+		State:   State(v1alpha1.ReasonProviderNotFound),
+		Why:     "NotificationProvider " + name + " does not exist in namespace " + e.Item.Namespace + ".",
+		Next:    "The notification is sent once the provider exists. Its retry deadline is paused until then.",
+		Do:      "Create the provider, or fix its name in the item. This command lists the existing providers.",
+		Command: e.kubectlCommand("get " + providersResource),
 	}
 	var names []string
 	for i := range e.Providers {
 		names = append(names, e.Providers[i].Name)
 	}
 	if similar := snapshot.FindSimilar(name, names); similar != "" {
-		finding.Why += " There is one called " + similar + "."
-		finding.Do, finding.Command = "If you meant that one, correct the name in spec.notify or spec.escalations of the item.", e.kubectlCommand("edit "+workItemsResource+" "+e.Item.Name)
+		finding.Why += " A provider named " + similar + " exists."
+		finding.Do, finding.Command = "If you meant that provider, fix the name in the item's spec.notify or spec.escalations.",
+			e.kubectlCommand("edit "+workItemsResource+" "+e.Item.Name)
 	}
 	return finding
 }

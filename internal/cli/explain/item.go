@@ -23,9 +23,9 @@ func (e explainer) explainItem() Finding {
 	if item.DeletionTimestamp != nil {
 		return Finding{
 			State:   Deleting,
-			Why:     "The item is being deleted, and a finalizer holds it: " + strings.Join(item.Finalizers, ", ") + ".",
-			Next:    "Nobody is notified any more.",
-			Do:      "Let whoever set the finalizer finish.",
+			Why:     "The item is being deleted and is waiting for these finalizers: " + strings.Join(item.Finalizers, ", ") + ".",
+			Next:    "No more notifications are sent.",
+			Do:      "Wait for the controllers that own the finalizers to remove them.",
 			Command: e.kubectlCommand("get " + workItemsResource + " " + item.Name + " -o yaml"),
 		}
 	}
@@ -43,22 +43,24 @@ func (e explainer) explainItem() Finding {
 	if intent.IsWithdrawnBySource(item) {
 		return Finding{
 			State: State(item.Status.Phase),
-			Why:   "The item's source withdrew it: " + item.Annotations[v1alpha1.AnnotationObject] + " was deleted, is no longer selected or has no date.",
-			Next:  "It reopens if the date returns. Otherwise it is deleted within 24 hours.",
-			Do:    "If that is wrong, check the object and the source.", Command: e.kubectlCommand("get workitemsources.workitem.dev"),
+			Why: "The item's source withdrew it because " + item.Annotations[v1alpha1.AnnotationObject] +
+				" was deleted, is no longer selected or has no date.",
+			Next:    "The item reopens if the date returns. Otherwise it is deleted within 24 hours.",
+			Do:      "If this is unexpected, check the object and the WorkItemSource.",
+			Command: e.kubectlCommand("get workitemsources.workitem.dev"),
 		}
 	}
 	return Finding{
 		State: State(item.Status.Phase),
-		Why:   "The item is " + strings.ToLower(string(item.Status.Phase)) + ", so nobody is told any more that it is late.",
-		Next:  "Nothing.", Do: "If that is wrong, open it again, snoozed for a day.", Command: e.reopenCommand(),
+		Why:   "The item is " + strings.ToLower(string(item.Status.Phase)) + ", so no more overdue notifications are sent.",
+		Next:  "Nothing.", Do: "If this was a mistake, reopen the item and snooze it for a day.", Command: e.reopenCommand(),
 	}
 }
 
 // explainUnreconciled returns the finding for an item that is waiting to be reconciled. It already reports misspelled
 // provider names.
 func (e explainer) explainUnreconciled() Finding {
-	finding := e.explainAwaitingOperator("The item has waited for the operator", e.unreconciledSince())
+	finding := e.explainAwaitingOperator("The item has been waiting to be reconciled", e.unreconciledSince())
 	if !lifecycle.IsActive(e.Item) {
 		return finding
 	}
@@ -86,30 +88,32 @@ func (e explainer) explainOpen(isAcknowledged bool) Finding {
 	if due == nil {
 		finding := Finding{State: NoDueTime, Why: "The item has no due time, so it never becomes overdue.", Next: "Nothing."}
 		finding = e.addMissingProviderHints(finding, e.Item.Spec.Notify, e.Item.Spec.Escalations)
-		finding.Do, finding.Command = "Give it a due time.", e.snoozeCommand()
+		finding.Do, finding.Command = "Set a due time. Snoozing the item sets one.", e.snoozeCommand()
 		return finding
 	}
 	finding := Finding{
 		State: NotDue,
 		Why:   "The item is due at " + e.formatTime(due.Time) + ".",
-		Next:  "It becomes overdue then; " + e.describeTargets(e.Item.Spec.Notify, due.Time) + "." + describeEscalations(e.Item.Spec.Escalations),
-		Do:    "Complete it when it is done.", Command: e.completeCommand(),
+		Next: "The item becomes overdue at that time; " + e.describeTargets(e.Item.Spec.Notify, due.Time) + "." +
+			describeEscalations(e.Item.Spec.Escalations),
+		Do: "Complete the item when the work is done.", Command: e.completeCommand(),
 	}
 	next := lifecycle.NextNotification(e.Item, e.capabilities(), e.Now)
 	at := next.At
 	if next.Transition == v1alpha1.TransitionReminder {
-		finding.Next = "The next reminder is at " + e.formatTime(at) + "; " + e.describeTargets(next.Notify, at) + ". " + strings.Replace(finding.Next, "then", "when it is due", 1)
+		finding.Next = "The next reminder is at " + e.formatTime(at) + "; " + e.describeTargets(next.Notify, at) + ". " +
+			strings.Replace(finding.Next, "at that time", "at its due time", 1)
 	}
 	switch {
 	case due != e.Item.Spec.DueTime:
 		finding.State, finding.Why = Snoozed, "The item is snoozed until "+e.formatTime(due.Time)+"; its due time is "+e.Item.Spec.DueTime.UTC().Format(time.RFC3339)+"."
-		finding.Do = "Complete it when it is done, or reopen it to end the snooze."
+		finding.Do = "Complete the item when the work is done, or reopen it to end the snooze."
 	case e.isSnoozedByDueTime():
-		finding.State, finding.Why = Snoozed, "The item is put off: its due time was moved to "+e.formatTime(due.Time)+"."
+		finding.State, finding.Why = Snoozed, "The item was postponed: its due time was moved to "+e.formatTime(due.Time)+"."
 	}
 	if isAcknowledged {
 		finding.State = State(v1alpha1.ConditionAcknowledged)
-		finding.Why += " " + e.describeAcknowledgement() + ", so nobody is reminded."
+		finding.Why += " " + e.describeAcknowledgement() + ", so reminders are paused."
 	}
 	targets := slices.Clone(e.Item.Spec.Notify)
 	for _, reminder := range e.Item.Spec.Reminders {
@@ -121,7 +125,7 @@ func (e explainer) explainOpen(isAcknowledged bool) Finding {
 // describeAcknowledgement describes who acknowledged the item, until when and with which note.
 func (e explainer) describeAcknowledgement() string {
 	ack := e.Item.Spec.Acknowledgement
-	text := cmp.Or(ack.By, "Somebody") + " has it"
+	text := "It was acknowledged by " + cmp.Or(ack.By, "an unknown user")
 	if ack.Until != nil {
 		text += " until " + e.formatTime(ack.Until.Time)
 	}
@@ -139,11 +143,11 @@ func describeEscalations(escalations []v1alpha1.EscalationStep) string {
 		for _, target := range step.Notify {
 			names = append(names, target.ProviderName)
 		}
-		after := "At once"
+		after := "Escalates immediately"
 		if step.After.Duration > 0 {
-			after = "After " + snapshot.FormatPeriod(step.After.Duration)
+			after = "Escalates after " + snapshot.FormatPeriod(step.After.Duration)
 		}
-		text.WriteString(" " + after + ": " + strings.Join(names, ", ") + ".")
+		text.WriteString(" " + after + " to " + strings.Join(names, ", ") + ".")
 	}
 	return text.String()
 }
@@ -187,17 +191,17 @@ func (e explainer) explainOverdue(d lifecycle.Decision) Finding {
 	finding := Finding{
 		State: State(v1alpha1.PhaseOverdue),
 		Why:   "The item is overdue for the " + formatOrdinal(st.Occurrence) + " time: " + missed + e.formatTime(st.OverdueTime.Time) + ".",
-		Next:  "No further step of its escalations follows.", Do: "Complete it, or snooze it.", Command: e.completeCommand(),
+		Next:  "No escalation steps remain.", Do: "Complete or snooze the item.", Command: e.completeCommand(),
 	}
 	if len(st.Notifications) == 0 {
-		finding.Why += " It names nobody to notify."
+		finding.Why += " It has no providers to notify."
 	}
 	if len(e.Item.Spec.Escalations) == 0 {
-		finding.Next = "Nothing, until somebody answers."
+		finding.Next = "No more notifications are scheduled."
 	}
 	if d.IsAcknowledged {
-		finding.State, finding.Do = State(v1alpha1.ConditionAcknowledged), "Complete it when it is done."
-		finding.Why += " " + e.describeAcknowledgement() + ", so nobody is told again."
+		finding.State, finding.Do = State(v1alpha1.ConditionAcknowledged), "Complete the item when the work is done."
+		finding.Why += " " + e.describeAcknowledgement() + ", so repeats and escalations are paused."
 	}
 	upcoming := slices.Collect(lifecycle.Forecast(e.Item, e.capabilities(), e.Now))
 	if len(upcoming) == 0 {
@@ -219,7 +223,8 @@ func (e explainer) describeUpcoming(upcoming []lifecycle.Upcoming) string {
 			sentences = append(sentences, e.describeRepeat(next))
 		case next.Transition == v1alpha1.TransitionEscalated && !hasEscalated:
 			hasEscalated = true
-			sentences = append(sentences, "It escalates at "+e.formatTime(next.At)+"; "+e.describeTargets(next.Notify, next.At)+".")
+			sentences = append(sentences, "The next escalation is at "+e.formatTime(next.At)+"; "+e.describeTargets(next.Notify, next.At)+
+				".")
 		}
 	}
 	return strings.Join(sentences, " ")
@@ -230,13 +235,13 @@ func (e explainer) describeRepeat(next lifecycle.Upcoming) string {
 	for _, target := range next.Notify {
 		capabilities, isKnown := known[target.ProviderName]
 		if !capabilities.OpensIncidents { // Otherwise the repeat opens an incident, and further ones are skipped.
-			every = ", and one follows every " + e.Item.Spec.RepeatEvery
+			every = ", then every " + e.Item.Spec.RepeatEvery
 		}
 		if !isKnown && !e.isProviderMissing(target.ProviderName) {
-			unless = ", unless it is PagerDuty, which rings by itself"
+			unless = ", unless the provider opens incidents (repeats are skipped while its incident is unacknowledged)"
 		}
 	}
-	return "The next repetition is at " + e.formatTime(next.At) + every + "; " + e.describeTargets(next.Notify, next.At) + unless + "."
+	return "The next repeat is at " + e.formatTime(next.At) + every + "; " + e.describeTargets(next.Notify, next.At) + unless + "."
 }
 
 // capabilities returns the capabilities of the providers whose type is known. A provider in another namespace is not
@@ -260,7 +265,7 @@ func (e explainer) capabilities() lifecycle.Providers {
 // are missing.
 func (e explainer) describeTargets(targets []v1alpha1.NotifyTarget, at time.Time) string {
 	if len(targets) == 0 {
-		return "it names nobody to notify of that"
+		return "no providers are configured for this notification"
 	}
 	var names, clauses []string
 	for _, target := range targets {
@@ -273,7 +278,7 @@ func (e explainer) describeTargets(targets []v1alpha1.NotifyTarget, at time.Time
 	if len(names) > 0 {
 		now := strings.Join(names, ", ") + " will be notified"
 		if missing := e.listMissingProviders(targets); len(missing) > 0 {
-			now += ", as soon as the NotificationProvider exists: " + strings.Join(missing, ", ")
+			now += " once these missing providers exist: " + strings.Join(missing, ", ")
 		}
 		clauses = slices.Insert(clauses, 0, now)
 	}
@@ -308,5 +313,16 @@ func formatOrdinal(n int32) string {
 	case 3:
 		return "third"
 	}
-	return strconv.Itoa(int(n)) + "th"
+	suffix := "th"
+	if isTeen := n%100/10 == 1; !isTeen {
+		switch n % 10 {
+		case 1:
+			suffix = "st"
+		case 2:
+			suffix = "nd"
+		case 3:
+			suffix = "rd"
+		}
+	}
+	return strconv.Itoa(int(n)) + suffix
 }

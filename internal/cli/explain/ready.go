@@ -25,8 +25,9 @@ import (
 func (e explainer) explainReady(f outbox.Facts) Finding {
 	if reason, message := readDeliveredCondition(f.Outbox); reason == v1alpha1.ReasonClaimRefused {
 		return Finding{
-			State: State(reason), Why: formatSentence(message), Next: "The operator tries again every 30s.",
-			Do: "Put right what the API server names, such as a quota for Leases.", Command: e.kubectlCommand("get resourcequota"),
+			State: State(reason), Why: formatSentence(message), Next: "The operator retries every 30s.",
+			Do:      "Fix the cause that the API server reports, such as an exceeded quota for Leases.",
+			Command: e.kubectlCommand("get resourcequota"),
 		}
 	}
 	lease := e.Claim(f.Outbox)
@@ -63,15 +64,15 @@ func (e explainer) explainRateLimit(f outbox.Facts) Finding {
 	p, limit := f.Provider, f.Provider.Spec.RateLimit
 	finding := Finding{
 		State: State(v1alpha1.ReasonWaitingForRateLimit),
-		Why:   fmt.Sprintf("%s is limited to %d requests in %s.", p.Name, limit.Requests, limit.Period.Duration),
-		Next:  "It is sent when the limit allows, in order of priority and age.",
-		Do:    "Nothing, or raise spec.rateLimit if the receiver allows more.", Command: e.describeProviderCommand(p.Name),
+		Why:   fmt.Sprintf("%s is rate limited to %d requests in %s.", p.Name, limit.Requests, limit.Period.Duration),
+		Next:  "The notification is sent when the rate limit allows, in order of priority and age.",
+		Do:    "Nothing. If the receiver allows more requests, you can raise spec.rateLimit.", Command: e.describeProviderCommand(p.Name),
 	}
 	if last := f.Outbox.Status.LastAttempt; last != nil && last.Outcome != "" {
 		finding.Why += " The last attempt ended with " + last.Reason + "."
 	}
 	if backlog := p.Status.Waiting; backlog != nil && backlog.Until != nil {
-		finding.Next += " The backlog ends at about " + e.formatTime(backlog.Until.Time) + "."
+		finding.Next += " The backlog is expected to clear at about " + e.formatTime(backlog.Until.Time) + "."
 	}
 	return finding
 }
@@ -83,9 +84,9 @@ func (e explainer) explainConcurrencyLimit(p *v1alpha1.NotificationProvider) (Fi
 	if replica, n := e.findBusiestReplica(p); n >= admission.Concurrency {
 		return Finding{
 			State: SlotsFull,
-			Why:   replica + " has " + strconv.Itoa(n) + " calls to " + p.Name + " under way, and makes no more at once (maxInFlight).",
-			Next:  "It is sent as soon as one of them has ended, or by another replica.",
-			Do:    "Wait, or have the provider's maxInFlight raised.", Command: e.describeProviderCommand(p.Name),
+			Why:   replica + " has " + strconv.Itoa(n) + " requests to " + p.Name + " in flight, which is the limit (maxInFlight).",
+			Next:  "The notification is sent when one of those requests finishes, or by another replica.",
+			Do:    "Wait, or raise the provider's maxInFlight.", Command: e.describeProviderCommand(p.Name),
 		}, true
 	}
 	replica, until, failures := e.findFailingReplica(p)
@@ -94,10 +95,10 @@ func (e explainer) explainConcurrencyLimit(p *v1alpha1.NotificationProvider) (Fi
 	}
 	return Finding{
 		State: BreakerOpen,
-		Why: "The last " + strconv.Itoa(failures) + " calls of " + replica + " to " + p.Name +
-			" failed, so it makes one at a time to see whether " + p.Name + " is well again.",
-		Next: "The next call may be made at " + e.formatTime(until) + ". Once one succeeds, all others follow.",
-		Do:   "Put the receiver right, and test it.", Command: e.testProviderCommand(p.Name),
+		Why: "The last " + strconv.Itoa(failures) + " requests from " + replica + " to " + p.Name +
+			" failed, so the circuit breaker allows one request at a time until " + p.Name + " recovers.",
+		Next: "The next probe is allowed at " + e.formatTime(until) + ". Normal delivery resumes when a probe succeeds.",
+		Do:   "Fix the receiver, then test the provider.", Command: e.testProviderCommand(p.Name),
 	}.withTime(until), true
 }
 
@@ -141,23 +142,24 @@ func (e explainer) explainInFlight(f outbox.Facts, lease *coordinationv1.Lease) 
 	if d.Action == claim.Wait {
 		end := e.Now.Add(d.After)
 		return Finding{
-			State: Claimed, Why: replica + " has the claim, renewed at " + e.formatTime(lastRenewTime(lease)) + ", and is calling " + name + ".",
-			Next: "The outcome is recorded when the call ends. If " + replica +
-				" stops before, another replica takes the claim over, at " + e.formatTime(end) + " or later.",
+			State: Claimed, Why: replica + " holds the claim (renewed at " + e.formatTime(lastRenewTime(lease)) +
+				") and is sending the notification to " + name + ".",
+			Next: "The outcome is recorded when the request finishes. If " + replica +
+				" stops first, another replica takes over the claim no earlier than " + e.formatTime(end) + ".",
 			Do: "Nothing.", Command: e.kubectlCommand("get lease " + lease.Name),
 		}.withTime(end)
 	}
-	again := "makes the next attempt, with the same key"
+	again := "retries with the same idempotency key"
 	if f.Provider != nil && f.Provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold {
-		again = "leaves the rest to a person, as the provider's onAmbiguous says"
+		again = "holds the notification for manual action, because the provider's onAmbiguous policy is Hold"
 	}
 	return Finding{
 		State: ClaimLeft,
-		Why: replica + " has the claim and has not renewed it since " + e.formatTime(lastRenewTime(lease)) +
-			": it has probably stopped in the middle of a call.",
-		Next: "Another replica takes the claim over once it has watched it for " +
+		Why: replica + " holds the claim but has not renewed it since " + e.formatTime(lastRenewTime(lease)) +
+			". It probably stopped during a request.",
+		Next: "Another replica takes over the claim after seeing no renewal for " +
 			claim.DurationOf(lease, time.Minute).String() + ", and " + again + ".",
-		Do: "Nothing, if another replica runs.", Command: operatorPodsCommand,
+		Do: "Nothing, as long as another replica is running.", Command: operatorPodsCommand,
 	}
 }
 
@@ -165,8 +167,8 @@ func (e explainer) explainInFlight(f outbox.Facts, lease *coordinationv1.Lease) 
 func (e explainer) explainIdleClaim(ob *v1alpha1.NotificationOutbox, lease *coordinationv1.Lease, end time.Time) Finding {
 	replica := snapshot.ShortReplicaName(claim.Holder(lease))
 	return Finding{
-		State: Claimed, Why: replica + " has the claim since attempt " + strconv.Itoa(int(ob.Status.Attempts)) + ".",
-		Next: "It makes the next attempt itself, or another replica does at " + e.formatTime(end) + " or later.",
+		State: Claimed, Why: replica + " has held the claim since attempt " + strconv.Itoa(int(ob.Status.Attempts)) + ".",
+		Next: "That replica makes the next attempt. If it stops, another replica takes over no earlier than " + e.formatTime(end) + ".",
 		Do:   "Nothing.", Command: e.kubectlCommand("get lease " + lease.Name),
 	}.withTime(end)
 }

@@ -36,10 +36,11 @@ func (e explainer) isProviderMissing(name string) bool {
 func (e explainer) explainNotShared(name string) Finding {
 	owner := apiutil.ProviderKey(e.Item.Namespace, name).Namespace
 	return Finding{
-		State:   State(v1alpha1.ReasonProviderNotFound),
-		Why:     "No NotificationProvider " + name + " is shared with the namespace " + e.Item.Namespace + ".",
-		Next:    "The notification is sent as soon as one is. The wait does not count towards its deadline.",
-		Do:      "Correct the name in the item, or ask the people of the namespace " + owner + ": spec.sharedWith of the provider selects namespaces by these labels.",
+		State: State(v1alpha1.ReasonProviderNotFound),
+		Why:   "No NotificationProvider " + name + " is shared with namespace " + e.Item.Namespace + ".",
+		Next:  "The notification is sent once the provider is shared. Its retry deadline is paused until then.",
+		Do: "Fix the name in the item, or ask the owners of namespace " + owner + " to share the provider. Its " +
+			"spec.sharedWith must match the labels of your namespace.",
 		Command: "kubectl get namespace " + e.Item.Namespace + " --show-labels",
 	}
 }
@@ -48,13 +49,13 @@ func (e explainer) explainNotShared(name string) Finding {
 // outbox status.
 func (e explainer) explainCrossNamespace(ob *v1alpha1.NotificationOutbox) Finding {
 	name := ob.Spec.ProviderName
-	finding := e.explainFromStatus(ob, ", which another namespace shares")
+	finding := e.explainFromStatus(ob, ", which is shared from another namespace")
 	if finding.State == State(v1alpha1.ReasonProviderNotFound) {
 		return e.explainNotShared(name)
 	}
 	if outbox.IsRateLimited(&ob.Status) {
 		finding.State, finding.Why = State(v1alpha1.ReasonWaitingForRateLimit), "The rate limit of "+name+" delays the next attempt."
 	}
-	finding.Do = "If it takes long, ask the people of the namespace " + apiutil.ProviderKey(ob.Namespace, name).Namespace + "."
+	finding.Do = "If the delay persists, contact the owners of namespace " + apiutil.ProviderKey(ob.Namespace, name).Namespace + "."
 	return finding
 }

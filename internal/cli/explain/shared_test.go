@@ -29,9 +29,9 @@ func TestSharedProviderIsExplained(t *testing.T) {
 		want     explain.State
 		contains string
 	}{
-		"not shared":  {stage.New(noon, item.Obj()).Reconcile(), explain.State(v1alpha1.ReasonProviderNotFound), "No NotificationProvider platform/pager is shared with the namespace ops."},
-		"sent":        {stage.New(noon, item.Obj(), shared).Reconcile().RunAttempt(replicaA, name, httpcall.FromStatus(200), 0), explain.State(v1alpha1.OutboxSent), "platform/pager accepted it at attempt 1"},
-		"unavailable": {stage.New(noon, item.Obj(), shared).Reconcile().RunAttempt(replicaA, name, httpcall.FromStatus(503), 0).AdvanceTime(time.Millisecond), explain.State("Unavailable"), "ask the people of the namespace platform"},
+		"not shared":  {stage.New(noon, item.Obj()).Reconcile(), explain.State(v1alpha1.ReasonProviderNotFound), "No NotificationProvider platform/pager is shared with namespace ops."},
+		"sent":        {stage.New(noon, item.Obj(), shared).Reconcile().RunAttempt(replicaA, name, httpcall.FromStatus(200), 0), explain.State(v1alpha1.OutboxSent), "platform/pager accepted the notification on attempt 1"},
+		"unavailable": {stage.New(noon, item.Obj(), shared).Reconcile().RunAttempt(replicaA, name, httpcall.FromStatus(503), 0).AdvanceTime(time.Millisecond), explain.State("Unavailable"), "the owners of namespace platform"},
 	} {
 		a := getFinding(t, explain.Build(&tc.stage.Snapshot), notification)
 		if text := a.Why + a.Next + a.Do; a.State != tc.want || !strings.Contains(text, tc.contains) {
@@ -69,7 +69,7 @@ func TestRepeatsToSharedPagerDutyAreExplained(t *testing.T) {
 		item.Status.Conditions = append(item.Status.Conditions, metav1.Condition{Type: v1alpha1.ConditionProviderMissing, Message: "platform/pager"})
 		item.Generation--
 	})
-	if got := getFinding(t, explain.Build(&deleted.Snapshot), ""); !strings.HasPrefix(got.Next, "The next repetition") {
+	if got := getFinding(t, explain.Build(&deleted.Snapshot), ""); !strings.HasPrefix(got.Next, "The next repeat") {
 		t.Errorf("a deleted provider: %q, want the next repeat", got.Next)
 	}
 	collected := overdue()
@@ -79,12 +79,12 @@ func TestRepeatsToSharedPagerDutyAreExplained(t *testing.T) {
 		next  string
 		at    time.Duration
 	}{
-		"unacknowledged incident": {overdue(), "Nothing, until somebody answers.", 0},
-		"upcoming escalation": {overdue("hook"), "It escalates at 2026-12-01T13:30:00Z, in 90m; hook will be notified. " +
-			"The next repetition is at 2026-12-01T14:00:00Z, in 120m, and one follows every 1h; hook will be notified.", 90 * time.Minute},
-		"acknowledged incident": {acknowledged, "The next repetition is at 2026-12-01T13:00:00Z, in 60m; platform/pager will be notified.", time.Hour},
+		"unacknowledged incident": {overdue(), "No more notifications are scheduled.", 0},
+		"upcoming escalation": {overdue("hook"), "The next escalation is at 2026-12-01T13:30:00Z, in 90m; hook will be notified. " +
+			"The next repeat is at 2026-12-01T14:00:00Z, in 120m, then every 1h; hook will be notified.", 90 * time.Minute},
+		"acknowledged incident": {acknowledged, "The next repeat is at 2026-12-01T13:00:00Z, in 60m; platform/pager will be notified.", time.Hour},
 		"unknown provider type": {
-			collected, "The next repetition is at 2026-12-01T13:00:00Z, in 60m, and one follows every 1h; platform/pager will be notified, unless it is PagerDuty, which rings by itself.",
+			collected, "The next repeat is at 2026-12-01T13:00:00Z, in 60m, then every 1h; platform/pager will be notified, unless the provider opens incidents (repeats are skipped while its incident is unacknowledged).",
 			time.Hour,
 		},
 	} {

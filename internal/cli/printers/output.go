@@ -32,10 +32,10 @@ type ObjectOutput struct {
 func AddObjectOutput(cmd *cobra.Command, t *Table) *ObjectOutput {
 	o := &ObjectOutput{flags: genericclioptions.NewPrintFlags("").WithTypeSetter(cmdutil.NewScheme()), table: t}
 	o.flags.AddFlags(cmd)
-	formats, usage := o.flags.AllowedFormats(), "output `format`: json, yaml, name, or a template as kubectl get takes it"
+	formats, usage := o.flags.AllowedFormats(), "output `format`: json, yaml, name or a kubectl template format such as jsonpath"
 	if t != nil {
-		formats, usage = append(formats, "wide"), usage+"; wide is a table with more columns"
-		cmd.Flags().BoolVar(&t.Options.NoHeaders, "no-headers", false, "print the table without its first line")
+		formats, usage = append(formats, "wide"), usage+"; wide adds more columns"
+		cmd.Flags().BoolVar(&t.Options.NoHeaders, "no-headers", false, "omit the table header")
 	}
 	cmd.Flags().Lookup("output").Usage = usage
 	for _, rare := range []string{"allow-missing-template-keys", "show-managed-fields", "template"} {
@@ -56,10 +56,10 @@ func (o *ObjectOutput) Printer(f *cmdutil.Factory, operation string) (func(runti
 	o.flags.NamePrintFlags.Operation = operation
 	p, err := o.flags.ToPrinter()
 	if genericclioptions.IsNoCompatiblePrinterError(err) {
-		return nil, cmdutil.UsageErrorf("there is no output format %q: write one of %s", format, strings.Join(o.formats, ", "))
+		return nil, cmdutil.UsageErrorf("invalid output format %q: must be one of %s", format, strings.Join(o.formats, ", "))
 	}
 	if err != nil {
-		return nil, cmdutil.UsageErrorf("the output format cannot be used: %w", err)
+		return nil, cmdutil.UsageErrorf("invalid output format: %w", err)
 	}
 	out := f.Out
 	if format == "" {
@@ -123,7 +123,7 @@ func AddValueOutput(cmd *cobra.Command) *ValueOutput {
 // Validate rejects unknown formats. Call it before the command has any effect.
 func (o *ValueOutput) Validate() error {
 	if !slices.Contains([]string{"", "json", "yaml"}, o.format) {
-		return cmdutil.UsageErrorf("there is no output format %q: write json or yaml", o.format)
+		return cmdutil.UsageErrorf("invalid output format %q: must be json or yaml", o.format)
 	}
 	return nil
 }

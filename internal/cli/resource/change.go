@@ -77,7 +77,7 @@ func changeItem(ctx context.Context, c client.Client, key client.ObjectKey, chan
 			return item, ChangeResult{Operation: "unchanged", Note: result.SkipReason}, nil
 		}
 		if item.UID != first.UID || item.Generation != first.Generation {
-			return nil, ChangeResult{}, fmt.Errorf("work item %s was changed by somebody else at this moment: look at it, and try again", key.Name)
+			return nil, ChangeResult{}, fmt.Errorf("work item %s was modified during the update; review it and try again", key.Name)
 		}
 		// A patch preserves fields of a newer API version that this plugin does not know.
 		err = c.Patch(ctx, item, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
@@ -85,5 +85,5 @@ func changeItem(ctx context.Context, c client.Client, key client.ObjectKey, chan
 			return item, result, err
 		}
 	}
-	return nil, ChangeResult{}, fmt.Errorf("work item %s is written again and again: try later", key.Name)
+	return nil, ChangeResult{}, fmt.Errorf("work item %s could not be updated because of repeated conflicts; try again later", key.Name)
 }

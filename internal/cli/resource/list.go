@@ -38,9 +38,9 @@ type Listing struct {
 // NewListing adds the list flags to cmd and returns a Listing that prints with t.
 func NewListing(f *cmdutil.Factory, cmd *cobra.Command, t *printers.Table) *Listing {
 	l := &Listing{factory: f, table: t}
-	cmd.Flags().BoolVarP(&l.AllNamespaces, "all-namespaces", "A", false, "list those of all namespaces")
-	cmd.Flags().StringVarP(&l.Selector, "selector", "l", "", "list those with these `labels` only, as in team=sre")
-	cmd.Flags().BoolVarP(&l.watch, "watch", "w", false, "then print every change as a new line, until interrupted")
+	cmd.Flags().BoolVarP(&l.AllNamespaces, "all-namespaces", "A", false, "list objects in all namespaces")
+	cmd.Flags().StringVarP(&l.Selector, "selector", "l", "", "filter by label `selector`, such as team=sre")
+	cmd.Flags().BoolVarP(&l.watch, "watch", "w", false, "after listing, watch for changes")
 	l.output = printers.AddObjectOutput(cmd, t)
 	return l
 }
@@ -51,7 +51,7 @@ func (l *Listing) Print(ctx context.Context, list client.ObjectList, sortItems f
 	f := l.factory
 	selector, err := labels.Parse(l.Selector)
 	if err != nil {
-		return cmdutil.UsageErrorf("the selector cannot be read: %w", err)
+		return cmdutil.UsageErrorf("invalid label selector: %w", err)
 	}
 	l.table.Options.WithNamespace = l.AllNamespaces
 	show, err := l.output.Printer(f, "")
@@ -80,7 +80,7 @@ func (l *Listing) Print(ctx context.Context, list client.ObjectList, sortItems f
 	show = l.withPrefetch(ctx, c, show)
 	if meta.LenList(list) == 0 && l.output.Format() == "" {
 		if !l.ByName {
-			fmt.Fprintf(f.MessageWriter(), "Nothing found%s.\n", where)
+			fmt.Fprintf(f.MessageWriter(), "No resources found%s.\n", where)
 		}
 	} else if err := show(list); err != nil {
 		return err

@@ -43,7 +43,7 @@ func NewMirror(c *ListWatcher, example client.Object, clk clock.PassiveClock, tr
 		ListWithContextFunc: func(ctx context.Context, raw metav1.ListOptions) (runtime.Object, error) {
 			page, ok := c.List.DeepCopyObject().(client.ObjectList)
 			if !ok {
-				return nil, fmt.Errorf("%T is no list", c.List)
+				return nil, fmt.Errorf("%T is not a list", c.List)
 			}
 			options := *c.Options
 			options.Raw, options.Limit, options.Continue = &raw, raw.Limit, raw.Continue

@@ -75,7 +75,7 @@ func (l *SnapshotLoader) recordError(kind string, err error) {
 	}
 	// Many roles cannot read some of the kinds. The output names a missing permission where it matters.
 	if !apierrors.IsForbidden(err) {
-		l.warn(kind+" objects are left out", err)
+		l.warn(kind+" objects could not be read", err)
 	}
 }
 
@@ -131,7 +131,7 @@ func (l *SnapshotLoader) loadOtherOutboxes(ctx context.Context) error {
 			}
 		}
 	})
-	l.warn("notifications of other items are left out", err)
+	l.warn("could not read the notifications of other items", err)
 	return err
 }
 

@@ -134,7 +134,7 @@ func (d *Snapshot) DescribeRecipient(provider string, a *v1alpha1.Attempt) strin
 	case a.Recipient != "" && p != nil && p.Spec.Recipients[d.Item.Spec.Assignee] == a.Recipient:
 		return d.Item.Spec.Assignee + " (" + string(a.Recipient) + ")"
 	case a.Recipient == "" && p != nil && len(p.Spec.Recipients) > 0:
-		return "the usual recipient"
+		return "the default recipient"
 	}
 	return string(a.Recipient)
 }

@@ -37,7 +37,7 @@ func (t *builder) addAttempts(ob *v1alpha1.NotificationOutbox, label string) {
 			What:         Attempt,
 			Notification: label,
 			Source:       outboxSource(ob, "status.attempts"),
-			Detail:       strconv.Itoa(pruned) + " earlier attempts, of which nothing more is kept",
+			Detail:       strconv.Itoa(pruned) + " earlier attempts were pruned from the history",
 		})
 	}
 	for i := range all {
@@ -48,13 +48,14 @@ func (t *builder) addAttempts(ob *v1alpha1.NotificationOutbox, label string) {
 			Notification: label,
 			By:           a.Holder,
 			Attempt:      a,
-			Source:       outboxSource(ob, "status.history"), Detail: "number " + strconv.Itoa(int(a.Number)) + t.describeRecipient(ob, a) + " " + describeOutcome(a),
+			Source:       outboxSource(ob, "status.history"),
+			Detail:       "attempt " + strconv.Itoa(int(a.Number)) + t.describeRecipient(ob, a) + " " + describeOutcome(a),
 		}
 		if a.Reason == v1alpha1.ReasonHolderLost {
 			f.Until = rangeEnd(f.Time.Time, latestLossTime(ob, all, i))
 		}
 		if i > 0 && a.Outcome == v1alpha1.OutcomeAccepted && all[i-1].Outcome == v1alpha1.OutcomeAmbiguous {
-			f.Detail += ", with the same key and the same bytes as before"
+			f.Detail += ", with the same key and payload as the previous attempt"
 		}
 		f.Detail += describeResponse(a)
 		t.addFact(f)
@@ -96,7 +97,7 @@ func describeOutcome(a *v1alpha1.Attempt) string {
 	}
 	text += " (" + status + a.Reason + ")"
 	if a.Outcome == v1alpha1.OutcomeAmbiguous {
-		text += ", so it may have taken effect"
+		text += " and may have been delivered"
 	}
 	return text
 }

@@ -23,7 +23,7 @@ func (t *builder) addClaims(ob *v1alpha1.NotificationOutbox, label string) {
 		if why := t.UnreadCause(snapshot.KindLease); why != "" {
 			t.addFact(Fact{
 				Time: ob.CreationTimestamp, Until: rangeEnd(ob.CreationTimestamp.Time, lastStatusWriteTime(ob)), What: Claimed, Notification: label,
-				Source: source, Detail: "by whom is not told: " + why,
+				Source: source, Detail: "the holder is unknown: " + why,
 			})
 		}
 		return
@@ -37,7 +37,7 @@ func (t *builder) addClaims(ob *v1alpha1.NotificationOutbox, label string) {
 	case takeovers > 0:
 		first.By = ""
 	case len(all) == 0 && !apiutil.IsFinished(&ob.Status):
-		first.Detail = "an attempt may be in flight: the first one is recorded when it has ended"
+		first.Detail = "an attempt may be in flight; the first attempt is recorded when it finishes"
 	}
 	t.addFact(first)
 	t.addTakeovers(ob, label, lease, first.By)
@@ -83,7 +83,7 @@ func (t *builder) addTakeovers(ob *v1alpha1.NotificationOutbox, label string, le
 
 func holderOrUnknown(holder string) string {
 	if holder == "" {
-		return "a process that is not recorded"
+		return "an unknown replica"
 	}
 	return holder
 }

@@ -61,7 +61,7 @@ func (t *builder) addItemLifecycle() {
 func (t *builder) addDueTime() {
 	due, end := t.Item.Spec.DueTime, t.Item.Spec.DueAt()
 	if isSnoozed := end != due && end.After(t.Now) && lifecycle.IsActive(t.Item); isSnoozed {
-		f := Fact{Time: *end, What: Due, Source: t.itemSource("spec.snoozedUntil"), Detail: "still to come: the snooze ends"}
+		f := Fact{Time: *end, What: Due, Source: t.itemSource("spec.snoozedUntil"), Detail: "upcoming: the snooze ends"}
 		if _, known := t.findSnoozeWrite(); !known {
 			f.Detail = joinDetails(f.Detail, t.describeSpecChange("snoozedUntil"))
 		}
@@ -73,7 +73,7 @@ func (t *builder) addDueTime() {
 	if due != nil && !t.wasFinishedBefore(due.Time) {
 		f := Fact{Time: *due, What: Due, Source: t.itemSource("spec.dueTime"), Detail: "the due time passed"}
 		if due.After(t.Now) {
-			f.Detail = "still to come"
+			f.Detail = "upcoming"
 		}
 		f.Detail = joinDetails(f.Detail, t.describeSpecChange("dueTime"))
 		t.addFact(f)
@@ -136,7 +136,7 @@ func (t *builder) describeSpecChange(field string) string {
 	if !ok || !w.Time.After(t.Item.CreationTimestamp.Time) || slices.Contains(w.OtherFields, "title") {
 		return ""
 	}
-	return "set with " + w.Manager + ", not later than " + formatTime(w.Time)
+	return "set by " + w.Manager + " no later than " + formatTime(w.Time)
 }
 
 // addPhase adds the current phase unless it is Overdue, which addTransitions covers, and any requested state that the
@@ -146,7 +146,7 @@ func (t *builder) addPhase() {
 	if !lifecycle.IsActive(t.Item) && string(st.Phase) != string(t.Item.Spec.State) {
 		t.addFact(Fact{
 			Time: toFactTime(snapshot.LastSpecWriteTime(t.Item)), What: FactType(t.Item.Spec.State), Source: t.itemSource("spec.state"),
-			Detail: "asked for, and not committed by the operator yet",
+			Detail: "requested, not yet applied by the operator",
 		})
 	}
 	if st.TransitionTime == nil || st.Phase == v1alpha1.PhaseOverdue {
@@ -156,16 +156,16 @@ func (t *builder) addPhase() {
 	f.By = t.findStatusWriter("phase", string(st.Phase), f.Time)
 	switch {
 	case st.Phase != v1alpha1.PhaseOpen:
-		f.Detail = "nobody is told any more that it is late"
+		f.Detail = "overdue notifications stopped"
 		if done := t.Item.Spec.Completion; done == nil || done.Time == nil { // Otherwise the Done fact has the author and time.
 			f.Detail = joinDetails(f.Detail, t.describeSpecChange("state"))
 		}
 	case t.wasReopenedBySnooze():
-		f.Detail = "opened again, and snoozed"
+		f.Detail = "reopened and snoozed"
 	case st.Occurrence > 0:
-		f.Detail = "opened again"
+		f.Detail = "reopened"
 	default:
-		f.Detail = "seen by the operator"
+		f.Detail = "first reconciled by the operator"
 	}
 	t.addFact(f)
 }
@@ -247,7 +247,7 @@ func (t *builder) newTransitionFact(s step, at metav1.Time, source Source) Fact 
 	f.By = t.findStatusWriter(field, string(f.What), at)
 	if s.level == 0 && s.occurrence == st.Occurrence && st.OverdueTime != nil {
 		if late := at.Sub(st.OverdueTime.Time); late >= time.Second {
-			f.Detail += ", committed " + late.String() + " after the due time"
+			f.Detail += ", recorded " + late.String() + " after the due time"
 		}
 	}
 	return f

@@ -32,29 +32,29 @@ func (t *builder) addIntent(in *v1alpha1.Intent) {
 	}
 	f := Fact{
 		Time: at, What: Intent, Notification: snapshot.NotificationLabel(in.IdempotencyKey), Source: t.itemSource("status.notifications"),
-		Detail: "committed with the transition; key " + in.IdempotencyKey,
+		Detail: "recorded with the transition; key " + in.IdempotencyKey,
 	}
 	if intent.IsFollowUp(in.Transition) {
 		for _, earlier := range intent.ReferencedBy(t.Item.Status.Notifications, in) {
-			f.Detail += "; about " + snapshot.NotificationLabel(earlier.IdempotencyKey)
+			f.Detail += "; follows up on " + snapshot.NotificationLabel(earlier.IdempotencyKey)
 		}
 	}
 	ob, why := t.Outbox(in.OutboxName), t.UnreadCause(v1alpha1.KindNotificationOutbox)
 	switch {
 	case ob == nil && why == "" && lifecycle.IsPending(in.Phase):
-		f.Detail += "; it has no outbox yet"
+		f.Detail += "; outbox not created yet"
 	case ob == nil && why != "" && lifecycle.IsPending(in.Phase):
-		f.Detail += "; it is " + string(in.Phase) + ", and its outbox is not told: " + why
+		f.Detail += "; phase " + string(in.Phase) + "; the outbox could not be read: " + why
 	case ob != nil && !outbox.MatchesIntent(ob, t.Item, in):
-		f.Detail += "; another object has the name of its outbox, " + ob.Name
+		f.Detail += "; another object uses the outbox name " + ob.Name
 	}
 	t.addFact(f)
 	if ob != nil || lifecycle.IsPending(in.Phase) {
 		return
 	}
-	how := "its outbox is collected, and its attempts with it"
+	how := "the outbox and its attempt history were garbage-collected"
 	if why != "" {
-		how = "its outbox is not told: " + why
+		how = "the outbox could not be read: " + why
 	}
 	reported, _ := snapshot.LastWrite(t.Item, "status")
 	t.addFact(Fact{
@@ -68,7 +68,7 @@ func (t *builder) addOutbox(ob *v1alpha1.NotificationOutbox) {
 	label := snapshot.NotificationLabel(ob.Spec.IdempotencyKey)
 	created := Fact{
 		Time: ob.CreationTimestamp, What: Outbox, Notification: label, Source: outboxSource(ob, "metadata.creationTimestamp"),
-		Detail: ob.Name + " holds key and body for every attempt",
+		Detail: ob.Name + " stores the key and payload for all attempts",
 	}
 	if w, ok := snapshot.LastWrite(ob, "spec"); ok {
 		created.By = w.Manager
@@ -90,7 +90,7 @@ func (t *builder) addDecisions(ob *v1alpha1.NotificationOutbox, label string) {
 		}
 		t.addFact(Fact{
 			Time: toFactTime(at.Time), What: FactType(requested.Action), Notification: label, By: requested.By,
-			Detail: joinDetails("asked for, and not carried out yet", requested.Reason), Source: outboxSource(ob, "metadata.annotations"),
+			Detail: joinDetails("requested, not yet applied", requested.Reason), Source: outboxSource(ob, "metadata.annotations"),
 		})
 	}
 	if d := ob.Status.Decision; d != nil {
@@ -134,7 +134,7 @@ func (t *builder) addResult(ob *v1alpha1.NotificationOutbox, label string) {
 func describeAttemptCount(attempts int32) string {
 	switch attempts {
 	case 0:
-		return "without an attempt"
+		return "with no attempts"
 	case 1:
 		return "after 1 attempt"
 	}
@@ -178,24 +178,25 @@ func (t *builder) explainGuarantee(ob *v1alpha1.NotificationOutbox, provider *v1
 	name := ob.Spec.ProviderName
 	switch why := t.UnreadCause(v1alpha1.KindNotificationProvider); {
 	case provider == nil && why != "":
-		return "as the outbox records it; the provider is not told: " + why
+		return "as recorded in the outbox; the provider could not be read: " + why
 	case provider == nil:
-		return "as the outbox records it; " + name + " does not exist any more"
+		return "as recorded in the outbox; " + name + " no longer exists"
 	case guarantee != outbox.GuaranteeNow(&ob.Status, provider, at):
-		return "as the outbox records it; " + name + " was changed since"
+		return "as recorded in the outbox; " + name + " has changed since then"
 	case provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed && provider.Spec.Type != v1alpha1.ProviderWebhook:
-		return name + " knows no idempotency keys, so every call may take effect"
+		return name + " does not support idempotency keys, so a retry may create a duplicate"
 	case provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed:
-		return name + " is not said to keep idempotency keys, so every call may take effect"
+		return name + " is not configured to deduplicate by idempotency key, so a retry may create a duplicate"
 	}
 	end, wasAttempted := outbox.WindowEnd(&ob.Status, provider)
 	switch {
 	case !wasAttempted:
-		return name + " keeps keys for " + duration.HumanDuration(provider.Spec.Idempotency.Window.Duration) + " from the first attempt"
+		return name + " deduplicates requests for " + duration.HumanDuration(provider.Spec.Idempotency.Window.Duration) +
+			" after the first attempt"
 	case guarantee == v1alpha1.GuaranteeEffectivelyOnce:
-		return name + " keeps the key until " + formatTime(end) + ", so a repeated call has no further effect"
+		return name + " deduplicates this key until " + formatTime(end) + ", so a retry creates no duplicate"
 	}
-	return name + " kept the key until " + formatTime(end) + ", so a repeated call may take effect again"
+	return name + " deduplicated this key only until " + formatTime(end) + ", so a retry may create a duplicate"
 }
 
 // firstKnownTime returns the first argument that is neither nil nor zero.

@@ -45,7 +45,7 @@ func (t *builder) addRemindersAndRepeats() {
 		case reminder:
 			f.Detail = snapshot.FormatPeriod(before) + " before the due time " + formatTime(due)
 		case in.Transition == v1alpha1.TransitionRepeated:
-			f.Detail = "occurrence " + strconv.Itoa(int(in.Occurrence)) + ", repetition " + strconv.Itoa(intent.SequenceNumber(&in))
+			f.Detail = "occurrence " + strconv.Itoa(int(in.Occurrence)) + ", repeat " + strconv.Itoa(intent.SequenceNumber(&in))
 		default:
 			return
 		}

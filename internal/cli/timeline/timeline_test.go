@@ -84,8 +84,8 @@ func TestTimelineShowsRemindersAndAcknowledgement(t *testing.T) {
 		"11:30:00 Reminder  [] 30m before the due time 2026-12-01T12:00:00Z (WorkItem)",
 		"12:00:00 Due  [] the due time passed (WorkItem)",
 		"12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)",
-		"13:00:00 Repeated  [] occurrence 1, repetition 1 (NotificationOutbox)",
-		"14:00:00 Repeated  [] occurrence 1, repetition 2 (WorkItem)",
+		"13:00:00 Repeated  [] occurrence 1, repeat 1 (NotificationOutbox)",
+		"14:00:00 Repeated  [] occurrence 1, repeat 2 (WorkItem)",
 		"14:00:00 Acknowledged  [ada] waiting; until 2026-12-01T15:00:00Z (WorkItem)",
 	}
 	if diff := cmp.Diff(want, history); diff != "" {
@@ -102,13 +102,13 @@ func TestTimelineShowsRetryAfterLostResponse(t *testing.T) {
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
-12:00:00 Intent hook/overdue-1 [] committed with the transition; key work-item:UID:status:Overdue:1:hook (WorkItem)
-12:00:00 Outbox hook/overdue-1 [] OUTBOX holds key and body for every attempt (NotificationOutbox)
+12:00:00 Intent hook/overdue-1 [] recorded with the transition; key work-item:UID:status:Overdue:1:hook (WorkItem)
+12:00:00 Outbox hook/overdue-1 [] OUTBOX stores the key and payload for all attempts (NotificationOutbox)
 12:00:00 Claimed hook/overdue-1 [here_11111111-2222]  (Lease)
-12:00:00 Attempt hook/overdue-1 [here_11111111-2222] number 1 ended Ambiguous after 3s (ConnectionLost), so it may have taken effect: the connection ended before the response (NotificationOutbox)
-12:01:03 Attempt hook/overdue-1 [here_11111111-2222] number 2 ended Accepted (HTTP 200), with the same key and the same bytes as before (NotificationOutbox)
+12:00:00 Attempt hook/overdue-1 [here_11111111-2222] attempt 1 ended Ambiguous after 3s (ConnectionLost) and may have been delivered: the connection ended before the response (NotificationOutbox)
+12:01:03 Attempt hook/overdue-1 [here_11111111-2222] attempt 2 ended Accepted (HTTP 200), with the same key and payload as the previous attempt (NotificationOutbox)
 12:01:03 Sent hook/overdue-1 [] after 2 attempts (NotificationOutbox)
-12:01:03 Guarantee hook/overdue-1 [] EffectivelyOnce: hook keeps the key until 2026-12-02T12:00:00Z, so a repeated call has no further effect (NotificationOutbox)
+12:01:03 Guarantee hook/overdue-1 [] EffectivelyOnce: hook deduplicates this key until 2026-12-02T12:00:00Z, so a retry creates no duplicate (NotificationOutbox)
 `)
 }
 
@@ -121,14 +121,14 @@ func TestTimelineShowsTakeoverAfterCrash(t *testing.T) {
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
-12:00:00 Intent hook/overdue-1 [] committed with the transition; key work-item:UID:status:Overdue:1:hook (WorkItem)
-12:00:00 Outbox hook/overdue-1 [] OUTBOX holds key and body for every attempt (NotificationOutbox)
+12:00:00 Intent hook/overdue-1 [] recorded with the transition; key work-item:UID:status:Overdue:1:hook (WorkItem)
+12:00:00 Outbox hook/overdue-1 [] OUTBOX stores the key and payload for all attempts (NotificationOutbox)
 12:00:00 Claimed hook/overdue-1 [here_11111111-2222]  (Lease)
-12:00:00/12:01:10 Attempt hook/overdue-1 [here_11111111-2222] number 1 ended Ambiguous (HolderLost), so it may have taken effect: the process that made this attempt did not record its outcome (NotificationOutbox)
+12:00:00/12:01:10 Attempt hook/overdue-1 [here_11111111-2222] attempt 1 ended Ambiguous (HolderLost) and may have been delivered: the process that made this attempt did not record its outcome (NotificationOutbox)
 12:01:10 TakenOver hook/overdue-1 [there_33333333-4444] from here_11111111 (Lease)
-12:01:10 Attempt hook/overdue-1 [there_33333333-4444] number 2 ended Accepted (HTTP 200), with the same key and the same bytes as before (NotificationOutbox)
+12:01:10 Attempt hook/overdue-1 [there_33333333-4444] attempt 2 ended Accepted (HTTP 200), with the same key and payload as the previous attempt (NotificationOutbox)
 12:01:10 Sent hook/overdue-1 [] after 2 attempts (NotificationOutbox)
-12:01:10 Guarantee hook/overdue-1 [] EffectivelyOnce: hook keeps the key until 2026-12-02T12:00:00Z, so a repeated call has no further effect (NotificationOutbox)
+12:01:10 Guarantee hook/overdue-1 [] EffectivelyOnce: hook deduplicates this key until 2026-12-02T12:00:00Z, so a retry creates no duplicate (NotificationOutbox)
 `)
 }
 
@@ -139,8 +139,8 @@ func TestCollectedOutboxIsReportedFromItemStatus(t *testing.T) {
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
-12:00:00 Intent hook/overdue-1 [] committed with the transition; key work-item:UID:status:Overdue:1:hook (WorkItem)
-12:00:00/12:00:01 Sent hook/overdue-1 [] its outbox is collected, and its attempts with it (WorkItem)
+12:00:00 Intent hook/overdue-1 [] recorded with the transition; key work-item:UID:status:Overdue:1:hook (WorkItem)
+12:00:00/12:00:01 Sent hook/overdue-1 [] the outbox and its attempt history were garbage-collected (WorkItem)
 `)
 }
 
@@ -158,15 +158,15 @@ func TestManualDecisionIsShown(t *testing.T) {
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
-12:00:00 Intent hook/overdue-1 [] committed with the transition; key work-item:UID:status:Overdue:1:hook (WorkItem)
-12:00:00 Outbox hook/overdue-1 [] OUTBOX holds key and body for every attempt (NotificationOutbox)
+12:00:00 Intent hook/overdue-1 [] recorded with the transition; key work-item:UID:status:Overdue:1:hook (WorkItem)
+12:00:00 Outbox hook/overdue-1 [] OUTBOX stores the key and payload for all attempts (NotificationOutbox)
 12:00:00 Claimed hook/overdue-1 [here_11111111-2222]  (Lease)
-12:00:00 Attempt hook/overdue-1 [here_11111111-2222] number 1 ended Rejected (HTTP 400 Refused) (NotificationOutbox)
+12:00:00 Attempt hook/overdue-1 [here_11111111-2222] attempt 1 ended Rejected (HTTP 400 Refused) (NotificationOutbox)
 12:00:00 DeadLettered hook/overdue-1 [here] DeadLettered to provider hook after 1 attempts (Refused) (Event)
 13:00:00 Replay hook/overdue-1 [anna] fixed (NotificationOutbox)
-13:00:00 Attempt hook/overdue-1 [here_11111111-2222] number 2 ended Accepted (HTTP 200) (NotificationOutbox)
+13:00:00 Attempt hook/overdue-1 [here_11111111-2222] attempt 2 ended Accepted (HTTP 200) (NotificationOutbox)
 13:00:00 Sent hook/overdue-1 [] after 2 attempts (NotificationOutbox)
-13:00:00 Guarantee hook/overdue-1 [] EffectivelyOnce: hook keeps the key until 2026-12-02T12:00:00Z, so a repeated call has no further effect (NotificationOutbox)
+13:00:00 Guarantee hook/overdue-1 [] EffectivelyOnce: hook deduplicates this key until 2026-12-02T12:00:00Z, so a retry creates no duplicate (NotificationOutbox)
 `)
 }
 
@@ -179,12 +179,12 @@ func TestUnreadableKindsAreReported(t *testing.T) {
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
-12:00:00 Intent hook/overdue-1 [] committed with the transition; key work-item:UID:status:Overdue:1:hook (WorkItem)
-12:00:00 Outbox hook/overdue-1 [] OUTBOX holds key and body for every attempt (NotificationOutbox)
-12:00:00 Claimed hook/overdue-1 [] by whom is not told: no lists (Lease)
-12:00:00 Attempt hook/overdue-1 [here_11111111-2222] number 1 ended Accepted (HTTP 200) (NotificationOutbox)
+12:00:00 Intent hook/overdue-1 [] recorded with the transition; key work-item:UID:status:Overdue:1:hook (WorkItem)
+12:00:00 Outbox hook/overdue-1 [] OUTBOX stores the key and payload for all attempts (NotificationOutbox)
+12:00:00 Claimed hook/overdue-1 [] the holder is unknown: no lists (Lease)
+12:00:00 Attempt hook/overdue-1 [here_11111111-2222] attempt 1 ended Accepted (HTTP 200) (NotificationOutbox)
 12:00:00 Sent hook/overdue-1 [] after 1 attempt (NotificationOutbox)
-12:00:00 Guarantee hook/overdue-1 [] EffectivelyOnce: as the outbox records it; the provider is not told: no providers (NotificationOutbox)
+12:00:00 Guarantee hook/overdue-1 [] EffectivelyOnce: as recorded in the outbox; the provider could not be read: no providers (NotificationOutbox)
 `)
 }
 
@@ -199,10 +199,10 @@ func TestCompletionShowsItsAuthor(t *testing.T) {
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
-12:00:00 Intent hook/overdue-1 [] committed with the transition; key work-item:UID:status:Overdue:1:hook (WorkItem)
-12:00:00 Outbox hook/overdue-1 [] OUTBOX holds key and body for every attempt (NotificationOutbox)
-13:00:01 Completed  [workitem-operator] nobody is told any more that it is late; set with kubectl-workitem, not later than 2026-12-01T13:00:00Z (WorkItem)
-13:00:01 Superseded hook/overdue-1 [] without an attempt, WorkItemCompleted: the WorkItem was completed (NotificationOutbox)
+12:00:00 Intent hook/overdue-1 [] recorded with the transition; key work-item:UID:status:Overdue:1:hook (WorkItem)
+12:00:00 Outbox hook/overdue-1 [] OUTBOX stores the key and payload for all attempts (NotificationOutbox)
+13:00:01 Completed  [workitem-operator] overdue notifications stopped; set by kubectl-workitem no later than 2026-12-01T13:00:00Z (WorkItem)
+13:00:01 Superseded hook/overdue-1 [] with no attempts, WorkItemCompleted: the WorkItem was completed (NotificationOutbox)
 `)
 }
 
@@ -214,13 +214,13 @@ func TestCompletionNotificationIsShown(t *testing.T) {
 	s.Reconcile().RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	history := formatFacts(t, s)
 	want := []string{
-		"13:00:00 Completed  [workitem-operator] nobody is told any more that it is late (WorkItem)",
-		"13:00:00 Intent hook/cleared-1-1 [] committed with the transition; key work-item:UID:status:Cleared-1:1:hook; about hook/overdue-1 (WorkItem)",
-		"13:00:00 Outbox hook/cleared-1-1 [] OUTBOX holds key and body for every attempt (NotificationOutbox)",
+		"13:00:00 Completed  [workitem-operator] overdue notifications stopped (WorkItem)",
+		"13:00:00 Intent hook/cleared-1-1 [] recorded with the transition; key work-item:UID:status:Cleared-1:1:hook; follows up on hook/overdue-1 (WorkItem)",
+		"13:00:00 Outbox hook/cleared-1-1 [] OUTBOX stores the key and payload for all attempts (NotificationOutbox)",
 		"13:00:00 Claimed hook/cleared-1-1 [here_11111111-2222]  (Lease)",
-		"13:00:00 Attempt hook/cleared-1-1 [here_11111111-2222] number 1 ended Accepted (HTTP 200) (NotificationOutbox)",
+		"13:00:00 Attempt hook/cleared-1-1 [here_11111111-2222] attempt 1 ended Accepted (HTTP 200) (NotificationOutbox)",
 		"13:00:00 Sent hook/cleared-1-1 [] after 1 attempt (NotificationOutbox)",
-		"13:00:00 Guarantee hook/cleared-1-1 [] EffectivelyOnce: hook keeps the key until 2026-12-02T13:00:00Z, so a repeated call has no further effect (NotificationOutbox)",
+		"13:00:00 Guarantee hook/cleared-1-1 [] EffectivelyOnce: hook deduplicates this key until 2026-12-02T13:00:00Z, so a retry creates no duplicate (NotificationOutbox)",
 	}
 	if diff := cmp.Diff(want, history[max(len(history)-len(want), 0):]); diff != "" {
 		t.Errorf("unexpected end of timeline (-want +got):\n%s", diff)
@@ -235,17 +235,17 @@ func TestEarlierOccurrencesAreReadFromOutboxes(t *testing.T) {
 	expectTimeline(t, s, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 12:00:00 Overdue  [] occurrence 1 (NotificationOutbox)
-12:00:00 Outbox hook/overdue-1 [] OUTBOX holds key and body for every attempt (NotificationOutbox)
+12:00:00 Outbox hook/overdue-1 [] OUTBOX stores the key and payload for all attempts (NotificationOutbox)
 12:00:00 Claimed hook/overdue-1 [here_11111111-2222]  (Lease)
-12:00:00 Attempt hook/overdue-1 [here_11111111-2222] number 1 ended Accepted (HTTP 200) (NotificationOutbox)
+12:00:00 Attempt hook/overdue-1 [here_11111111-2222] attempt 1 ended Accepted (HTTP 200) (NotificationOutbox)
 12:00:00 Sent hook/overdue-1 [] after 1 attempt (NotificationOutbox)
-12:00:00 Guarantee hook/overdue-1 [] EffectivelyOnce: hook keeps the key until 2026-12-02T12:00:00Z, so a repeated call has no further effect (NotificationOutbox)
+12:00:00 Guarantee hook/overdue-1 [] EffectivelyOnce: hook deduplicates this key until 2026-12-02T12:00:00Z, so a retry creates no duplicate (NotificationOutbox)
 13:00:00 Due  [] the due time passed (WorkItem)
-13:01:00 Overdue  [workitem-operator] occurrence 2, committed 1m0s after the due time (WorkItem)
-13:01:00 Intent hook/overdue-2 [] committed with the transition; key work-item:UID:status:Overdue:2:hook (WorkItem)
-13:01:00 Outbox hook/overdue-2 [] OUTBOX holds key and body for every attempt (NotificationOutbox)
-13:01:00 Claimed hook/overdue-2 [there_33333333-4444] an attempt may be in flight: the first one is recorded when it has ended (Lease)
-13:01:00 Guarantee hook/overdue-2 [] EffectivelyOnce: hook keeps keys for 24h from the first attempt (NotificationOutbox)
+13:01:00 Overdue  [workitem-operator] occurrence 2, recorded 1m0s after the due time (WorkItem)
+13:01:00 Intent hook/overdue-2 [] recorded with the transition; key work-item:UID:status:Overdue:2:hook (WorkItem)
+13:01:00 Outbox hook/overdue-2 [] OUTBOX stores the key and payload for all attempts (NotificationOutbox)
+13:01:00 Claimed hook/overdue-2 [there_33333333-4444] an attempt may be in flight; the first attempt is recorded when it finishes (Lease)
+13:01:00 Guarantee hook/overdue-2 [] EffectivelyOnce: hook deduplicates requests for 24h after the first attempt (NotificationOutbox)
 `)
 }
 
@@ -256,10 +256,10 @@ func TestAttemptsBeyondTheLastTenAreCounted(t *testing.T) {
 		s.RunAttempt(replicaA, "hook", httpcall.FromStatus(425), 2*time.Second).AdvanceTime(time.Minute)
 	}
 	got := formatFacts(t, s)
-	if want := "12:00:00/12:02:04 Attempt hook/overdue-1 [] 2 earlier attempts, of which nothing more is kept (NotificationOutbox)"; got[6] != want {
+	if want := "12:00:00/12:02:04 Attempt hook/overdue-1 [] 2 earlier attempts were pruned from the history (NotificationOutbox)"; got[6] != want {
 		t.Errorf("got %q, want %q", got[6], want)
 	}
-	if want := "number 12 ended Rejected after 2s (HTTP 425 TooEarly)"; !strings.Contains(got[16], want) {
+	if want := "attempt 12 ended Rejected after 2s (HTTP 425 TooEarly)"; !strings.Contains(got[16], want) {
 		t.Errorf("got %q, want %q", got[16], want)
 	}
 }
@@ -306,7 +306,7 @@ func TestFactsUseOnlyRecordedTimes(t *testing.T) {
 	expectTimeline(t, early, `
 11:00:00 Created  [kubectl-create]  (WorkItem)
 11:01:00 Done  [anna] serial 4711 (WorkItem)
-11:01:00 Completed  [workitem-operator] nobody is told any more that it is late (WorkItem)
+11:01:00 Completed  [workitem-operator] overdue notifications stopped (WorkItem)
 `)
 }
 
@@ -315,7 +315,7 @@ func TestResponseIsShownForAcceptedAttempts(t *testing.T) {
 	failed := httpcall.FromStatus(200)
 	failed.Message += ": delivery failed, the channel returned 429"
 	history := strings.Join(formatFacts(t, newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", failed, 0)), "\n")
-	if want := "number 1 ended Accepted (HTTP 200): delivery failed, the channel returned 429 ("; !strings.Contains(history, want) {
+	if want := "attempt 1 ended Accepted (HTTP 200): delivery failed, the channel returned 429 ("; !strings.Contains(history, want) {
 		t.Errorf("the timeline does not contain %q:\n%s", want, history)
 	}
 }
@@ -324,17 +324,17 @@ func TestRecipientIsShown(t *testing.T) {
 	t.Parallel()
 	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0)
 	s.LastOutboxFor("hook").Status.History[0].Recipient = "U0ADA"
-	if history := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(history, "number 1 to U0ADA ended Accepted") {
+	if history := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(history, "attempt 1 to U0ADA ended Accepted") {
 		t.Errorf("the timeline does not show the recipient:\n%s", history)
 	}
 	shared := newWebhookProvider().Obj()
 	shared.Spec.Recipients = map[string]v1alpha1.Recipient{"ada": "U0ADA"}
 	s = newOverdueStage(shared).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0)
-	if history := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(history, "number 1 to the usual recipient ended Accepted") {
+	if history := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(history, "attempt 1 to the default recipient ended Accepted") {
 		t.Errorf("the timeline does not show the recipient:\n%s", history)
 	}
 	s.LastOutboxFor("hook").Status.History[0].Recipient, s.Item.Spec.Assignee = "U0ADA", "ada"
-	if history := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(history, "number 1 to ada (U0ADA) ended Accepted") {
+	if history := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(history, "attempt 1 to ada (U0ADA) ended Accepted") {
 		t.Errorf("the timeline does not show the recipient:\n%s", history)
 	}
 }
@@ -343,7 +343,7 @@ func TestAcceptedAttemptWithoutHTTPStatusIsShown(t *testing.T) {
 	t.Parallel()
 	mail := outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted, Message: "250 queued"}
 	history := strings.Join(formatFacts(t, newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", mail, 0)), "\n")
-	if want := "number 1 ended Accepted: 250 queued ("; !strings.Contains(history, want) {
+	if want := "attempt 1 ended Accepted: 250 queued ("; !strings.Contains(history, want) {
 		t.Errorf("the timeline does not contain %q:\n%s", want, history)
 	}
 }
@@ -369,17 +369,17 @@ func TestActiveSnoozeIsShown(t *testing.T) {
 11:00:00 Created  []  (WorkItem)
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
-12:00:00 Intent hook/overdue-1 [] committed with the transition; key work-item:UID:status:Overdue:1:hook (WorkItem)
-12:00:00/12:05:00 Superseded hook/overdue-1 [] Snoozed; its outbox is collected, and its attempts with it (WorkItem)
+12:00:00 Intent hook/overdue-1 [] recorded with the transition; key work-item:UID:status:Overdue:1:hook (WorkItem)
+12:00:00/12:05:00 Superseded hook/overdue-1 [] Snoozed; the outbox and its attempt history were garbage-collected (WorkItem)
 12:05:00 Snoozed  [kubectl-workitem] until 2026-12-01T13:00:00Z (WorkItem)
-12:05:00 Open  [workitem-operator] opened again, and snoozed (WorkItem)
-13:00:00 Due  [] still to come: the snooze ends (WorkItem)
+12:05:00 Open  [workitem-operator] reopened and snoozed (WorkItem)
+13:00:00 Due  [] upcoming: the snooze ends (WorkItem)
 `)
 	early := stage.New(noon.Add(-time.Hour), wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj()).Reconcile().AdvanceTime(5 * time.Minute)
 	expectTimeline(t, snooze(early), `
 11:00:00 Created  []  (WorkItem)
-11:00:00 Open  [workitem-operator] seen by the operator (WorkItem)
-13:00:00 Due  [] still to come: the snooze ends (WorkItem)
+11:00:00 Open  [workitem-operator] first reconciled by the operator (WorkItem)
+13:00:00 Due  [] upcoming: the snooze ends (WorkItem)
 `)
 }
 
@@ -392,7 +392,7 @@ func TestSnoozeIsShownOnlyIfItsTimeIsKnown(t *testing.T) {
 12:05:00 Snoozed  [workitem-cli] until 2026-12-01T13:00:00Z (WorkItem)
 13:00:00 Due  [] the snooze ended (WorkItem)
 13:00:00 Overdue  [workitem-operator] occurrence 2 (WorkItem)
-13:00:00 Intent hook/overdue-2 [] committed with the transition; key work-item:UID:status:Overdue:2:hook; it has no outbox yet (WorkItem)
+13:00:00 Intent hook/overdue-2 [] recorded with the transition; key work-item:UID:status:Overdue:2:hook; outbox not created yet (WorkItem)
 `)
 
 	// The client that snoozed the item later completes it, which overwrites its managedFields timestamp.
@@ -432,7 +432,7 @@ func TestLaterWriteDoesNotDateEarlierFields(t *testing.T) {
 	expectTimeline(t, s, `
 11:00:00 Created  []  (WorkItem)
 11:59:00 Done  [anna] serial 4711 (WorkItem)
-11:59:00 Completed  [workitem-operator] nobody is told any more that it is late (WorkItem)
+11:59:00 Completed  [workitem-operator] overdue notifications stopped (WorkItem)
 `)
 
 	s = applyWrite(stage.New(noon.Add(-time.Hour), item()).Reconcile().AdvanceTime(time.Hour).Reconcile().AdvanceTime(time.Minute), done, complete("", noon.Add(time.Minute))).Reconcile()
@@ -441,7 +441,7 @@ func TestLaterWriteDoesNotDateEarlierFields(t *testing.T) {
 12:00:00 Due  [] the due time passed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
 12:01:00 Done  [anna]  (WorkItem)
-12:01:00 Completed  [workitem-operator] nobody is told any more that it is late (WorkItem)
+12:01:00 Completed  [workitem-operator] overdue notifications stopped (WorkItem)
 `)
 
 	// "reopen" removes the acknowledgement and leaves an expired snooze in place.

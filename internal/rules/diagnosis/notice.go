@@ -48,17 +48,17 @@ var Notices = []struct {
 	Notice Notice
 	Means  string
 }{
-	{NoticeNotDue, "nobody has to be told yet"},
-	{NoticeNobody, "names nobody to tell, or ended before it was due"},
-	{NoticePending, "on its way"},
-	{NoticeRetrying, "an attempt failed; the operator tries again"},
-	{NoticeQuiet, "the provider has quiet hours"},
-	{NoticeWaiting, "something has to be put right first"},
+	{NoticeNotDue, "no notification is due yet"},
+	{NoticeNobody, "no providers are set, or the item ended before it was due"},
+	{NoticePending, "delivery is in progress"},
+	{NoticeRetrying, "an attempt failed and will be retried"},
+	{NoticeQuiet, "delayed by the provider's quiet hours"},
+	{NoticeWaiting, "blocked until a problem is fixed"},
 	{NoticeSuspended, "the provider is suspended"},
-	{NoticeHeld, "may have arrived: a person decides"},
-	{NoticeDeadLettered, "the operator gave up: a person decides"},
-	{NoticeSuperseded, "not sent, and not needed any more"},
-	{NoticeSent, "everybody was told"},
+	{NoticeHeld, "delivery is unconfirmed; needs manual action"},
+	{NoticeDeadLettered, "delivery failed; needs manual action"},
+	{NoticeSuperseded, "not sent because it is no longer needed"},
+	{NoticeSent, "all providers were notified"},
 }
 
 var noticesBySeverity = []Notice{

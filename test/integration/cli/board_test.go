@@ -84,18 +84,18 @@ func TestBoard(t *testing.T) {
 	term.Provider("ops-webhook", nil, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	address := term.startBoard()
 	term.checkGolden("board")
-	term.awaitPage(address, "Nothing is overdue")
+	term.awaitPage(address, "No overdue items")
 
 	term.StartManager(framework.Run(options.WorkItem))
 	term.Item("renew-ingress-certificate", wrappers.Notify("ops-webhook"))
 	ob := term.OutboxOf("renew-ingress-certificate", "ops-webhook")
 	term.Create(wrappers.MakeLease(ob.Name, ob.Namespace).Owner(ob.Name, ob.UID).Holder("dead").
 		Seconds(int32(framework.MinLease / time.Second)).Renewed(time.Now()).Obj())
-	term.awaitPage(address, "1 is overdue, and nobody has it", "items/"+term.Namespace+"/renew-ingress-certificate")
+	term.awaitPage(address, "1 overdue, 1 unacknowledged", "items/"+term.Namespace+"/renew-ingress-certificate")
 	item := address + "items/" + term.Namespace + "/renew-ingress-certificate"
-	term.awaitPage(item, "A has it, and no call is recorded yet")
+	term.awaitPage(item, "A holds the claim; no attempt is recorded yet")
 
 	m := term.StartManager(framework.Run(options.Dispatcher))
 	term.AwaitReported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
-	term.awaitPage(item, "Called again", "Taken over", "2 calls, first by A, taken over by B", "</b> dead</li>", "</b> "+m.Name+"_")
+	term.awaitPage(item, "Called again", "Taken over", "2 attempts, first by A, taken over by B", "</b> dead</li>", "</b> "+m.Name+"_")
 }

@@ -20,6 +20,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/test/controlplane"
 )
 
@@ -76,64 +77,115 @@ func regenerateReference(page string) (string, error) {
 	}
 	var out bytes.Buffer
 	streams := genericiooptions.IOStreams{In: strings.NewReader(""), Out: io.Discard, ErrOut: io.Discard}
-	if err := writeReference(&out, cli.New(streams)); err != nil {
-		return "", err
+	root := cli.New(streams)
+	writeIndex(&out, root)
+	for _, cmd := range listLeafCommands(root) {
+		if err := writeSection(&out, cmd); err != nil {
+			return "", err
+		}
 	}
-	return before + beginMark + out.String() + endMark + after, nil
+	return before + beginMark + out.String() + "\n" + endMark + after, nil
 }
 
-// writeReference writes a section for each leaf command.
-func writeReference(out *bytes.Buffer, cmd *cobra.Command) error {
-	for _, child := range cmd.Commands() {
-		if !child.IsAvailableCommand() || child.Name() == "help" || child.Name() == "completion" {
-			continue
-		}
-		if child.HasSubCommands() {
-			if err := writeReference(out, child); err != nil {
-				return err
-			}
-			continue
-		}
-		path := strings.TrimPrefix(child.CommandPath(), "kubectl workitem ")
-		session, err := os.ReadFile(filepath.Join("testdata", strings.ReplaceAll(path, " ", "-")+".txt"))
-		if err != nil {
-			return fmt.Errorf("no test records the output of %q: %w", path, err)
-		}
-		fmt.Fprintf(out, "\n### %s\n\n%s\n\n```text\n%s\n", path, strings.TrimSpace(child.Long), child.UseLine())
-		if usages := ownFlags(child).FlagUsagesWrapped(118); usages != "" {
-			out.WriteString("\n" + usages)
-		}
-		fmt.Fprintf(out, "```\n\n```console\n%s```\n", dropFailedCommands(string(session)))
+// listLeafCommands returns the documented commands at or below cmd that have no subcommands.
+func listLeafCommands(cmd *cobra.Command) []*cobra.Command {
+	if !cmd.HasSubCommands() {
+		return []*cobra.Command{cmd}
 	}
-	out.WriteString("\n")
+	var leaves []*cobra.Command
+	for _, child := range cmd.Commands() {
+		if child.IsAvailableCommand() && child.Name() != "help" && child.Name() != "completion" {
+			leaves = append(leaves, listLeafCommands(child)...)
+		}
+	}
+	return leaves
+}
+
+// commandName returns a command's path without the plugin's name, and the form of it used in anchors and file names.
+func commandName(cmd *cobra.Command) (name, slug string) {
+	name = strings.TrimPrefix(cmd.CommandPath(), "kubectl workitem ")
+	return name, strings.ReplaceAll(name, " ", "-")
+}
+
+// writeIndex writes a table of commands for each group in the root help.
+func writeIndex(out *bytes.Buffer, root *cobra.Command) {
+	for _, group := range root.Groups() {
+		title := strings.TrimSuffix(group.Title, ":")
+		fmt.Fprintf(out, "\n| %s | Description |\n|---|---|\n", title[:1]+strings.ToLower(title[1:]))
+		for _, child := range root.Commands() {
+			if child.GroupID != group.ID {
+				continue
+			}
+			for _, cmd := range listLeafCommands(child) {
+				name, slug := commandName(cmd)
+				fmt.Fprintf(out, "| [`%s`](#%s) | %s |\n", name, slug, cmd.Short)
+			}
+		}
+	}
+}
+
+// writeSection writes a command's description, usage, flags, examples and recorded output.
+func writeSection(out *bytes.Buffer, cmd *cobra.Command) error {
+	name, slug := commandName(cmd)
+	session, err := os.ReadFile(filepath.Join("testdata", slug+".txt"))
+	if err != nil {
+		return fmt.Errorf("no test records the output of %q: %w", name, err)
+	}
+	fmt.Fprintf(out, "\n### %s\n\n```text\n%s\n```\n", name, cmd.UseLine())
+	for paragraph := range strings.SplitSeq(strings.TrimSpace(cmd.Long), "\n\n") {
+		if strings.HasPrefix(paragraph, " ") { // An indented paragraph is a table.
+			paragraph = "```text\n" + unindent(paragraph) + "\n```"
+		}
+		fmt.Fprintf(out, "\n%s\n", paragraph)
+	}
+	if len(cmd.Aliases) > 0 {
+		fmt.Fprintf(out, "\nAliases: `%s`\n", strings.Join(cmd.Aliases, "`, `"))
+	}
+	writeFlags(out, cmd.LocalFlags())
+	fmt.Fprintf(out, "\nExamples:\n\n```sh\n%s\n```\n", unindent(cmd.Example))
+	fmt.Fprintf(out, "\nSample output:\n\n```console\n%s```\n", dropFailedCommands(string(session)))
 	return nil
 }
 
-// sharedFlags are used by several commands. The page documents them once, before the command reference.
-var sharedFlags = []string{
-	"all-namespaces", "cause", "for", "no-headers", "output", "phase", "provider", "selector", "timeout", "until", "watch", "yes",
-}
-
-func ownFlags(cmd *cobra.Command) *pflag.FlagSet {
-	flags := pflag.NewFlagSet(cmd.Name(), pflag.ContinueOnError)
-	cmd.LocalFlags().VisitAll(func(flag *pflag.Flag) {
-		if !slices.Contains(sharedFlags, flag.Name) {
-			flags.AddFlag(flag)
-		}
-	})
-	return flags
-}
-
-func TestDocsExplainTheSharedFlags(t *testing.T) {
-	t.Parallel()
-	_, page, err := readPage()
-	if err != nil {
-		t.Fatal(err)
+// writeFlags writes a table of the visible flags.
+func writeFlags(out *bytes.Buffer, flags *pflag.FlagSet) {
+	if !flags.HasAvailableFlags() {
+		return
 	}
-	before, _, _ := strings.Cut(page, beginMark)
-	for _, name := range sharedFlags {
-		if !strings.Contains(before, "`--"+name) {
-			t.Errorf("the page does not explain --%s", name)
+	out.WriteString("\n| Flag | Default | Description |\n|---|---|---|\n")
+	flags.VisitAll(func(flag *pflag.Flag) {
+		if flag.Hidden {
+			return
+		}
+		value, usage := pflag.UnquoteUsage(flag)
+		syntax := strings.TrimSpace("--" + flag.Name + " " + value)
+		if value != "" && flag.NoOptDefVal != "" {
+			syntax = "--" + flag.Name + "[=" + flag.NoOptDefVal + "]"
+		}
+		if flag.Shorthand != "" {
+			syntax = "-" + flag.Shorthand + ", " + syntax
+		}
+		defaultValue := ""
+		if !slices.Contains([]string{"", "false", "0", "0s", "[]"}, flag.DefValue) {
+			defaultValue = "`" + strings.Trim(flag.DefValue, "[]") + "`"
+		}
+		fmt.Fprintf(out, "| `%s` | %s | %s |\n", syntax, defaultValue, usage)
+	})
+}
+
+// unindent removes the indentation that help text has.
+func unindent(text string) string {
+	return strings.ReplaceAll(strings.TrimPrefix(text, "  "), "\n  ", "\n")
+}
+
+func TestDocsListEveryExitCode(t *testing.T) {
+	t.Parallel()
+	page := readDocsPage(t, "reference/cli.md")
+	for _, code := range []int{
+		cmdutil.ExitOK, cmdutil.ExitFailed, cmdutil.ExitUsage, cmdutil.ExitDenied, cmdutil.ExitNotFound, cmdutil.ExitInterrupted,
+	} {
+		if !strings.Contains(page, fmt.Sprintf("\n| %d |", code)) {
+			t.Errorf("the page does not explain exit code %d", code)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -18,6 +19,9 @@ import (
 
 // yamlBlock matches a manifest in a Markdown page.
 var yamlBlock = regexp.MustCompile("(?s)```yaml\n(.*?)```")
+
+// topLevelKind distinguishes a complete manifest from a fragment.
+var topLevelKind = regexp.MustCompile(`(?m)^kind:`)
 
 // patchCommand matches a command that changes an item without the plugin.
 var patchCommand = regexp.MustCompile(`(?m)^kubectl patch .*$`)
@@ -44,8 +48,9 @@ func readDocsPage(t *testing.T, name string) string {
 func TestManifestsInTheDocsWorkUnchanged(t *testing.T) {
 	t.Parallel()
 	term := openTerminal(t)
-	page := readItemsPage(t) + readDocsPage(t, "concepts/delivery.md") + readDocsPage(t, "guides/examples.md") + readDocsPage(t, "guides/schedules.md")
-	manifests := yamlBlock.FindAllStringSubmatch(page, -1)
+	page := readItemsPage(t) + readDocsPage(t, "concepts/delivery.md") + readDocsPage(t, "guides/examples.md") +
+		readDocsPage(t, "guides/schedules.md")
+	manifests := slices.DeleteFunc(yamlBlock.FindAllStringSubmatch(page, -1), func(m []string) bool { return !topLevelKind.MatchString(m[1]) })
 	for i, m := range manifests {
 		file := strconv.Itoa(i) + ".yaml"
 		if err := os.WriteFile(filepath.Join(term.dir, file), []byte(m[1]), 0o600); err != nil {

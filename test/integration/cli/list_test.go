@@ -35,7 +35,7 @@ func TestList(t *testing.T) {
 
 	term.record("kubectl workitem list")
 	term.record("kubectl workitem list -l team=sre -o wide")
-	term.record("kubectl workitem list -l team=nobody")
+	term.record("kubectl workitem list -l team=unknown")
 	term.checkGolden("list")
 
 	term.transcript.Reset()

@@ -71,7 +71,7 @@ func TestOutboxResolve(t *testing.T) {
 	term := openTerminal(t)
 	name := createDeadLetter(term)
 	term.record("kubectl workitem outbox resolve " + name + " --mark sent")
-	term.record("kubectl workitem outbox resolve " + name + ` --mark sent --reason "told by telephone" --yes`)
+	term.record("kubectl workitem outbox resolve " + name + ` --mark sent --reason "notified by phone" --yes`)
 	term.record("kubectl workitem outbox resolve " + name + ` --mark abandoned --reason "not needed" --yes`)
 	term.checkGolden("outbox-resolve")
 }

@@ -44,7 +44,7 @@ func TestSchedule(t *testing.T) {
 	createReconciledSchedule(term, "fire-drill", func(s *v1alpha1.WorkItemSchedule) { s.Spec.Suspend = true })
 	createReconciledSchedule(term, "inventory", func(s *v1alpha1.WorkItemSchedule) { s.Spec.Schedule = "0 9 31 2 *" })
 	term.record("kubectl workitem schedule list")
-	term.record("kubectl workitem schedule list -l team=nobody")
+	term.record("kubectl workitem schedule list -l team=unknown")
 	term.checkGolden("schedule-list")
 
 	term.transcript.Reset()

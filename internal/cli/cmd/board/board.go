@@ -33,25 +33,29 @@ func NewCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "board",
 		SuggestFor: []string{"dashboard", "ui", "serve", "proxy", "web"},
-		Short:      "Show in a browser what is overdue, what comes next and who has it",
-		Long: `Show in a browser what is overdue, what comes next and who has it. The page of an item draws who was called, how often
-and by which replica of the operator.
+		Short:      "Serve a read-only web dashboard of work items",
+		Long: `Serve a read-only web dashboard of overdue and upcoming work items. The page for each item shows its
+notifications, their delivery attempts and the operator replica that made each attempt.
 
-The command prints the address of the page and serves it until it is interrupted. The page follows what happens in the
-cluster. It is read with your own credentials, and changes nothing.
+The command prints the URL of the board and runs until you interrupt it. It reads the cluster with your
+credentials and updates the page automatically.
 
-Only this machine can open the page, and only with the whole address: other users of the machine cannot guess it.`,
-		Example: `  kubectl workitem board
+The board listens on 127.0.0.1 only. Its URL contains a random token, so other users of this machine cannot open
+it.`,
+		Example: `  # Serve the board for the current namespace
+  kubectl workitem board
+
+  # Show one team's items from all namespaces on a fixed port
   kubectl workitem board -A -l team=sre --port 8001`,
 		Args: cobra.NoArgs,
 	}
-	cmd.Flags().BoolVarP(&all, "all-namespaces", "A", false, "show the items of all namespaces")
-	cmd.Flags().StringVarP(&selector, "selector", "l", "", "show those with these `labels` only, as in team=sre")
-	cmd.Flags().Uint16Var(&port, "port", 0, "listen on this `port` of 127.0.0.1; 0 is any that is free")
+	cmd.Flags().BoolVarP(&all, "all-namespaces", "A", false, "show work items from all namespaces")
+	cmd.Flags().StringVarP(&selector, "selector", "l", "", "filter by label `selector`, such as team=sre")
+	cmd.Flags().Uint16Var(&port, "port", 0, "local `port` to listen on; 0 picks a free port")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		labelSelector, err := labels.Parse(selector)
 		if err != nil {
-			return cmdutil.UsageErrorf("the selector cannot be read: %w", err)
+			return cmdutil.UsageErrorf("invalid label selector: %w", err)
 		}
 		c, namespace, err := f.ClientAndNamespace()
 		if err != nil {
@@ -64,7 +68,7 @@ Only this machine can open the page, and only with the whole address: other user
 			if err := c.Get(cmd.Context(), client.ObjectKey{Name: namespace}, &corev1.Namespace{}); apierrors.IsNotFound(err) {
 				return err
 			} else if !apierrors.IsForbidden(err) {
-				f.Warn("the namespace was not checked", err)
+				f.Warn("could not check that the namespace exists", err)
 			}
 		} else {
 			b.allNamespaces, b.scope, namespace = true, "All namespaces", metav1.NamespaceAll
@@ -120,14 +124,14 @@ func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) 
 func (b *server) serve(ctx context.Context, port uint16) error {
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp4", net.JoinHostPort("127.0.0.1", strconv.Itoa(int(port))))
 	if err != nil {
-		return fmt.Errorf("serving the page: %w", err)
+		return fmt.Errorf("starting the board server: %w", err)
 	}
 	httpServer := &http.Server{Handler: b, ReadHeaderTimeout: 10 * time.Second, IdleTimeout: time.Minute}
 	context.AfterFunc(ctx, func() { _ = httpServer.Close() })
-	fmt.Fprintln(b.MessageWriter(), "The board is at this address until you press Ctrl-C:")
+	fmt.Fprintln(b.MessageWriter(), "Serving the board at this URL. Press Ctrl-C to stop.")
 	fmt.Fprintf(b.Out, "http://%s/%s/\n", listener.Addr(), b.token)
 	if err := httpServer.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
-		return fmt.Errorf("serving the page: %w", err)
+		return fmt.Errorf("serving the board: %w", err)
 	}
 	return ctx.Err()
 }

@@ -69,7 +69,7 @@ func TestBoard_ListsOverdueItemsFirst(t *testing.T) {
 	if status != http.StatusOK {
 		t.Errorf("got status %d", status)
 	}
-	assertContainsInOrder(t, page, "2 are overdue, and nobody has them", "items/ops/d-very-late", "120m ago", "items/ops/c-late", "items/ops/e-soon", "items/ops/b-later", "1 item that has ended")
+	assertContainsInOrder(t, page, "2 overdue, 2 unacknowledged", "items/ops/d-very-late", "120m ago", "items/ops/c-late", "items/ops/e-soon", "items/ops/b-later", "1 completed or cancelled item")
 	if strings.Contains(page, "f-elsewhere") {
 		t.Error("the board shows an item from another namespace")
 	}
@@ -121,7 +121,7 @@ func TestBoard_LimitsRowsAndCountsTheRest(t *testing.T) {
 	if rows := strings.Count(page, `<li class="late">`); rows != board.MaxRows {
 		t.Errorf("the page has %d rows, want %d", rows, board.MaxRows)
 	}
-	assertContainsInOrder(t, page, "10000 are overdue, and nobody has 1 of them", "items/ops/late-9999", "Nobody has it", "ada</bdi> has it", "And 9900 more")
+	assertContainsInOrder(t, page, "10000 overdue, 1 unacknowledged", "items/ops/late-9999", "Nobody has it", "ada</bdi> has it", "And 9900 more")
 }
 
 // The item is read once, regardless of the number of page loads.
@@ -171,7 +171,7 @@ func TestBoard_ShowsAgeOfStaleData(t *testing.T) {
 	}
 	s.Step(4 * time.Minute)
 	_, page := fetchPage(t, b, http.MethodGet, address)
-	assertContainsInOrder(t, page, "This is how it was at ", `T09:00:00Z"`, ", 4m ago. Connection lost.", "c-late")
+	assertContainsInOrder(t, page, "This page is out of date. It was last updated at ", `T09:00:00Z"`, ", 4m ago. Connection lost.", "c-late")
 }
 
 func TestBoard_ServesCachedItemPageOnError(t *testing.T) {
@@ -197,7 +197,7 @@ func TestBoard_ServesCachedItemPageOnError(t *testing.T) {
 		if status != http.StatusOK {
 			t.Errorf("got status %d", status)
 		}
-		assertContainsInOrder(t, page, "Title of c-late", "This is how it was at ", `T09:00:00Z"`, ", 60s ago. Connection lost.")
+		assertContainsInOrder(t, page, "Title of c-late", "This page is out of date. It was last updated at ", `T09:00:00Z"`, ", 60s ago. Connection lost.")
 	}
 	if n := reads.Load(); n != 2 {
 		t.Errorf("the item was read %d times, want 2 (one success and one failure)", n)

@@ -62,30 +62,24 @@ func (b *server) buildOverview(ctx context.Context) ui.Board {
 			upcoming = append(upcoming, item)
 		}
 	}
-	out := ui.Board{Scope: b.scope, Summary: "Nothing is overdue", Sections: []ui.Section{
-		b.buildSection(ctx, "Overdue", "Nothing is overdue.", overdue), b.buildSection(ctx, "Next", "Nothing else has a due time.", upcoming),
+	out := ui.Board{Scope: b.scope, Summary: "No overdue items", Sections: []ui.Section{
+		b.buildSection(ctx, "Overdue", "No overdue items.", overdue), b.buildSection(ctx, "Next", "No upcoming items.", upcoming),
 	}}
 	if len(overdue)+len(upcoming)+undated+finished == 0 {
-		out.Summary = "There are no work items"
+		out.Summary = "No work items"
 	}
 	if len(overdue) > 0 {
-		out.Summary = pluralize(len(overdue), "is overdue", "are overdue")
+		out.Summary = strconv.Itoa(len(overdue)) + " overdue"
 	}
-	switch {
-	case unacknowledged == 0:
-	case len(overdue) == 1:
-		out.Summary += ", and nobody has it"
-	case unacknowledged == len(overdue):
-		out.Summary += ", and nobody has them"
-	default:
-		out.Summary += ", and nobody has " + strconv.Itoa(unacknowledged) + " of them"
+	if unacknowledged > 0 {
+		out.Summary += ", " + strconv.Itoa(unacknowledged) + " unacknowledged"
 	}
 	var unlisted []string
 	if undated > 0 {
 		unlisted = append(unlisted, pluralize(undated, "item without a due time", "items without a due time"))
 	}
 	if finished > 0 {
-		unlisted = append(unlisted, pluralize(finished, "item that has ended", "items that have ended"))
+		unlisted = append(unlisted, pluralize(finished, "completed or cancelled item", "completed or cancelled items"))
 	}
 	if len(unlisted) > 0 {
 		out.Unlisted = "Not listed: " + strings.Join(unlisted, ", ") + "."
@@ -114,7 +108,7 @@ func (b *server) buildSection(ctx context.Context, name, emptyText string, items
 		out.Rows = append(out.Rows, b.buildRow(ctx, item))
 	}
 	if more := len(items) - len(out.Rows); more > 0 {
-		out.Omitted = "And " + strconv.Itoa(more) + ` more. "kubectl workitem list" has all of them.`
+		out.Omitted = "And " + strconv.Itoa(more) + ` more. Run "kubectl workitem list" to see all items.`
 	}
 	return out
 }
@@ -139,7 +133,7 @@ func (b *server) buildRow(ctx context.Context, item *v1alpha1.WorkItem) ui.Row {
 	if by := itemcmd.AcknowledgedBy(item, b.Clock.Now()); by != printers.None {
 		out.AcknowledgedBy = by
 	}
-	b.Warn("the board may show repeats that are skipped", b.forecaster.Load(ctx, b.client, item, b.Clock.Now()))
+	b.Warn("the board may show repeats that will be skipped", b.forecaster.Load(ctx, b.client, item, b.Clock.Now()))
 	if next := b.forecaster.Next(item, b.Clock.Now()); itemcmd.TransitionLabels[next.Transition] != "" {
 		out.Next = "Next " + itemcmd.TransitionLabels[next.Transition] + " " + printers.RelativeTime(&metav1.Time{Time: next.At}, b.Clock.Now())
 	}
@@ -152,7 +146,7 @@ func (b *server) buildRow(ctx context.Context, item *v1alpha1.WorkItem) ui.Row {
 		}
 	}
 	if notice == diagnosis.NoticeNobody {
-		out.DeliveryStatus = "Nobody is told"
+		out.DeliveryStatus = "No providers to notify"
 	}
 	out.HasProblem = slices.Contains(problemNotices, notice)
 	return out
@@ -166,7 +160,7 @@ func (b *server) buildFacts(item *v1alpha1.WorkItem) []ui.Fact {
 			out = append(out, ui.Fact{Name: name, Value: value})
 		}
 	}
-	add("Has it", itemcmd.AcknowledgedBy(item, b.Clock.Now()))
+	add("Acknowledged by", itemcmd.AcknowledgedBy(item, b.Clock.Now()))
 	add("Assignee", item.Spec.Assignee)
 	add("Priority", string(item.Spec.Priority))
 	return out
@@ -176,7 +170,8 @@ func (b *server) buildFacts(item *v1alpha1.WorkItem) []ui.Fact {
 func (b *server) describeStaleness(since time.Time, cause error) string {
 	at := &metav1.Time{Time: since}
 	message, _ := cmdutil.ClassifyError(cause, b.APIServer())
-	return "This is how it was at " + since.UTC().Format(time.RFC3339) + ", " + printers.RelativeTime(at, b.Clock.Now()) + ". " + capitalize(message) + "."
+	return "This page is out of date. It was last updated at " + since.UTC().Format(time.RFC3339) + ", " +
+		printers.RelativeTime(at, b.Clock.Now()) + ". " + capitalize(message) + "."
 }
 
 func capitalize(text string) string {

@@ -86,7 +86,7 @@ func (b *server) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	status, content := b.route(req)
 	var body bytes.Buffer
 	if err := content.Write(&body); err != nil {
-		http.Error(w, "This page could not be written.", http.StatusInternalServerError)
+		http.Error(w, "The page could not be rendered.", http.StatusInternalServerError)
 		return
 	}
 	w.WriteHeader(status)
@@ -98,16 +98,17 @@ type page interface{ Write(w io.Writer) error }
 
 func (b *server) route(req *http.Request) (int, page) {
 	if !isLoopbackHost(req.Host) {
-		return http.StatusMisdirectedRequest, ui.Notice{Title: "This does not work", Message: ui.Sentence{Before: "The board answers to 127.0.0.1 and localhost only."}}
+		return http.StatusMisdirectedRequest, ui.Notice{Title: "Invalid host",
+			Message: ui.Sentence{Before: "The board is available only at 127.0.0.1 and localhost."}}
 	}
 	if req.Method != http.MethodGet && req.Method != http.MethodHead {
-		return http.StatusMethodNotAllowed, ui.Notice{Title: "This does not work", Message: ui.Sentence{Before: "The board can only be read."}}
+		return http.StatusMethodNotAllowed, ui.Notice{Title: "Method not allowed", Message: ui.Sentence{Before: "The board is read-only."}}
 	}
 	token, path, _ := strings.Cut(strings.TrimPrefix(req.URL.Path, "/"), "/")
 	if subtle.ConstantTimeCompare([]byte(token), []byte(b.token)) != 1 {
 		return http.StatusNotFound, ui.Notice{
-			Title: "There is no page here", Message: ui.Sentence{Before: "Each board has an address of its own."},
-			Advice: `Use the whole address that "kubectl workitem board" has printed last.`,
+			Title: "Page not found", Message: ui.Sentence{Before: "The board's URL changes each time the command starts."},
+			Advice: `Use the full URL that "kubectl workitem board" printed most recently.`,
 		}
 	}
 	if path == "" {
@@ -116,7 +117,7 @@ func (b *server) route(req *http.Request) (int, page) {
 	if parts := strings.Split(path, "/"); len(parts) == 3 && parts[0] == "items" {
 		return b.serveItem(req.Context(), client.ObjectKey{Namespace: parts[1], Name: parts[2]})
 	}
-	return http.StatusNotFound, ui.Notice{Title: "There is no page here", Message: ui.Sentence{Before: "The board has no such page."}}
+	return http.StatusNotFound, ui.Notice{Title: "Page not found", Message: ui.Sentence{Before: "The board has no page at this URL."}}
 }
 
 // isLoopbackHost reports whether a Host header is 127.0.0.1 or localhost. Rejecting other names prevents DNS rebinding,
@@ -166,10 +167,12 @@ func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, pag
 	case entry.err == nil:
 		return http.StatusOK, entry.page
 	case apierrors.IsNotFound(entry.err):
-		return http.StatusNotFound, ui.LiveNotice{Title: "There is no such item", Message: ui.Sentence{Before: key.String() + " does not exist, or not any more."}, BoardURL: overviewLink}
+		return http.StatusNotFound, ui.LiveNotice{Title: "Work item not found",
+			Message: ui.Sentence{Before: key.String() + " does not exist. It may have been deleted."}, BoardURL: overviewLink}
 	case entry.readTime.IsZero():
 		message, _ := cmdutil.ClassifyError(entry.err, b.APIServer())
-		return http.StatusBadGateway, ui.LiveNotice{Title: "This item cannot be read", Message: ui.Sentence{Before: capitalize(message) + "."}, BoardURL: overviewLink}
+		return http.StatusBadGateway, ui.LiveNotice{Title: "Cannot load this work item",
+			Message: ui.Sentence{Before: capitalize(message) + "."}, BoardURL: overviewLink}
 	}
 	stale := entry.page
 	stale.Warning = b.describeStaleness(entry.readTime, entry.err)
@@ -203,18 +206,20 @@ func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.Ob
 	entry.hasPending = slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return lifecycle.IsPending(in.Phase) })
 	explanation := loader.Explain(ctx)
 	p := ui.Delivery{
-		BoardURL: overviewLink, State: cmp.Or(string(item.Status.Phase), "Not looked at yet"), IsOverdue: item.Status.Phase == v1alpha1.PhaseOverdue,
-		Title: item.Spec.Title, Name: key.String(), Facts: b.buildFacts(item), Advice: *diagram.NewAdvice(&explanation.Findings[0]),
+		BoardURL: overviewLink, State: cmp.Or(string(item.Status.Phase), "Not reconciled yet"),
+		IsOverdue: item.Status.Phase == v1alpha1.PhaseOverdue,
+		Title:     item.Spec.Title, Name: key.String(), Facts: b.buildFacts(item), Advice: *diagram.NewAdvice(&explanation.Findings[0]),
 	}
 	if at := item.Spec.DueAt(); !at.IsZero() {
 		p.Due, p.RelativeDue = at.Local(), printers.RelativeTime(at, b.Clock.Now())
 	}
 	for _, unread := range loader.Snapshot.Unread {
-		p.ReadErrors = append(p.ReadErrors, "Not shown: "+unread.Kind+" objects. "+capitalize(unread.Cause)+".")
+		p.ReadErrors = append(p.ReadErrors, "Could not read "+unread.Kind+" objects. "+capitalize(unread.Cause)+".")
 	}
 	var omitted int
 	if p.Steps, p.Processes, omitted = diagram.Build(loader.Snapshot, &explanation); omitted > 0 {
-		p.Omitted = pluralize(omitted, "earlier occasion is", "earlier occasions are") + ` not drawn. "kubectl workitem timeline" has all of them.`
+		p.Omitted = pluralize(omitted, "earlier transition is", "earlier transitions are") + ` not shown. Run "kubectl workitem ` +
+			`timeline" to see the full history.`
 	}
 	entry.page = p
 	return nil

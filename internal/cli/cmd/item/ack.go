@@ -25,20 +25,25 @@ func NewAckCommand(f *cmdutil.Factory) *cobra.Command {
 		Use:        "ack NAME... [--for DURATION | --until TIME]",
 		Aliases:    []string{"acknowledge"},
 		SuggestFor: []string{"take", "claim", "own", "assign"},
-		Short:      "Say that you have work items",
-		Long: `Say that you have work items that are not done yet. Others can see it, and are not told again meanwhile: no
-reminder, no repetition and no further step of the escalations is sent.
+		Short:      "Acknowledge work items and pause escalation",
+		Long: `Acknowledge work items to show that you are working on them. While an item is acknowledged, the operator sends
+no reminders, repeats or escalations for it.
 
-This ends with --for or --until. Before the due time it also ends there, and people are told that the item is overdue.
-"reopen" takes it back.`,
-		Example: `  kubectl workitem ack renew-ingress-certificate --for 4h
+Use --for or --until to make the acknowledgement expire. If the item is not due yet, the acknowledgement expires
+at the due time at the latest, and the overdue notification is sent as usual.
+
+To remove an acknowledgement, use "reopen".`,
+		Example: `  # Acknowledge an item for four hours
+  kubectl workitem ack renew-ingress-certificate --for 4h
+
+  # Acknowledge an item and leave a note
   kubectl workitem ack renew-ingress-certificate --note "waiting for the CA"`,
 		Args:                  cmdutil.RequireNames(v1alpha1.KindWorkItem),
 		DisableFlagsInUseLine: true,
 		ValidArgsFunction:     cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
-	cmd.Flags().StringVar(&note, "note", "", "what there is to say about it")
-	cmd.Flags().BoolVar(&takeOver, "take-over", false, "also take items that somebody else has")
+	cmd.Flags().StringVar(&note, "note", "", "note to record with the acknowledgement")
+	cmd.Flags().BoolVar(&takeOver, "take-over", false, "replace another user's acknowledgement")
 	output := printers.AddObjectOutput(cmd, nil)
 	timeFlags := cmdutil.AddTimeFlags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -53,7 +58,7 @@ This ends with --for or --until. Before the due time it also ends there, and peo
 		}
 		// The user name is optional: failing to look it up does not block the acknowledgement.
 		by, err := cmdutil.CurrentUser(cmd.Context(), c)
-		f.Warn("your user name is not recorded", err)
+		f.Warn("could not record your user name", err)
 		a := ackOptions{Factory: f, by: by, note: note, until: until, takeOver: takeOver, seen: map[types.UID]lifecycle.Period{}}
 		return resource.ChangeItems(f, cmd, args, output, a.acknowledge)
 	}
@@ -77,15 +82,17 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult
 	}
 	observed := lifecycle.PeriodOf(item.Status.Phase, item.Status.Occurrence)
 	if before, known := a.seen[item.UID]; known && before != observed {
-		return resource.ChangeResult{}, fmt.Errorf("is %s since this moment: if you have it all the same, repeat the command", observed.Phase)
+		return resource.ChangeResult{}, fmt.Errorf("became %s during the update; run the command again to acknowledge it", observed.Phase)
 	}
 	a.seen[item.UID] = observed
 	if old := item.Spec.Acknowledgement; lifecycle.Evaluate(item, nil, a.Clock.Now()).IsAcknowledged {
 		switch isSameUser := old.By == a.by; {
 		case isSameUser && a.until == nil && a.note == "":
-			return resource.ChangeResult{SkipReason: "is yours already: you said so" + formatTimeAndNote(old.Time, old.Note, a.Clock.Now())}, nil
+			return resource.ChangeResult{SkipReason: "was already acknowledged by you" +
+				formatTimeAndNote(old.Time, old.Note, a.Clock.Now())}, nil
 		case !isSameUser && !a.takeOver:
-			return resource.ChangeResult{}, fmt.Errorf("was acknowledged by %s%s; --take-over makes it yours", displayName(old.By), formatTimeAndNote(old.Time, old.Note, a.Clock.Now()))
+			return resource.ChangeResult{}, fmt.Errorf("was already acknowledged by %s%s; use --take-over to replace the "+
+				"acknowledgement", displayName(old.By), formatTimeAndNote(old.Time, old.Note, a.Clock.Now()))
 		}
 	}
 	lifecycle.Action{By: a.by, Note: a.note, Time: a.Clock.Now()}.Acknowledge(item, observed, a.until)
@@ -93,9 +100,11 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult
 	switch due := item.Spec.DueAt(); {
 	case observed.Phase == v1alpha1.PhaseOverdue || due == nil:
 	case !due.After(a.Clock.Now()): // The operator's clock decides when the item is overdue, not ours.
-		result.Note = "was due " + printers.RelativeTime(due, a.Clock.Now()) + ", and becomes overdue when the operator looks: acknowledge it again then"
+		result.Note = "was due " + printers.RelativeTime(due, a.Clock.Now()) + " but is not marked Overdue yet; acknowledge it " +
+			"again once it is"
 	case end == nil || end.After(due.Time):
-		end, result.Note = due, "is due "+printers.LocalTime(due, a.Clock.Now())+": if it is not completed by then, people are told all the same"
+		end, result.Note = due, "is due "+printers.LocalTime(due, a.Clock.Now())+"; the overdue notification is still sent "+
+			"unless you complete it by then"
 	}
 	if end != nil {
 		result.Operation += " until " + printers.LocalTime(end, a.Clock.Now())
@@ -106,7 +115,7 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult
 // inactiveError explains that the item is already completed or cancelled.
 func (a *ackOptions) inactiveError(item *v1alpha1.WorkItem) error {
 	if done := item.Spec.Completion; done != nil && item.Spec.State == v1alpha1.StateCompleted {
-		return fmt.Errorf("%s: nothing is left to do", describeCompletion(done, a.Clock.Now()))
+		return fmt.Errorf("%s, so it cannot be acknowledged", describeCompletion(done, a.Clock.Now()))
 	}
-	return fmt.Errorf("is %s: nothing is left to do", item.Spec.State)
+	return fmt.Errorf("is %s, so it cannot be acknowledged", item.Spec.State)
 }

@@ -21,10 +21,13 @@ func NewCancelCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "cancel NAME...",
 		SuggestFor: []string{"drop", "abandon"},
-		Short:      "Say that work items need not be done",
-		Long: `Say that work items need not be done. Nobody is told any more that they are late. A notification that was not sent by
-then never is, not even after "reopen". Providers with "onEnd: Tell", such as PagerDuty, hear that they are cancelled.`,
-		Example:           `  kubectl workitem cancel renew-ingress-certificate --yes`,
+		Short:      "Cancel work items that are no longer needed",
+		Long: `Cancel work items that are no longer needed. The operator stops sending notifications for them. Unsent
+notifications are discarded, even if you reopen the item later.
+
+Providers with "onEnd: Tell", such as PagerDuty, are notified of the cancellation.`,
+		Example: `  # Cancel an item without a confirmation prompt
+  kubectl workitem cancel renew-ingress-certificate --yes`,
 		Args:              cmdutil.RequireNames(v1alpha1.KindWorkItem),
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
@@ -35,7 +38,7 @@ then never is, not even after "reopen". Providers with "onEnd: Tell", such as Pa
 		if err != nil {
 			return err
 		}
-		question := fmt.Sprintf("Cancel in namespace %s: %s?", namespace, strings.Join(args, ", "))
+		question := fmt.Sprintf("Cancel %s in namespace %s?", strings.Join(args, ", "), namespace)
 		if err := cmdutil.Confirm(cmd.Context(), f, question, *yes); err != nil {
 			return err
 		}
@@ -43,7 +46,7 @@ then never is, not even after "reopen". Providers with "onEnd: Tell", such as Pa
 			item.Spec.State = v1alpha1.StateCancelled
 			result := resource.ChangeResult{Operation: "cancelled"}
 			if intent.IsWithdrawnBySource(item) {
-				result.Note = "was withdrawn by its source and reopens if the date returns; cancel it again then"
+				result.Note = "was withdrawn by its source and reopens if the date returns; if that happens, cancel it again"
 				result.SkipReason = result.Note
 			}
 			return result, nil

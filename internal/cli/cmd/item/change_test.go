@@ -60,7 +60,7 @@ func TestChange_KeepsConcurrentSpecChange(t *testing.T) {
 		return c.Update(t.Context(), item)
 	}), wrappers.MakeWorkItem("x", "ops").Obj())
 	_, errOut, code := s.Run("snooze x --for 3d")
-	if code != cmdutil.ExitFailed || !strings.Contains(errOut, "changed by somebody else") {
+	if code != cmdutil.ExitFailed || !strings.Contains(errOut, "modified during the update") {
 		t.Errorf("exit code %d\n%s", code, errOut)
 	}
 	if got := s.GetItem("x").Spec.DueTime; !got.Time.Equal(clitest.Now.Add(time.Hour)) {

@@ -22,19 +22,24 @@ func NewCompleteCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "complete NAME...",
 		SuggestFor: []string{"done", "finish", "close", "resolve"},
-		Short:      "Say that work items are done",
-		Long: `Say that work items are done. Nobody is told any more that they are late. Providers with "onEnd: Tell", such as
-PagerDuty, hear that they are done.
+		Short:      "Mark work items as completed",
+		Long: `Mark work items as completed. The operator stops sending notifications for them. Providers with "onEnd: Tell",
+such as PagerDuty, are notified of the completion.
 
-The item keeps who said so first, when, the note, and the due time that it was done for. A later due time is a new
-task. "reopen" takes the answer back.`,
-		Example: `  kubectl workitem complete renew-ingress-certificate --note "serial 4711"
+The item records who completed it first, the time and the note. The completion applies to the current due time,
+so setting a later due time reopens the item.
+
+To undo a completion, use "reopen".`,
+		Example: `  # Complete an item and leave a note
+  kubectl workitem complete renew-ingress-certificate --note "serial 4711"
+
+  # Complete all items that have a label
   kubectl workitem complete $(kubectl workitem list -l sprint=41 -o name)`,
 		Args:              cmdutil.RequireNames(v1alpha1.KindWorkItem),
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
-	cmd.Flags().StringVar(&note, "note", "", "what there is to say about it, for those who look at this later")
-	cmd.Flags().BoolVar(&takeOver, "take-over", false, "also replace what somebody else said when they completed it")
+	cmd.Flags().StringVar(&note, "note", "", "note to record with the completion")
+	cmd.Flags().BoolVar(&takeOver, "take-over", false, "replace another user's completion record")
 	output := printers.AddObjectOutput(cmd, nil)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		c, err := f.Client()
@@ -43,7 +48,7 @@ task. "reopen" takes the answer back.`,
 		}
 		// The user name is optional: failing to look it up does not block the completion.
 		by, err := cmdutil.CurrentUser(cmd.Context(), c)
-		f.Warn("your user name is not recorded", err)
+		f.Warn("could not record your user name", err)
 		options := completeOptions{Factory: f, by: by, note: note, takeOver: takeOver}
 		return resource.ChangeItems(f, cmd, args, output, options.complete)
 	}
@@ -74,7 +79,8 @@ func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResu
 	case hasCompletion && !o.takeOver && o.note == "":
 		return resource.ChangeResult{SkipReason: describeCompletion(first, o.Clock.Now())}, nil
 	case hasCompletion && !o.takeOver:
-		return resource.ChangeResult{}, fmt.Errorf("%s; --take-over replaces that", describeCompletion(first, o.Clock.Now()))
+		return resource.ChangeResult{}, fmt.Errorf("%s; use --take-over to replace the completion record",
+			describeCompletion(first, o.Clock.Now()))
 	}
 	lifecycle.Action{By: o.by, Note: o.note, Time: o.Clock.Now()}.Complete(item)
 	return resource.ChangeResult{Operation: "completed"}, nil

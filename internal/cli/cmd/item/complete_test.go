@@ -43,7 +43,7 @@ func TestComplete_KeepsFirstCompletion(t *testing.T) {
 		code        int
 		completion  v1alpha1.Completion
 	}{
-		"complete x --note mine":             {"ada", "", "error: work item x " + serial + "; --take-over replaces that\n", cmdutil.ExitFailed, v1alpha1.Completion{By: "ada", Note: "serial"}},
+		"complete x --note mine":             {"ada", "", "error: work item x " + serial + "; use --take-over to replace the completion record\n", cmdutil.ExitFailed, v1alpha1.Completion{By: "ada", Note: "serial"}},
 		"complete x":                         {"ada", "unchanged", "Note: x " + serial + "\n", cmdutil.ExitOK, v1alpha1.Completion{By: "ada", Note: "serial"}},
 		"complete x --note mine --take-over": {"ada", "completed", "", cmdutil.ExitOK, v1alpha1.Completion{By: "anna", Note: "mine"}},
 		"complete x --note serial":           {"anna", "unchanged", "", cmdutil.ExitOK, v1alpha1.Completion{By: "anna", Note: "serial"}},

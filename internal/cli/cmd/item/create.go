@@ -40,28 +40,35 @@ func NewCreateCommand(f *cmdutil.Factory) *cobra.Command {
 		Use:        "create NAME",
 		Aliases:    []string{"add", "new"},
 		SuggestFor: []string{"apply"},
-		Short:      "Make a work item",
-		Long: `Make a work item. Without --title, its title is made from the name.
+		Short:      "Create a work item",
+		Long: `Create a work item. Without --title, the title is derived from NAME.
 
-A day alone, as in --due monday, means 09:00. The answer has the time that was understood.
+A date without a time, such as --due monday, means 09:00 local time. The command prints the resulting due time.
 
---remind and --escalate may name who is told, as in 1d=pager; without a name, a reminder goes to those of --notify.`,
-		Example: `  kubectl workitem create renew-certificate --due monday --notify team-chat
+Reminders go to the --notify providers unless you name a provider, as in --remind 1d=pager. Each --escalate step
+must name a provider.`,
+		Example: `  # Create an item that is due next Monday at 09:00
+  kubectl workitem create renew-certificate --due monday --notify team-chat
+
+  # Add reminders, a daily repeat and an escalation after one hour
   kubectl workitem create renew-certificate --due "2027-03-01 09:00" \
     --remind 30d,7d,1d=pager --notify team-chat --repeat 1d --escalate 1h=boss
+
+  # Print the manifest without creating the item
   kubectl workitem create renew-certificate --due 14d --dry-run=client -o yaml`,
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.due, "due", "", "the `time` from which it is overdue: "+cmdutil.TimeExamples)
-	flags.StringVar(&o.title, "title", "", "what has to be done, in one line")
-	flags.StringVar(&o.description, "description", "", "the details")
-	flags.StringVar(&o.assignee, "assignee", "", "who has to do it")
-	flags.StringVar(&o.priority, "priority", "", "how important it is: "+strings.Join(priorities, ", "))
-	flags.StringArrayVar(&o.links, "link", nil, "a page that helps, as a `URL` or TITLE=URL; may be repeated")
-	flags.StringSliceVar(&o.notify, "notify", nil, "the `providers` that tell people when it is overdue")
-	flags.StringSliceVar(&o.remind, "remind", nil, "how long before the due time people are reminded: `periods` such as 30d,7d,1d")
-	flags.StringSliceVar(&o.escalate, "escalate", nil, "who is told if it stays undone, and how long after the due time: `steps` such as 1h=boss")
-	flags.StringVar(&o.repeat, "repeat", "", "tell people again each `period`, as long as it is overdue: 1d, 4h")
+	flags.StringVar(&o.due, "due", "", "due `time`, such as "+cmdutil.TimeExamples)
+	flags.StringVar(&o.title, "title", "", "one-line summary of the work")
+	flags.StringVar(&o.description, "description", "", "detailed description of the work")
+	flags.StringVar(&o.assignee, "assignee", "", "user or team responsible for the item")
+	flags.StringVar(&o.priority, "priority", "", "priority of the item: "+strings.Join(priorities, ", "))
+	flags.StringArrayVar(&o.links, "link", nil, "related link, as `URL` or TITLE=URL (can be repeated)")
+	flags.StringSliceVar(&o.notify, "notify", nil, "comma-separated `providers` to notify when the item becomes overdue")
+	flags.StringSliceVar(&o.remind, "remind", nil, "send reminders at these `periods` before the due time, such as 30d,7d,1d")
+	flags.StringSliceVar(&o.escalate, "escalate", nil, "escalation `steps` as DELAY=PROVIDER, counted from the due time, such as "+
+		"1h=boss")
+	flags.StringVar(&o.repeat, "repeat", "", "repeat the notification at this `interval` while the item is overdue, such as 4h or 1d")
 	dry := cmdutil.AddDryRunFlag(cmd)
 	// These fail only if the flag does not exist.
 	_ = cmd.RegisterFlagCompletionFunc("priority", cobra.FixedCompletions(priorities, cobra.ShellCompDirectiveNoFileComp))
@@ -69,7 +76,7 @@ A day alone, as in --due monday, means 09:00. The answer has the time that was u
 	output := printers.AddObjectOutput(cmd, nil)
 	cmd.Args = func(_ *cobra.Command, args []string) error {
 		if len(cmdutil.TrimKind(v1alpha1.KindWorkItem, cmdutil.RejoinTimeArg(&o.due, args))) != 1 {
-			return errors.New("give the work item one name, such as renew-ingress-certificate")
+			return errors.New("specify exactly one work item name, such as renew-ingress-certificate")
 		}
 		return nil
 	}
@@ -120,7 +127,8 @@ func createItem(ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem
 	}
 	item.Namespace = namespace
 	if err := dry.WrapClient(c).Create(ctx, item); apierrors.IsAlreadyExists(err) {
-		return fmt.Errorf("work item %s exists already, and was left as it is: choose another name, or look at it with: kubectl workitem explain %s", item.Name, item.Name)
+		return fmt.Errorf("work item %s already exists; choose another name, or inspect it with: kubectl workitem explain %s", item.Name,
+			item.Name)
 	} else if err != nil {
 		return err
 	}
@@ -138,7 +146,7 @@ func (o *createOptions) fillSpec(spec *v1alpha1.WorkItemSpec, name string, now t
 		return err
 	}
 	if spec.DueTime == nil && (len(o.remind) > 0 || len(o.escalate) > 0 || o.repeat != "") {
-		return cmdutil.UsageErrorf("say when it is due, as in --due tomorrow: --remind, --escalate and --repeat count from that time")
+		return cmdutil.UsageErrorf("--remind, --escalate and --repeat require a due time, such as --due tomorrow")
 	}
 	spec.Title, spec.Description, spec.Assignee = o.title, o.description, o.assignee
 	if spec.Title == "" {
@@ -147,7 +155,7 @@ func (o *createOptions) fillSpec(spec *v1alpha1.WorkItemSpec, name string, now t
 	if o.priority != "" {
 		at := slices.IndexFunc(priorities, func(p string) bool { return strings.EqualFold(p, o.priority) })
 		if at < 0 {
-			return cmdutil.UsageErrorf("there is no priority %q: write one of %s", o.priority, strings.Join(priorities, ", "))
+			return cmdutil.UsageErrorf("invalid priority %q: must be one of %s", o.priority, strings.Join(priorities, ", "))
 		}
 		spec.Priority = v1alpha1.WorkItemPriority(priorities[at])
 	}
@@ -163,7 +171,7 @@ func (o *createOptions) fillSpec(spec *v1alpha1.WorkItemSpec, name string, now t
 	}
 	if o.repeat != "" {
 		if _, err := period.Parse(o.repeat); err != nil {
-			return cmdutil.UsageErrorf("--repeat is %q: %w", o.repeat, err)
+			return cmdutil.UsageErrorf("invalid --repeat value %q: %w", o.repeat, err)
 		}
 		spec.RepeatEvery = o.repeat
 	}
@@ -198,7 +206,7 @@ func parseReminders(texts []string) ([]v1alpha1.Reminder, error) {
 		before, provider, named := strings.Cut(strings.TrimSpace(text), "=")
 		length, err := period.Parse(before)
 		if err != nil {
-			return nil, cmdutil.UsageErrorf("--remind has %q: %w", text, err)
+			return nil, cmdutil.UsageErrorf("invalid --remind value %q: %w", text, err)
 		}
 		at, known := lengths[length]
 		if !known {
@@ -207,7 +215,8 @@ func parseReminders(texts []string) ([]v1alpha1.Reminder, error) {
 			all = append(all, v1alpha1.Reminder{Before: before})
 		}
 		if known && (!named || len(all[at].Notify) == 0) {
-			return nil, cmdutil.UsageErrorf("--remind has %s twice: name who is told each time, as in %s=pager, or leave one out", before, before)
+			return nil, cmdutil.UsageErrorf("--remind lists %s twice: remove one entry, or name a provider in each, such as %s=pager",
+				before, before)
 		}
 		if named {
 			all[at].Notify = addTarget(all[at].Notify, provider)
@@ -223,7 +232,7 @@ func parseEscalations(texts []string) ([]v1alpha1.EscalationStep, error) {
 		span, provider, named := strings.Cut(strings.TrimSpace(text), "=")
 		after, err := model.ParseDuration(span)
 		if err != nil || !named {
-			return nil, cmdutil.UsageErrorf("--escalate has %q: write how long after the due time, and who is told then, as in 1h=boss", text)
+			return nil, cmdutil.UsageErrorf("invalid --escalate value %q: use DELAY=PROVIDER, such as 1h=boss", text)
 		}
 		at := slices.IndexFunc(all, func(s v1alpha1.EscalationStep) bool { return s.After.Duration == time.Duration(after) })
 		if at < 0 {
@@ -248,13 +257,13 @@ func warnAboutProviders(ctx context.Context, f *cmdutil.Factory, c client.Client
 	}
 	if len(targets) == 0 {
 		if item.Spec.DueTime != nil {
-			f.Notef("nobody is told when %s is due: --notify names who", item.Name)
+			f.Notef("%s has no providers, so no notification is sent when it is due; use --notify to set them", item.Name)
 		}
 		return
 	}
 	providers := &v1alpha1.NotificationProviderList{}
 	if err := c.List(ctx, providers, client.InNamespace(item.Namespace)); err != nil {
-		f.Warn("provider names were not checked", err)
+		f.Warn("could not check the provider names", err)
 		return
 	}
 	var names []string
@@ -268,10 +277,10 @@ func warnAboutProviders(ctx context.Context, f *cmdutil.Factory, c client.Client
 			continue
 		}
 		reported[name] = true
-		hint := "kubectl workitem provider create makes one"
+		hint := `create it with "kubectl workitem provider create"`
 		if similar := snapshot.FindSimilar(name, names); similar != "" {
-			hint = "there is one called " + similar
+			hint = "did you mean " + similar + "?"
 		}
-		f.Notef("the notification provider %s does not exist: %s", name, hint)
+		f.Notef("notification provider %s does not exist; %s", name, hint)
 	}
 }

@@ -56,21 +56,21 @@ func TestCreate_ExplainsInvalidInput(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeWorkItem("x", "ops").Title("original").Obj())
 	for command, want := range map[string]string{
-		"create":                                 "give the work item one name",
-		"create y z":                             "give the work item one name",
-		"create x --due 1d":                      "x exists already, and was left as it is",
-		"create y --due soon":                    "write a time such as 17:00",
-		"create y --due 2020-01-01":              "2020-01-01T09:00:00Z has passed",
-		"create y --remind 1d":                   "say when it is due",
+		"create":                                 "specify exactly one work item name",
+		"create y z":                             "specify exactly one work item name",
+		"create x --due 1d":                      "x already exists",
+		"create y --due soon":                    "use a time such as 17:00",
+		"create y --due 2020-01-01":              "2020-01-01T09:00:00Z is in the past",
+		"create y --remind 1d":                   "require a due time",
 		"create y --due 7d --remind 1":           "write 1m, 1h, 1d or 1w",
-		"create y --due 7d --remind 1d,24h":      "--remind has 24h twice",
-		"create y --due 7d --remind 1d,24h=boss": "--remind has 24h twice",
+		"create y --due 7d --remind 1d,24h":      "--remind lists 24h twice",
+		"create y --due 7d --remind 1d,24h=boss": "--remind lists 24h twice",
 		"create y --due 7d --repeat 1.5d":        "write whole numbers",
-		"create y --due 7d --escalate boss":      "as in 1h=boss",
-		"create y --due 7d --escalate 1h":        "as in 1h=boss",
-		"create y --priority urgent":             "write one of Low, Normal, High, Critical",
-		"create y --dry-run=yes":                 "write client, server or none",
-		"create y --dry-run=client -o xml":       "there is no output format",
+		"create y --due 7d --escalate boss":      "such as 1h=boss",
+		"create y --due 7d --escalate 1h":        "such as 1h=boss",
+		"create y --priority urgent":             "must be one of Low, Normal, High, Critical",
+		"create y --dry-run=yes":                 "must be client, server or none",
+		"create y --dry-run=client -o xml":       "invalid output format",
 	} {
 		if out, errOut, code := s.Run(command); code == cmdutil.ExitOK || out != "" || !strings.Contains(errOut, want) {
 			t.Errorf("%s: exit code %d\n%s%s", command, code, out, errOut)
@@ -108,10 +108,10 @@ func TestCreate_WarnsAboutMissingProviders(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeProvider("team-chat", "ops").Obj())
 	for command, want := range map[string]string{
-		"create a --due 1d":                    "Note: nobody is told when a is due: --notify names who\n",
+		"create a --due 1d":                    "Note: a has no providers, so no notification is sent when it is due; use --notify to set them\n",
 		"create b":                             "",
 		"create c --due 1d --notify team-chat": "",
-		"create d --due 1d --notify team-chta --escalate 1h=pager": "Note: the notification provider team-chta does not exist: there is one called team-chat\n" + "Note: the notification provider pager does not exist: kubectl workitem provider create makes one\n",
+		"create d --due 1d --notify team-chta --escalate 1h=pager": "Note: notification provider team-chta does not exist; did you mean team-chat?\n" + "Note: notification provider pager does not exist; create it with \"kubectl workitem provider create\"\n",
 	} {
 		if _, errOut, code := s.Run(command); errOut != want || code != cmdutil.ExitOK {
 			t.Errorf("%s: exit code %d\n%s", command, code, errOut)

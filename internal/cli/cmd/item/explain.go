@@ -22,12 +22,16 @@ func NewExplainCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "explain NAME",
 		Aliases: []string{"describe", "why"},
-		Short:   "Say why nothing happens to a work item, or what happens next",
-		Long: `Say why nothing happens to a work item, or what happens next and when, and what you can do about it.
+		Short:   "Explain a work item's state and what happens next",
+		Long: `Explain the state of a work item and of each of its notifications: why it is in that state, what happens next
+and what you can do.
 
-There is one answer for the item and one for each of its notifications. They follow from the operator's own rules, and
-name what you may not read.`,
-		Example: `  kubectl workitem explain renew-ingress-certificate
+Use this command to find out why a notification did not arrive. If you lack permission to read a related object,
+the output names the missing permission.`,
+		Example: `  # Find out why a notification was not sent
+  kubectl workitem explain renew-ingress-certificate
+
+  # Print the findings as JSON
   kubectl workitem explain renew-ingress-certificate -o json`,
 		Args:              cmdutil.RequireOneName(v1alpha1.KindWorkItem),
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 1),

@@ -24,28 +24,28 @@ func TestExplain_PrintsCauseNextStepAndRemedy(t *testing.T) {
 	for command, want := range map[string]string{
 		"explain workitem/renew": `renew: Overdue
   Why:   The item is overdue for the first time: it was due at 2026-12-01T09:00:00Z, 0s ago.
-  Next:  Nothing, until somebody answers.
-  Do:    Complete it, or snooze it.
+  Next:  No more notifications are scheduled.
+  Do:    Complete or snooze the item.
          kubectl workitem -n ops complete renew
 
 hook/overdue-1: ProviderSuspended
   Why:   The NotificationProvider hook is suspended.
-  Next:  It is sent as soon as the provider is resumed. The wait does not count towards its deadline.
-  Do:    Resume the provider, if its owner agrees.
+  Next:  The notification is sent once the provider is resumed. Its retry deadline is paused until then.
+  Do:    Check with the provider's owner, then resume the provider.
          kubectl -n ops patch notificationproviders.workitem.dev hook --type=merge -p '{"spec":{"suspend":false}}'
 `,
 		"explain renew -o yaml": `answers:
 - command: kubectl workitem -n ops complete renew
-  do: Complete it, or snooze it.
-  next: Nothing, until somebody answers.
+  do: Complete or snooze the item.
+  next: No more notifications are scheduled.
   state: Overdue
   why: 'The item is overdue for the first time: it was due at 2026-12-01T09:00:00Z,
     0s ago.'
 - command: kubectl -n ops patch notificationproviders.workitem.dev hook --type=merge
     -p '{"spec":{"suspend":false}}'
-  do: Resume the provider, if its owner agrees.
-  next: It is sent as soon as the provider is resumed. The wait does not count towards
-    its deadline.
+  do: Check with the provider's owner, then resume the provider.
+  next: The notification is sent once the provider is resumed. Its retry deadline
+    is paused until then.
   notification: hook/overdue-1
   state: ProviderSuspended
   why: The NotificationProvider hook is suspended.

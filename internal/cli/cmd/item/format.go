@@ -27,7 +27,7 @@ func formatTimeAndNote(at *metav1.Time, note string, now time.Time) string {
 
 func displayName(name string) string {
 	if name == "" {
-		return "somebody"
+		return "an unknown user"
 	}
 	return term.Sanitize(name)
 }

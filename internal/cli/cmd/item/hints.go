@@ -27,10 +27,12 @@ func NewHintCommands() []*cobra.Command {
 	}
 	return []*cobra.Command{
 		hint("delete", []string{"rm", "remove"}, func(name string) error {
-			return cmdutil.UsageErrorf(`"cancel %s" ends an item and keeps it; to delete it: kubectl delete workitems.workitem.dev %s`, name, name)
+			return cmdutil.UsageErrorf(`to keep the item's history, use "cancel %s"; to delete it, run: kubectl delete `+
+				"workitems.workitem.dev %s", name, name)
 		}),
 		hint("edit", []string{"set", "patch"}, func(name string) error {
-			return cmdutil.UsageErrorf("change the manifest and apply it again, or: kubectl edit workitems.workitem.dev %s", name)
+			return cmdutil.UsageErrorf("to edit a work item, apply its updated manifest or run: kubectl edit workitems.workitem.dev %s",
+				name)
 		}),
 	}
 }

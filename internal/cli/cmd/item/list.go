@@ -33,18 +33,23 @@ func NewListCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "list [NAME...]",
 		Aliases: []string{"ls", "get"},
-		Short:   "List work items, the overdue ones first",
-		Long: `List work items: the overdue ones first, then the open ones, then what has ended, each by due time.
+		Short:   "List work items, overdue items first",
+		Long: `List work items. Overdue items come first, then open items, then completed and cancelled items. Each group is
+sorted by due time.
 
-NEXT says of what people hear next if nobody answers, and in how long: a reminder, that the item is due, a step of its
-escalations, or a repetition. HAS IT names who acknowledged the item. Of an
-answer by a link it has the provider whose message that was in, as link:NAME; "explain" has the name that was typed.
+NEXT shows the next scheduled notification (reminder, due, escalation step or repeat) and the time remaining.
 
-NOTIFIED says whether people were told. Of several notifications it is the one that is worst off; "explain" tells of
-each.
+HAS IT shows who acknowledged the item. For an acknowledgement through an answer link, it shows link:PROVIDER;
+"explain" shows the name that the user entered.
+
+NOTIFIED shows the delivery status. If an item has several notifications, it shows the most severe status;
+"explain" shows each one.
 
 ` + describeNotices(),
-		Example: `  kubectl workitem list
+		Example: `  # List the items in the current namespace
+  kubectl workitem list
+
+  # List one team's items in all namespaces, with extra columns
   kubectl workitem list -A -l team=sre -o wide`,
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
@@ -54,7 +59,7 @@ each.
 		f.Warn(resource.IncompleteStatusWarning, pending.Load(ctx, c, objects))
 		for _, obj := range objects {
 			if item, ok := obj.(*v1alpha1.WorkItem); ok {
-				f.Warn("NEXT may show repeats that are skipped", forecaster.Load(ctx, c, item, f.Clock.Now()))
+				f.Warn("NEXT may show repeats that will be skipped", forecaster.Load(ctx, c, item, f.Clock.Now()))
 			}
 		}
 	}

@@ -24,12 +24,17 @@ func NewReopenCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "reopen NAME...",
 		SuggestFor: []string{"open", "undo", "unsnooze"},
-		Short:      "Take back what was answered to work items",
-		Long: `Take back that work items are completed, cancelled, snoozed or acknowledged.
+		Short:      "Undo a completion, cancellation, snooze or acknowledgement",
+		Long: `Reopen work items that are completed, cancelled, snoozed or acknowledged.
 
-A late item becomes overdue again at once, and everybody is told, also by the steps of its escalations that have
-passed. To avoid that, snooze it with --for or --until.`,
-		Example:           `  kubectl workitem reopen renew-ingress-certificate --for 2d`,
+If the due time has passed, the item becomes overdue again immediately. The operator notifies its providers,
+including those of every escalation step whose delay has elapsed. To avoid this, use --for or --until to snooze
+the item as you reopen it.`,
+		Example: `  # Reopen an item
+  kubectl workitem reopen renew-ingress-certificate
+
+  # Reopen an item and snooze it for two days
+  kubectl workitem reopen renew-ingress-certificate --for 2d`,
 		Args:              cmdutil.RequireNames(v1alpha1.KindWorkItem),
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
@@ -58,7 +63,8 @@ passed. To avoid that, snooze it with --for or --until.`,
 			}
 			result := resource.ChangeResult{Operation: "reopened"}
 			if at := item.Spec.DueTime; !at.IsZero() && !at.After(now) {
-				result.Note = "was due " + printers.RelativeTime(at, f.Clock.Now()) + ": it becomes overdue again now" + describeEscalation(item, f.Clock.Now())
+				result.Note = "was due " + printers.RelativeTime(at, f.Clock.Now()) + ", so it becomes overdue again now" +
+					describeEscalation(item, f.Clock.Now())
 			}
 			return result, nil
 		})
@@ -80,18 +86,18 @@ func describeEscalation(item *v1alpha1.WorkItem, now time.Time) string {
 	slices.Sort(names)
 	text := ""
 	if providers := slices.Compact(names); len(providers) > 0 {
-		text = ", and tells " + strings.Join(providers, ", ")
+		text = " and notifies " + strings.Join(providers, ", ")
 	}
 	switch d.Level {
 	case 0:
 	case 1:
-		text += ". 1 step of its escalations follows at once"
+		text += ". 1 escalation step fires immediately"
 	default:
-		text += fmt.Sprintf(". %d steps of its escalations follow at once", d.Level)
+		text += fmt.Sprintf(". %d escalation steps fire immediately", d.Level)
 	}
 	if !d.NextCheck.IsZero() {
 		next := providerNames(item.Spec.Escalations[d.Level].Notify)
-		text += ". The next step, " + printers.RelativeTime(&metav1.Time{Time: d.NextCheck}, now) + ", tells " + strings.Join(next, ", ")
+		text += ". The next step, " + printers.RelativeTime(&metav1.Time{Time: d.NextCheck}, now) + ", notifies " + strings.Join(next, ", ")
 	}
 	return text
 }

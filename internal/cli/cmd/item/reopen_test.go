@@ -36,7 +36,7 @@ func TestReopen_HandlesRepeatingItem(t *testing.T) {
 	item := wrappers.MakeWorkItem("late", "ops").Due(clitest.Now.Add(-2 * time.Hour)).Notify("hook").State(v1alpha1.StateCompleted).Obj()
 	item.Spec.RepeatEvery = "1d"
 	s := clitest.NewShell(t, interceptor.Funcs{}, item)
-	if out, errOut, code := s.Run("reopen late"); out != "workitem.workitem.dev/late reopened\n" || !strings.Contains(errOut, "tells hook") || code != cmdutil.ExitOK {
+	if out, errOut, code := s.Run("reopen late"); out != "workitem.workitem.dev/late reopened\n" || !strings.Contains(errOut, "notifies hook") || code != cmdutil.ExitOK {
 		t.Errorf("exit code %d\n%s%s", code, out, errOut)
 	}
 }
@@ -48,11 +48,11 @@ func TestReopen_WarnsAboutImmediateNotifications(t *testing.T) {
 	escalated := wrappers.MakeWorkItem("escalated", "ops").Due(clitest.Now.Add(-26*time.Hour)).State(v1alpha1.StateCompleted).Notify("chat").
 		Escalate(2*time.Hour, "chat").Escalate(24*time.Hour, "chat", "pager").Escalate(48*time.Hour, "boss")
 	for command, want := range map[string]string{
-		"reopen done":          "Note: done was due 60m ago: it becomes overdue again now\n",
+		"reopen done":          "Note: done was due 60m ago, so it becomes overdue again now\n",
 		"reopen done --for 1d": "",
 		"reopen late":          "",
-		"reopen escalated": "Note: escalated was due 26h ago: it becomes overdue again now, and tells chat, pager. " +
-			"2 steps of its escalations follow at once. The next step, in 22h, tells boss\n",
+		"reopen escalated": "Note: escalated was due 26h ago, so it becomes overdue again now and notifies chat, pager. " +
+			"2 escalation steps fire immediately. The next step, in 22h, notifies boss\n",
 	} {
 		if _, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, late.Obj(), done.Obj(), escalated.Obj()).Run(command); errOut != want || code != cmdutil.ExitOK {
 			t.Errorf("%s: exit code %d, got stderr %q, want %q", command, code, errOut, want)

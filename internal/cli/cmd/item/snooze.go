@@ -25,13 +25,22 @@ func NewSnoozeCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "snooze (NAME... | --overdue) (--for DURATION | --until TIME)",
 		SuggestFor: []string{"postpone", "defer", "delay"},
-		Short:      "Put work items off",
-		Long: `Put work items off. Until then they are not overdue, and nobody is told that they are. Then everybody is told, and
-the steps of their escalations count from that time.
+		Short:      "Snooze work items until a later time",
+		Long: `Snooze work items. A snoozed item is not overdue, so the operator sends no overdue notifications for it. When
+the snooze ends, the item becomes overdue, its providers are notified, and escalation delays count from that
+time.
 
-The due time stays, and an item that is due later than that is left as it is. "reopen" ends a snooze.`,
-		Example: `  kubectl workitem snooze renew-ingress-certificate 2h
+Snoozing does not change the due time, and it has no effect on an item that is due after the snooze would end.
+An item without a due time gets the end of the snooze as its due time.
+
+To end a snooze early, use "reopen".`,
+		Example: `  # Snooze an item for two hours
+  kubectl workitem snooze renew-ingress-certificate --for 2h
+
+  # Snooze an item until Monday afternoon
   kubectl workitem snooze renew-ingress-certificate --until "monday 14:00"
+
+  # Snooze all of a team's overdue items until 09:00 tomorrow
   kubectl workitem snooze --overdue -l team=sre --until tomorrow`,
 		DisableFlagsInUseLine: true,
 		ValidArgsFunction:     cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
@@ -40,8 +49,8 @@ The due time stays, and an item that is due later than that is left as it is. "r
 	timeFlags := cmdutil.AddTimeFlags(cmd)
 	timeFlags.Required = true
 	overdue := &overdueSelector{}
-	cmd.Flags().BoolVar(&overdue.all, "overdue", false, "instead of names: all items of the namespace that are overdue")
-	cmd.Flags().StringVarP(&overdue.selector, "selector", "l", "", "with --overdue: those with these `labels` only, as in team=sre")
+	cmd.Flags().BoolVar(&overdue.all, "overdue", false, "snooze all overdue items in the namespace")
+	cmd.Flags().StringVarP(&overdue.selector, "selector", "l", "", "filter --overdue by label `selector`, such as team=sre")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		args, err := overdue.consumeArgs(timeFlags, args, f.Clock.Now())
 		if err != nil {
@@ -52,7 +61,7 @@ The due time stays, and an item that is due later than that is left as it is. "r
 			return err
 		}
 		if until == nil {
-			return cmdutil.UsageErrorf("say for how long, as in --for 2h, or until when, as in --until 17:30")
+			return cmdutil.UsageErrorf("specify a duration (--for 2h) or an end time (--until 17:30)")
 		}
 		if overdue.all {
 			if args, err = overdue.listNames(cmd.Context(), f); err != nil || len(args) == 0 {
@@ -61,7 +70,8 @@ The due time stays, and an item that is due later than that is left as it is. "r
 		}
 		return resource.ChangeItems(f, cmd, args, output, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
 			if !lifecycle.IsActive(item) {
-				return resource.ChangeResult{}, fmt.Errorf(`is %s: "reopen" takes that back, and has --for and --until too`, item.Spec.State)
+				return resource.ChangeResult{}, fmt.Errorf(`is %s; to reopen and snooze it, use "reopen" with --for or --until`,
+					item.Spec.State)
 			}
 			return snooze(item, until, f.Clock.Now()), nil
 		})
@@ -80,15 +90,15 @@ type overdueSelector struct {
 func (l *overdueSelector) consumeArgs(m *cmdutil.TimeFlags, args []string, now time.Time) ([]string, error) {
 	if !l.all {
 		if args = m.ConsumeArgs(args, now); l.selector != "" {
-			return nil, cmdutil.UsageErrorf("-l selects items that are overdue: add --overdue")
+			return nil, cmdutil.UsageErrorf("--selector requires --overdue")
 		}
 		if err := cmdutil.RequireNames(v1alpha1.KindWorkItem)(nil, args); err != nil {
-			return nil, cmdutil.UsageErrorf("%w, and --overdue takes all that are overdue", err)
+			return nil, cmdutil.UsageErrorf("%w, or use --overdue to snooze all overdue items", err)
 		}
 		return args, nil
 	}
 	if args = m.ConsumeArgs(append([]string{""}, args...), now)[1:]; len(args) > 0 {
-		return nil, cmdutil.UsageErrorf("name items, or take all with --overdue, not both")
+		return nil, cmdutil.UsageErrorf("specify either item names or --overdue, not both")
 	}
 	return nil, nil
 }
@@ -97,7 +107,7 @@ func (l *overdueSelector) consumeArgs(m *cmdutil.TimeFlags, args []string, now t
 func (l *overdueSelector) listNames(ctx context.Context, f *cmdutil.Factory) ([]string, error) {
 	selector, err := labels.Parse(l.selector)
 	if err != nil {
-		return nil, cmdutil.UsageErrorf("the selector cannot be read: %w", err)
+		return nil, cmdutil.UsageErrorf("invalid label selector: %w", err)
 	}
 	c, namespace, err := f.ClientAndNamespace()
 	if err != nil {
@@ -112,7 +122,7 @@ func (l *overdueSelector) listNames(ctx context.Context, f *cmdutil.Factory) ([]
 		}
 	}, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector})
 	if err == nil && len(names) == 0 {
-		fmt.Fprintf(f.MessageWriter(), "Nothing is overdue in namespace %s.\n", namespace)
+		fmt.Fprintf(f.MessageWriter(), "No overdue items in namespace %s.\n", namespace)
 	}
 	return names, err
 }
@@ -123,9 +133,10 @@ func snooze(item *v1alpha1.WorkItem, until *metav1.Time, now time.Time) resource
 	switch due := item.Spec.DueTime; {
 	case due.IsZero():
 		item.Spec.DueTime = until
-		return resource.ChangeResult{Operation: "due " + printers.LocalTime(until, now), Note: "had no due time: it has one now"}
+		return resource.ChangeResult{Operation: "due " + printers.LocalTime(until, now), Note: "had no due time, so the end of " +
+			"the snooze is now its due time"}
 	case !lifecycle.CanSnooze(item, until.Time):
-		return resource.ChangeResult{SkipReason: "is due " + printers.LocalTime(due, now) + ", which is not before that: a snooze brings no due time forward"}
+		return resource.ChangeResult{SkipReason: "is due " + printers.LocalTime(due, now) + "; a snooze that ends by then has no effect"}
 	}
 	lifecycle.Action{Time: now}.Snooze(item, lifecycle.PeriodOf(item.Status.Phase, item.Status.Occurrence), until)
 	return resource.ChangeResult{Operation: "snoozed until " + printers.LocalTime(until, now)}

@@ -33,8 +33,8 @@ func TestSnooze_NeverAdvancesDueTime(t *testing.T) {
 workitem.workitem.dev/week unchanged
 workitem.workitem.dev/never due 2026-12-01T09:01:00Z
 `
-	wantErr := `Note: week is due 2026-12-08T09:00:00Z, which is not before that: a snooze brings no due time forward
-Note: never had no due time: it has one now
+	wantErr := `Note: week is due 2026-12-08T09:00:00Z; a snooze that ends by then has no effect
+Note: never had no due time, so the end of the snooze is now its due time
 `
 	if out != want || errOut != wantErr || code != cmdutil.ExitOK {
 		t.Errorf("exit code %d\n%s%s", code, out, errOut)

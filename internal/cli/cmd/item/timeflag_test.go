@@ -21,7 +21,7 @@ func TestTimeFlags_RejectEmptyValue(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeWorkItem("x", "ops").State(v1alpha1.StateCompleted).Obj())
 	for _, command := range []string{"reopen x --for=", "reopen x --until=", "create y --due="} {
-		if out, errOut, code := s.Run(command); code != cmdutil.ExitUsage || out != "" || !strings.Contains(errOut, "has no value") {
+		if out, errOut, code := s.Run(command); code != cmdutil.ExitUsage || out != "" || !strings.Contains(errOut, "is empty") {
 			t.Errorf("%s: exit code %d\n%s%s", command, code, out, errOut)
 		}
 	}

@@ -27,13 +27,16 @@ func NewTimelineCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "timeline NAME",
 		SuggestFor: []string{"history", "log", "logs", "events"},
-		Short:      "Tell what has happened to a work item",
-		Long: `Tell what has happened to a work item and its notifications: one line for each fact, with its time and the object that
-says so.
+		Short:      "Show the history of a work item and its notifications",
+		Long: `Show the history of a work item and its notifications. Each line shows the time, what happened and the object
+that recorded it.
 
-A time such as 09:00:00Z/09:01:05Z lies between the two. What only an Event knows, such as the note of an item that
-was opened again, is gone after an hour, in most clusters.`,
-		Example: `  kubectl workitem timeline renew-ingress-certificate
+If the exact time is unknown, the line shows a range, such as 09:00:00Z/09:01:05Z. Some details, such as the
+completion note of a reopened item, are recorded only in Events, which most clusters delete after one hour.`,
+		Example: `  # Show the history of an item
+  kubectl workitem timeline renew-ingress-certificate
+
+  # Print the history as JSON
   kubectl workitem timeline renew-ingress-certificate -o json`,
 		Args:              cmdutil.RequireOneName(v1alpha1.KindWorkItem),
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 1),
@@ -54,7 +57,7 @@ was opened again, is gone after an hour, in most clusters.`,
 			}
 			// Other unreadable kinds are reported in the timeline entries themselves.
 			if why := loader.Snapshot.UnreadCause(snapshot.KindEvent); why != "" {
-				fmt.Fprintln(f.MessageWriter(), "Warning: Events are left out:", term.Sanitize(why))
+				fmt.Fprintln(f.MessageWriter(), "Warning: could not read Events:", term.Sanitize(why))
 			}
 			return printTimeline(w, history, f.Width())
 		})

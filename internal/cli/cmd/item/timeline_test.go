@@ -35,13 +35,13 @@ func TestTimeline_ShowsAmbiguousAttemptAndRetry(t *testing.T) {
 2026-12-01T08:00:00Z   Created     -                wi       by kubectl-create
 2026-12-01T09:00:00Z   Due         -                wi       the due time passed
 2026-12-01T09:00:00Z   Overdue     -                wi       occurrence 1; by workitem-operator
-2026-12-01T09:00:00Z   Intent      hook/overdue-1   wi       committed with the transition; key work-item:5d0c:status:Overdue:1:hook
-2026-12-01T09:00:00Z   Outbox      hook/overdue-1   nob      renew-overdue-1-7ae2fe4f holds key and body for every attempt
+2026-12-01T09:00:00Z   Intent      hook/overdue-1   wi       recorded with the transition; key work-item:5d0c:status:Overdue:1:hook
+2026-12-01T09:00:00Z   Outbox      hook/overdue-1   nob      renew-overdue-1-7ae2fe4f stores the key and payload for all attempts
 2026-12-01T09:00:00Z   Claimed     hook/overdue-1   lease    by manager-7d9f_1b2c3d4e
-2026-12-01T09:00:00Z   Attempt     hook/overdue-1   nob      number 1 ended Ambiguous after 3s (ConnectionLost), so it may have taken effect: the connection ended[2J before the response; by manager-7d9f_1b2c3d4e
-2026-12-01T09:01:03Z   Attempt     hook/overdue-1   nob      number 2 ended Accepted (HTTP 200), with the same key and the same bytes as before; by manager-7d9f_1b2c3d4e
+2026-12-01T09:00:00Z   Attempt     hook/overdue-1   nob      attempt 1 ended Ambiguous after 3s (ConnectionLost) and may have been delivered: the connection ended[2J before the response; by manager-7d9f_1b2c3d4e
+2026-12-01T09:01:03Z   Attempt     hook/overdue-1   nob      attempt 2 ended Accepted (HTTP 200), with the same key and payload as the previous attempt; by manager-7d9f_1b2c3d4e
 2026-12-01T09:01:03Z   Sent        hook/overdue-1   nob      after 2 attempts
-2026-12-01T09:01:03Z   Guarantee   hook/overdue-1   nob      EffectivelyOnce: hook keeps the key until 2026-12-02T09:00:00Z, so a repeated call has no further effect
+2026-12-01T09:01:03Z   Guarantee   hook/overdue-1   nob      EffectivelyOnce: hook deduplicates this key until 2026-12-02T09:00:00Z, so a retry creates no duplicate
 `
 	if code != cmdutil.ExitOK || errOut != "" || out != want {
 		t.Errorf("exit code %d, %s\n%s\n%s", code, errOut, cmp.Diff(want, out), out)
@@ -58,10 +58,10 @@ func TestTimeline_ToleratesForbiddenKinds(t *testing.T) {
 	}}
 	s := clitest.NewOverdueStage(wrappers.MakeProvider("hook", "ops")).RunAttempt(replica, "hook", httpcall.FromStatus(200), 0)
 	out, errOut, code := clitest.NewShellFromStage(t, s, forbidden).Run("timeline renew")
-	if !strings.HasPrefix(errOut, "Warning: Events are left out: ") || strings.Count(errOut, "\n") != 1 {
+	if !strings.HasPrefix(errOut, "Warning: could not read Events: ") || strings.Count(errOut, "\n") != 1 {
 		t.Errorf("unexpected warning %q", errOut)
 	}
-	for _, want := range []string{"ended Accepted (HTTP 200)", "by whom is not told: ", "the provider is not told: "} {
+	for _, want := range []string{"ended Accepted (HTTP 200)", "the holder is unknown: ", "the provider could not be read: "} {
 		if !strings.Contains(out, want) || code != cmdutil.ExitOK {
 			t.Errorf("%q is missing (%d, %s)\n%s", want, code, errOut, out)
 		}

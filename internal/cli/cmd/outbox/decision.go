@@ -52,7 +52,7 @@ type pendingDecision struct {
 }
 
 func addTimeoutFlag(cmd *cobra.Command, d *decisionOptions) {
-	cmd.Flags().DurationVar(&d.timeout, "timeout", 30*time.Second, "how long to wait for what becomes of it; 0 does not wait")
+	cmd.Flags().DurationVar(&d.timeout, "timeout", 30*time.Second, "how long to wait for the result; 0 returns immediately")
 }
 
 // run submits the decision for each named outbox and prints the results.
@@ -85,7 +85,7 @@ func (d *decisionOptions) run(ctx context.Context, args []string, output *printe
 		case p.requested.Action == "":
 			return show(p.before, "unchanged")
 		case d.timeout <= 0:
-			return show(p.before, "is to be "+d.operation)
+			return show(p.before, "will be "+d.operation)
 		}
 		pending = append(pending, p)
 		return nil
@@ -98,7 +98,7 @@ func (d *decisionOptions) waitForResults(ctx context.Context, pending []*pending
 	if len(pending) == 0 {
 		return nil
 	}
-	defer cmdutil.ShowProgress(ctx, d.factory, fmt.Sprintf("waiting for what becomes of %d", len(pending)))()
+	defer cmdutil.ShowProgress(ctx, d.factory, fmt.Sprintf("waiting for %d notification(s)", len(pending)))()
 	var errs []error
 	report := func(p *pendingDecision, result string, err error) {
 		if err == nil {
@@ -129,8 +129,8 @@ func (d *decisionOptions) waitForResults(ctx context.Context, pending []*pending
 	}
 	for _, p := range pending {
 		if p.latest == nil || outbox.ReadDecision(p.latest).Action != "" {
-			errs = append(errs, fmt.Errorf("the operator has not answered within %s; it will carry the decision about %s out when a call that is "+
-				"under way has ended, or when the operator runs again", d.timeout, p.key.Name))
+			errs = append(errs, fmt.Errorf("timed out after %s waiting for the operator; it will apply the decision for %s when "+
+				"the current delivery attempt ends, or when it is running again", d.timeout, p.key.Name))
 			continue
 		}
 		result, _, err := d.describeResult(p)
@@ -158,21 +158,21 @@ func (d *decisionOptions) describeResult(p *pendingDecision) (result string, fin
 	case v1alpha1.OutboxPending:
 		switch {
 		case reason == "" || reason == v1alpha1.ReasonReplayed || reason == v1alpha1.ReasonAttemptRunning:
-			return d.operation + ", and on its way", false, nil
+			return d.operation + ", delivery in progress", false, nil
 		case st.LastAttempt != nil && reason == st.LastAttempt.Reason:
 			// The attempt will be retried, possibly before the timeout.
-			return d.operation + ", and not accepted yet: " + message, false, nil
+			return d.operation + ", not accepted yet: " + message, false, nil
 		}
-		return d.operation + ", and waits: " + message, true, nil
+		return d.operation + ", waiting: " + message, true, nil
 	case v1alpha1.OutboxDeadLettered, v1alpha1.OutboxHeld, v1alpha1.OutboxSuperseded:
 	}
-	return "", true, fmt.Errorf("notification %s was %s, and is %s again (%s): %s", p.key.Name, d.operation, st.Phase, reason, message)
+	return "", true, fmt.Errorf("notification %s was %s but is %s again (%s): %s", p.key.Name, d.operation, st.Phase, reason, message)
 }
 
 // deliveryStatus returns the reason and message of the Delivered condition.
 func deliveryStatus(ob *v1alpha1.NotificationOutbox) (reason, message string) {
 	c := apiutil.DeliveredCondition(&ob.Status)
-	return c.Reason, cmp.Or(c.Message, c.Reason, "it is on its way")
+	return c.Reason, cmp.Or(c.Message, c.Reason, "delivery is in progress")
 }
 
 // submit writes the decision annotations with optimistic locking. It writes nothing if the operator would reject the
@@ -190,7 +190,8 @@ func (d *decisionOptions) submit(ctx context.Context, key client.ObjectKey) (*pe
 				p.requested = other
 				return p, nil
 			}
-			return nil, fmt.Errorf("%s has just decided about %s (%s), and the operator has not carried that out yet", other.By, key.Name, other.Action)
+			return nil, fmt.Errorf("%s already submitted a decision for %s (%s) that the operator has not applied yet", other.By, key.Name,
+				other.Action)
 		}
 		if ob.Annotations == nil {
 			ob.Annotations = map[string]string{}
@@ -223,5 +224,6 @@ func rejectionError(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision
 	if _, why := outbox.ValidateDecision(ob, requested); why != "" {
 		return fmt.Errorf("notification %s: %s", ob.Name, why)
 	}
-	return fmt.Errorf("the operator refused the decision about %s; it says why in an Event: kubectl events --for notificationoutbox.workitem.dev/%s -n %s", ob.Name, ob.Name, ob.Namespace)
+	return fmt.Errorf("the operator rejected the decision for %s; to see why, run: kubectl events --for "+
+		"notificationoutbox.workitem.dev/%s -n %s", ob.Name, ob.Name, ob.Namespace)
 }

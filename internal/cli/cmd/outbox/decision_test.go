@@ -59,9 +59,9 @@ func TestDecisions_ExplainRejection(t *testing.T) {
 		"still pending":        {"outbox replay b-new", nil, "only an outbox that is Held or DeadLettered can be replayed", cmdutil.ExitFailed},
 		"sent concurrently":    {"outbox resolve b-new --mark abandoned --reason x --yes", markSent, "the outbox is Sent, which is final", cmdutil.ExitFailed},
 		"without a reason":     {"outbox resolve e-held --mark sent", nil, `required flag(s) "reason" not set`, cmdutil.ExitUsage},
-		"invalid --mark":       {"outbox resolve e-held --mark lost --reason x", nil, `--mark is "lost": write sent or abandoned`, cmdutil.ExitUsage},
-		"without confirmation": {"outbox resolve e-held --mark sent --reason x", nil, "this needs --yes", cmdutil.ExitUsage},
-		"wrong kind":           {"outbox replay workitem/one", nil, "does not name a NotificationOutbox", cmdutil.ExitUsage},
+		"invalid --mark":       {"outbox resolve e-held --mark lost --reason x", nil, `invalid --mark value "lost": must be sent or abandoned`, cmdutil.ExitUsage},
+		"without confirmation": {"outbox resolve e-held --mark sent --reason x", nil, "use --yes", cmdutil.ExitUsage},
+		"wrong kind":           {"outbox replay workitem/one", nil, "is not a NotificationOutbox", cmdutil.ExitUsage},
 		"not found":            {"outbox replay nowhere", nil, `"nowhere" not found`, cmdutil.ExitNotFound},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -79,16 +79,16 @@ func TestDecisions_RespectTimeout(t *testing.T) {
 	noOperator := clitest.FakeOperator(nil)
 	noOperator.Patch = nil // No operator is running.
 	s := clitest.NewShell(t, noOperator, clitest.SampleOutboxes()...)
-	if out, errOut, code := s.Run("outbox replay e-held --timeout 0"); out != "notificationoutbox.workitem.dev/e-held is to be replayed\n" || code != cmdutil.ExitOK {
+	if out, errOut, code := s.Run("outbox replay e-held --timeout 0"); out != "notificationoutbox.workitem.dev/e-held will be replayed\n" || code != cmdutil.ExitOK {
 		t.Errorf("got %d %q %q", code, out, errOut)
 	}
-	if out, errOut, code := s.Run("outbox replay e-held --timeout 0"); out != "notificationoutbox.workitem.dev/e-held is to be replayed\n" || code != cmdutil.ExitOK {
+	if out, errOut, code := s.Run("outbox replay e-held --timeout 0"); out != "notificationoutbox.workitem.dev/e-held will be replayed\n" || code != cmdutil.ExitOK {
 		t.Errorf("second run: got %d %q %q", code, out, errOut)
 	}
-	if _, errOut, code := s.Run("outbox resolve e-held --mark sent --reason x --yes"); code != cmdutil.ExitFailed || !strings.Contains(errOut, "anna has just decided about e-held (Replay)") {
+	if _, errOut, code := s.Run("outbox resolve e-held --mark sent --reason x --yes"); code != cmdutil.ExitFailed || !strings.Contains(errOut, "anna already submitted a decision for e-held (Replay)") {
 		t.Errorf("got %d %q", code, errOut)
 	}
-	if _, errOut, code := s.Run("outbox replay c-dead --timeout 1ms"); code != cmdutil.ExitFailed || !strings.Contains(errOut, "the operator has not answered within 1ms") {
+	if _, errOut, code := s.Run("outbox replay c-dead --timeout 1ms"); code != cmdutil.ExitFailed || !strings.Contains(errOut, "timed out after 1ms waiting for the operator") {
 		t.Errorf("got %d %q", code, errOut)
 	}
 }
@@ -105,7 +105,7 @@ func TestReplay_ReportsDeliveryResult(t *testing.T) {
 		}
 	}
 	out, errOut, code := s.Run("outbox replay g-rejected")
-	if want := "notification g-rejected was replayed, and is DeadLettered again (Refused): "; out != "" || !strings.Contains(errOut, want) || code != cmdutil.ExitFailed {
+	if want := "notification g-rejected was replayed but is DeadLettered again (Refused): "; out != "" || !strings.Contains(errOut, want) || code != cmdutil.ExitFailed {
 		t.Errorf("got %d %q %q, want %q", code, out, errOut, want)
 	}
 }
@@ -119,11 +119,11 @@ func TestFilters_SelectByProviderPhaseAndReason(t *testing.T) {
 		"outbox replay --provider hook --yes":                              {"d-dead-longer c-dead", "", cmdutil.ExitOK},
 		"outbox replay --provider hook --phase held --yes":                 {"e-held", "", cmdutil.ExitOK},
 		"outbox replay --provider hook --cause Refused --yes":              {"d-dead-longer c-dead", "", cmdutil.ExitOK},
-		"outbox replay --provider other --yes":                             {"", "there is no notification to other that is DeadLettered", cmdutil.ExitOK},
-		"outbox replay --provider hook":                                    {"", "this needs --yes", cmdutil.ExitUsage},
+		"outbox replay --provider other --yes":                             {"", "has no notification to other that is DeadLettered", cmdutil.ExitOK},
+		"outbox replay --provider hook":                                    {"", "use --yes", cmdutil.ExitUsage},
 		"outbox replay --provider hook c-dead":                             {"", "not both", cmdutil.ExitUsage},
-		"outbox replay --phase Dead --yes":                                 {"", `there is no phase "Dead"`, cmdutil.ExitUsage},
-		"outbox replay":                                                    {"", "or select them, as in --provider", cmdutil.ExitUsage},
+		"outbox replay --phase Dead --yes":                                 {"", `invalid phase "Dead"`, cmdutil.ExitUsage},
+		"outbox replay":                                                    {"", "or use a filter such as --provider", cmdutil.ExitUsage},
 		"outbox list --provider hook --phase Held,Superseded -o name":      {"e-held f-over", "", cmdutil.ExitOK},
 		"outbox list --reason refused -o name":                             {"d-dead-longer c-dead", "", cmdutil.ExitOK},
 		"outbox resolve --provider hook --mark sent --reason phoned --yes": {"e-held d-dead-longer c-dead", "", cmdutil.ExitOK},

@@ -24,9 +24,9 @@ type filter struct{ providers, phases, reasons []string }
 // resolve use --reason for the user's justification.
 func (s *filter) addFlags(cmd *cobra.Command, reason string) {
 	flags := cmd.Flags()
-	flags.StringSliceVar(&s.providers, "provider", nil, "those to this `provider`; may be repeated")
-	flags.StringSliceVar(&s.phases, "phase", s.phases, "those in this `phase`: "+phaseList())
-	flags.StringSliceVar(&s.reasons, reason, nil, "those with this `word` below REASON in \"outbox list\"")
+	flags.StringSliceVar(&s.providers, "provider", nil, "filter by provider `name` (can be repeated)")
+	flags.StringSliceVar(&s.phases, "phase", s.phases, "filter by `phase`: "+phaseList())
+	flags.StringSliceVar(&s.reasons, reason, nil, "filter by `reason`, as shown by \"outbox list\"")
 	// This fails only if the flag does not exist.
 	_ = cmd.RegisterFlagCompletionFunc("phase", cobra.FixedCompletions(phaseNames(), cobra.ShellCompDirectiveNoFileComp))
 }
@@ -45,7 +45,7 @@ func phaseList() string { return strings.Join(phaseNames(), ", ") }
 func (s *filter) validate() error {
 	for _, phase := range s.phases {
 		if !containsFold(phaseNames(), phase) {
-			return cmdutil.UsageErrorf("there is no phase %q: write one of %s", phase, phaseList())
+			return cmdutil.UsageErrorf("invalid phase %q: must be one of %s", phase, phaseList())
 		}
 	}
 	return nil
@@ -73,11 +73,11 @@ func (s *filter) matches(obj client.Object) bool {
 func (s *filter) resolveNames(cmd *cobra.Command, f *cmdutil.Factory, args []string) (names []string, selected bool, err error) {
 	changed := slices.ContainsFunc([]string{"provider", "phase", "cause"}, cmd.Flags().Changed)
 	if changed && len(args) > 0 {
-		return nil, false, cmdutil.UsageErrorf("name notifications, or select them with flags, not both")
+		return nil, false, cmdutil.UsageErrorf("specify either notification names or filter flags, not both")
 	}
 	if !changed {
 		if err := cmdutil.RequireNames(v1alpha1.KindNotificationOutbox)(cmd, args); err != nil {
-			return nil, false, cmdutil.UsageErrorf("%w; or select them, as in --provider ops-webhook", err)
+			return nil, false, cmdutil.UsageErrorf("%w, or use a filter such as --provider ops-webhook", err)
 		}
 		return args, false, nil
 	}
@@ -105,7 +105,7 @@ func (s *filter) resolveNames(cmd *cobra.Command, f *cmdutil.Factory, args []str
 		names = append(names, found[i].Name)
 	}
 	if len(names) == 0 {
-		fmt.Fprintf(f.MessageWriter(), "Nothing found in namespace %s: there is %s.\n", namespace, s.describeCount(0))
+		fmt.Fprintf(f.MessageWriter(), "Namespace %s has %s.\n", namespace, s.describeCount(0))
 	}
 	return names, true, nil
 }

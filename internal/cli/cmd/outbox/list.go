@@ -23,11 +23,16 @@ func newListCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "list [WORKITEM]",
 		Aliases: []string{"ls"},
-		Short:   "List notifications, those first that wait for a person",
-		Long: `List notifications, of one work item or of all: first those that wait for a person, then those on their way, then
-the rest.`,
-		Example: `  kubectl workitem outbox list -A
+		Short:   "List notifications and their delivery status",
+		Long: `List the notifications in a namespace, or those of one work item. Notifications that need manual action come
+first, then pending notifications, then the rest.`,
+		Example: `  # List the notifications in all namespaces
+  kubectl workitem outbox list -A
+
+  # List a provider's dead-lettered notifications
   kubectl workitem outbox list --provider ops-webhook --phase DeadLettered
+
+  # List an item's notifications with their status messages
   kubectl workitem outbox list renew-ingress-certificate -o wide`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
@@ -58,7 +63,7 @@ the rest.`,
 // filterByItem restricts l to the outboxes of the work item named in args.
 func filterByItem(ctx context.Context, f *cmdutil.Factory, l *resource.Listing, args []string) error {
 	if l.AllNamespaces {
-		return cmdutil.UsageErrorf("a work item is in one namespace: name it with -n, or leave out -A")
+		return cmdutil.UsageErrorf("a work item name cannot be combined with -A; use -n to select its namespace")
 	}
 	item := &v1alpha1.WorkItem{}
 	if _, err := resource.Get(ctx, f, v1alpha1.KindWorkItem, args, item); err != nil {

@@ -15,7 +15,7 @@ import (
 
 // NewCommand returns the "outbox" command.
 func NewCommand(f *cmdutil.Factory) *cobra.Command {
-	return cmdutil.NewGroup("outbox", "See notifications, and decide about those that are stuck",
+	return cmdutil.NewGroup("outbox", "List, replay and resolve notifications",
 		newListCommand(f), newReplayCommand(f), newResolveCommand(f))
 }
 

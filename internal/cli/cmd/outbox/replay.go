@@ -16,21 +16,29 @@ func newReplayCommand(f *cmdutil.Factory) *cobra.Command {
 	s := &filter{phases: []string{string(v1alpha1.OutboxDeadLettered)}}
 	cmd := &cobra.Command{
 		Use:   "replay (NAME... | --provider NAME)",
-		Short: "Send notifications again that are stuck",
-		Long: `Send notifications again that are Held or DeadLettered, or send now what waits for its next attempt. Key and bytes
-stay the same, so a provider that keeps keys does nothing twice.
+		Short: "Retry held, dead-lettered or pending notifications",
+		Long: `Resend notifications that are Held or DeadLettered, or retry pending notifications without waiting for their
+backoff. A replay uses the same idempotency key and payload, so a receiver that deduplicates requests processes
+it only once.
 
-Put right first what "explain" names. Then name the notifications, or select them: --provider alone selects the dead
-letters of a provider. If an item is completed or cancelled, reopen it first, unless they tell just that.
+First fix the cause that "explain" reports. Then specify the notifications by name or with filter flags.
+--provider on its own selects that provider's DeadLettered notifications.
 
-The command says what became of each, and fails if one was given up again.`,
-		Example: `  kubectl workitem outbox replay renew-ingress-certificate-overdue-1-9b97a083
+If the work item is completed or cancelled, reopen it first. This is not needed for the notification that
+reports the completion or cancellation.
+
+The command prints the result for each notification and fails if one is held, dead-lettered or superseded after
+the replay.`,
+		Example: `  # Replay one notification
+  kubectl workitem outbox replay renew-ingress-certificate-overdue-1-9b97a083
+
+  # Replay all of a provider's dead-lettered notifications
   kubectl workitem outbox replay --provider ops-webhook --yes`,
 		DisableFlagsInUseLine: true,
 		ValidArgsFunction:     cmdutil.CompleteNames(f, v1alpha1.KindNotificationOutbox, 0),
 	}
 	output := printers.AddObjectOutput(cmd, nil)
-	cmd.Flags().StringVar(&d.reason, "reason", "replayed with kubectl workitem", "why; it is recorded with your name")
+	cmd.Flags().StringVar(&d.reason, "reason", "replayed with kubectl workitem", "reason to record with your user name")
 	s.addFlags(cmd, "cause")
 	addTimeoutFlag(cmd, d)
 	yes := cmdutil.AddYesFlag(cmd)
@@ -40,7 +48,7 @@ The command says what became of each, and fails if one was given up again.`,
 			return err
 		}
 		if selected {
-			if err := cmdutil.Confirm(cmd.Context(), f, "Send again "+s.describeCount(len(args))+"?", *yes); err != nil {
+			if err := cmdutil.Confirm(cmd.Context(), f, "Replay "+s.describeCount(len(args))+"?", *yes); err != nil {
 				return err
 			}
 		}

@@ -28,16 +28,22 @@ func newResolveCommand(f *cmdutil.Factory) *cobra.Command {
 	s := &filter{phases: []string{string(v1alpha1.OutboxHeld), string(v1alpha1.OutboxDeadLettered)}}
 	cmd := &cobra.Command{
 		Use:   "resolve NAME... --mark sent|abandoned --reason TEXT",
-		Short: "End notifications for good without sending them",
-		Long: `End notifications for good without sending them: as sent if people know already, or as abandoned if nobody has to be
-told any more. Your name and the reason are recorded.`,
-		Example: `  kubectl workitem outbox resolve \
-    renew-ingress-certificate-overdue-1-9b97a083 --mark sent --reason "by phone"`,
+		Short: "Mark notifications as sent or abandoned without sending them",
+		Long: `Close notifications permanently without sending them. Use "--mark sent" if the recipients already have the
+information, or "--mark abandoned" if the notification is no longer needed. Your user name and the reason are
+recorded.`,
+		Example: `  # Mark a notification as sent
+  kubectl workitem outbox resolve \
+    renew-ingress-certificate-overdue-1-9b97a083 --mark sent --reason "by phone"
+
+  # Abandon a provider's held and dead-lettered notifications
+  kubectl workitem outbox resolve --provider ops-webhook \
+    --mark abandoned --reason "receiver retired"`,
 		DisableFlagsInUseLine: true, ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindNotificationOutbox, 0),
 	}
 	output := printers.AddObjectOutput(cmd, nil)
-	cmd.Flags().StringVar(&mark, "mark", "", "the `end` to record: sent or abandoned")
-	cmd.Flags().StringVar(&d.reason, "reason", "", "why; it is recorded with your name")
+	cmd.Flags().StringVar(&mark, "mark", "", "`result` to record: sent or abandoned (required)")
+	cmd.Flags().StringVar(&d.reason, "reason", "", "reason to record with your user name (required)")
 	s.addFlags(cmd, "cause")
 	addTimeoutFlag(cmd, d)
 	yes := cmdutil.AddYesFlag(cmd)
@@ -48,10 +54,10 @@ told any more. Your name and the reason are recorded.`,
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		result, ok := resolutions[mark]
 		if !ok {
-			return cmdutil.UsageErrorf("--mark is %q: write sent or abandoned", mark)
+			return cmdutil.UsageErrorf("invalid --mark value %q: must be sent or abandoned", mark)
 		}
 		if strings.TrimSpace(d.reason) == "" {
-			return cmdutil.UsageErrorf("--reason is empty: say why, for those who look at this later")
+			return cmdutil.UsageErrorf("--reason must not be empty")
 		}
 		args, selected, err := s.resolveNames(cmd, f, args)
 		if err != nil || len(args) == 0 {
@@ -61,7 +67,8 @@ told any more. Your name and the reason are recorded.`,
 		if selected {
 			which = s.describeCount(len(args))
 		}
-		if err := cmdutil.Confirm(cmd.Context(), f, fmt.Sprintf("Never send, and record as %s: %s?", mark, which), *yes); err != nil {
+		if err := cmdutil.Confirm(cmd.Context(), f, fmt.Sprintf("Permanently mark %s as %s without sending?", which, mark),
+			*yes); err != nil {
 			return err
 		}
 		d.action, d.operation = result.action, result.operation

@@ -91,14 +91,14 @@ func findReadyPod(ctx context.Context, f *cmdutil.Factory, key types.NamespacedN
 	}
 	service := &corev1.Service{}
 	if err := c.Get(ctx, key, service); err != nil {
-		return nil, 0, fmt.Errorf("looking for the operator (--service and --url say where it is): %w", err)
+		return nil, 0, fmt.Errorf("finding the operator's Service (use --service or --url to specify another): %w", err)
 	}
 	if len(service.Spec.Selector) == 0 || len(service.Spec.Ports) == 0 {
-		return nil, 0, fmt.Errorf("the Service %s leads to no pods", key)
+		return nil, 0, fmt.Errorf("the Service %s has no selector or no ports", key)
 	}
 	pods := &corev1.PodList{}
 	if err := c.List(ctx, pods, client.InNamespace(key.Namespace), client.MatchingLabels(service.Spec.Selector)); err != nil {
-		return nil, 0, fmt.Errorf("looking for the operator's pods: %w", err)
+		return nil, 0, fmt.Errorf("listing the operator's pods: %w", err)
 	}
 	for i := range pods.Items {
 		pod := &pods.Items[i]
@@ -106,7 +106,7 @@ func findReadyPod(ctx context.Context, f *cmdutil.Factory, key types.NamespacedN
 			return pod, port, nil
 		}
 	}
-	return nil, 0, fmt.Errorf("no pod behind the Service %s is ready", key)
+	return nil, 0, fmt.Errorf("the Service %s has no ready pods", key)
 }
 
 func isPodReady(pod *corev1.Pod) bool {

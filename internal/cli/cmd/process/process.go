@@ -18,7 +18,7 @@ import (
 )
 
 // errUndelivered means that the items were processed, but some notifications were not delivered.
-var errUndelivered = errors.New(`some notifications failed or are still on their way; "kubectl workitem outbox list" has them`)
+var errUndelivered = errors.New(`some notifications failed or are still pending; run "kubectl workitem outbox list" for details`)
 
 // NewCommand returns the "process" command.
 func NewCommand(f *cmdutil.Factory) *cobra.Command {
@@ -27,20 +27,22 @@ func NewCommand(f *cmdutil.Factory) *cobra.Command {
 	triggerAPI := &triggerClient{factory: f}
 	cmd := &cobra.Command{
 		Use:   "process",
-		Short: "Have the operator look now at everything that is due",
-		Long: `Have the operator look now at everything in the namespace that is due, and say what came of it. By itself it looks
-within about a second of a due time.
+		Short: "Reconcile all due work items now",
+		Long: `Ask the operator to reconcile all due work items in the namespace now, and print the result. You rarely need
+this command: the operator reconciles each item within about a second of its due time.
 
-The command reaches the operator through the API server, as "kubectl port-forward" does, or directly with --url. It
-sends your token, so that the operator knows who asks. A client certificate cannot be sent: with --service-account a
-ServiceAccount asks instead.`,
-		Example: `  kubectl workitem process --wait 30s
+The command connects to the operator by port forwarding, or directly if you set --url. It authenticates with
+your bearer token. If your kubeconfig uses a client certificate, use --service-account instead.`,
+		Example: `  # Reconcile due items and wait up to 30 seconds for delivery
+  kubectl workitem process --wait 30s
+
+  # Connect directly and authenticate as a ServiceAccount
   kubectl workitem process -A --service-account importer \
     --url https://workitem-operator.example:9443`,
 		Args: cobra.NoArgs,
 	}
-	cmd.Flags().BoolVarP(&all, "all-namespaces", "A", false, "look at all namespaces that the operator looks after")
-	cmd.Flags().DurationVar(&wait, "wait", 0, "wait so long, at most 5m, for the notifications to end; exit with 1 if one fails")
+	cmd.Flags().BoolVarP(&all, "all-namespaces", "A", false, "reconcile items in all namespaces that the operator watches")
+	cmd.Flags().DurationVar(&wait, "wait", 0, "how long to wait for delivery (at most 5m); exit with code 1 if a notification fails")
 	triggerAPI.addFlags(cmd)
 	output := printers.AddValueOutput(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
@@ -48,7 +50,7 @@ ServiceAccount asks instead.`,
 			return err
 		}
 		if wait < 0 || wait > trigger.MaxWait {
-			return cmdutil.UsageErrorf("--wait is %s: write a duration of at most %s", wait, trigger.MaxWait)
+			return cmdutil.UsageErrorf("invalid --wait value %s: must be between 0s and %s", wait, trigger.MaxWait)
 		}
 		namespace, err := f.Namespace()
 		if err != nil {
@@ -78,7 +80,7 @@ ServiceAccount asks instead.`,
 func printResult(w io.Writer, result *trigger.Result) error {
 	fmt.Fprintf(w, "Work items processed: %d\nNotifications recorded: %d\n", result.ProcessedCount, result.NotificationCount)
 	for _, id := range result.FailedNotificationWorkItemIDs {
-		fmt.Fprintf(w, "Not everybody notified: %s\n", id)
+		fmt.Fprintf(w, "Not fully notified: %s\n", id)
 	}
 	return nil
 }

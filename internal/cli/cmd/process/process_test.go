@@ -61,7 +61,7 @@ func TestProcess_SendsUserTokenAndPrintsCounts(t *testing.T) {
 		"process -A --wait 9s": {done, "wait=9s", "Work items processed: 2\nNotifications recorded: 3\n", cmdutil.ExitOK},
 		"process --wait 1m": {
 			failed, "namespace=ops&wait=1m0s",
-			"Work items processed: 1\nNotifications recorded: 1\nNot everybody notified: ops/x\n", cmdutil.ExitFailed,
+			"Work items processed: 1\nNotifications recorded: 1\nNot fully notified: ops/x\n", cmdutil.ExitFailed,
 		},
 		"process -o yaml": {
 			failed, "namespace=ops&wait=0s",
@@ -90,7 +90,7 @@ func TestProcess_ExplainsErrorResponses(t *testing.T) {
 		code    int
 	}{
 		http.StatusForbidden:       {"kubectl auth can-i process workitems.workitem.dev -n ops", cmdutil.ExitDenied},
-		http.StatusUnauthorized:    {"does not accept your token", cmdutil.ExitDenied},
+		http.StatusUnauthorized:    {"rejected your token", cmdutil.ExitDenied},
 		http.StatusTooManyRequests: {"do something else", cmdutil.ExitFailed},
 	} {
 		o := &fakeTrigger{status: status, response: map[string]string{"detail": "do something else"}}
@@ -100,7 +100,7 @@ func TestProcess_ExplainsErrorResponses(t *testing.T) {
 		}
 	}
 	o := &fakeTrigger{status: http.StatusFound}
-	if _, errOut, code := clitest.NewShell(t, interceptor.Funcs{}).Run("process" + o.serve(t)); code != cmdutil.ExitFailed || !strings.Contains(errOut, "not the operator's trigger") {
+	if _, errOut, code := clitest.NewShell(t, interceptor.Funcs{}).Run("process" + o.serve(t)); code != cmdutil.ExitFailed || !strings.Contains(errOut, "check that the address is the operator's trigger API") {
 		t.Errorf("response from another server: exit code %d\n%s", code, errOut)
 	}
 }

@@ -31,14 +31,15 @@ func (c *triggerClient) token(ctx context.Context) (string, error) {
 		return "", err
 	}
 	if config.Impersonate.UserName != "" {
-		return "", cmdutil.UsageErrorf("the operator cannot be asked in the name of another user (--as): use --service-account")
+		return "", cmdutil.UsageErrorf("this command does not support impersonation (--as); use --service-account instead")
 	}
 	token, err := extractBearerToken(config)
 	if err != nil {
 		return "", fmt.Errorf("getting your token: %w", err)
 	}
 	if token == "" {
-		return "", cmdutil.UsageErrorf("you have no token, only a certificate, which cannot be passed on: name a ServiceAccount with --service-account")
+		return "", cmdutil.UsageErrorf("your kubeconfig has no bearer token, and a client certificate cannot be forwarded to the " +
+			"operator; use --service-account instead")
 	}
 	return token, nil
 }
@@ -52,7 +53,7 @@ func (c *triggerClient) requestServiceAccountToken(ctx context.Context) (string,
 	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: c.serviceAccount}}
 	request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: new(int64(tokenLifetimeSeconds))}}
 	if err := api.SubResource("token").Create(ctx, account, request); err != nil {
-		return "", fmt.Errorf("asking for a token of ServiceAccount %s: %w", c.serviceAccount, err)
+		return "", fmt.Errorf("requesting a token for ServiceAccount %s: %w", c.serviceAccount, err)
 	}
 	return request.Status.Token, nil
 }

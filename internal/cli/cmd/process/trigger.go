@@ -41,11 +41,13 @@ type triggerClient struct {
 
 func (c *triggerClient) addFlags(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringVar(&c.serviceAccount, "service-account", "", "ask as this ServiceAccount of the namespace, with a token that ends after 10 minutes")
-	flags.StringVar(&c.service, "service", "workitem-system/workitem-operator-trigger", "the operator's Service, as `namespace/name`")
+	flags.StringVar(&c.serviceAccount, "service-account", "", "authenticate as this ServiceAccount in the namespace, with a "+
+		"token that expires after 10 minutes")
+	flags.StringVar(&c.service, "service", "workitem-system/workitem-operator-trigger",
+		"the operator's trigger Service, as `namespace/name`")
 	flags.StringVar(&c.url, "url", "",
-		"call the operator at this `address`, not through the API server, for example https://workitem-operator.example:9443")
-	flags.StringVar(&c.caFile, "url-ca", "", "`file` with the authority that signed the certificate at --url, if this machine does not know it")
+		"connect directly to this `URL` instead of port forwarding, such as https://workitem-operator.example:9443")
+	flags.StringVar(&c.caFile, "url-ca", "", "CA certificate `file` for verifying the server at --url; defaults to the system CAs")
 	cmd.MarkFlagsMutuallyExclusive("service", "url")
 	cmd.MarkFlagsMutuallyExclusive("service", "url-ca")
 }
@@ -66,7 +68,7 @@ func (c *triggerClient) process(ctx context.Context, query url.Values) (*trigger
 	address.RawQuery = query.Encode()
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, address.String(), http.NoBody)
 	if err != nil {
-		return nil, fmt.Errorf("asking for a pass: %w", err)
+		return nil, fmt.Errorf("building the trigger request: %w", err)
 	}
 	req.Header.Set("Authorization", "Bearer "+token)
 	client := &http.Client{
@@ -76,7 +78,7 @@ func (c *triggerClient) process(ctx context.Context, query url.Values) (*trigger
 	}
 	resp, err := client.Do(req)
 	if err != nil {
-		return nil, fmt.Errorf("asking for a pass: %w", err)
+		return nil, fmt.Errorf("sending the trigger request: %w", err)
 	}
 	defer func() { _ = resp.Body.Close() }()
 	result, err := parseResponse(resp, query.Get("namespace"))
@@ -91,26 +93,26 @@ func (c *triggerClient) process(ctx context.Context, query url.Values) (*trigger
 func parseResponse(resp *http.Response, namespace string) (*trigger.Result, error) {
 	body, err := io.ReadAll(io.LimitReader(resp.Body, maxResponseBytes))
 	if err != nil {
-		return nil, fmt.Errorf("reading the operator's answer: %w", err)
+		return nil, fmt.Errorf("reading the operator's response: %w", err)
 	}
 	if resp.StatusCode == http.StatusOK {
 		result := &trigger.Result{}
 		if err := json.Unmarshal(body, result); err != nil {
-			return nil, fmt.Errorf("reading the operator's answer: %w", err)
+			return nil, fmt.Errorf("decoding the operator's response: %w", err)
 		}
 		return result, nil
 	}
 	var problem struct{ Detail string }
 	if json.Unmarshal(body, &problem) != nil || problem.Detail == "" {
-		return nil, fmt.Errorf("this is not the operator's trigger: it answers %s", resp.Status)
+		return nil, fmt.Errorf("unexpected response %s; check that the address is the operator's trigger API", resp.Status)
 	}
 	switch resp.StatusCode {
 	case http.StatusForbidden:
 		return nil, &cmdutil.PermissionError{Verb: trigger.Verb, Resource: "workitems", Group: v1alpha1.GroupName, Namespace: namespace}
 	case http.StatusUnauthorized:
-		return nil, cmdutil.NewCredentialsError("the operator does not accept your token: " + problem.Detail)
+		return nil, cmdutil.NewCredentialsError("the operator rejected your token: " + problem.Detail)
 	}
-	return nil, fmt.Errorf("the operator answers: %s", problem.Detail)
+	return nil, fmt.Errorf("the operator returned an error: %s", problem.Detail)
 }
 
 // resolveEndpoint returns the base URL and TLS configuration of the trigger API. Without --url, it starts port
@@ -120,7 +122,7 @@ func (c *triggerClient) resolveEndpoint(ctx context.Context) (*url.URL, *tls.Con
 	if c.url == "" {
 		namespace, name, ok := strings.Cut(c.service, "/")
 		if !ok || namespace == "" || name == "" {
-			return nil, nil, cmdutil.UsageErrorf("--service is %q: write namespace/name", c.service)
+			return nil, nil, cmdutil.UsageErrorf("invalid --service value %q: use namespace/name", c.service)
 		}
 		address, err := forwardPort(ctx, c.factory, types.NamespacedName{Namespace: namespace, Name: name})
 		// The API server guarantees which pod is at the other end, and the pod's certificate may be self-signed.
@@ -129,7 +131,7 @@ func (c *triggerClient) resolveEndpoint(ctx context.Context) (*url.URL, *tls.Con
 	}
 	base, err := url.Parse(c.url)
 	if err != nil || base.Scheme != "https" || base.Host == "" {
-		return nil, nil, cmdutil.UsageErrorf("--url is %q: write an address such as https://workitem-operator.example:9443", c.url)
+		return nil, nil, cmdutil.UsageErrorf("invalid --url value %q: use an HTTPS URL such as https://workitem-operator.example:9443", c.url)
 	}
 	if c.caFile != "" {
 		pem, err := os.ReadFile(c.caFile)
@@ -142,7 +144,7 @@ func (c *triggerClient) resolveEndpoint(ctx context.Context) (*url.URL, *tls.Con
 		}
 		config.RootCAs = x509.NewCertPool()
 		if !config.RootCAs.AppendCertsFromPEM(pem) {
-			return nil, nil, cmdutil.UsageErrorf("--url-ca: %s has no certificate in PEM", c.caFile)
+			return nil, nil, cmdutil.UsageErrorf("--url-ca file %s contains no PEM certificate", c.caFile)
 		}
 	}
 	return base, config, nil

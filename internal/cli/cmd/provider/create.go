@@ -52,25 +52,25 @@ func newCreateCommand(f *cmdutil.Factory) *cobra.Command {
 	for _, s := range providerTypes {
 		commands = append(commands, newCreateTypeCommand(f, s))
 	}
-	return cmdutil.NewGroup("create", "Make a notification provider, with the Secret that it needs", commands...)
+	return cmdutil.NewGroup("create", "Create a notification provider and its Secret", commands...)
 }
 
 func newCreateTypeCommand(f *cmdutil.Factory, s providerType) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   s.use + " NAME",
-		Short: "For " + s.target,
-		Long: `Make a notification provider for ` + s.target + `, and a Secret of the same name with its credential, which is
-asked, or read from the standard input.`,
+		Short: "Create a provider for " + s.target,
+		Long: "Create a notification provider for " + s.target + ".\n\nIf the provider needs a credential, the command prompts " +
+			"for it or reads it from standard input, and stores it in a Secret with the same name as the provider.",
 		Example: s.example,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return fmt.Errorf("give the notification provider one name, such as team-chat")
+				return fmt.Errorf("specify exactly one provider name, such as team-chat")
 			}
 			return nil
 		},
 	}
 	w := &writeOptions{output: printers.AddObjectOutput(cmd, nil), dry: cmdutil.AddDryRunFlag(cmd)}
-	cmd.Flags().BoolVar(&w.replace, "replace", false, "replace a provider and a Secret that exist, for example for a new credential")
+	cmd.Flags().BoolVar(&w.replace, "replace", false, "update an existing provider and Secret, for example to rotate the credential")
 	given := map[string]*string{}
 	for _, opt := range s.settings {
 		given[opt.flag] = cmd.Flags().String(opt.flag, "", opt.usage)
@@ -194,7 +194,7 @@ func writeObjects(ctx context.Context, f *cmdutil.Factory, w *writeOptions, name
 		return err
 	}
 	if !w.dry.IsEnabled() && !w.replace {
-		f.Notef(`try it: kubectl workitem provider test %s`, name)
+		f.Notef("to send a test notification, run: kubectl workitem provider test %s", name)
 	}
 	return nil
 }
@@ -213,11 +213,11 @@ func createAll(ctx context.Context, f *cmdutil.Factory, c client.Client, objects
 		for _, existing := range objects[:i] {
 			uid := existing.GetUID()
 			if undo := c.Delete(ctx, existing, client.Preconditions{UID: &uid}); client.IgnoreNotFound(undo) != nil {
-				f.Notef("the Secret %s was made, and could not be deleted again: %v", existing.GetName(), undo)
+				f.Notef("could not clean up the Secret %s that this command created: %v", existing.GetName(), undo)
 			}
 		}
 		if apierrors.IsAlreadyExists(err) {
-			return fmt.Errorf("%w: choose another name, or add --replace", err)
+			return fmt.Errorf("%w; choose another name or use --replace", err)
 		}
 		return err
 	}
@@ -227,7 +227,7 @@ func createAll(ctx context.Context, f *cmdutil.Factory, c client.Client, objects
 // promptForSetting prompts for a setting. Without a terminal, it returns an error that names the required flag.
 func promptForSetting(ctx context.Context, f *cmdutil.Factory, opt setting) (string, error) {
 	if !f.IsInteractive() {
-		return "", cmdutil.UsageErrorf("--%s is needed: %s", opt.flag, strings.ReplaceAll(opt.usage, "`", ""))
+		return "", cmdutil.UsageErrorf("--%s is required: %s", opt.flag, strings.ReplaceAll(opt.usage, "`", ""))
 	}
 	return cmdutil.PromptLine(ctx, f, opt.prompt, opt.optional)
 }

@@ -66,9 +66,9 @@ func TestProviderCreate_CreatesProviderAndSecret(t *testing.T) {
 func TestProviderCreate_RequiresFlagsWhenNotInteractive(t *testing.T) {
 	t.Parallel()
 	for command, want := range map[string]string{
-		"slack chat": "write it to the standard input: URL of the incoming webhook",
-		"email chat --from a@example.com --to b@example.com": "--host is needed: the name of the mail server",
-		"slack": "one name",
+		"slack chat": "expected the credential on standard input: Incoming webhook URL",
+		"email chat --from a@example.com --to b@example.com": "--host is required: SMTP server",
+		"slack": "exactly one provider name",
 	} {
 		s := clitest.NewShell(t, interceptor.Funcs{})
 		if _, errOut, code := s.Run("provider create " + command); code != cmdutil.ExitUsage || !strings.Contains(errOut, want) {
@@ -118,18 +118,18 @@ func TestProviderCreate_RejectsWrongCredentialKind(t *testing.T) {
 		email   = "email chat --from a@example.com --to b@example.com --host "
 	)
 	for _, tc := range []struct{ command, input, want string }{
-		{"slack chat", botToken, "the credential is a token of Slack, and needed here is: URL of the incoming webhook. For a token of Slack there is: kubectl workitem provider create slack chat --channel CHANNEL"},
-		{"slack chat", flow, "For a URL of Microsoft Teams there is: kubectl workitem provider create teams chat"},
-		{"slack chat --channel C0123", webhook, "For the URL of an incoming webhook in Slack there is: kubectl workitem provider create slack chat\n"},
+		{"slack chat", botToken, "the credential looks like a Slack token (expected: Incoming webhook URL). To use a Slack token, run: kubectl workitem provider create slack chat --channel CHANNEL"},
+		{"slack chat", flow, "To use a Microsoft Teams URL, run: kubectl workitem provider create teams chat"},
+		{"slack chat --channel C0123", webhook, "To use a Slack incoming webhook URL, run: kubectl workitem provider create slack chat\n"},
 		{"slack chat", "hooks.slack.com/services/s3cret", "the URL is neither http nor https"},
-		{"teams chat", webhook, "the credential is the URL of an incoming webhook in Slack"},
+		{"teams chat", webhook, "the credential looks like a Slack incoming webhook URL"},
 		{"teams chat", "https://s3cret.webhook.office.com/webhookb2/s3cret", "the URL of a connector"},
-		{"pagerduty chat", botToken, "the credential is a token of Slack"},
-		{"pagerduty chat", credential, "the credential is a URL"},
-		{"webhook chat", botToken, "the credential is a token of Slack"},
+		{"pagerduty chat", botToken, "the credential looks like a Slack token"},
+		{"pagerduty chat", credential, "the credential looks like a URL"},
+		{"webhook chat", botToken, "the credential looks like a Slack token"},
 		{"webhook chat --url ftp://hooks.example.com", "", "the URL is neither http nor https"},
-		{email + "ops@example.com", "", `--host is "ops@example.com": write the name of the mail server`},
-		{"email chat --host mail.example.com --from ops --to b@example.com", "", "notification provider chat could not be used"},
+		{email + "ops@example.com", "", `invalid --host value "ops@example.com": use the SMTP server's host name`},
+		{"email chat --host mail.example.com --from ops --to b@example.com", "", "notification provider chat is invalid"},
 	} {
 		s := clitest.NewShell(t, interceptor.Funcs{Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
 			return errors.New("unexpected create request")
@@ -164,7 +164,7 @@ func TestProviderCreate_ReplacesCredentialAndPreservesSpec(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{})
 	for _, step := range []struct{ input, flags, want string }{
-		{"https://hooks.example.com/services/old", "", "created"}, {credential, "", "add --replace"}, {credential, " --replace", "replaced"},
+		{"https://hooks.example.com/services/old", "", "created"}, {credential, "", "use --replace"}, {credential, " --replace", "replaced"},
 	} {
 		s.Input = step.input
 		if out, errOut, _ := s.Run("provider create slack chat" + step.flags); !strings.Contains(out+errOut, step.want) {

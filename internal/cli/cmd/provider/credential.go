@@ -33,11 +33,11 @@ var credentialPatterns = []struct {
 	form *regexp.Regexp
 	name string
 }{
-	{kindSlackBot, regexp.MustCompile(`^xox[a-z]`), "a token of Slack"},
-	{kindSlackWebhook, regexp.MustCompile(`(?i)^https://hooks\.slack(-gov)?\.com/services/`), "the URL of an incoming webhook in Slack"},
-	{kindTeams, regexp.MustCompile(`(?i)^https://([^/?#]+\.)?(logic\.azure\.com|powerplatform\.com|office\.com|office365\.com)[:/]`), "a URL of Microsoft Teams"},
+	{kindSlackBot, regexp.MustCompile(`^xox[a-z]`), "a Slack token"},
+	{kindSlackWebhook, regexp.MustCompile(`(?i)^https://hooks\.slack(-gov)?\.com/services/`), "a Slack incoming webhook URL"},
+	{kindTeams, regexp.MustCompile(`(?i)^https://([^/?#]+\.)?(logic\.azure\.com|powerplatform\.com|office\.com|office365\.com)[:/]`), "a Microsoft Teams URL"},
 	{kindWebhook, regexp.MustCompile(`(?i)^https?://`), "a URL"},
-	{kindPagerDuty, regexp.MustCompile(`^[0-9A-Za-z]{32}$`), "an integration key of PagerDuty"},
+	{kindPagerDuty, regexp.MustCompile(`^[0-9A-Za-z]{32}$`), "a PagerDuty integration key"},
 }
 
 // checkCredential rejects a credential that is recognized as a kind the provider type does not accept. The error never
@@ -50,7 +50,7 @@ func checkCredential(value, prompt, name string, accepted []credentialKind) erro
 		if accepted == nil || slices.Contains(accepted, known.kind) {
 			return nil
 		}
-		return cmdutil.UsageErrorf("the credential is %s, and needed here is: %s. For %s there is: kubectl workitem provider create %s",
+		return cmdutil.UsageErrorf("the credential looks like %s (expected: %s). To use %s, run: kubectl workitem provider create %s",
 			known.name, prompt, known.name, strings.Replace(string(known.kind), "NAME", name, 1))
 	}
 	return nil
@@ -67,7 +67,7 @@ func validateSender(p *v1alpha1.NotificationProvider, credential string) error {
 	}
 	sender, err := t.Open(p, func(v1alpha1.SecretKeyReference) (string, error) { return credential, nil }, delivery.Network{})
 	if err != nil {
-		return cmdutil.UsageErrorf("notification provider %s could not be used: %w", p.Name, err)
+		return cmdutil.UsageErrorf("notification provider %s is invalid: %w", p.Name, err)
 	}
 	sender.Close()
 	return nil

@@ -11,5 +11,5 @@ import (
 
 // NewCommand returns the "provider" command.
 func NewCommand(f *cmdutil.Factory) *cobra.Command {
-	return cmdutil.NewGroup("provider", "Make notification providers, and try whether notifications arrive", newCreateCommand(f), newTestCommand(f))
+	return cmdutil.NewGroup("provider", "Create and test notification providers", newCreateCommand(f), newTestCommand(f))
 }

@@ -66,7 +66,7 @@ func mergeSpec(spec *v1alpha1.NotificationProviderSpec, wanted v1alpha1.Notifica
 	for from, to := range map[*v1alpha1.NotificationProviderSpec]*map[string]any{&old: &before, &wanted: &after} {
 		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(from)
 		if err != nil {
-			return fmt.Errorf("reading the provider: %w", err)
+			return fmt.Errorf("converting the provider spec: %w", err)
 		}
 		*to = content
 	}
@@ -84,7 +84,7 @@ func mergeSpec(spec *v1alpha1.NotificationProviderSpec, wanted v1alpha1.Notifica
 		maps.Copy(current, given)
 		var merged v1alpha1.NotificationProviderSpec
 		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(map[string]any{member: current}, &merged); err != nil {
-			return fmt.Errorf("writing the provider: %w", err)
+			return fmt.Errorf("merging the provider spec: %w", err)
 		}
 		spec.Webhook, spec.Slack, spec.MicrosoftTeams = merged.Webhook, merged.Slack, merged.MicrosoftTeams
 		spec.PagerDuty, spec.Email = merged.PagerDuty, merged.Email

@@ -36,22 +36,22 @@ func requestRetry(ctx context.Context, f *cmdutil.Factory, provider *v1alpha1.No
 	at := f.Clock.Now().UTC().Format(time.RFC3339)
 	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"annotations": map[string]string{v1alpha1.AnnotationRetryNow: at}}})
 	if err != nil {
-		return fmt.Errorf("asking the operator to try again: %w", err)
+		return fmt.Errorf("requesting an immediate retry: %w", err)
 	}
-	what := "what waits for " + provider.Name
+	what := "the pending notifications for " + provider.Name
 	if pending > 0 {
 		what += fmt.Sprintf(" (%d)", pending)
 	}
 	err = c.Patch(ctx, provider.DeepCopy(), client.RawPatch(types.MergePatchType, patch))
 	switch {
 	case apierrors.IsForbidden(err):
-		f.Notef("you may not ask the operator to send %s now. Somebody who may change the provider can:\n"+
-			"  kubectl -n %s annotate --overwrite notificationproviders.workitem.dev %s %s=%s",
+		f.Notef("you lack permission to retry %s now. A user who can patch the provider can run:\n  kubectl -n %s annotate "+
+			"--overwrite notificationproviders.workitem.dev %s %s=%s",
 			what, provider.Namespace, provider.Name, v1alpha1.AnnotationRetryNow, at)
 		return nil
 	case err != nil:
-		return fmt.Errorf("asking the operator to try again: %w", err)
+		return fmt.Errorf("requesting an immediate retry: %w", err)
 	}
-	f.Notef("the operator was asked to send %s now.", what)
+	f.Notef("asked the operator to retry %s now.", what)
 	return nil
 }

@@ -33,7 +33,7 @@ func TestProviderTest_RequestsRetryOnSuccess(t *testing.T) {
 		message   string
 		wantRetry bool
 	}{
-		"pending notification":    {phase: v1alpha1.OutboxPending, message: "was asked to send what waits for hook (1) now", wantRetry: true},
+		"pending notification":    {phase: v1alpha1.OutboxPending, message: "asked the operator to retry the pending notifications for hook (1) now", wantRetry: true},
 		"no pending notification": {phase: v1alpha1.OutboxSent},
 		"provider still fails":    {phase: v1alpha1.OutboxPending, script: deliverytest.AlwaysStatus(403), message: "did not accept"},
 		"patch is forbidden":      {phase: v1alpha1.OutboxPending, funcs: forbid, message: "annotate --overwrite notificationproviders.workitem.dev hook workitem.dev/retry-now=2026-12-01T09:00:00Z"},

@@ -47,24 +47,30 @@ func newTestCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "test NAME",
 		Short: "Send a test event to a notification provider",
-		Long: `Send a test event to a notification provider, as the operator sends notifications, and show the answer. The event has
-the type ` + message.TypeTest + ` and a key of its own. Nothing is tried again.
+		Long: "Send a test event to a notification provider and print the response. The event has the type " + message.TypeTest +
+			" and a unique idempotency " +
+			"key. It is not retried.\n\nThe request is sent from this machine, not from the cluster. You need permission " +
+			"to read the provider and its Secrets.\n\nIf the test succeeds, the command sets the " + v1alpha1.AnnotationRetryNow +
+			" annotation so that the " +
+			"operator retries the provider's pending notifications immediately. If you cannot patch the provider, it " +
+			"prints the kubectl command for a user who can.",
+		Example: `  # Send a test event
+  kubectl workitem provider test ops-webhook
 
-The call comes from this machine, not from the cluster. You need the right to read the provider and its Secrets.
+  # Print the request without sending it
+  kubectl workitem provider test ops-webhook --dry-run
 
-Once the event is accepted, the operator is asked to send now what waits for the provider, by the annotation
-` + v1alpha1.AnnotationRetryNow + `. If you may not write that, you see the command for somebody who may.`,
-		Example: `  kubectl workitem provider test ops-webhook --dry-run
-  kubectl workitem provider test ops-webhook -o json
+  # Test the recipient that is configured for an assignee
   kubectl workitem provider test team-chat --recipient ada@example.com`,
 		Args:              cmdutil.RequireOneName(v1alpha1.KindNotificationProvider),
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindNotificationProvider, 1),
 	}
 	output := printers.AddValueOutput(cmd)
-	cmd.Flags().BoolVar(&t.dryRun, "dry-run", false, "print the request, with secrets redacted, and send nothing")
-	cmd.Flags().StringVar(&t.recipient, "recipient", "", "send it to the recipient that the provider has for this `assignee`, in place of the usual one")
+	cmd.Flags().BoolVar(&t.dryRun, "dry-run", false, "print the request with secrets redacted instead of sending it")
+	cmd.Flags().StringVar(&t.recipient, "recipient", "", "send to the recipient configured for this `assignee` instead of the "+
+		"default recipient")
 	cmd.Flags().StringArrayVar(&t.allowed, "allow-provider-cidr", nil,
-		"an address `range` that providers may reach although it is closed by default, as the operator's flag; may be repeated")
+		"unblock this `CIDR` range, like the operator flag of the same name (can be repeated)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := output.Validate(); err != nil {
 			return err
@@ -96,18 +102,18 @@ func (t *testOptions) run(ctx context.Context, args []string, output *printers.V
 	}
 	msg.Recipient = string(to)
 	if expressionError != "" {
-		f.Notef("%s. So this event is sent as the operator sends one then: in the type's own form.", expressionError)
+		f.Notef("%s. The test event uses the provider type's default format instead, as the operator would.", expressionError)
 	}
 	if t.dryRun {
 		return printPreview(f.Out, ep.Sender, msg, output)
 	}
 	if provider.Spec.Suspend {
-		f.Notef("the provider is suspended: the operator sends it nothing.")
+		f.Notef("the provider is suspended, so the operator does not send notifications to it.")
 	}
-	f.Notef("this call is made from your machine, not from the cluster.")
+	f.Notef("this request is sent from your machine, not from the cluster.")
 	sendCtx, stop := context.WithTimeout(ctx, ep.Timeout)
 	defer stop()
-	stopProgress := cmdutil.ShowProgress(ctx, f, "waiting for the answer")
+	stopProgress := cmdutil.ShowProgress(ctx, f, "waiting for the response")
 	result := ep.Sender.Send(sendCtx, msg)
 	stopProgress()
 	report := newTestResult(provider, key, result, f.Clock.Since(now))
@@ -117,7 +123,8 @@ func (t *testOptions) run(ctx context.Context, args []string, output *printers.V
 	}
 	switch {
 	case result.Reason == outcome.ReasonAddressForbidden:
-		return fmt.Errorf("notification provider %s was not called; if the operator may reach its address, give this command --allow-provider-cidr, too", provider.Name)
+		return fmt.Errorf("the address of notification provider %s is blocked; if the operator allows it with "+
+			"--allow-provider-cidr, pass the same flag to this command", provider.Name)
 	case outcome.IsPartial(result.Reason):
 		return fmt.Errorf("notification provider %s accepted the test event for only some recipients", provider.Name)
 	case result.Class != outcome.Accepted:
@@ -142,9 +149,11 @@ func findRecipient(p *v1alpha1.NotificationProvider, name string) (v1alpha1.Reci
 		}
 	}
 	if len(known) == 0 {
-		return "", cmdutil.UsageErrorf("--recipient is %q, and notification provider %s has no recipients: all items go to the usual one", name, p.Name)
+		return "", cmdutil.UsageErrorf("invalid --recipient value %q: notification provider %s has no spec.recipients and sends "+
+			"everything to its default recipient", name, p.Name)
 	}
-	return "", cmdutil.UsageErrorf("--recipient is %q, and notification provider %s has recipients only for %s; items of others go to the usual one", name, p.Name, strings.Join(known, ", "))
+	return "", cmdutil.UsageErrorf("invalid --recipient value %q: notification provider %s has recipients only for %s; other "+
+		"assignees use the default recipient", name, p.Name, strings.Join(known, ", "))
 }
 
 // newTestMessage renders the test event for a provider. expressionError is set if the provider's expression fails for
@@ -171,7 +180,7 @@ func (t *testOptions) resolveEndpoint(ctx context.Context, args []string, guard 
 	case reader.denied != nil:
 		return nil, ep, reader.denied
 	case err != nil:
-		return nil, ep, fmt.Errorf("notification provider %s cannot be called: %w", p.Name, err)
+		return nil, ep, fmt.Errorf("notification provider %s is not usable: %w", p.Name, err)
 	}
 	return p, ep, nil
 }
@@ -199,7 +208,8 @@ func (t *testOptions) newGuard(ctx context.Context) (*delivery.Guard, error) {
 	for _, value := range t.allowed {
 		prefix, err := netip.ParsePrefix(value)
 		if err != nil {
-			return nil, cmdutil.UsageErrorf("--allow-provider-cidr is %q: write an address range such as 10.0.0.0/8 or 127.0.0.1/32", value)
+			return nil, cmdutil.UsageErrorf("invalid --allow-provider-cidr value %q: use a CIDR range such as 10.0.0.0/8 or "+
+				"127.0.0.1/32", value)
 		}
 		allowed = append(allowed, prefix)
 	}
@@ -218,7 +228,7 @@ func (t *testOptions) newGuard(ctx context.Context) (*delivery.Guard, error) {
 func printPreview(out io.Writer, sender delivery.Sender, msg delivery.Message, output *printers.ValueOutput) error {
 	previewer, ok := sender.(delivery.Previewer)
 	if !ok {
-		return errors.New("this type of provider cannot show its requests")
+		return errors.New("this provider type does not support --dry-run")
 	}
 	text, err := previewer.Preview(msg)
 	if err != nil {
@@ -255,10 +265,12 @@ func newTestResult(provider *v1alpha1.NotificationProvider, key string, result o
 func (r testResult) write(w io.Writer) error {
 	took := time.Duration(r.Milliseconds) * time.Millisecond
 	to := ""
-	if outcome.IsPartial(r.Reason) {
+	switch isPartial := outcome.IsPartial(r.Reason); {
+	case isPartial && r.Recipient != "":
+		to = " for only some recipients (addressed to " + r.Recipient + ")"
+	case isPartial:
 		to = " for only some recipients"
-	}
-	if r.Recipient != "" {
+	case r.Recipient != "":
 		to = " for " + r.Recipient
 	}
 	_, err := fmt.Fprintf(w, "%s%s after %s (%s): %s\nkey %s\n", r.Outcome, to, took, r.Reason, r.Message, r.Key)

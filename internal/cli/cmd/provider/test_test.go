@@ -177,7 +177,7 @@ func TestProviderTest_NamesMissingPermission(t *testing.T) {
 		return c.Get(ctx, key, obj, opts...)
 	}}
 	_, errOut, code := clitest.NewShell(t, forbidSecrets, wrappers.MakeProvider("ops", "ops").Signed("hook", "whsec").Obj()).Run("provider test ops" + clitest.StartAPIServer(t))
-	if code != cmdutil.ExitDenied || !strings.Contains(errOut, "you (anna) lack the permission to get secrets in namespace ops") {
+	if code != cmdutil.ExitDenied || !strings.Contains(errOut, "you (anna) lack permission to get secrets in namespace ops") {
 		t.Errorf("got %d %q", code, errOut)
 	}
 }

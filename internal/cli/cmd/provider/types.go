@@ -24,7 +24,7 @@ func constantKinds(kinds ...credentialKind) func(map[string]string) []credential
 // checkMailHost rejects values that are clearly not a host name, such as an e-mail address.
 func checkMailHost(host string) error {
 	if strings.ContainsAny(host, "@/ ") {
-		return cmdutil.UsageErrorf("--host is %q: write the name of the mail server, such as smtp.example.com", host)
+		return cmdutil.UsageErrorf("invalid --host value %q: use the SMTP server's host name, such as smtp.example.com", host)
 	}
 	return nil
 }
@@ -32,18 +32,18 @@ func checkMailHost(host string) error {
 // providerTypes are the types that "provider create" supports.
 var providerTypes = []providerType{
 	{
-		use: "slack", target: "a channel in Slack",
-		example: `  # By an incoming webhook, whose URL is asked
+		use: "slack", target: "a Slack channel",
+		example: `  # Use an incoming webhook (prompts for the URL)
   kubectl workitem provider create slack team-chat
 
-  # By a bot, whose token is asked
+  # Use a bot (prompts for the token)
   kubectl workitem provider create slack team-chat --channel C0123`,
-		settings: []setting{{flag: "channel", usage: "the `ID` or name of the channel, for a bot; without it, an incoming webhook is used"}},
+		settings: []setting{{flag: "channel", usage: "channel `ID` or name for a bot to post to; omit it to use an incoming webhook"}},
 		credentialPrompt: func(values map[string]string) string {
 			if values["channel"] != "" {
-				return "Token of the bot (xoxb-…)"
+				return "Bot token (xoxb-…)"
 			}
-			return "URL of the incoming webhook"
+			return "Incoming webhook URL"
 		},
 		credentialKinds: func(values map[string]string) []credentialKind {
 			if values["channel"] != "" {
@@ -61,9 +61,10 @@ var providerTypes = []providerType{
 		},
 	},
 	{
-		use: "teams", target: "a channel or chat in Microsoft Teams",
-		example:          `  kubectl workitem provider create teams team-chat`,
-		credentialPrompt: constantPrompt("URL of the workflow"), credentialKinds: constantKinds(kindTeams, kindWebhook), secretKey: "url",
+		use: "teams", target: "a Microsoft Teams channel or chat",
+		example: `  # Create a provider (prompts for the workflow URL)
+  kubectl workitem provider create teams team-chat`,
+		credentialPrompt: constantPrompt("Workflow URL"), credentialKinds: constantKinds(kindTeams, kindWebhook), secretKey: "url",
 		spec: func(_ map[string]string, secret *v1alpha1.SecretSource) v1alpha1.NotificationProviderSpec {
 			return v1alpha1.NotificationProviderSpec{
 				Type: v1alpha1.ProviderMicrosoftTeams, MicrosoftTeams: &v1alpha1.MicrosoftTeamsProvider{URLFrom: *secret},
@@ -71,10 +72,12 @@ var providerTypes = []providerType{
 		},
 	},
 	{
-		use: "pagerduty", target: "a service in PagerDuty",
-		example:          `  kubectl workitem provider create pagerduty pager --region EU`,
-		settings:         []setting{{flag: "region", usage: "where the account is kept: `US` (the default) or EU"}},
-		credentialPrompt: constantPrompt("Integration key of the service (Events API v2)"), credentialKinds: constantKinds(kindPagerDuty), secretKey: "routing-key",
+		use: "pagerduty", target: "a PagerDuty service",
+		example: `  # Create a provider for an EU account (prompts for the integration key)
+  kubectl workitem provider create pagerduty pager --region EU`,
+		settings:         []setting{{flag: "region", usage: "PagerDuty service `region`: US (default) or EU"}},
+		credentialPrompt: constantPrompt("Integration key (Events API v2)"), credentialKinds: constantKinds(kindPagerDuty),
+		secretKey: "routing-key",
 		spec: func(values map[string]string, secret *v1alpha1.SecretSource) v1alpha1.NotificationProviderSpec {
 			return v1alpha1.NotificationProviderSpec{Type: v1alpha1.ProviderPagerDuty, PagerDuty: &v1alpha1.PagerDutyProvider{
 				RoutingKeyFrom: *secret, Region: v1alpha1.PagerDutyRegion(strings.ToUpper(values["region"])),
@@ -82,21 +85,23 @@ var providerTypes = []providerType{
 		},
 	},
 	{
-		use: "email", target: "e-mails",
-		example: `  kubectl workitem provider create email ops-mail --host smtp.example.com \
+		use: "email", target: "email over SMTP",
+		example: `  # Send through an SMTP server that requires a login (prompts for the password)
+  kubectl workitem provider create email ops-mail --host smtp.example.com \
     --from work@example.com --to ops@example.com --user work`,
 		settings: []setting{
-			{flag: "host", usage: "the `name` of the mail server, with a port if it is an unusual one", prompt: "Mail server", validate: checkMailHost},
-			{flag: "from", usage: "the sender's `address`", prompt: "Sender's address"},
-			{flag: "to", usage: "the `addresses` that get the e-mails, separated by commas", prompt: "Who gets the e-mails (addresses, separated by commas)"},
-			{flag: "user", usage: "the `name` of the account at the mail server, if it wants one", prompt: "Account at the mail server (empty: none)", optional: true},
-			{flag: "tls", usage: "when the connection is encrypted: `StartTLS` (the default), Implicit or None"},
+			{flag: "host", usage: "SMTP server, as `host` or host:port", prompt: "SMTP server", validate: checkMailHost},
+			{flag: "from", usage: "sender `address`", prompt: "Sender address"},
+			{flag: "to", usage: "comma-separated recipient `addresses`", prompt: "Recipient addresses (comma-separated)"},
+			{flag: "user", usage: "SMTP user `name`, if the server requires authentication",
+				prompt: "SMTP user name (leave empty for none)", optional: true},
+			{flag: "tls", usage: "TLS `mode`: StartTLS (default), Implicit or None"},
 		},
 		credentialPrompt: func(values map[string]string) string {
 			if values["user"] == "" {
 				return ""
 			}
-			return "Password of " + values["user"]
+			return "Password for " + values["user"]
 		},
 		credentialKinds: constantKinds(), secretKey: "password",
 		spec: func(values map[string]string, secret *v1alpha1.SecretSource) v1alpha1.NotificationProviderSpec {
@@ -119,18 +124,19 @@ var providerTypes = []providerType{
 		},
 	},
 	{
-		use: "webhook", target: "anything that takes an HTTP POST",
-		example: `  kubectl workitem provider create webhook ops-webhook \
+		use: "webhook", target: "an HTTP webhook",
+		example: `  # Store the URL in the provider
+  kubectl workitem provider create webhook ops-webhook \
     --url https://hooks.example.com/ops
 
-  # With a URL that is a secret, and is asked
+  # Store the URL in a Secret (prompts for the URL)
   kubectl workitem provider create webhook ops-webhook`,
-		settings: []setting{{flag: "url", usage: "the receiver's `URL`, if it is no secret"}},
+		settings: []setting{{flag: "url", usage: "webhook `URL`; omit it to store the URL in a Secret"}},
 		credentialPrompt: func(values map[string]string) string {
 			if values["url"] != "" {
 				return ""
 			}
-			return "URL of the receiver"
+			return "Webhook URL"
 		},
 		credentialKinds: constantKinds(kindWebhook, kindSlackWebhook, kindTeams),
 		secretKey:       "url",

@@ -23,12 +23,14 @@ func newListCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "list",
 		Aliases: []string{"ls", "get"},
-		Short:   "List schedules, that whose work is due next first",
-		Long: `List schedules: first the one whose work is due next, last those that are suspended or invalid.
+		Short:   "List schedules by next due time",
+		Long: `List schedules by next due time. Suspended and invalid schedules come last.
 
-STATE is Active, Suspended, or the reason why no items are made; -o wide has the message.`,
-		Example: `  kubectl workitem schedule list -A -o wide`,
-		Args:    cobra.NoArgs,
+STATE shows Active, Suspended or the reason why the schedule creates no items. Use -o wide to see the full
+message.`,
+		Example: `  # List the schedules in all namespaces with their status messages
+  kubectl workitem schedule list -A -o wide`,
+		Args: cobra.NoArgs,
 	}
 	l := resource.NewListing(f, cmd, scheduleTable(f))
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
@@ -76,7 +78,7 @@ func describeState(s *v1alpha1.WorkItemSchedule) (state, message string) {
 	case s.Spec.Suspend:
 		return v1alpha1.ReasonSuspended, message
 	case ready == nil:
-		return printers.None, "no operator has seen the schedule yet"
+		return printers.None, "the operator has not reconciled the schedule yet"
 	case ready.Status != metav1.ConditionTrue:
 		return ready.Reason, ready.Message
 	}

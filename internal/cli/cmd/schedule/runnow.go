@@ -24,10 +24,12 @@ func newRunNowCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "run-now NAME",
 		SuggestFor: []string{"run", "trigger", "start"},
-		Short:      "Make the next work items of a schedule now",
-		Long: `Make the work items of a schedule's next due time now, for example to see what they look like, or to do the work
-early. They are due when they would have been, and the schedule does not make them again. It may be suspended.`,
-		Example:           "  kubectl workitem schedule run-now access-review",
+		Short:      "Create a schedule's next work items now",
+		Long: `Create the work items for a schedule's next due time now, for example to check the template or to start the work
+early. The items keep their scheduled due time, and the schedule does not create them again. This also works on
+a suspended schedule.`,
+		Example: `  # Create the next items ahead of schedule
+  kubectl workitem schedule run-now access-review`,
 		Args:              cmdutil.RequireOneName(v1alpha1.KindWorkItemSchedule),
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItemSchedule, 1),
 	}
@@ -43,7 +45,7 @@ early. They are due when they would have been, and the schedule does not make th
 		}
 		due, err := recurrence.UpcomingDueTime(s, f.Clock.Now())
 		if err != nil {
-			return fmt.Errorf("schedule %s makes no items: %w", s.Name, err)
+			return fmt.Errorf("schedule %s cannot create items: %w", s.Name, err)
 		}
 		var errs []error
 		for _, entry := range recurrence.Entries(s) {

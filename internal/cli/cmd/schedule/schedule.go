@@ -11,19 +11,21 @@ import (
 
 // NewCommand returns the "schedule" command.
 func NewCommand(f *cmdutil.Factory) *cobra.Command {
-	return cmdutil.NewGroup("schedule", "See, stop and hurry work that comes back",
+	return cmdutil.NewGroup("schedule", "List, suspend, resume and run schedules",
 		newListCommand(f), newRunNowCommand(f),
 		newSuspendCommand(f, &cobra.Command{
 			Use:   "suspend NAME...",
-			Short: "Stop schedules from making work items",
-			Long: `Stop schedules from making work items. Those that exist stay as they are, and what is due until "resume" is not made
-up for.`,
-			Example: "  kubectl workitem schedule suspend access-review",
+			Short: "Stop schedules from creating work items",
+			Long: `Suspend schedules so that they create no new work items. Existing items are not affected. Due times that pass
+while a schedule is suspended are skipped.`,
+			Example: `  # Suspend a schedule
+  kubectl workitem schedule suspend access-review`,
 		}, true),
 		newSuspendCommand(f, &cobra.Command{
-			Use:     "resume NAME...",
-			Short:   "Let schedules make work items again",
-			Long:    `Let schedules make work items again, from the next due time on.`,
-			Example: "  kubectl workitem schedule resume access-review",
+			Use:   "resume NAME...",
+			Short: "Resume suspended schedules",
+			Long:  `Resume suspended schedules. They create work items again, starting with the next due time.`,
+			Example: `  # Resume a schedule
+  kubectl workitem schedule resume access-review`,
 		}, false))
 }

@@ -48,8 +48,8 @@ func readDocsPage(t *testing.T, name string) string {
 func TestManifestsInTheDocsWorkUnchanged(t *testing.T) {
 	t.Parallel()
 	term := openTerminal(t)
-	page := readItemsPage(t) + readDocsPage(t, "concepts/delivery.md") + readDocsPage(t, "guides/examples.md") +
-		readDocsPage(t, "guides/schedules.md")
+	page := readItemsPage(t) + readDocsPage(t, "guides/escalations-and-reminders.md") +
+		readDocsPage(t, "guides/examples.md") + readDocsPage(t, "guides/schedules.md")
 	manifests := slices.DeleteFunc(yamlBlock.FindAllStringSubmatch(page, -1), func(m []string) bool { return !topLevelKind.MatchString(m[1]) })
 	for i, m := range manifests {
 		file := strconv.Itoa(i) + ".yaml"

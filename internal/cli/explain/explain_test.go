@@ -196,7 +196,7 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 		"the provider has quiet hours": {
 			stage:        newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("08:00", "14:00")).Obj()).Dispatch("hook"),
-			notification: firstNotification, want: explain.State(v1alpha1.ReasonQuietHours), at: 2 * time.Hour, contains: "Quiet hours delay it until 2026-12-01T14:00:00Z.",
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonQuietHours), at: 2 * time.Hour, contains: "Delayed by quiet hours until 2026-12-01T14:00:00Z.",
 		},
 		"the provider's quiet hours never end": {
 			stage:        newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("00:00", "24:00")).Obj()).Dispatch("hook"),

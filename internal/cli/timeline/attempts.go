@@ -105,7 +105,7 @@ func describeOutcome(a *v1alpha1.Attempt) string {
 // describeResponse returns the provider's response if it has more than the status. This includes accepted attempts,
 // because some receivers return 200 with an error in the body.
 func describeResponse(a *v1alpha1.Attempt) string {
-	status := outcome.StatusMessage(int(a.HTTPStatus))
+	status := outcome.StatusPrefix(a.Message, int(a.HTTPStatus))
 	if a.Message == "" || a.Message == status {
 		return ""
 	}

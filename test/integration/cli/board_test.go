@@ -97,5 +97,5 @@ func TestBoard(t *testing.T) {
 
 	m := term.StartManager(framework.Run(options.Dispatcher))
 	term.AwaitReported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
-	term.awaitPage(item, "Called again", "Taken over", "2 attempts, first by A, taken over by B", "</b> dead</li>", "</b> "+m.Name+"_")
+	term.awaitPage(item, "Retried", "Taken over", "2 attempts, first by A, taken over by B", "</b> dead</li>", "</b> "+m.Name+"_")
 }

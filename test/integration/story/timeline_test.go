@@ -95,7 +95,7 @@ func TestTimeline_RequiresOnlyPermissionToReadTheItem(t *testing.T) {
 	u := login(env, env.Account(env.Namespace, "reader"))
 	u.wantTimeline("report", "Due Created Overdue Intent Sent")
 	story := runJSON[timeline.Timeline](u, "timeline", "report")
-	if len(story.Unread) != 4 || !strings.Contains(story.Unread[0].Cause, "the permission to list notificationoutboxes.workitem.dev") {
+	if len(story.Unread) != 4 || !strings.Contains(story.Unread[0].Cause, "permission to list notificationoutboxes.workitem.dev") {
 		t.Errorf("the unreadable resources are %+v", story.Unread)
 	}
 	if text := u.run("explain", "report"); !strings.Contains(text, "ops/overdue-1: Sent") {

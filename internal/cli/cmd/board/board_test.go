@@ -121,7 +121,7 @@ func TestBoard_LimitsRowsAndCountsTheRest(t *testing.T) {
 	if rows := strings.Count(page, `<li class="late">`); rows != board.MaxRows {
 		t.Errorf("the page has %d rows, want %d", rows, board.MaxRows)
 	}
-	assertContainsInOrder(t, page, "10000 overdue, 1 unacknowledged", "items/ops/late-9999", "Nobody has it", "ada</bdi> has it", "And 9900 more")
+	assertContainsInOrder(t, page, "10000 overdue, 1 unacknowledged", "items/ops/late-9999", "Unacknowledged", "Acknowledged by <bdi>ada</bdi>", "And 9900 more")
 }
 
 // The item is read once, regardless of the number of page loads.

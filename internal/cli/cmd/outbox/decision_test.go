@@ -56,7 +56,7 @@ func TestDecisions_ExplainRejection(t *testing.T) {
 		code           int
 	}{
 		"already sent":         {"outbox resolve a-sent --mark abandoned --reason x --yes", nil, "the outbox is Sent, which is final", cmdutil.ExitFailed},
-		"still pending":        {"outbox replay b-new", nil, "only an outbox that is Held or DeadLettered can be replayed", cmdutil.ExitFailed},
+		"still pending":        {"outbox replay b-new", nil, "only an outbox that is Held, DeadLettered or waiting for a retry can be replayed", cmdutil.ExitFailed},
 		"sent concurrently":    {"outbox resolve b-new --mark abandoned --reason x --yes", markSent, "the outbox is Sent, which is final", cmdutil.ExitFailed},
 		"without a reason":     {"outbox resolve e-held --mark sent", nil, `required flag(s) "reason" not set`, cmdutil.ExitUsage},
 		"invalid --mark":       {"outbox resolve e-held --mark lost --reason x", nil, `invalid --mark value "lost": must be sent or abandoned`, cmdutil.ExitUsage},

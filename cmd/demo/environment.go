@@ -75,7 +75,8 @@ func (s *environment) managerPath() string { return filepath.Join(s.root, "bin",
 // startManager runs the manager as a separate process and waits until it is ready.
 func (s *environment) startManager(ctx context.Context, flags ...string) (err error) {
 	s.manager, err = launch.Start(launch.Options{
-		Name: "the manager", Binary: s.managerPath(), Kubeconfig: s.plane.Kubeconfig(), LogFile: s.managerPath() + ".log", Flags: flags,
+		Name: "the manager", Binary: s.managerPath(), Kubeconfig: s.plane.Kubeconfig(), LogFile: s.managerPath() + ".log",
+		Flags: append(flags, "--cluster-name=demo"),
 		// Ctrl-C signals the whole process group. The manager would get it in addition to the signal from this program, and
 		// a second signal skips its graceful shutdown.
 		OwnProcessGroup: true,

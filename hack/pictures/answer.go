@@ -4,19 +4,9 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"errors"
-	"fmt"
-	"image"
-	"image/color"
-	paint "image/draw"
-	"image/png"
-	"maps"
 	"net/http/httptest"
-	"os"
-	"path/filepath"
-	"slices"
 	"strings"
 	"time"
 
@@ -30,12 +20,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/answers"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/test/util/browser"
-)
-
-const (
-	phone, desktop = 362, 900
-	// phoneGap is the gap between two phone screenshots, and cropHeight is their height in the README, in CSS pixels.
-	phoneGap, cropHeight = 16, 700
 )
 
 // singleItemReader is a client.Reader with a single item.
@@ -80,61 +64,20 @@ func newReleaseItem(due time.Time) *v1alpha1.WorkItem {
 	}
 }
 
-// drawActionPage takes screenshots of the action page: two phones for the README, and more views in bin for developers.
-func drawActionPage(ctx context.Context, chromium string) error {
+// drawActionPage takes screenshots of the action page.
+func drawActionPage(window *browser.Browser) error {
 	due := time.Date(2027, 3, 1, 16, 0, 0, 0, time.UTC)
 	item := newReleaseItem(due)
 	keys := signedlink.Keys{{Secret: []byte(strings.Repeat("k", 32))}}
 	server := answers.Server{Options: answers.Options{
-		Keys: func() (signedlink.Keys, error) { return keys, nil }, Reader: singleItemReader{item}, Clock: fixedClock{clock.RealClock{}, clocktesting.NewFakePassiveClock(due.Add(5 * time.Minute))}, Log: logr.Discard(),
+		Keys: func() (signedlink.Keys, error) { return keys, nil }, ClusterName: "demo", Reader: singleItemReader{item},
+		Clock: fixedClock{clock.RealClock{}, clocktesting.NewFakePassiveClock(due.Add(5 * time.Minute))}, Log: logr.Discard(),
 	}}
 	served := httptest.NewServer(server.Handler())
 	defer served.Close()
 	grant := signedlink.Grant{Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "mail", Since: due}
 
-	dir, err := os.MkdirTemp("", "pictures")
-	if err != nil {
-		return err
-	}
-	defer func() { _ = os.RemoveAll(dir) }()
-	window, err := browser.Start(ctx, chromium, dir)
-	if err != nil {
-		return err
-	}
-	defer window.Close()
-	shots, err := captureViews(window, served.URL+"/a/"+grant.Token(keys), "answer")
-	if err != nil {
-		return err
-	}
-	return save(joinSideBySide(shots["phone-light"], shots["phone-dark"]), "answer.png")
-}
-
-// views are the display settings for screenshots.
-var views = map[string]browser.View{
-	"phone-light": {Width: phone, Scale: 2}, "phone-dark": {Width: phone, Scale: 2, Dark: true},
-	"desktop-light": {Width: desktop, Scale: 1}, "desktop-dark": {Width: desktop, Scale: 1, Dark: true},
-}
-
-// captureViews takes a screenshot of a page in each view and saves them in bin for developers.
-func captureViews(window *browser.Browser, url, name string) (map[string]image.Image, error) {
-	shots := map[string]image.Image{}
-	for viewName, view := range views {
-		view.Zone = "Europe/Berlin"
-		if err := errors.Join(window.SetView(view), window.Open(url)); err != nil {
-			return nil, err
-		}
-		raw, err := window.Screenshot()
-		if err != nil {
-			return nil, err
-		}
-		if err := os.WriteFile(filepath.Join("bin", name+"-"+viewName+".png"), raw, 0o600); err != nil {
-			return nil, err
-		}
-		if shots[viewName], err = png.Decode(bytes.NewReader(raw)); err != nil {
-			return nil, fmt.Errorf("reading a picture: %w", err)
-		}
-	}
-	return shots, nil
+	return savePhoneView(window, served.URL+"/a/"+grant.Token(keys), "answer")
 }
 
 // fixedClock is a fixed clock.
@@ -145,42 +88,3 @@ type fixedClock struct {
 
 // Now implements clock.PassiveClock.
 func (c fixedClock) Now() time.Time { return c.at.Now() }
-
-// joinSideBySide places the top parts of two images next to each other.
-func joinSideBySide(left, right image.Image) image.Image {
-	at, totalHeight := left.Bounds().Dx()+2*phoneGap, 2*cropHeight
-	both := image.NewNRGBA(image.Rect(0, 0, at+right.Bounds().Dx(), totalHeight))
-	paint.Draw(both, image.Rect(0, 0, left.Bounds().Dx(), totalHeight), left, image.Point{}, paint.Src)
-	paint.Draw(both, image.Rect(at, 0, both.Bounds().Dx(), totalHeight), right, image.Point{}, paint.Src)
-	return both
-}
-
-// save writes a picture for the README.
-func save(picture image.Image, name string) error {
-	var out bytes.Buffer
-	encoder := png.Encoder{CompressionLevel: png.BestCompression}
-	if err := encoder.Encode(&out, reducePalette(picture)); err != nil {
-		return fmt.Errorf("writing %s: %w", name, err)
-	}
-	path := filepath.Join(images, name)
-	if err := os.WriteFile(path, out.Bytes(), 0o644); err != nil { //nolint:gosec // The picture is public.
-		return err
-	}
-	fmt.Printf("%s: %d kB\n", path, out.Len()/1000)
-	return nil
-}
-
-// reducePalette reduces an image to its most frequent colours. The others come from anti-aliased text.
-func reducePalette(picture image.Image) image.Image {
-	const colours = 64
-	counts, bounds := map[color.Color]int{}, picture.Bounds()
-	for y := bounds.Min.Y; y < bounds.Max.Y; y++ {
-		for x := bounds.Min.X; x < bounds.Max.X; x++ {
-			counts[picture.At(x, y)]++
-		}
-	}
-	frequent := slices.SortedFunc(maps.Keys(counts), func(a, b color.Color) int { return counts[b] - counts[a] })
-	out := image.NewPaletted(bounds, color.Palette(frequent[:min(len(frequent), colours)]))
-	paint.Draw(out, bounds, picture, bounds.Min, paint.Src)
-	return out
-}

@@ -49,7 +49,7 @@ type environment struct {
 
 // drawBoard takes screenshots of "kubectl workitem board". One item is delivered by two managers, because the first
 // is killed during its request. The processes are real, so this takes a minute or two.
-func drawBoard(ctx context.Context, chromium string) (err error) {
+func drawBoard(ctx context.Context, window *browser.Browser) (err error) {
 	ctx, stop := context.WithTimeout(ctx, boardTimeout)
 	defer stop()
 	s := &environment{}
@@ -67,11 +67,6 @@ func drawBoard(ctx context.Context, chromium string) (err error) {
 	if err != nil {
 		return err
 	}
-	window, err := browser.Start(ctx, chromium, s.dir)
-	if err != nil {
-		return err
-	}
-	defer window.Close()
 	list, err := captureViews(window, address, "board")
 	if err != nil {
 		return err
@@ -93,7 +88,7 @@ func (s *environment) start(ctx context.Context) (err error) {
 		return err
 	}
 	if s.client, err = client.NewWithWatch(s.plane.Config(), client.Options{Scheme: all}); err != nil {
-		return fmt.Errorf("making a client: %w", err)
+		return fmt.Errorf("creating a client: %w", err)
 	}
 	if s.receiver, err = deliverytest.NewServer(deliverytest.ServerOptions{}); err != nil { //nolint:contextcheck // Close ends it.
 		return err

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command pictures creates the screenshots for the README: the action page, and the e-mail and Slack messages that
+// Command pictures creates the screenshots for the README: the action page, and the email and Slack messages that
 // the last "make demo" saved in bin/notifications. With the argument board, it captures "kubectl workitem board" for
 // docs/reference/cli.md. With outage, it captures the dashboard for the outage that "make picture-outage" recorded. It
 // requires chromium.
@@ -15,33 +15,28 @@ import (
 	"errors"
 	"fmt"
 	"html/template"
+	"net/http"
+	"net/http/httptest"
 	"net/mail"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
-	"slices"
 
+	"github.com/workitem-operator/workitem-operator/test/util/browser"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
 const (
 	messagesDir = "bin/notifications"
 	images      = "docs/images"
-	// width is the width of an image in the README, in pixels.
-	width = 740
 )
 
 //go:embed page.html outage.html
 var sources embed.FS
 
-var (
-	pages = template.Must(template.ParseFS(sources, "*.html"))
-	// height matches the height that the page reports once it has loaded.
-	height = regexp.MustCompile(`<title>(\d+)</title>`)
-)
+var pages = template.Must(template.ParseFS(sources, "*.html"))
 
-// mailMessage is an e-mail as a mail client shows it.
+// mailMessage is an email as a mail client shows it.
 type mailMessage struct{ Subject, From, To, HTML string }
 
 // element is a block of a Slack message, or an element of a block.
@@ -71,21 +66,33 @@ func main() {
 }
 
 func run(ctx context.Context) error {
-	browser, err := exec.LookPath("chromium")
+	chromium, err := exec.LookPath("chromium")
 	if err != nil {
 		return fmt.Errorf("install chromium first: %w", err)
 	}
+	dir, err := os.MkdirTemp("", "pictures")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(dir) }()
+	window, err := browser.Start(ctx, chromium, dir)
+	if err != nil {
+		return err
+	}
+	defer window.Close()
 	if len(os.Args) > 1 {
 		switch os.Args[1] {
 		case "outage":
-			return drawOutage(ctx, browser)
+			return drawOutage(window)
 		case "board":
-			return drawBoard(ctx, browser)
+			return drawBoard(ctx, window)
 		}
 	}
-	if err := drawActionPage(ctx, browser); err != nil {
-		return err
-	}
+	return errors.Join(drawActionPage(window), drawMessages(window))
+}
+
+// drawMessages takes screenshots of the email and the Slack thread that the demo saved.
+func drawMessages(window *browser.Browser) error {
 	received, err := readMail(filepath.Join(messagesDir, "email-1.eml"))
 	if err != nil {
 		return err
@@ -100,11 +107,14 @@ func run(ctx context.Context) error {
 			return fmt.Errorf("run make demo first: %w", err)
 		}
 	}
-	return errors.Join(draw(ctx, browser, "page.html", content{Mail: received}, "e-mail.png"), draw(ctx, browser, "page.html", chat, "chat.png"))
+	mailPage, chatPage := servePage("page.html", content{Mail: received}), servePage("page.html", chat)
+	defer mailPage.Close()
+	defer chatPage.Close()
+	return errors.Join(savePhoneView(window, mailPage.URL, "email"), savePhoneView(window, chatPage.URL, "slack"))
 }
 
 // drawOutage draws the recording of test/observability.
-func drawOutage(ctx context.Context, browser string) error {
+func drawOutage(window *browser.Browser) error {
 	raw, err := os.ReadFile("bin/outage.json")
 	if err != nil {
 		return fmt.Errorf("run make picture-outage: %w", err)
@@ -113,7 +123,13 @@ func drawOutage(ctx context.Context, browser string) error {
 	if err := json.Unmarshal(raw, &recording); err != nil {
 		return fmt.Errorf("reading the recording: %w", err)
 	}
-	return draw(ctx, browser, "outage.html", recording, "outage.png")
+	page := servePage("outage.html", recording)
+	defer page.Close()
+	shots, err := captureViews(window, page.URL, "outage")
+	if err != nil {
+		return err
+	}
+	return save(shots["desktop-light"], "outage.png")
 }
 
 func readMail(file string) (*mailMessage, error) {
@@ -129,52 +145,11 @@ func readMail(file string) (*mailMessage, error) {
 	return &mailMessage{Subject: subject, From: m.Header.Get("From"), To: m.Header.Get("To"), HTML: html}, nil
 }
 
-// draw writes a screenshot as high as its content. It runs the browser twice, first to measure the height.
-func draw(ctx context.Context, browser, page string, data any, name string) error {
-	dir, err := os.MkdirTemp("", "pictures")
-	if err != nil {
-		return err
-	}
-	defer func() { _ = os.RemoveAll(dir) }()
-	var html bytes.Buffer
-	if err := pages.ExecuteTemplate(&html, page, data); err != nil {
-		return fmt.Errorf("filling the page: %w", err)
-	}
-	file := filepath.Join(dir, "page.html")
-	if err := os.WriteFile(file, html.Bytes(), 0o600); err != nil {
-		return err
-	}
-	runBrowser := func(pageHeight string, more ...string) ([]byte, error) {
-		args := slices.Concat([]string{
-			"--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update",
-			"--disable-sync", "--hide-scrollbars", "--force-device-scale-factor=2", "--user-data-dir=" + filepath.Join(dir, "profile"),
-			fmt.Sprintf("--window-size=%d,%s", width, pageHeight),
-		}, more, []string{"file://" + file})
-		if os.Geteuid() == 0 {
-			args = append([]string{"--no-sandbox"}, args...) // Chromium does not start as root otherwise.
+// servePage serves a page template on a local port.
+func servePage(page string, data any) *httptest.Server {
+	return httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		if err := pages.ExecuteTemplate(w, page, data); err != nil {
+			fmt.Fprintln(os.Stderr, "pictures:", err)
 		}
-		out, err := exec.CommandContext(ctx, browser, args...).Output() //nolint:gosec // The arguments are this program's own.
-		if err != nil {
-			return nil, fmt.Errorf("running chromium: %w", err)
-		}
-		return out, nil
-	}
-	dom, err := runBrowser("1000", "--dump-dom")
-	if err != nil {
-		return err
-	}
-	pageHeight := height.FindSubmatch(dom)
-	if pageHeight == nil {
-		return errors.New("the page did not say how high it is")
-	}
-	picture := filepath.Join(images, name)
-	if _, err := runBrowser(string(pageHeight[1]), "--screenshot="+picture); err != nil {
-		return err
-	}
-	info, err := os.Stat(picture)
-	if err != nil {
-		return err
-	}
-	fmt.Printf("%s: %d kB\n", picture, info.Size()/1000)
-	return nil
+	}))
 }

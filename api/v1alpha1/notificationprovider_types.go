@@ -124,8 +124,8 @@ type QuietHours struct {
 	Dates []QuietDate `json:"dates,omitempty"`
 }
 
-// Recipient is a Slack channel, a Slack member ID or an email address that overrides the default
-// recipient of a provider.
+// Recipient is a Slack channel, a Slack or Microsoft Teams mention, or an email address that applies
+// to the items of one assignee.
 // +kubebuilder:validation:MinLength=1
 // +kubebuilder:validation:MaxLength=320
 type Recipient string
@@ -320,8 +320,8 @@ type NotificationProviderSpec struct {
 
 	// recipients maps assignees to recipients. For Slack, a value is a channel to post to, or a member
 	// ID, user group ID, @here or @channel to mention. For MicrosoftTeams, it is a user to mention. For
-	// Email, it is an address that replaces email.to. If the service rejects a recipient, the
-	// notification goes to the default recipient.
+	// Email, it is an address that replaces email.to. If a channel or an address is rejected, the
+	// notification goes to the default recipient. Mentions are not verified.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=200
 	// +kubebuilder:validation:XValidation:rule="self.all(a, a.size() >= 1 && a.size() <= 253)",message="recipients keys must be assignees of 1 to 253 characters; items without an assignee use the default recipient"

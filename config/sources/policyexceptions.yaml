@@ -22,10 +22,10 @@ spec:
   resource: {group: kyverno.io, version: v2, resource: policyexceptions}
   dueTimeExpression: object.metadata.?annotations[?'workitem.dev/end']
   dueAt: "09:00"
-  titleExpression: "'The policy exception ' + object.metadata.name + ' expires'"
+  titleExpression: "'The policy exception ' + object.metadata.name + ' ends'"
   template:
     spec:
-      description: Delete it, or request an extension.
+      description: Delete it, or have it extended.
       notify:
       - providerName: platform/team-chat
       reminders:
@@ -40,10 +40,10 @@ spec:
   resource: {group: policies.kyverno.io, resource: policyexceptions}
   dueTimeExpression: object.?spec.expiresAt.or(object.metadata.?annotations[?'workitem.dev/end'])
   dueAt: "09:00"
-  titleExpression: "'The policy exception ' + object.metadata.name + ' expires'"
+  titleExpression: "'The policy exception ' + object.metadata.name + ' ends'"
   template:
     spec:
-      description: Delete it, or request an extension.
+      description: Delete it, or have it extended.
       notify:
       - providerName: platform/team-chat
       reminders:

@@ -152,8 +152,8 @@ func send(ctx context.Context, j *job) (res outcome.Result) {
 	defer func() {
 		if cause := recover(); cause != nil {
 			logf.Log.WithName("dispatcher").Error(fmt.Errorf("panic: %T", cause), "Provider implementation panicked", "stack", string(debug.Stack()))
-			res = outcome.NoResponse(outcome.ReasonConnectionLost, "the provider implementation panicked; this is a bug in the operator, "+
-				"please report it")
+			res = outcome.NoResponse(outcome.ReasonConnectionLost,
+				"the provider implementation panicked; this is a bug in the operator, please report it")
 		}
 	}()
 	return j.sender.Send(ctx, j.message)
@@ -253,8 +253,8 @@ func (r *Reconciler) retryWrite(ctx context.Context, j *job, what string, once f
 			r.log(j).V(1).Info("Failed to record the outcome of an attempt, retrying", "cause", err.Error())
 		}
 		if !kube.Sleep(r.Clock, retry, r.workers.halt) {
-			r.log(j).Error(err, "Failed to record the outcome of an attempt before shutdown; "+
-				"the next Lease holder will record it as Ambiguous", "outcome", what)
+			r.log(j).Error(err,
+				"Failed to record the outcome of an attempt before shutdown; the next Lease holder will record it as Ambiguous", "outcome", what)
 			return
 		}
 	}

@@ -101,8 +101,7 @@ func (r *Reconciler) reportWaiting(ctx context.Context, f outbox.Facts, d outbox
 // emitLateResult reports an outcome that arrived after another holder had taken over.
 func (r *Reconciler) emitLateResult(ob *v1alpha1.NotificationOutbox, j *job, res outcome.Result) {
 	r.Events.Eventf(ob, relatedObject(j.item), corev1.EventTypeNormal, "LateResult", actionDispatch,
-		"Attempt %d finished as %s (%s) after another replica took over the outbox; "+
-			"the result was discarded", j.start.Number, res.Class, res.Reason)
+		"Attempt %d finished as %s (%s) after another replica took over the outbox; the result was discarded", j.start.Number, res.Class, res.Reason)
 }
 
 // emitDecision reports a manual decision that was applied.

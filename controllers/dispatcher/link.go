@@ -22,8 +22,8 @@ func (r *Reconciler) signBody(ob *v1alpha1.NotificationOutbox) []byte {
 	}
 	keys, err := r.LinkKeys()
 	if err != nil {
-		logf.Log.WithName("dispatcher").Error(err, "Failed to load answer link keys; "+
-			"some links will not work until this is fixed", "notificationOutbox", klog.KObj(ob))
+		logf.Log.WithName("dispatcher").Error(err,
+			"Failed to load answer link keys; some links will not work until this is fixed", "notificationOutbox", klog.KObj(ob))
 	}
 	if len(keys) == 0 {
 		return body

@@ -140,8 +140,8 @@ func quietHoursCondition(f Facts) (c metav1.Condition, invalid bool) {
 	c = metav1.Condition{Type: v1alpha1.ConditionQuietHoursInvalid, Status: metav1.ConditionTrue}
 	hours, err := quiethours.Parse(f.Provider.Spec.Quiet)
 	if until, isQuiet := hours.At(f.Now); isQuiet && until.IsZero() {
-		c.Reason, c.Message = v1alpha1.ReasonQuietHoursEndless, "spec.quiet covers all times, so no notifications are sent; "+
-			"leave a gap in the quiet hours, or set spec.suspend instead"
+		c.Reason, c.Message = v1alpha1.ReasonQuietHoursEndless,
+			"spec.quiet covers all times, so no notifications are sent; leave a gap in the quiet hours, or set spec.suspend instead"
 		return c, true
 	}
 	if err != nil {

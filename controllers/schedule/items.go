@@ -123,8 +123,7 @@ func (p *reconciliation) resolveNameConflict(ctx context.Context, item *v1alpha1
 		p.items[item.Name] = live
 		return nil
 	}
-	p.recordRejection(item, "be created", fmt.Errorf("a WorkItem with this name already exists without the label %s=%s; "+
-		"delete it or add the label",
+	p.recordRejection(item, "be created", fmt.Errorf("a WorkItem with this name already exists without the label %s=%s; delete it or add the label",
 		v1alpha1.LabelSchedule, recurrence.LabelValue(p.schedule.Name)))
 	return nil
 }

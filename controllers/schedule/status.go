@@ -126,8 +126,8 @@ func (p *reconciliation) computeReadiness() (ready metav1.ConditionStatus, reaso
 	case p.rejection != "":
 		return metav1.ConditionFalse, v1alpha1.ReasonItemRefused, p.rejection
 	case p.schedule.Spec.Suspend:
-		return metav1.ConditionTrue, v1alpha1.ReasonSuspended, "spec.suspend is set: no items are created, " +
-			"and due times that pass during the suspension are skipped"
+		return metav1.ConditionTrue, v1alpha1.ReasonSuspended,
+			"spec.suspend is set: no items are created, and due times that pass during the suspension are skipped"
 	case p.decision.RequeueAt.IsZero():
 		return metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the schedule has no more due times"
 	}

@@ -103,8 +103,7 @@ func (s *summary) describeProblems(src *v1alpha1.WorkItemSource) map[string]stri
 	if len(s.outdated) > 0 {
 		problems[v1alpha1.ConditionItemsOutdated] = fmt.Sprintf(
 			"%d of %d open items have values from an earlier template or expression, including those for %s. "+
-				"They are updated when their dates change; "+
-				"to update them now, run: kubectl annotate workitems -A -l %s=%s %s=true",
+				"They are updated when their dates change; to update them now, run: kubectl annotate workitems -A -l %s=%s %s=true",
 			len(s.outdated), s.openItems, joinExamples(s.outdated, ", "), v1alpha1.LabelSource, src.Name, v1alpha1.AnnotationReapplyTemplate)
 	}
 	return problems

@@ -101,8 +101,7 @@ func (p *reconciliation) recordMissingProviderEvent(ctx context.Context, before,
 	eventType := corev1.EventTypeNormal
 	if current.Reason == v1alpha1.ReasonNotTold {
 		eventType = corev1.EventTypeWarning
-		logf.FromContext(ctx).Info("Cannot send notification because the NotificationProvider "+
-			"does not exist", "providers", p.facts.ReportedMissing)
+		logf.FromContext(ctx).Info("Cannot send notification because the NotificationProvider does not exist", "providers", p.facts.ReportedMissing)
 	}
 	p.events.Eventf(after, nil, eventType, current.Reason, actionRecord, "%s", current.Message)
 }
@@ -129,8 +128,7 @@ func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkIte
 		return
 	}
 	p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
-		"dueTime changed from %s to %s, but the item is still Completed, so no notifications will be sent. To reopen it, "+
-			"set spec.state to Active",
+		"dueTime changed from %s to %s, but the item is still Completed, so no notifications will be sent. To reopen it, set spec.state to Active",
 		previous.UTC().Format(time.RFC3339), current.UTC().Format(time.RFC3339))
 }
 

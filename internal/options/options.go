@@ -46,7 +46,7 @@ type Options struct {
 	// MetricsCertDir holds tls.crt and tls.key for the metrics server. They are reloaded when they change. If it is
 	// empty, a self-signed certificate is generated.
 	MetricsCertDir string
-	// TriggerCertDir is like MetricsCertDir, for the HTTP trigger.
+	// TriggerCertDir is like MetricsCertDir, for the trigger API.
 	TriggerCertDir string
 	// LeaderElect lets only the leader commit transitions. It is not needed for safety, but avoids conflicting writes.
 	LeaderElect bool
@@ -86,9 +86,9 @@ func (o *Options) Bind(fs *flag.FlagSet) {
 	fs.StringVar(&o.ProfileAddress, "pprof-bind-address", "0",
 		"The address the pprof endpoint binds to. The endpoint has no authentication. Set to 0 to disable it.")
 	fs.StringVar(&o.TriggerAddress, "trigger-bind-address", "0",
-		"The address the HTTP trigger binds to. Requires the workitem controller. Set to 0 to disable it.")
+		"The address the trigger API binds to. Requires the workitem controller. Set to 0 to disable it.")
 	fs.StringVar(&o.TriggerCertDir, "trigger-cert-dir", "",
-		"The directory that contains tls.crt and tls.key for the HTTP trigger. The files are reloaded when they change. If unset, "+
+		"The directory that contains tls.crt and tls.key for the trigger API. The files are reloaded when they change. If unset, "+
 			"a self-signed certificate is used.")
 	fs.BoolVar(&o.LeaderElect, "leader-elect", false,
 		"Enable leader election, so that only one replica commits WorkItem transitions. All replicas still deliver notifications.")
@@ -125,8 +125,7 @@ func (o *Options) setControllers(value string) error {
 		}
 	}
 	if len(o.Controllers) == 0 {
-		return errors.New("at least one controller is required: specify a comma-separated list of workitem, dispatcher, schedule, " +
-			"source or answers")
+		return errors.New("at least one controller is required: specify a comma-separated list of workitem, dispatcher, schedule, source or answers")
 	}
 	return nil
 }
@@ -178,7 +177,7 @@ func (o *Options) Runs(controller string) bool {
 	return slices.Contains(o.Controllers, controller)
 }
 
-// Triggers reports whether the HTTP trigger is enabled.
+// Triggers reports whether the trigger API is enabled.
 func (o *Options) Triggers() bool { return o.TriggerAddress != "0" && o.TriggerAddress != "" }
 
 // Validate checks flags that depend on each other.

@@ -123,7 +123,6 @@ func (b builder) buildNode(ctx context.Context, dir string, targets []target) er
 	if err := removeStaging(filepath.Dir(dir)); err != nil {
 		return err
 	}
-	b.logf("Building the node binaries from source. This one-time build takes up to 15 minutes on two idle cores. "+
-		"They are cached in %s.", dir)
+	b.logf("Building the node binaries from source. This one-time build takes up to 15 minutes on two idle cores. They are cached in %s.", dir)
 	return b.compile(ctx, dir, targets)
 }

@@ -726,16 +726,16 @@ spec:
               recipients:
                 additionalProperties:
                   description: |-
-                    Recipient is a Slack channel, a Slack member ID or an email address that overrides the default
-                    recipient of a provider.
+                    Recipient is a Slack channel, a Slack or Microsoft Teams mention, or an email address that applies
+                    to the items of one assignee.
                   maxLength: 320
                   minLength: 1
                   type: string
                 description: |-
                   recipients maps assignees to recipients. For Slack, a value is a channel to post to, or a member
                   ID, user group ID, @here or @channel to mention. For MicrosoftTeams, it is a user to mention. For
-                  Email, it is an address that replaces email.to. If the service rejects a recipient, the
-                  notification goes to the default recipient.
+                  Email, it is an address that replaces email.to. If a channel or an address is rejected, the
+                  notification goes to the default recipient. Mentions are not verified.
                 maxProperties: 200
                 type: object
                 x-kubernetes-validations:

@@ -35,7 +35,7 @@ spec:
     format: Expression
     body: |-
       {
-        'title': event.data.title,
+        'title': event.data.title + (has(event.data.entry) && event.data.title.size() <= 190 ? ' (' + event.data.entry + ')' : ''),
         'body':
           'Due ' + event.data.dueTime + '\n\n    '
           + (event.data.headline + '\n\n' + event.data.description).replace('\r\n', '\n').replace('\r', '\n').replace('\n', '\n    ')

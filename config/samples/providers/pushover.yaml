@@ -32,5 +32,5 @@ spec:
         'title': event.data.transition + ', due ' + event.data.dueTime,
         'message': event.data.headline + '\n'
           + (event.data.description.size() > 250 ? event.data.description.substring(0, 250) + '…' : event.data.description)
-          + (has(event.data.links) && event.data.links[0].url.size() <= 500 ? '\n' + event.data.links[0].url : '')
+          + (has(event.data.links) && event.data.links[0].url.size() <= 300 ? '\n' + event.data.links[0].url : '')
       }

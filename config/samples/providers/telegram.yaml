@@ -30,7 +30,7 @@ spec:
       {
         'text':
           event.data.headline + '\nDue ' + event.data.dueTime + '\n\n'
-          + (event.data.description.size() > 1200 ? event.data.description.substring(0, 1200) + '…' : event.data.description)
+          + (event.data.description.size() > 1000 ? event.data.description.substring(0, 1000) + '…' : event.data.description)
           + (has(event.data.links) ? '\n\n' + event.data.links[0].url : ''),
         'link_preview_options': {'is_disabled': true}
       }

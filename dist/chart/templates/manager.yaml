@@ -129,8 +129,8 @@ spec:
         {{- with $watched }}
         - --watch-namespaces={{ join "," . }}
         {{- end }}
-        {{- if and $.Values.clusterName (or $commits $answers) }}
-        - {{ print "--cluster-name=" $.Values.clusterName | quote }}
+        {{- with and (or $commits $answers) (include "workitem.text" $.Values.clusterName) }}
+        - {{ print "--cluster-name=" . | quote }}
         {{- end }}
         {{- if $commits }}
         - --leader-elect

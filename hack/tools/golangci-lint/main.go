@@ -13,7 +13,6 @@ import (
 
 	"github.com/golangci/golangci-lint/v2/pkg/commands"
 	"github.com/golangci/golangci-lint/v2/pkg/exitcodes"
-
 	// Each package registers itself as a module plugin when it is imported.
 	_ "sigs.k8s.io/kube-api-linter"
 	_ "sigs.k8s.io/logtools/logcheck/gclplugin"

@@ -14,8 +14,8 @@ type DryRun struct{ value string }
 // AddDryRunFlag adds the --dry-run flag.
 func AddDryRunFlag(cmd *cobra.Command) *DryRun {
 	d := &DryRun{}
-	cmd.Flags().StringVar(&d.value, "dry-run", "none", "none, client (print the object without sending it; use with -o yaml) or "+
-		"server (validate it without saving it)")
+	cmd.Flags().StringVar(&d.value, "dry-run", "none",
+		"none, client (print the object without sending it; use with -o yaml) or server (validate it without saving it)")
 	cmd.Flags().Lookup("dry-run").NoOptDefVal = "client"
 	// This fails only if the flag does not exist.
 	_ = cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions([]string{"none", "client", "server"}, cobra.ShellCompDirectiveNoFileComp))

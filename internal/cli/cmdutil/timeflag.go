@@ -36,8 +36,8 @@ type TimeFlags struct {
 // AddTimeFlags adds the mutually exclusive flags --for and --until.
 func AddTimeFlags(cmd *cobra.Command) *TimeFlags {
 	m := &TimeFlags{flags: cmd.Flags()}
-	cmd.Flags().StringVar(&m.duration, "for", "", "end after this `duration`, such as 90m, 2h, 3d or 1w")
-	cmd.Flags().StringVar(&m.until, "until", "", "end at this `time` (local unless a zone is given), such as "+TimeExamples)
+	cmd.Flags().StringVar(&m.duration, "for", "", "`duration` of the snooze or acknowledgement, such as 90m, 2h, 3d or 1w")
+	cmd.Flags().StringVar(&m.until, "until", "", "`time` at which the snooze or acknowledgement ends (local unless a zone is given), such as "+TimeExamples)
 	cmd.MarkFlagsMutuallyExclusive("for", "until")
 	return m
 }

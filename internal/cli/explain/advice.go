@@ -142,8 +142,8 @@ func hasCachedFailure(ob *v1alpha1.NotificationOutbox, p *v1alpha1.NotificationP
 // adviseOnCachedFailure returns advice for an outbox that hasCachedFailure matches.
 func adviseOnCachedFailure(ob *v1alpha1.NotificationOutbox) string {
 	return "The receiver returns 500 on every attempt. If it caches responses by idempotency key, a replay cannot succeed. " +
-		"Search the receiver for the key " + ob.Spec.IdempotencyKey + ". If it processed the request, or the recipients already " +
-		"know, mark the notification as sent."
+		"Search the receiver for the key " + ob.Spec.IdempotencyKey +
+		". If it processed the request, or the recipients already know, mark the notification as sent."
 }
 
 // adviseOnDeadLetter returns advice and a command for a dead-lettered notification.
@@ -155,11 +155,11 @@ func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, comm
 	isContentRejected := reason == outcome.ReasonRefused && ob.Spec.Transition != v1alpha1.TransitionCleared
 	switch {
 	case reason == outcome.ReasonPartiallyDelivered:
-		return "Fix or remove the failing addresses in spec.email.to of " + name + ", then replay. Recipients who already " +
-			"received the message are skipped.", e.replayCommand(ob)
+		return "Fix or remove the failing addresses in spec.email.to of " + name +
+			", then replay. Recipients who already received the message are skipped.", e.replayCommand(ob)
 	case reason == outcome.ReasonIdempotencyKeyConflict:
-		return "The receiver has already seen the idempotency key " + ob.Spec.IdempotencyKey + " with a different payload. If it " +
-			"processed that request, mark this notification as sent.", e.markSentCommand(ob)
+		return "The receiver has already seen the idempotency key " + ob.Spec.IdempotencyKey +
+			" with a different payload. If it processed that request, mark this notification as sent.", e.markSentCommand(ob)
 	case isContentRejected && last != nil && last.HTTPStatus == outcome.StatusTooLarge:
 		return "The payload is too large for the receiver, and a replay would send the same payload. Shorten the title or " +
 			"description, then snooze the item for a minute. When the snooze ends, all providers are notified again with " +

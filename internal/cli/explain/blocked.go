@@ -21,7 +21,10 @@ func formatSentence(message string) string {
 		return "No details are available."
 	}
 	first, size := utf8.DecodeRuneInString(message)
-	return string(unicode.ToUpper(first)) + strings.TrimSuffix(message[size:], ".") + "."
+	if !strings.HasPrefix(message, "spec.") { // Field paths are case-sensitive.
+		first = unicode.ToUpper(first)
+	}
+	return string(first) + strings.TrimSuffix(message[size:], ".") + "."
 }
 
 // explainBlocked returns the finding for a notification that is blocked from being sent.
@@ -42,8 +45,7 @@ func (e explainer) explainBlocked(f outbox.Facts, d outbox.Decision) Finding {
 			e.kubectlCommand("patch "+providersResource+" "+name+` --type=merge -p '{"spec":{"suspend":false}}'`)
 	case v1alpha1.ReasonQuietHours:
 		finding.Next, finding.Do = "The notification is sent when quiet hours end, unless a later notification to "+name+
-			" supersedes it. Its retry deadline is paused until then.", "Nothing. To send it sooner, "+
-			"shorten the provider's spec.quiet."
+			" supersedes it. Its retry deadline is paused until then.", "Nothing. To send it sooner, shorten the provider's spec.quiet."
 		if !d.At.IsZero() {
 			return finding.withTime(d.At)
 		}
@@ -89,8 +91,8 @@ func (e explainer) explainPaused(f outbox.Facts) Finding {
 		State: State(v1alpha1.ReasonProviderNotReady),
 		Why:   p.Name + " is paused (" + f.Pause.Reason + "): " + formatSentence(providerhealth.MessageWithoutAdvice(f.Pause)),
 		Next:  "The notification is sent automatically once the provider or its Secret is fixed.",
-		Do: adviseProviderFix(p, f.Pause.Reason) + " If the problem was at the receiver, test the provider after it recovers. " +
-			"A successful test retries the pending notifications.",
+		Do: adviseProviderFix(p, f.Pause.Reason) +
+			" If the problem was at the receiver, test the provider after it recovers. A successful test retries the pending notifications.",
 		// A successful test makes the operator retry immediately.
 		Command: e.testProviderCommand(p.Name),
 	}

@@ -113,11 +113,9 @@ func (e explainer) explainFinished(ob *v1alpha1.NotificationOutbox) Finding {
 		finding.Do, finding.Command = e.adviseOnDeadLetter(ob)
 	case v1alpha1.OutboxHeld:
 		finding.Why = name + " may or may not have accepted the last attempt" + e.describeLastRecipient(ob) +
-			", and its onAmbiguous policy " +
-			"is Hold. The notification was held " + message + "."
+			", and its onAmbiguous policy is Hold. The notification was held " + message + "."
 		finding.Next = "Nothing until you replay or resolve it."
-		finding.Do = "To find out whether it arrived, " + adviseWhereToLook(ob) + ". If it did not arrive, replay it. If it did, " +
-			"mark it as sent."
+		finding.Do = "To find out whether it arrived, " + adviseWhereToLook(ob) + ". If it did not arrive, replay it. If it did, mark it as sent."
 		finding.Command = e.replayCommand(ob)
 		switch {
 		case reason == v1alpha1.ReasonDuplicateLimitReached:

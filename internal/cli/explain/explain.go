@@ -161,10 +161,8 @@ func (e explainer) explainAwaitingOperator(what string, since time.Time) Finding
 		State: NotWatched,
 		Why: what + " since " + e.formatTime(since) + ". The operator is not running or does not watch namespace " + e.Item.Namespace +
 			".",
-		Next: "Nothing happens until the operator is running and watches this namespace. It then catches up without losing " +
-			"notifications.",
-		Do: "Check that the operator is running, that its log shows no errors, and that --watch-namespaces, if set, " +
-			"includes this namespace.",
+		Next:    "Nothing happens until the operator is running and watches this namespace. It then catches up without losing notifications.",
+		Do:      "Check that the operator is running, that its log shows no errors, and that --watch-namespaces, if set, includes this namespace.",
 		Command: operatorPodsCommand,
 	}
 }

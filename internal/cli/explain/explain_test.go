@@ -102,7 +102,7 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 		"not yet due, and the provider does not exist": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj()).Reconcile(),
-			want:  explain.NotDue, contains: "once these missing providers exist: hook",
+			want:  explain.NotDue, contains: "(missing providers: hook)",
 		},
 		"due time moved earlier": {
 			stage: func() *stage.Stage {

@@ -278,7 +278,7 @@ func (e explainer) describeTargets(targets []v1alpha1.NotifyTarget, at time.Time
 	if len(names) > 0 {
 		now := strings.Join(names, ", ") + " will be notified"
 		if missing := e.listMissingProviders(targets); len(missing) > 0 {
-			now += " once these missing providers exist: " + strings.Join(missing, ", ")
+			now += " (missing providers: " + strings.Join(missing, ", ") + ")"
 		}
 		clauses = slices.Insert(clauses, 0, now)
 	}

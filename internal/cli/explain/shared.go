@@ -39,8 +39,8 @@ func (e explainer) explainNotShared(name string) Finding {
 		State: State(v1alpha1.ReasonProviderNotFound),
 		Why:   "No NotificationProvider " + name + " is shared with namespace " + e.Item.Namespace + ".",
 		Next:  "The notification is sent once the provider is shared. Its retry deadline is paused until then.",
-		Do: "Fix the name in the item, or ask the owners of namespace " + owner + " to share the provider. Its " +
-			"spec.sharedWith must match the labels of your namespace.",
+		Do: "Fix the name in the item, or ask the owners of namespace " + owner +
+			" to share the provider. Its spec.sharedWith must match the labels of your namespace.",
 		Command: "kubectl get namespace " + e.Item.Namespace + " --show-labels",
 	}
 }

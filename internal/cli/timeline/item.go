@@ -10,6 +10,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
@@ -247,7 +248,7 @@ func (t *builder) newTransitionFact(s step, at metav1.Time, source Source) Fact 
 	f.By = t.findStatusWriter(field, string(f.What), at)
 	if s.level == 0 && s.occurrence == st.Occurrence && st.OverdueTime != nil {
 		if late := at.Sub(st.OverdueTime.Time); late >= time.Second {
-			f.Detail += ", recorded " + late.String() + " after the due time"
+			f.Detail += ", recorded " + duration.HumanDuration(late) + " after the due time"
 		}
 	}
 	return f

@@ -189,8 +189,8 @@ func (o *PermissionChecker) recordMissing(namespace string, missing []Permission
 	case summary == "":
 		o.log.Info("Missing RBAC permissions were granted", "namespace", namespace)
 	case slices.ContainsFunc(missing, Permission.isEssential):
-		o.log.Error(errMissingPermissions, "Cannot reconcile namespace: the namespace, "+
-			"a role or a role binding is missing", "namespace", namespace, "missing", summary)
+		o.log.Error(errMissingPermissions,
+			"Cannot reconcile namespace: the namespace, a role or a role binding is missing", "namespace", namespace, "missing", summary)
 	default:
 		o.log.Error(errMissingPermissions, "Some features are unavailable because RBAC permissions are missing", "namespace", namespace, "missing", summary)
 	}

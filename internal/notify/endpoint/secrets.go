@@ -76,8 +76,8 @@ func (s *secretCache) fetch(ctx context.Context, key types.NamespacedName, r *ca
 		r.problem = &Problem{Reason: v1alpha1.ReasonSecretNotFound, Message: fmt.Sprintf("waiting for the Secret %s to be created", key.Name)}
 	case apierrors.IsForbidden(err):
 		r.secret = secretValue{}
-		r.problem = &Problem{Reason: v1alpha1.ReasonSecretForbidden, Message: fmt.Sprintf("the operator lacks permission to "+
-			"read the Secret %s", key.Name)}
+		r.problem = &Problem{Reason: v1alpha1.ReasonSecretForbidden, Message: fmt.Sprintf(
+			"the operator lacks permission to read the Secret %s", key.Name)}
 	case err != nil:
 		return fmt.Errorf("reading Secret %s: %w", key.Name, err)
 	default:

@@ -140,13 +140,17 @@ func TestSamplesMatchServiceAPIs(t *testing.T) {
 				}
 			}
 			for _, unit := range []string{"x", "😀", "*", "&", "<", "_ ", "\n", "\r\n", "`", "|", "@a "} {
-				long := newEvent(message.TypeOverdue, "T"+repeatToLength(unit, 255), repeatToLength(unit, 4096))
+				long := newEvent(message.TypeEscalated, "T"+repeatToLength(unit, 255), repeatToLength(unit, 4096))
 				long.Data.Cluster, long.Data.Entry = repeatToLength("c", 100), repeatToLength("e", 40)
 				for range 8 {
 					long.Data.Links = append(long.Data.Links, message.Link{Title: repeatToLength("😀", 128), URL: "https://" + repeatToLength("x", 1016)})
 				}
-				if got := providerSample.send(t, server, long); got.Class != outcome.Accepted {
-					t.Errorf("maximum length of %q: got %+v", unit, got)
+				// A sample may omit a long link but include a shorter one.
+				for _, length := range []int{1024, 500, 300} {
+					long.Data.Links[0].URL = long.Data.Links[0].URL[:length]
+					if got := providerSample.send(t, server, long); got.Class != outcome.Accepted {
+						t.Errorf("maximum length of %q, link of %d: got %+v", unit, length, got)
+					}
 				}
 			}
 			isAccepting = false

@@ -23,7 +23,7 @@ var (
 // The ProviderMissing condition of a WorkItem. The argument is a list of providers.
 var (
 	MissingProviderIsDue = Message{
-		"cannot notify $1: NotificationProvider not found; create it, or fix the provider name in the WorkItem",
+		"NotificationProvider not found: $1; create it to send the pending notifications, or fix the provider name in the WorkItem",
 		"nobody was notified through $1: this namespace has no such NotificationProvider; create it, or correct its name in the item",
 	}
 	MissingProvider = Message{

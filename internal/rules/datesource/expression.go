@@ -91,8 +91,8 @@ func compileExpression(source string, want resultType) (*expression, error) {
 
 func newTypeError(want resultType, actual string) error {
 	if want == resultDate {
-		return fmt.Errorf("the expression returns %s, but must return a timestamp, "+
-			"a string such as 2027-03-01T09:00:00Z or 2027-03-01, or null", actual)
+		return fmt.Errorf(
+			"the expression returns %s, but must return a timestamp, a string such as 2027-03-01T09:00:00Z or 2027-03-01, or null", actual)
 	}
 	return fmt.Errorf("the expression returns %s, but must return a string; convert it with string(…)", actual)
 }

@@ -77,8 +77,8 @@ func (r Result) allowsType(t *cel.Type) bool {
 
 func (r Result) newTypeError(actual string) error {
 	if r == Text {
-		return fmt.Errorf("the expression returns %s, but must return a string; convert a number with string(…), "+
-			"or select one field of a map", actual)
+		return fmt.Errorf(
+			"the expression returns %s, but must return a string; convert a number with string(…), or select one field of a map", actual)
 	}
 	return fmt.Errorf("the expression returns %s, but must return a map, a list or a string; convert a number with string(…)", actual)
 }

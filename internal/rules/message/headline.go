@@ -5,6 +5,7 @@ package message
 
 import (
 	"fmt"
+	"strings"
 	"time"
 )
 
@@ -41,16 +42,16 @@ func (e Event) describeState() string {
 		}
 		return "Due soon"
 	}
-	lateness := e.describeLateness()
+	overdue := strings.TrimSpace(e.describeLateness() + " overdue")
 	switch {
-	case e.Type == TypeEscalated && lateness == "":
-		return fmt.Sprintf("Escalation %d, overdue", e.Data.EscalationLevel)
 	case e.Type == TypeEscalated:
-		return fmt.Sprintf("Escalation %d, %s overdue", e.Data.EscalationLevel, lateness)
-	case lateness == "":
+		return fmt.Sprintf("Escalation %d, %s", e.Data.EscalationLevel, overdue)
+	case e.Type == TypeRepeated:
+		return "Still open, " + overdue
+	case overdue == "overdue":
 		return "Overdue"
 	}
-	return lateness + " overdue"
+	return overdue
 }
 
 // describeLateness returns the time from the due time to the transition, rounded down. It is empty below two minutes.

@@ -162,10 +162,11 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 	return ev
 }
 
-// isCurrentCompletion reports whether spec.completion is set and is not left over from an earlier due time.
+// isCurrentCompletion reports whether spec.completion is set and is not left over from an earlier due time or from
+// before the item was reopened.
 func isCurrentCompletion(item *v1alpha1.WorkItem) bool {
 	c := item.Spec.Completion
-	return c != nil && (c.DueTime == nil || item.Spec.DueTime == nil || !c.DueTime.Before(item.Spec.DueTime))
+	return c != nil && !c.DueTime.Before(item.Spec.DueTime) && !c.Time.Before(item.Status.OccurrenceTime)
 }
 
 // In returns the event with its default headline, and with human-readable times in zone.

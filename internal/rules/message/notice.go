@@ -70,7 +70,9 @@ func (e Event) Notice() Notice {
 		if e.Data.Reason == string(v1alpha1.ClearRescheduled) {
 			n.Due = e.parseTime(e.Data.DueTime)
 		}
-		n.Description = e.Data.CompletionNote
+		if note := strings.TrimSpace(e.Data.CompletionNote); note != "" {
+			n.Description = "Note: " + note
+		}
 		n.Facts = dropEmpty(Fact{"Snoozed until", formatTime(e.parseTime(e.Data.SnoozedUntil))},
 			Fact{"Completed by", apiutil.DescribeActor(collapseSpace(e.Data.CompletedBy))}, cluster, Fact{"Work item", object})
 	default:

@@ -30,8 +30,8 @@ func TestHeadlineShowsStateAndLateness(t *testing.T) {
 		"2 minutes overdue: Renew":                newLateEvent(message.TypeOverdue, 2*time.Minute),
 		"Escalation 2, overdue: Renew":            newLateEvent(message.TypeEscalated, 0),
 		"Escalation 2, 90 minutes overdue: Renew": newLateEvent(message.TypeEscalated, 90*time.Minute),
-		"47 hours overdue: Renew":                 newLateEvent(message.TypeRepeated, 48*time.Hour-time.Second),
-		"3 days overdue: Renew":                   newLateEvent(message.TypeRepeated, 95*time.Hour),
+		"Still open, 47 hours overdue: Renew":     newLateEvent(message.TypeRepeated, 48*time.Hour-time.Second),
+		"3 days overdue: Renew":                   newLateEvent(message.TypeOverdue, 95*time.Hour),
 		"Due 1 December 2026, 12:00 UTC: Renew":   newLateEvent(message.TypeReminder, -72*time.Hour),
 	} {
 		if got := event.Notice().Headline; got != want {
@@ -92,14 +92,20 @@ func TestCompletionShowsUserAndNote(t *testing.T) {
 	item.Spec.Completion = &v1alpha1.Completion{By: "ada", Note: "Serial 4F:2A\r\nValid for a year", DueTime: item.Spec.DueTime}
 	in.Transition, in.Cleared = v1alpha1.TransitionCleared, &v1alpha1.Clearing{Reason: v1alpha1.ClearCompleted}
 	want := message.Notice{
-		Headline: "Completed: Renew", State: "Completed", Title: "Renew", Description: "Serial 4F:2A\nValid for a year",
+		Headline: "Completed: Renew", State: "Completed", Title: "Renew", Description: "Note: Serial 4F:2A\nValid for a year",
 		Facts: []message.Fact{{Name: "Completed by", Value: "ada"}, {Name: "Work item", Value: "ops/renew"}},
 	}
 	if diff := cmp.Diff(want, message.NewEvent(item, in).Notice()); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
-	item.Spec.Completion.DueTime = &metav1.Time{Time: noon.AddDate(-1, 0, 0)}
-	if data := message.NewEvent(item, in).Data; data.CompletedBy != "" || data.CompletionNote != "" {
-		t.Errorf("the event has the completion of an earlier due time: %+v", data)
+	lastYear := &metav1.Time{Time: noon.AddDate(-1, 0, 0)}
+	item.Status.OccurrenceTime = item.Status.OverdueTime
+	for name, earlier := range map[string]*v1alpha1.Completion{
+		"due time": {By: "ada", Note: "done", DueTime: lastYear}, "occurrence": {By: "ada", Note: "done", Time: lastYear},
+	} {
+		item.Spec.Completion = earlier
+		if data := message.NewEvent(item, in).Data; data.CompletedBy != "" || data.CompletionNote != "" {
+			t.Errorf("the event has the completion of an earlier %s: %+v", name, data)
+		}
 	}
 }

@@ -21,8 +21,8 @@ func rejectionAdvice(ob *v1alpha1.NotificationOutbox, res outcome.Result) string
 	if res.HTTPStatus == outcome.StatusTooLarge {
 		shorter = "shorten the item's description and "
 	}
-	return "; a replay sends the same " + strconv.Itoa(len(ob.Spec.Payload.Body)) + " bytes, so fix the receiver first. " +
-		"To send a new message instead, " +
+	return "; a replay sends the same " + strconv.Itoa(len(ob.Spec.Payload.Body)) +
+		" bytes, so fix the receiver first. To send a new message instead, " +
 		shorter + `run "` + apiutil.PluginCommand(ob.Namespace, "snooze "+ob.Spec.WorkItemRef.Name+" --for 1m") + `": the item becomes overdue again and all its providers are notified again`
 }
 

@@ -34,7 +34,7 @@ func RecordRevival(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.Noti
 	st := *ob.Status.DeepCopy()
 	st.Phase = v1alpha1.OutboxPending
 	st.FinishedTime, st.NextAttemptTime, st.RetryStartTime = nil, apiutil.Timestamp(now), nil
-	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonRevived, "requeued because the reason for superseding the notification no "+
-		"longer applies", ob.Generation, now)
+	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonRevived,
+		"requeued because the reason for superseding the notification no longer applies", ob.Generation, now)
 	return st
 }

@@ -60,8 +60,8 @@ func appendAdvice(cause, advice string, provider *v1alpha1.NotificationProvider)
 	if advice != "" {
 		advice = "; " + advice
 	}
-	return apiutil.Truncate(apiutil.Truncate(cause, maxCauseBytes)+advice+nextSteps+"the provider or one of its Secrets changes. "+
-		"If you fixed only the receiver, run: "+retryNowCommand(provider), 2048)
+	return apiutil.Truncate(apiutil.Truncate(cause, maxCauseBytes)+advice+nextSteps+
+		"the provider or one of its Secrets changes. If you fixed only the receiver, run: "+retryNowCommand(provider), 2048)
 }
 
 // MessageWithoutAdvice returns the message of a pause without the general advice at its end.

@@ -116,8 +116,8 @@ func parseDateRange(text string) (dateRange, error) {
 	from, err := time.Parse(time.DateOnly, first)
 	to, errTo := time.Parse(time.DateOnly, last)
 	if err != nil || errTo != nil || to.Before(from) {
-		return dateRange{}, fmt.Errorf("dates has the invalid entry %s: use a date such as 2026-12-25, "+
-			"or a range such as 2026-12-24/2027-01-01", text)
+		return dateRange{}, fmt.Errorf(
+			"dates has the invalid entry %s: use a date such as 2026-12-25, or a range such as 2026-12-24/2027-01-01", text)
 	}
 	return dateRange{from: from.Unix(), to: to.Unix() + day}, nil
 }

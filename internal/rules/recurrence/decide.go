@@ -61,8 +61,8 @@ func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Decision, error) {
 	}
 	if hasTooManyDueTimes(rule, now, now.Add(lead)) {
 		idle.RequeueAt = now.Add(time.Hour) // There may be fewer due times later in the year.
-		return idle, fmt.Errorf("more than %d due times fall within the longest reminder period: "+
-			"shorten the reminders or make the schedule less frequent", maxAhead)
+		return idle, fmt.Errorf(
+			"more than %d due times fall within the longest reminder period: shorten the reminders or make the schedule less frequent", maxAhead)
 	}
 	return newDecisionBuilder(s, idle, now).build(rule, lead, now), nil
 }

@@ -43,8 +43,7 @@ func Parse(schedule, timeZone string) (Rule, error) {
 	spec.Location = time.UTC
 	// 2000 is a leap year, so it contains every possible day.
 	if spec.Next(time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC).Add(-time.Second)).IsZero() {
-		return Rule{}, fmt.Errorf("schedule %q never matches because none of its months has that day: "+
-			"use a day that exists, such as 28", schedule)
+		return Rule{}, fmt.Errorf("schedule %q never matches because none of its months has that day: use a day that exists, such as 28", schedule)
 	}
 	return Rule{spec: spec, zone: zone}, nil
 }
@@ -64,7 +63,7 @@ func parseCron(schedule string) (*cron.SpecSchedule, error) {
 		return nil, errors.New("schedule must not include a time zone: set timeZone instead")
 	}
 	if len(parts) != len(cronFields) && !strings.HasPrefix(schedule, "@") {
-		return nil, fmt.Errorf("schedule %q has %d fields, but must have five (minute, hour, day of the month, month, day of the week), "+
+		return nil, fmt.Errorf("schedule %q has %d fields, but must have five (minute, hour, day, month, weekday), "+
 			"such as 0 9 1 * *", schedule, len(parts))
 	}
 	parsed, err := cron.ParseStandard(schedule)
@@ -72,8 +71,7 @@ func parseCron(schedule string) (*cron.SpecSchedule, error) {
 		return spec, nil
 	}
 	if strings.HasPrefix(schedule, "@") {
-		return nil, fmt.Errorf("schedule %q is not supported: use five fields, such as 0 9 1 * *, or @monthly, @weekly, "+
-			"@daily or @hourly", schedule)
+		return nil, fmt.Errorf("schedule %q is not supported: use five fields, such as 0 9 1 * *, or @monthly, @weekly, @daily or @hourly", schedule)
 	}
 	for i, part := range parts {
 		isolated := []string{"*", "*", "*", "*", "*"}

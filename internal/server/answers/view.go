@@ -35,8 +35,10 @@ func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.It
 		p.State, p.SnoozedUntil = "Snoozed", until.Local()
 	}
 	for _, fact := range []ui.Fact{
-		{Name: "Entry", Value: item.Labels[v1alpha1.LabelEntry]}, {Name: "Assignee", Value: spec.Assignee},
-		{Name: "Priority", Value: string(spec.Priority)}, {Name: "Cluster", Value: cluster},
+		{Name: "Entry", Value: item.Labels[v1alpha1.LabelEntry]},
+		{Name: "Assignee", Value: spec.Assignee},
+		{Name: "Priority", Value: string(spec.Priority)},
+		{Name: "Cluster", Value: cluster},
 	} {
 		if fact.Value != "" {
 			p.Facts = append(p.Facts, fact)

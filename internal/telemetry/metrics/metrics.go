@@ -22,8 +22,7 @@ var sinceDueBuckets = []float64{.1, .5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1800
 var (
 	transitions = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "workitem_transitions_total",
-		Help: "Total number of committed WorkItem transitions: Overdue, Escalated, Reminder, Repeated, Acknowledged, Open, " +
-			"Completed or Cancelled.",
+		Help: "Total number of committed WorkItem transitions: Overdue, Escalated, Reminder, Repeated, Acknowledged, Open, Completed or Cancelled.",
 	}, []string{"transition"})
 	conflicts = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "workitem_transition_conflicts_total",

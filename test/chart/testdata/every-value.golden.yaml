@@ -608,6 +608,7 @@ spec:
         args:
         - --controllers=workitem
         - --watch-namespaces=team-a,team-b
+        - "--cluster-name=123456789012"
         - --leader-elect
         - --metrics-bind-address=0
         - --health-probe-bind-address=:8081
@@ -903,6 +904,7 @@ spec:
         args:
         - --controllers=answers
         - --watch-namespaces=team-a,team-b
+        - "--cluster-name=123456789012"
         - --metrics-bind-address=0
         - --health-probe-bind-address=:8081
         - --allow-provider-cidr=10.0.0.0/8

@@ -10,7 +10,7 @@ image:
 imagePullSecrets:
 - name: registry
 replicas: 3
-clusterName: "prod: eu"
+clusterName: 123456789012
 split: true
 watchNamespaces: [team-a, team-b]
 allowProviderCidrs: [10.0.0.0/8, "fd00::/8"]

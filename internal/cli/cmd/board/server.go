@@ -98,8 +98,10 @@ type page interface{ Write(w io.Writer) error }
 
 func (b *server) route(req *http.Request) (int, page) {
 	if !isLoopbackHost(req.Host) {
-		return http.StatusMisdirectedRequest, ui.Notice{Title: "Invalid host",
-			Message: ui.Sentence{Before: "The board is available only at 127.0.0.1 and localhost."}}
+		return http.StatusMisdirectedRequest, ui.Notice{
+			Title:   "Invalid host",
+			Message: ui.Sentence{Before: "The board is available only at 127.0.0.1 and localhost."},
+		}
 	}
 	if req.Method != http.MethodGet && req.Method != http.MethodHead {
 		return http.StatusMethodNotAllowed, ui.Notice{Title: "Method not allowed", Message: ui.Sentence{Before: "The board is read-only."}}
@@ -167,12 +169,16 @@ func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, pag
 	case entry.err == nil:
 		return http.StatusOK, entry.page
 	case apierrors.IsNotFound(entry.err):
-		return http.StatusNotFound, ui.LiveNotice{Title: "Work item not found",
-			Message: ui.Sentence{Before: key.String() + " does not exist. It may have been deleted."}, BoardURL: overviewLink}
+		return http.StatusNotFound, ui.LiveNotice{
+			Title:   "Work item not found",
+			Message: ui.Sentence{Before: key.String() + " does not exist. It may have been deleted."}, BoardURL: overviewLink,
+		}
 	case entry.readTime.IsZero():
 		message, _ := cmdutil.ClassifyError(entry.err, b.APIServer())
-		return http.StatusBadGateway, ui.LiveNotice{Title: "Cannot load this work item",
-			Message: ui.Sentence{Before: capitalize(message) + "."}, BoardURL: overviewLink}
+		return http.StatusBadGateway, ui.LiveNotice{
+			Title:   "Cannot load this work item",
+			Message: ui.Sentence{Before: capitalize(message) + "."}, BoardURL: overviewLink,
+		}
 	}
 	stale := entry.page
 	stale.Warning = b.describeStaleness(entry.readTime, entry.err)

@@ -100,11 +100,10 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult
 	switch due := item.Spec.DueAt(); {
 	case observed.Phase == v1alpha1.PhaseOverdue || due == nil:
 	case !due.After(a.Clock.Now()): // The operator's clock decides when the item is overdue, not ours.
-		result.Note = "was due " + printers.RelativeTime(due, a.Clock.Now()) + " but is not marked Overdue yet; acknowledge it " +
-			"again once it is"
+		result.Note = "was due " + printers.RelativeTime(due, a.Clock.Now()) + " but is not marked Overdue yet; acknowledge it again once it is"
 	case end == nil || end.After(due.Time):
-		end, result.Note = due, "is due "+printers.LocalTime(due, a.Clock.Now())+"; the overdue notification is still sent "+
-			"unless you complete it by then"
+		end, result.Note = due, "is due "+printers.LocalTime(due, a.Clock.Now())+
+			"; the overdue notification is still sent unless you complete it by then"
 	}
 	if end != nil {
 		result.Operation += " until " + printers.LocalTime(end, a.Clock.Now())

@@ -52,7 +52,7 @@ must name a provider.`,
 
   # Add reminders, a daily repeat and an escalation after one hour
   kubectl workitem create renew-certificate --due "2027-03-01 09:00" \
-    --remind 30d,7d,1d=pager --notify team-chat --repeat 1d --escalate 1h=boss
+    --remind 30d,7d,1d=pager --notify team-chat --repeat 1d --escalate 1h=pager
 
   # Print the manifest without creating the item
   kubectl workitem create renew-certificate --due 14d --dry-run=client -o yaml`,
@@ -66,8 +66,7 @@ must name a provider.`,
 	flags.StringArrayVar(&o.links, "link", nil, "related link, as `URL` or TITLE=URL (can be repeated)")
 	flags.StringSliceVar(&o.notify, "notify", nil, "comma-separated `providers` to notify when the item becomes overdue")
 	flags.StringSliceVar(&o.remind, "remind", nil, "send reminders at these `periods` before the due time, such as 30d,7d,1d")
-	flags.StringSliceVar(&o.escalate, "escalate", nil, "escalation `steps` as DELAY=PROVIDER, counted from the due time, such as "+
-		"1h=boss")
+	flags.StringSliceVar(&o.escalate, "escalate", nil, "escalation `steps` as DELAY=PROVIDER, counted from the due time, such as 1h=pager")
 	flags.StringVar(&o.repeat, "repeat", "", "repeat the notification at this `interval` while the item is overdue, such as 4h or 1d")
 	dry := cmdutil.AddDryRunFlag(cmd)
 	// These fail only if the flag does not exist.
@@ -225,14 +224,14 @@ func parseReminders(texts []string) ([]v1alpha1.Reminder, error) {
 	return all, nil
 }
 
-// parseEscalations parses values such as 1h=boss,1d=ceo. Entries with the same delay are merged into one step.
+// parseEscalations parses values such as 1h=pager,1d=manager. Entries with the same delay are merged into one step.
 func parseEscalations(texts []string) ([]v1alpha1.EscalationStep, error) {
 	var all []v1alpha1.EscalationStep
 	for _, text := range texts {
 		span, provider, named := strings.Cut(strings.TrimSpace(text), "=")
 		after, err := model.ParseDuration(span)
 		if err != nil || !named {
-			return nil, cmdutil.UsageErrorf("invalid --escalate value %q: use DELAY=PROVIDER, such as 1h=boss", text)
+			return nil, cmdutil.UsageErrorf("invalid --escalate value %q: use DELAY=PROVIDER, such as 1h=pager", text)
 		}
 		at := slices.IndexFunc(all, func(s v1alpha1.EscalationStep) bool { return s.After.Duration == time.Duration(after) })
 		if at < 0 {

@@ -29,7 +29,7 @@ func newResolveCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "resolve NAME... --mark sent|abandoned --reason TEXT",
 		Short: "Mark notifications as sent or abandoned without sending them",
-		Long: `Close notifications permanently without sending them. Use "--mark sent" if the recipients already have the
+		Long: `Mark notifications as sent or abandoned, so that the operator never sends them. Use "--mark sent" if the recipients already have the
 information, or "--mark abandoned" if the notification is no longer needed. Your user name and the reason are
 recorded.`,
 		Example: `  # Mark a notification as sent

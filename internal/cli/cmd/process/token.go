@@ -38,8 +38,9 @@ func (c *triggerClient) token(ctx context.Context) (string, error) {
 		return "", fmt.Errorf("getting your token: %w", err)
 	}
 	if token == "" {
-		return "", cmdutil.UsageErrorf("your kubeconfig has no bearer token, and a client certificate cannot be forwarded to the " +
-			"operator; use --service-account instead")
+		return "", cmdutil.UsageErrorf(
+			"your kubeconfig has no bearer token, and a client certificate cannot be forwarded to the operator; " +
+				"use --service-account NAME with a ServiceAccount that can use the trigger API")
 	}
 	return token, nil
 }

@@ -41,8 +41,8 @@ type triggerClient struct {
 
 func (c *triggerClient) addFlags(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringVar(&c.serviceAccount, "service-account", "", "authenticate as this ServiceAccount in the namespace, with a "+
-		"token that expires after 10 minutes")
+	flags.StringVar(&c.serviceAccount, "service-account", "",
+		"authenticate as this ServiceAccount in the namespace, with a token that expires after 10 minutes")
 	flags.StringVar(&c.service, "service", "workitem-system/workitem-operator-trigger",
 		"the operator's trigger Service, as `namespace/name`")
 	flags.StringVar(&c.url, "url", "",

@@ -46,15 +46,16 @@ func newTestCommand(f *cmdutil.Factory) *cobra.Command {
 	t := &testOptions{factory: f}
 	cmd := &cobra.Command{
 		Use:   "test NAME",
-		Short: "Send a test event to a notification provider",
-		Long: "Send a test event to a notification provider and print the response. The event has the type " + message.TypeTest +
-			" and a unique idempotency " +
-			"key. It is not retried.\n\nThe request is sent from this machine, not from the cluster. You need permission " +
-			"to read the provider and its Secrets.\n\nIf the test succeeds, the command sets the " + v1alpha1.AnnotationRetryNow +
-			" annotation so that the " +
-			"operator retries the provider's pending notifications immediately. If you cannot patch the provider, it " +
-			"prints the kubectl command for a user who can.",
-		Example: `  # Send a test event
+		Short: "Send a test notification to a provider",
+		Long: `Send a test notification to a provider and print the response. It is not retried. A webhook receives an event of
+the type ` + message.TypeTest + ` with a unique idempotency key.
+
+The request is sent from this machine, not from the cluster. You need permission to read the provider and its Secrets.
+
+If the test succeeds, the command sets the ` + v1alpha1.AnnotationRetryNow + ` annotation, so that the operator retries
+the provider's pending notifications immediately. If you cannot patch the provider, it prints the kubectl command for a
+user who can.`,
+		Example: `  # Send a test notification
   kubectl workitem provider test ops-webhook
 
   # Print the request without sending it
@@ -67,8 +68,7 @@ func newTestCommand(f *cmdutil.Factory) *cobra.Command {
 	}
 	output := printers.AddValueOutput(cmd)
 	cmd.Flags().BoolVar(&t.dryRun, "dry-run", false, "print the request with secrets redacted instead of sending it")
-	cmd.Flags().StringVar(&t.recipient, "recipient", "", "send to the recipient configured for this `assignee` instead of the "+
-		"default recipient")
+	cmd.Flags().StringVar(&t.recipient, "recipient", "", "send to the recipient configured for this `assignee` instead of the default recipient")
 	cmd.Flags().StringArrayVar(&t.allowed, "allow-provider-cidr", nil,
 		"unblock this `CIDR` range, like the operator flag of the same name (can be repeated)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -124,7 +124,7 @@ func (t *testOptions) run(ctx context.Context, args []string, output *printers.V
 	switch {
 	case result.Reason == outcome.ReasonAddressForbidden:
 		return fmt.Errorf("the address of notification provider %s is blocked; if the operator allows it with "+
-			"--allow-provider-cidr, pass the same flag to this command", provider.Name)
+			"--allow-provider-cidr, pass the same flag to this command, such as --allow-provider-cidr 127.0.0.1/32", provider.Name)
 	case outcome.IsPartial(result.Reason):
 		return fmt.Errorf("notification provider %s accepted the test event for only some recipients", provider.Name)
 	case result.Class != outcome.Accepted:
@@ -208,8 +208,7 @@ func (t *testOptions) newGuard(ctx context.Context) (*delivery.Guard, error) {
 	for _, value := range t.allowed {
 		prefix, err := netip.ParsePrefix(value)
 		if err != nil {
-			return nil, cmdutil.UsageErrorf("invalid --allow-provider-cidr value %q: use a CIDR range such as 10.0.0.0/8 or "+
-				"127.0.0.1/32", value)
+			return nil, cmdutil.UsageErrorf("invalid --allow-provider-cidr value %q: use a CIDR range such as 10.0.0.0/8 or 127.0.0.1/32", value)
 		}
 		allowed = append(allowed, prefix)
 	}

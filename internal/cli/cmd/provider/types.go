@@ -93,8 +93,10 @@ var providerTypes = []providerType{
 			{flag: "host", usage: "SMTP server, as `host` or host:port", prompt: "SMTP server", validate: checkMailHost},
 			{flag: "from", usage: "sender `address`", prompt: "Sender address"},
 			{flag: "to", usage: "comma-separated recipient `addresses`", prompt: "Recipient addresses (comma-separated)"},
-			{flag: "user", usage: "SMTP user `name`, if the server requires authentication",
-				prompt: "SMTP user name (leave empty for none)", optional: true},
+			{
+				flag: "user", usage: "SMTP user `name`, if the server requires authentication",
+				prompt: "SMTP user name (leave empty for none)", optional: true,
+			},
 			{flag: "tls", usage: "TLS `mode`: StartTLS (default), Implicit or None"},
 		},
 		credentialPrompt: func(values map[string]string) string {

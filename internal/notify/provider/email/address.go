@@ -25,8 +25,8 @@ func parseAddress(text string) (*mail.Address, error) {
 		}
 	}
 	if !isASCII(local) {
-		return nil, fmt.Errorf("%q is not supported: the part before the @ must contain only ASCII characters, "+
-			"because many mail servers reject others", text)
+		return nil, fmt.Errorf(
+			"%q is not supported: the part before the @ must contain only ASCII characters, because many mail servers reject others", text)
 	}
 	address.Address = local + "@" + domain
 	return address, nil

@@ -40,8 +40,7 @@ func NewProxy(address, exceptions string) (delivery.Proxy, error) {
 	u, err := url.Parse(address)
 	switch {
 	case err != nil:
-		return nil, errors.New("the proxy URL cannot be parsed; percent-encode special characters in the username and password, " +
-			"such as %40 for @")
+		return nil, errors.New("the proxy URL cannot be parsed; percent-encode special characters in the username and password, such as %40 for @")
 	case u.Scheme != "http" || u.Hostname() == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "":
 		return nil, errors.New("the proxy URL must use http:// and include a host and a port, such as http://proxy.example.com:3128")
 	}

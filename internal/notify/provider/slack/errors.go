@@ -24,8 +24,8 @@ var errorResults = expandCodes(map[string]outcome.Result{
 		"team_access_not_granted": pauseResult(outcome.ReasonForbidden,
 		"ask a Slack administrator to allow the app to post in the channel, or use another channel"),
 	// Missing or archived channel.
-	"channel_not_found user_not_found": pauseResult(outcome.ReasonEndpointNotFound, "check that the channel exists; if it is private, "+
-		"invite the bot"),
+	"channel_not_found user_not_found": pauseResult(outcome.ReasonEndpointNotFound,
+		"check that the channel exists; if it is private, invite the bot"),
 	"team_not_found":                  pauseResult(outcome.ReasonEndpointNotFound, "use the channel ID instead of its name"),
 	"is_archived channel_is_archived": pauseResult(outcome.ReasonEndpointNotFound, "unarchive the channel or use another one"),
 	// Invalid message.

@@ -144,7 +144,7 @@ func TestEachStateIsExplained(t *testing.T) {
 				s.Providers = append(s.Providers, *p)
 				return s
 			}(),
-			notification: firstNotification, want: explain.State(v1alpha1.ReasonExpressionInvalid), at: -1, contains: "Spec.text cannot be used: undefined field 'titel'.",
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonExpressionInvalid), at: -1, contains: "spec.text cannot be used: undefined field 'titel'.",
 		},
 		"provider removed from the item before the outbox was created": {
 			stage:        newOverdueStage().UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }),

@@ -241,7 +241,7 @@ func TestEarlierOccurrencesAreReadFromOutboxes(t *testing.T) {
 12:00:00 Sent hook/overdue-1 [] after 1 attempt (NotificationOutbox)
 12:00:00 Guarantee hook/overdue-1 [] EffectivelyOnce: hook deduplicates this key until 2026-12-02T12:00:00Z, so a retry creates no duplicate (NotificationOutbox)
 13:00:00 Due  [] the due time passed (WorkItem)
-13:01:00 Overdue  [workitem-operator] occurrence 2, recorded 1m0s after the due time (WorkItem)
+13:01:00 Overdue  [workitem-operator] occurrence 2, recorded 60s after the due time (WorkItem)
 13:01:00 Intent hook/overdue-2 [] recorded with the transition; key work-item:UID:status:Overdue:2:hook (WorkItem)
 13:01:00 Outbox hook/overdue-2 [] OUTBOX stores the key and payload for all attempts (NotificationOutbox)
 13:01:00 Claimed hook/overdue-2 [there_33333333-4444] an attempt may be in flight; the first attempt is recorded when it finishes (Lease)

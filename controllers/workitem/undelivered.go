@@ -5,6 +5,7 @@ package workitem
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -78,12 +79,17 @@ func (s *relatedObjects) lookupFor(ctx context.Context, item *v1alpha1.WorkItem)
 				return provider
 			}
 			missing := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionProviderMissing)
-			if provider.Spec.SharedWith == nil || (missing != nil && strings.Contains(missing.Message, name)) {
+			if provider.Spec.SharedWith == nil || (missing != nil && namesProvider(missing.Message, name)) {
 				return nil
 			}
 			return provider
 		},
 	}
+}
+
+// namesProvider reports whether a condition message contains a provider's whole name.
+func namesProvider(message, name string) bool {
+	return slices.Contains(strings.FieldsFunc(message, func(c rune) bool { return strings.ContainsRune(" ,:;", c) }), name)
 }
 
 func (s *relatedObjects) load(ctx context.Context) {

@@ -4,6 +4,7 @@
 package framework
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -47,4 +48,16 @@ func WithActionPage(p *ActionPage) ManagerOption {
 	return func(c *managerConfig) {
 		c.options.AnswerURL, c.options.AnswerKeyDir, c.options.AnswerAddress = p.URL, p.Keys, p.address
 	}
+}
+
+// awaitActionPage waits until the manager listens for page requests. The listener starts independently of the caches,
+// so an earlier request would fail to connect.
+func (m *Manager) awaitActionPage() {
+	m.env.T.Helper()
+	m.env.Eventually("the action page is served", Soon, func() error {
+		if !strings.Contains(m.journal.String(), "Serving the answer page") {
+			return errors.New("its address has not been logged")
+		}
+		return nil
+	})
 }

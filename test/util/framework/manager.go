@@ -165,6 +165,9 @@ func (e *Env) BeginManager(opts ...ManagerOption) *Manager {
 	if !c.unattended {
 		e.T.Cleanup(m.Stop)
 	}
+	if c.options.Runs(options.Answers) {
+		m.awaitActionPage()
+	}
 	return m
 }
 

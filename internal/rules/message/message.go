@@ -91,7 +91,7 @@ type Data struct {
 	Acknowledges string `json:"acknowledges,omitempty"`
 	// AnswerURL is the answer link, on which the recipient can act on the item. It may be empty.
 	AnswerURL string `json:"answerURL,omitempty"`
-	// Headline is a one-line summary for display. In sets it.
+	// Headline is a one-line summary for display. It is empty until Event.In is called.
 	Headline string `json:"headline,omitempty"`
 	// Cluster is the name of the cluster, if the manager has one.
 	Cluster string `json:"cluster,omitempty"`

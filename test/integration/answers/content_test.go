@@ -5,8 +5,6 @@ package answers
 
 import (
 	"bytes"
-	"io"
-	"net/http"
 	"net/mail"
 	"slices"
 	"strings"
@@ -40,7 +38,7 @@ func TestMessagesIdentifyTheItemAndItsCompletion(t *testing.T) {
 	env.AwaitReported("review", v1alpha1.NotificationSent, 2)
 	const headline = "[prod-eu] 3 days overdue: Review access (billing)"
 	expectMail(t, inbox.Mails()[0], headline, "3 days overdue", "Review access (billing)", " JST", "prod-eu", "kubectl workitem ack review")
-	if body := getPage(t, extractLink(t, inbox.Mails()[0])); !strings.Contains(body, "prod-eu") || !strings.Contains(body, "billing") {
+	if _, body := requestPage(t, extractLink(t, inbox.Mails()[0]), nil); !strings.Contains(body, "prod-eu") || !strings.Contains(body, "billing") {
 		t.Errorf("the page does not name the cluster and the entry:\n%s", body)
 	}
 
@@ -73,22 +71,4 @@ func expectMail(t *testing.T, raw []byte, wantSubject string, parts ...string) {
 			t.Errorf("a body lacks %q:\n%s\n%s", part, text, html)
 		}
 	}
-}
-
-func getPage(t *testing.T, link string) string {
-	t.Helper()
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, link, http.NoBody)
-	if err != nil {
-		t.Fatal(err)
-	}
-	res, err := http.DefaultClient.Do(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() { _ = res.Body.Close() }()
-	body, err := io.ReadAll(res.Body)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return string(body)
 }

@@ -164,6 +164,13 @@ type NotificationOutboxSpec struct {
 	// +kubebuilder:validation:MaxLength=255
 	IdempotencyKey string `json:"idempotencyKey,omitempty"`
 
+	// previousKey is the idempotency key that the notification had before its WorkItem was restored from
+	// a backup. The receiver may already have accepted the notification with that key.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=255
+	PreviousKey string `json:"previousKey,omitempty"`
+
 	// payload is the content that every delivery attempt sends.
 	// +required
 	Payload Payload `json:"payload,omitzero"`

@@ -61,6 +61,18 @@ const (
 	EndIgnore EndPolicy = "Ignore"
 )
 
+// AcknowledgePolicy specifies whether a provider is notified when a user acknowledges an item.
+// +kubebuilder:validation:Enum=Notify;Ignore
+type AcknowledgePolicy string
+
+// Policies for acknowledgements.
+const (
+	// AcknowledgeNotify notifies the provider, if it was notified about the item.
+	AcknowledgeNotify AcknowledgePolicy = "Notify"
+	// AcknowledgeIgnore sends no follow-up.
+	AcknowledgeIgnore AcknowledgePolicy = "Ignore"
+)
+
 // Weekday is a day of the week.
 // +kubebuilder:validation:Enum=Monday;Tuesday;Wednesday;Thursday;Friday;Saturday;Sunday
 type Weekday string
@@ -321,7 +333,8 @@ type NotificationProviderSpec struct {
 	// recipients maps assignees to recipients. For Slack, a value is a channel to post to, or a member
 	// ID, user group ID, @here or @channel to mention. For MicrosoftTeams, it is a user to mention. For
 	// Email, it is an address that replaces email.to. If a channel or an address is rejected, the
-	// notification goes to the default recipient. Mentions are not verified.
+	// notification goes to the default recipient. Mentions are not verified. If no key matches the
+	// assignee exactly, case and surrounding spaces are ignored.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=200
 	// +kubebuilder:validation:XValidation:rule="self.all(a, a.size() >= 1 && a.size() <= 253)",message="recipients keys must be assignees of 1 to 253 characters; items without an assignee use the default recipient"
@@ -346,6 +359,12 @@ type NotificationProviderSpec struct {
 	// types.
 	// +optional
 	OnEnd EndPolicy `json:"onEnd,omitempty"`
+
+	// onAcknowledge specifies whether the provider is notified when a user acknowledges an item. Notify
+	// sends a follow-up after the earlier notifications and acknowledges incidents. Ignore sends no
+	// follow-up. Defaults to Notify for PagerDuty and to Ignore for other types.
+	// +optional
+	OnAcknowledge AcknowledgePolicy `json:"onAcknowledge,omitempty"`
 
 	// quiet configures quiet hours, such as nights and weekends. During quiet hours, notifications are
 	// delayed and their retry deadline is paused. Afterward, the latest notification for each item is

@@ -69,8 +69,7 @@ const (
 	TransitionReminder Transition = "Reminder"
 	// TransitionRepeated means that the item is still overdue after another repeatEvery interval.
 	TransitionRepeated Transition = "Repeated"
-	// TransitionAcknowledged means that a user acknowledged the item. It is sent only to incident-based services, such as PagerDuty, which
-	// keep alerting until they receive it.
+	// TransitionAcknowledged means that a user acknowledged the item. It is sent only to providers with spec.onAcknowledge: Notify.
 	TransitionAcknowledged Transition = "Acknowledged"
 	// TransitionCleared means that the item is no longer overdue. It is sent only to providers that were notified of the same occurrence
 	// and have spec.onEnd: Tell.
@@ -78,7 +77,7 @@ const (
 )
 
 // ClearReason is the reason why a WorkItem is no longer overdue.
-// +kubebuilder:validation:Enum=Completed;Cancelled;Rescheduled;Snoozed
+// +kubebuilder:validation:Enum=Completed;Cancelled;Rescheduled;Snoozed;Replaced
 type ClearReason string
 
 // Reasons for clearing an overdue item.
@@ -91,11 +90,26 @@ const (
 	ClearRescheduled ClearReason = "Rescheduled"
 	// ClearSnoozed means that the item was snoozed.
 	ClearSnoozed ClearReason = "Snoozed"
+	// ClearReplaced means that a repeat opened a new incident in place of an acknowledged one. The item is still overdue.
+	ClearReplaced ClearReason = "Replaced"
+)
+
+// RepeatCause is the reason for a Repeated notification that repeatEvery did not cause.
+// +kubebuilder:validation:Enum=AcknowledgementEnded;Reassigned
+type RepeatCause string
+
+// Causes of a repeat.
+const (
+	// RepeatAcknowledgementEnded means that the acknowledgement of an overdue item expired or was removed.
+	RepeatAcknowledgementEnded RepeatCause = "AcknowledgementEnded"
+	// RepeatReassigned means that the item has a new assignee, for whom the provider has a different recipient.
+	RepeatReassigned RepeatCause = "Reassigned"
 )
 
 // Clearing contains the details of a Cleared notification.
 type Clearing struct {
-	// reason is why the item is no longer overdue: Completed, Cancelled, Rescheduled or Snoozed.
+	// reason is why the item is no longer overdue: Completed, Cancelled, Rescheduled or Snoozed. It
+	// is Replaced if the item is still overdue and a new incident replaces an acknowledged one.
 	// +required
 	Reason ClearReason `json:"reason,omitempty"`
 
@@ -281,8 +295,8 @@ type Acknowledgement struct {
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]')`,message="note must not contain control characters other than tab, newline and carriage return; remove them"
 	Note string `json:"note,omitempty"`
 
-	// uid is the metadata.uid of the acknowledged item. A copied or restored item has a different UID,
-	// so the acknowledgement does not apply to it.
+	// uid is the metadata.uid of the acknowledged item. A copy has a different UID, so the
+	// acknowledgement does not apply to it. It does apply to an item that was restored with its status.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MinLength=1
@@ -341,7 +355,8 @@ type WorkItemSpec struct {
 	DueTime *metav1.Time `json:"dueTime,omitempty"`
 
 	// assignee is the user or team responsible for the item. Notifications include it, and Slack and
-	// Email providers can route by it with spec.recipients. The maximum length is 253 characters.
+	// Email providers can route by it with spec.recipients. Changing it ends the acknowledgement and,
+	// if the item is overdue, notifies the new recipient. The maximum length is 253 characters.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=253
@@ -403,8 +418,8 @@ type WorkItemSpec struct {
 
 	// repeatEvery is the interval for re-notifying the most recently notified providers while the item
 	// is overdue, in weeks, days, hours and minutes, for example 1d or 4h. Intervals are measured from
-	// the time the item became overdue. It must be between 5m and 520w. Repeats to PagerDuty are
-	// skipped while its incident is unacknowledged.
+	// the time the item became overdue. It must be between 5m and 520w. A repeat to PagerDuty
+	// triggers the same incident again, unless the operator acknowledged that incident.
 	// +optional
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=16
@@ -436,16 +451,43 @@ type Intent struct {
 	// +kubebuilder:validation:MaxLength=255
 	IdempotencyKey string `json:"idempotencyKey,omitempty"`
 
+	// previousKey is the idempotency key that the notification had before the item was restored from a
+	// backup. The notification may have been sent with that key after the backup was taken.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=255
+	PreviousKey string `json:"previousKey,omitempty"`
+
+	// incidentKey identifies the incident that the notification triggers, such as the dedup_key in
+	// PagerDuty. A repeat can have the key of an earlier notification. It is omitted for providers
+	// without incidents, and by older operator versions, which always use idempotencyKey.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=255
+	IncidentKey string `json:"incidentKey,omitempty"`
+
+	// receipt is the receipt of a notification that triggered an incident. It is needed to resolve the
+	// incident after a restore, when the NotificationOutbox no longer exists.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=1024
+	Receipt string `json:"receipt,omitempty"`
+
 	// transition is the event that triggered the notification: Overdue, Escalated, Reminder, Repeated,
 	// Acknowledged or Cleared.
 	// +required
 	Transition Transition `json:"transition,omitempty"`
 
+	// cause is why a Repeated notification was recorded: AcknowledgementEnded or Reassigned. It is
+	// omitted for a repeat that repeatEvery caused, and for other transitions.
+	// +optional
+	Cause RepeatCause `json:"cause,omitempty"`
+
 	// cleared contains the details of a Cleared notification. It is omitted for other transitions.
 	// +optional
 	Cleared *Clearing `json:"cleared,omitempty"`
 
-	// acknowledges is the name of the NotificationOutbox whose incident this notification
+	// acknowledges is the name of the NotificationOutbox whose incident or message this notification
 	// acknowledges. It is set only for the Acknowledged transition.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
@@ -507,6 +549,30 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
+	// uid is the metadata.uid of the item that this status belongs to. If it differs, the status was
+	// restored from a backup, and the operator adopts it. Older operator versions omit it.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	UID types.UID `json:"uid,omitempty"`
+
+	// previousUIDs lists the UIDs that the item had before its last 8 restores, oldest first.
+	// Acknowledgements and answer links that name one of them still apply.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:Type=string
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=64
+	PreviousUIDs []types.UID `json:"previousUIDs,omitempty"`
+
+	// assignee is the last value of spec.assignee that the operator observed.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	Assignee string `json:"assignee,omitempty"`
+
 	// phase is the observed phase: Open, Overdue, Completed or Cancelled.
 	// +optional
 	Phase WorkItemPhase `json:"phase,omitempty"`
@@ -526,6 +592,11 @@ type WorkItemStatus struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="transitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	TransitionTime *metav1.Time `json:"transitionTime,omitempty"`
+
+	// repeatTime is when a repeat was last due in the latest occurrence, even if no provider needed it.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="repeatTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	RepeatTime *metav1.Time `json:"repeatTime,omitempty"`
 
 	// occurrence is the number of times that the item has become overdue.
 	// +optional
@@ -553,6 +624,12 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="completedDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	CompletedDueTime *metav1.Time `json:"completedDueTime,omitempty"`
 
+	// cancelledDueTime is the value of spec.dueTime when the operator last observed the item as
+	// cancelled. It is omitted unless the item is cancelled.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="cancelledDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	CancelledDueTime *metav1.Time `json:"cancelledDueTime,omitempty"`
+
 	// reminderDueTime is the due time that the current reminders refer to. It is omitted if the item
 	// has no reminders.
 	// +optional
@@ -576,6 +653,13 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:MinLength=71
 	// +kubebuilder:validation:MaxLength=71
 	AcknowledgementDigest string `json:"acknowledgementDigest,omitempty"`
+
+	// endedAcknowledgementDigest identifies an acknowledgement that no longer applies because the item
+	// was reassigned. It has the same format as acknowledgementDigest.
+	// +optional
+	// +kubebuilder:validation:MinLength=71
+	// +kubebuilder:validation:MaxLength=71
+	EndedAcknowledgementDigest string `json:"endedAcknowledgementDigest,omitempty"`
 
 	// notifications contains one entry for each notification of the latest occurrence. Entries from
 	// earlier occurrences remain until their final phase is reported.

@@ -171,6 +171,13 @@ func withPriority(result ctrl.Result, item *v1alpha1.WorkItem) ctrl.Result {
 // gatherFacts reads everything that a decision depends on, from the cache.
 func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationOutbox) (outbox.Facts, error) {
 	f := outbox.Facts{Outbox: ob, Now: r.Clock.Now()}
+	f.FindOutbox = func(name string) *v1alpha1.NotificationOutbox {
+		other := &v1alpha1.NotificationOutbox{}
+		if r.Client.Get(ctx, client.ObjectKey{Namespace: ob.Namespace, Name: name}, other) != nil {
+			return nil // A started cache fails only if the object does not exist.
+		}
+		return other
+	}
 	item, err := r.getItem(ctx, r.Client, ob)
 	if err != nil {
 		return f, err
@@ -189,9 +196,6 @@ func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationO
 	f.Pause = r.limiter.ObservePause(provider, health.Admission(provider, f.Now).Pause)
 	f.RejectsAll = health.RejectsAll()
 	f.Quiet = outbox.QuietHours(item, provider, r.newProviderLookup(ctx, ob.Namespace))
-	f.IsOutboxMissing = func(name string) bool {
-		return apierrors.IsNotFound(r.Client.Get(ctx, client.ObjectKey{Namespace: ob.Namespace, Name: name}, &v1alpha1.NotificationOutbox{}))
-	}
 	return f, nil
 }
 

@@ -45,7 +45,7 @@ func resolved(c *config) {
 }
 
 func withIncidents(c *config) {
-	c.capabilities = intent.Capabilities{OpensIncidents: true, SendsResolved: true}
+	c.capabilities = intent.Capabilities{OpensIncidents: true, SendsResolved: true, SendsAcknowledged: true}
 }
 
 func rejecting(statuses ...int) option { return func(c *config) { c.rejectionStatuses = statuses } }

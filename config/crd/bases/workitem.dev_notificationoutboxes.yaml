@@ -169,6 +169,13 @@ spec:
                 - message: 'payloadDigest must be the digest of payload.body, as sha256:
                     followed by 64 lowercase hexadecimal digits'
                   rule: self.matches('^sha256:[0-9a-f]{64}$')
+              previousKey:
+                description: |-
+                  previousKey is the idempotency key that the notification had before its WorkItem was restored from
+                  a backup. The receiver may already have accepted the notification with that key.
+                maxLength: 255
+                minLength: 1
+                type: string
               providerName:
                 description: |-
                   providerName is the NotificationProvider to notify: a name in the same namespace, such as

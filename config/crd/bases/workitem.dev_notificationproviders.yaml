@@ -502,6 +502,15 @@ spec:
                 required:
                 - urlFrom
                 type: object
+              onAcknowledge:
+                description: |-
+                  onAcknowledge specifies whether the provider is notified when a user acknowledges an item. Notify
+                  sends a follow-up after the earlier notifications and acknowledges incidents. Ignore sends no
+                  follow-up. Defaults to Notify for PagerDuty and to Ignore for other types.
+                enum:
+                - Notify
+                - Ignore
+                type: string
               onAmbiguous:
                 default: Retry
                 description: |-
@@ -735,7 +744,8 @@ spec:
                   recipients maps assignees to recipients. For Slack, a value is a channel to post to, or a member
                   ID, user group ID, @here or @channel to mention. For MicrosoftTeams, it is a user to mention. For
                   Email, it is an address that replaces email.to. If a channel or an address is rejected, the
-                  notification goes to the default recipient. Mentions are not verified.
+                  notification goes to the default recipient. Mentions are not verified. If no key matches the
+                  assignee exactly, case and surrounding spaces are ignored.
                 maxProperties: 200
                 type: object
                 x-kubernetes-validations:

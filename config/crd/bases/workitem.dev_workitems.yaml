@@ -145,8 +145,8 @@ spec:
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
                   uid:
                     description: |-
-                      uid is the metadata.uid of the acknowledged item. A copied or restored item has a different UID,
-                      so the acknowledgement does not apply to it.
+                      uid is the metadata.uid of the acknowledged item. A copy has a different UID, so the
+                      acknowledgement does not apply to it. It does apply to an item that was restored with its status.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -170,7 +170,8 @@ spec:
               assignee:
                 description: |-
                   assignee is the user or team responsible for the item. Notifications include it, and Slack and
-                  Email providers can route by it with spec.recipients. The maximum length is 253 characters.
+                  Email providers can route by it with spec.recipients. Changing it ends the acknowledgement and,
+                  if the item is overdue, notifies the new recipient. The maximum length is 253 characters.
                 maxLength: 253
                 minLength: 0
                 type: string
@@ -499,8 +500,8 @@ spec:
                 description: |-
                   repeatEvery is the interval for re-notifying the most recently notified providers while the item
                   is overdue, in weeks, days, hours and minutes, for example 1d or 4h. Intervals are measured from
-                  the time the item became overdue. It must be between 5m and 520w. Repeats to PagerDuty are
-                  skipped while its incident is unacknowledged.
+                  the time the item became overdue. It must be between 5m and 520w. A repeat to PagerDuty
+                  triggers the same incident again, unless the operator acknowledged that incident.
                 maxLength: 16
                 minLength: 2
                 type: string
@@ -599,6 +600,21 @@ spec:
                 maxLength: 71
                 minLength: 71
                 type: string
+              assignee:
+                description: assignee is the last value of spec.assignee that the
+                  operator observed.
+                maxLength: 253
+                minLength: 1
+                type: string
+              cancelledDueTime:
+                description: |-
+                  cancelledDueTime is the value of spec.dueTime when the operator last observed the item as
+                  cancelled. It is omitted unless the item is cancelled.
+                format: date-time
+                type: string
+                x-kubernetes-validations:
+                - message: cancelledDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                  rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               completedDueTime:
                 description: |-
                   completedDueTime is the value of spec.dueTime when the operator last observed the item as
@@ -675,6 +691,13 @@ spec:
                 - message: lastTransitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.all(c, c.lastTransitionTime.getFullYear() >= 1970 &&
                     c.lastTransitionTime.getFullYear() <= 9999)
+              endedAcknowledgementDigest:
+                description: |-
+                  endedAcknowledgementDigest identifies an acknowledgement that no longer applies because the item
+                  was reassigned. It has the same format as acknowledgementDigest.
+                maxLength: 71
+                minLength: 71
+                type: string
               escalationLevel:
                 description: escalationLevel is the number of escalation steps that
                   have fired in the latest occurrence.
@@ -693,10 +716,18 @@ spec:
                   properties:
                     acknowledges:
                       description: |-
-                        acknowledges is the name of the NotificationOutbox whose incident this notification
+                        acknowledges is the name of the NotificationOutbox whose incident or message this notification
                         acknowledges. It is set only for the Acknowledged transition.
                       maxLength: 253
                       minLength: 1
+                      type: string
+                    cause:
+                      description: |-
+                        cause is why a Repeated notification was recorded: AcknowledgementEnded or Reassigned. It is
+                        omitted for a repeat that repeatEvery caused, and for other transitions.
+                      enum:
+                      - AcknowledgementEnded
+                      - Reassigned
                       type: string
                     cleared:
                       description: cleared contains the details of a Cleared notification.
@@ -710,13 +741,15 @@ spec:
                           minLength: 1
                           type: string
                         reason:
-                          description: 'reason is why the item is no longer overdue:
-                            Completed, Cancelled, Rescheduled or Snoozed.'
+                          description: |-
+                            reason is why the item is no longer overdue: Completed, Cancelled, Rescheduled or Snoozed. It
+                            is Replaced if the item is still overdue and a new incident replaces an acknowledged one.
                           enum:
                           - Completed
                           - Cancelled
                           - Rescheduled
                           - Snoozed
+                          - Replaced
                           type: string
                       required:
                       - reason
@@ -733,6 +766,14 @@ spec:
                       description: |-
                         idempotencyKey identifies the notification to the receiver. Its format is
                         `work-item:<uid>:status:<transition>:<occurrence>:<providerName>`.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                    incidentKey:
+                      description: |-
+                        incidentKey identifies the incident that the notification triggers, such as the dedup_key in
+                        PagerDuty. A repeat can have the key of an earlier notification. It is omitted for providers
+                        without incidents, and by older operator versions, which always use idempotencyKey.
                       maxLength: 255
                       minLength: 1
                       type: string
@@ -762,6 +803,13 @@ spec:
                       - Held
                       - Superseded
                       type: string
+                    previousKey:
+                      description: |-
+                        previousKey is the idempotency key that the notification had before the item was restored from a
+                        backup. The notification may have been sent with that key after the backup was taken.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
                     providerName:
                       description: providerName is the NotificationProvider to notify,
                         as referenced in the item's spec.
@@ -774,6 +822,13 @@ spec:
                         if the phase needs no explanation.
                       maxLength: 128
                       minLength: 0
+                      type: string
+                    receipt:
+                      description: |-
+                        receipt is the receipt of a notification that triggered an incident. It is needed to resolve the
+                        incident after a restore, when the NotificationOutbox no longer exists.
+                      maxLength: 1024
+                      minLength: 1
                       type: string
                     transition:
                       description: |-
@@ -854,6 +909,21 @@ spec:
                 - Completed
                 - Cancelled
                 type: string
+              previousUIDs:
+                description: |-
+                  previousUIDs lists the UIDs that the item had before its last 8 restores, oldest first.
+                  Acknowledgements and answer links that name one of them still apply.
+                items:
+                  description: |-
+                    UID is a type that holds unique ID values, including UUIDs.  Because we
+                    don't ONLY use UUIDs, this is an alias to string.  Being a type captures
+                    intent and helps make sure that UIDs and names do not get conflated.
+                  maxLength: 64
+                  minLength: 1
+                  type: string
+                maxItems: 8
+                type: array
+                x-kubernetes-list-type: atomic
               reminderDueTime:
                 description: |-
                   reminderDueTime is the due time that the current reminders refer to. It is omitted if the item
@@ -872,6 +942,14 @@ spec:
                 x-kubernetes-validations:
                 - message: reminderStartTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              repeatTime:
+                description: repeatTime is when a repeat was last due in the latest
+                  occurrence, even if no provider needed it.
+                format: date-time
+                type: string
+                x-kubernetes-validations:
+                - message: repeatTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                  rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               transitionTime:
                 description: |-
                   transitionTime is when the operator last recorded a change of phase, occurrence or
@@ -881,6 +959,13 @@ spec:
                 x-kubernetes-validations:
                 - message: transitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              uid:
+                description: |-
+                  uid is the metadata.uid of the item that this status belongs to. If it differs, the status was
+                  restored from a backup, and the operator adopts it. Older operator versions omit it.
+                maxLength: 64
+                minLength: 1
+                type: string
             type: object
             x-kubernetes-map-type: atomic
         required:

@@ -90,11 +90,18 @@ func ApplyDefaults(p *v1alpha1.NotificationProvider) {
 	if p.Spec.OnEnd == "" && OpensIncidents(p) {
 		p.Spec.OnEnd = v1alpha1.EndTell
 	}
+	if p.Spec.OnAcknowledge == "" && OpensIncidents(p) {
+		p.Spec.OnAcknowledge = v1alpha1.AcknowledgeNotify
+	}
 }
 
 // CapabilitiesOf returns the capabilities of a provider whose defaults are applied.
 func CapabilitiesOf(p *v1alpha1.NotificationProvider) intent.Capabilities {
-	return intent.Capabilities{OpensIncidents: OpensIncidents(p), SendsResolved: p.Spec.OnEnd == v1alpha1.EndTell}
+	return intent.Capabilities{
+		OpensIncidents: OpensIncidents(p), SendsResolved: p.Spec.OnEnd == v1alpha1.EndTell,
+		SendsAcknowledged: p.Spec.OnAcknowledge == v1alpha1.AcknowledgeNotify,
+		Recipients:        p.Spec.Recipients, Quiet: p.Spec.Quiet,
+	}
 }
 
 // DefaultCapabilities returns the capabilities of a provider of which only the type is known.

@@ -21,6 +21,11 @@ type Capabilities struct {
 	OpensIncidents bool
 	// SendsResolved is true if the provider gets a Cleared notification when its notifications no longer apply.
 	SendsResolved bool
+	// SendsAcknowledged is true if the provider gets an Acknowledged notification when a user acknowledges the item.
+	SendsAcknowledged bool
+	// Recipients and Quiet are the provider's spec.recipients and spec.quiet.
+	Recipients map[string]v1alpha1.Recipient
+	Quiet      *v1alpha1.QuietHours
 }
 
 // Facts is the input of Evaluate. Start from NewFacts.

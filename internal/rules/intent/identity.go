@@ -42,6 +42,9 @@ func SequenceNumber(in *v1alpha1.Intent) int {
 	return n
 }
 
+// keyPrefix starts every idempotency key. The item's UID follows it.
+const keyPrefix = "work-item:"
+
 // maxNameLength is the length limit of an object name (RFC 1123 subdomain).
 const maxNameLength = 253
 
@@ -65,7 +68,7 @@ type Identity struct {
 // Key returns the idempotency key (I3, I4). The provider name comes last and contains no colon, so different identities
 // have different keys.
 func (id Identity) Key() string {
-	return "work-item:" + string(id.WorkItemUID) + ":status:" + id.transition() + ":" + strconv.Itoa(int(id.Occurrence)) + ":" + id.Provider
+	return keyPrefix + string(id.WorkItemUID) + ":status:" + id.transition() + ":" + strconv.Itoa(int(id.Occurrence)) + ":" + id.Provider
 }
 
 // Name returns the outbox name (I3): a readable prefix and a digest of the key. Because the API server enforces unique

@@ -6,6 +6,8 @@ package intent
 import (
 	"fmt"
 
+	"k8s.io/apimachinery/pkg/types"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
@@ -26,7 +28,7 @@ func IsSameOverduePeriod(item *v1alpha1.WorkItem, earlier, later int32) bool {
 	var first, last int32
 	var uid string
 	_, err := fmt.Sscanf(item.Annotations[v1alpha1.AnnotationResumedOccurrences], resumedFormat, &first, &last, &uid)
-	return err == nil && uid == string(item.UID) && first <= earlier && later <= last
+	return err == nil && HasUID(item, types.UID(uid)) && first <= earlier && later <= last
 }
 
 // IsWithdrawnBySource reports whether an item's source has cancelled it because its date is missing.

@@ -511,7 +511,7 @@ func TestCloseResultsAreBatched(t *testing.T) {
 
 // The capabilities of the providers in these tests.
 var (
-	pagerCapabilities     = intent.Capabilities{OpensIncidents: true, SendsResolved: true}
+	pagerCapabilities     = intent.Capabilities{OpensIncidents: true, SendsResolved: true, SendsAcknowledged: true}
 	chatCapabilities      = intent.Capabilities{SendsResolved: true}
-	neverResolvedIncident = intent.Capabilities{OpensIncidents: true}
+	neverResolvedIncident = intent.Capabilities{OpensIncidents: true, SendsAcknowledged: true}
 )

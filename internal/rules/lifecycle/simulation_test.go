@@ -271,7 +271,7 @@ func (w *world) runUntilIdle(t *testing.T) (delivered []delivery, next time.Time
 func (w *world) provider(name string) *v1alpha1.NotificationProvider {
 	if w.specs[name] == nil {
 		w.specs[name] = wrappers.MakeProvider(name, "ops").Obj()
-		if w.capabilities[name] == pagerCapabilities {
+		if w.capabilities[name].OpensIncidents {
 			w.specs[name].Spec.Type, w.specs[name].Spec.OnEnd = v1alpha1.ProviderPagerDuty, v1alpha1.EndTell
 		}
 	}

@@ -55,6 +55,8 @@ type Event struct {
 	Text string `json:"-"`
 	// IsAcknowledged is true if the item is already acknowledged, so the message does not offer that action.
 	IsAcknowledged bool `json:"-"`
+	// IncidentKey identifies the incident that the event triggers, acknowledges or resolves. It is empty in a test event.
+	IncidentKey string `json:"-"`
 
 	// zone is the time zone of human-readable times. nil means UTC.
 	zone *time.Location
@@ -121,6 +123,7 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 		Subject:         item.Name,
 		DataContentType: "application/json",
 		IsAcknowledged:  intent.IsAcknowledged(item),
+		IncidentKey:     findIncidentKey(item, in),
 		Data: Data{
 			Namespace:       item.Namespace,
 			Name:            item.Name,
@@ -160,6 +163,17 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 		ev.Time = in.TransitionTime.UTC().Format(time.RFC3339)
 	}
 	return ev
+}
+
+// findIncidentKey returns the incident key of a trigger, or of the trigger that a follow-up refers to.
+func findIncidentKey(item *v1alpha1.WorkItem, in *v1alpha1.Intent) string {
+	if !intent.IsFollowUp(in.Transition) {
+		return intent.IncidentKey(in)
+	}
+	if triggers := intent.ReferencedBy(item.Status.Notifications, in); len(triggers) > 0 {
+		return intent.IncidentKey(triggers[0])
+	}
+	return ""
 }
 
 // isCurrentCompletion reports whether spec.completion is set and is not left over from an earlier due time or from

@@ -62,8 +62,9 @@ type Facts struct {
 	RejectsAll bool
 	// Quiet holds the quiet hours of the item's providers; see QuietHours.
 	Quiet map[string]*v1alpha1.QuietHours
-	// IsOutboxMissing reports whether one of the item's intents has no outbox. If it is nil, all are assumed to exist.
-	IsOutboxMissing func(outboxName string) bool
+	// FindOutbox returns another outbox of the namespace from the cache, or nil if there is none. If the function is nil,
+	// the item's status stands in for its outboxes.
+	FindOutbox func(name string) *v1alpha1.NotificationOutbox
 	// Now is the time of the decision.
 	Now time.Time
 }

@@ -37,6 +37,7 @@ func New(item *v1alpha1.WorkItem, in *v1alpha1.Intent, payload v1alpha1.Payload)
 			Occurrence:      in.Occurrence,
 			ProviderName:    in.ProviderName,
 			IdempotencyKey:  in.IdempotencyKey,
+			PreviousKey:     in.PreviousKey,
 			TransitionTime:  in.TransitionTime,
 			Payload:         payload,
 			PayloadDigest:   apiutil.Digest(payload.Body),

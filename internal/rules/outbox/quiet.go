@@ -71,7 +71,7 @@ func checkReplacedAfterQuietHours(f Facts) (Decision, bool) {
 		case v1alpha1.NotificationSent, v1alpha1.NotificationHeld:
 			return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
 		case v1alpha1.NotificationRecorded, v1alpha1.NotificationPending:
-			if isMissing := f.IsOutboxMissing != nil && f.IsOutboxMissing(in.OutboxName); isMissing && f.Now.Sub(apiutil.TimeOf(in.TransitionTime)) > time.Minute {
+			if isMissing := f.FindOutbox != nil && f.FindOutbox(in.OutboxName) == nil; isMissing && f.Now.Sub(apiutil.TimeOf(in.TransitionTime)) > time.Minute {
 				continue // Its creation is blocked, possibly for a long time.
 			} else if isMissing {
 				return Decision{Action: Wait, At: in.TransitionTime.Add(time.Minute + time.Second), Reason: v1alpha1.ReasonOutdated}, true

@@ -4,6 +4,8 @@
 package pagerduty
 
 import (
+	"cmp"
+
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
@@ -63,9 +65,9 @@ func renderBody(event message.Event, severity string) string {
 		var apiEvent any = newTriggerEvent(event, severity)
 		switch {
 		case event.Type == message.TypeCleared && len(event.Data.Clears) > 0:
-			apiEvent = updateEvent{Action: actionResolve, DedupKey: event.Data.Clears[0]}
+			apiEvent = updateEvent{Action: actionResolve, DedupKey: cmp.Or(event.IncidentKey, event.Data.Clears[0])}
 		case event.Type == message.TypeAcknowledged && event.Data.Acknowledges != "":
-			apiEvent = updateEvent{Action: actionAcknowledge, DedupKey: event.Data.Acknowledges}
+			apiEvent = updateEvent{Action: actionAcknowledge, DedupKey: cmp.Or(event.IncidentKey, event.Data.Acknowledges)}
 		}
 		body, err := message.JSON(apiEvent)
 		if err != nil {
@@ -83,7 +85,7 @@ func newTriggerEvent(event message.Event, severity string) triggerEvent {
 		summary += ". Resolve this incident; no other action is needed."
 	}
 	t := triggerEvent{
-		Action: "trigger", DedupKey: event.ID, Client: "WorkItem operator", ClientURL: notice.AnswerURL,
+		Action: "trigger", DedupKey: cmp.Or(event.IncidentKey, event.ID), Client: "WorkItem operator", ClientURL: notice.AnswerURL,
 		Payload: payload{
 			Summary: truncate(summary, maxSummaryLength), Source: data.Namespace + "/" + data.Name, Severity: severity,
 			Timestamp: event.Time, Group: data.Namespace, Class: data.Transition, Details: buildDetails(notice),

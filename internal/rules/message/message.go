@@ -60,6 +60,9 @@ type Event struct {
 
 	// zone is the time zone of human-readable times. nil means UTC.
 	zone *time.Location
+	// correctedDueTime is spec.dueTime if that belongs to the latest occurrence. Data.DueTime keeps the value that
+	// started the occurrence, even if a user has since changed it to another past time.
+	correctedDueTime string
 }
 
 // Data describes the work item of an Event.
@@ -158,6 +161,9 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 			ev.Data.CompletedBy, ev.Data.CompletionNote = toValidUTF8(c.By), toValidUTF8(c.Note)
 		}
 	case v1alpha1.TransitionOverdue:
+	}
+	if since := item.Status.OccurrenceTime; since != nil && !since.Before(item.Spec.DueTime) {
+		ev.correctedDueTime = formatRFC3339(item.Spec.DueTime)
 	}
 	if in.TransitionTime != nil {
 		ev.Time = in.TransitionTime.UTC().Format(time.RFC3339)

@@ -93,11 +93,16 @@ func (e Event) WithBody() Event {
 	return e
 }
 
+// listActions returns commands that name the deadline, because a user may run them after the item has moved to the
+// next one.
 func (e Event) listActions() []Action {
 	item := " " + e.Data.Name + " -n " + e.Data.Namespace
+	if due := cmp.Or(e.correctedDueTime, e.Data.DueTime); due != "" {
+		item += " --due " + due
+	}
 	var actions []Action
 	if !e.IsAcknowledged {
-		actions = append(actions, Action{"Acknowledge", "kubectl workitem ack" + item})
+		actions = append(actions, Action{"Acknowledge", "kubectl workitem ack" + item + " --for 24h"})
 	}
 	if e.Type != TypeReminder { // A snooze that ends before the due time does not postpone it.
 		actions = append(actions, Action{"Snooze", "kubectl workitem snooze" + item + " --for 2h"})

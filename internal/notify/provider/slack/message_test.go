@@ -82,8 +82,9 @@ func TestUserTextIsShownLiterally(t *testing.T) {
 		for _, link := range event.Data.Links {
 			want += strings.TrimSpace(link.Title+" "+link.URL) + "\n"
 		}
-		want += "Acknowledge:\nkubectl workitem ack renew -n ops\nSnooze:\nkubectl workitem snooze renew -n ops --for 2h\n" +
-			"Mark as done:\nkubectl workitem complete renew -n ops\n"
+		const item = " renew -n ops --due 2026-12-01T09:00:00Z"
+		want += "Acknowledge:\nkubectl workitem ack" + item + " --for 24h\nSnooze:\nkubectl workitem snooze" + item + " --for 2h\n" +
+			"Mark as done:\nkubectl workitem complete" + item + "\n"
 		if diff := cmp.Diff(want, post.Text); diff != "" {
 			t.Errorf("%q (-want +got):\n%s", text, diff)
 		}

@@ -110,9 +110,9 @@ func TestCardText(t *testing.T) {
 		"Priority: Critical",
 		"Work item: ops/renew",
 		"It expires on the 8th.\nThe CA takes two days.",
-		"Acknowledge: kubectl workitem ack renew -n ops",
-		"Snooze: kubectl workitem snooze renew -n ops --for 2h",
-		"Mark as done: kubectl workitem complete renew -n ops",
+		"Acknowledge: kubectl workitem ack renew -n ops --due 2026-12-01T11:00:00Z --for 24h",
+		"Snooze: kubectl workitem snooze renew -n ops --due 2026-12-01T11:00:00Z --for 2h",
+		"Mark as done: kubectl workitem complete renew -n ops --due 2026-12-01T11:00:00Z",
 		"[Runbook][https://ca.example.com/]",
 	}, texts); diff != "" {
 		t.Errorf("the card (-want +got):\n%s", diff)

@@ -131,7 +131,7 @@ func NotificationLabel(key string) string {
 func (d *Snapshot) DescribeRecipient(provider string, a *v1alpha1.Attempt) string {
 	p := d.Provider(provider)
 	switch {
-	case a.Recipient != "" && p != nil && p.Spec.Recipients[d.Item.Spec.Assignee] == a.Recipient:
+	case a.Recipient != "" && p != nil && apiutil.FindRecipient(p.Spec.Recipients, d.Item.Spec.Assignee) == a.Recipient:
 		return d.Item.Spec.Assignee + " (" + string(a.Recipient) + ")"
 	case a.Recipient == "" && p != nil && len(p.Spec.Recipients) > 0:
 		return "the default recipient"

@@ -8,19 +8,21 @@ import (
 	"strconv"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // CurrentRecipient returns the recipient of an attempt made now: the provider's entry for the item's assignee or, for a
-// Cleared, the recipient of its trigger. "" means the provider's default recipient, which is also the fallback for a
+// follow-up, the recipient of its trigger. "" means the provider's default recipient, which is also the fallback for a
 // rejected one.
 func CurrentRecipient(f Facts) v1alpha1.Recipient {
 	if HasPartialDelivery(&f.Outbox.Status) {
 		return "" // Finish the delivery to the default recipients, even if the assignee has changed.
 	}
 	to := f.Outbox.Spec.Payload.Recipient
-	if f.Outbox.Spec.Transition != v1alpha1.TransitionCleared && f.Item != nil && f.Provider != nil {
-		to = f.Provider.Spec.Recipients[f.Item.Spec.Assignee]
+	if !intent.IsFollowUp(f.Outbox.Spec.Transition) && f.Item != nil && f.Provider != nil {
+		to = apiutil.FindRecipient(f.Provider.Spec.Recipients, f.Item.Spec.Assignee)
 	}
 	if slices.ContainsFunc(f.Outbox.Status.History, func(a v1alpha1.Attempt) bool {
 		return a.Recipient == to && a.Reason == outcome.ReasonRecipientRefused
@@ -49,7 +51,7 @@ func RerouteRejection(res outcome.Result, to v1alpha1.Recipient, item *v1alpha1.
 		return res
 	}
 	subject := string(to)
-	if item != nil && provider.Spec.Recipients[item.Spec.Assignee] == to {
+	if item != nil && apiutil.FindRecipient(provider.Spec.Recipients, item.Spec.Assignee) == to {
 		subject += ", the recipient for assignee " + strconv.Quote(item.Spec.Assignee) + ","
 	}
 	res.Follow, res.Reason = outcome.FollowRetry, outcome.ReasonRecipientRefused

@@ -54,6 +54,8 @@ func TestRecipientIsResolvedForEachAttempt(t *testing.T) {
 	f.Item.Spec.Assignee = "ada"
 	expect("with another assignee", "U1")
 	f.Item.Spec.Assignee = "Ada"
+	expect("with the assignee in another case", "U1")
+	f.Item.Spec.Assignee = "bob"
 	expect("with an unlisted assignee", "")
 	f.Item.Spec.Assignee = "payments"
 
@@ -71,6 +73,17 @@ func TestRecipientIsResolvedForEachAttempt(t *testing.T) {
 	}
 	f.Provider.Spec.Recipients["payments"] = "#money"
 	expect("after a configuration change", "#money")
+}
+
+func TestFollowUpKeepsTheRecipientOfItsTrigger(t *testing.T) {
+	t.Parallel()
+	for _, transition := range []v1alpha1.Transition{v1alpha1.TransitionCleared, v1alpha1.TransitionAcknowledged} {
+		f := assignedFacts()
+		f.Outbox.Spec.Transition, f.Outbox.Spec.Payload.Recipient = transition, "#former"
+		if got := outbox.CurrentRecipient(f); got != "#former" {
+			t.Errorf("%s: got %q", transition, got)
+		}
+	}
 }
 
 func TestOnlyPermanentRecipientRejectionIsRerouted(t *testing.T) {

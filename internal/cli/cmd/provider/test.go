@@ -28,6 +28,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/version"
@@ -139,7 +140,7 @@ func findRecipient(p *v1alpha1.NotificationProvider, name string) (v1alpha1.Reci
 	if name == "" {
 		return "", nil
 	}
-	if to, ok := p.Spec.Recipients[name]; ok {
+	if to := apiutil.FindRecipient(p.Spec.Recipients, name); to != "" {
 		return to, nil
 	}
 	known := slices.Sorted(maps.Keys(p.Spec.Recipients))

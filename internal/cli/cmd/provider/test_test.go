@@ -155,7 +155,7 @@ func TestProviderTest_SendsToAssigneeRecipient(t *testing.T) {
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ops", Name: "chat"}, Data: map[string][]byte{"token": []byte(channels.Token)}}
 	s := clitest.NewShell(t, interceptor.Funcs{}, p, secret)
 
-	if out, errOut, code := s.Run("provider test chat --dry-run --recipient payments" + clitest.LoopbackFlags(t)); code != cmdutil.ExitOK || !strings.Contains(out, `"channel":"#payments"`) {
+	if out, errOut, code := s.Run("provider test chat --dry-run --recipient Payments" + clitest.LoopbackFlags(t)); code != cmdutil.ExitOK || !strings.Contains(out, `"channel":"#payments"`) {
 		t.Errorf("dry run: %d %q %q", code, out, errOut)
 	}
 	out, errOut, code := s.Run("provider test chat --recipient payments" + clitest.LoopbackFlags(t))

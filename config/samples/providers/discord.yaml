@@ -28,7 +28,7 @@ spec:
       {
         'content':
           (event.data.headline + '\nDue ' + event.data.dueTime + '\n' +
-            (event.data.description.size() > 450 ? event.data.description.substring(0, 450) + '…' : event.data.description))
+            (event.data.description.size() > 350 ? event.data.description.substring(0, 350) + '…' : event.data.description))
             .replace('\\', '\\\\').replace('*', '\\*').replace('`', '\\`').replace('[', '\\[').replace('<', '\\<')
             .replace(' _', ' \\_').replace('\n_', '\n\\_').replace('~~', '\\~\\~').replace('||', '\\|\\|')
             .replace('# ', '\\# ').replace('> ', '\\> ')

@@ -3,7 +3,8 @@
 
 # Creates issues in a GitHub repository. Create a fine-grained token with write access to the repository's
 # issues, and put the token and the repository into the Secret. Each notification creates an issue, so use
-# this provider in spec.notify and other providers for escalations.
+# this provider in spec.notify and other providers for escalations. A repeat creates another issue, also when
+# it is sent because an acknowledgement has ended.
 #
 # The expression formats the description as a code block, which disables Markdown and @mentions. GitHub
 # responds with 404 if the token cannot access the repository, and with 403 if issues are created too quickly.
@@ -23,6 +24,7 @@ metadata:
   name: github-issues
 spec:
   type: Webhook
+  onAcknowledge: Ignore # An acknowledgement would create another issue.
   webhook:
     urlFrom:
       secretKeyRef: {name: github-issues, key: url}

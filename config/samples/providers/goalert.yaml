@@ -23,6 +23,7 @@ metadata:
 spec:
   type: Webhook
   onEnd: Tell
+  onAcknowledge: Ignore # The expression would send an acknowledgement as an alert.
   webhook:
     urlFrom:
       secretKeyRef: {name: goalert, key: url}

@@ -24,6 +24,7 @@ metadata:
 spec:
   type: Webhook
   onEnd: Tell
+  onAcknowledge: Ignore # The expression would send an acknowledgement as an alert.
   webhook:
     urlFrom:
       secretKeyRef: {name: grafana-irm, key: url}

@@ -26,6 +26,7 @@ metadata:
 spec:
   type: Webhook
   onEnd: Ignore
+  onAcknowledge: Ignore # The expression would send an acknowledgement as an alert.
   webhook:
     urlFrom:
       secretKeyRef: {name: jira-service-management, key: url}

@@ -28,5 +28,5 @@ spec:
     format: Expression
     body: |-
       event.data.headline + '\nDue ' + event.data.dueTime + '\n\n'
-      + (event.data.description.size() > 400 ? event.data.description.substring(0, 400) + '…' : event.data.description)
+      + (event.data.description.size() > 300 ? event.data.description.substring(0, 300) + '…' : event.data.description)
       + (has(event.data.links) ? '\n\n' + event.data.links[0].url : '')

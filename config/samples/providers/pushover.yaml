@@ -31,6 +31,6 @@ spec:
       {
         'title': event.data.transition + ', due ' + event.data.dueTime,
         'message': event.data.headline + '\n'
-          + (event.data.description.size() > 250 ? event.data.description.substring(0, 250) + '…' : event.data.description)
+          + (event.data.description.size() > 170 ? event.data.description.substring(0, 170) + '…' : event.data.description)
           + (has(event.data.links) && event.data.links[0].url.size() <= 300 ? '\n' + event.data.links[0].url : '')
       }

@@ -90,12 +90,13 @@ func TestLargestItemFitsInAnOutbox(t *testing.T) {
 	t.Parallel()
 	_, link := longestLink()
 	for _, c := range []string{`"`, "&", "😀", "\u2028"} {
-		for _, eventType := range []string{message.TypeEscalated, message.TypeCleared} {
+		for _, eventType := range []string{message.TypeEscalated, message.TypeRepeated, message.TypeAcknowledged, message.TypeCleared} {
 			event := newEvent(eventType, strings.Repeat(c, 256), strings.Repeat(c, 4096))
 			data := &event.Data
 			data.Namespace, data.Name, data.Entry = strings.Repeat("n", 63), strings.Repeat("i", 253), strings.Repeat("e", 63)
 			data.Assignee, data.Cluster, data.AnswerURL = strings.Repeat(c, 253), strings.Repeat(c, 100), link
 			data.Reason, data.CompletedBy, data.CompletionNote = "Completed", data.Assignee, data.Description
+			data.Cause, data.AcknowledgedBy, data.AcknowledgementNote = "Reassigned", data.Assignee, data.Description
 			for _, kind := range append([]v1alpha1.ProviderType{v1alpha1.ProviderWebhook}, humanTypes...) {
 				for _, headline := range []string{"", "'a' + event.data.description"} {
 					if body := renderBody(t, v1alpha1.NotificationProviderSpec{Type: kind, Headline: headline}, event); len(body) > 20000 {

@@ -140,7 +140,9 @@ func TestSamplesMatchServiceAPIs(t *testing.T) {
 				}
 			}
 			for _, unit := range []string{"x", "😀", "*", "&", "<", "_ ", "\n", "\r\n", "`", "|", "@a "} {
-				long := newEvent(message.TypeEscalated, "T"+repeatToLength(unit, 255), repeatToLength(unit, 4096))
+				// An acknowledgement has the longest headline.
+				long := newEvent(message.TypeAcknowledged, "T"+repeatToLength(unit, 255), repeatToLength(unit, 4096))
+				long.Data.AcknowledgedBy, long.Data.AcknowledgedUntil = repeatToLength(unit, 253), "2026-09-30T09:00:00Z"
 				long.Data.Cluster, long.Data.Entry = repeatToLength("c", 100), repeatToLength("e", 40)
 				for range 8 {
 					long.Data.Links = append(long.Data.Links, message.Link{Title: repeatToLength("😀", 128), URL: "https://" + repeatToLength("x", 1016)})
@@ -255,6 +257,16 @@ func TestAlertSamplesUseOneKeyPerOccurrenceAndResolveIt(t *testing.T) {
 		}
 		if (s.provider.Spec.OnEnd == v1alpha1.EndTell) != canResolve {
 			t.Errorf("%s: onEnd is %q", name, s.provider.Spec.OnEnd)
+		}
+	}
+}
+
+// These services cannot acknowledge an alert or an issue through the sample's URL, so the request would open one.
+func TestSamplesThatOpenAlertsOrIssuesIgnoreAcknowledgements(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"github-issues", "goalert", "grafana-irm", "incident-io", "jira-service-management"} {
+		if got := readSample(t, name).provider.Spec.OnAcknowledge; got != v1alpha1.AcknowledgeIgnore {
+			t.Errorf("%s: onAcknowledge is %q", name, got)
 		}
 	}
 }

@@ -5,13 +5,13 @@ package message
 
 import "slices"
 
-// Fit encodes an event in at most limit bytes. It truncates the completion note and then the description, or Text if
+// Fit encodes an event in at most limit bytes. It truncates the note and then the description, or Text if
 // that is set, as little as possible. If that is not enough, it drops links from the end, and finally truncates the
 // headline. The remaining fields must fit at the maximum sizes that admission allows.
 func Fit(e Event, limit int, encode func(Event) string) string {
 	for {
 		short := e
-		texts := []*string{&short.Data.CompletionNote, &short.Data.Description, &short.Text}
+		texts := []*string{&short.Data.CompletionNote, &short.Data.AcknowledgementNote, &short.Data.Description, &short.Text}
 		if len(e.Data.Links) == 0 {
 			texts = append(texts, &short.Data.Headline)
 		}

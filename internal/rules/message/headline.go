@@ -7,7 +7,13 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
+
+// maxNameLength limits a user's name in a headline, in characters, so that it leaves room for the title.
+const maxNameLength = 60
 
 // defaultHeadline returns a one-line summary of the event, such as "[prod] 3 days overdue: Renew the certificate".
 func (e Event) defaultHeadline() string {
@@ -35,7 +41,7 @@ func (e Event) describeState() string {
 	case TypeCleared:
 		return e.Data.Reason
 	case TypeAcknowledged:
-		return "Acknowledged"
+		return e.describeAcknowledgement()
 	case TypeReminder:
 		if due := e.parseTime(e.Data.DueTime); !due.IsZero() {
 			return "Due " + formatDate(due)
@@ -47,11 +53,45 @@ func (e Event) describeState() string {
 	case e.Type == TypeEscalated:
 		return fmt.Sprintf("Escalation %d, %s", e.Data.EscalationLevel, overdue)
 	case e.Type == TypeRepeated:
-		return "Still open, " + overdue
+		return e.describeCause() + ", " + overdue
 	case overdue == "overdue":
 		return "Overdue"
 	}
 	return overdue
+}
+
+// describeAcknowledgement returns a text such as "Acknowledged by Ada until 2 December 2026, 09:00 CET".
+func (e Event) describeAcknowledgement() string {
+	text := "Acknowledged"
+	if by := shortenName(apiutil.DescribeActor(e.Data.AcknowledgedBy)); by != "" {
+		text += " by " + by
+	}
+	if until := e.parseTime(e.Data.AcknowledgedUntil); !until.IsZero() {
+		text += " until " + formatDate(until)
+	}
+	return text
+}
+
+// describeCause returns why a notification is repeated.
+func (e Event) describeCause() string {
+	switch v1alpha1.RepeatCause(e.Data.Cause) {
+	case v1alpha1.RepeatAcknowledgementEnded:
+		return "Acknowledgement ended"
+	case v1alpha1.RepeatReassigned:
+		if assignee := shortenName(e.Data.Assignee); assignee != "" {
+			return "Assigned to " + assignee
+		}
+		return "Unassigned"
+	}
+	return "Still open"
+}
+
+func shortenName(name string) string {
+	characters := []rune(collapseSpace(name))
+	if len(characters) > maxNameLength {
+		return string(characters[:maxNameLength-1]) + "…"
+	}
+	return string(characters)
 }
 
 // describeLateness returns the time from the due time to the transition, rounded down. It is empty below two minutes.

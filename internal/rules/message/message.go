@@ -92,7 +92,7 @@ type Data struct {
 	// of the events that no longer apply, oldest first. Both are set only for TypeCleared.
 	Reason string   `json:"reason,omitempty"`
 	Clears []string `json:"clears,omitempty"`
-	// Acknowledges is the ID of the event whose incident was acknowledged. It is set only for TypeAcknowledged.
+	// Acknowledges is the ID of the event that was acknowledged. It is set only for TypeAcknowledged.
 	Acknowledges string `json:"acknowledges,omitempty"`
 	// AnswerURL is the answer link, on which the recipient can act on the item. It may be empty.
 	AnswerURL string `json:"answerURL,omitempty"`
@@ -105,6 +105,13 @@ type Data struct {
 	// CompletedBy and CompletionNote are from the item's spec.completion. They are set only for the reason Completed.
 	CompletedBy    string `json:"completedBy,omitempty"`
 	CompletionNote string `json:"completionNote,omitempty"`
+	// Cause is AcknowledgementEnded or Reassigned for a TypeRepeated event that repeatEvery did not cause.
+	Cause string `json:"cause,omitempty"`
+	// AcknowledgedBy, AcknowledgedUntil and AcknowledgementNote are from the item's spec.acknowledgement. They are set
+	// only for TypeAcknowledged. AcknowledgedUntil is in RFC 3339.
+	AcknowledgedBy      string `json:"acknowledgedBy,omitempty"`
+	AcknowledgedUntil   string `json:"acknowledgedUntil,omitempty"`
+	AcknowledgementNote string `json:"acknowledgementNote,omitempty"`
 }
 
 // Link is a link to a page related to a work item.
@@ -144,24 +151,7 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 			Entry:           item.Labels[v1alpha1.LabelEntry],
 		},
 	}
-	switch in.Transition {
-	case v1alpha1.TransitionEscalated:
-		ev.Type = TypeEscalated
-	case v1alpha1.TransitionReminder:
-		ev.Type = TypeReminder
-	case v1alpha1.TransitionRepeated:
-		ev.Type = TypeRepeated
-	case v1alpha1.TransitionAcknowledged:
-		ev.Type = TypeAcknowledged
-	case v1alpha1.TransitionCleared:
-		if in.Cleared != nil {
-			ev.Type, ev.Data.Reason = TypeCleared, string(in.Cleared.Reason)
-		}
-		if c := item.Spec.Completion; ev.Data.Reason == string(v1alpha1.ClearCompleted) && isCurrentCompletion(item) {
-			ev.Data.CompletedBy, ev.Data.CompletionNote = toValidUTF8(c.By), toValidUTF8(c.Note)
-		}
-	case v1alpha1.TransitionOverdue:
-	}
+	applyTransition(&ev, item, in)
 	if since := item.Status.OccurrenceTime; since != nil && !since.Before(item.Spec.DueTime) {
 		ev.correctedDueTime = formatRFC3339(item.Spec.DueTime)
 	}
@@ -169,6 +159,32 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 		ev.Time = in.TransitionTime.UTC().Format(time.RFC3339)
 	}
 	return ev
+}
+
+// applyTransition sets the event's type and the fields that only this type has.
+func applyTransition(e *Event, item *v1alpha1.WorkItem, in *v1alpha1.Intent) {
+	switch in.Transition {
+	case v1alpha1.TransitionEscalated:
+		e.Type = TypeEscalated
+	case v1alpha1.TransitionReminder:
+		e.Type = TypeReminder
+	case v1alpha1.TransitionRepeated:
+		e.Type, e.Data.Cause = TypeRepeated, string(in.Cause)
+	case v1alpha1.TransitionAcknowledged:
+		e.Type = TypeAcknowledged
+		if ack := item.Spec.Acknowledgement; ack != nil {
+			e.Data.AcknowledgedBy, e.Data.AcknowledgementNote = toValidUTF8(ack.By), toValidUTF8(ack.Note)
+			e.Data.AcknowledgedUntil = formatRFC3339(ack.Until)
+		}
+	case v1alpha1.TransitionCleared:
+		if in.Cleared != nil {
+			e.Type, e.Data.Reason = TypeCleared, string(in.Cleared.Reason)
+		}
+		if c := item.Spec.Completion; e.Data.Reason == string(v1alpha1.ClearCompleted) && isCurrentCompletion(item) {
+			e.Data.CompletedBy, e.Data.CompletionNote = toValidUTF8(c.By), toValidUTF8(c.Note)
+		}
+	case v1alpha1.TransitionOverdue:
+	}
 }
 
 // findIncidentKey returns the incident key of a trigger, or of the trigger that a follow-up refers to.
@@ -188,6 +204,9 @@ func isCurrentCompletion(item *v1alpha1.WorkItem) bool {
 	c := item.Spec.Completion
 	return c != nil && !c.DueTime.Before(item.Spec.DueTime) && !c.Time.Before(item.Status.OccurrenceTime)
 }
+
+// IsFollowUp reports whether the event only updates earlier ones and needs no action.
+func (e Event) IsFollowUp() bool { return e.Type == TypeCleared || e.Type == TypeAcknowledged }
 
 // In returns the event with its default headline, and with human-readable times in zone.
 func (e Event) In(zone *time.Location) Event {

@@ -66,15 +66,19 @@ func (e Event) Notice() Notice {
 		n = Notice{Headline: headline, Title: headline, Description: rest, Facts: dropEmpty(cluster), Links: e.links(), AnswerURL: e.Data.AnswerURL}
 	case e.Type == TypeTest:
 		n.Description, n.Facts = e.Data.Description, dropEmpty(Fact{"Provider", object}, Fact{"Sent", formatTime(e.parseTime(e.Time))})
-	case e.Type == TypeCleared: // The recipients already have the details.
+	case e.IsFollowUp(): // The recipients already have the details.
 		if e.Data.Reason == string(v1alpha1.ClearRescheduled) {
 			n.Due = e.parseTime(e.Data.DueTime)
 		}
-		if note := strings.TrimSpace(e.Data.CompletionNote); note != "" {
+		if note := strings.TrimSpace(cmp.Or(e.Data.CompletionNote, e.Data.AcknowledgementNote)); note != "" {
 			n.Description = "Note: " + note
 		}
-		n.Facts = dropEmpty(Fact{"Snoozed until", formatTime(e.parseTime(e.Data.SnoozedUntil))},
-			Fact{"Completed by", apiutil.DescribeActor(collapseSpace(e.Data.CompletedBy))}, cluster, Fact{"Work item", object})
+		snooze := Fact{Name: "Snoozed until"}
+		if e.Data.Reason == string(v1alpha1.ClearSnoozed) { // In other events, the snooze has ended.
+			snooze.Value = formatTime(e.parseTime(e.Data.SnoozedUntil))
+		}
+		completer := Fact{"Completed by", apiutil.DescribeActor(collapseSpace(e.Data.CompletedBy))}
+		n.Facts = dropEmpty(snooze, completer, cluster, Fact{"Work item", object})
 	default:
 		n.Due, n.Description = e.parseTime(e.Data.DueTime), e.Data.Description
 		n.Facts = dropEmpty(Fact{"Assignee", collapseSpace(e.Data.Assignee)}, Fact{"Priority", e.Data.Priority}, cluster, Fact{"Work item", object})

@@ -5,6 +5,7 @@ package message_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -89,6 +90,7 @@ func TestCompletionShowsUserAndNote(t *testing.T) {
 	t.Parallel()
 	item, in := newOverdueItem()
 	item.Spec.Title, item.Spec.Description = "Renew", "It expires."
+	item.Spec.SnoozedUntil = &metav1.Time{Time: noon.Add(time.Hour)} // Completion makes the snooze irrelevant.
 	item.Spec.Completion = &v1alpha1.Completion{By: "ada", Note: "Serial 4F:2A\r\nValid for a year", DueTime: item.Spec.DueTime}
 	in.Transition, in.Cleared = v1alpha1.TransitionCleared, &v1alpha1.Clearing{Reason: v1alpha1.ClearCompleted}
 	want := message.Notice{
@@ -106,6 +108,55 @@ func TestCompletionShowsUserAndNote(t *testing.T) {
 		item.Spec.Completion = earlier
 		if data := message.NewEvent(item, in).Data; data.CompletedBy != "" || data.CompletionNote != "" {
 			t.Errorf("the event has the completion of an earlier %s: %+v", name, data)
+		}
+	}
+}
+
+func TestAcknowledgementShowsUserExpiryAndNote(t *testing.T) {
+	t.Parallel()
+	item, in := newOverdueItem()
+	item.Spec.Title, item.Spec.Description = "Renew", "It expires."
+	item.Spec.DueTime, item.Spec.SnoozedUntil = &metav1.Time{Time: noon.Add(-24 * time.Hour)}, item.Status.OverdueTime
+	item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "Ada", Note: "Ordered\r\nArrives today", Until: &metav1.Time{Time: noon}}
+	if data := message.NewEvent(item, in).Data; data.AcknowledgedBy != "" || data.AcknowledgementNote != "" {
+		t.Errorf("another type of event has the acknowledgement: %+v", data)
+	}
+	in.Transition = v1alpha1.TransitionAcknowledged
+	const state = "Acknowledged by Ada until 1 December 2026, 13:00 CET"
+	want := message.Notice{
+		Headline: state + ": Renew", State: state, Title: "Renew", Description: "Note: Ordered\nArrives today",
+		Facts: []message.Fact{{Name: "Work item", Value: "ops/renew"}},
+	}
+	if diff := cmp.Diff(want, message.NewEvent(item, in).In(time.FixedZone("CET", 3600)).Notice()); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+	for by, state := range map[string]string{
+		"":                       "Acknowledged",
+		"link:mail":              "Acknowledged by a recipient (via mail link)",
+		strings.Repeat("é", 253): "Acknowledged by " + strings.Repeat("é", 59) + "…",
+	} {
+		item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: by}
+		if got := message.NewEvent(item, in).Notice().State; got != state {
+			t.Errorf("got %q, want %q", got, state)
+		}
+	}
+}
+
+func TestRepeatShowsItsCause(t *testing.T) {
+	t.Parallel()
+	for want, tc := range map[string]struct {
+		cause    v1alpha1.RepeatCause
+		assignee string
+	}{
+		"Still open, 60 minutes overdue":            {"", "Bob"},
+		"Acknowledgement ended, 60 minutes overdue": {v1alpha1.RepeatAcknowledgementEnded, "Bob"},
+		"Assigned to Bob, 60 minutes overdue":       {v1alpha1.RepeatReassigned, " Bob"},
+		"Unassigned, 60 minutes overdue":            {v1alpha1.RepeatReassigned, ""},
+	} {
+		item, in := newOverdueItem()
+		item.Spec.Assignee, in.Transition, in.Cause = tc.assignee, v1alpha1.TransitionRepeated, tc.cause
+		if event := message.NewEvent(item, in); event.Notice().State != want || event.Data.Cause != string(tc.cause) {
+			t.Errorf("got %q with the cause %q, want %q", event.Notice().State, event.Data.Cause, want)
 		}
 	}
 }

@@ -36,7 +36,7 @@ func encodePayload(event message.Event) string {
 		notice.Facts = append([]message.Fact{{Name: "Due", Value: due}}, notice.Facts...)
 	}
 	c := content{Subject: notice.Headline, Text: renderText(notice), HTML: renderHTML(notice, accentColor(event))}
-	if urgent := event.Data.Priority == "High" || event.Data.Priority == "Critical"; urgent && event.Type != message.TypeCleared {
+	if urgent := event.Data.Priority == "High" || event.Data.Priority == "Critical"; urgent && !event.IsFollowUp() {
 		c.Importance = "high"
 	}
 	body, err := message.JSON(c)

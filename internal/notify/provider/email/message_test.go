@@ -45,6 +45,13 @@ func escalated() message.Event {
 	return event
 }
 
+func acknowledged() message.Event {
+	e := overdue()
+	e.Type, e.Data.AcknowledgedUntil = message.TypeAcknowledged, "2026-12-02T09:00:00Z"
+	e.Data.AcknowledgedBy, e.Data.AcknowledgementNote = "Ada <@U1>", "<b>Ordered</b> *today* <!channel>"
+	return e
+}
+
 func cleared() message.Event {
 	event := overdue()
 	event.Type, event.Data.Reason, event.Data.SnoozedUntil = message.TypeCleared, "Snoozed", "2026-12-02T09:00:00Z"
@@ -59,13 +66,15 @@ func testEvent() message.Event {
 func TestGoldenEmails(t *testing.T) {
 	t.Parallel()
 	sender := newSender(t, email.Config{Host: "smtp.example.com", Port: 587, TLS: email.StartTLS, From: "Work items <work@example.com>", To: []string{"ops@example.com", "Zoë <zoe@example.com>"}})
-	for name, event := range map[string]message.Event{"overdue": overdue(), "escalated": escalated(), "cleared": cleared(), "test": testEvent()} {
+	for name, event := range map[string]message.Event{
+		"overdue": overdue(), "escalated": escalated(), "acknowledged": acknowledged(), "cleared": cleared(), "test": testEvent(),
+	} {
 		body, contentType := email.Type{}.Render(nil, event)
 		if contentType != "application/json" {
 			t.Errorf("%s: the content type is %q", name, contentType)
 		}
 		msg := delivery.Message{Key: key, Body: []byte(body), Time: noon}
-		if name == "escalated" || name == "cleared" {
+		if name == "escalated" || event.IsFollowUp() {
 			msg.Thread = "<first@example.com>"
 		}
 		got, err := sender.Preview(msg)

@@ -36,6 +36,13 @@ func escalated() message.Event {
 	return e
 }
 
+func acknowledged() message.Event {
+	e := overdue()
+	e.Type, e.Data.AcknowledgedUntil = message.TypeAcknowledged, "2026-12-02T09:00:00Z"
+	e.Data.AcknowledgedBy, e.Data.AcknowledgementNote = "Ada <@U1>", "<b>Ordered</b> *today* <!channel>"
+	return e
+}
+
 func cleared() message.Event {
 	e := overdue()
 	e.Type, e.Data.Reason = message.TypeCleared, "Completed"
@@ -45,7 +52,7 @@ func cleared() message.Event {
 func TestGolden(t *testing.T) {
 	t.Parallel()
 	for name, event := range map[string]message.Event{
-		"overdue.json": overdue(), "escalated.json": escalated(), "cleared.json": cleared(),
+		"overdue.json": overdue(), "escalated.json": escalated(), "cleared.json": cleared(), "acknowledged.json": acknowledged(),
 		"test.json": message.NewTestEvent(wrappers.MakeProvider("slack", "ops").Obj(), "key", time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)),
 	} {
 		body, contentType := slack.Type{}.Render(nil, event)

@@ -38,6 +38,13 @@ func escalated() message.Event {
 	return event
 }
 
+func acknowledged() message.Event {
+	e := overdue()
+	e.Type, e.Data.AcknowledgedUntil = message.TypeAcknowledged, "2026-12-02T09:00:00Z"
+	e.Data.AcknowledgedBy, e.Data.AcknowledgementNote = "Ada <@U1>", "<b>Ordered</b> *today* <!channel>"
+	return e
+}
+
 func cleared() message.Event {
 	event := overdue()
 	event.Type, event.Data.Transition, event.Data.Reason = message.TypeCleared, "Cleared", "Rescheduled"
@@ -95,7 +102,9 @@ func parseCard(t *testing.T, raw string) (post, []string) {
 
 func TestGoldenPayloads(t *testing.T) {
 	t.Parallel()
-	for name, event := range map[string]message.Event{"overdue": overdue(), "escalated": escalated(), "cleared": cleared(), "test": testEvent()} {
+	for name, event := range map[string]message.Event{
+		"overdue": overdue(), "escalated": escalated(), "acknowledged": acknowledged(), "cleared": cleared(), "test": testEvent(),
+	} {
 		providertest.CheckGoldenJSON(t, name+".json", render(event))
 	}
 }

@@ -68,6 +68,8 @@ type Options struct {
 	AnswerKeyDir string
 	// AnswerAddress is the bind address of the action page.
 	AnswerAddress string
+	// AnswerAcknowledgeFor is how long an acknowledgement on the action page lasts.
+	AnswerAcknowledgeFor time.Duration
 	// GracePeriod is how long in-flight delivery attempts may continue during shutdown.
 	GracePeriod time.Duration
 }
@@ -109,6 +111,8 @@ func (o *Options) Bind(fs *flag.FlagSet) {
 	fs.StringVar(&o.AnswerKeyDir, "answer-key-dir", "",
 		"The directory that contains the signing keys for answer links, usually a mounted Secret. The files are reloaded when they change.")
 	fs.StringVar(&o.AnswerAddress, "answer-bind-address", ":8082", "The address the answer page binds to.")
+	fs.DurationVar(&o.AnswerAcknowledgeFor, "answer-acknowledge-for", 24*time.Hour,
+		"How long an acknowledgement on the answer page lasts, in whole minutes, such as 30m or 72h.")
 	fs.DurationVar(&o.GracePeriod, "grace-period", 10*time.Second,
 		"How long in-flight delivery attempts may continue during graceful shutdown before they are cancelled and recorded as Ambiguous. "+
 			"The maximum is 10m.")
@@ -206,6 +210,9 @@ func (o *Options) Validate() error {
 func (o *Options) validateAnswers() error {
 	if o.Runs(Answers) && o.AnswerKeyDir == "" {
 		return errors.New("the answers controller requires --answer-key-dir")
+	}
+	if d := o.AnswerAcknowledgeFor; o.Runs(Answers) && (d <= 0 || d%time.Minute != 0) {
+		return fmt.Errorf("invalid --answer-acknowledge-for %s: use a positive number of whole minutes, such as 30m or 72h", d)
 	}
 	if o.AnswerURL == "" {
 		return nil

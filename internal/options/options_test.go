@@ -32,7 +32,7 @@ func TestValidFlags(t *testing.T) {
 	t.Parallel()
 	base := options.Options{
 		MetricsAddress: ":8080", HealthAddress: ":8081", TriggerAddress: "0", ProfileAddress: "0", GracePeriod: 10 * time.Second,
-		AnswerAddress: ":8082", Controllers: []string{options.WorkItem, options.Dispatcher},
+		AnswerAddress: ":8082", AnswerAcknowledgeFor: 24 * time.Hour, Controllers: []string{options.WorkItem, options.Dispatcher},
 	}
 	with := func(change func(*options.Options)) options.Options {
 		o := base
@@ -78,9 +78,10 @@ func TestValidFlags(t *testing.T) {
 			}),
 		},
 		"action page": {
-			[]string{"--controllers=answers", "--answer-key-dir=/keys", "--answer-bind-address=:80"},
+			[]string{"--controllers=answers", "--answer-key-dir=/keys", "--answer-bind-address=:80", "--answer-acknowledge-for=4h"},
 			with(func(o *options.Options) {
 				o.AnswerKeyDir, o.AnswerAddress, o.Controllers = "/keys", ":80", []string{options.Answers}
+				o.AnswerAcknowledgeFor = 4 * time.Hour
 			}),
 		},
 		"profiles": {
@@ -132,6 +133,7 @@ func TestInvalidFlags(t *testing.T) {
 		"source with watch namespaces":       {[]string{"--controllers=source", "--watch-namespaces=ops"}, []string{"source", "--watch-namespaces"}},
 		"links without a key":                {[]string{"--answer-url=https://workitems.example.com"}, []string{"--answer-url", "--answer-key-dir"}},
 		"answers without a key":              {[]string{"--controllers=answers"}, []string{"answers", "--answer-key-dir"}},
+		"acknowledging for no time":          {[]string{"--controllers=answers", "--answer-key-dir=/k", "--answer-acknowledge-for=0"}, []string{"minutes"}},
 		"link URL without a scheme":          {[]string{"--answer-url=workitems.example.com", "--answer-key-dir=/keys"}, []string{"https://workitems.example.com"}},
 		"links with a query":                 {[]string{"--answer-url=https://example.com/?a=b", "--answer-key-dir=/keys"}, []string{"--answer-url"}},
 		"unknown flag":                       {[]string{"--namespace=ops"}, []string{"-namespace"}},

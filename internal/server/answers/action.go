@@ -20,8 +20,12 @@ import (
 // Values of the form field "answer". The snooze values are in snoozeOptions.
 const (
 	actionAcknowledge = "have"
+	actionRelease     = "release"
 	actionComplete    = "done"
 )
+
+// maxClockSkew is how far a release is backdated, so that it applies at once on a controller whose clock is behind.
+const maxClockSkew = time.Minute
 
 // snoozeOption is a snooze duration that the form offers.
 type snoozeOption struct {
@@ -45,10 +49,10 @@ func (s snoozeOption) endTime(now time.Time, zone *time.Location) time.Time {
 	return s.until(now.In(zone)).UTC().Truncate(time.Minute)
 }
 
-// action is an acknowledgement, completion or snooze that a user submitted through the form.
+// action is an acknowledgement, release, completion or snooze that a user submitted through the form.
 type action struct {
 	grant signedlink.Grant
-	// kind is actionAcknowledge, actionComplete or the value of a snoozeOption.
+	// kind is actionAcknowledge, actionRelease, actionComplete or the value of a snoozeOption.
 	kind string
 	// note starts with the name that the user entered, which is not verified.
 	note string
@@ -58,6 +62,11 @@ type action struct {
 	openedAt  time.Time
 	// receivedAt is when the server received the form.
 	receivedAt time.Time
+	// acknowledgeFor is how long an acknowledgement lasts.
+	acknowledgeFor time.Duration
+	// shouldConfirm is true if the user has to confirm a completion before the due time. The page requests that with a
+	// hidden field, so a script that posts only the seal and the action is not asked.
+	shouldConfirm bool
 }
 
 func (a action) actor() string { return apiutil.LinkActorPrefix + a.grant.Provider }
@@ -72,22 +81,33 @@ func (a action) findSnoozeOption() (s snoozeOption, ok bool) {
 	return snoozeOption{}, false
 }
 
-// checkPreconditions returns the result of an action that needs no write, because it is already applied or no longer
-// valid. It returns 0 if the action should be written. item is nil if it does not exist.
+// isSupported reports whether the page knows the kind of the action.
+func (a action) isSupported() bool {
+	_, isSnooze := a.findSnoozeOption()
+	return isSnooze || a.kind == actionAcknowledge || a.kind == actionRelease || a.kind == actionComplete
+}
+
+// checkPreconditions returns the result of an action that needs no write, because it is already applied, no longer
+// valid or not confirmed. It returns 0 if the action should be written. item is nil if it does not exist.
 func (a action) checkPreconditions(item *v1alpha1.WorkItem) result {
-	if item != nil && string(item.UID) == a.grant.UID && a.isApplied(item) {
+	switch s := findScope(item, a.grant, a.receivedAt); {
+	case s == scopeExpired:
+		return resultLinkExpired
+	case isLinkedItem(item, a.grant) && a.isApplied(item):
 		return resultWritten
-	}
-	if obsoleteLinkNotice(item, a.grant, a.receivedAt) != nil {
+	case s == scopeObsolete, s == scopeComplete && a.kind != actionComplete:
 		return resultLinkObsolete
 	}
 	current := observeState(item, a.receivedAt)
-	isSpecChanged, isPhaseChanged := current.generation != a.pageState.generation, current.phase != a.pageState.phase
-	if isSpecChanged || (a.kind == actionAcknowledge && isPhaseChanged) {
+	snooze, isSnooze := a.findSnoozeOption()
+	switch {
+	case current.generation != a.pageState.generation,
+		a.kind == actionAcknowledge && current.phase != a.pageState.phase,
+		a.kind == actionRelease && !canRelease(item, a.receivedAt),
+		isSnooze && !lifecycle.CanSnooze(item, snooze.endTime(a.receivedAt, a.zone)):
 		return resultItemChanged
-	}
-	if s, ok := a.findSnoozeOption(); ok && !lifecycle.CanSnooze(item, s.endTime(a.receivedAt, a.zone)) {
-		return resultItemChanged
+	case a.kind == actionComplete && a.shouldConfirm && item.Spec.DueTime.After(a.receivedAt):
+		return resultUnconfirmed
 	}
 	return 0
 }
@@ -101,13 +121,18 @@ func (a action) applyTo(item *v1alpha1.WorkItem) {
 		change.Snooze(item, period, &metav1.Time{Time: s.endTime(a.receivedAt, a.zone)})
 	case a.kind == actionComplete:
 		change.Complete(item)
+	case a.kind == actionRelease: // The admission policy does not let the page remove an acknowledgement.
+		item.Spec.Acknowledgement.Until = apiutil.Timestamp(a.receivedAt.Add(-maxClockSkew))
 	default:
-		change.Acknowledge(item, period, nil)
+		change.Acknowledge(item, period, apiutil.Timestamp(a.receivedAt.Add(a.acknowledgeFor)))
 	}
 }
 
 // isApplied reports whether this action has been applied to the item since the page was opened.
 func (a action) isApplied(item *v1alpha1.WorkItem) bool {
+	if item.Generation == a.pageState.generation {
+		return false
+	}
 	isSinceOpened := func(t *metav1.Time) bool { return t != nil && !t.Time.Before(a.openedAt.Truncate(time.Second)) }
 	if a.kind == actionComplete {
 		completion := item.Spec.Completion
@@ -116,31 +141,51 @@ func (a action) isApplied(item *v1alpha1.WorkItem) bool {
 	if s, ok := a.findSnoozeOption(); ok {
 		until, ack := item.Spec.SnoozedUntil, item.Spec.Acknowledgement
 		hasNote := a.note == "" || (ack != nil && ack.By == a.actor() && ack.Note == a.note)
-		return item.Generation != a.pageState.generation && hasNote && until != nil &&
+		return hasNote && until != nil &&
 			!until.Time.Before(s.endTime(a.openedAt, a.zone)) && !until.After(s.endTime(a.receivedAt, a.zone))
 	}
 	t := item.Spec.Acknowledgement
+	if a.kind == actionRelease {
+		return hasLinkAcknowledgement(item) && t.Until != nil && !t.Until.After(a.receivedAt)
+	}
 	return t != nil && t.By == a.actor() && t.Note == a.note && t.Occurrence == a.grant.Occurrence && t.Phase == a.pageState.phase && isSinceOpened(t.Time)
 }
 
-// describeSuccess returns the confirmation for an action that was written.
+// describeSuccess returns the confirmation for an action that was written. If the form was resubmitted and the action
+// no longer has an effect, it describes the current state.
 func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
-	if a.kind == actionComplete {
-		return ui.Sentence{Before: "Marked as done. Reminders and escalation have stopped."}
-	}
 	_, isSnooze := a.findSnoozeOption()
-	if notice := obsoleteLinkNotice(item, a.grant, a.receivedAt); notice != nil && (!isSnooze || !lifecycle.IsActive(item)) {
-		return notice.Message // The form was resubmitted and the item has changed since.
-	}
-	if isSnooze {
+	switch {
+	case a.kind == actionComplete && !lifecycle.IsActive(item):
+		return ui.Sentence{Before: "Marked as done. Reminders and escalation have stopped."}
+	case isSnooze && lifecycle.IsActive(item):
 		return ui.Sentence{Before: "Snoozed until", At: item.Spec.SnoozedUntil.Time, After: ". " + adviceNotifiedWhenDue}
-	}
-	if due := item.Spec.DueAt(); a.pageState.phase == v1alpha1.PhaseOpen && due != nil {
+	case findScope(item, a.grant, a.receivedAt) != scopeAll:
+		return explainObsoleteLink(item, a.grant, a.receivedAt).Message
+	case a.kind == actionRelease:
+		return ui.Sentence{Before: "Acknowledgement released. Notifications resume."}
+	case !observeState(item, a.receivedAt).isAcknowledged:
+		return ui.Sentence{Before: "Your acknowledgement was saved, but it has since ended."}
+	case a.pageState.phase == v1alpha1.PhaseOpen:
 		return ui.Sentence{
-			Before: "Acknowledged. If the item is not done by", At: due.Time, After: ", overdue notifications are still sent.",
+			Before: "Acknowledged. If the item is not done by", At: item.Spec.DueAt().Time, After: ", overdue notifications are still sent.",
 		}
 	}
 	return ui.Sentence{Before: "Acknowledged. Escalation is paused. Mark the item as done when you finish."}
+}
+
+// describeConflict explains why an action does not apply to the current state of the item.
+func (a action) describeConflict(item *v1alpha1.WorkItem) ui.Sentence {
+	const notSaved = "Your action was not saved: "
+	switch s, isSnooze := a.findSnoozeOption(); {
+	case isSnooze && !lifecycle.CanSnooze(item, s.endTime(a.receivedAt, a.zone)):
+		return ui.Sentence{Before: notSaved + "the item is not due until", At: item.Spec.DueTime.Time, After: ". Choose a longer snooze."}
+	case a.kind == actionRelease && !canRelease(item, a.receivedAt):
+		return ui.Sentence{Before: notSaved + "the item has no acknowledgement that this link can release."}
+	case observeState(item, a.receivedAt).isAcknowledged:
+		return ui.Sentence{Before: notSaved + "the item has changed and is already acknowledged. Review it and try again if needed."}
+	}
+	return ui.Sentence{Before: notSaved + "the item has changed since you opened the page. Review it and try again."}
 }
 
 const (

@@ -69,9 +69,14 @@ func parseTimeZone(name string) *time.Location {
 	return zone
 }
 
-// buildForm returns the form for an item, with the snooze options that currently apply.
-func buildForm(item *v1alpha1.WorkItem, now time.Time, g signedlink.Grant, keys signedlink.Keys) *ui.Form {
-	f := &ui.Form{Seal: sealState(observeState(item, now), now, g, keys)}
+// buildForm returns the form for an item, with the actions that the link currently permits.
+func (h *handler) buildForm(item *v1alpha1.WorkItem, now time.Time, g signedlink.Grant, keys signedlink.Keys) *ui.Form {
+	state := observeState(item, now)
+	f := &ui.Form{Seal: sealState(state, now, g, keys)}
+	if findScope(item, g, now) != scopeAll {
+		return f
+	}
+	f.AcknowledgeFor, f.CanRelease = formatSpan(h.acknowledgeFor), canRelease(item, now)
 	for _, s := range snoozeOptions {
 		until := s.endTime(now, time.Local)
 		if !lifecycle.CanSnooze(item, until) {

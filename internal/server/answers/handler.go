@@ -9,9 +9,9 @@ import (
 	"io"
 	"net/http"
 	"strconv"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
@@ -35,6 +35,8 @@ type handler struct {
 	keys        func() (signedlink.Keys, error)
 	limiter     *limiter
 	clusterName string
+	// acknowledgeFor is how long an acknowledgement lasts.
+	acknowledgeFor time.Duration
 }
 
 // renderer is a page that can write itself as HTML.
@@ -49,6 +51,12 @@ type response struct {
 // noticeResponse returns a page with a single message and optional advice.
 func noticeResponse(status int, title, sentence, advice string) response {
 	return response{status, ui.Notice{Title: title, Message: ui.Sentence{Before: sentence}, Advice: advice}}
+}
+
+// expiredResponse returns the page for an expired link, which reveals nothing about the item.
+func expiredResponse() response {
+	return noticeResponse(http.StatusGone, "Link expired", "Links expire "+formatDuration(signedlink.Lifetime)+
+		" after the notification or the due time in it, whichever is later, or when the item is rescheduled.", adviceUseLatestLink)
 }
 
 // ServeHTTP implements http.Handler.
@@ -82,7 +90,7 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 
 // Values of the outcome label in the request metric.
 const (
-	// outcomeShown means that the page showed the item, or why the link no longer applies.
+	// outcomeShown means that the page showed the item, a confirmation prompt, or why the link no longer applies.
 	outcomeShown = "shown"
 	// outcomeAnswered means that the action is applied to the item.
 	outcomeAnswered = "answered"
@@ -98,7 +106,7 @@ func classifyRequest(method string, status int) string {
 		return outcomeUnavailable
 	case method == http.MethodPost && status == http.StatusOK:
 		return outcomeAnswered
-	case method != http.MethodPost && (status == http.StatusOK || status == http.StatusGone):
+	case method != http.MethodPost && (status == http.StatusOK || status == http.StatusGone), status == http.StatusPreconditionRequired:
 		return outcomeShown
 	}
 	return outcomeRefused
@@ -129,10 +137,6 @@ func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) respon
 		return noticeResponse(http.StatusNotFound, "Invalid link", "The link is incomplete or no longer valid.",
 			"Open it from the notification again. If you copied it, make sure that you copied the whole link.")
 	}
-	if grant.IsExpired(h.clock.Now()) {
-		return noticeResponse(http.StatusGone, "Link expired", "Links expire after "+formatDuration(signedlink.Lifetime)+".",
-			adviceUseLatestLink)
-	}
 	var parseErr error
 	if req.Method == http.MethodPost { // Read the body first, so that a slow client does not hold a limiter slot.
 		req.Body = http.MaxBytesReader(w, req.Body, maxFormBytes)
@@ -156,17 +160,21 @@ func (h *handler) handleGet(ctx context.Context, g signedlink.Grant, keys signed
 		h.log.V(1).Info("Failed to read WorkItem", "cause", err.Error())
 		return noticeResponse(http.StatusServiceUnavailable, titleUnavailable, "The cluster is not responding.", adviceRetry)
 	}
-	if notice := obsoleteLinkNotice(item, g, h.clock.Now()); notice != nil {
-		return response{http.StatusGone, *notice}
+	now := h.clock.Now()
+	switch findScope(item, g, now) {
+	case scopeExpired:
+		return expiredResponse()
+	case scopeObsolete:
+		return response{http.StatusGone, explainObsoleteLink(item, g, now)}
+	case scopeComplete, scopeAll:
 	}
-	return response{http.StatusOK, h.buildActionPage(item, g, keys)}
+	return response{http.StatusOK, h.buildActionPage(item, g, keys, now)}
 }
 
 // buildActionPage returns the page for an item, including the form.
-func (h *handler) buildActionPage(item *v1alpha1.WorkItem, g signedlink.Grant, keys signedlink.Keys) ui.Item {
-	now := h.clock.Now()
+func (h *handler) buildActionPage(item *v1alpha1.WorkItem, g signedlink.Grant, keys signedlink.Keys, now time.Time) ui.Item {
 	p := buildItemPage(item, h.clusterName, now)
-	p.Form = buildForm(item, now, g, keys)
+	p.Form = h.buildForm(item, now, g, keys)
 	return p
 }
 
@@ -180,7 +188,10 @@ func (h *handler) handlePost(req *http.Request, parseErr error, g signedlink.Gra
 			"Go back and try again with a shorter note.")
 	}
 	form := req.PostForm
-	a := action{grant: g, kind: form.Get("answer"), zone: parseTimeZone(form.Get("zone")), receivedAt: h.clock.Now()}
+	a := action{
+		grant: g, kind: form.Get("answer"), zone: parseTimeZone(form.Get("zone")), receivedAt: h.clock.Now(),
+		acknowledgeFor: h.acknowledgeFor, shouldConfirm: form.Has("ask"),
+	}
 	var ok bool
 	if a.pageState, a.openedAt, ok = unsealState(form.Get("seal"), g, keys); !ok {
 		return noticeResponse(http.StatusForbidden, titleNotSaved, "The form does not belong to this link.", adviceReopenLink)
@@ -188,7 +199,7 @@ func (h *handler) handlePost(req *http.Request, parseErr error, g signedlink.Gra
 	if a.note, ok = buildNote(form.Get("name"), form.Get("note")); !ok {
 		return noticeResponse(http.StatusBadRequest, titleNotSaved, "The name or the note is too long.", "Go back and shorten it.")
 	}
-	if _, isSnooze := a.findSnoozeOption(); !isSnooze && a.kind != actionAcknowledge && a.kind != actionComplete {
+	if !a.isSupported() {
 		return noticeResponse(http.StatusBadRequest, titleNotSaved, "The requested action is not supported.", adviceReopenLink)
 	}
 	item, res := h.writeAction(req.Context(), a)
@@ -199,31 +210,28 @@ func (h *handler) handlePost(req *http.Request, parseErr error, g signedlink.Gra
 func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res result, name, note string, keys signedlink.Keys) response {
 	switch res {
 	case resultWritten:
-		if obsoleteLinkNotice(item, a.grant, h.clock.Now()) != nil {
-			return response{http.StatusOK, ui.Notice{Title: item.Spec.Title, Message: a.describeSuccess(item), IsSuccess: true}}
+		if findScope(item, a.grant, a.receivedAt) == scopeObsolete {
+			notice := explainObsoleteLink(item, a.grant, a.receivedAt)
+			notice.Message, notice.Advice, notice.IsSuccess = a.describeSuccess(item), "", true
+			return response{http.StatusOK, notice}
 		}
-		p := h.buildActionPage(item, a.grant, keys)
+		p := h.buildActionPage(item, a.grant, keys, a.receivedAt)
 		p.Result = &ui.ActionResult{IsSuccess: true, Message: a.describeSuccess(item)}
 		return response{http.StatusOK, p}
+	case resultLinkExpired:
+		return expiredResponse()
 	case resultLinkObsolete:
-		notice := obsoleteLinkNotice(item, a.grant, a.receivedAt)
+		notice := explainObsoleteLink(item, a.grant, a.receivedAt)
 		notice.Advice, notice.IsNeutral = "Your action was not saved. "+notice.Advice, false
-		return response{http.StatusConflict, *notice}
-	case resultItemChanged:
-		p := h.buildActionPage(item, a.grant, keys)
-		p.Result = &ui.ActionResult{Message: ui.Sentence{
-			Before: "Your action was not saved: the item has changed since you opened the page. Review it and try again.",
+		return response{http.StatusConflict, notice}
+	case resultUnconfirmed:
+		return response{http.StatusPreconditionRequired, ui.Confirmation{
+			Title: item.Spec.Title, Due: item.Spec.DueTime.Local(), Name: name, Note: note,
+			Seal: sealState(a.pageState, a.openedAt, a.grant, keys),
 		}}
-		if s, ok := a.findSnoozeOption(); ok && !lifecycle.CanSnooze(item, s.endTime(a.receivedAt, a.zone)) {
-			p.Result.Message = ui.Sentence{
-				Before: "Your action was not saved: the item is not due until", At: item.Spec.DueTime.Time,
-				After: ". Choose a longer snooze.",
-			}
-		} else if p.Acknowledgement != nil {
-			p.Result.Message.Before = "Your action was not saved: the item has changed and is already acknowledged. " +
-				"Review it and try again if needed."
-		}
-		p.Form.Name, p.Form.Note = name, note
+	case resultItemChanged:
+		p := h.buildActionPage(item, a.grant, keys, a.receivedAt)
+		p.Result, p.Form.Name, p.Form.Note = &ui.ActionResult{Message: a.describeConflict(item)}, name, note
 		return response{http.StatusConflict, p}
 	case resultRejected:
 		return noticeResponse(http.StatusForbidden, titleNotSaved, "The cluster rejected the change.",

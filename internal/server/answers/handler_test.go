@@ -176,7 +176,8 @@ func TestAcknowledgeViaLink(t *testing.T) {
 		item := s.getItem()
 		now := metav1.Time{Time: time.Now()}
 		if ack := item.Spec.Acknowledgement; ack == nil || ack.By != "link:pager" || ack.Note != "Ada: waiting for\nthe CA" || ack.UID != item.UID ||
-			ack.Occurrence != 1 || ack.Phase != v1alpha1.PhaseOverdue || !ack.Time.Equal(&now) || !ack.DueTime.Equal(item.Spec.DueTime) || ack.Until != nil {
+			ack.Occurrence != 1 || ack.Phase != v1alpha1.PhaseOverdue || !ack.Time.Equal(&now) || !ack.DueTime.Equal(item.Spec.DueTime) ||
+			!ack.Until.Time.Equal(now.Add(24*time.Hour)) {
 			s.Errorf("got %+v", ack)
 		}
 	})
@@ -261,7 +262,10 @@ func TestSnoozeViaLink(t *testing.T) {
 					s.Errorf("got %+v", ack)
 				}
 				status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
-				s.expectPage(status, page, http.StatusGone, "This work item is snoozed until")
+				s.expectPage(status, page, http.StatusOK, "Snoozed until")
+				if got := listButtons(page); got != "done" {
+					s.Errorf("the page offers %q, want only done", got)
+				}
 			})
 		})
 	}
@@ -392,7 +396,7 @@ func TestActionIsRejectedAfterItemChanged(t *testing.T) {
 		"cancelled": {func(i *v1alpha1.WorkItem) { i.Spec.State = v1alpha1.StateCancelled }, "This work item was cancelled.", "Your action was not saved. No further action"},
 		"snoozed": {
 			func(i *v1alpha1.WorkItem) { i.Spec.SnoozedUntil = &metav1.Time{Time: time.Now().Add(time.Minute)} },
-			"This work item is snoozed until Saturday, 1 January 2000, 00:01 UTC.", "Your action was not saved. Notifications resume at that time",
+			"Snoozed until Saturday, 1 January 2000, 00:01 UTC", "Your action was not saved. Notifications resume at that time",
 		},
 		"rescheduled": {
 			func(i *v1alpha1.WorkItem) { i.Spec.DueTime = &metav1.Time{Time: time.Now().Add(time.Hour)} },
@@ -418,9 +422,12 @@ func TestActionIsRejectedAfterItemChanged(t *testing.T) {
 				status, page := s.submitForm(seal, "have", "name", "Ada", "note", "me")
 				s.expectPage(status, page, http.StatusConflict, tc.submitted)
 				status, page = s.request(http.MethodGet, s.grant.Token(keys), nil)
-				if tc.opened != "" {
+				switch {
+				case name == "snoozed":
+					s.expectPage(status, page, http.StatusOK, tc.opened)
+				case tc.opened != "":
 					s.expectPage(status, page, http.StatusGone, tc.opened)
-				} else {
+				default:
 					s.expectPage(status, page, http.StatusOK, ">Acknowledge<")
 				}
 				if s.writes > 0 {
@@ -480,7 +487,7 @@ func TestInvalidLinksAndFormsAreRejected(t *testing.T) {
 		s.expectPage(status, page, http.StatusOK, "Marked as done.")
 		time.Sleep(signedlink.Lifetime)
 		status, page = s.request("GET", token, nil)
-		s.expectPage(status, page, http.StatusGone, "Links expire after 30 days.")
+		s.expectPage(status, page, http.StatusGone, "Links expire 30 days after")
 	})
 }
 
@@ -564,12 +571,11 @@ func TestRequestsAreRateLimitedPerLink(t *testing.T) {
 	})
 }
 
-// The page cannot read providers, so it states the exception for incidents once and not for a named provider.
-func TestPageQualifiesRepeats(t *testing.T) {
+func TestPageListsRepeats(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		_, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
-		if !strings.Contains(page, "Repeat notification to <strong>pager</strong></span>") || !strings.Contains(page, "every hour. Repeats to an incident service") {
-			s.Errorf("want one note about incidents:\n%s", page)
+		if !strings.Contains(page, "Repeat notification to <strong>pager</strong></span>") || !strings.Contains(page, "repeats every hour.") {
+			s.Errorf("want the next repeat and the interval:\n%s", page)
 		}
 	}, func(i *v1alpha1.WorkItem) { i.Spec.RepeatEvery = "1h" })
 }

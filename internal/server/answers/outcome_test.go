@@ -22,6 +22,7 @@ func TestClassifyRequest(t *testing.T) {
 		{http.MethodGet, http.StatusTooManyRequests, outcomeRefused},
 		{http.MethodGet, http.StatusServiceUnavailable, outcomeUnavailable},
 		{http.MethodPost, http.StatusOK, outcomeAnswered},
+		{http.MethodPost, http.StatusPreconditionRequired, outcomeShown},
 		{http.MethodPost, http.StatusGone, outcomeRefused},
 		{http.MethodPost, http.StatusConflict, outcomeRefused},
 		{http.MethodPost, http.StatusServiceUnavailable, outcomeUnavailable},

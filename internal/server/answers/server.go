@@ -4,6 +4,7 @@
 package answers
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,12 +27,16 @@ const (
 	maxHeaderBytes = 16 << 10
 )
 
+const defaultAcknowledgeFor = 24 * time.Hour
+
 // Options configures a Server.
 type Options struct {
 	// Address is the address to listen on.
 	Address string
 	// ClusterName is shown on the page. It may be empty.
 	ClusterName string
+	// AcknowledgeFor is how long an acknowledgement lasts. Zero selects 24 hours.
+	AcknowledgeFor time.Duration
 	// Keys reads the keys that sign links.
 	Keys func() (signedlink.Keys, error)
 	// Reader reads items from the API server, and Writer patches them.
@@ -51,7 +56,7 @@ func (s *Server) NeedLeaderElection() bool { return false }
 func (s *Server) Handler() http.Handler {
 	return &handler{
 		itemWriter: itemWriter{reader: s.Reader, writer: s.Writer, clock: s.Clock, log: s.Log}, keys: s.Keys, limiter: newLimiter(s.Clock),
-		clusterName: s.ClusterName,
+		clusterName: s.ClusterName, acknowledgeFor: cmp.Or(s.AcknowledgeFor, defaultAcknowledgeFor),
 	}
 }
 

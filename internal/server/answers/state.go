@@ -10,6 +10,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -22,48 +23,52 @@ type itemState struct {
 	// occurrence is the current occurrence, or the next one if the item is not overdue.
 	occurrence     int32
 	isAcknowledged bool
-	// dueTimeChangedAt is when the due time of an item that is not yet due last changed, or zero if that is unknown.
-	dueTimeChangedAt time.Time
 }
 
 // observeState evaluates the item with the controller's rules, because its status may not be up to date.
 func observeState(item *v1alpha1.WorkItem, now time.Time) itemState {
 	d := lifecycle.Evaluate(item, nil, now)
-	s := itemState{generation: item.Generation, phase: d.Phase, occurrence: d.Occurrence, isAcknowledged: d.IsAcknowledged}
-	if d.Phase != v1alpha1.PhaseOverdue {
-		s.occurrence++
-		if d.ReminderStartTime != nil {
-			s.dueTimeChangedAt = d.ReminderStartTime.Time
-		}
+	// The controller's clock decides when an acknowledgement ends, and it may be ahead.
+	hasEnded := item.Status.ObservedGeneration == item.Generation && !intent.IsAcknowledged(item)
+	return itemState{
+		generation: item.Generation, phase: d.Phase, occurrence: lifecycle.PeriodOf(d.Phase, d.Occurrence).Occurrence,
+		isAcknowledged: d.IsAcknowledged && !hasEnded,
 	}
-	return s
 }
 
-// obsoleteLinkNotice returns a notice that explains why the link no longer applies, or nil if it still does. item is
-// nil if it does not exist.
-func obsoleteLinkNotice(item *v1alpha1.WorkItem, g signedlink.Grant, now time.Time) *ui.Notice {
-	if item == nil || string(item.UID) != g.UID || item.DeletionTimestamp != nil {
-		return &ui.Notice{Title: "Work item not found", Message: ui.Sentence{Before: "This work item was deleted."}, IsNeutral: true}
+func isSnoozed(item *v1alpha1.WorkItem, now time.Time) bool {
+	return item.Spec.SnoozedUntil != nil && item.Spec.SnoozedUntil.After(now)
+}
+
+// hasLinkAcknowledgement reports whether spec.acknowledgement was written through an answer link.
+func hasLinkAcknowledgement(item *v1alpha1.WorkItem) bool {
+	return item.Spec.Acknowledgement != nil && strings.HasPrefix(item.Spec.Acknowledgement.By, apiutil.LinkActorPrefix)
+}
+
+// canRelease reports whether a link can end the item's acknowledgement. The page cannot write in the name of an
+// authenticated user, and the acknowledgement of a snoozed item only holds the note.
+func canRelease(item *v1alpha1.WorkItem, now time.Time) bool {
+	return hasLinkAcknowledgement(item) && observeState(item, now).isAcknowledged && !isSnoozed(item, now)
+}
+
+// explainObsoleteLink returns a notice that explains why the link no longer permits an action. item is nil if it does
+// not exist.
+func explainObsoleteLink(item *v1alpha1.WorkItem, g signedlink.Grant, now time.Time) ui.Notice {
+	if !isLinkedItem(item, g) {
+		return ui.Notice{Title: "Work item not found", Message: ui.Sentence{Before: "This work item was deleted."}, IsNeutral: true}
 	}
-	n := &ui.Notice{Title: item.Spec.Title, Advice: "No further action is needed.", IsNeutral: true}
-	state := observeState(item, now)
-	switch item.Spec.Wanted() {
-	case v1alpha1.StateCompleted:
+	n := ui.Notice{Title: item.Spec.Title, Advice: "No further action is needed.", IsNeutral: true}
+	switch wanted, due := item.Spec.Wanted(), item.Spec.DueAt(); {
+	case wanted == v1alpha1.StateCompleted:
 		n.IsSuccess, n.Message = true, describeCompletion(item.Spec.Completion)
-		return n
-	case v1alpha1.StateCancelled:
+		n.UndoCommand = "kubectl workitem reopen " + item.Name + " -n " + item.Namespace
+	case wanted == v1alpha1.StateCancelled:
 		n.Message.Before = "This work item was cancelled."
-		return n
-	case v1alpha1.StateActive:
-	}
-	due := item.Spec.DueAt()
-	switch {
-	case due == nil: // Checked first: a reminder's link is for the next occurrence, which would still match.
+	case due == nil:
 		n.Message.Before = "This work item no longer has a due time."
-	case state.occurrence == g.Occurrence && !state.dueTimeChangedAt.After(g.Since): // A reminder's link is tied to its due time.
-		return nil
-	case state.phase == v1alpha1.PhaseOverdue:
-		n.Message.Before, n.Advice = "This link is from an earlier notification, and the item is overdue again.", adviceUseLatestLink
+	case observeState(item, now).phase == v1alpha1.PhaseOverdue:
+		n.Message.Before = "This link is from an earlier notification and no longer applies. The item is overdue."
+		n.Advice = adviceUseLatestLink
 	case due != item.Spec.DueTime:
 		n.Message, n.Advice = ui.Sentence{Before: "This work item is snoozed until", At: due.Time, After: "."}, adviceNotifiedWhenDue
 	default:

@@ -31,8 +31,8 @@ func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.It
 	if spec.DueTime != nil {
 		p.Due = spec.DueTime.Local()
 	}
-	if until := spec.SnoozedUntil; until != nil && until.After(now) {
-		p.State, p.SnoozedUntil = "Snoozed", until.Local()
+	if isSnoozed(item, now) {
+		p.State, p.SnoozedUntil = "Snoozed", spec.SnoozedUntil.Local()
 	}
 	for _, fact := range []ui.Fact{
 		{Name: "Entry", Value: item.Labels[v1alpha1.LabelEntry]},
@@ -97,9 +97,7 @@ func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 		}
 	}
 	if every, err := period.Parse(item.Spec.RepeatEvery); err == nil && every > 0 && len(out) > 0 {
-		// This server has no permission to read providers, so it cannot know which repeats are skipped.
-		out = append(out, ui.Event{Description: "The latest notification repeats every " + formatDuration(every) +
-			". Repeats to an incident service such as PagerDuty are skipped while its incident is unacknowledged."})
+		out = append(out, ui.Event{Description: "The latest notification repeats every " + formatDuration(every) + "."})
 	}
 	return out
 }
@@ -113,6 +111,18 @@ func describeUpcoming(at time.Time, transition v1alpha1.Transition, targets []v1
 		names = append(names, target.ProviderName)
 	}
 	return ui.Event{At: at.Local(), Recipient: strings.Join(names, ", "), Description: transitionLabels[transition]}
+}
+
+// formatSpan formats a duration with its number, such as "1 hour", "24 hours" or "2 days".
+func formatSpan(d time.Duration) string {
+	switch text := formatDuration(d); text {
+	case "day":
+		return "24 hours"
+	case "hour", "minute":
+		return "1 " + text
+	default:
+		return text
+	}
 }
 
 // formatDuration formats a duration as text, such as "day", "2 days" or "90 minutes".

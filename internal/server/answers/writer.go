@@ -38,6 +38,10 @@ type result int
 const (
 	// resultWritten means that the action is applied to the item.
 	resultWritten result = iota + 1
+	// resultLinkExpired means that the link has expired.
+	resultLinkExpired
+	// resultUnconfirmed means that the user has to confirm the action. Nothing was written.
+	resultUnconfirmed
 	// resultLinkObsolete means that the link no longer applies to the item.
 	resultLinkObsolete
 	// resultItemChanged means that the item no longer matches what the page showed. Nothing was written.

@@ -20,7 +20,7 @@ import (
 )
 
 const (
-	// Lifetime is how long a link is valid.
+	// Lifetime is how long a link is valid after the later of its transition and its due time.
 	Lifetime = 30 * 24 * time.Hour
 	// pathPrefix separates the base URL from the token.
 	pathPrefix = "/a/"
@@ -47,8 +47,11 @@ type Grant struct {
 	Since time.Time
 }
 
-// IsExpired reports whether the link has reached its Lifetime.
-func (g Grant) IsExpired(now time.Time) bool { return !now.Before(g.Since.Add(Lifetime)) }
+// IsExpired reports whether the link has reached its Lifetime. due is the due time that the link is about, or zero if
+// that is unknown.
+func (g Grant) IsExpired(due, now time.Time) bool {
+	return !now.Before(g.Since.Add(Lifetime)) && !now.Before(due.Add(Lifetime))
+}
 
 // encode returns the grant part of a token. The provider comes last because its name may contain a slash.
 func (g Grant) encode() string {

@@ -30,8 +30,11 @@ func TestTokenRoundTripAndExpiry(t *testing.T) {
 	if err != nil || got != grant {
 		t.Errorf("got %+v, %v", got, err)
 	}
-	if got.IsExpired(noon.Add(signedlink.Lifetime-time.Second)) || !got.IsExpired(noon.Add(signedlink.Lifetime)) {
-		t.Error("the grant does not expire exactly at the end of its lifetime")
+	later := noon.AddDate(0, 0, 90)
+	for due, start := range map[time.Time]time.Time{{}: noon, noon.Add(-time.Hour): noon, later: later} {
+		if end := start.Add(signedlink.Lifetime); got.IsExpired(due, end.Add(-time.Second)) || !got.IsExpired(due, end) {
+			t.Errorf("with the due time %s, the grant does not expire exactly at %s", due, end)
+		}
 	}
 }
 

@@ -52,6 +52,8 @@ func TestPagesAreAccessible(t *testing.T) {
 		pages[fmt.Sprintf("item, success: %t", success)] = item
 		pages[fmt.Sprintf("notice, success: %t", success)] = ui.Notice{Title: "Completed", Message: ui.Sentence{Before: "Completed on", At: noon}, Advice: "Nothing", IsSuccess: success}
 	}
+	pages["undo"] = ui.Notice{Title: "Completed", Message: ui.Sentence{Before: "Done."}, UndoCommand: "kubectl workitem reopen renew -n ops"}
+	pages["confirmation"] = ui.Confirmation{Title: "Renew the certificate", Due: noon}
 	for name, page := range pages {
 		address, _ := servePage(t, page)
 		must(t, window.SetView(browser.View{Width: 1280, Scale: 1, Zone: "Asia/Kolkata"}), window.Open(address))

@@ -51,7 +51,7 @@ type Link struct{ Title, URL string }
 type Acknowledgement struct {
 	// By is the user's name or, without one, the channel they used.
 	By string
-	// Since and Until are zero if unknown.
+	// Since is zero if unknown. Until is zero if the acknowledgement does not expire.
 	Since, Until time.Time
 	Note         string
 }
@@ -62,6 +62,10 @@ type Form struct {
 	Seal string
 	// Name and Note are the previously entered values.
 	Name, Note string
+	// AcknowledgeFor is how long an acknowledgement lasts, such as "24 hours". If it is empty, that action is not offered.
+	AcknowledgeFor string
+	// CanRelease is true if the user can end the current acknowledgement.
+	CanRelease bool
 	// Snoozes are the snooze options.
 	Snoozes []Snooze
 }
@@ -86,3 +90,14 @@ type Event struct {
 
 // Write renders the page to w.
 func (i Item) Write(w io.Writer) error { return render(w, itemTemplate, i) }
+
+// Confirmation asks whether to complete an item that is not due yet.
+type Confirmation struct {
+	Title string
+	Due   time.Time
+	// Seal, Name and Note are the values that the user submitted with the Form.
+	Seal, Name, Note string
+}
+
+// Write renders the page to w.
+func (c Confirmation) Write(w io.Writer) error { return render(w, confirmationTemplate, c) }

@@ -31,9 +31,12 @@ var (
 	itemPage string
 	//go:embed notice.html
 	noticePage string
+	//go:embed confirmation.html
+	confirmationPage string
 
-	itemTemplate   = NewTemplate(itemPage)
-	noticeTemplate = NewTemplate(noticePage)
+	itemTemplate         = NewTemplate(itemPage)
+	noticeTemplate       = NewTemplate(noticePage)
+	confirmationTemplate = NewTemplate(confirmationPage)
 )
 
 // Policy is the base Content-Security-Policy: no external resources, no framing, and forms submit only to the same
@@ -111,6 +114,8 @@ type Notice struct {
 	Message Sentence
 	// Advice is an optional suggestion for the user.
 	Advice string
+	// UndoCommand is an optional command that reopens the item.
+	UndoCommand string
 	// IsSuccess styles the message as a success, and IsNeutral as neutral. With neither, it is styled as an error.
 	IsSuccess, IsNeutral bool
 	// BoardURL is the URL of the overview page, if there is one.

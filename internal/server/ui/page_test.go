@@ -24,8 +24,12 @@ func fullItem(text string) ui.Item {
 		Result: &ui.ActionResult{Message: ui.Sentence{Before: text, At: noon, After: text}}, State: text, Title: text, Due: noon, SnoozedUntil: noon,
 		Facts: []ui.Fact{{Name: "Assignee", Value: text}}, Description: text + "\n" + text, Links: []ui.Link{{Title: text, URL: "https://wiki.example.com/?a=1&b=" + "2"}},
 		Acknowledgement: &ui.Acknowledgement{By: text, Since: noon, Until: noon, Note: text},
-		Form:            &ui.Form{Seal: "1.Open", Name: text, Note: text, Snoozes: []ui.Snooze{{Value: "tomorrow", Label: "Until tomorrow, 09:00", Zone: "UTC"}}},
-		Upcoming:        []ui.Event{{Description: text}}, History: []ui.Event{{At: noon, Recipient: text, Description: text, Problem: text}}, Name: "ops/" + text,
+		Form: &ui.Form{
+			Seal: "1.Open", Name: text, Note: text, AcknowledgeFor: "24 hours", CanRelease: true,
+			Snoozes: []ui.Snooze{{Value: "tomorrow", Label: "Until tomorrow, 09:00", Zone: "UTC"}},
+		},
+		Upcoming: []ui.Event{{Description: text}}, Name: "ops/" + text,
+		History: []ui.Event{{At: noon, Recipient: text, Description: text, Problem: text}},
 	}
 }
 

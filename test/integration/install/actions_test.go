@@ -92,6 +92,7 @@ func TestActionPageMayOnlyWriteActions(t *testing.T) {
 	runAttempts(t, []attempt{
 		{"read the item", page, read(&v1alpha1.WorkItem{}), ""},
 		{"acknowledge", page, patch(item, `{"spec":{"acknowledgement":{"by":"link:platform/pager","occurrence":1}}}`), ""},
+		{"release", page, patch(item, `{"spec":{"acknowledgement":{"occurrence":1,"until":"2020-01-01T09:00:00Z"}}}`), ""},
 		{"snooze", page, patch(item, `{"spec":{"snoozedUntil":"2099-01-01T09:00:00Z"}}`), ""},
 		{"complete", page, patch(done, completed("link:pager")), ""},
 		{"complete an already completed item", page, patch(done, completed("link:chat")), link},

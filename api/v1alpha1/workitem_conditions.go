@@ -23,6 +23,9 @@ const (
 	// exist. It is absent otherwise, and does not affect Ready. To clear it, create the provider or
 	// reference a different one.
 	ConditionProviderMissing = "ProviderMissing"
+	// ConditionIncidentUnresolved is True while an incident stays open because the notification that resolves it
+	// failed or is blocked. It is absent otherwise, and does not affect Ready.
+	ConditionIncidentUnresolved = "IncidentUnresolved"
 )
 
 // The reasons of a WorkItem's conditions.
@@ -61,4 +64,10 @@ const (
 	// ReasonNotAllSent means that at least one notification ended as DeadLettered,
 	// Held or Superseded.
 	ReasonNotAllSent = "NotAllSent"
+	// ReasonDeadLettered means that the notification that resolves an incident is DeadLettered.
+	ReasonDeadLettered = "DeadLettered"
+	// ReasonHeld means that the notification that resolves an incident is Held.
+	ReasonHeld = "Held"
+	// ReasonRetrying means that the notification that resolves an incident failed and is being retried.
+	ReasonRetrying = "Retrying"
 )

@@ -535,7 +535,7 @@ type Intent struct {
 // WorkItemStatus is the observed state of a WorkItem. Only the WorkItem controller writes it.
 type WorkItemStatus struct {
 	// conditions contains the Ready, Overdue and Notified conditions. Acknowledged, Reconciling,
-	// Stalled and ProviderMissing are present only while they are True.
+	// Stalled, ProviderMissing and IncidentUnresolved are present only while they are True.
 	// +optional
 	// +listType=map
 	// +listMapKey=type

@@ -67,17 +67,29 @@ spec:
         summary: Undelivered notifications need manual action
         description: Namespace {{ $labels.namespace }} has {{ $value }} overdue WorkItems with {{ $labels.reason }} notifications, which are not retried automatically.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemnotificationsgivenup
+    - alert: WorkItemIncidentsUnresolved
+      # The reason is not a label of the alert, so that it keeps firing while a replay is retried.
+      expr: |-
+        max by (namespace, provider) (sum without (reason) (workitem_incidents_unresolved{reason!="ProviderSuspended"})) > 0
+      for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: The operator cannot resolve incidents
+        description: "{{ $value }} incidents of provider {{ $labels.provider }} in namespace {{ $labels.namespace }} stay open because their resolve failed or is blocked."
+        runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemincidentsunresolved
     - alert: WorkItemNotificationsHeld
-      # The previous alert covers overdue items. This one covers other notifications, such as incident resolutions.
+      # The previous alerts cover overdue items and resolves. This one covers other notifications, such as reminders.
       expr: |-
         max by (namespace, provider) (workitem_outboxes{phase="Held"}) > 0
           unless on (namespace) workitem_items_untold{reason="Held"}
+          unless on (namespace, provider) workitem_incidents_unresolved{reason="Held"}
       for: 5m
       labels:
         severity: warning
       annotations:
         summary: Held notifications need a manual decision
-        description: "{{ $value }} notifications for provider {{ $labels.provider }} in namespace {{ $labels.namespace }} are Held. Incidents that they would resolve might still be open."
+        description: "{{ $value }} notifications for provider {{ $labels.provider }} in namespace {{ $labels.namespace }} are Held."
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemnotificationsheld
     - alert: WorkItemOperatorAbsent
       # With several installations, one that is down still has a scrape target or, with kube-state-metrics, a

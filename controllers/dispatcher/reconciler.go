@@ -178,6 +178,7 @@ func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationO
 		}
 		return other
 	}
+	f.ListRepeats = func() []v1alpha1.NotificationOutbox { return r.listRepeats(ctx, ob) }
 	item, err := r.getItem(ctx, r.Client, ob)
 	if err != nil {
 		return f, err

@@ -43,6 +43,9 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 	if err := fields.IndexField(ctx, &v1alpha1.NotificationOutbox{}, indexProvider, indexUnfinishedByProvider); err != nil {
 		return fmt.Errorf("indexing outboxes by provider: %w", err)
 	}
+	if err := fields.IndexField(ctx, &v1alpha1.NotificationOutbox{}, indexRepeats, indexRepeatsByItemAndProvider); err != nil {
+		return fmt.Errorf("indexing repeats: %w", err)
+	}
 	if err := mgr.Add(r.workers); err != nil {
 		return fmt.Errorf("adding the worker pool: %w", err)
 	}

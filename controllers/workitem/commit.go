@@ -220,6 +220,7 @@ func (p *reconciliation) reportCommit(ctx context.Context, before *v1alpha1.Work
 	p.recordTransitionEvents(after, d.Fired)
 	p.recordAcknowledgementEvent(before, after)
 	p.recordStalledEvent(before, after)
+	p.recordUnresolvedEvent(before, after)
 	p.recordMissingProviderEvent(ctx, before, after)
 	p.recordProviderAddedEvent(after, d.Added)
 	p.recordDueTimeMovedEvent(before, after)

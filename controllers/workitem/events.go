@@ -106,6 +106,15 @@ func (p *reconciliation) recordMissingProviderEvent(ctx context.Context, before,
 	p.events.Eventf(after, nil, eventType, current.Reason, actionRecord, "%s", current.Message)
 }
 
+// recordUnresolvedEvent emits a warning when the IncidentUnresolved condition appears or changes.
+func (p *reconciliation) recordUnresolvedEvent(before, after *v1alpha1.WorkItem) {
+	current := meta.FindStatusCondition(after.Status.Conditions, v1alpha1.ConditionIncidentUnresolved)
+	previous := meta.FindStatusCondition(before.Status.Conditions, v1alpha1.ConditionIncidentUnresolved)
+	if current != nil && (previous == nil || previous.Message != current.Message) {
+		p.events.Eventf(after, nil, corev1.EventTypeWarning, current.Type, actionRecord, "%s", current.Message)
+	}
+}
+
 // recordProviderAddedEvent lists the providers that are notified because they were added to an overdue item.
 func (p *reconciliation) recordProviderAddedEvent(item *v1alpha1.WorkItem, added []lifecycle.Firing) {
 	var names []string

@@ -96,14 +96,15 @@ var providerAvailabilityChanged = predicate.Funcs{
 	},
 }
 
-// outboxPhaseChanged accepts the outbox events that affect an item's status: creation, deletion and phase changes. The
-// attempt count matters only for a finished outbox, which may have been replayed and finished again without the
-// intermediate event being observed.
+// outboxPhaseChanged accepts the outbox events that affect an item's status: creation, deletion, phase changes and
+// the problems of a resolve. The attempt count matters only for a finished outbox, which may have been replayed and
+// finished again without the intermediate event being observed.
 var outboxPhaseChanged = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		old, ok := e.ObjectOld.(*v1alpha1.NotificationOutbox)
 		ob, also := e.ObjectNew.(*v1alpha1.NotificationOutbox)
 		return !ok || !also || old.UID != ob.UID || old.Status.Phase != ob.Status.Phase ||
+			lifecycle.UnresolvedReason(old) != lifecycle.UnresolvedReason(ob) ||
 			(apiutil.IsFinished(&ob.Status) && old.Status.Attempts != ob.Status.Attempts)
 	},
 }

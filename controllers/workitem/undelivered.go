@@ -48,6 +48,7 @@ func Untold(reader client.Reader, clk clock.PassiveClock) metrics.UndeliveredCol
 				out.Oldest[key] = max(out.Oldest[key], now.Sub(wait.Since))
 			}
 		}
+		out.Unresolved = related.countUnresolved(ctx, items.Items)
 		if related.err != nil {
 			return metrics.UndeliveredStats{} // Without the list, every provider would appear to be missing.
 		}
@@ -55,8 +56,7 @@ func Untold(reader client.Reader, clk clock.PassiveClock) metrics.UndeliveredCol
 	}}
 }
 
-// relatedObjects holds the outboxes and providers of all namespaces. They are listed on first use, because usually no
-// notification is waiting.
+// relatedObjects holds the outboxes and providers of all namespaces. They are listed on first use.
 type relatedObjects struct {
 	reader    client.Reader
 	err       error
@@ -85,6 +85,22 @@ func (s *relatedObjects) lookupFor(ctx context.Context, item *v1alpha1.WorkItem)
 			return provider
 		},
 	}
+}
+
+// countUnresolved counts the incidents whose resolve failed or is blocked.
+func (s *relatedObjects) countUnresolved(ctx context.Context, items []v1alpha1.WorkItem) map[metrics.WaitingLabels]int {
+	s.load(ctx)
+	hasItem := make(map[types.UID]bool, len(items))
+	for i := range items {
+		hasItem[items[i].UID] = true
+	}
+	counts := map[metrics.WaitingLabels]int{}
+	for _, ob := range s.outboxes {
+		if reason := diagnosis.DiagnoseResolve(ob, hasItem[ob.Spec.WorkItemRef.UID]); reason != "" {
+			counts[metrics.WaitingLabels{Namespace: ob.Namespace, Provider: ob.Spec.ProviderName, Reason: reason}]++
+		}
+	}
+	return counts
 }
 
 // namesProvider reports whether a condition message contains a provider's whole name.

@@ -141,6 +141,10 @@ func waitSeries(provider, reason string) string {
 	return fmt.Sprintf("workitem_notification_oldest_wait_seconds{namespace=%q,provider=%q,reason=%q,pod=%q}", "ops", provider, reason, "a")
 }
 
+func unresolvedSeries(reason, pod string) string {
+	return fmt.Sprintf("workitem_incidents_unresolved{namespace=%q,provider=%q,reason=%q,pod=%q}", "ops", "pager", reason, pod)
+}
+
 func unnotifiedSeries(priority, reason, pod string) string {
 	return fmt.Sprintf("workitem_items_untold{namespace=%q,reason=%q,priority=%q,pod=%q}", "ops", reason, priority, pod)
 }
@@ -190,7 +194,19 @@ func TestAlerts(t *testing.T) {
 			},
 			firing: []string{`WorkItemProviderFails` + `", ` + ops + `provider="hook", ` + critical},
 		},
-		"an incident resolution is held": {
+		"a resolve is held": {
+			change: map[string]string{
+				`workitem_outboxes{namespace="ops",provider="pager",phase="Held",pod="a"}`: "1x120",
+				unresolvedSeries("Held", "a"): "1x120", unresolvedSeries("Held", "b"): "1x120",
+			},
+			firing: []string{`WorkItemIncidentsUnresolved", ` + ops + `provider="pager", severity="warning"`},
+		},
+		"a dead-lettered resolve is replayed and retried": {
+			change: map[string]string{unresolvedSeries("DeadLettered", "a"): "1x57 stale", unresolvedSeries("Retrying", "a"): "_x58 1x60"},
+			firing: []string{`WorkItemIncidentsUnresolved", ` + ops + `provider="pager", severity="warning"`},
+		},
+		"a resolve waits for a suspended provider": {change: map[string]string{unresolvedSeries("ProviderSuspended", "a"): "1x120"}},
+		"a reminder is held": {
 			change: map[string]string{`workitem_outboxes{namespace="ops",provider="pager",phase="Held",pod="a"}`: "1x120"},
 			firing: []string{`WorkItemNotificationsHeld` + `", ` + ops + `provider="pager", severity="warning"`},
 		},

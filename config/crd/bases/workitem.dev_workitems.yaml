@@ -627,7 +627,7 @@ spec:
               conditions:
                 description: |-
                   conditions contains the Ready, Overdue and Notified conditions. Acknowledged, Reconciling,
-                  Stalled and ProviderMissing are present only while they are True.
+                  Stalled, ProviderMissing and IncidentUnresolved are present only while they are True.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.

@@ -11,6 +11,7 @@
 package explain
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -19,6 +20,9 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // State summarizes a finding in one word. It is one of the constants below, a phase or a condition reason.
@@ -78,6 +82,10 @@ type Finding struct {
 	// Do describes what the user can do. Command is a suggested command for it.
 	Do      string `json:"do"`
 	Command string `json:"command,omitempty"`
+	// DedupKey identifies an incident that stays open because this notification failed or is blocked. AbandonCommand
+	// abandons the notification, for a user who resolves that incident manually.
+	DedupKey       string `json:"dedupKey,omitempty"`
+	AbandonCommand string `json:"abandonCommand,omitempty"`
 }
 
 // NeedsUserAction reports whether the finding recommends that the user do something.
@@ -101,18 +109,31 @@ type explainer struct{ *snapshot.Snapshot }
 func Build(d *snapshot.Snapshot) Explanation {
 	e := explainer{d}
 	findings := []Finding{e.explainItem()}
+	unresolved := lifecycle.ListUnresolved(&d.Item.Status, d.Outbox, e.isProviderMissing)
 	hasIntent := map[string]bool{}
 	for i := range d.Item.Status.Notifications {
 		in := &d.Item.Status.Notifications[i]
 		hasIntent[in.OutboxName] = true
-		findings = append(findings, e.explainIntent(in))
+		finding := e.explainIntent(in)
+		if n := slices.IndexFunc(unresolved, func(open lifecycle.UnresolvedIncident) bool { return open.OutboxName == in.OutboxName }); n >= 0 {
+			finding = e.addUnresolvedIncident(finding, unresolved[n])
+		}
+		findings = append(findings, finding)
 	}
 	for i := range d.Outboxes {
 		// An outbox without an intent belongs to an earlier occurrence or was created manually.
-		if ob := &d.Outboxes[i]; !hasIntent[ob.Name] && ob.Spec.WorkItemRef.UID == d.Item.UID && isPendingOrHeld(ob) {
+		ob := &d.Outboxes[i]
+		switch reason := lifecycle.UnresolvedReason(ob); {
+		case hasIntent[ob.Name] || ob.Spec.WorkItemRef.UID != d.Item.UID || outbox.IsDormant(ob):
+		case reason != "":
+			findings = append(findings, e.addUnresolvedIncident(e.explainOutbox(ob), lifecycle.UnresolvedIncident{
+				OutboxName: ob.Name, Provider: ob.Spec.ProviderName, Key: apiutil.ReadDedupKey(ob), Reason: reason,
+			}))
+		case isPendingOrHeld(ob):
 			findings = append(findings, e.explainOutbox(ob))
 		}
 	}
+	findings[0] = summarizeUnresolved(findings[0], findings[1:])
 	return Explanation{Namespace: d.Item.Namespace, Name: d.Item.Name, Findings: findings, Unread: d.Unread}
 }
 

@@ -32,6 +32,16 @@ var (
 	}
 )
 
+// The IncidentUnresolved condition of a WorkItem: the incident, one cause with its remedy, and the alternative.
+var (
+	IncidentOpen          = Message{"the incident with the dedup_key $1 may still be open: "}
+	ResolveFailed         = Message{"its resolve through $1 failed; fix the cause and run `$2`"}
+	ResolveAwaitsProvider = Message{"the NotificationProvider $1 is missing, not shared or of another type; restore it"}
+	ResolveDelayed        = Message{"its resolve through $1 is delayed; fix the cause that `$2` shows"}
+	AbandonResolve        = Message{", or resolve the incident manually and run `$1`"}
+	MoreIncidentsOpen     = Message{"; other unresolved incidents: $1"}
+)
+
 // The Overdue and Acknowledged conditions of a WorkItem. Arguments are times, except the user of AcknowledgedBy.
 var (
 	DueAt             = Message{"due at $1"}

@@ -4,6 +4,7 @@
 package outbox
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -30,19 +31,64 @@ func sendsResolved(provider *v1alpha1.NotificationProvider) bool {
 // awaitsClearing reports whether a Cleared for this outbox may still have to be sent. The outbox must be kept, because
 // it stores the provider's identifier for the message.
 func awaitsClearing(f Facts) bool {
-	if f.Item == nil || intent.IsFollowUp(f.Outbox.Spec.Transition) || !sendsResolved(f.Provider) {
+	// An incident outlives its provider, which may be restored. A retrigger adds nothing to the first trigger.
+	isProviderGone := f.Provider == nil || f.Provider.Spec.Type != f.Outbox.Spec.Payload.Format
+	mayBeCleared := sendsResolved(f.Provider) || (isProviderGone && apiutil.HasIncident(f.Outbox))
+	if f.Item == nil || intent.IsFollowUp(f.Outbox.Spec.Transition) || !mayBeCleared {
 		return false
 	}
 	in := f.Item.Status.Notification(f.Outbox.Name)
-	stillApplies := in != nil && intent.Applies(f.Item, in)
+	stillApplies := in != nil && intent.Applies(f.Item, in) && !intent.IsRetrigger(in)
 	return stillApplies || intent.HasClearing(f.Item.Status.Notifications, f.Outbox.Name, intent.MayLeaveIncidentOpen)
 }
 
+// awaitsDecision reports whether only a user may release an outbox: it is Held, or it is the dead letter of a resolve that
+// can still be replayed.
+func awaitsDecision(f Facts) bool {
+	phase, canReplay := f.Outbox.Status.Phase, f.Item != nil || IsDeletionResolve(f.Outbox)
+	return phase == v1alpha1.OutboxHeld || (phase == v1alpha1.OutboxDeadLettered && apiutil.IsResolve(f.Outbox) && canReplay)
+}
+
+// isExcessRepeat reports whether an outbox is a repeat that the item's status no longer lists, and that MaxKeptRepeats
+// later ones to the same provider have followed.
+func isExcessRepeat(f Facts) bool {
+	isListed := f.Item != nil && f.Item.Status.Notification(f.Outbox.Name) != nil
+	if f.Outbox.Spec.Transition != v1alpha1.TransitionRepeated || isListed || f.ListRepeats == nil {
+		return false
+	}
+	repeats, later := f.ListRepeats(), 0
+	for i := range repeats {
+		if compareRepeats(&repeats[i], f.Outbox) > 0 {
+			later++
+		}
+	}
+	return later >= MaxKeptRepeats
+}
+
+// compareRepeats orders repeats by occurrence and number, which do not depend on any clock.
+func compareRepeats(a, b *v1alpha1.NotificationOutbox) int {
+	number := func(ob *v1alpha1.NotificationOutbox) int {
+		return intent.SequenceNumber(&v1alpha1.Intent{IdempotencyKey: ob.Spec.IdempotencyKey, Transition: ob.Spec.Transition})
+	}
+	return cmp.Or(cmp.Compare(a.Spec.Occurrence, b.Spec.Occurrence), cmp.Compare(number(a), number(b)))
+}
+
+// retentionOf returns how long a finished outbox is kept.
+func retentionOf(f Facts) time.Duration {
+	switch {
+	case isExcessRepeat(f):
+		return MinTTL
+	case f.Provider == nil:
+		return DefaultTTL
+	}
+	return max(f.Provider.Spec.TTLAfterFinished.Duration, MinTTL)
+}
+
 // decideCollection decides whether a finished outbox may be deleted. The item's status must show its result, and its
-// TTL must have expired. A Held outbox is kept until a user decides. The design note on collection gives the reasons.
+// TTL must have expired. The design note on collection gives the reasons.
 func decideCollection(f Facts) Decision {
 	st := &f.Outbox.Status
-	if st.Phase == v1alpha1.OutboxHeld {
+	if awaitsDecision(f) {
 		return Decision{Action: Wait, At: f.Now.Add(time.Hour)}
 	}
 	if st.FinishedTime == nil {
@@ -54,11 +100,7 @@ func decideCollection(f Facts) Decision {
 	if awaitsClearing(f) || awaitsRevival(f) {
 		return Decision{Action: Wait, At: f.Now.Add(time.Hour)}
 	}
-	ttl := DefaultTTL
-	if f.Provider != nil {
-		ttl = f.Provider.Spec.TTLAfterFinished.Duration
-	}
-	at := st.FinishedTime.Add(max(ttl, MinTTL))
+	at := st.FinishedTime.Add(retentionOf(f))
 	if f.Now.Before(at) {
 		// A provider change does not enqueue finished outboxes, so check the TTL hourly.
 		return Decision{Action: Wait, At: apiutil.Earlier(at, f.Now.Add(time.Hour))}
@@ -74,6 +116,10 @@ const DefaultTTL = 168 * time.Hour
 
 // MinTTL is the minimum time for which a finished outbox is kept. Replicas with a stale cache rely on it.
 const MinTTL = 10 * time.Minute
+
+// MaxKeptRepeats is how many repeats of an item to one provider are kept for the provider's TTL. Older ones are kept for
+// MinTTL.
+const MaxKeptRepeats = 10
 
 // isReported reports whether the item's status needs no further update from a finished outbox.
 func isReported(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox) bool {

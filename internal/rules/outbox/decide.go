@@ -65,6 +65,8 @@ type Facts struct {
 	// FindOutbox returns another outbox of the namespace from the cache, or nil if there is none. If the function is nil,
 	// the item's status stands in for its outboxes.
 	FindOutbox func(name string) *v1alpha1.NotificationOutbox
+	// ListRepeats returns cached repeats with the outbox's item and provider. It may omit some, and it may be nil.
+	ListRepeats func() []v1alpha1.NotificationOutbox
 	// Now is the time of the decision.
 	Now time.Time
 }

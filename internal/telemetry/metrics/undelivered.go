@@ -25,6 +25,8 @@ type UndeliveredStats struct {
 	Items map[UndeliveredLabels]int
 	// Oldest is the age of the oldest waiting notification.
 	Oldest map[WaitingLabels]time.Duration
+	// Unresolved counts the incidents whose resolve failed or is blocked.
+	Unresolved map[WaitingLabels]int
 }
 
 // UndeliveredLabels is the label set of the workitem_items_untold metric.
@@ -32,7 +34,8 @@ type UndeliveredLabels struct {
 	Namespace, Priority, Reason string
 }
 
-// WaitingLabels is the label set of the workitem_notification_oldest_wait_seconds metric.
+// WaitingLabels is the label set of the workitem_notification_oldest_wait_seconds and workitem_incidents_unresolved
+// metrics.
 type WaitingLabels struct {
 	Namespace, Provider, Reason string
 }
@@ -47,6 +50,9 @@ var (
 	oldestWaitDesc = prometheus.NewDesc("workitem_notification_oldest_wait_seconds",
 		"Age of the oldest pending notification, by provider and reason.",
 		[]string{"namespace", "provider", "reason"}, nil)
+	unresolvedDesc = prometheus.NewDesc("workitem_incidents_unresolved",
+		"Number of incidents that stay open because the notification that resolves them failed or is blocked, by provider and reason.",
+		[]string{"namespace", "provider", "reason"}, nil)
 )
 
 // Describe implements prometheus.Collector.
@@ -54,6 +60,7 @@ func (u UndeliveredCollector) Describe(ch chan<- *prometheus.Desc) {
 	ch <- missingProviderDesc
 	ch <- undeliveredItemsDesc
 	ch <- oldestWaitDesc
+	ch <- unresolvedDesc
 }
 
 // Collect implements prometheus.Collector.
@@ -67,5 +74,8 @@ func (u UndeliveredCollector) Collect(ch chan<- prometheus.Metric) {
 	}
 	for k, age := range stats.Oldest {
 		ch <- prometheus.MustNewConstMetric(oldestWaitDesc, prometheus.GaugeValue, age.Seconds(), k.Namespace, k.Provider, k.Reason)
+	}
+	for k, n := range stats.Unresolved {
+		ch <- prometheus.MustNewConstMetric(unresolvedDesc, prometheus.GaugeValue, float64(n), k.Namespace, k.Provider, k.Reason)
 	}
 }

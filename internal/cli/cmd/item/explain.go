@@ -71,5 +71,9 @@ func printExplanation(w io.Writer, explanation explain.Explanation, width int) {
 		if finding.Command != "" {
 			fmt.Fprintln(w, indent+term.WrapCommand(term.Sanitize(finding.Command), width, indent))
 		}
+		if finding.AbandonCommand != "" {
+			fmt.Fprintln(w, "  Or:    "+term.Wrap("Resolve the incident manually, then abandon the notification.", width, indent))
+			fmt.Fprintln(w, indent+term.WrapCommand(term.Sanitize(finding.AbandonCommand), width, indent))
+		}
 	}
 }

@@ -1,0 +1,51 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package explain
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// addUnresolvedIncident adds an open incident, and the ways to close it, to the finding of its resolve.
+func (e explainer) addUnresolvedIncident(finding Finding, open lifecycle.UnresolvedIncident) Finding {
+	finding.DedupKey, finding.AbandonCommand = open.Key, lifecycle.AbandonCommand(e.Item.Namespace, open.OutboxName)
+	finding.Why += " The incident with the dedup_key " + open.Key + " may still be open."
+	switch {
+	case finding.State == Deciding:
+	case open.Reason == v1alpha1.ReasonDeadLettered, open.Reason == v1alpha1.ReasonHeld:
+		finding.Next = "Nothing until you replay or abandon it. It does not expire."
+		finding.Do, finding.Command = "Fix the cause, then replay the notification.", e.pluginCommand("outbox replay "+open.OutboxName)
+	case open.Reason == v1alpha1.ReasonProviderNotFound, open.Reason == v1alpha1.ReasonFormatMismatch:
+		// Naming another provider in the item does not help, because the incident belongs to this one.
+		finding.Do = "Restore " + open.Provider + " with its name, type and routing key."
+		finding.Command = e.kubectlCommand("get " + providersResource)
+		if e.isCrossNamespace(open.Provider) {
+			finding.Do += " Its owners must also share it with namespace " + e.Item.Namespace + "."
+			finding.Command = ""
+		}
+	}
+	return finding
+}
+
+// summarizeUnresolved adds the open incidents among the findings of the notifications to the finding of the item.
+func summarizeUnresolved(item Finding, notifications []Finding) Finding {
+	var labels []string
+	for _, finding := range notifications {
+		if finding.AbandonCommand != "" {
+			labels = append(labels, finding.Notification)
+		}
+	}
+	if len(labels) == 0 {
+		return item
+	}
+	item.Why += " An incident may still be open, because these notifications have not been sent: " + strings.Join(labels, ", ") + "."
+	if slices.Contains([]State{State(v1alpha1.PhaseCompleted), State(v1alpha1.PhaseCancelled)}, item.State) {
+		item.Do, item.Command = "Follow the advice for these notifications.", ""
+	}
+	return item
+}

@@ -1,0 +1,32 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package apiutil
+
+import (
+	"encoding/json"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// HasIncident reports whether an outbox triggers or updates an incident. The payload decides, because the provider may
+// have been deleted or changed to another type.
+func HasIncident(ob *v1alpha1.NotificationOutbox) bool {
+	return ob.Spec.Payload.Format == v1alpha1.ProviderPagerDuty
+}
+
+// IsResolve reports whether an outbox resolves an incident.
+func IsResolve(ob *v1alpha1.NotificationOutbox) bool {
+	return ob.Spec.Transition == v1alpha1.TransitionCleared && HasIncident(ob)
+}
+
+// ReadDedupKey returns the key of the incident that an outbox triggers or updates, or "" if it has none.
+func ReadDedupKey(ob *v1alpha1.NotificationOutbox) string {
+	var event struct {
+		DedupKey string `json:"dedup_key"`
+	}
+	if !HasIncident(ob) || json.Unmarshal([]byte(ob.Spec.Payload.Body), &event) != nil {
+		return ""
+	}
+	return event.DedupKey
+}

@@ -7,6 +7,9 @@
 # Outside workitem-system, the operator is identified by its name, as in leases.yaml, and by a cluster-wide permission
 # that every installation grants (config/rbac/callers). A namespace administrator can create a ServiceAccount with a
 # matching name, but cannot grant that permission.
+#
+# The exception is a restore from a backup. It needs the verb restore at cluster scope (config/rbac/users/restorer.yaml),
+# which no Role can grant. The wildcard of cluster-admin includes that verb, so only the first status may be written.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -43,9 +46,19 @@ spec:
       !request.userInfo.username.startsWith('system:serviceaccount:workitem-system:') &&
       !(request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator[^:]*$') &&
       authorizer.group('authentication.k8s.io').resource('tokenreviews').check('create').allowed())
+  variables:
+  - name: isRestorer
+    expression: >-
+      request.resource.resource in ['workitems', 'workitemschedules'] &&
+      authorizer.group('workitem.dev').resource(request.resource.resource).check('restore').allowed()
   validations:
-  - expression: request.operation != 'UPDATE'
+  - expression: request.operation != 'UPDATE' || variables.isRestorer
     message: "only the WorkItem operator can write the status; change the spec, or annotate the NotificationOutbox with a decision"
+  - expression: >-
+      !variables.isRestorer || oldObject.?status.?observedGeneration.orValue(-1) < 1 || object.?status == oldObject.?status
+    message: >-
+      only the WorkItem operator can write the status of an object that already has a status; to restore it from a backup,
+      stop the operator, delete the object and restore it again
   - expression: request.operation != 'CREATE'
     message: "only the WorkItem operator can create a NotificationOutbox; create a WorkItem that references the provider"
 ---

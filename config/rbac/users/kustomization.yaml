@@ -7,5 +7,6 @@ resources:
 - admin.yaml
 - editor.yaml
 - responder.yaml
+- restorer.yaml
 - viewer.yaml
 - metrics_reader.yaml

@@ -242,12 +242,21 @@ spec:
       resources:
       - notificationoutboxes
   validations:
-  - expression: request.operation != 'UPDATE'
+  - expression: request.operation != 'UPDATE' || variables.isRestorer
     message: only the WorkItem operator can write the status; change the spec, or
       annotate the NotificationOutbox with a decision
+  - expression: '!variables.isRestorer || oldObject.?status.?observedGeneration.orValue(-1)
+      < 1 || object.?status == oldObject.?status'
+    message: only the WorkItem operator can write the status of an object that already
+      has a status; to restore it from a backup, stop the operator, delete the object
+      and restore it again
   - expression: request.operation != 'CREATE'
     message: only the WorkItem operator can create a NotificationOutbox; create a
       WorkItem that references the provider
+  variables:
+  - expression: request.resource.resource in ['workitems', 'workitemschedules'] &&
+      authorizer.group('workitem.dev').resource(request.resource.resource).check('restore').allowed()
+    name: isRestorer
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

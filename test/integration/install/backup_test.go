@@ -4,8 +4,11 @@
 package install
 
 import (
+	"context"
 	"testing"
 
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -27,4 +30,40 @@ func TestBackupExcludesObjectsCreatedByTheOperator(t *testing.T) {
 			t.Errorf("%s has the label value %q, want true", what, got)
 		}
 	}
+}
+
+func TestRestorerMayWriteOnlyTheFirstStatus(t *testing.T) {
+	env := newEnvWithPolicies(t)
+	for _, account := range []string{"backup", "tenant"} {
+		env.Token(account)
+	}
+	env.BindClusterWide("workitem-restorer", "backup")
+	env.Allow("tenant", rbacv1.PolicyRule{APIGroups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"*"}})
+	prefix := "system:serviceaccount:" + env.Namespace + ":"
+	restorer, tenant, admin := env.As(prefix+"backup"), env.As(prefix+"tenant"), env.As("root", masters)
+	schedule := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "review"}}
+	schedule.Spec.Schedule, schedule.Spec.Template.Spec.Title = "0 9 * * *", "Review"
+	env.Create(schedule)
+	item, other := env.GetItem("report"), env.Item("other")
+	const (
+		restored, changed = `{"status":{"observedGeneration":3}}`, `{"status":{"observedGeneration":4}}`
+		operatorOnly      = "only the WorkItem operator can write the status"
+		exists            = "already has a status"
+	)
+	updateLikeVelero := func(ctx context.Context, c client.Client) error {
+		other.UID, other.Status.ObservedGeneration = "", 3
+		return c.Status().Update(ctx, other)
+	}
+	runAttempts(t, []attempt{
+		{"a wildcard Role", tenant, patchStatus(item, restored), operatorOnly},
+		{"an item", restorer, patchStatus(item, restored), ""},
+		{"the same status again", restorer, patchStatus(item, restored), ""},
+		{"another status", restorer, patchStatus(item, changed), exists},
+		{"another status by a cluster administrator", admin, patchStatus(item, changed), exists},
+		{"removing the status", admin, patchStatus(item, `{"status":null}`), exists},
+		{"a schedule", restorer, patchStatus(schedule, restored), ""},
+		{"another status of the schedule", restorer, patchStatus(schedule, changed), exists},
+		{"an update by a cluster administrator", admin, updateLikeVelero, ""},
+		{"an outbox", admin, patchStatus(newOutbox(env, item), restored), operatorOnly},
+	})
 }

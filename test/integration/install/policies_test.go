@@ -169,6 +169,10 @@ func TestOnlyOperatorMayWriteStatusAndCreateOutboxes(t *testing.T) {
 	recorded := env.GetOutbox(ob.Name)
 	const operatorOnly = "only the WorkItem operator can write the status"
 	runAttempts(t, []attempt{
+		{"an item's status by the operator", operator, func(ctx context.Context, c client.Client) error {
+			item.Status.ObservedGeneration = item.Generation
+			return c.Status().Update(ctx, item)
+		}, ""},
 		{"an item's status", admin, patchStatus(item, `{"status":{"phase":"Completed"}}`), operatorOnly},
 		{"an outbox's status", admin, patchStatus(ob, `{"status":{"phase":"Sent"}}`), operatorOnly},
 		{"a provider's status", admin, patchStatus(provider, `{"status":{"guarantee":"AtLeastOnce"}}`), operatorOnly},

@@ -148,6 +148,30 @@ kind: ClusterRole
 metadata:
   labels:
     app.kubernetes.io/name: workitem-operator
+  name: workitem-restorer
+rules:
+- apiGroups:
+  - workitem.dev
+  resources:
+  - workitems
+  - workitemschedules
+  verbs:
+  - restore
+- apiGroups:
+  - workitem.dev
+  resources:
+  - workitems/status
+  - workitemschedules/status
+  verbs:
+  - get
+  - patch
+  - update
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/name: workitem-operator
     rbac.authorization.k8s.io/aggregate-to-view: "true"
   name: workitem-viewer
 rules:

@@ -607,10 +607,10 @@ mutations:
     change: an outcome records the guarantee that applied when the attempt started
     file: internal/rules/outbox/attempt.go
     old: |-
-      st.Guarantee = GuaranteeNow(&st, provider, now)
+      st.Guarantee = GuaranteeNow(&ob.Spec, &st, provider, now)
       	appendHistory(
     new: |-
-      st.Guarantee = GuaranteeNow(&st, provider, start.At)
+      st.Guarantee = GuaranteeNow(&ob.Spec, &st, provider, start.At)
       	appendHistory(
     package: ./internal/rules/outbox
     tests: ^TestI11_ResponseAfterWindowIsNotEffectivelyOnce$

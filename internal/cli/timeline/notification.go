@@ -165,7 +165,7 @@ func (t *builder) addGuarantee(ob *v1alpha1.NotificationOutbox, label string) {
 		if provider == nil {
 			return // No guarantee is recorded, and there is no provider to derive one from.
 		}
-		guarantee = outbox.GuaranteeNow(st, provider, at)
+		guarantee = outbox.GuaranteeNow(&ob.Spec, st, provider, at)
 	}
 	t.addFact(Fact{
 		Time: toFactTime(at), What: Guarantee, Notification: label, Source: outboxSource(ob, "status.guarantee"),
@@ -181,8 +181,10 @@ func (t *builder) explainGuarantee(ob *v1alpha1.NotificationOutbox, provider *v1
 		return "as recorded in the outbox; the provider could not be read: " + why
 	case provider == nil:
 		return "as recorded in the outbox; " + name + " no longer exists"
-	case guarantee != outbox.GuaranteeNow(&ob.Status, provider, at):
+	case guarantee != outbox.GuaranteeNow(&ob.Spec, &ob.Status, provider, at):
 		return "as recorded in the outbox; " + name + " has changed since then"
+	case outbox.HasChangedKey(&ob.Spec):
+		return "the item was restored from a backup, and " + name + " may already have accepted the key " + ob.Spec.PreviousKey
 	case provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed && provider.Spec.Type != v1alpha1.ProviderWebhook:
 		return name + " does not support idempotency keys, so a retry may create a duplicate"
 	case provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed:

@@ -15,10 +15,10 @@ import (
 )
 
 // MayHaveArrived reports whether the provider may have accepted an outbox. It is false only if every attempt was
-// rejected, or if there was none.
+// rejected, or if there was none. The attempts that preceded a restore are unknown.
 func MayHaveArrived(ob *v1alpha1.NotificationOutbox) bool {
 	st := &ob.Status
-	return st.Phase == v1alpha1.OutboxSent || int(st.Attempts-st.EarlierRejections) > len(st.History) ||
+	return st.Phase == v1alpha1.OutboxSent || ob.Spec.PreviousKey != "" || int(st.Attempts-st.EarlierRejections) > len(st.History) ||
 		slices.ContainsFunc(st.History, func(a v1alpha1.Attempt) bool { return a.Outcome != v1alpha1.OutcomeRejected })
 }
 

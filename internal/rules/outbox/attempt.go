@@ -56,7 +56,7 @@ func BeginAttempt(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificati
 	st.Phase = v1alpha1.OutboxPending
 	st.NextAttemptTime = nil
 	st.LastAttempt = &v1alpha1.Attempt{Number: start.Number, Holder: holder, StartTime: apiutil.Timestamp(now)}
-	st.Guarantee = GuaranteeNow(&st, provider, now)
+	st.Guarantee = GuaranteeNow(&ob.Spec, &st, provider, now)
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonAttemptRunning, "an attempt is in flight", ob.Generation, now)
 	return st, start
 }
@@ -123,7 +123,7 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 	st.ObservedCorrectionTime = providerhealth.LastConfigChange(provider)
 	// The request may have arrived after the idempotency window ended. Only a response within the window proves that
 	// the provider still knew the key.
-	st.Guarantee = GuaranteeNow(&st, provider, now)
+	st.Guarantee = GuaranteeNow(&ob.Spec, &st, provider, now)
 	appendHistory(&st, attemptOf(start, res, now))
 	phase, delivered := v1alpha1.OutboxPending, metav1.ConditionFalse
 	reason, message := res.Reason, apiutil.Truncate(res.Message, 1024)
@@ -149,7 +149,7 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 	}
 	st.Phase = phase
 	if phase != v1alpha1.OutboxPending {
-		finish(&st, phase, provider, now)
+		finish(&ob.Spec, &st, phase, provider, now)
 	}
 	setDelivered(&st, delivered, reason, message, ob.Generation, now)
 	return st

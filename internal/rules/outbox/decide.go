@@ -103,7 +103,9 @@ func Decide(f Facts) Decision {
 	case apiutil.IsFinished(&f.Outbox.Status):
 		return decideCollection(f)
 	}
-	for _, check := range []func(Facts) (Decision, bool){checkIntent, checkSuppression, checkProvider, checkDeadline, checkQuietHours, checkBackoff} {
+	for _, check := range []func(Facts) (Decision, bool){
+		checkIntent, checkSuppression, checkProvider, checkRestored, checkDeadline, checkQuietHours, checkBackoff,
+	} {
 		if d, isDecided := check(f); isDecided {
 			return d
 		}

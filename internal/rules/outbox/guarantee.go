@@ -11,8 +11,10 @@ import (
 
 // GuaranteeNow returns the current guarantee of an outbox (I11). It is EffectivelyOnce only within the idempotency
 // window that the first attempt opened.
-func GuaranteeNow(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider, now time.Time) v1alpha1.Guarantee {
-	if provider == nil || provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
+func GuaranteeNow(
+	spec *v1alpha1.NotificationOutboxSpec, st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider, now time.Time,
+) v1alpha1.Guarantee {
+	if provider == nil || provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed || HasChangedKey(spec) {
 		return v1alpha1.GuaranteeAtLeastOnce
 	}
 	if end, ok := WindowEnd(st, provider); ok && !now.Before(end) {
@@ -32,5 +34,5 @@ func WindowEnd(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.Notific
 
 // ProviderGuarantee returns the guarantee of a first attempt at a provider.
 func ProviderGuarantee(provider *v1alpha1.NotificationProvider) v1alpha1.Guarantee {
-	return GuaranteeNow(&v1alpha1.NotificationOutboxStatus{}, provider, time.Time{})
+	return GuaranteeNow(&v1alpha1.NotificationOutboxSpec{}, &v1alpha1.NotificationOutboxStatus{}, provider, time.Time{})
 }

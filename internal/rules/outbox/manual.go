@@ -111,14 +111,14 @@ func RecordDecision(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notifica
 		st.FinishedTime, st.NextAttemptTime, st.ExcusedSince = nil, apiutil.Timestamp(now), nil
 		st.RetryStartTime, st.ExcusedSeconds = apiutil.Timestamp(now), 0
 		requeueRejectedRecipients(&st)
-		st.Guarantee = GuaranteeNow(&st, provider, now)
+		st.Guarantee = GuaranteeNow(&ob.Spec, &st, provider, now)
 		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonReplayed, message, ob.Generation, now)
 	case v1alpha1.DecisionMarkSent:
-		finish(&st, v1alpha1.OutboxSent, provider, now)
+		finish(&ob.Spec, &st, v1alpha1.OutboxSent, provider, now)
 		st.SentTime = apiutil.Timestamp(now)
 		setDelivered(&st, metav1.ConditionTrue, v1alpha1.ReasonMarkedSent, message, ob.Generation, now)
 	case v1alpha1.DecisionAbandon:
-		finish(&st, v1alpha1.OutboxSuperseded, provider, now)
+		finish(&ob.Spec, &st, v1alpha1.OutboxSuperseded, provider, now)
 		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonAbandoned, message, ob.Generation, now)
 	}
 	return st

@@ -25,10 +25,13 @@ func RestampFinish(st v1alpha1.NotificationOutboxStatus, now time.Time) v1alpha1
 
 // finish moves an outbox to a terminal phase. It also sets the guarantee, which is still empty if the only attempt was
 // lost.
-func finish(st *v1alpha1.NotificationOutboxStatus, phase v1alpha1.OutboxPhase, provider *v1alpha1.NotificationProvider, now time.Time) {
+func finish(
+	spec *v1alpha1.NotificationOutboxSpec, st *v1alpha1.NotificationOutboxStatus, phase v1alpha1.OutboxPhase,
+	provider *v1alpha1.NotificationProvider, now time.Time,
+) {
 	st.Phase = phase
 	if st.Attempts > 0 && st.Guarantee == "" {
-		st.Guarantee = GuaranteeNow(st, provider, now)
+		st.Guarantee = GuaranteeNow(spec, st, provider, now)
 	}
 	st.FinishedTime = apiutil.Timestamp(now)
 	st.NextAttemptTime = nil
@@ -38,7 +41,7 @@ func finish(st *v1alpha1.NotificationOutboxStatus, phase v1alpha1.OutboxPhase, p
 // RecordFinish returns the status of an outbox that finishes without an attempt.
 func RecordFinish(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, d Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := RecordLostAttempt(ob, lost)
-	finish(&st, d.Phase, provider, now)
+	finish(&ob.Spec, &st, d.Phase, provider, now)
 	setDelivered(&st, metav1.ConditionFalse, d.Reason, cmp.Or(d.Message.String(), finishMessages[d.Reason]), ob.Generation, now)
 	return st
 }

@@ -199,7 +199,7 @@ func TestI11_GuaranteeHoldsWithinTheWindow(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			st := &v1alpha1.NotificationOutboxStatus{FirstAttemptTime: tc.first, RetryStartTime: metaTime(tc.now)}
-			if got := outbox.GuaranteeNow(st, tc.provider, tc.now); got != tc.want {
+			if got := outbox.GuaranteeNow(&v1alpha1.NotificationOutboxSpec{}, st, tc.provider, tc.now); got != tc.want {
 				t.Errorf("%s, want %s", got, tc.want)
 			}
 		})

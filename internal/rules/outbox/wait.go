@@ -35,7 +35,7 @@ func RecordWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next
 	if !isOpen || st.Guarantee == "" || f.Provider == nil {
 		return st, d.At
 	}
-	st.Guarantee = GuaranteeNow(&st, f.Provider, f.Now)
+	st.Guarantee = GuaranteeNow(&f.Outbox.Spec, &st, f.Provider, f.Now)
 	if end, _ := WindowEnd(&st, f.Provider); f.Now.Before(end) {
 		return st, apiutil.Earlier(d.At, end)
 	}
@@ -47,7 +47,7 @@ func RecordBlocked(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 	st := *ob.Status.DeepCopy()
 	if d.Reason != v1alpha1.ReasonNotRequested {
 		st.Phase = v1alpha1.OutboxPending
-		st.Guarantee = GuaranteeNow(&st, provider, now)
+		st.Guarantee = GuaranteeNow(&ob.Spec, &st, provider, now)
 		switch {
 		case pausesDeadline(d.Reason) && st.ExcusedSince == nil:
 			st.ExcusedSince = apiutil.Timestamp(now)

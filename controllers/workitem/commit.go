@@ -4,7 +4,6 @@
 package workitem
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -20,12 +19,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/tracing"
 )
@@ -77,8 +73,9 @@ func (r *Reconciler) recordLostRace(ctx context.Context, item *v1alpha1.WorkItem
 func (p *reconciliation) createMissingOutboxes(ctx context.Context) error {
 	for i := range p.item.Status.Notifications {
 		in := &p.item.Status.Notifications[i]
+		awaitsProvider := p.facts.MissingProviders[in.ProviderName] && !intent.IsResolve(in)
 		if !lifecycle.IsPending(in.Phase) || p.facts.Outboxes[in.OutboxName] != nil || p.facts.NameConflicts[in.OutboxName] ||
-			p.facts.MissingProviders[in.ProviderName] || lifecycle.IsBlockedByTrigger(p.facts, in) || intent.IsSuppressed(p.item, in) {
+			awaitsProvider || lifecycle.IsBlockedByTrigger(p.facts, in) || intent.IsSuppressed(p.item, in) {
 			continue
 		}
 		if err := p.createOutbox(ctx, *in); err != nil {
@@ -100,7 +97,7 @@ func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) e
 		p.requeueBy(until)
 		return nil
 	}
-	target, err := p.providers.Find(ctx, key.Namespace, in.ProviderName)
+	target, err := p.findRenderingProvider(ctx, &in)
 	if errors.Is(err, sharing.ErrNotSynced) {
 		p.requeueBy(p.now.Add(sharingRetry))
 		return nil
@@ -118,12 +115,10 @@ func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) e
 	if err != nil || source == nil {
 		return err
 	}
-	event, replyTo, recipient := p.buildEvent(source, &in)
-	payload, err := provider.RenderPayload(target, event)
+	payload, err := p.renderPayload(source, &in, target)
 	if err != nil {
 		return fmt.Errorf("rendering outbox %s: %w", key.Name, err)
 	}
-	payload.ReplyTo, payload.Recipient = replyTo, recipient
 	ob := outbox.New(source, &in, payload)
 	isCommittedHere := slices.ContainsFunc(p.fired, func(fired v1alpha1.Intent) bool { return fired.OutboxName == in.OutboxName })
 	recordSpan := tracing.StartOutbox(ctx, ob, isCommittedHere)
@@ -146,37 +141,6 @@ func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) e
 		return nil
 	}
 	return fmt.Errorf("creating outbox %s: %w", key.Name, err)
-}
-
-// buildEvent returns the event for an intent. For a follow-up, recipient is the recipient of the most recent message
-// that it refers to, and replyTo is the provider's ID for the first of those messages that went to that recipient.
-func (p *reconciliation) buildEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (event message.Event, replyTo string, recipient v1alpha1.Recipient) {
-	event = message.NewEvent(item, in)
-	event.Data.Cluster = p.clusterName
-	if !intent.IsFollowUp(in.Transition) {
-		if grant, ok := signedlink.GrantForIntent(item, in); ok && p.answerURL != "" {
-			event.Data.AnswerURL = grant.UnsignedURL(p.answerURL)
-		}
-		return event, "", ""
-	}
-	for _, earlier := range intent.ReferencedBy(item.Status.Notifications, in) {
-		ob := p.facts.Outboxes[earlier.OutboxName]
-		if ob != nil && !apiutil.MayHaveArrived(ob) {
-			continue
-		}
-		if in.Transition == v1alpha1.TransitionAcknowledged {
-			event.Data.Acknowledges = earlier.IdempotencyKey
-		} else {
-			event.Data.Clears = append(event.Data.Clears, earlier.IdempotencyKey)
-		}
-		if ob != nil {
-			if latest := outbox.DeliveredTo(ob); latest != recipient {
-				replyTo, recipient = "", latest
-			}
-			replyTo = cmp.Or(replyTo, ob.Status.Receipt)
-		}
-	}
-	return event, replyTo, recipient
 }
 
 // getCurrentItem returns the item to render an outbox from, or nil if the intent is no longer pending or is suppressed.
@@ -224,6 +188,7 @@ func (p *reconciliation) reportCommit(ctx context.Context, before *v1alpha1.Work
 	p.recordMissingProviderEvent(ctx, before, after)
 	p.recordProviderAddedEvent(after, d.Added)
 	p.recordDueTimeMovedEvent(before, after)
+	p.recordRestoredEvent(before, after)
 }
 
 // transitionDelay returns the time between the missed due time and the commit of the transition.

@@ -4,6 +4,7 @@
 package workitem
 
 import (
+	"cmp"
 	"context"
 	"strconv"
 	"strings"
@@ -31,6 +32,7 @@ const (
 	reasonAdded    = "ProviderAdded"
 	reasonDueMoved = "DueTimeMoved"
 	reasonReleased = "AcknowledgementEnded"
+	reasonRestored = "Restored"
 )
 
 // recordTransitionEvents emits Events for the committed transitions. All escalation steps share one Event, because only
@@ -58,10 +60,17 @@ func (p *reconciliation) recordTransitionEvents(item *v1alpha1.WorkItem, fired [
 	}
 }
 
+// repeatPrefixes starts the Event for a repeat, by cause.
+var repeatPrefixes = map[v1alpha1.RepeatCause]string{
+	"":                                  "Still overdue",
+	v1alpha1.RepeatAcknowledgementEnded: "Still overdue after the acknowledgement ended",
+	v1alpha1.RepeatReassigned:           "Reassigned while overdue",
+}
+
 func (p *reconciliation) recordReminderOrRepeatEvent(item *v1alpha1.WorkItem, f lifecycle.Firing) {
 	prefix, due := "Reminder: due at", item.Spec.DueTime
 	if f.Transition == v1alpha1.TransitionRepeated {
-		prefix, due = "Still overdue: due at", item.Status.OverdueTime
+		prefix, due = repeatPrefixes[f.Cause]+": due at", item.Status.OverdueTime
 	}
 	p.events.Eventf(item, nil, corev1.EventTypeNormal, string(f.Transition), actionTransition,
 		"%s %s; providers to notify: %d", prefix, due.UTC().Format(time.RFC3339), len(f.Notify))
@@ -129,16 +138,25 @@ func (p *reconciliation) recordProviderAddedEvent(item *v1alpha1.WorkItem, added
 	}
 }
 
-// recordDueTimeMovedEvent warns that the due time of a completed item moved later and that no notification will be
-// sent. This happens if the item does not specify which due time it was completed for.
+// recordDueTimeMovedEvent warns that the due time of a finished item moved later and that no notification will be sent.
+// This happens if the item is cancelled, or does not specify which due time it was completed for.
 func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkItem) {
-	previous, current := before.Status.CompletedDueTime, after.Status.CompletedDueTime
+	previous := cmp.Or(before.Status.CompletedDueTime, before.Status.CancelledDueTime)
+	current := cmp.Or(after.Status.CompletedDueTime, after.Status.CancelledDueTime)
 	if previous == nil || current == nil || !current.After(previous.Time) {
 		return
 	}
 	p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
-		"dueTime changed from %s to %s, but the item is still Completed, so no notifications will be sent. To reopen it, set spec.state to Active",
-		previous.UTC().Format(time.RFC3339), current.UTC().Format(time.RFC3339))
+		"dueTime changed from %s to %s, but the item is still %s, so no notifications will be sent. To reopen it, set spec.state to Active",
+		previous.UTC().Format(time.RFC3339), current.UTC().Format(time.RFC3339), after.Status.Phase)
+}
+
+// recordRestoredEvent reports that the controller has adopted a status from a backup.
+func (p *reconciliation) recordRestoredEvent(before, after *v1alpha1.WorkItem) {
+	if intent.IsRestored(before) {
+		p.events.Eventf(after, nil, corev1.EventTypeNormal, reasonRestored, actionRecord,
+			"Adopted the status of the WorkItem with UID %s; notifications that it records as sent are not sent again", intent.StatusUID(before))
+	}
 }
 
 // recordPhaseEvent emits an Event for a phase change that a user caused.

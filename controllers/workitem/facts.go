@@ -6,7 +6,6 @@ package workitem
 import (
 	"context"
 	"fmt"
-	"maps"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -49,14 +48,8 @@ func (p *reconciliation) gatherFacts(ctx context.Context) error {
 	return nil
 }
 
-// evaluate decides the item's transitions. It omits missing providers, so they get repeats even while an incident is
-// open, and the item reports that it cannot notify them.
 func (p *reconciliation) evaluate() {
-	existing := maps.Clone(p.facts.Providers)
-	for name := range p.facts.MissingProviders {
-		delete(existing, name)
-	}
-	p.decision = lifecycle.Evaluate(p.item, existing, p.now)
+	p.decision = lifecycle.Evaluate(p.item, p.facts.Providers, p.now)
 }
 
 // observeIntent reads an intent's outbox from the cache. A cached outbox may predate the result in the item's status.

@@ -110,3 +110,9 @@ func DefaultCapabilities(t v1alpha1.ProviderType) intent.Capabilities {
 	ApplyDefaults(p)
 	return CapabilitiesOf(p)
 }
+
+// NewIncidentPlaceholder returns a provider for rendering a resolve when the incident's own provider is unavailable. A
+// resolve depends on no setting, and PagerDuty is the only type with incidents.
+func NewIncidentPlaceholder() *v1alpha1.NotificationProvider {
+	return &v1alpha1.NotificationProvider{Spec: v1alpha1.NotificationProviderSpec{Type: v1alpha1.ProviderPagerDuty}}
+}

@@ -155,6 +155,8 @@ func checkOccurrence(f Facts, in *v1alpha1.Intent) string {
 	case !isOngoing && (f.Provider.SendsResolved || f.IsDelayed):
 		// It could arrive after its Cleared and leave an incident open, or be days old.
 		return v1alpha1.ReasonNotOverdue
+	case f.Provider.SendsResolved && IsCleared(st.Notifications, in):
+		return v1alpha1.ReasonOutdated // A newer incident has replaced this one, and nothing would resolve it again.
 	case isLatest && st.NotifyOccurrence == in.Occurrence && !IsTargeted(f.Item, in):
 		return v1alpha1.ReasonNoLongerNotified
 	}
@@ -189,6 +191,8 @@ func checkRepeat(f Facts, in *v1alpha1.Intent) string {
 		return v1alpha1.ReasonLapsed
 	case IsReplaced(f.Item.Status.Notifications, in):
 		return v1alpha1.ReasonOutdated
+	case f.Provider.SendsResolved && f.Item.Status.Notification(in.OutboxName) == nil:
+		return v1alpha1.ReasonOutdated // It was pruned, so a replay could open an incident that is never resolved.
 	}
 	return ""
 }

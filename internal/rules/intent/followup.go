@@ -23,16 +23,19 @@ func IsFollowUp(t v1alpha1.Transition) bool {
 	return t == v1alpha1.TransitionCleared || t == v1alpha1.TransitionAcknowledged
 }
 
-// ReferencedBy returns the triggers of a follow-up, in order. Triggers always precede their follow-up in all.
+// ReferencedBy returns, in order, the triggers of a follow-up or the earlier triggers of a retrigger's incident. They
+// always precede in.
 func ReferencedBy(all []v1alpha1.Intent, in *v1alpha1.Intent) []*v1alpha1.Intent {
 	var out []*v1alpha1.Intent
+	key := in.IncidentKey
 	for i := range all {
 		earlier := &all[i]
 		if earlier.OutboxName == in.OutboxName {
 			break
 		}
-		if !IsFollowUp(earlier.Transition) && RefersTo(in, earlier) {
-			out = append(out, earlier)
+		isNamed := IsFollowUp(in.Transition) && RefersTo(in, earlier)
+		if !IsFollowUp(earlier.Transition) && (isNamed || IncidentKey(earlier) == key) {
+			out, key = append(out, earlier), IncidentKey(earlier)
 		}
 	}
 	return out

@@ -113,6 +113,14 @@ func IdentityOf(ob *v1alpha1.NotificationOutbox) Identity {
 	}
 }
 
+// IdentityIn returns the identity that an intent has in an item.
+func IdentityIn(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Identity {
+	return Identity{
+		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: in.Transition, Level: in.EscalationLevel,
+		Detail: parseDetail(in.IdempotencyKey, in.Transition), Occurrence: in.Occurrence, Provider: in.ProviderName,
+	}
+}
+
 // New returns the intent for a notification whose transition is committed at now.
 func New(id Identity, now time.Time) v1alpha1.Intent {
 	return v1alpha1.Intent{

@@ -17,7 +17,10 @@ import (
 // names. Before the due time it names the upcoming occurrence, and it lapses if dueTime changes.
 func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	ack, occurrence := item.Spec.Acknowledgement, PeriodOf(d.Phase, d.Occurrence).Occurrence
-	if ack == nil || !intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) || (ack.UID != "" && ack.UID != item.UID) {
+	if ack == nil || !intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) || (ack.UID != "" && !intent.HasUID(item, ack.UID)) {
+		return
+	}
+	if d.EndedAcknowledgementDigest != "" {
 		return
 	}
 	if d.Phase == v1alpha1.PhaseOpen && ack.DueTime != nil && !ack.DueTime.Equal(item.Spec.DueTime) {
@@ -48,6 +51,35 @@ func restoreAcknowledgedPhase(d *Decision, item *v1alpha1.WorkItem) {
 	if digest := digestOf(ack); matchesDigest(st, digest) {
 		d.AcknowledgedPhase, d.AcknowledgementDigest = st.AcknowledgedPhase, digest
 	}
+}
+
+// findEndedAcknowledgement returns the digest of the item's acknowledgement if a reassignment has ended it, or "".
+//
+// If the controller missed several edits, it cannot know whether the acknowledgement came before the reassignment. It
+// then ends, because an unnecessary notification does less harm than a new assignee who is never notified.
+func findEndedAcknowledgement(item *v1alpha1.WorkItem) string {
+	ack, st := item.Spec.Acknowledgement, &item.Status
+	if ack == nil {
+		return ""
+	}
+	isByAssignee := ack.By != "" && apiutil.IsSameAssignee(ack.By, item.Spec.Assignee)
+	isFromSameEdit := item.Generation == st.ObservedGeneration+1 && !intent.IsAcknowledged(item)
+	endsNow := isReassigned(item) && !isByAssignee && !isFromSameEdit
+	if digest := digestOf(ack); endsNow || digest == st.EndedAcknowledgementDigest {
+		return digest
+	}
+	return ""
+}
+
+// isReassigned reports whether the assignee has changed since the status was committed.
+func isReassigned(item *v1alpha1.WorkItem) bool {
+	return !isFromOlderVersion(&item.Status) && !apiutil.IsSameAssignee(item.Status.Assignee, item.Spec.Assignee)
+}
+
+// hasAcknowledgementEnded reports whether the decision ends the acknowledgement of an occurrence that continues.
+func hasAcknowledgementEnded(d *Decision, item *v1alpha1.WorkItem) bool {
+	st := &item.Status
+	return !isFromOlderVersion(st) && intent.IsOngoing(st, d.Occurrence) && intent.IsAcknowledged(item) && !d.IsAcknowledged
 }
 
 func digestOf(ack *v1alpha1.Acknowledgement) string {

@@ -62,3 +62,18 @@ func matchesDigest(st *v1alpha1.WorkItemStatus, digest string) bool {
 func wasCompletedWithoutDueTime(st *v1alpha1.WorkItemStatus) bool {
 	return st.Phase == v1alpha1.PhaseCompleted && st.CompletedDueTime == nil
 }
+
+// isFromOlderVersion reports whether 0e26efe or an earlier version wrote a status. The upgrade must notify no one, so
+// what changed since that write is not announced: the assignee is unknown, an acknowledgement may have expired long
+// ago, and repeats of an unacknowledged incident were skipped. Remove it, and the next function, when objects stored by
+// 0e26efe are no longer supported.
+func isFromOlderVersion(st *v1alpha1.WorkItemStatus) bool { return st.UID == "" }
+
+// omitNewFields leaves the fields that older versions lack out of the desired status of an item that does not need them
+// yet, so that an upgrade does not rewrite every idle item. The item's next write adds them.
+func omitNewFields(desired *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
+	needsThem := desired.Phase == v1alpha1.PhaseOverdue || intent.IsAcknowledged(item) || intent.IsRestored(item)
+	if isFromOlderVersion(&item.Status) && !needsThem {
+		desired.UID, desired.Assignee = "", ""
+	}
+}

@@ -23,6 +23,8 @@ type Firing struct {
 	Level int32
 	// Detail distinguishes reminders and repeats; see intent.Identity.
 	Detail string
+	// Cause is set for a repeat that repeatEvery did not cause.
+	Cause v1alpha1.RepeatCause
 	// Notify lists the providers to notify.
 	Notify []v1alpha1.NotifyTarget
 }
@@ -37,11 +39,10 @@ type Decision struct {
 	OverdueTime *metav1.Time
 	// IsAcknowledged is true if the item has a valid acknowledgement.
 	IsAcknowledged bool
-	// AcknowledgedPhase and AcknowledgementDigest are copied to the status fields of the same names.
-	AcknowledgedPhase     v1alpha1.WorkItemPhase
-	AcknowledgementDigest string
-	// ReminderDueTime and ReminderStartTime are copied to the status fields of the same names.
-	ReminderDueTime, ReminderStartTime *metav1.Time
+	// The next fields are copied to the status fields of the same names.
+	AcknowledgedPhase                                 v1alpha1.WorkItemPhase
+	AcknowledgementDigest, EndedAcknowledgementDigest string
+	ReminderDueTime, ReminderStartTime, RepeatTime    *metav1.Time
 	// NotifyOccurrence is the latest occurrence to which changes of spec.notify and spec.escalations apply.
 	NotifyOccurrence int32
 	// Fired lists the transitions to commit, in order.
@@ -49,8 +50,6 @@ type Decision struct {
 	// Added lists the providers that were added to transitions that have already fired. They are notified now; see
 	// NotifyOccurrence.
 	Added []Firing
-	// IsRepeatSkipped is true if a repeat is due but no provider needs it.
-	IsRepeatSkipped bool
 	// HasChanged is true if the phase, occurrence or level differs from the committed status.
 	HasChanged bool
 	// NextCheck is when to evaluate the item again, or zero if time alone changes nothing.
@@ -63,13 +62,14 @@ func (d *Decision) checkAgainAt(t time.Time) { d.NextCheck = apiutil.Earlier(d.N
 // IsUrgent reports whether the decision must be committed before any other work, because it starts or stops
 // notifications.
 func (d *Decision) IsUrgent(item *v1alpha1.WorkItem) bool {
-	return d.HasChanged || len(d.Fired)+len(d.Added) > 0 || d.IsAcknowledged != intent.IsAcknowledged(item)
+	return d.HasChanged || len(d.Fired)+len(d.Added) > 0 || d.IsAcknowledged != intent.IsAcknowledged(item) || intent.IsRestored(item)
 }
 
 // Evaluate decides which phase an item should have and which transitions fire. providers only affects repeats.
 func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decision {
 	st := &item.Status
 	d := Decision{Occurrence: st.Occurrence, Level: st.EscalationLevel, OverdueTime: st.OverdueTime, NotifyOccurrence: st.NotifyOccurrence}
+	d.RepeatTime, d.EndedAcknowledgementDigest = st.RepeatTime, findEndedAcknowledgement(item)
 	restoreAcknowledgedPhase(&d, item)
 	wanted, due := item.Spec.Wanted(), item.Spec.DueAt()
 	switch {
@@ -100,7 +100,7 @@ func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, no
 	if item.Status.Phase != v1alpha1.PhaseOverdue || item.Status.Occurrence < 1 || isOverdueAgain(item) {
 		d.Occurrence = min(d.Occurrence, math.MaxInt32-1) + 1
 		d.Level = 0
-		d.OverdueTime = nil
+		d.OverdueTime, d.RepeatTime = nil, nil
 		d.NotifyOccurrence = d.Occurrence
 		d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionOverdue, Notify: item.Spec.Notify})
 	} else if d.NotifyOccurrence == d.Occurrence {
@@ -111,7 +111,7 @@ func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, no
 	}
 	if applyAcknowledgement(d, item, now); !d.IsAcknowledged {
 		applyEscalations(d, item, now)
-		applyRepeat(d, item, providers, now)
+		applyRepeats(d, item, providers, now)
 	}
 }
 

@@ -23,7 +23,7 @@ func reconcileFollowUps(f Facts, d Decision, intents []v1alpha1.Intent) []v1alph
 	}
 	for _, transition := range []v1alpha1.Transition{v1alpha1.TransitionCleared, v1alpha1.TransitionAcknowledged} {
 		for _, i := range view {
-			if i.needsFollowUp(transition) {
+			if view.needsFollowUp(f.Item, d, i, transition) {
 				followUp := newFollowUp(f, d, transition, i, intents)
 				view.attach(&followUp)
 				intents = append(intents, followUp)
@@ -33,20 +33,43 @@ func reconcileFollowUps(f Facts, d Decision, intents []v1alpha1.Intent) []v1alph
 	return intents
 }
 
-// needsFollowUp reports whether a new intent is needed to bring an incident to its desired state.
-func (i *incident) needsFollowUp(transition v1alpha1.Transition) bool {
+// needsFollowUp reports whether a new intent is needed to bring an incident to its desired state. A provider without
+// incidents is notified only of changes, so enabling onEnd or onAcknowledge announces nothing from the past.
+func (v incidents) needsFollowUp(item *v1alpha1.WorkItem, d Decision, i *incident, transition v1alpha1.Transition) bool {
+	if i.desired != stateAfter[transition] || i.observed() == notTriggered {
+		return false
+	}
 	// A superseded follow-up counts too: it is revived when needed, unless a user abandoned it.
 	isRecorded := slices.ContainsFunc(i.followUps, func(in *v1alpha1.Intent) bool {
 		return in.Transition == transition && !isDroppedClearing(in)
 	})
-	switch {
-	case i.desired != stateAfter[transition] || isRecorded:
-		return false
-	case i.desired == acknowledged:
-		return i.provider.OpensIncidents && i.observed() == triggered
+	if i.desired == acknowledged {
+		isNews := !intent.IsAcknowledged(item) && v.findLastMessage(i.trigger.ProviderName) == i
+		return i.provider.SendsAcknowledged && !isRecorded && i.observed() == triggered && (i.provider.OpensIncidents || isNews)
 	}
-	// Only a change is announced, so enabling onEnd does not clear the notifications of the past.
-	return i.provider.SendsResolved && i.observed() != notTriggered && (i.applied || wasLeftOpen(i))
+	if isRecorded {
+		// Recipients who were notified of a snooze expect the item to return.
+		finishesNow := item.Status.Phase == v1alpha1.PhaseOpen && !IsActive(item)
+		return i.provider.SendsResolved && finishesNow && i.trigger.Occurrence >= d.Occurrence && i.isSnoozeAnnounced() &&
+			v.findLastMessage(i.trigger.ProviderName) == i
+	}
+	return i.provider.SendsResolved && (i.applied || i.trigger.IncidentKey != "" || wasLeftOpen(i))
+}
+
+// findLastMessage returns the latest of a provider's notifications that may have arrived, or else the first that still can.
+func (v incidents) findLastMessage(provider string) (last *incident) {
+	for _, i := range v {
+		if i.trigger.ProviderName == provider && (i.mayHaveArrived || (last == nil && !i.isFinished)) {
+			last = i
+		}
+	}
+	return last
+}
+
+// isSnoozeAnnounced reports whether the last follow-up is a message that the item was snoozed.
+func (i *incident) isSnoozeAnnounced() bool {
+	last := i.followUps[len(i.followUps)-1]
+	return last.Cleared != nil && last.Cleared.Reason == v1alpha1.ClearSnoozed && !intent.IsResolve(last)
 }
 
 // updateFollowUp supersedes a follow-up once it is certain that none of its triggers arrived, and revives it if one is
@@ -83,6 +106,8 @@ func newFollowUp(f Facts, d Decision, transition v1alpha1.Transition, i *inciden
 	switch {
 	case transition == v1alpha1.TransitionAcknowledged:
 		out.Acknowledges = i.trigger.OutboxName
+	case intent.AppliesIn(f.Item, d.Phase, d.Occurrence, i.trigger):
+		out.Cleared = &v1alpha1.Clearing{Reason: v1alpha1.ClearReplaced, OutboxName: i.trigger.OutboxName}
 	case i.provider.OpensIncidents:
 		out.Cleared = &v1alpha1.Clearing{Reason: clearReason(f.Item, d), OutboxName: i.trigger.OutboxName}
 	default:

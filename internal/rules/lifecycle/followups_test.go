@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -195,4 +196,52 @@ func TestPartiallyDeliveredCompletionDoesNotBlockDeletion(t *testing.T) {
 	if !lifecycle.IsFullyDelivered(&v1alpha1.WorkItemStatus{Notifications: []v1alpha1.Intent{in}}) {
 		t.Error("the item is kept")
 	}
+}
+
+func TestCleared_CompletionAfterSnoozeIsAnnounced(t *testing.T) {
+	t.Parallel()
+	w := notifiedWorld(t, retitled, team, pager)
+	w.capabilities[team] = chatCapabilities
+	checkSent(t, w.runDay(t, 41, func(s *v1alpha1.WorkItemSpec) { s.SnoozedUntil = metaTime(minute(50 * day)) }), pager+": Cleared-1:1", "team: Cleared-1:1")
+	checkSent(t, w.runDay(t, 42, completeItem), "team: Cleared-2:1")
+	checkSent(t, w.runDay(t, 43, retitled))
+}
+
+func TestAcknowledged_ReachesProvidersThatOptIn(t *testing.T) {
+	t.Parallel()
+	w := notifiedWorld(t, repeatDaily, team, "boss")
+	w.capabilities[team] = intent.Capabilities{SendsAcknowledged: true}
+	checkSent(t, w.runDay(t, 41, retitled), "boss: Repeated-1:1", "team: Repeated-1:1")
+	checkSent(t, w.runDay(t, 41, acknowledgeUntil(50)), "team: Acknowledged-1:1")
+	w.capabilities["boss"] = w.capabilities[team]
+	checkSent(t, w.runDay(t, 42, retitled))
+}
+
+// The provider's capabilities are unknown once it is deleted, and its outbox may be gone too.
+func TestCleared_IsRecordedForMissingIncidentProvider(t *testing.T) {
+	t.Parallel()
+	w := notifiedWorld(t, retitled, pager)
+	clear(w.outboxes)
+	delete(w.capabilities, pager)
+	w.providers[pager] = false
+	w.runDay(t, 41, completeItem)
+	if all := w.item.Status.Notifications; len(all) != 2 || !intent.IsResolve(&all[1]) {
+		t.Errorf("no resolve is recorded: %+v", all)
+	}
+}
+
+func TestCleared_FailedResolveOutlivesItsOccurrenceAndOutbox(t *testing.T) {
+	t.Parallel()
+	w := notifiedWorld(t, retitled, pager)
+	w.isDown = true
+	w.runDay(t, 41, due(50))
+	name := w.item.Status.Notifications[1].OutboxName
+	w.finish(name, v1alpha1.OutboxDeadLettered)
+	w.isDown = false
+	checkSent(t, w.runDay(t, 50, retitled), pager+": Overdue:2")
+	if in := w.item.Status.Notification(name); in == nil || !intent.IsFailedResolve(in) {
+		t.Fatalf("the failed resolve is %+v in the next occurrence", in)
+	}
+	delete(w.outboxes, name)
+	checkSent(t, w.runDay(t, 51, retitled), pager+": Cleared-1:1")
 }

@@ -23,9 +23,6 @@ type Upcoming struct {
 
 // Forecast yields the transitions that fire after now if no user acts and every notification is delivered. It runs the
 // controller's rules on a copy of the item. Only the first repeat is included.
-//
-// Repeats to a provider that is missing from providers are included, although the controller skips them if that
-// provider opens incidents.
 func Forecast(item *v1alpha1.WorkItem, providers Providers, now time.Time) iter.Seq[Upcoming] {
 	return func(yield func(Upcoming) bool) {
 		item, at := item.DeepCopy(), now
@@ -59,22 +56,40 @@ func NextNotification(item *v1alpha1.WorkItem, providers Providers, now time.Tim
 // next time at which one can fire.
 func simulateReconcile(item *v1alpha1.WorkItem, providers Providers, now time.Time) (fired []Firing, next time.Time) {
 	d := Evaluate(item, providers, now)
-	fired, next = d.Fired, d.NextCheck
-	isDeferred := func(in v1alpha1.Intent) bool { return intent.IsDeferredByAcknowledgement(&item.Status, &in) }
-	if intent.IsAcknowledged(item) && !d.IsAcknowledged && slices.ContainsFunc(item.Status.Notifications, isDeferred) {
-		fired = append([]Firing{{Transition: v1alpha1.TransitionOverdue, Notify: item.Spec.Notify}}, fired...)
+	if intent.IsAcknowledged(item) && !d.IsAcknowledged {
+		fired = findDeferredSteps(item)
 	}
-	if d.IsRepeatSkipped { // The following repeats are skipped too, until something else happens.
-		withoutRepeats := *item
-		withoutRepeats.Spec.RepeatEvery = ""
-		next = Evaluate(&withoutRepeats, providers, now).NextCheck
-	}
-	if d.IsUrgent(item) || item.Status.ObservedGeneration != item.Generation {
+	fired = append(fired, d.Fired...)
+	if d.IsUrgent(item) || item.Status.ObservedGeneration != item.Generation || isFromOlderVersion(&item.Status) {
 		item.Status = buildStatus(Facts{Item: item, Now: now, Providers: providers}, d, false)
+	}
+	for i := range item.Status.Notifications {
+		in := &item.Status.Notifications[i]
+		isUnsent := IsPending(in.Phase) || in.Reason == v1alpha1.ReasonLapsed
+		if isUnsent && !intent.IsSuppressed(item, in) {
+			in.Phase, in.Reason = v1alpha1.NotificationSent, ""
+		}
 	}
 	return slices.DeleteFunc(fired, func(firing Firing) bool {
 		return len(firing.Notify) > 0 && !slices.ContainsFunc(firing.Notify, func(target v1alpha1.NotifyTarget) bool {
 			return !intent.IsSuppressed(item, new(firing.newIntent(item, d, target, now)))
 		})
-	}), next
+	}), d.NextCheck
+}
+
+// findDeferredSteps returns the overdue notifications and escalations that wait for the acknowledgement to end.
+func findDeferredSteps(item *v1alpha1.WorkItem) []Firing {
+	var steps []Firing
+	for _, in := range item.Status.Notifications {
+		isStep := in.Transition == v1alpha1.TransitionOverdue || in.Transition == v1alpha1.TransitionEscalated
+		if !isStep || in.Reason != v1alpha1.ReasonLapsed || !intent.IsOngoing(&item.Status, in.Occurrence) {
+			continue
+		}
+		if len(steps) == 0 || steps[len(steps)-1].Level != in.EscalationLevel {
+			steps = append(steps, Firing{Transition: in.Transition, Level: in.EscalationLevel})
+		}
+		last := &steps[len(steps)-1]
+		last.Notify = append(last.Notify, v1alpha1.NotifyTarget{ProviderName: in.ProviderName})
+	}
+	return steps
 }

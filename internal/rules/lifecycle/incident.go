@@ -30,29 +30,44 @@ var stateAfter = map[v1alpha1.Transition]incidentState{
 	v1alpha1.TransitionCleared:      resolved,
 }
 
-// incident is the receiver's view of one reminder, overdue notification, escalation or repeat. It is derived from the
-// status and never stored. A provider without incidents is modelled the same way; its capabilities decide which
-// follow-ups it gets.
+// incident is the receiver's view of one reminder, overdue notification, escalation or repeat, together with the repeats
+// that trigger it again. It is derived from the status and never stored. A provider without incidents is modelled the
+// same way; its capabilities decide which follow-ups it gets.
 type incident struct {
+	// delivery covers the trigger and the retriggers.
 	delivery
-	trigger   *v1alpha1.Intent
-	followUps []*v1alpha1.Intent
-	provider  intent.Capabilities
-	desired   incidentState
+	trigger    *v1alpha1.Intent
+	retriggers []*v1alpha1.Intent
+	followUps  []*v1alpha1.Intent
+	provider   intent.Capabilities
+	desired    incidentState
 	// applied is true if the trigger applied to the committed status, before the decision.
 	applied bool
 }
 
-// delivery is the progress of a trigger.
-type delivery struct{ hasOutbox, mayHaveArrived, isFinished bool }
+// delivery is the progress of one or more triggers.
+type delivery struct{ hasOutbox, mayHaveArrived, isSent, isFinished bool }
+
+func (d delivery) plus(other delivery) delivery {
+	return delivery{
+		hasOutbox: d.hasOutbox || other.hasOutbox, mayHaveArrived: d.mayHaveArrived || other.mayHaveArrived,
+		isSent: d.isSent || other.isSent, isFinished: d.isFinished && other.isFinished,
+	}
+}
 
 func newDelivery(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) delivery {
-	isFinished := !IsPending(PhaseOf(in, ob))
-	if ob != nil {
-		return delivery{hasOutbox: true, mayHaveArrived: apiutil.MayHaveArrived(ob), isFinished: isFinished}
+	phase := PhaseOf(in, ob)
+	d := delivery{hasOutbox: ob != nil, isSent: phase == v1alpha1.NotificationSent, isFinished: !IsPending(phase)}
+	switch {
+	case in.PreviousKey != "":
+		d.mayHaveArrived = true
+	case ob != nil:
+		d.mayHaveArrived = apiutil.MayHaveArrived(ob)
+	default:
+		wasNeverSent := phase == v1alpha1.NotificationSuperseded && in.Reason != v1alpha1.ReasonGivenUp
+		d.mayHaveArrived = d.isFinished && !wasNeverSent
 	}
-	wasNeverSent := in.Phase == v1alpha1.NotificationSuperseded && in.Reason != v1alpha1.ReasonGivenUp
-	return delivery{mayHaveArrived: isFinished && !wasNeverSent, isFinished: isFinished}
+	return d
 }
 
 // observed returns the state of the incident once its recorded notifications are delivered.
@@ -75,14 +90,19 @@ func (i *incident) has(transition v1alpha1.Transition) bool {
 	})
 }
 
-// isLost reports whether the trigger may have failed and will not be sent again. A trigger that a user abandoned
-// needs no replacement.
-func (i *incident) isLost(item *v1alpha1.WorkItem) bool {
+// mayBeAcknowledged reports whether an acknowledgement was sent, will be, or was stopped after an ambiguous attempt.
+func (i *incident) mayBeAcknowledged() bool {
+	return i.has(v1alpha1.TransitionAcknowledged) || slices.ContainsFunc(i.followUps, func(in *v1alpha1.Intent) bool {
+		return in.Transition == v1alpha1.TransitionAcknowledged && in.Reason == v1alpha1.ReasonGivenUp
+	})
+}
+
+// replaces reports whether a repeat has opened this incident in place of an earlier, acknowledged one. The repeats of
+// older versions have no incident key. They replace nothing, so that an upgrade sends nothing.
+func (i *incident) replaces(earlier *incident) bool {
 	in := i.trigger
-	if in.Phase == v1alpha1.NotificationSuperseded && in.Reason != v1alpha1.ReasonAbandoned {
-		return !intent.IsReversible(in.Reason) || !intent.IsTargeted(item, in)
-	}
-	return in.Phase == v1alpha1.NotificationDeadLettered
+	return i.isSent && in.Transition == v1alpha1.TransitionRepeated && in.IncidentKey != "" &&
+		in.ProviderName == earlier.trigger.ProviderName && in.Occurrence == earlier.trigger.Occurrence && earlier.mayBeAcknowledged()
 }
 
 // incidents are the incidents of one item, oldest first.
@@ -97,18 +117,46 @@ func newIncidents(f Facts, d Decision, intents []v1alpha1.Intent) incidents {
 			view.attach(in)
 			continue
 		}
-		desired := triggered
-		if !intent.AppliesIn(f.Item, d.Phase, d.Occurrence, in) {
-			desired = resolved
-		} else if d.IsAcknowledged {
-			desired = acknowledged
+		progress := newDelivery(in, f.Outboxes[in.OutboxName])
+		if opened := view.findOpenedBefore(in); opened != nil {
+			opened.retriggers, opened.delivery = append(opened.retriggers, in), opened.plus(progress)
+			continue
 		}
-		view = append(view, &incident{
-			delivery: newDelivery(in, f.Outboxes[in.OutboxName]), trigger: in, provider: f.Providers[in.ProviderName],
-			desired: desired, applied: appliedToStatus(&f.Item.Status, in),
-		})
+		view = append(view, &incident{delivery: progress, trigger: in, provider: findCapabilities(f, in), applied: appliedToStatus(&f.Item.Status, in)})
+	}
+	for n, i := range view {
+		isReplaced := slices.ContainsFunc(view[n+1:], func(later *incident) bool { return later.replaces(i) })
+		switch {
+		case isReplaced || !intent.AppliesIn(f.Item, d.Phase, d.Occurrence, i.trigger):
+			i.desired = resolved
+		case d.IsAcknowledged:
+			i.desired = acknowledged
+		default:
+			i.desired = triggered
+		}
 	}
 	return view
+}
+
+// findCapabilities returns the capabilities of a trigger's provider. An incident must be resolved even if its provider
+// has since been deleted, unshared or given another type.
+func findCapabilities(f Facts, trigger *v1alpha1.Intent) intent.Capabilities {
+	provider := f.Providers[trigger.ProviderName]
+	if trigger.IncidentKey != "" && !provider.OpensIncidents {
+		return intent.Capabilities{OpensIncidents: true, SendsResolved: true}
+	}
+	return provider
+}
+
+// findOpenedBefore returns the incident that a notification triggers again, or nil if it opens its own.
+func (v incidents) findOpenedBefore(in *v1alpha1.Intent) *incident {
+	if !intent.IsRetrigger(in) {
+		return nil
+	}
+	if n := slices.IndexFunc(v, func(i *incident) bool { return intent.IncidentKey(i.trigger) == in.IncidentKey }); n >= 0 {
+		return v[n]
+	}
+	return nil
 }
 
 // appliedToStatus is intent.Applies without the spec, which may have changed since the status was committed.
@@ -138,14 +186,35 @@ func (v incidents) sumDeliveries() (mayHaveArrived, isFinished bool) {
 		!slices.ContainsFunc(v, func(i *incident) bool { return !i.isFinished })
 }
 
-// isAlerting reports whether a provider has an unacknowledged incident for an overdue occurrence, or will have one.
-// Such a provider needs no repeats.
-func (v incidents) isAlerting(item *v1alpha1.WorkItem, occurrence int32, provider string) bool {
+// findAlerting returns a provider's latest incident of an overdue occurrence, or nil if there is none or if it is
+// acknowledged. Triggering an acknowledged incident again would alert no one.
+func (v incidents) findAlerting(occurrence int32, provider string) *incident {
 	for _, i := range slices.Backward(v) {
-		in := i.trigger
-		if in.ProviderName == provider && in.Occurrence == occurrence && in.Transition != v1alpha1.TransitionReminder && !i.isLost(item) {
-			return i.provider.OpensIncidents && !i.has(v1alpha1.TransitionAcknowledged)
+		if i.trigger.ProviderName != provider || !isAboutOverdue(i.trigger, occurrence) || i.observed() == notTriggered {
+			continue
+		}
+		if i.provider.OpensIncidents && !i.mayBeAcknowledged() {
+			return i
+		}
+		break
+	}
+	return nil
+}
+
+// recordIncidents stores the incident key in each pending trigger, so that the incident is resolved even if its provider
+// and its outbox are gone. The intents from index firstNew on are being committed now. Only they can share the key of
+// an earlier incident, because the others may have an outbox already.
+func recordIncidents(f Facts, d Decision, intents []v1alpha1.Intent, firstNew int) {
+	for n := range intents {
+		in := &intents[n]
+		opensIncidents := f.Providers[in.ProviderName].OpensIncidents
+		if n >= firstNew && in.Transition == v1alpha1.TransitionRepeated && (opensIncidents || f.MissingProviders[in.ProviderName]) {
+			if i := newIncidents(f, d, intents[:firstNew]).findAlerting(d.Occurrence, in.ProviderName); i != nil {
+				in.IncidentKey = intent.IncidentKey(i.trigger)
+			}
+		}
+		if opensIncidents && IsPending(in.Phase) && !intent.IsFollowUp(in.Transition) {
+			in.IncidentKey = intent.IncidentKey(in)
 		}
 	}
-	return false
 }

@@ -22,8 +22,10 @@ func (w *world) applyToPager(in *v1alpha1.Intent) {
 		for _, about := range intent.ReferencedBy(w.item.Status.Notifications, in) {
 			delete(w.incidents, about.OutboxName)
 		}
-	default:
+	case !intent.IsRetrigger(in) || len(intent.ReferencedBy(w.item.Status.Notifications, in)) == 0:
 		w.incidents[in.OutboxName] = true
+	default:
+		w.incidents[intent.ReferencedBy(w.item.Status.Notifications, in)[0].OutboxName] = true
 	}
 }
 

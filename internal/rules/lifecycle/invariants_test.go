@@ -133,7 +133,8 @@ func (w *world) commit(t fataler, st v1alpha1.WorkItemStatus, d lifecycle.Decisi
 			t.Fatalf("two intents have the name %s", in.OutboxName)
 		}
 		after[in.OutboxName] = in
-		if id := wrappers.IdentityOf(w.item, &in); id.Name() != in.OutboxName || id.Key() != in.IdempotencyKey {
+		isRestored := !lifecycle.IsPending(in.Phase) && slices.Contains(st.PreviousUIDs, intent.UIDOfKey(in.IdempotencyKey))
+		if id := intent.IdentityIn(w.item, &in); !isRestored && (id.Name() != in.OutboxName || id.Key() != in.IdempotencyKey) {
 			t.Fatalf("I3: intent %s/%s does not match %+v", in.OutboxName, in.IdempotencyKey, id)
 		}
 	}

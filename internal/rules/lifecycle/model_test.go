@@ -60,6 +60,7 @@ type model struct {
 	fired       int // Steps.
 	last        int // When the occurrence's last notification fired.
 	repeated    int
+	wasAcked    bool        // At the previous evaluation, in this occurrence.
 	remindedOf  int         // The due time that reminders are for.
 	armed       int         // Reminders up to this minute are skipped.
 	reminded    map[int]int // The shortest lead time that was sent, by due time.
@@ -108,7 +109,7 @@ func (p *model) evaluate(now int) {
 	switch {
 	case begins:
 		p.occurrence++
-		p.began, p.last, p.fired, p.repeated = now, now, 0, 0
+		p.began, p.last, p.fired, p.repeated, p.wasAcked = now, now, 0, 0, false
 		p.send(now, "Overdue", p.notify, 0)
 		p.escalateAndRepeat(now, dueAt, true)
 	case overdue:
@@ -164,7 +165,8 @@ func (p *model) isAcked(now int) bool {
 }
 
 func (p *model) escalateAndRepeat(now, dueAt int, hasFired bool) {
-	if p.isAcked(now) {
+	hasAckEnded := p.wasAcked
+	if p.wasAcked = p.isAcked(now); p.wasAcked {
 		return
 	}
 	for p.fired < len(p.steps) && now >= dueAt+p.steps[p.fired].after {
@@ -172,18 +174,33 @@ func (p *model) escalateAndRepeat(now, dueAt int, hasFired bool) {
 		p.last, hasFired = now, true
 		p.send(now, fmt.Sprintf("Escalated-%d", p.fired), p.steps[p.fired-1].notify, 0)
 	}
-	if p.every == 0 || hasFired || (now-dueAt)/p.every == (p.last-dueAt)/p.every {
+	isDue := p.every != 0 && (now-dueAt)/p.every != (p.last-dueAt)/p.every
+	if hasFired || (!isDue && !hasAckEnded) {
 		return
 	}
+	p.last = now
 	to := p.notify
 	if p.fired > 0 {
 		to = p.steps[p.fired-1].notify
 	}
-	to = slices.DeleteFunc(slices.Clone(to), func(name string) bool { return name == pager && !p.isLastIncidentAcked() })
-	if len(to) > 0 {
-		p.repeated++
-		p.last = now
-		p.send(now, fmt.Sprintf("Repeated-%d", p.repeated), to, 0)
+	p.repeat(now, to)
+}
+
+// repeat sends a repeat. The pager keeps an unacknowledged incident, and replaces acknowledged ones with a new one.
+func (p *model) repeat(now int, to []string) {
+	before, wasAcked := p.incidents, p.isLastIncidentAcked()
+	p.repeated++
+	p.send(now, fmt.Sprintf("Repeated-%d", p.repeated), to, 0)
+	if !wasAcked {
+		p.incidents = before
+		return
+	}
+	for range before {
+		if slices.Contains(to, pager) {
+			p.incidents = p.incidents[1:]
+			p.cleared[p.occurrence]++
+			p.sent = append(p.sent, delivery{now, pager, fmt.Sprintf("Cleared-%d:%d", p.cleared[p.occurrence], p.occurrence)})
+		}
 	}
 }
 

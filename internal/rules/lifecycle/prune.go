@@ -10,22 +10,31 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// maxRepeatedIncidents is how many delivered repeats are kept for a provider that opens incidents. Each one opened an
-// incident that has to be resolved.
-const maxRepeatedIncidents = 50
+// maxFailedResolves is how many failed resolves are kept, with their triggers, so that they cannot fill the status. The
+// outboxes of older ones remain.
+const maxFailedResolves = 256
 
 // prune removes finished intents that are no longer needed, which bounds the size of the status. It runs after new
 // intents are added, because their sequence numbers continue from the old ones.
 func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 	view := newIncidents(f, d, intents)
 	isNeeded := map[*v1alpha1.Intent]bool{}
-	for n, i := range view {
+	failed := 0
+	for n, i := range slices.Backward(view) {
 		awaitsClearing := slices.ContainsFunc(i.followUps, func(in *v1alpha1.Intent) bool {
 			return in.Transition == v1alpha1.TransitionCleared && !isReported(f, in)
 		})
-		isNeeded[i.trigger] = awaitsClearing || (i.trigger.Occurrence >= d.Occurrence && !i.isObsolete(d, view[n+1:]))
-		for _, followUp := range i.followUps {
-			isNeeded[followUp] = followUp.Occurrence >= d.Occurrence
+		if slices.ContainsFunc(i.followUps, intent.IsFailedResolve) && failed < maxFailedResolves {
+			awaitsClearing = true
+			failed++
+		}
+		hasUnreportedRetrigger := slices.ContainsFunc(i.retriggers, func(in *v1alpha1.Intent) bool { return !isReported(f, in) })
+		isCurrent := i.trigger.Occurrence >= d.Occurrence && !i.isObsolete(d, view[n+1:])
+		if !isCurrent && !awaitsClearing && !hasUnreportedRetrigger && isReported(f, i.trigger) {
+			continue
+		}
+		for _, in := range slices.Concat([]*v1alpha1.Intent{i.trigger}, i.findNeededRetriggers(f), i.followUps) {
+			isNeeded[in] = true
 		}
 	}
 	var out []v1alpha1.Intent
@@ -35,6 +44,19 @@ func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 			!slices.ContainsFunc(intents[n+1:], func(later v1alpha1.Intent) bool { return isSameSeries(in, &later) })
 		if !isReported(f, in) || isNeeded[in] || hasLastNumber {
 			out = append(out, *in)
+		}
+	}
+	return out
+}
+
+// findNeededRetriggers returns the last retrigger, and the last one that may have arrived.
+func (i *incident) findNeededRetriggers(f Facts) (out []*v1alpha1.Intent) {
+	for _, in := range slices.Backward(i.retriggers) {
+		if newDelivery(in, f.Outboxes[in.OutboxName]).mayHaveArrived {
+			return append(out, in)
+		}
+		if len(out) == 0 {
+			out = append(out, in)
 		}
 	}
 	return out
@@ -63,14 +85,10 @@ func (i *incident) isObsolete(d Decision, later incidents) bool {
 	if i.trigger.Transition != v1alpha1.TransitionRepeated {
 		return false
 	}
-	keep, newer := 1, 0
-	if i.provider.OpensIncidents && i.hasOutbox && i.mayHaveArrived {
-		keep = maxRepeatedIncidents
+	if state := i.observed(); i.provider.OpensIncidents && i.provider.SendsResolved && state != notTriggered && state != resolved {
+		return false // It still has to be resolved.
 	}
-	for _, other := range later {
-		if isSameSeries(i.trigger, other.trigger) && (other.mayHaveArrived || !i.mayHaveArrived) {
-			newer++
-		}
-	}
-	return newer >= keep
+	return slices.ContainsFunc(later, func(other *incident) bool {
+		return isSameSeries(i.trigger, other.trigger) && (other.mayHaveArrived || !i.mayHaveArrived)
+	})
 }

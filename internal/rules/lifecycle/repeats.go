@@ -15,46 +15,53 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
-// applyRepeat notifies the most recently notified providers again if a repeat has become due since the last
-// notification. Missed repeats are combined into one.
-func applyRepeat(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
-	if item.Spec.RepeatEvery == "" {
-		return
-	}
-	every, err := period.Parse(item.Spec.RepeatEvery)
-	if err != nil {
-		return // Validation rejects such a period.
-	}
-	due := item.Spec.DueAt().Time
-	d.checkAgainAt(nextMultiple(due, every, now))
-	if len(d.Fired) > 0 {
-		return // The transition that fires now replaces the repeat.
-	}
-	since, number := datetime.Later(due, apiutil.TimeOf(item.Status.OccurrenceTime)), 0
-	for i := range item.Status.Notifications {
-		in := &item.Status.Notifications[i]
-		if in.Occurrence != d.Occurrence || in.Transition == v1alpha1.TransitionReminder || intent.IsFollowUp(in.Transition) {
-			continue
-		}
-		since = datetime.Later(since, apiutil.TimeOf(in.TransitionTime))
-		if in.Transition == v1alpha1.TransitionRepeated {
-			number = max(number, intent.SequenceNumber(in))
-		}
-	}
-	if now.Before(nextMultiple(due, every, since)) {
-		return
-	}
+// applyRepeats notifies providers again: those with a new recipient after a reassignment, and the most recently notified
+// ones when an acknowledgement ends or repeatEvery has passed. Each provider gets at most one notification.
+func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
 	targets := item.Spec.Notify
 	if steps := item.Spec.Escalations[:min(int(d.Level), len(item.Spec.Escalations))]; len(steps) > 0 {
 		targets = steps[len(steps)-1].Notify
 	}
-	view := newIncidents(Facts{Item: item, Providers: providers}, *d, item.Status.Notifications)
-	targets = slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool {
-		return view.isAlerting(item, d.Occurrence, t.ProviderName)
-	})
-	if d.IsRepeatSkipped = len(targets) == 0; !d.IsRepeatSkipped {
-		d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionRepeated, Detail: strconv.Itoa(number + 1), Notify: targets})
+	isDue := len(targets) > 0 && scheduleRepeat(d, item, now)
+	if isReassigned(item) {
+		// A pending notification may or may not reach the new recipient. The dispatcher finds out, and drops the repeat.
+		fireRepeat(d, item, v1alpha1.RepeatReassigned, findReassignedTargets(d, item, providers))
 	}
+	switch {
+	case hasAcknowledgementEnded(d, item):
+		d.RepeatTime = apiutil.Timestamp(now)
+		fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, targets)
+	case isDue:
+		d.RepeatTime = apiutil.Timestamp(now)
+		if isFromOlderVersion(&item.Status) {
+			view := newIncidents(Facts{Item: item, Providers: providers}, *d, item.Status.Notifications)
+			targets = slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool {
+				return view.findAlerting(d.Occurrence, t.ProviderName) != nil
+			})
+		}
+		fireRepeat(d, item, "", targets)
+	}
+}
+
+// scheduleRepeat schedules a check for the next multiple of repeatEvery, and reports whether one has passed since the
+// last notification. Missed repeats are therefore combined into one, and a transition that fires now replaces it.
+func scheduleRepeat(d *Decision, item *v1alpha1.WorkItem, now time.Time) (isDue bool) {
+	if item.Spec.RepeatEvery == "" {
+		return false
+	}
+	every, err := period.Parse(item.Spec.RepeatEvery)
+	if err != nil {
+		return false // Validation rejects such a period.
+	}
+	due := item.Spec.DueAt().Time
+	d.checkAgainAt(nextMultiple(due, every, now))
+	since := datetime.Later(apiutil.TimeOf(item.Status.OccurrenceTime), apiutil.TimeOf(d.RepeatTime))
+	for _, in := range item.Status.Notifications {
+		if isAboutOverdue(&in, d.Occurrence) {
+			since = datetime.Later(since, apiutil.TimeOf(in.TransitionTime))
+		}
+	}
+	return len(d.Fired) == 0 && !now.Before(nextMultiple(due, every, since))
 }
 
 // nextMultiple returns the first time after t that is a whole number of periods after start.
@@ -64,3 +71,49 @@ func nextMultiple(start time.Time, every time.Duration, t time.Time) time.Time {
 	}
 	return t.Add(every - t.Sub(start)%every)
 }
+
+// isAboutOverdue reports whether an intent is the overdue notification, an escalation or a repeat of an occurrence.
+func isAboutOverdue(in *v1alpha1.Intent, occurrence int32) bool {
+	return in.Occurrence == occurrence && in.Transition != v1alpha1.TransitionReminder && !intent.IsFollowUp(in.Transition)
+}
+
+// findReassignedTargets returns the providers that were notified in this occurrence and that route the new assignee to
+// a different recipient.
+func findReassignedTargets(d *Decision, item *v1alpha1.WorkItem, providers Providers) []v1alpha1.NotifyTarget {
+	var out []v1alpha1.NotifyTarget
+	for _, in := range item.Status.Notifications {
+		target, recipients := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}, providers[in.ProviderName].Recipients
+		hasNewRecipient := apiutil.FindRecipient(recipients, item.Spec.Assignee) != apiutil.FindRecipient(recipients, item.Status.Assignee)
+		if hasNewRecipient && isAboutOverdue(&in, d.Occurrence) && intent.IsTargeted(item, &in) && !slices.Contains(out, target) {
+			out = append(out, target)
+		}
+	}
+	return out
+}
+
+// fireRepeat fires a repeat to the targets that are not about to be notified anyway: by a transition of this decision,
+// or by a step that the acknowledgement deferred.
+func fireRepeat(d *Decision, item *v1alpha1.WorkItem, cause v1alpha1.RepeatCause, targets []v1alpha1.NotifyTarget) {
+	isNotified, number := map[string]bool{}, 1
+	for _, fired := range slices.Concat(d.Fired, d.Added) {
+		for _, target := range fired.Notify {
+			isNotified[target.ProviderName] = true
+		}
+	}
+	unacknowledged := intent.Facts{Item: item, Occurrence: d.Occurrence}
+	for _, in := range item.Status.Notifications {
+		switch {
+		case !isAboutOverdue(&in, d.Occurrence):
+		case in.Transition == v1alpha1.TransitionRepeated:
+			number = max(number, intent.SequenceNumber(&in)+1)
+		case in.Reason == v1alpha1.ReasonLapsed && intent.Evaluate(unacknowledged, &in).Action == intent.Send:
+			isNotified[in.ProviderName] = true
+		}
+	}
+	targets = slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return isNotified[t.ProviderName] })
+	if len(targets) > 0 {
+		d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionRepeated, Detail: strconv.Itoa(number), Cause: cause, Notify: targets})
+	}
+}
+
+

@@ -5,6 +5,9 @@ package lifecycle_test
 
 import (
 	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
@@ -21,58 +24,193 @@ func TestRepeated_MissedRepeatsAreCombined(t *testing.T) {
 	checkSent(t, w.runDay(t, 51, retitled), "team: Repeated-2:1")
 }
 
-// An unacknowledged incident keeps alerting, so it needs no repeats. Once an acknowledgement has ended, a repeat must
-// alert again, whether or not the provider gets Cleared notifications.
-func TestRepeated_OpensIncidentAfterAcknowledgementEnds(t *testing.T) {
+// notifiedWorld returns a world whose item has no reminders and became overdue on day 40.
+func notifiedWorld(t *testing.T, change func(*v1alpha1.WorkItemSpec), providers ...string) *world {
+	t.Helper()
+	w := upcomingWorld(team)
+	w.item.Spec.Notify = targets(providers...)
+	for _, name := range providers {
+		w.providers[name] = true
+	}
+	w.item.Spec.Reminders = nil
+	change(&w.item.Spec)
+	if sent := w.runDay(t, 40, due(40)); len(sent) != len(providers) {
+		t.Fatalf("the overdue item notified %v, want %v", sent, providers)
+	}
+	return w
+}
+
+func repeatDaily(s *v1alpha1.WorkItemSpec) { s.RepeatEvery = "1d" }
+
+// acknowledgeUntil acknowledges the first occurrence until a day.
+func acknowledgeUntil(d int) func(*v1alpha1.WorkItemSpec) {
+	return func(s *v1alpha1.WorkItemSpec) {
+		s.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: metaTime(minute(d * day))}
+	}
+}
+
+func completeItem(s *v1alpha1.WorkItemSpec) { s.State = v1alpha1.StateCompleted }
+
+// lastTrigger returns the latest notification that is not a follow-up.
+func (w *world) lastTrigger() (last *v1alpha1.Intent) {
+	for i := range w.item.Status.Notifications {
+		if in := &w.item.Status.Notifications[i]; !intent.IsFollowUp(in.Transition) {
+			last = in
+		}
+	}
+	return last
+}
+
+// A user may have resolved the incident in the service, so each repeat triggers it again.
+func TestRepeated_TriggersTheSameIncident(t *testing.T) {
 	t.Parallel()
-	for name, capabilities := range map[string]intent.Capabilities{"gets Cleared": pagerCapabilities, "does not get Cleared": neverResolvedIncident} {
-		w := upcomingWorld(pager)
+	w := notifiedWorld(t, repeatDaily, pager)
+	key := w.lastTrigger().IdempotencyKey
+	for d := 41; d < 50; d++ {
+		if sent := w.runDay(t, d, retitled); len(sent) != 1 || intent.IncidentKey(w.lastTrigger()) != key {
+			t.Fatalf("day %d: sent %v for the incident %s, want one repeat for %s", d, sent, intent.IncidentKey(w.lastTrigger()), key)
+		}
+	}
+	checkSent(t, w.runDay(t, 50, completeItem), pager+": Cleared-1:1")
+}
+
+// An acknowledged incident alerts no one, so the repeat opens a new one. The old one is resolved unless onEnd is Ignore.
+func TestRepeated_ReplacesAcknowledgedIncident(t *testing.T) {
+	t.Parallel()
+	for _, capabilities := range []intent.Capabilities{pagerCapabilities, neverResolvedIncident} {
+		w := notifiedWorld(t, repeatDaily, pager)
 		w.capabilities[pager] = capabilities
-		w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
-		checkSent(t, w.runDay(t, 40, due(40)), pager+": Overdue:1")
-		checkSent(t, w.runDay(t, 41, retitled))
-		checkSent(t, w.runDay(t, 42, func(s *v1alpha1.WorkItemSpec) {
-			s.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: metaTime(minute(44 * day))}
-		}), pager+": Acknowledged-1:1")
+		checkSent(t, w.runDay(t, 42, acknowledgeUntil(44)), pager+": Acknowledged-1:1")
 		checkSent(t, w.runDay(t, 43, retitled))
-		checkSent(t, w.runDay(t, 44, retitled), pager+": Repeated-1:1")
-		if checkSent(t, w.runDay(t, 45, retitled)); t.Failed() {
-			t.Fatalf("for a pager that %s", name)
+		want := []string{pager + ": Repeated-1:1"}
+		if capabilities.SendsResolved {
+			want = []string{pager + ": Cleared-1:1", pager + ": Repeated-1:1"}
+		}
+		checkSent(t, w.runDay(t, 44, retitled), want...)
+		key := w.lastTrigger().IdempotencyKey
+		checkSent(t, w.runDay(t, 45, retitled), pager+": Repeated-2:1")
+		if got := intent.IncidentKey(w.lastTrigger()); got != key {
+			t.Errorf("the next repeat triggers %s, want the new incident %s", got, key)
 		}
 	}
 }
 
-// If no incident is open or pending, the repeat opens one.
-func TestRepeated_OpensIncidentIfNoneWasDelivered(t *testing.T) {
+func TestRepeated_KeepsAcknowledgedIncidentUntilItsReplacementIsSent(t *testing.T) {
 	t.Parallel()
+	w := notifiedWorld(t, retitled, pager)
+	checkSent(t, w.runDay(t, 41, acknowledgeUntil(42)), pager+": Acknowledged-1:1")
+	w.isDown = true
+	checkSent(t, w.runDay(t, 42, retitled))
+	for _, in := range w.item.Status.Notifications {
+		if in.Transition == v1alpha1.TransitionCleared {
+			t.Fatalf("%s is recorded before the new incident is open", in.OutboxName)
+		}
+	}
+	w.isDown = false
+	checkSent(t, w.runDay(t, 43, retitled), pager+": Cleared-1:1", pager+": Repeated-1:1")
+}
+
+// Without pruning, each acknowledged repeat would leave three entries.
+func TestRepeated_StatusStaysBoundedWithIncidents(t *testing.T) {
+	t.Parallel()
+	w := notifiedWorld(t, repeatDaily, pager)
+	for d := 41; d < 240; d += 4 {
+		w.runDay(t, d, acknowledgeUntil(d+1))
+		for later := 1; later < 4; later++ {
+			w.runDay(t, d+later, retitled)
+		}
+		if n := len(w.item.Status.Notifications); n > 10 || len(w.incidents) != 1 {
+			t.Fatalf("day %d: %d entries and %d open incidents, want at most 10 and 1", d, n, len(w.incidents))
+		}
+	}
+}
+
+func TestAcknowledgementEnd_NotifiesOnce(t *testing.T) {
+	t.Parallel()
+	escalate := func(s *v1alpha1.WorkItemSpec) {
+		s.RepeatEvery = "1d"
+		s.Escalations = []v1alpha1.EscalationStep{{After: metav1.Duration{Duration: 48 * time.Hour}, Notify: targets(team)}}
+	}
+	remove := func(s *v1alpha1.WorkItemSpec) { s.Acknowledgement = nil }
 	cases := map[string]struct {
-		transition v1alpha1.Transition
-		phase      v1alpha1.NotificationPhase
-		reason     string
-		want       int
+		spec, end func(*v1alpha1.WorkItemSpec)
+		until     int
+		want      string
 	}{
-		"incident is open":                       {v1alpha1.TransitionOverdue, v1alpha1.NotificationSent, "", 0},
-		"incident is pending":                    {v1alpha1.TransitionOverdue, v1alpha1.NotificationPending, "", 0},
-		"incident is held for a manual decision": {v1alpha1.TransitionOverdue, v1alpha1.NotificationHeld, v1alpha1.ReasonAmbiguousOutcome, 0},
-		"incident was abandoned":                 {v1alpha1.TransitionOverdue, v1alpha1.NotificationSuperseded, v1alpha1.ReasonAbandoned, 0},
-		"incident will be revived":               {v1alpha1.TransitionOverdue, v1alpha1.NotificationSuperseded, v1alpha1.ReasonNoLongerNotified, 0},
-		"incident was dead-lettered":             {v1alpha1.TransitionOverdue, v1alpha1.NotificationDeadLettered, v1alpha1.ReasonDeadlineExceeded, 1},
-		"incident may not have been delivered":   {v1alpha1.TransitionOverdue, v1alpha1.NotificationSuperseded, v1alpha1.ReasonGivenUp, 1},
-		"step was deleted before delivery":       {v1alpha1.TransitionEscalated, v1alpha1.NotificationSuperseded, v1alpha1.ReasonNoLongerNotified, 1},
-		"only a reminder opened an incident":     {v1alpha1.TransitionReminder, v1alpha1.NotificationSent, "", 1},
+		"it expires":        {retitled, retitled, 45, "team: Repeated-1:1"},
+		"it is removed":     {retitled, remove, 99, "team: Repeated-1:1"},
+		"a repeat is due":   {repeatDaily, retitled, 45, "team: Repeated-1:1"},
+		"a step is due too": {escalate, retitled, 45, "team: Escalated-1:1"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := upcomingWorld(pager)
-			w.item.Spec.Reminders, w.item.Spec.RepeatEvery = nil, "1d"
-			checkSent(t, w.runDay(t, 40, due(40)), pager+": Overdue:1")
-			in := &w.item.Status.Notifications[0]
-			in.Transition, in.Phase, in.Reason = tc.transition, tc.phase, tc.reason
-			w.now = minute(41 * day)
-			if fired := w.decide().Fired; len(fired) != tc.want {
-				t.Errorf("%d repeats, want %d: %+v", len(fired), tc.want, fired)
-			}
+			w := notifiedWorld(t, tc.spec, team)
+			checkSent(t, w.runDay(t, 41, acknowledgeUntil(tc.until)))
+			checkSent(t, w.runDay(t, 45, tc.end), tc.want)
+			checkSent(t, w.runDay(t, 45, retitled))
 		})
+	}
+}
+
+// What happened under an older version is not announced after the upgrade.
+func TestUpgrade_AnnouncesNothing(t *testing.T) {
+	t.Parallel()
+	downgrade := func(w *world) {
+		w.item.Status.UID, w.item.Status.Assignee, w.item.Status.Notifications[0].IncidentKey = "", "", ""
+	}
+	t.Run("expired acknowledgement", func(t *testing.T) {
+		t.Parallel()
+		w := notifiedWorld(t, retitled, team)
+		checkSent(t, w.runDay(t, 41, acknowledgeUntil(42)))
+		downgrade(w)
+		checkSent(t, w.runDay(t, 45, retitled))
+	})
+	t.Run("skipped repeats", func(t *testing.T) {
+		t.Parallel()
+		w := notifiedWorld(t, repeatDaily, pager)
+		downgrade(w)
+		checkSent(t, w.runDay(t, 45, retitled))
+		checkSent(t, w.runDay(t, 46, retitled), pager+": Repeated-1:1")
+	})
+	t.Run("unknown assignee", func(t *testing.T) {
+		t.Parallel()
+		w := notifiedWorld(t, assignTo("bob"), team)
+		w.capabilities[team] = routingCapabilities
+		downgrade(w)
+		checkSent(t, w.runDay(t, 45, retitled))
+	})
+}
+
+var routingCapabilities = intent.Capabilities{Recipients: map[string]v1alpha1.Recipient{"ada": "#ada", "bob": "#bob", "rob": "#bob"}}
+
+func assignTo(name string) func(*v1alpha1.WorkItemSpec) {
+	return func(s *v1alpha1.WorkItemSpec) { s.Assignee = name }
+}
+
+func TestReassignment_NotifiesNewRecipientOnce(t *testing.T) {
+	t.Parallel()
+	w := notifiedWorld(t, assignTo("ada"), team, pager)
+	w.capabilities[team] = routingCapabilities
+	checkSent(t, w.runDay(t, 41, assignTo(" Bob")), "team: Repeated-1:1")
+	checkSent(t, w.runDay(t, 42, assignTo("bob")))
+	checkSent(t, w.runDay(t, 43, assignTo("rob")))
+	checkSent(t, w.runDay(t, 44, assignTo("")), "team: Repeated-2:1")
+}
+
+func TestReassignment_EndsAcknowledgement(t *testing.T) {
+	t.Parallel()
+	w := notifiedWorld(t, assignTo("bob"), team)
+	w.capabilities[team] = routingCapabilities
+	checkSent(t, w.runDay(t, 41, acknowledgeUntil(99)))
+	checkSent(t, w.runDay(t, 42, assignTo("Ada"))) // She gave the acknowledgement.
+	checkSent(t, w.runDay(t, 43, assignTo("bob")), "team: Repeated-1:1")
+	checkSent(t, w.runDay(t, 44, assignTo("ada")), "team: Repeated-2:1")
+	if intent.IsAcknowledged(w.item) {
+		t.Error("the ended acknowledgement applies again")
+	}
+	checkSent(t, w.runDay(t, 45, func(s *v1alpha1.WorkItemSpec) { assignTo("bob")(s); acknowledgeUntil(98)(s) }))
+	if !intent.IsAcknowledged(w.item) {
+		t.Error("an acknowledgement from the same edit as the reassignment does not apply")
 	}
 }

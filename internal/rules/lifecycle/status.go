@@ -60,7 +60,8 @@ type Plan struct {
 // write (I10).
 func NextStatus(f Facts, d Decision) Plan {
 	current := &f.Item.Status
-	if unsynced := buildStatus(f, d, false); !equality.Semantic.DeepEqual(unsynced, *current) {
+	unsynced := buildStatus(f, d, false)
+	if omitNewFields(&unsynced, f.Item); !equality.Semantic.DeepEqual(unsynced, *current) {
 		return Plan{Status: buildStatus(f, d, true), ShouldWrite: true}
 	}
 	if at := findReportTime(f); at.IsZero() || f.Now.Before(at) {
@@ -127,11 +128,16 @@ func IsReopened(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
 // from their outboxes and prunes them.
 func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus {
 	st := *f.Item.Status.DeepCopy()
-	st.ObservedGeneration = f.Item.Generation
+	st.ObservedGeneration, st.Assignee = f.Item.Generation, f.Item.Spec.Assignee
+	st.UID, st.PreviousUIDs = f.Item.UID, listPreviousUIDs(f.Item)
 	st.Phase, st.Occurrence, st.EscalationLevel, st.OverdueTime = d.Phase, d.Occurrence, d.Level, d.OverdueTime
 	st.NotifyOccurrence, st.CompletedDueTime = d.NotifyOccurrence, completedDueTime(f.Item, d)
 	st.ReminderDueTime, st.ReminderStartTime = d.ReminderDueTime, d.ReminderStartTime
 	st.AcknowledgedPhase, st.AcknowledgementDigest = d.AcknowledgedPhase, d.AcknowledgementDigest
+	st.EndedAcknowledgementDigest, st.RepeatTime = d.EndedAcknowledgementDigest, d.RepeatTime
+	if st.CancelledDueTime = nil; d.Phase == v1alpha1.PhaseCancelled {
+		st.CancelledDueTime = f.Item.Spec.DueTime
+	}
 	if d.HasChanged {
 		st.TransitionTime = apiutil.Timestamp(f.Now)
 	}
@@ -156,20 +162,24 @@ func completedDueTime(item *v1alpha1.WorkItem, d Decision) *metav1.Time {
 // buildIntents returns the existing intents plus those of the transitions that fire now. A transition and its intents
 // are therefore committed in one write (I2).
 func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
-	var out []v1alpha1.Intent
-	for _, in := range f.Item.Status.Notifications {
-		if syncOutboxes {
-			syncWithOutbox(&in, f.Outboxes[in.OutboxName])
-			if intent.IsGivenUp(&v1alpha1.WorkItemStatus{Phase: d.Phase, Occurrence: d.Occurrence}, &in, f.Outboxes[in.OutboxName]) {
+	out := slices.Clone(f.Item.Status.Notifications)
+	rekeyRestored(f.Item, out)
+	committed := len(out)
+	out = appendFired(f, d, out)
+	recordIncidents(f, d, out, committed)
+	for i := range out[:committed] {
+		in := &out[i]
+		if ob := f.Outboxes[in.OutboxName]; syncOutboxes && ob != nil {
+			syncWithOutbox(in, ob, findCapabilities(f, in))
+			if intent.IsGivenUp(&v1alpha1.WorkItemStatus{Phase: d.Phase, Occurrence: d.Occurrence}, in, ob) {
 				in.Reason = v1alpha1.ReasonGivenUp
 			}
 		}
-		applySuppression(&in, f.Item, d, f.AbsentOutboxes[in.OutboxName])
-		out = append(out, in)
+		applySuppression(in, f.Item, d, f.AbsentOutboxes[in.OutboxName])
 	}
-	out = appendFired(f, d, out)
 	markReplaced(out)
 	out = reconcileFollowUps(f, d, out)
+	rekeyRestored(f.Item, out) // Some may have been revived.
 	if syncOutboxes {
 		out = prune(f, d, out)
 	}
@@ -194,10 +204,12 @@ func (f Firing) newIntent(item *v1alpha1.WorkItem, d Decision, target v1alpha1.N
 	if f.Transition == v1alpha1.TransitionReminder {
 		d.Occurrence++ // A reminder belongs to the upcoming occurrence.
 	}
-	return intent.New(intent.Identity{
+	in := intent.New(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: f.Transition, Level: f.Level, Detail: f.Detail,
 		Occurrence: d.Occurrence, Provider: target.ProviderName,
 	}, now)
+	in.Cause = f.Cause
+	return in
 }
 
 // markReplaced marks pending reminders and repeats as Outdated if a notification in the same write replaces them.
@@ -224,14 +236,19 @@ func applySuppression(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision, 
 		hideOvertaken(in)
 		return
 	}
-	if isOutboxAbsent && in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) && intent.CanRevive(item, in) {
+	isRevivable := in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) && intent.CanRevive(item, in)
+	// Without its outbox, a failed resolve could be neither replayed nor abandoned. Resolving twice is harmless.
+	if isOutboxAbsent && (isRevivable || intent.IsFailedResolve(in)) {
 		in.Phase, in.Reason = v1alpha1.NotificationRecorded, ""
 	}
 }
 
-// syncWithOutbox copies the phase and the final reason of an outbox to its intent. An intent that stays pending keeps
-// its reason, which applySuppression owns.
-func syncWithOutbox(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
+// syncWithOutbox copies the phase, the final reason and an incident's receipt from an outbox to its intent. An intent
+// that stays pending keeps its reason, which applySuppression owns.
+func syncWithOutbox(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, provider intent.Capabilities) {
+	if provider.OpensIncidents && !intent.IsFollowUp(in.Transition) {
+		in.Receipt = ob.Status.Receipt
+	}
 	before := in.Phase
 	in.Phase = PhaseOf(in, ob)
 	if in.Phase == before || (IsPending(before) && IsPending(in.Phase)) {

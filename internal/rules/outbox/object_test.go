@@ -104,7 +104,7 @@ func TestNewOutboxHasFixedName(t *testing.T) {
 	if ob.GenerateName != "" || ob.Name != in.OutboxName || ob.Namespace != item.Namespace {
 		t.Errorf("name %q, generateName %q in %q", ob.Name, ob.GenerateName, ob.Namespace)
 	}
-	if id, want := intent.IdentityOf(ob), wrappers.IdentityOf(item, in); id != want {
+	if id, want := intent.IdentityOf(ob), intent.IdentityIn(item, in); id != want {
 		t.Errorf("outbox identity %+v, intent identity %+v", id, want)
 	}
 	if !regexp.MustCompile(`^sha256:[0-9a-f]{64}$`).MatchString(ob.Spec.PayloadDigest) {

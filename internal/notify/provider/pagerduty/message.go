@@ -48,8 +48,9 @@ type updateEvent struct {
 	DedupKey string `json:"dedup_key"`
 }
 
-// Values of updateEvent.Action.
+// Values of event_action.
 const (
+	actionTrigger     = "trigger"
 	actionAcknowledge = "acknowledge"
 	actionResolve     = "resolve"
 )
@@ -85,7 +86,7 @@ func newTriggerEvent(event message.Event, severity string) triggerEvent {
 		summary += ". Resolve this incident; no other action is needed."
 	}
 	t := triggerEvent{
-		Action: "trigger", DedupKey: cmp.Or(event.IncidentKey, event.ID), Client: "WorkItem operator", ClientURL: notice.AnswerURL,
+		Action: actionTrigger, DedupKey: cmp.Or(event.IncidentKey, event.ID), Client: "WorkItem operator", ClientURL: notice.AnswerURL,
 		Payload: payload{
 			Summary: truncate(summary, maxSummaryLength), Source: data.Namespace + "/" + data.Name, Severity: severity,
 			Timestamp: event.Time, Group: data.Namespace, Class: data.Transition, Details: buildDetails(notice),

@@ -57,7 +57,8 @@ func New(service httpcall.Config, routingKeys string) (delivery.Sender, error) {
 
 // Send implements delivery.Sender. An incident can be acknowledged or resolved only with the routing key that opened
 // it. If that key was removed from the Secret or PagerDuty rejects it, the notification is held for manual
-// intervention. This does not affect the provider's health.
+// intervention. This does not affect the provider's health. A repeated trigger prefers that key too, so that it opens no
+// second incident, but falls back to the current key.
 func (s Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
 	key, event, ok := s.selectRoutingKey(msg)
 	if !ok {
@@ -67,6 +68,9 @@ func (s Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
 	switch {
 	case result.Receipt != "":
 		result.Receipt = keyFingerprint(key)
+	case result.Follow == outcome.FollowPause && key != s.keys[0] && event.Action == actionTrigger:
+		msg.Thread = ""
+		return s.Send(ctx, msg)
 	case result.Follow == outcome.FollowPause && key != s.keys[0]:
 		return newHeldResult(event, "was triggered with a previous routing key, which PagerDuty rejects", result.Message)
 	}
@@ -87,7 +91,8 @@ func newHeldResult(event updateEvent, cause, response string) outcome.Result {
 func (s Sender) selectRoutingKey(msg delivery.Message) (key string, event updateEvent, ok bool) {
 	err := json.Unmarshal(msg.Body, &event)
 	updatesIncident := event.Action == actionResolve || event.Action == actionAcknowledge
-	if err != nil || !updatesIncident || msg.Thread == "" {
+	isRetrigger := event.Action == actionTrigger && event.DedupKey != msg.Key
+	if err != nil || msg.Thread == "" || (!updatesIncident && !isRetrigger) {
 		return s.keys[0], event, true
 	}
 	for _, key := range s.keys {
@@ -95,7 +100,7 @@ func (s Sender) selectRoutingKey(msg delivery.Message) (key string, event update
 			return key, event, true
 		}
 	}
-	return s.keys[0], event, false
+	return s.keys[0], event, isRetrigger
 }
 
 // keyFingerprint identifies a routing key and serves as the receipt of an event. PagerDuty applies later events to an

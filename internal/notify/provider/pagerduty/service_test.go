@@ -227,3 +227,21 @@ func TestOpenRejectsMissingSettings(t *testing.T) {
 		t.Errorf("got %v, %v", sender, err)
 	}
 }
+
+// A repeat with another routing key would open a second incident, so it uses the incident's key while that works.
+func TestRepeatPrefersRoutingKeyOfIncident(t *testing.T) {
+	t.Parallel()
+	repeat := overdueEvent()
+	repeat.ID, repeat.IncidentKey = strings.Replace(repeat.ID, "Overdue", "Repeated-1", 1), repeat.ID
+	s, sender := startService(t, newKey)
+	msg := delivery.Message{Key: repeat.ID, Body: []byte(render(repeat)), Thread: send(t, sender, overdueEvent()).Receipt}
+	for n, tc := range []struct{ secret, accepted string }{{oldKey + " " + newKey, newKey}, {oldKey + " " + newKey, oldKey}, {oldKey, oldKey}} {
+		s.mu.Lock()
+		s.key = tc.accepted
+		s.mu.Unlock()
+		got := openSender(t, manifest+"    url: "+s.url+"\n", tc.secret).Send(t.Context(), msg)
+		if got.Class != outcome.Accepted || s.incidents[overdueEvent().ID] != n+2 || len(s.incidents) != 1 {
+			t.Errorf("case %d: got %+v, and the incidents are %v", n, got, s.incidents)
+		}
+	}
+}

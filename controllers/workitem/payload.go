@@ -1,0 +1,81 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workitem
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+)
+
+// findRenderingProvider returns the provider for which an intent is rendered, or nil if the intent must wait for it. A
+// resolve does not wait: its outbox shows that the incident is still open, and lets a user abandon it.
+func (p *reconciliation) findRenderingProvider(ctx context.Context, in *v1alpha1.Intent) (*v1alpha1.NotificationProvider, error) {
+	found, err := p.providers.Find(ctx, p.item.Namespace, in.ProviderName)
+	if err == nil && intent.IsResolve(in) && (found == nil || !provider.OpensIncidents(found)) {
+		return provider.NewIncidentPlaceholder(), nil
+	}
+	return found, err
+}
+
+// renderPayload returns the payload of an intent's outbox.
+func (p *reconciliation) renderPayload(item *v1alpha1.WorkItem, in *v1alpha1.Intent, target *v1alpha1.NotificationProvider) (v1alpha1.Payload, error) {
+	event := message.NewEvent(item, in)
+	event.Data.Cluster = p.clusterName
+	earlier := p.findEarlierMessages(item, in)
+	switch in.Transition {
+	case v1alpha1.TransitionAcknowledged:
+		if len(earlier) > 0 {
+			event.Data.Acknowledges = earlier[0].IdempotencyKey
+		}
+	case v1alpha1.TransitionCleared:
+		for _, trigger := range earlier {
+			if trigger.PreviousKey != "" {
+				event.Data.Clears = append(event.Data.Clears, trigger.PreviousKey)
+			}
+			event.Data.Clears = append(event.Data.Clears, trigger.IdempotencyKey)
+		}
+	case v1alpha1.TransitionReminder, v1alpha1.TransitionOverdue, v1alpha1.TransitionEscalated, v1alpha1.TransitionRepeated:
+		if grant, ok := signedlink.GrantForIntent(item, in); ok && p.answerURL != "" {
+			event.Data.AnswerURL = grant.UnsignedURL(p.answerURL)
+		}
+	}
+	payload, err := provider.RenderPayload(target, event)
+	payload.ReplyTo, payload.Recipient = p.findThread(earlier)
+	return payload, err
+}
+
+// findEarlierMessages returns the notifications that a follow-up or a retrigger refers to and that may have arrived.
+func (p *reconciliation) findEarlierMessages(item *v1alpha1.WorkItem, in *v1alpha1.Intent) []*v1alpha1.Intent {
+	var out []*v1alpha1.Intent
+	for _, earlier := range intent.ReferencedBy(item.Status.Notifications, in) {
+		if ob := p.facts.Outboxes[earlier.OutboxName]; ob == nil || apiutil.MayHaveArrived(ob) || earlier.PreviousKey != "" {
+			out = append(out, earlier)
+		}
+	}
+	return out
+}
+
+// findThread returns the recipient of the most recent of some messages, and the provider's ID for the first of them
+// that went to that recipient.
+func (p *reconciliation) findThread(messages []*v1alpha1.Intent) (replyTo string, recipient v1alpha1.Recipient) {
+	for _, in := range messages {
+		receipt := in.Receipt
+		if ob := p.facts.Outboxes[in.OutboxName]; ob != nil {
+			if latest := outbox.DeliveredTo(ob); latest != recipient {
+				replyTo, recipient = "", latest
+			}
+			receipt = ob.Status.Receipt
+		}
+		replyTo = cmp.Or(replyTo, receipt)
+	}
+	return replyTo, recipient
+}

@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle
+
+import (
+	"cmp"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+)
+
+// maxPreviousUIDs is the schema's limit for status.previousUIDs.
+const maxPreviousUIDs = 8
+
+// listPreviousUIDs returns the desired status.previousUIDs.
+func listPreviousUIDs(item *v1alpha1.WorkItem) []types.UID {
+	uids := slices.Clone(item.Status.PreviousUIDs)
+	if intent.IsRestored(item) {
+		uids = append(uids, intent.StatusUID(item))
+	}
+	return uids[max(0, len(uids)-maxPreviousUIDs):]
+}
+
+// rekeyRestored gives new keys to the restored intents that need an outbox, because an outbox's key must contain the
+// UID of its item (I3). That includes Held intents, so that a user can still decide about them. Finished intents keep
+// their keys, and are therefore not sent again.
+func rekeyRestored(item *v1alpha1.WorkItem, intents []v1alpha1.Intent) {
+	for n := range intents {
+		in := &intents[n]
+		needsOutbox := IsPending(in.Phase) || in.Phase == v1alpha1.NotificationHeld
+		if !needsOutbox || intent.UIDOfKey(in.IdempotencyKey) == item.UID {
+			continue
+		}
+		id := intent.IdentityIn(item, in)
+		renameTrigger(intents[n+1:], in.OutboxName, id.Name())
+		in.PreviousKey = cmp.Or(in.PreviousKey, in.IdempotencyKey)
+		in.OutboxName, in.IdempotencyKey = id.Name(), id.Key()
+		if in.Phase == v1alpha1.NotificationHeld {
+			in.Reason = ""
+		}
+		in.Phase = v1alpha1.NotificationRecorded
+	}
+}
+
+// renameTrigger updates the follow-ups that name a trigger's outbox.
+func renameTrigger(intents []v1alpha1.Intent, from, to string) {
+	for n := range intents {
+		in := &intents[n]
+		if in.Acknowledges == from {
+			in.Acknowledges = to
+		}
+		if in.Cleared != nil && in.Cleared.OutboxName == from {
+			in.Cleared = &v1alpha1.Clearing{Reason: in.Cleared.Reason, OutboxName: to} // The committed status shares the old one.
+		}
+	}
+}

@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle_test
+
+import (
+	"testing"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// restore replaces the item with one that has a new UID and the same status, but no outboxes.
+func (w *world) restore(t *testing.T, uid types.UID) {
+	t.Helper()
+	w.item = w.item.DeepCopy()
+	w.item.UID, w.item.Generation = uid, 1
+	clear(w.outboxes)
+	d := w.decide()
+	if !d.IsUrgent(w.item) {
+		t.Fatal("the restored status is not adopted first")
+	}
+	w.item.Status = lifecycle.NextStatus(w.facts(d), d).Status
+}
+
+func TestRestore_RepeatsNothingAndKeepsAcknowledgement(t *testing.T) {
+	t.Parallel()
+	for _, isFromOlderVersion := range []bool{false, true} {
+		w := notifiedWorld(t, retitled, team, pager)
+		checkSent(t, w.runDay(t, 41, func(s *v1alpha1.WorkItemSpec) {
+			acknowledgeUntil(99)(s)
+			s.Acknowledgement.UID = w.item.UID
+		}), pager+": Acknowledged-1:1")
+		if isFromOlderVersion {
+			w.item.Status.UID = ""
+		}
+		for _, uid := range []types.UID{"second", "third"} {
+			w.restore(t, uid)
+			if checkSent(t, w.runDay(t, 42, retitled)); !intent.IsAcknowledged(w.item) {
+				t.Errorf("the acknowledgement does not apply to the %s item", uid)
+			}
+		}
+		if checkSent(t, w.runDay(t, 43, completeItem), pager+": Cleared-1:1"); len(w.incidents) > 0 {
+			t.Errorf("open incidents: %v", w.incidents)
+		}
+	}
+}
+
+func TestRestore_RekeysUnfinishedNotifications(t *testing.T) {
+	t.Parallel()
+	for _, phase := range []v1alpha1.NotificationPhase{v1alpha1.NotificationRecorded, v1alpha1.NotificationHeld} {
+		w := notifiedWorld(t, retitled, pager)
+		w.item.Status.Notifications[0].Phase = phase
+		key := w.lastTrigger().IdempotencyKey
+		w.restore(t, "second")
+		checkSent(t, w.runDay(t, 41, retitled), pager+": Overdue:1")
+		if in := w.lastTrigger(); intent.UIDOfKey(in.IdempotencyKey) != "second" || in.PreviousKey != key || intent.IncidentKey(in) != key {
+			t.Errorf("the %s notification became %+v, want a new key and the incident %s", phase, in, key)
+		}
+	}
+}
+
+// The old cluster may have sent the trigger after the backup.
+func TestRestore_ResolvesIncidentOfPendingTrigger(t *testing.T) {
+	t.Parallel()
+	w := notifiedWorld(t, retitled, pager)
+	w.item.Status.Notifications[0].Phase = v1alpha1.NotificationPending
+	completeItem(&w.item.Spec)
+	w.restore(t, "second")
+	checkSent(t, w.runDay(t, 41, retitled), pager+": Cleared-1:1")
+}

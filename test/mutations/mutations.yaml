@@ -806,8 +806,8 @@ mutations:
     mechanism: missed repeats are combined into one
     change: each missed repeat is sent separately
     file: internal/rules/lifecycle/repeats.go
-    old: 'if now.Before(nextMultiple(due, every, since)) {'
-    new: 'if now.Before(due.Add(time.Duration(number+1)*every)) || since.IsZero() {'
+    old: '!now.Before(nextMultiple(due, every, since))'
+    new: '!now.Before(due.Add(time.Duration(intent.SequenceNumber(&item.Status.Notifications[len(item.Status.Notifications)-1])+1)*every))'
     package: ./internal/rules/lifecycle
     tests: ^TestRepeated_MissedRepeatsAreCombined$
 

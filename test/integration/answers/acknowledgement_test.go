@@ -5,6 +5,7 @@ package answers
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -57,4 +58,30 @@ func TestLinkCannotReleaseAUsersAcknowledgement(t *testing.T) {
 	if ack := env.GetItem("approve").Spec.Acknowledgement; ack.By != "ada" || ack.Until != nil {
 		t.Errorf("the acknowledgement changed to %+v", ack)
 	}
+}
+
+func TestItemCanBeAcknowledgedAgainAfterAReassignment(t *testing.T) {
+	t.Parallel()
+	env := framework.New(t)
+	createProviders(env, "ops")
+	env.StartManager()
+	env.Item("approve", wrappers.Notify("ops"), func(it *v1alpha1.WorkItem) { it.Spec.Assignee = "ada" })
+	v := newVisitor(t, env, env.AwaitReported("approve", v1alpha1.NotificationSent, 1))
+	v.press("have", http.StatusOK, "Acknowledged.")
+	env.EventuallyItem("approve", "is acknowledged", framework.Soon, intent.IsAcknowledged)
+	env.ChangeItem("approve", func(it *v1alpha1.WorkItem) { it.Spec.Assignee = "bob" })
+	env.EventuallyItem("approve", "is unacknowledged", framework.Soon, func(it *v1alpha1.WorkItem) bool { return !intent.IsAcknowledged(it) })
+
+	v.clock.Step(time.Second)
+	v.request(nil, http.StatusOK, "Pauses escalation for 24 hours")
+	v.press("have", http.StatusOK, "Acknowledged.")
+	item := env.EventuallyItem("approve", "is acknowledged again", framework.Soon, intent.IsAcknowledged)
+
+	v.press("release", http.StatusOK, "Acknowledgement released.")
+	env.EventuallyItem("approve", "has sent a repeat for the release", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+		return slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool {
+			isNew := item.Status.Notification(in.OutboxName) == nil
+			return isNew && in.Cause == v1alpha1.RepeatAcknowledgementEnded && in.Phase == v1alpha1.NotificationSent
+		})
+	})
 }

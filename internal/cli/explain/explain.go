@@ -115,6 +115,9 @@ func Build(d *snapshot.Snapshot) Explanation {
 		in := &d.Item.Status.Notifications[i]
 		hasIntent[in.OutboxName] = true
 		finding := e.explainIntent(in)
+		for _, phrase := range snapshot.DescribeIntent(in) {
+			finding.Why += " It " + phrase + "."
+		}
 		if n := slices.IndexFunc(unresolved, func(open lifecycle.UnresolvedIncident) bool { return open.OutboxName == in.OutboxName }); n >= 0 {
 			finding = e.addUnresolvedIncident(finding, unresolved[n])
 		}

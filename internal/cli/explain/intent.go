@@ -138,8 +138,8 @@ func (e explainer) explainSuppressed(in *v1alpha1.Intent) Finding {
 	return finding
 }
 
-// explainFinishedIntent returns the finding for a finished notification whose outbox was garbage-collected or could not
-// be read. why is the cause of the read failure, if any.
+// explainFinishedIntent returns the finding for a finished notification whose outbox was garbage-collected, was not
+// restored or could not be read. why is the cause of the read failure, if any.
 func (e explainer) explainFinishedIntent(in *v1alpha1.Intent, why string) Finding {
 	how := string(in.Phase)
 	if in.Reason != "" {
@@ -149,7 +149,9 @@ func (e explainer) explainFinishedIntent(in *v1alpha1.Intent, why string) Findin
 		State: State(in.Phase), Why: "The notification ended as " + how + " and has no outbox.",
 		Next: "Nothing.", Do: "See the timeline for the remaining history.", Command: e.timelineCommand(),
 	}
-	if why != "" {
+	if e.IsFromBackup(in) {
+		finding.Why = "The notification ended as " + how + " before the item was restored from a backup, so it has no outbox."
+	} else if why != "" {
 		finding.Why = "The notification ended as " + how + ". The outbox has the details but could not be read: " + why + "."
 	}
 	return finding

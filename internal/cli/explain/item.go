@@ -30,14 +30,14 @@ func (e explainer) explainItem() Finding {
 		}
 	}
 	decision := lifecycle.Evaluate(item, nil, e.Now)
-	if decision.HasChanged || item.Status.ObservedGeneration != item.Generation {
+	if decision.HasChanged || item.Status.ObservedGeneration != item.Generation || intent.IsRestored(item) {
 		return e.explainUnreconciled()
 	}
 	switch item.Status.Phase {
 	case v1alpha1.PhaseOpen:
-		return e.explainOpen(decision.IsAcknowledged)
+		return e.addEndedAcknowledgement(e.explainOpen(decision.IsAcknowledged))
 	case v1alpha1.PhaseOverdue:
-		return e.explainOverdue(decision)
+		return e.addEndedAcknowledgement(e.explainOverdue(decision))
 	case v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled:
 	}
 	if intent.IsWithdrawnBySource(item) {
@@ -133,6 +133,14 @@ func (e explainer) describeAcknowledgement() string {
 		text += " (" + ack.Note + ")"
 	}
 	return text
+}
+
+// addEndedAcknowledgement explains why an acknowledgement that is still in the spec has no effect after a reassignment.
+func (e explainer) addEndedAcknowledgement(finding Finding) Finding {
+	if ack := e.Item.Spec.Acknowledgement; ack != nil && e.Item.Status.EndedAcknowledgementDigest != "" {
+		finding.Why += " The acknowledgement by " + cmp.Or(ack.By, "an unknown user") + " ended when the item was reassigned."
+	}
+	return finding
 }
 
 // describeEscalations lists the delay and the providers of each escalation step.
@@ -231,17 +239,11 @@ func (e explainer) describeUpcoming(upcoming []lifecycle.Upcoming) string {
 }
 
 func (e explainer) describeRepeat(next lifecycle.Upcoming) string {
-	every, unless, known := "", "", e.capabilities()
-	for _, target := range next.Notify {
-		capabilities, isKnown := known[target.ProviderName]
-		if !capabilities.OpensIncidents { // Otherwise the repeat opens an incident, and further ones are skipped.
-			every = ", then every " + e.Item.Spec.RepeatEvery
-		}
-		if !isKnown && !e.isProviderMissing(target.ProviderName) {
-			unless = ", unless the provider opens incidents (repeats are skipped while its incident is unacknowledged)"
-		}
+	when := "The next repeat is at " + e.formatTime(next.At) + ", then every " + e.Item.Spec.RepeatEvery
+	if next.Cause == v1alpha1.RepeatAcknowledgementEnded {
+		when = "The acknowledgement expires at " + e.formatTime(next.At)
 	}
-	return "The next repeat is at " + e.formatTime(next.At) + every + "; " + e.describeTargets(next.Notify, next.At) + unless + "."
+	return when + "; " + e.describeTargets(next.Notify, next.At) + "."
 }
 
 // capabilities returns the capabilities of the providers whose type is known. A provider in another namespace is not

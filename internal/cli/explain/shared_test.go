@@ -40,8 +40,7 @@ func TestSharedProviderIsExplained(t *testing.T) {
 	}
 }
 
-// Repeats to PagerDuty are skipped while its incident is unacknowledged. For a provider in another namespace, only its
-// outboxes reveal that it is PagerDuty.
+// PagerDuty gets repeats like any other provider, so the forecast does not depend on a type that the user cannot read.
 func TestRepeatsToSharedPagerDutyAreExplained(t *testing.T) {
 	t.Parallel()
 	pager := wrappers.MakeProvider("pager", "platform").With(func(p *v1alpha1.NotificationProvider) {
@@ -74,19 +73,16 @@ func TestRepeatsToSharedPagerDutyAreExplained(t *testing.T) {
 	}
 	collected := overdue()
 	collected.Outboxes = nil
+	const repeat = "The next repeat is at 2026-12-01T13:00:00Z, in 60m, then every 1h; platform/pager will be notified."
 	for name, tc := range map[string]struct {
 		stage *stage.Stage
 		next  string
 		at    time.Duration
 	}{
-		"unacknowledged incident": {overdue(), "No more notifications are scheduled.", 0},
-		"upcoming escalation": {overdue("hook"), "The next escalation is at 2026-12-01T13:30:00Z, in 90m; hook will be notified. " +
-			"The next repeat is at 2026-12-01T14:00:00Z, in 120m, then every 1h; hook will be notified.", 90 * time.Minute},
-		"acknowledged incident": {acknowledged, "The next repeat is at 2026-12-01T13:00:00Z, in 60m; platform/pager will be notified.", time.Hour},
-		"unknown provider type": {
-			collected, "The next repeat is at 2026-12-01T13:00:00Z, in 60m, then every 1h; platform/pager will be notified, unless the provider opens incidents (repeats are skipped while its incident is unacknowledged).",
-			time.Hour,
-		},
+		"unacknowledged incident": {overdue(), repeat, time.Hour},
+		"upcoming escalation":     {overdue("hook"), repeat + " The next escalation is at 2026-12-01T13:30:00Z, in 90m; hook will be notified.", time.Hour},
+		"acknowledged incident":   {acknowledged, repeat, time.Hour},
+		"unknown provider type":   {collected, repeat, time.Hour},
 	} {
 		got := getFinding(t, explain.Build(&tc.stage.Snapshot), "")
 		if got.Next != tc.next {

@@ -44,6 +44,9 @@ func (t *builder) addItemLifecycle() {
 	if w, ok := snapshot.LastWrite(item, "spec", "title"); ok && w.Time.Equal(item.CreationTimestamp.Time) {
 		created.By = w.Manager
 	}
+	if len(item.Status.PreviousUIDs) > 0 {
+		created.Detail = "restored from a backup"
+	}
 	t.addFact(created)
 	if missed := item.Status.OverdueTime; missed != nil && !missed.Equal(item.Spec.DueTime) {
 		f := Fact{Time: *missed, What: Due, Source: t.itemSource("status.overdueTime"), Detail: "an earlier due time, or the end of an earlier snooze"}

@@ -39,6 +39,7 @@ func (t *builder) addIntent(in *v1alpha1.Intent) {
 			f.Detail += "; follows up on " + snapshot.NotificationLabel(earlier.IdempotencyKey)
 		}
 	}
+	f.Detail = joinDetails(f.Detail, joinDetails(snapshot.DescribeIntent(in)...))
 	ob, why := t.Outbox(in.OutboxName), t.UnreadCause(v1alpha1.KindNotificationOutbox)
 	switch {
 	case ob == nil && why == "" && lifecycle.IsPending(in.Phase):
@@ -53,7 +54,9 @@ func (t *builder) addIntent(in *v1alpha1.Intent) {
 		return
 	}
 	how := "the outbox and its attempt history were garbage-collected"
-	if why != "" {
+	if t.IsFromBackup(in) {
+		how = "finished before the item was restored; backups do not include outboxes"
+	} else if why != "" {
 		how = "the outbox could not be read: " + why
 	}
 	reported, _ := snapshot.LastWrite(t.Item, "status")

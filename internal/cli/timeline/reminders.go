@@ -18,16 +18,19 @@ import (
 // addAcknowledgement adds the item's acknowledgement. It ignores one that was copied from another item.
 func (t *builder) addAcknowledgement() {
 	ack := t.Item.Spec.Acknowledgement
-	if ack == nil || ack.Time == nil || (ack.UID != "" && ack.UID != t.Item.UID) {
+	if ack == nil || ack.Time == nil || (ack.UID != "" && !intent.HasUID(t.Item, ack.UID)) {
 		return
 	}
-	until := ""
+	until, ended := "", ""
+	if t.Item.Status.EndedAcknowledgementDigest != "" {
+		ended = "ended when the item was reassigned"
+	}
 	if ack.Until != nil {
 		until = "until " + formatTime(ack.Until.Time)
 	}
 	t.addFact(Fact{
 		Time: *ack.Time, What: FactType(v1alpha1.ConditionAcknowledged), Source: t.itemSource("spec.acknowledgement"), By: ack.By,
-		Detail: joinDetails(ack.Note, until),
+		Detail: joinDetails(ack.Note, until, ended),
 	})
 }
 
@@ -35,17 +38,21 @@ func (t *builder) addAcknowledgement() {
 func (t *builder) addRemindersAndRepeats() {
 	seen := map[string]bool{}
 	add := func(in v1alpha1.Intent, at *metav1.Time, source Source) {
-		key := strings.TrimSuffix(in.IdempotencyKey, in.ProviderName)
-		if at == nil || seen[key] {
+		// The label omits the UID, which differs between the keys of a restored item. An outbox does not record the cause.
+		key := strings.TrimPrefix(snapshot.NotificationLabel(in.IdempotencyKey), in.ProviderName)
+		if at == nil || seen[key+string(in.Cause)] {
 			return
 		}
-		seen[key] = true
+		seen[key], seen[key+string(in.Cause)] = true, true
 		f := Fact{Time: *at, What: FactType(in.Transition), Source: source}
 		switch before, due, reminder := intent.ParseReminder(&in); {
 		case reminder:
 			f.Detail = snapshot.FormatPeriod(before) + " before the due time " + formatTime(due)
 		case in.Transition == v1alpha1.TransitionRepeated:
 			f.Detail = "occurrence " + strconv.Itoa(int(in.Occurrence)) + ", repeat " + strconv.Itoa(intent.SequenceNumber(&in))
+			if cause := snapshot.DescribeCause(in.Cause); cause != "" {
+				f.Detail += ", " + cause
+			}
 		default:
 			return
 		}

@@ -4,6 +4,7 @@
 package delivery
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"testing"
@@ -38,24 +39,18 @@ func awaitCollection(env *framework.Env, clk *skewedClock, names ...string) {
 	})
 }
 
-func deleteProvider(env *framework.Env, name string) {
+// deleteProvider deletes a provider and waits until a manager's cache no longer has it.
+func deleteProvider(env *framework.Env, m *framework.Manager, name string) {
 	env.T.Helper()
 	provider := &v1alpha1.NotificationProvider{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: name}}
 	if err := env.Client.Delete(env.T.Context(), provider); err != nil {
 		env.T.Fatal(err)
 	}
-}
-
-// awaitCachedProvider waits until a manager's cache has a provider that matches. A missing provider is passed as empty.
-func awaitCachedProvider(env *framework.Env, m *framework.Manager, name string, matches func(*v1alpha1.NotificationProvider) bool) {
-	env.T.Helper()
-	env.Eventually("the manager sees the change of "+name, framework.Soon, func() error {
-		p := &v1alpha1.NotificationProvider{}
-		err := client.IgnoreNotFound(m.Client().Get(env.T.Context(), client.ObjectKey{Namespace: env.Namespace, Name: name}, p))
-		if err == nil && !matches(p) {
-			err = fmt.Errorf("the cache has generation %d", p.Generation)
+	env.Eventually("the manager sees the deletion of "+name, framework.Soon, func() error {
+		if err := m.Client().Get(env.T.Context(), client.ObjectKeyFromObject(provider), provider); err != nil {
+			return client.IgnoreNotFound(err)
 		}
-		return err
+		return errors.New("it is still cached")
 	})
 }
 
@@ -68,8 +63,7 @@ func TestCollection_KeepsTheTriggerOfAnOpenIncidentWithoutItsProvider(t *testing
 	env.Item("renew", wrappers.Notify("pager", "teams"))
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 2)
 	trigger, other := env.OutboxOf("renew", "pager"), env.OutboxOf("renew", "teams")
-	deleteProvider(env, "pager")
-	awaitCachedProvider(env, m, "pager", func(p *v1alpha1.NotificationProvider) bool { return p.UID == "" })
+	deleteProvider(env, m, "pager")
 
 	clk.step(30 * 24 * time.Hour)
 	awaitCollection(env, clk, other.Name)

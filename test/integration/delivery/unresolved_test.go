@@ -112,9 +112,12 @@ func TestUnresolved_DeadLetterIsVisibleAndKeptUntilItsReplaySucceeds(t *testing.
 		t.Errorf("the Event is %s: %s", event.Type, event.Note)
 	}
 
+	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.State, it.Spec.Notify = v1alpha1.StateActive, nil })
+	env.EventuallyItem("renew", "the next occurrence starts", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Occurrence == 2 })
 	clk.step(30 * 24 * time.Hour)
 	awaitCollection(env, clk, other.Name)
 	env.GetOutbox(trigger.Name)
+	awaitUnresolved(env, m, "DeadLettered")
 
 	pager.SetScript(respondToResolves(503))
 	env.Decide(resolve, v1alpha1.DecisionReplay, "try again", "ada")
@@ -133,17 +136,19 @@ func TestUnresolved_WaitingResolveIsVisibleUntilItIsAbandoned(t *testing.T) {
 	m := env.StartManager()
 	env.Item("renew", wrappers.Notify("pager"))
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
-	env.ChangeProvider("pager", wrappers.Suspended)
-	awaitCachedProvider(env, m, "pager", func(p *v1alpha1.NotificationProvider) bool { return p.Spec.Suspend })
+	deleteProvider(env, m, "pager")
 	env.ChangeItem("renew", completeItem)
 	resolve := awaitResolve(env, v1alpha1.OutboxPending)
-	awaitUnresolved(env, m, v1alpha1.ReasonProviderSuspended)
+	item := awaitUnresolved(env, m, v1alpha1.ReasonProviderNotFound)
+	if framework.Condition(item, v1alpha1.ConditionReady).Status != metav1.ConditionTrue {
+		t.Errorf("the item is not Ready: %+v", item.Status.Conditions)
+	}
 
-	deleteProvider(env, "pager")
-	awaitUnresolved(env, m, v1alpha1.ReasonProviderNotFound)
-	env.Provider("pager", ok)
+	env.Provider("pager", ok, wrappers.Suspended)
+	awaitUnresolved(env, m, v1alpha1.ReasonProviderSuspended)
+	env.ChangeProvider("pager", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 	awaitUnresolved(env, m, v1alpha1.ReasonFormatMismatch)
-	deleteProvider(env, "pager")
+	deleteProvider(env, m, "pager")
 	awaitUnresolved(env, m, v1alpha1.ReasonProviderNotFound)
 
 	env.Decide(resolve, v1alpha1.DecisionAbandon, "resolved in PagerDuty", "ada")

@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package snapshot
+
+import (
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+)
+
+// DescribeCause returns the clause that explains a repeat, or "" if repeatEvery caused it.
+func DescribeCause(cause v1alpha1.RepeatCause) string {
+	switch cause {
+	case v1alpha1.RepeatAcknowledgementEnded:
+		return "because the acknowledgement ended"
+	case v1alpha1.RepeatReassigned:
+		return "because the item was reassigned"
+	}
+	return ""
+}
+
+// DescribeIntent returns what the label of a notification does not reveal, as phrases that can follow "It".
+func DescribeIntent(in *v1alpha1.Intent) []string {
+	var phrases []string
+	if cause := DescribeCause(in.Cause); cause != "" {
+		phrases = append(phrases, "was recorded "+cause)
+	}
+	if intent.IsRetrigger(in) {
+		phrases = append(phrases, "triggers the incident "+in.IncidentKey+" again")
+	}
+	if in.Cleared != nil && in.Cleared.Reason == v1alpha1.ClearReplaced {
+		phrases = append(phrases, "resolves an acknowledged incident that a new one has replaced")
+	}
+	if in.PreviousKey != "" {
+		phrases = append(phrases, "may also have been sent before the item was restored, with the key "+in.PreviousKey)
+	}
+	return phrases
+}
+
+// IsFromBackup reports whether a notification has a key of the item from before its restore. It then has no outbox.
+func (d *Snapshot) IsFromBackup(in *v1alpha1.Intent) bool {
+	uid := intent.UIDOfKey(in.IdempotencyKey)
+	return uid != d.Item.UID && intent.HasUID(d.Item, uid)
+}

@@ -144,14 +144,13 @@ func TestRepeated_MissedRepeatsAreSentOnce(t *testing.T) {
 	env.AwaitReported("review", v1alpha1.NotificationSent, 2)
 
 	backdateNotifications(env, "review")
-	item := env.AwaitReported("review", v1alpha1.NotificationSent, 3)
-	last := item.Status.Notifications[len(item.Status.Notifications)-1]
-	if last.Transition != v1alpha1.TransitionRepeated || last.ProviderName != "hook" || !strings.Contains(last.IdempotencyKey, ":Repeated-1:1:") {
-		t.Errorf("the last notification is %s", last.IdempotencyKey)
+	item := env.AwaitReported("review", v1alpha1.NotificationSent, 4)
+	for _, repeat := range item.Status.Notifications[2:] {
+		if repeat.Transition != v1alpha1.TransitionRepeated || !strings.Contains(repeat.IdempotencyKey, ":Repeated-1:1:") {
+			t.Errorf("the notification %s is not the first repeat", repeat.IdempotencyKey)
+		}
 	}
-	if diff := cmp.Diff([]string{"trigger"}, listActions(t, endpoints["pager"])); diff != "" {
-		t.Errorf("PagerDuty should get no repeats (-want +got):\n%s", diff)
-	}
+	wantIncidentEvents(t, endpoints["pager"], "trigger 1", "trigger 1")
 }
 
 // The recorded repeat makes the item report that it cannot notify.

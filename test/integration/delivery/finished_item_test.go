@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package delivery
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// The thread would otherwise end with "Snoozed". The snooze has already resolved the incident.
+func TestCompletion_OfASnoozedItemEndsTheThread(t *testing.T) {
+	t.Parallel()
+	env := framework.New(t)
+	endpoints := createChannels(env, acceptPost)
+	env.ChangeProvider("slack", notifyOnEnd)
+	env.StartManager()
+	env.Item("renew", wrappers.Notify("slack", "pager"), func(it *v1alpha1.WorkItem) { it.Spec.Title = "renew" })
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 2)
+	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.SnoozedUntil = wrappers.DueTime(time.Now().Add(time.Hour)) })
+	sent := []string{"Overdue slack", "Overdue pager", "Cleared/Snoozed slack", "Cleared/Snoozed pager"}
+	awaitIntents(env, "renew", sent...)
+
+	env.ChangeItem("renew", markCompleted)
+	awaitIntents(env, "renew", append(sent, "Cleared/Completed slack")...)
+	const thread = "1796115600.000100"
+	want := []slackPost{{"C1", "", "Overdue: renew"}, {"C1", thread, "Snoozed: renew"}, {"C1", thread, "Completed: renew"}}
+	if diff := cmp.Diff(want, listPostsFor(t, endpoints["slack"], "renew")); diff != "" {
+		t.Fatalf("the messages in Slack (-want +got):\n%s", diff)
+	}
+	if body := string(endpoints["slack"].Calls()[2].Body); strings.Contains(body, "Snoozed") {
+		t.Errorf("the last message mentions the snooze: %s", body)
+	}
+	wantIncidentEvents(t, endpoints["pager"], "trigger 1", "resolve 1")
+}
+
+func TestCancellation_LaterDueTimeCausesAWarning(t *testing.T) {
+	t.Parallel()
+	env := framework.New(t)
+	env.StartManager()
+	env.Item("renew", func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCancelled })
+	awaitIntents(env, "renew")
+
+	env.ChangeItem("renew", wrappers.DueIn(365*24*time.Hour))
+	event := env.EventuallyEvent(v1alpha1.KindWorkItem, "renew", "DueTimeMoved")
+	if event.Type != corev1.EventTypeWarning || !strings.Contains(event.Note, "Cancelled") {
+		t.Errorf("the Event is %s: %s", event.Type, event.Note)
+	}
+}

@@ -36,6 +36,10 @@ const (
 	ReasonWorkItemCancelled = "WorkItemCancelled"
 	// ReasonWorkItemGone means that the WorkItem is deleted or being deleted.
 	ReasonWorkItemGone = "WorkItemGone"
+	// ReasonAwaitingDeletion means that the outbox is dormant. It resolves an incident if the WorkItem is deleted.
+	ReasonAwaitingDeletion = "AwaitingDeletion"
+	// ReasonResolvingAfterDeletion means that the WorkItem was deleted. Its incident is resolved once any request in flight has ended.
+	ReasonResolvingAfterDeletion = "ResolvingAfterDeletion"
 	// ReasonSnoozed means that the WorkItem was snoozed before the notification was accepted. A
 	// new notification is sent when the snooze ends.
 	ReasonSnoozed = "Snoozed"

@@ -404,7 +404,8 @@ type NotificationOutboxStatus struct {
 	SentTime *metav1.Time `json:"sentTime,omitempty"`
 
 	// receipt is the identifier that the receiver assigned to the message, if any. Follow-up
-	// notifications use it, for example to reply in the same thread.
+	// notifications use it, for example to reply in the same thread. An outbox that resolves an
+	// incident after a deletion has the receipt of the notification that opened the incident.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=1024
@@ -422,7 +423,8 @@ type NotificationOutboxStatus struct {
 }
 
 // NotificationOutbox tracks the delivery of one notification to one provider. The operator creates
-// it from an entry in a WorkItem's status.notifications. Do not create outboxes manually.
+// it from an entry in a WorkItem's status.notifications, or to resolve an incident after its
+// WorkItem is deleted. Do not create outboxes manually.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -437,6 +439,7 @@ type NotificationOutboxStatus struct {
 // +kubebuilder:printcolumn:name="Reason",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=="Delivered")].reason`
 // +kubebuilder:printcolumn:name="Next",type=string,priority=1,JSONPath=`.status.nextAttemptTime`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name="Dormant",type=string,JSONPath=`.status.conditions[?(@.reason=="AwaitingDeletion")].reason`,description="Set if the outbox is sent only when its WorkItem is deleted, to resolve an incident"
 type NotificationOutbox struct {
 	metav1.TypeMeta `json:",inline"`
 

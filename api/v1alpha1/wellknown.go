@@ -31,6 +31,9 @@ const AnnotationReservation = GroupName + "/rate-limit-reservation"
 // LabelWorkItemUID on an outbox contains the UID of its WorkItem, for use with `kubectl get nob -l`.
 const LabelWorkItemUID = GroupName + "/workitem-uid"
 
+// LabelDeletionResolve selects the outboxes that resolve an incident after its WorkItem is deleted. Its value is "true".
+const LabelDeletionResolve = GroupName + "/deletion-resolve"
+
 // Labels on items that the operator creates.
 const (
 	// LabelSchedule contains the name of the WorkItemSchedule in the same namespace.

@@ -26,6 +26,9 @@ const (
 	// ConditionIncidentUnresolved is True while an incident stays open because the notification that resolves it
 	// failed or is blocked. It is absent otherwise, and does not affect Ready.
 	ConditionIncidentUnresolved = "IncidentUnresolved"
+	// ConditionDeletionResolveMissing is True while the operator cannot create the outbox that would resolve an open incident after the
+	// item is deleted. It is absent otherwise, and does not affect Ready.
+	ConditionDeletionResolveMissing = "DeletionResolveMissing"
 )
 
 // The reasons of a WorkItem's conditions.

@@ -180,7 +180,8 @@ func (r *Reconciler) removeDecision(ctx context.Context, ob *v1alpha1.Notificati
 	return nil
 }
 
-// collect deletes a finished outbox. Its Lease is deleted with it, through its owner reference.
+// collect deletes a finished outbox, or a deletion resolve that is no longer needed. Its Lease is deleted with it,
+// through its owner reference.
 func (r *Reconciler) collect(ctx context.Context, f outbox.Facts) error {
 	err := r.Client.Delete(ctx, f.Outbox, client.Preconditions{UID: &f.Outbox.UID, ResourceVersion: &f.Outbox.ResourceVersion})
 	if err != nil {

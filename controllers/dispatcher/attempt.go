@@ -225,14 +225,15 @@ func (r *Reconciler) decideAgain(ctx context.Context, f outbox.Facts, held *held
 		return f, outbox.Decision{Action: outbox.Ignore}, nil
 	}
 	r.trackVersion(live)
-	if live.Status.Decision != nil {
+	if isDeletionResolve := outbox.IsDeletionResolve(live); isDeletionResolve || live.Status.Decision != nil {
 		// A user may have replayed the outbox after it had finished, and the item may have been completed since. A
-		// provider that was notified of the completion must not get this notification afterwards.
+		// provider that was notified of the completion must not get this notification afterwards. Likewise, the item of
+		// a deletion resolve may have been restored.
 		item, err := r.getItem(ctx, r.API, live)
 		if err != nil {
 			return f, outbox.Decision{}, err
 		}
-		f.Item = item
+		f.Item, f.IsItemLive = item, f.IsItemLive || isDeletionResolve
 	}
 	f.Now = r.Clock.Now()
 	f.Outbox = live

@@ -89,6 +89,8 @@ func (r *Reconciler) reportWaiting(ctx context.Context, f outbox.Facts, d outbox
 		r.Events.Eventf(f.Provider, nil, corev1.EventTypeNormal, d.Reason, actionDispatch,
 			"Notifications are delayed by the rate limit of %d requests per %s; "+
 				"increase spec.rateLimit if the receiver allows more", limit.Requests, limit.Period.Duration)
+	case v1alpha1.ReasonResolvingAfterDeletion:
+		logf.FromContext(ctx).Info("Activated dormant NotificationOutbox because its WorkItem was deleted", "incidentKey", f.ResolvedIncident)
 	case v1alpha1.ReasonNotRequested:
 		r.Events.Eventf(f.Outbox, relatedObject(f.Item), corev1.EventTypeWarning, d.Reason, actionDispatch, "%s", d.Message)
 		if f.Item != nil {
@@ -127,6 +129,9 @@ func Outboxes(reader client.Reader) metrics.OutboxCollector {
 		counts := map[metrics.OutboxLabels]int{}
 		for i := range list.Items {
 			ob := &list.Items[i]
+			if outbox.IsDormant(ob) {
+				continue
+			}
 			phase := ob.Status.Phase
 			if !apiutil.IsFinished(&ob.Status) {
 				phase = v1alpha1.OutboxPending

@@ -19,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/notify/flowcontrol"
+	providertypes "github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -179,6 +180,9 @@ func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationO
 		return other
 	}
 	f.ListRepeats = func() []v1alpha1.NotificationOutbox { return r.listRepeats(ctx, ob) }
+	if outbox.IsDeletionResolve(ob) {
+		f.ResolvedIncident = providertypes.ParseResolve(ob.Spec.Payload)
+	}
 	item, err := r.getItem(ctx, r.Client, ob)
 	if err != nil {
 		return f, err
@@ -212,11 +216,13 @@ func (r *Reconciler) newProviderLookup(ctx context.Context, namespace string) fu
 	}
 }
 
-// getItem returns the WorkItem of an outbox; nil if there is none with that name and UID.
+// getItem returns the WorkItem of an outbox; nil if there is none with that name and UID. A deletion resolve accepts
+// any UID, because a restored item keeps its incidents.
 func (r *Reconciler) getItem(ctx context.Context, reader client.Reader, ob *v1alpha1.NotificationOutbox) (*v1alpha1.WorkItem, error) {
 	item := &v1alpha1.WorkItem{}
 	err := reader.Get(ctx, client.ObjectKey{Namespace: ob.Namespace, Name: ob.Spec.WorkItemRef.Name}, item)
-	if apierrors.IsNotFound(err) || (err == nil && item.UID != ob.Spec.WorkItemRef.UID) {
+	isOtherItem := err == nil && item.UID != ob.Spec.WorkItemRef.UID && !outbox.IsDeletionResolve(ob)
+	if isObjectNotFound(err, ob.Spec.WorkItemRef.Name) || isOtherItem {
 		return nil, nil
 	}
 	if err != nil {
@@ -276,6 +282,8 @@ func (r *Reconciler) confirmationDelay(f outbox.Facts) time.Duration {
 	now, ends, wait := pendingConfirmation{since: f.Now}, f.Outbox.Status.FinishedTime, confirmAfter
 	if ends != nil {
 		now.finished, wait = ends.Time, collectAfter
+	} else if outbox.IsDeletionResolve(f.Outbox) {
+		return 0 // If it is not discarded before the item is deleted, the incident is resolved twice.
 	}
 	r.tracker.update(f.Outbox, func(known *record) {
 		if known.confirmation.since.IsZero() || !known.confirmation.finished.Equal(now.finished) {

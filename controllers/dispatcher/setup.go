@@ -23,6 +23,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 const (
@@ -53,6 +54,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 		Named("dispatcher").
 		For(&v1alpha1.NotificationOutbox{}, builder.WithPredicates(r.trackCacheEvents())).
 		Watches(&v1alpha1.NotificationOutbox{}, r.enqueueByUrgency()).
+		Watches(&v1alpha1.NotificationOutbox{}, r.logLostResolves(mgr.GetLogger().WithName("dispatcher"))).
 		Watches(&coordinationv1.Lease{}, handler.Funcs{
 			CreateFunc: func(_ context.Context, e event.CreateEvent, _ requests) {
 				r.observeLease(e.Object, !e.IsInInitialList)
@@ -100,7 +102,7 @@ func (r *Reconciler) trackCacheEvents() predicate.Predicate {
 // first.
 func (r *Reconciler) enqueueByUrgency() handler.EventHandler {
 	return handler.Funcs{CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) {
-		if ob, ok := e.Object.(*v1alpha1.NotificationOutbox); ok && !apiutil.IsFinished(&ob.Status) {
+		if ob, ok := e.Object.(*v1alpha1.NotificationOutbox); ok && !apiutil.IsFinished(&ob.Status) && !outbox.IsDormant(ob) {
 			item, _ := r.getItem(ctx, r.Client, ob) // The reconcile reports the error.
 			kube.EnqueueWithPriority(q, ob, urgencyOf(item))
 		}
@@ -136,7 +138,7 @@ func indexByItem(obj client.Object) []string {
 }
 
 func indexUnfinishedByProvider(obj client.Object) []string {
-	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && !apiutil.IsFinished(&ob.Status) {
+	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && !apiutil.IsFinished(&ob.Status) && !outbox.IsDormant(ob) {
 		return sharing.IndexValues([]string{ob.Spec.ProviderName})
 	}
 	return nil

@@ -18,6 +18,9 @@ import (
 // on its own. The first message to the same recipient is preferred, because another recipient's thread may be
 // elsewhere.
 func (r *Reconciler) findThread(ctx context.Context, f outbox.Facts, to v1alpha1.Recipient) string {
+	if outbox.IsDeletionResolve(f.Outbox) {
+		return f.Outbox.Status.Receipt // It was copied from the trigger while the outbox was dormant.
+	}
 	if replyTo := f.Outbox.Spec.Payload.ReplyTo; replyTo != "" || f.Item == nil {
 		return replyTo
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
 
@@ -75,7 +76,8 @@ func (b *backlog) refresh(ctx context.Context) error {
 	counts, now := map[types.NamespacedName]*v1alpha1.ProviderWaiting{}, b.clock.Now()
 	for i := range outboxes.Items {
 		ob := &outboxes.Items[i]
-		if apiutil.IsFinished(&ob.Status) || now.Sub(ob.CreationTimestamp.Time) < backlogMinAge {
+		since := outbox.EnqueueTime(ob)
+		if apiutil.IsFinished(&ob.Status) || outbox.IsDormant(ob) || now.Sub(since.Time) < backlogMinAge {
 			continue
 		}
 		key, ok := b.providerKeyOf(ctx, ob)
@@ -83,11 +85,11 @@ func (b *backlog) refresh(ctx context.Context) error {
 			continue
 		}
 		if counts[key] == nil {
-			counts[key] = &v1alpha1.ProviderWaiting{Since: ob.CreationTimestamp.DeepCopy()}
+			counts[key] = &v1alpha1.ProviderWaiting{Since: &since}
 		}
 		counts[key].Notifications++
-		if ob.CreationTimestamp.Before(counts[key].Since) {
-			counts[key].Since = ob.CreationTimestamp.DeepCopy()
+		if since.Before(counts[key].Since) {
+			counts[key].Since = &since
 		}
 	}
 	b.mu.Lock()

@@ -185,6 +185,7 @@ func (p *reconciliation) reportCommit(ctx context.Context, before *v1alpha1.Work
 	p.recordAcknowledgementEvent(before, after)
 	p.recordStalledEvent(before, after)
 	p.recordUnresolvedEvent(before, after)
+	p.recordDeletionResolveEvent(before, after)
 	p.recordMissingProviderEvent(ctx, before, after)
 	p.recordProviderAddedEvent(after, d.Added)
 	p.recordDueTimeMovedEvent(before, after)

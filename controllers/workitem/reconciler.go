@@ -57,6 +57,8 @@ type Reconciler struct {
 	missing    missingProviders
 	locks      itemLocks
 	reports    reportLimiter
+	// deletionFailures has the last failure to create a deletion resolve, by item.
+	deletionFailures kube.Rejections
 	// answerURL is the URL of the action page. If it is empty, messages contain no answer link.
 	answerURL string
 	// clusterName identifies the cluster in messages. It may be empty.
@@ -137,6 +139,7 @@ func (p *reconciliation) run(ctx context.Context) (ctrl.Result, error) {
 			}
 		}
 	}
+	p.createDeletionResolves(ctx)
 	if err := p.createMissingOutboxes(ctx); err != nil {
 		return ctrl.Result{}, err
 	}

@@ -53,6 +53,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 		// Reporting a notification's result is less urgent than reconciling a due item.
 		Watches(&v1alpha1.NotificationOutbox{}, kube.WithLowestPriority(handler.EnqueueRequestsFromMapFunc(r.mapToItems(indexOutboxName))),
 			builder.WithPredicates(outboxPhaseChanged)).
+		Watches(&v1alpha1.NotificationOutbox{}, kube.WithLowestPriority(handler.EnqueueRequestsFromMapFunc(mapDeletionResolveToItem)),
+			builder.WithPredicates(outboxPhaseChanged)).
 		Watches(&v1alpha1.NotificationProvider{}, handler.EnqueueRequestsFromMapFunc(r.providers.MapToReferrers(newItemList, indexProviderName)),
 			builder.WithPredicates(providerAvailabilityChanged)).
 		WatchesRawSource(r.providers.WatchNamespaceLabels(newItemList, indexProviderName)).
@@ -84,14 +86,14 @@ func (r *Reconciler) listAllRequests(ctx context.Context) []ctrl.Request {
 	return out
 }
 
-// providerAvailabilityChanged accepts the creation and deletion of a provider, a change of spec.sharedWith, and a spec
-// change that makes it possible to render notifications for the provider. No other change affects items.
+// providerAvailabilityChanged accepts the creation and deletion of a provider, a change of spec.sharedWith or spec.onEnd,
+// and a spec change that makes it possible to render notifications for the provider. No other change affects items.
 var providerAvailabilityChanged = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		old, ok := e.ObjectOld.(*v1alpha1.NotificationProvider)
 		now, also := e.ObjectNew.(*v1alpha1.NotificationProvider)
 		changed := ok && also && (old.UID != now.UID || old.Generation != now.Generation)
-		return changed && (!equality.Semantic.DeepEqual(old.Spec.SharedWith, now.Spec.SharedWith) ||
+		return changed && (!equality.Semantic.DeepEqual(old.Spec.SharedWith, now.Spec.SharedWith) || old.Spec.OnEnd != now.Spec.OnEnd ||
 			(provider.Validate(old) != nil && provider.Validate(now) == nil))
 	},
 }

@@ -393,6 +393,7 @@ func reminded() *scenario {
 
 // incident is like reminded, but with PagerDuty, where the reminder triggers an incident.
 func incident() *scenario {
+	const stayDormant = "update.notificationoutboxes-status.job-cleared-deletion-1.-AwaitingDeletion-0"
 	return &scenario{
 		name: "incident",
 		setup: func(w *world) {
@@ -407,6 +408,7 @@ func incident() *scenario {
 		calls:    map[string]int{callReminder1: 1, callAcknowledged1: 1, callCleared1: 1},
 		effects:  map[string]int{callReminder1: 1, callAcknowledged1: 1, callCleared1: 1},
 		events:   []string{"create.events.Reminder", "create.events.Sent", "create.events.Acknowledged", "create.events.Completed", "create.events.Sent.3"},
+		optional: []string{"get.workitems.2", stayDormant + ".2"},
 		dialects: []deliverytest.Dialect{deliverytest.SilentReplay},
 	}
 }

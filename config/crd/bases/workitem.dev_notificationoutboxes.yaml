@@ -46,12 +46,18 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - description: Set if the outbox is sent only when its WorkItem is deleted, to
+        resolve an incident
+      jsonPath: .status.conditions[?(@.reason=="AwaitingDeletion")].reason
+      name: Dormant
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
         description: |-
           NotificationOutbox tracks the delivery of one notification to one provider. The operator creates
-          it from an entry in a WorkItem's status.notifications. Do not create outboxes manually.
+          it from an entry in a WorkItem's status.notifications, or to resolve an incident after its
+          WorkItem is deleted. Do not create outboxes manually.
         properties:
           apiVersion:
             description: |-
@@ -612,7 +618,8 @@ spec:
               receipt:
                 description: |-
                   receipt is the identifier that the receiver assigned to the message, if any. Follow-up
-                  notifications use it, for example to reply in the same thread.
+                  notifications use it, for example to reply in the same thread. An outbox that resolves an
+                  incident after a deletion has the receipt of the notification that opened the incident.
                 maxLength: 1024
                 minLength: 0
                 type: string

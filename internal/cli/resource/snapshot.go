@@ -19,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // SnapshotLoader loads the objects related to one item. Only the item itself must be readable: other read errors are
@@ -125,7 +126,7 @@ func (l *SnapshotLoader) loadEvents(ctx context.Context) error {
 func (l *SnapshotLoader) loadOtherOutboxes(ctx context.Context) error {
 	err := listInNamespace(ctx, l, &v1alpha1.NotificationOutboxList{}, func(page *v1alpha1.NotificationOutboxList) {
 		for i := range page.Items {
-			if page.Items[i].Spec.WorkItemRef.UID != l.Snapshot.Item.UID {
+			if page.Items[i].Spec.WorkItemRef.UID != l.Snapshot.Item.UID && !outbox.IsDormant(&page.Items[i]) {
 				page.Items[i].Spec.Payload = v1alpha1.Payload{} // Not needed, and up to 20 kB each.
 				l.Snapshot.Others = append(l.Snapshot.Others, page.Items[i])
 			}

@@ -42,6 +42,11 @@ var (
 	MoreIncidentsOpen     = Message{"; other unresolved incidents: $1"}
 )
 
+// DeletionResolveMissing is the message of the WorkItem condition with that name. The argument is the API server's error.
+var DeletionResolveMissing = Message{
+	"deleting the item would leave an incident open, so complete or cancel it first; failed to create the outbox that resolves it: $1",
+}
+
 // The Overdue and Acknowledged conditions of a WorkItem. Arguments are times, except the user of AcknowledgedBy.
 var (
 	DueAt             = Message{"due at $1"}

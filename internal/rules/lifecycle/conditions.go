@@ -63,6 +63,7 @@ func setConditions(st *v1alpha1.WorkItemStatus, f Facts, isAcknowledged bool) {
 	set(v1alpha1.ConditionStalled, stalled)
 	set(v1alpha1.ConditionProviderMissing, providerMissingCondition(st, f))
 	set(v1alpha1.ConditionIncidentUnresolved, incidentUnresolvedCondition(st, f))
+	set(v1alpha1.ConditionDeletionResolveMissing, deletionResolveCondition(f))
 	set(v1alpha1.ConditionOverdue, overdueCondition(st, f.Item))
 	set(v1alpha1.ConditionAcknowledged, acknowledgement)
 	set(v1alpha1.ConditionNotified, notifiedCondition(st, f.Item))
@@ -106,6 +107,13 @@ func providerMissingCondition(st *v1alpha1.WorkItemStatus, f Facts) condition {
 		return trueCondition(v1alpha1.ReasonProviderNotFound, describeMissing(conditions.MissingProvider, f, f.ReportedMissing))
 	}
 	return condition{}
+}
+
+func deletionResolveCondition(f Facts) condition {
+	if f.DeletionResolveError == "" {
+		return condition{}
+	}
+	return trueCondition(v1alpha1.ReasonOutboxRefused, conditions.DeletionResolveMissing.With(f.DeletionResolveError))
 }
 
 func describeMissing(message conditions.Message, f Facts, providers []string) conditions.Message {

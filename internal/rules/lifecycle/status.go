@@ -42,6 +42,8 @@ type Facts struct {
 	Providers Providers
 	// CreateErrors holds the API server's error message for each outbox whose creation it denied, by name.
 	CreateErrors map[string]string
+	// DeletionResolveError is why a deletion resolve could not be created, or "".
+	DeletionResolveError string
 }
 
 // Plan is the desired status of an item, and when to write it.

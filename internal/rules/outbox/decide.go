@@ -46,7 +46,8 @@ const (
 type Facts struct {
 	// Outbox is the outbox to decide about.
 	Outbox *v1alpha1.NotificationOutbox
-	// Item is the WorkItem that the outbox refers to, or nil if none has that name and UID.
+	// Item is the WorkItem that the outbox refers to, or nil if none has that name and UID. For a deletion resolve, only
+	// the name must match.
 	Item *v1alpha1.WorkItem
 	// IsItemLive is true if Item was read from the API server and not from a cache.
 	IsItemLive bool
@@ -67,6 +68,9 @@ type Facts struct {
 	FindOutbox func(name string) *v1alpha1.NotificationOutbox
 	// ListRepeats returns cached repeats with the outbox's item and provider. It may omit some, and it may be nil.
 	ListRepeats func() []v1alpha1.NotificationOutbox
+	// ResolvedIncident is the key of the incident that the payload of a deletion resolve resolves, or "" if it does anything
+	// else.
+	ResolvedIncident string
 	// Now is the time of the decision.
 	Now time.Time
 }
@@ -81,7 +85,7 @@ type Decision struct {
 	// deadline.
 	CountsTowardsDeadline bool
 	// Phase is set for Finish. Reason is set for Finish and Block. A Wait has a Reason only if it waits for the rate
-	// limit or for a later notification. Message is set for Block, and for Finish if it adds to the reason.
+	// limit, a later notification or a deletion. Message is set for Block, and for Finish if it adds to the reason.
 	Phase   v1alpha1.OutboxPhase
 	Reason  string
 	Message conditions.Message
@@ -98,6 +102,8 @@ func Decide(f Facts) Decision {
 		return Decision{Action: Revive}
 	case f.Outbox.Annotations[v1alpha1.AnnotationDecision] != "":
 		return Decision{Action: ApplyDecision}
+	case IsDeletionResolve(f.Outbox):
+		return decideDeletionResolve(f)
 	case isRevivable:
 		return Decision{Action: Wait, At: earliestRevival(f.Outbox)}
 	case apiutil.IsFinished(&f.Outbox.Status):

@@ -10,12 +10,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// PendingSince returns when an outbox's transition was committed, or its creation time if that is unknown.
+// PendingSince returns when an outbox's transition was committed, or its EnqueueTime if that is unknown.
 func PendingSince(ob *v1alpha1.NotificationOutbox) time.Time {
 	if at, ok := TransitionTime(ob); ok {
 		return at
 	}
-	return ob.CreationTimestamp.Time
+	return EnqueueTime(ob).Time
 }
 
 // WasLastAttemptRejected reports whether the provider responded to the last attempt with a rejection. A request to

@@ -17,6 +17,10 @@ import (
 // event can change the decision. Applying the same decision again changes nothing.
 func RecordWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next time.Time) {
 	switch {
+	case d.Reason == v1alpha1.ReasonAwaitingDeletion:
+		st = recordDormancy(f)
+	case d.Reason == v1alpha1.ReasonResolvingAfterDeletion:
+		st = recordActivation(f, d.At)
 	case d.Action == Block:
 		st = RecordBlocked(f.Outbox, f.Provider, d, f.Now)
 	case d.Reason == v1alpha1.ReasonWaitingForRateLimit:

@@ -67,6 +67,10 @@ var (
 		Name: "workitem_late_results_total",
 		Help: "Total number of attempt outcomes that were discarded because another replica had taken over the NotificationOutbox.",
 	})
+	deletionResolveFailures = prometheus.NewCounter(prometheus.CounterOpts{
+		Name: "workitem_deletion_resolve_create_failures_total",
+		Help: "Total number of failures to create the NotificationOutbox that resolves an incident after its WorkItem is deleted.",
+	})
 	answerRequests = prometheus.NewHistogramVec(prometheus.HistogramOpts{
 		Name:    "workitem_answer_request_seconds",
 		Help:    "Duration of requests to the answer page, by outcome: shown, answered, refused or unavailable.",
@@ -88,7 +92,7 @@ var (
 
 // Register registers all metrics except the collectors that need a cache, such as OutboxCollector.
 func Register(registry prometheus.Registerer) error {
-	for _, c := range []prometheus.Collector{transitions, conflicts, attempts, finished, claims, transitionToSent, dueToCall, dueToAccepted, inFlight, breakerOpen, lateResults, answerRequests, missingPermissions, controllerInfo, buildInfo} {
+	for _, c := range []prometheus.Collector{transitions, conflicts, attempts, finished, claims, transitionToSent, dueToCall, dueToAccepted, inFlight, breakerOpen, lateResults, deletionResolveFailures, answerRequests, missingPermissions, controllerInfo, buildInfo} {
 		if err := registry.Register(c); err != nil {
 			return err
 		}
@@ -169,6 +173,9 @@ func DeleteProviderSeries(namespace, provider string) {
 
 // RecordLateResult counts an outcome that arrived too late to be recorded.
 func RecordLateResult() { lateResults.Inc() }
+
+// RecordDeletionResolveFailure counts a failure to create a deletion resolve.
+func RecordDeletionResolveFailure() { deletionResolveFailures.Inc() }
 
 // AnswerRequestObserver returns the observer for the duration, in seconds, of action page requests with the given outcome. The
 // first call creates the series.

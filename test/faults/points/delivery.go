@@ -19,6 +19,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
@@ -164,6 +165,9 @@ func (all *Worlds) notificationOf(ctx context.Context, namespace string, body []
 		return nil
 	}
 	for i := range list.Items {
+		if outbox.IsDormant(&list.Items[i]) {
+			continue // It has the same body as the normal resolve.
+		}
 		if frozen := strings.TrimPrefix(list.Items[i].Spec.Payload.Body, "{"); strings.HasSuffix(string(body), frozen) {
 			return &list.Items[i]
 		}

@@ -70,10 +70,11 @@ func join(parts ...string) string {
 
 var (
 	digest = regexp.MustCompile("-[0-9a-f]{8}$")
-	due    = regexp.MustCompile("-[0-9]{10}([-:])")
+	due    = regexp.MustCompile("-(?:[0-9]{10}|[0-9a-f]{12})([-:])")
 )
 
-// Stem returns an outbox name without the parts that differ between worlds: the digest and a reminder's due time.
+// Stem returns an outbox name without the parts that differ between worlds: the digest, a reminder's due time, and
+// the digest of the incident in a deletion resolve.
 func Stem(name string) string { return due.ReplaceAllString(digest.ReplaceAllString(name, ""), "$1") }
 
 // classifyLeaseUpdate distinguishes the renewal of a claim from a takeover.

@@ -92,7 +92,9 @@ func TestChannels_EachIsNotifiedOnceAndAnEscalationJoinsTheThread(t *testing.T) 
 	}
 	guarantees := map[string]v1alpha1.Guarantee{}
 	for _, ob := range env.Outboxes() {
-		guarantees[ob.Spec.ProviderName] = ob.Status.Guarantee
+		if isSent(&ob) { // Each incident also has a dormant outbox.
+			guarantees[ob.Spec.ProviderName] = ob.Status.Guarantee
+		}
 	}
 	if guarantees["pager"] != v1alpha1.GuaranteeEffectivelyOnce || guarantees["slack"] != v1alpha1.GuaranteeAtLeastOnce {
 		t.Errorf("the guarantees are %v", guarantees)

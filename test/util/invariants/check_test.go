@@ -72,6 +72,12 @@ func TestViolationOfEachInvariantIsDetected(t *testing.T) {
 			s.item.Status.Occurrence = 0
 			s.write(s.item)
 		}},
+		"a deletion resolve of an item that exists": {"I2", func(s *historyBuilder) {
+			s.outbox.Spec.IdempotencyKey = "work-item:u1:status:Cleared-deletion-0:1:ops"
+			s.outbox.Spec.Payload.Body = `{"event_action":"resolve","dedup_key":"` + key + `"}`
+			s.runFirstAttempt(accepted, sent, 1)
+			s.world.Calls[0].Key = s.outbox.Spec.IdempotencyKey
+		}},
 		"a transition without its intent": {"I2", func(s *historyBuilder) {
 			s.item.Status.Phase, s.item.Status.Occurrence = v1alpha1.PhaseOverdue, 1
 			s.write(s.item)

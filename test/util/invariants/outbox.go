@@ -36,6 +36,10 @@ func (c *checker) checkOutboxHasIntent(ob *objectHistory[*v1alpha1.NotificationO
 	if len(c.callsOf(created.obj)) == 0 {
 		return
 	}
+	if isDeletionResolve(created.obj) {
+		c.checkResolvedAfterDeletion(ob)
+		return
+	}
 	for _, item := range c.history.items {
 		for _, v := range item.versions {
 			if v.rv >= created.rv || v.obj.UID != created.obj.Spec.WorkItemRef.UID {

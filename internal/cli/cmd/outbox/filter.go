@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // filter selects outboxes by provider, phase and reason. An empty field matches everything.
@@ -56,10 +57,14 @@ func containsFold(list []string, word string) bool {
 	return slices.ContainsFunc(list, func(one string) bool { return strings.EqualFold(one, word) })
 }
 
-// matches reports whether obj is an outbox that passes the filter.
+// matches reports whether obj is an outbox that passes the filter. A dormant outbox passes only if the filter names
+// its reason.
 func (s *filter) matches(obj client.Object) bool {
 	ob, ok := obj.(*v1alpha1.NotificationOutbox)
 	if !ok {
+		return false
+	}
+	if outbox.IsDormant(ob) && !containsFold(s.reasons, v1alpha1.ReasonAwaitingDeletion) {
 		return false
 	}
 	reason, _ := deliveryStatus(ob)

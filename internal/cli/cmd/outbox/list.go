@@ -25,7 +25,10 @@ func newListCommand(f *cmdutil.Factory) *cobra.Command {
 		Aliases: []string{"ls"},
 		Short:   "List notifications and their delivery status",
 		Long: `List the notifications in a namespace, or those of one work item. Notifications that need manual action come
-first, then pending notifications, then the rest.`,
+first, then pending notifications, then the rest.
+
+Dormant notifications, which resolve an incident if its work item is deleted, are listed only with
+--reason AwaitingDeletion and without a work item name.`,
 		Example: `  # List the notifications in all namespaces
   kubectl workitem outbox list -A
 

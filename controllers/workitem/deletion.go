@@ -1,0 +1,142 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workitem
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/klog/v2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
+)
+
+// deletionResolveTimeout bounds the time for which the creation of deletion resolves can precede that of a trigger. It
+// is also the retry delay after a temporary failure.
+const deletionResolveTimeout = 5 * time.Second
+
+// createDeletionResolves gives each open incident the outbox that resolves it if the item is deleted. It runs before
+// the triggers get their outboxes, so that no crash leaves an incident without one. A failure must not stop them, so it
+// is only reported.
+func (p *reconciliation) createDeletionResolves(ctx context.Context) {
+	missing := p.findMissingDeletionResolves(ctx)
+	if len(missing) == 0 {
+		return
+	}
+	key := client.ObjectKeyFromObject(p.item)
+	failure, retryAt, hasFailed := p.deletionFailures.Lookup(key, p.now)
+	if !hasFailed {
+		err := p.submitDeletionResolves(ctx, missing)
+		if err == nil || ctx.Err() != nil {
+			return
+		}
+		retryAt = p.now.Add(deletionResolveTimeout)
+		if kube.IsPermanentRejection(err) {
+			retryAt = p.now.Add(rejectedRetry)
+		}
+		failure = p.deletionFailures.Record(key, err, retryAt)
+		metrics.RecordDeletionResolveFailure()
+	}
+	p.facts.DeletionResolveError = failure
+	p.requeueBy(retryAt)
+}
+
+// findMissingDeletionResolves returns the outboxes that the cache lacks, for the newest incident first.
+func (p *reconciliation) findMissingDeletionResolves(ctx context.Context) []*v1alpha1.NotificationOutbox {
+	var missing []*v1alpha1.NotificationOutbox
+	isSeen := map[string]bool{}
+	for _, in := range slices.Backward(p.item.Status.Notifications) {
+		capabilities, incidentKey := p.facts.Providers[in.ProviderName], intent.IncidentKey(&in)
+		if !capabilities.OpensIncidents || !capabilities.SendsResolved || intent.IsFollowUp(in.Transition) || isSeen[incidentKey] {
+			continue
+		}
+		isSeen[incidentKey] = true
+		id := intent.DeletionIdentity(p.item.Name, incidentKey, in.Occurrence, in.ProviderName)
+		if p.hasDeletionResolve(ctx, id) || !intent.FindIncident(p.item, incidentKey).NeedsDeletionResolve {
+			continue
+		}
+		target, err := p.providers.Find(ctx, p.item.Namespace, in.ProviderName)
+		if err != nil || target == nil {
+			continue // observeProviders has requeued the item, or the creation of the provider will.
+		}
+		if payload, ok := provider.RenderResolve(target.Spec.Type, incidentKey); ok {
+			missing = append(missing, outbox.NewDeletionResolve(p.item.Namespace, id, payload))
+		}
+	}
+	return missing
+}
+
+// hasDeletionResolve reports whether the outbox is in the cache, or is expected there.
+func (p *reconciliation) hasDeletionResolve(ctx context.Context, id intent.Identity) bool {
+	key := client.ObjectKey{Namespace: p.item.Namespace, Name: id.Name()}
+	if p.client.Get(ctx, key, &v1alpha1.NotificationOutbox{}) == nil {
+		p.created.Delete(key)
+		return true
+	}
+	_, isRecent := p.created.Get(key)
+	if isRecent {
+		p.requeueBy(p.now.Add(createdTTL))
+	}
+	return isRecent
+}
+
+// submitDeletionResolves creates the outboxes that the current item needs. A cached item may predate the resolve of an
+// incident, and the dispatcher would then delete each outbox again.
+func (p *reconciliation) submitDeletionResolves(ctx context.Context, missing []*v1alpha1.NotificationOutbox) error {
+	ctx, cancel := context.WithTimeout(ctx, deletionResolveTimeout)
+	defer cancel()
+	current := p.item
+	if !p.committed {
+		current = &v1alpha1.WorkItem{}
+		if err := p.api.Get(ctx, client.ObjectKeyFromObject(p.item), current); client.IgnoreNotFound(err) != nil {
+			return fmt.Errorf("reading the WorkItem: %w", err)
+		}
+	}
+	for _, ob := range missing {
+		// If the item was deleted just now, the outbox is needed all the more.
+		if current.UID == p.item.UID && !intent.FindIncident(current, provider.ParseResolve(ob.Spec.Payload)).NeedsDeletionResolve {
+			continue
+		}
+		err := p.client.Create(ctx, ob)
+		switch {
+		case err == nil:
+			logf.FromContext(ctx).Info("Created dormant NotificationOutbox", "notificationOutbox", klog.KObj(ob), "provider", ob.Spec.ProviderName)
+		case apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause):
+			return nil
+		case !apierrors.IsAlreadyExists(err):
+			return err
+		}
+		p.created.Set(client.ObjectKeyFromObject(ob), nil, createdTTL)
+	}
+	return nil
+}
+
+// recordDeletionResolveEvent warns once that an item's incidents would stay open after its deletion.
+func (p *reconciliation) recordDeletionResolveEvent(before, after *v1alpha1.WorkItem) {
+	const kind = v1alpha1.ConditionDeletionResolveMissing
+	if c := meta.FindStatusCondition(after.Status.Conditions, kind); c != nil && !meta.IsStatusConditionTrue(before.Status.Conditions, kind) {
+		p.events.Eventf(after, nil, corev1.EventTypeWarning, kind, actionRecord, "%s", c.Message)
+	}
+}
+
+// mapDeletionResolveToItem maps a deletion resolve to the item with its name, which has no intent for it.
+func mapDeletionResolveToItem(_ context.Context, obj client.Object) []ctrl.Request {
+	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && outbox.IsDeletionResolve(ob) {
+		return []ctrl.Request{{NamespacedName: client.ObjectKey{Namespace: ob.Namespace, Name: ob.Spec.WorkItemRef.Name}}}
+	}
+	return nil
+}

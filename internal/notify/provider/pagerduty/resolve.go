@@ -1,0 +1,28 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package pagerduty
+
+import (
+	"encoding/json"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+)
+
+// RenderResolve returns the event that resolves an incident, without the routing key.
+func (Type) RenderResolve(incidentKey string) (body, contentType string) {
+	body, err := message.JSON(updateEvent{Action: actionResolve, DedupKey: incidentKey})
+	if err != nil {
+		panic("encoding strings cannot fail: " + err.Error())
+	}
+	return body, mediaType
+}
+
+// ReadIncidentKey returns the dedup_key of an event, or "" if body is not one.
+func (Type) ReadIncidentKey(body string) string {
+	var event updateEvent
+	if json.Unmarshal([]byte(body), &event) != nil {
+		return ""
+	}
+	return event.DedupKey
+}

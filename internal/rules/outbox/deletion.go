@@ -1,0 +1,175 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"cmp"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+)
+
+// defaultActivationDelay is the wait after a deletion if the provider, and with it the timeout, is unknown.
+const defaultActivationDelay = 2 * time.Minute
+
+// NewDeletionResolve returns the outbox that resolves an incident after its item is deleted. It has no owner, so that
+// it outlives the item. Without LabelWorkItemUID, it is not listed among the item's notifications.
+func NewDeletionResolve(namespace string, id intent.Identity, payload v1alpha1.Payload) *v1alpha1.NotificationOutbox {
+	return &v1alpha1.NotificationOutbox{
+		ObjectMeta: metav1.ObjectMeta{
+			Name: id.Name(), Namespace: namespace,
+			Labels: map[string]string{v1alpha1.LabelDeletionResolve: "true", v1alpha1.LabelNoBackup: v1alpha1.LabelNoBackupValue},
+		},
+		Spec: v1alpha1.NotificationOutboxSpec{
+			WorkItemRef: v1alpha1.WorkItemReference{Name: id.WorkItemName, UID: id.WorkItemUID},
+			Transition:  id.Transition, Occurrence: id.Occurrence, ProviderName: id.Provider, IdempotencyKey: id.Key(),
+			Payload: payload, PayloadDigest: apiutil.Digest(payload.Body),
+		},
+	}
+}
+
+// IsDeletionResolve reports whether an outbox resolves an incident after its WorkItem is deleted. Such an outbox has no
+// owner and no intent. It is recognized by its immutable key, because users can change labels.
+func IsDeletionResolve(ob *v1alpha1.NotificationOutbox) bool {
+	return intent.IsDeletionKey(ob.Spec.IdempotencyKey)
+}
+
+// IsDormant reports whether a deletion resolve still waits for the deletion of its WorkItem. It is not backlog until
+// then. Activation sets nextAttemptTime, which older versions preserve, unlike the reason.
+func IsDormant(ob *v1alpha1.NotificationOutbox) bool {
+	st := &ob.Status
+	return IsDeletionResolve(ob) && !apiutil.IsFinished(st) && st.Attempts == 0 && st.NextAttemptTime == nil
+}
+
+// EnqueueTime returns when an outbox became backlog: at its creation or, for a deletion resolve, at its activation.
+func EnqueueTime(ob *v1alpha1.NotificationOutbox) metav1.Time {
+	if delivered := apiutil.DeliveredCondition(&ob.Status); IsDeletionResolve(ob) && delivered.Status == metav1.ConditionFalse {
+		return delivered.LastTransitionTime
+	}
+	return ob.CreationTimestamp
+}
+
+// decideDeletionResolve is Decide for a deletion resolve. f.Item is the item with its name, whatever the UID.
+func decideDeletionResolve(f Facts) Decision {
+	ob := f.Outbox
+	id := intent.DeletionIdentity(ob.Spec.WorkItemRef.Name, f.ResolvedIncident, ob.Spec.Occurrence, ob.Spec.ProviderName)
+	// This replaces the check for an intent (I2): the outbox can do nothing but resolve the incident that its key names.
+	isValid := f.ResolvedIncident != "" && id.Name() == ob.Name && id.Key() == ob.Spec.IdempotencyKey
+	if !isValid && !apiutil.IsFinished(&ob.Status) {
+		return blockWith(v1alpha1.ReasonNotRequested, conditions.NotRequested)
+	}
+	if !isValid || f.Item == nil || f.Item.DeletionTimestamp != nil {
+		return decideAfterDeletion(f)
+	}
+	incident := intent.FindIncident(f.Item, f.ResolvedIncident)
+	// A restored item has another UID than the incident key, but it is older than the outboxes created for it.
+	isOwnItem := f.Item.UID == id.WorkItemUID || f.Item.CreationTimestamp.Before(&ob.CreationTimestamp)
+	if len(incident.Triggers) == 0 && !isOwnItem {
+		return decideAfterDeletion(f)
+	}
+	return decideWhileItemExists(f, incident)
+}
+
+func decideWhileItemExists(f Facts, incident intent.Incident) Decision {
+	st := &f.Outbox.Status
+	// The status of a changed spec may still record a resolve.
+	isSettled := f.Item.Status.ObservedGeneration == f.Item.Generation && !intent.IsRestored(f.Item)
+	wasWaived := st.Decision != nil && st.Decision.Action != v1alpha1.DecisionReplay
+	stayDormant := Decision{Action: Wait, Reason: v1alpha1.ReasonAwaitingDeletion}
+	switch {
+	case isSettled && !incident.NeedsDeletionResolve:
+		return requireLiveItem(f, Decision{Action: Collect})
+	case wasWaived:
+		return Decision{Action: Ignore} // It is kept, or it would be created again.
+	case IsDormant(f.Outbox):
+		return stayDormant
+	case st.Attempts == 0 && !apiutil.IsFinished(st):
+		return requireLiveItem(f, stayDormant) // The item was restored in time.
+	}
+	// The item was restored after an attempt. The WorkItem controller replaces the outbox with a dormant one.
+	return requireLiveItem(f, Decision{Action: Collect})
+}
+
+func decideAfterDeletion(f Facts) Decision {
+	st := &f.Outbox.Status
+	isUnwanted := f.Provider != nil && f.Provider.Spec.Type == f.Outbox.Spec.Payload.Format && !sendsResolved(f.Provider)
+	switch {
+	case apiutil.IsFinished(st):
+		f.Item = nil
+		return decideCollection(f)
+	case isUnwanted && st.Decision == nil:
+		return requireLiveItem(f, Decision{Action: Collect})
+	case IsDormant(f.Outbox):
+		return requireLiveItem(f, Decision{Action: Wait, At: activationEnd(f), Reason: v1alpha1.ReasonResolvingAfterDeletion})
+	}
+	for _, check := range []func(Facts) (Decision, bool){checkProvider, checkDeadline, checkBackoff} {
+		if d, isDecided := check(f); isDecided {
+			return d
+		}
+	}
+	return Decision{Action: Attempt}
+}
+
+// requireLiveItem returns d unless it rests on a cached item.
+func requireLiveItem(f Facts, d Decision) Decision {
+	if !f.IsItemLive {
+		return Decision{Action: Confirm}
+	}
+	return d
+}
+
+// activationEnd returns when every request about a deleted item has ended. Their Leases cannot show that, because they
+// are deleted with the item.
+func activationEnd(f Facts) time.Time {
+	if f.Provider == nil {
+		return f.Now.Add(defaultActivationDelay)
+	}
+	_, timeout := f.Provider.Spec.AnswerTimeout()
+	return f.Now.Add(timeout + f.Provider.Spec.LeaseDuration.Duration)
+}
+
+// recordDormancy returns the status of a dormant outbox. It has no phase, so that selectors for Pending skip it.
+func recordDormancy(f Facts) v1alpha1.NotificationOutboxStatus {
+	old := f.Outbox.Status.DeepCopy()
+	st := v1alpha1.NotificationOutboxStatus{Conditions: old.Conditions, Receipt: cmp.Or(old.Receipt, findTriggerReceipt(f))}
+	message := "dormant: resolves the incident " + f.ResolvedIncident + " if the WorkItem is deleted; no action is needed"
+	if delivered := apiutil.DeliveredCondition(old); delivered.Reason == v1alpha1.ReasonAwaitingDeletion {
+		message = delivered.Message // Another version may word it differently.
+	}
+	setDelivered(&st, metav1.ConditionUnknown, v1alpha1.ReasonAwaitingDeletion, message, f.Outbox.Generation, f.Now)
+	return st
+}
+
+// recordActivation returns the status of a deletion resolve whose first attempt is due at a time.
+func recordActivation(f Facts, at time.Time) v1alpha1.NotificationOutboxStatus {
+	st := *f.Outbox.Status.DeepCopy()
+	st.Phase, st.NextAttemptTime, st.Receipt = v1alpha1.OutboxPending, apiutil.TimestampRoundedUp(at), cmp.Or(st.Receipt, findTriggerReceipt(f))
+	message := "the WorkItem was deleted; the incident " + f.ResolvedIncident + " is resolved once any request in flight has ended"
+	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonResolvingAfterDeletion, message, f.Outbox.Generation, f.Now)
+	return st
+}
+
+// findTriggerReceipt returns the receipt of the notification that opened the incident, or "" if there is none yet.
+func findTriggerReceipt(f Facts) string {
+	if f.Item == nil {
+		return ""
+	}
+	for _, trigger := range intent.FindIncident(f.Item, f.ResolvedIncident).Triggers {
+		if trigger.Receipt != "" {
+			return trigger.Receipt
+		}
+		if f.FindOutbox == nil {
+			continue
+		}
+		if ob := f.FindOutbox(trigger.OutboxName); ob != nil && ob.Spec.IdempotencyKey == trigger.IdempotencyKey && ob.Status.Receipt != "" {
+			return ob.Status.Receipt
+		}
+	}
+	return ""
+}

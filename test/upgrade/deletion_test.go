@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/launch"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// TestUpgradeAndRollbackResolveNoOpenIncident opens an incident with the last release. The upgrade must add a dormant
+// resolve without sending anything, and after a rollback the release must not send it either.
+func TestUpgradeAndRollbackResolveNoOpenIncident(t *testing.T) {
+	t.Parallel()
+	binary := buildManager(t, "0e26efe")
+	env := framework.New(t)
+	pager := createPager(env)
+	released := env.StartProcessWith(launch.Options{Name: "released", Binary: binary})
+	env.Item("renew", wrappers.Notify("pager"))
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
+	released.Kill()
+
+	current := env.StartProcessWith(launch.Options{Name: "current"})
+	var dormant v1alpha1.NotificationOutbox
+	env.Eventually("the incident has a dormant resolve with its receipt", framework.Soon, func() error {
+		all := env.Outboxes()
+		n := slices.IndexFunc(all, func(ob v1alpha1.NotificationOutbox) bool { return outbox.IsDormant(&ob) && ob.Status.Receipt != "" })
+		if n < 0 {
+			return fmt.Errorf("none of %d outboxes is", len(all))
+		}
+		dormant = all[n]
+		return nil
+	})
+	current.Kill()
+
+	env.StartProcessWith(launch.Options{Name: "rolled-back", Binary: binary})
+	env.EventuallyOutbox(dormant.Name, "is ignored", framework.Soon, framework.HasReason(v1alpha1.ReasonNotRequested))
+	if err := env.Client.DeleteAllOf(t.Context(), &v1alpha1.NotificationOutbox{},
+		client.InNamespace(env.Namespace), client.HasLabels{v1alpha1.LabelDeletionResolve}); err != nil {
+		t.Fatal(err)
+	}
+	if opened, resolved := countIncidents(t, pager); len(pager.Calls()) != 1 || len(env.Outboxes()) != 1 {
+		t.Errorf("opened %v and resolved %v, and %d outboxes remain; want only the trigger", opened, resolved, len(env.Outboxes()))
+	}
+}
+
+// createPager creates a PagerDuty provider named "pager", and returns its endpoint.
+func createPager(env *framework.Env) *deliverytest.Endpoint {
+	env.T.Helper()
+	pager := env.Endpoint("pager", deliverytest.None, deliverytest.Always(deliverytest.Response{Status: http.StatusAccepted, Body: `{"status":"success"}`}))
+	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "pager"}, StringData: map[string]string{"key": "r0uting"}})
+	env.Create(env.NewProvider("pager", func(p *v1alpha1.NotificationProvider) {
+		key := v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: "pager", Key: "key"}}
+		p.Spec.Type, p.Spec.Webhook, p.Spec.PagerDuty = v1alpha1.ProviderPagerDuty, nil, &v1alpha1.PagerDutyProvider{RoutingKeyFrom: key, URL: pager.URL()}
+	}))
+	return pager
+}

@@ -81,6 +81,7 @@ The plugin uses your kubeconfig and accepts kubectl's global flags, such as --na
 		item.NewCancelCommand(f),
 		item.NewReopenCommand(f),
 		item.NewSnoozeCommand(f),
+		item.NewAssignCommand(f),
 		board.NewCommand(f),
 	)
 	addGroup(root, "configuration", "Provider and Schedule Commands:", provider.NewCommand(f), schedule.NewCommand(f))

@@ -39,7 +39,7 @@ func (d *DryRun) Validate() error {
 }
 
 // IsEnabled reports whether this is a client or server dry run.
-func (d *DryRun) IsEnabled() bool { return d.value != "none" }
+func (d *DryRun) IsEnabled() bool { return d.value == "client" || d.value == "server" }
 
 // IsClient reports whether this is a client dry run, which writes nothing to the API server.
 func (d *DryRun) IsClient() bool { return d.value == "client" }

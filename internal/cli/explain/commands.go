@@ -30,11 +30,19 @@ func (e explainer) kubectlCommand(args string) string {
 	return "kubectl -n " + e.Item.Namespace + " " + args
 }
 
-func (e explainer) completeCommand() string { return e.pluginCommand("complete " + e.Item.Name) }
-
-func (e explainer) snoozeCommand() string {
-	return e.pluginCommand("snooze " + e.Item.Name + " --for 24h")
+// actionCommand returns a command that names the item's deadline, because the user may run it after the item has moved
+// to the next one.
+func (e explainer) actionCommand(verb string) string {
+	args := verb + " " + e.Item.Name
+	if due := e.Item.Spec.DueTime; due != nil {
+		args += " --due " + due.UTC().Format(time.RFC3339)
+	}
+	return e.pluginCommand(args)
 }
+
+func (e explainer) completeCommand() string { return e.actionCommand("complete") }
+
+func (e explainer) snoozeCommand() string { return e.actionCommand("snooze") + " --for 24h" }
 
 func (e explainer) reopenCommand() string {
 	return e.pluginCommand("reopen " + e.Item.Name + " --until " + e.Now.Add(24*time.Hour).UTC().Format(time.RFC3339))
@@ -61,7 +69,7 @@ func (e explainer) markSentCommand(ob *v1alpha1.NotificationOutbox) string {
 
 // renotifyCommand returns a short snooze, after which the providers are notified again with the item's current text.
 func (e explainer) renotifyCommand() string {
-	return e.pluginCommand("snooze " + e.Item.Name + " --for 1m")
+	return e.actionCommand("snooze") + " --for 1m"
 }
 
 func (e explainer) describeProviderCommand(name string) string {

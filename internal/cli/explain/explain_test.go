@@ -600,7 +600,7 @@ func TestAdviceMatchesFailure(t *testing.T) {
 	}{
 		"the text is too long": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(413), 0),
-			do:    "Shorten the title or description", command: "snooze renew --for 1m",
+			do:    "Shorten the title or description", command: "snooze renew --due 2026-12-01T12:00:00Z --for 1m",
 		},
 		"only this message is rejected": {
 			stage: func() *stage.Stage {
@@ -608,7 +608,7 @@ func TestAdviceMatchesFailure(t *testing.T) {
 				addOtherOutbox(s, "other", func(o *stage.Stage) { o.RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0) })
 				return s
 			}(),
-			do: "hook accepts other notifications", command: "snooze renew --for 1m",
+			do: "hook accepts other notifications", command: "snooze renew --due 2026-12-01T12:00:00Z --for 1m",
 		},
 		"no notification is known to have been accepted": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0),

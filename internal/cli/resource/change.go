@@ -11,6 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime"
+	utilerrors "k8s.io/apimachinery/pkg/util/errors"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -28,7 +30,9 @@ type ChangeResult struct {
 	Operation string
 	// Note reports a consequence that the user may not expect. It is printed as "NAME <note>" unless it is empty.
 	Note string
-	// SkipReason is printed instead of Note if the item is unchanged. It is empty if the reason is obvious.
+	// Warning reports that the change may not be what the user intended. It is printed like Note.
+	Warning string
+	// SkipReason is printed instead of Note and Warning if the item is unchanged. It is empty if the reason is obvious.
 	SkipReason string
 }
 
@@ -36,29 +40,61 @@ type ChangeResult struct {
 // "work item NAME <error>".
 type ChangeFunc func(item *v1alpha1.WorkItem) (ChangeResult, error)
 
+// ChangeFlags are the flags of a command that changes items. DryRun and Wait are nil if the command lacks them.
+type ChangeFlags struct {
+	Output *printers.ObjectOutput
+	DryRun *cmdutil.DryRun
+	Wait   *WaitFlags
+}
+
+func (flags ChangeFlags) validate(f *cmdutil.Factory) error {
+	_, err := flags.Output.Printer(f, "")
+	if err == nil && flags.DryRun != nil {
+		err = flags.DryRun.Validate()
+	}
+	if err == nil && flags.Wait != nil {
+		err = flags.Wait.validate()
+	}
+	return err
+}
+
 // ChangeItems applies change to each item named in args, and prints the item.
-func ChangeItems(f *cmdutil.Factory, cmd *cobra.Command, args []string, output *printers.ObjectOutput, change ChangeFunc) error {
-	// Validate the output format before changing anything.
-	if _, err := output.Printer(f, ""); err != nil {
+func ChangeItems(f *cmdutil.Factory, cmd *cobra.Command, args []string, flags ChangeFlags, change ChangeFunc) error {
+	if err := flags.validate(f); err != nil {
 		return err
 	}
 	c, namespace, err := f.ClientAndNamespace()
 	if err != nil {
 		return err
 	}
-	return output.ForEach(f, v1alpha1.KindWorkItem, args, func(name string) (runtime.Object, string, error) {
-		item, result, err := changeItem(cmd.Context(), c, client.ObjectKey{Namespace: namespace, Name: name}, change)
-		if err == nil && result.Note != "" {
+	dryRun := ptr.Deref(flags.DryRun, cmdutil.DryRun{}) // The zero value is no dry run.
+	var items []*v1alpha1.WorkItem
+	err = flags.Output.ForEach(f, v1alpha1.KindWorkItem, args, func(name string) (runtime.Object, string, error) {
+		item, result, err := changeItem(cmd.Context(), c, client.ObjectKey{Namespace: namespace, Name: name}, dryRun, change)
+		if err != nil {
+			return nil, "", err
+		}
+		if result.Note != "" {
 			f.Notef("%s %s", name, result.Note)
 		}
-		return item, result.Operation, err
+		if result.Warning != "" {
+			fmt.Fprintf(f.MessageWriter(), "Warning: %s %s\n", name, result.Warning)
+		}
+		items = append(items, item)
+		return item, dryRun.FormatOperation(result.Operation), nil
 	})
+	if flags.Wait == nil || !flags.Wait.isEnabled {
+		return err
+	}
+	return utilerrors.NewAggregate([]error{err, flags.Wait.waitForItems(cmd.Context(), f, c, items)})
 }
 
 // changeItem reads an item, applies change and patches it with optimistic locking. After a conflict with a status
 // update, it starts again. After a concurrent spec change, it writes nothing: it either reports why nothing is left to
 // do, or asks the user to review the item.
-func changeItem(ctx context.Context, c client.Client, key client.ObjectKey, change ChangeFunc) (*v1alpha1.WorkItem, ChangeResult, error) {
+func changeItem(
+	ctx context.Context, c client.Client, key client.ObjectKey, dryRun cmdutil.DryRun, change ChangeFunc,
+) (*v1alpha1.WorkItem, ChangeResult, error) {
 	var first *v1alpha1.WorkItem
 	for range MaxWriteAttempts {
 		item := &v1alpha1.WorkItem{}
@@ -79,8 +115,11 @@ func changeItem(ctx context.Context, c client.Client, key client.ObjectKey, chan
 		if item.UID != first.UID || item.Generation != first.Generation {
 			return nil, ChangeResult{}, fmt.Errorf("work item %s was modified during the update; review it and try again", key.Name)
 		}
+		if dryRun.IsClient() {
+			return item, result, nil
+		}
 		// A patch preserves fields of a newer API version that this plugin does not know.
-		err = c.Patch(ctx, item, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
+		err = dryRun.WrapClient(c).Patch(ctx, item, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 		if !apierrors.IsConflict(err) {
 			return item, result, err
 		}

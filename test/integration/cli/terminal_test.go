@@ -68,6 +68,20 @@ func (term *terminal) run(line string) (output string, code int) {
 	return string(out), code
 }
 
+// expect runs a shell command and checks its exit code and parts of its output.
+func (term *terminal) expect(line string, wantCode int, parts ...string) {
+	term.T.Helper()
+	output, code := term.run(line)
+	if code != wantCode {
+		term.T.Errorf("%s exits with %d, want %d:\n%s", line, code, wantCode, output)
+	}
+	for _, part := range parts {
+		if !strings.Contains(output, part) {
+			term.T.Errorf("the output of %s lacks %q:\n%s", line, part, output)
+		}
+	}
+}
+
 // command prepares a shell command.
 func (term *terminal) command(line string) *exec.Cmd {
 	cmd := exec.CommandContext(term.T.Context(), "sh", "-c", line)

@@ -166,7 +166,8 @@ func TestListWatchShowsChanges(t *testing.T) {
 	term := openTerminal(t)
 	term.Item("renew-ingress-certificate", wrappers.DueIn(time.Hour))
 	output, _ := term.run(`mkfifo lines; kubectl workitem list -w >lines & watch=$!
-{ read head; read first; kubectl workitem complete renew-ingress-certificate -o name; read second; echo "$head/$first/$second"; } <lines
+{ read head; read first; kubectl workitem complete renew-ingress-certificate -o name 2>/dev/null; read second
+echo "$head/$first/$second"; } <lines
 kill $watch`)
 	lines := strings.Split(strings.TrimSpace(output), "\n")
 	want := regexp.MustCompile(`^NAME .*/renew-ingress-certificate .*/renew-ingress-certificate `)

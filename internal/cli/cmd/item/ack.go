@@ -24,13 +24,14 @@ func NewAckCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "ack NAME... [--for DURATION | --until TIME]",
 		Aliases:    []string{"acknowledge"},
-		SuggestFor: []string{"take", "claim", "own", "assign"},
+		SuggestFor: []string{"take", "claim", "own"},
 		Short:      "Acknowledge work items and pause escalation",
 		Long: `Acknowledge work items to show that you are working on them. While an item is acknowledged, the operator sends
 no reminders, repeats or escalations for it.
 
-Use --for or --until to make the acknowledgement expire. If the item is not due yet, the acknowledgement expires
-at the due time at the latest, and the overdue notification is sent as usual.
+Use --for or --until to make the acknowledgement expire. Otherwise, the acknowledgement of an overdue item does
+not expire. If the item is not due yet, the acknowledgement expires at the due time at the latest, and the
+overdue notification is sent as usual.
 
 To remove an acknowledgement, use "reopen".`,
 		Example: `  # Acknowledge an item for four hours
@@ -44,9 +45,13 @@ To remove an acknowledgement, use "reopen".`,
 	}
 	cmd.Flags().StringVar(&note, "note", "", "note to record with the acknowledgement")
 	cmd.Flags().BoolVar(&takeOver, "take-over", false, "replace another user's acknowledgement")
-	output := printers.AddObjectOutput(cmd, nil)
+	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil)}
 	timeFlags := cmdutil.AddTimeFlags(cmd)
+	deadline := addDeadlineFlag(cmd, "acknowledge")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := deadline.parse(f.Clock.Now()); err != nil {
+			return err
+		}
 		args = timeFlags.ConsumeArgs(args, f.Clock.Now())
 		until, err := timeFlags.Resolve(f.Clock.Now())
 		if err != nil {
@@ -60,7 +65,7 @@ To remove an acknowledgement, use "reopen".`,
 		by, err := cmdutil.CurrentUser(cmd.Context(), c)
 		f.Warn("could not record your user name", err)
 		a := ackOptions{Factory: f, by: by, note: note, until: until, takeOver: takeOver, seen: map[types.UID]lifecycle.Period{}}
-		return resource.ChangeItems(f, cmd, args, output, a.acknowledge)
+		return resource.ChangeItems(f, cmd, args, flags, deadline.guardPause(a.acknowledge))
 	}
 	return cmd
 }
@@ -107,6 +112,9 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult
 	}
 	if end != nil {
 		result.Operation += " until " + printers.LocalTime(end, a.Clock.Now())
+	} else if result.Note == "" {
+		result.Note = "has an acknowledgement that does not expire, so its notifications stay paused; to set an expiry, " +
+			"run the command again with --for or --until"
 	}
 	return result, nil
 }

@@ -25,15 +25,20 @@ func NewCancelCommand(f *cmdutil.Factory) *cobra.Command {
 		Long: `Cancel work items that are no longer needed. The operator stops sending notifications for them. Unsent
 notifications are discarded, even if you reopen the item later.
 
-Providers with "onEnd: Tell", such as PagerDuty, are notified of the cancellation.`,
+Providers with "onEnd: Tell", such as PagerDuty, are notified of the cancellation. Use --wait to wait for
+those notifications, for example before you delete the item.`,
 		Example: `  # Cancel an item without a confirmation prompt
   kubectl workitem cancel renew-ingress-certificate --yes`,
 		Args:              cmdutil.RequireNames(v1alpha1.KindWorkItem),
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
-	output := printers.AddObjectOutput(cmd, nil)
+	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil), Wait: resource.AddWaitFlags(cmd)}
 	yes := cmdutil.AddYesFlag(cmd)
+	deadline := addDeadlineFlag(cmd, "cancel")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := deadline.parse(f.Clock.Now()); err != nil {
+			return err
+		}
 		namespace, err := f.Namespace()
 		if err != nil {
 			return err
@@ -42,15 +47,17 @@ Providers with "onEnd: Tell", such as PagerDuty, are notified of the cancellatio
 		if err := cmdutil.Confirm(cmd.Context(), f, question, *yes); err != nil {
 			return err
 		}
-		return resource.ChangeItems(f, cmd, args, output, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
-			item.Spec.State = v1alpha1.StateCancelled
-			result := resource.ChangeResult{Operation: "cancelled"}
-			if intent.IsWithdrawnBySource(item) {
-				result.Note = "was withdrawn by its source and reopens if the date returns; if that happens, cancel it again"
-				result.SkipReason = result.Note
-			}
-			return result, nil
-		})
+		return resource.ChangeItems(f, cmd, args, flags, deadline.guard(cancel))
 	}
 	return cmd
+}
+
+func cancel(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+	item.Spec.State = v1alpha1.StateCancelled
+	result := resource.ChangeResult{Operation: "cancelled"}
+	if intent.IsWithdrawnBySource(item) {
+		result.Note = "was withdrawn by its source and reopens if the date returns; if that happens, cancel it again"
+		result.SkipReason = result.Note
+	}
+	return result, nil
 }

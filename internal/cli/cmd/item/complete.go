@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
@@ -24,14 +25,19 @@ func NewCompleteCommand(f *cmdutil.Factory) *cobra.Command {
 		SuggestFor: []string{"done", "finish", "close", "resolve"},
 		Short:      "Mark work items as completed",
 		Long: `Mark work items as completed. The operator stops sending notifications for them. Providers with "onEnd: Tell",
-such as PagerDuty, are notified of the completion.
+such as PagerDuty, are notified of the completion. Use --wait to wait for those notifications, for example
+before you delete the item.
 
 The item records who completed it first, the time and the note. The completion applies to the current due time,
-so setting a later due time reopens the item.
+so setting a later due time reopens the item. With --due, it applies to that due time, and an item that has
+already moved to a later one stays active.
 
 To undo a completion, use "reopen".`,
 		Example: `  # Complete an item and leave a note
   kubectl workitem complete renew-ingress-certificate --note "serial 4711"
+
+  # Complete an item, wait until its incidents are resolved, and delete it
+  kubectl workitem complete renew --wait && kubectl delete wi renew
 
   # Complete all items that have a label
   kubectl workitem complete $(kubectl workitem list -l sprint=41 -o name)`,
@@ -40,8 +46,12 @@ To undo a completion, use "reopen".`,
 	}
 	cmd.Flags().StringVar(&note, "note", "", "note to record with the completion")
 	cmd.Flags().BoolVar(&takeOver, "take-over", false, "replace another user's completion record")
-	output := printers.AddObjectOutput(cmd, nil)
+	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil), Wait: resource.AddWaitFlags(cmd)}
+	deadline := addDeadlineFlag(cmd, "complete")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := deadline.parse(f.Clock.Now()); err != nil {
+			return err
+		}
 		c, err := f.Client()
 		if err != nil {
 			return err
@@ -49,8 +59,8 @@ To undo a completion, use "reopen".`,
 		// The user name is optional: failing to look it up does not block the completion.
 		by, err := cmdutil.CurrentUser(cmd.Context(), c)
 		f.Warn("could not record your user name", err)
-		options := completeOptions{Factory: f, by: by, note: note, takeOver: takeOver}
-		return resource.ChangeItems(f, cmd, args, output, options.complete)
+		options := completeOptions{Factory: f, by: by, note: note, takeOver: takeOver, deadline: deadline}
+		return resource.ChangeItems(f, cmd, args, flags, options.complete)
 	}
 	return cmd
 }
@@ -61,12 +71,49 @@ type completeOptions struct {
 
 	by, note string
 	takeOver bool
+	deadline *deadlineFlag
 }
 
-// complete marks an item as completed. An existing completion is kept, unless its author changes the note or
-// --take-over is set.
+// complete completes an item for the due time that --due names, or else for its current one. The result is the same as
+// if the user had completed the item before it was rescheduled.
 func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
-	first, isCompleted := item.Spec.Completion, !lifecycle.IsActive(item) && item.Spec.State == v1alpha1.StateCompleted
+	seen, due := o.deadline.seen, item.Spec.DueTime
+	switch {
+	case seen == nil || seen.Equal(due):
+	case seen.Before(due):
+		return o.completeEarlier(item)
+	// For a source, another date is another deadline, even if it is earlier.
+	case !lifecycle.IsActive(item), item.Labels[v1alpha1.LabelSource] != "":
+		return o.deadline.skipOutdated(item), nil
+	}
+	result, err := o.record(item, due, item.Spec.Wanted() == v1alpha1.StateCompleted)
+	result.Warning = o.deadline.describeMove(item)
+	switch {
+	case seen != nil && !seen.Equal(due):
+		result.Note = "was no longer due " + printers.Timestamp(seen) + "; it is completed for the due time " + printers.Timestamp(due)
+	case seen == nil && due != nil && result.Warning == "":
+		result.Note = "is completed for the due time " + printers.Timestamp(due)
+	}
+	return result, err
+}
+
+// completeEarlier records a completion for a due time before the item's current one, which leaves the item active.
+func (o *completeOptions) completeEarlier(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+	seen, old := o.deadline.seen, item.Spec.Completion
+	if hasLaterCompletion := old != nil && seen.Before(old.DueTime); hasLaterCompletion || !lifecycle.IsActive(item) {
+		return o.deadline.skipOutdated(item), nil
+	}
+	result, err := o.record(item, seen, item.Spec.State == v1alpha1.StateCompleted && seen.Equal(old.DueTime))
+	result.Operation += " for " + printers.Timestamp(seen)
+	result.Note = "has moved to " + printers.Timestamp(item.Spec.DueTime) + o.deadline.suggestCurrent(item)
+	result.SkipReason = "is already completed for " + printers.Timestamp(seen) + " and " + result.Note
+	return result, err
+}
+
+// record marks an item as completed for a due time. If it already is, the existing completion is kept, unless its author
+// changes the note or --take-over is set.
+func (o *completeOptions) record(item *v1alpha1.WorkItem, due *metav1.Time, isCompleted bool) (resource.ChangeResult, error) {
+	first := item.Spec.Completion
 	hasCompletion := isCompleted && first != nil
 	switch {
 	case isCompleted && o.note == "" && (first == nil || first.By == o.by), hasCompletion && first.By == o.by && first.Note == o.note:
@@ -82,6 +129,6 @@ func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResu
 		return resource.ChangeResult{}, fmt.Errorf("%s; use --take-over to replace the completion record",
 			describeCompletion(first, o.Clock.Now()))
 	}
-	lifecycle.Action{By: o.by, Note: o.note, Time: o.Clock.Now()}.Complete(item)
+	lifecycle.Action{By: o.by, Note: o.note, Time: o.Clock.Now()}.CompleteFor(item, due)
 	return resource.ChangeResult{Operation: "completed"}, nil
 }

@@ -15,11 +15,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
+const dueNote = "Note: x is completed for the due time 2026-12-01T08:00:00Z\n"
+
 func TestComplete_RecordsUserTimeAndNote(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, clitest.FakeOperator(nil), wrappers.MakeWorkItem("x", "ops").Due(clitest.Now.Add(-time.Hour)).Obj())
-	for _, command := range []string{"complete x --note serial", "complete x"} {
-		if _, errOut, code := s.Run(command); code != cmdutil.ExitOK || errOut != "" {
+	for _, step := range [][2]string{{"complete x --note serial", dueNote}, {"complete x", ""}} {
+		command, wantErr := step[0], step[1]
+		if _, errOut, code := s.Run(command); code != cmdutil.ExitOK || errOut != wantErr {
 			t.Fatalf("%s: exit code %d\n%s", command, code, errOut)
 		}
 		s.Clock.Step(time.Hour)
@@ -45,9 +48,9 @@ func TestComplete_KeepsFirstCompletion(t *testing.T) {
 	}{
 		"complete x --note mine":             {"ada", "", "error: work item x " + serial + "; use --take-over to replace the completion record\n", cmdutil.ExitFailed, v1alpha1.Completion{By: "ada", Note: "serial"}},
 		"complete x":                         {"ada", "unchanged", "Note: x " + serial + "\n", cmdutil.ExitOK, v1alpha1.Completion{By: "ada", Note: "serial"}},
-		"complete x --note mine --take-over": {"ada", "completed", "", cmdutil.ExitOK, v1alpha1.Completion{By: "anna", Note: "mine"}},
+		"complete x --note mine --take-over": {"ada", "completed", dueNote, cmdutil.ExitOK, v1alpha1.Completion{By: "anna", Note: "mine"}},
 		"complete x --note serial":           {"anna", "unchanged", "", cmdutil.ExitOK, v1alpha1.Completion{By: "anna", Note: "serial"}},
-		"complete x --note corrected":        {"anna", "completed", "", cmdutil.ExitOK, v1alpha1.Completion{By: "anna", Note: "corrected"}},
+		"complete x --note corrected":        {"anna", "completed", dueNote, cmdutil.ExitOK, v1alpha1.Completion{By: "anna", Note: "corrected"}},
 		"complete x --take-over":             {"anna", "unchanged", "", cmdutil.ExitOK, v1alpha1.Completion{By: "anna", Note: "serial"}},
 	} {
 		item := wrappers.MakeWorkItem("x", "ops").Due(clitest.Now.Add(-time.Hour)).State(v1alpha1.StateCompleted).Obj()

@@ -26,7 +26,7 @@ func TestExplain_PrintsCauseNextStepAndRemedy(t *testing.T) {
   Why:   The item is overdue for the first time: it was due at 2026-12-01T09:00:00Z, 0s ago.
   Next:  No more notifications are scheduled.
   Do:    Complete or snooze the item.
-         kubectl workitem -n ops complete renew
+         kubectl workitem -n ops complete renew --due 2026-12-01T09:00:00Z
 
 hook/overdue-1: ProviderSuspended
   Why:   The NotificationProvider hook is suspended.
@@ -35,7 +35,7 @@ hook/overdue-1: ProviderSuspended
          kubectl -n ops patch notificationproviders.workitem.dev hook --type=merge -p '{"spec":{"suspend":false}}'
 `,
 		"explain renew -o yaml": `answers:
-- command: kubectl workitem -n ops complete renew
+- command: kubectl workitem -n ops complete renew --due 2026-12-01T09:00:00Z
   do: Complete or snooze the item.
   next: No more notifications are scheduled.
   state: Overdue

@@ -40,7 +40,7 @@ sorted by due time.
 NEXT shows the next scheduled notification (reminder, due, escalation step or repeat) and the time remaining.
 
 HAS IT shows who acknowledged the item. For an acknowledgement through an answer link, it shows link:PROVIDER;
-"explain" shows the name that the user entered.
+"explain" shows the name that the user entered. ACK EXPIRES shows when the acknowledgement expires, or "never".
 
 NOTIFIED shows the delivery status. If an item has several notifications, it shows the most severe status;
 "explain" shows each one.
@@ -137,8 +137,9 @@ func itemTable(f *cmdutil.Factory, pending *resource.PendingOutboxes, forecaster
 			{Name: "Snoozed until", Priority: 1},
 			{Name: "Escalations", Priority: 1},
 			{Name: "Title", Priority: 1},
+			{Name: "Ack expires"},
 		},
-		Droppable: []string{"Age", "Priority", "Assignee", "Next", "Has it"},
+		Droppable: []string{"Age", "Priority", "Assignee", "Next", "Has it", "Ack expires"},
 		Cells: func(obj runtime.Object) []any {
 			item, ok := obj.(*v1alpha1.WorkItem)
 			if !ok {
@@ -148,6 +149,7 @@ func itemTable(f *cmdutil.Factory, pending *resource.PendingOutboxes, forecaster
 				item.Name, printers.OrNone(item.Status.Phase), printers.OrNone(item.Spec.Priority), FormatDue(item, f.Clock.Now()), formatNext(forecaster.Next(item, f.Clock.Now()), f.Clock.Now()),
 				printers.OrNone(item.Spec.Assignee), AcknowledgedBy(item, f.Clock.Now()), printers.OrNone(diagnosis.Notified(item, pending.ForItem(item))), printers.Age(item.CreationTimestamp, f.Clock.Now()),
 				printers.Timestamp(item.Spec.DueTime), printers.Timestamp(item.Spec.SnoozedUntil), fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Spec.Escalations)), item.Spec.Title,
+				formatAcknowledgementExpiry(item, f.Clock.Now()),
 			}
 		},
 	}
@@ -189,6 +191,22 @@ func AcknowledgedBy(item *v1alpha1.WorkItem, now time.Time) string {
 		return printers.None
 	}
 	return displayName(item.Spec.Acknowledgement.By)
+}
+
+// formatAcknowledgementExpiry returns the ACK EXPIRES column.
+func formatAcknowledgementExpiry(item *v1alpha1.WorkItem, now time.Time) string {
+	d := lifecycle.Evaluate(item, nil, now)
+	if !d.IsAcknowledged {
+		return printers.None
+	}
+	end := item.Spec.Acknowledgement.Until
+	if due := item.Spec.DueAt(); d.Phase == v1alpha1.PhaseOpen && (end == nil || due.Before(end)) {
+		end = due
+	}
+	if end == nil {
+		return "never"
+	}
+	return printers.RelativeTime(end, now)
 }
 
 // Compare orders items by urgency: by PhaseRank, then by due time, namespace and name.

@@ -40,12 +40,12 @@ func TestList_SortsOverdueFirstAndCompletedLast(t *testing.T) {
 func TestList_ShowsRelativeDueTime(t *testing.T) {
 	t.Parallel()
 	out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, clitest.SampleItems()...).Run("list")
-	want := `NAME          PHASE       PRIORITY   DUE        NEXT     ASSIGNEE   HAS IT   NOTIFIED   AGE
-d-very-late   Overdue     Normal     120m ago   <none>   <none>     <none>   Nobody     <unknown>
-c-late        Overdue     Normal     60m ago    <none>   <none>     <none>   Nobody     <unknown>
-e-soon        Open        Normal     in 60s     due      <none>     <none>   Nobody     <unknown>
-b-later       Open        Normal     in 3h      due      <none>     <none>   Nobody     <unknown>
-a-done        Completed   Normal     2d ago     <none>   <none>     <none>   Nobody     <unknown>
+	want := `NAME          PHASE       PRIORITY   DUE        NEXT     ASSIGNEE   HAS IT   NOTIFIED   AGE         ACK EXPIRES
+d-very-late   Overdue     Normal     120m ago   <none>   <none>     <none>   Nobody     <unknown>   <none>
+c-late        Overdue     Normal     60m ago    <none>   <none>     <none>   Nobody     <unknown>   <none>
+e-soon        Open        Normal     in 60s     due      <none>     <none>   Nobody     <unknown>   <none>
+b-later       Open        Normal     in 3h      due      <none>     <none>   Nobody     <unknown>   <none>
+a-done        Completed   Normal     2d ago     <none>   <none>     <none>   Nobody     <unknown>   <none>
 `
 	if code != cmdutil.ExitOK || errOut != "" || out != want {
 		t.Errorf("exit code %d, %s\n%s", code, errOut, cmp.Diff(want, out))
@@ -60,8 +60,8 @@ func TestList_MarksSnoozedItems(t *testing.T) {
 		return item
 	}
 	out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, makeSnoozedItem("off", 2*time.Hour), makeSnoozedItem("over", -time.Minute)).Run("list --no-headers")
-	want := `over   Open   Normal   60s ago            <none>   <none>   <none>   Nobody   <unknown>
-off    Open   Normal   in 120m, snoozed   due      <none>   <none>   Nobody   <unknown>
+	want := `over   Open   Normal   60s ago            <none>   <none>   <none>   Nobody   <unknown>   <none>
+off    Open   Normal   in 120m, snoozed   due      <none>   <none>   Nobody   <unknown>   <none>
 `
 	if code != cmdutil.ExitOK || errOut != "" || out != want {
 		t.Errorf("exit code %d, %s\n%s", code, errOut, cmp.Diff(want, out))
@@ -79,15 +79,35 @@ func TestList_ShowsNextNotificationAndAcknowledgement(t *testing.T) {
 	acknowledged := clitest.MakeAcknowledgedItem("ada", func(*v1alpha1.Acknowledgement) {})
 	acknowledged.Name, acknowledged.Spec.RepeatEvery = "order-disks", "1d"
 	s := clitest.NewShell(t, interceptor.Funcs{}, soon, escalating, repeating, acknowledged)
-	s.Width = 80
-	want := `NAME                        PHASE     DUE       NEXT           HAS IT   NOTIFIED
-order-disks                 Overdue   60m ago   <none>         ada      Nobody
-rotate-database-password    Overdue   60m ago   step 120m      <none>   NotDue
-upgrade-cluster             Overdue   60m ago   repeat 23h     <none>   NotDue
-renew-ingress-certificate   Open      in 2d     reminder 24h   <none>   NotDue
+	s.Width = 96
+	want := `NAME                        PHASE     DUE       NEXT           HAS IT   NOTIFIED   ACK EXPIRES
+order-disks                 Overdue   60m ago   <none>         ada      Nobody     never
+rotate-database-password    Overdue   60m ago   step 120m      <none>   NotDue     <none>
+upgrade-cluster             Overdue   60m ago   repeat 23h     <none>   NotDue     <none>
+renew-ingress-certificate   Open      in 2d     reminder 24h   <none>   NotDue     <none>
 `
 	if out, errOut, code := s.Run("list"); code != cmdutil.ExitOK || errOut != "" || out != want {
 		t.Errorf("exit code %d, %s\n%s\n%s", code, errOut, cmp.Diff(want, out), out)
+	}
+}
+
+func TestList_ShowsWhenAnAcknowledgementExpires(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct {
+		due        time.Duration
+		flag, want string
+	}{
+		{-3 * time.Hour, "", "never"},
+		{-3 * time.Hour, "--for 24h", "in 24h"},
+		{5 * time.Hour, "", "in 5h"},
+		{5 * time.Hour, "--for 24h", "in 5h"},
+		{5 * time.Hour, "--for 4h", "in 4h"},
+	} {
+		s := clitest.NewShell(t, clitest.FakeOperator(nil), makeMovedItem(tc.due))
+		s.Run("ack x " + tc.flag)
+		if out, errOut, _ := s.Run("list"); !strings.HasSuffix(out, "   "+tc.want+"\n") {
+			t.Errorf("%+v:\n%s%s", tc, out, errOut)
+		}
 	}
 }
 

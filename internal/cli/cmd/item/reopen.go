@@ -38,7 +38,7 @@ the item as you reopen it.`,
 		Args:              cmdutil.RequireNames(v1alpha1.KindWorkItem),
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
-	output := printers.AddObjectOutput(cmd, nil)
+	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil)}
 	timeFlags := cmdutil.AddTimeFlags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		args = timeFlags.ConsumeArgs(args, f.Clock.Now())
@@ -46,7 +46,7 @@ the item as you reopen it.`,
 		if err != nil {
 			return err
 		}
-		return resource.ChangeItems(f, cmd, args, output, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+		return resource.ChangeItems(f, cmd, args, flags, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
 			now := f.Clock.Now()
 			item.Spec.Acknowledgement = nil
 			if over := item.Spec.SnoozedUntil; until == nil && item.Spec.State == v1alpha1.StateActive && (over.IsZero() || !over.After(now)) {

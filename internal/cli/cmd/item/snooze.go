@@ -4,14 +4,11 @@
 package item
 
 import (
-	"context"
 	"fmt"
 	"time"
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
@@ -45,13 +42,17 @@ To end a snooze early, use "reopen".`,
 		DisableFlagsInUseLine: true,
 		ValidArgsFunction:     cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
-	output := printers.AddObjectOutput(cmd, nil)
+	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil)}
 	timeFlags := cmdutil.AddTimeFlags(cmd)
 	timeFlags.Required = true
 	overdue := &overdueSelector{}
 	cmd.Flags().BoolVar(&overdue.all, "overdue", false, "snooze all overdue items in the namespace")
 	cmd.Flags().StringVarP(&overdue.selector, "selector", "l", "", "filter --overdue by label `selector`, such as team=sre")
+	deadline := addDeadlineFlag(cmd, "snooze")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := deadline.parse(f.Clock.Now()); err != nil {
+			return err
+		}
 		args, err := overdue.consumeArgs(timeFlags, args, f.Clock.Now())
 		if err != nil {
 			return err
@@ -64,17 +65,11 @@ To end a snooze early, use "reopen".`,
 			return cmdutil.UsageErrorf("specify a duration (--for 2h) or an end time (--until 17:30)")
 		}
 		if overdue.all {
-			if args, err = overdue.listNames(cmd.Context(), f); err != nil || len(args) == 0 {
+			if args, err = listActiveNames(cmd.Context(), f, overdue.selector, true); err != nil || len(args) == 0 {
 				return err
 			}
 		}
-		return resource.ChangeItems(f, cmd, args, output, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
-			if !lifecycle.IsActive(item) {
-				return resource.ChangeResult{}, fmt.Errorf(`is %s; to reopen and snooze it, use "reopen" with --for or --until`,
-					item.Spec.State)
-			}
-			return snooze(item, until, f.Clock.Now()), nil
-		})
+		return resource.ChangeItems(f, cmd, args, flags, deadline.guardPause(snoozeActive(until, f.Clock.Now())))
 	}
 	return cmd
 }
@@ -103,28 +98,14 @@ func (l *overdueSelector) consumeArgs(m *cmdutil.TimeFlags, args []string, now t
 	return nil, nil
 }
 
-// listNames returns the names of the overdue items in the namespace that match the selector.
-func (l *overdueSelector) listNames(ctx context.Context, f *cmdutil.Factory) ([]string, error) {
-	selector, err := labels.Parse(l.selector)
-	if err != nil {
-		return nil, cmdutil.UsageErrorf("invalid label selector: %w", err)
-	}
-	c, namespace, err := f.ClientAndNamespace()
-	if err != nil {
-		return nil, err
-	}
-	var names []string
-	err = resource.ForEachPage(ctx, c, &v1alpha1.WorkItemList{}, func(l *v1alpha1.WorkItemList) {
-		for i := range l.Items {
-			if item := &l.Items[i]; item.Status.Phase == v1alpha1.PhaseOverdue && lifecycle.IsActive(item) {
-				names = append(names, item.Name)
-			}
+// snoozeActive returns a ChangeFunc that snoozes an item unless it is completed or cancelled.
+func snoozeActive(until *metav1.Time, now time.Time) resource.ChangeFunc {
+	return func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+		if !lifecycle.IsActive(item) {
+			return resource.ChangeResult{}, fmt.Errorf(`is %s; to reopen and snooze it, use "reopen" with --for or --until`, item.Spec.State)
 		}
-	}, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector})
-	if err == nil && len(names) == 0 {
-		fmt.Fprintf(f.MessageWriter(), "No overdue items in namespace %s.\n", namespace)
+		return snooze(item, until, now), nil
 	}
-	return names, err
 }
 
 // snooze sets spec.snoozedUntil. It does not change the due time, which is often owned by a manifest that is applied

@@ -1,0 +1,113 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// deadlineFlag is the --due flag, which binds an action to the deadline that the user saw.
+type deadlineFlag struct {
+	flags *pflag.FlagSet
+	text  string
+	// verb is the action in messages, such as "snooze".
+	verb string
+	// seen is the parsed value, or nil if the flag is not set.
+	seen *metav1.Time
+}
+
+func addDeadlineFlag(cmd *cobra.Command, verb string) *deadlineFlag {
+	d := &deadlineFlag{flags: cmd.Flags(), verb: verb}
+	cmd.Flags().StringVar(&d.text, "due", "", "due `time` to "+verb+", such as 2026-12-01T09:00:00Z; "+
+		"if the item has been rescheduled, its new due time stays active")
+	return d
+}
+
+// parse validates the flag. Call it before any other method.
+func (d *deadlineFlag) parse(now time.Time) error {
+	if d.text = strings.TrimSpace(d.text); d.text == "" {
+		return cmdutil.CheckNotEmpty(d.flags, "due")
+	}
+	at, isDay, err := datetime.Parse(d.text, now.Location())
+	if err != nil || isDay {
+		return cmdutil.UsageErrorf(`invalid --due value %q: use the exact due time, such as 2026-12-01T09:00:00Z; `+
+			`"list -o wide" shows it`, d.text)
+	}
+	d.seen = cmdutil.TruncateToSeconds(at)
+	return nil
+}
+
+// guardPause is guard for an acknowledgement or a snooze. A source cannot apply those to an item's previous date, as it
+// does with a completion, so they must not be written.
+func (d *deadlineFlag) guardPause(change resource.ChangeFunc) resource.ChangeFunc {
+	return func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+		if d.seen == nil && lifecycle.IsActive(item) && lifecycle.HasUnnotifiedSourceDate(item) {
+			return resource.ChangeResult{SkipReason: "was moved to " + printers.Timestamp(item.Spec.DueTime) + " by its source, and " +
+				"no notification has named that due time yet" + d.suggestCurrent(item)}, nil
+		}
+		return d.guard(change)(item)
+	}
+}
+
+// guard returns a ChangeFunc that leaves an item unchanged if --due names a deadline that it no longer has.
+func (d *deadlineFlag) guard(change resource.ChangeFunc) resource.ChangeFunc {
+	return func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+		if d.seen != nil && !lifecycle.IsCurrentDeadline(item, d.seen) {
+			return d.skipOutdated(item), nil
+		}
+		hadDueTime := item.Spec.DueTime != nil // A snooze sets a missing one.
+		result, err := change(item)
+		if hadDueTime {
+			result.Warning = d.describeMove(item)
+		}
+		return result, err
+	}
+}
+
+// skipOutdated explains why an action for another deadline changes nothing.
+func (d *deadlineFlag) skipOutdated(item *v1alpha1.WorkItem) resource.ChangeResult {
+	reason := "is not due " + printers.Timestamp(d.seen)
+	switch {
+	case item.Spec.DueTime == nil:
+		reason += "; it has no due time"
+	case lifecycle.IsActive(item):
+		reason += " but " + printers.Timestamp(item.Spec.DueTime) + d.suggestCurrent(item)
+	default:
+		reason += " but " + printers.Timestamp(item.Spec.DueTime) + ", and is " + string(item.Spec.State) + " for that due time"
+	}
+	return resource.ChangeResult{SkipReason: reason}
+}
+
+// suggestCurrent returns the end of a message about an action that left the item's current due time active.
+func (d *deadlineFlag) suggestCurrent(item *v1alpha1.WorkItem) string {
+	return "; it stays active for that due time. To " + d.verb + " it, use --due " + printers.Timestamp(item.Spec.DueTime)
+}
+
+// describeMove returns a warning if an action that was just applied to item may affect another deadline than the user
+// expects, and "" otherwise.
+func (d *deadlineFlag) describeMove(item *v1alpha1.WorkItem) string {
+	due := printers.Timestamp(item.Spec.DueTime)
+	switch {
+	case !lifecycle.IsActive(item) && lifecycle.HasUnnotifiedSourceDate(item):
+		return "was moved to " + due + " by its source, which applies this action to the previous date and creates a new item " +
+			"for the new one"
+	case d.seen == nil && lifecycle.HasMovedSinceNotification(item):
+		return "was moved to " + due + " after its last notification, and this action applies to the new due time. To undo it, run: " +
+			apiutil.PluginCommand(item.Namespace, "reopen "+item.Name)
+	}
+	return ""
+}

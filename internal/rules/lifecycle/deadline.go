@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle
+
+import (
+	"cmp"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+)
+
+// IsCurrentDeadline reports whether a due time that a user saw is still the item's deadline. Changing the due time of an
+// overdue item to another past time keeps the deadline, because the occurrence continues.
+func IsCurrentDeadline(item *v1alpha1.WorkItem, seen *metav1.Time) bool {
+	return seen.Equal(item.Spec.DueTime) || (seen.Equal(item.Status.OverdueTime) && hasBeenOverdue(item))
+}
+
+// HasMovedSinceNotification reports whether an item has notifications, but none for its current due time.
+func HasMovedSinceNotification(item *v1alpha1.WorkItem) bool {
+	return len(item.Status.Notifications) > 0 && hasUnnotifiedDueTime(item)
+}
+
+// HasUnnotifiedSourceDate reports whether a source has moved an item to a date that no notification has named yet. An
+// action that names no due time then refers to the previous date: a user typically renews a certificate first and acts
+// on the item afterwards.
+func HasUnnotifiedSourceDate(item *v1alpha1.WorkItem) bool {
+	return item.Annotations[v1alpha1.AnnotationPreviousDate] != "" && hasUnnotifiedDueTime(item)
+}
+
+func hasUnnotifiedDueTime(item *v1alpha1.WorkItem) bool {
+	if item.Spec.DueTime == nil || hasBeenOverdue(item) {
+		return false
+	}
+	return !slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
+		_, due, isReminder := intent.ParseReminder(&in)
+		return isReminder && due.Equal(item.Spec.DueTime.Time)
+	})
+}
+
+// hasBeenOverdue reports whether an item's due time had passed when its latest occurrence started.
+func hasBeenOverdue(item *v1alpha1.WorkItem) bool {
+	// Older versions do not record occurrenceTime.
+	since := cmp.Or(item.Status.OccurrenceTime, item.Status.OverdueTime)
+	return since != nil && item.Spec.DueTime != nil && !since.Before(item.Spec.DueTime)
+}

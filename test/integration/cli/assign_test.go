@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+func TestAssign(t *testing.T) {
+	t.Parallel()
+	term := openTerminal(t)
+	term.StartManager()
+	term.Item("renew-ingress-certificate", func(item *v1alpha1.WorkItem) {
+		item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
+	})
+	term.Item("rotate-database-password", func(item *v1alpha1.WorkItem) {
+		metav1.SetMetaDataLabel(&item.ObjectMeta, "team", "sre")
+	})
+	before := term.awaitObserved("renew-ingress-certificate")
+	term.record("kubectl workitem assign renew-ingress-certificate --to bob --dry-run=server")
+	term.record("kubectl workitem assign renew-ingress-certificate --to bob")
+	term.record("kubectl workitem assign -l team=sre --to sre-oncall")
+	term.record("kubectl workitem assign rotate-database-password --unassign")
+	term.record("kubectl workitem assign rotate-database-password")
+	term.checkGolden("assign")
+	item := term.GetItem(before.Name)
+	if item.Spec.Assignee != "bob" || item.Spec.Acknowledgement != nil || item.Generation != before.Generation+1 {
+		t.Errorf("want one write that assigns the item and removes the acknowledgement, got %+v", item)
+	}
+	const manifest = `{"apiVersion":"workitem.dev/v1alpha1","kind":"WorkItem","metadata":{"name":"git"},"spec":{"title":"Git","assignee":"ada"}}`
+	term.expect("echo '"+manifest+"' | kubectl apply --server-side --field-manager=kustomize-controller -f -", 0)
+	term.expect("kubectl workitem assign git --to bob", 0, "Warning: ", "kustomize-controller")
+}

@@ -68,6 +68,8 @@ const (
 	ReasonProviderSuspended = "ProviderSuspended"
 	// ReasonQuietHours means that the provider's quiet hours delay the notification. The message includes their end time.
 	ReasonQuietHours = "QuietHours"
+	// ReasonWaitingForOrder means that another notification for the same WorkItem and provider has to be sent first.
+	ReasonWaitingForOrder = "WaitingForOrder"
 	// ReasonWaitingForRateLimit means that the provider's rate limit delays the next attempt. The Reconciling condition has this reason
 	// even while Delivered keeps an earlier one.
 	ReasonWaitingForRateLimit = "WaitingForRateLimit"

@@ -637,10 +637,17 @@ type WorkItemStatus struct {
 	ReminderDueTime *metav1.Time `json:"reminderDueTime,omitempty"`
 
 	// reminderStartTime is when the operator observed that the due time moved to reminderDueTime.
-	// Reminders that were already due at that time are skipped.
+	// Reminders that were already due at that time are skipped, except that the latest one is sent
+	// if the due time moved earlier.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="reminderStartTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	ReminderStartTime *metav1.Time `json:"reminderStartTime,omitempty"`
+
+	// reminderPreviousDueTime is the value that reminderDueTime had until reminderStartTime. Older
+	// operator versions omit it.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="reminderPreviousDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	ReminderPreviousDueTime *metav1.Time `json:"reminderPreviousDueTime,omitempty"`
 
 	// acknowledgedPhase is the phase in which the operator first observed an acknowledgement that does
 	// not specify a phase.

@@ -1555,6 +1555,10 @@ func (in *WorkItemStatus) DeepCopyInto(out *WorkItemStatus) {
 		in, out := &in.ReminderStartTime, &out.ReminderStartTime
 		*out = (*in).DeepCopy()
 	}
+	if in.ReminderPreviousDueTime != nil {
+		in, out := &in.ReminderPreviousDueTime, &out.ReminderPreviousDueTime
+		*out = (*in).DeepCopy()
+	}
 	if in.Notifications != nil {
 		in, out := &in.Notifications, &out.Notifications
 		*out = make([]Intent, len(*in))

@@ -317,6 +317,6 @@ func newCandidate(f outbox.Facts, rank int) flowcontrol.Candidate {
 	}
 	return flowcontrol.Candidate{
 		Key: client.ObjectKeyFromObject(f.Outbox), Rank: rank, Urgency: urgencyOf(f.Item),
-		WasRejected: outbox.WasLastAttemptRejected(&f.Outbox.Status), Since: outbox.PendingSince(f.Outbox),
+		WasRejected: outbox.WasLastAttemptRejected(&f.Outbox.Status), Since: outbox.QueuedSince(f),
 	}
 }

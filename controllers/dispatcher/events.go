@@ -91,6 +91,8 @@ func (r *Reconciler) reportWaiting(ctx context.Context, f outbox.Facts, d outbox
 				"increase spec.rateLimit if the receiver allows more", limit.Requests, limit.Period.Duration)
 	case v1alpha1.ReasonResolvingAfterDeletion:
 		logf.FromContext(ctx).Info("Activated dormant NotificationOutbox because its WorkItem was deleted", "incidentKey", f.ResolvedIncident)
+	case v1alpha1.ReasonWaitingForOrder:
+		r.Events.Eventf(f.Outbox, relatedObject(f.Item), corev1.EventTypeNormal, d.Reason, actionDispatch, "%s", d.Message)
 	case v1alpha1.ReasonNotRequested:
 		r.Events.Eventf(f.Outbox, relatedObject(f.Item), corev1.EventTypeWarning, d.Reason, actionDispatch, "%s", d.Message)
 		if f.Item != nil {

@@ -93,7 +93,7 @@ func (r *Reconciler) chooseProbe(ctx context.Context, f outbox.Facts, p *probe) 
 	p.waiting = len(waiting)
 	shouldSkip := func(ob *v1alpha1.NotificationOutbox) bool {
 		to, err := r.Providers.Find(ctx, ob.Namespace, ob.Spec.ProviderName)
-		return p.tried[ob.UID] || err != nil || to == nil
+		return p.tried[ob.UID] || err != nil || to == nil || r.isWaitingForOrder(ctx, ob)
 	}
 	next := outbox.ChooseProbe(waiting, f.Provider, f.Now, shouldSkip)
 	if next == nil {

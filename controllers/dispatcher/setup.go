@@ -55,6 +55,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 		For(&v1alpha1.NotificationOutbox{}, builder.WithPredicates(r.trackCacheEvents())).
 		Watches(&v1alpha1.NotificationOutbox{}, r.enqueueByUrgency()).
 		Watches(&v1alpha1.NotificationOutbox{}, r.logLostResolves(mgr.GetLogger().WithName("dispatcher"))).
+		Watches(&v1alpha1.NotificationOutbox{}, r.enqueueSiblings()).
 		Watches(&coordinationv1.Lease{}, handler.Funcs{
 			CreateFunc: func(_ context.Context, e event.CreateEvent, _ requests) {
 				r.observeLease(e.Object, !e.IsInInitialList)

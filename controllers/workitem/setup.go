@@ -86,14 +86,16 @@ func (r *Reconciler) listAllRequests(ctx context.Context) []ctrl.Request {
 	return out
 }
 
-// providerAvailabilityChanged accepts the creation and deletion of a provider, a change of spec.sharedWith or spec.onEnd,
-// and a spec change that makes it possible to render notifications for the provider. No other change affects items.
+// providerAvailabilityChanged accepts the creation and deletion of a provider, a change of spec.sharedWith, spec.onEnd or
+// spec.quiet, and a spec change that makes it possible to render notifications for the provider. No other change affects
+// items.
 var providerAvailabilityChanged = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		old, ok := e.ObjectOld.(*v1alpha1.NotificationProvider)
 		now, also := e.ObjectNew.(*v1alpha1.NotificationProvider)
 		changed := ok && also && (old.UID != now.UID || old.Generation != now.Generation)
 		return changed && (!equality.Semantic.DeepEqual(old.Spec.SharedWith, now.Spec.SharedWith) || old.Spec.OnEnd != now.Spec.OnEnd ||
+			!equality.Semantic.DeepEqual(old.Spec.Quiet, now.Spec.Quiet) ||
 			(provider.Validate(old) != nil && provider.Validate(now) == nil))
 	},
 }

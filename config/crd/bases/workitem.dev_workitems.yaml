@@ -933,10 +933,21 @@ spec:
                 x-kubernetes-validations:
                 - message: reminderDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              reminderPreviousDueTime:
+                description: |-
+                  reminderPreviousDueTime is the value that reminderDueTime had until reminderStartTime. Older
+                  operator versions omit it.
+                format: date-time
+                type: string
+                x-kubernetes-validations:
+                - message: reminderPreviousDueTime must be an RFC 3339 time such as
+                    2026-12-01T09:00:00Z
+                  rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               reminderStartTime:
                 description: |-
                   reminderStartTime is when the operator observed that the due time moved to reminderDueTime.
-                  Reminders that were already due at that time are skipped.
+                  Reminders that were already due at that time are skipped, except that the latest one is sent
+                  if the due time moved earlier.
                 format: date-time
                 type: string
                 x-kubernetes-validations:

@@ -72,15 +72,18 @@ func (e explainer) explainBlocked(f outbox.Facts, d outbox.Decision) Finding {
 	return finding
 }
 
-// explainOutdated returns the finding for a notification that was delayed by quiet hours and is to be superseded by a
-// later one.
-func (e explainer) explainOutdated(ob *v1alpha1.NotificationOutbox) Finding {
-	return Finding{
-		State: State(v1alpha1.ReasonOutdated), Why: "Quiet hours delayed the notification, and a later notification to " +
-			ob.Spec.ProviderName + " has newer information.",
-		Next: "It is superseded once the later notification is sent. If the later one is dead-lettered, this one is sent instead.",
-		Do:   "Nothing. The timeline shows the later notification.", Command: e.timelineCommand(),
+// explainOrder returns the finding for a notification that waits for another one to the same provider.
+func (e explainer) explainOrder(ob *v1alpha1.NotificationOutbox, d outbox.Decision) Finding {
+	finding := Finding{
+		State: State(d.Reason), Why: formatSentence(d.Message.String()),
+		Next: "It is sent or superseded when that notification finishes. If that one keeps failing, this one is tried too.",
+		Do:   "Nothing. The timeline shows the other notification.", Command: e.timelineCommand(),
 	}
+	if d.Reason == v1alpha1.ReasonOutdated {
+		finding.Why = "The notification waits because a later notification to " + ob.Spec.ProviderName + " has newer information."
+		finding.Next = "It is superseded once the later notification is sent. If the later one fails, this one is sent instead."
+	}
+	return finding
 }
 
 // explainPaused returns the finding for a provider that is paused because its responses indicate a problem that must be

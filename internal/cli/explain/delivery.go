@@ -28,7 +28,7 @@ func (e explainer) explainOutbox(ob *v1alpha1.NotificationOutbox) Finding {
 // explainNextAction returns the finding for what the dispatcher would do with the outbox now.
 func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 	f := outbox.Facts{Outbox: ob, Item: e.Item, IsItemLive: true, Provider: e.Provider(ob.Spec.ProviderName), Now: e.Now}
-	f.Quiet = outbox.QuietHours(e.Item, f.Provider, e.Provider)
+	f.Quiet, f.FindOutbox = outbox.QuietHours(e.Item, f.Provider, e.Provider), e.Outbox
 	if p := f.Provider; p != nil && providerhealth.IsPauseInForce(p.Status.Pause, p, e.Now) {
 		f.Pause = p.Status.Pause
 	}
@@ -48,6 +48,9 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 			Next: "Unknown without the Lease.", Do: "Request the missing permission, or ask a user who has it to run this command.",
 		}
 	}
+	if d.Action != outbox.Finish && (d.Reason == v1alpha1.ReasonOutdated || d.Reason == v1alpha1.ReasonWaitingForOrder) {
+		return e.explainOrder(ob, d)
+	}
 	switch d.Action {
 	case outbox.Ignore:
 		return Finding{State: Deleting, Why: "The outbox is being deleted.", Next: "The notification will not be sent.", Do: "Nothing."}
@@ -56,9 +59,6 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 	case outbox.Block:
 		return e.explainBlocked(f, d)
 	case outbox.Wait:
-		if d.Reason == v1alpha1.ReasonOutdated {
-			return e.explainOutdated(ob)
-		}
 		return e.explainWaiting(f)
 	case outbox.Finish:
 		return e.explainFinishing(f, d)

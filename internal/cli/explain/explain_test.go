@@ -209,6 +209,11 @@ func TestEachStateIsExplained(t *testing.T) {
 				UpdateSpec(wrappers.Escalate(time.Hour, "hook")).AdvanceTime(time.Hour).Reconcile().AdvanceTime(time.Hour),
 			notification: firstNotification, want: explain.State(v1alpha1.ReasonOutdated), at: -1, contains: "a later notification to hook has newer information",
 		},
+		"behind an earlier event that is being retried": {
+			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(425), 0).
+				UpdateSpec(wrappers.Escalate(0, "hook")).Reconcile(),
+			notification: "hook/escalated-1-1", want: explain.State(v1alpha1.ReasonWaitingForOrder), at: -1, contains: "which is sent to the same provider first",
+		},
 		"the credential is wrong": {
 			stage:        newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(401), 0),
 			notification: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotReady), at: 10 * time.Minute, contains: "hook is paused (Unauthorized)",
@@ -524,20 +529,22 @@ func TestQuietHoursDelayUpcomingNotifications(t *testing.T) {
 	t.Parallel()
 	item := makeItem().Notify("boss").Escalate(2*time.Hour, "boss").Obj()
 	item.Spec.Reminders, item.Spec.RepeatEvery = []v1alpha1.Reminder{{Before: "30m"}}, "1h"
-	open := func(from, to string) *stage.Stage {
+	openAt := func(now time.Time, from, to string) *stage.Stage {
 		boss := wrappers.MakeProvider("boss", "ops").With(wrappers.Quiet(from, to)).Obj()
-		return stage.New(noon.Add(-time.Hour), item.DeepCopy(), makeWebhookProvider().Obj(), boss).Reconcile()
+		return stage.New(now, item.DeepCopy(), makeWebhookProvider().Obj(), boss).Reconcile()
 	}
+	open := func(from, to string) *stage.Stage { return openAt(noon.Add(-time.Hour), from, to) }
 	const after = "; hook will be notified; boss will be notified after its quiet hours, which end at 2026-12-01T18:00:00Z, in "
 	for name, tc := range map[string]struct {
 		stage    *stage.Stage
 		contains string
 	}{
-		"a reminder":    {open("11:15", "18:00"), "The next reminder is at 2026-12-01T11:30:00Z, in 30m" + after + "7h. The item becomes overdue at its due time" + after + "7h."},
-		"a repeat":      {open("11:15", "18:00").AdvanceTime(time.Hour).Reconcile(), "The next repeat is at 2026-12-01T13:00:00Z, in 60m, then every 1h" + after + "6h."},
-		"an escalation": {open("13:30", "18:00").AdvanceTime(time.Hour).Reconcile(), "The next escalation is at 2026-12-01T14:00:00Z, in 120m; boss will be notified after its quiet hours, which end at 2026-12-01T18:00:00Z, in 6h."},
-		"already ended": {open("11:15", "14:00").AdvanceTime(time.Hour).Reconcile(), "The next escalation is at 2026-12-01T14:00:00Z, in 120m; boss will be notified."},
-		"never ending":  {open("00:00", "24:00").AdvanceTime(time.Hour).Reconcile(), "The next escalation is at 2026-12-01T14:00:00Z, in 120m; boss will not be notified, because its quiet hours never end."},
+		"a reminder":        {open("10:15", "18:00"), "The next reminder is at 2026-12-01T11:30:00Z, in 30m" + after + "7h. The item becomes overdue at its due time" + after + "7h."},
+		"an early reminder": {openAt(noon.Add(-2*time.Hour), "11:15", "18:00"), "The next reminder is at 2026-12-01T10:15:00Z, in 15m; boss will be notified."},
+		"a repeat":          {open("11:15", "18:00").AdvanceTime(time.Hour).Reconcile(), "The next repeat is at 2026-12-01T13:00:00Z, in 60m, then every 1h" + after + "6h."},
+		"an escalation":     {open("13:30", "18:00").AdvanceTime(time.Hour).Reconcile(), "The next escalation is at 2026-12-01T14:00:00Z, in 120m; boss will be notified after its quiet hours, which end at 2026-12-01T18:00:00Z, in 6h."},
+		"already ended":     {open("11:15", "14:00").AdvanceTime(time.Hour).Reconcile(), "The next escalation is at 2026-12-01T14:00:00Z, in 120m; boss will be notified."},
+		"never ending":      {open("00:00", "24:00").AdvanceTime(time.Hour).Reconcile(), "The next escalation is at 2026-12-01T14:00:00Z, in 120m; boss will not be notified, because its quiet hours never end."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

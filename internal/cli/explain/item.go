@@ -257,7 +257,9 @@ func (e explainer) capabilities() lifecycle.Providers {
 	}
 	for _, name := range lifecycle.ProviderNames(e.Item) {
 		if p := e.Provider(name); p != nil {
-			known[name] = e.CapabilitiesOfType(p.Spec.Type)
+			capabilities := e.CapabilitiesOfType(p.Spec.Type)
+			capabilities.Quiet = p.Spec.Quiet
+			known[name] = capabilities
 		}
 	}
 	return known

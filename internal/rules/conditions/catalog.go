@@ -88,6 +88,9 @@ var (
 	ClaimDenied       = Message{"the API server denied the Lease for the claim: $1", "the API server refuses the claim: $1"}
 )
 
+// AwaitingOtherOutbox is the Delivered condition of a NotificationOutbox that waits for the named one.
+var AwaitingOtherOutbox = Message{"waiting for the NotificationOutbox $1, which is sent to the same provider first"}
+
 // Hints about a missing provider in another namespace. fcd4b56 has no shared providers and writes no hint.
 var (
 	mustBeShared = Message{

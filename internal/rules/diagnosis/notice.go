@@ -116,6 +116,8 @@ func pendingNotice(ob *v1alpha1.NotificationOutbox) Notice {
 		return NoticePending
 	case outbox.IsRateLimited(st) && (last == nil || reason != last.Reason):
 		return NoticePending
+	case reason == v1alpha1.ReasonWaitingForOrder:
+		return NoticePending
 	case reason == v1alpha1.ReasonProviderSuspended:
 		return NoticeSuspended
 	case reason == v1alpha1.ReasonQuietHours:

@@ -175,6 +175,8 @@ func pendingObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.
 		return ObstacleRefused
 	case v1alpha1.ReasonFormatMismatch:
 		return ObstacleProviderNotReady
+	case v1alpha1.ReasonWaitingForOrder:
+		return ObstacleAttemptFailed // This wait is recorded only after a failure.
 	case v1alpha1.ReasonQuietHours:
 		// The reason remains until the next attempt, which may be long after quiet hours end.
 		f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: provider, Quiet: outbox.QuietHours(item, provider, lookup.Provider), Now: now}

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // acknowledged returns a spec change that sets an acknowledgement.
@@ -119,6 +120,21 @@ func TestAcknowledgement_SuppressesPendingEscalation(t *testing.T) {
 	w.isDown = false
 	checkSent(t, w.runDay(t, 42, retitled))
 	checkSent(t, w.runDay(t, 43, retitled), "team: Escalated-1:1")
+}
+
+// The dispatcher supersedes a deferred step if a later one was delivered, so that step cannot end the silence.
+func TestAcknowledgement_EndRepeatsIfTheDeferredStepIsOutdated(t *testing.T) {
+	t.Parallel()
+	w := upcomingWorld("team")
+	step := v1alpha1.EscalationStep{Notify: targets("team")}
+	w.item.Spec.Escalations = []v1alpha1.EscalationStep{step, step}
+	w.runDay(t, 40, due(40))
+	w.runDay(t, 41, acknowledged(v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: metaTime(minute(43 * day))}))
+	first := &w.item.Status.Notifications[1]
+	first.Phase, first.Reason = v1alpha1.NotificationSuperseded, v1alpha1.ReasonLapsed
+	if fired := lifecycle.Evaluate(w.item, nil, minute(43*day)).Fired; len(fired) != 1 || fired[0].Cause != v1alpha1.RepeatAcknowledgementEnded {
+		t.Errorf("fired %+v, want a repeat", fired)
+	}
 }
 
 // Each open incident is acknowledged once. Resolved incidents are not.

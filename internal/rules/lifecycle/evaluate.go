@@ -43,6 +43,7 @@ type Decision struct {
 	AcknowledgedPhase                                 v1alpha1.WorkItemPhase
 	AcknowledgementDigest, EndedAcknowledgementDigest string
 	ReminderDueTime, ReminderStartTime, RepeatTime    *metav1.Time
+	ReminderPreviousDueTime                           *metav1.Time
 	// NotifyOccurrence is the latest occurrence to which changes of spec.notify and spec.escalations apply.
 	NotifyOccurrence int32
 	// Fired lists the transitions to commit, in order.
@@ -65,7 +66,8 @@ func (d *Decision) IsUrgent(item *v1alpha1.WorkItem) bool {
 	return d.HasChanged || len(d.Fired)+len(d.Added) > 0 || d.IsAcknowledged != intent.IsAcknowledged(item) || intent.IsRestored(item)
 }
 
-// Evaluate decides which phase an item should have and which transitions fire. providers only affects repeats.
+// Evaluate decides which phase an item should have and which transitions fire. providers affects only repeats and
+// reminders.
 func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decision {
 	st := &item.Status
 	d := Decision{Occurrence: st.Occurrence, Level: st.EscalationLevel, OverdueTime: st.OverdueTime, NotifyOccurrence: st.NotifyOccurrence}
@@ -87,7 +89,7 @@ func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decis
 	if d.Phase == v1alpha1.PhaseOpen {
 		applyAcknowledgement(&d, item, now)
 	}
-	applyReminders(&d, item, now)
+	applyReminders(&d, item, providers, now)
 	d.HasChanged = d.Phase != st.Phase || d.Level != st.EscalationLevel || d.Occurrence != st.Occurrence
 	return d
 }

@@ -60,15 +60,23 @@ type model struct {
 	fired       int // Steps.
 	last        int // When the occurrence's last notification fired.
 	repeated    int
-	wasAcked    bool        // At the previous evaluation, in this occurrence.
-	remindedOf  int         // The due time that reminders are for.
-	armed       int         // Reminders up to this minute are skipped.
-	reminded    map[int]int // The shortest lead time that was sent, by due time.
+	wasAcked    bool // At the previous evaluation, in this occurrence.
+	remindedOf  int  // The due time that reminders are for.
+	armed       int  // Reminders up to this minute are skipped.
+	isCloser    bool // The due time last moved earlier.
+	reminded    []reminderRecord
 	incidents   []incident
 	cleared     map[int]int // By occurrence.
 	acked       map[int]int
 	everStarted bool
 	waits       *delayed
+}
+
+// reminderRecord is a reminder that fired for a provider.
+type reminderRecord struct {
+	provider                string
+	occurrence, due, before int
+	isSent                  bool
 }
 
 // delayed is the newest notification that quiet hours delay.
@@ -135,6 +143,9 @@ func (p *model) sendDelayed(now, dueAt int) {
 	isRepeatSuppressed := w.again && (!p.overdue || w.occurrence != p.occurrence || p.isAcked(now))
 	if isReminderSuppressed || isRepeatSuppressed || isNight(now) {
 		return
+	}
+	for i, r := range p.reminded {
+		p.reminded[i].isSent = r.isSent || (r.due == w.remindsOf && w.what == fmt.Sprintf("Reminder-%d", r.before))
 	}
 	p.waits = nil
 	p.sent = append(p.sent, delivery{now, team, fmt.Sprintf("%s:%d", w.what, w.occurrence)})
@@ -208,7 +219,7 @@ func (p *model) repeat(now int, to []string) {
 func (p *model) arm(now int) {
 	if p.remindedOf != p.due {
 		if p.everStarted {
-			p.armed = now
+			p.armed, p.isCloser = now, p.due < p.remindedOf
 		}
 		p.everStarted, p.remindedOf = true, p.due
 	}
@@ -217,15 +228,25 @@ func (p *model) arm(now int) {
 func (p *model) remind(now int) {
 	nearest := 0
 	for _, before := range p.reminders {
-		if at := p.due - before; at <= now && at > p.armed && (nearest == 0 || before < nearest) {
+		if at := p.due - before; at <= now && (at > p.armed || p.isCloser) && (nearest == 0 || before < nearest) {
 			nearest = before
 		}
 	}
-	if now < p.snoozed || nearest == 0 || p.isAcked(now) || (p.reminded[p.due] != 0 && p.reminded[p.due] <= nearest) {
+	p.reminded = slices.DeleteFunc(p.reminded, func(r reminderRecord) bool { return r.occurrence < p.occurrence })
+	wasReminded := slices.ContainsFunc(p.reminded, func(r reminderRecord) bool { return r.due == p.due && r.before <= nearest })
+	if now < p.snoozed || nearest == 0 || p.isAcked(now) || wasReminded {
 		return
 	}
-	p.reminded[p.due] = nearest
-	p.send(now, fmt.Sprintf("Reminder-%d", nearest), p.notify, p.due)
+	to := slices.DeleteFunc(slices.Clone(p.notify), func(name string) bool {
+		return p.due-nearest <= p.armed && slices.ContainsFunc(p.reminded, func(r reminderRecord) bool {
+			return r.provider == name && r.isSent && r.before <= nearest && max(r.due-p.due, p.due-r.due) < p.due-p.armed
+		})
+	})
+	for _, name := range to {
+		p.reminded = slices.DeleteFunc(p.reminded, func(r reminderRecord) bool { return r.occurrence > p.occurrence && r.due != p.due })
+		p.reminded = append(p.reminded, reminderRecord{name, p.occurrence + 1, p.due, nearest, name != team || !p.quiet || !isNight(now)})
+	}
+	p.send(now, fmt.Sprintf("Reminder-%d", nearest), to, p.due)
 }
 
 func (p *model) send(now int, what string, to []string, remindsOf int) {
@@ -234,6 +255,9 @@ func (p *model) send(now int, what string, to []string, remindsOf int) {
 		occurrence++
 	}
 	for _, name := range to {
+		if name == pager && p.isCombined(now, what) {
+			continue
+		}
 		if name == team {
 			p.waits = nil
 			if p.quiet && isNight(now) {
@@ -246,6 +270,14 @@ func (p *model) send(now int, what string, to []string, remindsOf int) {
 			p.incidents = append(p.incidents, incident{occurrence: occurrence, due: remindsOf})
 		}
 	}
+}
+
+// isCombined reports whether a step is due together with a later one that also notifies the pager.
+func (p *model) isCombined(now int, what string) bool {
+	isStep := what == "Overdue" || strings.HasPrefix(what, "Escalated")
+	return isStep && !p.isAcked(now) && slices.ContainsFunc(p.steps[p.fired:], func(s step) bool {
+		return now >= max(p.due, p.snoozed)+s.after && slices.Contains(s.notify, pager)
+	})
 }
 
 // clear resolves the incidents that no longer apply.

@@ -4,77 +4,142 @@
 package lifecycle
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/period"
+	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
 
-// applyReminders fires the reminder that is due. If several are, only the one closest to the due time fires. After the
-// due time was moved, reminders that were already in the past at that point are skipped. A reminder that
-// intent.Evaluate suppresses or delays is not recorded, so it can still fire later.
-func applyReminders(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
+// quietMargin is how long before a quiet period a reminder is sent that would otherwise arrive too late.
+const quietMargin = time.Hour
+
+// reminder is an entry of spec.reminders for the current due time.
+type reminder struct {
+	// before is the lead time, and at is that long before the due time.
+	before  time.Duration
+	at      time.Time
+	targets []v1alpha1.NotifyTarget
+}
+
+// applyReminders fires the reminders that are due. A reminder that intent.Evaluate suppresses or delays is not
+// recorded, so it can still fire later.
+func applyReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
 	if len(item.Spec.Reminders) == 0 {
 		return
 	}
-	d.ReminderDueTime, d.ReminderStartTime = item.Status.ReminderDueTime, item.Status.ReminderStartTime
+	st := &item.Status
+	d.ReminderDueTime, d.ReminderStartTime, d.ReminderPreviousDueTime = st.ReminderDueTime, st.ReminderStartTime, st.ReminderPreviousDueTime
 	due := intent.ReminderDueTime(item)
 	if due == nil || !IsActive(item) {
 		return
 	}
-	if !due.Equal(d.ReminderDueTime) {
-		if d.ReminderDueTime != nil {
-			d.ReminderStartTime = apiutil.Timestamp(now)
-		}
-		d.ReminderDueTime = due
+	if st.ReminderDueTime != nil && !due.Equal(st.ReminderDueTime) {
+		d.ReminderStartTime, d.ReminderPreviousDueTime = apiutil.Timestamp(now), st.ReminderDueTime
 	}
-	if d.Phase != v1alpha1.PhaseOpen {
-		return
+	if d.ReminderDueTime = due; d.Phase == v1alpha1.PhaseOpen {
+		d.Fired = append(d.Fired, findDueReminders(d, item, providers, now)...)
 	}
-	reminder, before := findDueReminder(item, d, now)
-	if reminder == nil || wasReminded(item, d, before) {
-		return
-	}
-	firing := Firing{Transition: v1alpha1.TransitionReminder, Detail: intent.ReminderDetail(before, due.Time)}
+}
+
+// findDueReminders returns at most one reminder per provider, and schedules a check for the later ones. Of the
+// reminders whose time has passed, only the one closest to the due time fires.
+func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) (fired []Firing) {
 	facts := intent.Facts{Item: item, Now: now, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}
-	for _, target := range intent.ReminderTargets(item, reminder) {
-		result := intent.Evaluate(facts, new(firing.newIntent(item, *d, target, now)))
-		d.checkAgainAt(result.Until)
-		if result.Action == intent.Send {
-			firing.Notify = append(firing.Notify, target)
+	// A move is committed on its own, because its Cleared would also refer to a reminder in the same write.
+	notBefore := apiutil.TimeOf(d.ReminderStartTime).Add(time.Second)
+	isChosen := map[string]bool{}
+	for _, r := range listReminders(item, d.ReminderDueTime.Time) {
+		firing := Firing{Transition: v1alpha1.TransitionReminder, Detail: intent.ReminderDetail(r.before, d.ReminderDueTime.Time)}
+		for _, target := range r.targets {
+			name := target.ProviderName
+			at := r.planTime(providers[name].Quiet, now)
+			if isChosen[name] || wasReminded(item, d, r, name) || isSkippedByMove(item, d, r, name, at) {
+				continue
+			}
+			if at = datetime.Later(at, notBefore); now.Before(at) {
+				d.checkAgainAt(at)
+				continue
+			}
+			result := intent.Evaluate(facts, new(firing.newIntent(item, *d, target, now)))
+			d.checkAgainAt(result.Until)
+			if isChosen[name] = true; result.Action == intent.Send {
+				firing.Notify = append(firing.Notify, target)
+			}
 		}
+		if len(firing.Notify) > 0 {
+			fired = append(fired, firing)
+		}
+		if !now.Before(r.at) {
+			break
+		}
+		d.checkAgainAt(r.at)
 	}
-	if len(firing.Notify) > 0 {
-		d.Fired = append(d.Fired, firing)
-	}
+	return fired
 }
 
-// findDueReminder returns the latest reminder that is due, or nil, and its lead time. It schedules a check for the
-// later ones.
-func findDueReminder(item *v1alpha1.WorkItem, d *Decision, now time.Time) (reminder *v1alpha1.Reminder, before time.Duration) {
+// listReminders returns the reminders of an item, the one closest to the due time first.
+func listReminders(item *v1alpha1.WorkItem, due time.Time) []reminder {
+	var out []reminder
 	for i := range item.Spec.Reminders {
-		leadTime, err := period.Parse(item.Spec.Reminders[i].Before)
-		if err != nil {
-			continue // Validation rejects such a period.
-		}
-		switch at := d.ReminderDueTime.Add(-leadTime); {
-		case now.Before(at):
-			d.checkAgainAt(at)
-		case d.ReminderStartTime != nil && !at.After(d.ReminderStartTime.Time):
-		case reminder == nil || leadTime < before:
-			reminder, before = &item.Spec.Reminders[i], leadTime
+		spec := &item.Spec.Reminders[i]
+		if before, err := period.Parse(spec.Before); err == nil { // Validation rejects any other period.
+			out = append(out, reminder{before: before, at: due.Add(-before), targets: intent.ReminderTargets(item, spec)})
 		}
 	}
-	return reminder, before
+	slices.SortStableFunc(out, func(a, b reminder) int { return cmp.Compare(a.before, b.before) })
+	return out
 }
 
-// wasReminded reports whether a reminder for the same due time is recorded with this lead time or a shorter one.
-func wasReminded(item *v1alpha1.WorkItem, d *Decision, before time.Duration) bool {
+// planTime returns when a reminder fires for a provider. If quiet hours would delay it until the due time or later, that
+// is shortly before they start, unless they have started already.
+func (r reminder) planTime(quiet *v1alpha1.QuietHours, now time.Time) time.Time {
+	hours, _ := quiethours.Parse(quiet) // The provider's status reports invalid quiet hours.
+	until, isQuiet := hours.At(r.at)
+	if isInTime := !isQuiet || (!until.IsZero() && until.Before(r.at.Add(r.before))); isInTime {
+		return r.at
+	}
+	start := hours.FindStart(r.at, now)
+	if !start.After(now) {
+		return r.at
+	}
+	early := start.Add(-quietMargin)
+	if until, isQuiet := hours.At(early); isQuiet {
+		return until
+	}
+	return early
+}
+
+// wasReminded reports whether a provider needs no reminder, because one for the same due time is recorded with this
+// lead time or a shorter one. One that fired early because of quiet hours counts only for its own provider.
+func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) bool {
 	return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
-		leadTime, due, ok := intent.ParseReminder(&in)
-		return ok && due.Unix() == d.ReminderDueTime.Unix() && leadTime <= before
+		before, due, ok := intent.ParseReminder(&in)
+		wasEarly := in.TransitionTime != nil && in.TransitionTime.Time.Before(due.Add(-before))
+		return ok && due.Unix() == d.ReminderDueTime.Unix() && before <= r.before && (!wasEarly || in.ProviderName == provider)
+	})
+}
+
+// isSkippedByMove reports whether a reminder is skipped because its planned time had passed when the due time moved.
+// A user who postpones an item needs no reminder at once. A due time that moves earlier gets one, unless the provider
+// was reminded of a similar time: one that differs by less than the time that is left. A drifting due time therefore
+// repeats a reminder only when the remaining time has halved.
+func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string, planned time.Time) bool {
+	moved, due := apiutil.TimeOf(d.ReminderStartTime), d.ReminderDueTime
+	if moved.IsZero() || planned.After(moved) {
+		return false
+	}
+	if isPostponed := !due.Before(d.ReminderPreviousDueTime); isPostponed && !r.at.After(moved) {
+		return true
+	}
+	return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
+		before, reminded, ok := intent.ParseReminder(&in)
+		wasAttempted := !IsPending(in.Phase) && in.Phase != v1alpha1.NotificationSuperseded
+		return ok && wasAttempted && in.ProviderName == provider && before <= r.before && due.Sub(reminded).Abs() < due.Sub(moved)
 	})
 }

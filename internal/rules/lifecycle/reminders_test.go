@@ -5,6 +5,7 @@ package lifecycle_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -114,9 +115,9 @@ func TestReminder_RevivedWhenDueTimeIsRestored(t *testing.T) {
 func TestCleared_SequenceContinuesIntoNextOccurrence(t *testing.T) {
 	t.Parallel()
 	w := remindedWorld(t, pager)
-	checkSent(t, w.runDay(t, 13, due(14)), pager+": Cleared-1:1")
+	checkSent(t, w.runDay(t, 13, due(14)), pager+": Cleared-1:1", pager+": Reminder-1440:1")
 	checkSent(t, w.runDay(t, 14, retitled), pager+": Overdue:1")
-	checkSent(t, w.runDay(t, 20, due(19)), pager+": Cleared-2:1", pager+": Overdue:2")
+	checkSent(t, w.runDay(t, 20, due(19)), pager+": Cleared-2:1", pager+": Cleared-3:1", pager+": Overdue:2")
 }
 
 // While a provider is down, only the newest reminder stays pending.
@@ -141,4 +142,70 @@ func TestReminder_NotSentAfterItsCleared(t *testing.T) {
 	w.isDown = false
 	checkSent(t, w.runDay(t, 39, retitled), "team: Cleared-1:1")
 	checkSent(t, w.runDay(t, 39, due(40)))
+}
+
+func TestReminder_SentOnceWhenDueTimeMovesEarlier(t *testing.T) {
+	t.Parallel()
+	w := upcomingWorld("team")
+	checkSent(t, w.runDay(t, 1, due(90)))
+	checkSent(t, w.runDay(t, 2, due(30)), "team: Reminder-43200:1")
+	checkSent(t, w.runDay(t, 3, retitled))
+	for n := 29; n > 17; n-- { // The due time drifts until the remaining time has halved.
+		checkSent(t, w.runDay(t, 4, due(n)))
+	}
+	checkSent(t, w.runDay(t, 4, due(17)), "team: Reminder-43200:1")
+	checkSent(t, w.runDay(t, 5, due(6)), "team: Reminder-1440:1")
+	checkSent(t, w.runDay(t, 5, due(20)))
+}
+
+func TestReminder_IsNotClearedByTheMoveThatCausedIt(t *testing.T) {
+	t.Parallel()
+	w := remindedWorld(t, "team")
+	w.capabilities = lifecycle.Providers{"team": chatCapabilities}
+	checkSent(t, w.runDay(t, 13, due(15)), "team: Cleared-1:1", "team: Reminder-43200:1")
+	checkSent(t, w.runDay(t, 13, state(v1alpha1.StateCompleted)), "team: Cleared-2:1")
+}
+
+// Older versions do not record the previous due time.
+func TestReminder_NotSentForAMoveBeforeTheUpgrade(t *testing.T) {
+	t.Parallel()
+	w := upcomingWorld("team")
+	w.item.Status.ReminderDueTime, w.item.Status.ReminderStartTime = metaTime(minute(20*day)), metaTime(minute(day))
+	checkSent(t, w.runDay(t, 2, due(20)))
+}
+
+func TestReminder_PrecedesQuietHoursThatLastUntilTheDueTime(t *testing.T) {
+	t.Parallel()
+	weekend := v1alpha1.QuietTime{From: "00:00", To: "24:00", Weekdays: []v1alpha1.Weekday{"Saturday", "Sunday"}}
+	for name, tc := range map[string]struct {
+		quiet []v1alpha1.QuietTime
+		// now and due are hours since the start of Friday.
+		now, due int
+		want     string
+	}{
+		"due on Sunday":       {[]v1alpha1.QuietTime{weekend}, 0, 60, "Fri 23:00 team, Sat 12:00 boss, Sun 10:00 boss"},
+		"due when they end":   {[]v1alpha1.QuietTime{weekend}, 0, 72, "Fri 23:00 team, Sun 00:00 boss, Sun 22:00 boss"},
+		"delayed but in time": {[]v1alpha1.QuietTime{weekend}, 0, 84, "Sun 12:00 team boss, Mon 10:00 team boss"},
+		"already quiet":       {[]v1alpha1.QuietTime{weekend}, 25, 60, "Sat 12:00 team boss, Sun 10:00 team boss"},
+		"always quiet":        {[]v1alpha1.QuietTime{{From: "00:00", To: "24:00"}}, 0, 60, "Sat 12:00 team boss, Sun 10:00 team boss"},
+		"adjacent periods":    {[]v1alpha1.QuietTime{weekend, {From: "20:00", To: "07:00"}}, 8, 60, "Fri 19:00 team, Sat 12:00 boss, Sun 10:00 boss"},
+		"a short gap":         {[]v1alpha1.QuietTime{weekend, {From: "20:00", To: "23:45"}}, 8, 60, "Fri 23:45 team, Sat 12:00 boss, Sun 10:00 boss"},
+	} {
+		item := wrappers.MakeWorkItem("renew", "ops").Due(minute(tc.due*60)).Notify("team", "boss").Obj()
+		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "1d"}, {Before: "2h"}}
+		providers := lifecycle.Providers{"team": {Quiet: &v1alpha1.QuietHours{TimeZone: "UTC", Weekly: tc.quiet}}}
+		var got []string
+		for next := range lifecycle.Forecast(item, providers, minute(tc.now*60)) {
+			text := next.At.Format("Mon 15:04")
+			for _, target := range next.Notify {
+				text += " " + target.ProviderName
+			}
+			if next.Transition == v1alpha1.TransitionReminder {
+				got = append(got, text)
+			}
+		}
+		if strings.Join(got, ", ") != tc.want {
+			t.Errorf("%s: %v, want %s", name, got, tc.want)
+		}
+	}
 }

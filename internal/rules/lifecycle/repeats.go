@@ -100,20 +100,23 @@ func fireRepeat(d *Decision, item *v1alpha1.WorkItem, cause v1alpha1.RepeatCause
 			isNotified[target.ProviderName] = true
 		}
 	}
-	unacknowledged := intent.Facts{Item: item, Occurrence: d.Occurrence}
+	unacknowledged, isDeferred := intent.Facts{Item: item, Occurrence: d.Occurrence}, map[string]bool{}
 	for _, in := range item.Status.Notifications {
+		if in.Phase == v1alpha1.NotificationSent && !intent.IsFollowUp(in.Transition) {
+			delete(isDeferred, in.ProviderName) // The dispatcher supersedes the steps before a delivered one.
+		}
 		switch {
 		case !isAboutOverdue(&in, d.Occurrence):
 		case in.Transition == v1alpha1.TransitionRepeated:
 			number = max(number, intent.SequenceNumber(&in)+1)
 		case in.Reason == v1alpha1.ReasonLapsed && intent.Evaluate(unacknowledged, &in).Action == intent.Send:
-			isNotified[in.ProviderName] = true
+			isDeferred[in.ProviderName] = true
 		}
 	}
-	targets = slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return isNotified[t.ProviderName] })
+	targets = slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool {
+		return isNotified[t.ProviderName] || isDeferred[t.ProviderName]
+	})
 	if len(targets) > 0 {
 		d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionRepeated, Detail: strconv.Itoa(number), Cause: cause, Notify: targets})
 	}
 }
-
-

@@ -66,7 +66,7 @@ func formatDeliveries(delivered []delivery) []string {
 // simulateYear simulates one item with both the rules and the reference model.
 func simulateYear(t *testing.T, rnd *rand.Rand) (want, got []delivery, history []string) {
 	t.Helper()
-	p := &model{modelSpec: randomSpec(rnd), armed: -year, cleared: map[int]int{}, acked: map[int]int{}, reminded: map[int]int{}}
+	p := &model{modelSpec: randomSpec(rnd), armed: -year, cleared: map[int]int{}, acked: map[int]int{}}
 	usual := p.due
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Obj(), "team", "boss", pager)
 	w.capabilities = lifecycle.Providers{pager: pagerCapabilities}
@@ -229,6 +229,7 @@ func (w *world) runUntilIdle(t *testing.T) (delivered []delivery, next time.Time
 			}
 			f := outbox.Facts{Outbox: ob, Item: w.item, IsItemLive: true, Provider: w.provider(in.ProviderName), Now: w.now}
 			f.Quiet = outbox.QuietHours(w.item, f.Provider, w.provider)
+			f.FindOutbox = func(name string) *v1alpha1.NotificationOutbox { return w.outboxes[name] }
 			d := outbox.Decide(f)
 			switch d.Action {
 			case outbox.Attempt:
@@ -256,6 +257,9 @@ func (w *world) runUntilIdle(t *testing.T) (delivered []delivery, next time.Time
 			}
 		}
 		w.dispatch()
+		if !busy && next.Truncate(time.Minute).Equal(w.now.Truncate(time.Minute)) {
+			w.now, busy = next, true // A reminder follows a moved due time within the same minute.
+		}
 		if !busy && !w.reportAt.After(w.now) {
 			return delivered, next
 		}

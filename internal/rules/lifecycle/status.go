@@ -134,7 +134,7 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	st.UID, st.PreviousUIDs = f.Item.UID, listPreviousUIDs(f.Item)
 	st.Phase, st.Occurrence, st.EscalationLevel, st.OverdueTime = d.Phase, d.Occurrence, d.Level, d.OverdueTime
 	st.NotifyOccurrence, st.CompletedDueTime = d.NotifyOccurrence, completedDueTime(f.Item, d)
-	st.ReminderDueTime, st.ReminderStartTime = d.ReminderDueTime, d.ReminderStartTime
+	st.ReminderDueTime, st.ReminderStartTime, st.ReminderPreviousDueTime = d.ReminderDueTime, d.ReminderStartTime, d.ReminderPreviousDueTime
 	st.AcknowledgedPhase, st.AcknowledgementDigest = d.AcknowledgedPhase, d.AcknowledgementDigest
 	st.EndedAcknowledgementDigest, st.RepeatTime = d.EndedAcknowledgementDigest, d.RepeatTime
 	if st.CancelledDueTime = nil; d.Phase == v1alpha1.PhaseCancelled {

@@ -64,7 +64,7 @@ type Facts struct {
 	// Quiet holds the quiet hours of the item's providers; see QuietHours.
 	Quiet map[string]*v1alpha1.QuietHours
 	// FindOutbox returns another outbox of the namespace from the cache, or nil if there is none. If the function is nil,
-	// the item's status stands in for its outboxes.
+	// the outbox waits for no other.
 	FindOutbox func(name string) *v1alpha1.NotificationOutbox
 	// ListRepeats returns cached repeats with the outbox's item and provider. It may omit some, and it may be nil.
 	ListRepeats func() []v1alpha1.NotificationOutbox
@@ -85,7 +85,8 @@ type Decision struct {
 	// deadline.
 	CountsTowardsDeadline bool
 	// Phase is set for Finish. Reason is set for Finish and Block. A Wait has a Reason only if it waits for the rate
-	// limit, a later notification or a deletion. Message is set for Block, and for Finish if it adds to the reason.
+	// limit, another outbox or a deletion. Message is set for Block, for a Wait for another outbox, and for Finish if it
+	// adds to the reason.
 	Phase   v1alpha1.OutboxPhase
 	Reason  string
 	Message conditions.Message
@@ -94,6 +95,16 @@ type Decision struct {
 // Decide returns the next step for an outbox. The order of the checks is the policy: the first one that returns a
 // decision wins, and the notification is sent only if none does.
 func Decide(f Facts) Decision {
+	d := decideIgnoringOrder(f)
+	if d.Action == Attempt {
+		if wait, isWaiting := checkOrder(f); isWaiting {
+			return wait
+		}
+	}
+	return d
+}
+
+func decideIgnoringOrder(f Facts) Decision {
 	isRevivable := canRevive(f)
 	switch {
 	case f.Outbox.DeletionTimestamp != nil:
@@ -110,7 +121,7 @@ func Decide(f Facts) Decision {
 		return decideCollection(f)
 	}
 	for _, check := range []func(Facts) (Decision, bool){
-		checkIntent, checkSuppression, checkProvider, checkRestored, checkDeadline, checkQuietHours, checkBackoff,
+		checkIntent, checkReplaced, checkSuppression, checkProvider, checkRestored, checkDeadline, checkQuietHours, checkBackoff,
 	} {
 		if d, isDecided := check(f); isDecided {
 			return d

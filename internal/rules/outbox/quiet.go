@@ -13,7 +13,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
 
@@ -36,9 +35,8 @@ func QuietHours(item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider
 	return hours
 }
 
-// checkQuietHours delays a notification during its provider's quiet hours, and afterwards checks that it is still
-// needed. Follow-ups are exempt because they may stop an incident from alerting. So is the retry of an attempt that may
-// have reached the provider.
+// checkQuietHours delays a notification during its provider's quiet hours. Follow-ups are exempt because they may
+// stop an incident from alerting. So is the retry of an attempt that may have reached the provider.
 func checkQuietHours(f Facts) (Decision, bool) {
 	if intent.IsFollowUp(f.Outbox.Spec.Transition) || isOutcomeAmbiguous(f) {
 		return Decision{}, false
@@ -51,39 +49,6 @@ func checkQuietHours(f Facts) (Decision, bool) {
 		d := blockWith(v1alpha1.ReasonQuietHours, conditions.QuietUntil.With(until.UTC().Format(time.RFC3339)))
 		d.At = until
 		return d, true
-	case apiutil.DeliveredCondition(&f.Outbox.Status).Reason == v1alpha1.ReasonQuietHours && f.Outbox.Status.Decision == nil:
-		return checkReplacedAfterQuietHours(f)
-	}
-	return Decision{}, false
-}
-
-// checkReplacedAfterQuietHours supersedes a delayed notification if a later one to the same provider replaces it. It
-// waits until the later one is sent, since that could still be suppressed or rejected. The item's status then shows the
-// result, which enqueues this outbox. It does not wait for a notification that is not due yet.
-func checkReplacedAfterQuietHours(f Facts) (Decision, bool) {
-	all := f.Item.Status.Notifications
-	own := slices.IndexFunc(all, func(in v1alpha1.Intent) bool { return in.OutboxName == f.Outbox.Name })
-	for _, in := range slices.Backward(all[own+1:]) {
-		if in.ProviderName != f.Outbox.Spec.ProviderName || intent.IsFollowUp(in.Transition) {
-			continue
-		}
-		switch in.Phase {
-		case v1alpha1.NotificationSent, v1alpha1.NotificationHeld:
-			return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
-		case v1alpha1.NotificationRecorded, v1alpha1.NotificationPending:
-			if isMissing := f.FindOutbox != nil && f.FindOutbox(in.OutboxName) == nil; isMissing && f.Now.Sub(apiutil.TimeOf(in.TransitionTime)) > time.Minute {
-				continue // Its creation is blocked, possibly for a long time.
-			} else if isMissing {
-				return Decision{Action: Wait, At: in.TransitionTime.Add(time.Minute + time.Second), Reason: v1alpha1.ReasonOutdated}, true
-			}
-			if !intent.IsSuppressed(f.Item, &in) && !findSendTime(f, apiutil.TimeOf(in.TransitionTime)).After(f.Now) {
-				return Decision{Action: Wait, Reason: v1alpha1.ReasonOutdated}, true
-			}
-		case v1alpha1.NotificationSuperseded, v1alpha1.NotificationDeadLettered:
-			if in.Reason == outcome.ReasonPartiallyDelivered {
-				return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
-			}
-		}
 	}
 	return Decision{}, false
 }

@@ -70,6 +70,9 @@ func (n *quietSimulation) reconcile(now time.Time) {
 		p := n.providers[ob.Spec.ProviderName]
 		f := outbox.Facts{Outbox: ob, Item: n.item, IsItemLive: true, Provider: p, Now: now}
 		f.Quiet = outbox.QuietHours(n.item, p, func(name string) *v1alpha1.NotificationProvider { return n.providers[name] })
+		f.FindOutbox = func(name string) *v1alpha1.NotificationOutbox {
+			return n.outboxes[slices.IndexFunc(n.outboxes, func(other *v1alpha1.NotificationOutbox) bool { return other.Name == name })]
+		}
 		if apiutil.IsFinished(&ob.Status) {
 			continue
 		}
@@ -247,7 +250,7 @@ func TestQuietHours(t *testing.T) {
 					n.fire(now, "Overdue", 0, "team")
 					n.fire(now, "Escalated", 1, "team")
 				}}
-			}, "21:00 team receives Escalated, 21:00 team receives Overdue",
+			}, "21:00 team receives Overdue, 21:01 team receives Escalated",
 		},
 		"Cleared ignores quiet hours": {
 			[]*v1alpha1.NotificationProvider{quietProvider("team")},

@@ -10,6 +10,7 @@ package quiethours
 import (
 	"cmp"
 	"fmt"
+	"sort"
 	"strconv"
 	"strings"
 	"time"
@@ -140,6 +141,16 @@ func (h Hours) At(now time.Time) (until time.Time, quiet bool) {
 		at = datetime.NextOffsetChange(h.zone, time.Unix(at, 0), time.Unix(min(end-offset, at+week), 0)).Unix()
 	}
 	return time.Time{}, true
+}
+
+// FindStart returns the start of the quiet period that contains at, or limit if the period started before that.
+func (h Hours) FindStart(at, limit time.Time) time.Time {
+	end, _ := h.At(at)
+	offset := sort.Search(int(max(at.Unix()-limit.Unix(), 0)), func(i int) bool {
+		until, isQuiet := h.At(time.Unix(limit.Unix()+int64(i), 0))
+		return isQuiet && until.Equal(end)
+	})
+	return datetime.Later(limit, time.Unix(limit.Unix()+int64(offset), 0).In(limit.Location()))
 }
 
 func toSeconds(d time.Duration) int64 { return int64(d / time.Second) }

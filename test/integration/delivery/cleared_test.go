@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
@@ -65,7 +66,9 @@ func TestCleared_ResolvesEachIncidentAndEndsTheThread(t *testing.T) {
 	endpoints := createChannels(env, acceptPost)
 	env.ChangeProvider("slack", notifyOnEnd)
 	env.StartManager()
-	env.Item("renew", wrappers.Notify("slack", "hook", "pager"), wrappers.Escalate(0, "slack", "pager"))
+	env.Item("renew", wrappers.Notify("slack", "hook", "pager"), wrappers.Escalate(time.Hour, "slack", "pager"))
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 3)
+	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.Escalations[0].After.Duration = 0 })
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 5)
 	if open := listOpenIncidents(t, endpoints["pager"]); len(open) != 2 {
 		t.Fatalf("the open incidents are %v, want 2", open)

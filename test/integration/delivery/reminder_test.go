@@ -77,6 +77,40 @@ func TestReminder_IsSentAcknowledgedAndCleared(t *testing.T) {
 	}
 }
 
+// The Cleared for the old date comes first, so that it does not withdraw the new reminder.
+func TestReminder_IsSentWhenTheDueTimeMovesCloser(t *testing.T) {
+	t.Parallel()
+	env := framework.New(t)
+	hook := env.Provider("hook", ok, notifyOnEnd)
+	env.StartManager()
+	env.Item("renew", wrappers.DueIn(20*24*time.Hour), wrappers.Notify("hook"), remind("30d"), remind("7d"), remind("1h"))
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
+
+	env.ChangeItem("renew", wrappers.DueIn(48*time.Hour))
+	env.AwaitCalls(hook, 3)
+	got := listTransitions(hook)
+	if len(got) != 3 || got[1] != "Cleared-1" || !strings.HasPrefix(got[2], "Reminder-604800-") {
+		t.Errorf("the webhook got %v, want a reminder, a Cleared and the 7-day reminder", got)
+	}
+}
+
+func TestReminder_IsSentBeforeQuietHoursThatLastUntilTheDueTime(t *testing.T) {
+	t.Parallel()
+	env := framework.New(t)
+	team, boss := env.Provider("team", ok), env.Provider("boss", ok)
+	env.StartManager()
+	now := time.Now().UTC()
+	env.Item("renew", wrappers.Due(now.Add(5*time.Hour)), wrappers.Notify("team", "boss"), remind("1h"))
+	env.EventuallyItem("renew", "reconciled", framework.Later, func(it *v1alpha1.WorkItem) bool { return it.Status.ReminderDueTime != nil })
+
+	env.ChangeProvider("team", wrappers.Quiet(now.Add(45*time.Minute).Format("15:04"), now.Add(6*time.Hour).Format("15:04")))
+	if item := env.AwaitReported("renew", v1alpha1.NotificationSent, 1); len(item.Status.Notifications) != 1 {
+		t.Errorf("the notifications are %+v, want only the reminder to the team", item.Status.Notifications)
+	}
+	wantCalls(t, team, 1, 1)
+	wantCalls(t, boss, 0, 0)
+}
+
 // An acknowledgement without a phase, as from kubectl patch, applies to the phase in which it was made, even if the item
 // was already acknowledged before it was due.
 func TestAcknowledgement_WithoutAPhaseAppliesAgainAfterTheDueTime(t *testing.T) {

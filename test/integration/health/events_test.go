@@ -40,20 +40,21 @@ func summarizeEvents(events []eventsv1.Event) []string {
 func TestEvents_OnePerTransitionAndOutcomeAndNoneForARetry(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	flaky := env.Provider("flaky", deliverytest.Sequence(
-		deliverytest.Response{Status: 425}, deliverytest.Response{Status: 425}, deliverytest.Response{Status: 429}, deliverytest.Response{}))
+	script := deliverytest.Sequence(
+		deliverytest.Response{Status: 425}, deliverytest.Response{Status: 425}, deliverytest.Response{Status: 429}, deliverytest.Response{})
+	flaky, boss := env.Provider("flaky", script), env.Provider("boss", script)
 	env.Provider("strict", deliverytest.AlwaysStatus(400))
 	env.Provider("unclear", deliverytest.AlwaysStatus(500), wrappers.HoldAmbiguous)
 	env.StartManager()
 	env.StartManager()
-	env.Item("report", wrappers.Notify("flaky", "strict", "unclear"), wrappers.Escalate(0, "flaky"))
+	env.Item("report", wrappers.Notify("flaky", "strict", "unclear"), wrappers.Escalate(0, "boss"))
 	item := env.EventuallyItem("report", "all notifications have finished", framework.Later, func(it *v1alpha1.WorkItem) bool {
 		c := framework.Condition(it, v1alpha1.ConditionNotified)
 		return c.Reason == v1alpha1.ReasonNotAllSent
 	})
 	env.ChangeItem("report", func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted })
 	env.EventuallyEvent(v1alpha1.KindWorkItem, item.Name, "Completed")
-	if n := len(flaky.Calls()); n != 8 {
+	if n := len(flaky.Calls()) + len(boss.Calls()); n != 8 {
 		t.Fatalf("two notifications took %d requests, want 8: the test requires retries", n)
 	}
 

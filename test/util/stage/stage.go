@@ -157,6 +157,7 @@ func (s *Stage) RunAttempt(replica, provider string, res outcome.Result, took ti
 func (s *Stage) Dispatch(provider string) *Stage {
 	ob, p := s.LastOutboxFor(provider), s.Provider(provider)
 	f := outbox.Facts{Outbox: ob, Item: s.Item, IsItemLive: true, Provider: p, Quiet: outbox.QuietHours(s.Item, p, s.Provider), Now: s.Now}
+	f.FindOutbox = s.Outbox
 	switch d := outbox.Decide(f); d.Action {
 	case outbox.Block:
 		ob.Status, _ = outbox.RecordWait(f, d)

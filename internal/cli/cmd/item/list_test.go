@@ -111,6 +111,18 @@ func TestList_ShowsWhenAnAcknowledgementExpires(t *testing.T) {
 	}
 }
 
+func TestList_ShowsAReminderThatPrecedesQuietHours(t *testing.T) {
+	t.Parallel()
+	now := clitest.Now.UTC()
+	quiet := wrappers.Quiet(now.Add(5*time.Hour).Format("15:04"), now.Add(12*time.Hour).Format("15:04"))
+	item := wrappers.MakeWorkItem("renew", "ops").Due(now.Add(10 * time.Hour)).Notify("ops-team").Obj()
+	item.Spec.Reminders = []v1alpha1.Reminder{{Before: "1h"}}
+	s := stage.New(now, item, wrappers.MakeProvider("ops-team", "ops").With(quiet).Obj()).Reconcile()
+	if out, errOut, _ := clitest.NewShellFromStage(t, s, interceptor.Funcs{}).Run("list"); !strings.Contains(out, "reminder 4h") {
+		t.Errorf("want a reminder in 4h:\n%s%s", errOut, out)
+	}
+}
+
 func TestList_OmitsRepeatsThatTheControllerSkips(t *testing.T) {
 	t.Parallel()
 	forbidProviders := interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, _ ...client.GetOption) error {

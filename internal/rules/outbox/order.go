@@ -1,0 +1,265 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+)
+
+// The notifications of one item to one provider are siblings. They form a queue, and each waits for those ahead of it.
+// The order of the queue does not depend on which sibling computes it, so two siblings never wait for each other.
+
+const (
+	// creationGrace is how long a notification waits for the outbox of a sibling to be created.
+	creationGrace = 30 * time.Second
+	// overtakeAfter is how long a notification may fail before those behind it are tried too, in case the receiver
+	// fails only for that one. It is shorter than the shortest repeatEvery, because each repeat starts anew.
+	overtakeAfter = 2 * time.Minute
+)
+
+// sibling is a notification of the outbox's item to the outbox's provider.
+type sibling struct {
+	*v1alpha1.Intent
+	// outbox is nil if it does not exist, or if the intent has its final result.
+	outbox *v1alpha1.NotificationOutbox
+}
+
+// listSiblings returns the siblings of an outbox in the order of their events, and its own position among them. own is
+// -1 if the outbox is exempt from ordering: a replay is what a user asked for, and a follow-up to an incident affects
+// no other incident.
+func listSiblings(f Facts) (all []sibling, own int) {
+	if f.Item == nil {
+		return nil, -1
+	}
+	hasIncidents := f.Outbox.Spec.Payload.Format == v1alpha1.ProviderPagerDuty
+	for i := range f.Item.Status.Notifications {
+		s := sibling{Intent: &f.Item.Status.Notifications[i]}
+		if s.ProviderName != f.Outbox.Spec.ProviderName || (hasIncidents && intent.IsFollowUp(s.Transition)) {
+			continue
+		}
+		if s.OutboxName == f.Outbox.Name {
+			s.outbox = f.Outbox
+		} else if isPendingPhase(s.Phase) || intent.IsReversible(s.Reason) {
+			s.outbox = findOutboxOf(f, s.Intent)
+		}
+		all = append(all, s)
+	}
+	// A write that starts an occurrence lists the Cleared of the previous one last.
+	slices.SortStableFunc(all, func(a, b sibling) int { return cmp.Compare(a.Occurrence, b.Occurrence) })
+	return all, slices.IndexFunc(all, func(s sibling) bool { return s.OutboxName == f.Outbox.Name && !s.isReplayed() })
+}
+
+func findOutboxOf(f Facts, in *v1alpha1.Intent) *v1alpha1.NotificationOutbox {
+	if f.FindOutbox == nil {
+		return nil
+	}
+	if ob := f.FindOutbox(in.OutboxName); ob != nil && MatchesIntent(ob, f.Item, in) {
+		return ob
+	}
+	return nil
+}
+
+func isPendingPhase(phase v1alpha1.NotificationPhase) bool {
+	return phase == v1alpha1.NotificationRecorded || phase == v1alpha1.NotificationPending
+}
+
+// result returns the phase and reason of a sibling. Its outbox has them before the item's status does.
+func (s sibling) result() (v1alpha1.NotificationPhase, string) {
+	if s.outbox == nil {
+		return s.Phase, s.Reason
+	}
+	st := &s.outbox.Status
+	return v1alpha1.NotificationPhase(cmp.Or(st.Phase, v1alpha1.OutboxPending)), apiutil.DeliveredCondition(st).Reason
+}
+
+func (s sibling) isReplayed() bool { return s.outbox != nil && s.outbox.Status.Decision != nil }
+
+func (s sibling) isStep() bool {
+	return s.Transition == v1alpha1.TransitionOverdue || s.Transition == v1alpha1.TransitionEscalated
+}
+
+// isDelivered includes a Held notification, because its provider prefers a delay to a duplicate.
+func (s sibling) isDelivered() bool {
+	phase, reason := s.result()
+	return phase == v1alpha1.NotificationSent || phase == v1alpha1.NotificationHeld || reason == outcome.ReasonPartiallyDelivered
+}
+
+// isDelayed reports whether a sibling has failed, or was blocked or superseded. Any other may have a request in flight.
+func (s sibling) isDelayed() bool {
+	_, reason := s.result()
+	isUnderway := reason == "" || reason == v1alpha1.ReasonAttemptRunning || reason == v1alpha1.ReasonWaitingForRateLimit
+	// A replica that takes over a claim sees the lost attempt before its siblings can.
+	return s.outbox != nil && !isUnderway && apiutil.LastAttemptReason(&s.outbox.Status) != v1alpha1.ReasonHolderLost
+}
+
+// isReplaceable reports whether the delivery of a later notification makes a sibling unnecessary. A webhook gets every
+// event, except those that quiet hours delayed.
+func (s sibling) isReplaceable(format v1alpha1.ProviderType) bool {
+	_, reason := s.result()
+	return format != v1alpha1.ProviderWebhook || reason == v1alpha1.ReasonQuietHours
+}
+
+// checkReplaced supersedes a notification that the delivery of a sibling has made unnecessary. It precedes
+// checkSuppression, whose reasons are reversible.
+func checkReplaced(f Facts) (Decision, bool) {
+	all, own := listSiblings(f)
+	if own < 0 {
+		return Decision{}, false
+	}
+	if all[own].isReplaceable(f.Outbox.Spec.Payload.Format) && slices.ContainsFunc(all[own+1:], func(later sibling) bool {
+		return !intent.IsFollowUp(later.Transition) && later.isDelivered()
+	}) {
+		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
+	}
+	if all[own].Cause == v1alpha1.RepeatReassigned && wasNewAssigneeNotified(f, all[own], all[:own]) {
+		d := finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated)
+		d.Message = conditions.Message{"the previous notification was already delivered to the recipient for the new assignee"}
+		return d, true
+	}
+	return Decision{}, false
+}
+
+// wasNewAssigneeNotified reports whether the notification before a repeat went to the current recipient, which happens
+// if it was still pending when the assignee changed.
+func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
+	for _, s := range slices.Backward(earlier) {
+		if intent.IsFollowUp(s.Transition) {
+			continue
+		}
+		ob := findOutboxOf(f, s.Intent)
+		if ob == nil || f.Provider == nil || ob.Status.Phase != v1alpha1.OutboxSent {
+			return false
+		}
+		// The item may have been assigned back to a user who had acknowledged it. That silence ends with a notification.
+		mayHaveAcknowledged := f.Item.Status.EndedAcknowledgementDigest != "" && ob.Status.SentTime.Before(repeat.TransitionTime)
+		return !mayHaveAcknowledged && DeliveredTo(ob) == apiutil.FindRecipient(f.Provider.Spec.Recipients, f.Item.Spec.Assignee)
+	}
+	return false
+}
+
+// sortQueue returns siblings in the order of delivery, which is oldest first. The exception is a replaceable sibling
+// that is delayed, or is a step that was committed together with a later one. These come last and newest first, so each
+// is sent only if no later one is delivered.
+func sortQueue(all []sibling, format v1alpha1.ProviderType) []sibling {
+	var first, last []sibling
+	for i, s := range all {
+		isCombined := s.isStep() && slices.ContainsFunc(all[i+1:], func(later sibling) bool {
+			return later.isStep() && later.TransitionTime.Equal(s.TransitionTime)
+		})
+		if s.isReplaceable(format) && (isCombined || s.isDelayed()) {
+			last = append(last, s)
+		} else {
+			first = append(first, s)
+		}
+	}
+	slices.Reverse(last)
+	return append(first, last...)
+}
+
+// checkOrder delays a notification while a sibling is ahead of it. A change of that sibling's outbox enqueues this one.
+func checkOrder(f Facts) (Decision, bool) {
+	all, own := listSiblings(f)
+	if own < 0 || f.FindOutbox == nil {
+		return Decision{}, false
+	}
+	for _, ahead := range sortQueue(all, f.Outbox.Spec.Payload.Format) {
+		if ahead.OutboxName == f.Outbox.Name {
+			break
+		}
+		if until, isAwaited := shouldWaitFor(f, ahead); isAwaited {
+			d := waitForSibling(f, ahead, slices.Index(all, ahead) > own)
+			d.At = until
+			return d, true
+		}
+	}
+	return Decision{}, false
+}
+
+// shouldWaitFor reports whether a sibling ahead can make progress. One that is blocked for a reason of its own, such as
+// a changed provider type, must not block the others. until is zero unless the wait ends without an event.
+func shouldWaitFor(f Facts, ahead sibling) (until time.Time, isAwaited bool) {
+	if ahead.outbox == nil {
+		until = datetime.Later(apiutil.TimeOf(ahead.TransitionTime), f.Outbox.CreationTimestamp.Time).Add(creationGrace)
+		return until, f.Now.Before(until) && isOutboxExpected(f, ahead.Intent)
+	}
+	if _, reason := ahead.result(); ahead.isReplayed() || reason == v1alpha1.ReasonClaimRefused || canOvertake(f.Outbox, ahead.outbox) {
+		return time.Time{}, false
+	}
+	f.Outbox = ahead.outbox
+	d := decideIgnoringOrder(f)
+	// A notification that is about to be superseded may still have a request in flight.
+	mayBeInFlight := d.Action == Finish && !ahead.isDelayed()
+	return time.Time{}, d.Action == Attempt || d.Action == Revive || d.CountsTowardsDeadline || mayBeInFlight
+}
+
+// isOutboxExpected reports whether the controller is about to create the outbox of a sibling.
+func isOutboxExpected(f Facts, in *v1alpha1.Intent) bool {
+	st := &f.Item.Status
+	if !isPendingPhase(in.Phase) || intent.IsSuppressed(f.Item, in) || meta.IsStatusConditionTrue(st.Conditions, v1alpha1.ConditionStalled) {
+		return false
+	}
+	// A follow-up gets no outbox until its triggers have finished.
+	return !intent.IsFollowUp(in.Transition) || !slices.Contains(intent.ReferencedBy(st.Notifications, in), st.Notification(f.Outbox.Name))
+}
+
+// canOvertake reports whether a notification gets an attempt although another is ahead of it. It gets one after each
+// failure of the other, so the order still holds when a receiver recovers between two retries.
+func canOvertake(ob, ahead *v1alpha1.NotificationOutbox) bool {
+	last, since := ahead.Status.LastAttempt, ahead.Status.RetryStartTime
+	if last == nil || last.FinishTime == nil || since == nil {
+		return false
+	}
+	readySince := cmp.Or(apiutil.TimeOf(ob.Status.NextAttemptTime), PendingSince(ob))
+	return last.FinishTime.Sub(since.Time) >= overtakeAfter && !last.FinishTime.Time.Before(readySince)
+}
+
+// waitForSibling returns the decision to wait for a sibling. The usual wait lasts for one request and is not worth a
+// write. After a failure it is recorded, which also pauses the retry deadline.
+func waitForSibling(f Facts, ahead sibling, isLater bool) Decision {
+	st := &f.Outbox.Status
+	d := Decision{Action: Wait, Reason: v1alpha1.ReasonWaitingForOrder, Message: conditions.AwaitingOtherOutbox.With(ahead.OutboxName)}
+	hasFailed := st.Attempts > 0 || (ahead.outbox != nil && ahead.outbox.Status.Attempts > 0 && !apiutil.IsFinished(&ahead.outbox.Status))
+	// These reasons have paused the deadline already. Decide depends on the first, and each probe restores the second.
+	reason := apiutil.DeliveredCondition(st).Reason
+	keepsReason := reason == v1alpha1.ReasonQuietHours || reason == v1alpha1.ReasonProviderNotReady
+	switch {
+	case hasFailed && !keepsReason:
+		d.Action = Block
+	case isLater:
+		d.Reason = v1alpha1.ReasonOutdated
+	}
+	return d
+}
+
+// IsWaitingForOrder reports whether a sibling is ahead of an outbox.
+func IsWaitingForOrder(f Facts) bool {
+	_, isWaiting := checkOrder(f)
+	return isWaiting
+}
+
+// QueuedSince returns when the oldest pending notification of an outbox's item and provider was committed. The outbox
+// takes that one's place in the provider's backlog. Otherwise each repeat would move the item to the end.
+func QueuedSince(f Facts) time.Time {
+	since := PendingSince(f.Outbox)
+	if f.Item == nil {
+		return since
+	}
+	for i := range f.Item.Status.Notifications {
+		if in := &f.Item.Status.Notifications[i]; in.ProviderName == f.Outbox.Spec.ProviderName && isPendingPhase(in.Phase) {
+			since = apiutil.Earlier(since, apiutil.TimeOf(in.TransitionTime))
+		}
+	}
+	return since
+}

@@ -4,6 +4,7 @@
 package delivery
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -54,5 +56,28 @@ func TestReassignment_NotifiesTheNewRecipientOnce(t *testing.T) {
 		if diff := cmp.Diff(want, listPostsFor(t, endpoints["slack"], name)); diff != "" {
 			t.Errorf("the messages in Slack (-want +got):\n%s", diff)
 		}
+	}
+}
+
+// The pending notification goes to the new recipient, who needs no second one.
+func TestReassignment_ReroutesAPendingNotification(t *testing.T) {
+	t.Parallel()
+	env := framework.New(t)
+	slack := createChannels(env, acceptPost)["slack"]
+	env.ChangeProvider("slack", func(p *v1alpha1.NotificationProvider) {
+		p.Spec.Suspend, p.Spec.Recipients = true, map[string]v1alpha1.Recipient{"ada": "#ada", "bob": "#bob"}
+	})
+	env.StartManager()
+	env.Item("renew", wrappers.Notify("slack"), assignTo("ada"), func(it *v1alpha1.WorkItem) { it.Spec.Title = "renew" })
+	env.OutboxOf("renew", "slack")
+	env.ChangeItem("renew", assignTo("Bob"))
+	env.EventuallyItem("renew", "the assignee is observed", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Assignee == "Bob" })
+
+	env.ChangeProvider("slack", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
+	env.EventuallyItem("renew", "nothing is pending", framework.Later, func(it *v1alpha1.WorkItem) bool {
+		return !slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool { return lifecycle.IsPending(in.Phase) })
+	})
+	if posts := listPostsFor(t, slack, "renew"); len(posts) != 1 || posts[0].Channel != "#bob" {
+		t.Errorf("the messages in Slack are %+v, want one to #bob", posts)
 	}
 }

@@ -139,9 +139,12 @@ func maskVolatile(transcript string) string {
 // columnPadding matches table padding, which depends on the length of masked values.
 var columnPadding = regexp.MustCompile(`  +`)
 
+// foldedAge matches the spaces around an age, where YAML folds the line depending on how many digits the age has.
+var foldedAge = regexp.MustCompile(`\s+SPAN\s+ago:\s+`)
+
 // normalizeOutput returns a form of a transcript that is the same in every run.
 func normalizeOutput(transcript string) string {
-	return columnPadding.ReplaceAllString(maskVolatile(transcript), "  ")
+	return columnPadding.ReplaceAllString(foldedAge.ReplaceAllString(maskVolatile(transcript), " SPAN ago: "), "  ")
 }
 
 // checkGolden compares the transcript with testdata/<name>.txt, or with -write updates that file. A file that differs only in

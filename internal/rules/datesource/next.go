@@ -41,7 +41,7 @@ type Steps struct {
 //
 // Finished items are kept as a record, so a new date after that gets a new item.
 func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, now time.Time) Steps {
-	if i := slices.IndexFunc(items, isCompletedForPreviousDate); i >= 0 {
+	if i := slices.IndexFunc(items, isFinishedForPreviousDate); i >= 0 {
 		// The next reconcile sees that the new date has no item.
 		return Steps{Change: []Change{{From: items[i], To: restorePreviousDate(items[i])}}}
 	}
@@ -121,21 +121,25 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, t *Task) (to *v1
 	return to, s.mergeFields(to, t, hasMoved || isRequested)
 }
 
-// isCompletedForPreviousDate reports whether an item's completion refers to its previous date. A user typically renews
-// a certificate first and completes the item afterwards, when it has already moved to the next date. The user means the
-// date they were notified about; if the completion covered the next date too, that one would pass without a
-// notification.
-func isCompletedForPreviousDate(item *v1alpha1.WorkItem) bool {
-	if item.Spec.Wanted() != v1alpha1.StateCompleted || item.Annotations[v1alpha1.AnnotationPreviousDate] == "" || item.Spec.DueTime == nil {
+// isFinishedForPreviousDate reports whether a user's completion or cancellation refers to an item's previous date. A
+// user typically renews a certificate first and finishes the item afterwards, when it has already moved to the next
+// date. If the action covered the next date too, that one would pass without a notification.
+func isFinishedForPreviousDate(item *v1alpha1.WorkItem) bool {
+	if lifecycle.IsActive(item) || isWithdrawn(item) || !lifecycle.HasUnnotifiedSourceDate(item) {
 		return false
 	}
-	if passed := item.Status.OverdueTime; passed != nil && !passed.Before(item.Spec.DueTime) {
-		return false
+	if item.Spec.State == v1alpha1.StateCompleted {
+		return !hasLostStatus(item)
 	}
-	return !slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
-		_, due, reminder := intent.ParseReminder(&in)
-		return reminder && due.Unix() == item.Spec.DueTime.Unix()
-	})
+	// An item without the annotation was cancelled under an earlier release, which applied that to the current date.
+	_, isRecorded := readLastApplied(item)
+	return isRecorded && lifecycle.HasMovedSinceNotification(item)
+}
+
+// hasLostStatus reports whether an item whose date has moved was restored without its status, which then does not show
+// what was notified. Moving the date increments the generation, so only a copy can still have the first one.
+func hasLostStatus(item *v1alpha1.WorkItem) bool {
+	return item.Generation <= 1 && !intent.IsRestored(item) && len(item.Status.PreviousUIDs) == 0
 }
 
 func restorePreviousDate(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {

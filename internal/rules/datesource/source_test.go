@@ -13,6 +13,7 @@ import (
 	"unicode/utf8"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
@@ -261,7 +262,9 @@ func TestPlanSteps(t *testing.T) {
 	reopened := func(item *v1alpha1.WorkItem) { // Completed for an earlier due time.
 		item.Spec.State, item.Spec.Completion = v1alpha1.StateCompleted, &v1alpha1.Completion{DueTime: &metav1.Time{Time: time.Unix(0, 0)}}
 	}
-	moved := func(item *v1alpha1.WorkItem) { item.Annotations[v1alpha1.AnnotationPreviousDate] = first }
+	moved := func(item *v1alpha1.WorkItem) {
+		item.Generation, item.Annotations[v1alpha1.AnnotationPreviousDate] = 3, first
+	}
 	reminded := func(item *v1alpha1.WorkItem) {
 		in := intent.New(intent.Identity{
 			WorkItemName: item.Name, WorkItemUID: "1", Transition: v1alpha1.TransitionReminder, Occurrence: 1, Provider: "ops",
@@ -355,5 +358,50 @@ func TestItemNamesAreDeterministicAndValid(t *testing.T) {
 	}
 	if len(names) != 4 {
 		t.Errorf("the names are %v", names)
+	}
+}
+
+func TestFinishingAMovedItem(t *testing.T) {
+	t.Parallel()
+	const first, second = "2027-03-01T12:00:00Z", "2027-06-01T12:00:00Z"
+	s := mustCompile(t, newSource("object.status.notAfter"))
+	notified := func(item *v1alpha1.WorkItem) {
+		due := taskFor(t, s, first).Due
+		item.Status.OverdueTime = &metav1.Time{Time: due}
+		item.Status.Notifications = []v1alpha1.Intent{intent.New(intent.Identity{Transition: v1alpha1.TransitionOverdue, Occurrence: 1}, due)}
+	}
+	upgraded := func(item *v1alpha1.WorkItem) { delete(item.Annotations, v1alpha1.AnnotationLastApplied) }
+	copied := func(item *v1alpha1.WorkItem) { item.Generation = 1 }
+	restored := func(item *v1alpha1.WorkItem) { item.Status.UID = "old" }
+	adopted := func(item *v1alpha1.WorkItem) { item.Status.PreviousUIDs = []types.UID{"old"} }
+	cancelled, completed := withState(v1alpha1.StateCancelled), withState(v1alpha1.StateCompleted)
+	type changes = []func(*v1alpha1.WorkItem)
+	for name, tc := range map[string]struct {
+		changes  changes
+		wantDate string
+	}{
+		"cancelled after a notification":     {changes{cancelled, notified}, first},
+		"cancelled without a notification":   {changes{cancelled}, second},
+		"cancelled before the upgrade":       {changes{cancelled, notified, upgraded}, second},
+		"withdrawn":                          {changes{asWithdrawn(v1alpha1.WorkItemStatus{}), notified}, second},
+		"completed, restored without status": {changes{completed, copied}, second},
+		"completed, restored with status":    {changes{completed, copied, restored}, first},
+		"completed, restored and adopted":    {changes{completed, copied, adopted}, first},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			item := newItem(t, s, second, func(item *v1alpha1.WorkItem) {
+				item.Generation, item.Annotations[v1alpha1.AnnotationPreviousDate] = 3, first
+			})
+			for _, change := range tc.changes {
+				change(item)
+			}
+			for _, change := range s.PlanSteps(newCertificate(), taskFor(t, s, second), []*v1alpha1.WorkItem{item}, time.Now()).Change {
+				item = change.To
+			}
+			if got := item.Annotations[v1alpha1.AnnotationObjectDate]; got != tc.wantDate {
+				t.Errorf("the item has the date %s, want %s", got, tc.wantDate)
+			}
+		})
 	}
 }

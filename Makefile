@@ -208,6 +208,10 @@ test-chart: bin/helm bin/kustomize ## Test the Helm chart. WRITE=1 updates the v
 	@export HELM=$(CURDIR)/bin/helm KUSTOMIZE=$(CURDIR)/bin/kustomize; \
 	$(call proof,chart) $(if $(WRITE),-write)
 
+.PHONY: test-restore
+test-restore: ## Follow the backup guide from one control plane to another.
+	@$(call proof,restore)
+
 .PHONY: test-observability
 test-observability: bin/prometheus bin/collector bin/kube-state-metrics ## Test alerts and traces with Prometheus and an OpenTelemetry Collector. The first run builds both.
 	@$(call proof,observability)

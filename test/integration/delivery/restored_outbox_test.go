@@ -10,6 +10,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -62,5 +63,36 @@ func TestI12_RestoredNotificationIsHeldUntilItIsReplayed(t *testing.T) {
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
 	if calls := receiver.Calls(); len(calls) != 1 {
 		t.Errorf("got %d requests, want 1", len(calls))
+	}
+}
+
+// The old cluster may have triggered the incident after the backup.
+func TestCleared_ResolvesARestoredTriggerThatWasNeverAttempted(t *testing.T) {
+	t.Parallel()
+	for name, hasOutbox := range map[string]bool{"with an outbox": true, "without an outbox": false} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			env := framework.New(t)
+			pager := createChannels(env, acceptPost)["pager"]
+			env.ChangeProvider("pager", wrappers.Suspended)
+			createAdoptedItem(env, "pager")
+			incidentKey := intent.IncidentKey(&env.GetItem("renew").Status.Notifications[0])
+			if hasOutbox {
+				env.StartManager()
+				env.OutboxOf("renew", "pager")
+			}
+			env.ChangeItem("renew", func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
+			if !hasOutbox {
+				env.StartManager()
+			}
+			env.EventuallyItem("renew", "the trigger is superseded", framework.Soon, func(item *v1alpha1.WorkItem) bool {
+				return item.Status.Notifications[0].Phase == v1alpha1.NotificationSuperseded
+			})
+			env.ChangeProvider("pager", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
+			env.AwaitCalls(pager, 1)
+			if got := listIncidentEvents(t, pager)[0]; got.Action != "resolve" || got.Dedup != incidentKey {
+				t.Errorf("got %+v, want a resolve of %s", got, incidentKey)
+			}
+		})
 	}
 }

@@ -32,7 +32,8 @@ func TestAssign(t *testing.T) {
 	if item.Spec.Assignee != "bob" || item.Spec.Acknowledgement != nil || item.Generation != before.Generation+1 {
 		t.Errorf("want one write that assigns the item and removes the acknowledgement, got %+v", item)
 	}
-	const manifest = `{"apiVersion":"workitem.dev/v1alpha1","kind":"WorkItem","metadata":{"name":"git"},"spec":{"title":"Git","assignee":"ada"}}`
+	const manifest = `{"apiVersion":"workitem.dev/v1alpha1","kind":"WorkItem","metadata":{"name":"git"},` +
+		`"spec":{"title":"Git","assignee":"ada"}}`
 	term.expect("echo '"+manifest+"' | kubectl apply --server-side --field-manager=kustomize-controller -f -", 0)
 	term.expect("kubectl workitem assign git --to bob", 0, "Warning: ", "kustomize-controller")
 }

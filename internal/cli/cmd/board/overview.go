@@ -133,7 +133,7 @@ func (b *server) buildRow(ctx context.Context, item *v1alpha1.WorkItem) ui.Row {
 	if by := itemcmd.AcknowledgedBy(item, b.Clock.Now()); by != printers.None {
 		out.AcknowledgedBy = by
 	}
-	b.Warn("the board may show repeats that will be skipped", b.forecaster.Load(ctx, b.client, item, b.Clock.Now()))
+	b.Warn("the next reminder may ignore quiet hours", b.forecaster.Load(ctx, b.client, item, b.Clock.Now()))
 	if next := b.forecaster.Next(item, b.Clock.Now()); itemcmd.TransitionLabels[next.Transition] != "" {
 		out.Next = "Next " + itemcmd.TransitionLabels[next.Transition] + " " + printers.RelativeTime(&metav1.Time{Time: next.At}, b.Clock.Now())
 	}

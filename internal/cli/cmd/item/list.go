@@ -59,7 +59,7 @@ NOTIFIED shows the delivery status. If an item has several notifications, it sho
 		f.Warn(resource.IncompleteStatusWarning, pending.Load(ctx, c, objects))
 		for _, obj := range objects {
 			if item, ok := obj.(*v1alpha1.WorkItem); ok {
-				f.Warn("NEXT may show repeats that will be skipped", forecaster.Load(ctx, c, item, f.Clock.Now()))
+				f.Warn("NEXT may ignore quiet hours", forecaster.Load(ctx, c, item, f.Clock.Now()))
 			}
 		}
 	}

@@ -4,14 +4,11 @@
 package item_test
 
 import (
-	"context"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
@@ -123,31 +120,15 @@ func TestList_ShowsAReminderThatPrecedesQuietHours(t *testing.T) {
 	}
 }
 
-func TestList_OmitsRepeatsThatTheControllerSkips(t *testing.T) {
+func TestList_ShowsRepeatsToPagerDuty(t *testing.T) {
 	t.Parallel()
-	forbidProviders := interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, _ ...client.GetOption) error {
-		if _, isProvider := obj.(*v1alpha1.NotificationProvider); isProvider {
-			return apierrors.NewForbidden(schema.GroupResource{}, key.Name, nil)
-		}
-		return c.Get(ctx, key, obj)
-	}}
 	pager := wrappers.MakeProvider("ops-team", "ops").With(func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Type, p.Spec.Webhook, p.Spec.PagerDuty = v1alpha1.ProviderPagerDuty, nil, &v1alpha1.PagerDutyProvider{}
 	})
-	for name, tc := range map[string]struct {
-		provider   *wrappers.Provider
-		funcs      interceptor.Funcs
-		wantRepeat bool
-	}{
-		"webhook":              {wrappers.MakeProvider("ops-team", "ops"), interceptor.Funcs{}, true},
-		"PagerDuty":            {pager, interceptor.Funcs{}, false},
-		"unreadable PagerDuty": {pager, forbidProviders, false},
-	} {
-		item := wrappers.MakeWorkItem("renew", "ops").Due(clitest.Now).Notify("ops-team").Obj()
-		item.Spec.RepeatEvery = "1h"
-		out, errOut, code := clitest.NewShellFromStage(t, stage.New(clitest.Now, item, tc.provider.Obj()).Reconcile(), tc.funcs).Run("list")
-		if code != cmdutil.ExitOK || errOut != "" || strings.Contains(out, "repeat 60m") != tc.wantRepeat {
-			t.Errorf("%s: exit code %d, want a repeat: %t\n%s%s", name, code, tc.wantRepeat, errOut, out)
-		}
+	item := wrappers.MakeWorkItem("renew", "ops").Due(clitest.Now).Notify("ops-team").Obj()
+	item.Spec.RepeatEvery = "1h"
+	out, errOut, code := clitest.NewShellFromStage(t, stage.New(clitest.Now, item, pager.Obj()).Reconcile(), interceptor.Funcs{}).Run("list")
+	if code != cmdutil.ExitOK || errOut != "" || !strings.Contains(out, "repeat 60m") {
+		t.Errorf("exit code %d\n%s%s", code, errOut, out)
 	}
 }

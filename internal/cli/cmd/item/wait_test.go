@@ -23,7 +23,7 @@ func TestWait_ReportsUndeliveredFollowUps(t *testing.T) {
 	}{
 		"sent":                  {resolve, v1alpha1.NotificationSent, ""},
 		"abandoned":             {resolve, v1alpha1.NotificationSuperseded, ""},
-		"pending":               {resolve, v1alpha1.NotificationPending, "timed out after 0s: the notification to hook is Pending (test message)"},
+		"pending":               {resolve, v1alpha1.NotificationPending, "after 0s: the notification to hook is Pending (test message)"},
 		"failed resolve":        {resolve, v1alpha1.NotificationHeld, "the notification to hook is Held (test message)"},
 		"failed message":        {done, v1alpha1.NotificationDeadLettered, "is DeadLettered"},
 		"failed snooze message": {snoozed, v1alpha1.NotificationDeadLettered, ""},

@@ -204,10 +204,10 @@ func leaseDuration(provider *v1alpha1.NotificationProvider) time.Duration {
 }
 
 // isProvenFirstAttempt reports whether it is certain, without a read, that no replica has attempted or finished an
-// outbox: this process created its Lease, and the cache is too recent to show an outbox that was deleted together with
-// an earlier Lease.
+// outbox: this process created its Lease and has sent nothing for it, and the cache is too recent to show an outbox that
+// was deleted together with an earlier Lease.
 func (r *Reconciler) isProvenFirstAttempt(f outbox.Facts, held *heldClaim) bool {
-	return held.created && isUntouched(f.Outbox) && r.freshness.isTrusted(f.Outbox.Namespace, f.Now)
+	return held.created && isUntouched(f.Outbox) && r.tracker.get(f.Outbox).lastSentAttempt == 0 && r.freshness.isTrusted(f.Outbox.Namespace, f.Now)
 }
 
 func isUntouched(ob *v1alpha1.NotificationOutbox) bool {

@@ -18,6 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/controllers/workitem"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -110,6 +111,41 @@ func TestI5_DeletedOutboxInAStaleCacheCausesNoDelivery(t *testing.T) {
 		return nil
 	})
 	wantNoErrorsOrWarnings(t, env, first, stale)
+}
+
+// If the item is deleted during a request, the outcome cannot be written. The replica's cache still shows an unsent
+// outbox and has never shown the Lease, so only the replica's own record prevents a second request.
+func TestI5_OutboxDeletedDuringItsRequestIsNotSentAgain(t *testing.T) {
+	t.Parallel()
+	env := framework.New(t)
+	release := make(chan struct{})
+	provider := env.Provider("ops", func(deliverytest.Call) deliverytest.Response {
+		select {
+		case <-release:
+		case <-t.Context().Done():
+		}
+		return deliverytest.Response{}
+	})
+	manager := env.StartManager()
+	manager.Wire.Freeze("leases")
+	item := env.Item("report", wrappers.Notify("ops"))
+	ob := env.OutboxOf("report", "ops")
+	env.Await("the request", provider.WaitForCalls(env.Within(framework.Later), 1))
+	manager.Wire.Freeze("notificationoutboxes")
+	manager.Wire.Freeze("workitems")
+	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: ob.Namespace, Name: ob.Name}}
+	for _, obj := range []client.Object{item, ob, lease} { // No garbage collector runs here.
+		if err := env.Client.Delete(t.Context(), obj); err != nil {
+			t.Fatal(err)
+		}
+	}
+	close(release)
+	env.Consistently("no duplicate is sent", 2*time.Second, func() error {
+		if n := len(provider.Calls()); n > 1 {
+			return fmt.Errorf("%d requests", n)
+		}
+		return nil
+	})
 }
 
 func TestAStaleCacheOfItemsWritesNothing(t *testing.T) {

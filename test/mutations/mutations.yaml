@@ -766,8 +766,8 @@ mutations:
     mechanism: a reminder stays in the status while its due time may be restored
     change: a reminder is pruned as soon as it no longer applies, and is sent again if its due time is restored
     file: internal/rules/lifecycle/prune.go
-    old: 'i.desired == resolved && slices.ContainsFunc('
-    new: 'i.desired == resolved || slices.ContainsFunc('
+    old: 'i.desired == resolved && canForgetReminder('
+    new: 'i.desired == resolved || canForgetReminder('
     package: ./internal/rules/lifecycle
     tests: ^TestReminder_NotRepeatedWhenDueTimeIsRestored$
 

@@ -33,6 +33,20 @@ func ReminderTargets(item *v1alpha1.WorkItem, reminder *v1alpha1.Reminder) []v1a
 	return item.Spec.Notify
 }
 
+// LatestReminders returns the due time of the last recorded reminder, and the reminders since the last one for another
+// due time.
+func LatestReminders(all []v1alpha1.Intent) (due time.Time, latest []*v1alpha1.Intent) {
+	for i := range all {
+		if _, other, ok := ParseReminder(&all[i]); ok {
+			if !other.Equal(due) {
+				due, latest = other, nil
+			}
+			latest = append(latest, &all[i])
+		}
+	}
+	return due, latest
+}
+
 // IsAcknowledged reports whether the item's committed status shows a valid acknowledgement.
 func IsAcknowledged(item *v1alpha1.WorkItem) bool {
 	return meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionAcknowledged)

@@ -4,6 +4,8 @@
 package intent
 
 import (
+	"slices"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
@@ -21,7 +23,17 @@ func IsTerminalReason(reason string) bool {
 // CanRevive reports whether a notification applies again and is no longer suppressed. The caller must also know that
 // it was never delivered.
 func CanRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
-	return Applies(item, in) && IsTargeted(item, in) && !IsSuppressed(item, in)
+	return Applies(item, in) && IsTargeted(item, in) && !IsSuppressed(item, in) && !isFormerReminder(item, in)
+}
+
+// isFormerReminder reports whether a reminder is followed by one for another due time. It is then kept only so that its
+// key is not used again.
+func isFormerReminder(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+	if in.Transition != v1alpha1.TransitionReminder {
+		return false
+	}
+	_, latest := LatestReminders(item.Status.Notifications)
+	return len(latest) > 0 && !slices.ContainsFunc(latest, func(other *v1alpha1.Intent) bool { return other.OutboxName == in.OutboxName })
 }
 
 // IsGivenUp reports whether a superseded intent must be recorded as GivenUp: its reason is reversible, but an attempt

@@ -237,13 +237,18 @@ func (p *model) remind(now int) {
 	if now < p.snoozed || nearest == 0 || p.isAcked(now) || wasReminded {
 		return
 	}
+	latest := p.reminded // Those for the due time that was last announced.
+	for i, r := range p.reminded {
+		if r.due != p.reminded[len(p.reminded)-1].due {
+			latest = p.reminded[i+1:]
+		}
+	}
 	to := slices.DeleteFunc(slices.Clone(p.notify), func(name string) bool {
-		return p.due-nearest <= p.armed && slices.ContainsFunc(p.reminded, func(r reminderRecord) bool {
+		return p.due-nearest <= p.armed && slices.ContainsFunc(latest, func(r reminderRecord) bool {
 			return r.provider == name && r.isSent && r.before <= nearest && max(r.due-p.due, p.due-r.due) < p.due-p.armed
 		})
 	})
 	for _, name := range to {
-		p.reminded = slices.DeleteFunc(p.reminded, func(r reminderRecord) bool { return r.occurrence > p.occurrence && r.due != p.due })
 		p.reminded = append(p.reminded, reminderRecord{name, p.occurrence + 1, p.due, nearest, name != team || !p.quiet || !isNight(now)})
 	}
 	p.send(now, fmt.Sprintf("Reminder-%d", nearest), to, p.due)

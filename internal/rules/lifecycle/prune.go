@@ -5,6 +5,7 @@ package lifecycle
 
 import (
 	"slices"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
@@ -13,6 +14,9 @@ import (
 // maxFailedResolves is how many failed resolves are kept, with their triggers, so that they cannot fill the status. The
 // outboxes of older ones remain.
 const maxFailedResolves = 256
+
+// maxFormerDueTimes is for how many former due times a reminder is kept.
+const maxFormerDueTimes = 16
 
 // prune removes finished intents that are no longer needed, which bounds the size of the status. It runs after new
 // intents are added, because their sequence numbers continue from the old ones.
@@ -76,11 +80,7 @@ func isSameSeries(a, b *v1alpha1.Intent) bool {
 // isObsolete reports whether later incidents have made the record of a reminder or a repeat unnecessary.
 func (i *incident) isObsolete(d Decision, later incidents) bool {
 	if _, due, isReminder := intent.ParseReminder(i.trigger); isReminder {
-		// Until there is a reminder for another due time, this due time may return and must not be announced twice.
-		return i.trigger.Occurrence > d.Occurrence && i.desired == resolved && slices.ContainsFunc(later, func(other *incident) bool {
-			_, otherDue, ok := intent.ParseReminder(other.trigger)
-			return ok && !otherDue.Equal(due)
-		})
+		return i.trigger.Occurrence > d.Occurrence && i.desired == resolved && canForgetReminder(due, later)
 	}
 	if i.trigger.Transition != v1alpha1.TransitionRepeated {
 		return false
@@ -91,4 +91,16 @@ func (i *incident) isObsolete(d Decision, later incidents) bool {
 	return slices.ContainsFunc(later, func(other *incident) bool {
 		return isSameSeries(i.trigger, other.trigger) && (other.mayHaveArrived || !i.mayHaveArrived)
 	})
+}
+
+// canForgetReminder reports whether later reminders have replaced one for a former due time. That due time may return
+// and must not be announced twice, so its last reminder is kept longer.
+func canForgetReminder(due time.Time, later incidents) bool {
+	dueTimes := map[time.Time]bool{}
+	for _, other := range later {
+		if _, otherDue, ok := intent.ParseReminder(other.trigger); ok {
+			dueTimes[otherDue] = true
+		}
+	}
+	return (dueTimes[due] && len(dueTimes) > 1) || len(dueTimes) > maxFormerDueTimes
 }

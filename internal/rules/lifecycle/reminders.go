@@ -51,8 +51,11 @@ func applyReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, n
 // reminders whose time has passed, only the one closest to the due time fires.
 func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) (fired []Firing) {
 	facts := intent.Facts{Item: item, Now: now, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}
-	// A move is committed on its own, because its Cleared would also refer to a reminder in the same write.
-	notBefore := apiutil.TimeOf(d.ReminderStartTime).Add(time.Second)
+	var notBefore time.Time
+	if due, latest := intent.LatestReminders(item.Status.Notifications); len(latest) > 0 && due.Unix() != d.ReminderDueTime.Unix() {
+		// The move is committed on its own, because the Cleared for these would also refer to a reminder in the same write.
+		notBefore = apiutil.TimeOf(d.ReminderStartTime).Add(time.Second)
+	}
 	isChosen := map[string]bool{}
 	for _, r := range listReminders(item, d.ReminderDueTime.Time) {
 		firing := Firing{Transition: v1alpha1.TransitionReminder, Detail: intent.ReminderDetail(r.before, d.ReminderDueTime.Time)}
@@ -127,8 +130,8 @@ func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider stri
 
 // isSkippedByMove reports whether a reminder is skipped because its planned time had passed when the due time moved.
 // A user who postpones an item needs no reminder at once. A due time that moves earlier gets one, unless the provider
-// was reminded of a similar time: one that differs by less than the time that is left. A drifting due time therefore
-// repeats a reminder only when the remaining time has halved.
+// was last reminded of a similar time: one that differs by less than the time that is left. A drifting due time
+// therefore repeats a reminder only when the remaining time has halved.
 func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string, planned time.Time) bool {
 	moved, due := apiutil.TimeOf(d.ReminderStartTime), d.ReminderDueTime
 	if moved.IsZero() || planned.After(moved) {
@@ -137,9 +140,10 @@ func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider 
 	if isPostponed := !due.Before(d.ReminderPreviousDueTime); isPostponed && !r.at.After(moved) {
 		return true
 	}
-	return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
-		before, reminded, ok := intent.ParseReminder(&in)
+	reminded, latest := intent.LatestReminders(item.Status.Notifications)
+	return due.Sub(reminded).Abs() < due.Sub(moved) && slices.ContainsFunc(latest, func(in *v1alpha1.Intent) bool {
+		before, _, _ := intent.ParseReminder(in)
 		wasAttempted := !IsPending(in.Phase) && in.Phase != v1alpha1.NotificationSuperseded
-		return ok && wasAttempted && in.ProviderName == provider && before <= r.before && due.Sub(reminded).Abs() < due.Sub(moved)
+		return wasAttempted && in.ProviderName == provider && before <= r.before
 	})
 }

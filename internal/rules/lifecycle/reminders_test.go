@@ -158,6 +158,15 @@ func TestReminder_SentOnceWhenDueTimeMovesEarlier(t *testing.T) {
 	checkSent(t, w.runDay(t, 5, due(20)))
 }
 
+// A second intent with the same key would be mistaken for the first.
+func TestReminder_NotRepeatedWhenAnOlderDueTimeReturns(t *testing.T) {
+	t.Parallel()
+	w := remindedWorld(t, "team")
+	checkSent(t, w.runDay(t, 13, due(16)), "team: Reminder-43200:1")
+	checkSent(t, w.runDay(t, 14, due(90)))
+	checkSent(t, w.runDay(t, 17, due(40)))
+}
+
 func TestReminder_IsNotClearedByTheMoveThatCausedIt(t *testing.T) {
 	t.Parallel()
 	w := remindedWorld(t, "team")

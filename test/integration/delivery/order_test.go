@@ -14,6 +14,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -130,13 +131,13 @@ func TestOrder_NewAssigneeGetsOneMessageWhileANotificationIsPending(t *testing.T
 	env.ChangeProvider("slack", func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Recipients = map[string]v1alpha1.Recipient{"ada": "#ada", "bob": "#bob"}
 	})
-	env.StartManager(framework.Run("workitem"))
+	env.StartManager(framework.Run(options.WorkItem))
 	env.Item("renew", wrappers.Notify("slack"), assignTo("ada"))
 	env.OutboxOf("renew", "slack")
 	env.ChangeItem("renew", assignTo("bob"))
 	env.EventuallyItem("renew", "the repeat is recorded", framework.Soon, func(it *v1alpha1.WorkItem) bool { return len(it.Status.Notifications) == 2 })
 
-	env.StartManager(framework.Run("dispatcher"))
+	env.StartManager(framework.Run(options.Dispatcher))
 	if diff := cmp.Diff([]string{"Sent", "Superseded Outdated"}, awaitResults(env, "renew")["slack"]); diff != "" {
 		t.Errorf("results (-want +got):\n%s", diff)
 	}

@@ -185,20 +185,21 @@ func TestReminder_NotSentForAMoveBeforeTheUpgrade(t *testing.T) {
 
 func TestReminder_PrecedesQuietHoursThatLastUntilTheDueTime(t *testing.T) {
 	t.Parallel()
+	type weekly = []v1alpha1.QuietTime
 	weekend := v1alpha1.QuietTime{From: "00:00", To: "24:00", Weekdays: []v1alpha1.Weekday{"Saturday", "Sunday"}}
 	for name, tc := range map[string]struct {
-		quiet []v1alpha1.QuietTime
+		quiet weekly
 		// now and due are hours since the start of Friday.
 		now, due int
 		want     string
 	}{
-		"due on Sunday":       {[]v1alpha1.QuietTime{weekend}, 0, 60, "Fri 23:00 team, Sat 12:00 boss, Sun 10:00 boss"},
-		"due when they end":   {[]v1alpha1.QuietTime{weekend}, 0, 72, "Fri 23:00 team, Sun 00:00 boss, Sun 22:00 boss"},
-		"delayed but in time": {[]v1alpha1.QuietTime{weekend}, 0, 84, "Sun 12:00 team boss, Mon 10:00 team boss"},
-		"already quiet":       {[]v1alpha1.QuietTime{weekend}, 25, 60, "Sat 12:00 team boss, Sun 10:00 team boss"},
-		"always quiet":        {[]v1alpha1.QuietTime{{From: "00:00", To: "24:00"}}, 0, 60, "Sat 12:00 team boss, Sun 10:00 team boss"},
-		"adjacent periods":    {[]v1alpha1.QuietTime{weekend, {From: "20:00", To: "07:00"}}, 8, 60, "Fri 19:00 team, Sat 12:00 boss, Sun 10:00 boss"},
-		"a short gap":         {[]v1alpha1.QuietTime{weekend, {From: "20:00", To: "23:45"}}, 8, 60, "Fri 23:45 team, Sat 12:00 boss, Sun 10:00 boss"},
+		"due on Sunday":       {weekly{weekend}, 0, 60, "Fri 23:00 team, Sat 12:00 boss, Sun 10:00 boss"},
+		"due when they end":   {weekly{weekend}, 0, 72, "Fri 23:00 team, Sun 00:00 boss, Sun 22:00 boss"},
+		"delayed but in time": {weekly{weekend}, 0, 84, "Sun 12:00 team boss, Mon 10:00 team boss"},
+		"already quiet":       {weekly{weekend}, 25, 60, "Sat 12:00 team boss, Sun 10:00 team boss"},
+		"always quiet":        {weekly{{From: "00:00", To: "24:00"}}, 0, 60, "Sat 12:00 team boss, Sun 10:00 team boss"},
+		"adjacent periods":    {weekly{weekend, {From: "20:00", To: "07:00"}}, 8, 60, "Fri 19:00 team, Sat 12:00 boss, Sun 10:00 boss"},
+		"a short gap":         {weekly{weekend, {From: "20:00", To: "23:45"}}, 8, 60, "Fri 23:45 team, Sat 12:00 boss, Sun 10:00 boss"},
 	} {
 		item := wrappers.MakeWorkItem("renew", "ops").Due(minute(tc.due*60)).Notify("team", "boss").Obj()
 		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "1d"}, {Before: "2h"}}

@@ -120,9 +120,10 @@ func TestOrder(t *testing.T) {
 		"the first step keeps failing":   {arrange: together, failing: map[int]int{0: 500}, chat: "2", webhook: "1 2"},
 		"two steps keep failing":         {arrange: together, failing: map[int]int{0: 500, 1: 500}, chat: "2", webhook: "2"},
 		"an earlier one is backing off":  {arrange: failed, chat: "1", webhook: "0 1"},
-		"an earlier one may be underway": {arrange: afterOverdue(func(*siblings, *v1alpha1.NotificationOutbox) {}), chat: "0 1", webhook: "0 1"},
+		"an earlier one may be underway": {arrange: func(s *siblings) { s.add(overdue); s.addLater(escalated) }, chat: "0 1", webhook: "0 1"},
 		"an earlier one is Held": {
-			arrange: afterOverdue(func(_ *siblings, ob *v1alpha1.NotificationOutbox) { ob.Status.Phase = v1alpha1.OutboxHeld }), chat: "1", webhook: "1",
+			arrange: afterOverdue(func(_ *siblings, ob *v1alpha1.NotificationOutbox) { ob.Status.Phase = v1alpha1.OutboxHeld }),
+			chat:    "1", webhook: "1",
 		},
 		"an earlier one is blocked": {
 			arrange: afterOverdue(func(_ *siblings, ob *v1alpha1.NotificationOutbox) { ob.Spec.Payload.Format = v1alpha1.ProviderEmail }),
@@ -142,7 +143,9 @@ func TestOrder(t *testing.T) {
 			}, chat: "0", webhook: "0",
 		},
 		"the Cleared of the previous occurrence": {arrange: func(s *siblings) { s.add(overdue); s.add(cleared) }, chat: "1 0", webhook: "1 0"},
-		"a Cleared is backing off":               {arrange: func(s *siblings) { s.attempt(s.add(cleared), 500); s.add(overdue) }, chat: "1", webhook: "0 1"},
+		"a Cleared is backing off": {
+			arrange: func(s *siblings) { s.attempt(s.add(cleared), 500); s.add(overdue) }, chat: "1", webhook: "0 1",
+		},
 	} {
 		for format, want := range map[v1alpha1.ProviderType]string{v1alpha1.ProviderSlack: tc.chat, v1alpha1.ProviderWebhook: tc.webhook} {
 			s := newSiblings(format)

@@ -135,7 +135,9 @@ func TestOrder_NewAssigneeGetsOneMessageWhileANotificationIsPending(t *testing.T
 	env.Item("renew", wrappers.Notify("slack"), assignTo("ada"))
 	env.OutboxOf("renew", "slack")
 	env.ChangeItem("renew", assignTo("bob"))
-	env.EventuallyItem("renew", "the repeat is recorded", framework.Soon, func(it *v1alpha1.WorkItem) bool { return len(it.Status.Notifications) == 2 })
+	env.EventuallyItem("renew", "the repeat is recorded", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+		return len(it.Status.Notifications) == 2
+	})
 
 	env.StartManager(framework.Run(options.Dispatcher))
 	if diff := cmp.Diff([]string{"Sent", "Superseded Outdated"}, awaitResults(env, "renew")["slack"]); diff != "" {

@@ -43,8 +43,8 @@ type SlackProvider struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^#?[^#@\\s\\x00-\\x1f]+$')`,message="channel must be a channel ID, such as C0123456789, or a channel name, such as #ops"
 	Channel string `json:"channel,omitempty"`
 
-	// followUps controls the message that `onEnd: Tell` sends when an item is no longer overdue.
-	// Broadcast (the default) shows it in the channel and mentions the recipient. Quiet keeps it in
+	// followUps controls the messages that `onEnd: Tell` and `onAcknowledge: Notify` send.
+	// Broadcast (the default) shows them in the channel and mentions the recipient. Quiet keeps them in
 	// the thread and mentions no one. Reminders, escalations and repeats are always broadcast.
 	// +optional
 	FollowUps SlackFollowUps `json:"followUps,omitempty"`

@@ -57,7 +57,7 @@ func (p *reconciliation) renderPayload(item *v1alpha1.WorkItem, in *v1alpha1.Int
 func (p *reconciliation) findEarlierMessages(item *v1alpha1.WorkItem, in *v1alpha1.Intent) []*v1alpha1.Intent {
 	var out []*v1alpha1.Intent
 	for _, earlier := range intent.ReferencedBy(item.Status.Notifications, in) {
-		if ob := p.facts.Outboxes[earlier.OutboxName]; ob == nil || apiutil.MayHaveArrived(ob) || earlier.PreviousKey != "" {
+		if ob := p.facts.Outboxes[earlier.OutboxName]; ob == nil || apiutil.MayHaveArrived(ob) {
 			out = append(out, earlier)
 		}
 	}

@@ -59,10 +59,10 @@ func newDelivery(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) delivery 
 	phase := PhaseOf(in, ob)
 	d := delivery{hasOutbox: ob != nil, isSent: phase == v1alpha1.NotificationSent, isFinished: !IsPending(phase)}
 	switch {
-	case in.PreviousKey != "":
-		d.mayHaveArrived = true
 	case ob != nil:
 		d.mayHaveArrived = apiutil.MayHaveArrived(ob)
+	case in.PreviousKey != "":
+		d.mayHaveArrived = true
 	default:
 		wasNeverSent := phase == v1alpha1.NotificationSuperseded && in.Reason != v1alpha1.ReasonGivenUp
 		d.mayHaveArrived = d.isFinished && !wasNeverSent

@@ -6,7 +6,7 @@ package v1alpha1
 // ProviderSlack posts to a Slack channel.
 const ProviderSlack ProviderType = "Slack"
 
-// SlackFollowUps specifies how Slack shows that an item was completed, cancelled, rescheduled or snoozed.
+// SlackFollowUps specifies how Slack shows that an item was acknowledged, completed, cancelled, rescheduled or snoozed.
 // +kubebuilder:validation:Enum=Broadcast;Quiet
 type SlackFollowUps string
 

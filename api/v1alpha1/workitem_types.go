@@ -67,12 +67,13 @@ const (
 	TransitionEscalated Transition = "Escalated"
 	// TransitionReminder means that a reminder fired: the item is due soon.
 	TransitionReminder Transition = "Reminder"
-	// TransitionRepeated means that the item is still overdue after another repeatEvery interval.
+	// TransitionRepeated means that the item is still overdue after another repeatEvery interval, after its acknowledgement ended or
+	// after it was reassigned.
 	TransitionRepeated Transition = "Repeated"
 	// TransitionAcknowledged means that a user acknowledged the item. It is sent only to providers with spec.onAcknowledge: Notify.
 	TransitionAcknowledged Transition = "Acknowledged"
-	// TransitionCleared means that the item is no longer overdue. It is sent only to providers that were notified of the same occurrence
-	// and have spec.onEnd: Tell.
+	// TransitionCleared means that the item is no longer overdue, or that an incident was replaced. It is sent only to providers that
+	// were notified of the same occurrence and have spec.onEnd: Tell.
 	TransitionCleared Transition = "Cleared"
 )
 
@@ -473,6 +474,16 @@ type Intent struct {
 	// +kubebuilder:validation:MaxLength=1024
 	Receipt string `json:"receipt,omitempty"`
 
+	// onEnd is Ignore if the notification triggered an incident that is not to be resolved. It stands
+	// in for the provider's spec.onEnd while the provider is missing, and is otherwise omitted.
+	// +optional
+	OnEnd EndPolicy `json:"onEnd,omitempty"`
+
+	// outcome is Ambiguous if the notification is Superseded but may have triggered its incident, which
+	// must then be resolved. It is omitted otherwise.
+	// +optional
+	Outcome AttemptOutcome `json:"outcome,omitempty"`
+
 	// transition is the event that triggered the notification: Overdue, Escalated, Reminder, Repeated,
 	// Acknowledged or Cleared.
 	// +required
@@ -535,7 +546,8 @@ type Intent struct {
 // WorkItemStatus is the observed state of a WorkItem. Only the WorkItem controller writes it.
 type WorkItemStatus struct {
 	// conditions contains the Ready, Overdue and Notified conditions. Acknowledged, Reconciling,
-	// Stalled, ProviderMissing and IncidentUnresolved are present only while they are True.
+	// Stalled, ProviderMissing, IncidentUnresolved and DeletionResolveMissing are present only while
+	// they are True.
 	// +optional
 	// +listType=map
 	// +listMapKey=type

@@ -19,10 +19,10 @@ const versionSkewBackoff = 30 * time.Second
 // versionSkewDelay returns how long to leave the status of an outbox alone because an older replica keeps
 // overwriting it during a rolling upgrade.
 //
-// The newest version that needs it is fcd4b56. Remove it when upgrades from that version are no longer supported.
+// The newest version that needs it is 0e26efe. Remove it when upgrades from that version are no longer supported.
 func (r *Reconciler) versionSkewDelay(f outbox.Facts) time.Duration {
 	switch reason := apiutil.DeliveredCondition(&f.Outbox.Status).Reason; {
-	// fcd4b56 knows only the transitions Overdue and Escalated.
+	// fcd4b56 knows only the transitions Overdue and Escalated, and 0e26efe does not know deletion resolves.
 	case reason == v1alpha1.ReasonNotRequested:
 	// fcd4b56 knows only webhook providers.
 	case reason == v1alpha1.ReasonSecretInvalid && providerhealth.IsMisreportedAsInvalid(f.Provider):

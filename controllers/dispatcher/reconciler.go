@@ -181,7 +181,7 @@ func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationO
 	}
 	f.ListRepeats = func() []v1alpha1.NotificationOutbox { return r.listRepeats(ctx, ob) }
 	if outbox.IsDeletionResolve(ob) {
-		f.ResolvedIncident = providertypes.ParseResolve(ob.Spec.Payload)
+		f.ResolvedIncident = providertypes.ParseResolve(ob)
 	}
 	item, err := r.getItem(ctx, r.Client, ob)
 	if err != nil {

@@ -108,7 +108,7 @@ func (p *reconciliation) submitDeletionResolves(ctx context.Context, missing []*
 	}
 	for _, ob := range missing {
 		// If the item was deleted just now, the outbox is needed all the more.
-		if current.UID == p.item.UID && !intent.FindIncident(current, provider.ParseResolve(ob.Spec.Payload)).NeedsDeletionResolve {
+		if current.UID == p.item.UID && !intent.FindIncident(current, provider.ParseResolve(ob)).NeedsDeletionResolve {
 			continue
 		}
 		err := p.client.Create(ctx, ob)

@@ -54,7 +54,9 @@ func (p *reconciliation) capabilitiesOf(name string, found *v1alpha1.Notificatio
 	}
 	for _, in := range p.item.Status.Notifications {
 		if ob := p.facts.Outboxes[in.OutboxName]; ob != nil && in.ProviderName == name {
-			return provider.DefaultCapabilities(ob.Spec.Payload.Format)
+			assumed := provider.DefaultCapabilities(ob.Spec.Payload.Format)
+			assumed.SendsResolved = assumed.SendsResolved && in.OnEnd != v1alpha1.EndIgnore
+			return assumed
 		}
 	}
 	return intent.Capabilities{}

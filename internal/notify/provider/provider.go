@@ -64,8 +64,6 @@ type IncidentOpener interface {
 	OpensIncidents() bool
 	// RenderResolve returns the body that resolves an incident. Stored outboxes are compared with it, so it must not change.
 	RenderResolve(incidentKey string) (body, contentType string)
-	// ReadIncidentKey returns the key of the incident that a body refers to, or "".
-	ReadIncidentKey(body string) string
 }
 
 // OpensIncidents reports whether the provider's service opens incidents.

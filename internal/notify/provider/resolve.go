@@ -5,6 +5,7 @@ package provider
 
 import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // RenderResolve returns the payload that resolves an incident. ok is false if the type has no incidents.
@@ -18,14 +19,10 @@ func RenderResolve(format v1alpha1.ProviderType, incidentKey string) (payload v1
 	return payload, true
 }
 
-// ParseResolve returns the key of the incident that a payload resolves, or "" if it does anything else.
-func ParseResolve(payload v1alpha1.Payload) string {
-	opener, ok := types[payload.Format].(IncidentOpener)
-	if !ok {
-		return ""
-	}
-	key := opener.ReadIncidentKey(payload.Body)
-	if body, _ := opener.RenderResolve(key); body != payload.Body {
+// ParseResolve returns the key of the incident that an outbox resolves, or "" if its payload does anything else.
+func ParseResolve(ob *v1alpha1.NotificationOutbox) string {
+	key := apiutil.ReadDedupKey(ob)
+	if resolve, _ := RenderResolve(ob.Spec.Payload.Format, key); resolve.Body != ob.Spec.Payload.Body {
 		return ""
 	}
 	return key

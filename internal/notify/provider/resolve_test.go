@@ -19,11 +19,15 @@ func TestParseResolveAcceptsOnlyAResolve(t *testing.T) {
 		`{"event_action":"resolve","dedup_key":"k","routing_key":"x"}`: "",
 		"not JSON": "",
 	} {
-		if got := provider.ParseResolve(v1alpha1.Payload{Format: v1alpha1.ProviderPagerDuty, Body: body}); got != want {
+		if got := provider.ParseResolve(outboxWith(v1alpha1.Payload{Format: v1alpha1.ProviderPagerDuty, Body: body})); got != want {
 			t.Errorf("%s resolves %q, want %q", body, got, want)
 		}
 	}
-	if got := provider.ParseResolve(v1alpha1.Payload{Format: v1alpha1.ProviderWebhook, Body: resolve}); got != "" {
+	if got := provider.ParseResolve(outboxWith(v1alpha1.Payload{Format: v1alpha1.ProviderWebhook, Body: resolve})); got != "" {
 		t.Errorf("a webhook payload resolves %q", got)
 	}
+}
+
+func outboxWith(payload v1alpha1.Payload) *v1alpha1.NotificationOutbox {
+	return &v1alpha1.NotificationOutbox{Spec: v1alpha1.NotificationOutboxSpec{Payload: payload}}
 }

@@ -50,8 +50,11 @@ func FindIncident(item *v1alpha1.WorkItem, key string) Incident {
 		switch {
 		case !IsFollowUp(in.Transition) && IncidentKey(in) == key:
 			triggers = append(triggers, in)
-			// A trigger that never arrived can be revived or replayed for as long as it applies.
-			mayBeOpen = mayBeOpen || in.Phase == v1alpha1.NotificationRecorded || in.Phase == v1alpha1.NotificationPending || Applies(item, in)
+			// A trigger that never arrived can be revived or replayed for as long as it applies, unless another replaced it.
+			// That is certain only with an incident key, because older versions record no ambiguous outcome.
+			wasReplacedUnsent := in.Reason == v1alpha1.ReasonOutdated && in.IncidentKey != "" && WasNeverSent(in)
+			mayBeOpen = mayBeOpen || in.Phase == v1alpha1.NotificationRecorded || in.Phase == v1alpha1.NotificationPending ||
+				(Applies(item, in) && !wasReplacedUnsent)
 		case in.Transition == v1alpha1.TransitionCleared && slices.ContainsFunc(triggers, isReferenced):
 			awaitsResolve = awaitsResolve || MayLeaveIncidentOpen(in)
 			if in.Phase == v1alpha1.NotificationSent || in.Reason == v1alpha1.ReasonAbandoned {

@@ -30,3 +30,8 @@ func IsResolve(in *v1alpha1.Intent) bool {
 func IsFailedResolve(in *v1alpha1.Intent) bool {
 	return IsResolve(in) && (in.Phase == v1alpha1.NotificationDeadLettered || in.Phase == v1alpha1.NotificationHeld)
 }
+
+// WasNeverSent reports whether the status records that a notification was superseded and cannot have arrived.
+func WasNeverSent(in *v1alpha1.Intent) bool {
+	return in.Phase == v1alpha1.NotificationSuperseded && in.Reason != v1alpha1.ReasonGivenUp && in.Outcome == "" && in.PreviousKey == ""
+}

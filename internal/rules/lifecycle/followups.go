@@ -44,8 +44,8 @@ func (v incidents) needsFollowUp(item *v1alpha1.WorkItem, d Decision, i *inciden
 		return in.Transition == transition && !isDroppedClearing(in)
 	})
 	if i.desired == acknowledged {
-		isNews := !intent.IsAcknowledged(item) && v.findLastMessage(i.trigger.ProviderName) == i
-		return i.provider.SendsAcknowledged && !isRecorded && i.observed() == triggered && (i.provider.OpensIncidents || isNews)
+		isNewlyAcknowledged := !intent.IsAcknowledged(item) && v.findLastMessage(i.trigger.ProviderName) == i
+		return i.provider.SendsAcknowledged && !isRecorded && i.observed() == triggered && (i.provider.OpensIncidents || isNewlyAcknowledged)
 	}
 	if isRecorded {
 		// Recipients who were notified of a snooze expect the item to return.
@@ -135,10 +135,9 @@ func IsBlockedByTrigger(f Facts, in *v1alpha1.Intent) bool {
 	if !intent.IsFollowUp(in.Transition) {
 		return false
 	}
-	var referenced incidents
+	all := delivery{isFinished: true}
 	for _, trigger := range intent.ReferencedBy(f.Item.Status.Notifications, in) {
-		referenced = append(referenced, &incident{delivery: newDelivery(trigger, f.Outboxes[trigger.OutboxName])})
+		all = all.plus(newDelivery(trigger, f.Outboxes[trigger.OutboxName]))
 	}
-	mayHaveArrived, isFinished := referenced.sumDeliveries()
-	return !mayHaveArrived || !isFinished
+	return !all.mayHaveArrived || !all.isFinished
 }

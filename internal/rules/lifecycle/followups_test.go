@@ -245,3 +245,13 @@ func TestCleared_FailedResolveOutlivesItsOccurrenceAndOutbox(t *testing.T) {
 	delete(w.outboxes, name)
 	checkSent(t, w.runDay(t, 51, retitled), pager+": Cleared-1:1")
 }
+
+func TestCleared_RemovingAProviderKeepsItsOptOut(t *testing.T) {
+	t.Parallel()
+	w := upcomingWorld(pager)
+	w.item.Spec.Reminders, w.capabilities[pager] = nil, neverResolvedIncident
+	checkSent(t, w.runDay(t, 40, due(40)), pager+": Overdue:1")
+	checkSent(t, w.runDay(t, 41, completeItem))
+	delete(w.capabilities, pager)
+	checkSent(t, w.runDay(t, 42, retitled))
+}

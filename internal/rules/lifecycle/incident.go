@@ -11,8 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// Providers has the capabilities of providers, by the name that an item uses. Callers omit providers that they cannot
-// read.
+// Providers has the capabilities of providers, by the name that an item uses. A provider that is absent has none.
 type Providers map[string]intent.Capabilities
 
 type incidentState int
@@ -64,8 +63,7 @@ func newDelivery(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) delivery 
 	case in.PreviousKey != "":
 		d.mayHaveArrived = true
 	default:
-		wasNeverSent := phase == v1alpha1.NotificationSuperseded && in.Reason != v1alpha1.ReasonGivenUp
-		d.mayHaveArrived = d.isFinished && !wasNeverSent
+		d.mayHaveArrived = d.isFinished && !intent.WasNeverSent(in)
 	}
 	return d
 }
@@ -143,7 +141,7 @@ func newIncidents(f Facts, d Decision, intents []v1alpha1.Intent) incidents {
 func findCapabilities(f Facts, trigger *v1alpha1.Intent) intent.Capabilities {
 	provider := f.Providers[trigger.ProviderName]
 	if trigger.IncidentKey != "" && !provider.OpensIncidents {
-		return intent.Capabilities{OpensIncidents: true, SendsResolved: true}
+		return intent.Capabilities{OpensIncidents: true, SendsResolved: trigger.OnEnd != v1alpha1.EndIgnore}
 	}
 	return provider
 }
@@ -201,8 +199,8 @@ func (v incidents) findAlerting(occurrence int32, provider string) *incident {
 	return nil
 }
 
-// recordIncidents stores the incident key in each pending trigger, so that the incident is resolved even if its provider
-// and its outbox are gone. The intents from index firstNew on are being committed now. Only they can share the key of
+// recordIncidents stores the incident key and the provider's onEnd in each trigger, because the provider and the outbox
+// may be gone when the incident ends. The intents from index firstNew on are being committed now. Only they can share the key of
 // an earlier incident, because the others may have an outbox already.
 func recordIncidents(f Facts, d Decision, intents []v1alpha1.Intent, firstNew int) {
 	for n := range intents {
@@ -216,5 +214,10 @@ func recordIncidents(f Facts, d Decision, intents []v1alpha1.Intent, firstNew in
 		if opensIncidents && IsPending(in.Phase) && !intent.IsFollowUp(in.Transition) {
 			in.IncidentKey = intent.IncidentKey(in)
 		}
+		var onEnd v1alpha1.EndPolicy
+		if in.IncidentKey != "" && !findCapabilities(f, in).SendsResolved {
+			onEnd = v1alpha1.EndIgnore
+		}
+		in.OnEnd = onEnd
 	}
 }

@@ -37,7 +37,10 @@ func rekeyRestored(item *v1alpha1.WorkItem, intents []v1alpha1.Intent) {
 		}
 		id := intent.IdentityIn(item, in)
 		renameTrigger(intents[n+1:], in.OutboxName, id.Name())
-		in.PreviousKey = cmp.Or(in.PreviousKey, in.IdempotencyKey)
+		// The backup records a revived intent as not sent, so its old key is of no interest.
+		if backedUp := item.Status.Notification(in.OutboxName); backedUp != nil && backedUp.Phase != v1alpha1.NotificationSuperseded {
+			in.PreviousKey = cmp.Or(in.PreviousKey, in.IdempotencyKey)
+		}
 		in.OutboxName, in.IdempotencyKey = id.Name(), id.Key()
 		if in.Phase == v1alpha1.NotificationHeld {
 			in.Reason = ""

@@ -72,3 +72,38 @@ func TestRestore_ResolvesIncidentOfPendingTrigger(t *testing.T) {
 	w.restore(t, "second")
 	checkSent(t, w.runDay(t, 41, retitled), pager+": Cleared-1:1")
 }
+
+// A trigger that timed out and was then superseded may have opened its incident, which only its outbox showed.
+func TestRestore_ResolvesIncidentOfAmbiguousTrigger(t *testing.T) {
+	t.Parallel()
+	w := upcomingWorld(pager)
+	w.item.Spec.Reminders, w.isDown = nil, true
+	w.runDay(t, 40, due(40))
+	name := w.lastTrigger().OutboxName
+	w.finish(name, v1alpha1.OutboxSuperseded)
+	w.outboxes[name].Status.Attempts = 1
+	w.isDown = false
+	w.runDay(t, 41, retitled)
+	w.restore(t, "second")
+	checkSent(t, w.runDay(t, 42, completeItem), pager+": Cleared-1:1")
+}
+
+// A step that the backup records as never sent is not ambiguous, so onAmbiguous: Hold must not hold it.
+func TestRestore_DeferredStepHasNoPreviousKey(t *testing.T) {
+	t.Parallel()
+	w := notifiedWorld(t, retitled, team)
+	checkSent(t, w.runDay(t, 41, acknowledgeUntil(45)))
+	w.item.Spec.Escalations = []v1alpha1.EscalationStep{{Notify: targets(team)}}
+	step := intentOf(w.item, v1alpha1.TransitionEscalated, 1, 1, team, v1alpha1.NotificationSuperseded)
+	step.Reason = v1alpha1.ReasonLapsed
+	w.item.Status.EscalationLevel, w.item.Status.Notifications = 1, append(w.item.Status.Notifications, step)
+	w.restore(t, "second")
+	w.now = minute(45 * day)
+	for range 2 { // The first write ends the acknowledgement, and the second revives the step.
+		d := w.decide()
+		w.item.Status = lifecycle.NextStatus(w.facts(d), d).Status
+	}
+	if in := w.lastTrigger(); in.Transition != v1alpha1.TransitionEscalated || intent.UIDOfKey(in.IdempotencyKey) != "second" || in.PreviousKey != "" {
+		t.Errorf("the deferred step became %+v, want a new key and no previous one", in)
+	}
+}

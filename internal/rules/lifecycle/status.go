@@ -245,11 +245,14 @@ func applySuppression(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision, 
 	}
 }
 
-// syncWithOutbox copies the phase, the final reason and an incident's receipt from an outbox to its intent. An intent
-// that stays pending keeps its reason, which applySuppression owns.
+// syncWithOutbox copies the phase, the final reason and what is needed to resolve an incident
+// from an outbox to its intent. An intent that stays pending keeps its reason, which applySuppression owns.
 func syncWithOutbox(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, provider intent.Capabilities) {
 	if provider.OpensIncidents && !intent.IsFollowUp(in.Transition) {
-		in.Receipt = ob.Status.Receipt
+		in.Receipt, in.Outcome = ob.Status.Receipt, ""
+		if ob.Status.Phase == v1alpha1.OutboxSuperseded && apiutil.MayHaveArrived(ob) {
+			in.Outcome = v1alpha1.OutcomeAmbiguous
+		}
 	}
 	before := in.Phase
 	in.Phase = PhaseOf(in, ob)

@@ -68,9 +68,7 @@ func decideDeletionResolve(f Facts) Decision {
 		return decideAfterDeletion(f)
 	}
 	incident := intent.FindIncident(f.Item, f.ResolvedIncident)
-	// A restored item has another UID than the incident key, but it is older than the outboxes created for it.
-	isOwnItem := f.Item.UID == id.WorkItemUID || f.Item.CreationTimestamp.Before(&ob.CreationTimestamp)
-	if len(incident.Triggers) == 0 && !isOwnItem {
+	if len(incident.Triggers) == 0 && !intent.HasUID(f.Item, id.WorkItemUID) {
 		return decideAfterDeletion(f)
 	}
 	return decideWhileItemExists(f, incident)
@@ -79,11 +77,11 @@ func decideDeletionResolve(f Facts) Decision {
 func decideWhileItemExists(f Facts, incident intent.Incident) Decision {
 	st := &f.Outbox.Status
 	// The status of a changed spec may still record a resolve.
-	isSettled := f.Item.Status.ObservedGeneration == f.Item.Generation && !intent.IsRestored(f.Item)
+	isStatusCurrent := f.Item.Status.ObservedGeneration == f.Item.Generation && !intent.IsRestored(f.Item)
 	wasWaived := st.Decision != nil && st.Decision.Action != v1alpha1.DecisionReplay
 	stayDormant := Decision{Action: Wait, Reason: v1alpha1.ReasonAwaitingDeletion}
 	switch {
-	case isSettled && !incident.NeedsDeletionResolve:
+	case isStatusCurrent && !incident.NeedsDeletionResolve:
 		return requireLiveItem(f, Decision{Action: Collect})
 	case wasWaived:
 		return Decision{Action: Ignore} // It is kept, or it would be created again.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
@@ -42,7 +43,7 @@ func TestDecideDeletionResolve(t *testing.T) {
 	cached := func(f *outbox.Facts) { f.IsItemLive = false }
 	pruned := func(f *outbox.Facts) { f.Item.Status.Notifications = nil }
 	recreated := func(f *outbox.Facts) { f.Item.UID, f.Item.CreationTimestamp = "u2", metav1.NewTime(f.Now) }
-	restoredEarlier := func(f *outbox.Facts) { f.Item.UID = "u2" }
+	restoredEarlier := func(f *outbox.Facts) { f.Item.UID, f.Item.Status.PreviousUIDs = "u2", []types.UID{"u1"} }
 	completed := func(f *outbox.Facts) { f.Item.Status.Phase = v1alpha1.PhaseCompleted }
 	edited := func(f *outbox.Facts) { f.Item.Generation++ }
 	due := func(f *outbox.Facts) { f.Outbox.Status.NextAttemptTime = new(metav1.NewTime(f.Now)) }

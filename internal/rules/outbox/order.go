@@ -43,7 +43,7 @@ func listSiblings(f Facts) (all []sibling, own int) {
 	if f.Item == nil {
 		return nil, -1
 	}
-	hasIncidents := f.Outbox.Spec.Payload.Format == v1alpha1.ProviderPagerDuty
+	hasIncidents := apiutil.HasIncident(f.Outbox)
 	for i := range f.Item.Status.Notifications {
 		s := sibling{Intent: &f.Item.Status.Notifications[i]}
 		if s.ProviderName != f.Outbox.Spec.ProviderName || (hasIncidents && intent.IsFollowUp(s.Transition)) {
@@ -142,9 +142,9 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 		if ob == nil || f.Provider == nil || ob.Status.Phase != v1alpha1.OutboxSent {
 			return false
 		}
-		// The item may have been assigned back to a user who had acknowledged it. That silence ends with a notification.
-		mayHaveAcknowledged := f.Item.Status.EndedAcknowledgementDigest != "" && ob.Status.SentTime.Before(repeat.TransitionTime)
-		return !mayHaveAcknowledged && DeliveredTo(ob) == apiutil.FindRecipient(f.Provider.Spec.Recipients, f.Item.Spec.Assignee)
+		// The repeat may also stand for one that was due in the same write, for example because an acknowledgement ended.
+		isNeededAnyway := repeat.TransitionTime.Equal(f.Item.Status.RepeatTime) && !repeat.TransitionTime.Before(ob.Status.SentTime)
+		return !isNeededAnyway && DeliveredTo(ob) == apiutil.FindRecipient(f.Provider.Spec.Recipients, f.Item.Spec.Assignee)
 	}
 	return false
 }

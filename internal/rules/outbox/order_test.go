@@ -218,10 +218,10 @@ func TestOrder_NewAssigneeGetsOneMessage(t *testing.T) {
 		if first := s.add(v1alpha1.TransitionOverdue); tc.status != 0 {
 			s.attempt(first, tc.status)
 		}
-		if s.item.Spec.Assignee = "Bob"; tc.wasAcknowledged {
-			s.item.Status.EndedAcknowledgementDigest = apiutil.Digest("")
-		}
 		s.addLater(v1alpha1.TransitionRepeated)
+		if s.item.Spec.Assignee = "Bob"; tc.wasAcknowledged {
+			s.item.Status.RepeatTime = s.item.Status.Notifications[1].TransitionTime
+		}
 		s.item.Status.Notifications[1].Cause = v1alpha1.RepeatReassigned
 		if got := s.run(5*time.Minute, func(int) int { return 200 }); got != tc.want {
 			t.Errorf("%s: delivered %q, want %q", name, got, tc.want)

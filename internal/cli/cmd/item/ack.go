@@ -65,7 +65,7 @@ To remove an acknowledgement, use "reopen".`,
 		by, err := cmdutil.CurrentUser(cmd.Context(), c)
 		f.Warn("could not record your user name", err)
 		a := ackOptions{Factory: f, by: by, note: note, until: until, takeOver: takeOver, seen: map[types.UID]lifecycle.Period{}}
-		return resource.ChangeItems(f, cmd, args, flags, deadline.guardPause(a.acknowledge))
+		return resource.ChangeItems(f, cmd, args, flags, deadline.guardTemporary(a.acknowledge))
 	}
 	return cmd
 }

@@ -51,9 +51,9 @@ func (d *deadlineFlag) parse(now time.Time) error {
 	return nil
 }
 
-// guardPause is guard for an acknowledgement or a snooze. A source cannot apply those to an item's previous date, as it
+// guardTemporary is guard for an acknowledgement or a snooze. A source cannot apply those to an item's previous date, as it
 // does with a completion, so they must not be written.
-func (d *deadlineFlag) guardPause(change resource.ChangeFunc) resource.ChangeFunc {
+func (d *deadlineFlag) guardTemporary(change resource.ChangeFunc) resource.ChangeFunc {
 	return func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
 		if d.seen == nil && lifecycle.IsActive(item) && lifecycle.HasUnnotifiedSourceDate(item) {
 			return resource.ChangeResult{SkipReason: "was moved to " + printers.Timestamp(item.Spec.DueTime) + " by its source, and " +

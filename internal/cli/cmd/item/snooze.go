@@ -69,7 +69,7 @@ To end a snooze early, use "reopen".`,
 				return err
 			}
 		}
-		return resource.ChangeItems(f, cmd, args, flags, deadline.guardPause(snoozeActive(until, f.Clock.Now())))
+		return resource.ChangeItems(f, cmd, args, flags, deadline.guardTemporary(snoozeActive(until, f.Clock.Now())))
 	}
 	return cmd
 }

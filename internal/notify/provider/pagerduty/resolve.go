@@ -4,8 +4,6 @@
 package pagerduty
 
 import (
-	"encoding/json"
-
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
@@ -16,13 +14,4 @@ func (Type) RenderResolve(incidentKey string) (body, contentType string) {
 		panic("encoding strings cannot fail: " + err.Error())
 	}
 	return body, mediaType
-}
-
-// ReadIncidentKey returns the dedup_key of an event, or "" if body is not one.
-func (Type) ReadIncidentKey(body string) string {
-	var event updateEvent
-	if json.Unmarshal([]byte(body), &event) != nil {
-		return ""
-	}
-	return event.DedupKey
 }

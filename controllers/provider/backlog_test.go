@@ -42,7 +42,11 @@ func TestStatusReportsTheBacklog(t *testing.T) {
 	}
 	fresh := wrappers.MakeOutbox("fresh", "ops").Spec(v1alpha1.NotificationOutboxSpec{ProviderName: "hook"}).Obj()
 	fresh.CreationTimestamp = metav1.Time{Time: now.Add(-time.Second)}
-	b := newBacklog(objects.WithObjects(fresh).Build(), nil, clocktesting.NewFakeClock(now))
+	dormant := wrappers.MakeOutbox("dormant", "ops").Spec(v1alpha1.NotificationOutboxSpec{
+		ProviderName: "chat", IdempotencyKey: "work-item:u1:status:Cleared-deletion-0:1:chat",
+	}).Obj()
+	dormant.CreationTimestamp = metav1.Time{Time: now.Add(-time.Hour)}
+	b := newBacklog(objects.WithObjects(fresh, dormant).Build(), nil, clocktesting.NewFakeClock(now))
 	done := make(chan error, 1)
 	go func() { done <- b.refresh(t.Context()) }()
 	if got := (<-b.changes).Object.Name; got != "chat" {

@@ -408,7 +408,7 @@ func incident() *scenario {
 		calls:    map[string]int{callReminder1: 1, callAcknowledged1: 1, callCleared1: 1},
 		effects:  map[string]int{callReminder1: 1, callAcknowledged1: 1, callCleared1: 1},
 		events:   []string{"create.events.Reminder", "create.events.Sent", "create.events.Acknowledged", "create.events.Completed", "create.events.Sent.3"},
-		optional: []string{"get.workitems.2", stayDormant + ".2"},
+		optional: []string{"get.workitems.2", stayDormant, stayDormant + ".2"},
 		dialects: []deliverytest.Dialect{deliverytest.SilentReplay},
 	}
 }

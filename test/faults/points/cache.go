@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"sync"
 	"testing"
 
@@ -30,6 +31,8 @@ type State struct {
 	Outboxes  map[string]*v1alpha1.NotificationOutbox
 	Providers map[string]*v1alpha1.NotificationProvider
 	Leases    map[string]*coordinationv1.Lease
+	// deleted has the UIDs of the objects that no longer exist.
+	deleted []string
 }
 
 // ObjectCache caches the objects of all worlds. It watches each kind once, so that thousands of worlds can wait for a
@@ -92,6 +95,9 @@ func (b *ObjectCache) store(obj any, exists bool) {
 	if s == nil {
 		return
 	}
+	if !exists {
+		s.state.deleted = append(s.state.deleted, string(o.GetUID()))
+	}
 	switch o := o.(type) {
 	case *v1alpha1.WorkItem:
 		put(s.state.Items, o, exists)
@@ -140,7 +146,7 @@ func (b *ObjectCache) snapshot(namespace string) (State, <-chan struct{}) {
 	defer b.mu.Unlock()
 	s := b.namespaceState(namespace)
 	return State{
-		Items: maps.Clone(s.state.Items), Outboxes: maps.Clone(s.state.Outboxes),
+		Items: maps.Clone(s.state.Items), Outboxes: maps.Clone(s.state.Outboxes), deleted: slices.Clone(s.state.deleted),
 		Providers: maps.Clone(s.state.Providers), Leases: maps.Clone(s.state.Leases),
 	}, s.changed
 }
@@ -201,7 +207,7 @@ func (s State) checkVersions(wanted map[string]string) error {
 		note(o)
 	}
 	for uid, version := range wanted {
-		if kube.IsOlder(cached[uid], version) || cached[uid] == "" {
+		if !slices.Contains(s.deleted, uid) && (kube.IsOlder(cached[uid], version) || cached[uid] == "") {
 			return fmt.Errorf("version %s of %s is not cached yet", version, uid)
 		}
 	}

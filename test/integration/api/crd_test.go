@@ -78,6 +78,7 @@ func TestCRDsHaveTheExpectedStructure(t *testing.T) {
 			{"Attempts", ".status.attempts"},
 			{"Guarantee", ".status.guarantee"},
 			age,
+			{"Dormant", `.status.conditions[?(@.reason=="AwaitingDeletion")].reason`},
 		}},
 		"notificationproviders": {"NotificationProvider", "np", apiextensionsv1.NamespaceScoped, []column{
 			{"Type", ".spec.type"},
@@ -280,7 +281,7 @@ func TestAPIServerPrintsTheColumns(t *testing.T) {
 		want string
 	}{
 		{workItem, "NAME PHASE PRIORITY DUE ASSIGNEE NOTIFIED AGE"},
-		{outbox, "NAME PHASE TRANSITION PROVIDER ATTEMPTS GUARANTEE AGE"},
+		{outbox, "NAME PHASE TRANSITION PROVIDER ATTEMPTS GUARANTEE AGE DORMANT"},
 		{provider, "NAME TYPE READY REASON GUARANTEE SUSPEND AGE"},
 		{workSchedule, "NAME SCHEDULE TIME ZONE SUSPEND NEXT DUE OPEN READY AGE"},
 		{workSource, "NAME RESOURCE OBJECTS UNDATED OPEN READY AGE FAILED"},

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/controllers/dispatcher"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -327,6 +328,18 @@ func TestDeletion_DeniedResolveDoesNotDelayTheTrigger(t *testing.T) {
 	d.Item("last", wrappers.Notify("pager"))
 	d.EventuallyEvent(v1alpha1.KindWorkItem, "last", v1alpha1.ReasonOutboxRefused)
 	d.awaitDiscarded("last")
+}
+
+func TestDeletion_DormantResolveIsNotCountedAsPending(t *testing.T) {
+	t.Parallel()
+	d := newDeletionTest(framework.New(t))
+	d.StartManager()
+	d.openIncident("renew")
+	for labels, n := range dispatcher.Outboxes(client.NewNamespacedClient(d.Client, d.Namespace)).Count() {
+		if labels.Phase != string(v1alpha1.OutboxSent) {
+			t.Errorf("the metric counts %d outboxes with %+v", n, labels)
+		}
+	}
 }
 
 func TestDeletion_LogsTheIncidentOfAResolveThatIsDeletedUnsent(t *testing.T) {

@@ -35,6 +35,18 @@ func TestOutboxList_SortsHeldAndDeadLetteredFirst(t *testing.T) {
 	}
 }
 
+func TestOutboxList_ShowsDormantOutboxesOnlyOnRequest(t *testing.T) {
+	t.Parallel()
+	ob := clitest.MakeOutbox("dormant", wrappers.MakeWorkItem("one", "ops").Obj(), "", v1alpha1.ReasonAwaitingDeletion, 2)
+	ob.Spec.IdempotencyKey = "work-item:u1:status:Cleared-deletion-0:1:hook"
+	s := clitest.NewShell(t, interceptor.Funcs{}, ob)
+	for flags, isListed := range map[string]bool{"": false, " --phase Pending": false, " --reason AwaitingDeletion": true} {
+		if out, errOut, _ := s.Run("outbox list -o name" + flags); strings.Contains(out, "dormant") != isListed {
+			t.Errorf("outbox list%s prints %q, %s", flags, out, errOut)
+		}
+	}
+}
+
 func TestOutboxList_ShowsReason(t *testing.T) {
 	t.Parallel()
 	out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, clitest.SampleOutboxes()...).Run("outbox list other")

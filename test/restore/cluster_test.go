@@ -74,7 +74,12 @@ func (c *cluster) startControllerManager() {
 	if err != nil {
 		c.T.Fatal(err)
 	}
-	cmd := exec.CommandContext(c.T.Context(), binary, "--kubeconfig="+c.Kubeconfig(),
+	// The decisions policy lets only Kubernetes' own controllers change the owners and finalizers of an outbox.
+	c.run("kubectl -n kube-system create serviceaccount controllers\n" +
+		"kubectl create clusterrolebinding controllers --clusterrole=cluster-admin --serviceaccount=kube-system:controllers")
+	kubeconfig := filepath.Join(c.T.TempDir(), "kubeconfig")
+	c.WriteKubeconfig(kubeconfig, c.Account("kube-system", "controllers"))
+	cmd := exec.CommandContext(c.T.Context(), binary, "--kubeconfig="+kubeconfig,
 		"--controllers=garbagecollector,clusterrole-aggregation", "--leader-elect=false", "--secure-port=0")
 	var log bytes.Buffer
 	cmd.Stderr = &log

@@ -60,11 +60,15 @@ func TestUpgradeAndRollbackResolveNoOpenIncident(t *testing.T) {
 // createPager creates a PagerDuty provider named "pager", and returns its endpoint.
 func createPager(env *framework.Env) *deliverytest.Endpoint {
 	env.T.Helper()
-	pager := env.Endpoint("pager", deliverytest.None, deliverytest.Always(deliverytest.Response{Status: http.StatusAccepted, Body: `{"status":"success"}`}))
-	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "pager"}, StringData: map[string]string{"key": "r0uting"}})
+	accepted := deliverytest.Response{Status: http.StatusAccepted, Body: `{"status":"success"}`}
+	pager := env.Endpoint("pager", deliverytest.None, deliverytest.Always(accepted))
+	env.Create(&corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "pager"}, StringData: map[string]string{"key": "r0uting"},
+	})
 	env.Create(env.NewProvider("pager", func(p *v1alpha1.NotificationProvider) {
 		key := v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: "pager", Key: "key"}}
-		p.Spec.Type, p.Spec.Webhook, p.Spec.PagerDuty = v1alpha1.ProviderPagerDuty, nil, &v1alpha1.PagerDutyProvider{RoutingKeyFrom: key, URL: pager.URL()}
+		p.Spec.Type, p.Spec.Webhook = v1alpha1.ProviderPagerDuty, nil
+		p.Spec.PagerDuty = &v1alpha1.PagerDutyProvider{RoutingKeyFrom: key, URL: pager.URL()}
 	}))
 	return pager
 }

@@ -147,7 +147,8 @@ func recordDormancy(f Facts) v1alpha1.NotificationOutboxStatus {
 // recordActivation returns the status of a deletion resolve whose first attempt is due at a time.
 func recordActivation(f Facts, at time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *f.Outbox.Status.DeepCopy()
-	st.Phase, st.NextAttemptTime, st.Receipt = v1alpha1.OutboxPending, apiutil.TimestampRoundedUp(at), cmp.Or(st.Receipt, findTriggerReceipt(f))
+	st.Phase, st.NextAttemptTime = v1alpha1.OutboxPending, apiutil.TimestampRoundedUp(at)
+	st.Receipt = cmp.Or(st.Receipt, findTriggerReceipt(f))
 	message := "the WorkItem was deleted; the incident " + f.ResolvedIncident + " is resolved once any request in flight has ended"
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonResolvingAfterDeletion, message, f.Outbox.Generation, f.Now)
 	return st

@@ -48,6 +48,7 @@ func TestDecideDeletionResolve(t *testing.T) {
 	edited := func(f *outbox.Facts) { f.Item.Generation++ }
 	due := func(f *outbox.Facts) { f.Outbox.Status.NextAttemptTime = new(metav1.NewTime(f.Now)) }
 	waived := func(f *outbox.Facts) { f.Outbox.Status.Decision = &v1alpha1.Decision{Action: v1alpha1.DecisionAbandon} }
+	resolving := func(key string) change { return func(f *outbox.Facts) { f.ResolvedIncident = key } }
 	finished := func(phase v1alpha1.OutboxPhase) change {
 		return func(f *outbox.Facts) {
 			f.Outbox.Status.Phase, f.Outbox.Status.FinishedTime = phase, new(metav1.NewTime(f.Now.AddDate(-1, 0, 0)))
@@ -89,8 +90,8 @@ func TestDecideDeletionResolve(t *testing.T) {
 		"abandoned while dormant":    {[]change{waived, finished(v1alpha1.OutboxSuperseded)}, outbox.Ignore, ""},
 		"sent long ago":              {[]change{deleted, finished(v1alpha1.OutboxSent)}, outbox.Collect, ""},
 		"dead-lettered long ago":     {[]change{deleted, finished(v1alpha1.OutboxDeadLettered)}, outbox.Wait, ""},
-		"not a resolve":              {[]change{deleted, due, func(f *outbox.Facts) { f.ResolvedIncident = "" }}, outbox.Block, v1alpha1.ReasonNotRequested},
-		"another incident":           {[]change{deleted, due, func(f *outbox.Facts) { f.ResolvedIncident += "x" }}, outbox.Block, v1alpha1.ReasonNotRequested},
+		"not a resolve":              {[]change{deleted, due, resolving("")}, outbox.Block, v1alpha1.ReasonNotRequested},
+		"another incident":           {[]change{deleted, due, resolving("work-item:u1:other")}, outbox.Block, v1alpha1.ReasonNotRequested},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

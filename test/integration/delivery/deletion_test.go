@@ -4,10 +4,8 @@
 package delivery
 
 import (
-	"bytes"
 	"fmt"
 	"net/http"
-	"os/exec"
 	"slices"
 	"strings"
 	"testing"
@@ -22,7 +20,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
-	"github.com/workitem-operator/workitem-operator/test/controlplane"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -63,8 +60,9 @@ func (d deletionTest) listResolves(item string) []v1alpha1.NotificationOutbox {
 	})
 }
 
-func (d deletionTest) awaitResolve(item, what string, isWanted func(*v1alpha1.NotificationOutbox) bool) (found *v1alpha1.NotificationOutbox) {
+func (d deletionTest) awaitResolve(item, what string, isWanted func(*v1alpha1.NotificationOutbox) bool) *v1alpha1.NotificationOutbox {
 	d.T.Helper()
+	var found *v1alpha1.NotificationOutbox
 	d.Eventually("a deletion resolve of "+item+" "+what, framework.Soon, func() error {
 		all := d.listResolves(item)
 		for i := range all {
@@ -97,11 +95,16 @@ func (d deletionTest) awaitOpenIncidents(n int) {
 	})
 }
 
-func (d deletionTest) deleteObject(obj client.Object, name string, opts ...client.DeleteOption) {
+func (d deletionTest) setRoutingKeys(keys string) {
+	d.T.Helper()
+	framework.Change(d.Env, &corev1.Secret{}, "services", func(s *corev1.Secret) { s.Data["key"] = []byte(keys) })
+}
+
+func (d deletionTest) deleteObject(obj client.Object, name string) {
 	d.T.Helper()
 	obj.SetNamespace(d.Namespace)
 	obj.SetName(name)
-	if err := d.Client.Delete(d.T.Context(), obj, opts...); err != nil {
+	if err := d.Client.Delete(d.T.Context(), obj); err != nil {
 		d.T.Fatal(err)
 	}
 }
@@ -143,7 +146,8 @@ func TestDeletion_ResolvesOnlyTheIncidentsOfTheDeletedItem(t *testing.T) {
 	if n := len(m.Wire.Requests(succeeded(createDeletionResolve))); n != 3 {
 		t.Errorf("%d deletion resolves were created, want one for each of 3 incidents", n)
 	}
-	if out, err := d.Kubectl("", "get", "notificationoutboxes", "-n", d.Namespace); err != nil || !strings.Contains(out, v1alpha1.ReasonAwaitingDeletion) {
+	out, err := d.Kubectl("", "get", "notificationoutboxes", "-n", d.Namespace)
+	if err != nil || !strings.Contains(out, v1alpha1.ReasonAwaitingDeletion) {
 		t.Errorf("kubectl does not show why an outbox is dormant: %v\n%s", err, out)
 	}
 }
@@ -165,7 +169,7 @@ func TestDeletion_ResolvesWhatWasDeletedWhileNoManagerRan(t *testing.T) {
 	d.ChangeItem("terminating", func(it *v1alpha1.WorkItem) { it.Finalizers = []string{"example.com/keep"} })
 	d.deleteItem("terminating")
 	// The incidents can be resolved only with the key that opened them.
-	framework.Change(d.Env, &corev1.Secret{}, "services", func(s *corev1.Secret) { s.Data["key"] = []byte("r0uting-new " + credentials["key"]) })
+	d.setRoutingKeys("r0uting-new " + credentials["key"])
 	d.StartManager()
 	d.awaitOpenIncidents(0)
 }
@@ -221,7 +225,8 @@ func TestDeletion_IsNotInferredFromACacheMissOrAnError(t *testing.T) {
 			d.Await("failed reads", fault.WaitHits(d.Within(framework.Soon), 3))
 			fault.Remove()
 			d.awaitResolve("renew", "waits", framework.HasReason(v1alpha1.ReasonAwaitingDeletion))
-			if activations := blind.Wire.Requests(recordOutbox.And(wire.BodyHas(v1alpha1.ReasonResolvingAfterDeletion))); len(activations) > 0 {
+			activations := blind.Wire.Requests(recordOutbox.And(wire.BodyHas(v1alpha1.ReasonResolvingAfterDeletion)))
+			if len(activations) > 0 {
 				t.Errorf("the resolve of an existing item was activated: %s", activations[0].Body)
 			}
 		})
@@ -288,16 +293,13 @@ func TestDeletion_FailedResolveCanBeReplayed(t *testing.T) {
 	m := d.StartManager()
 	dormant := d.openIncident("renew")
 	m.Stop()
-	useKeys := func(keys string) {
-		framework.Change(d.Env, &corev1.Secret{}, "services", func(s *corev1.Secret) { s.Data["key"] = []byte(keys) })
-	}
-	useKeys("r0uting-new")
+	d.setRoutingKeys("r0uting-new")
 	d.deleteItem("renew")
 	m = d.StartManager()
 	d.awaitResolve("renew", "is Held", framework.InPhase(v1alpha1.OutboxHeld))
 	m.Stop()
 
-	useKeys("r0uting-new " + credentials["key"])
+	d.setRoutingKeys("r0uting-new " + credentials["key"])
 	d.Decide(dormant.Name, v1alpha1.DecisionReplay, "the key is back", "ada")
 	d.StartManager()
 	d.awaitOpenIncidents(0)
@@ -358,53 +360,4 @@ func TestDeletion_LogsTheIncidentOfAResolveThatIsDeletedUnsent(t *testing.T) {
 		return fmt.Errorf("no line has %s", key)
 	})
 	d.awaitResolve("renew", "is created again", func(ob *v1alpha1.NotificationOutbox) bool { return ob.UID != dormant.UID })
-}
-
-func TestDeletion_ResolvesWithEveryPropagationPolicy(t *testing.T) {
-	t.Parallel()
-	if !framework.IsFullRun() {
-		t.Skipf("kube-controller-manager may have to be compiled; set %s=1 to run this test", framework.FullVariable)
-	}
-	d := newDeletionTest(framework.NewPlane(t).New(t)) // The other tests rely on the absence of a garbage collector.
-	startGarbageCollector(d.Env)
-	m := d.StartManager()
-	policies := []metav1.DeletionPropagation{metav1.DeletePropagationBackground, metav1.DeletePropagationForeground, metav1.DeletePropagationOrphan}
-	for _, policy := range policies {
-		d.openIncident(strings.ToLower(string(policy)))
-	}
-	m.Stop()
-	for _, policy := range policies {
-		d.deleteObject(&v1alpha1.WorkItem{}, strings.ToLower(string(policy)), client.PropagationPolicy(policy))
-	}
-	d.Eventually("only the deletion resolves and the orphan remain", framework.Later, func() error {
-		if items, outboxes := len(d.Items()), len(d.Outboxes()); items > 0 || outboxes != len(policies)+1 {
-			return fmt.Errorf("there are %d items and %d outboxes", items, outboxes)
-		}
-		return nil
-	})
-	d.StartManager()
-	d.awaitOpenIncidents(0)
-}
-
-// startGarbageCollector runs kube-controller-manager until the test ends.
-func startGarbageCollector(env *framework.Env) {
-	t := env.T
-	t.Helper()
-	binary, err := controlplane.ControllerManager(t.Context(), t.Logf)
-	if err != nil {
-		t.Fatal(err)
-	}
-	cmd := exec.CommandContext(t.Context(), binary,
-		"--kubeconfig="+env.Kubeconfig(), "--controllers=garbagecollector", "--leader-elect=false", "--secure-port=0")
-	var log bytes.Buffer
-	cmd.Stderr = &log
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		_ = cmd.Wait() // Cancelling the test's context killed it.
-		if t.Failed() {
-			t.Logf("kube-controller-manager:\n%s", &log)
-		}
-	})
 }

@@ -61,6 +61,8 @@ type Settings struct {
 	Clock clock.WithTicker
 	// Lock overrides the leader election lock. If it is nil, the Lease that Options specifies is used.
 	Lock resourcelock.Interface
+	// Transport replaces the network between providers and their receivers in a simulation. It is nil otherwise.
+	Transport delivery.Transport
 }
 
 // Setup adds the enabled controllers to mgr.
@@ -96,6 +98,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	}
 	resolver := endpoint.NewResolver(mgr.GetAPIReader(), s.Clock, s.Guard, s.UserAgent)
 	resolver.UseProxy(s.Options.Proxy.Parsed)
+	resolver.UseTransport(s.Transport)
 	pauses := providerstate.NewStore()
 	if err := provider.New(mgr.GetClient(), providers, resolver, pauses, s.Clock).SetupWithManager(mgr); err != nil {
 		return fmt.Errorf("setting up the provider controller: %w", err)

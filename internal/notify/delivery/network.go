@@ -3,7 +3,10 @@
 
 package delivery
 
-import "net/url"
+import (
+	"net/http"
+	"net/url"
+)
 
 // Network configures how senders connect to receivers. The zero value uses no proxy and the default Guard.
 type Network struct {
@@ -13,7 +16,12 @@ type Network struct {
 	Proxy Proxy
 	// UserAgent identifies the operator in HTTP requests.
 	UserAgent string
+	// Transport, if set, handles requests to http URLs in place of the network. Only simulations set it.
+	Transport Transport
 }
+
+// Transport sends HTTP requests.
+type Transport = http.RoundTripper
 
 // Proxy returns the HTTP proxy to use for a URL, or nil for a direct connection.
 type Proxy func(target *url.URL) *url.URL

@@ -71,6 +71,9 @@ func NewResolver(api client.Reader, clk clock.PassiveClock, guard *delivery.Guar
 // UseProxy sets the HTTP proxy for providers that do not opt out; nil disables it. Call it before the first Resolve.
 func (r *Resolver) UseProxy(proxy delivery.Proxy) { r.network.Proxy = proxy }
 
+// UseTransport sets delivery.Network.Transport. Call it before the first Resolve.
+func (r *Resolver) UseTransport(transport delivery.Transport) { r.network.Transport = transport }
+
 // Freshness selects whether a cached Secret may be used.
 type Freshness int
 

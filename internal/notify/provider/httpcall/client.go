@@ -65,6 +65,9 @@ func New(cfg Config) (*Client, error) {
 		guard = &delivery.Guard{}
 	}
 	transport := newTransport(guard, &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots, GetClientCertificate: getClientCert, ServerName: cfg.ServerName})
+	if cfg.Network.Transport != nil {
+		transport.RegisterProtocol("http", cfg.Network.Transport)
+	}
 	var proxy *url.URL
 	if cfg.Network.Proxy != nil {
 		proxy = cfg.Network.Proxy(u)

@@ -52,14 +52,16 @@ func (p *reconciliation) capabilitiesOf(name string, found *v1alpha1.Notificatio
 	if found != nil {
 		return provider.CapabilitiesOf(found)
 	}
+	var assumed intent.Capabilities
 	for _, in := range p.item.Status.Notifications {
 		if ob := p.facts.Outboxes[in.OutboxName]; ob != nil && in.ProviderName == name {
-			assumed := provider.DefaultCapabilities(ob.Spec.Payload.Format)
+			assumed = provider.DefaultCapabilities(ob.Spec.Payload.Format)
 			assumed.SendsResolved = assumed.SendsResolved && in.OnEnd != v1alpha1.EndIgnore
-			return assumed
+			break
 		}
 	}
-	return intent.Capabilities{}
+	assumed.HasUnknownRecipients = !assumed.OpensIncidents
+	return assumed
 }
 
 // findFormerlyShared returns a provider whose sharing cannot be checked yet, if it was shared when it was notified, so

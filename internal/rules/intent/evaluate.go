@@ -26,6 +26,8 @@ type Capabilities struct {
 	// Recipients and Quiet are the provider's spec.recipients and spec.quiet.
 	Recipients map[string]v1alpha1.Recipient
 	Quiet      *v1alpha1.QuietHours
+	// HasUnknownRecipients is true if the provider may have recipients, but is missing.
+	HasUnknownRecipients bool
 }
 
 // Facts is the input of Evaluate. Start from NewFacts.

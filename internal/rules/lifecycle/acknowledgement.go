@@ -20,7 +20,8 @@ func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	if ack == nil || !intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) || (ack.UID != "" && !intent.HasUID(item, ack.UID)) {
 		return
 	}
-	if d.EndedAcknowledgementDigest != "" {
+	isEnded := d.EndedAcknowledgementDigest != ""
+	if isEnded && d.EndedAcknowledgementDigest == item.Status.EndedAcknowledgementDigest {
 		return
 	}
 	if d.Phase == v1alpha1.PhaseOpen && ack.DueTime != nil && !ack.DueTime.Equal(item.Spec.DueTime) {
@@ -32,13 +33,17 @@ func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	if cmp.Or(ack.Phase, d.AcknowledgedPhase) != d.Phase {
 		return
 	}
-	if until := ack.Until; until != nil {
-		if !now.Before(until.Time) {
-			return
+	switch until := ack.Until; {
+	case until != nil && !now.Before(until.Time):
+		if until.After(apiutil.TimeOf(d.RepeatTime)) {
+			d.UnhandledExpiry = until
 		}
-		d.checkAgainAt(until.Time)
+	case isEnded:
+		d.UnhandledExpiry = apiutil.Timestamp(now)
+	default:
+		d.IsAcknowledged = true
+		d.checkAgainAt(apiutil.TimeOf(until))
 	}
-	d.IsAcknowledged = true
 }
 
 // restoreAcknowledgedPhase handles an acknowledgement that names no phase. It stays bound to the phase in which the
@@ -63,7 +68,8 @@ func findEndedAcknowledgement(item *v1alpha1.WorkItem) string {
 		return ""
 	}
 	isByAssignee := ack.By != "" && apiutil.IsSameAssignee(ack.By, item.Spec.Assignee)
-	isFromSameEdit := item.Generation == st.ObservedGeneration+1 && !intent.IsAcknowledged(item)
+	// A restored item counts its generations anew.
+	isFromSameEdit := item.Generation == st.ObservedGeneration+1 && !intent.IsAcknowledged(item) && !intent.IsRestored(item)
 	endsNow := isReassigned(item) && !isByAssignee && !isFromSameEdit
 	if digest := digestOf(ack); endsNow || digest == st.EndedAcknowledgementDigest {
 		return digest
@@ -76,10 +82,12 @@ func isReassigned(item *v1alpha1.WorkItem) bool {
 	return !isFromOlderVersion(&item.Status) && !apiutil.IsSameAssignee(item.Status.Assignee, item.Spec.Assignee)
 }
 
-// hasAcknowledgementEnded reports whether the decision ends the acknowledgement of an occurrence that continues.
+// hasAcknowledgementEnded reports whether the decision ends the acknowledgement of an occurrence that continues. It
+// may have begun and ended while no controller was running.
 func hasAcknowledgementEnded(d *Decision, item *v1alpha1.WorkItem) bool {
 	st := &item.Status
-	return !isFromOlderVersion(st) && intent.IsOngoing(st, d.Occurrence) && intent.IsAcknowledged(item) && !d.IsAcknowledged
+	wasAcknowledged := intent.IsAcknowledged(item) || d.UnhandledExpiry != nil
+	return !isFromOlderVersion(st) && intent.IsOngoing(st, d.Occurrence) && wasAcknowledged && !d.IsAcknowledged
 }
 
 func digestOf(ack *v1alpha1.Acknowledgement) string {

@@ -55,6 +55,9 @@ type Decision struct {
 	HasChanged bool
 	// NextCheck is when to evaluate the item again, or zero if time alone changes nothing.
 	NextCheck time.Time
+	// UnhandledExpiry is when the acknowledgement expired or a reassignment ended it, unless the status shows that
+	// this was handled.
+	UnhandledExpiry *metav1.Time
 }
 
 // checkAgainAt moves NextCheck to t if that is earlier. It ignores a zero t.

@@ -61,6 +61,7 @@ type model struct {
 	last        int // When the occurrence's last notification fired.
 	repeated    int
 	wasAcked    bool // At the previous evaluation, in this occurrence.
+	expired     int  // When the last acknowledgement expired.
 	remindedOf  int  // The due time that reminders are for.
 	armed       int  // Reminders up to this minute are skipped.
 	isCloser    bool // The due time last moved earlier.
@@ -177,6 +178,9 @@ func (p *model) isAcked(now int) bool {
 
 func (p *model) escalateAndRepeat(now, dueAt int, hasFired bool) {
 	hasAckEnded := p.wasAcked
+	if until := p.ack.until; p.matchesAck(true) && until > p.expired && until <= now {
+		hasAckEnded, p.expired = true, until // Perhaps all of it fell into an outage.
+	}
 	if p.wasAcked = p.isAcked(now); p.wasAcked {
 		return
 	}

@@ -23,10 +23,9 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 		targets = steps[len(steps)-1].Notify
 	}
 	isDue := len(targets) > 0 && scheduleRepeat(d, item, now)
-	if isReassigned(item) {
-		// A pending notification may or may not reach the new recipient. The dispatcher finds out, and drops the repeat.
-		fireRepeat(d, item, v1alpha1.RepeatReassigned, findReassignedTargets(d, item, providers))
-	}
+	rerouted, unknown := findReassignedTargets(d, item, providers)
+	// A pending notification may or may not reach the new recipient. The dispatcher finds out, and drops the repeat.
+	fireRepeat(d, item, v1alpha1.RepeatReassigned, rerouted)
 	switch {
 	case hasAcknowledgementEnded(d, item):
 		d.RepeatTime = apiutil.Timestamp(now)
@@ -40,7 +39,12 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 			})
 		}
 		fireRepeat(d, item, "", targets)
+	case d.UnhandledExpiry != nil:
+		d.RepeatTime = d.UnhandledExpiry // It preceded an upgrade or this occurrence, so it must not be announced later.
 	}
+	// The recipients of a missing provider are unknown, so the dispatcher decides when it is back. This comes last, so
+	// that it does not displace a repeat that is certainly needed.
+	fireRepeat(d, item, v1alpha1.RepeatReassigned, unknown)
 }
 
 // scheduleRepeat schedules a check for the next multiple of repeatEvery, and reports whether one has passed since the
@@ -77,18 +81,27 @@ func isAboutOverdue(in *v1alpha1.Intent, occurrence int32) bool {
 	return in.Occurrence == occurrence && in.Transition != v1alpha1.TransitionReminder && !intent.IsFollowUp(in.Transition)
 }
 
-// findReassignedTargets returns the providers that were notified in this occurrence and that route the new assignee to
-// a different recipient.
-func findReassignedTargets(d *Decision, item *v1alpha1.WorkItem, providers Providers) []v1alpha1.NotifyTarget {
-	var out []v1alpha1.NotifyTarget
+// findReassignedTargets returns, after a reassignment, the providers that were notified in this occurrence and that route
+// the new assignee to a different recipient, and those for which that is unknown.
+func findReassignedTargets(d *Decision, item *v1alpha1.WorkItem, providers Providers) (rerouted, unknown []v1alpha1.NotifyTarget) {
+	if !isReassigned(item) {
+		return nil, nil
+	}
+	isSeen := map[string]bool{}
 	for _, in := range item.Status.Notifications {
-		target, recipients := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}, providers[in.ProviderName].Recipients
-		hasNewRecipient := apiutil.FindRecipient(recipients, item.Spec.Assignee) != apiutil.FindRecipient(recipients, item.Status.Assignee)
-		if hasNewRecipient && isAboutOverdue(&in, d.Occurrence) && intent.IsTargeted(item, &in) && !slices.Contains(out, target) {
-			out = append(out, target)
+		if isSeen[in.ProviderName] || !isAboutOverdue(&in, d.Occurrence) || !intent.IsTargeted(item, &in) {
+			continue
+		}
+		isSeen[in.ProviderName] = true
+		target := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}
+		switch p := providers[in.ProviderName]; {
+		case p.HasUnknownRecipients:
+			unknown = append(unknown, target)
+		case apiutil.FindRecipient(p.Recipients, item.Spec.Assignee) != apiutil.FindRecipient(p.Recipients, item.Status.Assignee):
+			rerouted = append(rerouted, target)
 		}
 	}
-	return out
+	return rerouted, unknown
 }
 
 // fireRepeat fires a repeat to the targets that are not about to be notified anyway: by a transition of this decision,

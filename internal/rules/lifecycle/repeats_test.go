@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // After ten days of downtime, one repeat is sent.
@@ -153,6 +154,13 @@ func TestAcknowledgementEnd_NotifiesOnce(t *testing.T) {
 	}
 }
 
+func TestAcknowledgementEnd_NotifiesIfItExpiredUnobserved(t *testing.T) {
+	t.Parallel()
+	w := notifiedWorld(t, retitled, team)
+	checkSent(t, w.runDay(t, 45, acknowledgeUntil(42)), "team: Repeated-1:1")
+	checkSent(t, w.runDay(t, 46, retitled))
+}
+
 // What happened under an older version is not announced after the upgrade.
 func TestUpgrade_AnnouncesNothing(t *testing.T) {
 	t.Parallel()
@@ -165,6 +173,7 @@ func TestUpgrade_AnnouncesNothing(t *testing.T) {
 		checkSent(t, w.runDay(t, 41, acknowledgeUntil(42)))
 		downgrade(w)
 		checkSent(t, w.runDay(t, 45, retitled))
+		checkSent(t, w.runDay(t, 46, retitled))
 	})
 	t.Run("skipped repeats", func(t *testing.T) {
 		t.Parallel()
@@ -196,6 +205,33 @@ func TestReassignment_NotifiesNewRecipientOnce(t *testing.T) {
 	checkSent(t, w.runDay(t, 42, assignTo("bob")))
 	checkSent(t, w.runDay(t, 43, assignTo("rob")))
 	checkSent(t, w.runDay(t, 44, assignTo("")), "team: Repeated-2:1")
+}
+
+func TestReassignment_RecordsRepeatForMissingProvider(t *testing.T) {
+	t.Parallel()
+	w := notifiedWorld(t, assignTo("ada"), team)
+	w.item.Spec.Assignee = "bob"
+	fired := lifecycle.Evaluate(w.item, lifecycle.Providers{team: {HasUnknownRecipients: true}}, w.now).Fired
+	if len(fired) != 1 || fired[0].Cause != v1alpha1.RepeatReassigned {
+		t.Errorf("fired %+v, want a repeat for the reassignment", fired)
+	}
+}
+
+func TestReassignment_EndsUnobservedAcknowledgement(t *testing.T) {
+	t.Parallel()
+	for name, miss := range map[string]func(*v1alpha1.WorkItem){
+		"two edits": func(item *v1alpha1.WorkItem) { item.Generation++ },
+		"a restore": func(item *v1alpha1.WorkItem) { item.UID = "restored" },
+	} {
+		w := notifiedWorld(t, assignTo("cy"), team)
+		miss(w.item)
+		w.item.Generation++
+		w.item.Spec.Assignee = "bob"
+		acknowledgeUntil(99)(&w.item.Spec)
+		if d := lifecycle.Evaluate(w.item, nil, w.now); d.IsAcknowledged || len(d.Fired) != 1 {
+			t.Errorf("%s: acknowledged is %t and %+v fired, want one repeat", name, d.IsAcknowledged, d.Fired)
+		}
+	}
 }
 
 func TestReassignment_EndsAcknowledgement(t *testing.T) {

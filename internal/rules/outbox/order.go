@@ -132,14 +132,21 @@ func checkReplaced(f Facts) (Decision, bool) {
 }
 
 // wasNewAssigneeNotified reports whether the notification before a repeat went to the current recipient, which happens
-// if it was still pending when the assignee changed.
+// if it was still pending when the assignee changed, or if the provider has only one recipient.
 func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
+	if f.Provider == nil {
+		return false
+	}
+	hasRecipients := len(f.Provider.Spec.Recipients) > 0
 	for _, s := range slices.Backward(earlier) {
-		if intent.IsFollowUp(s.Transition) {
+		if intent.IsFollowUp(s.Transition) || (!hasRecipients && s.Cause == v1alpha1.RepeatReassigned) {
 			continue
 		}
+		if !hasRecipients {
+			return s.isDelivered()
+		}
 		ob := findOutboxOf(f, s.Intent)
-		if ob == nil || f.Provider == nil || ob.Status.Phase != v1alpha1.OutboxSent {
+		if ob == nil || ob.Status.Phase != v1alpha1.OutboxSent {
 			return false
 		}
 		// The repeat may also stand for one that was due in the same write, for example because an acknowledgement ended.
@@ -191,7 +198,11 @@ func checkOrder(f Facts) (Decision, bool) {
 // a changed provider type, must not block the others. until is zero unless the wait ends without an event.
 func shouldWaitFor(f Facts, ahead sibling) (until time.Time, isAwaited bool) {
 	if ahead.outbox == nil {
-		until = datetime.Later(apiutil.TimeOf(ahead.TransitionTime), f.Outbox.CreationTimestamp.Time).Add(creationGrace)
+		until = datetime.Later(apiutil.TimeOf(ahead.TransitionTime), f.Outbox.CreationTimestamp.Time)
+		if f.Provider != nil {
+			until = datetime.Later(until, f.Provider.CreationTimestamp.Time) // No outbox is created without it.
+		}
+		until = until.Add(creationGrace)
 		return until, f.Now.Before(until) && isOutboxExpected(f, ahead.Intent)
 	}
 	if _, reason := ahead.result(); ahead.isReplayed() || reason == v1alpha1.ReasonClaimRefused || canOvertake(f.Outbox, ahead.outbox) {
@@ -207,7 +218,9 @@ func shouldWaitFor(f Facts, ahead sibling) (until time.Time, isAwaited bool) {
 // isOutboxExpected reports whether the controller is about to create the outbox of a sibling.
 func isOutboxExpected(f Facts, in *v1alpha1.Intent) bool {
 	st := &f.Item.Status
-	if !isPendingPhase(in.Phase) || intent.IsSuppressed(f.Item, in) || meta.IsStatusConditionTrue(st.Conditions, v1alpha1.ConditionStalled) {
+	isRevivable := in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) && intent.CanRevive(f.Item, in)
+	isWanted := isRevivable || (isPendingPhase(in.Phase) && !intent.IsSuppressed(f.Item, in))
+	if !isWanted || meta.IsStatusConditionTrue(st.Conditions, v1alpha1.ConditionStalled) {
 		return false
 	}
 	// A follow-up gets no outbox until its triggers have finished.

@@ -229,6 +229,45 @@ func TestOrder_NewAssigneeGetsOneMessage(t *testing.T) {
 	}
 }
 
+// Otherwise both requests could be in flight at once.
+func TestOrder_WaitsForOutboxThatIsCreatedLate(t *testing.T) {
+	t.Parallel()
+	for name, delay := range map[string]func(*siblings){
+		"the provider was missing": func(s *siblings) {
+			s.now = s.now.Add(time.Hour)
+			s.provider.CreationTimestamp.Time = s.now
+		},
+		"the notification is revived": func(s *siblings) {
+			s.item.Spec.Notify = []v1alpha1.NotifyTarget{{ProviderName: "team"}}
+			first := &s.item.Status.Notifications[0]
+			first.Phase, first.Reason = v1alpha1.NotificationSuperseded, v1alpha1.ReasonLapsed
+		},
+	} {
+		s := newSiblings(v1alpha1.ProviderSlack)
+		s.add(v1alpha1.TransitionOverdue)
+		second := s.addLater(v1alpha1.TransitionRepeated)
+		delay(s)
+		f := s.facts(second)
+		f.FindOutbox = func(string) *v1alpha1.NotificationOutbox { return nil }
+		if d := outbox.Decide(f); d.Action != outbox.Wait || d.At.IsZero() {
+			t.Errorf("%s: decided %+v, want a limited wait", name, d)
+		}
+	}
+}
+
+// The controller records such a repeat if the provider is missing when the assignee changes.
+func TestOrder_ReassignmentIsNotSentWithoutRecipients(t *testing.T) {
+	t.Parallel()
+	s := newSiblings(v1alpha1.ProviderWebhook)
+	s.attempt(s.add(v1alpha1.TransitionOverdue), 200)
+	s.item.Status.EndedAcknowledgementDigest = apiutil.Digest("")
+	s.addLater(v1alpha1.TransitionRepeated)
+	s.item.Status.Notifications[1].Cause = v1alpha1.RepeatReassigned
+	if got := s.run(5*time.Minute, func(int) int { return 200 }); got != "" {
+		t.Errorf("delivered %q, want nothing", got)
+	}
+}
+
 // Whatever the receiver responds, every notification finishes once it recovers, and a chat never gets an older message
 // after a newer one.
 func TestOrder_SiblingsNeverDeadlock(t *testing.T) {

@@ -224,6 +224,10 @@ test-e2e: bin/helm ## Run the end-to-end tests in a real cluster. KEEP=1 keeps t
 test-model: ## Check every reachable state of the delivery protocol model.
 	@go -C test/model test -count=1 -timeout 60m -full $(PROOF_FLAGS)
 
+.PHONY: test-simulation
+test-simulation: ## Apply 10,000 random sequences of user actions and restarts, and check what the receivers got.
+	@go -C test/simulation test -count=1 -timeout 60m -v -sequences 10000 $(PROOF_FLAGS)
+
 .PHONY: test-mutations
 test-mutations: ## Disable each safety mechanism in turn and check that the expected test fails.
 	@go run ./test/mutations $(PROOF_FLAGS)

@@ -1,0 +1,19 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package simulation applies random sequences of user actions, restarts and failures to the real controllers, and lets
+// package oracle judge what the receivers got.
+//
+// The controllers are set up by controllers.Setup, with their own watches, indexes and senders. Everything around them
+// is simulated in one process, on the fake clock of testing/synctest:
+//
+//   - store.go is the API server and the garbage collector.
+//   - cache.go, client.go and process.go are one manager process. Its cache lags behind the store.
+//   - receivers.go is PagerDuty, Slack and a webhook.
+//   - scheduler.go runs one step at a time: a watch event, a reconcile, a request or a response. A seeded random
+//     generator picks the step, so a seed always gives the same run. Only watch events and the controllers' own timers
+//     cause reconciles.
+//   - plan.go generates a sequence, actions.go applies it, and run.go judges and shrinks it.
+//
+// There is one replica, and there are no admission policies, quiet hours, rate limits, schedules or sources.
+package simulation

@@ -1,0 +1,84 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package oracle
+
+import (
+	"slices"
+	"time"
+)
+
+// acknowledgement is a period of silence.
+type acknowledgement struct {
+	// certain is when the item must be silent, and possible is when it may be. They differ if the manager may have
+	// missed a reassignment.
+	certain, possible span
+	// hasExpired is true if the silence ended at the time that the user chose, and the manager saw that before the
+	// next action.
+	hasExpired bool
+}
+
+// findAcknowledgements returns the acknowledgements that apply in a term. One applies only to what the user saw: the
+// missed deadline, or the time before the due time.
+func findAcknowledgements(t *term, av availability) []acknowledgement {
+	var out []acknowledgement
+	for i, s := range t.item.specs {
+		if s.cause.Kind != Acknowledge || !t.active.has(s.from) {
+			continue
+		}
+		limit, seen := t.to, t.deadline
+		if s.from.Before(t.deadline) {
+			limit, seen = earlier(t.to, t.deadline), time.Time{}
+		}
+		if !s.cause.SeenOverdue.Equal(seen) {
+			continue
+		}
+		if !s.cause.Time.IsZero() {
+			limit = earlier(limit, s.cause.Time)
+		}
+		ack := traceAcknowledgement(t.item.specs[i:], limit, av)
+		if hasUnobservedReassignment(t.item.specs[:i+1], av) {
+			ack.certain.to = ack.certain.from // The manager cannot know which came first, and prefers to notify.
+		}
+		out = append(out, ack)
+	}
+	return out
+}
+
+// hasUnobservedReassignment reports whether the manager may not have noticed a reassignment by the start of the last spec.
+func hasUnobservedReassignment(specs []spec, av availability) bool {
+	last := specs[len(specs)-1]
+	return slices.ContainsFunc(specs, func(s spec) bool {
+		return s.exists && normalizeName(s.assignee) != normalizeName(last.assignee) && !av.wasObserved(s.to, last.from)
+	})
+}
+
+// traceAcknowledgement finds the end of the acknowledgement that starts the first spec.
+func traceAcknowledgement(specs []spec, limit time.Time, av availability) acknowledgement {
+	first := specs[0]
+	ack := acknowledgement{certain: span{first.from, limit}, possible: span{first.from, limit}}
+	for i, s := range specs[1:] {
+		kind := s.cause.Kind
+		isReplaced := kind == Acknowledge || kind == Unacknowledge || kind == Reopen || !s.due.Equal(first.due)
+		isReassigned := normalizeName(s.assignee) != normalizeName(first.assignee)
+		if isReplaced || isReassigned {
+			ack.certain.to = earlier(ack.certain.to, s.from)
+		}
+		if isReplaced || (isReassigned && av.wasObserved(s.from, findReturn(specs[i+1:], first.assignee))) {
+			ack.possible.to = earlier(limit, s.from)
+			break
+		}
+	}
+	ack.hasExpired = ack.possible.to.Equal(first.cause.Time) && av.wasObserved(first.cause.Time, first.to)
+	return ack
+}
+
+// findReturn returns when an item is next assigned to an assignee.
+func findReturn(specs []spec, assignee string) time.Time {
+	for _, s := range specs {
+		if normalizeName(s.assignee) == normalizeName(assignee) {
+			return s.from
+		}
+	}
+	return never
+}

@@ -1,0 +1,97 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package oracle
+
+import (
+	"slices"
+	"time"
+)
+
+const (
+	// Lag is how long a running manager may take to react to an action or to record a result.
+	Lag = 5 * time.Second
+	// Grace is how long a delivery may take while the manager and the provider are available. It covers expiring claims
+	// and the backoff after an outage.
+	Grace = 2 * time.Minute
+	// overtakeAfter is how long a receiver must reject a notification before later ones may overtake it.
+	overtakeAfter = 2 * time.Minute
+)
+
+// availability records when the manager and the providers worked.
+type availability struct {
+	running spans
+	crashes []time.Time
+	// outages has the periods in which a provider could not be notified. missing has those in which it did not exist or
+	// was not shared.
+	outages, missing map[string]spans
+}
+
+func newAvailability(t timeline) availability {
+	av := availability{outages: map[string]spans{}, missing: map[string]spans{}}
+	for _, a := range t.actions {
+		rest := span{a.At, never}
+		switch a.Kind { //nolint:exhaustive // The other actions concern items.
+		case Start:
+			av.running = append(av.running, span{a.At, t.live.to})
+		case Crash:
+			av.running, av.crashes = av.running.without(rest), append(av.crashes, a.At)
+		case Stop:
+			av.running = av.running.without(rest)
+		case Freeze:
+			av.running = av.running.without(span{a.At, a.Time})
+		case Rename, Unshare:
+			av.missing[a.Subject] = append(av.missing[a.Subject], rest)
+			fallthrough
+		case Disconnect, RejectResolves:
+			av.outages[a.Subject] = append(av.outages[a.Subject], rest)
+		case Repair:
+			av.outages[a.Subject], av.missing[a.Subject] = av.outages[a.Subject].without(rest), av.missing[a.Subject].without(rest)
+		}
+	}
+	for _, m := range t.messages {
+		if m.IsUnconfirmed {
+			av.outages[m.Provider] = append(av.outages[m.Provider], span{m.At, m.At.Add(time.Second)})
+		}
+	}
+	return av
+}
+
+// findObservation returns by when the manager must have reacted to something that happened at a time.
+func (av availability) findObservation(at time.Time) time.Time {
+	if observed, ok := av.running.within(span{at, never}).findRun(Lag); ok {
+		return observed
+	}
+	return never
+}
+
+// wasObserved reports whether the manager must have reacted to a state that lasted from one time to another.
+func (av availability) wasObserved(from, to time.Time) bool {
+	observed := av.findObservation(from)
+	return observed.Before(never) && !observed.After(to)
+}
+
+// hasCrashed reports whether the manager crashed in a period, including its end.
+func (av availability) hasCrashed(s span) bool {
+	return slices.ContainsFunc(av.crashes, func(at time.Time) bool { return s.has(at) || at.Equal(s.to) })
+}
+
+// mayBeRetried reports whether the operator may have missed that a message arrived.
+func (av availability) mayBeRetried(m *message) bool {
+	return m.IsUnconfirmed || slices.ContainsFunc(av.crashes, func(at time.Time) bool { return !at.Before(m.At) && !av.wasObserved(m.At, at) })
+}
+
+// findDeadline returns by when the providers must have been notified of something that is needed during some periods.
+// ok is false if there was no opportunity.
+func (av availability) findDeadline(needed spans, providers ...string) (deadline time.Time, ok bool) {
+	for _, s := range needed {
+		working := av.running.within(s)
+		for _, p := range providers {
+			working = working.without(av.outages[p]...)
+		}
+		if deadline, ok = working.findRun(Grace); ok {
+			break
+		}
+	}
+	return deadline, ok
+}

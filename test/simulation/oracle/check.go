@@ -1,0 +1,128 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package oracle
+
+import (
+	"fmt"
+	"slices"
+	"time"
+)
+
+// Check is a property of a run.
+type Check string
+
+// What must arrive.
+const (
+	OverdueNotified     Check = "an overdue item is notified for its current deadline"
+	SnoozeEnds          Check = "a snooze ends with a notification"
+	AcknowledgementEnds Check = "an acknowledgement ends with a notification"
+	StepNotified        Check = "a due escalation step is notified"
+	RepeatNotified      Check = "a due repeat is notified"
+	ReminderNotified    Check = "a due reminder is notified"
+	RecipientNotified   Check = "a new recipient is notified"
+	EndNotified         Check = "a chat is notified of the end of a deadline"
+	RestoreLosesNothing Check = "a restore loses nothing"
+)
+
+// What must not arrive.
+const (
+	NoneWithoutCause      Check = "every notification has its own cause"
+	NoCopies              Check = "only an unconfirmed notification is sent again"
+	NoneWhileSilenced     Check = "nothing is sent while an item is silenced"
+	InOrder               Check = "notifications arrive in order"
+	RestoreRepeatsNothing Check = "a restore repeats nothing that was recorded as sent"
+)
+
+// What must happen to incidents.
+const (
+	ResolvedWhenFinished    Check = "the incidents of a finished item are resolved"
+	ResolvedWhenRescheduled Check = "the incidents of a rescheduled or snoozed item are resolved"
+	ResolvedWhenDeleted     Check = "the incidents of a deleted item are resolved"
+	ResolvedAfterOutage     Check = "an incident is resolved once its provider is back"
+	ResolvedAfterRestore    Check = "an incident from before a restore is resolved"
+	ResolvedOnlyIfReplaced  Check = "a live incident is resolved only after its replacement"
+	IncidentAcknowledged    Check = "incidents are acknowledged with their item, and only then"
+	TriggeredAgain          Check = "a repeat triggers an incident that was resolved by hand"
+)
+
+// Checks lists all checks.
+var Checks = []Check{
+	OverdueNotified, SnoozeEnds, AcknowledgementEnds, StepNotified, RepeatNotified, ReminderNotified, RecipientNotified, EndNotified,
+	RestoreLosesNothing, NoneWithoutCause, NoCopies, NoneWhileSilenced, InOrder, RestoreRepeatsNothing, ResolvedWhenFinished,
+	ResolvedWhenRescheduled, ResolvedWhenDeleted, ResolvedAfterOutage, ResolvedAfterRestore, ResolvedOnlyIfReplaced,
+	IncidentAcknowledged, TriggeredAgain,
+}
+
+// Violation is a failed check.
+type Violation struct {
+	At     time.Time
+	Check  Check
+	Detail string
+}
+
+// Report is the result of Judge.
+type Report struct {
+	// Violations are in chronological order.
+	Violations []Violation
+	// Exercised counts the situations in which each check applied.
+	Exercised map[Check]int
+}
+
+// Judge checks a history. It returns an error if a request cannot be decoded.
+func Judge(h History) (Report, error) {
+	report := Report{Exercised: map[Check]int{}}
+	var messages []*message
+	for _, r := range h.Requests {
+		m, err := decodeRequest(r)
+		if err != nil {
+			return report, err
+		}
+		messages = append(messages, m)
+	}
+	for _, t := range splitAtRestores(h, messages) {
+		j := &judge{timeline: t, availability: newAvailability(t), report: &report, items: map[string]*item{}}
+		j.run()
+	}
+	slices.SortStableFunc(report.Violations, func(a, b Violation) int { return a.At.Compare(b.At) })
+	return report, nil
+}
+
+// judge checks one timeline.
+type judge struct {
+	timeline
+	availability
+
+	report    *Report
+	items     map[string]*item
+	terms     []*term
+	incidents []*incident
+	// unheard has the triggers that paged no one, because their incident was acknowledged.
+	unheard []*message
+}
+
+func (j *judge) run() {
+	for _, a := range j.actions {
+		if a.Kind == Create && j.items[a.Subject] == nil {
+			j.items[a.Subject] = newItem(a.Subject, j.actions, j.availability)
+			j.terms = append(j.terms, j.items[a.Subject].terms...)
+		}
+	}
+	j.checkArrivals()
+	j.checkIncidents()
+	for _, t := range j.terms {
+		j.checkCauses(t)
+		j.checkExpected(t)
+	}
+}
+
+// verify records the result of a check, unless an earlier timeline has covered its time.
+func (j *judge) verify(check Check, at time.Time, holds bool, format string, args ...any) {
+	if at.Before(j.live.from) {
+		return
+	}
+	j.report.Exercised[check]++
+	if !holds {
+		j.report.Violations = append(j.report.Violations, Violation{at, check, fmt.Sprintf(format, args...)})
+	}
+}

@@ -1,0 +1,121 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package oracle
+
+import "time"
+
+// The providers of a simulation. Each has its own receiver.
+const (
+	// Pager is a PagerDuty provider.
+	Pager = "pager"
+	// Chat is a Slack provider with Channels as its recipients and with onEnd: Tell.
+	Chat = "chat"
+	// Hook is a webhook provider with default settings.
+	Hook = "hook"
+)
+
+// Providers lists all providers.
+var Providers = []string{Pager, Chat, Hook}
+
+// Channels maps assignees to the channels of Chat.
+var Channels = map[string]string{"ada": "CADA", "bob": "CBOB"}
+
+// DefaultChannel is the channel of Chat for all other assignees.
+const DefaultChannel = "CTEAM"
+
+// Headline is the spec.headline of Pager and Chat. It makes the oracle independent of the wording of messages.
+const Headline = `event.data.name + '|' + event.data.transition + '|' + string(event.data.escalationLevel) + '|' + ` +
+	`event.time + '|' + event.data.dueTime`
+
+// Kind is the kind of an Action.
+type Kind string
+
+// Actions on an item.
+const (
+	Create        Kind = "create"
+	Reschedule    Kind = "reschedule"
+	Acknowledge   Kind = "acknowledge"
+	Unacknowledge Kind = "unacknowledge"
+	Snooze        Kind = "snooze"
+	Complete      Kind = "complete"
+	Cancel        Kind = "cancel"
+	// Reopen also removes the acknowledgement.
+	Reopen   Kind = "reopen"
+	Reassign Kind = "reassign"
+	Delete   Kind = "delete"
+	// ResolveByHand resolves all incidents of the item in PagerDuty.
+	ResolveByHand Kind = "resolve in PagerDuty"
+)
+
+// Actions on a provider or its receiver.
+const (
+	Rename     Kind = "rename provider"
+	Unshare    Kind = "unshare provider"
+	Disconnect Kind = "take down receiver"
+	// RejectResolves makes PagerDuty reject resolves permanently. After the repair, a user replays them.
+	RejectResolves Kind = "reject resolves at"
+	// Repair undoes the others.
+	Repair Kind = "repair provider"
+)
+
+// Actions on the installation.
+const (
+	Start Kind = "start manager"
+	Stop  Kind = "stop manager"
+	Crash Kind = "crash manager"
+	// Freeze keeps the manager from running until Action.Time.
+	Freeze Kind = "freeze manager"
+	Backup Kind = "back up"
+	// Restore replaces all items with those of the latest backup.
+	Restore Kind = "restore"
+)
+
+// Action is something that a user or the environment did. Actions on items happen at distinct whole seconds, before the
+// manager runs in that second.
+type Action struct {
+	At   time.Time
+	Kind Kind
+	// Subject is the name of the item or the provider.
+	Subject string
+	// Time is the new due time, or the end of a snooze, an acknowledgement or a freeze. It may be zero.
+	Time time.Time
+	// Assignee is set for Create and Reassign.
+	Assignee string
+	// Policy is set for Create.
+	Policy Policy
+	// SeenOverdue is set for Acknowledge: the missed deadline that the item's status showed, or zero if it showed none.
+	SeenOverdue time.Time
+}
+
+// Policy specifies which providers an item notifies, and when.
+type Policy struct {
+	Notify []string
+	// Reminders are lead times. Reminders go to Notify.
+	Reminders   []time.Duration
+	Escalations []Escalation
+	// RepeatEvery is zero if there are no repeats.
+	RepeatEvery time.Duration
+}
+
+// Escalation is an escalation step.
+type Escalation struct {
+	After  time.Duration
+	Notify []string
+}
+
+// Request is a request that a receiver processed.
+type Request struct {
+	At       time.Time
+	Provider string
+	Body     []byte
+	// IsUnconfirmed is true if the operator cannot know that the request was processed.
+	IsUnconfirmed bool
+}
+
+// History is a complete run. Both lists are in chronological order.
+type History struct {
+	Actions  []Action
+	Requests []Request
+	End      time.Time
+}

@@ -1,0 +1,170 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package oracle
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+)
+
+// spec is what users have asked for between two actions.
+type spec struct {
+	span
+
+	// cause is the action that starts the period.
+	cause               Action
+	policy              Policy
+	exists, isCancelled bool
+	due, snoozed        time.Time
+	// completedFor is the due time for which the item was completed, or zero.
+	completedFor time.Time
+	assignee     string
+}
+
+func (s spec) deadline() time.Time { return later(s.due, s.snoozed) }
+
+// isActive reports whether the item has a deadline to meet. A completion does not apply to a later due time.
+func (s spec) isActive() bool { return s.exists && !s.isCancelled && s.due.After(s.completedFor) }
+
+func (s spec) channel() string { return cmp.Or(Channels[normalizeName(s.assignee)], DefaultChannel) }
+
+func normalizeName(assignee string) string { return strings.ToLower(strings.TrimSpace(assignee)) }
+
+func (s spec) apply(a Action) spec {
+	switch a.Kind { //nolint:exhaustive // The other actions change none of these fields.
+	case Create:
+		s = spec{policy: a.Policy, exists: true, due: a.Time, assignee: a.Assignee}
+	case Delete:
+		s.exists = false
+	case Reschedule:
+		s.due = a.Time
+	case Snooze:
+		s.snoozed = a.Time
+	case Complete:
+		s.isCancelled, s.completedFor = false, s.due
+	case Cancel:
+		s.isCancelled = true
+	case Reopen:
+		s.isCancelled, s.completedFor = false, time.Time{}
+	case Reassign:
+		s.assignee = a.Assignee
+	}
+	s.cause, s.span = a, span{a.At, never}
+	return s
+}
+
+// term is a period in which an item has one deadline. It has gaps if the item was finished and reopened so quickly that
+// the manager may or may not have noticed.
+type term struct {
+	span
+
+	item     *item
+	deadline time.Time
+	policy   Policy
+	// specs excludes the gaps, and so does active.
+	specs  []spec
+	active spans
+	// endedBy is the action at the end of the term.
+	endedBy Kind
+	acks    []acknowledgement
+	// triggers has the first copy of each trigger that was committed in the term, in order of arrival.
+	triggers []*message
+}
+
+// item is the history of one name.
+type item struct {
+	name  string
+	specs []spec
+	terms []*term
+}
+
+func newItem(name string, actions []Action, av availability) *item {
+	it := &item{name: name}
+	var current spec
+	for _, a := range actions {
+		if a.Subject != name || a.Kind == ResolveByHand {
+			continue
+		}
+		if len(it.specs) > 0 {
+			it.specs[len(it.specs)-1].to = a.At
+		}
+		current = current.apply(a)
+		it.specs = append(it.specs, current)
+	}
+	var last *term
+	for _, s := range it.specs {
+		if last != nil && last.to.Equal(s.from) {
+			last.endedBy = s.cause.Kind
+		}
+		if !s.exists {
+			last = nil
+		}
+		if !s.isActive() {
+			continue
+		}
+		if last == nil || !last.deadline.Equal(s.deadline()) || av.wasObserved(last.to, s.from) {
+			last = &term{span: s.span, item: it, deadline: s.deadline(), policy: s.policy}
+			it.terms = append(it.terms, last)
+		}
+		last.to, last.specs, last.active = s.to, append(last.specs, s), last.active.plus(s.span)
+	}
+	for _, t := range it.terms {
+		t.acks = findAcknowledgements(t, av)
+	}
+	return it
+}
+
+func (it *item) specAt(at time.Time) spec {
+	if i := slices.IndexFunc(it.specs, func(s spec) bool { return s.has(at) }); i >= 0 {
+		return it.specs[i]
+	}
+	return spec{}
+}
+
+// termAt returns the term in which the item is active at a time, or nil.
+func (it *item) termAt(at time.Time) *term {
+	if i := slices.IndexFunc(it.terms, func(t *term) bool { return t.active.has(at) }); i >= 0 {
+		return it.terms[i]
+	}
+	return nil
+}
+
+// activeAt returns the active period that contains a time. There must be one.
+func (t *term) activeAt(at time.Time) span {
+	return t.active[slices.IndexFunc(t.active, func(s span) bool { return s.has(at) })]
+}
+
+// unsilenced returns the periods after a time in which the item is active and certainly not acknowledged.
+func (t *term) unsilenced(from time.Time) spans {
+	out := t.active.within(span{from, never})
+	for _, ack := range t.acks {
+		out = out.without(ack.possible)
+	}
+	return out
+}
+
+// targetsAt returns the providers of the last step that is due at a time, and when the next step is due.
+func (t *term) targetsAt(at time.Time) (targets []string, until time.Time) {
+	targets = t.policy.Notify
+	for _, step := range t.policy.Escalations {
+		if due := t.deadline.Add(step.After); due.After(at) {
+			return targets, due
+		}
+		targets = step.Notify
+	}
+	return targets, never
+}
+
+// reassignments returns the specs that change the item's channel while it is overdue.
+func (t *term) reassignments() []spec {
+	var out []spec
+	for i, s := range t.specs {
+		if i > 0 && s.from.After(t.deadline) && s.channel() != t.specs[i-1].channel() {
+			out = append(out, s)
+		}
+	}
+	return out
+}

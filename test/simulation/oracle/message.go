@@ -1,0 +1,119 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package oracle
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// The transitions that messages name, and PagerDuty's actions on an existing incident.
+const (
+	reminder    = "Reminder"
+	overdue     = "Overdue"
+	escalated   = "Escalated"
+	repeated    = "Repeated"
+	cleared     = "Cleared"
+	acknowledge = "acknowledge"
+	resolve     = "resolve"
+)
+
+// message is a decoded request.
+type message struct {
+	Request
+
+	// item, level, committed and due are empty for acknowledge and resolve.
+	item, kind     string
+	level          int
+	committed, due time.Time
+	// key is PagerDuty's dedup_key, and channel is Slack's.
+	key, channel string
+	// isAfterBackup is true if a restore has made the operator forget the delivery.
+	isAfterBackup bool
+}
+
+// body has the fields of all three receivers.
+type body struct {
+	Action  string `json:"event_action"`
+	Key     string `json:"dedup_key"`
+	Payload struct {
+		Summary string `json:"summary"`
+	} `json:"payload"`
+	Text    string `json:"text"`
+	Channel string `json:"channel"`
+	Time    string `json:"time"`
+	Data    struct {
+		Name       string `json:"name"`
+		Transition string `json:"transition"`
+		Level      int    `json:"escalationLevel"`
+		Due        string `json:"dueTime"`
+	} `json:"data"`
+}
+
+func decodeRequest(r Request) (*message, error) {
+	var b body
+	if err := json.Unmarshal(r.Body, &b); err != nil {
+		return nil, fmt.Errorf("decoding %s: %w", r.Body, err)
+	}
+	m := &message{Request: r, key: b.Key, channel: b.Channel, kind: b.Action}
+	if m.kind == acknowledge || m.kind == resolve {
+		return m, nil
+	}
+	fields := strings.Split(cmp.Or(b.Payload.Summary, b.Text), "|")
+	if r.Provider == Hook {
+		fields = []string{b.Data.Name, b.Data.Transition, strconv.Itoa(b.Data.Level), b.Time, b.Data.Due}
+	}
+	if len(fields) != 5 {
+		return nil, fmt.Errorf("unexpected headline in %s", r.Body)
+	}
+	var errs [3]error
+	m.item, m.kind = fields[0], fields[1]
+	m.level, errs[0] = strconv.Atoi(fields[2])
+	m.committed, errs[1] = time.Parse(time.RFC3339, fields[3])
+	m.due, errs[2] = time.Parse(time.RFC3339, fields[4])
+	if err := cmp.Or(errs[:]...); err != nil {
+		return nil, fmt.Errorf("decoding %s: %w", r.Body, err)
+	}
+	return m, nil
+}
+
+// isAlert reports whether a message says that its item is overdue.
+func (m *message) isAlert() bool {
+	return m.kind == overdue || m.kind == escalated || m.kind == repeated
+}
+
+// isTrigger reports whether a message asks for action.
+func (m *message) isTrigger() bool { return m.isAlert() || m.kind == reminder }
+
+// isCopyOf reports whether two messages are attempts to deliver the same notification. It ignores idempotency keys,
+// which a restore changes.
+func (m *message) isCopyOf(o *message) bool {
+	return m.Provider == o.Provider && m.item == o.item && m.kind == o.kind && m.level == o.level && m.committed.Equal(o.committed)
+}
+
+// String implements fmt.Stringer.
+func (m *message) String() string {
+	if m.item == "" {
+		return fmt.Sprintf("%s %s %s", m.Provider, m.kind, m.key)
+	}
+	kind := m.kind
+	if m.level > 0 {
+		kind += "-" + strconv.Itoa(m.level)
+	}
+	text := fmt.Sprintf("%s %s %s (committed %s, due %s)", m.Provider, m.item, kind, formatTime(m.committed), formatTime(m.due))
+	return strings.TrimSpace(text + " " + m.key + m.channel)
+}
+
+// String summarizes the request on one line.
+func (r Request) String() string {
+	m, err := decodeRequest(r)
+	if err != nil {
+		return err.Error()
+	}
+	return m.String()
+}

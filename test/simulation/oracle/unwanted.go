@@ -1,0 +1,182 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package oracle
+
+import (
+	"slices"
+	"time"
+)
+
+// checkArrivals checks each message against the earlier ones and the state of its item, and assigns triggers to terms.
+func (j *judge) checkArrivals() {
+	latest := map[[2]string]*message{}
+	for i, m := range j.messages {
+		if m.item == "" {
+			continue
+		}
+		isCopy := j.checkCopies(m, j.messages[:i])
+		if !isCopy && !m.isAfterBackup && (m.isTrigger() || m.kind == cleared) {
+			stream := [2]string{m.item, m.Provider}
+			j.checkOrder(m, latest[stream])
+			latest[stream] = m
+		}
+		if !m.isTrigger() {
+			continue
+		}
+		t := j.findTerm(m)
+		if t == nil {
+			j.verify(NoneWithoutCause, m.At, false, "the item was not active when this was committed: %s", m)
+			continue
+		}
+		j.checkSilence(m, t)
+		if !isCopy {
+			t.triggers = append(t.triggers, m)
+		}
+	}
+	for _, m := range j.messages {
+		if m.isTrigger() && m.At.Before(j.backup) && !j.mayBeRetried(m) && j.findTerm(m) != nil && j.findTerm(m).has(j.live.from) {
+			isRepeated := slices.ContainsFunc(j.messages, func(o *message) bool { return j.live.has(o.At) && o.isCopyOf(m) })
+			j.verify(RestoreRepeatsNothing, j.live.to, !isRepeated, "sent again: %s", m)
+		}
+	}
+}
+
+func (j *judge) findTerm(m *message) *term {
+	if it := j.items[m.item]; it != nil {
+		return it.termAt(m.committed)
+	}
+	return nil
+}
+
+// checkCopies reports whether a message has arrived before, and checks that the operator could not know.
+func (j *judge) checkCopies(m *message, before []*message) (isCopy bool) {
+	for _, previous := range slices.Backward(before) {
+		// One write can commit the ends of several deadlines, which look the same.
+		if m.isCopyOf(previous) && (m.isTrigger() || j.mayBeRetried(previous) || string(m.Body) == string(previous.Body)) {
+			j.verify(NoCopies, m.At, j.mayBeRetried(previous), "already confirmed at %s: %s", formatTime(previous.At), m)
+			return true
+		}
+	}
+	return false
+}
+
+func (j *judge) checkOrder(m, previous *message) {
+	if previous == nil || j.items[m.item].wasDeleted(span{earlier(m.committed, previous.committed), m.At}) {
+		return
+	}
+	// Except at a webhook, the latest trigger is tried first, and the earlier ones are dropped once it is confirmed.
+	if m.Provider != Hook && j.mayBeRetried(previous) {
+		return
+	}
+	rejections := j.outages[m.Provider].without(j.missing[m.Provider]...).within(span{m.committed, previous.At})
+	mayBeOvertaken := len(rejections) > 0 && rejections[len(rejections)-1].to.Sub(rejections[0].from) >= overtakeAfter
+	if mayBeOvertaken && (m.Provider == Hook || !m.isTrigger()) {
+		return
+	}
+	isEarlierStep := m.committed.Equal(previous.committed) && m.isAlert() && previous.isAlert() && m.level < previous.level
+	j.verify(InOrder, m.At, !m.committed.Before(previous.committed) && !isEarlierStep, "%s arrived after %s", m, previous)
+}
+
+func (it *item) wasDeleted(during span) bool {
+	return slices.ContainsFunc(it.specs, func(s spec) bool { return !s.exists && during.has(s.from) })
+}
+
+// checkSilence checks that a trigger was still wanted, both when it was committed and when it arrived.
+func (j *judge) checkSilence(m *message, t *term) {
+	wanted := t.active
+	if m.kind == reminder || m.Provider == Hook {
+		wanted = findLateDelivery(m, t)
+	}
+	for _, ack := range t.acks {
+		// An acknowledgement stops further notifications, but not the first one about the missed deadline.
+		if m.kind != overdue {
+			j.verify(NoneWhileSilenced, m.At, !ack.certain.has(m.committed), "committed while acknowledged: %s", m)
+			wanted = wanted.without(ack.certain)
+		}
+	}
+	var last time.Time
+	for _, s := range wanted.within(span{to: m.At.Add(1)}) {
+		last = s.to
+	}
+	j.verify(NoneWhileSilenced, m.At, !j.wasObserved(later(last, m.committed), m.At), "not wanted since %s: %s", formatTime(last), m)
+}
+
+// findLateDelivery returns when a trigger may be delivered that can outlast its term. A reminder applies whenever the
+// item has its due time. A webhook gets the steps of a missed deadline even if the item was rescheduled since.
+func findLateDelivery(m *message, t *term) spans {
+	var out spans
+	for _, s := range t.item.specs {
+		isSameDueTime := m.kind == reminder && s.deadline().Equal(t.deadline)
+		isStep := m.kind == overdue || m.kind == escalated
+		if s.isActive() && (t.has(s.from) || isSameDueTime || isStep) {
+			out = out.plus(s.span)
+		}
+	}
+	return out
+}
+
+// checkCauses checks that each trigger of a term was due and that no other one has the same cause.
+func (j *judge) checkCauses(t *term) {
+	for i, m := range t.triggers {
+		before := slices.DeleteFunc(slices.Clone(t.triggers[:i]), func(o *message) bool { return o.Provider != m.Provider })
+		var hasCause bool
+		switch m.kind {
+		case reminder:
+			hasCause = isReminderDue(t, m, before)
+		case repeated:
+			hasCause = j.isRepeatDue(t, m, before)
+		default:
+			hasCause = isStepDue(t, m, before)
+		}
+		j.verify(NoneWithoutCause, m.At, hasCause, "nothing calls for %s", m)
+	}
+}
+
+func isReminderDue(t *term, m *message, before []*message) bool {
+	var previous time.Time
+	for _, o := range before {
+		previous = later(previous, o.committed)
+	}
+	return m.committed.Before(t.deadline) && slices.Contains(t.policy.Notify, m.Provider) &&
+		slices.ContainsFunc(t.policy.Reminders, func(lead time.Duration) bool { return isBetween(t.deadline.Add(-lead), previous, m.committed) })
+}
+
+// isStepDue allows each step once after the item was created or reopened.
+func isStepDue(t *term, m *message, before []*message) bool {
+	steps := append([]Escalation{{Notify: t.policy.Notify}}, t.policy.Escalations...)
+	isTarget := m.level < len(steps) && slices.Contains(steps[m.level].Notify, m.Provider)
+	if !isTarget || m.committed.Before(t.deadline.Add(steps[m.level].After)) {
+		return false
+	}
+	since := t.activeAt(m.committed).from
+	return !slices.ContainsFunc(before, func(o *message) bool { return o.kind == m.kind && o.level == m.level && !o.committed.Before(since) })
+}
+
+// isRepeatDue reports whether anything has happened since the provider's previous alert that calls for another one.
+func (j *judge) isRepeatDue(t *term, m *message, before []*message) bool {
+	previous := &message{committed: t.deadline}
+	for _, o := range before {
+		if o.isAlert() && !o.committed.Before(previous.committed) {
+			previous = o
+		}
+	}
+	isNew := func(cause time.Time) bool { return isBetween(cause, previous.committed, m.committed) }
+	// An alert that was still waiting when the manager noticed the cause serves that cause too.
+	isNewRecipient := m.Provider == Chat && slices.ContainsFunc(t.reassignments(), func(s spec) bool {
+		return isNew(s.from) && (previous.channel != m.channel || !j.wasObserved(s.from, previous.At))
+	})
+	if targets, _ := t.targetsAt(m.committed); !slices.Contains(targets, m.Provider) {
+		return isNewRecipient
+	}
+	hasSilenceEnded := slices.ContainsFunc(t.acks, func(ack acknowledgement) bool {
+		wasDeferred := previous.kind == escalated && !previous.At.Before(ack.possible.to) && j.wasObserved(ack.certain.from, ack.certain.to)
+		return (isNew(ack.certain.to) || isNew(ack.possible.to)) && !wasDeferred
+	})
+	every := t.policy.RepeatEvery
+	isPeriodic := every > 0 && isNew(m.committed.Add(-m.committed.Sub(t.deadline)%every))
+	return isNewRecipient || hasSilenceEnded || isPeriodic
+}
+
+// isBetween reports whether after < t <= until.
+func isBetween(t, after, until time.Time) bool { return t.After(after) && !t.After(until) }

@@ -1,0 +1,155 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package simulation
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"reflect"
+	"testing/synctest"
+	"time"
+
+	"github.com/go-logr/logr"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/events"
+	"k8s.io/client-go/util/workqueue"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/config"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/recorder"
+
+	"github.com/workitem-operator/workitem-operator/controllers"
+	"github.com/workitem-operator/workitem-operator/internal/options"
+	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
+)
+
+var scheme = controllers.NewScheme()
+
+// process is one start of the manager. The methods of manager.Manager that it lacks panic.
+type process struct {
+	manager.Manager
+
+	world     *world
+	cache     *laggingCache
+	queues    []*queue
+	runnables []manager.Runnable
+	cancel    context.CancelFunc
+	// isStopping is true once a graceful shutdown has begun. isDead is true once the process can have no effect.
+	isStopping, isDead bool
+	// writesLeft is the number of writes after which the process crashes, or zero.
+	writesLeft int
+}
+
+// startProcess starts a manager and waits until its watches are set up.
+func (w *world) startProcess(ctx context.Context) error {
+	w.starts++
+	p := &process{world: w, cache: newCache(w)}
+	ctx, p.cancel = context.WithCancel(ctx)
+	w.process = p
+	err := controllers.Setup(ctx, p, controllers.Settings{
+		Options:  options.Options{Controllers: []string{options.WorkItem, options.Dispatcher}, GracePeriod: time.Second},
+		Identity: fmt.Sprintf("manager-%d", w.starts), Clock: clock.RealClock{}, Transport: transport{p},
+	})
+	if err != nil {
+		return fmt.Errorf("setting up the controllers: %w", err)
+	}
+	for _, r := range p.runnables {
+		w.goroutines.Go(func() { _ = r.Start(ctx) }) // One that fails to start shows as missing notifications.
+	}
+	synctest.Wait()
+	p.cache.announceInitialList()
+	return nil
+}
+
+// kill ends the process at once. Its goroutines go on for a while, but all their requests fail. The caller holds
+// world.mu.
+func (p *process) kill() {
+	p.isDead, p.world.process = true, nil
+	p.cancel()
+}
+
+// write makes a write request to the store, and crashes the process afterwards if that is planned.
+func (p *process) write(request func(*store) error) error {
+	w := p.world
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if p.isDead {
+		return errCrashed
+	}
+	err := request(&w.store)
+	if p.writesLeft--; p.writesLeft == 0 {
+		w.record(oracle.Action{Kind: oracle.Crash})
+		p.kill()
+		return errCrashed
+	}
+	return err
+}
+
+// Add implements manager.Manager. A controller keeps its watches, but the scheduler replaces its queue and its workers.
+// controller-runtime's builder has no option for that, and the controller's type is internal.
+func (p *process) Add(r manager.Runnable) error {
+	if reconciler := fieldOf(r, "Do"); reconciler.IsValid() {
+		q := &queue{world: p.world, due: map[reconcile.Request]time.Time{}}
+		q.reconciler, _ = reflect.TypeAssert[reconcile.Reconciler](reconciler)
+		newQueue := func(string, workqueue.TypedRateLimiter[reconcile.Request]) requestQueue { return q }
+		fieldOf(r, "NewQueue").Set(reflect.ValueOf(newQueue))
+		fieldOf(r, "MaxConcurrentReconciles").SetInt(0)
+		p.queues = append(p.queues, q)
+	}
+	// The backlog counter only updates a status field, and its ticker would take most of the run time.
+	if kindOf(r) != "backlog" {
+		p.runnables = append(p.runnables, r)
+	}
+	return nil
+}
+
+// GetClient implements manager.Manager.
+func (p *process) GetClient() client.Client { return apiClient{cached: reader{p, p.cache.objects}} }
+
+// GetAPIReader implements manager.Manager.
+func (p *process) GetAPIReader() client.Reader { return reader{p, p.world.store.objects} }
+
+// GetCache implements manager.Manager.
+func (p *process) GetCache() cache.Cache { return p.cache }
+
+// GetFieldIndexer implements manager.Manager.
+func (p *process) GetFieldIndexer() client.FieldIndexer { return p.cache }
+
+// GetScheme implements manager.Manager.
+func (*process) GetScheme() *runtime.Scheme { return scheme }
+
+// GetLogger implements manager.Manager.
+func (*process) GetLogger() logr.Logger { return logr.Discard() }
+
+// GetEventRecorder implements manager.Manager.
+func (*process) GetEventRecorder(string) recorder.EventRecorder { return &events.FakeRecorder{} }
+
+// GetControllerOptions implements manager.Manager.
+func (*process) GetControllerOptions() config.Controller {
+	return config.Controller{SkipNameValidation: new(true), Logger: logr.Discard()}
+}
+
+// GetConfig implements manager.Manager.
+func (*process) GetConfig() *rest.Config { return &rest.Config{Host: "http://api.invalid", QPS: -1} }
+
+// GetHTTPClient implements manager.Manager. The controllers use it only to watch namespaces.
+func (*process) GetHTTPClient() *http.Client { return &http.Client{Transport: namespaceServer{}} }
+
+// namespaceServer lists the items' namespace, which never changes.
+type namespaceServer struct{}
+
+// RoundTrip implements http.RoundTripper.
+func (namespaceServer) RoundTrip(req *http.Request) (*http.Response, error) {
+	if req.URL.Query().Has("watch") {
+		<-req.Context().Done()
+		return nil, req.Context().Err()
+	}
+	return newResponse(http.StatusOK, `{"kind":"PartialObjectMetadataList","apiVersion":"meta.k8s.io/v1","metadata":{"resourceVersion":"1"},`+
+		`"items":[{"metadata":{"name":"`+itemNamespace+`","labels":{"paged":"true"}}}]}`), nil
+}

@@ -41,10 +41,27 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 		fireRepeat(d, item, "", targets)
 	case d.UnhandledExpiry != nil:
 		d.RepeatTime = d.UnhandledExpiry // It preceded an upgrade or this occurrence, so it must not be announced later.
+	case d.RepeatTime != nil:
+		fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, findGivenUpTargets(d, item, targets))
 	}
 	// The recipients of a missing provider are unknown, so the dispatcher decides when it is back. This comes last, so
 	// that it does not displace a repeat that is certainly needed.
 	fireRepeat(d, item, v1alpha1.RepeatReassigned, unknown)
+}
+
+// findGivenUpTargets returns the targets whose latest notification is a step that will not be sent after all. The end of
+// an acknowledgement relies on a deferred step, but the dispatcher may be superseding it after an ambiguous attempt.
+func findGivenUpTargets(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
+	if ack := item.Spec.Acknowledgement; ack != nil && d.RepeatTime.Equal(ack.Until) {
+		return nil // The expiry may have preceded an upgrade, which must notify no one.
+	}
+	isGivenUp := map[string]bool{}
+	for _, in := range item.Status.Notifications {
+		if isAboutOverdue(&in, d.Occurrence) {
+			isGivenUp[in.ProviderName] = in.Reason == v1alpha1.ReasonGivenUp && in.Transition != v1alpha1.TransitionRepeated
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return !isGivenUp[t.ProviderName] })
 }
 
 // scheduleRepeat schedules a check for the next multiple of repeatEvery, and reports whether one has passed since the

@@ -12,6 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // After ten days of downtime, one repeat is sent.
@@ -159,6 +160,37 @@ func TestAcknowledgementEnd_NotifiesIfItExpiredUnobserved(t *testing.T) {
 	w := notifiedWorld(t, retitled, team)
 	checkSent(t, w.runDay(t, 45, acknowledgeUntil(42)), "team: Repeated-1:1")
 	checkSent(t, w.runDay(t, 46, retitled))
+}
+
+// The acknowledgement ends while the dispatcher supersedes the deferred step. The step may have arrived, so it is not
+// requeued.
+func TestAcknowledgementEnd_RepeatsIfTheDeferredStepIsGivenUp(t *testing.T) {
+	t.Parallel()
+	now := time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
+	item := wrappers.MakeWorkItem("report", "ops").UID("u1").Due(now).Obj()
+	item.Spec.Escalations = []v1alpha1.EscalationStep{{Notify: targets(team)}}
+	commit := func(wantIntents int) {
+		t.Helper()
+		item.Status = lifecycle.NextStatus(lifecycle.Facts{Item: item, Now: now}, lifecycle.Evaluate(item, nil, now)).Status
+		if got := item.Status.Notifications; len(got) != wantIntents {
+			t.Fatalf("intents = %+v, want %d", got, wantIntents)
+		}
+	}
+	commit(1)
+	item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
+	commit(1)
+	item.Spec.Acknowledgement = nil
+	commit(1)
+	step := &item.Status.Notifications[0]
+	step.Phase, step.Reason = v1alpha1.NotificationSuperseded, v1alpha1.ReasonGivenUp
+	item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue, Until: item.Status.RepeatTime}
+	commit(1) // An upgrade records an earlier expiry like this.
+	item.Spec.Acknowledgement = nil
+	commit(2)
+	commit(2)
+	if got := item.Status.Notifications[1].Cause; got != v1alpha1.RepeatAcknowledgementEnded {
+		t.Errorf("the cause of the repeat is %q", got)
+	}
 }
 
 // What happened under an older version is not announced after the upgrade.

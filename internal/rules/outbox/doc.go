@@ -5,5 +5,5 @@
 // records attempts, retries and manual decisions.
 //
 // Decide is the entry point. It never attempts a finished outbox. Functions do not modify their arguments. Comments
-// cite the invariants of docs/concepts/guarantees.md as I1 to I12.
+// cite the invariants of docs/concepts/guarantees.md as I1 to I15.
 package outbox

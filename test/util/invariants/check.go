@@ -30,7 +30,8 @@ type World struct {
 	// Stalled holds the identities of processes that were paused for longer than their claims, or partitioned without
 	// noticing. Their requests may reach the network late, which is the documented gap in I5.
 	Stalled map[string]bool
-	// InProgress indicates that notifications may still be pending. I9 then only checks that none has disappeared.
+	// InProgress indicates that notifications may still be pending. I9 then only checks that none has disappeared, and
+	// I14 allows incidents to be open.
 	InProgress bool
 }
 
@@ -117,6 +118,9 @@ func findViolations(h *history, w World) []string {
 		c.checkTransitions(item)
 		c.checkIntentsRetained(item)
 		c.checkIntentsFinished(item)
+		c.checkActionsApplyToTheirDeadline(item)
+		c.checkSilencesEnd(item)
+		c.checkRestore(item)
 	}
 	for _, ob := range sortByCreation(h.outboxes) {
 		c.checkOutboxHasIntent(ob)
@@ -125,11 +129,13 @@ func findViolations(h *history, w World) []string {
 		c.checkAttemptsCounted(ob)
 		c.checkGuarantee(ob)
 		c.checkAmbiguousRetries(ob)
+		c.checkResolveIsDue(ob)
 	}
 	for _, lease := range sortByCreation(h.leases) {
 		c.checkTakeovers(lease)
 	}
 	c.checkKeysUnique()
+	c.checkIncidentsResolved()
 	for _, call := range w.Calls {
 		c.checkClaim(call)
 	}

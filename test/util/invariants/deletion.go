@@ -4,7 +4,6 @@
 package invariants
 
 import (
-	"encoding/json"
 	"slices"
 	"strings"
 
@@ -19,11 +18,8 @@ func isDeletionResolve(ob *v1alpha1.NotificationOutbox) bool {
 // only after an item that had committed the incident's trigger was deleted.
 func (c *checker) checkResolvedAfterDeletion(ob *objectHistory[*v1alpha1.NotificationOutbox]) {
 	created := ob.first()
-	var event struct {
-		Action string `json:"event_action"`
-		Key    string `json:"dedup_key"`
-	}
-	if json.Unmarshal([]byte(created.obj.Spec.Payload.Body), &event) != nil || event.Action != "resolve" {
+	event := parseIncidentEvent(created.obj.Spec.Payload.Body)
+	if event.Action != actionResolve {
 		c.addViolation("I2", "%s was sent without an intent, and it is not a resolve", created.obj.Name)
 		return
 	}

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package invariants records every committed version of the operator's objects, and checks these histories and the
-// receivers' request logs against the invariants I1 to I12 in docs/concepts/guarantees.md.
+// receivers' request logs against the invariants I1 to I15 in docs/concepts/guarantees.md.
 //
 // The checks are independent of the controllers. They rely only on committed versions and received requests, not on a
 // manager's state, logs or metrics.

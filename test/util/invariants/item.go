@@ -13,6 +13,9 @@ func (c *checker) checkTransitions(item *objectHistory[*v1alpha1.WorkItem]) {
 	var before v1alpha1.WorkItemStatus
 	for _, v := range item.versions {
 		st := &v.obj.Status
+		if hasRestoredStatus(v.obj) {
+			before = *st // These transitions were committed before the backup.
+		}
 		switch {
 		case st.Occurrence < before.Occurrence, st.Occurrence > before.Occurrence+1:
 			c.addViolation("I1", "%s goes from occurrence %d to %d", v.obj.Name, before.Occurrence, st.Occurrence)
@@ -85,7 +88,9 @@ func (c *checker) checkIntentsRetained(item *objectHistory[*v1alpha1.WorkItem]) 
 				c.addViolation("I3", "the intent %s of %s has changed its outbox name, occurrence or provider", was.IdempotencyKey, v.obj.Name)
 			}
 		}
-		before = v.obj.Status.Notifications
+		if before = v.obj.Status.Notifications; hasRestoredStatus(v.obj) {
+			before = nil // The next write changes keys; see checkRestore.
+		}
 	}
 }
 

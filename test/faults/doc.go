@@ -14,11 +14,12 @@
 // arrives after the scenario has finished; an error response in place of the API server's or the provider's; a lost
 // response; a concurrent change between the read and the write; and, in the leader scenario, an API server outage that
 // outlasts the leader's Lease. After a crash, a new manager takes over. When the scenario has finished, the invariants
-// I1 to I12 are checked against the object history and the recorded calls, and the fault must explain every call that
+// I1 to I15 are checked against the object history and the recorded calls, and the fault must explain every call that
 // the baseline run does not make.
 //
 // PagerDuty, Slack, Microsoft Teams and email have their own scenarios. Where recipients may get duplicates, the outbox
-// must record an attempt for each one.
+// must record an attempt for each one. Three more follow a PagerDuty incident through the end of an acknowledgement, the
+// deletion of its item, and a restore.
 //
 // Finally, a new manager reconciles all worlds at once and must make no writes and no calls (I10).
 package faults

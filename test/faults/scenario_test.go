@@ -4,7 +4,6 @@
 package faults
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -72,6 +71,8 @@ type finalState struct {
 	outboxes map[string]v1alpha1.OutboxPhase
 	// suspended is true if the provider's Ready condition has the reason Suspended.
 	suspended bool
+	// isDeleted is true if the item no longer exists.
+	isDeleted bool
 }
 
 const itemName = "job"
@@ -79,8 +80,11 @@ const itemName = "job"
 // check returns an error if s is not the final state.
 func (e finalState) check(s points.State) error {
 	item := s.Items[itemName]
+	if (item == nil) != e.isDeleted {
+		return fmt.Errorf("the item exists: %t", item != nil)
+	}
 	if item == nil {
-		return errors.New("the item does not exist")
+		return e.checkOutboxes(s)
 	}
 	st := &item.Status
 	if st.ObservedGeneration != item.Generation || st.Phase != e.phase || st.Occurrence != e.occurrence || st.EscalationLevel != e.level {
@@ -93,11 +97,19 @@ func (e finalState) check(s points.State) error {
 	if !maps.Equal(intents, e.intents) {
 		return fmt.Errorf("the intents are %v", intents)
 	}
+	return e.checkOutboxes(s)
+}
+
+// checkOutboxes returns an error if an outbox or a provider is not in its final state.
+func (e finalState) checkOutboxes(s points.State) error {
 	outboxes := map[string]v1alpha1.OutboxPhase{}
 	for name, ob := range s.Outboxes {
 		outboxes[points.Stem(name)] = ob.Status.Phase
 		if ob.Annotations[v1alpha1.AnnotationDecision] != "" {
 			return fmt.Errorf("the decision on %s is not removed", name)
+		}
+		if ob.Status.Phase == dormant && ob.Status.Receipt == "" {
+			return fmt.Errorf("%s has neither a phase nor the receipt of a trigger", name)
 		}
 	}
 	if len(s.Outboxes) != len(e.outboxes) || !maps.Equal(outboxes, e.outboxes) {

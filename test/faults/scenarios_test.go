@@ -49,7 +49,7 @@ func scenarios() []*scenario {
 	return []*scenario{
 		first(), slow(), rejected(), ambiguous(), takeover(), escalation(), reopened(),
 		completed(), completedMeanwhile(), deadLetter(), held(), lateProvider(), leader(), reminded(), incident(),
-		slack(), teams(), email(),
+		unacknowledged(), deleted(), restored(), slack(), teams(), email(),
 	}
 }
 
@@ -393,15 +393,10 @@ func reminded() *scenario {
 
 // incident is like reminded, but with PagerDuty, where the reminder triggers an incident.
 func incident() *scenario {
-	const stayDormant = "update.notificationoutboxes-status.job-cleared-deletion-1.-AwaitingDeletion-0"
 	return &scenario{
 		name: "incident",
 		setup: func(w *world) {
-			key := w.secret("pager", "0123456789abcdef0123456789abcdef")
-			w.Create(w.provider("ops", deliverytest.AlwaysStatus(http.StatusAccepted), func(p *v1alpha1.NotificationProvider) {
-				p.Spec.Type = v1alpha1.ProviderPagerDuty
-				p.Spec.PagerDuty = &v1alpha1.PagerDutyProvider{RoutingKeyFrom: key}
-			}))
+			w.createPagerDuty()
 			w.createItemWithReminder()
 		},
 		actions: acknowledgeAndComplete(acknowledged1), finalState: completedBeforeDue(reminder1, acknowledged1, cleared1),
@@ -409,7 +404,7 @@ func incident() *scenario {
 		effects:  map[string]int{callReminder1: 1, callAcknowledged1: 1, callCleared1: 1},
 		events:   []string{"create.events.Reminder", "create.events.Sent", "create.events.Acknowledged", "create.events.Completed", "create.events.Sent.3"},
 		optional: []string{"get.workitems.2", stayDormant, stayDormant + ".2"},
-		dialects: []deliverytest.Dialect{deliverytest.SilentReplay},
+		dialects: pagerDutyDialects,
 	}
 }
 

@@ -114,7 +114,8 @@ func (t *Trap) request(m *Manager, r request) (*http.Response, error) {
 		return nil, err
 	}
 	_ = resp.Body.Close()
-	if resp.StatusCode >= http.StatusBadRequest {
+	confirmsDeletion := r.parsed.Verb == "get" && resp.StatusCode == http.StatusNotFound
+	if resp.StatusCode >= http.StatusBadRequest && !confirmsDeletion {
 		err = fmt.Errorf("the request failed with status %d", resp.StatusCode)
 	}
 	switch t.Fault {

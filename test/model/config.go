@@ -14,7 +14,7 @@ const (
 	// maxItems and maxSlots limit the size of a state. A slot is one notification: the outbox of one intent, and its
 	// Lease.
 	maxItems = 2
-	maxSlots = 2
+	maxSlots = 4
 	// maxOld is how many previous versions of an object a stale cache may return.
 	maxOld = 6
 
@@ -57,6 +57,9 @@ type slot struct {
 	// transition defaults to Overdue. Escalated refers to the first step, which is due immediately. Other transitions
 	// have the detail "1".
 	transition v1alpha1.Transition
+	// isRestored is true if the key has the UID of the restored item. isDeletionResolve is true for the Cleared that
+	// resolves the incident of the first slot after a deletion.
+	isRestored, isDeletionResolve bool
 }
 
 // transitionOrDefault returns the slot's transition.
@@ -82,6 +85,17 @@ type config struct {
 	// edits and decisions are the actions available to users.
 	edits     []edit
 	decisions []v1alpha1.DecisionAction
+	// isScripted limits the user to making the edits once each, in order.
+	isScripted bool
+	// isSettled makes the space begin in the quiescent state after the first notification and after each edit of history.
+	isSettled bool
+	history   []edit
+	// pagerDuty is true if the provider has that type. timeout is its request timeout in seconds; if it is 0, only
+	// the claim limits a request.
+	pagerDuty bool
+	timeout   int
+	// isItemUncached lets the dispatchers' caches begin without the item.
+	isItemUncached bool
 	// entrantSkew and dispatcherSkew are how many seconds each process's wall clock is ahead.
 	entrantSkew, dispatcherSkew [2]int
 	// capabilities is how the provider is notified that an item is no longer overdue.
@@ -106,23 +120,34 @@ const (
 	reopen   // The due time moves into the future.
 	activate // The state is reset to Active.
 	retitle
-	acknowledge   // The user acknowledges the item once it is overdue.
-	unacknowledge // The user removes the acknowledgement.
+	acknowledge        // The user acknowledges the item once it is overdue.
+	unacknowledge      // The user removes the acknowledgement.
+	acknowledgeBriefly // The acknowledgement expires after one tick.
+	remove             // The user deletes the item.
+	backUp
+	restore
 )
 
 func (e edit) String() string {
 	return [...]string{
 		"", "completes the item", "cancels the item", "moves the due time into the future", "reactivates the item",
-		"changes the title", "acknowledges the item", "removes the acknowledgement",
+		"changes the title", "acknowledges the item", "removes the acknowledgement", "acknowledges the item for one tick",
+		"deletes the item", "takes a backup", "restores the backup in another cluster",
 	}[e]
 }
 
 // identity returns the values from which the rules derive a slot's outbox name and idempotency key.
 func (c *config) identity(k int) intent.Identity {
 	s := c.slots[k]
+	if s.isDeletionResolve {
+		return intent.DeletionIdentity(itemNames[s.item], c.identity(0).Key(), s.occurrence, s.provider)
+	}
 	id := intent.Identity{
 		WorkItemName: itemNames[s.item], WorkItemUID: itemUIDs[s.item],
 		Transition: s.transitionOrDefault(), Occurrence: s.occurrence, Provider: s.provider,
+	}
+	if s.isRestored {
+		id.WorkItemUID = restoredUID
 	}
 	switch id.Transition {
 	case v1alpha1.TransitionOverdue:

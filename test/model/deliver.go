@@ -41,6 +41,9 @@ func (m *model) send(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	m.checkRequest(s, d, k)
 	p.pc, p.renewal = calling, renewalOn
+	if m.timeout > 0 {
+		p.timeoutAt = s.now + instant(m.timeout)
+	}
 	if m.off == claimFirst {
 		p.renewal = renewalOff
 	}
@@ -53,16 +56,17 @@ func (m *model) mustCancel(s *state, d, k int) bool {
 	if p.pc != calling || m.off == cancelInTime || m.off == claimFirst {
 		return false
 	}
-	return p.renewal == preempted || !m.isTrusted(p.start, s.now, k)
+	hasTimedOut := p.timeoutAt != 0 && s.now >= p.timeoutAt
+	return hasTimedOut || p.renewal == preempted || !m.isTrusted(p.start, s.now, k)
 }
 
 // endRequest ends a request with a result. effect is true if the provider acted on the request.
 func (m *model) endRequest(s *state, d, k int, res result, effect bool) {
 	p := &s.dispatchers[d].d[k]
 	if effect {
-		m.effect(s, k, m.sentPayload(s, p, k))
+		m.effect(s, d, k)
 	}
-	p.pc, p.res, p.resAt = toRecord, res, s.now
+	p.pc, p.res, p.resAt, p.timeoutAt = toRecord, res, s.now, 0
 	if res == accepted {
 		p.resAt = m.normalizeInstant(s.now)
 	}
@@ -174,8 +178,10 @@ func (m *model) renew(s *state, d, k int, apiRes apiResult) {
 
 // effect applies an accepted request at the provider. It has no effect if the provider still stores the idempotency
 // key.
-func (m *model) effect(s *state, k int, payload id) {
-	f := &s.facts[k]
+func (m *model) effect(s *state, d, k int) {
+	p, f := &s.dispatchers[d].d[k], &s.facts[k]
+	payload := m.sentPayload(s, p, k)
+	m.applyEvent(s, m.outboxInfo[p.box.c].event)
 	known := f.storedAt != 0 && int(s.now-f.storedAt) < m.window
 	if m.keyed && known && f.storedPayload == payload {
 		return

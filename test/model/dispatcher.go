@@ -72,6 +72,7 @@ type delivery struct {
 	startAt      instant // When the attempt began.
 	outboxRead   bool    // The outbox was re-read after the claim, or did not need to be.
 	frozen       bool    // The process was frozen during this attempt.
+	timeoutAt    instant // When the request in flight times out, in a space with a timeout.
 	res          result
 	resAt        instant
 	renewal      uint8   // The state of the renewal.

@@ -100,7 +100,7 @@ func (m *model) claimOf(s *state, d, k int, start instant) id {
 // and applyDecision (controllers/dispatcher/actions.go).
 func (m *model) continueAfterClaim(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
-	proof := p.created && m.outboxInfo[p.box.c].isUntouched() && m.isCacheTrusted(s, p)
+	proof := p.created && m.outboxInfo[p.box.c].isUntouched() && p.lastSentAttempt == 0 && m.isCacheTrusted(s, p)
 	switch {
 	case p.aim == outbox.ApplyDecision:
 		p.put, p.pc = m.decided(s, d, k), toDecide
@@ -143,6 +143,9 @@ func (m *model) decideAgain(s *state, d, k int) {
 	}
 	p.box, p.now, p.outboxRead = s.boxes[k].newest(), s.now, true
 	p.box.at = 0
+	if k == m.deletionSlot { // This is a second request, but a deleted item does not return in between.
+		p.item, p.confirmed = s.items[m.slots[k].item].cur, true
+	}
 	q := m.decisionKeyOf(s, d, k)
 	q.claimed, q.lost, q.hasUnsentAttempt = true, p.lost, m.hasUnsentAttempt(d, p)
 	v := m.decide(q)

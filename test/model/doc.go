@@ -4,7 +4,7 @@
 // Package model is an exhaustive model checker for the delivery protocol. It explores every interleaving of two
 // entrants (processes that run the WorkItem controller), two dispatchers, the API server and a provider. It injects
 // crashes at any instant, lost responses, frozen processes, stale caches, clock skew, expiring claims, edits of the
-// item and manual decisions about an outbox.
+// item, its deletion, a backup and restore, and manual decisions about an outbox.
 //
 // The model does not reimplement the protocol. All decisions come from the pure functions of the production rule
 // packages (lifecycle, outbox, claim and outcome in internal/rules). Only the controllers around them, that is, the
@@ -12,10 +12,11 @@
 // to the API server or the provider, plus everything up to the next request.
 //
 // A space (spaces.go) has a budget that limits how often the environment interferes. Every state within the budget is
-// visited once, breadth first, up to the space's depth if it has one. Each step checks the invariants I1 to I12
+// visited once, breadth first, up to the space's depth if it has one. Each step checks the invariants I1 to I15
 // (invariants.go). Each state is also run without further interference until it is quiescent (drain.go). By then every
 // notification must be finished and reported with a correct guarantee (I9, I11), and restarted processes must change
-// nothing (I10). The first violation is reported with the shortest trace that leads to it.
+// nothing (I10). An overdue item must be acknowledged or alerting (I13), and any other must have no open incident (I14).
+// The first violation is reported with the shortest trace that leads to it.
 //
 // The model makes these simplifications:
 //
@@ -30,6 +31,8 @@
 //     not break any invariant of the outbox.
 //   - Reminders and repeats are delivered like any other notification. They differ only in when they are due, which
 //     TestYearMatchesReferenceModel (internal/rules/lifecycle/simulation_test.go) covers.
+//   - No cache lags while a deletion resolve waits for a trigger in flight. A dispatcher whose cache shows a deleted item
+//     for longer than that wait could still send the trigger.
 //   - Indistinguishable states are merged: identical processes are interchangeable (encoding.go), and times that are never
 //     compared again are dropped (normalize.go). Both reductions are tested against unreduced states.
 //

@@ -6,7 +6,7 @@ package model
 import "fmt"
 
 // Draining a state checks liveness. No more faults are injected, every request succeeds, and time advances to the next
-// timer until the system is quiescent. The final state is checked against I9 to I11, and then every process is
+// timer until the system is quiescent. The final state is checked against I9 to I14, and then every process is
 // restarted on the same data.
 
 // maxDrainSteps is the number of steps after which a drain is considered not to terminate.
@@ -56,6 +56,17 @@ func (m *model) drain(s *state, enc *encoder, known drained, trace func(step, *s
 	return ""
 }
 
+// settle runs a state until it is quiescent.
+func (m *model) settle(s *state) {
+	for range maxDrainSteps {
+		m.runNoOpReconciles(s)
+		if _, moved := m.drainStep(s); !moved {
+			return
+		}
+	}
+	panic("the history of the space does not become quiescent")
+}
+
 // checkQuiescentState checks a quiescent state and then restarts every process. Reconciling the same data again must
 // cause no writes and no requests to the provider (I10).
 func (m *model) checkQuiescentState(s *state) string {
@@ -63,15 +74,7 @@ func (m *model) checkQuiescentState(s *state) string {
 		return reason
 	}
 	again := *s
-	for d := range again.dispatchers {
-		m.restartDispatcher(&again, d)
-	}
-	for e := range again.entrants {
-		again.entrants[e] = entrant{}
-		for i := range m.itemCount {
-			again.entrants[e].p[i].dirty = true
-		}
-	}
+	m.restartProcesses(&again)
 	before := again
 	for range maxDrainSteps {
 		m.runNoOpReconciles(&again)
@@ -125,8 +128,7 @@ func (m *model) drainStep(s *state) (st step, moved bool) {
 		return step{actor: actorWorld, what: providerCreated}, true
 	}
 	for k := range m.slots {
-		if s.boxes[k].cur == 0 && s.leases[k].cur != 0 {
-			m.collectLease(s, k)
+		if m.collectGarbage(s, k) {
 			return step{actor: actorWorld, what: collects, index: uint8(k)}, true
 		}
 	}

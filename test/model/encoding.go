@@ -41,6 +41,7 @@ func (e *encoder) sum(s *state) sum {
 func (e *encoder) state(b []byte, s *state) []byte {
 	l := &s.left
 	b = append(b, byte(s.now>>8), byte(s.now), l.Ticks, l.Long, l.Crashes, l.LostCalls, l.LostWrites, l.Stalls, l.Stale, l.Rejections, l.Edits, l.Decisions, bit(s.provider))
+	b = put(append(b, bit(s.isSilenced)), uint16(s.backup))
 	for i := range e.m.itemCount {
 		b = s.items[i].encode(b)
 		b = append(b, s.begun[i], s.due[i])
@@ -50,6 +51,7 @@ func (e *encoder) state(b []byte, s *state) []byte {
 		b = s.leases[k].encode(b)
 		f := &s.facts[k]
 		b = append(b, bit(f.intended)|bit(f.created)<<1|bit(f.collected)<<2|bit(f.ambiguous)<<3, f.calls, f.effects, byte(f.attemptHolder), f.number)
+		b = append(b, bit(f.isResolveSent)|bit(f.hasCreateFailed)<<1|byte(f.incident)<<2)
 		b = put(b, uint16(f.storedPayload), uint16(f.storedAt), uint16(f.payload), uint16(f.barrier))
 	}
 	for d := range s.dispatchers {
@@ -122,7 +124,8 @@ func (e *encoder) dispatcher(b []byte, w *dispatcher) []byte {
 		}
 		b = append(b, byte(p.aim), byte(p.act), p.num, byte(p.res), p.renewal, byte(p.lost.holder), e.m.ending(p.end))
 		b = put(b, uint16(p.now), uint16(p.box.c), uint16(p.box.next), uint16(p.item), uint16(p.put), uint16(p.lease.c), uint16(p.lease.at),
-			uint16(p.start), uint16(p.ends), uint16(p.startAt), uint16(p.resAt), uint16(p.renewalStart), uint16(p.lost.since))
+			uint16(p.start), uint16(p.ends), uint16(p.startAt), uint16(p.resAt), uint16(p.renewalStart),
+			uint16(p.lost.since), uint16(p.timeoutAt))
 	}
 	return b
 }

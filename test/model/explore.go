@@ -12,7 +12,7 @@ type exploration struct {
 	// visited.
 	depth    int
 	complete bool
-	// gaps counts the requests of processes that were frozen for longer than their claim, which is the documented gap.
+	// gaps counts the steps that only a documented limit of the guarantees permits.
 	gaps    int
 	seconds float64
 	// violation is the first violation found, and trace the shortest path to it.

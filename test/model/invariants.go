@@ -4,10 +4,10 @@
 package model
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // reportViolation records that the current step violates an invariant. Only the first violation is kept.
@@ -20,6 +20,10 @@ func (m *model) reportViolation(format string, args ...any) {
 // checkItem runs before a WorkItem is written.
 func (m *model) checkItem(s *state, i int, put id, begins int32) {
 	before, after := &m.itemInfo[s.items[i].cur], &m.itemInfo[put]
+	m.checkAdoption(s.items[i].cur, put)
+	if after.acknowledged && !before.acknowledged && !m.pagerDuty {
+		m.beginSilence(s, after)
+	}
 	if begins > 0 {
 		bit := uint8(1) << begins
 		switch {
@@ -46,7 +50,7 @@ func (m *model) checkItem(s *state, i int, put id, begins int32) {
 		if before.intents&bit == 0 {
 			continue
 		}
-		if after.intents&bit == 0 && (before.open&bit != 0 || before.intent[k].Occurrence >= after.occurrence) {
+		if after.intents&m.findAliases(k) == 0 && (before.open&bit != 0 || before.intent[k].Occurrence >= after.occurrence) {
 			m.reportViolation("I9: the intent of %s is removed from the item while %s", m.slotName(k), before.intent[k].Phase)
 		}
 		if before.open&bit == 0 && after.open&bit != 0 && s.boxes[k].cur == 0 {
@@ -67,6 +71,7 @@ func (m *model) checkCreated(s *state, k int, put id) {
 	if ob := m.boxes.get(put); ob.Spec.IdempotencyKey != m.identity(k).Key() || ob.Name != m.identity(k).Name() {
 		m.reportViolation("I3: the outbox %s has the key %s", ob.Name, ob.Spec.IdempotencyKey)
 	}
+	m.checkNotRepeated(s, k)
 	f.created = true
 }
 
@@ -122,6 +127,9 @@ func (m *model) checkOutcome(s *state, d, k int, put id) {
 
 // checkDeleted runs before an outbox is garbage-collected.
 func (m *model) checkDeleted(s *state, k int) {
+	if k == m.deletionSlot || m.isOrphan(s, k) {
+		return // There is no report to wait for.
+	}
 	i := m.slots[k].item
 	item, box := &m.itemInfo[s.items[i].cur], &m.outboxInfo[s.boxes[k].cur]
 	if !box.finished || box.phase == v1alpha1.OutboxHeld {
@@ -145,7 +153,15 @@ func (m *model) checkRequest(s *state, d, k int) {
 	p, f := &s.dispatchers[d].d[k], &s.facts[k]
 	me := holderNames[self(d)]
 	box := &m.outboxInfo[s.boxes[k].cur]
-	if !f.intended {
+	if m.pagerDuty {
+		m.checkIncidentEvent(s, d, k)
+	} else {
+		m.checkOrder(s, d, k)
+	}
+	if m.isOrphan(s, k) && s.boxes[k].cur == 0 {
+		return // The garbage collector has deleted the outbox, and deletes its claim.
+	}
+	if !f.intended && k != m.deletionSlot {
 		m.reportViolation("I2: %s sends a request, but there is no committed intent", me)
 	}
 	if reason := m.findClaimViolation(s, d, k); reason != "" {
@@ -157,7 +173,6 @@ func (m *model) checkRequest(s *state, d, k int) {
 	case box.finished:
 		m.reportUnlessFrozen(p, "I5: %s sends a request, but the outbox is %s", me, box.phase)
 	}
-	m.checkOrder(s, d, k)
 	m.checkOverlap(s, d, k)
 	if s.now < f.barrier {
 		m.reportUnlessFrozen(p, "I12: %s sends a request %d s before the claim of an ambiguous attempt expires", me, f.barrier-s.now)
@@ -270,11 +285,11 @@ func (m *model) findFinalStateViolation(s *state) string {
 		}
 	}
 	for i := range m.itemCount {
-		if item := m.items.get(s.items[i].cur); lifecycle.IsActive(item) && item.Status.Phase == "" {
+		if item := &m.itemInfo[s.items[i].cur]; item.active && item.phase == "" {
 			return "I9: an item that is due is not Overdue"
 		}
 	}
-	return ""
+	return cmp.Or(m.findLastingSilence(s), m.findStrandedIncident(s))
 }
 
 // findMissingNotification describes a notification that is required but was not sent: an escalation of an
@@ -287,6 +302,9 @@ func (m *model) findMissingNotification(s *state, k int) string {
 			return fmt.Sprintf("I9: the item is unacknowledged, but %s is not sent", m.slotName(k))
 		}
 	case v1alpha1.TransitionOverdue:
+		if m.pagerDuty {
+			return "" // See findStrandedIncident.
+		}
 		for o := range m.slots {
 			if m.slots[o].transitionOrDefault() == v1alpha1.TransitionCleared && !item.active && f.effects > 0 && s.facts[o].effects == 0 {
 				return fmt.Sprintf("I9: the item is %s, and %s is not sent", item.phase, m.slotName(o))

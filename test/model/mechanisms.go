@@ -34,6 +34,10 @@ const (
 	sourceRead
 	requeueAfterRequest
 	clearedLast
+	repeatAfterSilence
+	deletionResolve
+	activationDelay
+	restoredStatus
 	mechanismCount
 )
 
@@ -43,7 +47,8 @@ func (m mechanism) String() string {
 		"the read after the claim", "the observed expiry", "the timely cancellation", "the fence", "the count before the request",
 		"the stable key", "the frozen body", "the retained claim", "the ambiguous outcome", "the report before the collection",
 		"the collection delay", "the final report", "the read before an outbox is recreated", "the requeue after a request",
-		"the ordering of a Cleared",
+		"the ordering of a Cleared", "the repeat after an acknowledgement", "the deletion resolve", "the delay after a deletion",
+		"the restored status",
 	}[m]
 }
 
@@ -70,6 +75,10 @@ func (m mechanism) describeAbsence() string {
 		"an outbox is recreated from a cached item",
 		"an outbox is not requeued after its request",
 		"a Cleared may be sent before the notification that it clears has finished",
+		"the end of an acknowledgement causes no repeat",
+		"an incident gets no deletion resolve",
+		"a deletion resolve is sent as soon as the item is gone",
+		"an item is restored without its status",
 	}[m]
 }
 

@@ -29,6 +29,10 @@ var expectedViolations = map[mechanism]struct{ space, breaks string }{
 	sourceRead:          {"collection, stale caches", "I3: the outbox of report, occurrence 1, to ops is created a second time"},
 	requeueAfterRequest: {"rejected", "I9: the intent of report, occurrence 1, to ops stays Recorded"},
 	clearedLast:         {"cleared", "I9: d1 sends "},
+	repeatAfterSilence:  {"acknowledgement expires", "I13: the item is overdue and unacknowledged, but no incident alerts"},
+	deletionResolve:     {"deleted", "I14: the incident of report, occurrence 1, to ops stays open"},
+	activationDelay:     {"deleted", "I14: d2 triggers the incident of report, occurrence 1, to ops after its resolve"},
+	restoredStatus:      {"restored after the delivery", "I15: report, occurrence 1, to ops gets an outbox"},
 }
 
 // TestDisablingAMechanismViolatesAnInvariant tests the model checker itself: if it misses these defects, it would also

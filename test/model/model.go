@@ -8,15 +8,16 @@ type model struct {
 	*rules
 	violation string
 	// gaps counts the requests of processes that were frozen for longer than their claim between their last check and
-	// the network.
+	// the network, and the acknowledgements that may end silently (see beginSilence).
 	gaps int
 }
 
 func newModel(c *config) *model { return &model{rules: newRules(c)} }
 
-// initialState returns the state at startTime: the items are due and have not been reconciled.
+// initialState returns the first state of the space. Unless the space is settled, the items are due and have not been
+// reconciled.
 func (m *model) initialState() state {
-	s := state{now: startTime, left: m.budget, provider: !m.providerInitiallyMissing}
+	s := state{now: startTime, provider: !m.providerInitiallyMissing}
 	for i := range m.itemCount {
 		s.items[i] = register{cur: m.initialItem(i), at: startTime}
 		s.due[i] = 1
@@ -27,6 +28,20 @@ func (m *model) initialState() state {
 	for d := range s.dispatchers {
 		s.dispatchers[d].startedAt = startTime
 	}
+	if m.isSettled {
+		m.settle(&s)
+	}
+	for _, e := range m.history {
+		must(m.applyEdit(&s, 0, e), "the user cannot make the edit %q", e)
+		m.settle(&s)
+	}
+	if m.isItemUncached {
+		s.items[0].n = 1
+		for d := range s.dispatchers {
+			s.dispatchers[d].behind.items[0] = 1
+		}
+	}
+	s.left = m.budget
 	return s
 }
 

@@ -4,8 +4,10 @@
 package model
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
@@ -77,8 +79,10 @@ func toInstant(t time.Time, skew int) instant {
 type rules struct {
 	*config
 	// timeless caches config.isTimeless.
-	timeless  bool
-	providers [maxSlots]*v1alpha1.NotificationProvider
+	timeless bool
+	// deletionSlot is the slot of the deletion resolve, or -1.
+	deletionSlot int
+	providers    [maxSlots]*v1alpha1.NotificationProvider
 
 	items    *pool[*v1alpha1.WorkItem]
 	boxes    *pool[*v1alpha1.NotificationOutbox]
@@ -107,6 +111,7 @@ func newRules(c *config) *rules {
 		plans: map[planKey]plan{}, desired: map[desiredKey]id{}, edited: map[editKey]id{},
 		outboxDecisions: map[decisionKey]decision{}, statuses: map[statusKey]id{}, claims: map[claimKey]id{}, renamed: map[renameKey]id{}, endings: map[ending]byte{},
 	}
+	r.deletionSlot = slices.IndexFunc(c.slots, func(s slot) bool { return s.isDeletionResolve })
 	r.items = newPool(func(_ id, item *v1alpha1.WorkItem) { r.itemInfo = append(r.itemInfo, r.summarizeItem(item)) })
 	r.boxes = newPool(func(_ id, ob *v1alpha1.NotificationOutbox) {
 		r.outboxInfo = append(r.outboxInfo, r.summarizeOutbox(ob))
@@ -121,8 +126,8 @@ func newRules(c *config) *rules {
 // providerOf returns the named provider. All providers of a space have the same policy.
 func (c *config) providerOf(name string) *v1alpha1.NotificationProvider {
 	seconds := func(n int) time.Duration { return time.Duration(n) * time.Second }
-	p := wrappers.MakeProvider(name, namespace).With(wrappers.Timeout(seconds(leaseFor))).LeaseDuration(seconds(leaseFor)).
-		Retry(seconds(c.deadline), time.Second, time.Second).TTL(seconds(600)).Keyed(seconds(c.window))
+	p := wrappers.MakeProvider(name, namespace).With(wrappers.Timeout(seconds(cmp.Or(c.timeout, leaseFor)))).
+		LeaseDuration(seconds(leaseFor)).Retry(seconds(c.deadline), time.Second, time.Second).TTL(seconds(600)).Keyed(seconds(c.window))
 	if !c.keyed {
 		p.With(func(p *v1alpha1.NotificationProvider) { p.Spec.Idempotency.Mode = v1alpha1.IdempotencyNone })
 	}
@@ -131,6 +136,11 @@ func (c *config) providerOf(name string) *v1alpha1.NotificationProvider {
 	}
 	if c.capabilities.SendsResolved {
 		p.With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
+	}
+	if c.pagerDuty {
+		p.With(func(p *v1alpha1.NotificationProvider) {
+			p.Spec.Type, p.Spec.Webhook, p.Spec.PagerDuty = v1alpha1.ProviderPagerDuty, nil, &v1alpha1.PagerDutyProvider{}
+		})
 	}
 	return p.Obj()
 }

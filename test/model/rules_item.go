@@ -10,8 +10,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -26,6 +28,8 @@ type itemInfo struct {
 	intents, open, suppressed uint8
 	// acknowledged is true if the item is acknowledged.
 	acknowledged bool
+	// needsDeletionResolve is true if the incident of the first slot may be open.
+	needsDeletionResolve bool
 	// intent is each slot's entry in the item's status.
 	intent [maxSlots]v1alpha1.Intent
 	// violation describes the invariant that this version violates by itself.
@@ -35,6 +39,7 @@ type itemInfo struct {
 func (r *rules) summarizeItem(item *v1alpha1.WorkItem) itemInfo {
 	st := &item.Status
 	info := itemInfo{phase: st.Phase, occurrence: st.Occurrence, active: lifecycle.IsActive(item), acknowledged: intent.IsAcknowledged(item)}
+	info.needsDeletionResolve = intent.FindIncident(item, r.identity(0).Key()).NeedsDeletionResolve
 	for _, in := range st.Notifications {
 		k := r.slotOf(in.OutboxName)
 		must(k >= 0, "the space has no slot for %s", in.OutboxName)
@@ -55,7 +60,7 @@ func (r *rules) summarizeItem(item *v1alpha1.WorkItem) itemInfo {
 	}
 	if st.Phase == v1alpha1.PhaseOverdue {
 		for k := range r.slots {
-			if r.slots[k].transitionOrDefault() == v1alpha1.TransitionOverdue && r.slots[k].occurrence == st.Occurrence && itemNames[r.slots[k].item] == item.Name && info.intents&(1<<k) == 0 {
+			if r.slots[k].transitionOrDefault() == v1alpha1.TransitionOverdue && r.slots[k].occurrence == st.Occurrence && itemNames[r.slots[k].item] == item.Name && info.intents&r.findAliases(k) == 0 {
 				info.violation = "I2: the item is Overdue, and has no intent to notify " + r.slots[k].provider
 			}
 		}
@@ -85,7 +90,7 @@ func (r *rules) initialItem(i int) id {
 		case s.item != i:
 		case s.transitionOrDefault() == v1alpha1.TransitionEscalated:
 			item.Spec.Escalations = []v1alpha1.EscalationStep{{Notify: []v1alpha1.NotifyTarget{target}}}
-		case !slices.Contains(item.Spec.Notify, target):
+		case s.transitionOrDefault() == v1alpha1.TransitionOverdue && !slices.Contains(item.Spec.Notify, target):
 			item.Spec.Notify = append(item.Spec.Notify, target)
 		}
 	}
@@ -146,6 +151,11 @@ func (r *rules) plan(q planKey) plan {
 		}
 	}
 	d := lifecycle.Evaluate(item, f.Providers, now)
+	if r.off == repeatAfterSilence {
+		d.Fired = slices.DeleteFunc(d.Fired, func(fired lifecycle.Firing) bool {
+			return fired.Cause == v1alpha1.RepeatAcknowledgementEnded
+		})
+	}
 	next := lifecycle.NextStatus(f, d)
 	p := plan{changed: d.IsUrgent(item) && next.ShouldWrite, write: next.ShouldWrite, requeueAt: r.requeueTime(d, next, now, q.skew), reopened: reopened}
 	for _, in := range lifecycle.FindUnverified(item, d) {
@@ -221,10 +231,25 @@ func (r *rules) newOutbox(item id, k int) id {
 	}
 	from := r.items.get(item)
 	in := &r.itemInfo[item].intent[k]
-	ob := wrappers.Desired(from, in, r.providers[k])
+	ob := outbox.New(from, in, r.renderPayload(from, in, k))
 	ob.UID, ob.Generation = outboxUID(k), 1
 	r.desired[q] = r.boxes.put(ob)
 	return r.desired[q]
+}
+
+// renderPayload mirrors renderPayload (controllers/workitem/payload.go), as far as PagerDuty depends on it.
+func (r *rules) renderPayload(item *v1alpha1.WorkItem, in *v1alpha1.Intent, k int) v1alpha1.Payload {
+	event := message.NewEvent(item, in)
+	for _, trigger := range intent.ReferencedBy(item.Status.Notifications, in) {
+		if in.Transition == v1alpha1.TransitionCleared {
+			event.Data.Clears = append(event.Data.Clears, trigger.IdempotencyKey)
+		} else if in.Transition == v1alpha1.TransitionAcknowledged {
+			event.Data.Acknowledges = trigger.IdempotencyKey
+		}
+	}
+	payload, err := provider.RenderPayload(r.providers[k], event)
+	must(err == nil, "rendering %s: %v", in.OutboxName, err)
+	return payload
 }
 
 type editKey struct {
@@ -250,10 +275,15 @@ func (r *rules) edit(q editKey) id {
 		item.Spec.DueTime = &metav1.Time{Time: toWallTime(q.now+dueSoon, 0)}
 	case retitle:
 		item.Spec.Title = "Another title"
-	case acknowledge:
-		if item.Status.Phase == v1alpha1.PhaseOverdue {
-			item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{Occurrence: item.Status.Occurrence, Phase: item.Status.Phase}
+	case acknowledge, acknowledgeBriefly:
+		ack := &v1alpha1.Acknowledgement{UID: item.UID, Occurrence: item.Status.Occurrence, Phase: item.Status.Phase}
+		if q.edit == acknowledgeBriefly {
+			ack.Until = &metav1.Time{Time: toWallTime(q.now+tick, 0)}
 		}
+		if item.Status.Phase == v1alpha1.PhaseOverdue {
+			item.Spec.Acknowledgement = ack
+		}
+	case remove, backUp, restore: // See applyEdit.
 	case unacknowledge:
 		item.Spec.Acknowledgement = nil
 	}

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	providertypes "github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -35,6 +36,7 @@ type outboxInfo struct {
 	first              instant
 	// payload is the idempotency key and body to send.
 	payload id
+	event   incidentEvent
 	// violation describes the invariant that this version violates by itself.
 	violation string
 }
@@ -46,7 +48,7 @@ func (r *rules) summarizeOutbox(ob *v1alpha1.NotificationOutbox) outboxInfo {
 	info := outboxInfo{
 		phase: st.Phase, finished: apiutil.IsFinished(st), arrived: apiutil.MayHaveArrived(ob), attempts: uint8(st.Attempts), decided: st.Decision != nil, scheduled: st.NextAttemptTime != nil,
 		annotated: ob.Annotations[v1alpha1.AnnotationDecision] != "", guarantee: st.Guarantee,
-		payload: r.payloads.put(ob.Spec.IdempotencyKey + " " + ob.Spec.Payload.Body),
+		payload: r.payloads.put(ob.Spec.IdempotencyKey + " " + ob.Spec.Payload.Body), event: r.parseIncidentEvent(ob),
 	}
 	if st.Decision != nil {
 		info.decision = st.Decision.Action
@@ -172,6 +174,9 @@ func (r *rules) decide(q decisionKey) decision {
 		return v
 	}
 	f := outbox.Facts{Outbox: r.boxes.get(q.box), Item: r.items.get(q.item), IsItemLive: q.confirmed, Now: toWallTime(q.now, q.skew)}
+	if q.slot == r.deletionSlot {
+		f.ResolvedIncident = providertypes.ParseResolve(f.Outbox)
+	}
 	if q.provided {
 		f.Provider = r.providers[q.slot]
 		if p := r.pauses.get(q.pause); providerhealth.IsPauseInForce(p, f.Provider, f.Now) {
@@ -184,6 +189,9 @@ func (r *rules) decide(q decisionKey) decision {
 		asked.Outbox.Status = outbox.RecordLostAttempt(f.Outbox, q.lost.rule())
 	}
 	d := outbox.Decide(asked)
+	if r.off == activationDelay && d.Reason == v1alpha1.ReasonResolvingAfterDeletion {
+		d.At = f.Now
+	}
 	v := decision{action: d.Action, at: toInstant(d.At, q.skew), end: ending{d.Phase, d.Reason}}
 	if r.off == reportFirst && d.Action == outbox.Ignore && apiutil.IsFinished(&f.Outbox.Status) {
 		unreported := asked

@@ -14,8 +14,22 @@ var (
 	twoItems     = []slot{{item: 0, occurrence: 1, provider: "ops"}, {item: 1, occurrence: 1, provider: "ops"}}
 	twoProviders = []slot{{item: 0, occurrence: 1, provider: "boss"}, {item: 0, occurrence: 1, provider: "ops"}}
 	andClear     = []slot{{item: 0, occurrence: 1, provider: "ops"}, {item: 0, occurrence: 1, provider: "ops", transition: v1alpha1.TransitionCleared}}
-	oneStep      = []slot{{item: 0, occurrence: 1, provider: "ops", transition: v1alpha1.TransitionEscalated}}
+	oneStep      = []slot{slotFor(v1alpha1.TransitionEscalated), repeatSlot}
+
+	triggerSlot, acknowledgeSlot = slotFor(v1alpha1.TransitionOverdue), slotFor(v1alpha1.TransitionAcknowledged)
+	repeatSlot, resolveSlot      = slotFor(v1alpha1.TransitionRepeated), slotFor(v1alpha1.TransitionCleared)
+	dormantSlot                  = slot{occurrence: 1, provider: "ops", transition: v1alpha1.TransitionCleared, isDeletionResolve: true}
 )
+
+func slotFor(transition v1alpha1.Transition) slot {
+	return slot{occurrence: 1, provider: "ops", transition: transition}
+}
+
+// restored returns the slot of the same notification after a restore.
+func (s slot) restored() slot {
+	s.isRestored = true
+	return s
+}
 
 // option changes a configuration.
 type option func(*config)
@@ -48,6 +62,27 @@ func withIncidents(c *config) {
 	c.capabilities = intent.Capabilities{OpensIncidents: true, SendsResolved: true, SendsAcknowledged: true}
 }
 
+// withPagerDuty sets the slots of a space whose provider is PagerDuty. The first slot must be triggerSlot.
+func withPagerDuty(slots ...slot) option {
+	return func(c *config) {
+		withIncidents(c)
+		c.pagerDuty, c.slots = true, slots
+	}
+}
+
+// shortTimeout makes a request time out within one tick, so that a deletion resolve waits for three.
+func shortTimeout(c *config) { c.timeout = 2 }
+func uncachedItem(c *config) { c.isItemUncached = true }
+
+// settledAfter skips the interleavings of the first notification and of some edits, which other spaces cover.
+func settledAfter(history ...edit) option {
+	return func(c *config) { c.isSettled, c.history = true, history }
+}
+
+func scripted(edits ...edit) option {
+	return func(c *config) { c.isScripted, c.edits = true, edits }
+}
+
 func rejecting(statuses ...int) option { return func(c *config) { c.rejectionStatuses = statuses } }
 func editing(edits ...edit) option     { return func(c *config) { c.edits = edits } }
 func over(slots []slot) option         { return func(c *config) { c.slots = slots } }
@@ -56,7 +91,39 @@ func upTo(depth int) option            { return func(c *config) { c.depth = dept
 func items(n int) option { return func(c *config) { c.itemCount = n } }
 
 // spaces returns the configurations to explore.
-func spaces() []*config {
+func spaces() []*config { return append(listDeliverySpaces(), listIncidentSpaces()...) }
+
+// listIncidentSpaces returns the spaces for I13 to I15.
+func listIncidentSpaces() []*config {
+	replacement := withPagerDuty(triggerSlot, acknowledgeSlot, repeatSlot, resolveSlot)
+	return []*config{
+		space("acknowledgement expires", budget{Ticks: 1, LostCalls: 1, Edits: 1},
+			replacement, settledAfter(), editing(acknowledgeBriefly), upTo(17)),
+		space("incident replaced", budget{Crashes: 1, Stale: 1, LostWrites: 1, Edits: 1},
+			replacement, settledAfter(acknowledge), editing(unacknowledge), upTo(16)),
+		space("deleted", budget{Ticks: 3, Edits: 1},
+			withPagerDuty(triggerSlot, dormantSlot), shortTimeout, editing(remove), upTo(12)),
+		space("deleted, crash and lost responses", budget{Crashes: 1, LostCalls: 1, LostWrites: 1, Edits: 1},
+			withPagerDuty(triggerSlot, dormantSlot), shortTimeout, editing(remove), upTo(13)),
+		space("completed and deleted, stale caches", budget{Ticks: 1, Stale: 2, Edits: 2},
+			withPagerDuty(triggerSlot, resolveSlot, dormantSlot), shortTimeout, settledAfter(), uncachedItem,
+			editing(complete, remove), upTo(10)),
+		space("restored", budget{Crashes: 1, Edits: 3},
+			withPagerDuty(triggerSlot, triggerSlot.restored(), resolveSlot.restored(), dormantSlot),
+			scripted(backUp, restore, complete), upTo(15)),
+		space("restored after the delivery", budget{Crashes: 1, Stale: 1, Edits: 3},
+			withPagerDuty(triggerSlot, triggerSlot.restored(), resolveSlot.restored(), dormantSlot),
+			settledAfter(), scripted(backUp, restore, complete), upTo(15)),
+		space("restored after the completion", budget{Stale: 1, LostCalls: 1, LostWrites: 1, Edits: 3},
+			withPagerDuty(triggerSlot, resolveSlot, resolveSlot.restored()), settledAfter(), scripted(complete, backUp, restore), upTo(14)),
+		space("restored while acknowledged", budget{Crashes: 1, Stale: 1, Edits: 3},
+			withPagerDuty(triggerSlot, acknowledgeSlot, repeatSlot.restored(), resolveSlot.restored()),
+			settledAfter(acknowledge), scripted(backUp, restore, unacknowledge), upTo(18)),
+	}
+}
+
+// listDeliverySpaces returns the spaces for I1 to I12.
+func listDeliverySpaces() []*config {
 	return []*config{
 		space("claims", budget{Ticks: 4}),
 		space("crash and lost response, keyed, Retry", budget{Ticks: 3, Crashes: 1, LostCalls: 1}),

@@ -112,6 +112,12 @@ type fact struct {
 	// attemptHolder and number identify the latest attempt.
 	attemptHolder holderID
 	number        uint8
+	// incident is the state of the incident with this notification's key. isResolveSent is true once a request to
+	// resolve it was sent.
+	incident      incidentState
+	isResolveSent bool
+	// hasCreateFailed is true if the last attempt to create a deletion resolve failed.
+	hasCreateFailed bool
 }
 
 // state is the whole system at one instant.
@@ -127,6 +133,10 @@ type state struct {
 	facts       [maxSlots]fact
 	entrants    [2]entrant
 	dispatchers [2]dispatcher
+	// backup is the first item as the user backed it up.
+	backup id
+	// isSilenced is true if no notification has arrived since the first item was acknowledged. Only the invariants use it.
+	isSilenced bool
 }
 
 // self returns the identity of dispatcher d.

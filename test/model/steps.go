@@ -74,7 +74,8 @@ func (m *model) nextEntrant(s *state, e int, emit func(step, *state)) {
 		}
 		busy = true
 		st.what = requests
-		m.requests(s, st, p.pc == toCommit || p.pc == toCreate || p.pc == toReport, emit, func(n *state, f apiResult) { m.stepItem(n, e, i, f) })
+		isWrite := p.pc == toCommit || p.pc == toCreateResolve || p.pc == toCreate || p.pc == toReport
+		m.requests(s, st, isWrite, emit, func(n *state, f apiResult) { m.stepItem(n, e, i, f) })
 	}
 	if busy && s.left.Crashes > 0 {
 		n := *s
@@ -281,7 +282,7 @@ func (m *model) crash(s *state, d int, emit func(step, *state)) {
 		if s.dispatchers[d].d[k].pc == calling {
 			n := *s
 			n.left.Crashes--
-			m.effect(&n, k, m.sentPayload(&n, &n.dispatchers[d].d[k], k))
+			m.effect(&n, d, k)
 			m.restartDispatcher(&n, d)
 			emit(step{actor: actorDispatcher + uint8(d), what: crashes, index: uint8(k), hadEffect: true}, &n)
 		}
@@ -310,6 +311,19 @@ func (m *model) restartDispatcher(s *state, d int) {
 		s.dispatchers[d].d[k].dirty = true
 	}
 	m.exchange(s, false, self(d))
+}
+
+// restartProcesses replaces every process with a new one.
+func (m *model) restartProcesses(s *state) {
+	for d := range s.dispatchers {
+		m.restartDispatcher(s, d)
+	}
+	for e := range s.entrants {
+		s.entrants[e] = entrant{}
+		for i := range m.itemCount {
+			s.entrants[e].p[i].dirty = true
+		}
+	}
 }
 
 // nextOutboxReconcile begins reconciliations of an outbox.
@@ -383,9 +397,9 @@ func (m *model) nextEnvironment(s *state, emit func(step, *state)) {
 		emit(step{actor: actorWorld, what: providerCreated}, &n)
 	}
 	for k := range m.slots {
-		if s.boxes[k].cur == 0 && s.leases[k].cur != 0 {
+		if m.hasGarbage(s, k) {
 			n := *s
-			m.collectLease(&n, k)
+			m.collectGarbage(&n, k)
 			emit(step{actor: actorWorld, what: collects, index: uint8(k)}, &n)
 		}
 	}
@@ -411,19 +425,39 @@ func (m *model) timeOutReconciles(s *state) {
 }
 
 func (m *model) nextEdit(s *state, i int, emit func(step, *state)) {
-	for _, e := range m.edits {
-		put := m.edit(editKey{item: s.items[i].cur, edit: e, now: s.now})
-		if put == 0 {
+	for nth, e := range m.edits {
+		if m.isScripted && nth != int(m.budget.Edits-s.left.Edits) {
 			continue
 		}
-		n := *s
-		n.left.Edits--
-		if e == reopen || e == activate {
-			n.due[i]++
+		if n := *s; m.applyEdit(&n, i, e) {
+			n.left.Edits--
+			emit(step{actor: actorUser, what: edits, index: uint8(i), arg: uint8(e)}, &n)
 		}
-		m.writeItem(&n, i, put, 0)
-		emit(step{actor: actorUser, what: edits, index: uint8(i), arg: uint8(e)}, &n)
 	}
+}
+
+// applyEdit makes a user's edit, and reports whether that was possible and changed anything.
+func (m *model) applyEdit(s *state, i int, e edit) bool {
+	switch {
+	case s.items[i].cur == 0:
+		return false
+	case e == backUp:
+		s.backup = s.items[i].cur
+	case e == restore:
+		m.restoreBackup(s)
+	case e == remove:
+		m.storeItem(s, i, 0)
+	default:
+		put := m.edit(editKey{item: s.items[i].cur, edit: e, now: s.now})
+		if put == 0 {
+			return false
+		}
+		if e == reopen || e == activate {
+			s.due[i]++
+		}
+		m.writeItem(s, i, put, 0)
+	}
+	return true
 }
 
 func (m *model) nextDecision(s *state, k int, emit func(step, *state)) {

@@ -8,6 +8,11 @@ package model
 
 func (m *model) writeItem(s *state, i int, put id, begins int32) {
 	m.checkItem(s, i, put, begins)
+	m.storeItem(s, i, put)
+}
+
+// storeItem stores an item, or deletes it if put is 0.
+func (m *model) storeItem(s *state, i int, put id) {
 	s.write(itemKind, i, put)
 	for e := range s.entrants {
 		p := &s.entrants[e].p[i]

@@ -69,6 +69,7 @@ func (m *model) actorName(a uint8) string {
 
 var requestNames = map[uint8]string{
 	toObserve: "reads the outbox from the API server", toCommit: "writes the item's status",
+	toConfirmIncident: "reads the item to confirm its incident", toCreateResolve: "creates the deletion resolve",
 	toSource: "reads the item from the API server", toCreate: "creates the outbox", toFind: "reads the existing outbox",
 	toReport: "writes the remaining changes to the item's status", toWrite: "writes why the outbox is waiting",
 	toConfirm: "reads the item from the API server", toReadLease: "reads the Lease from the API server", toClaim: "writes the Lease",
@@ -128,7 +129,7 @@ func (m *model) describeAction(st step, before *state) string {
 	case providerCreated:
 		return "the provider is created"
 	case collects:
-		return "the garbage collector deletes the Lease" + suffix
+		return "the garbage collector runs" + suffix
 	}
 	return "?"
 }
@@ -140,7 +141,7 @@ func (m *model) resultName(st step) string {
 	}
 	switch result(st.arg) {
 	case cancelled:
-		return "cancels its request because its claim is expiring" + effect
+		return "cancels its request because it times out or its claim is expiring" + effect
 	case responseLost:
 		return "gets no response to its request" + effect
 	case accepted:
@@ -183,6 +184,9 @@ func (m *model) describeChanges(before, after *state) (out []string) {
 }
 
 func (m *model) describeItem(c id) string {
+	if c == 0 {
+		return "is deleted"
+	}
 	info := &m.itemInfo[c]
 	text := fmt.Sprintf("%s, occurrence %d", info.phase, info.occurrence)
 	if info.phase == "" {

@@ -10,6 +10,8 @@ const (
 	idle uint8 = iota
 	toObserve
 	toCommit
+	toConfirmIncident
+	toCreateResolve
 	toSource
 	toCreate
 	toFind
@@ -53,9 +55,13 @@ func (m *model) reconcileItem(s *state, e, i int, at cacheVersions) {
 	p := &s.entrants[e].p[i]
 	*p = reconciliation{now: m.normalizeInstant(s.now), item: s.items[i].back(at.item), missing: !s.provider}
 	p.item.at, p.item.next = 0, 0
+	if p.item.c == 0 {
+		p.finishReconcile(0)
+		return
+	}
 	intents := m.itemInfo[p.item.c].intents
 	for k := range m.slots {
-		if intents&(1<<k) != 0 {
+		if intents&(1<<k) != 0 || k == m.deletionSlot {
 			p.boxes[k] = s.boxes[k].back(at.boxes[k]).c
 		}
 	}
@@ -85,7 +91,7 @@ func (m *model) observeNext(s *state, e, i int) {
 		p.pc = toCommit
 		return
 	}
-	m.createMissingOutboxes(s, e, i, 0)
+	m.createDeletionResolve(s, e, i)
 }
 
 // createMissingOutboxes mirrors createMissingOutboxes and getCurrentItem (controllers/workitem/commit.go), starting at
@@ -126,6 +132,10 @@ func (m *model) stepItem(s *state, e, i int, apiRes apiResult) {
 		m.observeNext(s, e, i)
 	case toCommit, toReport:
 		m.commitStatus(s, e, i, apiRes)
+	case toConfirmIncident:
+		m.confirmIncident(s, e, i)
+	case toCreateResolve:
+		m.submitDeletionResolve(s, e, i, apiRes)
 	case toSource:
 		m.getCurrentItem(s, e, i)
 	case toCreate:
@@ -159,7 +169,7 @@ func (m *model) commitStatus(s *state, e, i int, apiRes apiResult) {
 		p.finishReconcile(m.planOf(p, e).requeueAt)
 		return
 	}
-	m.createMissingOutboxes(s, e, i, 0)
+	m.createDeletionResolve(s, e, i)
 }
 
 // fail ends a reconciliation with an error, so it is retried soon.
@@ -195,7 +205,10 @@ func (m *model) createOutbox(s *state, e, i int, apiRes apiResult) {
 		return
 	}
 	box := m.newOutbox(p.source, k)
-	m.storeNewOutbox(s, k, box)
+	// The model has one UID for each slot, so it omits an outbox that is created again after its item was deleted.
+	if !m.isOrphan(s, k) || !s.facts[k].created {
+		m.storeNewOutbox(s, k, box)
+	}
 	if apiRes == apiResponseLost {
 		p.fail()
 		return

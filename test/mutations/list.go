@@ -70,7 +70,7 @@ func load(raw []byte) ([]mutation, error) {
 
 var (
 	namePattern     = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
-	protectsPattern = regexp.MustCompile(`^(I([1-9]|1[0-2])|W[1-5])$`)
+	protectsPattern = regexp.MustCompile(`^(I([1-9]|1[0-5])|W[1-5])$`)
 )
 
 func (m mutation) validate() error {

@@ -100,7 +100,7 @@ func TestEveryGuaranteeAndWindowHasAMutation(t *testing.T) {
 			protected[p] = true
 		}
 	}
-	for n := 1; n <= 12; n++ {
+	for n := 1; n <= 15; n++ {
 		if !protected[fmt.Sprintf("I%d", n)] {
 			t.Errorf("no mutation protects I%d", n)
 		}
@@ -122,8 +122,8 @@ func TestDocsReferToExistingTestsAndMutations(t *testing.T) {
 	}
 	named := regexp.MustCompile("(?m)^\\| (I[0-9]+) [^|]*\\| `(Test[^`]*)` \\| `([^`]*)` \\|")
 	rows := named.FindAllStringSubmatch(string(page), -1)
-	if len(rows) != 12 {
-		t.Errorf("the page has %d guarantees, want 12", len(rows))
+	if len(rows) != 15 {
+		t.Errorf("the page has %d guarantees, want 15", len(rows))
 	}
 	tests := testsIn(t, filepath.Join(root, "test", "integration", "delivery"))
 	for _, dir := range []string{"test/integration/api", "internal/rules/claim", "internal/rules/outbox"} {
@@ -164,7 +164,7 @@ func TestLoadRejectsInvalidMutations(t *testing.T) {
 	for what, c := range map[string]struct{ list, wantErr string }{
 		"a name with a space":        {with("name: a b"), "form"},
 		"the same name twice":        {render(good...) + render(good...), "twice"},
-		"an unknown guarantee":       {with("protects: [I13]"), "I13"},
+		"an unknown guarantee":       {with("protects: [I16]"), "I16"},
 		"no guarantee":               {with("protects: []"), "protects"},
 		"a file outside the module":  {with("file: ../x.go"), "product"},
 		"a test file":                {with("file: x_test.go"), "product"},

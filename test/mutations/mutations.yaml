@@ -876,8 +876,8 @@ mutations:
     mechanism: a Cleared notification waits until its triggers have finished
     change: a Cleared notification can be sent before its trigger, which leaves the incident open
     file: internal/rules/lifecycle/followups.go
-    old: 'return !mayHaveArrived || !isFinished'
-    new: 'return !mayHaveArrived && isFinished'
+    old: 'return !all.mayHaveArrived || !all.isFinished'
+    new: 'return !all.mayHaveArrived && all.isFinished'
     package: ./internal/rules/lifecycle
     tests: ^TestCleared_WaitsForItsTrigger$
 
@@ -932,6 +932,98 @@ mutations:
     new: l.sleep(ctx, 0, r.confirmed)
     package: ./internal/notify/flowcontrol
     tests: ^TestOnlyTheFirstOfTwoRacingReservationsIsGranted$
+
+  # --- User actions, incidents and restores.
+
+  - name: acknowledgement-ends-silently
+    protects: [I13]
+    mechanism: the end of an acknowledgement causes a notification
+    change: an item stays silent after its acknowledgement has expired or was removed
+    file: internal/rules/lifecycle/repeats.go
+    old: 'fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, targets)'
+    new: 'fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, nil)'
+    package: ./test/integration/delivery
+    tests: ^TestI13_EndOfAnAcknowledgementNotifiesOnce$
+
+  - name: acknowledgement-survives-reassignment
+    protects: [I13]
+    mechanism: a reassignment ends the acknowledgement
+    change: the acknowledgement of the previous assignee silences the new one
+    file: internal/rules/lifecycle/acknowledgement.go
+    old: 'endsNow := isReassigned(item) &&'
+    new: 'endsNow := false &&'
+    package: ./internal/rules/lifecycle
+    tests: ^TestReassignment_EndsAcknowledgement$
+
+  - name: given-up-step-ends-acknowledgement
+    protects: [I13]
+    mechanism: a deferred step that is not sent after all is replaced with a repeat
+    change: an acknowledgement ends silently if the dispatcher is superseding its deferred step
+    file: internal/rules/lifecycle/repeats.go
+    old: 'case d.RepeatTime != nil:'
+    new: 'case false:'
+    package: ./internal/rules/lifecycle
+    tests: ^TestAcknowledgementEnd_RepeatsIfTheDeferredStepIsGivenUp$
+
+  - name: no-deletion-resolve
+    protects: [I14]
+    mechanism: each incident has a dormant outbox that resolves it after a deletion
+    change: the incident of a deleted item stays open
+    file: controllers/workitem/reconciler.go
+    old: 'p.createDeletionResolves(ctx)'
+    new: '_ = p.createDeletionResolves'
+    package: ./test/integration/delivery
+    tests: ^TestI14_ItemDeletedWhileNoManagerRanIsResolved$
+
+  - name: deletion-resolve-overtakes-trigger
+    protects: [I14]
+    mechanism: a deletion resolve waits until any request about its item has ended
+    change: the resolve is sent immediately, and a trigger in flight opens the incident again
+    file: internal/rules/outbox/deletion.go
+    old: 'return f.Now.Add(timeout + f.Provider.Spec.LeaseDuration.Duration)'
+    new: 'return f.Now.Add(0 * timeout)'
+    package: ./test/integration/delivery
+    tests: ^TestDeletion_ResolvesOnlyTheIncidentsOfTheDeletedItem$
+
+  - name: incident-resolved-before-its-replacement
+    protects: [I14]
+    mechanism: an acknowledged incident is resolved only after its replacement is sent
+    change: an overdue item has no open incident while the replacement is pending
+    file: internal/rules/lifecycle/incident.go
+    old: 'return i.isSent && in.Transition'
+    new: 'return in.Transition'
+    package: ./internal/rules/lifecycle
+    tests: ^TestRepeated_KeepsAcknowledgedIncidentUntilItsReplacementIsSent$
+
+  - name: restore-repeats-sent-notifications
+    protects: [I15]
+    mechanism: only unfinished notifications get a new key in a restore
+    change: every notification in the backup is sent again
+    file: internal/rules/lifecycle/restore.go
+    old: 'needsOutbox := IsPending(in.Phase) ||'
+    new: 'needsOutbox := in.Phase == v1alpha1.NotificationSent || IsPending(in.Phase) ||'
+    package: ./test/integration/delivery
+    tests: ^TestI15_RestoredItemContinuesWhereTheBackupEnded$
+
+  - name: restore-loses-acknowledgement
+    protects: [I15]
+    mechanism: an acknowledgement may name the UID that the item had before a restore
+    change: a restored item is no longer acknowledged
+    file: internal/rules/lifecycle/acknowledgement.go
+    old: '!intent.HasUID(item, ack.UID)'
+    new: 'ack.UID != item.UID'
+    package: ./internal/rules/lifecycle
+    tests: ^TestRestore_RepeatsNothingAndKeepsAcknowledgement$
+
+  - name: restore-loses-pending-notifications
+    protects: [I15]
+    mechanism: unfinished notifications get a key with the new UID
+    change: a notification that was pending in the backup never gets an outbox
+    file: internal/rules/lifecycle/restore.go
+    old: 'needsOutbox := IsPending(in.Phase) ||'
+    new: 'needsOutbox :='
+    package: ./internal/rules/lifecycle
+    tests: ^TestRestore_RekeysUnfinishedNotifications$
 
   # --- Leader election.
 

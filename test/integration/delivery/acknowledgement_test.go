@@ -15,7 +15,7 @@ import (
 
 // Each item is acknowledged for three hours. Whether the acknowledgement then expires or is removed, one notification
 // follows.
-func TestAcknowledgement_EndNotifiesOnce(t *testing.T) {
+func TestI13_EndOfAnAcknowledgementNotifiesOnce(t *testing.T) {
 	t.Parallel()
 	const repeat, step = "Repeated/AcknowledgementEnded team", "Escalated boss"
 	items := map[string]struct {

@@ -152,7 +152,7 @@ func TestDeletion_ResolvesOnlyTheIncidentsOfTheDeletedItem(t *testing.T) {
 	}
 }
 
-func TestDeletion_ResolvesWhatWasDeletedWhileNoManagerRan(t *testing.T) {
+func TestI14_ItemDeletedWhileNoManagerRanIsResolved(t *testing.T) {
 	t.Parallel()
 	d := newDeletionTest(framework.New(t))
 	m := d.StartManager()

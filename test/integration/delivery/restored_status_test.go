@@ -17,7 +17,7 @@ import (
 )
 
 // The item is recreated with a new UID and its old status, but without its outboxes.
-func TestRestoredStatus_ContinuesWhereTheBackupEnded(t *testing.T) {
+func TestI15_RestoredItemContinuesWhereTheBackupEnded(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	pager := createChannels(env, acceptPost)["pager"]

@@ -45,12 +45,18 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - description: Set if the outbox is sent only when its WorkItem is deleted, to
+        resolve an incident
+      jsonPath: .status.conditions[?(@.reason=="AwaitingDeletion")].reason
+      name: Dormant
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
         description: |-
           NotificationOutbox tracks the delivery of one notification to one provider. The operator creates
-          it from an entry in a WorkItem's status.notifications. Do not create outboxes manually.
+          it from an entry in a WorkItem's status.notifications, or to resolve an incident after its
+          WorkItem is deleted. Do not create outboxes manually.
         properties:
           apiVersion:
             description: |-
@@ -611,7 +617,8 @@ spec:
               receipt:
                 description: |-
                   receipt is the identifier that the receiver assigned to the message, if any. Follow-up
-                  notifications use it, for example to reply in the same thread.
+                  notifications use it, for example to reply in the same thread. An outbox that resolves an
+                  incident after a deletion has the receipt of the notification that opened the incident.
                 maxLength: 1024
                 minLength: 0
                 type: string
@@ -1602,8 +1609,8 @@ spec:
                       rule: self.matches('^#?[^#@\\s\\x00-\\x1f]+$')
                   followUps:
                     description: |-
-                      followUps controls the message that `onEnd: Tell` sends when an item is no longer overdue.
-                      Broadcast (the default) shows it in the channel and mentions the recipient. Quiet keeps it in
+                      followUps controls the messages that `onEnd: Tell` and `onAcknowledge: Notify` send.
+                      Broadcast (the default) shows them in the channel and mentions the recipient. Quiet keeps them in
                       the thread and mentions no one. Reminders, escalations and repeats are always broadcast.
                     enum:
                     - Broadcast
@@ -3113,7 +3120,8 @@ spec:
               conditions:
                 description: |-
                   conditions contains the Ready, Overdue and Notified conditions. Acknowledged, Reconciling,
-                  Stalled and ProviderMissing are present only while they are True.
+                  Stalled, ProviderMissing, IncidentUnresolved and DeletionResolveMissing are present only while
+                  they are True.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -3271,11 +3279,28 @@ spec:
                       maximum: 2147483647
                       minimum: 1
                       type: integer
+                    onEnd:
+                      description: |-
+                        onEnd is Ignore if the notification triggered an incident that is not to be resolved. It stands
+                        in for the provider's spec.onEnd while the provider is missing, and is otherwise omitted.
+                      enum:
+                      - Tell
+                      - Ignore
+                      type: string
                     outboxName:
                       description: outboxName is the name of the NotificationOutbox
                         that delivers the notification.
                       maxLength: 253
                       minLength: 1
+                      type: string
+                    outcome:
+                      description: |-
+                        outcome is Ambiguous if the notification is Superseded but may have triggered its incident, which
+                        must then be resolved. It is omitted otherwise.
+                      enum:
+                      - Accepted
+                      - Rejected
+                      - Ambiguous
                       type: string
                     phase:
                       description: |-
@@ -3419,10 +3444,21 @@ spec:
                 x-kubernetes-validations:
                 - message: reminderDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              reminderPreviousDueTime:
+                description: |-
+                  reminderPreviousDueTime is the value that reminderDueTime had until reminderStartTime. Older
+                  operator versions omit it.
+                format: date-time
+                type: string
+                x-kubernetes-validations:
+                - message: reminderPreviousDueTime must be an RFC 3339 time such as
+                    2026-12-01T09:00:00Z
+                  rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               reminderStartTime:
                 description: |-
                   reminderStartTime is when the operator observed that the due time moved to reminderDueTime.
-                  Reminders that were already due at that time are skipped.
+                  Reminders that were already due at that time are skipped, except that the latest one is sent
+                  if the due time moved earlier.
                 format: date-time
                 type: string
                 x-kubernetes-validations:

@@ -20,6 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
@@ -92,6 +93,18 @@ func (p *reconciliation) hasDeletionResolve(ctx context.Context, id intent.Ident
 		p.requeueBy(p.now.Add(createdTTL))
 	}
 	return isRecent
+}
+
+// wasDeletionResolveSent reports whether a provider may have received a deletion resolve for an incident that the item
+// still needs. The dispatcher keeps that outbox until a restored status is adopted.
+func (p *reconciliation) wasDeletionResolveSent(ctx context.Context, providerName string) bool {
+	return slices.ContainsFunc(p.item.Status.Notifications, func(in v1alpha1.Intent) bool {
+		if in.ProviderName != providerName || intent.IsFollowUp(in.Transition) || !intent.Applies(p.item, &in) {
+			return false
+		}
+		id, ob := intent.DeletionIdentity(p.item.Name, intent.IncidentKey(&in), in.Occurrence, providerName), &v1alpha1.NotificationOutbox{}
+		return p.client.Get(ctx, client.ObjectKey{Namespace: p.item.Namespace, Name: id.Name()}, ob) == nil && apiutil.MayHaveArrived(ob)
+	})
 }
 
 // submitDeletionResolves creates the outboxes that the current item needs. A cached item may predate the resolve of an

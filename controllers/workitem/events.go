@@ -16,6 +16,7 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
@@ -143,12 +144,18 @@ func (p *reconciliation) recordProviderAddedEvent(item *v1alpha1.WorkItem, added
 func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkItem) {
 	previous := cmp.Or(before.Status.CompletedDueTime, before.Status.CancelledDueTime)
 	current := cmp.Or(after.Status.CompletedDueTime, after.Status.CancelledDueTime)
-	if previous == nil || current == nil || !current.After(previous.Time) {
+	// Older versions recorded neither field.
+	isEdited := before.Status.UID != "" && before.Status.ObservedGeneration != after.Generation && before.Status.Phase == after.Status.Phase
+	if current == nil || (previous == nil && !isEdited) || !current.After(apiutil.TimeOf(previous)) {
 		return
+	}
+	from := "none"
+	if previous != nil {
+		from = previous.UTC().Format(time.RFC3339)
 	}
 	p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
 		"dueTime changed from %s to %s, but the item is still %s, so no notifications will be sent. To reopen it, set spec.state to Active",
-		previous.UTC().Format(time.RFC3339), current.UTC().Format(time.RFC3339), after.Status.Phase)
+		from, current.UTC().Format(time.RFC3339), after.Status.Phase)
 }
 
 // recordRestoredEvent reports that the controller has adopted a status from a backup.

@@ -41,7 +41,9 @@ func (p *reconciliation) observeProviders(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		p.facts.Providers[name] = p.capabilitiesOf(name, found)
+		capabilities := p.capabilitiesOf(name, found)
+		capabilities.WasResolvedByDeletion = intent.IsRestored(p.item) && p.wasDeletionResolveSent(ctx, name)
+		p.facts.Providers[name] = capabilities
 	}
 	return nil
 }

@@ -915,8 +915,8 @@ spec:
                       rule: self.matches('^#?[^#@\\s\\x00-\\x1f]+$')
                   followUps:
                     description: |-
-                      followUps controls the message that `onEnd: Tell` sends when an item is no longer overdue.
-                      Broadcast (the default) shows it in the channel and mentions the recipient. Quiet keeps it in
+                      followUps controls the messages that `onEnd: Tell` and `onAcknowledge: Notify` send.
+                      Broadcast (the default) shows them in the channel and mentions the recipient. Quiet keeps them in
                       the thread and mentions no one. Reminders, escalations and repeats are always broadcast.
                     enum:
                     - Broadcast

@@ -627,7 +627,8 @@ spec:
               conditions:
                 description: |-
                   conditions contains the Ready, Overdue and Notified conditions. Acknowledged, Reconciling,
-                  Stalled, ProviderMissing and IncidentUnresolved are present only while they are True.
+                  Stalled, ProviderMissing, IncidentUnresolved and DeletionResolveMissing are present only while
+                  they are True.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -785,11 +786,28 @@ spec:
                       maximum: 2147483647
                       minimum: 1
                       type: integer
+                    onEnd:
+                      description: |-
+                        onEnd is Ignore if the notification triggered an incident that is not to be resolved. It stands
+                        in for the provider's spec.onEnd while the provider is missing, and is otherwise omitted.
+                      enum:
+                      - Tell
+                      - Ignore
+                      type: string
                     outboxName:
                       description: outboxName is the name of the NotificationOutbox
                         that delivers the notification.
                       maxLength: 253
                       minLength: 1
+                      type: string
+                    outcome:
+                      description: |-
+                        outcome is Ambiguous if the notification is Superseded but may have triggered its incident, which
+                        must then be resolved. It is omitted otherwise.
+                      enum:
+                      - Accepted
+                      - Rejected
+                      - Ambiguous
                       type: string
                     phase:
                       description: |-

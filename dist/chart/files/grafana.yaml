@@ -75,7 +75,7 @@ data:
           "gridPos": {
             "x": 0,
             "y": 0,
-            "w": 6,
+            "w": 5,
             "h": 4
           },
           "targets": [
@@ -135,9 +135,9 @@ data:
             "uid": "${datasource}"
           },
           "gridPos": {
-            "x": 6,
+            "x": 5,
             "y": 0,
-            "w": 6,
+            "w": 5,
             "h": 4
           },
           "targets": [
@@ -188,6 +188,68 @@ data:
           }
         },
         {
+          "id": 9,
+          "title": "Unresolved incidents",
+          "description": "Incidents that stay open because their resolve failed or is blocked. Excludes suspended providers.",
+          "type": "stat",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 10,
+            "y": 0,
+            "w": 4,
+            "h": 4
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "sum(max by (namespace, provider, reason) (workitem_incidents_unresolved{namespace=~\"$namespace\", reason!=\"ProviderSuspended\"})) or vector(0)",
+              "legendFormat": "incidents"
+            }
+          ],
+          "fieldConfig": {
+            "defaults": {
+              "unit": "short",
+              "min": 0,
+              "thresholds": {
+                "mode": "absolute",
+                "steps": [
+                  {
+                    "color": "green",
+                    "value": null
+                  },
+                  {
+                    "color": "red",
+                    "value": 1
+                  }
+                ]
+              }
+            },
+            "overrides": []
+          },
+          "options": {
+            "colorMode": "background",
+            "graphMode": "none",
+            "reduceOptions": {
+              "calcs": [
+                "lastNotNull"
+              ]
+            },
+            "textMode": "auto",
+            "justifyMode": "auto",
+            "orientation": "auto",
+            "wideLayout": true,
+            "showPercentChange": false,
+            "percentChangeColorMode": "standard"
+          }
+        },
+        {
           "id": 3,
           "title": "Replicas",
           "description": "Number of replicas per controller. The workitem controller marks items overdue, and the dispatcher sends notifications.",
@@ -197,7 +259,7 @@ data:
             "uid": "${datasource}"
           },
           "gridPos": {
-            "x": 12,
+            "x": 14,
             "y": 0,
             "w": 6,
             "h": 4
@@ -259,9 +321,9 @@ data:
             "uid": "${datasource}"
           },
           "gridPos": {
-            "x": 18,
+            "x": 20,
             "y": 0,
-            "w": 6,
+            "w": 4,
             "h": 4
           },
           "targets": [

@@ -69,16 +69,28 @@ spec:
       for: 1m
       labels:
         severity: critical
+    - alert: WorkItemIncidentsUnresolved
+      annotations:
+        description: '{{ $value }} incidents of provider {{ $labels.provider }} in
+          namespace {{ $labels.namespace }} stay open because their resolve failed
+          or is blocked.'
+        runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemincidentsunresolved
+        summary: The operator cannot resolve incidents
+      expr: max by (namespace, provider) (sum without (reason) (workitem_incidents_unresolved{reason!="ProviderSuspended"}))
+        > 0
+      for: 5m
+      labels:
+        severity: warning
     - alert: WorkItemNotificationsHeld
       annotations:
         description: '{{ $value }} notifications for provider {{ $labels.provider
-          }} in namespace {{ $labels.namespace }} are Held. Incidents that they would
-          resolve might still be open.'
+          }} in namespace {{ $labels.namespace }} are Held.'
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemnotificationsheld
         summary: Held notifications need a manual decision
       expr: |-
         max by (namespace, provider) (workitem_outboxes{phase="Held"}) > 0
           unless on (namespace) workitem_items_untold{reason="Held"}
+          unless on (namespace, provider) workitem_incidents_unresolved{reason="Held"}
       for: 5m
       labels:
         severity: warning

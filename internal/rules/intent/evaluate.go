@@ -26,6 +26,8 @@ type Capabilities struct {
 	// Recipients and Quiet are the provider's spec.recipients and spec.quiet.
 	Recipients map[string]v1alpha1.Recipient
 	Quiet      *v1alpha1.QuietHours
+	// WasResolvedByDeletion is true if the item has just been restored, and its deletion has resolved an incident.
+	WasResolvedByDeletion bool
 	// HasUnknownRecipients is true if the provider may have recipients, but is missing.
 	HasUnknownRecipients bool
 }

@@ -44,10 +44,14 @@ func (a Action) Acknowledge(item *v1alpha1.WorkItem, seen Period, until *metav1.
 // Complete completes an item for its current due time.
 func (a Action) Complete(item *v1alpha1.WorkItem) { a.CompleteFor(item, item.Spec.DueTime) }
 
-// CompleteFor completes an item for a due time. If the item has moved to a later one, it stays active.
+// CompleteFor completes an item for a due time. If the item has moved to a later one, it stays active. Otherwise its
+// snooze ends, which would delay the next due time.
 func (a Action) CompleteFor(item *v1alpha1.WorkItem, due *metav1.Time) {
 	item.Spec.State = v1alpha1.StateCompleted
 	item.Spec.Completion = &v1alpha1.Completion{By: a.By, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: due}
+	if !IsActive(item) {
+		item.Spec.SnoozedUntil = nil
+	}
 }
 
 // CanSnooze reports whether a snooze has an effect. It cannot bring the due time forward.

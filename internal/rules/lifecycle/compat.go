@@ -58,9 +58,9 @@ func matchesDigest(st *v1alpha1.WorkItemStatus, digest string) bool {
 }
 
 // wasCompletedWithoutDueTime reports whether the status records a completion but no completedDueTime, which fcd4b56
-// did not store. The field then stays empty. Remove it when objects stored by fcd4b56 are no longer supported.
+// did not store. The upgrade does not add it. Remove it when objects stored by fcd4b56 are no longer supported.
 func wasCompletedWithoutDueTime(st *v1alpha1.WorkItemStatus) bool {
-	return st.Phase == v1alpha1.PhaseCompleted && st.CompletedDueTime == nil
+	return isFromOlderVersion(st) && st.Phase == v1alpha1.PhaseCompleted && st.CompletedDueTime == nil
 }
 
 // isFromOlderVersion reports whether 0e26efe or an earlier version wrote a status. The upgrade must notify no one, so

@@ -117,6 +117,7 @@ func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, no
 	if applyAcknowledgement(d, item, now); !d.IsAcknowledged {
 		applyEscalations(d, item, now)
 		applyRepeats(d, item, providers, now)
+		retriggerResolved(d, item, providers)
 	}
 }
 

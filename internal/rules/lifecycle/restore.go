@@ -61,3 +61,15 @@ func renameTrigger(intents []v1alpha1.Intent, from, to string) {
 		}
 	}
 }
+
+// retriggerResolved fires a repeat if an item was deleted and then restored, because it is overdue but has no incident.
+func retriggerResolved(d *Decision, item *v1alpha1.WorkItem, providers Providers) {
+	var targets []v1alpha1.NotifyTarget
+	for _, in := range item.Status.Notifications {
+		target := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}
+		if providers[in.ProviderName].WasResolvedByDeletion && isAboutOverdue(&in, d.Occurrence) && !slices.Contains(targets, target) {
+			targets = append(targets, target)
+		}
+	}
+	fireRepeat(d, item, "", targets)
+}

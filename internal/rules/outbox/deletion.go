@@ -89,6 +89,8 @@ func decideWhileItemExists(f Facts, incident intent.Incident) Decision {
 		return stayDormant
 	case st.Attempts == 0 && !apiutil.IsFinished(st):
 		return requireLiveItem(f, stayDormant) // The item was restored in time.
+	case intent.IsRestored(f.Item):
+		return Decision{Action: Ignore} // The WorkItem controller learns from this outbox that it must trigger the incident again.
 	}
 	// The item was restored after an attempt. The WorkItem controller replaces the outbox with a dormant one.
 	return requireLiveItem(f, Decision{Action: Collect})

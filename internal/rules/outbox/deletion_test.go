@@ -43,6 +43,7 @@ func TestDecideDeletionResolve(t *testing.T) {
 	cached := func(f *outbox.Facts) { f.IsItemLive = false }
 	pruned := func(f *outbox.Facts) { f.Item.Status.Notifications = nil }
 	recreated := func(f *outbox.Facts) { f.Item.UID, f.Item.CreationTimestamp = "u2", metav1.NewTime(f.Now) }
+	adopted := func(f *outbox.Facts) { f.Item.Status.UID = f.Item.UID }
 	restoredEarlier := func(f *outbox.Facts) { f.Item.UID, f.Item.Status.PreviousUIDs = "u2", []types.UID{"u1"} }
 	completed := func(f *outbox.Facts) { f.Item.Status.Phase = v1alpha1.PhaseCompleted }
 	edited := func(f *outbox.Facts) { f.Item.Generation++ }
@@ -86,7 +87,8 @@ func TestDecideDeletionResolve(t *testing.T) {
 		"restored item":              {[]change{recreated}, outbox.Wait, dormant},
 		"due":                        {[]change{deleted, due}, outbox.Attempt, ""},
 		"restored when due":          {[]change{recreated, due}, outbox.Wait, dormant},
-		"restored after it was sent": {[]change{recreated, finished(v1alpha1.OutboxSent)}, outbox.Collect, ""},
+		"restored after it was sent": {[]change{recreated, finished(v1alpha1.OutboxSent)}, outbox.Ignore, ""},
+		"adopted after it was sent":  {[]change{recreated, adopted, finished(v1alpha1.OutboxSent)}, outbox.Collect, ""},
 		"abandoned while dormant":    {[]change{waived, finished(v1alpha1.OutboxSuperseded)}, outbox.Ignore, ""},
 		"sent long ago":              {[]change{deleted, finished(v1alpha1.OutboxSent)}, outbox.Collect, ""},
 		"dead-lettered long ago":     {[]change{deleted, finished(v1alpha1.OutboxDeadLettered)}, outbox.Wait, ""},

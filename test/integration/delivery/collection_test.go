@@ -22,7 +22,9 @@ import (
 func advanceClock(env *framework.Env, clk *skewedClock, by time.Duration) {
 	env.T.Helper()
 	clk.step(by)
-	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Annotations = map[string]string{"example.com/time": clk.Now().String()} })
+	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) {
+		it.Annotations = map[string]string{"example.com/time": clk.Now().String()}
+	})
 }
 
 // awaitCollection waits until outboxes of the item "renew" are deleted. Only events of the item enqueue them.

@@ -257,6 +257,26 @@ func TestDeletion_RestoredItemKeepsItsIncident(t *testing.T) {
 	d.awaitOpenIncidents(0)
 }
 
+// Undoing an accidental deletion must not leave an overdue item without an incident.
+func TestDeletion_ItemRestoredAfterTheResolveTriggersItsIncidentAgain(t *testing.T) {
+	t.Parallel()
+	d := newDeletionTest(framework.New(t))
+	m := d.StartManager()
+	d.openIncident("renew")
+	backup := d.GetItem("renew")
+	d.deleteItem("renew")
+	d.awaitResolve("renew", "is sent", framework.HasReason(v1alpha1.ReasonSent))
+	m.Stop()
+
+	d.Item("renew", func(it *v1alpha1.WorkItem) { it.Spec = backup.Spec })
+	framework.ChangeStatus(d.Env, &v1alpha1.WorkItem{}, "renew", func(it *v1alpha1.WorkItem) { it.Status = backup.Status })
+	d.StartManager()
+	d.awaitOpenIncidents(1)
+	d.awaitResolve("renew", "is dormant again", outbox.IsDormant)
+	d.deleteItem("renew")
+	d.awaitOpenIncidents(0)
+}
+
 func TestDeletion_RespectsTheProviderAtTheTimeOfDeletion(t *testing.T) {
 	t.Parallel()
 	d := newDeletionTest(framework.New(t))

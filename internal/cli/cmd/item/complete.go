@@ -4,6 +4,7 @@
 package item
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -86,11 +87,13 @@ func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResu
 	case !lifecycle.IsActive(item), item.Labels[v1alpha1.LabelSource] != "":
 		return o.deadline.skipOutdated(item), nil
 	}
-	result, err := o.record(item, due, item.Spec.Wanted() == v1alpha1.StateCompleted)
+	result, err := o.record(item, cmp.Or(due, seen), item.Spec.Wanted() == v1alpha1.StateCompleted)
 	result.Warning = o.deadline.describeMove(item)
 	switch {
+	case seen != nil && due == nil:
+		result.Note = "has no due time; a due time after " + printers.Timestamp(seen) + " makes it active again"
 	case seen != nil && !seen.Equal(due):
-		result.Note = "was no longer due " + printers.Timestamp(seen) + "; it is completed for the due time " + printers.Timestamp(due)
+		result.Note = "is not due " + printers.Timestamp(seen) + "; it is completed for the due time " + printers.Timestamp(due)
 	case seen == nil && due != nil && result.Warning == "":
 		result.Note = "is completed for the due time " + printers.Timestamp(due)
 	}
@@ -105,7 +108,7 @@ func (o *completeOptions) completeEarlier(item *v1alpha1.WorkItem) (resource.Cha
 	}
 	result, err := o.record(item, seen, item.Spec.State == v1alpha1.StateCompleted && seen.Equal(old.DueTime))
 	result.Operation += " for " + printers.Timestamp(seen)
-	result.Note = "has moved to " + printers.Timestamp(item.Spec.DueTime) + o.deadline.suggestCurrent(item)
+	result.Note = "is due " + printers.Timestamp(item.Spec.DueTime) + o.deadline.suggestCurrent(item)
 	result.SkipReason = "is already completed for " + printers.Timestamp(seen) + " and " + result.Note
 	return result, err
 }

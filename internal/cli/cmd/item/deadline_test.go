@@ -10,6 +10,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
@@ -165,6 +167,30 @@ func TestActions_RejectInvalidFlags(t *testing.T) {
 		s := clitest.NewShell(t, clitest.FakeOperator(nil), item.DeepCopy())
 		if _, errOut, code := s.Run(command); code != cmdutil.ExitUsage || !cmp.Equal(item.Spec, s.GetItem("x").Spec) {
 			t.Errorf("%s: exit code %d\n%s", command, code, errOut)
+		}
+	}
+}
+
+// Neither a completion nor a snooze of one deadline may silence the next.
+func TestComplete_LeavesNothingThatSilencesTheNextDeadline(t *testing.T) {
+	t.Parallel()
+	for name, change := range map[string]wrappers.ItemChange{
+		"due time removed": func(item *v1alpha1.WorkItem) { item.Spec.DueTime = nil },
+		"snoozed": func(item *v1alpha1.WorkItem) {
+			item.Spec.SnoozedUntil = new(metav1.NewTime(item.Spec.DueTime.AddDate(0, 1, 0)))
+		},
+	} {
+		item := makeMovedItem(-3 * time.Hour)
+		next := new(metav1.NewTime(item.Spec.DueTime.AddDate(0, 0, 7)))
+		change(item)
+		s := clitest.NewShell(t, clitest.FakeOperator(nil), item)
+		s.Run("complete x" + notifiedDue)
+		spec := s.GetItem("x").Spec
+		if spec.Wanted() != v1alpha1.StateCompleted {
+			t.Errorf("%s: the item is not completed", name)
+		}
+		if spec.DueTime = next; spec.Wanted() != v1alpha1.StateActive || !spec.DueAt().Equal(next) {
+			t.Errorf("%s: with the next due time, the item is %s and due %s", name, spec.Wanted(), spec.DueAt())
 		}
 	}
 }

@@ -152,6 +152,17 @@ func TestAcknowledged_SentOncePerOpenIncident(t *testing.T) {
 }
 
 // An acknowledgement applies to one due time. If that moves, reminders are sent for the new one.
+func TestAcknowledged_SentAgainAfterAnAmbiguousAttempt(t *testing.T) {
+	t.Parallel()
+	w := notifiedWorld(t, retitled, pager)
+	checkSent(t, w.runDay(t, 41, acknowledgeUntil(99)), pager+": Acknowledged-1:1")
+	w.item.Status.Conditions = nil // The acknowledgement ended during the attempt, and a user has renewed it.
+	first := &w.item.Status.Notifications[1]
+	first.Phase, first.Reason = v1alpha1.NotificationSuperseded, v1alpha1.ReasonGivenUp
+	delete(w.outboxes, first.OutboxName)
+	checkSent(t, w.runDay(t, 42, retitled), pager+": Acknowledged-2:1")
+}
+
 func TestAcknowledgement_EndsWhenDueTimeMoves(t *testing.T) {
 	t.Parallel()
 	w := remindedWorld(t, "team")

@@ -41,7 +41,9 @@ func (v incidents) needsFollowUp(item *v1alpha1.WorkItem, d Decision, i *inciden
 	}
 	// A superseded follow-up counts too: it is revived when needed, unless a user abandoned it.
 	isRecorded := slices.ContainsFunc(i.followUps, func(in *v1alpha1.Intent) bool {
-		return in.Transition == transition && !isDroppedClearing(in)
+		// One that was stopped after an ambiguous attempt is never revived, so a new acknowledgement needs its own.
+		needsRenewal := transition == v1alpha1.TransitionAcknowledged && in.Reason == v1alpha1.ReasonGivenUp && !intent.IsAcknowledged(item)
+		return in.Transition == transition && !isDroppedClearing(in) && !needsRenewal
 	})
 	if i.desired == acknowledged {
 		isNewlyAcknowledged := !intent.IsAcknowledged(item) && v.findLastMessage(i.trigger.ProviderName) == i

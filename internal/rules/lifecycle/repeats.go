@@ -113,7 +113,12 @@ func findReassignedTargets(d *Decision, item *v1alpha1.WorkItem, providers Provi
 		target := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}
 		switch p := providers[in.ProviderName]; {
 		case p.HasUnknownRecipients:
-			unknown = append(unknown, target)
+			// A notification that waits for the provider will go to the new recipient anyway.
+			if !slices.ContainsFunc(item.Status.Notifications, func(other v1alpha1.Intent) bool {
+				return other.ProviderName == in.ProviderName && isAboutOverdue(&other, d.Occurrence) && IsPending(other.Phase)
+			}) {
+				unknown = append(unknown, target)
+			}
 		case apiutil.FindRecipient(p.Recipients, item.Spec.Assignee) != apiutil.FindRecipient(p.Recipients, item.Status.Assignee):
 			rerouted = append(rerouted, target)
 		}

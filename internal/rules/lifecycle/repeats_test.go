@@ -249,6 +249,16 @@ func TestReassignment_RecordsRepeatForMissingProvider(t *testing.T) {
 	}
 }
 
+// The dispatcher may drop the repeat, so it must not replace a notification that is needed.
+func TestReassignment_LeavesPendingNotificationToMissingProvider(t *testing.T) {
+	t.Parallel()
+	w := notifiedWorld(t, assignTo("ada"), team)
+	w.item.Spec.Assignee, w.item.Status.Notifications[0].Phase = "bob", v1alpha1.NotificationRecorded
+	if fired := lifecycle.Evaluate(w.item, lifecycle.Providers{team: {HasUnknownRecipients: true}}, w.now).Fired; len(fired) > 0 {
+		t.Errorf("fired %+v, want nothing", fired)
+	}
+}
+
 func TestReassignment_EndsUnobservedAcknowledgement(t *testing.T) {
 	t.Parallel()
 	for name, miss := range map[string]func(*v1alpha1.WorkItem){

@@ -137,12 +137,11 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 	if f.Provider == nil {
 		return false
 	}
-	hasRecipients := len(f.Provider.Spec.Recipients) > 0
 	for _, s := range slices.Backward(earlier) {
-		if intent.IsFollowUp(s.Transition) || (!hasRecipients && s.Cause == v1alpha1.RepeatReassigned) {
+		if intent.IsFollowUp(s.Transition) {
 			continue
 		}
-		if !hasRecipients {
+		if len(f.Provider.Spec.Recipients) == 0 {
 			return s.isDelivered()
 		}
 		ob := findOutboxOf(f, s.Intent)

@@ -71,9 +71,9 @@ func (av availability) wasObserved(from, to time.Time) bool {
 	return observed.Before(never) && !observed.After(to)
 }
 
-// hasCrashed reports whether the manager crashed in a period, including its end.
-func (av availability) hasCrashed(s span) bool {
-	return slices.ContainsFunc(av.crashes, func(at time.Time) bool { return s.has(at) || at.Equal(s.to) })
+// mayBeAmbiguous reports whether a crash or a server error in a period may have hidden the outcome of an attempt.
+func (av availability) mayBeAmbiguous(provider string, s span) bool {
+	return slices.ContainsFunc(av.crashes, s.has) || len(av.outages[provider].without(av.missing[provider]...).within(s)) > 0
 }
 
 // mayBeRetried reports whether the operator may have missed that a message arrived.

@@ -87,17 +87,20 @@ func (j *judge) expectOverdue(t *term) {
 	}
 }
 
-// expectSteps lets a later alert stand in for a step, except at a webhook, which gets every event. An attempt that a
-// crash made ambiguous is not repeated after an acknowledgement, so a later alert is accepted there too.
+// expectSteps lets a later alert stand in for a step, except at a webhook, which gets every event.
 func (j *judge) expectSteps(t *term) {
 	for i, step := range t.policy.Escalations {
 		at := t.deadline.Add(step.After)
 		isAlert := isAlertSince(t, at)
-		mayBeGivenUp := len(t.acks) > 0 && j.hasCrashed(span{at, t.to})
 		for _, p := range step.Notify {
-			j.expect(StepNotified, t, t.unsilenced(at), []string{p}, func(m *message) bool {
-				return isAlert(m) && (p != Hook || m.level == i+1 || mayBeGivenUp)
-			})
+			needed := t.unsilenced(at)
+			for _, ack := range t.acks {
+				// An attempt that may have arrived is not repeated after an acknowledgement.
+				if before := (span{at, j.findObservation(ack.possible.from)}); at.Before(ack.possible.from) && j.mayBeAmbiguous(p, before) {
+					needed = needed.within(span{to: ack.possible.from})
+				}
+			}
+			j.expect(StepNotified, t, needed, []string{p}, func(m *message) bool { return isAlert(m) && (p != Hook || m.level == i+1) })
 		}
 	}
 }
@@ -184,8 +187,7 @@ func (j *judge) expectEnd(t *term) {
 	}
 	j.expect(EndNotified, t, spans{needed}, []string{Chat}, func(m *message) bool {
 		// After a crash, a restore or a server error, the operator may not know who got the last alert.
-		isUncertain := j.hasCrashed(span{t.from, m.At}) || len(j.outages[Chat].within(span{t.from, m.At})) > 0
-		isAnnouncement := m.kind == cleared && (slices.Contains(channels, m.channel) || isUncertain)
+		isAnnouncement := m.kind == cleared && (slices.Contains(channels, m.channel) || j.mayBeAmbiguous(Chat, span{t.from, m.At}))
 		return (isAnnouncement || m.isTrigger()) && !m.committed.Before(end)
 	})
 }

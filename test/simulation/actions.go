@@ -89,7 +89,9 @@ func (w *world) editItem(item *v1alpha1.WorkItem, s step, a *oracle.Action) bool
 		a.Time, isActive = at, isActive && at.After(spec.DueAt().Time)
 		user.Snooze(item, seen, toTimestamp(at))
 	case oracle.Complete:
+		snoozed := spec.SnoozedUntil
 		user.Complete(item)
+		spec.SnoozedUntil = snoozed // The oracle assumes that no action moves a deadline into the past.
 	case oracle.Cancel:
 		spec.State = v1alpha1.StateCancelled
 	case oracle.Reopen:

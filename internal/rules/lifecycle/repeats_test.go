@@ -229,6 +229,14 @@ func assignTo(name string) func(*v1alpha1.WorkItemSpec) {
 	return func(s *v1alpha1.WorkItemSpec) { s.Assignee = name }
 }
 
+func TestRepeated_NotAfterARestoredStatusIsAdopted(t *testing.T) {
+	t.Parallel()
+	w := notifiedWorld(t, retitled, pager)
+	if fired := lifecycle.Evaluate(w.item, lifecycle.Providers{pager: {WasResolvedByDeletion: true}}, w.now).Fired; len(fired) > 0 {
+		t.Errorf("fired %+v, want nothing", fired)
+	}
+}
+
 func TestReassignment_NotifiesNewRecipientOnce(t *testing.T) {
 	t.Parallel()
 	w := notifiedWorld(t, assignTo("ada"), team, pager)

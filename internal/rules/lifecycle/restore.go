@@ -64,6 +64,9 @@ func renameTrigger(intents []v1alpha1.Intent, from, to string) {
 
 // retriggerResolved fires a repeat if an item was deleted and then restored, because it is overdue but has no incident.
 func retriggerResolved(d *Decision, item *v1alpha1.WorkItem, providers Providers) {
+	if !intent.IsRestored(item) {
+		return // A reconcile evaluates the item again after adopting its status, with the same providers.
+	}
 	var targets []v1alpha1.NotifyTarget
 	for _, in := range item.Status.Notifications {
 		target := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}

@@ -16,6 +16,8 @@ type timeline struct {
 	live span
 	// backup is when the last restored backup was taken, or zero.
 	backup time.Time
+	// undeleted has the deletions that a restore has undone, with the time of that restore.
+	undeleted []Action
 }
 
 // splitAtRestores returns one timeline for the start of the run and one for each restore.
@@ -62,7 +64,12 @@ func (t timeline) rewind(backup, now time.Time) timeline {
 			out.actions = append(out.actions, a, Action{At: backup, Kind: Crash})
 		case a.At.Before(backup), slices.Contains(Providers, a.Subject):
 			out.actions = append(out.actions, a)
+		case a.Kind == Delete:
+			out.undeleted = append(out.undeleted, Action{At: now, Subject: a.Subject})
 		}
+	}
+	for _, a := range t.undeleted {
+		out.undeleted = append(out.undeleted, a, Action{At: now, Subject: a.Subject})
 	}
 	for _, m := range t.messages {
 		switch {

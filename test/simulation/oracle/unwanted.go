@@ -166,8 +166,10 @@ func (j *judge) isRepeatDue(t *term, m *message, before []*message) bool {
 	isNewRecipient := m.Provider == Chat && slices.ContainsFunc(t.reassignments(), func(s spec) bool {
 		return isNew(s.from) && (previous.channel != m.channel || !j.wasObserved(s.from, previous.At))
 	})
-	if targets, _ := t.targetsAt(m.committed); !slices.Contains(targets, m.Provider) {
-		return isNewRecipient
+	// The deletion has resolved the incidents that the backup records as open.
+	isUndeleted := m.Provider == Pager && slices.ContainsFunc(j.undeleted, func(a Action) bool { return a.Subject == m.item && isNew(a.At) })
+	if targets, _ := t.targetsAt(m.committed); isUndeleted || !slices.Contains(targets, m.Provider) {
+		return isUndeleted || isNewRecipient
 	}
 	hasSilenceEnded := slices.ContainsFunc(t.acks, func(ack acknowledgement) bool {
 		wasDeferred := previous.kind == escalated && !previous.At.Before(ack.possible.to) && j.wasObserved(ack.certain.from, ack.certain.to)

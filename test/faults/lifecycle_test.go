@@ -43,15 +43,13 @@ func (w *world) createPagerDuty(options ...wrappers.ProviderChange) {
 	})...))
 }
 
-// await waits until each condition has held, in order, and returns the last state.
-func (w *world) await(conditions ...func(points.State) error) (state points.State) {
+// await waits until each condition has held, in order.
+func (w *world) await(conditions ...func(points.State) error) {
 	w.t.Helper()
 	for _, condition := range conditions {
-		var err error
-		state, err = w.worlds.ObjectCache.Wait(w.Within(worldTimeout), w.Namespace, condition)
+		_, err := w.worlds.ObjectCache.Wait(w.Within(worldTimeout), w.Namespace, condition)
 		w.Await("the state before the manager under test starts", err)
 	}
-	return state
 }
 
 // openIncident starts a manager, and returns it once it has opened the incident of an overdue item.

@@ -243,7 +243,8 @@ func (r *rules) renderPayload(item *v1alpha1.WorkItem, in *v1alpha1.Intent, k in
 	for _, trigger := range intent.ReferencedBy(item.Status.Notifications, in) {
 		if in.Transition == v1alpha1.TransitionCleared {
 			event.Data.Clears = append(event.Data.Clears, trigger.IdempotencyKey)
-		} else if in.Transition == v1alpha1.TransitionAcknowledged {
+		}
+		if in.Transition == v1alpha1.TransitionAcknowledged {
 			event.Data.Acknowledges = trigger.IdempotencyKey
 		}
 	}

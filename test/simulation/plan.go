@@ -78,7 +78,7 @@ var assignees = []string{"ada", "bob", " Bob", "cy", ""}
 const actionsPerPlan = 10
 
 func generatePlan(seed uint64) []step {
-	r := rand.New(rand.NewPCG(seed, 0)) //nolint:gosec // A seed must reproduce its run.
+	r := rand.New(rand.NewPCG(seed, 0))
 	items := pick(r, []string{"a"}, []string{"a"}, []string{"a"}, []string{"a"}, []string{"a", "b"})
 	var plan []step
 	for _, item := range items {

@@ -66,7 +66,7 @@ func (w *world) advanceExchange(e *exchange) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if e.response == nil {
-		e.response = w.receive(e)
+		e.response = w.receive(e) //nolint:bodyclose // The sender closes it.
 		return
 	}
 	w.inFlight = slices.DeleteFunc(w.inFlight, func(other *exchange) bool { return other == e })

@@ -66,7 +66,7 @@ func (w *world) run(ctx context.Context, plan []step) error {
 		if err != nil {
 			break
 		}
-		w.random = rand.New(rand.NewPCG(s.seed, 0)) //nolint:gosec // A seed must reproduce its run.
+		w.random = rand.New(rand.NewPCG(s.seed, 0))
 		err = errors.Join(w.apply(ctx, s), w.continueAfter(ctx, s))
 	}
 	return err

@@ -6,7 +6,6 @@ package simulation
 import (
 	"flag"
 	"go/build"
-	"os"
 	"runtime/debug"
 	"strings"
 	"testing"
@@ -30,7 +29,7 @@ func TestMain(m *testing.M) {
 	logf.SetLogger(logr.Discard())
 	klog.SetLogger(logr.Discard())
 	debug.SetGCPercent(800) // The heap is tiny, so the default spends much of the time collecting it.
-	os.Exit(m.Run())
+	m.Run()
 }
 
 func TestRandomActionsKeepTheGuarantees(t *testing.T) {

@@ -66,7 +66,7 @@ func (w *WaitFlags) waitForItems(ctx context.Context, f *cmdutil.Factory, c clie
 	for _, item := range items {
 		var pending string
 		var failure error
-		//nolint:contextcheck // The timeout ends the polling, but not a check that is in progress.
+		// The timeout ends the polling, but not a check that is in progress.
 		err := wait.PollUntilContextCancel(limited, waitInterval, true, func(context.Context) (bool, error) {
 			pending, failure = checkFinished(ctx, c, item)
 			return pending == "", nil

@@ -85,15 +85,16 @@ func (s *siblings) run(d time.Duration, respond func(position int) int) string {
 	for end := s.now.Add(d); s.now.Before(end); s.now = s.now.Add(5 * time.Second) {
 		for i, ob := range slices.Backward(s.outboxes) {
 			f := s.facts(ob)
-			switch d := outbox.Decide(f); {
-			case d.Action == outbox.Attempt:
+			switch d := outbox.Decide(f); d.Action {
+			case outbox.Attempt:
 				if s.attempt(ob, respond(i)); ob.Status.Phase == v1alpha1.OutboxSent {
 					delivered = append(delivered, strconv.Itoa(i))
 				}
-			case d.Action == outbox.Finish:
+			case outbox.Finish:
 				ob.Status = outbox.RecordFinish(ob, s.provider, nil, d, s.now)
-			case d.Action == outbox.Wait || d.Action == outbox.Block:
+			case outbox.Wait, outbox.Block:
 				ob.Status, _ = outbox.RecordWait(f, d)
+			case outbox.Ignore, outbox.Confirm, outbox.Collect, outbox.ApplyDecision, outbox.Revive:
 			}
 		}
 	}

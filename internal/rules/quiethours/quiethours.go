@@ -10,7 +10,7 @@ package quiethours
 import (
 	"cmp"
 	"fmt"
-	"sort"
+	"sort" //nolint:depguard // Package slices cannot search a range of numbers.
 	"strconv"
 	"strings"
 	"time"

@@ -13,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -126,14 +127,16 @@ func TestActionsAreWrittenWithTheirOwnFieldManager(t *testing.T) {
 	t.Parallel()
 	term := openTerminal(t)
 	term.Item("renew-ingress-certificate", wrappers.DueIn(time.Minute))
+	var entries []metav1.ManagedFieldsEntry // Collected after each action, because the completion removes the snooze.
 	for _, line := range []string{"snooze renew-ingress-certificate --for 1h", "ack renew-ingress-certificate", "complete renew-ingress-certificate --note 4711"} {
 		if output, code := term.run("kubectl workitem " + line); code != 0 {
 			t.Fatalf("%s\n%s", line, output)
 		}
+		entries = append(entries, term.GetItem("renew-ingress-certificate").ManagedFields...)
 	}
 	written := regexp.MustCompile(`"f:(\w+)"`)
 	var got []string
-	for _, entry := range term.GetItem("renew-ingress-certificate").ManagedFields {
+	for _, entry := range entries {
 		if strings.HasPrefix(entry.Manager, "kubectl") {
 			t.Errorf("field manager %s owns fields, which Flux would take over and remove", entry.Manager)
 		}
@@ -144,7 +147,7 @@ func TestActionsAreWrittenWithTheirOwnFieldManager(t *testing.T) {
 		}
 	}
 	slices.Sort(got)
-	if diff := cmp.Diff([]string{"acknowledgement", "completion", "snoozedUntil", "spec", "state"}, got); diff != "" {
+	if diff := cmp.Diff([]string{"acknowledgement", "completion", "snoozedUntil", "spec", "state"}, slices.Compact(got)); diff != "" {
 		t.Errorf("workitem-cli wrote other fields (-want +got):\n%s", diff)
 	}
 }

@@ -30,10 +30,10 @@ func lateWithThreeSteps(providers ...string) wrappers.ItemChange {
 	}
 }
 
-// awaitResults waits until all notifications of an item have finished, and returns their results by provider.
-func awaitResults(env *framework.Env, name string) map[string][]string {
+// awaitResults waits until all notifications of the item "renew" have finished, and returns their results by provider.
+func awaitResults(env *framework.Env) map[string][]string {
 	env.T.Helper()
-	item := env.EventuallyItem(name, "all notifications have finished", framework.Later, func(it *v1alpha1.WorkItem) bool {
+	item := env.EventuallyItem("renew", "all notifications have finished", framework.Later, func(it *v1alpha1.WorkItem) bool {
 		return len(it.Status.Notifications) > 0 && !slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool {
 			return in.Phase == v1alpha1.NotificationRecorded || in.Phase == v1alpha1.NotificationPending
 		})
@@ -66,7 +66,7 @@ func TestOrder_StepsDueTogetherGiveOneMessageExceptToWebhooks(t *testing.T) {
 
 	combined := []string{"Superseded Outdated", "Superseded Outdated", "Superseded Outdated", "Sent"}
 	want := map[string][]string{"slack": combined, "pager": combined, "events": {"Sent", "Sent", "Sent", "Sent"}}
-	if diff := cmp.Diff(want, awaitResults(env, "renew")); diff != "" {
+	if diff := cmp.Diff(want, awaitResults(env)); diff != "" {
 		t.Errorf("results (-want +got):\n%s", diff)
 	}
 	wantCalls(t, endpoints["slack"], 1, 1)
@@ -77,7 +77,7 @@ func TestOrder_StepsDueTogetherGiveOneMessageExceptToWebhooks(t *testing.T) {
 
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted })
 	env.AwaitCalls(endpoints["pager"], 2)
-	awaitResults(env, "renew")
+	awaitResults(env)
 	if open := listOpenIncidents(t, endpoints["pager"]); len(open) > 0 {
 		t.Errorf("incidents are still open: %v", open)
 	}
@@ -97,7 +97,7 @@ func TestOrder_EarlierStepIsSentIfTheLastIsRejected(t *testing.T) {
 	env.StartManager()
 	env.Item("renew", lateWithThreeSteps("pager"))
 	want := []string{"Superseded Outdated", "Superseded Outdated", "Sent", "DeadLettered Refused"}
-	if diff := cmp.Diff(want, awaitResults(env, "renew")["pager"]); diff != "" {
+	if diff := cmp.Diff(want, awaitResults(env)["pager"]); diff != "" {
 		t.Errorf("results (-want +got):\n%s", diff)
 	}
 }
@@ -140,7 +140,7 @@ func TestOrder_NewAssigneeGetsOneMessageWhileANotificationIsPending(t *testing.T
 	})
 
 	env.StartManager(framework.Run(options.Dispatcher))
-	if diff := cmp.Diff([]string{"Sent", "Superseded Outdated"}, awaitResults(env, "renew")["slack"]); diff != "" {
+	if diff := cmp.Diff([]string{"Sent", "Superseded Outdated"}, awaitResults(env)["slack"]); diff != "" {
 		t.Errorf("results (-want +got):\n%s", diff)
 	}
 	if calls := slack.Calls(); len(calls) != 1 || !strings.Contains(string(calls[0].Body), "#bob") {

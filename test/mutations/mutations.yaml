@@ -949,7 +949,7 @@ mutations:
     protects: [I13]
     mechanism: a reassignment ends the acknowledgement
     change: the acknowledgement of the previous assignee silences the new one
-    file: internal/rules/lifecycle/acknowledgement.go
+    file: internal/rules/lifecycle/reassignment.go
     old: 'endsNow := isReassigned(item) &&'
     new: 'endsNow := false &&'
     package: ./internal/rules/lifecycle

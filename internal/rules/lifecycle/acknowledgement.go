@@ -58,30 +58,6 @@ func restoreAcknowledgedPhase(d *Decision, item *v1alpha1.WorkItem) {
 	}
 }
 
-// findEndedAcknowledgement returns the digest of the item's acknowledgement if a reassignment has ended it, or "".
-//
-// If the controller missed several edits, it cannot know whether the acknowledgement came before the reassignment. It
-// then ends, because an unnecessary notification does less harm than a new assignee who is never notified.
-func findEndedAcknowledgement(item *v1alpha1.WorkItem) string {
-	ack, st := item.Spec.Acknowledgement, &item.Status
-	if ack == nil {
-		return ""
-	}
-	isByAssignee := ack.By != "" && apiutil.IsSameAssignee(ack.By, item.Spec.Assignee)
-	// A restored item counts its generations anew.
-	isFromSameEdit := item.Generation == st.ObservedGeneration+1 && !intent.IsAcknowledged(item) && !intent.IsRestored(item)
-	endsNow := isReassigned(item) && !isByAssignee && !isFromSameEdit
-	if digest := digestOf(ack); endsNow || digest == st.EndedAcknowledgementDigest {
-		return digest
-	}
-	return ""
-}
-
-// isReassigned reports whether the assignee has changed since the status was committed.
-func isReassigned(item *v1alpha1.WorkItem) bool {
-	return !isFromOlderVersion(&item.Status) && !apiutil.IsSameAssignee(item.Status.Assignee, item.Spec.Assignee)
-}
-
 // hasAcknowledgementEnded reports whether the decision ends the acknowledgement of an occurrence that continues. It
 // may have begun and ended while no controller was running.
 func hasAcknowledgementEnded(d *Decision, item *v1alpha1.WorkItem) bool {

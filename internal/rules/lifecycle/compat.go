@@ -65,9 +65,21 @@ func wasCompletedWithoutDueTime(st *v1alpha1.WorkItemStatus) bool {
 
 // isFromOlderVersion reports whether 0e26efe or an earlier version wrote a status. The upgrade must notify no one, so
 // what changed since that write is not announced: the assignee is unknown, an acknowledgement may have expired long
-// ago, and repeats of an unacknowledged incident were skipped. Remove it, and the next function, when objects stored by
+// ago, and repeats of an unacknowledged incident were skipped. Remove it, and the next two functions, when objects stored by
 // 0e26efe are no longer supported.
 func isFromOlderVersion(st *v1alpha1.WorkItemStatus) bool { return st.UID == "" }
+
+// omitSkippedRepeats removes the providers whose repeats an older version skipped, so that the upgrade does not catch up
+// on them.
+func omitSkippedRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
+	if !isFromOlderVersion(&item.Status) {
+		return targets
+	}
+	view := newIncidents(Facts{Item: item, Providers: providers}, *d, item.Status.Notifications)
+	return slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool {
+		return view.findAlerting(d.Occurrence, t.ProviderName) != nil
+	})
+}
 
 // omitNewFields leaves the fields that older versions lack out of the desired status of an item that does not need them
 // yet, so that an upgrade does not rewrite every idle item. The item's next write adds them.

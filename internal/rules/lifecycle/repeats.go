@@ -32,13 +32,7 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 		fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, targets)
 	case isDue:
 		d.RepeatTime = apiutil.Timestamp(now)
-		if isFromOlderVersion(&item.Status) {
-			view := newIncidents(Facts{Item: item, Providers: providers}, *d, item.Status.Notifications)
-			targets = slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool {
-				return view.findAlerting(d.Occurrence, t.ProviderName) != nil
-			})
-		}
-		fireRepeat(d, item, "", targets)
+		fireRepeat(d, item, "", omitSkippedRepeats(d, item, providers, targets))
 	case d.UnhandledExpiry != nil:
 		d.RepeatTime = d.UnhandledExpiry // It preceded an upgrade or this occurrence, so it must not be announced later.
 	case d.RepeatTime != nil:
@@ -96,34 +90,6 @@ func nextMultiple(start time.Time, every time.Duration, t time.Time) time.Time {
 // isAboutOverdue reports whether an intent is the overdue notification, an escalation or a repeat of an occurrence.
 func isAboutOverdue(in *v1alpha1.Intent, occurrence int32) bool {
 	return in.Occurrence == occurrence && in.Transition != v1alpha1.TransitionReminder && !intent.IsFollowUp(in.Transition)
-}
-
-// findReassignedTargets returns, after a reassignment, the providers that were notified in this occurrence and that route
-// the new assignee to a different recipient, and those for which that is unknown.
-func findReassignedTargets(d *Decision, item *v1alpha1.WorkItem, providers Providers) (rerouted, unknown []v1alpha1.NotifyTarget) {
-	if !isReassigned(item) {
-		return nil, nil
-	}
-	isSeen := map[string]bool{}
-	for _, in := range item.Status.Notifications {
-		if isSeen[in.ProviderName] || !isAboutOverdue(&in, d.Occurrence) || !intent.IsTargeted(item, &in) {
-			continue
-		}
-		isSeen[in.ProviderName] = true
-		target := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}
-		switch p := providers[in.ProviderName]; {
-		case p.HasUnknownRecipients:
-			// A notification that waits for the provider will go to the new recipient anyway.
-			if !slices.ContainsFunc(item.Status.Notifications, func(other v1alpha1.Intent) bool {
-				return other.ProviderName == in.ProviderName && isAboutOverdue(&other, d.Occurrence) && IsPending(other.Phase)
-			}) {
-				unknown = append(unknown, target)
-			}
-		case apiutil.FindRecipient(p.Recipients, item.Spec.Assignee) != apiutil.FindRecipient(p.Recipients, item.Status.Assignee):
-			rerouted = append(rerouted, target)
-		}
-	}
-	return rerouted, unknown
 }
 
 // fireRepeat fires a repeat to the targets that are not about to be notified anyway: by a transition of this decision,

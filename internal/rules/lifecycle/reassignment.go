@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle
+
+import (
+	"slices"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+)
+
+// isReassigned reports whether the assignee has changed since the status was committed.
+func isReassigned(item *v1alpha1.WorkItem) bool {
+	return !isFromOlderVersion(&item.Status) && !apiutil.IsSameAssignee(item.Status.Assignee, item.Spec.Assignee)
+}
+
+// findEndedAcknowledgement returns the digest of the item's acknowledgement if a reassignment has ended it, or "".
+//
+// If the controller missed several edits, it cannot know whether the acknowledgement came before the reassignment. It
+// then ends, because an unnecessary notification does less harm than a new assignee who is never notified.
+func findEndedAcknowledgement(item *v1alpha1.WorkItem) string {
+	ack, st := item.Spec.Acknowledgement, &item.Status
+	if ack == nil {
+		return ""
+	}
+	isByAssignee := ack.By != "" && apiutil.IsSameAssignee(ack.By, item.Spec.Assignee)
+	// A restored item counts its generations anew.
+	isFromSameEdit := item.Generation == st.ObservedGeneration+1 && !intent.IsAcknowledged(item) && !intent.IsRestored(item)
+	endsNow := isReassigned(item) && !isByAssignee && !isFromSameEdit
+	if digest := digestOf(ack); endsNow || digest == st.EndedAcknowledgementDigest {
+		return digest
+	}
+	return ""
+}
+
+// findReassignedTargets returns, after a reassignment, the providers that were notified in this occurrence and that route
+// the new assignee to a different recipient, and those for which that is unknown.
+func findReassignedTargets(d *Decision, item *v1alpha1.WorkItem, providers Providers) (rerouted, unknown []v1alpha1.NotifyTarget) {
+	if !isReassigned(item) {
+		return nil, nil
+	}
+	isSeen := map[string]bool{}
+	for _, in := range item.Status.Notifications {
+		if isSeen[in.ProviderName] || !isAboutOverdue(&in, d.Occurrence) || !intent.IsTargeted(item, &in) {
+			continue
+		}
+		isSeen[in.ProviderName] = true
+		target := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}
+		switch p := providers[in.ProviderName]; {
+		case p.HasUnknownRecipients:
+			// A notification that waits for the provider will go to the new recipient anyway.
+			if !hasPendingNotification(item, d.Occurrence, in.ProviderName) {
+				unknown = append(unknown, target)
+			}
+		case apiutil.FindRecipient(p.Recipients, item.Spec.Assignee) != apiutil.FindRecipient(p.Recipients, item.Status.Assignee):
+			rerouted = append(rerouted, target)
+		}
+	}
+	return rerouted, unknown
+}
+
+func hasPendingNotification(item *v1alpha1.WorkItem, occurrence int32, provider string) bool {
+	return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
+		return in.ProviderName == provider && isAboutOverdue(&in, occurrence) && IsPending(in.Phase)
+	})
+}

@@ -57,12 +57,6 @@ func matchesDigest(st *v1alpha1.WorkItemStatus, digest string) bool {
 	return st.AcknowledgementDigest == "" || st.AcknowledgementDigest == digest
 }
 
-// wasCompletedWithoutDueTime reports whether the status records a completion but no completedDueTime, which fcd4b56
-// did not store. The upgrade does not add it. Remove it when objects stored by fcd4b56 are no longer supported.
-func wasCompletedWithoutDueTime(st *v1alpha1.WorkItemStatus) bool {
-	return isFromOlderVersion(st) && st.Phase == v1alpha1.PhaseCompleted && st.CompletedDueTime == nil
-}
-
 // isFromOlderVersion reports whether 0e26efe or an earlier version wrote a status. The upgrade must notify no one, so
 // what changed since that write is not announced: the assignee is unknown, an acknowledgement may have expired long
 // ago, and repeats of an unacknowledged incident were skipped. Remove it, and the next two functions, when objects stored by
@@ -87,5 +81,8 @@ func omitNewFields(desired *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
 	needsThem := desired.Phase == v1alpha1.PhaseOverdue || intent.IsAcknowledged(item) || intent.IsRestored(item)
 	if isFromOlderVersion(&item.Status) && !needsThem {
 		desired.UID, desired.Assignee = "", ""
+		if item.Status.CompletedDueTime == nil { // fcd4b56 did not store it.
+			desired.CompletedDueTime = nil
+		}
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -133,12 +132,16 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	st.ObservedGeneration, st.Assignee = f.Item.Generation, f.Item.Spec.Assignee
 	st.UID, st.PreviousUIDs = f.Item.UID, listPreviousUIDs(f.Item)
 	st.Phase, st.Occurrence, st.EscalationLevel, st.OverdueTime = d.Phase, d.Occurrence, d.Level, d.OverdueTime
-	st.NotifyOccurrence, st.CompletedDueTime = d.NotifyOccurrence, completedDueTime(f.Item, d)
+	st.NotifyOccurrence = d.NotifyOccurrence
 	st.ReminderDueTime, st.ReminderStartTime, st.ReminderPreviousDueTime = d.ReminderDueTime, d.ReminderStartTime, d.ReminderPreviousDueTime
 	st.AcknowledgedPhase, st.AcknowledgementDigest = d.AcknowledgedPhase, d.AcknowledgementDigest
 	st.EndedAcknowledgementDigest, st.RepeatTime = d.EndedAcknowledgementDigest, d.RepeatTime
-	if st.CancelledDueTime = nil; d.Phase == v1alpha1.PhaseCancelled {
+	switch st.CompletedDueTime, st.CancelledDueTime = nil, nil; d.Phase {
+	case v1alpha1.PhaseCompleted:
+		st.CompletedDueTime = f.Item.Spec.DueTime
+	case v1alpha1.PhaseCancelled:
 		st.CancelledDueTime = f.Item.Spec.DueTime
+	case v1alpha1.PhaseOpen, v1alpha1.PhaseOverdue:
 	}
 	if d.HasChanged {
 		st.TransitionTime = apiutil.Timestamp(f.Now)
@@ -151,14 +154,6 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	st.Notifications = buildIntents(f, d, syncOutboxes)
 	setConditions(&st, f, d.IsAcknowledged)
 	return st
-}
-
-// completedDueTime returns the desired status.completedDueTime, which only a completed item has.
-func completedDueTime(item *v1alpha1.WorkItem, d Decision) *metav1.Time {
-	if d.Phase != v1alpha1.PhaseCompleted || wasCompletedWithoutDueTime(&item.Status) {
-		return nil
-	}
-	return item.Spec.DueTime
 }
 
 // buildIntents returns the existing intents plus those of the transitions that fire now. A transition and its intents

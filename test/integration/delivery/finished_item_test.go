@@ -46,12 +46,17 @@ func TestCancellation_LaterDueTimeCausesAWarning(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.StartManager()
-	env.Item("renew", func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCancelled })
-	awaitIntents(env, "renew")
+	for name, change := range map[string]wrappers.ItemChange{
+		"dated":   wrappers.DueIn(time.Hour),
+		"undated": func(it *v1alpha1.WorkItem) { it.Spec.DueTime = nil },
+	} {
+		env.Item(name, change, func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCancelled })
+		awaitIntents(env, name)
 
-	env.ChangeItem("renew", wrappers.DueIn(365*24*time.Hour))
-	event := env.EventuallyEvent(v1alpha1.KindWorkItem, "renew", "DueTimeMoved")
-	if event.Type != corev1.EventTypeWarning || !strings.Contains(event.Note, "Cancelled") {
-		t.Errorf("the Event is %s: %s", event.Type, event.Note)
+		env.ChangeItem(name, wrappers.DueIn(365*24*time.Hour))
+		event := env.EventuallyEvent(v1alpha1.KindWorkItem, name, "DueTimeMoved")
+		if event.Type != corev1.EventTypeWarning || !strings.Contains(event.Note, "Cancelled") {
+			t.Errorf("the Event of the %s item is %s: %s", name, event.Type, event.Note)
+		}
 	}
 }

@@ -279,11 +279,13 @@ func (r *Reconciler) confirmItem(ctx context.Context, f outbox.Facts) error {
 // confirmationDelay returns how long to wait before reading the WorkItem from the API server. It is longer for a
 // finished outbox, because every replica must have seen the WorkItem's report of it.
 func (r *Reconciler) confirmationDelay(f outbox.Facts) time.Duration {
+	if outbox.IsDeletionResolve(f.Outbox) {
+		// Deleting the item during the wait would resolve its incident twice, or leave it open after a restore.
+		return 0
+	}
 	now, ends, wait := pendingConfirmation{since: f.Now}, f.Outbox.Status.FinishedTime, confirmAfter
 	if ends != nil {
 		now.finished, wait = ends.Time, collectAfter
-	} else if outbox.IsDeletionResolve(f.Outbox) {
-		return 0 // If it is not discarded before the item is deleted, the incident is resolved twice.
 	}
 	r.tracker.update(f.Outbox, func(known *record) {
 		if known.confirmation.since.IsZero() || !known.confirmation.finished.Equal(now.finished) {

@@ -159,6 +159,7 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 		"workitems.spec.reminders":                            "atomic",
 		"workitems.spec.reminders[].notify":                   "providerName",
 		"workitems.status.notifications":                      "outboxName",
+		"workitems.status.previousUIDs":                       "atomic",
 		"workitems.status.conditions":                         "type",
 		"notificationoutboxes.status.conditions":              "type",
 		"notificationoutboxes.status.recipients":              "atomic",

@@ -21,6 +21,7 @@ var validSpecChanges = map[string]string{
 	"transition":          `{transition: Escalated, escalationLevel: 1, idempotencyKey: "` + keyStart + `Escalated-1:1:ops-webhook"}`,
 	"occurrence":          `{occurrence: 2, idempotencyKey: "` + keyStart + `Overdue:2:ops-webhook"}`,
 	"transitionTime":      `{transitionTime: "2026-12-01T09:00:00Z"}`,
+	"previousKey":         `{previousKey: "` + keyStart + `Overdue:1:old"}`,
 	"providerName":        `{providerName: pager, idempotencyKey: "` + keyStart + `Overdue:1:pager"}`,
 	"payload.body":        `{payload: {body: '{"id":"2"}'}}`,
 	"payload.contentType": `{payload: {contentType: text/plain}}`,

@@ -5,6 +5,7 @@ package install
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
@@ -67,9 +68,10 @@ func TestKustomizeNamespaceOverrideWorks(t *testing.T) {
 // awaitPolicies waits until only the manager may write a status.
 func (i *installation) awaitPolicies() {
 	i.T.Helper()
-	probe := i.Item("probe")
+	probe, generation := i.Item("probe"), 0
 	i.Eventually("the policies are enforced", framework.Soon, func() error {
-		err := patchStatus(probe, `{"status":{"phase":"Completed"}}`)(i.T.Context(), i.As("root", masters))
+		generation++ // An administrator may write the first status, as in a restore, but may not change it.
+		err := patchStatus(probe, fmt.Sprintf(`{"status":{"observedGeneration":%d}}`, generation))(i.T.Context(), i.As("root", masters))
 		if err == nil {
 			return errors.New("an administrator wrote a status")
 		}

@@ -5,6 +5,7 @@ package upgrade
 
 import (
 	"fmt"
+	"maps"
 	"net/http"
 	"slices"
 	"testing"
@@ -54,6 +55,38 @@ func TestUpgradeAndRollbackResolveNoOpenIncident(t *testing.T) {
 	}
 	if opened, resolved := countIncidents(t, pager); len(pager.Calls()) != 1 || len(env.Outboxes()) != 1 {
 		t.Errorf("opened %v and resolved %v, and %d outboxes remain; want only the trigger", opened, resolved, len(env.Outboxes()))
+	}
+}
+
+// After a repeat has replaced an acknowledged incident, the last release must leave the new one open while the item is
+// overdue, and resolve it when the item is completed.
+func TestRollbackKeepsAndThenResolvesAReplacementIncident(t *testing.T) {
+	t.Parallel()
+	binary := buildManager(t, "0e26efe")
+	env := framework.New(t)
+	pager := createPager(env)
+	current := env.StartProcessWith(launch.Options{Name: "current"})
+	env.Item("renew", wrappers.Notify("pager"))
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
+	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.Acknowledgement = &v1alpha1.Acknowledgement{Occurrence: 1} })
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 2)
+	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.Acknowledgement = nil })
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 4)
+	current.Kill()
+
+	env.StartProcessWith(launch.Options{Name: "rolled-back", Binary: binary})
+	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.Description = "edited after the rollback" })
+	item := env.EventuallyItem("renew", "is reconciled by the release", framework.Later, func(it *v1alpha1.WorkItem) bool {
+		return it.Status.ObservedGeneration == it.Generation
+	})
+	if intents, calls := len(item.Status.Notifications), len(pager.Calls()); intents != 4 || calls != 4 {
+		t.Fatalf("%d notifications and %d requests after the rollback, want the 4 from before it", intents, calls)
+	}
+
+	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted })
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 5)
+	if opened, resolved := countIncidents(t, pager); len(opened) != 2 || !maps.Equal(opened, resolved) {
+		t.Errorf("opened %v and resolved %v, want two incidents that are each resolved once", opened, resolved)
 	}
 }
 

@@ -169,9 +169,10 @@ func countIncidents(t *testing.T, pager *deliverytest.Endpoint) (opened, resolve
 		if err := json.Unmarshal(call.Body, &event); err != nil {
 			t.Fatal(err)
 		}
-		if event.Action == "trigger" {
+		switch event.Action {
+		case "trigger":
 			opened[event.Key]++
-		} else {
+		case "resolve":
 			resolved[event.Key]++
 		}
 	}

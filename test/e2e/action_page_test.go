@@ -62,15 +62,16 @@ func (w *world) checkAcknowledgeByLink() {
 	}
 	w.AwaitReported("unanswered", v1alpha1.NotificationSent, 2)
 	item := w.EventuallyItem("approve", "is reconciled", framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Status.ObservedGeneration == item.Generation })
-	if cond := framework.Condition(item, v1alpha1.ConditionAcknowledged); cond.Status != metav1.ConditionTrue || cond.Message != "acknowledged by link:ops" || len(item.Status.Notifications) != 1 {
+	cond := framework.Condition(item, v1alpha1.ConditionAcknowledged)
+	if cond.Status != metav1.ConditionTrue || !strings.HasPrefix(cond.Message, "acknowledged by link:ops until ") || len(item.Status.Notifications) != 1 {
 		w.T.Errorf("the acknowledged item has condition %+v and notifications %+v", cond, item.Status.Notifications)
 	}
 	timeline, err := runCommand(w.T.Context(), "", os.Getenv("PLUGIN"), "timeline", "--namespace", w.Namespace, "approve")
-	if err != nil || !regexp.MustCompile(`Acknowledged .*Ada: Investigating; by link:ops`).MatchString(timeline) {
+	if err != nil || !regexp.MustCompile(`Acknowledged .*Ada: Investigating; until .*; by link:ops`).MatchString(timeline) {
 		w.T.Errorf("the timeline does not show who acknowledged the item and how: %v\n%s", err, timeline)
 	}
 	w.expectPageText(link, "a recipient (via ops link)")
-	w.expectPageText(link, "No further notifications are scheduled.")
+	w.expectPageText(link, "Ends the acknowledgement now")
 	if n := len(w.endpoint.ledger().Calls); n != 3 {
 		w.T.Errorf("got %d requests, want one for the acknowledged item and two for the other", n)
 	}

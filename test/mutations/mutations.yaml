@@ -906,8 +906,8 @@ mutations:
     mechanism: an intent is pruned from the status only after its result is reported
     change: an intent is pruned while its notification is pending
     file: internal/rules/lifecycle/prune.go
-    old: '!isReported(f, in) || isNeeded[in]'
-    new: 'isNeeded[in]'
+    old: 'committed.Phase == in.Phase && !IsPending(in.Phase) && PhaseOf(in, f.Outboxes[in.OutboxName]) == in.Phase'
+    new: 'true'
     package: ./internal/rules/lifecycle
     tests: ^TestNotificationsStayBounded$
 

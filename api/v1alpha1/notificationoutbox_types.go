@@ -99,6 +99,11 @@ type Payload struct {
 	// +optional
 	Recipient Recipient `json:"recipient,omitempty"`
 
+	// entry replaces the body if the notification is sent in a grouped message. A notification without
+	// an entry is always sent individually.
+	// +optional
+	Entry *GroupEntry `json:"entry,omitempty"`
+
 	// expressionError is the error from evaluating the provider's CEL expression for this event. If it
 	// is set, the body has the default format of the provider type.
 	// +optional
@@ -202,6 +207,13 @@ type Attempt struct {
 	// provider's default recipient.
 	// +optional
 	Recipient Recipient `json:"recipient,omitempty"`
+
+	// group is an opaque identifier of the grouped message that this attempt was part of. It is
+	// omitted if the notification was sent individually, and until the outcome is known.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	Group string `json:"group,omitempty"`
 
 	// startTime is when the attempt started.
 	// +optional

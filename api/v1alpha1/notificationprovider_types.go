@@ -277,6 +277,9 @@ type RateLimit struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.headline) || !has(self.text)",message="headline must not be set together with text, whose first line is the headline",fieldPath=".headline"
 // +kubebuilder:validation:XValidation:rule="!has(self.headline) || self.type != 'Webhook'",message="headline must not be set when type is Webhook; use webhook.body",fieldPath=".headline"
 // +kubebuilder:validation:XValidation:rule=`!has(self.recipients) || self.type != 'Email' || self.recipients.all(a, self.recipients[a].matches('^[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+$'))`,message="recipients must be email addresses without a display name, such as ada@example.com, when type is Email",fieldPath=".recipients"
+// +kubebuilder:validation:XValidation:rule="!has(self.grouping) || self.type in ['Slack', 'MicrosoftTeams', 'Email']",message="grouping must only be set when type is Slack, MicrosoftTeams or Email; webhooks and PagerDuty need one request per notification",fieldPath=".grouping"
+// +kubebuilder:validation:XValidation:rule="!has(self.grouping) || self.onAmbiguous != 'Hold'",message="grouping must not be set when onAmbiguous is Hold, because one ambiguous request would hold all notifications of the group; remove one of the two",fieldPath=".grouping"
+// +kubebuilder:validation:XValidation:rule="!has(self.grouping) || ![self.grouping.wait, self.retry.deadline].all(d, d.matches('^([0-9.]+(ms|s|m|h))+$')) || duration(self.grouping.wait) < duration(self.retry.deadline)",message="grouping.wait must be shorter than retry.deadline, because retries also wait for their group; set a shorter wait or a longer deadline",fieldPath=".grouping.wait"
 type NotificationProviderSpec struct {
 	// type is the type of service: Webhook, Slack, MicrosoftTeams, PagerDuty or Email. The matching
 	// field, such as webhook, must also be set.
@@ -371,6 +374,12 @@ type NotificationProviderSpec struct {
 	// sent.
 	// +optional
 	Quiet *QuietHours `json:"quiet,omitempty"`
+
+	// grouping combines notifications that are due at about the same time into one message that lists
+	// each item. It is supported for Slack, MicrosoftTeams and Email. If omitted, each notification is a
+	// separate message.
+	// +optional
+	Grouping *Grouping `json:"grouping,omitempty"`
 
 	// sharedWith allows items in other namespaces to use this provider without access to its Secrets.
 	// If omitted, only items in the same namespace can use it.

@@ -164,6 +164,11 @@ type WorkItemScheduleSpec struct {
 	// +kubebuilder:validation:MaxItems=200
 	Each []ScheduledFor `json:"each,omitempty"`
 
+	// digest makes each item a summary of the items that are overdue or due soon, instead of a task.
+	// The operator completes it after its notifications are sent.
+	// +optional
+	Digest *Digest `json:"digest,omitempty"`
+
 	// template describes the items to create. It must specify a title. Changes to the template do not
 	// affect existing items.
 	// +optional

@@ -122,6 +122,25 @@ spec:
                     maxLength: 128
                     minLength: 1
                     type: string
+                  entry:
+                    description: |-
+                      entry replaces the body if the notification is sent in a grouped message. A notification without
+                      an entry is always sent individually.
+                    properties:
+                      answerURL:
+                        description: answerURL is the notification's answer link,
+                          without its signature.
+                        maxLength: 2048
+                        minLength: 1
+                        type: string
+                      headline:
+                        description: headline is the one-line summary of the notification.
+                        maxLength: 512
+                        minLength: 1
+                        type: string
+                    required:
+                    - headline
+                    type: object
                   expressionError:
                     description: |-
                       expressionError is the error from evaluating the provider's CEL expression for this event. If it
@@ -451,6 +470,13 @@ spec:
                       - message: finishTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                         rule: self.getFullYear() >= 1970 && self.getFullYear() <=
                           9999
+                    group:
+                      description: |-
+                        group is an opaque identifier of the grouped message that this attempt was part of. It is
+                        omitted if the notification was sent individually, and until the outcome is known.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
                     holder:
                       description: holder identifies the replica that ran the attempt.
                         It matches the holderIdentity of the Lease.
@@ -523,6 +549,13 @@ spec:
                     x-kubernetes-validations:
                     - message: finishTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                       rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+                  group:
+                    description: |-
+                      group is an opaque identifier of the grouped message that this attempt was part of. It is
+                      omitted if the notification was sent individually, and until the outcome is known.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
                   holder:
                     description: holder identifies the replica that ran the attempt.
                       It matches the holderIdentity of the Lease.

@@ -387,6 +387,26 @@ spec:
                     would be sent unencrypted; enable TLS or remove auth
                   rule: '!has(self.auth) || !has(self.tls) || !has(self.tls.mode)
                     || self.tls.mode != ''None'''
+              grouping:
+                description: |-
+                  grouping combines notifications that are due at about the same time into one message that lists
+                  each item. It is supported for Slack, MicrosoftTeams and Email. If omitted, each notification is a
+                  separate message.
+                properties:
+                  wait:
+                    default: 30s
+                    description: |-
+                      wait is how long the operator collects notifications after the first one becomes due. Items with
+                      Critical priority do not wait. Defaults to 30s. It must be between 1s and 10m, and shorter than
+                      retry.deadline.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: wait must be a duration such as 30s, between 1s and
+                        10m
+                      rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
+                        >= duration('1s') && duration(self) <= duration('10m')
+                type: object
               headline:
                 description: |-
                   headline is a CEL expression over `event` that replaces only the headline of a message, which
@@ -1570,6 +1590,23 @@ spec:
                 such as ada@example.com, when type is Email
               rule: '!has(self.recipients) || self.type != ''Email'' || self.recipients.all(a,
                 self.recipients[a].matches(''^[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+$''))'
+            - fieldPath: .grouping
+              message: grouping must only be set when type is Slack, MicrosoftTeams
+                or Email; webhooks and PagerDuty need one request per notification
+              rule: '!has(self.grouping) || self.type in [''Slack'', ''MicrosoftTeams'',
+                ''Email'']'
+            - fieldPath: .grouping
+              message: grouping must not be set when onAmbiguous is Hold, because
+                one ambiguous request would hold all notifications of the group; remove
+                one of the two
+              rule: '!has(self.grouping) || self.onAmbiguous != ''Hold'''
+            - fieldPath: .grouping.wait
+              message: grouping.wait must be shorter than retry.deadline, because
+                retries also wait for their group; set a shorter wait or a longer
+                deadline
+              rule: '!has(self.grouping) || ![self.grouping.wait, self.retry.deadline].all(d,
+                d.matches(''^([0-9.]+(ms|s|m|h))+$'')) || duration(self.grouping.wait)
+                < duration(self.retry.deadline)'
           status:
             default:
               observedGeneration: -1

@@ -68,6 +68,135 @@ spec:
           spec:
             description: spec defines the recurring task and its cron schedule.
             properties:
+              digest:
+                description: |-
+                  digest makes each item a summary of the items that are overdue or due soon, instead of a task.
+                  The operator completes it after its notifications are sent.
+                properties:
+                  namespaceSelector:
+                    description: |-
+                      namespaceSelector selects the namespaces whose items are listed. If omitted, only the schedule's
+                      own namespace is listed. The installation must allow the schedule's namespace to select others,
+                      with the manager flag --digest-namespaces.
+                    properties:
+                      matchExpressions:
+                        description: matchExpressions lists up to 32 requirements
+                          that an object's labels must meet.
+                        items:
+                          description: SelectorRequirement is a requirement on one
+                            label.
+                          properties:
+                            key:
+                              description: key is the label key.
+                              maxLength: 317
+                              minLength: 1
+                              type: string
+                            operator:
+                              description: operator is In, NotIn, Exists or DoesNotExist.
+                              enum:
+                              - In
+                              - NotIn
+                              - Exists
+                              - DoesNotExist
+                              type: string
+                            values:
+                              description: values lists up to 256 values for the In
+                                and NotIn operators.
+                              items:
+                                description: LabelValue is a label value of at most
+                                  63 characters.
+                                maxLength: 63
+                                minLength: 0
+                                type: string
+                              maxItems: 256
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - key
+                          - operator
+                          type: object
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      matchLabels:
+                        additionalProperties:
+                          description: LabelValue is a label value of at most 63 characters.
+                          maxLength: 63
+                          minLength: 0
+                          type: string
+                        description: matchLabels contains up to 32 labels that an
+                          object must have.
+                        maxProperties: 32
+                        type: object
+                    type: object
+                  selector:
+                    description: selector limits the digest to items with these labels.
+                      If omitted, all items are considered.
+                    properties:
+                      matchExpressions:
+                        description: matchExpressions lists up to 32 requirements
+                          that an object's labels must meet.
+                        items:
+                          description: SelectorRequirement is a requirement on one
+                            label.
+                          properties:
+                            key:
+                              description: key is the label key.
+                              maxLength: 317
+                              minLength: 1
+                              type: string
+                            operator:
+                              description: operator is In, NotIn, Exists or DoesNotExist.
+                              enum:
+                              - In
+                              - NotIn
+                              - Exists
+                              - DoesNotExist
+                              type: string
+                            values:
+                              description: values lists up to 256 values for the In
+                                and NotIn operators.
+                              items:
+                                description: LabelValue is a label value of at most
+                                  63 characters.
+                                maxLength: 63
+                                minLength: 0
+                                type: string
+                              maxItems: 256
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - key
+                          - operator
+                          type: object
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      matchLabels:
+                        additionalProperties:
+                          description: LabelValue is a label value of at most 63 characters.
+                          maxLength: 63
+                          minLength: 0
+                          type: string
+                        description: matchLabels contains up to 32 labels that an
+                          object must have.
+                        maxProperties: 32
+                        type: object
+                    type: object
+                  within:
+                    default: 30d
+                    description: |-
+                      within is how far ahead the digest looks for due times, in weeks, days, hours and minutes, for
+                      example 30d. Overdue items are always listed. Defaults to 30d. The maximum is 520w.
+                    maxLength: 16
+                    minLength: 2
+                    type: string
+                    x-kubernetes-validations:
+                    - message: within must be a period such as 30d or 2w, up to 520w
+                      rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
+                        && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
+                        <= 314496000
+                type: object
               each:
                 description: |-
                   each lists up to 200 entries, such as teams, that get a separate item at each due time. If

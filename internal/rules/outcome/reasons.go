@@ -49,6 +49,9 @@ const (
 	// ReasonRecipientRefused means that the provider permanently rejected the recipient that was chosen for the item's
 	// assignee.
 	ReasonRecipientRefused = "RecipientRefused"
+	// ReasonGroupRefused means that the provider permanently rejected a grouped message. Any member may be the cause, so
+	// each is retried individually.
+	ReasonGroupRefused = "GroupRefused"
 )
 
 // Reasons for a request that got no response.

@@ -3,6 +3,11 @@
 
 package outcome
 
+import (
+	"crypto/sha256"
+	"encoding/hex"
+)
+
 // RecipientState is the result of a delivery for one recipient.
 type RecipientState string
 
@@ -21,6 +26,12 @@ type Recipient struct {
 	Address string
 	// Message is the server's error, redacted.
 	Message string
+}
+
+// RecipientID returns the ID of an address for the message with an idempotency key.
+func RecipientID(key, address string) string {
+	sum := sha256.Sum256([]byte(key + " " + address))
+	return hex.EncodeToString(sum[:12])
 }
 
 // IsPartial reports whether a reason means that the message was delivered to only some recipients.

@@ -28,6 +28,7 @@ var validSpecChanges = map[string]string{
 	"payloadDigest":       `{payloadDigest: "sha256:` + strings.Repeat("f", 64) + `"}`,
 
 	"payload.replyTo":            `{payload: {replyTo: C1/1}}`,
+	"payload.entry":              `{payload: {entry: {headline: Overdue}}}`,
 	"payload.recipient":          `{payload: {recipient: "#payments"}}`,
 	"payload.expressionError":    `{payload: {expressionError: no such key}}`,
 	"payload.providerGeneration": `{payload: {providerGeneration: 7}}`,

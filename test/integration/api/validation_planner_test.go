@@ -33,6 +33,7 @@ var badSchedules = map[string]invalidCase{
 	"a time zone by its offset":        {`spec: {timeZone: "+02:00"}`, "spec.timeZone", zoneName},
 	"a time zone as a file path":       {`spec: {timeZone: "../etc/localtime"}`, "spec.timeZone", zoneName},
 	"keepFinished in years":            {`spec: {keepFinished: 2y}`, "spec.keepFinished", keepPeriod},
+	"a digest within months":           {`spec: {digest: {within: 1M}}`, "spec.digest.within", "within must be a period"},
 	"keepFinished of zero":             {`spec: {keepFinished: 0m}`, "spec.keepFinished", keepPeriod},
 	"keepFinished above the maximum":   {`spec: {keepFinished: 521w}`, "spec.keepFinished", keepPeriod},
 	"an entry without a name":          {`spec: {each: [{assignee: ada}]}`, "spec.each[0].name", "Required value"},

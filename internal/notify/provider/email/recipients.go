@@ -5,8 +5,6 @@ package email
 
 import (
 	"cmp"
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"net/mail"
 	"net/textproto"
@@ -27,8 +25,7 @@ type recipientList struct {
 func newRecipientList(msg delivery.Message, to []*mail.Address) recipientList {
 	list := recipientList{isResumed: len(msg.Progress) > 0}
 	for _, address := range to {
-		sum := sha256.Sum256([]byte(msg.Key + " " + address.Address))
-		r := outcome.Recipient{ID: hex.EncodeToString(sum[:12]), Address: address.Address}
+		r := outcome.Recipient{ID: outcome.RecipientID(msg.Key, address.Address), Address: address.Address}
 		for _, earlier := range msg.Progress {
 			if earlier.ID == r.ID && earlier.State != outcome.RecipientDeferred {
 				r.State, r.Message = earlier.State, earlier.Message

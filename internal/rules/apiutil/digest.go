@@ -1,0 +1,13 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package apiutil
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// IsDigest reports whether an item is a summary that a schedule with spec.digest created, rather than a task.
+func IsDigest(item metav1.Object) bool { return item.GetLabels()[v1alpha1.LabelDigest] == "true" }

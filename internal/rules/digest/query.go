@@ -1,0 +1,84 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package digest implements spec.digest of a WorkItemSchedule: which items a digest lists, and its title and
+// description. The planner and the plugin's preview both use it.
+//
+// Its functions are pure: they take objects and the current time, and never modify their arguments.
+package digest
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/period"
+)
+
+// defaultWithin is the API server's default for spec.digest.within.
+const defaultWithin = "30d"
+
+// Query is the parsed spec.digest of a schedule.
+type Query struct {
+	// Selector selects the items. It is never nil.
+	Selector labels.Selector
+	// NamespaceSelector selects the namespaces, or is nil if the digest lists only the schedule's own. The caller
+	// applies it, because that requires reading Namespaces.
+	NamespaceSelector labels.Selector
+
+	schedule *v1alpha1.WorkItemSchedule
+	within   time.Duration
+	zone     *time.Location
+}
+
+// NewQuery parses the spec.digest of a schedule, which must be set. The error is meant for the schedule's author.
+func NewQuery(s *v1alpha1.WorkItemSchedule) (*Query, error) {
+	spec, q := s.Spec.Digest, &Query{Selector: labels.Everything(), schedule: s}
+	var err error
+	if q.within, err = period.Parse(cmp.Or(spec.Within, defaultWithin)); err != nil {
+		return nil, fmt.Errorf("digest.within is invalid: %w", err)
+	}
+	if q.zone, err = time.LoadLocation(s.Spec.TimeZone); err != nil {
+		return nil, fmt.Errorf("timeZone %q is unknown: use an IANA name such as Europe/Berlin or UTC", s.Spec.TimeZone)
+	}
+	if spec.Selector != nil {
+		if q.Selector, err = parseSelector("selector", spec.Selector); err != nil {
+			return nil, err
+		}
+	}
+	if spec.NamespaceSelector != nil {
+		if q.NamespaceSelector, err = parseSelector("namespaceSelector", spec.NamespaceSelector); err != nil {
+			return nil, err
+		}
+	}
+	return q, nil
+}
+
+func parseSelector(field string, from *v1alpha1.Selector) (labels.Selector, error) {
+	selector, err := metav1.LabelSelectorAsSelector(from.Unbounded())
+	if err != nil {
+		return nil, fmt.Errorf("digest.%s is not a valid label selector: %w", field, err)
+	}
+	return selector, nil
+}
+
+// Matches reports whether the digest of some entry lists an item. It does not apply NamespaceSelector. It compares
+// spec.dueTime rather than the effective due time, so that a long snooze does not hide an item.
+func (q *Query) Matches(item *v1alpha1.WorkItem, now time.Time) bool {
+	isInScope := q.NamespaceSelector != nil || item.Namespace == q.schedule.Namespace
+	isDue := item.Spec.DueTime != nil && !item.Spec.DueTime.After(now.Add(q.within))
+	isOpenTask := lifecycle.IsActive(item) && item.DeletionTimestamp == nil && !apiutil.IsDigest(item)
+	return isInScope && isDue && isOpenTask && q.Selector.Matches(labels.Set(item.Labels))
+}
+
+// assigneeFilter returns the assignee whose items an entry's digest lists; "" stands for unassigned items. ok is false
+// for a schedule without spec.each, whose template's assignee only routes the notification.
+func (q *Query) assigneeFilter(entry v1alpha1.ScheduledFor) (assignee string, ok bool) {
+	return cmp.Or(entry.Assignee, q.schedule.Spec.Template.Spec.Assignee), entry.Name != ""
+}

@@ -1,0 +1,69 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package digest
+
+import (
+	"fmt"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf16"
+	"unicode/utf8"
+)
+
+// maxWeight is the limit of a description, as measured by weigh.
+const maxWeight = 4096
+
+// weigh returns the length of text with a surcharge for characters outside ASCII. The API server counts characters, but
+// Slack may count six bytes for each UTF-16 unit, and a message that is too long loses its end, with the remainder count.
+func weigh(text string) int {
+	weight := 0
+	for _, r := range text {
+		if r < utf8.RuneSelf {
+			weight++
+		} else {
+			weight += 3 * utf16.RuneLen(r)
+		}
+	}
+	return weight
+}
+
+// toLine reduces text to one line of at most limit characters that admission accepts. It drops directional formatting,
+// which would reorder the rest of the line.
+func toLine(text string, limit int) string {
+	text = strings.Map(func(r rune) rune {
+		switch {
+		case r == utf8.RuneError, unicode.Is(unicode.Bidi_Control, r):
+			return -1
+		case unicode.IsControl(r):
+			return ' '
+		}
+		return r
+	}, text)
+	return truncate(strings.Join(strings.Fields(text), " "), limit)
+}
+
+// truncate shortens text to at most limit characters, of which the last is an ellipsis.
+func truncate(text string, limit int) string {
+	if runes := []rune(text); len(runes) > limit {
+		return strings.TrimSpace(string(runes[:limit-1])) + "…"
+	}
+	return text
+}
+
+// formatPeriod formats a period in the largest of days, hours and minutes that divides it.
+func formatPeriod(length time.Duration) string {
+	const day = 24 * time.Hour
+	unit, name := time.Minute, "minute"
+	switch {
+	case length%day == 0:
+		unit, name = day, "day"
+	case length%time.Hour == 0:
+		unit, name = time.Hour, "hour"
+	}
+	if length == unit {
+		return "1 " + name
+	}
+	return fmt.Sprintf("%d %ss", length/unit, name)
+}

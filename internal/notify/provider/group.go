@@ -8,6 +8,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
+// The limits of a v1alpha1.GroupEntry, in characters.
+const (
+	maxEntryHeadlineLength = 512
+	maxEntryURLLength      = 2048
+)
+
 // Grouper is a Type that can list several notifications in one message.
 type Grouper interface {
 	Type
@@ -22,4 +28,13 @@ type Grouper interface {
 func GrouperOf(p *v1alpha1.NotificationProvider) (g Grouper, ok bool) {
 	g, ok = types[p.Spec.Type].(Grouper)
 	return g, ok
+}
+
+// renderEntry returns the short form of an event, or nil if the event must be sent individually.
+func renderEntry(event message.Event) *v1alpha1.GroupEntry {
+	notice := event.Notice()
+	if event.Type == message.TypeTest || notice.Headline == "" || len(notice.AnswerURL) > maxEntryURLLength {
+		return nil
+	}
+	return &v1alpha1.GroupEntry{Headline: message.Shorten(notice.Headline, maxEntryHeadlineLength), AnswerURL: notice.AnswerURL}
 }

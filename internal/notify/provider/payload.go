@@ -5,7 +5,6 @@ package provider
 
 import (
 	"fmt"
-	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/expression"
@@ -103,7 +102,7 @@ func RenderPayload(p *v1alpha1.NotificationProvider, event message.Event) (v1alp
 		text, contentType, err := c.render(event)
 		switch {
 		case err != nil:
-			payload.ExpressionError = truncateError(c.field + " failed: " + err.Error())
+			payload.ExpressionError = message.Shorten(c.field+" failed: "+err.Error(), maxErrorLength)
 			payload.ProviderGeneration = p.Generation
 		case c.field == fieldBody:
 			payload.Body, payload.ContentType = text, contentType
@@ -115,6 +114,10 @@ func RenderPayload(p *v1alpha1.NotificationProvider, event message.Event) (v1alp
 		}
 	}
 	payload.Body, payload.ContentType = t.Render(p, event)
+	// The entry does not depend on spec.grouping, so that enabling it also applies to pending notifications.
+	if _, ok := t.(Grouper); ok {
+		payload.Entry = renderEntry(event)
+	}
 	return payload, nil
 }
 
@@ -136,12 +139,4 @@ func (c customization) evaluate(event message.Event) (text, contentType string, 
 		return "", "", err
 	}
 	return encodeBody(value, c.contentType)
-}
-
-// truncateError shortens an error message to the length that an outbox allows.
-func truncateError(text string) string {
-	if runes := []rune(strings.ToValidUTF8(text, "\uFFFD")); len(runes) > maxErrorLength {
-		return string(runes[:maxErrorLength-1]) + "…"
-	}
-	return text
 }

@@ -5,6 +5,17 @@ package message
 
 import "slices"
 
+// ellipsis marks the end of a truncated text.
+const ellipsis = "…"
+
+// Shorten truncates a text to at most limit characters, including an ellipsis.
+func Shorten(text string, limit int) string {
+	if characters := []rune(text); len(characters) > limit {
+		return string(characters[:limit-1]) + ellipsis
+	}
+	return text
+}
+
 // Fit encodes an event in at most limit bytes. It truncates the note and then the description, or Text if
 // that is set, as little as possible. If that is not enough, it drops links from the end, and finally truncates the
 // headline. The remaining fields must fit at the maximum sizes that admission allows.
@@ -31,7 +42,6 @@ func Fit(e Event, limit int, encode func(Event) string) string {
 
 // truncate replaces a non-empty text with its longest prefix, followed by an ellipsis, for which fits returns true.
 func truncate(text *string, fits func() bool) {
-	const ellipsis = "…"
 	full := *text
 	var cuts []int
 	for i := range full {

@@ -3,7 +3,12 @@
 
 package message
 
-import "github.com/workitem-operator/workitem-operator/api/v1alpha1"
+import (
+	"fmt"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+)
 
 // Group is the content of a grouped message: notifications of several items with the same transition.
 type Group struct {
@@ -25,3 +30,39 @@ type Entry struct {
 	// Priority is the item's priority.
 	Priority v1alpha1.WorkItemPriority
 }
+
+// Headline returns the one-line summary of the group, such as "22 work items are overdue". It contains no user text.
+func (g Group) Headline() string {
+	// An item can have several entries, for example if two escalation steps are due.
+	items := map[string]bool{}
+	for _, entry := range g.Entries {
+		items[entry.Item] = true
+	}
+	if len(items) == 1 {
+		return "1 work item is " + g.describeState()
+	}
+	return fmt.Sprintf("%d work items are %s", len(items), g.describeState())
+}
+
+func (g Group) describeState() string {
+	switch g.Transition {
+	case v1alpha1.TransitionReminder:
+		return "due soon"
+	case v1alpha1.TransitionEscalated:
+		return "overdue and escalated"
+	case v1alpha1.TransitionRepeated:
+		return "still overdue"
+	case v1alpha1.TransitionAcknowledged:
+		return "acknowledged"
+	case v1alpha1.TransitionCleared:
+		return "no longer overdue"
+	case v1alpha1.TransitionOverdue:
+	}
+	return "overdue"
+}
+
+// IsFollowUp reports whether the group only updates earlier messages and needs no action.
+func (g Group) IsFollowUp() bool { return intent.IsFollowUp(g.Transition) }
+
+// Line returns the headline without line breaks, so that it cannot imitate the lines of another entry.
+func (e Entry) Line() string { return collapseSpace(e.Headline) }

@@ -86,13 +86,7 @@ func (e Event) describeCause() string {
 	return "Still open"
 }
 
-func shortenName(name string) string {
-	characters := []rune(collapseSpace(name))
-	if len(characters) > maxNameLength {
-		return string(characters[:maxNameLength-1]) + "…"
-	}
-	return string(characters)
-}
+func shortenName(name string) string { return Shorten(collapseSpace(name), maxNameLength) }
 
 // describeLateness returns the time from the due time to the transition, rounded down. It is empty below two minutes.
 func (e Event) describeLateness() string {

@@ -47,7 +47,8 @@ type Channel struct {
 type Post struct {
 	// Notification is the text of the push notification.
 	Notification string
-	// Text is the text shown in the channel. Dates are rendered in braces, and links as text followed by the URL.
+	// Text is the text shown in the channel. Dates are rendered in braces, links as text followed by the URL, and
+	// inline mentions as @ID.
 	Text string
 	Time string
 	// Thread is the timestamp of the parent message. Shown is true if the message is visible in the channel.
@@ -55,6 +56,8 @@ type Post struct {
 	Shown  bool
 	// Notified are the IDs of the mentioned users.
 	Notified []string
+	// Links are the URLs of the links in Text.
+	Links []string
 	// Buttons maps button labels to their URLs.
 	Buttons map[string]string
 }
@@ -106,7 +109,23 @@ type element struct {
 	Format    string          `json:"format"`
 	Fallback  string          `json:"fallback"`
 	Style     map[string]bool `json:"style"`
+	UserID    string          `json:"user_id"`
+	GroupID   string          `json:"usergroup_id"`
+	Range     string          `json:"range"`
 	Elements  []element       `json:"elements"`
+}
+
+// readMention returns the member, user group or broadcast that an element mentions, or "" if it is not a valid mention.
+func (e element) readMention() string {
+	switch e.Type {
+	case "user":
+		return mentionedUser("<@" + e.UserID + ">")
+	case "usergroup":
+		return mentionedUser("<!subteam^" + e.GroupID + ">")
+	case "broadcast":
+		return mentionedUser("<!" + e.Range + ">")
+	}
+	return ""
 }
 
 // PostMessage implements the Web API method chat.postMessage.
@@ -191,6 +210,9 @@ func renderPost(req request) Post {
 		if id := mentionedUser(block.Text.Text); id != "" {
 			p.Notified = append(p.Notified, id)
 		}
+		for _, part := range block.Elements {
+			p.addInlines(part.Elements)
+		}
 	}
 	for _, attachment := range req.Attachments {
 		for _, action := range attachment.Actions {
@@ -201,6 +223,18 @@ func renderPost(req request) Post {
 		}
 	}
 	return p
+}
+
+// addInlines records the mentions and links among rich text elements.
+func (p *Post) addInlines(elements []element) {
+	for _, e := range elements {
+		if id := e.readMention(); id != "" {
+			p.Notified = append(p.Notified, id)
+		}
+		if e.Type == "link" {
+			p.Links = append(p.Links, e.URL)
+		}
+	}
 }
 
 // mentionedUser returns the member, user group or broadcast if text consists of a single mention, and "" otherwise.
@@ -271,6 +305,7 @@ func validateElement(part element) error {
 	for _, e := range part.Elements {
 		_, err := e.Timestamp.Int64()
 		switch {
+		case e.readMention() != "" && part.Type == "rich_text_section":
 		case !slices.Contains(allowed, e.Type):
 			return fmt.Errorf("%q within %q", e.Type, part.Type)
 		case e.Type == "text" && e.Text == "", e.Type == "link" && e.URL == "", e.Type == "date" && (err != nil || e.Format == ""):
@@ -291,6 +326,8 @@ func renderText(req request) string {
 					out.WriteString("{" + e.Fallback + "}")
 				case "link":
 					out.WriteString(strings.TrimSpace(e.Text + " " + e.URL))
+				case "user", "usergroup", "broadcast":
+					out.WriteString("@" + e.readMention())
 				default:
 					out.WriteString(e.Text)
 				}

@@ -88,7 +88,7 @@ func newTriggerEvent(event message.Event, severity string) triggerEvent {
 	t := triggerEvent{
 		Action: actionTrigger, DedupKey: cmp.Or(event.IncidentKey, event.ID), Client: "WorkItem operator", ClientURL: notice.AnswerURL,
 		Payload: payload{
-			Summary: truncate(summary, maxSummaryLength), Source: data.Namespace + "/" + data.Name, Severity: severity,
+			Summary: message.Shorten(summary, maxSummaryLength), Source: data.Namespace + "/" + data.Name, Severity: severity,
 			Timestamp: event.Time, Group: data.Namespace, Class: data.Transition, Details: buildDetails(notice),
 		},
 	}
@@ -113,12 +113,4 @@ func buildDetails(notice message.Notice) map[string]string {
 		details[action.Label] = action.Command
 	}
 	return details
-}
-
-// truncate shortens text to at most n characters, including an ellipsis.
-func truncate(text string, n int) string {
-	if characters := []rune(text); len(characters) > n {
-		return string(characters[:n-1]) + "…"
-	}
-	return text
 }

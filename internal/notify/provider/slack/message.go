@@ -55,10 +55,14 @@ type part struct {
 	Timestamp *int64          `json:"timestamp,omitempty"`
 	Format    string          `json:"format,omitempty"`
 	Fallback  string          `json:"fallback,omitempty"`
+	UserID    string          `json:"user_id,omitempty"`
+	GroupID   string          `json:"usergroup_id,omitempty"`
+	Range     string          `json:"range,omitempty"`
 	Elements  []part          `json:"elements,omitempty"`
 }
 
 func text(s string) part            { return part{Type: "text", Text: s} }
+func bold(s string) part            { return part{Type: "text", Text: s, Style: map[string]bool{"bold": true}} }
 func section(elements ...part) part { return part{Type: "rich_text_section", Elements: elements} }
 func block(elements ...part) part   { return part{Type: "rich_text", Elements: elements} }
 func preformatted(elements ...part) part {
@@ -112,6 +116,10 @@ func encodeNotice(n message.Notice) string {
 			Actions:  []button{{Type: "button", Text: message.AnswerTitle, URL: n.AnswerURL, Style: "primary"}},
 		}}
 	}
+	return encodePayload(out)
+}
+
+func encodePayload(out payload) string {
 	encoded, err := message.JSON(out)
 	if err != nil {
 		panic("encoding strings and numbers cannot fail: " + err.Error())
@@ -121,9 +129,7 @@ func encodeNotice(n message.Notice) string {
 
 // renderSummary renders the headline, the due time and the facts. Slack shows the due time in the reader's time zone.
 func renderSummary(n message.Notice) part {
-	headline := text(n.Headline)
-	headline.Style = map[string]bool{"bold": true}
-	elements := []part{headline}
+	elements := []part{bold(n.Headline)}
 	if !n.Due.IsZero() {
 		elements = append(elements, text("\nDue: "),
 			part{Type: "date", Timestamp: new(n.Due.Unix()), Format: "{date_long}, {time}", Fallback: n.DueText()})

@@ -53,6 +53,20 @@ func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body,
 	return renderPayload(event), mediaType
 }
 
+// Destination returns the recipient if it is a channel.
+func (Type) Destination(recipient string) string {
+	if mentionPattern.MatchString(recipient) {
+		return ""
+	}
+	return recipient
+}
+
+// RenderGroup returns the payload of a grouped message.
+func (Type) RenderGroup(p *v1alpha1.NotificationProvider, group message.Group) (body string, fits bool) {
+	hasQuietFollowUps := p.Spec.Slack != nil && p.Spec.Slack.FollowUps == v1alpha1.SlackFollowUpsQuiet
+	return renderGroup(group, hasQuietFollowUps && group.IsFollowUp())
+}
+
 // Open returns a Sender.
 func (t Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error) {
 	refs := t.Secrets(p)

@@ -11,6 +11,8 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/google/uuid"
@@ -29,43 +31,45 @@ type keyValue struct {
 	Value []byte `json:"value,omitempty"`
 }
 
-// cloneItem writes copies of an item with new names and UIDs directly to etcd. It copies the stored value, so the result
+// cloneItem writes copies of an item with the given keys and new UIDs directly to etcd. It copies the stored value, so the result
 // matches what the API server would have written.
-func (f *fixture) cloneItem(ctx context.Context, model *v1alpha1.WorkItem, from, to int) error {
-	prefix := "/registry/workitem.dev/workitems/" + f.namespace + "/"
+func (f *fixture) cloneItem(ctx context.Context, model *v1alpha1.WorkItem, keys []client.ObjectKey) error {
+	const prefix = "/registry/workitem.dev/workitems/"
+	last := client.ObjectKeyFromObject(model)
 	var found struct {
 		Kvs []keyValue `json:"kvs"`
 	}
-	if err := f.postToEtcd(ctx, "range", keyValue{Key: []byte(prefix + model.Name)}, &found); err != nil {
+	if err := f.postToEtcd(ctx, "range", keyValue{Key: []byte(prefix + last.String())}, &found); err != nil {
 		return err
 	}
 	if len(found.Kvs) != 1 {
 		return errors.New("the item to copy was not found in etcd")
 	}
-	text, name := string(found.Kvs[0].Value), model.Name
-	for from < to {
+	text := string(found.Kvs[0].Value)
+	for chunk := range slices.Chunk(keys, txnSize) {
 		type put struct {
 			Put keyValue `json:"requestPut"`
 		}
 		var puts []put
-		for ; from < to && len(puts) < txnSize; from++ {
-			name = fmt.Sprintf("copy-%07d", from)
-			value := strings.NewReplacer(model.Name, name, string(model.UID), uuid.NewString()).Replace(text)
-			puts = append(puts, put{keyValue{Key: []byte(prefix + name), Value: []byte(value)}})
+		for _, last = range chunk {
+			value := strings.ReplaceAll(text, model.Name, last.Name)
+			value = strings.ReplaceAll(value, strconv.Quote(model.Namespace), strconv.Quote(last.Namespace))
+			value = strings.ReplaceAll(value, string(model.UID), uuid.NewString())
+			puts = append(puts, put{keyValue{Key: []byte(prefix + last.String()), Value: []byte(value)}})
 		}
 		if err := f.postToEtcd(ctx, "txn", map[string]any{"success": puts}, nil); err != nil {
 			return err
 		}
 	}
-	return f.awaitWatchCache(ctx, name)
+	return f.awaitWatchCache(ctx, last)
 }
 
 // awaitWatchCache waits until an item is in the API server's watch cache, so that the time to catch up with direct etcd writes
 // is not attributed to the manager.
-func (f *fixture) awaitWatchCache(ctx context.Context, name string) error {
+func (f *fixture) awaitWatchCache(ctx context.Context, key client.ObjectKey) error {
 	fromCache := &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: "0"}}
 	return await(ctx, "the API server to see the items", func() (bool, error) {
-		err := f.client.Get(ctx, client.ObjectKey{Namespace: f.namespace, Name: name}, &v1alpha1.WorkItem{}, fromCache)
+		err := f.client.Get(ctx, key, &v1alpha1.WorkItem{}, fromCache)
 		return err == nil, client.IgnoreNotFound(err)
 	})
 }

@@ -45,6 +45,20 @@ type batch struct {
 	provider string
 	// criticalEvery makes every nth item Critical. 0 means none.
 	criticalEvery int
+	// namespaces take turns to hold the items. The default is the fixture's namespace.
+	namespaces []string
+}
+
+// objectKeys returns the namespaces and names of a batch's items.
+func (f *fixture) objectKeys(b batch) []client.ObjectKey {
+	keys := make([]client.ObjectKey, b.n)
+	for i := range keys {
+		keys[i] = client.ObjectKey{Namespace: f.namespace, Name: fmt.Sprintf("%s-%06d", b.name, i)}
+		if len(b.namespaces) > 0 {
+			keys[i].Namespace = b.namespaces[i%len(b.namespaces)]
+		}
+	}
+	return keys
 }
 
 // createItems creates a batch of items.
@@ -52,9 +66,9 @@ func (f *fixture) createItems(ctx context.Context, b batch) ([]*v1alpha1.WorkIte
 	out := make([]*v1alpha1.WorkItem, b.n)
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(createConcurrency)
-	for i := range out {
+	for i, key := range f.objectKeys(b) {
 		group.Go(func() error {
-			out[i] = newItem(f.namespace, fmt.Sprintf("%s-%06d", b.name, i), b.due, b.provider)
+			out[i] = newItem(key.Namespace, key.Name, b.due, b.provider)
 			if b.criticalEvery > 0 && i%b.criticalEvery == b.criticalEvery-1 {
 				out[i].Spec.Priority = v1alpha1.PriorityCritical
 			}

@@ -70,12 +70,7 @@ func (f *fixture) updateStatus(ctx context.Context, item *v1alpha1.WorkItem, now
 	return nil
 }
 
-// initStatus writes the status that the operator gives to items that are not yet due.
-func (f *fixture) initStatus(ctx context.Context, items []*v1alpha1.WorkItem) error {
-	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(createConcurrency)
-	for _, item := range items {
-		group.Go(func() error { return f.updateStatus(ctx, item, time.Now()) })
-	}
-	return group.Wait()
+// initStatus writes the status that the operator gives to an item that is not yet due.
+func (f *fixture) initStatus(ctx context.Context, item *v1alpha1.WorkItem) error {
+	return f.updateStatus(ctx, item, time.Now())
 }

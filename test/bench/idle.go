@@ -61,14 +61,15 @@ func benchIdle(ctx context.Context, l *lab, s sizes, r *report) error {
 // would take half an hour through the API server.
 func (f *fixture) createIdleItems(ctx context.Context, from, n int) error {
 	due := time.Now().Add(365 * 24 * time.Hour)
-	model, err := f.createItems(ctx, batch{name: fmt.Sprintf("idle-%07d", from), n: 1, due: due, provider: "prompt"})
-	if err != nil {
-		return err
+	keys := f.objectKeys(batch{name: "idle", n: n})[from:]
+	model := newItem(f.namespace, keys[0].Name, due, "prompt")
+	if err := f.client.Create(ctx, model); err != nil {
+		return fmt.Errorf("creating an item: %w", err)
 	}
 	if err := f.initStatus(ctx, model); err != nil {
 		return err
 	}
-	return f.cloneItem(ctx, model[0], from+1, n)
+	return f.cloneItem(ctx, model, keys[1:])
 }
 
 // measureStartup starts a manager with n idle items and one due item, and measures the time to the first delivery.
@@ -95,10 +96,8 @@ func (m *manager) measureIdle(ctx context.Context, name string, n int, base floa
 	if err != nil {
 		return err
 	}
-	select {
-	case <-time.After(idleWindow):
-	case <-ctx.Done():
-		return context.Cause(ctx)
+	if err := sleep(ctx, idleWindow); err != nil {
+		return err
 	}
 	after, err := m.scrape(ctx)
 	if err != nil {

@@ -65,8 +65,8 @@ type lab struct {
 	receiver  *receiver
 	fixtures  int
 	managers  []*manager
-	// setupPerItem is the measured time to create an item and write its first status, or 0 if not yet known.
-	setupPerItem time.Duration
+	// seedPerItem is the measured time to seed an item, or 0 if not yet known.
+	seedPerItem time.Duration
 }
 
 func (w *harness) startLab(ctx context.Context) (l *lab, err error) {

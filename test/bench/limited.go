@@ -28,7 +28,7 @@ func benchLimited(ctx context.Context, l *lab, s sizes, r *report) error {
 		return err
 	}
 	paths := []string{pathWindow, pathSliding, pathBucket}
-	due := time.Now().Add(f.leadTime(len(paths) * s.limited)).Truncate(time.Second)
+	due := time.Now().Add(leadTime(len(paths) * s.limited)).Truncate(time.Second)
 	var items []*v1alpha1.WorkItem
 	for _, path := range paths {
 		name := path[1:]

@@ -82,15 +82,11 @@ func (m meter) recordUsage(ctx context.Context, f *fixture, r *measurement) erro
 	return nil
 }
 
-// leadTime returns the time to allow for creating and first reconciling n items. It adds a margin to the last measured time,
-// because the measurement is only valid if setup finishes before the items are due.
-func (l *lab) leadTime(n int) time.Duration {
+// leadTime returns the time to allow for creating n items through the API server and reconciling them. A measurement is only valid
+// if setup finishes before the items are due.
+func leadTime(n int) time.Duration {
 	const slowest = 50 // items a second
-	each := time.Second / slowest
-	if l.setupPerItem > 0 {
-		each = l.setupPerItem * 3 / 2
-	}
-	return 5*time.Second + time.Duration(n)*each
+	return 5*time.Second + time.Duration(n)*time.Second/slowest
 }
 
 // errSetupTooSlow means that setup did not finish within the lead time.
@@ -98,16 +94,10 @@ var errSetupTooSlow = errors.New("the items were due before they were all create
 
 // burst creates items that are all due in the same second and measures their delivery.
 func (f *fixture) burst(ctx context.Context, managers []*manager, provider *v1alpha1.NotificationProvider, n int) (*measurement, error) {
-	start := time.Now()
-	due := start.Add(f.leadTime(n)).Truncate(time.Second)
-	items, err := f.createItems(ctx, batch{name: "burst-" + provider.Name, n: n, due: due, provider: provider.Name})
+	items, due, err := f.seedBurst(ctx, managers, batch{name: "burst-" + provider.Name, n: n, provider: provider.Name})
 	if err != nil {
 		return nil, err
 	}
-	if err := awaitIdle(ctx, managers, time.Until(due)); err != nil {
-		return nil, errors.Join(errSetupTooSlow, err)
-	}
-	f.setupPerItem = time.Since(start) / time.Duration(n)
 	before, err := f.readMeter(ctx, managers)
 	if err != nil {
 		return nil, err
@@ -118,7 +108,7 @@ func (f *fixture) burst(ctx context.Context, managers []*manager, provider *v1al
 
 // burstUnderLoad is like burst, but runs while other providers keep the managers busy.
 func (f *fixture) burstUnderLoad(ctx context.Context, managers []*manager, provider *v1alpha1.NotificationProvider, n int) (*measurement, error) {
-	due := time.Now().Add(f.leadTime(n)).Truncate(time.Second)
+	due := time.Now().Add(leadTime(n)).Truncate(time.Second)
 	items, err := f.createItems(ctx, batch{name: "beside", n: n, due: due, provider: provider.Name})
 	if err != nil {
 		return nil, err

@@ -43,7 +43,7 @@ func benchMixed(ctx context.Context, l *lab, s sizes, r *report) error {
 	if err != nil {
 		return err
 	}
-	due := time.Now().Add(f.leadTime(s.burst)).Truncate(time.Second)
+	due := time.Now().Add(leadTime(s.burst)).Truncate(time.Second)
 	var others []*v1alpha1.WorkItem
 	for path, share := range shares {
 		name := path[1:]

@@ -38,11 +38,26 @@ func (f figure) isOffTarget() bool {
 	return (op == "<=" && f.Value > limit) || (op == ">=" && f.Value < limit)
 }
 
+// result is a figure in a report.
+type result struct {
+	figure
+	// Samples holds the value of each run, in order, if Value is the median of several.
+	Samples []float64 `json:"samples,omitempty"`
+}
+
+// formatRange returns the minimum and maximum of the samples, or "" if there are none.
+func (r *result) formatRange() string {
+	if len(r.Samples) == 0 {
+		return ""
+	}
+	return formatNumber(slices.Min(r.Samples)) + " to " + formatNumber(slices.Max(r.Samples))
+}
+
 // report holds the results of one run.
 type report struct {
 	Time    time.Time `json:"time"`
 	Machine machine   `json:"machine"`
-	Figures []figure  `json:"figures"`
+	Figures []result  `json:"figures"`
 }
 
 // machine describes the environment of the run.
@@ -80,7 +95,29 @@ func readProcField(path, name string) string {
 	return ""
 }
 
-func (r *report) add(figures ...figure) { r.Figures = append(r.Figures, figures...) }
+func (r *report) add(figures ...figure) {
+	for _, f := range figures {
+		r.Figures = append(r.Figures, result{figure: f})
+	}
+}
+
+// addMedians adds the median of each figure over several runs. A figure that a run lacks is 0 in that run.
+func (r *report) addMedians(runs [][]figure) {
+	var results []result
+	for i, figures := range runs {
+		for _, f := range figures {
+			at := slices.IndexFunc(results, func(known result) bool { return known.Name == f.Name })
+			if at < 0 {
+				at, results = len(results), append(results, result{f, make([]float64, len(runs))})
+			}
+			results[at].Samples[i] = f.Value
+		}
+	}
+	for i := range results {
+		results[i].Value = median(results[i].Samples)
+	}
+	r.Figures = append(r.Figures, results...)
+}
 
 // burstFigure returns a figure of the burst case, or NaN if it was not measured.
 func (r *report) burstFigure(name string) float64 {
@@ -95,13 +132,13 @@ func (r *report) burstFigure(name string) float64 {
 // print writes the table.
 func (r *report) print(to io.Writer) {
 	w := tabwriter.NewWriter(to, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "case\tfigure\tvalue\ttarget\t")
+	fmt.Fprintln(w, "case\tfigure\tvalue\trange\ttarget\t")
 	for _, f := range r.Figures {
 		mark := ""
 		if f.isOffTarget() {
 			mark = "missed"
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s %s\t%s\t%s\n", f.Case, f.Name, formatNumber(f.Value), f.Unit, f.Target, mark)
+		fmt.Fprintf(w, "%s\t%s\t%s %s\t%s\t%s\t%s\n", f.Case, f.Name, formatNumber(f.Value), f.Unit, f.formatRange(), f.Target, mark)
 	}
 	_ = w.Flush()
 }

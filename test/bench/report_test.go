@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"slices"
+	"testing"
+)
+
+func TestBurstFiguresAreMediansOverAllRuns(t *testing.T) {
+	run := func(cpu, conflicts float64, duplicates int) *measurement {
+		m := &measurement{items: 1000, took: 1, settled: 1, cpu: cpu, serverCPU: 4 * cpu, duplicates: duplicates}
+		m.requests = map[string]float64{"POST events": 100 * cpu, "PATCH events": 100}
+		if conflicts > 0 {
+			m.requests["PUT leases (409)"] = conflicts
+		}
+		return m
+	}
+	r := &report{}
+	r.addRuns("burst", []*measurement{run(3, 0, 0), run(4, 500, 1), run(24, 0, 0)})
+	for name, want := range map[string][3]float64{
+		"manager CPU":    {4, 3, 24},
+		"API server CPU": {16, 12, 96},
+		"Events":         {0.5, 0.4, 2.5},
+		// A request that a run did not make counts as zero for that run.
+		"PUT leases (409)": {0, 0, 0.5},
+		// A median would hide the duplicate.
+		"duplicates": {1, 1, 1},
+	} {
+		at := slices.IndexFunc(r.Figures, func(f result) bool { return f.Name == name })
+		if at < 0 {
+			t.Fatalf("there is no figure %q", name)
+		}
+		f := r.Figures[at]
+		got := [3]float64{f.Value, f.Value, f.Value}
+		if len(f.Samples) > 0 {
+			got[1], got[2] = slices.Min(f.Samples), slices.Max(f.Samples)
+		}
+		if got != want {
+			t.Errorf("%s: got median, minimum and maximum %v, want %v", name, got, want)
+		}
+	}
+}

@@ -33,7 +33,8 @@ func GrouperOf(p *v1alpha1.NotificationProvider) (g Grouper, ok bool) {
 // renderEntry returns the short form of an event, or nil if the event must be sent individually.
 func renderEntry(event message.Event) *v1alpha1.GroupEntry {
 	notice := event.Notice()
-	if event.Type == message.TypeTest || notice.Headline == "" || len(notice.AnswerURL) > maxEntryURLLength {
+	needsBody := event.Type == message.TypeTest || event.Data.Digest
+	if needsBody || notice.Headline == "" || len(notice.AnswerURL) > maxEntryURLLength {
 		return nil
 	}
 	return &v1alpha1.GroupEntry{Headline: message.Shorten(notice.Headline, maxEntryHeadlineLength), AnswerURL: notice.AnswerURL}

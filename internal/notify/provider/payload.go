@@ -92,7 +92,7 @@ func RenderPayload(p *v1alpha1.NotificationProvider, event message.Event) (v1alp
 	if err != nil {
 		return v1alpha1.Payload{}, err
 	}
-	if filter, ok := t.(AnswerURLFilter); ok && !filter.ShouldIncludeAnswerURL(p) {
+	if filter, ok := t.(AnswerURLFilter); event.Data.Digest || (ok && !filter.ShouldIncludeAnswerURL(p)) {
 		event.Data.AnswerURL = ""
 	}
 	zone, _ := TimeZone(p) // The provider's status reports an unknown time zone.
@@ -107,6 +107,8 @@ func RenderPayload(p *v1alpha1.NotificationProvider, event message.Event) (v1alp
 		case c.field == fieldBody:
 			payload.Body, payload.ContentType = text, contentType
 			return payload, nil
+		case event.Data.Digest:
+			event = event.WithDigestHeadline(text)
 		case c.field == fieldHeadline:
 			event.Data.Headline = text
 		default:

@@ -18,7 +18,8 @@ func Shorten(text string, limit int) string {
 
 // Fit encodes an event in at most limit bytes. It truncates the note and then the description, or Text if
 // that is set, as little as possible. If that is not enough, it drops links from the end, and finally truncates the
-// headline. The remaining fields must fit at the maximum sizes that admission allows.
+// headline. The list of a digest loses whole lines. The remaining fields must fit at the maximum sizes that admission
+// allows.
 func Fit(e Event, limit int, encode func(Event) string) string {
 	for {
 		short := e
@@ -27,9 +28,14 @@ func Fit(e Event, limit int, encode func(Event) string) string {
 			texts = append(texts, &short.Data.Headline)
 		}
 		body := encode(short)
+		fits := func() bool { return len(encode(short)) <= limit }
+		if len(body) > limit && e.isDigest() {
+			short.truncateList(fits)
+			body = encode(short)
+		}
 		for _, text := range texts {
 			if len(body) > limit && *text != "" {
-				truncate(text, func() bool { return len(encode(short)) <= limit })
+				truncate(text, fits)
 				body = encode(short)
 			}
 		}

@@ -17,24 +17,31 @@ const maxNameLength = 60
 
 // defaultHeadline returns a one-line summary of the event, such as "[prod] 3 days overdue: Renew the certificate".
 func (e Event) defaultHeadline() string {
-	headline := e.describeState() + ": " + e.describeItem()
+	headline := e.describeItem()
+	if state := e.describeState(); state != "" {
+		headline = state + ": " + headline
+	}
 	if e.Data.Cluster != "" {
 		return "[" + e.Data.Cluster + "] " + headline
 	}
 	return headline
 }
 
-// describeItem returns the title. The items of one schedule share it, so it includes the entry.
+// describeItem returns the title. The items of one schedule share it, so it includes the entry. The title of
+// a digest already names the assignee.
 func (e Event) describeItem() string {
-	if e.Data.Entry != "" {
+	if e.Data.Entry != "" && !e.Data.Digest {
 		return collapseSpace(e.Data.Title) + " (" + e.Data.Entry + ")"
 	}
 	return collapseSpace(e.Data.Title)
 }
 
 // describeState returns the state of the item. Delivery may be delayed, so the text must stay true: a reminder gives
-// the date instead of the time remaining, and the lateness is a lower bound.
+// the date instead of the time remaining, and the lateness is a lower bound. A digest has no state.
 func (e Event) describeState() string {
+	if e.isDigest() {
+		return ""
+	}
 	switch e.Type {
 	case TypeTest:
 		return "Test"

@@ -17,6 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -102,6 +103,8 @@ type Data struct {
 	Cluster string `json:"cluster,omitempty"`
 	// Entry is the entry of a schedule's spec.each for which the item was created, if any.
 	Entry string `json:"entry,omitempty"`
+	// Digest is true if the item is a summary of other items instead of a task. Its description is the list.
+	Digest bool `json:"digest,omitempty"`
 	// CompletedBy and CompletionNote are from the item's spec.completion. They are set only for the reason Completed.
 	CompletedBy    string `json:"completedBy,omitempty"`
 	CompletionNote string `json:"completionNote,omitempty"`
@@ -149,6 +152,7 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 			EscalationLevel: in.EscalationLevel,
 			Links:           convertLinks(item),
 			Entry:           item.Labels[v1alpha1.LabelEntry],
+			Digest:          apiutil.IsDigest(item),
 		},
 	}
 	applyTransition(&ev, item, in)

@@ -18,7 +18,7 @@ type Notice struct {
 	// Headline is the one-line summary for a subject or a push notification.
 	Headline string
 	// State and Title are the parts of the default headline, such as "3 days overdue" and the item's title. For custom
-	// text, State is empty and Title is its first line.
+	// text, State is empty and Title is its first line. State is also empty for a digest.
 	State, Title string
 	// Due is the missed or upcoming due time, or the new one of a rescheduled item, in the provider's time zone. It is
 	// zero if the event has none.
@@ -66,6 +66,8 @@ func (e Event) Notice() Notice {
 		n = Notice{Headline: headline, Title: headline, Description: rest, Facts: dropEmpty(cluster), Links: e.links(), AnswerURL: e.Data.AnswerURL}
 	case e.Type == TypeTest:
 		n.Description, n.Facts = e.Data.Description, dropEmpty(Fact{"Provider", object}, Fact{"Sent", formatTime(e.parseTime(e.Time))})
+	case e.isDigest():
+		n.Description, n.Facts, n.Links = e.Data.Description, dropEmpty(cluster), e.links()
 	case e.IsFollowUp(): // The recipients already have the details.
 		if e.Data.Reason == string(v1alpha1.ClearRescheduled) {
 			n.Due = e.parseTime(e.Data.DueTime)

@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package message
+
+import (
+	"fmt"
+	"strings"
+)
+
+// maxDigestHeadlineLength limits the custom part of a digest's headline, in characters, so that it cannot displace the
+// list.
+const maxDigestHeadlineLength = 400
+
+// isDigest reports whether the event delivers a digest, as opposed to a follow-up that refers to one.
+func (e Event) isDigest() bool { return e.Data.Digest && !e.IsFollowUp() }
+
+// WithDigestHeadline returns a digest's event with the first line of a provider's custom text as its headline. That text
+// is usually written for tasks, so it replaces neither the list nor the title, which has the counts.
+func (e Event) WithDigestHeadline(text string) Event {
+	line, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
+	e.Data.Headline = Shorten(collapseSpace(line), maxDigestHeadlineLength)
+	if title := e.describeItem(); !strings.Contains(e.Data.Headline, title) {
+		e.Data.Headline += " - " + title
+	}
+	return e
+}
+
+// truncateList removes lines from the end of a digest's list until fits returns true, and adds where to find them.
+func (e *Event) truncateList(fits func() bool) {
+	note := fmt.Sprintf("… The list is too long for this message. To see the rest, run: kubectl get workitem %s -n %s -o yaml",
+		e.Data.Name, e.Data.Namespace)
+	lines := strings.SplitAfter(e.Data.Description, "\n")
+	for kept := len(lines) - 1; kept >= 0; kept-- {
+		if e.Data.Description = strings.Join(lines[:kept], "") + note; fits() {
+			return
+		}
+	}
+}

@@ -24,6 +24,7 @@ spec:
           labelsFromPath:
             assignee: [spec, assignee]
             priority: [spec, priority]
+            digest: [metadata, labels, workitem.dev/digest]
     - name: item_phase
       help: Phase of the WorkItem. The value is 1 for the current phase.
       each:

@@ -19,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -174,14 +175,9 @@ func (p *reconciliation) reportCommit(ctx context.Context, before *v1alpha1.Work
 			"occurrence", after.Status.Occurrence, "escalationLevel", after.Status.EscalationLevel,
 			"notifications", len(after.Status.Notifications), "resourceVersion", after.ResourceVersion)
 	}
-	if hasPhaseChanged && after.Status.Phase != v1alpha1.PhaseOverdue {
-		metrics.RecordTransition(string(after.Status.Phase))
-		p.recordPhaseEvent(after)
+	if !apiutil.IsDigest(after) { // A digest passes through the phases only to be sent.
+		p.reportTransitions(hasPhaseChanged, d.Fired)
 	}
-	for _, fired := range d.Fired {
-		metrics.RecordTransition(string(fired.Transition))
-	}
-	p.recordTransitionEvents(after, d.Fired)
 	p.recordAcknowledgementEvent(before, after)
 	p.recordStalledEvent(before, after)
 	p.recordUnresolvedEvent(before, after)
@@ -190,6 +186,18 @@ func (p *reconciliation) reportCommit(ctx context.Context, before *v1alpha1.Work
 	p.recordProviderAddedEvent(after, d.Added)
 	p.recordDueTimeMovedEvent(before, after)
 	p.recordRestoredEvent(before, after)
+}
+
+// reportTransitions emits the metrics and Events for the committed transitions.
+func (p *reconciliation) reportTransitions(hasPhaseChanged bool, fired []lifecycle.Firing) {
+	if hasPhaseChanged && p.item.Status.Phase != v1alpha1.PhaseOverdue {
+		metrics.RecordTransition(string(p.item.Status.Phase))
+		p.recordPhaseEvent(p.item)
+	}
+	for _, f := range fired {
+		metrics.RecordTransition(string(f.Transition))
+	}
+	p.recordTransitionEvents(p.item, fired)
 }
 
 // transitionDelay returns the time between the missed due time and the commit of the transition.

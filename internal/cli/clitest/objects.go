@@ -85,3 +85,10 @@ func SampleOutboxes() []client.Object {
 		MakeOutbox("f-over", other, v1alpha1.OutboxSuperseded, v1alpha1.ReasonAbandoned, 2),
 	}
 }
+
+// UnsentDigest returns a digest named weekly that was due before all of SampleItems.
+func UnsentDigest() *v1alpha1.WorkItem {
+	item := wrappers.MakeWorkItem("weekly", "ops").Due(Now.Add(-24 * time.Hour)).Phase(v1alpha1.PhaseOverdue).Occurrence(1).Obj()
+	item.Labels = map[string]string{v1alpha1.LabelDigest: "true"}
+	return item
+}

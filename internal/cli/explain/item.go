@@ -12,6 +12,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
@@ -32,6 +33,9 @@ func (e explainer) explainItem() Finding {
 	decision := lifecycle.Evaluate(item, nil, e.Now)
 	if decision.HasChanged || item.Status.ObservedGeneration != item.Generation || intent.IsRestored(item) {
 		return e.explainUnreconciled()
+	}
+	if apiutil.IsDigest(item) && item.Status.Phase != v1alpha1.PhaseOpen {
+		return e.explainDigest()
 	}
 	switch item.Status.Phase {
 	case v1alpha1.PhaseOpen:

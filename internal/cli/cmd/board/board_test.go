@@ -215,3 +215,12 @@ func TestBoard_ReportsOutboxesThatCannotBeRead(t *testing.T) {
 	_, page := fetchPage(t, b, http.MethodGet, address)
 	assertContainsInOrder(t, page, "Delivery status may be incomplete", clitest.ErrStorage.Error(), "c-late")
 }
+
+func TestBoard_OmitsDigests(t *testing.T) {
+	t.Parallel()
+	_, page := fetchPage(t, newBoard(t, interceptor.Funcs{}, append(clitest.SampleItems(), clitest.UnsentDigest())...), http.MethodGet, address)
+	assertContainsInOrder(t, page, "2 overdue, 2 unacknowledged")
+	if strings.Contains(page, "weekly") {
+		t.Error("the board shows a digest")
+	}
+}

@@ -19,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -48,7 +49,7 @@ func (b *server) buildOverview(ctx context.Context) ui.Board {
 	unacknowledged, undated, finished := 0, 0, 0
 	for _, obj := range b.items.Objects() {
 		switch item, ok := obj.(*v1alpha1.WorkItem); {
-		case !ok:
+		case !ok || apiutil.IsDigest(item):
 		case !lifecycle.IsActive(item) || itemcmd.PhaseRank(item.Status.Phase) > itemcmd.PhaseRank(v1alpha1.PhaseOpen):
 			finished++
 		case item.Status.Phase == v1alpha1.PhaseOverdue:

@@ -24,6 +24,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -36,6 +37,8 @@ func NewListCommand(f *cmdutil.Factory) *cobra.Command {
 		Short:   "List work items, overdue items first",
 		Long: `List work items. Overdue items come first, then open items, then completed and cancelled items. Each group is
 sorted by due time.
+
+PHASE shows Digest instead of Overdue for a schedule's digest that is being sent. It is listed with the open items.
 
 NEXT shows the next scheduled notification (reminder, due, escalation step or repeat) and the time remaining.
 
@@ -146,13 +149,21 @@ func itemTable(f *cmdutil.Factory, pending *resource.PendingOutboxes, forecaster
 				return nil
 			}
 			return []any{
-				item.Name, printers.OrNone(item.Status.Phase), printers.OrNone(item.Spec.Priority), FormatDue(item, f.Clock.Now()), formatNext(forecaster.Next(item, f.Clock.Now()), f.Clock.Now()),
+				item.Name, printers.OrNone(displayPhase(item)), printers.OrNone(item.Spec.Priority), FormatDue(item, f.Clock.Now()), formatNext(forecaster.Next(item, f.Clock.Now()), f.Clock.Now()),
 				printers.OrNone(item.Spec.Assignee), AcknowledgedBy(item, f.Clock.Now()), printers.OrNone(diagnosis.Notified(item, pending.ForItem(item))), printers.Age(item.CreationTimestamp, f.Clock.Now()),
 				printers.Timestamp(item.Spec.DueTime), printers.Timestamp(item.Spec.SnoozedUntil), fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Spec.Escalations)), item.Spec.Title,
 				formatAcknowledgementExpiry(item, f.Clock.Now()),
 			}
 		},
 	}
+}
+
+// displayPhase returns the item's phase, except that a digest is never overdue: it has that phase while it is being sent.
+func displayPhase(item *v1alpha1.WorkItem) v1alpha1.WorkItemPhase {
+	if item.Status.Phase == v1alpha1.PhaseOverdue && apiutil.IsDigest(item) {
+		return "Digest"
+	}
+	return item.Status.Phase
 }
 
 // FormatDue returns the due time, or the end of a snooze, relative to now. It returns printers.None for a completed or
@@ -212,7 +223,7 @@ func formatAcknowledgementExpiry(item *v1alpha1.WorkItem, now time.Time) string 
 // Compare orders items by urgency: by PhaseRank, then by due time, namespace and name.
 func Compare(a, b v1alpha1.WorkItem) int {
 	return cmp.Or(
-		cmp.Compare(PhaseRank(a.Status.Phase), PhaseRank(b.Status.Phase)),
+		cmp.Compare(PhaseRank(displayPhase(&a)), PhaseRank(displayPhase(&b))),
 		sortableDueTime(a).Compare(sortableDueTime(b)),
 		cmp.Compare(a.Namespace, b.Namespace),
 		cmp.Compare(a.Name, b.Name),

@@ -31,7 +31,7 @@ func listActiveNames(ctx context.Context, f *cmdutil.Factory, labelSelector stri
 	err = resource.ForEachPage(ctx, c, &v1alpha1.WorkItemList{}, func(l *v1alpha1.WorkItemList) {
 		for i := range l.Items {
 			item := &l.Items[i]
-			if hasPhase := !isOverdueOnly || item.Status.Phase == v1alpha1.PhaseOverdue; hasPhase && lifecycle.IsActive(item) {
+			if hasPhase := !isOverdueOnly || displayPhase(item) == v1alpha1.PhaseOverdue; hasPhase && lifecycle.IsActive(item) {
 				names = append(names, item.Name)
 			}
 		}

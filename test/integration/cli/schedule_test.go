@@ -7,10 +7,12 @@ import (
 	"testing"
 	"time"
 
+	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // createReconciledSchedule creates a schedule with the status that the operator would write. Its items are due on 1
@@ -43,6 +45,7 @@ func TestSchedule(t *testing.T) {
 	createReconciledSchedule(term, "access-review", func(*v1alpha1.WorkItemSchedule) {})
 	createReconciledSchedule(term, "fire-drill", func(s *v1alpha1.WorkItemSchedule) { s.Spec.Suspend = true })
 	createReconciledSchedule(term, "inventory", func(s *v1alpha1.WorkItemSchedule) { s.Spec.Schedule = "0 9 31 2 *" })
+	createReconciledSchedule(term, "outlook", func(s *v1alpha1.WorkItemSchedule) { s.Spec.Digest = &v1alpha1.Digest{} })
 	term.record("kubectl workitem schedule list")
 	term.record("kubectl workitem schedule list -l team=unknown")
 	term.checkGolden("schedule-list")
@@ -70,4 +73,37 @@ func TestSchedule(t *testing.T) {
 	if s.Spec.Suspend {
 		t.Error("the schedule is still suspended")
 	}
+}
+
+func TestDigestPreview(t *testing.T) {
+	t.Parallel()
+	term := openTerminal(t)
+	term.Item("renew", wrappers.Due(time.Date(2025, 3, 3, 8, 0, 0, 0, time.UTC)), func(item *v1alpha1.WorkItem) {
+		item.Spec.Title, item.Spec.Assignee = "Renew the certificate", "ada"
+	})
+	createReconciledSchedule(term, "weekly-deadlines", func(s *v1alpha1.WorkItemSchedule) {
+		s.Spec.Each, s.Spec.Digest, s.Spec.Template.Spec.Title = nil, &v1alpha1.Digest{}, "Weekly deadlines"
+	})
+	term.record("kubectl workitem schedule preview weekly-deadlines")
+	term.checkGolden("schedule-preview")
+
+	createReconciledSchedule(term, "selecting", func(s *v1alpha1.WorkItemSchedule) {
+		selector := &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{"kubernetes.io/metadata.name": v1alpha1.LabelValue(term.Namespace)}}
+		s.Spec.Each, s.Spec.Digest = nil, &v1alpha1.Digest{NamespaceSelector: selector}
+	})
+	const counts = "1 overdue, 0 due within 30 days"
+	term.expect("kubectl workitem schedule preview selecting", 0, counts, "in "+term.Namespace)
+	term.expect("kubectl get workitemschedule weekly-deadlines -o yaml | kubectl workitem schedule preview -f -", 0, counts)
+	term.expect("kubectl workitem schedule run-now weekly-deadlines", 0, counts, "Renew the certificate", "nothing was created or sent")
+	if items := term.Items(); len(items) != 1 {
+		t.Errorf("got %d items, want only the listed one", len(items))
+	}
+
+	term.Token("reader")
+	term.Allow("reader", rbacv1.PolicyRule{
+		APIGroups: []string{v1alpha1.GroupName}, Resources: []string{"workitems", "workitemschedules"}, Verbs: []string{"get", "list"},
+	})
+	term.login(term.Account(term.Namespace, "reader"))
+	term.expect("kubectl workitem schedule preview weekly-deadlines", 0, counts)
+	term.expect("kubectl workitem schedule preview selecting", 3, "digest.namespaceSelector", "permission to list namespaces")
 }

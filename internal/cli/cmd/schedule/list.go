@@ -27,7 +27,9 @@ func newListCommand(f *cmdutil.Factory) *cobra.Command {
 		Long: `List schedules by next due time. Suspended and invalid schedules come last.
 
 STATE shows Active, Suspended or the reason why the schedule creates no items. Use -o wide to see the full
-message.`,
+message.
+
+DIGEST shows how far ahead a schedule with spec.digest looks, such as 30d.`,
 		Example: `  # List the schedules in all namespaces with their status messages
   kubectl workitem schedule list -A -o wide`,
 		Args: cobra.NoArgs,
@@ -51,17 +53,22 @@ func scheduleTable(f *cmdutil.Factory) *printers.Table {
 			{Name: "State"},
 			{Name: "Title", Priority: 1},
 			{Name: "Message", Priority: 1},
+			{Name: "Digest"},
 		},
-		Droppable: []string{"Open", "Time zone"},
+		Droppable: []string{"Open", "Time zone", "Digest"},
 		Cells: func(obj runtime.Object) []any {
 			s, ok := obj.(*v1alpha1.WorkItemSchedule)
 			if !ok {
 				return nil
 			}
 			state, message := describeState(s)
+			within := printers.None
+			if s.Spec.Digest != nil {
+				within = s.Spec.Digest.Within
+			}
 			return []any{
 				s.Name, s.Spec.Schedule, cmp.Or(s.Spec.TimeZone, "UTC"), printers.RelativeTime(upcomingDueTime(s), f.Clock.Now()), fmt.Sprint(s.Status.OpenItems), state,
-				s.Spec.Template.Spec.Title, printers.OrNone(message),
+				s.Spec.Template.Spec.Title, printers.OrNone(message), within,
 			}
 		},
 	}

@@ -27,7 +27,10 @@ func newRunNowCommand(f *cmdutil.Factory) *cobra.Command {
 		Short:      "Create a schedule's next work items now",
 		Long: `Create the work items for a schedule's next due time now, for example to check the template or to start the work
 early. The items keep their scheduled due time, and the schedule does not create them again. This also works on
-a suspended schedule.`,
+a suspended schedule.
+
+For a schedule with spec.digest, this command only shows a preview, as "schedule preview" does. The operator
+creates each digest at its due time, so that the list is current.`,
 		Example: `  # Create the next items ahead of schedule
   kubectl workitem schedule run-now access-review`,
 		Args:              cmdutil.RequireOneName(v1alpha1.KindWorkItemSchedule),
@@ -42,6 +45,13 @@ a suspended schedule.`,
 		c, err := resource.Get(cmd.Context(), f, v1alpha1.KindWorkItemSchedule, args, s)
 		if err != nil {
 			return err
+		}
+		if s.Spec.Digest != nil {
+			defer f.Notef("nothing was created or sent, because the operator creates each digest at its due time")
+			if output.Format() != "" {
+				return nil // Scripts expect only the created items.
+			}
+			return printPreview(cmd.Context(), f, c, s)
 		}
 		due, err := recurrence.UpcomingDueTime(s, f.Clock.Now())
 		if err != nil {

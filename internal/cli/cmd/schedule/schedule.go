@@ -11,8 +11,8 @@ import (
 
 // NewCommand returns the "schedule" command.
 func NewCommand(f *cmdutil.Factory) *cobra.Command {
-	return cmdutil.NewGroup("schedule", "List, suspend, resume and run schedules",
-		newListCommand(f), newRunNowCommand(f),
+	return cmdutil.NewGroup("schedule", "List, preview, suspend, resume and run schedules",
+		newListCommand(f), newPreviewCommand(f), newRunNowCommand(f),
 		newSuspendCommand(f, &cobra.Command{
 			Use:   "suspend NAME...",
 			Short: "Stop schedules from creating work items",

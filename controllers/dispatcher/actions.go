@@ -64,6 +64,10 @@ func (r *Reconciler) shouldReportRateLimit(f outbox.Facts) bool {
 // finish moves an outbox to a terminal phase without a request. It claims the outbox first. Otherwise another process
 // could create the Lease afterwards and take that as proof that the outbox is new.
 func (r *Reconciler) finish(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
+	if err := r.lock(f.Outbox); err != nil {
+		return err
+	}
+	defer r.workers.unlock(f.Outbox.UID)
 	ctx, stop := r.withShutdownGrace(ctx)
 	defer stop()
 	held, err := r.acquireClaim(ctx, f, nil)
@@ -142,6 +146,10 @@ func (r *Reconciler) handleDecision(ctx context.Context, f outbox.Facts) error {
 
 // applyDecision writes a manual decision to the status, with a claim if the decision needs one.
 func (r *Reconciler) applyDecision(ctx context.Context, f outbox.Facts, decision v1alpha1.Decision) (*v1alpha1.NotificationOutbox, error) {
+	if err := r.lock(f.Outbox); err != nil {
+		return nil, err
+	}
+	defer r.workers.unlock(f.Outbox.UID)
 	ctx, stop := r.withShutdownGrace(ctx)
 	defer stop()
 	var lost *outbox.LostAttempt

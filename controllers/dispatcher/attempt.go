@@ -51,53 +51,84 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 	}
 	ctx, stop := r.withShutdownGrace(ctx)
 	defer stop()
+	req, err := r.admitRequest(ctx, f, newCandidate(f, rank))
+	if req == nil {
+		return err
+	}
+	j, err := r.startJob(ctx, f, req.slot.Reservation)
+	if j == nil {
+		req.slot.Cancel()
+		return err
+	}
+	if rank > 0 {
+		r.peers.dropUnresponsive(f.Outbox.UID, f.Now)
+	}
+	r.launchRequest(ctx, req, []*job{j})
+	return nil
+}
+
+// admitRequest reads the provider's Secrets and acquires a slot. It returns no request if the outbox has to wait.
+func (r *Reconciler) admitRequest(ctx context.Context, f outbox.Facts, candidate flowcontrol.Candidate) (*providerRequest, error) {
 	_, err := r.Resolver.Resolve(ctx, f.Provider, requiredSecretFreshness(f))
 	if problem, ok := errors.AsType[*endpoint.Problem](err); ok {
 		// The provider controller finds the same problem and writes it to the provider's status. Until then this
 		// outbox polls.
 		r.Pauses.Enqueue(f.Provider)
-		return r.wait(ctx, f, outbox.Decision{
+		return nil, r.wait(ctx, f, outbox.Decision{
 			Action: outbox.Block, Reason: problem.Reason, Message: outbox.NotReadyMessage(f.Outbox, problem.Reason, problem.Message), At: f.Now.Add(problemRetry),
 		})
 	}
 	if err != nil {
-		return err
+		return nil, err
 	}
 	admitted, health := r.Clock.Now(), r.Pauses.Admit(f.Provider)
 	admission := health.Admission(f.Provider, admitted)
-	slot, wait := r.limiter.Acquire(f.Provider, newCandidate(f, rank), admission.Concurrency, admission.NotBefore)
+	slot, wait := r.limiter.Acquire(f.Provider, candidate, admission.Concurrency, admission.NotBefore)
 	if slot == nil {
 		d := outbox.WaitUntil(f, f.Now.Add(wait))
 		d.CountsTowardsDeadline = !admission.NeedsFix
 		if r.shouldReportRateLimit(f) {
 			d.Reason = v1alpha1.ReasonWaitingForRateLimit
 		}
-		return r.wait(ctx, f, d)
+		return nil, r.wait(ctx, f, d)
 	}
-	job, err := r.prepareAttempt(ctx, f, slot.Reservation)
-	if err != nil || job == nil {
-		slot.Cancel()
-		return err
+	return &providerRequest{provider: f.Provider, slot: slot, admitted: admitted, health: health}, nil
+}
+
+// startJob locks and claims an outbox, and renews the claim from then on. If it returns a job, that must be passed to
+// launchRequest.
+func (r *Reconciler) startJob(ctx context.Context, f outbox.Facts, reserved *flowcontrol.Reservation) (j *job, err error) {
+	if err := r.lock(f.Outbox); err != nil {
+		return nil, err
 	}
-	if rank > 0 {
-		r.peers.dropUnresponsive(f.Outbox.UID, f.Now)
+	defer func() {
+		if j == nil {
+			r.workers.unlock(f.Outbox.UID)
+		}
+	}()
+	if j, err = r.prepareAttempt(ctx, f, reserved); j == nil {
+		return nil, err
 	}
 	r.tracker.update(f.Outbox, func(known *record) { known.rateLimited = time.Time{} })
-	job.began, job.claimed = f.Now, r.Clock.Now()
-	job.slot, job.message.Thread = slot, r.findThread(ctx, f, job.start.Recipient)
-	if st := &job.outbox.Status; outbox.HasPartialDelivery(st) {
-		job.message.Thread = st.Receipt // The remaining recipients get the same bytes.
+	j.began, j.claimed, j.previous = f.Now, r.Clock.Now(), f.Outbox
+	j.message.Thread = r.findThread(ctx, f, j.start.Recipient)
+	if st := &j.outbox.Status; outbox.HasPartialDelivery(st) {
+		j.message.Thread = st.Receipt // The remaining recipients get the same bytes.
 	}
-	// The Secrets may have become too old while the claim was acquired.
-	if ep, err := r.Resolver.Resolve(ctx, f.Provider, endpoint.Recent); err != nil {
-		r.Pauses.Enqueue(f.Provider)
+	r.startRenewing(j) //nolint:contextcheck // The claim outlives this reconcile.
+	return j, nil
+}
+
+// launchRequest passes the jobs of a request to the worker pool.
+func (r *Reconciler) launchRequest(ctx context.Context, req *providerRequest, jobs []*job) {
+	// The Secrets may have become too old while the claims were acquired.
+	if ep, err := r.Resolver.Resolve(ctx, req.provider, endpoint.Recent); err != nil {
+		r.Pauses.Enqueue(req.provider)
 		logf.FromContext(ctx).V(1).Info("Provider became unusable after the claim was acquired", "cause", err.Error())
 	} else {
-		job.sender, job.secrets, job.timeout = ep.Sender, ep.Secrets, ep.Timeout
+		req.sender, req.secrets, req.timeout = ep.Sender, ep.Secrets, ep.Timeout
 	}
-	job.admitted, job.prior = admitted, health.PriorRejection(f.Outbox, f.Provider)
-	r.workers.launch(job.outbox, func(ctx context.Context) { r.deliver(ctx, job) }) //nolint:contextcheck // The request outlives this reconcile; the worker pool cancels it.
-	return nil
+	r.workers.launch(func(ctx context.Context) { r.deliver(ctx, req, jobs) }) //nolint:contextcheck // The request outlives this reconcile; the worker pool cancels it.
 }
 
 // requiredSecretFreshness returns how old the Secrets of a request may be. After a configuration change they must be
@@ -144,13 +175,14 @@ func (r *Reconciler) prepareAttempt(ctx context.Context, f outbox.Facts, reserve
 	}
 	if !r.isProvenFirstAttempt(f, held) {
 		var d outbox.Decision
+		group := r.findGroup(f)
 		if f, d, err = r.decideAgain(ctx, f, held); err != nil {
 			return nil, err
 		}
 		if d.Action == outbox.Finish {
 			return nil, r.finishClaimed(ctx, f, held, d)
 		}
-		if d.Action != outbox.Attempt {
+		if d.Action != outbox.Attempt || r.findGroup(f) != group {
 			return nil, requeueError{changedDecisionRetry}
 		}
 	}
@@ -316,7 +348,7 @@ func newCandidate(f outbox.Facts, rank int) flowcontrol.Candidate {
 		rank = 0 // Whichever replica gets the next request must use it for the most urgent outbox.
 	}
 	return flowcontrol.Candidate{
-		Key: client.ObjectKeyFromObject(f.Outbox), Rank: rank, Urgency: urgencyOf(f.Item),
+		Key: client.ObjectKeyFromObject(f.Outbox), Namespace: f.Outbox.Namespace, Rank: rank, Urgency: urgencyOf(f.Item),
 		WasRejected: outbox.WasLastAttemptRejected(&f.Outbox.Status), Since: outbox.QueuedSince(f),
 	}
 }

@@ -20,12 +20,16 @@
 // A claim may lead to no request, because an API request fails or the provider responds with 429 to another request.
 // The status then records this before the claim is released, at the latest during graceful shutdown (I8).
 //
-// To follow a delivery, read reconciler.go (step 1), attempt.go (2 to 4) and deliver.go (5 and 6). Reconcile reads
-// the outbox and the provider, attempt claims the Lease, and deliver is given all three. Only the outbox is read
+// If the provider groups notifications, an outbox joins a group after step 1. The group has its own reconciles, which
+// take step 2 once, steps 3 and 4 for each member, step 5 once, and step 6 for each member.
+//
+// To follow a delivery, read reconciler.go (step 1), attempt.go (2 to 4), deliver.go (5) and record.go (6). Reconcile
+// reads the outbox and the provider, attempt claims the Lease, and deliver is given all three. Only the outbox is read
 // again, from the API server: in step 4, and when the write in step 6 conflicts. The other files are:
 //
+//   - group.go: joining a group. grouprequest.go: choosing and claiming its members. groupmessage.go: their message.
 //   - actions.go: the actions other than an attempt, such as waiting, finishing and manual decisions.
-//   - lease.go: writing Leases. tracker.go: the in-memory state of each outbox.
+//   - lease.go: writing Leases. job.go: renewing them. tracker.go: the in-memory state of each outbox.
 //   - health.go: passing results to package providerhealth, which decides when a provider is paused.
 //   - probes.go: which outbox probes a paused provider. peers.go: which replica tries an outbox first.
 //   - workers.go: the goroutines of steps 5 and 6, which keep a slow provider from blocking reconciles, and graceful

@@ -35,7 +35,7 @@ func (r *Reconciler) reportOutcome(j *job, ob *v1alpha1.NotificationOutbox, res 
 		}
 	}
 	isCrossNamespaceFailure := j.provider.Namespace != ob.Namespace && res.Class != outcome.Accepted
-	concernsOwner := isCrossNamespaceFailure || outcome.IsPartial(res.Reason)
+	concernsOwner := isCrossNamespaceFailure || outcome.IsPartial(res.Reason) || res.Reason == outcome.ReasonGroupRefused
 	isNew := !isRepeatedReason(ob.Status.History) || apiutil.IsFinished(&ob.Status)
 	if (concernsOwner && isNew) || res.Reason == outcome.ReasonRecipientRefused {
 		// An outbox in another namespace omits the receiver's response, and a bad address must be

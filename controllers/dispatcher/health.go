@@ -11,19 +11,19 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
-// observeResult updates the health of the provider with the result of a request. It returns the result to record, which
-// does not penalize the notification for a fault of the provider.
-func (r *Reconciler) observeResult(j *job, res outcome.Result, now time.Time) outcome.Result {
+// observeResult updates the health of the provider with the result of a request. A grouped request counts once, as an
+// attempt of its first job. It returns the next step for the notifications, which does not penalize them for a fault of
+// the provider.
+func (r *Reconciler) observeResult(req *providerRequest, first *job, res outcome.Result, now time.Time) (follow outcome.Follow) {
 	observation := providerhealth.Observation{
-		Provider: j.provider, Secrets: j.secrets, Outbox: j.outbox, Attempt: j.start.Number, Prior: j.prior, Result: res,
-		Admitted: j.admitted, Started: j.start.At, Now: now,
+		Provider: req.provider, Secrets: req.secrets, Outbox: first.outbox, Attempt: first.start.Number, Result: res,
+		Prior: req.health.PriorRejection(first.previous, req.provider), Admitted: req.admitted, Started: first.start.At, Now: now,
 	}
-	recorded := outbox.RerouteRejection(res, j.start.Recipient, j.item, j.provider)
-	r.Pauses.Update(j.provider, func(health providerhealth.State) providerhealth.State {
-		health, recorded.Follow = providerhealth.Observe(health, observation)
+	r.Pauses.Update(req.provider, func(health providerhealth.State) providerhealth.State {
+		health, follow = providerhealth.Observe(health, observation)
 		return health
 	})
-	return recorded
+	return follow
 }
 
 // observePeerAttempt updates the health of the provider with the last attempt of an outbox, if another replica made it.

@@ -18,7 +18,7 @@ import (
 // openBreaker records enough failed requests to open the circuit breaker.
 func openBreaker(r *Reconciler, f outbox.Facts) {
 	for range providerhealth.BreakerThreshold {
-		r.observeResult(&job{outbox: f.Outbox, provider: f.Provider, admitted: time.Now()}, httpcall.FromStatus(500), time.Now())
+		r.observeResult(&providerRequest{provider: f.Provider, admitted: time.Now()}, &job{outbox: f.Outbox, previous: f.Outbox}, httpcall.FromStatus(500), time.Now())
 	}
 }
 
@@ -31,13 +31,13 @@ func TestUnusedSlotDoesNotAffectTheBreaker(t *testing.T) {
 		f := w.facts(t, r)
 		openBreaker(r, f)
 		time.Sleep(providerhealth.BreakDuration(f.Provider.Spec.Retry))
-		j, err := r.prepareAttempt(t.Context(), w.facts(t, r), nil)
+		j, err := r.startJob(t.Context(), w.facts(t, r), nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		j.admitted = time.Now()
-		j.slot, _ = r.limiter.Acquire(f.Provider, flowcontrol.Candidate{Key: w.key}, 1, time.Time{})
-		r.abortAttempt(t.Context(), j)
+		withoutSender := &providerRequest{provider: f.Provider, admitted: time.Now()}
+		withoutSender.slot, _ = r.limiter.Acquire(f.Provider, flowcontrol.Candidate{Key: w.key}, 1, time.Time{})
+		r.deliver(t.Context(), withoutSender, []*job{j})
 		if a := r.Pauses.Health(f.Provider).Admission(f.Provider, time.Now()); a.Concurrency != 1 || !a.NotBefore.IsZero() {
 			t.Errorf("got %+v, want one probe", a)
 		}

@@ -97,9 +97,28 @@ type deniedError struct{ error }
 // acquire tries to claim an outbox. It returns a requeueError if another process may hold the claim. reserved is nil
 // unless the claim is for an attempt at a provider with a rate limit.
 func (c *claims) acquire(ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, own ownRequests, reserved *flowcontrol.Reservation) (*heldClaim, error) {
-	lease, err := c.read(ctx, ob)
+	lease, action, err := c.decide(ctx, ob, d, own)
 	if err != nil {
 		return nil, err
+	}
+	now := c.clock.Now()
+	switch action {
+	case claim.Wait: // decide has returned a requeueError.
+	case claim.Create:
+		return c.create(ctx, ob, d, now, reserved)
+	case claim.Renew:
+		return c.update(ctx, withReservation(claim.Renewed(lease, d, now), reserved), d, &heldClaim{lost: c.findLostAttempt(lease, ob, own)})
+	case claim.TakeOver:
+		return c.update(ctx, withReservation(claim.TakenOver(lease, ob, c.self, d, now), reserved), d, &heldClaim{lost: c.findLostAttempt(lease, ob, own), from: claim.Holder(lease)})
+	}
+	return nil, fmt.Errorf("unknown claim action %d", action)
+}
+
+// decide returns the Lease of an outbox and how to claim it, or a requeueError if another process may hold the claim.
+func (c *claims) decide(ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, own ownRequests) (*coordinationv1.Lease, claim.Action, error) {
+	lease, err := c.read(ctx, ob)
+	if err != nil {
+		return nil, claim.Wait, err
 	}
 	now := c.clock.Now()
 	seen := now
@@ -109,17 +128,10 @@ func (c *claims) acquire(ctx context.Context, ob *v1alpha1.NotificationOutbox, d
 	decision := claim.Decide(claim.Facts{
 		Lease: lease, Self: c.self, OutboxUID: ob.UID, Duration: d, Now: now, ObservedAt: seen, CanRenew: own.areSettled,
 	})
-	switch decision.Action {
-	case claim.Wait:
-		return nil, requeueError{max(decision.After, time.Millisecond)}
-	case claim.Create:
-		return c.create(ctx, ob, d, now, reserved)
-	case claim.Renew:
-		return c.update(ctx, withReservation(claim.Renewed(lease, d, now), reserved), d, &heldClaim{lost: c.findLostAttempt(lease, ob, own)})
-	case claim.TakeOver:
-		return c.update(ctx, withReservation(claim.TakenOver(lease, ob, c.self, d, now), reserved), d, &heldClaim{lost: c.findLostAttempt(lease, ob, own), from: claim.Holder(lease)})
+	if decision.Action == claim.Wait {
+		return nil, claim.Wait, requeueError{max(decision.After, time.Millisecond)}
 	}
-	return nil, fmt.Errorf("unknown claim action %d", decision.Action)
+	return lease, decision.Action, nil
 }
 
 // read reads the Lease of an outbox from the cache, or from the API server if the cache is

@@ -13,9 +13,13 @@ import (
 )
 
 // signBody returns the frozen body of an outbox with its answer link signed. Every attempt gets the same bytes.
-// Without a key the message is sent anyway, because the notification matters more than the link.
 func (r *Reconciler) signBody(ob *v1alpha1.NotificationOutbox) []byte {
-	body := []byte(ob.Spec.Payload.Body)
+	return r.signLink(ob, []byte(ob.Spec.Payload.Body))
+}
+
+// signLink signs the answer link of an outbox in a part of its payload. Without a key the message is sent anyway,
+// because the notification matters more than the link.
+func (r *Reconciler) signLink(ob *v1alpha1.NotificationOutbox, body []byte) []byte {
 	g, ok := signedlink.GrantForOutbox(ob)
 	if !ok || r.LinkKeys == nil {
 		return body

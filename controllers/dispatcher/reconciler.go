@@ -80,6 +80,7 @@ type Reconciler struct {
 	limiter   *flowcontrol.Limiter
 	workers   *workerPool
 	peers     *peers
+	groups    flowcontrol.Groups
 	probes    probes
 	freshness freshness
 }
@@ -114,13 +115,16 @@ func requeueAt(at, now time.Time) error {
 	return requeueError{min(max(at.Sub(now), time.Millisecond), maxRequeueAfter)}
 }
 
-// Reconcile reconciles one outbox; see the package comment for the steps.
+// Reconcile reconciles one outbox or one group; see the package comment for the steps.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	if !r.workers.beginReconcile() {
 		return ctrl.Result{}, nil // No new claims during shutdown.
 	}
 	defer r.workers.endReconcile()
 	defer r.limiter.EndReconcile(req.NamespacedName)
+	if isGroupName(req.NamespacedName) {
+		return r.reconcileGroup(ctx, req.NamespacedName)
+	}
 	ob := &v1alpha1.NotificationOutbox{}
 	if err := r.Client.Get(ctx, req.NamespacedName, ob); err != nil {
 		if apierrors.IsNotFound(err) {
@@ -130,8 +134,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, err
 	}
 	r.tracker.observeOutbox(ob)
-	if r.workers.isRunning(ob.UID) {
-		return ctrl.Result{}, nil // The job enqueues the outbox when it ends.
+	if r.workers.isLocked(ob.UID) {
+		return ctrl.Result{}, nil // The job or the group enqueues the outbox when it unlocks it.
 	}
 	if r.isStale(ob) {
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
@@ -146,20 +150,29 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	decision := outbox.Decide(facts)
 	r.trackRetry(facts, decision)
-	err = r.act(ctx, facts, decision)
+	after, err := r.toRequeueDelay(ctx, ob, r.act(ctx, facts, decision))
+	if err != nil {
+		return ctrl.Result{}, fmt.Errorf("reconciling NotificationOutbox: %w", err)
+	}
+	return withPriority(ctrl.Result{RequeueAfter: after}, facts.Item), nil
+}
+
+// toRequeueDelay converts the error of a step to the delay before the next reconcile. It returns the errors that are
+// failures.
+func (r *Reconciler) toRequeueDelay(ctx context.Context, ob *v1alpha1.NotificationOutbox, err error) (time.Duration, error) {
 	wait, waits := errors.AsType[requeueError](err)
 	switch {
 	case err == nil || waits:
-		return withPriority(ctrl.Result{RequeueAfter: wait.after}, facts.Item), nil
+		return wait.after, nil
 	case apierrors.IsConflict(err):
 		metrics.RecordConflict(v1alpha1.KindNotificationOutbox)
 		r.tracker.update(ob, func(known *record) { known.version.RecordConflict(ob, r.Clock.Now()) })
 		logf.FromContext(ctx).V(1).Info("NotificationOutbox was modified concurrently, retrying")
-		return ctrl.Result{RequeueAfter: staleRetry}, nil
+		return staleRetry, nil
 	case apierrors.IsNotFound(err):
-		return ctrl.Result{RequeueAfter: staleRetry}, nil
+		return staleRetry, nil
 	}
-	return ctrl.Result{}, fmt.Errorf("reconciling NotificationOutbox: %w", err)
+	return 0, err
 }
 
 // withPriority gives the next reconcile the urgency of the outbox's WorkItem, whatever triggered this one.
@@ -248,6 +261,9 @@ func (r *Reconciler) act(ctx context.Context, f outbox.Facts, d outbox.Decision)
 	case outbox.Wait, outbox.Block:
 		return r.wait(ctx, f, d)
 	case outbox.Attempt:
+		if key := r.findGroup(f); key != noGroup {
+			return r.joinGroup(ctx, f, key)
+		}
 		return r.attempt(ctx, f)
 	case outbox.Finish:
 		return r.finish(ctx, f, d)
@@ -300,6 +316,18 @@ func (r *Reconciler) confirmationDelay(f outbox.Facts) time.Duration {
 func (r *Reconciler) isStale(ob *v1alpha1.NotificationOutbox) (older bool) {
 	r.tracker.update(ob, func(known *record) { older = known.version.IsStale(ob, r.Clock.Now()) })
 	return older
+}
+
+// lock must precede each claim; see workerPool.tryLock. The previous owner of the lock may have written the outbox.
+func (r *Reconciler) lock(ob *v1alpha1.NotificationOutbox) error {
+	if !r.workers.tryLock(ob.UID) {
+		return requeueError{staleRetry}
+	}
+	if r.isStale(ob) {
+		r.workers.unlock(ob.UID)
+		return requeueError{staleRetry}
+	}
+	return nil
 }
 
 // trackVersion records the version of an outbox that the API server returned. No reconcile uses an older one.

@@ -57,12 +57,12 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 		Watches(&v1alpha1.NotificationOutbox{}, r.logLostResolves(mgr.GetLogger().WithName("dispatcher"))).
 		Watches(&v1alpha1.NotificationOutbox{}, r.enqueueSiblings()).
 		Watches(&coordinationv1.Lease{}, handler.Funcs{
-			CreateFunc: func(_ context.Context, e event.CreateEvent, _ requests) {
-				r.observeLease(e.Object, !e.IsInInitialList)
+			CreateFunc: func(_ context.Context, e event.CreateEvent, q requests) {
+				r.observeLease(e.Object, !e.IsInInitialList, q)
 				r.limiter.ObserveReservation(readReservation(e.Object), e.IsInInitialList)
 			},
 			UpdateFunc: func(_ context.Context, e event.UpdateEvent, q requests) {
-				r.observeLease(e.ObjectNew, false)
+				r.observeLease(e.ObjectNew, false, q)
 				if id := readReservation(e.ObjectNew); id != readReservation(e.ObjectOld) {
 					r.limiter.ObserveReservation(id, false)
 				}
@@ -111,8 +111,8 @@ func (r *Reconciler) enqueueByUrgency() handler.EventHandler {
 }
 
 // observeLease records a Lease, and its holder if the Lease is new. A renewal triggers no reconcile: an outbox that
-// waits for the claim has a timer.
-func (r *Reconciler) observeLease(obj client.Object, isNew bool) {
+// waits for the claim has a timer. One that waits in a group leaves it and needs that timer instead.
+func (r *Reconciler) observeLease(obj client.Object, isNew bool, q requests) {
 	lease, ok := obj.(*coordinationv1.Lease)
 	if !ok {
 		return
@@ -121,6 +121,9 @@ func (r *Reconciler) observeLease(obj client.Object, isNew bool) {
 	r.tracker.observeLease(lease, now)
 	if isNew {
 		r.peers.observeClaim(claim.Holder(lease), now)
+	}
+	if key := client.ObjectKeyFromObject(lease); claim.Holder(lease) != r.Identity && r.groups.Concede(key, now) {
+		q.Add(reconcile.Request{NamespacedName: key})
 	}
 }
 

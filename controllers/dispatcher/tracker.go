@@ -40,6 +40,8 @@ type record struct {
 	lastWaitWrite time.Time
 	// rateLimited is since when the rate limit has delayed the next attempt; zero if it has not.
 	rateLimited time.Time
+	// rejoinAt is when the outbox may join a group again after its claim failed.
+	rejoinAt time.Time
 	// denial is the API server's last denial of a claim.
 	denial kube.Rejection
 	// lease is the outbox's Lease as it was last seen.

@@ -11,7 +11,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -34,11 +33,12 @@ type workerPool struct {
 
 	mu      sync.Mutex
 	stopped bool
-	// cancelled is true once the grace period is over.
-	cancelled bool
-	// cancel has the cancel function of each running job, by the outbox's UID.
-	cancel map[types.UID]context.CancelCauseFunc
+	// locked has the UIDs of the outboxes that a reconcile is claiming or that have a job.
+	locked map[types.UID]bool
 	jobs   sync.WaitGroup
+	// requests is the context of all requests. It is cancelled when the grace period is over.
+	requests       context.Context //nolint:containedctx // Requests outlive the reconciles that start them.
+	cancelRequests context.CancelCauseFunc
 	// stopping is closed when shutdown begins.
 	stopping chan struct{}
 	// halt is closed when shutdown stops waiting for outcomes.
@@ -48,16 +48,17 @@ type workerPool struct {
 }
 
 func newWorkerPool(clk clock.WithTicker, grace time.Duration) *workerPool {
+	ctx, cancel := context.WithCancelCause(context.Background())
 	return &workerPool{
-		clock: clk, grace: grace,
+		clock: clk, grace: grace, requests: ctx, cancelRequests: cancel,
 		requeues: make(chan event.TypedGenericEvent[*v1alpha1.NotificationOutbox], 4096),
-		cancel:   map[types.UID]context.CancelCauseFunc{},
+		locked:   map[types.UID]bool{},
 		stopping: make(chan struct{}),
 		halt:     make(chan struct{}),
 	}
 }
 
-// enqueue requests a reconcile of an outbox. It blocks while the channel is full, because nothing else may trigger a
+// enqueue requests a reconcile of an outbox or a group. It blocks while the channel is full, because nothing else may trigger a
 // reconcile after a request has ended. It does nothing once shutdown has begun.
 func (p *workerPool) enqueue(key types.NamespacedName) {
 	ob := &v1alpha1.NotificationOutbox{}
@@ -82,36 +83,31 @@ func (p *workerPool) beginReconcile() bool {
 
 func (p *workerPool) endReconcile() { p.jobs.Done() }
 
-// isRunning reports whether this process runs a job for an outbox.
-func (p *workerPool) isRunning(uid types.UID) bool {
+// tryLock reserves an outbox for one goroutine, or returns false if another one has it. A Lease cannot do that, because
+// its holder is the whole process, and an outbox can be claimed by its own reconcile and by that of its group.
+func (p *workerPool) tryLock(uid types.UID) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.cancel[uid] != nil
+	wasLocked := p.locked[uid]
+	p.locked[uid] = true
+	return !wasLocked
 }
 
-// launch runs the job of an outbox in a new goroutine and enqueues the outbox when the job ends. It must be called
-// between beginReconcile and endReconcile. The outbox has no other job: Reconcile checks isRunning, and
-// the workqueue never runs two reconciles of one outbox.
-func (p *workerPool) launch(ob *v1alpha1.NotificationOutbox, run func(context.Context)) {
+func (p *workerPool) unlock(uid types.UID) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	ctx, cancel := context.WithCancelCause(context.Background())
-	p.cancel[ob.UID] = cancel
-	if p.cancelled {
-		cancel(errStopping)
-	}
-	p.jobs.Go(func() {
-		defer cancel(nil)
-		run(ctx)
-		p.finishJob(ob)
-	})
+	delete(p.locked, uid)
 }
 
-func (p *workerPool) finishJob(ob *v1alpha1.NotificationOutbox) {
+func (p *workerPool) isLocked(uid types.UID) bool {
 	p.mu.Lock()
-	delete(p.cancel, ob.UID)
-	p.mu.Unlock()
-	p.enqueue(client.ObjectKeyFromObject(ob))
+	defer p.mu.Unlock()
+	return p.locked[uid]
+}
+
+// launch runs a request in a new goroutine. It must be called between beginReconcile and endReconcile.
+func (p *workerPool) launch(run func(context.Context)) {
+	p.jobs.Go(func() { run(p.requests) })
 }
 
 // Start implements manager.Runnable. It waits until ctx ends and then shuts down gracefully.
@@ -127,7 +123,7 @@ func (p *workerPool) Start(ctx context.Context) error {
 		close(finished)
 	}()
 	if kube.Sleep(p.clock, p.grace, finished) {
-		p.cancelAll()
+		p.cancelRequests(errStopping)
 		if kube.Sleep(p.clock, RecordGrace, finished) {
 			close(p.halt)
 			return nil
@@ -135,16 +131,6 @@ func (p *workerPool) Start(ctx context.Context) error {
 	}
 	p.handOver(context.WithoutCancel(ctx))
 	return nil
-}
-
-// cancelAll cancels the requests in flight at the end of the grace period.
-func (p *workerPool) cancelAll() {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.cancelled = true
-	for _, cancel := range p.cancel {
-		cancel(errStopping)
-	}
 }
 
 // NeedLeaderElection returns false, because jobs run in every replica.

@@ -8,4 +8,6 @@
 // A reconcile calls Limiter.Acquire, which never blocks, and always ends with Limiter.EndReconcile. The holder of a
 // Slot claims the outbox, calls Slot.Wait, sends the request and calls Slot.Release. If it sends no request, it calls
 // Slot.Cancel instead.
+//
+// Outboxes that may share a message wait in Groups instead. Their group then acquires one slot for each message.
 package flowcontrol

@@ -113,7 +113,7 @@ func (l *Limiter) Acquire(provider *v1alpha1.NotificationProvider, c Candidate, 
 	default:
 		s = l.grantSlot(pl, provider, c)
 		if !wasOffered {
-			pl.queue.recordTurn(c.Key.Namespace)
+			pl.queue.recordTurn(c.Namespace)
 		}
 	}
 	if wasOffered && s == nil {
@@ -166,7 +166,7 @@ func (pl *providerLimiter) countOffersAhead(c Candidate) int {
 			return i
 		}
 		// An outbox of another namespace has its offer because it was that namespace's turn.
-		if other.Rank <= c.Rank && (other.Key.Namespace != c.Key.Namespace || other.compare(c) < 0) {
+		if other.Rank <= c.Rank && (other.Namespace != c.Namespace || other.compare(c) < 0) {
 			n++
 		}
 	}

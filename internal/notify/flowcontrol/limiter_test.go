@@ -266,7 +266,7 @@ func TestNamespacesTakeTurns(t *testing.T) {
 	b := newFixture(t)
 	provider := wrappers.MakeProvider("pager", "platform").Obj()
 	from := func(namespace, name string, urgency int) Candidate {
-		return Candidate{Key: types.NamespacedName{Namespace: namespace, Name: name}, Urgency: urgency}
+		return Candidate{Key: types.NamespacedName{Namespace: namespace, Name: name}, Namespace: namespace, Urgency: urgency}
 	}
 	busy, _ := b.Acquire(provider, from("loud", "first", 9), 1, time.Time{})
 	if busy == nil {
@@ -314,7 +314,7 @@ func TestNoNamespaceStarves(t *testing.T) {
 	requests := map[string]int{}
 	var busy *Slot
 	reconcile := func(key types.NamespacedName) {
-		if s, _ := b.Acquire(provider, Candidate{Key: key}, 1, time.Time{}); s != nil {
+		if s, _ := b.Acquire(provider, Candidate{Key: key, Namespace: key.Namespace}, 1, time.Time{}); s != nil {
 			busy = s
 			requests[key.Namespace]++
 		}

@@ -12,9 +12,12 @@ import (
 	"k8s.io/utils/third_party/forked/golang/btree"
 )
 
-// Candidate is an outbox that needs a slot.
+// Candidate is an outbox or a group that needs a slot.
 type Candidate struct {
+	// Key is the name under which the candidate is reconciled.
 	Key types.NamespacedName
+	// Namespace is the namespace whose turn the candidate takes.
+	Namespace string
 	// Rank is the number of replicas that rank before this one for the outbox. A lower rank gets a free slot first.
 	Rank int
 	// Urgency is the urgency of the WorkItem. The highest goes first.
@@ -88,10 +91,10 @@ func (q *fairQueue) add(c Candidate) {
 	}
 	c.Rank = min(c.Rank, ranks-1)
 	q.items[c.Key] = c
-	waiting := q.trees[c.Rank][c.Key.Namespace]
+	waiting := q.trees[c.Rank][c.Namespace]
 	if waiting == nil {
 		waiting = btree.New(treeDegree, Candidate.goesBefore)
-		q.trees[c.Rank][c.Key.Namespace] = waiting
+		q.trees[c.Rank][c.Namespace] = waiting
 	}
 	waiting.ReplaceOrInsert(c)
 }
@@ -100,10 +103,10 @@ func (q *fairQueue) add(c Candidate) {
 func (q *fairQueue) remove(key types.NamespacedName) {
 	if c, isQueued := q.items[key]; isQueued {
 		delete(q.items, key)
-		waiting := q.trees[c.Rank][key.Namespace]
+		waiting := q.trees[c.Rank][c.Namespace]
 		waiting.Delete(c)
 		if waiting.Len() == 0 {
-			delete(q.trees[c.Rank], key.Namespace)
+			delete(q.trees[c.Rank], c.Namespace)
 		}
 	}
 }
@@ -122,22 +125,23 @@ func (q *fairQueue) recordTurn(namespace string) {
 
 // restoreTurn undoes the turn of a candidate that was offered a slot and did not get it.
 func (q *fairQueue) restoreTurn(c Candidate) {
-	q.turns[c.Key.Namespace] = min(q.turns[c.Key.Namespace], c.turn)
+	q.turns[c.Namespace] = min(q.turns[c.Namespace], c.turn)
 }
 
 // compare returns a negative number if a goes before b. Urgency counts within one namespace, and between namespaces
 // that have had no turn yet.
 func (q *fairQueue) compare(a, b Candidate) int {
-	if a.Key.Namespace == b.Key.Namespace {
+	if a.Namespace == b.Namespace {
 		return a.compare(b)
 	}
-	return cmp.Or(cmp.Compare(q.turns[a.Key.Namespace], q.turns[b.Key.Namespace]), a.compare(b))
+	return cmp.Or(cmp.Compare(q.turns[a.Namespace], q.turns[b.Namespace]), a.compare(b))
 }
 
 // peek returns the first candidate of a rank.
 func (q *fairQueue) peek(rank int) (first Candidate, ok bool) {
 	for _, waiting := range q.trees[rank] {
-		if c, _ := waiting.Min(); !ok || cmp.Or(q.compare(c, first), cmp.Compare(c.sequence, first.sequence)) < 0 {
+		c, _ := waiting.Min()
+		if !ok || cmp.Or(q.compare(c, first), cmp.Compare(c.sequence, first.sequence), cmp.Compare(c.Namespace, first.Namespace)) < 0 {
 			first, ok = c, true
 		}
 	}
@@ -170,8 +174,8 @@ func (q *fairQueue) pop(n int) []Candidate {
 				break
 			}
 			q.remove(next.Key)
-			next.turn = q.turns[next.Key.Namespace]
-			q.recordTurn(next.Key.Namespace)
+			next.turn = q.turns[next.Namespace]
+			q.recordTurn(next.Namespace)
 			out = append(out, next)
 		}
 	}

@@ -112,6 +112,9 @@ func (s *Slot) awaitReservation(ctx context.Context) bool {
 	l.mu.Lock()
 	r.confirm(l.clock.Now())
 	wait := max(r.sendAt.Sub(l.clock.Now()), 0)
+	if rl := r.rateLimit; wait == 0 && rl.limit != nil {
+		rl.ledger.Postpone(*rl.limit, l.clock.Now()) // The other claims of a grouped request follow its reservation.
+	}
 	s.granted = s.granted.Add(wait) // The wait is not part of the time that preparing a request takes.
 	l.offerSlots(s.owner, 1)
 	l.unlock()

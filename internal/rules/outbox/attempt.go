@@ -4,6 +4,7 @@
 package outbox
 
 import (
+	"cmp"
 	"math"
 	"time"
 
@@ -26,6 +27,8 @@ type RunningAttempt struct {
 	Holder string
 	// Recipient is the result of CurrentRecipient.
 	Recipient v1alpha1.Recipient
+	// Group is the GroupID of the message, or "" if the notification is sent individually.
+	Group string
 	// At is when the attempt started.
 	At time.Time
 }
@@ -142,7 +145,8 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 	case hasReachedDuplicateLimit(&st, provider):
 		phase, reason, message = v1alpha1.OutboxHeld, v1alpha1.ReasonDuplicateLimitReached, duplicateLimitMessage+message
 	default:
-		scheduleRetry(&st, ob.Spec.IdempotencyKey, provider, res, now, claimEnds)
+		// The members of a group get the same jitter, so that they are retried together.
+		scheduleRetry(&st, cmp.Or(start.Group, ob.Spec.IdempotencyKey), provider, res, now, claimEnds)
 		if providerhealth.IsTimeout(res) && !isCrossNamespace {
 			message += timeoutAdvice(provider)
 		}
@@ -174,7 +178,8 @@ func RecordAbort(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificatio
 // attemptOf returns the history entry for a completed attempt.
 func attemptOf(start RunningAttempt, res outcome.Result, now time.Time) v1alpha1.Attempt {
 	a := v1alpha1.Attempt{
-		Number: start.Number, Holder: start.Holder, Recipient: start.Recipient, StartTime: apiutil.Timestamp(start.At), FinishTime: apiutil.Timestamp(now),
+		Number: start.Number, Holder: start.Holder, Recipient: start.Recipient, Group: start.Group,
+		StartTime: apiutil.Timestamp(start.At), FinishTime: apiutil.Timestamp(now),
 		Outcome: v1alpha1.AttemptOutcome(res.Class), Reason: apiutil.Truncate(res.Reason, 128), Message: apiutil.Truncate(res.Message, 2048),
 	}
 	if res.HTTPStatus >= 100 && res.HTTPStatus <= 999 {

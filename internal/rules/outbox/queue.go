@@ -18,15 +18,18 @@ func PendingSince(ob *v1alpha1.NotificationOutbox) time.Time {
 	return EnqueueTime(ob).Time
 }
 
-// WasLastAttemptRejected reports whether the provider responded to the last attempt with a rejection. A request to
-// retry later does not count, nor does the rejection of a recipient that will not be tried again.
+// WasLastAttemptRejected reports whether the provider responded to the last attempt with a rejection.
 func WasLastAttemptRejected(st *v1alpha1.NotificationOutboxStatus) bool {
-	last := st.LastAttempt
-	if last == nil || last.Outcome != v1alpha1.OutcomeRejected ||
-		!(outcome.Result{Reason: last.Reason, HTTPStatus: int(last.HTTPStatus)}).HasResponse() {
+	return st.LastAttempt != nil && wasRejected(st.LastAttempt)
+}
+
+// wasRejected reports whether the provider responded to an attempt with a rejection. A request to retry later does not
+// count, nor does the rejection of a recipient that will not be tried again.
+func wasRejected(a *v1alpha1.Attempt) bool {
+	if a.Outcome != v1alpha1.OutcomeRejected || !(outcome.Result{Reason: a.Reason, HTTPStatus: int(a.HTTPStatus)}).HasResponse() {
 		return false
 	}
-	switch last.Reason {
+	switch a.Reason {
 	case outcome.ReasonRateLimited, outcome.ReasonUnavailable, outcome.ReasonRequestTimeout, outcome.ReasonTooEarly,
 		outcome.ReasonRecipientRefused:
 		return false

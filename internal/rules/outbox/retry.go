@@ -33,6 +33,9 @@ func scheduleRetry(st *v1alpha1.NotificationOutboxStatus, key string, provider *
 	case res.Follow == outcome.FollowDisable:
 		st.ExcusedSince = apiutil.Timestamp(now)
 		return
+	case res.Reason == outcome.ReasonGroupRefused:
+		// The members now queue for the rate limit one by one, which must not use up their retry deadlines.
+		st.RetryStartTime = nil
 	case res.RetryAfter > 0 && res.Class == outcome.Rejected:
 		delay = max(delay, ratelimit.RetryAfter(policy, res.RetryAfter))
 	}

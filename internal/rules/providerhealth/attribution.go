@@ -165,6 +165,9 @@ func ObservePeer(s State, provider *v1alpha1.NotificationProvider, ob *v1alpha1.
 	if s.Pause != nil || !isPendingAfterRejection(st) || !isAttributable(last.Reason) || IsFixedSinceAttempt(st, provider) {
 		return s
 	}
+	if last.Group != "" {
+		return s // One request would count once for each member.
+	}
 	isUnattributed := IsUnattributedRejection(st)
 	if provider.Spec.SharedWith != nil {
 		// The rejections of a single tenant are retried, so they count only while they are recent.

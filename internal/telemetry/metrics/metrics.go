@@ -55,6 +55,11 @@ var (
 		Help:    "Time from the due time of a WorkItem until the provider accepted the notification.",
 		Buckets: sinceDueBuckets,
 	}, []string{"namespace", "provider"})
+	groupSize = prometheus.NewHistogramVec(prometheus.HistogramOpts{
+		Name:    "workitem_notification_group_size",
+		Help:    "Number of notifications in each grouped request, by the provider's namespace and name.",
+		Buckets: []float64{3, 5, 10, 20, 30, 40, 50},
+	}, []string{"namespace", "provider"})
 	inFlight = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "workitem_notification_calls_in_flight",
 		Help: "Number of requests to providers that are in flight on this replica.",
@@ -92,7 +97,7 @@ var (
 
 // Register registers all metrics except the collectors that need a cache, such as OutboxCollector.
 func Register(registry prometheus.Registerer) error {
-	for _, c := range []prometheus.Collector{transitions, conflicts, attempts, finished, claims, transitionToSent, dueToCall, dueToAccepted, inFlight, breakerOpen, lateResults, deletionResolveFailures, answerRequests, missingPermissions, controllerInfo, buildInfo} {
+	for _, c := range []prometheus.Collector{transitions, conflicts, attempts, finished, claims, transitionToSent, dueToCall, dueToAccepted, groupSize, inFlight, breakerOpen, lateResults, deletionResolveFailures, answerRequests, missingPermissions, controllerInfo, buildInfo} {
 		if err := registry.Register(c); err != nil {
 			return err
 		}
@@ -131,6 +136,11 @@ func ObserveDueToFirstAttempt(namespace, provider string, delay time.Duration) {
 // ObserveDueToAccepted observes the time from the due time until the provider accepted the notification.
 func ObserveDueToAccepted(namespace, provider string, delay time.Duration) {
 	dueToAccepted.WithLabelValues(namespace, provider).Observe(delay.Seconds())
+}
+
+// ObserveGroupSize observes the number of notifications in a grouped request.
+func ObserveGroupSize(namespace, provider string, size int) {
+	groupSize.WithLabelValues(namespace, provider).Observe(float64(size))
 }
 
 // SetControllers records which controllers this process runs.

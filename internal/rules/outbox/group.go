@@ -1,0 +1,110 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
+)
+
+const (
+	// MinGroupSize is the number of notifications below which each is sent as an ordinary message.
+	MinGroupSize = 3
+	// MaxGroupSize limits the notifications of one message, and with that the entries that a crash can repeat.
+	MaxGroupSize = 50
+	// maxGroupedFailures is the number of failures, among those that a notification's content can cause, after which it
+	// is sent individually. Otherwise it would make every group fail until the retry deadline.
+	maxGroupedFailures = 3
+)
+
+// GroupingWait returns how long a notification that is due waits for others to share its message. isGrouped is false if
+// it must be sent individually.
+func GroupingWait(f Facts) (wait time.Duration, isGrouped bool) {
+	switch {
+	case f.Provider == nil || f.Provider.Spec.Grouping == nil || f.Outbox.Spec.Payload.Entry == nil:
+		return 0, false
+	case HasPartialDelivery(&f.Outbox.Status) || mayCauseFailure(&f.Outbox.Status, f.Provider):
+		return 0, false
+	case f.Item != nil && f.Item.Spec.Priority == v1alpha1.PriorityCritical:
+		return 0, true
+	}
+	return f.Provider.Spec.Grouping.Wait.Duration, true
+}
+
+// mayCauseFailure reports whether earlier attempts suggest that the receiver fails on a notification's content.
+func mayCauseFailure(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider) bool {
+	failures := 0
+	for i := range st.History {
+		a := &st.History[i]
+		if a.Reason == outcome.ReasonGroupRefused || providerhealth.IsPermanentRejection(a.Reason) {
+			return true
+		}
+		isInterrupted := a.Reason == outcome.ReasonCancelled || a.Reason == v1alpha1.ReasonHolderLost
+		if wasRejected(a) || (a.Outcome == v1alpha1.OutcomeAmbiguous && !isInterrupted) {
+			failures++
+		}
+	}
+	return failures >= maxGroupedFailures && !providerhealth.IsFixedSinceAttempt(st, provider)
+}
+
+// GroupID identifies a grouped message by the idempotency keys of its members, in any order. It reveals neither the
+// members nor their number.
+func GroupID(keys []string) string {
+	sum := sha256.Sum256([]byte(strings.Join(slices.Sorted(slices.Values(keys)), "\n")))
+	return hex.EncodeToString(sum[:12])
+}
+
+// GroupResult converts the result of a grouped request to one that may be recorded and logged. It drops the receiver's
+// text, which may quote the titles and answer links of all members. A rejection of the content is not permanent for any
+// member, because it is unknown which one caused it.
+func GroupResult(res outcome.Result) outcome.Result {
+	isContentRejected := res.Class == outcome.Rejected && res.Follow == outcome.FollowDeadLetter
+	summary := "the grouped message failed with reason " + res.Reason
+	if res.HTTPStatus != 0 {
+		summary = outcome.StatusMessage(res.HTTPStatus) + " for a grouped message"
+	}
+	switch {
+	case isContentRejected:
+		res.Follow, res.Reason, res.IsRecipientSpecific = outcome.FollowRetry, outcome.ReasonGroupRefused, false
+		res.Message = summary + ", so its notifications are sent individually"
+	case res.Class == outcome.Rejected && !res.HasResponse():
+		return res // The receiver has not seen the message.
+	case res.IsComplete():
+		res.Message = "the receiver accepted the grouped message"
+	case res.Class == outcome.Accepted:
+		res.Message = "the receiver accepted the grouped message, but not for " + describeFailedRecipients(res.Recipients)
+	default:
+		res.Message = summary + "; the response is not recorded, because it may quote other notifications"
+	}
+	res.HasAdvice = false
+	return res
+}
+
+// describeFailedRecipients may quote the server, because it rejects a recipient before it has seen the message.
+func describeFailedRecipients(recipients []outcome.Recipient) string {
+	var failed []string
+	for _, r := range recipients {
+		if r.State != outcome.RecipientAccepted {
+			failed = append(failed, r.Address+" ("+r.Message+")")
+		}
+	}
+	return strings.Join(failed, ", ")
+}
+
+// MemberResult returns the part of a GroupResult that one member records. After a partial delivery the member continues
+// individually, so the recipients get the IDs that they have in its own message.
+func MemberResult(res outcome.Result, ob *v1alpha1.NotificationOutbox) outcome.Result {
+	res.Recipients = slices.Clone(res.Recipients)
+	for i := range res.Recipients {
+		res.Recipients[i].ID = outcome.RecipientID(ob.Spec.IdempotencyKey, res.Recipients[i].Address)
+	}
+	return res
+}

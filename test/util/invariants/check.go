@@ -6,6 +6,7 @@ package invariants
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
@@ -16,8 +17,13 @@ import (
 type World struct {
 	// Namespace contains the objects to check.
 	Namespace string
+	// Tenants are further namespaces to check, whose items use the providers of Namespace.
+	Tenants []string
 	// Calls are the requests to all receivers of the namespace, in order per endpoint.
 	Calls []deliverytest.Call
+	// GroupedCalls has an element for each member of each grouped request, with the member's key and the text of the
+	// whole message. These requests are not in Calls.
+	GroupedCalls []deliverytest.Call
 	// Effects is the number of effects at the receiver per idempotency key.
 	Effects map[string]int
 	// Holder returns the identity of the process that sent a request, or "" if it is unknown. If Holder is nil, the
@@ -42,8 +48,18 @@ func (r *Recorder) Check(ctx context.Context, w World) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
+	for _, namespace := range w.Tenants {
+		tenant, err := r.awaitHistory(ctx, namespace)
+		if err != nil {
+			return nil, err
+		}
+		h.merge(tenant)
+	}
 	return findViolations(h, w), nil
 }
+
+// allCalls returns the individual requests and the members of the grouped ones.
+func (w *World) allCalls() []deliverytest.Call { return slices.Concat(w.Calls, w.GroupedCalls) }
 
 // Mark is a snapshot of a namespace, for use with Unchanged.
 type Mark struct {
@@ -136,7 +152,7 @@ func findViolations(h *history, w World) []string {
 	}
 	c.checkKeysUnique()
 	c.checkIncidentsResolved()
-	for _, call := range w.Calls {
+	for _, call := range w.allCalls() {
 		c.checkClaim(call)
 	}
 	return c.violations

@@ -121,6 +121,14 @@ func cloneHistories[T client.Object](histories map[id]*objectHistory[T]) map[id]
 	return out
 }
 
+// merge adds the objects of another namespace.
+func (h *history) merge(other *history) {
+	maps.Copy(h.items, other.items)
+	maps.Copy(h.outboxes, other.outboxes)
+	maps.Copy(h.providers, other.providers)
+	maps.Copy(h.leases, other.leases)
+}
+
 // covers reports whether the history includes the wanted versions and the deletion of every other object.
 func (h *history) covers(wanted map[id]string) bool {
 	known := map[id]bool{}

@@ -19,8 +19,12 @@ import (
 
 // callsOf returns the requests with an outbox's idempotency key, in chronological order.
 func (c *checker) callsOf(ob *v1alpha1.NotificationOutbox) []deliverytest.Call {
+	return selectCalls(c.world.allCalls(), ob)
+}
+
+func selectCalls(calls []deliverytest.Call, ob *v1alpha1.NotificationOutbox) []deliverytest.Call {
 	var out []deliverytest.Call
-	for _, call := range c.world.Calls {
+	for _, call := range calls {
 		if call.Key == ob.Spec.IdempotencyKey {
 			out = append(out, call)
 		}
@@ -65,14 +69,15 @@ func (c *checker) checkKeysUnique() {
 		}
 		owners[obj.Spec.IdempotencyKey] = obj.UID
 	}
-	for _, call := range c.world.Calls {
+	for _, call := range c.world.allCalls() {
 		if _, known := owners[call.Key]; !known {
 			c.addViolation("I3", "a request has the key %q, which no outbox has", call.Key)
 		}
 	}
 }
 
-// checkPayloadFrozen checks I4: the spec never changes, and every request sends its payload with the links signed.
+// checkPayloadFrozen checks I4: the spec never changes, and every request sends its body, or its entry if it is
+// grouped, with the links signed.
 func (c *checker) checkPayloadFrozen(ob *objectHistory[*v1alpha1.NotificationOutbox]) {
 	spec := ob.first().obj.Spec
 	sum := sha256.Sum256([]byte(spec.Payload.Body))
@@ -84,15 +89,26 @@ func (c *checker) checkPayloadFrozen(ob *objectHistory[*v1alpha1.NotificationOut
 			c.addViolation("I4", "the spec of %s has changed", v.obj.Name)
 		}
 	}
-	body := []byte(spec.Payload.Body)
-	if grant, ok := signedlink.GrantForOutbox(ob.first().obj); ok {
-		body = grant.Sign(body, c.world.Keys)
-	}
-	for _, call := range c.callsOf(ob.first().obj) {
-		if !bytes.Equal(call.Body, body) {
+	obj := ob.first().obj
+	for _, call := range selectCalls(c.world.Calls, obj) {
+		if !bytes.Equal(call.Body, c.signLinks(obj, spec.Payload.Body)) {
 			c.addViolation("I4", "request %d with the key %s differs from the outbox's payload", call.NthForKey, call.Key)
 		}
 	}
+	for _, call := range selectCalls(c.world.GroupedCalls, obj) {
+		entry := spec.Payload.Entry
+		if entry == nil || !bytes.Contains(call.Body, []byte(entry.Headline)) || !bytes.Contains(call.Body, c.signLinks(obj, entry.AnswerURL)) {
+			c.addViolation("I4", "request %d with the key %s does not list the outbox's entry", call.NthForKey, call.Key)
+		}
+	}
+}
+
+// signLinks returns a part of an outbox's payload as it is sent.
+func (c *checker) signLinks(ob *v1alpha1.NotificationOutbox, text string) []byte {
+	if grant, ok := signedlink.GrantForOutbox(ob); ok {
+		return grant.Sign([]byte(text), c.world.Keys)
+	}
+	return []byte(text)
 }
 
 func isFinished(st *v1alpha1.NotificationOutboxStatus) bool {

@@ -16,7 +16,7 @@ import (
 )
 
 // groupingTypes are the types for which admission allows spec.grouping.
-var groupingTypes = []v1alpha1.ProviderType{v1alpha1.ProviderSlack}
+var groupingTypes = []v1alpha1.ProviderType{v1alpha1.ProviderSlack, v1alpha1.ProviderMicrosoftTeams, v1alpha1.ProviderEmail}
 
 func newProviderOfType(kind v1alpha1.ProviderType) *v1alpha1.NotificationProvider {
 	p := wrappers.MakeProvider("p", "ops").Obj()

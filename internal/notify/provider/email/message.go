@@ -36,9 +36,15 @@ func encodePayload(event message.Event) string {
 		notice.Facts = append([]message.Fact{{Name: "Due", Value: due}}, notice.Facts...)
 	}
 	c := content{Subject: notice.Headline, Text: renderText(notice), HTML: renderHTML(notice, accentColor(event))}
-	if urgent := event.Data.Priority == "High" || event.Data.Priority == "Critical"; urgent && !event.IsFollowUp() {
+	if isUrgent(event.Data.Priority) && !event.IsFollowUp() {
 		c.Importance = "high"
 	}
+	return c.encode()
+}
+
+func isUrgent(priority string) bool { return priority == "High" || priority == "Critical" }
+
+func (c content) encode() string {
 	body, err := message.JSON(c)
 	if err != nil {
 		panic("encoding strings cannot fail: " + err.Error())
@@ -107,8 +113,12 @@ func renderHTML(notice message.Notice, accent string) string {
 		message.Notice
 		Accent, AnswerTitle string
 	}{notice, accent, message.AnswerTitle}
+	return executeTemplate(htmlTemplate, page)
+}
+
+func executeTemplate(t *template.Template, page any) string {
 	var b strings.Builder
-	if err := htmlTemplate.Execute(&b, page); err != nil {
+	if err := t.Execute(&b, page); err != nil {
 		panic("rendering a template with strings cannot fail: " + err.Error())
 	}
 	return b.String()

@@ -55,6 +55,14 @@ func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body,
 	return renderPayload(event), "application/json"
 }
 
+// Destination returns the recipient, which is an address.
+func (Type) Destination(recipient string) string { return recipient }
+
+// RenderGroup returns a grouped message in the format of Render.
+func (Type) RenderGroup(_ *v1alpha1.NotificationProvider, group message.Group) (body string, fits bool) {
+	return renderGroup(group)
+}
+
 // Open returns a Sender.
 func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error) {
 	spec := p.Spec.Email

@@ -7,13 +7,12 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
 // NewSampleGroup returns a group of three overdue items for golden files. The last one has no answer link.
 func NewSampleGroup() message.Group {
-	return message.Group{Transition: v1alpha1.TransitionOverdue, Entries: []message.Entry{
+	return message.Group{Transition: "Overdue", Entries: []message.Entry{
 		{Headline: "Overdue: Renew the certificate <ingress> & co.", Item: "ops/renew", AnswerURL: "https://workitems.example.com/a/first"},
 		{Headline: "3 days overdue: Review the access list", Item: "shop/review", AnswerURL: "https://workitems.example.com/a/second"},
 		{Headline: "Overdue: Rotate the database password", Item: "billing/rotate"},
@@ -22,7 +21,7 @@ func NewSampleGroup() message.Group {
 
 // NewTypicalGroup returns a group of overdue items with ordinary titles and answer links of 230 characters.
 func NewTypicalGroup(size int, recipient string) message.Group {
-	group := message.Group{Transition: v1alpha1.TransitionOverdue}
+	group := message.Group{Transition: "Overdue"}
 	for i := range size {
 		link := fmt.Sprintf("https://workitems.example.com/a/%03d", i)
 		group.Entries = append(group.Entries, message.Entry{

@@ -48,15 +48,20 @@ type card struct {
 
 type layout struct {
 	Width string `json:"width"`
+	// Entities are the users that the card mentions.
+	Entities []entity `json:"entities,omitempty"`
 }
 
-// element is a RichTextBlock with inlines or an ActionSet with actions. TextBlock and FactSet are avoided because
-// they interpret text as Markdown.
+// element is a RichTextBlock with inlines, an ActionSet with actions, or a TextBlock with a mention. User text is never
+// in a TextBlock or FactSet, because they interpret it as Markdown.
 type element struct {
-	Type    string   `json:"type"`
-	Spacing string   `json:"spacing,omitempty"`
-	Inlines []run    `json:"inlines,omitempty"`
-	Actions []action `json:"actions,omitempty"`
+	Type      string   `json:"type"`
+	Spacing   string   `json:"spacing,omitempty"`
+	Separator bool     `json:"separator,omitempty"`
+	Text      string   `json:"text,omitempty"`
+	Wrap      bool     `json:"wrap,omitempty"`
+	Inlines   []run    `json:"inlines,omitempty"`
+	Actions   []action `json:"actions,omitempty"`
 }
 
 // run is a TextRun: plain text in one style.
@@ -79,22 +84,26 @@ type action struct {
 func renderPayload(event message.Event) string {
 	return message.Fit(event, maxBody, func(event message.Event) string {
 		notice := event.Notice()
-		body, err := message.JSON(post{
-			Type: "message", Summary: notice.Headline,
-			Attachments: []attachment{{ContentType: "application/vnd.microsoft.card.adaptive", Content: card{
-				Schema: "http://adaptivecards.io/schemas/adaptive-card.json", Type: "AdaptiveCard", Version: "1.2",
-				FallbackText: notice.Headline, Teams: layout{Width: "Full"}, Body: renderElements(notice),
-			}}},
-		})
-		if err != nil {
-			panic("encoding strings cannot fail: " + err.Error())
-		}
-		return body
+		return encodeCard(notice.Headline, renderElements(notice), nil)
 	})
 }
 
+func encodeCard(summary string, elements []element, mentions []entity) string {
+	body, err := message.JSON(post{
+		Type: "message", Summary: summary,
+		Attachments: []attachment{{ContentType: "application/vnd.microsoft.card.adaptive", Content: card{
+			Schema: "http://adaptivecards.io/schemas/adaptive-card.json", Type: "AdaptiveCard", Version: "1.2",
+			FallbackText: summary, Teams: layout{Width: "Full", Entities: mentions}, Body: elements,
+		}}},
+	})
+	if err != nil {
+		panic("encoding strings cannot fail: " + err.Error())
+	}
+	return body
+}
+
 func renderElements(notice message.Notice) []element {
-	elements := []element{paragraph("", run{Text: notice.Headline, Size: "Medium", Weight: "Bolder"})}
+	elements := []element{heading(notice.Headline)}
 	if due := notice.DueText(); due != "" {
 		// Teams does not support the card functions that format a time in the reader's time zone.
 		elements = append(elements, labelledLine("Due", run{Text: due}))
@@ -109,7 +118,7 @@ func renderElements(notice message.Notice) []element {
 		elements = append(elements, labelledLine(command.Label, run{Text: command.Command, Font: "Monospace"}))
 	}
 	if notice.AnswerURL != "" {
-		elements = append(elements, element{Type: "ActionSet", Actions: []action{{Type: "Action.OpenUrl", Title: message.AnswerTitle, URL: notice.AnswerURL}}})
+		elements = append(elements, answerButton("", notice.AnswerURL))
 	}
 	for links := range slices.Chunk(notice.Links, maxActions) {
 		set := element{Type: "ActionSet"}
@@ -119,6 +128,14 @@ func renderElements(notice message.Notice) []element {
 		elements = append(elements, set)
 	}
 	return elements
+}
+
+func heading(text string) element {
+	return paragraph("", run{Text: text, Size: "Medium", Weight: "Bolder"})
+}
+
+func answerButton(spacing, url string) element {
+	return element{Type: "ActionSet", Spacing: spacing, Actions: []action{{Type: "Action.OpenUrl", Title: message.AnswerTitle, URL: url}}}
 }
 
 // labelledLine returns a line with a bold label.

@@ -9,20 +9,39 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-// addMention adds a line that mentions a user, identified by user principal name or Microsoft Entra object ID. Teams
-// resolves mentions only in a TextBlock, and only if the card lists them as entities, so item text cannot mention
-// anyone. The byte searches cannot match item text, because quotation marks in JSON strings are escaped.
-func addMention(body []byte, user string) ([]byte, error) {
+// entity declares a mention.
+type entity struct {
+	Type      string  `json:"type"`
+	Text      string  `json:"text"`
+	Mentioned account `json:"mentioned"`
+}
+
+type account struct {
+	ID   string `json:"id"`
+	Name string `json:"name"`
+}
+
+// renderMention returns the line and the entity that mention a user, identified by user principal name or Microsoft
+// Entra object ID. Teams resolves mentions only in a TextBlock, and only if the card lists them as entities, so item
+// text cannot mention anyone.
+func renderMention(user string) (element, entity) {
 	tag := "<at>" + user + "</at>"
-	entity, err := message.JSON(map[string]any{"type": "mention", "text": tag, "mentioned": map[string]string{"id": user, "name": user}})
+	return element{Type: "TextBlock", Text: tag, Wrap: true}, entity{Type: "mention", Text: tag, Mentioned: account{ID: user, Name: user}}
+}
+
+// addMention adds a line that mentions a user to an encoded card. The byte searches cannot match item text, because
+// quotation marks in JSON strings are escaped.
+func addMention(body []byte, user string) ([]byte, error) {
+	block, mention := renderMention(user)
+	declaration, err := message.JSON(mention)
 	if err != nil {
 		return nil, err
 	}
-	line, err := message.JSON(map[string]any{"type": "TextBlock", "text": tag, "wrap": true})
+	line, err := message.JSON(block)
 	if err != nil {
 		return nil, err
 	}
 	const settings, elements = `"msteams":{`, `"body":[`
-	body = bytes.Replace(body, []byte(settings), []byte(settings+`"entities":[`+entity+`],`), 1)
+	body = bytes.Replace(body, []byte(settings), []byte(settings+`"entities":[`+declaration+`],`), 1)
 	return bytes.Replace(body, []byte(elements), []byte(elements+line+`,`), 1), nil
 }

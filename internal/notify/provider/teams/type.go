@@ -44,6 +44,14 @@ func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body,
 	return renderPayload(event), mediaType
 }
 
+// Destination returns "" because the workflow determines the channel, and a recipient is only mentioned there.
+func (Type) Destination(string) string { return "" }
+
+// RenderGroup returns a message with one Adaptive Card that lists the entries.
+func (Type) RenderGroup(_ *v1alpha1.NotificationProvider, group message.Group) (body string, fits bool) {
+	return renderGroup(group)
+}
+
 // Open returns a Sender.
 func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error) {
 	if p.Spec.MicrosoftTeams == nil {

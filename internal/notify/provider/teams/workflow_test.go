@@ -13,7 +13,6 @@ import (
 	"sync"
 	"testing"
 	"time"
-	"unicode/utf16"
 
 	"sigs.k8s.io/yaml"
 
@@ -22,6 +21,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/teams"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
 const (
@@ -72,14 +72,8 @@ func errorResponse(status int, code, text string) deliverytest.Response {
 
 // run posts the cards that Teams accepts and silently drops the rest.
 func (w *workflow) run(body []byte) {
-	var p post
-	if json.Unmarshal(body, &p) != nil || p.Type != "message" || 2*len(utf16.Encode([]rune(string(body)))) > 28000 {
-		return
-	}
-	for _, a := range p.Attachments {
-		if a.ContentType == "application/vnd.microsoft.card.adaptive" && a.Content.Type == "AdaptiveCard" && a.Content.Version <= "1.4" {
-			w.posted = append(w.posted, p.Summary)
-		}
+	if card, err := channels.ReadCard(body); err == nil {
+		w.posted = append(w.posted, card.Summary)
 	}
 }
 

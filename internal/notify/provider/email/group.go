@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package email
+
+import (
+	_ "embed"
+	"fmt"
+	"html/template"
+	"strings"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+)
+
+// maxGroupBody is the size limit of a grouped message in bytes. It holds 50 entries of the maximum size. It can exceed
+// maxBody because no outbox stores a grouped message.
+const maxGroupBody = 1 << 20
+
+// groupSource replaces the content of htmlSource, and follows the same rules.
+//
+//go:embed group.html
+var groupSource string
+
+var groupTemplate = template.Must(template.Must(htmlTemplate.Clone()).Parse(groupSource))
+
+// groupPage is the content of a grouped message.
+type groupPage struct {
+	Headline, AnswerTitle string
+	Rows                  []groupRow
+}
+
+type groupRow struct {
+	message.Entry
+	// Urgency is the entry's priority if that makes the email important.
+	Urgency string
+}
+
+// renderGroup renders a grouped message. The subject contains no user text.
+func renderGroup(group message.Group) (body string, fits bool) {
+	page := groupPage{Headline: group.Headline(), AnswerTitle: message.AnswerTitle}
+	c := content{Subject: page.Headline}
+	for _, entry := range group.Entries {
+		row := groupRow{Entry: entry}
+		if priority := string(entry.Priority); isUrgent(priority) && !group.IsFollowUp() {
+			row.Urgency, c.Importance = priority, "high"
+		}
+		page.Rows = append(page.Rows, row)
+	}
+	c.Text, c.HTML = renderGroupText(page), executeTemplate(groupTemplate, page)
+	body = c.encode()
+	return body, len(body) <= maxGroupBody
+}
+
+// renderGroupText renders the plain-text body. A headline always follows a dash, so it cannot pass for an indented link.
+func renderGroupText(page groupPage) string {
+	var b strings.Builder
+	b.WriteString(page.Headline + "\n")
+	for _, row := range page.Rows {
+		fmt.Fprintf(&b, "\n- %s\n  %s\n", row.Line(), row.Item)
+		if row.Urgency != "" {
+			fmt.Fprintf(&b, "  Priority: %s\n", row.Urgency)
+		}
+		if row.AnswerURL != "" {
+			fmt.Fprintf(&b, "  %s: %s\n", page.AnswerTitle, row.AnswerURL)
+		}
+	}
+	return b.String()
+}

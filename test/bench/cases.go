@@ -22,13 +22,21 @@ type sizes struct {
 	neighbours       int
 	limited          int
 	sources          int
+	grouping         int
+	storms           []int
 }
 
 var (
-	// core takes about ten minutes on two cores.
-	core = sizes{burst: 1000, pairs: 2, idle: []int{10000}, steady: 15 * time.Second, late: 1000, perReplica: 100, neighbours: 200, limited: 300, sources: 10000}
+	// core takes about 15 minutes on two cores.
+	core = sizes{
+		burst: 1000, pairs: 2, idle: []int{10000}, steady: 15 * time.Second, late: 1000, perReplica: 100, neighbours: 200,
+		limited: 300, sources: 10000, grouping: 1000,
+	}
 	// full is the workload for -full.
-	full = sizes{burst: 4000, pairs: 5, idle: []int{10000, 50000, 100000}, steady: time.Minute, late: 2000, perReplica: 300, neighbours: 600, limited: 300, sources: 10000}
+	full = sizes{
+		burst: 4000, pairs: 5, idle: []int{10000, 50000, 100000}, steady: time.Minute, late: 2000, perReplica: 300, neighbours: 600,
+		limited: 300, sources: 10000, grouping: 1000, storms: []int{2000, 10000},
+	}
 	// gate is a small workload that is enough to detect regressions.
 	gate = sizes{burst: 300, pairs: 1, idle: []int{200}, limited: 150, sources: 200}
 )
@@ -50,6 +58,7 @@ var cases = []benchCase{
 	{"limited", benchLimited},
 	{"replicas", benchReplicas},
 	{"neighbour", benchNeighbour},
+	{"grouping", benchGrouping},
 }
 
 // fleetOptions configures the managers and the provider of a new namespace.

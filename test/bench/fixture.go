@@ -20,7 +20,7 @@ import (
 // createConcurrency is the number of objects that the benchmark creates concurrently.
 const createConcurrency = 32
 
-// fixture is a namespace with the items of one measurement.
+// fixture is a namespace, or all namespaces, with the items of one measurement.
 type fixture struct {
 	*lab
 	namespace string

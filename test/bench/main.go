@@ -10,6 +10,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -18,6 +19,8 @@ import (
 	"os"
 	"os/signal"
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"syscall"
 	"time"
@@ -49,6 +52,8 @@ type flags struct {
 	profile string
 	others  []string
 	soak    time.Duration
+	// markdown is a results file to print instead of running the benchmarks.
+	markdown string
 }
 
 func parseFlags(args []string, stderr io.Writer) (flags, error) {
@@ -65,9 +70,8 @@ func parseFlags(args []string, stderr io.Writer) (flags, error) {
 		return nil
 	})
 	set.DurationVar(&f.soak, "soak", 0, "run a soak test for this `duration`: create, complete and delete items while managers are killed")
-	items := set.Int("burst", 0, "number of `items` in a burst")
-	objects := set.Int("sources", 0, "number of `objects` that the WorkItemSource selects")
-	pairs := set.Int("pairs", 0, "number of `runs` that compare the operator with the floor (the API writes alone)")
+	set.StringVar(&f.markdown, "markdown", "", "print the results in this JSON `file` as a Markdown table, and run nothing")
+	overrideSizes := addSizeFlags(set)
 	if err := set.Parse(args); err != nil {
 		return f, err
 	}
@@ -83,15 +87,7 @@ func parseFlags(args []string, stderr io.Writer) (flags, error) {
 	case *everything:
 		f.sizes = full
 	}
-	if *items > 0 {
-		f.sizes.burst = *items
-	}
-	if *objects > 0 {
-		f.sizes.sources = *objects
-	}
-	if *pairs > 0 {
-		f.sizes.pairs = *pairs
-	}
+	overrideSizes(&f.sizes)
 	var err error
 	if f.only, err = regexp.Compile(*only); err != nil {
 		return f, fmt.Errorf("-run: %w", err)
@@ -99,10 +95,50 @@ func parseFlags(args []string, stderr io.Writer) (flags, error) {
 	return f, nil
 }
 
+// addSizeFlags adds the flags that set the size of a case. It returns a function that applies the parsed values.
+func addSizeFlags(set *flag.FlagSet) func(*sizes) {
+	var given sizes
+	set.IntVar(&given.burst, "burst", 0, "number of `items` in a burst")
+	set.IntVar(&given.sources, "sources", 0, "number of `objects` that the WorkItemSource selects")
+	set.IntVar(&given.pairs, "pairs", 0, "number of `runs` that compare the operator with the floor (the API writes alone)")
+	set.IntVar(&given.grouping, "grouping", 0, "number of `items` in the grouping case")
+	set.Func("idle", "comma-separated `numbers` of idle items", parseCounts(&given.idle))
+	set.Func("storm", "comma-separated `numbers` of items to group with a raised rate limit", parseCounts(&given.storms))
+	return func(s *sizes) {
+		s.burst, s.sources = cmp.Or(max(given.burst, 0), s.burst), cmp.Or(max(given.sources, 0), s.sources)
+		s.pairs, s.grouping = cmp.Or(max(given.pairs, 0), s.pairs), cmp.Or(max(given.grouping, 0), s.grouping)
+		if given.idle != nil {
+			s.idle = given.idle
+		}
+		if given.storms != nil {
+			s.storms = given.storms
+		}
+	}
+}
+
+// parseCounts returns a flag parser that stores a list of positive numbers in ascending order.
+func parseCounts(counts *[]int) func(string) error {
+	return func(list string) error {
+		for text := range strings.SplitSeq(list, ",") {
+			n, err := strconv.Atoi(text)
+			if err != nil || n <= 0 {
+				return fmt.Errorf("%q is not a positive number", text)
+			}
+			*counts = append(*counts, n)
+		}
+		slices.Sort(*counts)
+		*counts = slices.Compact(*counts)
+		return nil
+	}
+}
+
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) (err error) {
 	f, err := parseFlags(args, stderr)
 	if err != nil {
 		return err
+	}
+	if f.markdown != "" {
+		return printMarkdown(stdout, f.markdown)
 	}
 	start := time.Now()
 	w, err := newHarness(ctx, func(format string, args ...any) {
@@ -145,7 +181,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (err erro
 // cases returns the cases to run.
 func (f *flags) cases() []benchCase {
 	if f.soak == 0 {
-		return cases
+		return slices.Concat(cases, stormCases(f.sizes.storms))
 	}
 	return []benchCase{{"soak", func(ctx context.Context, l *lab, _ sizes, r *report) error { return soak(ctx, l, f.soak, r) }}}
 }
@@ -207,10 +243,10 @@ func (r *report) summary() string {
 	return "bench: " + strings.Join(out, ", ")
 }
 
-// checkTargets returns an error for duplicates or losses and, if strict is set, for any missed target.
+// checkTargets returns an error for a violated guarantee and, if strict is set, for any missed target.
 func (r *report) checkTargets(strict bool) error {
 	for _, f := range r.Figures {
-		if f.isOffTarget() && (strict || f.Name == "duplicates" || f.Name == "losses") {
+		if f.isOffTarget() && (strict || f.isErrorCount()) {
 			return errTargetMissed
 		}
 	}

@@ -38,6 +38,11 @@ func (f figure) isOffTarget() bool {
 	return (op == "<=" && f.Value > limit) || (op == ">=" && f.Value < limit)
 }
 
+// isErrorCount reports whether the figure counts violations of a guarantee.
+func (f figure) isErrorCount() bool {
+	return f.Name == "duplicates" || f.Name == "losses" || f.Name == figureWrongLinks
+}
+
 // result is a figure in a report.
 type result struct {
 	figure
@@ -120,9 +125,12 @@ func (r *report) addMedians(runs [][]figure) {
 }
 
 // burstFigure returns a figure of the burst case, or NaN if it was not measured.
-func (r *report) burstFigure(name string) float64 {
+func (r *report) burstFigure(name string) float64 { return r.findValue("burst", name) }
+
+// findValue returns the value of a figure, or NaN if it was not measured.
+func (r *report) findValue(caseName, name string) float64 {
 	for _, f := range r.Figures {
-		if f.Case == "burst" && f.Name == name {
+		if f.Case == caseName && f.Name == name {
 			return f.Value
 		}
 	}

@@ -4,9 +4,31 @@
 package main
 
 import (
+	"errors"
+	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 )
+
+func TestMarkdownTableShowsRangesAndMissedTargets(t *testing.T) {
+	r := &report{}
+	r.addMedians([][]figure{{{"burst", "ratio to the floor", 0.5, "", ">= 0.85"}}, {{"burst", "ratio to the floor", 1, "", ">= 0.85"}}})
+	r.add(figure{"burst", "POST leases", 1, "per delivery", ""}, figure{"storm, 10 items", figureStormTime, 7, "s", ""})
+	r.add(errorFigures("burst", 1, 2)...)
+	path := filepath.Join(t.TempDir(), "results.json")
+	var got strings.Builder
+	if err := errors.Join(r.write(path), printMarkdown(&got, path)); err != nil {
+		t.Fatal(err)
+	}
+	want := "| Case | Measurement | Result | Range | Target |\n|---|---|---|---|---|\n" +
+		"| `burst` | Ratio to the floor | 0.75 | 0.50 to 1 | At least 0.85 (not met) |\n" +
+		"| `storm`, 10 items | Time to last outcome | 7 s |  |  |\n" +
+		"| All | Duplicate or lost notifications, and wrong answer links | 3 |  | At most 0 (not met) |\n"
+	if got.String() != want {
+		t.Errorf("got:\n%s\nwant:\n%s", got.String(), want)
+	}
+}
 
 func TestBurstFiguresAreMediansOverAllRuns(t *testing.T) {
 	run := func(cpu, conflicts float64, duplicates int) *measurement {

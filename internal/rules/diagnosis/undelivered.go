@@ -45,11 +45,14 @@ const (
 	ObstacleProviderSuspended Obstacle = "ProviderSuspended"
 	// ObstacleQuietHours means that the provider's quiet hours delay the notification.
 	ObstacleQuietHours Obstacle = "QuietHours"
+	// ObstacleGrouping means that the notification waits for others to share its message.
+	ObstacleGrouping Obstacle = "Grouping"
 )
 
 var obstacles = []Obstacle{
 	ObstacleDeadLettered, ObstacleHeld, ObstacleProviderNotFound, ObstacleRefused, ObstacleProviderNotReady,
 	ObstacleAttemptFailed, ObstacleNotRecorded, ObstaclePending, ObstacleRateLimited, ObstacleProviderSuspended, ObstacleQuietHours,
+	ObstacleGrouping,
 }
 
 // Lookup finds the objects that an item refers to. Each function returns nil if the object does not exist.
@@ -168,6 +171,8 @@ func pendingObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.
 	case ob == nil:
 		return ObstaclePending
 	}
+	f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: provider, Now: now}
+	f.Quiet = outbox.QuietHours(item, provider, lookup.Provider)
 	switch apiutil.DeliveredCondition(&ob.Status).Reason {
 	case v1alpha1.ReasonProviderNotFound:
 		return ObstacleProviderNotFound
@@ -179,7 +184,6 @@ func pendingObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.
 		return ObstacleAttemptFailed // This wait is recorded only after a failure.
 	case v1alpha1.ReasonQuietHours:
 		// The reason remains until the next attempt, which may be long after quiet hours end.
-		f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: provider, Quiet: outbox.QuietHours(item, provider, lookup.Provider), Now: now}
 		if outbox.Decide(f).Reason == v1alpha1.ReasonQuietHours {
 			return ObstacleQuietHours
 		}
@@ -191,6 +195,9 @@ func pendingObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.
 	}
 	if ob.Status.Attempts > 0 {
 		return ObstacleAttemptFailed
+	}
+	if isWaitingForGroup(f) {
+		return ObstacleGrouping
 	}
 	return ObstaclePending
 }

@@ -43,7 +43,8 @@ func AddWaitFlags(cmd *cobra.Command) *WaitFlags {
 	w := &WaitFlags{flags: cmd.Flags()}
 	cmd.Flags().BoolVar(&w.isEnabled, "wait", false, "wait until providers are notified and incidents are resolved; "+
 		"exit with code 1 if that fails")
-	cmd.Flags().DurationVar(&w.timeout, "timeout", 30*time.Second, "how long to wait with --wait; 0 checks once")
+	cmd.Flags().DurationVar(&w.timeout, "timeout", 30*time.Second,
+		"how long to wait with --wait; 0 checks once; the default is extended by the providers' grouping.wait")
 	return w
 }
 
@@ -60,7 +61,11 @@ func (w *WaitFlags) validate() error {
 // waitForItems returns once the items can be deleted without losing a notification. They share the timeout.
 func (w *WaitFlags) waitForItems(ctx context.Context, f *cmdutil.Factory, c client.Reader, items []*v1alpha1.WorkItem) error {
 	defer cmdutil.ShowProgress(ctx, f, "waiting for the operator")()
-	limited, cancel := context.WithTimeout(ctx, w.timeout)
+	timeout := w.timeout
+	if !w.flags.Changed("timeout") {
+		timeout += findLongestGroupingWait(ctx, c, items)
+	}
+	limited, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	var errs []error
 	for _, item := range items {
@@ -72,13 +77,32 @@ func (w *WaitFlags) waitForItems(ctx context.Context, f *cmdutil.Factory, c clie
 			return pending == "", nil
 		})
 		if err != nil {
-			failure = fmt.Errorf("timed out after %s: %s", w.timeout, pending)
+			failure = fmt.Errorf("timed out after %s: %s", timeout, pending)
 		}
 		if failure != nil {
 			errs = append(errs, fmt.Errorf("waiting for work item %s: %w", item.Name, failure))
 		}
 	}
 	return utilerrors.NewAggregate(errs)
+}
+
+// findLongestGroupingWait returns how long grouping can delay the items' follow-up notifications. It skips providers that
+// the user cannot read.
+func findLongestGroupingWait(ctx context.Context, c client.Reader, items []*v1alpha1.WorkItem) (longest time.Duration) {
+	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
+	defer cancel()
+	keys := map[client.ObjectKey]bool{}
+	for _, item := range items {
+		for i := range item.Status.Notifications {
+			keys[apiutil.ProviderKey(item.Namespace, item.Status.Notifications[i].ProviderName)] = true
+		}
+	}
+	for key := range keys {
+		if p := (&v1alpha1.NotificationProvider{}); c.Get(ctx, key, p) == nil && p.Spec.Grouping != nil {
+			longest = max(longest, p.Spec.Grouping.Wait.Duration)
+		}
+	}
+	return longest
 }
 
 // checkFinished reads an item and describes what is still pending, or returns "" if nothing is. It returns an error if
@@ -126,6 +150,8 @@ func describeDelivery(ctx context.Context, c client.Reader, item *v1alpha1.WorkI
 	if c.Get(ctx, client.ObjectKey{Namespace: item.Namespace, Name: in.OutboxName}, ob) == nil {
 		if cause := apiutil.DeliveredCondition(&ob.Status).Message; cause != "" {
 			text += " (" + term.Sanitize(cause) + ")"
+		} else if ob.Spec.Payload.Entry != nil {
+			text += " (if the provider has spec.grouping, use a --timeout that is longer than its wait)"
 		}
 	}
 	return text + "; for details, run: " + apiutil.PluginCommand(item.Namespace, "explain "+item.Name)

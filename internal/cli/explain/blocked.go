@@ -135,6 +135,9 @@ func (e explainer) explainWaiting(f outbox.Facts) Finding {
 			finding.Why = "The mail server deferred some recipients: " + last.Message + "."
 			finding.Do, finding.Command = "Nothing. Only the deferred recipients are retried.", e.timelineCommand()
 		}
+		if wasGroupRefused(f.Outbox) {
+			finding.Why, finding.Do, finding.Command = groupRefusedCause, "Nothing.", e.timelineCommand()
+		}
 		if last.Reason == outcome.ReasonTimeout {
 			finding.Do = adviseLongerTimeout(f.Provider)
 		}

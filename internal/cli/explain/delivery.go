@@ -63,7 +63,11 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 	case outbox.Finish:
 		return e.explainFinishing(f, d)
 	case outbox.Attempt:
-		return e.explainReady(f)
+		finding := e.explainReady(f)
+		if wasGroupRefused(ob) {
+			finding.Why += " " + groupRefusedCause
+		}
+		return finding
 	case outbox.Confirm, outbox.Collect, outbox.Revive:
 	}
 	return e.explainFinished(ob)

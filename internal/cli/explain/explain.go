@@ -54,6 +54,8 @@ const (
 	BackingOff State = "BackingOff"
 	// Throttled means that the receiver requested a delay with Retry-After.
 	Throttled State = "Throttled"
+	// WaitingForGroup means that the provider collects notifications to send them in one message.
+	WaitingForGroup State = "WaitingForGroup"
 	// SlotsFull means that the provider's limit of concurrent requests is reached.
 	SlotsFull State = "SlotsFull"
 	// BreakerOpen means that recent requests to the provider failed, so only one probe request is sent at a time.
@@ -143,8 +145,9 @@ func Build(d *snapshot.Snapshot) Explanation {
 // NeedsOtherOutboxes reports whether the explanation could be more specific if the snapshot included the outboxes of other
 // items.
 func (x *Explanation) NeedsOtherOutboxes() bool {
+	states := []State{Expected, NotWatched, WaitingForGroup, State(v1alpha1.OutboxDeadLettered)}
 	for _, finding := range x.Findings {
-		if finding.Notification != "" && (finding.State == Expected || finding.State == NotWatched || finding.State == State(v1alpha1.OutboxDeadLettered)) {
+		if finding.Notification != "" && slices.Contains(states, finding.State) {
 			return true
 		}
 	}

@@ -42,6 +42,9 @@ func (e explainer) explainReady(f outbox.Facts) Finding {
 			return finding
 		}
 	}
+	if finding, isWaiting := e.explainGroupWait(f); isWaiting {
+		return finding
+	}
 	if lease != nil {
 		if d := e.evaluateClaim(lease, f.Outbox); d.Action == claim.Wait {
 			return e.explainIdleClaim(f.Outbox, lease, e.Now.Add(d.After))
@@ -68,6 +71,9 @@ func (e explainer) explainRateLimit(f outbox.Facts) Finding {
 		Next:  "The notification is sent when the rate limit allows, in order of priority and age.",
 		Do:    "Nothing. If the receiver allows more requests, you can raise spec.rateLimit.", Command: e.describeProviderCommand(p.Name),
 	}
+	if canEnableGrouping(p) {
+		finding.Do += " To send fewer messages, set spec.grouping."
+	}
 	if last := f.Outbox.Status.LastAttempt; last != nil && last.Outcome != "" {
 		finding.Why += " The last attempt ended with " + last.Reason + "."
 	}
@@ -81,7 +87,8 @@ func (e explainer) explainRateLimit(f outbox.Facts) Finding {
 // open. It returns false if neither applies.
 func (e explainer) explainConcurrencyLimit(p *v1alpha1.NotificationProvider) (Finding, bool) {
 	admission := providerhealth.State{Pause: p.Status.Pause}.Admission(p, e.Now)
-	if replica, n := e.findBusiestReplica(p); n >= admission.Concurrency {
+	// With grouping, claims do not show the number of requests.
+	if replica, n := e.findBusiestReplica(p); n >= admission.Concurrency && p.Spec.Grouping == nil {
 		return Finding{
 			State: SlotsFull,
 			Why:   replica + " has " + strconv.Itoa(n) + " requests to " + p.Name + " in flight, which is the limit (maxInFlight).",
@@ -214,7 +221,7 @@ func (e explainer) findFailingReplica(p *v1alpha1.NotificationProvider) (replica
 	all = slices.DeleteFunc(all, func(a v1alpha1.Attempt) bool { return a.FinishTime == nil || a.FinishTime.Time.Before(since) })
 	slices.SortStableFunc(all, func(a, b v1alpha1.Attempt) int { return a.FinishTime.Compare(b.FinishTime.Time) })
 	consecutive, last := map[string]int{}, map[string]time.Time{}
-	for _, a := range all {
+	for _, a := range keepOnePerRequest(all) {
 		switch outcome.HealthOf(outcome.Result{Class: outcome.Class(a.Outcome), Reason: a.Reason, HTTPStatus: int(a.HTTPStatus)}) {
 		case outcome.Inconclusive:
 		case outcome.Reachable:

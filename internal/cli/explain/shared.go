@@ -56,6 +56,9 @@ func (e explainer) explainCrossNamespace(ob *v1alpha1.NotificationOutbox) Findin
 	if outbox.IsRateLimited(&ob.Status) {
 		finding.State, finding.Why = State(v1alpha1.ReasonWaitingForRateLimit), "The rate limit of "+name+" delays the next attempt."
 	}
+	if ob.Spec.Payload.Entry != nil && !wasGroupRefused(ob) {
+		finding.Next += " If it has spec.grouping, the notification waits up to 10 minutes for others to share its message."
+	}
 	finding.Do = "If the delay persists, contact the owners of namespace " + apiutil.ProviderKey(ob.Namespace, name).Namespace + "."
 	return finding
 }

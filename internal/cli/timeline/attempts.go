@@ -49,12 +49,12 @@ func (t *builder) addAttempts(ob *v1alpha1.NotificationOutbox, label string) {
 			By:           a.Holder,
 			Attempt:      a,
 			Source:       outboxSource(ob, "status.history"),
-			Detail:       "attempt " + strconv.Itoa(int(a.Number)) + t.describeRecipient(ob, a) + " " + describeOutcome(a),
+			Detail:       "attempt " + strconv.Itoa(int(a.Number)) + t.describeRecipient(ob, a) + describeGroup(a) + " " + describeOutcome(a),
 		}
 		if a.Reason == v1alpha1.ReasonHolderLost {
 			f.Until = rangeEnd(f.Time.Time, latestLossTime(ob, all, i))
 		}
-		if i > 0 && a.Outcome == v1alpha1.OutcomeAccepted && all[i-1].Outcome == v1alpha1.OutcomeAmbiguous {
+		if i > 0 && a.Outcome == v1alpha1.OutcomeAccepted && all[i-1].Outcome == v1alpha1.OutcomeAmbiguous && a.Group == all[i-1].Group {
 			f.Detail += ", with the same key and payload as the previous attempt"
 		}
 		f.Detail += describeResponse(a)
@@ -68,6 +68,16 @@ func (t *builder) describeRecipient(ob *v1alpha1.NotificationOutbox, a *v1alpha1
 		return " to " + recipient
 	}
 	return ""
+}
+
+// describeGroup identifies the grouped message that an attempt was part of, if any. The other members may belong to other
+// namespaces, so an outbox records nothing about them.
+func describeGroup(a *v1alpha1.Attempt) string {
+	if a.Group == "" {
+		return ""
+	}
+	const shownLength = 8
+	return " in grouped message " + a.Group[:min(len(a.Group), shownLength)]
 }
 
 // describeOutcome describes the outcome of an attempt.

@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package explain
+
+import (
+	"slices"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+)
+
+// groupQueueTime is how long a member of a group can wait for the rate limit before its outbox reports that.
+const groupQueueTime = time.Minute
+
+// explainGroupWait returns the finding for a notification that is waiting to be sent in a grouped message. The operator
+// writes nothing during that time, so the wait is inferred. It returns false if grouping does not explain the delay.
+func (e explainer) explainGroupWait(f outbox.Facts) (Finding, bool) {
+	wait, isGrouped := outbox.GroupingWait(f)
+	if !isGrouped || f.Pause != nil { // A paused provider is probed with individual notifications.
+		return Finding{}, false
+	}
+	longest := wait + groupQueueTime + reconcileGracePeriod
+	since := datetime.Later(e.readySince(f), diagnosis.FindQuietHoursEnd(f, longest))
+	switch end := since.Add(wait); {
+	case e.Now.Before(end):
+		return Finding{
+			State: WaitingForGroup,
+			Why:   f.Provider.Name + " collects notifications for up to " + wait.String() + " to send them in one message (spec.grouping).",
+			Next:  "The wait ends no later than " + e.formatTime(end) + ", unless the operator restarts.",
+			Do:    "Nothing. To notify sooner, shorten spec.grouping.wait. Critical items do not wait.",
+		}.withTime(end), true
+	case e.Now.Sub(since) < longest:
+		return Finding{
+			State: Expected, Why: "The notification has been ready to be sent since " + e.formatTime(end) + ".",
+			Next: "It is sent when the rate limit allows. A large group takes several messages.", Do: "Nothing. Check again in a minute.",
+		}, true
+	}
+	return Finding{}, false
+}
+
+// wasGroupRefused reports whether the last attempt was part of a grouped message that the receiver rejected.
+func wasGroupRefused(ob *v1alpha1.NotificationOutbox) bool {
+	return ob.Status.LastAttempt != nil && ob.Status.LastAttempt.Reason == outcome.ReasonGroupRefused
+}
+
+// groupRefusedCause explains why a notification is no longer grouped.
+const groupRefusedCause = "The receiver rejected a grouped message that listed this notification (GroupRefused). " +
+	"Any of its entries can be the cause, so each is sent individually."
+
+// canEnableGrouping reports whether a provider supports grouping and does not use it.
+func canEnableGrouping(p *v1alpha1.NotificationProvider) bool {
+	types := []v1alpha1.ProviderType{v1alpha1.ProviderSlack, v1alpha1.ProviderMicrosoftTeams, v1alpha1.ProviderEmail}
+	return p.Spec.Grouping == nil && slices.Contains(types, p.Spec.Type)
+}
+
+// keepOnePerRequest removes the attempts that repeat the outcome of a grouped request for its other members.
+func keepOnePerRequest(attempts []v1alpha1.Attempt) []v1alpha1.Attempt {
+	type request struct {
+		group  string
+		number int32
+	}
+	seen := map[request]bool{}
+	return slices.DeleteFunc(attempts, func(a v1alpha1.Attempt) bool {
+		key := request{a.Group, a.Number}
+		isRepeat := a.Group != "" && seen[key]
+		seen[key] = true
+		return isRepeat
+	})
+}

@@ -18,6 +18,9 @@ spec:
   type: Slack
   # Post a final message when the item is no longer overdue.
   onEnd: Tell
+  # List notifications that are due within 30 seconds in one message. See docs/guides/grouping.md.
+  # grouping:
+  #   wait: 30s
   slack:
     # A channel ID, or a quoted name such as "#ops".
     channel: C0123456789

@@ -5,13 +5,16 @@ package provider_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -65,6 +68,32 @@ func TestDigestHeadlineAlwaysHasTheTitle(t *testing.T) {
 		body := renderBody(t, v1alpha1.NotificationProviderSpec{Type: v1alpha1.ProviderEmail, Text: text}, event)
 		if !strings.HasPrefix(body, `{"subject":"`+want+`"`) {
 			t.Errorf("text %q: want the subject %q, got %.120s", text, want, body)
+		}
+	}
+}
+
+func TestFullDigestIsNotTruncated(t *testing.T) {
+	t.Parallel()
+	now := time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)
+	s := &v1alpha1.WorkItemSchedule{}
+	s.Namespace, s.Spec.Digest = "ops", &v1alpha1.Digest{}
+	query, err := digest.NewQuery(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, title := range []string{"x", strings.Repeat("я", 80), strings.Repeat("証", 80), strings.Repeat("😀", 80), `Rotate <b>"A" & 'B'</b>`} {
+		items := slices.Repeat([]v1alpha1.WorkItem{*wrappers.MakeWorkItem("renew", "ops").Title(title).Due(now).Obj()}, 200)
+		summary := query.Summarize(v1alpha1.ScheduledFor{}, items, now)
+		event, _ := newDigestEvent("x")
+		event.Data.Title, event.Data.Description = summary.Title, summary.Description
+		for _, kind := range humanTypes {
+			body := renderBody(t, v1alpha1.NotificationProviderSpec{Type: kind}, event)
+			if !strings.Contains(body, "As of Tue 1 Dec") {
+				t.Errorf("%s lacks the end of the list for the title %q", kind, title)
+			}
+			if kind == v1alpha1.ProviderEmail && strings.Count(body, "</li>") != strings.Count(summary.Description, message.Bullet) {
+				t.Errorf("the email does not have one list element for each item:\n%s", body)
+			}
 		}
 	}
 }

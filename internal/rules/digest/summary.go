@@ -13,6 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
 // Limits in characters.
@@ -140,7 +141,8 @@ func (q *Query) formatLine(item *v1alpha1.WorkItem, showAssignee bool, now time.
 	if intent.IsAcknowledged(item) {
 		details = append(details, "acknowledged")
 	}
-	return "• " + cmp.Or(toLine(item.Spec.Title, maxItemTitle), truncate(item.Name, maxItemTitle)) + " (" + strings.Join(details, ", ") + ")"
+	title := cmp.Or(toLine(item.Spec.Title, maxItemTitle), truncate(item.Name, maxItemTitle))
+	return message.Bullet + title + " (" + strings.Join(details, ", ") + ")"
 }
 
 // formatTime formats a time in the schedule's time zone. It omits the current year.

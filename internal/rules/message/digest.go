@@ -12,6 +12,17 @@ import (
 // list.
 const maxDigestHeadlineLength = 400
 
+// Bullet starts each line of a digest that lists an item.
+const Bullet = "• "
+
+// Section is one line of a digest's text, with the list that follows it, if any.
+type Section struct {
+	// Text is the heading of Items, or a paragraph if there are none.
+	Text string
+	// Items are the lines of the list, without their Bullet.
+	Items []string
+}
+
 // isDigest reports whether the event delivers a digest, as opposed to a follow-up that refers to one.
 func (e Event) isDigest() bool { return e.Data.Digest && !e.IsFollowUp() }
 
@@ -36,4 +47,18 @@ func (e *Event) truncateList(fits func() bool) {
 			return
 		}
 	}
+}
+
+func splitSections(description string) []Section {
+	var sections []Section
+	for line := range strings.SplitSeq(description, "\n") {
+		switch item, isItem := strings.CutPrefix(line, Bullet); {
+		case isItem && len(sections) > 0:
+			last := &sections[len(sections)-1]
+			last.Items = append(last.Items, item)
+		case strings.TrimSpace(line) != "":
+			sections = append(sections, Section{Text: line})
+		}
+	}
+	return sections
 }

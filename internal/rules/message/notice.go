@@ -27,6 +27,8 @@ type Notice struct {
 	Facts []Fact
 	// Description is the optional detail text, with its original line breaks.
 	Description string
+	// Sections is the structure of a digest's Description, for services that can format lists. It is otherwise empty.
+	Sections []Section
 	// Links are the item's links. Each has a title.
 	Links []Link
 	// Actions are the commands that have an effect on the item in this state.
@@ -87,6 +89,9 @@ func (e Event) Notice() Notice {
 		n.Links, n.Actions, n.AnswerURL = e.links(), e.listActions(), e.Data.AnswerURL
 	}
 	n.Description = strings.TrimSpace(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(n.Description))
+	if e.isDigest() {
+		n.Sections = splitSections(n.Description)
+	}
 	return n
 }
 

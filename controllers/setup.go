@@ -136,6 +136,7 @@ func addProviders(mgr ctrl.Manager, o options.Options) (*sharing.Providers, erro
 func addPlanner(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	if s.Options.Runs(options.Schedule) {
 		r := schedule.New(mgr.GetClient(), mgr.GetAPIReader(), s.Clock, kube.NewRecorder(mgr.GetEventRecorder("workitem-schedules")))
+		r.SetDigestNamespaces(s.Options.DigestNamespaces)
 		if err := r.SetupWithManager(ctx, mgr, nil); err != nil {
 			return fmt.Errorf("setting up the schedule controller: %w", err)
 		}

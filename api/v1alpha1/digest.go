@@ -6,6 +6,10 @@ package v1alpha1
 // LabelDigest marks an item that a schedule with spec.digest created. Its value is "true".
 const LabelDigest = GroupName + "/digest"
 
+// AnnotationDigestTime contains the time at which the planner read the items that a digest lists. The planner completes
+// and cancels only items that have both this annotation and LabelDigest.
+const AnnotationDigestTime = GroupName + "/digest-time"
+
 // Digest selects the items that a periodic summary lists.
 type Digest struct {
 	// within is how far ahead the digest looks for due times, in weeks, days, hours and minutes, for
@@ -19,11 +23,19 @@ type Digest struct {
 
 	// selector limits the digest to items with these labels. If omitted, all items are considered.
 	// +optional
+	// +kubebuilder:validation:XValidation:rule=`!has(self.matchLabels) || self.matchLabels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.matchLabels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))`,message="selector.matchLabels must contain valid label keys and values, for example team: shop"
+	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, e.key.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))`,message="selector.matchExpressions must have valid label keys, for example team"
+	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, (e.operator in ['In', 'NotIn']) == (has(e.values) && e.values.size() > 0))`,message="selector.matchExpressions must have values for In and NotIn, and none for Exists and DoesNotExist"
+	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, !has(e.values) || e.values.all(v, v.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')))`,message="selector.matchExpressions must have valid label values, for example shop"
 	Selector *Selector `json:"selector,omitempty"`
 
 	// namespaceSelector selects the namespaces whose items are listed. If omitted, only the schedule's
-	// own namespace is listed. The installation must allow the schedule's namespace to select others,
-	// with the manager flag --digest-namespaces.
+	// own namespace is listed. An empty selector selects all namespaces. The manager flag
+	// --digest-namespaces must name the schedule's namespace; otherwise no digest is created.
 	// +optional
+	// +kubebuilder:validation:XValidation:rule=`!has(self.matchLabels) || self.matchLabels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.matchLabels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))`,message="namespaceSelector.matchLabels must contain valid label keys and values, for example team: shop"
+	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, e.key.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))`,message="namespaceSelector.matchExpressions must have valid label keys, for example team"
+	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, (e.operator in ['In', 'NotIn']) == (has(e.values) && e.values.size() > 0))`,message="namespaceSelector.matchExpressions must have values for In and NotIn, and none for Exists and DoesNotExist"
+	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, !has(e.values) || e.values.all(v, v.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')))`,message="namespaceSelector.matchExpressions must have valid label values, for example shop"
 	NamespaceSelector *Selector `json:"namespaceSelector,omitempty"`
 }

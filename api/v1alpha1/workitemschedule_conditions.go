@@ -7,11 +7,15 @@ package v1alpha1
 // absent otherwise. Schedules also have the common Ready and Stalled conditions.
 const ConditionMissedTimes = "MissedTimes"
 
-// The reasons of a WorkItemSchedule's conditions, besides ReasonReconciled and ReasonSuspended.
+// The reasons of a WorkItemSchedule's conditions, besides ReasonReconciled, ReasonSuspended and ReasonNobodyToNotify.
 const (
 	// ReasonScheduleInvalid means that the schedule is invalid. The message suggests a fix.
 	ReasonScheduleInvalid = "ScheduleInvalid"
-	// ReasonItemRefused means that an item could not be created or deleted. The message contains the item's name and the cause, often the
-	// API server's error.
+	// ReasonItemRefused means that an item could not be created, finished or deleted. The message contains the item's name and the cause,
+	// often the API server's error.
 	ReasonItemRefused = "ItemRefused"
+	// ReasonDigestNotAllowed means that spec.digest.namespaceSelector is set, but --digest-namespaces does not name the schedule's namespace.
+	ReasonDigestNotAllowed = "DigestNotAllowed"
+	// ReasonDigestNotSent means that a notification of the latest digest finished without being sent.
+	ReasonDigestNotSent = "DigestNotSent"
 )

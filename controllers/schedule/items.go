@@ -67,7 +67,7 @@ func (p *reconciliation) createItemsForDueTime(ctx context.Context, due time.Tim
 		if p.items[item.Name] != nil {
 			continue
 		}
-		isNew, err := p.createItem(ctx, item)
+		isNew, err := p.createItem(ctx, item, entry)
 		if err != nil {
 			return created, missing, err
 		}
@@ -89,11 +89,16 @@ func formatCreatedMessage(created []*v1alpha1.WorkItem, due time.Time) string {
 }
 
 // createItem creates an item and adds it to p.items, unless it is rejected.
-func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem) (created bool, err error) {
-	if p.isBackingOff(item) {
+func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem, entry v1alpha1.ScheduledFor) (created bool, err error) {
+	if p.isDigestDenied() || p.isBackingOff(item) {
 		return false, nil
 	}
-	err = p.client.Create(ctx, item)
+	if p.schedule.Spec.Digest != nil {
+		err = p.fillDigest(ctx, item, entry)
+	}
+	if err == nil {
+		err = p.client.Create(ctx, item)
+	}
 	switch {
 	case err == nil:
 		logf.FromContext(ctx).Info("Created WorkItem", "workItem", klog.KObj(item), "dueTime", item.Spec.DueTime.Time)
@@ -158,7 +163,7 @@ func (p *reconciliation) deleteExpired(ctx context.Context) error {
 	return nil
 }
 
-// recordRejection records that an item could not be created or deleted, and starts its backoff.
+// recordRejection records that an item could not be written, and starts its backoff.
 func (p *reconciliation) recordRejection(item *v1alpha1.WorkItem, action string, err error) {
 	until := p.now.Add(rejectionBackoff)
 	p.requeueBy(until)

@@ -28,7 +28,7 @@ import (
 const (
 	// maxRequeueDelay caps the wait for a schedule's next due time, so that the controller recovers from clock jumps.
 	maxRequeueDelay = time.Hour
-	// rejectionBackoff is the delay before retrying a rejected create or delete.
+	// rejectionBackoff is the delay before retrying a rejected request.
 	rejectionBackoff = time.Minute
 	// staleCacheDelay is the requeue delay while the cache lacks the latest version of a schedule.
 	staleCacheDelay = kube.ConflictTTL
@@ -43,6 +43,8 @@ type Reconciler struct {
 	versions   kube.Versions
 	rejections kube.Rejections
 	messages   kube.MessageGuard
+	// digestNamespaces lists the namespaces whose digests may select other namespaces.
+	digestNamespaces []string
 }
 
 // New returns a Reconciler. It reads from the cache of c, and from api where a stale read would be unsafe.
@@ -95,8 +97,12 @@ type reconciliation struct {
 	// ones that have at least one.
 	reached int
 	started []v1alpha1.StartedDueTime
-	// rejection describes an item that could not be created or deleted, and why.
+	// rejection describes an item that could not be written, and why.
 	rejection string
+	// snapshot is nil until a digest has to be created.
+	snapshot *snapshot
+	// failedDigests names the open digests that were not sent and are not retried.
+	failedDigests []string
 	// requeueAt is the time of the next reconcile; zero means none.
 	requeueAt time.Time
 }
@@ -116,6 +122,9 @@ func (p *reconciliation) run(ctx context.Context) error {
 		return err
 	}
 	if err := p.createDueItems(ctx); err != nil {
+		return err
+	}
+	if err := p.finishDigests(ctx); err != nil {
 		return err
 	}
 	if err := p.deleteExpired(ctx); err != nil {

@@ -23,11 +23,12 @@ import (
 // maxStarted is the maximum length of status.startedDueTimes.
 const maxStarted = 100
 
-// Event reasons and actions. Warning Events use the reason of their condition.
+// Event reasons and actions. A Warning Event about a condition uses that condition's reason.
 const (
-	reasonItemsCreated = "ItemsMade"
-	actionCreateItems  = "MakeItems"
-	actionFollow       = "FollowSchedule"
+	reasonItemsCreated   = "ItemsMade"
+	reasonDigestReplaced = "DigestReplaced"
+	actionCreateItems    = "MakeItems"
+	actionFollow         = "FollowSchedule"
 )
 
 // commitStatus writes the status if it has changed, and emits a Warning for each new or changed problem.
@@ -120,6 +121,7 @@ func (p *reconciliation) setConditions(st *v1alpha1.WorkItemScheduleStatus) {
 
 // computeReadiness returns the status, reason and message of the Ready condition.
 func (p *reconciliation) computeReadiness() (ready metav1.ConditionStatus, reason, message string) {
+	digestReason, digestMessage := p.findDigestProblem()
 	switch {
 	case p.invalid != nil:
 		return metav1.ConditionFalse, v1alpha1.ReasonScheduleInvalid, p.invalid.Error()
@@ -128,6 +130,8 @@ func (p *reconciliation) computeReadiness() (ready metav1.ConditionStatus, reaso
 	case p.schedule.Spec.Suspend:
 		return metav1.ConditionTrue, v1alpha1.ReasonSuspended,
 			"spec.suspend is set: no items are created, and due times that pass during the suspension are skipped"
+	case digestReason != "":
+		return metav1.ConditionFalse, digestReason, digestMessage
 	case p.decision.RequeueAt.IsZero():
 		return metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the schedule has no more due times"
 	}

@@ -57,6 +57,9 @@ planner:
   # Deploy the planner, which creates WorkItems from schedules and sources. It is not deployed if `watchNamespaces` is
   # set.
   enabled: true
+  # Namespaces whose digests may list the items of other namespaces. Users who can write schedules there can read the
+  # titles of all items.
+  digestNamespaces: []
 answers:
   # Add answer links to notifications and deploy the answer page.
   enabled: false

@@ -56,6 +56,8 @@ type Options struct {
 	Controllers []string
 	// WatchNamespaces restricts the manager to these namespaces. Empty means all.
 	WatchNamespaces []string
+	// DigestNamespaces lists the namespaces whose digests may select other namespaces.
+	DigestNamespaces []string
 	// AllowProviderCIDRs lists address ranges that providers may connect to although they are blocked by default.
 	AllowProviderCIDRs []netip.Prefix
 	// Proxy is the HTTP proxy for requests to providers.
@@ -101,7 +103,10 @@ func (o *Options) Bind(fs *flag.FlagSet) {
 		"Comma-separated list of controllers to run: workitem, dispatcher, schedule, source, answers. "+
 			"(default workitem,dispatcher)", o.setControllers)
 	fs.Func("watch-namespaces",
-		"Comma-separated list of namespaces to watch. Cannot be used with the source controller. (default all)", o.setNamespaces)
+		"Comma-separated list of namespaces to watch. Cannot be used with the source controller. (default all)", setNamespaces(&o.WatchNamespaces))
+	fs.Func("digest-namespaces",
+		"Comma-separated list of namespaces whose WorkItemSchedules may set spec.digest.namespaceSelector. Users who can write schedules "+
+			"there can read the titles of all WorkItems, including those outside --watch-namespaces.", setNamespaces(&o.DigestNamespaces))
 	fs.Func("allow-provider-cidr",
 		"Allow provider requests to a CIDR range that is blocked by default, such as 127.0.0.0/8. Can be repeated.", o.addCIDR)
 	o.Proxy.bind(fs)
@@ -134,15 +139,18 @@ func (o *Options) setControllers(value string) error {
 	return nil
 }
 
-func (o *Options) setNamespaces(value string) error {
-	o.WatchNamespaces = nil
-	for _, name := range splitList(value) {
-		if problems := validation.IsDNS1123Label(name); len(problems) > 0 {
-			return fmt.Errorf("%q is not a valid namespace name: %s", name, strings.Join(problems, ", "))
+// setNamespaces returns a flag function that stores a list of namespace names in target.
+func setNamespaces(target *[]string) func(string) error {
+	return func(value string) error {
+		*target = nil
+		for _, name := range splitList(value) {
+			if problems := validation.IsDNS1123Label(name); len(problems) > 0 {
+				return fmt.Errorf("%q is not a valid namespace name: %s", name, strings.Join(problems, ", "))
+			}
+			*target = append(*target, name)
 		}
-		o.WatchNamespaces = append(o.WatchNamespaces, name)
+		return nil
 	}
-	return nil
 }
 
 func (o *Options) setClusterName(value string) error {

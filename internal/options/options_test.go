@@ -55,6 +55,7 @@ func TestValidFlags(t *testing.T) {
 		"last --controllers wins":         {[]string{"--controllers=workitem", "--controllers=dispatcher"}, with(func(o *options.Options) { o.Controllers = []string{options.Dispatcher} })},
 		"cluster name":                    {[]string{"--cluster-name= Zürich 2 "}, with(func(o *options.Options) { o.ClusterName = "Zürich 2" })},
 		"namespaces":                      {[]string{"--watch-namespaces=ops, dev,"}, with(func(o *options.Options) { o.WatchNamespaces = []string{"ops", "dev"} })},
+		"digest namespaces":               {[]string{"--digest-namespaces=ops,dev"}, with(func(o *options.Options) { o.DigestNamespaces = []string{"ops", "dev"} })},
 		"empty list means all namespaces": {[]string{"--watch-namespaces="}, base},
 		"repeated CIDR flag": {[]string{"--allow-provider-cidr=127.0.0.0/8", "--allow-provider-cidr= fd00::/8 "}, with(func(o *options.Options) {
 			o.AllowProviderCIDRs = []netip.Prefix{prefix("127.0.0.0/8"), prefix("fd00::/8")}
@@ -130,6 +131,7 @@ func TestInvalidFlags(t *testing.T) {
 		"negative grace period":              {[]string{"--grace-period=-1s"}, []string{"--grace-period", "10m"}},
 		"grace period too long":              {[]string{"--grace-period=10m1s"}, []string{"--grace-period", "10m"}},
 		"grace period without a unit":        {[]string{"--grace-period=10"}, []string{"grace-period"}},
+		"invalid digest namespace":           {[]string{"--digest-namespaces=*"}, []string{`"*"`}},
 		"source with watch namespaces":       {[]string{"--controllers=source", "--watch-namespaces=ops"}, []string{"source", "--watch-namespaces"}},
 		"links without a key":                {[]string{"--answer-url=https://workitems.example.com"}, []string{"--answer-url", "--answer-key-dir"}},
 		"answers without a key":              {[]string{"--controllers=answers"}, []string{"answers", "--answer-key-dir"}},

@@ -58,6 +58,13 @@ func TestNumbersAreAcceptedAsStrings(t *testing.T) {
 	}
 }
 
+func TestDigestNamespacesReachThePlanner(t *testing.T) {
+	planner := decodeDeployment(t, render(t, "--set", "planner.digestNamespaces={platform,20261201}"), "workitem-operator-planner")
+	if args := planner.Spec.Template.Spec.Containers[0].Args; !slices.Contains(args, "--digest-namespaces=platform,20261201") {
+		t.Errorf("the arguments are %v", args)
+	}
+}
+
 // TestEmptyValuesUseTheDefaults leaves every value empty, which happens with --set key= and when all lines below a key
 // are commented out.
 func TestEmptyValuesUseTheDefaults(t *testing.T) {

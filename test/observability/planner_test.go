@@ -26,6 +26,10 @@ func TestPlannerExportsAlertMetrics(t *testing.T) {
 		NamespaceSelector: &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{corev1.LabelMetadataName: v1alpha1.LabelValue(env.Namespace)}},
 	}})
 	env.Item("orphan", func(item *v1alpha1.WorkItem) { item.Labels = map[string]string{v1alpha1.LabelSource: "deleted"} })
+	env.Create(&v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "overview", Namespace: env.Namespace}, Spec: v1alpha1.WorkItemScheduleSpec{
+		Schedule: "@weekly", Digest: &v1alpha1.Digest{NamespaceSelector: &v1alpha1.Selector{}},
+		Template: v1alpha1.WorkItemTemplate{Spec: v1alpha1.WorkItemTemplateSpec{Title: "Deadlines"}},
+	}})
 	address := env.FreeAddress()
 	env.StartProcessWith(launch.Options{Controllers: 2, Flags: []string{"--metrics-bind-address=" + address, "--controllers=schedule,source", "--watch-namespaces="}})
 	env.Eventually("the series exist", framework.Soon, func() error {
@@ -35,6 +39,7 @@ func TestPlannerExportsAlertMetrics(t *testing.T) {
 		}
 		for _, want := range []string{
 			fmt.Sprintf("workitem_source_failed_objects{source=%q} 1", env.Namespace),
+			fmt.Sprintf(`workitem_planner_not_ready{kind="WorkItemSchedule",namespace=%q,reason="DigestNotAllowed"} 1`, env.Namespace),
 			`workitem_source_orphaned_items{source="deleted"} 1`,
 			`workqueue_longest_running_processor_seconds{controller="workitemschedule"`,
 		} {

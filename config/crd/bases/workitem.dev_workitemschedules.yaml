@@ -71,13 +71,14 @@ spec:
               digest:
                 description: |-
                   digest makes each item a summary of the items that are overdue or due soon, instead of a task.
-                  The operator completes it after its notifications are sent.
+                  The operator completes it after its notifications are sent. With each, an entry's digest lists
+                  the items of its assignee. The template cannot have reminders, escalations or repeatEvery.
                 properties:
                   namespaceSelector:
                     description: |-
                       namespaceSelector selects the namespaces whose items are listed. If omitted, only the schedule's
-                      own namespace is listed. The installation must allow the schedule's namespace to select others,
-                      with the manager flag --digest-namespaces.
+                      own namespace is listed. An empty selector selects all namespaces. The manager flag
+                      --digest-namespaces must name the schedule's namespace; otherwise no digest is created.
                     properties:
                       matchExpressions:
                         description: matchExpressions lists up to 32 requirements
@@ -129,6 +130,24 @@ spec:
                         maxProperties: 32
                         type: object
                     type: object
+                    x-kubernetes-validations:
+                    - message: 'namespaceSelector.matchLabels must contain valid label
+                        keys and values, for example team: shop'
+                      rule: '!has(self.matchLabels) || self.matchLabels.all(k, k.matches(''^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'')
+                        && self.matchLabels[k].matches(''^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$''))'
+                    - message: namespaceSelector.matchExpressions must have valid
+                        label keys, for example team
+                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                        e.key.matches(''^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$''))'
+                    - message: namespaceSelector.matchExpressions must have values
+                        for In and NotIn, and none for Exists and DoesNotExist
+                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                        (e.operator in [''In'', ''NotIn'']) == (has(e.values) && e.values.size()
+                        > 0))'
+                    - message: namespaceSelector.matchExpressions must have valid
+                        label values, for example shop
+                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                        !has(e.values) || e.values.all(v, v.matches(''^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'')))'
                   selector:
                     description: selector limits the digest to items with these labels.
                       If omitted, all items are considered.
@@ -183,6 +202,24 @@ spec:
                         maxProperties: 32
                         type: object
                     type: object
+                    x-kubernetes-validations:
+                    - message: 'selector.matchLabels must contain valid label keys
+                        and values, for example team: shop'
+                      rule: '!has(self.matchLabels) || self.matchLabels.all(k, k.matches(''^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'')
+                        && self.matchLabels[k].matches(''^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$''))'
+                    - message: selector.matchExpressions must have valid label keys,
+                        for example team
+                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                        e.key.matches(''^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$''))'
+                    - message: selector.matchExpressions must have values for In and
+                        NotIn, and none for Exists and DoesNotExist
+                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                        (e.operator in [''In'', ''NotIn'']) == (has(e.values) && e.values.size()
+                        > 0))'
+                    - message: selector.matchExpressions must have valid label values,
+                        for example shop
+                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                        !has(e.values) || e.values.all(v, v.matches(''^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'')))'
                   within:
                     default: 30d
                     description: |-
@@ -601,6 +638,12 @@ spec:
             - message: template.spec.title must be set
               rule: has(self.template) && has(self.template.spec) && has(self.template.spec.title)
                 && self.template.spec.title.size() > 0
+            - message: a digest is sent once, at its due time; remove reminders, escalations
+                and repeatEvery from template.spec, or remove digest
+              rule: '!has(self.digest) || !has(self.template) || !has(self.template.spec)
+                || (!has(self.template.spec.repeatEvery) && (!has(self.template.spec.reminders)
+                || self.template.spec.reminders.size() == 0) && (!has(self.template.spec.escalations)
+                || self.template.spec.escalations.size() == 0))'
           status:
             default:
               observedGeneration: -1

@@ -5,6 +5,10 @@
 {{- range .Values.watchNamespaces | default list }}
 {{- $watched = include "workitem.text" . | append $watched }}
 {{- end }}
+{{- $digests := list }}
+{{- range (.Values.planner | default dict).digestNamespaces | default list }}
+{{- $digests = include "workitem.text" . | append $digests }}
+{{- end }}
 {{- $grace := 10 }}
 {{- if not (kindIs "invalid" .Values.gracePeriodSeconds) }}
 {{- $grace = int .Values.gracePeriodSeconds }}
@@ -121,6 +125,9 @@ spec:
         args:
         {{- if $plans }}
         - --controllers=schedule,source
+        {{- with $digests }}
+        - --digest-namespaces={{ join "," . }}
+        {{- end }}
         {{- else if $answers }}
         - --controllers=answers
         {{- else if $.Values.split }}

@@ -43,11 +43,12 @@ var specFields = map[string]accessor{
 	"spec/escalations": accessSpec(func(s *itemSpec) *[]v1alpha1.EscalationStep { return &s.Escalations }),
 }
 
-// reservedKeys are the labels and annotations in which a source keeps its state. A template cannot set them.
+// reservedKeys are the labels and annotations in which a source keeps its state, and the label that would turn a task
+// into a digest. A template cannot set them.
 var reservedKeys = []string{
 	v1alpha1.LabelSource, v1alpha1.LabelObjectUID, v1alpha1.AnnotationObject, v1alpha1.AnnotationObjectDate,
 	v1alpha1.AnnotationPreviousDate, v1alpha1.AnnotationWithdrawnDate, v1alpha1.AnnotationLastApplied,
-	v1alpha1.AnnotationReapplyTemplate, v1alpha1.AnnotationResumedOccurrences,
+	v1alpha1.AnnotationReapplyTemplate, v1alpha1.AnnotationResumedOccurrences, v1alpha1.LabelDigest,
 }
 
 func accessSpec[T any](field func(*itemSpec) *T) accessor {

@@ -186,6 +186,16 @@ func TestUpgradeIsNotMistakenForATypo(t *testing.T) {
 	}
 }
 
+func TestTemplateCannotSetTheDigestLabel(t *testing.T) {
+	t.Parallel()
+	s := mustCompile(t, newSource("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) {
+		spec.Template.Metadata.Labels = map[string]v1alpha1.LabelValue{v1alpha1.LabelDigest: "true"}
+	}))
+	if item := newItem(t, s, march); item.Labels[v1alpha1.LabelDigest] != "" {
+		t.Errorf("the labels are %v", item.Labels)
+	}
+}
+
 func TestCancellingAReopenedItemIsNotAWithdrawal(t *testing.T) {
 	t.Parallel()
 	s := mustCompile(t, newSource("object.status.notAfter"))

@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
@@ -55,6 +56,11 @@ func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Decision, error) {
 	lead, err := LeadTime(&s.Spec.Template.Spec)
 	if err != nil {
 		return idle, err
+	}
+	if s.Spec.Digest != nil {
+		if _, err := digest.NewQuery(s); err != nil {
+			return idle, err
+		}
 	}
 	if s.Spec.Suspend {
 		return idle, nil

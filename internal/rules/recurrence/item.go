@@ -76,6 +76,7 @@ func NewItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time
 	from := s.Spec.Template.DeepCopy()
 	meta := from.Metadata.ObjectMeta()
 	meta.Name, meta.Namespace = ItemName(s.Name, entry.Name, due), s.Namespace
+	delete(meta.Labels, v1alpha1.LabelDigest) // A template must not turn a task into a digest.
 	meta.Labels[v1alpha1.LabelSchedule] = LabelValue(s.Name)
 	if entry.Name != "" {
 		meta.Labels[v1alpha1.LabelEntry] = entry.Name

@@ -108,6 +108,11 @@ func Adjust(change func(o *ctrl.Options)) ManagerOption {
 // WatchAllNamespaces makes a manager watch all namespaces.
 func WatchAllNamespaces(c *managerConfig) { c.options.WatchNamespaces = nil }
 
+// WithDigestNamespaces sets the namespaces whose digests may select other namespaces.
+func WithDigestNamespaces(names ...string) ManagerOption {
+	return func(c *managerConfig) { c.options.DigestNamespaces = names }
+}
+
 // Unattended disables stopping the manager at the end of the test. The caller must stop it.
 func Unattended(c *managerConfig) { c.unattended = true }
 

@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package schedule
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/klog/v2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
+)
+
+// +kubebuilder:rbac:groups=workitem.dev,resources=workitems,verbs=patch
+
+// finishDigests completes the digests that were sent, and cancels unsent ones that a later digest has replaced.
+func (p *reconciliation) finishDigests(ctx context.Context) error {
+	for name, state := range recurrence.ClassifyDigests(p.items) {
+		var err error
+		switch state {
+		case recurrence.DigestSent:
+			_, err = p.patchDigest(ctx, name, "be completed", lifecycle.Action{Note: "The digest was sent.", Time: p.now}.Complete)
+		case recurrence.DigestReplaced:
+			err = p.cancelDigest(ctx, name)
+		case recurrence.DigestFailed:
+			p.failedDigests = append(p.failedDigests, name)
+		case recurrence.DigestWaiting:
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (p *reconciliation) cancelDigest(ctx context.Context, name string) error {
+	isPatched, err := p.patchDigest(ctx, name, "be cancelled", func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCancelled })
+	if isPatched {
+		p.events.Eventf(p.schedule, p.items[name], corev1.EventTypeWarning, reasonDigestReplaced, actionFollow,
+			"Cancelled the digest %s because it was not sent to every provider before the next one was due", name)
+	}
+	return err
+}
+
+// patchDigest changes a digest, unless it has changed since it was read: it may have gained a notification.
+func (p *reconciliation) patchDigest(ctx context.Context, name, action string, change func(*v1alpha1.WorkItem)) (isPatched bool, err error) {
+	before := p.items[name]
+	if p.isBackingOff(before) {
+		return false, nil
+	}
+	after := before.DeepCopy()
+	change(after)
+	switch err := p.client.Patch(ctx, after, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); {
+	case err == nil:
+		logf.FromContext(ctx).Info("Finished digest", "workItem", klog.KObj(after), "state", after.Spec.State)
+		p.items[name] = after
+		return true, nil
+	case apierrors.IsNotFound(err), apierrors.IsConflict(err): // The change triggers another reconcile.
+	case kube.IsPermanentRejection(err):
+		p.recordRejection(before, action, err)
+	default:
+		return false, fmt.Errorf("patching WorkItem %s: %w", name, err)
+	}
+	return false, nil
+}
+
+// findDigestProblem returns the reason and message for what keeps the schedule's digests from being sent, if anything.
+func (p *reconciliation) findDigestProblem() (reason, message string) {
+	namespace := p.schedule.Namespace
+	switch {
+	case p.isDigestDenied():
+		return v1alpha1.ReasonDigestNotAllowed, "no digest is created, because schedules in this namespace cannot select other namespaces: " +
+			"remove spec.digest.namespaceSelector, or ask an administrator to add " + namespace +
+			" to the planner's --digest-namespaces (Helm value planner.digestNamespaces)"
+	case p.schedule.Spec.Digest != nil && len(p.schedule.Spec.Template.Spec.Notify) == 0:
+		return v1alpha1.ReasonNobodyToNotify, "digests are created but not sent: add a provider to spec.template.spec.notify"
+	case len(p.failedDigests) > 0:
+		name := slices.Min(p.failedDigests)
+		return v1alpha1.ReasonDigestNotSent, "the digest " + name + " was not sent to every provider: replay its notification or cancel it; " +
+			"for the cause, run " + apiutil.PluginCommand(namespace, "explain "+name)
+	}
+	return "", ""
+}

@@ -1,0 +1,83 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package recurrence
+
+import (
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// FillDigest turns an item from NewItem into a digest with a summary that was taken at now.
+func FillDigest(item *v1alpha1.WorkItem, summary digest.Summary, now time.Time) {
+	item.Labels[v1alpha1.LabelDigest] = "true"
+	item.Annotations[v1alpha1.AnnotationDigestTime] = now.UTC().Format(time.RFC3339)
+	item.Spec.Title, item.Spec.Description = summary.Title, summary.Description
+}
+
+// DigestState is the state of a digest that is neither completed nor cancelled.
+type DigestState int
+
+const (
+	// DigestWaiting means that the digest has not been sent yet.
+	DigestWaiting DigestState = iota
+	// DigestSent means that every notification was sent, so the digest must be completed. Completing it any earlier
+	// would supersede them.
+	DigestSent
+	// DigestReplaced means that the digest is unsent and its entry has a later one, so it must be cancelled.
+	DigestReplaced
+	// DigestFailed means that a notification finished without being sent. The digest stays open, so that it can be replayed.
+	DigestFailed
+)
+
+// ClassifyDigests returns the state of each open digest by name. items are the items that belong to a schedule, by name.
+// The schedule's spec plays no part: adding or removing spec.digest does not change what its existing items are.
+func ClassifyDigests(items map[string]*v1alpha1.WorkItem) map[string]DigestState {
+	// The names of an entry's items differ only in the due time at their end, so they sort by it.
+	entryOf := func(name string) string { return name[:len(name)-len(nameTimeLayout)] }
+	latest := map[string]string{}
+	for name, item := range items {
+		if isPlannedDigest(item) {
+			latest[entryOf(name)] = max(latest[entryOf(name)], name)
+		}
+	}
+	states := map[string]DigestState{}
+	for name, item := range items {
+		if !isPlannedDigest(item) || !lifecycle.IsActive(item) {
+			continue
+		}
+		switch reason := notifiedReason(item); {
+		case reason == v1alpha1.ReasonAllSent:
+			states[name] = DigestSent
+		case name != latest[entryOf(name)]:
+			states[name] = DigestReplaced
+		case reason == v1alpha1.ReasonNotAllSent:
+			states[name] = DigestFailed
+		default:
+			states[name] = DigestWaiting
+		}
+	}
+	return states
+}
+
+// isPlannedDigest reports whether FillDigest created an item. The label alone is not proof: a user may add it to a task,
+// and older planners copy it from the template.
+func isPlannedDigest(item *v1alpha1.WorkItem) bool {
+	return apiutil.IsDigest(item) && item.Annotations[v1alpha1.AnnotationDigestTime] != ""
+}
+
+// notifiedReason returns the reason of an item's Notified condition, or "" if the status is behind the spec, which may
+// have gained a provider.
+func notifiedReason(item *v1alpha1.WorkItem) string {
+	notified := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionNotified)
+	if notified == nil || item.Status.ObservedGeneration != item.Generation {
+		return ""
+	}
+	return notified.Reason
+}

@@ -66,7 +66,10 @@ func GroupID(keys []string) string {
 // text, which may quote the titles and answer links of all members. A rejection of the content is not permanent for any
 // member, because it is unknown which one caused it.
 func GroupResult(res outcome.Result) outcome.Result {
-	isContentRejected := res.Class == outcome.Rejected && res.Follow == outcome.FollowDeadLetter
+	// Slack reports an unusable channel with status 200. An error status may come from a firewall that objects to one
+	// entry, which must not reroute the others to the default recipient.
+	mayBeFiltered := res.IsRecipientSpecific && res.HTTPStatus >= 400
+	isContentRejected := res.Class == outcome.Rejected && (res.Follow == outcome.FollowDeadLetter || mayBeFiltered)
 	summary := "the grouped message failed with reason " + res.Reason
 	if res.HTTPStatus != 0 {
 		summary = outcome.StatusMessage(res.HTTPStatus) + " for a grouped message"

@@ -49,6 +49,7 @@ func ManagerOptions(o options.Options) ctrl.Options {
 	return ctrl.Options{
 		Scheme:         NewScheme(),
 		MapperProvider: kube.NewMapper,
+		NewCache:       kube.NewCache,
 		Cache: cache.Options{
 			DefaultNamespaces: namespaces,
 			NewInformer:       newInformer,

@@ -1,0 +1,71 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package kube
+
+import (
+	"io"
+	"net/http"
+	"strings"
+	"sync"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/rest"
+	crcache "sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// itemServer is an API server with one WorkItem, which drops the first connection for a list and for a watch.
+type itemServer struct {
+	hasDropped sync.Map
+	// served receives the paths of the first list and watch that got a response.
+	served chan string
+}
+
+func (s *itemServer) RoundTrip(req *http.Request) (*http.Response, error) {
+	isWatch := req.URL.Query().Has("watch")
+	if _, ok := s.hasDropped.LoadOrStore(isWatch, true); !ok {
+		return nil, io.EOF
+	}
+	body := io.NopCloser(strings.NewReader(`{"items":[` + itemJSON + `],"metadata":{"resourceVersion":"7"}}`))
+	path := "list " + req.URL.Path
+	if isWatch {
+		body, _ = io.Pipe()
+		path = "watch " + req.URL.Path
+	}
+	select {
+	case s.served <- path:
+	default:
+	}
+	return &http.Response{StatusCode: http.StatusOK, Header: http.Header{"Content-Type": {runtime.ContentTypeJSON}}, Body: body}, nil
+}
+
+func TestCacheListsOnceDespiteDroppedConnections(t *testing.T) {
+	t.Parallel()
+	scheme, mapper := runtime.NewScheme(), meta.NewDefaultRESTMapper(nil)
+	if err := v1alpha1.AddToScheme(scheme); err != nil {
+		t.Fatal(err)
+	}
+	mapper.Add(v1alpha1.GroupVersion.WithKind(v1alpha1.KindWorkItem), meta.RESTScopeNamespace)
+	server := &itemServer{served: make(chan string, 2)}
+	c, err := NewCache(&rest.Config{}, crcache.Options{
+		Scheme: scheme, Mapper: mapper, HTTPClient: &http.Client{Transport: server}, NewInformer: NewInformer,
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	go func() { _ = c.Start(t.Context()) }()
+	c.WaitForCacheSync(t.Context())
+	if err := c.Get(t.Context(), client.ObjectKey{Name: "a"}, &v1alpha1.WorkItem{}); err != nil {
+		t.Fatal(err)
+	}
+	for _, verb := range []string{"list", "watch"} {
+		if got, want := <-server.served, verb+" /apis/workitem.dev/v1alpha1/workitems"; got != want {
+			t.Errorf("got request %q, want %q", got, want)
+		}
+	}
+}

@@ -38,11 +38,14 @@ func falseCondition(reason string, message conditions.Message) condition {
 // setConditions derives every condition from the status and the facts, so none is left over from an earlier reconcile.
 func setConditions(st *v1alpha1.WorkItemStatus, f Facts, isAcknowledged bool) {
 	set := func(kind string, c condition) {
+		old := meta.FindStatusCondition(st.Conditions, kind)
 		if c.status == "" {
-			meta.RemoveStatusCondition(&st.Conditions, kind)
+			if old != nil { // RemoveStatusCondition copies the conditions even if there is nothing to remove.
+				meta.RemoveStatusCondition(&st.Conditions, kind)
+			}
 			return
 		}
-		message := c.message.Truncate(maxMessage).Choose(meta.FindStatusCondition(st.Conditions, kind), c.reason, f.Item.Generation)
+		message := c.message.Truncate(maxMessage).Choose(old, c.reason, f.Item.Generation)
 		meta.SetStatusCondition(&st.Conditions, metav1.Condition{
 			Type: kind, Status: c.status, Reason: c.reason, Message: message,
 			ObservedGeneration: f.Item.Generation, LastTransitionTime: *apiutil.Timestamp(f.Now),

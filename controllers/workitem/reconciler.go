@@ -78,6 +78,7 @@ func (r *Reconciler) SetClusterName(name string) { r.clusterName = name }
 
 // Reconcile reconciles one item. See the package documentation for the steps.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	defer r.reports.enqueueNext()
 	unlock, err := r.locks.lock(ctx, req.NamespacedName)
 	if err != nil {
 		return ctrl.Result{}, err
@@ -156,7 +157,7 @@ func (p *reconciliation) run(ctx context.Context) (ctrl.Result, error) {
 // requeues the item instead.
 func (p *reconciliation) commitOrDefer(ctx context.Context, plan lifecycle.Plan) error {
 	if plan.IsResultsOnly {
-		if wait := p.reports.tryAcquire(p.now); wait > 0 {
+		if wait := p.reports.tryAcquire(ctrl.Request{NamespacedName: client.ObjectKeyFromObject(p.item)}); wait > 0 {
 			p.requeueBy(p.now.Add(wait))
 			return nil
 		}

@@ -4,8 +4,15 @@
 package workitem
 
 import (
+	"context"
 	"sync"
 	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/client-go/util/workqueue"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"github.com/workitem-operator/workitem-operator/internal/kube"
 )
 
 const (
@@ -13,36 +20,67 @@ const (
 	// outboxes and delivery attempts, these writes can wait. The limit keeps their share small on a busy API server,
 	// and two are enough to saturate the CPUs of an idle one.
 	maxConcurrentReports = 2
-	// reportRetrySpacing is the interval between the retries of deferred reports.
-	reportRetrySpacing = 4 * time.Millisecond
+	// reportRetrySpacing is the interval between the timed retries of deferred reports. They are only a fallback, for a
+	// Reconciler that was not set up with a manager.
+	reportRetrySpacing = time.Second
 )
 
-// reportLimiter limits concurrent status writes that only report notification results. The zero value is ready to use.
+// reportLimiter limits concurrent status writes that only report notification results. It enqueues deferred items as
+// slots become free, because polling would cost the most when the API server is slow. The zero value is ready to use.
 type reportLimiter struct {
 	mu      sync.Mutex
 	running int
-	// lastRetry is the retry time of the most recently deferred report.
-	lastRetry time.Time
+	// deferred has the items that wait for a slot, oldest first. isDeferred has the same items.
+	deferred   []ctrl.Request
+	isDeferred sets.Set[ctrl.Request]
+	queue      workqueue.TypedRateLimitingInterface[ctrl.Request]
 }
 
-// tryAcquire takes a slot and returns zero; the caller must then call release. If no slot is free, it returns the delay
-// before the next try.
-func (r *reportLimiter) tryAcquire(now time.Time) (wait time.Duration) {
+// setQueue is a source.Func that gives the limiter the controller's queue.
+func (r *reportLimiter) setQueue(_ context.Context, queue workqueue.TypedRateLimitingInterface[ctrl.Request]) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.queue = queue
+	return nil
+}
+
+// tryAcquire takes a slot and returns zero; the caller must then call release. If no slot is free, it defers the item
+// and returns the longest delay before the next try.
+func (r *reportLimiter) tryAcquire(req ctrl.Request) (wait time.Duration) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.running < maxConcurrentReports {
 		r.running++
 		return 0
 	}
-	if r.lastRetry.Before(now) {
-		r.lastRetry = now
+	if r.isDeferred == nil {
+		r.isDeferred = sets.New[ctrl.Request]()
 	}
-	r.lastRetry = r.lastRetry.Add(reportRetrySpacing)
-	return r.lastRetry.Sub(now)
+	if !r.isDeferred.Has(req) {
+		r.isDeferred.Insert(req)
+		r.deferred = append(r.deferred, req)
+	}
+	return time.Duration(len(r.deferred)) * reportRetrySpacing
 }
 
 func (r *reportLimiter) release() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.running--
+}
+
+// enqueueNext enqueues the oldest deferred item if a slot is free. Every reconcile must end with it, not only one that
+// held a slot: an enqueued item may no longer need its slot, and the next one would then keep waiting.
+func (r *reportLimiter) enqueueNext() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.running == maxConcurrentReports || len(r.deferred) == 0 {
+		return
+	}
+	next := r.deferred[0]
+	r.deferred = r.deferred[1:]
+	r.isDeferred.Delete(next)
+	if r.queue != nil {
+		kube.EnqueueLowestPriority(r.queue, next)
+	}
 }

@@ -4,31 +4,60 @@
 package workitem
 
 import (
+	"slices"
 	"testing"
 	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/util/workqueue"
+	ctrl "sigs.k8s.io/controller-runtime"
 )
 
-func TestReportLimiterLimitsConcurrencyAndSpacesRetries(t *testing.T) {
+// recordingQueue records the names of the requests that are added to it.
+type recordingQueue struct {
+	workqueue.TypedRateLimitingInterface[ctrl.Request]
+
+	names []string
+}
+
+func (q *recordingQueue) Add(req ctrl.Request) { q.names = append(q.names, req.Name) }
+
+func newRequest(name string) ctrl.Request {
+	return ctrl.Request{NamespacedName: types.NamespacedName{Name: name}}
+}
+
+func TestReportLimiterEnqueuesDeferredItemsInOrder(t *testing.T) {
 	t.Parallel()
-	now := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
-	r := &reportLimiter{}
+	r, queue := &reportLimiter{}, &recordingQueue{}
+	if err := r.setQueue(t.Context(), queue); err != nil {
+		t.Fatal(err)
+	}
+	endReconcile := func(want ...string) {
+		t.Helper()
+		if r.enqueueNext(); !slices.Equal(queue.names, want) {
+			t.Fatalf("enqueued %q, want %q", queue.names, want)
+		}
+	}
 	for range maxConcurrentReports {
-		if wait := r.tryAcquire(now); wait != 0 {
+		if wait := r.tryAcquire(newRequest("running")); wait != 0 {
 			t.Fatalf("got a wait of %s although a slot is free", wait)
 		}
 	}
-	// Each deferred report is retried slightly later than the previous one.
-	for i := 1; i <= 3; i++ {
-		if got, want := r.tryAcquire(now), time.Duration(i)*reportRetrySpacing; got != want {
-			t.Errorf("number %d waits for %s, want %s", i, got, want)
+	for i, name := range []string{"a", "b", "c"} {
+		if got, want := r.tryAcquire(newRequest(name)), time.Duration(i+1)*reportRetrySpacing; got != want {
+			t.Errorf("%s waits for %s, want %s", name, got, want)
 		}
 	}
-	later := now.Add(time.Minute)
-	if got := r.tryAcquire(later); got != reportRetrySpacing {
-		t.Errorf("after a pause the next one waits for %s, want %s", got, reportRetrySpacing)
-	}
+	r.tryAcquire(newRequest("a")) // It keeps its place.
+	endReconcile()
 	r.release()
-	if wait := r.tryAcquire(later); wait != 0 {
-		t.Errorf("got a wait of %s after a slot was released", wait)
+	endReconcile("a")
+	endReconcile("a", "b") // The first item no longer needed the slot.
+	if wait := r.tryAcquire(newRequest("b")); wait != 0 {
+		t.Fatalf("got a wait of %s after a slot was released", wait)
 	}
+	endReconcile("a", "b")
+	r.release()
+	endReconcile("a", "b", "c")
+	endReconcile("a", "b", "c")
 }

@@ -10,6 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -17,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
@@ -50,19 +52,28 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitem").
 		For(&v1alpha1.WorkItem{}).
+		Watches(&v1alpha1.WorkItem{}, handler.Funcs{CreateFunc: r.enqueueDueAtStartup}).
 		// Reporting a notification's result is less urgent than reconciling a due item.
 		Watches(&v1alpha1.NotificationOutbox{}, kube.WithLowestPriority(handler.EnqueueRequestsFromMapFunc(r.mapToItems(indexOutboxName))),
-			builder.WithPredicates(outboxPhaseChanged)).
+			builder.WithPredicates(kube.SkipInitialList, outboxPhaseChanged)).
 		Watches(&v1alpha1.NotificationOutbox{}, kube.WithLowestPriority(handler.EnqueueRequestsFromMapFunc(mapDeletionResolveToItem)),
-			builder.WithPredicates(outboxPhaseChanged)).
+			builder.WithPredicates(kube.SkipInitialList, outboxPhaseChanged)).
 		Watches(&v1alpha1.NotificationProvider{}, handler.EnqueueRequestsFromMapFunc(r.providers.MapToReferrers(newItemList, indexProviderName)),
-			builder.WithPredicates(providerAvailabilityChanged)).
+			builder.WithPredicates(kube.SkipInitialList, providerAvailabilityChanged)).
 		WatchesRawSource(r.providers.WatchNamespaceLabels(newItemList, indexProviderName)).
+		WatchesRawSource(source.Func(r.reports.setQueue)).
 		WithOptions(kube.ControllerOptions(workers))
 	if election == nil {
 		return controller.Complete(r)
 	}
 	return controller.WatchesRawSource(election.ResyncSource(r.listAllRequests)).Complete(election.LeaderOnly(r))
+}
+
+// enqueueDueAtStartup puts the due items of the initial list ahead of the idle ones, but behind new changes.
+func (r *Reconciler) enqueueDueAtStartup(_ context.Context, e event.CreateEvent, q workqueue.TypedRateLimitingInterface[ctrl.Request]) {
+	if item, ok := e.Object.(*v1alpha1.WorkItem); ok && e.IsInInitialList && isDue(item, r.clock.Now()) {
+		kube.EnqueueWithPriority(q, item, handler.LowPriority+1)
+	}
 }
 
 // listAllRequests returns a request for every cached item. Items that became due while there was no leader come first.

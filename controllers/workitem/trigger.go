@@ -108,7 +108,7 @@ func (r *Reconciler) listDueItems(ctx context.Context, namespace string) ([]type
 	var due []*v1alpha1.WorkItem
 	for i := range list.Items {
 		item := &list.Items[i]
-		if item.DeletionTimestamp == nil && len(lifecycle.Evaluate(item, nil, now).Fired) > 0 {
+		if isDue(item, now) {
 			due = append(due, item)
 		}
 	}
@@ -118,6 +118,11 @@ func (r *Reconciler) listDueItems(ctx context.Context, namespace string) ([]type
 		keys = append(keys, client.ObjectKeyFromObject(item))
 	}
 	return keys, nil
+}
+
+// isDue reports whether an item has a transition to commit.
+func isDue(item *v1alpha1.WorkItem, now time.Time) bool {
+	return item.DeletionTimestamp == nil && len(lifecycle.Evaluate(item, nil, now).Fired) > 0
 }
 
 // processDueItem reconciles one item. It returns nil if another writer committed the transition or the item is no

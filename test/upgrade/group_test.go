@@ -27,13 +27,13 @@ import (
 const groupSize = 5
 
 // createGroupingProvider creates a Slack provider with grouping, and returns its incoming webhook.
-func createGroupingProvider(env *framework.Env, name string, wait time.Duration, changes ...wrappers.ProviderChange) *deliverytest.Endpoint {
+func createGroupingProvider(env *framework.Env, name string, wait time.Duration, more ...wrappers.ProviderChange) *deliverytest.Endpoint {
 	env.T.Helper()
 	hook := env.Endpoint(name, deliverytest.None, deliverytest.Always(deliverytest.Response{Body: "ok"}))
 	env.Create(&corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: name}, StringData: map[string]string{"url": hook.URL()},
 	})
-	env.Create(env.NewProvider(name, append(changes, func(p *v1alpha1.NotificationProvider) {
+	env.Create(env.NewProvider(name, append(more, func(p *v1alpha1.NotificationProvider) {
 		url := &v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: name, Key: "url"}}
 		p.Spec.Type, p.Spec.Webhook, p.Spec.Slack = v1alpha1.ProviderSlack, nil, &v1alpha1.SlackProvider{WebhookURLFrom: url}
 		p.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: wait}}

@@ -24,7 +24,9 @@ const (
 
 // seedItems creates a batch of items that already have their first status. It creates one item, has prepare give it a status, and
 // copies it in etcd, which is several times faster than two API writes for each item.
-func (f *fixture) seedItems(ctx context.Context, b batch, prepare func(context.Context, *v1alpha1.WorkItem) error) ([]*v1alpha1.WorkItem, error) {
+func (f *fixture) seedItems(
+	ctx context.Context, b batch, prepare func(context.Context, *v1alpha1.WorkItem) error,
+) ([]*v1alpha1.WorkItem, error) {
 	start := time.Now()
 	keys := f.objectKeys(b)
 	model := newItem(keys[0].Namespace, keys[0].Name, b.due, b.provider)

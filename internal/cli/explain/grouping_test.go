@@ -88,7 +88,9 @@ func TestRefusedGroupAppearsInExplanationAndTimeline(t *testing.T) {
 		s.AdvanceTime(5 * time.Second)
 	}
 	got := fmt.Sprint(timeline.Build(&s.RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Snapshot))
-	for _, want := range []string{"attempt 1 in grouped message 3f9a1c2e ended Rejected (HTTP 400 GroupRefused)", "sent individually", "attempt 2 ended"} {
+	for _, want := range []string{
+		"attempt 1 in grouped message 3f9a1c2e ended Rejected (HTTP 400 GroupRefused)", "sent individually", "attempt 2 ended",
+	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("the timeline lacks %q: %s", want, got)
 		}
@@ -98,7 +100,8 @@ func TestRefusedGroupAppearsInExplanationAndTimeline(t *testing.T) {
 func TestTimelineDoesNotClaimThatAGroupedRetryHadTheSamePayload(t *testing.T) {
 	t.Parallel()
 	s := runGroupedAttempt(newGroupingStage(), httpcall.FromStatus(500)).AdvanceTime(time.Hour)
-	if got := fmt.Sprint(timeline.Build(&s.RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Snapshot)); strings.Contains(got, "same key") {
+	s.RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0)
+	if got := fmt.Sprint(timeline.Build(&s.Snapshot)); strings.Contains(got, "same key") {
 		t.Errorf("unexpected timeline: %s", got)
 	}
 }

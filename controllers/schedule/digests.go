@@ -53,13 +53,13 @@ func (p *reconciliation) cancelDigest(ctx context.Context, name string) error {
 }
 
 // patchDigest changes a digest, unless it has changed since it was read: it may have gained a notification.
-func (p *reconciliation) patchDigest(ctx context.Context, name, action string, change func(*v1alpha1.WorkItem)) (isPatched bool, err error) {
+func (p *reconciliation) patchDigest(ctx context.Context, name, action string, edit func(*v1alpha1.WorkItem)) (isPatched bool, err error) {
 	before := p.items[name]
 	if p.isBackingOff(before) {
 		return false, nil
 	}
 	after := before.DeepCopy()
-	change(after)
+	edit(after)
 	switch err := p.client.Patch(ctx, after, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); {
 	case err == nil:
 		logf.FromContext(ctx).Info("Finished digest", "workItem", klog.KObj(after), "state", after.Spec.State)

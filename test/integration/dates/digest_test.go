@@ -64,7 +64,9 @@ func createStartedSchedule(env *framework.Env, s *v1alpha1.WorkItemSchedule, sta
 	env.T.Helper()
 	env.Create(s)
 	framework.ChangeStatus(env, s, s.Name, func(s *v1alpha1.WorkItemSchedule) {
-		s.Status = v1alpha1.WorkItemScheduleStatus{ObservedGeneration: 1, ObservedSchedule: s.Spec.Schedule + " UTC", StartTime: apiutil.Timestamp(start)}
+		s.Status = v1alpha1.WorkItemScheduleStatus{
+			ObservedGeneration: 1, ObservedSchedule: s.Spec.Schedule + " UTC", StartTime: apiutil.Timestamp(start),
+		}
 	})
 }
 

@@ -24,7 +24,8 @@ func TestPlannerMayListAndFinishDigests(t *testing.T) {
 	listNamespaces := func(ctx context.Context, c client.Client) error { return c.List(ctx, &corev1.NamespaceList{}) }
 	env.Eventually("the role and the policies apply", framework.Soon, func() error {
 		forged := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"state":"Completed","completion":{"by":"ada"}}}`))
-		if err := planner.Patch(t.Context(), sent.DeepCopy(), forged, client.DryRunAll); err == nil || !strings.Contains(err.Error(), "your own user name") {
+		err := planner.Patch(t.Context(), sent.DeepCopy(), forged, client.DryRunAll)
+		if err == nil || !strings.Contains(err.Error(), "your own user name") {
 			return fmt.Errorf("completing as a user: %w", err)
 		}
 		return nil

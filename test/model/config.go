@@ -13,7 +13,7 @@ import (
 const (
 	// maxItems and maxSlots limit the size of a state. A slot is one notification: the outbox of one intent, and its
 	// Lease.
-	maxItems = 2
+	maxItems = 3
 	maxSlots = 4
 	// maxOld is how many previous versions of an object a stale cache may return.
 	maxOld = 6
@@ -104,6 +104,11 @@ type config struct {
 	providerInitiallyMissing bool
 	// eventsVeryLate lets a cache lag for longer than a dispatcher trusts it.
 	eventsVeryLate bool
+	// groups marks the dispatchers that send grouped requests. The others stand for a version without grouping.
+	groups [2]bool
+	// rejectsFirstSlot makes the provider reject every request that lists the first slot, with the first of
+	// rejectionStatuses.
+	rejectsFirstSlot bool
 	// off is the mechanism to disable, to show which invariant depends on it.
 	off mechanism
 	// exactTimes disables the normalization in normalize.go.
@@ -170,4 +175,6 @@ func (c *config) slotOf(name string) int {
 }
 
 // isSymmetric reports whether the dispatchers are interchangeable.
-func (c *config) isSymmetric() bool { return c.dispatcherSkew[0] == c.dispatcherSkew[1] }
+func (c *config) isSymmetric() bool {
+	return c.dispatcherSkew[0] == c.dispatcherSkew[1] && c.groups[0] == c.groups[1]
+}

@@ -9,11 +9,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// launch mirrors launch (controllers/dispatcher/workers.go) and sendRequest (controllers/dispatcher/deliver.go): it
-// checks the claim and sends the request immediately.
+// launch mirrors deliver (controllers/dispatcher/deliver.go): it checks the claims and sends the request immediately.
 func (m *model) launch(s *state, d, k int) {
-	if m.checkClaim(s, d, k) {
-		m.send(s, d, k)
+	if trusted := m.checkClaims(s, d, k); trusted != 0 {
+		m.send(s, d, trusted.first())
 	}
 }
 
@@ -28,7 +27,8 @@ func (p *delivery) ready() {
 // checkClaim checks the claim one last time before the request, and reports whether the request may be sent.
 func (m *model) checkClaim(s *state, d, k int) bool {
 	p := &s.dispatchers[d].d[k]
-	if !m.isTrusted(p.start, s.now, k) && m.off != claimFirst {
+	isUnchecked := m.off == claimFirst || (m.off == memberTrust && k > 0)
+	if !m.isTrusted(p.start, s.now, k) && !isUnchecked {
 		p.fail()
 		return false
 	}
@@ -38,6 +38,12 @@ func (m *model) checkClaim(s *state, d, k int) bool {
 
 // send sends the request to the provider.
 func (m *model) send(s *state, d, k int) {
+	for o := range s.dispatchers[d].d[k].members(k).all() {
+		m.sendMember(s, d, o)
+	}
+}
+
+func (m *model) sendMember(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	m.checkRequest(s, d, k)
 	p.pc, p.renewal = calling, renewalOn
@@ -49,23 +55,47 @@ func (m *model) send(s *state, d, k int) {
 	}
 }
 
-// mustCancel reports whether the request in flight must be cancelled now. It mirrors keepClaimRenewed
+// mustCancel reports whether the request in flight must be cancelled now. It mirrors sendRequest
 // (controllers/dispatcher/deliver.go).
 func (m *model) mustCancel(s *state, d, k int) bool {
 	p := &s.dispatchers[d].d[k]
 	if p.pc != calling || m.off == cancelInTime || m.off == claimFirst {
 		return false
 	}
-	hasTimedOut := p.timeoutAt != 0 && s.now >= p.timeoutAt
-	return hasTimedOut || p.renewal == preempted || !m.isTrusted(p.start, s.now, k)
+	for o := range p.members(k).all() {
+		if member := &s.dispatchers[d].d[o]; member.renewal == preempted || !m.isTrusted(member.start, s.now, o) {
+			return true
+		}
+		if m.off == groupCancellation {
+			break
+		}
+	}
+	return p.timeoutAt != 0 && s.now >= p.timeoutAt
 }
 
 // endRequest ends a request with a result. effect is true if the provider acted on the request.
 func (m *model) endRequest(s *state, d, k int, res result, effect bool) {
-	p := &s.dispatchers[d].d[k]
 	if effect {
 		m.effect(s, d, k)
 	}
+	w := &s.dispatchers[d]
+	for o := range w.d[k].members(k).all() {
+		m.storeResult(s, d, o, res)
+	}
+	w.pause = m.pauseAfter(w.pause, res, k, w.d[k].startAt, s.now, m.dispatcherSkew[d])
+}
+
+// respond returns the provider's response to a request that meets no fault.
+func (m *model) respond(s *state, d, k int) result {
+	if m.isContentRejected(s, d, k) {
+		return firstRejection
+	}
+	return accepted
+}
+
+// storeResult keeps the result of a request until a member has recorded it.
+func (m *model) storeResult(s *state, d, k int, res result) {
+	p := &s.dispatchers[d].d[k]
 	p.pc, p.res, p.resAt, p.timeoutAt = toRecord, res, s.now, 0
 	if res == accepted {
 		p.resAt = m.normalizeInstant(s.now)
@@ -77,8 +107,6 @@ func (m *model) endRequest(s *state, d, k int, res result, effect bool) {
 			m.release(s, d, k)
 		}
 	}
-	w := &s.dispatchers[d]
-	w.pause = m.pauseAfter(w.pause, res, k, p.startAt, s.now, m.dispatcherSkew[d])
 }
 
 // release releases the claim after an ambiguous outcome. The production code never does this.
@@ -88,15 +116,17 @@ func (m *model) release(s *state, d, k int) {
 	m.collectLease(s, k)
 }
 
-// recordOnce mirrors recordOnce (controllers/dispatcher/deliver.go).
+// recordOnce mirrors recordOnce (controllers/dispatcher/record.go).
 func (m *model) recordOnce(s *state, d, k int, apiRes apiResult) {
 	p := &s.dispatchers[d].d[k]
-	if !p.box.current && m.off != fence {
+	isUnfenced := m.off == fence || (m.off == memberFence && p.isLaterMember(k))
+	if !p.box.current && !isUnfenced {
 		p.pc = toRebase
 		return
 	}
 	q := m.key(s, d, k, opRecordOutcome)
 	q.num, q.res, q.at, q.ends, q.now, q.wrote = p.num, p.res, p.startAt, p.ends, p.resAt, m.normalizeInstant(s.now)
+	q.isGrouped = p.group != 0 && m.off != groupRefusal
 	put := m.status(q)
 	m.checkOutcome(s, d, k, put)
 	m.writeOutbox(s, k, put, toRecord)
@@ -106,13 +136,13 @@ func (m *model) recordOnce(s *state, d, k int, apiRes apiResult) {
 	m.finishJob(p)
 }
 
-// finishJob ends a job and enqueues its outbox. It mirrors finishJob (controllers/dispatcher/workers.go).
+// finishJob ends a job and enqueues its outbox. It mirrors endJob (controllers/dispatcher/job.go).
 func (m *model) finishJob(p *delivery) {
 	p.finishReconcile(0)
 	p.dirty = m.off != requeueAfterRequest
 }
 
-// rebase mirrors rebase (controllers/dispatcher/deliver.go).
+// rebase mirrors rebase (controllers/dispatcher/record.go).
 func (m *model) rebase(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	if s.boxes[k].cur == 0 {
@@ -128,7 +158,7 @@ func (m *model) rebase(s *state, d, k int) {
 	}
 }
 
-// canRenew reports whether keepClaimRenewed (controllers/dispatcher/deliver.go) has an API request to make.
+// canRenew reports whether keepClaimRenewed (controllers/dispatcher/job.go) has an API request to make.
 func (m *model) canRenew(s *state, d, k int) bool {
 	p := &s.dispatchers[d].d[k]
 	if !p.hasRunningJob() || !m.isTrusted(p.start, s.now, k) {
@@ -176,9 +206,22 @@ func (m *model) renew(s *state, d, k int, apiRes apiResult) {
 	p.start, p.renewalStart = p.renewalStart, 0
 }
 
-// effect applies an accepted request at the provider. It has no effect if the provider still stores the idempotency
-// key.
+// effect applies a request at the provider, unless it rejects the content.
 func (m *model) effect(s *state, d, k int) {
+	if m.isContentRejected(s, d, k) {
+		return
+	}
+	for o := range s.dispatchers[d].d[k].members(k).all() {
+		m.applyNotification(s, d, o)
+		if m.hasGrouping() {
+			m.checkRepeatIsVisible(s, o)
+		}
+	}
+}
+
+// applyNotification applies one notification of an accepted request. It has no effect if the provider still stores the
+// idempotency key.
+func (m *model) applyNotification(s *state, d, k int) {
 	p, f := &s.dispatchers[d].d[k], &s.facts[k]
 	payload := m.sentPayload(s, p, k)
 	m.applyEvent(s, m.outboxInfo[p.box.c].event)

@@ -77,9 +77,10 @@ type delivery struct {
 	resAt        instant
 	renewal      uint8   // The state of the renewal.
 	renewalStart instant // When the renewal in flight was sent.
+	group        slotSet // The members of the request, if it is grouped.
 }
 
-// The states of keepClaimRenewed (controllers/dispatcher/deliver.go).
+// The states of keepClaimRenewed (controllers/dispatcher/job.go).
 const (
 	renewalOff uint8 = iota
 	renewalOn

@@ -67,6 +67,9 @@ func (m *model) writeClaim(s *state, d, k int, apiRes apiResult) {
 	}
 	lease := &s.leases[k]
 	switch {
+	case p.act == claim.Create && lease.cur != 0 && m.off == memberClaim && s.dispatchers[d].d[0].pc == toLaunch:
+		m.beginFirstAttempt(s, d, k)
+		return
 	case p.act == claim.Create && lease.cur != 0:
 		p.hasUncachedLease = true
 		p.finishReconcile(s.now + leaseRetry)

@@ -4,7 +4,8 @@
 // Package model is an exhaustive model checker for the delivery protocol. It explores every interleaving of two
 // entrants (processes that run the WorkItem controller), two dispatchers, the API server and a provider. It injects
 // crashes at any instant, lost responses, frozen processes, stale caches, clock skew, expiring claims, edits of the
-// item, its deletion, a backup and restore, and manual decisions about an outbox.
+// item, its deletion, a backup and restore, and manual decisions about an outbox. Some spaces send the notifications
+// of several items in one grouped request (group.go).
 //
 // The model does not reimplement the protocol. All decisions come from the pure functions of the production rule
 // packages (lifecycle, outbox, claim and outcome in internal/rules). Only the controllers around them, that is, the

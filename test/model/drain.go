@@ -102,6 +102,9 @@ func (m *model) drainStep(s *state) (st step, moved bool) {
 			w.stalled = false
 			return step{actor: actorDispatcher + uint8(d), what: resumes}, true
 		}
+		if m.groups[d] && m.closeWindow(s, d) {
+			return step{actor: actorDispatcher + uint8(d), what: closesWindow}, true
+		}
 		for k := range m.slots {
 			if st, moved := m.drainOutbox(s, d, k); moved {
 				return st, true
@@ -139,12 +142,15 @@ func (m *model) drainOutbox(s *state, d, k int) (st step, moved bool) {
 	p := &s.dispatchers[d].d[k]
 	st = step{actor: actorDispatcher + uint8(d), index: uint8(k), pc: p.pc, what: requests}
 	switch {
+	case m.isWaitingForGroup(s, d, k):
+		return st, false
 	case p.pc == calling && m.mustCancel(s, d, k):
 		st.what, st.arg = cancels, uint8(cancelled)
 		m.endRequest(s, d, k, cancelled, false)
 	case p.pc == calling:
-		st.what, st.arg, st.hadEffect = getsResponse, uint8(accepted), true
-		m.endRequest(s, d, k, accepted, true)
+		res := m.respond(s, d, k)
+		st.what, st.arg, st.hadEffect = getsResponse, uint8(res), res == accepted
+		m.endRequest(s, d, k, res, st.hadEffect)
 	case p.pc == toSend:
 		m.send(s, d, k)
 	case p.pc != idle:

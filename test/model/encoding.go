@@ -122,7 +122,7 @@ func (e *encoder) dispatcher(b []byte, w *dispatcher) []byte {
 		if p.pc == idle {
 			continue
 		}
-		b = append(b, byte(p.aim), byte(p.act), p.num, byte(p.res), p.renewal, byte(p.lost.holder), e.m.ending(p.end))
+		b = append(b, byte(p.aim), byte(p.act), p.num, byte(p.res), p.renewal, byte(p.lost.holder), byte(p.group), e.m.ending(p.end))
 		b = put(b, uint16(p.now), uint16(p.box.c), uint16(p.box.next), uint16(p.item), uint16(p.put), uint16(p.lease.c), uint16(p.lease.at),
 			uint16(p.start), uint16(p.ends), uint16(p.startAt), uint16(p.resAt), uint16(p.renewalStart),
 			uint16(p.lost.since), uint16(p.timeoutAt))

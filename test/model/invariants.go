@@ -280,7 +280,7 @@ func (m *model) findFinalStateViolation(s *state) string {
 		if reason := m.findWrongGuarantee(s, k); reason != "" {
 			return reason
 		}
-		if reason := m.findMissingNotification(s, k); reason != "" {
+		if reason := cmp.Or(m.findMissingNotification(s, k), m.findLostMember(s, k)); reason != "" {
 			return reason
 		}
 	}
@@ -306,7 +306,8 @@ func (m *model) findMissingNotification(s *state, k int) string {
 			return "" // See findStrandedIncident.
 		}
 		for o := range m.slots {
-			if m.slots[o].transitionOrDefault() == v1alpha1.TransitionCleared && !item.active && f.effects > 0 && s.facts[o].effects == 0 {
+			clears := m.slots[o].item == m.slots[k].item && m.slots[o].transitionOrDefault() == v1alpha1.TransitionCleared
+			if clears && !item.active && f.effects > 0 && s.facts[o].effects == 0 {
 				return fmt.Sprintf("I9: the item is %s, and %s is not sent", item.phase, m.slotName(o))
 			}
 		}

@@ -38,6 +38,11 @@ const (
 	deletionResolve
 	activationDelay
 	restoredStatus
+	memberClaim
+	memberTrust
+	groupCancellation
+	memberFence
+	groupRefusal
 	mechanismCount
 )
 
@@ -48,7 +53,8 @@ func (m mechanism) String() string {
 		"the stable key", "the frozen body", "the retained claim", "the ambiguous outcome", "the report before the collection",
 		"the collection delay", "the final report", "the read before an outbox is recreated", "the requeue after a request",
 		"the ordering of a Cleared", "the repeat after an acknowledgement", "the deletion resolve", "the delay after a deletion",
-		"the restored status",
+		"the restored status", "the claim of each member", "the check of each member's claim", "the cancellation of a group",
+		"the fence of each member", "the retry after a rejected group",
 	}[m]
 }
 
@@ -79,6 +85,11 @@ func (m mechanism) describeAbsence() string {
 		"an incident gets no deletion resolve",
 		"a deletion resolve is sent as soon as the item is gone",
 		"an item is restored without its status",
+		"a member whose claim failed is listed",
+		"only the first member's claim is checked before a grouped request",
+		"only the first member's claim can cancel a grouped request",
+		"only the first member's outcome is written with its resourceVersion",
+		"the rejection of a grouped request is permanent for its members",
 	}[m]
 }
 

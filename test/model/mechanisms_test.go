@@ -33,6 +33,11 @@ var expectedViolations = map[mechanism]struct{ space, breaks string }{
 	deletionResolve:     {"deleted", "I14: the incident of report, occurrence 1, to ops stays open"},
 	activationDelay:     {"deleted", "I14: d2 triggers the incident of report, occurrence 1, to ops after its resolve"},
 	restoredStatus:      {"restored after the delivery", "I15: report, occurrence 1, to ops gets an outbox"},
+	memberClaim:         {"group", "I5: "},
+	memberTrust:         {"group", "I5: "},
+	groupCancellation:   {"group", "I6: "},
+	memberFence:         {"group", "I6: the outcome of attempt 1 by "},
+	groupRefusal:        {"group, content rejected", "I9: invoice, occurrence 1, to ops is DeadLettered and never arrived"},
 }
 
 // TestDisablingAMechanismViolatesAnInvariant tests the model checker itself: if it misses these defects, it would also

@@ -28,6 +28,9 @@ func (m *model) initialState() state {
 	for d := range s.dispatchers {
 		s.dispatchers[d].startedAt = startTime
 	}
+	if m.hasGrouping() {
+		m.runEntrant(&s)
+	}
 	if m.isSettled {
 		m.settle(&s)
 	}

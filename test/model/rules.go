@@ -54,8 +54,8 @@ func (p *pool[T]) put(v T) id {
 func (p *pool[T]) get(n id) T { return p.all[n] }
 
 var (
-	itemNames = [maxItems]string{"report", "invoice"}
-	itemUIDs  = [maxItems]types.UID{"item-1", "item-2"}
+	itemNames = [maxItems]string{"report", "invoice", "audit"}
+	itemUIDs  = [maxItems]types.UID{"item-1", "item-2", "item-3"}
 	epoch     = time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
 )
 
@@ -136,6 +136,12 @@ func (c *config) providerOf(name string) *v1alpha1.NotificationProvider {
 	}
 	if c.capabilities.SendsResolved {
 		p.With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
+	}
+	if c.hasGrouping() {
+		p.With(func(p *v1alpha1.NotificationProvider) {
+			p.Spec.Type, p.Spec.Webhook, p.Spec.Slack = v1alpha1.ProviderSlack, nil, &v1alpha1.SlackProvider{}
+			p.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: time.Second}}
+		})
 	}
 	if c.pagerDuty {
 		p.With(func(p *v1alpha1.NotificationProvider) {

@@ -34,6 +34,10 @@ type outboxInfo struct {
 	scheduled          bool // NextAttemptTime is set.
 	guarantee          v1alpha1.Guarantee
 	first              instant
+	// isGroupable is true if the outbox may be sent in a grouped request. ambiguousAttempts is counted only in a space
+	// with grouping.
+	isGroupable       bool
+	ambiguousAttempts uint8
 	// payload is the idempotency key and body to send.
 	payload id
 	event   incidentEvent
@@ -60,6 +64,9 @@ func (r *rules) summarizeOutbox(ob *v1alpha1.NotificationOutbox) outboxInfo {
 		info.number, info.outcome = uint8(a.Number), a.Outcome
 		info.holder = holderID(slices.Index(holderNames[:], a.Holder))
 	}
+	if r.hasGrouping() {
+		info.isGroupable, info.ambiguousAttempts = r.isGroupable(ob), countAmbiguous(st.History)
+	}
 	for _, c := range st.Conditions {
 		info.reason = c.Reason
 	}
@@ -80,10 +87,15 @@ func (b *outboxInfo) isUntouched() bool {
 }
 
 // normalizeOutbox removes what no rule reads from an outbox: the times and messages of attempts and decisions. The history
-// only records whether the provider rejected every attempt.
-func normalizeOutbox(ob *v1alpha1.NotificationOutbox) *v1alpha1.NotificationOutbox {
+// only records whether the provider rejected every attempt, unless the space has grouping.
+func (r *rules) normalizeOutbox(ob *v1alpha1.NotificationOutbox) *v1alpha1.NotificationOutbox {
 	st := &ob.Status
-	st.History, st.SentTime = rejectedHistory(st), nil
+	if r.hasGrouping() {
+		st.History = reduceHistory(st.History)
+	} else {
+		st.History = rejectedHistory(st)
+	}
+	st.SentTime = nil
 	normalizeConditions(st.Conditions)
 	if a := st.LastAttempt; a != nil {
 		a.StartTime, a.FinishTime, a.Message, a.HTTPStatus = nil, nil, "", 0
@@ -227,7 +239,7 @@ func (r *rules) withStatus(ob *v1alpha1.NotificationOutbox, st v1alpha1.Notifica
 	updated := ob.DeepCopy()
 	updated.Status = *st.DeepCopy()
 	r.normalizeOutboxTimes(&updated.Status)
-	return r.boxes.put(normalizeOutbox(updated))
+	return r.boxes.put(r.normalizeOutbox(updated))
 }
 
 func (l lost) rule() *outbox.LostAttempt {
@@ -266,6 +278,8 @@ type statusKey struct {
 	skew   int
 	asked  v1alpha1.DecisionAction
 	absent bool // There is no provider.
+	// isGrouped is true if res is the result of a grouped request.
+	isGrouped bool
 }
 
 // status returns the outbox with the status that the production code would write.
@@ -284,7 +298,11 @@ func (r *rules) status(q statusKey) id {
 		n = r.withStatus(ob, st)
 	case opRecordOutcome:
 		start := outbox.RunningAttempt{Number: int32(q.num), Holder: holderNames[q.holder], At: toWallTime(q.at, q.skew)}
-		st := outbox.RecordOutcome(ob, provider, start, r.outcome(q.res), now, toWallTime(q.ends, q.skew))
+		res := r.outcome(q.res)
+		if q.isGrouped {
+			res = outbox.MemberResult(outbox.GroupResult(res), ob)
+		}
+		st := outbox.RecordOutcome(ob, provider, start, res, now, toWallTime(q.ends, q.skew))
 		n = r.withStatus(ob, outbox.RestampFinish(st, toWallTime(q.wrote, q.skew)))
 	case opFinish:
 		n = r.withStatus(ob, outbox.RecordFinish(ob, provider, q.lost.rule(), outbox.Decision{Action: outbox.Finish, Phase: q.end.phase, Reason: q.end.reason}, now))

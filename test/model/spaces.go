@@ -4,6 +4,8 @@
 package model
 
 import (
+	"slices"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
@@ -90,8 +92,45 @@ func upTo(depth int) option            { return func(c *config) { c.depth = dept
 
 func items(n int) option { return func(c *config) { c.itemCount = n } }
 
+// grouped gives each of n items one notification to a provider with grouping.
+func grouped(n int) option {
+	return func(c *config) {
+		c.groups, c.keyed, c.itemCount, c.slots = [2]bool{true, true}, false, n, nil
+		for i := range n {
+			c.slots = append(c.slots, slot{item: i, occurrence: 1, provider: "ops"})
+		}
+	}
+}
+
+func olderReplica(c *config)    { c.groups[1] = false }
+func rejectedContent(c *config) { c.rejectsFirstSlot, c.rejectionStatuses = true, []int{400} }
+
+// withCleared adds a Cleared for each item.
+func withCleared(c *config) {
+	c.capabilities.SendsResolved = true
+	for i := range c.itemCount {
+		c.slots = append(c.slots, slot{item: i, occurrence: 1, provider: "ops", transition: v1alpha1.TransitionCleared})
+	}
+}
+
 // spaces returns the configurations to explore.
-func spaces() []*config { return append(listDeliverySpaces(), listIncidentSpaces()...) }
+func spaces() []*config {
+	return slices.Concat(listDeliverySpaces(), listIncidentSpaces(), listGroupSpaces())
+}
+
+// listGroupSpaces returns the spaces with grouped requests.
+func listGroupSpaces() []*config {
+	return []*config{
+		space("group", budget{Ticks: 3}, grouped(2), upTo(15)),
+		space("group of three, crash and lost response", budget{Crashes: 1, LostCalls: 1}, grouped(3)),
+		space("group of three, lost write", budget{LostWrites: 1}, grouped(3)),
+		space("group, frozen", budget{Ticks: 3, Stalls: 1}, grouped(2), upTo(13)),
+		space("group, older replica", budget{Ticks: 1, Crashes: 1}, grouped(2), olderReplica),
+		space("group, content rejected", budget{Ticks: 1, Crashes: 1}, grouped(2), rejectedContent, upTo(14)),
+		space("group, item completed", budget{Crashes: 1, LostCalls: 1, Edits: 1}, grouped(2), withCleared, editing(complete), upTo(14)),
+		space("group, item deleted", budget{Ticks: 1, Edits: 1}, grouped(2), editing(remove), upTo(12)),
+	}
+}
 
 // listIncidentSpaces returns the spaces for I13 to I15.
 func listIncidentSpaces() []*config {

@@ -50,10 +50,18 @@ const (
 	decides
 	providerCreated
 	collects
+	closesWindow
 )
 
 // next calls emit with every enabled step and the state that it leads to.
 func (m *model) next(s *state, emit func(step, *state)) {
+	if m.hasGrouping() {
+		emitStep := emit
+		emit = func(st step, n *state) {
+			m.runEntrant(n)
+			emitStep(st, n)
+		}
+	}
 	for e := range s.entrants {
 		m.nextEntrant(s, e, emit)
 	}
@@ -180,25 +188,21 @@ func (m *model) nextDispatcher(s *state, d int, emit func(step, *state)) {
 		emit(step{actor: actor, what: resumes}, &n)
 		return
 	}
+	if m.groups[d] {
+		if n := *s; m.closeWindow(&n, d) {
+			emit(step{actor: actor, what: closesWindow}, &n)
+		}
+	}
 	for k := range m.slots {
 		p := &w.d[k]
 		st := step{actor: actor, index: uint8(k), pc: p.pc}
-		switch p.pc {
-		case idle:
+		switch {
+		case p.pc == idle && !m.groups[d]:
 			m.nextOutboxReconcile(s, d, k, st, emit)
-			continue
-		case calling:
-			m.nextRequestResult(s, d, k, st, emit)
-		case toSend:
-			n := *s
-			m.send(&n, d, k)
-			st.what = requests
-			emit(st, &n)
-		default:
-			st.what = requests
-			m.requests(s, st, p.isWrite(), emit, func(n *state, f apiResult) { m.stepOutbox(n, d, k, f) })
+		case p.pc != idle && !m.isWaitingForGroup(s, d, k):
+			m.nextDeliveryStep(s, d, k, st, emit)
+			m.nextStall(s, d, k, st, emit)
 		}
-		m.nextStall(s, d, k, st, emit)
 		if m.canRenew(s, d, k) {
 			st.what = renews
 			m.requests(s, st, p.renewal != renewalRead, func(st step, n *state) {
@@ -207,6 +211,21 @@ func (m *model) nextDispatcher(s *state, d int, emit func(step, *state)) {
 				}
 			}, func(n *state, f apiResult) { m.renew(n, d, k, f) })
 		}
+	}
+}
+
+// nextDeliveryStep makes the next request of a delivery, or ends the one in flight.
+func (m *model) nextDeliveryStep(s *state, d, k int, st step, emit func(step, *state)) {
+	st.what = requests
+	switch p := &s.dispatchers[d].d[k]; p.pc {
+	case calling:
+		m.nextRequestResult(s, d, k, st, emit)
+	case toSend:
+		n := *s
+		m.send(&n, d, k)
+		emit(st, &n)
+	default:
+		m.requests(s, st, p.isWrite(), emit, func(n *state, f apiResult) { m.stepOutbox(n, d, k, f) })
 	}
 }
 
@@ -233,7 +252,7 @@ func (m *model) nextStall(s *state, d, k int, st step, emit func(step, *state)) 
 			p.frozen = true
 		}
 	}
-	if pc == toLaunch && !m.checkClaim(&n, d, k) {
+	if pc == toLaunch && m.checkClaims(&n, d, k) == 0 {
 		return
 	}
 	st.what = stalls
@@ -256,7 +275,8 @@ func (m *model) nextRequestResult(s *state, d, k int, st step, emit func(step, *
 		end(cancelled, true, st, free)
 	}
 	st.what = getsResponse
-	end(accepted, true, st, free)
+	res := m.respond(s, d, k)
+	end(res, res == accepted, st, free)
 	if s.left.LostCalls > 0 {
 		spend := func(b *budget) { b.LostCalls-- }
 		end(responseLost, false, st, spend)
@@ -279,7 +299,7 @@ func (m *model) crash(s *state, d int, emit func(step, *state)) {
 	m.restartDispatcher(&n, d)
 	emit(step{actor: actorDispatcher + uint8(d), what: crashes}, &n)
 	for k := range m.slots {
-		if s.dispatchers[d].d[k].pc == calling {
+		if p := &s.dispatchers[d].d[k]; p.pc == calling && !p.isLaterMember(k) {
 			n := *s
 			n.left.Crashes--
 			m.effect(&n, d, k)

@@ -94,6 +94,8 @@ func (m *model) describeAction(st step, before *state) string {
 			text = "reconciles from a stale cache"
 		}
 		return text + suffix
+	case closesWindow:
+		return "reconciles the members of a group"
 	case requests:
 		return requestNames[st.pc] + [...]string{"", ", and the response is lost", ", which fails"}[st.apiResult] + suffix
 	case crashes:

@@ -60,9 +60,10 @@ func ManagerOptions(o options.Options) ctrl.Options {
 					Label:     labels.SelectorFromSet(labels.Set{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue}),
 					Transform: cache.TransformStripManagedFields(),
 				},
-				&v1alpha1.WorkItem{}:             {Transform: cache.TransformStripManagedFields()},
-				&v1alpha1.NotificationOutbox{}:   {Transform: cache.TransformStripManagedFields()},
 				&v1alpha1.NotificationProvider{}: {Transform: defaultProviderTransform},
+				// kube.NewCache would ignore a selector for these two kinds.
+				&v1alpha1.WorkItem{}:           {Transform: cache.TransformStripManagedFields()},
+				&v1alpha1.NotificationOutbox{}: {Transform: cache.TransformStripManagedFields()},
 			},
 		},
 		// Secrets must not be cached, which would require permission to list and watch them.

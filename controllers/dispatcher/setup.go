@@ -74,7 +74,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 				q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(e.Object)})
 			},
 		}).
-		Watches(&v1alpha1.WorkItem{}, handler.EnqueueRequestsFromMapFunc(kube.MapByIndex(r.Client, newOutboxes, indexItem)), builder.WithPredicates(predicate.ResourceVersionChangedPredicate{})).
+		Watches(&v1alpha1.WorkItem{}, handler.EnqueueRequestsFromMapFunc(kube.MapByIndex(r.Client, newOutboxes, indexItem)),
+			builder.WithPredicates(kube.SkipInitialList, predicate.ResourceVersionChangedPredicate{})).
 		Watches(&v1alpha1.NotificationProvider{}, handler.EnqueueRequestsFromMapFunc(r.Providers.MapToReferrers(newOutboxes, indexProvider))).
 		WatchesRawSource(r.Providers.WatchNamespaceLabels(newOutboxes, indexProvider)).
 		WatchesRawSource(source.Channel(r.workers.requeues, kube.EnqueueReserved[*v1alpha1.NotificationOutbox]())).

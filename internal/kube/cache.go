@@ -46,7 +46,9 @@ func NewCache(cfg *rest.Config, o crcache.Options) (crcache.Cache, error) {
 		return nil, fmt.Errorf("creating the client of the cache: %w", err)
 	}
 	newInformer := o.NewInformer
-	o.NewInformer = func(lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers) cache.SharedIndexInformer {
+	o.NewInformer = func(
+		lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers,
+	) cache.SharedIndexInformer {
 		direct := directListWatch{client: client, namespace: namespace, standard: cache.ToListerWatcherWithContext(lw)}
 		switch example.(type) {
 		case *v1alpha1.WorkItem:

@@ -22,24 +22,22 @@ import (
 // itemServer is an API server with one WorkItem, which drops the first connection for a list and for a watch.
 type itemServer struct {
 	hasDropped sync.Map
-	// served receives the paths of the first list and watch that got a response.
-	served chan string
+	// requests receives the verb and path of each request, until it is full.
+	requests chan string
 }
 
 func (s *itemServer) RoundTrip(req *http.Request) (*http.Response, error) {
-	isWatch := req.URL.Query().Has("watch")
-	if _, ok := s.hasDropped.LoadOrStore(isWatch, true); !ok {
-		return nil, io.EOF
-	}
-	body := io.NopCloser(strings.NewReader(`{"items":[` + itemJSON + `],"metadata":{"resourceVersion":"7"}}`))
-	path := "list " + req.URL.Path
-	if isWatch {
+	verb, body := "list", io.NopCloser(strings.NewReader(`{"items":[`+itemJSON+`],"metadata":{"resourceVersion":"7"}}`))
+	if req.URL.Query().Has("watch") {
+		verb = "watch"
 		body, _ = io.Pipe()
-		path = "watch " + req.URL.Path
 	}
 	select {
-	case s.served <- path:
+	case s.requests <- verb + " " + req.URL.Path:
 	default:
+	}
+	if _, ok := s.hasDropped.LoadOrStore(verb, true); !ok {
+		return nil, io.EOF
 	}
 	return &http.Response{StatusCode: http.StatusOK, Header: http.Header{"Content-Type": {runtime.ContentTypeJSON}}, Body: body}, nil
 }
@@ -51,7 +49,7 @@ func TestCacheListsOnceDespiteDroppedConnections(t *testing.T) {
 		t.Fatal(err)
 	}
 	mapper.Add(v1alpha1.GroupVersion.WithKind(v1alpha1.KindWorkItem), meta.RESTScopeNamespace)
-	server := &itemServer{served: make(chan string, 2)}
+	server := &itemServer{requests: make(chan string, 4)}
 	c, err := NewCache(&rest.Config{}, crcache.Options{
 		Scheme: scheme, Mapper: mapper, HTTPClient: &http.Client{Transport: server}, NewInformer: NewInformer,
 	})
@@ -63,8 +61,8 @@ func TestCacheListsOnceDespiteDroppedConnections(t *testing.T) {
 	if err := c.Get(t.Context(), client.ObjectKey{Name: "a"}, &v1alpha1.WorkItem{}); err != nil {
 		t.Fatal(err)
 	}
-	for _, verb := range []string{"list", "watch"} {
-		if got, want := <-server.served, verb+" /apis/workitem.dev/v1alpha1/workitems"; got != want {
+	for _, verb := range []string{"list", "list", "watch", "watch"} {
+		if got, want := <-server.requests, verb+" /apis/workitem.dev/v1alpha1/workitems"; got != want {
 			t.Errorf("got request %q, want %q", got, want)
 		}
 	}

@@ -121,6 +121,25 @@ spec:
                     maxLength: 128
                     minLength: 1
                     type: string
+                  entry:
+                    description: |-
+                      entry replaces the body if the notification is sent in a grouped message. A notification without
+                      an entry is always sent individually.
+                    properties:
+                      answerURL:
+                        description: answerURL is the notification's answer link,
+                          without its signature.
+                        maxLength: 2048
+                        minLength: 1
+                        type: string
+                      headline:
+                        description: headline is the one-line summary of the notification.
+                        maxLength: 512
+                        minLength: 1
+                        type: string
+                    required:
+                    - headline
+                    type: object
                   expressionError:
                     description: |-
                       expressionError is the error from evaluating the provider's CEL expression for this event. If it
@@ -450,6 +469,13 @@ spec:
                       - message: finishTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                         rule: self.getFullYear() >= 1970 && self.getFullYear() <=
                           9999
+                    group:
+                      description: |-
+                        group is an opaque identifier of the grouped message that this attempt was part of. It is
+                        omitted if the notification was sent individually, and until the outcome is known.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
                     holder:
                       description: holder identifies the replica that ran the attempt.
                         It matches the holderIdentity of the Lease.
@@ -522,6 +548,13 @@ spec:
                     x-kubernetes-validations:
                     - message: finishTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                       rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+                  group:
+                    description: |-
+                      group is an opaque identifier of the grouped message that this attempt was part of. It is
+                      omitted if the notification was sent individually, and until the outcome is known.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
                   holder:
                     description: holder identifies the replica that ran the attempt.
                       It matches the holderIdentity of the Lease.
@@ -1081,6 +1114,26 @@ spec:
                     would be sent unencrypted; enable TLS or remove auth
                   rule: '!has(self.auth) || !has(self.tls) || !has(self.tls.mode)
                     || self.tls.mode != ''None'''
+              grouping:
+                description: |-
+                  grouping combines notifications that are due at about the same time into one message that lists
+                  each item. It is supported for Slack, MicrosoftTeams and Email. If omitted, each notification is a
+                  separate message.
+                properties:
+                  wait:
+                    default: 30s
+                    description: |-
+                      wait is how long the operator collects notifications after the first one becomes due. Items with
+                      Critical priority do not wait. Defaults to 30s. It must be between 1s and 10m, and shorter than
+                      retry.deadline.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: wait must be a duration such as 30s, between 1s and
+                        10m
+                      rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
+                        >= duration('1s') && duration(self) <= duration('10m')
+                type: object
               headline:
                 description: |-
                   headline is a CEL expression over `event` that replaces only the headline of a message, which
@@ -2264,6 +2317,23 @@ spec:
                 such as ada@example.com, when type is Email
               rule: '!has(self.recipients) || self.type != ''Email'' || self.recipients.all(a,
                 self.recipients[a].matches(''^[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+$''))'
+            - fieldPath: .grouping
+              message: grouping must only be set when type is Slack, MicrosoftTeams
+                or Email; webhooks and PagerDuty need one request per notification
+              rule: '!has(self.grouping) || self.type in [''Slack'', ''MicrosoftTeams'',
+                ''Email'']'
+            - fieldPath: .grouping
+              message: grouping must not be set when onAmbiguous is Hold, because
+                one ambiguous request would hold all notifications of the group; remove
+                one of the two
+              rule: '!has(self.grouping) || self.onAmbiguous != ''Hold'''
+            - fieldPath: .grouping.wait
+              message: grouping.wait must be shorter than retry.deadline, because
+                retries also wait for their group; set a shorter wait or a longer
+                deadline
+              rule: '!has(self.grouping) || ![self.grouping.wait, self.retry.deadline].all(d,
+                d.matches(''^([0-9.]+(ms|s|m|h))+$'')) || duration(self.grouping.wait)
+                < duration(self.retry.deadline)'
           status:
             default:
               observedGeneration: -1
@@ -3571,6 +3641,172 @@ spec:
           spec:
             description: spec defines the recurring task and its cron schedule.
             properties:
+              digest:
+                description: |-
+                  digest makes each item a summary of the items that are overdue or due soon, instead of a task.
+                  The operator completes it after its notifications are sent. With each, an entry's digest lists
+                  the items of its assignee. The template cannot have reminders, escalations or repeatEvery.
+                properties:
+                  namespaceSelector:
+                    description: |-
+                      namespaceSelector selects the namespaces whose items are listed. If omitted, only the schedule's
+                      own namespace is listed. An empty selector selects all namespaces. The manager flag
+                      --digest-namespaces must name the schedule's namespace; otherwise no digest is created.
+                    properties:
+                      matchExpressions:
+                        description: matchExpressions lists up to 32 requirements
+                          that an object's labels must meet.
+                        items:
+                          description: SelectorRequirement is a requirement on one
+                            label.
+                          properties:
+                            key:
+                              description: key is the label key.
+                              maxLength: 317
+                              minLength: 1
+                              type: string
+                            operator:
+                              description: operator is In, NotIn, Exists or DoesNotExist.
+                              enum:
+                              - In
+                              - NotIn
+                              - Exists
+                              - DoesNotExist
+                              type: string
+                            values:
+                              description: values lists up to 256 values for the In
+                                and NotIn operators.
+                              items:
+                                description: LabelValue is a label value of at most
+                                  63 characters.
+                                maxLength: 63
+                                minLength: 0
+                                type: string
+                              maxItems: 256
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - key
+                          - operator
+                          type: object
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      matchLabels:
+                        additionalProperties:
+                          description: LabelValue is a label value of at most 63 characters.
+                          maxLength: 63
+                          minLength: 0
+                          type: string
+                        description: matchLabels contains up to 32 labels that an
+                          object must have.
+                        maxProperties: 32
+                        type: object
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'namespaceSelector.matchLabels must contain valid label
+                        keys and values, for example team: shop'
+                      rule: '!has(self.matchLabels) || self.matchLabels.all(k, k.matches(''^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'')
+                        && self.matchLabels[k].matches(''^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$''))'
+                    - message: namespaceSelector.matchExpressions must have valid
+                        label keys, for example team
+                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                        e.key.matches(''^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$''))'
+                    - message: namespaceSelector.matchExpressions must have values
+                        for In and NotIn, and none for Exists and DoesNotExist
+                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                        (e.operator in [''In'', ''NotIn'']) == (has(e.values) && e.values.size()
+                        > 0))'
+                    - message: namespaceSelector.matchExpressions must have valid
+                        label values, for example shop
+                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                        !has(e.values) || e.values.all(v, v.matches(''^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'')))'
+                  selector:
+                    description: selector limits the digest to items with these labels.
+                      If omitted, all items are considered.
+                    properties:
+                      matchExpressions:
+                        description: matchExpressions lists up to 32 requirements
+                          that an object's labels must meet.
+                        items:
+                          description: SelectorRequirement is a requirement on one
+                            label.
+                          properties:
+                            key:
+                              description: key is the label key.
+                              maxLength: 317
+                              minLength: 1
+                              type: string
+                            operator:
+                              description: operator is In, NotIn, Exists or DoesNotExist.
+                              enum:
+                              - In
+                              - NotIn
+                              - Exists
+                              - DoesNotExist
+                              type: string
+                            values:
+                              description: values lists up to 256 values for the In
+                                and NotIn operators.
+                              items:
+                                description: LabelValue is a label value of at most
+                                  63 characters.
+                                maxLength: 63
+                                minLength: 0
+                                type: string
+                              maxItems: 256
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - key
+                          - operator
+                          type: object
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      matchLabels:
+                        additionalProperties:
+                          description: LabelValue is a label value of at most 63 characters.
+                          maxLength: 63
+                          minLength: 0
+                          type: string
+                        description: matchLabels contains up to 32 labels that an
+                          object must have.
+                        maxProperties: 32
+                        type: object
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'selector.matchLabels must contain valid label keys
+                        and values, for example team: shop'
+                      rule: '!has(self.matchLabels) || self.matchLabels.all(k, k.matches(''^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'')
+                        && self.matchLabels[k].matches(''^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$''))'
+                    - message: selector.matchExpressions must have valid label keys,
+                        for example team
+                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                        e.key.matches(''^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$''))'
+                    - message: selector.matchExpressions must have values for In and
+                        NotIn, and none for Exists and DoesNotExist
+                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                        (e.operator in [''In'', ''NotIn'']) == (has(e.values) && e.values.size()
+                        > 0))'
+                    - message: selector.matchExpressions must have valid label values,
+                        for example shop
+                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                        !has(e.values) || e.values.all(v, v.matches(''^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'')))'
+                  within:
+                    default: 30d
+                    description: |-
+                      within is how far ahead the digest looks for due times, in weeks, days, hours and minutes, for
+                      example 30d. Overdue items are always listed. Defaults to 30d. The maximum is 520w.
+                    maxLength: 16
+                    minLength: 2
+                    type: string
+                    x-kubernetes-validations:
+                    - message: within must be a period such as 30d or 2w, up to 520w
+                      rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
+                        && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
+                        <= 314496000
+                type: object
               each:
                 description: |-
                   each lists up to 200 entries, such as teams, that get a separate item at each due time. If
@@ -3975,6 +4211,12 @@ spec:
             - message: template.spec.title must be set
               rule: has(self.template) && has(self.template.spec) && has(self.template.spec.title)
                 && self.template.spec.title.size() > 0
+            - message: a digest is sent once, at its due time; remove reminders, escalations
+                and repeatEvery from template.spec, or remove digest
+              rule: '!has(self.digest) || !has(self.template) || !has(self.template.spec)
+                || (!has(self.template.spec.repeatEvery) && (!has(self.template.spec.reminders)
+                || self.template.spec.reminders.size() == 0) && (!has(self.template.spec.escalations)
+                || self.template.spec.escalations.size() == 0))'
           status:
             default:
               observedGeneration: -1

@@ -66,7 +66,7 @@ data:
         {
           "id": 1,
           "title": "Overdue items not notified",
-          "description": "Excludes notifications that are delayed by quiet hours or a suspended provider.",
+          "description": "Excludes notifications that are delayed by quiet hours, grouping or a suspended provider.",
           "type": "stat",
           "datasource": {
             "type": "prometheus",
@@ -85,7 +85,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "sum(max by (namespace, priority, reason) (workitem_items_untold{namespace=~\"$namespace\", reason!~\"ProviderSuspended|QuietHours\"})) or vector(0)",
+              "expr": "sum(max by (namespace, priority, reason) (workitem_items_untold{namespace=~\"$namespace\", reason!~\"ProviderSuspended|QuietHours|Grouping\"})) or vector(0)",
               "legendFormat": "items"
             }
           ],
@@ -128,7 +128,7 @@ data:
         {
           "id": 2,
           "title": "Oldest pending notification",
-          "description": "Excludes notifications that are delayed by quiet hours or a suspended provider.",
+          "description": "Excludes notifications that are delayed by quiet hours, grouping or a suspended provider.",
           "type": "stat",
           "datasource": {
             "type": "prometheus",
@@ -147,7 +147,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "max(workitem_notification_oldest_wait_seconds{namespace=~\"$namespace\", reason!~\"ProviderSuspended|QuietHours\"}) or vector(0)",
+              "expr": "max(workitem_notification_oldest_wait_seconds{namespace=~\"$namespace\", reason!~\"ProviderSuspended|QuietHours|Grouping\"}) or vector(0)",
               "legendFormat": "age"
             }
           ],
@@ -408,7 +408,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "max by (namespace, provider) (workitem_notification_oldest_wait_seconds{namespace=~\"$namespace\", reason!~\"ProviderSuspended|QuietHours\"})",
+              "expr": "max by (namespace, provider) (workitem_notification_oldest_wait_seconds{namespace=~\"$namespace\", reason!~\"ProviderSuspended|QuietHours|Grouping\"})",
               "legendFormat": "{{namespace}}/{{provider}}"
             }
           ],

@@ -322,7 +322,7 @@ mutations:
     protects: [I6, W3]
     mechanism: a claim is renewed while its request is in flight
     change: a claim is not renewed during its request
-    file: controllers/dispatcher/deliver.go
+    file: controllers/dispatcher/job.go
     old: err := r.claims.renew(bounded, j.held, j.outbox)
     new: err := bounded.Err()
     package: ./test/integration/delivery
@@ -332,7 +332,7 @@ mutations:
     protects: [I6]
     mechanism: a request is cancelled before its claim expires if renewal fails
     change: a request continues after its claim has expired
-    file: controllers/dispatcher/deliver.go
+    file: controllers/dispatcher/job.go
     old: |-
       cancel(errClaimLost)
       			return
@@ -427,8 +427,8 @@ mutations:
     mechanism: an unsent request does not affect the circuit breaker
     change: a slot released without a request counts as a success
     file: controllers/dispatcher/deliver.go
-    old: j.slot.Cancel()
-    new: 'r.observeResult(j, outcome.Result{Class: outcome.Accepted}, r.Clock.Now()); j.slot.Cancel()'
+    old: req.slot.Cancel()
+    new: 'r.observeResult(req, jobs[0], outcome.Result{Class: outcome.Accepted}, r.Clock.Now()); req.slot.Cancel()'
     package: ./controllers/dispatcher
     tests: ^TestUnusedSlotDoesNotAffectTheBreaker$
 
@@ -471,7 +471,7 @@ mutations:
     protects: [I6]
     mechanism: an outcome is written with the outbox resourceVersion that the holder last read
     change: an outcome is written with the latest resourceVersion and overwrites newer status
-    file: controllers/dispatcher/deliver.go
+    file: controllers/dispatcher/record.go
     old: |-
       updated, err := r.updateStatus(ctx, base, st)
     new: |-
@@ -503,7 +503,7 @@ mutations:
     protects: [I12]
     mechanism: a claim is not released after an ambiguous outcome
     change: the Lease is deleted as soon as an ambiguous outcome is recorded
-    file: controllers/dispatcher/deliver.go
+    file: controllers/dispatcher/record.go
     old: |-
       if err == nil {
       		r.reportOutcome(j, updated, res)
@@ -932,6 +932,108 @@ mutations:
     new: l.sleep(ctx, 0, r.confirmed)
     package: ./internal/notify/flowcontrol
     tests: ^TestOnlyTheFirstOfTwoRacingReservationsIsGranted$
+
+  # --- Grouped requests.
+
+  - name: outbox-not-locked
+    protects: [I5]
+    mechanism: only one goroutine of a process claims an outbox at a time
+    change: an outbox and its group can both use the process's claim
+    file: controllers/dispatcher/workers.go
+    old: return !wasLocked
+    new: return !wasLocked || true
+    package: ./controllers/dispatcher
+    tests: ^TestI5_OutboxHasOneJobPerProcess$
+
+  - name: member-listed-without-claim
+    protects: [I5, W3]
+    mechanism: the claim of each member is checked before a grouped request
+    change: only the claim of the first member is checked
+    file: controllers/dispatcher/deliver.go
+    old: j.hasClaim(r.Clock.Now())
+    new: jobs[0].hasClaim(r.Clock.Now())
+    package: ./controllers/dispatcher
+    tests: ^TestI5_MemberThatLostItsClaimIsNotListed$
+
+  - name: group-outlives-a-claim
+    protects: [I6]
+    mechanism: a grouped request is cancelled if any member loses its claim
+    change: a grouped request continues until all members have lost their claims
+    file: controllers/dispatcher/deliver.go
+    old: cancelOnLostClaims(ctx, jobs, 1)
+    new: cancelOnLostClaims(ctx, jobs, len(jobs))
+    package: ./controllers/dispatcher
+    tests: ^TestI6_LostClaimOfOneMemberCancelsTheRequest$
+
+  - name: outcome-on-one-member
+    protects: [I9, I12]
+    mechanism: each member records the outcome of a grouped request
+    change: only the first member records the outcome
+    file: controllers/dispatcher/deliver.go
+    old: r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now)
+    new: if j == sending[0] { r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now) }
+    package: ./controllers/dispatcher
+    tests: ^TestI12_EveryMemberRecordsTheOutcome$
+
+  - name: group-response-recorded
+    protects: [I4]
+    mechanism: the response to a grouped request is neither stored nor logged
+    change: each member stores the receiver's text, which may quote the answer links of the others
+    file: controllers/dispatcher/groupmessage.go
+    old: return outbox.GroupResult(send(ctx, req.sender, msg))
+    new: raw := send(ctx, req.sender, msg); res := outbox.GroupResult(raw); res.Message = raw.Message; return res
+    package: ./test/integration/delivery
+    tests: ^TestGrouping_ResponsesAreNeitherStoredNorLogged$/^Slack
+
+  - name: group-dead-lettered
+    protects: [I9]
+    mechanism: the members of a rejected group are retried
+    change: a rejection of the content dead-letters all members
+    file: internal/rules/outbox/group.go
+    old: '= outcome.FollowRetry, outcome.ReasonGroupRefused'
+    new: '= outcome.FollowDeadLetter, outcome.ReasonGroupRefused'
+    package: ./internal/rules/outbox
+    tests: ^TestGroupingAfterFailures$
+
+  - name: rejected-group-regrouped
+    protects: [I9]
+    mechanism: the members of a rejected group are sent individually
+    change: they form the same group again, until their retry deadline
+    file: internal/rules/outbox/group.go
+    old: 'a.Reason == outcome.ReasonGroupRefused || '
+    new: ''
+    package: ./internal/rules/outbox
+    tests: ^TestGroupingAfterFailures$
+
+  - name: partial-email-grouped
+    protects: [I12]
+    mechanism: a partly delivered email is resumed individually
+    change: it is grouped again, so the recipients who have it get a duplicate
+    file: internal/rules/outbox/group.go
+    old: 'HasPartialDelivery(&f.Outbox.Status) || '
+    new: ''
+    package: ./internal/rules/outbox
+    tests: ^TestGroupingAfterFailures$
+
+  - name: health-counts-members
+    protects: [I9]
+    mechanism: a grouped request counts once towards the provider's health
+    change: it counts once per member, so one rejection pauses the provider
+    file: controllers/dispatcher/deliver.go
+    old: req.slot.Release(res)
+    new: for _, j := range sending[1:] { r.observeResult(req, j, res, now) }; req.slot.Release(res)
+    package: ./test/integration/delivery
+    tests: ^TestGrouping_OneRejectionDoesNotPauseTheProvider$/^403,_shared$
+
+  - name: message-id-from-one-key
+    protects: [I9]
+    mechanism: the key of a grouped message is derived from all its members
+    change: the key is derived from the first member, so a mailbox may discard a different list
+    file: controllers/dispatcher/groupmessage.go
+    old: outbox.GroupID(keys)
+    new: outbox.GroupID(keys[:1])
+    package: ./test/integration/delivery
+    tests: ^TestGrouping_DifferentListsHaveDifferentMessageIDs$
 
   # --- User actions, incidents and restores.
 

@@ -90,7 +90,8 @@ func (g *claimedGroup) create(t *testing.T, obj client.Object) {
 func (g *claimedGroup) deleteLastClaim(t *testing.T) {
 	t.Helper()
 	ob := g.jobs[len(g.jobs)-1].outbox
-	if err := g.cluster.Delete(t.Context(), &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: ob.Namespace, Name: ob.Name}}); err != nil {
+	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: ob.Namespace, Name: ob.Name}}
+	if err := g.cluster.Delete(t.Context(), lease); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // keyless is the dialect of chat and email providers, none of which deduplicates.
@@ -21,17 +22,7 @@ func slack() *scenario {
 	return &scenario{
 		name: "slack",
 		setup: func(w *world) {
-			// Each read of the clock advances it by an hour, so that the rate limit never applies.
-			now := time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)
-			w.workspace = &channels.Workspace{Channels: []*channels.Channel{{ID: "C0OPS", Name: "ops"}}, Now: func() time.Time {
-				now = now.Add(time.Hour)
-				return now
-			}}
-			token := w.secret("bot", channels.Token)
-			start(w, w.workspace.PostMessage, func(p *v1alpha1.NotificationProvider) {
-				p.Spec.Type, p.Spec.OnEnd = v1alpha1.ProviderSlack, v1alpha1.EndTell
-				p.Spec.Slack = &v1alpha1.SlackProvider{TokenFrom: &token, Channel: "#ops"}
-			})
+			start(w, w.openWorkspace(), w.useSlackBot(), func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
 		},
 		actions: []action{{
 			description: "complete the item",
@@ -47,6 +38,25 @@ func slack() *scenario {
 		effects: map[string]int{callOverdue1: 1, callCleared1: 1},
 		verify:  checkResolvedInThread,
 		events:  []string{"create.events.Overdue", "create.events.Sent", "create.events.Completed", "create.events.Sent.2"}, dialects: keyless,
+	}
+}
+
+// openWorkspace creates the world's Slack workspace and returns the script of its API.
+func (w *world) openWorkspace() deliverytest.Script {
+	// Each read of the clock advances it by an hour, so that the rate limit never applies.
+	now := time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)
+	w.workspace = &channels.Workspace{Channels: []*channels.Channel{{ID: "C0OPS", Name: "ops"}}, Now: func() time.Time {
+		now = now.Add(time.Hour)
+		return now
+	}}
+	return w.workspace.PostMessage
+}
+
+// useSlackBot creates the Secret of a bot token, and returns the change that makes a provider post with it.
+func (w *world) useSlackBot() wrappers.ProviderChange {
+	token := w.secret("bot", channels.Token)
+	return func(p *v1alpha1.NotificationProvider) {
+		p.Spec.Type, p.Spec.Slack = v1alpha1.ProviderSlack, &v1alpha1.SlackProvider{TokenFrom: &token, Channel: "#ops"}
 	}
 }
 

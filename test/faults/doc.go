@@ -21,5 +21,9 @@
 // must record an attempt for each one. Three more follow a PagerDuty incident through the end of an acknowledgement, the
 // deletion of its item, and a restore.
 //
+// Two scenarios send the notifications of three items in two namespaces in one grouped request, which the receiver
+// accepts or rejects. Each member is checked like an individual notification. The members' concurrent requests are
+// numbered in the order of arrival, so "the second claim" is a point whichever member it is for.
+//
 // Finally, a new manager reconciles all worlds at once and must make no writes and no calls (I10).
 package faults

@@ -6,7 +6,6 @@ package faults
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -37,9 +36,16 @@ func (w *world) evaluate(ctx context.Context, rec *invariants.Recorder, trap *po
 	}
 	effects := map[string]int{}
 	for _, endpoint := range w.endpoints {
-		maps.Copy(effects, endpoint.EffectsByKey())
+		for keys, n := range endpoint.EffectsByKey() {
+			for key := range strings.SplitSeq(keys, points.KeySeparator) {
+				effects[key] += n
+			}
+		}
 	}
-	violations, err := rec.Check(ctx, invariants.World{Namespace: w.Namespace, Calls: w.Ledger.Calls(), Effects: effects})
+	calls, groupedCalls := w.Ledger.Calls()
+	violations, err := rec.Check(ctx, invariants.World{
+		Namespace: w.Namespace, Tenants: w.Namespaces()[1:], Calls: calls, GroupedCalls: groupedCalls, Effects: effects,
+	})
 	if err != nil {
 		v.addViolation("reading the history: %v", err)
 	}
@@ -59,7 +65,7 @@ func (w *world) evaluate(ctx context.Context, rec *invariants.Recorder, trap *po
 func (w *world) checkCalls(v *evaluation, state points.State, trap *points.Trap, subject *points.Manager) {
 	byName := map[string][]points.Arrival{}
 	for _, a := range w.Ledger.Arrivals() {
-		byName[points.CallName(a.Key)] = append(byName[points.CallName(a.Key)], a)
+		byName[a.Name] = append(byName[a.Name], a)
 	}
 	for what, calls := range byName {
 		baseline, allowed := w.scenario.calls[what], 0
@@ -113,14 +119,15 @@ func (w *world) explainsExtraCall(state points.State, trap *points.Trap, subject
 // checkEffects compares the effects with the baseline run. A provider that deduplicates must have one per key
 // regardless of the fault. Any other provider may have at most one per call that it received.
 func (w *world) checkEffects(v *evaluation, effects map[string]int) {
-	seen, got := map[string]int{}, map[string]int{}
+	seen, got, names := map[string]int{}, map[string]int{}, map[string]string{}
 	for _, a := range w.Ledger.Arrivals() {
+		names[a.Key] = a.Name
 		if a.Seen {
-			seen[points.CallName(a.Key)]++
+			seen[a.Name]++
 		}
 	}
 	for key, n := range effects {
-		got[points.CallName(key)] += n
+		got[names[key]] += n
 	}
 	for what, baseline := range w.scenario.effects {
 		least, most := min(baseline, 1), max(baseline, seen[what])

@@ -159,7 +159,9 @@ func clockJump(start, end time.Time) time.Duration {
 // forget releases a world's memory, which matters with thousands of worlds.
 func (s *suite) forget(w *world) {
 	w.Forget()
-	s.recorder.Forget(w.Namespace)
+	for _, namespace := range w.Namespaces() {
+		s.recorder.Forget(namespace)
+	}
 }
 
 // runOnce runs and evaluates a world.
@@ -197,6 +199,7 @@ func (w *world) interfere(r *wire.Request) error {
 	default:
 		return fmt.Errorf("no concurrent change is defined for %s", r.Resource)
 	}
+	obj.SetNamespace(r.Namespace)
 	return w.patch(obj, r.Name, touch)
 }
 

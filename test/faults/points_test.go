@@ -78,7 +78,10 @@ func (r *recording) add(scenario string, names []string) {
 	r.got[scenario] = slices.Compact(all)
 }
 
-var repeated = regexp.MustCompile(`\.[0-9]+$`)
+var (
+	repeated        = regexp.MustCompile(`\.[0-9]+$`)
+	deliveryRequest = regexp.MustCompile(`^call\.|^\w+\.(leases|notificationoutboxes)`)
+)
 
 // isPoint reports whether a manager's request is a point of the scenario. The first list and watch are points if the
 // scenario includes startup. The first renewal is a point if the call is deliberately slow; elsewhere a renewal only
@@ -88,6 +91,8 @@ func (s *scenario) isPoint(name string) bool {
 	switch verb, _, _ := strings.Cut(name, "."); {
 	case verb == "list" || verb == "watch":
 		return s.includesStartup && first
+	case s.isDeliveryOnly && !deliveryRequest.MatchString(name):
+		return false
 	case strings.HasPrefix(name, "get.secrets"):
 		// A scenario that includes startup always reads the Secret three times. More reads only indicate a slow
 		// machine.

@@ -51,6 +51,8 @@ type scenario struct {
 	leaderElection bool
 	// includesRenewal makes the renewal of a claim a point. In other scenarios a renewal only indicates a slow machine.
 	includesRenewal bool
+	// isDeliveryOnly limits the points to the calls and to the requests for Leases and outboxes.
+	isDeliveryOnly bool
 	// dialects are the provider's idempotency dialects. nil means all.
 	dialects []deliverytest.Dialect
 }
@@ -64,6 +66,8 @@ type action struct {
 
 // finalState is the expected result of a scenario.
 type finalState struct {
+	// items are the names of the items, if they are not just itemName.
+	items             []string
 	phase             v1alpha1.WorkItemPhase
 	occurrence, level int32
 	// intents are the item's notifications, and outboxes all outboxes, by name without the digest.
@@ -79,20 +83,27 @@ const itemName = "job"
 
 // check returns an error if s is not the final state.
 func (e finalState) check(s points.State) error {
-	item := s.Items[itemName]
-	if (item == nil) != e.isDeleted {
-		return fmt.Errorf("the item exists: %t", item != nil)
-	}
-	if item == nil {
-		return e.checkOutboxes(s)
-	}
-	st := &item.Status
-	if st.ObservedGeneration != item.Generation || st.Phase != e.phase || st.Occurrence != e.occurrence || st.EscalationLevel != e.level {
-		return fmt.Errorf("the item is %s %d/%d, observed %d of %d", st.Phase, st.Occurrence, st.EscalationLevel, st.ObservedGeneration, item.Generation)
+	names := e.items
+	if names == nil {
+		names = []string{itemName}
 	}
 	intents := map[string]v1alpha1.NotificationPhase{}
-	for _, in := range st.Notifications {
-		intents[points.Stem(in.OutboxName)] = in.Phase
+	for _, name := range names {
+		item := s.Items[name]
+		if (item == nil) != e.isDeleted {
+			return fmt.Errorf("the item %s exists: %t", name, item != nil)
+		}
+		if item == nil {
+			return e.checkOutboxes(s)
+		}
+		st := &item.Status
+		if st.ObservedGeneration != item.Generation || st.Phase != e.phase || st.Occurrence != e.occurrence || st.EscalationLevel != e.level {
+			return fmt.Errorf("the item %s is %s %d/%d, observed %d of %d",
+				name, st.Phase, st.Occurrence, st.EscalationLevel, st.ObservedGeneration, item.Generation)
+		}
+		for _, in := range st.Notifications {
+			intents[points.Stem(in.OutboxName)] = in.Phase
+		}
 	}
 	if !maps.Equal(intents, e.intents) {
 		return fmt.Errorf("the intents are %v", intents)

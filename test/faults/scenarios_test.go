@@ -49,7 +49,7 @@ func scenarios() []*scenario {
 	return []*scenario{
 		first(), slow(), rejected(), ambiguous(), takeover(), escalation(), reopened(),
 		completed(), completedMeanwhile(), deadLetter(), held(), lateProvider(), leader(), reminded(), incident(),
-		unacknowledged(), deleted(), restored(), slack(), teams(), email(),
+		unacknowledged(), deleted(), restored(), slack(), teams(), email(), group(), groupRejected(),
 	}
 }
 

@@ -4,6 +4,7 @@
 package faults
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -104,7 +105,7 @@ func (w *world) secret(name, value string) v1alpha1.SecretSource {
 
 // patch applies a merge patch without a resourceVersion.
 func (w *world) patch(obj client.Object, name, patch string) error {
-	obj.SetNamespace(w.Namespace)
+	obj.SetNamespace(cmp.Or(obj.GetNamespace(), w.Namespace))
 	obj.SetName(name)
 	// A provider script may still call this after the test's context is cancelled.
 	ctx, stop := framework.CleanupContext()
@@ -241,7 +242,7 @@ func (w *world) deliverLateRequest(ctx context.Context, trap *points.Trap, last 
 		return err
 	}
 	w.Journal.Add("the late request got status %d", status)
-	if err := w.worlds.CatchUp(ctx, w.Namespace); err != nil {
+	if err := w.CatchUp(ctx); err != nil {
 		return err
 	}
 	return w.awaitFinalState(ctx, last)

@@ -91,7 +91,7 @@ func (b *ObjectCache) store(obj any, exists bool) {
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	s := b.namespaceState(o.GetNamespace())
+	s := b.namespaceState(worldNamespaceOf(o.GetNamespace()))
 	if s == nil {
 		return
 	}
@@ -169,7 +169,16 @@ func (b *ObjectCache) Wait(ctx context.Context, namespace string, wanted func(St
 }
 
 // CatchUp waits until the cache contains everything that was committed in a world before the call.
-func (all *Worlds) CatchUp(ctx context.Context, namespace string) error {
+func (w *World) CatchUp(ctx context.Context) error {
+	for _, namespace := range w.Namespaces() {
+		if err := w.all.catchUp(ctx, namespace); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (all *Worlds) catchUp(ctx context.Context, namespace string) error {
 	wanted := map[string]string{}
 	for _, list := range []client.ObjectList{
 		&v1alpha1.WorkItemList{}, &v1alpha1.NotificationOutboxList{}, &v1alpha1.NotificationProviderList{}, &coordinationv1.LeaseList{},
@@ -186,7 +195,7 @@ func (all *Worlds) CatchUp(ctx context.Context, namespace string) error {
 			return err
 		}
 	}
-	_, err := all.ObjectCache.Wait(ctx, namespace, func(s State) error { return s.checkVersions(wanted) })
+	_, err := all.ObjectCache.Wait(ctx, worldNamespaceOf(namespace), func(s State) error { return s.checkVersions(wanted) })
 	return err
 }
 

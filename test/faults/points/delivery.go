@@ -23,9 +23,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// Arrival is a call that reached the network, and its result.
+// Arrival is a call that reached the network, and its result. A grouped request is one Arrival per member.
 type Arrival struct {
 	deliverytest.Call
+	// Name identifies the notification in every world of a scenario.
+	Name string
+	// IsGrouped is true for a member of a grouped request.
+	IsGrouped bool
 	// By is the identity of the manager that made it.
 	By string
 	// Fault is the fault that was injected into the call, if any.
@@ -57,12 +61,15 @@ func (l *Ledger) Arrivals() []Arrival {
 }
 
 // Calls returns the arrivals in the form in which an endpoint records them.
-func (l *Ledger) Calls() []deliverytest.Call {
-	var out []deliverytest.Call
+func (l *Ledger) Calls() (individual, grouped []deliverytest.Call) {
 	for _, a := range l.Arrivals() {
-		out = append(out, a.Call)
+		if a.IsGrouped {
+			grouped = append(grouped, a.Call)
+		} else {
+			individual = append(individual, a.Call)
+		}
 	}
-	return out
+	return individual, grouped
 }
 
 // forget releases the journal.
@@ -89,13 +96,12 @@ func (l *Ledger) WaitEnded(ctx context.Context) error {
 	}
 }
 
-func (l *Ledger) recordArrival(req *http.Request, body []byte) *Arrival {
+// recordArrival adds an arrival whose notification is identified, and fills in the details of its request.
+func (l *Ledger) recordArrival(a *Arrival, req *http.Request) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	a := &Arrival{By: req.UserAgent(), Call: deliverytest.Call{
-		Time: time.Now(), Method: req.Method, Path: req.URL.Path, Header: req.Header.Clone(), Body: body,
-		Key: keyOf(req.Header), WireKey: req.Header.Get("Idempotency-Key"), NthForKey: 1, Nth: len(l.calls) + 1,
-	}}
+	a.By, a.Time, a.Method, a.Path, a.Header = req.UserAgent(), time.Now(), req.Method, req.URL.Path, req.Header.Clone()
+	a.WireKey, a.NthForKey, a.Nth = req.Header.Get("Idempotency-Key"), 1, len(l.calls)+1
 	for _, other := range l.calls {
 		if other.Key == a.Key {
 			a.NthForKey++
@@ -104,7 +110,6 @@ func (l *Ledger) recordArrival(req *http.Request, body []byte) *Arrival {
 	l.calls = append(l.calls, a)
 	l.open++
 	l.journal.Add("request %d with %s to %s by %s", a.Nth, a.Key, a.Path, a.By)
-	return a
 }
 
 func (l *Ledger) end(a *Arrival, status int) {
@@ -119,10 +124,12 @@ func (l *Ledger) end(a *Arrival, status int) {
 	}
 }
 
-func (l *Ledger) recordFault(a *Arrival, fault Fault, seen bool) {
+func (l *Ledger) recordFault(arrivals []*Arrival, fault Fault, seen bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	a.Fault, a.Seen = fault, seen
+	for _, a := range arrivals {
+		a.Fault, a.Seen = fault, seen
+	}
 }
 
 // serve handles a call to a provider of any world.
@@ -136,18 +143,20 @@ func (all *Worlds) serve(w http.ResponseWriter, req *http.Request) {
 	if err != nil {
 		panic(http.ErrAbortHandler) // The client has disconnected.
 	}
-	frozen := body
-	if keyOf(req.Header) == "" {
-		if ob := all.notificationOf(req.Context(), world.Namespace, body); ob != nil {
-			req.Header.Set("Webhook-Id", ob.Spec.IdempotencyKey)
-			frozen = []byte(ob.Spec.Payload.Body)
-		}
+	c := &call{world: world, provider: all.gateway.Provider(), w: w, req: req, body: body}
+	var point string
+	point, c.arrivals = world.identifyNotifications(req, body)
+	for _, a := range c.arrivals {
+		world.Ledger.recordArrival(a, req)
 	}
-	c := &call{world: world, provider: all.gateway.Provider(), w: w, req: req, body: body, arrival: world.Ledger.recordArrival(req, frozen)}
-	defer func() { world.Ledger.end(c.arrival, c.status) }()
+	defer func() {
+		for _, a := range c.arrivals {
+			world.Ledger.end(a, c.status)
+		}
+	}()
 	m := world.manager(req.UserAgent())
 	if m != nil {
-		c.trap = m.Trace.reach(CallName(c.arrival.Key))
+		c.trap = m.Trace.reach(point)
 	}
 	if c.trap == nil {
 		c.forward(req.Context(), w)
@@ -156,23 +165,46 @@ func (all *Worlds) serve(w http.ResponseWriter, req *http.Request) {
 	c.injectFault(m) //nolint:contextcheck // The call of a process that crashes may outlive its request.
 }
 
-// notificationOf finds the outbox of a call by its body, for services that get no idempotency key header. Such a
-// service's additional fields precede the stored payload. It returns nil if no outbox matches, which the invariant
-// check then reports.
-func (all *Worlds) notificationOf(ctx context.Context, namespace string, body []byte) *v1alpha1.NotificationOutbox {
+// identifyNotifications returns the point name of a request, and an arrival for each notification in it. If the service
+// gets no idempotency key, it adds one to the request, so that the endpoint can count the effects.
+func (w *World) identifyNotifications(req *http.Request, body []byte) (point string, arrivals []*Arrival) {
+	if point, arrivals = w.identifyMembers(body); len(arrivals) > 0 {
+		keys := make([]string, len(arrivals))
+		for i, a := range arrivals {
+			keys[i] = a.Key
+		}
+		req.Header.Set("Webhook-Id", strings.Join(keys, KeySeparator))
+		return point, arrivals
+	}
+	if keyOf(req.Header) == "" {
+		if ob := w.notificationOf(req.Context(), body); ob != nil {
+			req.Header.Set("Webhook-Id", ob.Spec.IdempotencyKey)
+			body = []byte(ob.Spec.Payload.Body)
+		}
+	}
+	key := keyOf(req.Header)
+	return callName(key), []*Arrival{{Name: callName(key), Call: deliverytest.Call{Key: key, Body: body}}}
+}
+
+// notificationOf finds the outbox of a call by its body, for services that get no idempotency key header. It returns nil
+// if no outbox matches, which the invariant check then reports.
+func (w *World) notificationOf(ctx context.Context, body []byte) *v1alpha1.NotificationOutbox {
 	list := &v1alpha1.NotificationOutboxList{}
-	if err := all.Client.List(ctx, list, client.InNamespace(namespace)); err != nil {
+	if err := w.all.Client.List(ctx, list, client.InNamespace(w.Namespace)); err != nil {
 		return nil
 	}
 	for i := range list.Items {
-		if outbox.IsDormant(&list.Items[i]) {
-			continue // It has the same body as the normal resolve.
-		}
-		if frozen := strings.TrimPrefix(list.Items[i].Spec.Payload.Body, "{"); strings.HasSuffix(string(body), frozen) {
-			return &list.Items[i]
+		// A dormant outbox has the same body as the normal resolve.
+		if ob := &list.Items[i]; !outbox.IsDormant(ob) && hasPayloadOf(body, ob) {
+			return ob
 		}
 	}
 	return nil
+}
+
+// hasPayloadOf reports whether a request has the body of an outbox. A service's additional fields precede the stored payload.
+func hasPayloadOf(body []byte, ob *v1alpha1.NotificationOutbox) bool {
+	return strings.HasSuffix(string(body), strings.TrimPrefix(ob.Spec.Payload.Body, "{"))
 }
 
 // call is an in-flight call to a provider.
@@ -182,7 +214,7 @@ type call struct {
 	w        http.ResponseWriter
 	req      *http.Request
 	body     []byte
-	arrival  *Arrival
+	arrivals []*Arrival
 	trap     *Trap
 	// status is the response status, or 0 if there was no response.
 	status int
@@ -194,7 +226,7 @@ func (c *call) forward(ctx context.Context, w http.ResponseWriter) {
 	if c.trap != nil {
 		fault = c.trap.Fault
 	}
-	c.world.Ledger.recordFault(c.arrival, fault, true)
+	c.world.Ledger.recordFault(c.arrivals, fault, true)
 	req := c.req.Clone(ctx)
 	req.Body = io.NopCloser(bytes.NewReader(c.body))
 	recorder := &statusRecorder{ResponseWriter: w}
@@ -217,7 +249,7 @@ func (c *call) forwardAndDropResponse() (status int) {
 // injectFault applies the trap's fault to the call.
 func (c *call) injectFault(m *Manager) {
 	t := c.trap
-	c.world.Ledger.recordFault(c.arrival, t.Fault, false)
+	c.world.Ledger.recordFault(c.arrivals, t.Fault, false)
 	c.world.Journal.Add("%s hits fault %s at %s", m.Name, t.Fault, t.Point)
 	if code, plain := statusOf[t.Fault]; plain {
 		if code == http.StatusTooManyRequests {

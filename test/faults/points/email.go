@@ -72,7 +72,7 @@ func (w *World) handleEmail(ctx context.Context, path string, body []byte) (repl
 // holderOf returns the identity of the manager that holds a notification's claim, because an email does not identify
 // the process that sent it.
 func (w *World) holderOf(ctx context.Context, body []byte) string {
-	ob := w.all.notificationOf(ctx, w.Namespace, body)
+	ob := w.notificationOf(ctx, body)
 	if ob == nil {
 		return ""
 	}

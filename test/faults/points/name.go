@@ -124,8 +124,8 @@ func describeProviderStatus(r *wire.Request) string {
 	return p.Name
 }
 
-// CallName returns the point name of the call with the given idempotency key: its transition, occurrence and provider.
-func CallName(key string) string {
+// callName returns the point name of the call with the given idempotency key: its transition, occurrence and provider.
+func callName(key string) string {
 	if _, suffix, found := strings.Cut(key, ":status:"); found {
 		key = suffix
 	}

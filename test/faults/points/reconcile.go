@@ -51,8 +51,8 @@ func (all *Worlds) ReconcileAll(ctx context.Context, t *testing.T, namespaces ma
 	}
 	effects = SideEffects{}
 	for _, r := range m.Wire.Requests(isMutating) {
-		if namespaces[r.Namespace] {
-			effects[r.Namespace] = append(effects[r.Namespace], fmt.Sprintf("I10: a new manager with nothing to do made the request %s: %s", r.String(), r.Body))
+		if namespace := worldNamespaceOf(r.Namespace); namespaces[namespace] {
+			effects[namespace] = append(effects[namespace], fmt.Sprintf("I10: a new manager with nothing to do made the request %s: %s", r.String(), r.Body))
 		}
 	}
 	for namespace, n := range all.callsOf(namespaces) {
@@ -119,7 +119,7 @@ func (all *Worlds) expectedReconciles(ctx context.Context, namespaces map[string
 			if !ok {
 				return fmt.Errorf("%T is not a client.Object", o)
 			}
-			if namespaces[obj.GetNamespace()] {
+			if namespaces[worldNamespaceOf(obj.GetNamespace())] {
 				out[controller+" "+client.ObjectKeyFromObject(obj).String()] = true
 			}
 			return nil

@@ -58,6 +58,7 @@ func (t *Trace) WaitFor(ctx context.Context, names []string) error {
 func (t *Trace) reach(name string) *Trap {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	name = omitMemberNumber(name)
 	t.times[name]++
 	if n := t.times[name]; n > 1 {
 		name += "." + strconv.Itoa(n)

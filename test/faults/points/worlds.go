@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/controllers"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
@@ -45,9 +46,12 @@ type World struct {
 	// Ledger records every call to this world's providers.
 	Ledger *Ledger
 	all    *Worlds
+	// tenants are the namespaces that AddTenant has added.
+	tenants []*framework.Env
 
 	mu       sync.Mutex
 	managers map[string]*Manager
+	members  []*v1alpha1.NotificationOutbox
 }
 
 // Manager is a manager of a World.
@@ -104,6 +108,9 @@ func (w *World) Path(provider string) string { return w.Namespace + "/" + provid
 func (w *World) StartTracedManager(trap *Trap, opts ...framework.ManagerOption) *Manager {
 	w.T.Helper()
 	m := &Manager{Trace: &Trace{trap: trap, times: map[string]int{}, changed: make(chan struct{})}}
+	for _, tenant := range w.tenants {
+		opts = append(opts, framework.AlsoWatch(tenant))
+	}
 	w.BeginManager(append(opts, w.all.shareSchemeAndMapper(), framework.Unattended, framework.Prepare(func(started *framework.Manager) {
 		m.Manager = started
 		started.Above = func(wire, base http.RoundTripper) http.RoundTripper { return m.traceTransport(w.Journal, wire, base) }

@@ -6,8 +6,8 @@ package v1alpha1
 // LabelDigest marks an item that a schedule with spec.digest created. Its value is "true".
 const LabelDigest = GroupName + "/digest"
 
-// AnnotationDigestTime contains the time at which the planner read the items that a digest lists. The planner completes
-// and cancels only items that have both this annotation and LabelDigest.
+// AnnotationDigestTime contains the time at which the planner read the items that a digest lists. An item is a
+// digest only if it has both this annotation and LabelDigest.
 const AnnotationDigestTime = GroupName + "/digest-time"
 
 // Digest selects the items that a periodic summary lists.

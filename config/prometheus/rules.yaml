@@ -154,7 +154,7 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: A schedule or source is not creating WorkItems
+        summary: A schedule or source is not ready
         description: "{{ $value }} {{ $labels.kind }} objects{{ with $labels.namespace }} in namespace {{ . }}{{ end }} are not ready: {{ $labels.reason }}."
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemplannerstuck
     - alert: WorkItemSourceObjectsFailed

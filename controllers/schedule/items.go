@@ -94,12 +94,13 @@ func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem
 		return false, nil
 	}
 	if p.schedule.Spec.Digest != nil {
-		err = p.fillDigest(ctx, item, entry)
+		// Even a transient error is reported: a list that always times out would otherwise leave the schedule Ready.
+		if err := p.fillDigest(ctx, item, entry); err != nil {
+			p.recordRejection(item, "be created", err)
+			return false, nil
+		}
 	}
-	if err == nil {
-		err = p.client.Create(ctx, item)
-	}
-	switch {
+	switch err = p.client.Create(ctx, item); {
 	case err == nil:
 		logf.FromContext(ctx).Info("Created WorkItem", "workItem", klog.KObj(item), "dueTime", item.Spec.DueTime.Time)
 		p.items[item.Name] = item

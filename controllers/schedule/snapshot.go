@@ -15,14 +15,19 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
 // +kubebuilder:rbac:groups="",resources=namespaces,verbs=list
 
-// pageSize is the number of WorkItems per list request.
-const pageSize = 500
+const (
+	// pageSize is the number of WorkItems per list request.
+	pageSize = 500
+	// listTimeout leaves the reconcile enough time to report a list that is too slow.
+	listTimeout = kube.ReconcileTimeout * 4 / 5
+)
 
 // snapshot holds the items that the digests of one reconcile list, or the error that prevented reading them.
 type snapshot struct {
@@ -61,6 +66,8 @@ func (p *reconciliation) fillDigest(ctx context.Context, item *v1alpha1.WorkItem
 // listMatchingItems reads from the API server. A cache may be stale, or empty for a namespace that it could not list, and
 // the digest would then report that nothing is due.
 func (p *reconciliation) listMatchingItems(ctx context.Context, q *digest.Query) ([]v1alpha1.WorkItem, error) {
+	ctx, stop := context.WithTimeout(ctx, listTimeout)
+	defer stop()
 	scope, namespaces := p.schedule.Namespace, sets.New(p.schedule.Namespace)
 	if q.NamespaceSelector != nil {
 		selected, err := p.listNamespaces(ctx, q.NamespaceSelector)
@@ -78,15 +85,22 @@ func (p *reconciliation) listMatchingItems(ctx context.Context, q *digest.Query)
 		}
 		for i := range page.Items {
 			if item := &page.Items[i]; namespaces.Has(item.Namespace) && q.Matches(item, p.now) {
-				// A digest shows none of these fields, and all matching items are in memory at once.
-				item.ManagedFields, item.Annotations, item.Spec.Description, item.Status.Notifications = nil, nil, "", nil
-				items = append(items, *item)
+				items = append(items, trimForDigest(item))
 			}
 		}
 		if token = page.Continue; token == "" {
 			return items, nil
 		}
 	}
+}
+
+// trimForDigest drops the large fields that a digest does not show, because all matching items are in memory at once.
+func trimForDigest(item *v1alpha1.WorkItem) v1alpha1.WorkItem {
+	trimmed := *item
+	trimmed.ManagedFields, trimmed.Annotations, trimmed.OwnerReferences = nil, nil, nil
+	trimmed.Spec.Description, trimmed.Spec.Links, trimmed.Spec.Notify, trimmed.Spec.Reminders, trimmed.Spec.Escalations = "", nil, nil, nil, nil
+	trimmed.Status.Notifications = nil
+	return trimmed
 }
 
 func (p *reconciliation) listNamespaces(ctx context.Context, selector labels.Selector) (sets.Set[string], error) {

@@ -89,6 +89,6 @@ func SampleOutboxes() []client.Object {
 // UnsentDigest returns a digest named weekly that was due before all of SampleItems.
 func UnsentDigest() *v1alpha1.WorkItem {
 	item := wrappers.MakeWorkItem("weekly", "ops").Due(Now.Add(-24 * time.Hour)).Phase(v1alpha1.PhaseOverdue).Occurrence(1).Obj()
-	item.Labels = map[string]string{v1alpha1.LabelDigest: "true"}
+	wrappers.Digest(item)
 	return item
 }

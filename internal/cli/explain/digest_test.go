@@ -11,12 +11,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 func TestUndeliveredDigestIsExplained(t *testing.T) {
 	t.Parallel()
 	s := newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(413), 0).Reconcile()
-	s.Item.Labels = map[string]string{v1alpha1.LabelDigest: "true"}
+	wrappers.Digest(s.Item)
 	got := fmt.Sprint(explain.Build(&s.Snapshot))
 	if !strings.Contains(got, "is a digest") || !strings.Contains(got, "DeadLettered") || strings.Contains(got, "Complete or snooze") {
 		t.Errorf("undelivered: %s", got)

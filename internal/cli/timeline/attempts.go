@@ -54,12 +54,19 @@ func (t *builder) addAttempts(ob *v1alpha1.NotificationOutbox, label string) {
 		if a.Reason == v1alpha1.ReasonHolderLost {
 			f.Until = rangeEnd(f.Time.Time, latestLossTime(ob, all, i))
 		}
-		if i > 0 && a.Outcome == v1alpha1.OutcomeAccepted && all[i-1].Outcome == v1alpha1.OutcomeAmbiguous && a.Group == all[i-1].Group {
+		if i > 0 && a.Outcome == v1alpha1.OutcomeAccepted && all[i-1].Outcome == v1alpha1.OutcomeAmbiguous && hasSamePayload(ob, a, &all[i-1]) {
 			f.Detail += ", with the same key and payload as the previous attempt"
 		}
 		f.Detail += describeResponse(a)
 		t.addFact(f)
 	}
+}
+
+// hasSamePayload reports whether two attempts are known to have sent the same message. A lost attempt does not record
+// whether it was grouped.
+func hasSamePayload(ob *v1alpha1.NotificationOutbox, a, previous *v1alpha1.Attempt) bool {
+	mayHaveBeenGrouped := previous.Reason == v1alpha1.ReasonHolderLost && ob.Spec.Payload.Entry != nil
+	return a.Group == previous.Group && !mayHaveBeenGrouped
 }
 
 // describeRecipient returns " to RECIPIENT" if the provider has more than one recipient.

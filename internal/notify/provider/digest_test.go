@@ -27,7 +27,8 @@ func newDigestEvent(character string) (event message.Event, lines []string) {
 		lines = append(lines, fmt.Sprintf("- item %02d %s.", i, strings.Repeat(character, 90)))
 	}
 	item := wrappers.MakeWorkItem("weekly", "ops").Title(digestTitle).Description(strings.Join(lines, "\n")).Assignee("ada").Obj()
-	item.Labels, item.Spec.DueTime = map[string]string{v1alpha1.LabelDigest: "true"}, new(metav1.Unix(1796115600, 0))
+	wrappers.Digest(item)
+	item.Spec.DueTime = new(metav1.Unix(1796115600, 0))
 	event = message.NewEvent(item, &v1alpha1.Intent{Transition: v1alpha1.TransitionOverdue, Occurrence: 1, IdempotencyKey: "key"})
 	event.Data.Cluster, event.Data.AnswerURL = "prod-eu", "https://answers.example.com/a"
 	return event, lines

@@ -9,5 +9,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// IsDigest reports whether an item is a summary that a schedule with spec.digest created, rather than a task.
-func IsDigest(item metav1.Object) bool { return item.GetLabels()[v1alpha1.LabelDigest] == "true" }
+// IsDigest reports whether an item is a summary that a schedule with spec.digest created, rather than a task. The label
+// alone is not proof: a user may add it to a task, and older planners copy it from the template.
+func IsDigest(item metav1.Object) bool {
+	return item.GetLabels()[v1alpha1.LabelDigest] == "true" && item.GetAnnotations()[v1alpha1.AnnotationDigestTime] != ""
+}

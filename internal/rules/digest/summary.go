@@ -84,7 +84,7 @@ func (q *Query) formatTitle(entry v1alpha1.ScheduledFor, s Summary) string {
 // formatDescription returns the template's description, as many lines as fit, the remainder and the time of the snapshot.
 func (q *Query) formatDescription(sections []section, showAssignee bool, now time.Time) string {
 	text := ""
-	if introduction := truncate(strings.TrimSpace(q.schedule.Spec.Template.Spec.Description), maxIntroduction); introduction != "" {
+	if introduction := message.Shorten(strings.TrimSpace(q.schedule.Spec.Template.Spec.Description), maxIntroduction); introduction != "" {
 		text = introduction + "\n\n"
 	}
 	footer := "As of " + now.In(q.zone).Format("Mon 2 Jan 2006 15:04") + " (" + q.zone.String() + ")."
@@ -95,7 +95,7 @@ func (q *Query) formatDescription(sections []section, showAssignee bool, now tim
 	if total == 0 {
 		return text + "No items are overdue or due within " + formatPeriod(q.within) + ".\n\n" + footer
 	}
-	list, listed := q.formatList(sections, showAssignee, now, maxWeight-weigh(text+formatRemainder(total)+footer))
+	list, listed := q.formatList(sections, showAssignee, now, maxWeightedLength-weightedLength(text+formatRemainder(total)+footer))
 	if text += list; listed < total {
 		text += formatRemainder(total - listed)
 	}
@@ -117,7 +117,7 @@ func (q *Query) formatList(sections []section, showAssignee bool, now time.Time,
 			if i == 0 {
 				line = fmt.Sprintf("\n%s (%d)\n%s", s.heading, len(s.items), line)
 			}
-			if limit -= weigh(line); limit < 0 {
+			if limit -= weightedLength(line); limit < 0 {
 				break // The limit stays negative, so later sections are left out too.
 			}
 			out.WriteString(line)
@@ -128,10 +128,11 @@ func (q *Query) formatList(sections []section, showAssignee bool, now time.Time,
 }
 
 func (q *Query) formatLine(item *v1alpha1.WorkItem, showAssignee bool, now time.Time) string {
-	details := []string{"due " + q.formatTime(item.Spec.DueTime.Time, now)}
+	name := item.Name // Commands need it, and the items of one schedule have the same title.
 	if q.NamespaceSelector != nil {
-		details = append(details, "in "+item.Namespace)
+		name = item.Namespace + "/" + name
 	}
+	details := []string{name, "due " + q.formatTime(item.Spec.DueTime.Time, now)}
 	if assignee := toLine(item.Spec.Assignee, maxAssignee); showAssignee && assignee != "" {
 		details = append(details, assignee)
 	}
@@ -141,7 +142,7 @@ func (q *Query) formatLine(item *v1alpha1.WorkItem, showAssignee bool, now time.
 	if intent.IsAcknowledged(item) {
 		details = append(details, "acknowledged")
 	}
-	title := cmp.Or(toLine(item.Spec.Title, maxItemTitle), truncate(item.Name, maxItemTitle))
+	title := cmp.Or(toLine(item.Spec.Title, maxItemTitle), "Untitled")
 	return message.Bullet + title + " (" + strings.Join(details, ", ") + ")"
 }
 

@@ -16,6 +16,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 const day = 24 * time.Hour
@@ -72,15 +73,15 @@ func TestSummaryListsOverdueItemsFirst(t *testing.T) {
 	want.Description = `Please review.
 
 Overdue (2)
-• Renew • the certificate (due 28 Dec 2029 09:00)
-• Rotate (due Mon 7 Jan 09:00, Ada, acknowledged)
+• Renew • the certificate (item, due 28 Dec 2029 09:00)
+• Rotate (item, due Mon 7 Jan 09:00, Ada, acknowledged)
 
 Due within 30 days (2)
-• item (due Tue 8 Jan 09:00)
-• Upgrade (due Wed 6 Feb 09:00)
+• Untitled (item, due Tue 8 Jan 09:00)
+• Upgrade (item, due Wed 6 Feb 09:00)
 
 Snoozed (1)
-• Audit (due Sat 5 Jan 09:00, snoozed until Fri 8 Mar 09:00)
+• Audit (item, due Sat 5 Jan 09:00, snoozed until Fri 8 Mar 09:00)
 
 As of Mon 7 Jan 2030 09:00 (Europe/Berlin).`
 	if got != want {
@@ -101,7 +102,7 @@ func TestSummaryOmitsItemsThatDoNotMatch(t *testing.T) {
 		newItem("completed", 0, func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }),
 		newItem("deleted", 0, func(item *v1alpha1.WorkItem) { item.DeletionTimestamp = &metav1.Time{Time: now} }),
 		newItem("foreign", 0, func(item *v1alpha1.WorkItem) { item.Namespace = "bank" }),
-		newItem("digest", 0, func(item *v1alpha1.WorkItem) { item.Labels = map[string]string{v1alpha1.LabelDigest: "true"} }),
+		newItem("digest", 0, wrappers.Digest),
 		newItem("unselected", 0, func(item *v1alpha1.WorkItem) { item.Labels = map[string]string{"private": ""} }),
 	)
 	want := digest.Summary{
@@ -110,6 +111,14 @@ func TestSummaryOmitsItemsThatDoNotMatch(t *testing.T) {
 	}
 	if got != want {
 		t.Errorf("got %+v\nwant %+v", got, want)
+	}
+}
+
+func TestTheLabelAloneDoesNotMakeATaskADigest(t *testing.T) {
+	t.Parallel()
+	task := newItem("Renew", 0, func(item *v1alpha1.WorkItem) { item.Labels = map[string]string{v1alpha1.LabelDigest: "true"} })
+	if got := summarize(t, newSchedule(), v1alpha1.ScheduledFor{}, task); got.Overdue != 1 {
+		t.Errorf("the task is not listed: %+v", got)
 	}
 }
 
@@ -153,7 +162,7 @@ func TestSummaryIsValidAndAccountsForEveryItem(t *testing.T) {
 			if isTooLong || forbidden.MatchString(got.Title+got.Description) {
 				t.Errorf("%q: admission would reject %+v", unit, got)
 			}
-			remainder := fmt.Sprintf("… and %d more.", total-strings.Count(got.Description, ", in shop)\n"))
+			remainder := fmt.Sprintf("… and %d more.", total-strings.Count(got.Description, " (shop/item, due "))
 			if !strings.HasSuffix(got.Title, ": 6 overdue, 294 due within 30 days") || !strings.Contains(got.Description, remainder) {
 				t.Errorf("%q: want the counts and %q in %+v", unit, remainder, got)
 			}

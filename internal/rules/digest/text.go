@@ -10,14 +10,16 @@ import (
 	"unicode"
 	"unicode/utf16"
 	"unicode/utf8"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-// maxWeight is the limit of a description, as measured by weigh.
-const maxWeight = 4096
+// maxWeightedLength is the limit of a description, as measured by weightedLength.
+const maxWeightedLength = 4096
 
-// weigh returns the length of text with a surcharge for characters outside ASCII. The API server counts characters, but
+// weightedLength returns the length of text with a surcharge for characters outside ASCII. The API server counts characters, but
 // Slack may count six bytes for each UTF-16 unit, and a message that is too long loses its end, with the remainder count.
-func weigh(text string) int {
+func weightedLength(text string) int {
 	weight := 0
 	for _, r := range text {
 		if r < utf8.RuneSelf {
@@ -41,15 +43,7 @@ func toLine(text string, limit int) string {
 		}
 		return r
 	}, text)
-	return truncate(strings.Join(strings.Fields(text), " "), limit)
-}
-
-// truncate shortens text to at most limit characters, of which the last is an ellipsis.
-func truncate(text string, limit int) string {
-	if runes := []rune(text); len(runes) > limit {
-		return strings.TrimSpace(string(runes[:limit-1])) + "…"
-	}
-	return text
+	return message.Shorten(strings.Join(strings.Fields(text), " "), limit)
 }
 
 // formatPeriod formats a period in the largest of days, hours and minutes that divides it.

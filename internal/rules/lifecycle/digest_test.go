@@ -11,6 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 func TestDigest_OnlyIncidentsGetAFollowUp(t *testing.T) {
@@ -28,7 +29,7 @@ func TestDigest_OnlyIncidentsGetAFollowUp(t *testing.T) {
 		"acknowledged": {acknowledged(v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue}), nil},
 	} {
 		obj := item().Due(noon).Notify("pager").Obj()
-		obj.Labels = map[string]string{v1alpha1.LabelDigest: "true"}
+		wrappers.Digest(obj)
 		obj = reconciled(t, obj, lifecycle.Facts{Providers: providers})
 		outboxes := outboxesOf(obj, outboxChanges{"Overdue/hook": sent, "Overdue/pager": sent})
 		c.change(&obj.Spec)

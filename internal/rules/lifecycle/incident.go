@@ -137,8 +137,8 @@ func newIncidents(f Facts, d Decision, intents []v1alpha1.Intent) incidents {
 }
 
 // findCapabilities returns the capabilities of a trigger's provider. An incident must be resolved even if its provider
-// has since been deleted, unshared or given another type. A digest gets no other follow-up: it is not a task, so its end
-// is no news.
+// has since been deleted, unshared or given another type. A digest gets no other follow-up: it is not a task, so its
+// completion needs no notification.
 func findCapabilities(f Facts, trigger *v1alpha1.Intent) intent.Capabilities {
 	provider := f.Providers[trigger.ProviderName]
 	if trigger.IncidentKey != "" && !provider.OpensIncidents {

@@ -43,13 +43,13 @@ func ClassifyDigests(items map[string]*v1alpha1.WorkItem) map[string]DigestState
 	entryOf := func(name string) string { return name[:len(name)-len(nameTimeLayout)] }
 	latest := map[string]string{}
 	for name, item := range items {
-		if isPlannedDigest(item) {
+		if apiutil.IsDigest(item) {
 			latest[entryOf(name)] = max(latest[entryOf(name)], name)
 		}
 	}
 	states := map[string]DigestState{}
 	for name, item := range items {
-		if !isPlannedDigest(item) || !lifecycle.IsActive(item) {
+		if !apiutil.IsDigest(item) || !lifecycle.IsActive(item) {
 			continue
 		}
 		switch reason := notifiedReason(item); {
@@ -64,12 +64,6 @@ func ClassifyDigests(items map[string]*v1alpha1.WorkItem) map[string]DigestState
 		}
 	}
 	return states
-}
-
-// isPlannedDigest reports whether FillDigest created an item. The label alone is not proof: a user may add it to a task,
-// and older planners copy it from the template.
-func isPlannedDigest(item *v1alpha1.WorkItem) bool {
-	return apiutil.IsDigest(item) && item.Annotations[v1alpha1.AnnotationDigestTime] != ""
 }
 
 // notifiedReason returns the reason of an item's Notified condition, or "" if the status is behind the spec, which may

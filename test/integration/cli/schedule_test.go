@@ -92,7 +92,7 @@ func TestDigestPreview(t *testing.T) {
 		s.Spec.Each, s.Spec.Digest = nil, &v1alpha1.Digest{NamespaceSelector: selector}
 	})
 	const counts = "1 overdue, 0 due within 30 days"
-	term.expect("kubectl workitem schedule preview selecting", 0, counts, "in "+term.Namespace)
+	term.expect("kubectl workitem schedule preview selecting", 0, counts, "("+term.Namespace+"/")
 	term.expect("kubectl get workitemschedule weekly-deadlines -o yaml | kubectl workitem schedule preview -f -", 0, counts)
 	term.expect("kubectl workitem schedule run-now weekly-deadlines", 0, counts, "Renew the certificate", "nothing was created or sent")
 	if items := term.Items(); len(items) != 1 {

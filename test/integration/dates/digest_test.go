@@ -4,6 +4,7 @@
 package dates
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"strings"
@@ -161,7 +162,7 @@ func TestDigest_IsSentAndCompleted(t *testing.T) {
 		t.Errorf("the digest is %+v %+v", item.Labels, item.Spec)
 	}
 	body := string(env.AwaitCalls(chat, 1)[0].Body)
-	if !strings.Contains(body, "Renew the certificate") || !strings.Contains(body, "in "+other.Namespace+", Ada") {
+	if !strings.Contains(body, "Renew the certificate ("+other.Namespace+"/renew, due ") || !strings.Contains(body, ", Ada)") {
 		t.Errorf("the message is %s", body)
 	}
 	if lines := m.ErrorLog(); len(lines) > 0 {
@@ -193,6 +194,16 @@ func TestDigest_ListsOnlyItsOwnNamespaceUnlessAllowed(t *testing.T) {
 	}
 }
 
+// slowNamespaces is a client whose lists of Namespaces time out.
+type slowNamespaces struct{ client.Client }
+
+func (c slowNamespaces) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	if list.GetObjectKind().GroupVersionKind().Kind == "NamespaceList" {
+		return context.DeadlineExceeded
+	}
+	return c.Client.List(ctx, list, options...)
+}
+
 func TestDigest_IsNotCreatedFromAnIncompleteList(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -202,8 +213,11 @@ func TestDigest_IsNotCreatedFromAnIncompleteList(t *testing.T) {
 	p.expectStalled(dueOn(1), v1alpha1.ReasonItemRefused, "requires the planner to list Namespaces")
 	expectStates(env, "")
 
+	p.client = slowNamespaces{env.Client}
+	p.expectStalled(dueOn(1).Add(time.Minute), v1alpha1.ReasonItemRefused, "deadline exceeded")
+
 	p.client = env.Client
-	p.expectReady(dueOn(1).Add(time.Minute))
+	p.expectReady(dueOn(1).Add(2 * time.Minute))
 	expectStates(env, "Active")
 }
 

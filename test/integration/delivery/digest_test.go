@@ -22,7 +22,7 @@ func TestDigestIsReportedIfUndeliveredAndEndsSilently(t *testing.T) {
 	hook := env.Provider("hook", deliverytest.AlwaysStatus(200), func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
 	env.Provider("rejecting", deliverytest.AlwaysStatus(413))
 	env.Item("weekly", wrappers.DueIn(-time.Minute), wrappers.Notify("hook", "rejecting"), func(item *v1alpha1.WorkItem) {
-		item.Labels = map[string]string{v1alpha1.LabelDigest: "true"}
+		wrappers.Digest(item)
 	})
 	if body := string(env.AwaitCalls(hook, 1)[0].Body); !strings.Contains(body, `"digest":true`) {
 		t.Errorf("the event has no marker: %s", body)

@@ -52,6 +52,12 @@ func Due(t time.Time) ItemChange {
 // DueIn sets spec.dueTime relative to now.
 func DueIn(d time.Duration) ItemChange { return Due(time.Now().Add(d)) }
 
+// Digest marks an item as a digest, as the planner does.
+func Digest(item *v1alpha1.WorkItem) {
+	metav1.SetMetaDataLabel(&item.ObjectMeta, v1alpha1.LabelDigest, "true")
+	metav1.SetMetaDataAnnotation(&item.ObjectMeta, v1alpha1.AnnotationDigestTime, "2026-12-01T09:00:00Z")
+}
+
 // Notify sets spec.notify.
 func Notify(providers ...string) ItemChange {
 	return func(item *v1alpha1.WorkItem) { item.Spec.Notify = Targets(providers) }

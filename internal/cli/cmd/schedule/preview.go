@@ -76,7 +76,7 @@ func printPreview(ctx context.Context, f *cmdutil.Factory, c client.Client, s *v
 	if err != nil {
 		return fmt.Errorf("schedule %s cannot create digests: %s", name, term.Sanitize(err.Error()))
 	}
-	reportObstacle(f, s)
+	warnIfNotSent(f, s)
 	now := f.Clock.Now()
 	items, err := listDigestItems(ctx, f, c, s.Namespace, query)
 	if err != nil {
@@ -98,8 +98,8 @@ func printPreview(ctx context.Context, f *cmdutil.Factory, c client.Client, s *v
 	return nil
 }
 
-// reportObstacle reports why the operator does not, or may not, send what the preview shows.
-func reportObstacle(f *cmdutil.Factory, s *v1alpha1.WorkItemSchedule) {
+// warnIfNotSent reports why the operator does not, or may not, send what the preview shows.
+func warnIfNotSent(f *cmdutil.Factory, s *v1alpha1.WorkItemSchedule) {
 	switch stalled := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionStalled); {
 	case stalled != nil && stalled.Status == metav1.ConditionTrue:
 		f.Warn("the schedule is Stalled, so this digest may not be sent", errors.New(stalled.Message))

@@ -21,7 +21,8 @@ import (
 const (
 	// groupPrefix begins the name under which a group is reconciled. No outbox has a slash in its name.
 	groupPrefix = "group/"
-	// memberPoll is how long a member is ready before it reports a delay by the rate limit, which costs a write.
+	// memberPoll is how often a member that is ready is reconciled. From the first of these reconciles, it may report
+	// a delay by the rate limit, which costs a write.
 	memberPoll = time.Minute
 )
 
@@ -49,7 +50,7 @@ func isGroupName(name types.NamespacedName) bool { return strings.HasPrefix(name
 // notifications, so that an outage costs few of them an attempt and the response can be recorded.
 func (r *Reconciler) findGroup(f outbox.Facts) groupKey {
 	wait, isGrouped := outbox.GroupingWait(f)
-	if !isGrouped {
+	if !isGrouped || f.IsItemLive { // A group decides from the cache, which does not show this item's intent yet.
 		return noGroup
 	}
 	grouper, isSupported := providertypes.GrouperOf(f.Provider)

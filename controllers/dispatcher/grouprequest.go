@@ -104,7 +104,7 @@ func (r *Reconciler) attemptGroup(ctx context.Context, name types.NamespacedName
 	j, err := r.claimMember(ctx, first, req.slot.Reservation)
 	if j == nil {
 		req.slot.Cancel()
-		r.groups.Contest(name, r.Clock.Now())
+		r.groups.Contest(name, r.Clock.Now()) // The delay also keeps denied claims from being tried in a tight loop.
 		return err
 	}
 	if rank > 0 {

@@ -20,8 +20,8 @@ const (
 	// outboxes and delivery attempts, these writes can wait. The limit keeps their share small on a busy API server,
 	// and two are enough to saturate the CPUs of an idle one.
 	maxConcurrentReports = 2
-	// reportRetrySpacing is the interval between the timed retries of deferred reports. They are only a fallback, for a
-	// Reconciler that was not set up with a manager.
+	// reportRetrySpacing is the interval between the timed retries of deferred reports. They are only a fallback: a free slot
+	// usually enqueues the item much sooner.
 	reportRetrySpacing = time.Second
 )
 

@@ -28,6 +28,9 @@ type rateLimit struct {
 	// limit is nil if the provider has no rate limit.
 	limit  *v1alpha1.RateLimit
 	ledger ratelimit.Ledger
+	// started has the actual starts of this process's requests. One may be much later than its reservation, because
+	// the other claims of a grouped request follow it.
+	started ratelimit.Ledger
 	// unconfirmed has this process's reservations that the watch has not delivered yet, by ID.
 	unconfirmed map[string]*Reservation
 	// jitter, in [0, 1), changes with each reservation, so that replicas rarely claim at the same moment.
@@ -112,13 +115,22 @@ func (s *Slot) awaitReservation(ctx context.Context) bool {
 	l.mu.Lock()
 	r.confirm(l.clock.Now())
 	wait := max(r.sendAt.Sub(l.clock.Now()), 0)
-	if rl := r.rateLimit; wait == 0 && rl.limit != nil {
-		rl.ledger.Postpone(*rl.limit, l.clock.Now()) // The other claims of a grouped request follow its reservation.
-	}
 	s.granted = s.granted.Add(wait) // The wait is not part of the time that preparing a request takes.
 	l.offerSlots(s.owner, 1)
 	l.unlock()
-	return r.isGranted && (wait == 0 || l.sleep(ctx, wait, nil))
+	return r.isGranted && (wait == 0 || l.sleep(ctx, wait, nil)) && s.awaitStart(ctx)
+}
+
+// awaitStart delays a request that would exceed the rate limit because it, or an earlier one, is late.
+func (s *Slot) awaitStart(ctx context.Context) bool {
+	r, l := s.Reservation, s.limiter
+	l.mu.Lock()
+	now := l.clock.Now()
+	at, ok := r.rateLimit.started.Reserve(*cmp.Or(r.rateLimit.limit, r.limit), now)
+	wait := at.Sub(now)
+	s.granted = s.granted.Add(wait)
+	l.mu.Unlock()
+	return ok && (wait == 0 || l.sleep(ctx, wait, nil))
 }
 
 // EstimateBacklog returns about how long the rate limit of a provider delays its queue; 0 if the limit

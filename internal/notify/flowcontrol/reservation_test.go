@@ -83,6 +83,26 @@ func TestThreeReplicasKeepTheTeamsLimit(t *testing.T) {
 	})
 }
 
+// The other claims of a grouped request follow its reservation, and may take as long as several intervals.
+func TestALateRequestKeepsItsDistanceFromTheNextOne(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		b, p := newFixture(t), wrappers.MakeProvider("chat", "ops").Type(v1alpha1.ProviderSlack).Obj()
+		provider.ApplyDefaults(p)
+		late := b.mustAcquire(p, "late", 16)
+		b.ObserveReservation(late.Reservation.ID, false)
+		time.Sleep(2 * time.Second)
+		next := b.mustAcquire(p, "next", 16)
+		b.ObserveReservation(next.Reservation.ID, false)
+		b.mustStart(next)
+		first := time.Now()
+		b.mustStart(late)
+		if gap := time.Since(first); gap < time.Second {
+			t.Errorf("the requests are %s apart, at a limit of one per second", gap)
+		}
+	})
+}
+
 func TestReservationSurvivesRemovalOfTheLimit(t *testing.T) {
 	t.Parallel()
 	b, p := newFixture(t), newHourlyProvider()

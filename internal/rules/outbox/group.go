@@ -39,20 +39,26 @@ func GroupingWait(f Facts) (wait time.Duration, isGrouped bool) {
 	return f.Provider.Spec.Grouping.Wait.Duration, true
 }
 
-// mayCauseFailure reports whether earlier attempts suggest that the receiver fails on a notification's content.
+// mayCauseFailure reports whether earlier attempts suggest that the receiver fails on a notification's content. One
+// unclear response is enough, because three would hold all members of the group; see duplicateLimits.
 func mayCauseFailure(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider) bool {
 	failures := 0
 	for i := range st.History {
 		a := &st.History[i]
-		if a.Reason == outcome.ReasonGroupRefused || providerhealth.IsPermanentRejection(a.Reason) {
+		if a.Reason == outcome.ReasonGroupRefused || a.Reason == outcome.ReasonUnclearAnswer || providerhealth.IsPermanentRejection(a.Reason) {
 			return true
 		}
-		isInterrupted := a.Reason == outcome.ReasonCancelled || a.Reason == v1alpha1.ReasonHolderLost
-		if wasRejected(a) || (a.Outcome == v1alpha1.OutcomeAmbiguous && !isInterrupted) {
+		if mayDependOnContent(a) {
 			failures++
 		}
 	}
 	return failures >= maxGroupedFailures && !providerhealth.IsFixedSinceAttempt(st, provider)
+}
+
+// mayDependOnContent reports whether an attempt failed in a way that the content of its message can cause.
+func mayDependOnContent(a *v1alpha1.Attempt) bool {
+	isInterrupted := a.Reason == outcome.ReasonCancelled || a.Reason == v1alpha1.ReasonHolderLost
+	return wasRejected(a) || (a.Outcome == v1alpha1.OutcomeAmbiguous && !isInterrupted)
 }
 
 // GroupID identifies a grouped message by the idempotency keys of its members, in any order. It reveals neither the

@@ -54,6 +54,7 @@ func TestGroupingAfterFailures(t *testing.T) {
 		"two failed logins":        {repeat(2, httpcall.FromStatus(401)), true},
 		"three server errors":      {repeat(3, httpcall.FromStatus(500)), false},
 		"three denials":            {repeat(3, httpcall.FromStatus(403)), false},
+		"an unclear response":      {repeat(1, httpcall.FromStatus(999)), false},
 		"rejected content":         {repeat(1, httpcall.FromStatus(400)), false},
 		"rejected, then throttled": {[]outcome.Result{httpcall.FromStatus(413), httpcall.FromStatus(429)}, false},
 		"partly delivered":         {repeat(1, partial), false},
@@ -81,15 +82,15 @@ func TestGroupingWaitDependsOnPriorityAndEntry(t *testing.T) {
 	}
 }
 
-func TestARejectedGroupUsesUpNoRetryDeadline(t *testing.T) {
+func TestFailuresThatAnotherMemberMayCauseUseUpNoRetryDeadline(t *testing.T) {
 	t.Parallel()
-	f := newGroupMember(httpcall.FromStatus(400))
-	st := &f.Outbox.Status
-	if at, isRunning := outbox.RetryDeadline(st, f.Provider.Spec.Retry, f.Now); isRunning || st.NextAttemptTime == nil {
-		t.Errorf("the deadline is %s, and the next attempt at %s", at, st.NextAttemptTime)
-	}
-	if last := st.LastAttempt; last.Reason != outcome.ReasonGroupRefused || last.Group != "1f" {
-		t.Errorf("the attempt is %+v", last)
+	for status, shouldRun := range map[int]bool{400: false, 403: false, 500: false, 429: true} {
+		f := newGroupMember(httpcall.FromStatus(status))
+		st := &f.Outbox.Status
+		_, isRunning := outbox.RetryDeadline(st, f.Provider.Spec.Retry, f.Now)
+		if isRunning != shouldRun || st.NextAttemptTime == nil || st.LastAttempt.Group != "1f" {
+			t.Errorf("HTTP %d: the deadline runs: %t; the status is %+v", status, isRunning, st)
+		}
 	}
 }
 

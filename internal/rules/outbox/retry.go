@@ -19,6 +19,11 @@ import (
 
 // scheduleRetry sets nextAttemptTime after a failed attempt, and pauses the retry deadline if the provider needs a fix.
 func scheduleRetry(st *v1alpha1.NotificationOutboxStatus, key string, provider *v1alpha1.NotificationProvider, res outcome.Result, now, claimEnds time.Time) {
+	if last := st.LastAttempt; last.Group != "" && mayDependOnContent(last) {
+		// Another member may be at fault, so the retry deadline starts again with the next attempt. After a few such
+		// failures, that attempt is an individual one.
+		st.RetryStartTime = nil
+	}
 	policy := provider.Spec.Retry
 	delay := Backoff(policy, key, st.Attempts)
 	switch {
@@ -33,9 +38,6 @@ func scheduleRetry(st *v1alpha1.NotificationOutboxStatus, key string, provider *
 	case res.Follow == outcome.FollowDisable:
 		st.ExcusedSince = apiutil.Timestamp(now)
 		return
-	case res.Reason == outcome.ReasonGroupRefused:
-		// The members now queue for the rate limit one by one, which must not use up their retry deadlines.
-		st.RetryStartTime = nil
 	case res.RetryAfter > 0 && res.Class == outcome.Rejected:
 		delay = max(delay, ratelimit.RetryAfter(policy, res.RetryAfter))
 	}

@@ -60,15 +60,6 @@ func (l *Ledger) Reserve(limit v1alpha1.RateLimit, now time.Time) (at time.Time,
 	return at, at.Sub(now) <= MaxWait
 }
 
-// Postpone records that a request starts at a later time than it was scheduled for, so that the next one keeps its
-// distance. Other replicas do not learn of it.
-func (l *Ledger) Postpone(limit v1alpha1.RateLimit, start time.Time) {
-	l.Next(limit)
-	if last := len(l.scheduled) - 1; last >= 0 {
-		l.scheduled[last] = datetime.Later(l.scheduled[last], start)
-		l.refilled = datetime.Later(l.refilled, start.Add(Interval(limit)))
-	}
-}
 
 // Next returns the earliest time for another request. It may be in the past.
 func (l *Ledger) Next(limit v1alpha1.RateLimit) time.Time {

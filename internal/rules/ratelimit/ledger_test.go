@@ -71,14 +71,3 @@ func TestChangedLimitAppliesAtOnce(t *testing.T) {
 	}
 }
 
-func TestALateRequestPostponesTheNextOne(t *testing.T) {
-	t.Parallel()
-	limit := newLimit(60, time.Minute, 1)
-	var ledger ratelimit.Ledger
-	ledger.Reserve(limit, noon)
-	start := noon.Add(700 * time.Millisecond)
-	ledger.Postpone(limit, start)
-	if got, want := ledger.Next(limit), start.Add(time.Second); !got.Equal(want) {
-		t.Errorf("the next request is at %s, want %s", got, want)
-	}
-}

@@ -156,7 +156,7 @@ spec:
         description: '{{ $value }} {{ $labels.kind }} objects{{ with $labels.namespace
           }} in namespace {{ . }}{{ end }} are not ready: {{ $labels.reason }}.'
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemplannerstuck
-        summary: A schedule or source is not creating WorkItems
+        summary: A schedule or source is not ready
       expr: max by (kind, namespace, reason) (workitem_planner_not_ready) > 0
       for: 15m
       labels:

@@ -128,7 +128,7 @@ func (r *Reconciler) launchRequest(ctx context.Context, req *providerRequest, jo
 	} else {
 		req.sender, req.secrets, req.timeout = ep.Sender, ep.Secrets, ep.Timeout
 	}
-	r.workers.launch(func(ctx context.Context) { r.deliver(ctx, req, jobs) }) //nolint:contextcheck // The request outlives this reconcile; the worker pool cancels it.
+	r.workers.launch(func(ctx context.Context) { r.deliver(ctx, req, jobs) })
 }
 
 // requiredSecretFreshness returns how old the Secrets of a request may be. After a configuration change they must be

@@ -156,7 +156,7 @@ func TestI6_LostClaimOfOneMemberCancelsTheRequest(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := newClaimedGroup(t)
 		g.deliver(t, func(ctx context.Context, _ delivery.Message) outcome.Result {
-			g.deleteLastClaim(t)
+			g.deleteLastClaim(t) //nolint:contextcheck // The deletion is not part of the request.
 			<-ctx.Done()
 			if cause := context.Cause(ctx); !errors.Is(cause, errPreempted) {
 				t.Errorf("the request ended with %q, want %q", cause, errPreempted)

@@ -5,7 +5,6 @@ package dispatcher
 
 import (
 	"context"
-	"sort"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
@@ -37,14 +36,12 @@ func countListable(members []outbox.Facts) int {
 	for i := range entries {
 		entries[i] = newEntry(members[i].Outbox, members[i].Item, outbox.CurrentRecipient(members[i]))
 	}
-	n := sort.Search(len(entries), func(last int) bool {
-		_, fits := grouper.RenderGroup(provider, message.Group{Transition: members[0].Outbox.Spec.Transition, Entries: entries[:last+1]})
-		return !fits
-	})
-	if n < outbox.MinGroupSize {
-		return 1
+	for n := len(entries); n >= outbox.MinGroupSize; n-- {
+		if _, fits := grouper.RenderGroup(provider, message.Group{Transition: members[0].Outbox.Spec.Transition, Entries: entries[:n]}); fits {
+			return n
+		}
 	}
-	return n
+	return 1
 }
 
 // sendGroup sends one message that lists the outboxes of several jobs.

@@ -92,6 +92,9 @@ func (r *Reconciler) keepClaimRenewed(ctx context.Context, j *job, cancel contex
 // hasClaim reports whether the job may still be part of a request (I5).
 func (j *job) hasClaim(now time.Time) bool { return j.claim.Err() == nil && j.held.isTrusted(now) }
 
+// isPreempted reports whether another process has taken over the claim.
+func (j *job) isPreempted() bool { return errors.Is(context.Cause(j.claim), errPreempted) }
+
 // endJob returns an outbox to its own reconciles.
 func (r *Reconciler) endJob(j *job) {
 	j.stopRenewing()

@@ -5,7 +5,6 @@ package dispatcher
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -76,7 +75,7 @@ func (r *Reconciler) rebase(ctx context.Context, j *job, res outcome.Result) (*v
 // abortAttempt ends a job without a request. The claim is kept until the status records that, because a replica that
 // took over earlier would count a lost attempt (I8).
 func (r *Reconciler) abortAttempt(ctx context.Context, j *job) {
-	if errors.Is(context.Cause(j.claim), errPreempted) {
+	if j.isPreempted() {
 		return // The new holder may be sending, and this write must not look like the end of its request.
 	}
 	r.retryWrite(context.WithoutCancel(ctx), j, "KeptBack", func(ctx context.Context, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {

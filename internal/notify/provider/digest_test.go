@@ -38,8 +38,12 @@ func TestDigestHasItsTitleAndListAndNothingOfATask(t *testing.T) {
 	t.Parallel()
 	event, lines := newDigestEvent("x")
 	for _, spec := range []v1alpha1.NotificationProviderSpec{
-		{}, {Text: "'a'"}, {Text: `'a\nb'`}, {Text: `event.data.title + '\n' + event.data.description`},
-		{Headline: "'a'"}, {Headline: "'" + strings.Repeat("a", 3000) + "'.replace('a', 'aaaaaa')"},
+		{},
+		{Text: "'a'"},
+		{Text: `'a\nb'`},
+		{Text: `event.data.title + '\n' + event.data.description`},
+		{Headline: "'a'"},
+		{Headline: "'" + strings.Repeat("a", 3000) + "'.replace('a', 'aaaaaa')"},
 	} {
 		for _, spec.Type = range humanTypes {
 			body := renderBody(t, spec, event)

@@ -5,6 +5,7 @@ package message
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -42,7 +43,7 @@ func (e *Event) truncateList(fits func() bool) {
 	note := fmt.Sprintf("… The list is too long for this message. To see the rest, run: kubectl get workitem %s -n %s -o yaml",
 		e.Data.Name, e.Data.Namespace)
 	lines := strings.SplitAfter(e.Data.Description, "\n")
-	for kept := len(lines) - 1; kept >= 0; kept-- {
+	for kept := range slices.Backward(lines) {
 		if e.Data.Description = strings.Join(lines[:kept], "") + note; fits() {
 			return
 		}

@@ -60,7 +60,6 @@ func (l *Ledger) Reserve(limit v1alpha1.RateLimit, now time.Time) (at time.Time,
 	return at, at.Sub(now) <= MaxWait
 }
 
-
 // Next returns the earliest time for another request. It may be in the past.
 func (l *Ledger) Next(limit v1alpha1.RateLimit) time.Time {
 	if limit != l.limit {

@@ -70,4 +70,3 @@ func TestChangedLimitAppliesAtOnce(t *testing.T) {
 		t.Errorf("after raising the limit the wait is %s", wait)
 	}
 }
-

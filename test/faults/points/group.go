@@ -18,7 +18,7 @@ import (
 )
 
 const (
-	// MemberPrefix, followed by a number, is the name of an item whose notification may be grouped.
+	// MemberPrefix precedes the number in the name of an item whose notification may be grouped.
 	MemberPrefix = "member-"
 	// KeySeparator joins the keys of a grouped request's members to the key under which its endpoint counts effects.
 	KeySeparator = ","

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -126,14 +127,14 @@ func (p *steppedPlanner) awaitState(now time.Time, name string, want v1alpha1.Wo
 }
 
 // expectStates checks the states of all items in the namespace, in the order of their names.
-func expectStates(env *framework.Env, want string) {
+func expectStates(env *framework.Env, want ...string) {
 	env.T.Helper()
 	var states []string
 	for _, item := range env.Items() {
 		states = append(states, string(item.Spec.Wanted()))
 	}
-	if got := strings.Join(states, " "); got != want {
-		env.T.Fatalf("the items %v are %q, want %q", itemNames(env), got, want)
+	if !slices.Equal(states, want) {
+		env.T.Fatalf("the items %v are %q, want %q", itemNames(env), states, want)
 	}
 }
 
@@ -185,7 +186,7 @@ func TestDigest_ListsOnlyItsOwnNamespaceUnlessAllowed(t *testing.T) {
 	editReviewSchedule(env, func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Digest.NamespaceSelector = selectTestNamespace(other) })
 	p.expectStalled(dueOn(1), v1alpha1.ReasonDigestNotAllowed, "add "+env.Namespace+" to the planner's --digest-namespaces")
 	p.reconcileAt(dueOn(2))
-	expectStates(env, "Active Active")
+	expectStates(env, "Active", "Active")
 
 	p.allowed = []string{env.Namespace}
 	p.expectReady(dueOn(2).Add(time.Hour))
@@ -211,7 +212,7 @@ func TestDigest_IsNotCreatedFromAnIncompleteList(t *testing.T) {
 	env.Allow("planner", rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{"*"}, Verbs: []string{"*"}})
 	p.allowed, p.client = []string{env.Namespace}, env.As("system:serviceaccount:"+env.Namespace+":planner")
 	p.expectStalled(dueOn(1), v1alpha1.ReasonItemRefused, "requires the planner to list Namespaces")
-	expectStates(env, "")
+	expectStates(env)
 
 	p.client = slowNamespaces{env.Client}
 	p.expectStalled(dueOn(1).Add(time.Minute), v1alpha1.ReasonItemRefused, "deadline exceeded")
@@ -282,7 +283,7 @@ func TestDigest_StaysOpenUntilItIsSent(t *testing.T) {
 		return item.Status.Phase == v1alpha1.PhaseCompleted
 	})
 	p.expectReady(item.Status.TransitionTime.Add(24 * time.Hour))
-	expectStates(env, "")
+	expectStates(env)
 }
 
 func TestDigest_FailureIsReportedUntilTheNextDigest(t *testing.T) {
@@ -356,7 +357,7 @@ func TestDigest_LatestOfEachEntryReplacesUnsentOnes(t *testing.T) {
 	if conditions := p.reconcileAt(dueOn(5)); !meta.IsStatusConditionTrue(conditions, v1alpha1.ConditionMissedTimes) {
 		t.Errorf("after an outage, the conditions are %+v", conditions)
 	}
-	expectStates(env, "Cancelled Active Active Active Active") // Two digests of ada, one of bob, and the tasks.
+	expectStates(env, "Cancelled", "Active", "Active", "Active", "Active") // Two digests of ada, one of bob, and the tasks.
 	spec := env.GetItem(recurrence.ItemName("review", "ada", dueOn(5))).Spec
 	if spec.Title != "Deadlines (ada@example.com): 1 overdue, 0 due within 30 days" || !strings.Contains(spec.Description, "Renew") {
 		t.Errorf("the digest must list one task and no digest: %+v", spec)
@@ -380,7 +381,7 @@ func TestDigest_TasksAreNeverFinished(t *testing.T) {
 	p.expectReady(dueOn(3))
 	editReviewSchedule(env, func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Digest = nil })
 	p.expectReady(dueOn(4))
-	expectStates(env, "Active Active Active Active")
+	expectStates(env, "Active", "Active", "Active", "Active")
 
 	m := env.StartManager()
 	if unsent := env.AwaitAllSent(itemNames(env), framework.Soon); len(unsent) > 0 {
@@ -388,7 +389,7 @@ func TestDigest_TasksAreNeverFinished(t *testing.T) {
 	}
 	m.Stop()
 	p.expectReady(dueOn(4))
-	expectStates(env, "Active Active Completed Active")
+	expectStates(env, "Active", "Active", "Completed", "Active")
 }
 
 func TestDigest_IsSentAfterItsScheduleIsDeleted(t *testing.T) {
@@ -436,5 +437,5 @@ func TestDigest_InvalidSpecIsRejectedOrReported(t *testing.T) {
 
 	p := newSteppedPlanner(env, func(s *spec) { s.Digest.Selector = requiring("example..com/team", "In", "shop") })
 	p.expectStalled(dueOn(1), v1alpha1.ReasonScheduleInvalid, "digest.selector")
-	expectStates(env, "")
+	expectStates(env)
 }

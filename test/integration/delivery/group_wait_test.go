@@ -114,18 +114,21 @@ func TestGrouping_ReleasedBacklogIsGrouped(t *testing.T) {
 		release func(*storm, *skewedClock)
 	}{
 		"suspension ends": {
-			[]wrappers.ProviderChange{wrappers.Suspended}, v1alpha1.ReasonProviderSuspended,
+			[]wrappers.ProviderChange{wrappers.Suspended},
+			v1alpha1.ReasonProviderSuspended,
 			func(s *storm, _ *skewedClock) { s.ChangeProvider("ops", resumeProvider) },
 		},
 		"grouping is enabled for existing outboxes": {
-			[]wrappers.ProviderChange{wrappers.Suspended, removeGrouping}, v1alpha1.ReasonProviderSuspended,
+			[]wrappers.ProviderChange{wrappers.Suspended, removeGrouping},
+			v1alpha1.ReasonProviderSuspended,
 			func(s *storm, _ *skewedClock) {
 				s.ChangeProvider("ops", groupFor(shortWait))
 				s.ChangeProvider("ops", resumeProvider)
 			},
 		},
 		"quiet hours end": {
-			[]wrappers.ProviderChange{quietNow()}, v1alpha1.ReasonQuietHours,
+			[]wrappers.ProviderChange{quietNow()},
+			v1alpha1.ReasonQuietHours,
 			func(s *storm, clk *skewedClock) {
 				clk.step(3 * time.Hour)
 				s.ChangeProvider("ops", wrappers.MaxInFlight(8)) // Timers do not follow the clock step.

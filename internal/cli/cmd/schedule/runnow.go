@@ -53,26 +53,31 @@ creates each digest at its due time, so that the list is current.`,
 			}
 			return printPreview(cmd.Context(), f, c, s)
 		}
-		due, err := recurrence.UpcomingDueTime(s, f.Clock.Now())
-		if err != nil {
-			return fmt.Errorf("schedule %s cannot create items: %w", s.Name, err)
-		}
-		var errs []error
-		for _, entry := range recurrence.Entries(s) {
-			item, operation, err := createIfMissing(cmd.Context(), c, recurrence.NewItem(s, entry, due))
-			if err == nil {
-				err = output.Print(f, operation, item)
-			}
-			if err != nil {
-				errs = append(errs, err)
-			}
-		}
-		if len(errs) == 0 {
-			f.Notef("due %s", printers.Timestamp(&metav1.Time{Time: due}))
-		}
-		return utilerrors.NewAggregate(errs)
+		return createNextItems(cmd.Context(), f, c, s, output)
 	}
 	return cmd
+}
+
+// createNextItems creates and prints the items of a schedule's next due time.
+func createNextItems(ctx context.Context, f *cmdutil.Factory, c client.Client, s *v1alpha1.WorkItemSchedule, output *printers.ObjectOutput) error {
+	due, err := recurrence.UpcomingDueTime(s, f.Clock.Now())
+	if err != nil {
+		return fmt.Errorf("schedule %s cannot create items: %w", s.Name, err)
+	}
+	var errs []error
+	for _, entry := range recurrence.Entries(s) {
+		item, operation, err := createIfMissing(ctx, c, recurrence.NewItem(s, entry, due))
+		if err == nil {
+			err = output.Print(f, operation, item)
+		}
+		if err != nil {
+			errs = append(errs, err)
+		}
+	}
+	if len(errs) == 0 {
+		f.Notef("due %s", printers.Timestamp(&metav1.Time{Time: due}))
+	}
+	return utilerrors.NewAggregate(errs)
 }
 
 // createIfMissing creates an item, or returns the existing one.

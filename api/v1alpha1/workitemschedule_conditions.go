@@ -16,6 +16,6 @@ const (
 	ReasonItemRefused = "ItemRefused"
 	// ReasonDigestNotAllowed means that spec.digest.namespaceSelector is set, but --digest-namespaces does not name the schedule's namespace.
 	ReasonDigestNotAllowed = "DigestNotAllowed"
-	// ReasonDigestNotSent means that a notification of the latest digest finished without being sent.
+	// ReasonDigestNotSent means that a notification of the latest digest finished without being sent or has no outbox.
 	ReasonDigestNotSent = "DigestNotSent"
 )

@@ -86,8 +86,7 @@ func (p *reconciliation) findDigestProblem() (reason, message string) {
 		return v1alpha1.ReasonNobodyToNotify, "digests are created but not sent: add a provider to spec.template.spec.notify"
 	case len(p.failedDigests) > 0:
 		name := slices.Min(p.failedDigests)
-		return v1alpha1.ReasonDigestNotSent, "the digest " + name + " was not sent to every provider: replay its notification or cancel it; " +
-			"for the cause, run " + apiutil.PluginCommand(namespace, "explain "+name)
+		return v1alpha1.ReasonDigestNotSent, "the digest " + name + " was not sent to every provider; for the cause and the remedy, run " + apiutil.PluginCommand(namespace, "explain "+name)
 	}
 	return "", ""
 }

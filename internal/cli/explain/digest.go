@@ -19,7 +19,7 @@ func (e explainer) explainDigest() Finding {
 		return finding
 	}
 	finding.Why += "It has the phase Overdue until its notifications are sent."
-	finding.Next = "The operator completes it after that, or cancels it when its schedule creates the next digest."
+	finding.Next = "While its schedule exists, the operator completes it after that, or cancels it when the next digest is created."
 	finding.Do = "Nothing for the item itself. Completing it would stop its unsent notifications."
 	return finding
 }

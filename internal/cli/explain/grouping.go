@@ -37,7 +37,8 @@ func (e explainer) explainGroupWait(f outbox.Facts) (Finding, bool) {
 	case e.Now.Sub(since) < longest:
 		return Finding{
 			State: Expected, Why: "The notification has been ready to be sent since " + e.formatTime(end) + ".",
-			Next: "It is sent when the rate limit allows. A large group takes several messages.", Do: "Nothing. Check again in a minute.",
+			Next: "It is sent when the rate limit allows. If the operator has restarted, it first waits for its group again.",
+			Do:   "Nothing. Check again in a minute.",
 		}, true
 	}
 	return Finding{}, false

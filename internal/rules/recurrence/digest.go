@@ -32,7 +32,8 @@ const (
 	DigestSent
 	// DigestReplaced means that the digest is unsent and its entry has a later one, so it must be cancelled.
 	DigestReplaced
-	// DigestFailed means that a notification finished without being sent. The digest stays open, so that it can be replayed.
+	// DigestFailed means that a notification finished without being sent, or has no outbox. The digest stays open, so
+	// that it can still be sent.
 	DigestFailed
 )
 
@@ -52,12 +53,14 @@ func ClassifyDigests(items map[string]*v1alpha1.WorkItem) map[string]DigestState
 		if !apiutil.IsDigest(item) || !lifecycle.IsActive(item) {
 			continue
 		}
+		// A digest that a user has reopened and snoozed still reports its previous notifications.
+		isDue := item.Status.Phase == v1alpha1.PhaseOverdue
 		switch reason := notifiedReason(item); {
-		case reason == v1alpha1.ReasonAllSent:
+		case isDue && reason == v1alpha1.ReasonAllSent:
 			states[name] = DigestSent
 		case name != latest[entryOf(name)]:
 			states[name] = DigestReplaced
-		case reason == v1alpha1.ReasonNotAllSent:
+		case isDue && reason == v1alpha1.ReasonNotAllSent, meta.IsStatusConditionFalse(item.Status.Conditions, v1alpha1.ConditionReady):
 			states[name] = DigestFailed
 		default:
 			states[name] = DigestWaiting

@@ -261,13 +261,16 @@ func TestDigest_StaysOpenUntilItIsSent(t *testing.T) {
 	env.StartManager()
 	p.expectReady(dueOn(1))
 	env.AwaitReported(nameOn(1), v1alpha1.NotificationRecorded, 1) // The provider is missing.
-	p.expectReady(dueOn(1))
+	p.expectStalled(dueOn(1), v1alpha1.ReasonDigestNotSent, nameOn(1))
 	expectStates(env, "Active")
 
 	now := time.Now().UTC()
 	quiet := wrappers.Quiet(now.Add(-time.Hour).Format("15:04"), now.Add(time.Hour).Format("15:04"))
 	chat := env.Provider("chat", deliverytest.AlwaysStatus(http.StatusOK), quiet)
 	env.EventuallyOutbox(env.OutboxOf(nameOn(1), "chat").Name, "waits", framework.Soon, framework.HasReason(v1alpha1.ReasonQuietHours))
+	env.EventuallyItem(nameOn(1), "is ready", framework.Soon, func(item *v1alpha1.WorkItem) bool {
+		return meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionReady)
+	})
 	editReviewSchedule(env, func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Suspend = true })
 	p.expectReady(dueOn(2))
 	expectStates(env, "Active")

@@ -13,29 +13,21 @@ const AnnotationDigestTime = GroupName + "/digest-time"
 // Digest selects the items that a periodic summary lists.
 type Digest struct {
 	// within is how far ahead the digest looks for due times, in weeks, days, hours and minutes, for
-	// example 30d. Overdue items are always listed. Defaults to 30d. The maximum is 520w.
+	// example 30d. Overdue items are always listed. Defaults to 30d. It must be between 1m and 520w.
 	// +optional
 	// +kubebuilder:default="30d"
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=16
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$') && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 <= 314496000`,message="within must be a period such as 30d or 2w, up to 520w"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$') && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 <= 314496000`,message="within must be a period such as 30d or 2w, between 1m and 520w"
 	Within string `json:"within,omitempty"`
 
 	// selector limits the digest to items with these labels. If omitted, all items are considered.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule=`!has(self.matchLabels) || self.matchLabels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.matchLabels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))`,message="selector.matchLabels must contain valid label keys and values, for example team: shop"
-	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, e.key.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))`,message="selector.matchExpressions must have valid label keys, for example team"
-	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, (e.operator in ['In', 'NotIn']) == (has(e.values) && e.values.size() > 0))`,message="selector.matchExpressions must have values for In and NotIn, and none for Exists and DoesNotExist"
-	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, !has(e.values) || e.values.all(v, v.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')))`,message="selector.matchExpressions must have valid label values, for example shop"
 	Selector *Selector `json:"selector,omitempty"`
 
 	// namespaceSelector selects the namespaces whose items are listed. If omitted, only the schedule's
 	// own namespace is listed. An empty selector selects all namespaces. The manager flag
 	// --digest-namespaces must name the schedule's namespace; otherwise no digest is created.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule=`!has(self.matchLabels) || self.matchLabels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.matchLabels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))`,message="namespaceSelector.matchLabels must contain valid label keys and values, for example team: shop"
-	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, e.key.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))`,message="namespaceSelector.matchExpressions must have valid label keys, for example team"
-	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, (e.operator in ['In', 'NotIn']) == (has(e.values) && e.values.size() > 0))`,message="namespaceSelector.matchExpressions must have values for In and NotIn, and none for Exists and DoesNotExist"
-	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, !has(e.values) || e.values.all(v, v.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')))`,message="namespaceSelector.matchExpressions must have valid label values, for example shop"
 	NamespaceSelector *Selector `json:"namespaceSelector,omitempty"`
 }

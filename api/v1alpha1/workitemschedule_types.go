@@ -122,7 +122,7 @@ type ScheduledFor struct {
 
 // WorkItemScheduleSpec defines a recurring task and its cron schedule.
 // +kubebuilder:validation:XValidation:rule="has(self.template) && has(self.template.spec) && has(self.template.spec.title) && self.template.spec.title.size() > 0",message="template.spec.title must be set"
-// +kubebuilder:validation:XValidation:rule="!has(self.digest) || !has(self.template) || !has(self.template.spec) || (!has(self.template.spec.repeatEvery) && (!has(self.template.spec.reminders) || self.template.spec.reminders.size() == 0) && (!has(self.template.spec.escalations) || self.template.spec.escalations.size() == 0))",message="a digest is sent once, at its due time; remove reminders, escalations and repeatEvery from template.spec, or remove digest"
+// +kubebuilder:validation:XValidation:rule="!has(self.digest) || !has(self.template) || !has(self.template.spec) || (!has(self.template.spec.repeatEvery) && (!has(self.template.spec.reminders) || self.template.spec.reminders.size() == 0) && (!has(self.template.spec.escalations) || self.template.spec.escalations.size() == 0))",message="template.spec must not have reminders, escalations or repeatEvery when digest is set, because a digest is sent once; remove them"
 type WorkItemScheduleSpec struct {
 	// schedule is a cron expression for the due times, with the five fields minute, hour, day of
 	// month, month and day of week. For example, `0 9 15 1,4,7,10 *` is 09:00 on the 15th of January,

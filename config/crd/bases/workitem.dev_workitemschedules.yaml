@@ -130,24 +130,6 @@ spec:
                         maxProperties: 32
                         type: object
                     type: object
-                    x-kubernetes-validations:
-                    - message: 'namespaceSelector.matchLabels must contain valid label
-                        keys and values, for example team: shop'
-                      rule: '!has(self.matchLabels) || self.matchLabels.all(k, k.matches(''^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'')
-                        && self.matchLabels[k].matches(''^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$''))'
-                    - message: namespaceSelector.matchExpressions must have valid
-                        label keys, for example team
-                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
-                        e.key.matches(''^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$''))'
-                    - message: namespaceSelector.matchExpressions must have values
-                        for In and NotIn, and none for Exists and DoesNotExist
-                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
-                        (e.operator in [''In'', ''NotIn'']) == (has(e.values) && e.values.size()
-                        > 0))'
-                    - message: namespaceSelector.matchExpressions must have valid
-                        label values, for example shop
-                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
-                        !has(e.values) || e.values.all(v, v.matches(''^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'')))'
                   selector:
                     description: selector limits the digest to items with these labels.
                       If omitted, all items are considered.
@@ -202,36 +184,20 @@ spec:
                         maxProperties: 32
                         type: object
                     type: object
-                    x-kubernetes-validations:
-                    - message: 'selector.matchLabels must contain valid label keys
-                        and values, for example team: shop'
-                      rule: '!has(self.matchLabels) || self.matchLabels.all(k, k.matches(''^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'')
-                        && self.matchLabels[k].matches(''^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$''))'
-                    - message: selector.matchExpressions must have valid label keys,
-                        for example team
-                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
-                        e.key.matches(''^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$''))'
-                    - message: selector.matchExpressions must have values for In and
-                        NotIn, and none for Exists and DoesNotExist
-                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
-                        (e.operator in [''In'', ''NotIn'']) == (has(e.values) && e.values.size()
-                        > 0))'
-                    - message: selector.matchExpressions must have valid label values,
-                        for example shop
-                      rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
-                        !has(e.values) || e.values.all(v, v.matches(''^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'')))'
                   within:
                     default: 30d
                     description: |-
                       within is how far ahead the digest looks for due times, in weeks, days, hours and minutes, for
-                      example 30d. Overdue items are always listed. Defaults to 30d. The maximum is 520w.
+                      example 30d. Overdue items are always listed. Defaults to 30d. It must be between 1m and 520w.
                     maxLength: 16
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: within must be a period such as 30d or 2w, up to 520w
+                    - message: within must be a period such as 30d or 2w, between
+                        1m and 520w
                       rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
                         && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
+                        >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                         <= 314496000
                 type: object
               each:
@@ -638,8 +604,8 @@ spec:
             - message: template.spec.title must be set
               rule: has(self.template) && has(self.template.spec) && has(self.template.spec.title)
                 && self.template.spec.title.size() > 0
-            - message: a digest is sent once, at its due time; remove reminders, escalations
-                and repeatEvery from template.spec, or remove digest
+            - message: template.spec must not have reminders, escalations or repeatEvery
+                when digest is set, because a digest is sent once; remove them
               rule: '!has(self.digest) || !has(self.template) || !has(self.template.spec)
                 || (!has(self.template.spec.repeatEvery) && (!has(self.template.spec.reminders)
                 || self.template.spec.reminders.size() == 0) && (!has(self.template.spec.escalations)

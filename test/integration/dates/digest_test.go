@@ -410,35 +410,12 @@ func TestDigest_IsSentAfterItsScheduleIsDeleted(t *testing.T) {
 	expectStates(env, "Active")
 }
 
-func TestDigest_InvalidSpecIsRejectedOrReported(t *testing.T) {
+func TestDigest_InvalidSelectorIsReported(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	type spec = v1alpha1.WorkItemScheduleSpec
-	requiring := func(key string, operator metav1.LabelSelectorOperator, values ...v1alpha1.LabelValue) *v1alpha1.Selector {
-		return &v1alpha1.Selector{MatchExpressions: []v1alpha1.SelectorRequirement{{Key: key, Operator: operator, Values: values}}}
-	}
-	matching := func(key string, value v1alpha1.LabelValue) *v1alpha1.Selector {
-		return &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{key: value}}
-	}
-	steps := []v1alpha1.EscalationStep{{After: metav1.Duration{Duration: time.Hour}, Notify: wrappers.Targets([]string{"chat"})}}
-	for message, change := range map[string]func(*spec){
-		"remove reminders":                             withOneDayReminder,
-		"escalations and":                              func(s *spec) { s.Template.Spec.Escalations = steps },
-		"repeatEvery from":                             func(s *spec) { s.Template.Spec.RepeatEvery = "1d" },
-		"selector.matchLabels must":                    func(s *spec) { s.Digest.Selector = matching("a b", "c") },
-		"namespaceSelector.matchLabels must":           func(s *spec) { s.Digest.NamespaceSelector = matching("a", "b c") },
-		"selector.matchExpressions must have valid":    func(s *spec) { s.Digest.Selector = requiring("a/b/c", "Exists") },
-		"must have valid label values":                 func(s *spec) { s.Digest.Selector = requiring("a", "In", "b c") },
-		"selector.matchExpressions must have values":   func(s *spec) { s.Digest.Selector = requiring("a", "In") },
-		"namespaceSelector.matchExpressions must have": func(s *spec) { s.Digest.NamespaceSelector = requiring("a", "Exists", "b") },
-	} {
-		err := env.Client.Create(t.Context(), newSchedule(env, "invalid", "@daily", withDigest, change), client.DryRunAll)
-		if err == nil || !strings.Contains(err.Error(), message) {
-			t.Errorf("got %v, want an error with %q", err, message)
-		}
-	}
-
-	p := newSteppedPlanner(env, func(s *spec) { s.Digest.Selector = requiring("example..com/team", "In", "shop") })
+	p := newSteppedPlanner(env, func(spec *v1alpha1.WorkItemScheduleSpec) {
+		spec.Digest.Selector = &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{"a b": "c"}}
+	})
 	p.expectStalled(dueOn(1), v1alpha1.ReasonScheduleInvalid, "digest.selector")
 	expectStates(env)
 }

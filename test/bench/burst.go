@@ -131,13 +131,13 @@ func (r *measurement) burstFigures(name string) []figure {
 	statuses := r.writes(func(what string) bool { return what == "PUT workitems/status" })
 	out := []figure{
 		{name, "delivered", r.rate(), "items/s", ""},
-		{name, "ratio to the floor", r.ratio, "", ">= 0.85"},
+		{name, "ratio to the floor", r.ratio, "", ">= 0.9"},
 		{name, "delivered and reported", n / r.settled.Seconds(), "items/s", ""},
 		{name, "writes until Sent", (all - statuses + n) / n, "per delivery", "<= 4"},
 		{name, "writes to report", (statuses - n) / n, "per delivery", "<= 1"},
 		{name, "uncached reads", r.reads() / n, "per delivery", "<= 1"},
 		{name, "Events", (r.requests["POST events"] + r.requests["PATCH events"]) / n, "per delivery", ""},
-		{name, "manager CPU", 1000 * r.cpu / n, "s per 1,000", ""},
+		{name, "manager CPU", 1000 * r.cpu / n, "s per 1,000", "<= 3"},
 		{name, "API server CPU", 1000 * r.serverCPU / n, "s per 1,000", ""},
 		{name, "allocated by the manager", r.allocated / n / 1024, "KiB per delivery", ""},
 	}

@@ -11,8 +11,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// idleWindow is how long an idle manager is observed.
-const idleWindow = 20 * time.Second
+const (
+	// idleWindow is how long an idle manager is observed.
+	idleWindow = 20 * time.Second
+	// maxStartups limits the starts of which the median is reported.
+	maxStartups = 5
+	// itemsPerPollSecond spaces the scrapes of a starting manager, because each one copies its list of items.
+	itemsPerPollSecond = 20000
+)
 
 // benchIdle measures the cost of items that are not due.
 func benchIdle(ctx context.Context, l *lab, s sizes, r *report) error {
@@ -44,7 +50,7 @@ func benchIdle(ctx context.Context, l *lab, s sizes, r *report) error {
 			return err
 		}
 		created = n
-		if m, err = f.measureStartup(ctx, provider, n, r); err != nil {
+		if m, err = f.measureStartups(ctx, provider, n, min(s.pairs, maxStartups), r); err != nil {
 			return err
 		}
 		if err := m.measureIdle(ctx, "idle", n, base, r); err != nil {
@@ -72,22 +78,47 @@ func (f *fixture) createIdleItems(ctx context.Context, from, n int) error {
 	return f.cloneItem(ctx, model, keys[1:])
 }
 
-// measureStartup starts a manager with n idle items and one due item, and measures the time to the first delivery.
-func (f *fixture) measureStartup(ctx context.Context, provider *v1alpha1.NotificationProvider, n int, r *report) (*manager, error) {
-	items, err := f.createItems(ctx, batch{name: fmt.Sprintf("due-%d", n), n: 1, due: time.Now(), provider: provider.Name})
-	if err != nil {
+// measureStartups starts a manager several times, with n idle items and one due item, and reports the time to the first
+// delivery. It returns the last manager once that is idle.
+func (f *fixture) measureStartups(ctx context.Context, provider *v1alpha1.NotificationProvider, n, times int, r *report) (m *manager, err error) {
+	var runs [][]figure
+	for run := range times {
+		if m != nil {
+			if err := m.Stop(); err != nil {
+				return nil, err
+			}
+		}
+		items, err := f.createItems(ctx, batch{name: fmt.Sprintf("due-%d-%d", n, run), n: 1, due: time.Now(), provider: provider.Name})
+		if err != nil {
+			return nil, err
+		}
+		if m, err = f.start(ctx); err != nil {
+			return nil, err
+		}
+		if err := f.awaitDelivered(ctx, items); err != nil {
+			return nil, err
+		}
+		took := f.receiver.arrivals(keysOf(items))[keyOf(items[0])].Sub(m.started)
+		runs = append(runs, []figure{{"idle", fmt.Sprintf("startup to first delivery, %d items", n), took.Seconds(), "s", "<= 10"}})
+	}
+	r.addMedians(runs)
+	if err := m.awaitEmptyQueues(ctx, time.Duration(n)*time.Second/itemsPerPollSecond); err != nil {
 		return nil, err
 	}
-	m, err := f.start(ctx)
-	if err != nil {
-		return nil, err
-	}
-	if err := f.awaitDelivered(ctx, items); err != nil {
-		return nil, err
-	}
-	first := f.receiver.arrivals(keysOf(items))[keyOf(items[0])]
-	r.add(figure{"idle", fmt.Sprintf("startup to first delivery, %d items", n), first.Sub(m.started).Seconds(), "s", "<= 30"})
 	return m, awaitIdle(ctx, []*manager{m}, deliveryTimeout)
+}
+
+// awaitEmptyQueues waits until a manager has reconciled its idle items, which it does after the first delivery and without
+// any request.
+func (m *manager) awaitEmptyQueues(ctx context.Context, interval time.Duration) error {
+	for {
+		if err := sleep(ctx, interval); err != nil {
+			return err
+		}
+		if now, err := m.scrape(ctx); err != nil || now.sum("workqueue_depth") == 0 {
+			return err
+		}
+	}
 }
 
 // measureIdle measures the resource usage of an idle manager with n objects.

@@ -28,7 +28,7 @@ func addMetrics(mgr ctrl.Manager, o options.Options) error {
 	metrics.SetControllers(o.Controllers)
 	collectors := []prometheus.Collector{controllers.Idle(mgr.GetClient(), o)}
 	if o.Runs(options.WorkItem) || o.Runs(options.Dispatcher) {
-		collectors = append(collectors, dispatcher.Outboxes(mgr.GetClient()), workitem.Untold(mgr.GetClient(), clock.RealClock{}))
+		collectors = append(collectors, dispatcher.Outboxes(mgr.GetClient()), workitem.Untold(mgr.GetCache(), clock.RealClock{}))
 	}
 	if o.Runs(options.Source) {
 		collectors = append(collectors, source.NewCollector(mgr.GetClient()))

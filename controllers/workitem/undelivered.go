@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
@@ -26,15 +27,14 @@ func Untold(reader client.Reader, clk clock.PassiveClock) metrics.UndeliveredCol
 	return metrics.UndeliveredCollector{Look: func() metrics.UndeliveredStats {
 		ctx, cancel := context.WithTimeout(context.Background(), metrics.ScrapeTimeout)
 		defer cancel()
-		var items v1alpha1.WorkItemList
-		if err := reader.List(ctx, &items, client.UnsafeDisableDeepCopy); err != nil {
+		items, err := kube.ListItems(ctx, reader)
+		if err != nil {
 			return metrics.UndeliveredStats{}
 		}
 		out := metrics.UndeliveredStats{MissingProvider: map[string]int{}, Items: map[metrics.UndeliveredLabels]int{}, Oldest: map[metrics.WaitingLabels]time.Duration{}}
 		related := relatedObjects{reader: reader}
 		now := clk.Now()
-		for i := range items.Items {
-			item := &items.Items[i]
+		for _, item := range items {
 			c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionProviderMissing)
 			if c != nil && c.Reason == v1alpha1.ReasonNotTold {
 				out.MissingProvider[item.Namespace]++
@@ -48,7 +48,7 @@ func Untold(reader client.Reader, clk clock.PassiveClock) metrics.UndeliveredCol
 				out.Oldest[key] = max(out.Oldest[key], now.Sub(wait.Since))
 			}
 		}
-		out.Unresolved = related.countUnresolved(ctx, items.Items)
+		out.Unresolved = related.countUnresolved(ctx, items)
 		if related.err != nil {
 			return metrics.UndeliveredStats{} // Without the list, every provider would appear to be missing.
 		}
@@ -88,7 +88,7 @@ func (s *relatedObjects) lookupFor(ctx context.Context, item *v1alpha1.WorkItem)
 }
 
 // countUnresolved counts the incidents whose resolve failed or is blocked.
-func (s *relatedObjects) countUnresolved(ctx context.Context, items []v1alpha1.WorkItem) map[metrics.WaitingLabels]int {
+func (s *relatedObjects) countUnresolved(ctx context.Context, items []*v1alpha1.WorkItem) map[metrics.WaitingLabels]int {
 	s.load(ctx)
 	hasItem := make(map[types.UID]bool, len(items))
 	for i := range items {

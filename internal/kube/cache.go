@@ -26,13 +26,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// NewCache returns a controller-runtime cache that decodes WorkItems and outboxes as they arrive. client-go scans each
+// newDecodingCache returns a controller-runtime cache that decodes WorkItems and outboxes as they arrive. client-go scans each
 // watch event ten times, and starts to decode a list only after the API server has encoded all of it.
 //
 // o must have a Scheme, an HTTPClient and a NewInformer, and no selector or namespace that applies to only these kinds.
 // With several namespaces, the cache decodes as usual, because controller-runtime does not reveal which namespace an
 // informer is for.
-func NewCache(cfg *rest.Config, o crcache.Options) (crcache.Cache, error) {
+func newDecodingCache(cfg *rest.Config, o crcache.Options) (crcache.Cache, error) {
 	if len(o.DefaultNamespaces) > 1 || o.DefaultLabelSelector != nil || o.DefaultFieldSelector != nil {
 		return crcache.New(cfg, o)
 	}

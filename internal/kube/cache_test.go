@@ -6,6 +6,7 @@ package kube
 import (
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -42,8 +43,9 @@ func (s *itemServer) RoundTrip(req *http.Request) (*http.Response, error) {
 	return &http.Response{StatusCode: http.StatusOK, Header: http.Header{"Content-Type": {runtime.ContentTypeJSON}}, Body: body}, nil
 }
 
-func TestCacheListsOnceDespiteDroppedConnections(t *testing.T) {
-	t.Parallel()
+// newTestCache returns a cache that has not started, and its server.
+func newTestCache(t *testing.T) (crcache.Cache, *itemServer) {
+	t.Helper()
 	scheme, mapper := runtime.NewScheme(), meta.NewDefaultRESTMapper(nil)
 	if err := v1alpha1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)
@@ -56,6 +58,27 @@ func TestCacheListsOnceDespiteDroppedConnections(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return c, server
+}
+
+func TestListItemsSharesTheItemsOfASyncedCache(t *testing.T) {
+	t.Parallel()
+	c, _ := newTestCache(t)
+	if items, err := ListItems(t.Context(), c); err == nil {
+		t.Errorf("a cache that has not started lists %v", items)
+	}
+	go func() { _ = c.Start(t.Context()) }()
+	c.WaitForCacheSync(t.Context())
+	first, err := ListItems(t.Context(), c)
+	second, _ := ListItems(t.Context(), c)
+	if err != nil || len(first) != 1 || !slices.Equal(first, second) {
+		t.Errorf("got %v and %v with error %v, want the same item twice", first, second, err)
+	}
+}
+
+func TestCacheListsOnceDespiteDroppedConnections(t *testing.T) {
+	t.Parallel()
+	c, server := newTestCache(t)
 	go func() { _ = c.Start(t.Context()) }()
 	c.WaitForCacheSync(t.Context())
 	if err := c.Get(t.Context(), client.ObjectKey{Name: "a"}, &v1alpha1.WorkItem{}); err != nil {

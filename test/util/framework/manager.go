@@ -236,7 +236,7 @@ func (m *Manager) Client() client.Client { return m.manager.GetClient() }
 // from the caches, which may lag behind what the test has observed.
 func (m *Manager) EventuallyUnnotified(what string, expected func(metrics.UndeliveredStats) bool) {
 	m.env.T.Helper()
-	collector := workitem.Untold(m.Client(), clock.RealClock{})
+	collector := workitem.Untold(m.manager.GetCache(), clock.RealClock{})
 	m.env.Eventually(what, Soon, func() error {
 		if now := collector.Look(); !expected(now) {
 			return fmt.Errorf("the metrics report %+v", now)

@@ -22,8 +22,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// txnSize is the number of objects written per etcd transaction.
-const txnSize = 100
+// The numbers of objects per etcd transaction. The objects of a transaction share a resourceVersion, so a watch that
+// resumes after one of them skips the others. Large transactions are therefore only safe while no manager runs.
+const (
+	txnSizeWatched   = 1
+	txnSizeUnwatched = 100
+)
 
 // keyValue is a key-value pair in the format of etcd's JSON gateway.
 type keyValue struct {
@@ -33,7 +37,7 @@ type keyValue struct {
 
 // cloneItem writes copies of an item with the given keys and new UIDs directly to etcd. It copies the stored value, so the result
 // matches what the API server would have written.
-func (f *fixture) cloneItem(ctx context.Context, model *v1alpha1.WorkItem, keys []client.ObjectKey) error {
+func (f *fixture) cloneItem(ctx context.Context, model *v1alpha1.WorkItem, keys []client.ObjectKey, txnSize int) error {
 	const prefix = "/registry/workitem.dev/workitems/"
 	last := client.ObjectKeyFromObject(model)
 	var found struct {

@@ -75,7 +75,7 @@ func (f *fixture) createIdleItems(ctx context.Context, from, n int) error {
 	if err := f.initStatus(ctx, model); err != nil {
 		return err
 	}
-	return f.cloneItem(ctx, model, keys[1:])
+	return f.cloneItem(ctx, model, keys[1:], txnSizeUnwatched)
 }
 
 // measureStartups starts a manager several times, with n idle items and one due item, and reports the time to the first

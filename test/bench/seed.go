@@ -19,7 +19,7 @@ const (
 	// minRest is the shortest pause between seeding and a timed run.
 	minRest = 2 * time.Second
 	// defaultSeedPerItem estimates the time to seed an item until it has been measured.
-	defaultSeedPerItem = 2 * time.Millisecond
+	defaultSeedPerItem = 3 * time.Millisecond
 )
 
 // seedItems creates a batch of items that already have their first status. It creates one item, has prepare give it a status, and
@@ -36,7 +36,7 @@ func (f *fixture) seedItems(
 	if err := prepare(ctx, model); err != nil {
 		return nil, err
 	}
-	if err := f.cloneItem(ctx, model, keys[1:]); err != nil {
+	if err := f.cloneItem(ctx, model, keys[1:], txnSizeWatched); err != nil {
 		return nil, err
 	}
 	list := &v1alpha1.WorkItemList{}

@@ -416,7 +416,7 @@ mutations:
       		counted := f.Outbox.Status
       		counted.Attempts++
       		if _, err := r.updateStatus(ctx, f.Outbox, counted); err != nil {
-      			return err
+      			return nil, err
       		}
       		d := outbox.WaitUntil
     package: ./test/integration/delivery

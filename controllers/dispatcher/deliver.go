@@ -51,7 +51,9 @@ func (r *Reconciler) deliver(ctx context.Context, req *providerRequest, jobs []*
 			sending = append(sending, j)
 			continue
 		}
-		r.log(j).V(1).Info("Aborted attempt before its request was sent")
+		if !j.held.isTrusted(r.Clock.Now()) {
+			r.log(j).V(1).Info("Claim expired before the request was sent, reacquiring it")
+		}
 		ending.Go(func() {
 			defer r.endJob(j)
 			r.abortAttempt(ctx, j)

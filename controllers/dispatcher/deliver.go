@@ -32,7 +32,7 @@ type providerRequest struct {
 	secrets string
 	// timeout bounds the request.
 	timeout time.Duration
-	// health is the provider's health at the time admitted.
+	// health is the provider's health before the request, and admitted is when it was checked.
 	health   providerhealth.State
 	admitted time.Time
 }
@@ -91,7 +91,7 @@ func cancelOnLostClaims(ctx context.Context, jobs []*job, n int) (_ context.Cont
 	ctx, cancel := context.WithCancelCause(ctx)
 	var lost atomic.Int64
 	for _, j := range jobs {
-		// The callback is released with the claim's context, which has no parent.
+		// The callback needs no stop: the claim's context has no parent, so both are collected with the job.
 		context.AfterFunc(j.claim, func() {
 			if lost.Add(1) == int64(n) {
 				cancel(context.Cause(j.claim))

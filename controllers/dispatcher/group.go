@@ -18,13 +18,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-const (
-	// groupPrefix begins the name under which a group is reconciled. No outbox has a slash in its name.
-	groupPrefix = "group/"
-	// memberPoll is how often a member that is ready is reconciled. From the first of these reconciles, it may report
-	// a delay by the rate limit, which costs a write.
-	memberPoll = time.Minute
-)
+// groupPrefix begins the name under which a group is reconciled. No outbox has a slash in its name.
+const groupPrefix = "group/"
 
 // groupKey is what the members of a group have in common.
 type groupKey struct {
@@ -46,8 +41,8 @@ func (k groupKey) name() types.NamespacedName {
 
 func isGroupName(name types.NamespacedName) bool { return strings.HasPrefix(name.Name, groupPrefix) }
 
-// findGroup returns the group of an outbox that is due. A provider that has failed is probed with individual
-// notifications, so that an outage costs few of them an attempt and the response can be recorded.
+// findGroup returns the group of an outbox that is due. While the provider is failing, there is none: an individual
+// probe uses an attempt of only one notification, and its response can be recorded.
 func (r *Reconciler) findGroup(f outbox.Facts) groupKey {
 	wait, isGrouped := outbox.GroupingWait(f)
 	if !isGrouped || f.IsItemLive { // A group decides from the cache, which does not show this item's intent yet.
@@ -70,8 +65,8 @@ func (r *Reconciler) joinGroup(ctx context.Context, f outbox.Facts, key groupKey
 	name := key.name()
 	readyAt := r.groups.Join(name, key.wait, newCandidate(f, 0), f.Now)
 	r.workers.enqueue(name)
-	d := outbox.Decision{Action: outbox.Wait, At: datetime.Later(readyAt, f.Now).Add(memberPoll)}
-	if f.Now.Sub(readyAt) >= memberPoll && r.shouldReportRateLimit(f) {
+	d := outbox.Decision{Action: outbox.Wait, At: datetime.Later(readyAt, f.Now).Add(outbox.GroupQueueTime)}
+	if f.Now.Sub(readyAt) >= outbox.GroupQueueTime && r.shouldReportRateLimit(f) {
 		d.Reason = v1alpha1.ReasonWaitingForRateLimit
 	}
 	return r.wait(ctx, f, d)

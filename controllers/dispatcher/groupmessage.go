@@ -49,7 +49,7 @@ func (r *Reconciler) sendGroup(ctx context.Context, req *providerRequest, jobs [
 	msg, id := r.composeGroup(req.provider, jobs)
 	for _, j := range jobs {
 		j.start.Group = id
-		r.observeStart(ctx, j) // A request can carry only one trace, so it carries none.
+		r.observeStart(ctx, j) // Each member has its own trace, so none is propagated to the receiver.
 	}
 	metrics.ObserveGroupSize(req.provider.Namespace, req.provider.Name, len(jobs))
 	return outbox.GroupResult(send(ctx, req.sender, msg))

@@ -89,8 +89,9 @@ func (r *Reconciler) dropMember(member types.NamespacedName) {
 	r.workers.enqueue(member)
 }
 
-// attemptGroup is attempt for a group. The first member is claimed alone: all replicas begin with it, so only one of
-// them continues with the others. Its claim carries the request's only reservation.
+// attemptGroup acquires a slot, claims the members of one message and launches its request. It claims the first member
+// before the others. All replicas begin with that member, so only the one that wins it continues. That claim also carries
+// the request's rate limit reservation.
 func (r *Reconciler) attemptGroup(ctx context.Context, name types.NamespacedName, first outbox.Facts, rank int) error {
 	ctx, stop := r.withShutdownGrace(ctx)
 	defer stop()
@@ -111,7 +112,8 @@ func (r *Reconciler) attemptGroup(ctx context.Context, name types.NamespacedName
 		r.peers.dropUnresponsive(types.UID(name.Name), first.Now)
 	}
 	jobs := append(r.claimMembers(ctx, others), j)
-	// The order is the same in every attempt, and so is the job that the provider's health counts.
+	// Sorting keeps the list the same in every attempt. It also fixes the first job, which represents the request in the
+	// provider's health.
 	slices.SortFunc(jobs, func(a, b *job) int {
 		return cmp.Or(cmp.Compare(a.outbox.Namespace, b.outbox.Namespace), cmp.Compare(a.outbox.Name, b.outbox.Name))
 	})

@@ -118,7 +118,7 @@ func (l *lab) measureStorm(ctx context.Context, s storm, r *report) (*measuremen
 	r.add(channel.figures(s.name, s.items)...)
 	r.add(
 		figure{s.name, figureStormTime, result.took.Seconds(), "s", ""},
-		// The allowance is for leader election, whose writes cannot be told apart from those of claims.
+		// The allowance is for leader election, whose Lease writes are counted with those of claims.
 		figure{s.name, "writes", result.writes(matchAll) / float64(s.items), "per delivery", "<= 5.25"},
 		figure{s.name, "write conflicts", 100 * result.conflicts / result.writes(matchAll), "%", "<= 5"},
 		figure{s.name, figurePeakMemory, peak, "MiB", ""},

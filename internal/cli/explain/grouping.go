@@ -5,7 +5,6 @@ package explain
 
 import (
 	"slices"
-	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
@@ -14,9 +13,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// groupQueueTime is how long a member of a group can wait for the rate limit before its outbox reports that.
-const groupQueueTime = time.Minute
-
 // explainGroupWait returns the finding for a notification that is waiting to be sent in a grouped message. The operator
 // writes nothing during that time, so the wait is inferred. It returns false if grouping does not explain the delay.
 func (e explainer) explainGroupWait(f outbox.Facts) (Finding, bool) {
@@ -24,7 +20,7 @@ func (e explainer) explainGroupWait(f outbox.Facts) (Finding, bool) {
 	if !isGrouped || f.Pause != nil { // A paused provider is probed with individual notifications.
 		return Finding{}, false
 	}
-	longest := wait + groupQueueTime + reconcileGracePeriod
+	longest := wait + outbox.GroupQueueTime + reconcileGracePeriod
 	since := datetime.Later(e.readySince(f), diagnosis.FindQuietHoursEnd(f, longest))
 	switch end := since.Add(wait); {
 	case e.Now.Before(end):
@@ -53,7 +49,8 @@ func wasGroupRefused(ob *v1alpha1.NotificationOutbox) bool {
 const groupRefusedCause = "The receiver rejected a grouped message that listed this notification (GroupRefused). " +
 	"Any of its entries can be the cause, so each is sent individually."
 
-// canEnableGrouping reports whether a provider supports grouping and does not use it.
+// canEnableGrouping reports whether a provider supports grouping and does not use it. It lists the types that
+// implement provider.Grouper, because this package must not depend on the provider implementations.
 func canEnableGrouping(p *v1alpha1.NotificationProvider) bool {
 	types := []v1alpha1.ProviderType{v1alpha1.ProviderSlack, v1alpha1.ProviderMicrosoftTeams, v1alpha1.ProviderEmail}
 	return p.Spec.Grouping == nil && slices.Contains(types, p.Spec.Type)

@@ -20,8 +20,11 @@ const (
 	MinGroupSize = 3
 	// MaxGroupSize limits the notifications of one message, and with that the entries that a crash can repeat.
 	MaxGroupSize = 50
-	// maxGroupedFailures is the number of failures, among those that a notification's content can cause, after which it
-	// is sent individually. Otherwise it would make every group fail until the retry deadline.
+	// GroupQueueTime is how long a member waits for the rate limit before its outbox reports that. Reporting it costs a
+	// write, which a short wait is not worth.
+	GroupQueueTime = time.Minute
+	// maxGroupedFailures is how often a notification may fail before it is sent individually; see mayDependOnContent.
+	// Without a limit, one faulty notification would make each of its groups fail.
 	maxGroupedFailures = 3
 )
 

@@ -49,7 +49,7 @@ func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Decision, error) {
 	if s.Status.LastDueTime != nil {
 		idle.Last, idle.base = s.Status.LastDueTime.Time, s.Status.LastDueTime.Time
 	}
-	rule, err := Parse(s.Spec.Schedule, s.Spec.TimeZone)
+	rule, err := ParseSpec(&s.Spec)
 	if err != nil {
 		return idle, err
 	}

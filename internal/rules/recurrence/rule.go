@@ -15,6 +15,7 @@ import (
 
 	"github.com/robfig/cron/v3"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
@@ -25,6 +26,11 @@ import (
 type Rule struct {
 	spec *cron.SpecSchedule
 	zone *time.Location
+}
+
+// ParseSpec returns the rule for a schedule's due times. Errors suggest a fix.
+func ParseSpec(spec *v1alpha1.WorkItemScheduleSpec) (Rule, error) {
+	return Parse(spec.Schedule, spec.TimeZone)
 }
 
 // Parse parses a five-field cron expression and a time zone name, which defaults to UTC. Errors suggest a fix.

@@ -1,0 +1,56 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package schema
+
+import (
+	"cmp"
+
+	structuralschema "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/objectmeta"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/pruning"
+	"k8s.io/apimachinery/pkg/api/validation"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	"k8s.io/apiserver/pkg/storage/names"
+)
+
+// UnknownField is the detail of the error for a field that the schema does not have.
+const UnknownField = "unknown field"
+
+// pruneUnknownFields removes the fields that the schema does not have, and returns an error for each.
+func (d *definition) pruneUnknownFields(obj map[string]any) field.ErrorList {
+	// validateMetadata reports metadata that cannot be decoded.
+	_, _, paths, _ := objectmeta.GetObjectMetaWithOptions(obj, objectmeta.ObjectMetaOptions{ReturnUnknownFieldPaths: true})
+	options := structuralschema.UnknownFieldPathOptions{TrackUnknownFieldPaths: true}
+	paths = append(paths, pruning.PruneWithOptions(obj, d.structural, true, options)...)
+	var errs field.ErrorList
+	for _, path := range paths {
+		errs = append(errs, field.Forbidden(field.NewPath(path), UnknownField))
+	}
+	return errs
+}
+
+// validateMetadata checks the metadata of obj. Like the API server, it first generates the name and removes the
+// namespace of a cluster-scoped object.
+func (d *definition) validateMetadata(obj *unstructured.Unstructured) field.ErrorList {
+	path := field.NewPath("metadata")
+	meta, _, err := objectmeta.GetObjectMeta(obj.Object, false)
+	if err != nil {
+		return field.ErrorList{field.TypeInvalid(path, field.OmitValueType{}, err.Error())}
+	}
+	meta = cmp.Or(meta, &metav1.ObjectMeta{})
+	if meta.Name == "" && meta.GenerateName != "" {
+		meta.Name = names.SimpleNameGenerator.GenerateName(meta.GenerateName)
+	}
+	if !d.isNamespaced {
+		meta.Namespace = ""
+	}
+	// The API server replaces these fields.
+	meta.Generation, meta.ManagedFields = 1, nil
+	if err := objectmeta.SetObjectMeta(obj.Object, meta); err != nil {
+		return field.ErrorList{field.InternalError(path, err)}
+	}
+	return validation.ValidateObjectMeta(meta, meta.Namespace != "", validation.NameIsDNSSubdomain, path)
+}

@@ -409,6 +409,12 @@ type WorkItemSpec struct {
 	// +structType=atomic
 	Acknowledgement *Acknowledgement `json:"acknowledgement,omitempty"`
 
+	// lastAction records who last cancelled, snoozed, reopened or assigned the item, for its history.
+	// Set it together with the change that it describes. Omit it from manifests in Git.
+	// +optional
+	// +structType=atomic
+	LastAction *LastAction `json:"lastAction,omitempty"`
+
 	// reminders lists up to 8 notifications to send before dueTime. If several reminders are due at
 	// once, only the latest is sent.
 	// +optional
@@ -687,6 +693,10 @@ type WorkItemStatus struct {
 	// +listMapKey=outboxName
 	// +kubebuilder:validation:MaxItems=2048
 	Notifications []Intent `json:"notifications,omitempty"`
+
+	// history contains the latest user actions and notifications. Older operator versions remove it.
+	// +optional
+	History *History `json:"history,omitempty"`
 }
 
 // WorkItem is a task with a due time. When the due time passes, the operator notifies the

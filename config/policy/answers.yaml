@@ -27,7 +27,7 @@ spec:
       !authorizer.group('workitem.dev').resource('workitems').namespace(request.namespace).name(request.name).check('update').allowed()
   variables:
   - name: answers
-    expression: "['acknowledgement', 'completion', 'snoozedUntil', 'state']"
+    expression: "['acknowledgement', 'completion', 'lastAction', 'snoozedUntil', 'state']"
   - name: spec
     expression: dyn(object.spec)
   - name: oldSpec
@@ -38,8 +38,8 @@ spec:
       (field in variables.oldSpec && variables.spec[field] == variables.oldSpec[field])) &&
       variables.oldSpec.all(field, field in variables.answers || field in variables.spec)
     message: >-
-      you can only change state, completion, acknowledgement and snoozedUntil on this WorkItem; changing other fields
-      requires the workitem-editor role
+      you can only change state, completion, acknowledgement, snoozedUntil and lastAction on this WorkItem; changing
+      other fields requires the workitem-editor role
   - expression: >-
       object.metadata.?labels.orValue({}) == oldObject.metadata.?labels.orValue({}) &&
       object.metadata.?annotations.orValue({}) == oldObject.metadata.?annotations.orValue({}) &&
@@ -59,8 +59,8 @@ spec:
   validationActions:
   - Deny
 ---
-# completion.by and acknowledgement.by must match the authenticated user. Only updates are checked, because a restored
-# backup contains the names of other users.
+# completion.by, acknowledgement.by and lastAction.by must match the authenticated user. Only updates are checked,
+# because a restored backup contains the names of other users.
 #
 # The answer page sets by to "link:" followed by the provider that sent the link. It can only acknowledge, complete and
 # snooze items; it cannot cancel or reopen them. Like the operator in records.yaml, it is identified by a cluster-wide
@@ -93,6 +93,8 @@ spec:
     expression: object.spec.?completion != oldObject.spec.?completion
   - name: acknowledged
     expression: object.spec.?acknowledgement != oldObject.spec.?acknowledgement
+  - name: attributed
+    expression: object.spec.?lastAction != oldObject.spec.?lastAction
   validations:
   - expression: >-
       !variables.completed || variables.page ||
@@ -107,10 +109,18 @@ spec:
     messageExpression: >-
       "spec.acknowledgement.by must be your own user name, " + request.userInfo.username
   - expression: >-
+      !variables.attributed || variables.page ||
+      object.spec.?lastAction.?by.orValue(request.userInfo.username) == request.userInfo.username
+    message: spec.lastAction.by must be your own user name
+    messageExpression: >-
+      "spec.lastAction.by must be your own user name, " + request.userInfo.username
+  - expression: >-
       !variables.page ||
       ((!variables.completed || (object.spec.?completion.?by.orValue('').startsWith('link:') &&
       (oldObject.spec.?state.orValue('') != 'Completed' || oldObject.spec.?completion.?dueTime != oldObject.spec.?dueTime))) &&
       (!variables.acknowledged || object.spec.?acknowledgement.?by.orValue('').startsWith('link:')) &&
+      (!variables.attributed || (object.spec.?lastAction.?by.orValue('').startsWith('link:') &&
+      object.spec.lastAction.type == 'Snoozed')) &&
       (object.spec.?state == oldObject.spec.?state || (object.spec.?state.orValue('') == 'Completed' && variables.completed)))
     message: >-
       the answer page can only acknowledge, complete and snooze a WorkItem, and the by field must start with link:

@@ -357,6 +357,74 @@ spec:
                   rule: self.exists(e, !e.after.matches('^([0-9.]+(ms|s|m|h))+$'))
                     || (self.map(e, duration(e.after)).isSorted() && self.all(e, self.exists_one(o,
                     duration(o.after) == duration(e.after))))
+              lastAction:
+                description: |-
+                  lastAction records who last cancelled, snoozed, reopened or assigned the item, for its history.
+                  Set it together with the change that it describes. Omit it from manifests in Git.
+                properties:
+                  by:
+                    description: by is the user who took the action. The maximum length
+                      is 253 characters.
+                    maxLength: 253
+                    minLength: 0
+                    type: string
+                    x-kubernetes-validations:
+                    - message: by must not contain control characters; remove them
+                      rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
+                  dueTime:
+                    description: |-
+                      dueTime is the value of spec.dueTime at the time of the action, in RFC 3339 format with whole
+                      seconds.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  note:
+                    description: note is a free-form comment, for example a reason.
+                      The maximum length is 4096 characters.
+                    maxLength: 4096
+                    minLength: 0
+                    type: string
+                    x-kubernetes-validations:
+                    - message: note must not contain control characters other than
+                        tab, newline and carriage return; remove them
+                      rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
+                  time:
+                    description: time is when the user took the action, in RFC 3339
+                      format with whole seconds.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  type:
+                    description: type is Cancelled, Snoozed, Reopened or Assigned.
+                    enum:
+                    - Acknowledged
+                    - Completed
+                    - Cancelled
+                    - Snoozed
+                    - Reopened
+                    - Assigned
+                    - Rescheduled
+                    type: string
+                    x-kubernetes-validations:
+                    - message: type must be Cancelled, Snoozed, Reopened or Assigned;
+                        use spec.completion or spec.acknowledgement for other actions
+                      rule: self in ['Cancelled', 'Snoozed', 'Reopened', 'Assigned']
+                required:
+                - type
+                type: object
+                x-kubernetes-map-type: atomic
               links:
                 description: links lists up to 8 related pages, such as a runbook.
                   Notifications include them.
@@ -706,6 +774,244 @@ spec:
                 maximum: 8
                 minimum: 0
                 type: integer
+              history:
+                description: history contains the latest user actions and notifications.
+                  Older operator versions remove it.
+                properties:
+                  actions:
+                    description: actions lists the latest 32 user actions, oldest
+                      first.
+                    items:
+                      description: ActionRecord is a user action in the history of
+                        an item.
+                      properties:
+                        assignee:
+                          description: assignee is the assignee after an Assigned
+                            action. It is omitted if the assignee was removed.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        by:
+                          description: |-
+                            by is the user who took the action. It is omitted if the change did not name one, as when a
+                            manifest is applied.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        dueTime:
+                          description: dueTime is the deadline that the action applied
+                            to. For Rescheduled, it is the previous one.
+                          format: date-time
+                          type: string
+                          x-kubernetes-validations:
+                          - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                            rule: self.getFullYear() >= 1970 && self.getFullYear()
+                              <= 9999
+                        newDueTime:
+                          description: newDueTime is the deadline after a Rescheduled
+                            action. It is omitted if the deadline was removed.
+                          format: date-time
+                          type: string
+                          x-kubernetes-validations:
+                          - message: newDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                            rule: self.getFullYear() >= 1970 && self.getFullYear()
+                              <= 9999
+                        note:
+                          description: note is the user's comment, truncated to 1024
+                            bytes.
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        recordedTime:
+                          description: recordedTime is when the operator recorded
+                            the action.
+                          format: date-time
+                          type: string
+                          x-kubernetes-validations:
+                          - message: recordedTime must be an RFC 3339 time such as
+                              2026-12-01T09:00:00Z
+                            rule: self.getFullYear() >= 1970 && self.getFullYear()
+                              <= 9999
+                        time:
+                          description: time is when the action was taken, according
+                            to the user's client.
+                          format: date-time
+                          type: string
+                          x-kubernetes-validations:
+                          - message: time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                            rule: self.getFullYear() >= 1970 && self.getFullYear()
+                              <= 9999
+                        type:
+                          description: type is Acknowledged, Completed, Cancelled,
+                            Snoozed, Reopened, Assigned or Rescheduled.
+                          enum:
+                          - Acknowledged
+                          - Completed
+                          - Cancelled
+                          - Snoozed
+                          - Reopened
+                          - Assigned
+                          - Rescheduled
+                          type: string
+                        until:
+                          description: until is when a snooze or an acknowledgement
+                            ends.
+                          format: date-time
+                          type: string
+                          x-kubernetes-validations:
+                          - message: until must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                            rule: self.getFullYear() >= 1970 && self.getFullYear()
+                              <= 9999
+                      required:
+                      - recordedTime
+                      - type
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  deliveries:
+                    description: deliveries lists the latest 64 results of notifications,
+                      oldest first.
+                    items:
+                      description: DeliveryRecord is the result of a notification
+                        in the history of an item.
+                      properties:
+                        count:
+                          description: count is the number of repeats that this record
+                            combines. It is omitted for a single notification.
+                          format: int32
+                          maximum: 2147483647
+                          minimum: 1
+                          type: integer
+                        dueTime:
+                          description: dueTime is the deadline that the notification
+                            was about, if it is known.
+                          format: date-time
+                          type: string
+                          x-kubernetes-validations:
+                          - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                            rule: self.getFullYear() >= 1970 && self.getFullYear()
+                              <= 9999
+                        escalationLevel:
+                          description: escalationLevel is the number of the escalation
+                            step. It is set only for Escalated.
+                          format: int32
+                          maximum: 8
+                          minimum: 1
+                          type: integer
+                        providerName:
+                          description: providerName is the NotificationProvider, as
+                            referenced in the item's spec.
+                          maxLength: 127
+                          minLength: 1
+                          type: string
+                        reason:
+                          description: reason is a CamelCase reason for the result.
+                            It is omitted for an ordinary delivery.
+                          maxLength: 128
+                          minLength: 1
+                          type: string
+                        recipient:
+                          description: |-
+                            recipient is the recipient that the provider selected for the assignee. It is omitted for the
+                            provider's default recipient.
+                          maxLength: 320
+                          minLength: 1
+                          type: string
+                        result:
+                          description: result is Sent, DeadLettered or Held.
+                          enum:
+                          - Recorded
+                          - Pending
+                          - Sent
+                          - DeadLettered
+                          - Held
+                          - Superseded
+                          type: string
+                        time:
+                          description: time is when the notification finished. For
+                            combined repeats, it is the time of the latest.
+                          format: date-time
+                          type: string
+                          x-kubernetes-validations:
+                          - message: time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                            rule: self.getFullYear() >= 1970 && self.getFullYear()
+                              <= 9999
+                        transition:
+                          description: transition is Reminder, Overdue, Escalated
+                            or Repeated.
+                          enum:
+                          - Overdue
+                          - Escalated
+                          - Reminder
+                          - Repeated
+                          - Acknowledged
+                          - Cleared
+                          type: string
+                      required:
+                      - providerName
+                      - result
+                      - time
+                      - transition
+                      type: object
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  droppedActions:
+                    description: droppedActions is the number of older records that
+                      were removed from actions.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                  droppedDeliveries:
+                    description: droppedDeliveries is the number of older records
+                      that were removed from deliveries.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                  observed:
+                    description: observed is the operator's state for detecting actions.
+                    properties:
+                      dueTime:
+                        description: dueTime is the last observed value of spec.dueTime.
+                        format: date-time
+                        type: string
+                        x-kubernetes-validations:
+                        - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                          rule: self.getFullYear() >= 1970 && self.getFullYear() <=
+                            9999
+                      recorded:
+                        description: recorded identifies the acknowledgement, completion
+                          and lastAction that are already in the history.
+                        items:
+                          maxLength: 71
+                          minLength: 1
+                          type: string
+                        maxItems: 3
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      snoozedUntil:
+                        description: snoozedUntil is the last observed value of spec.snoozedUntil.
+                        format: date-time
+                        type: string
+                        x-kubernetes-validations:
+                        - message: snoozedUntil must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                          rule: self.getFullYear() >= 1970 && self.getFullYear() <=
+                            9999
+                    type: object
+                  startTime:
+                    description: startTime is when the operator began to record the
+                      history.
+                    format: date-time
+                    type: string
+                    x-kubernetes-validations:
+                    - message: startTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                      rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+                required:
+                - startTime
+                type: object
               notifications:
                 description: |-
                   notifications contains one entry for each notification of the latest occurrence. Entries from

@@ -54,15 +54,24 @@ func (a Action) CompleteFor(item *v1alpha1.WorkItem, due *metav1.Time) {
 	}
 }
 
+// Attribute records who cancelled, snoozed, reopened or assigned an item. Call it after making that change.
+func (a Action) Attribute(item *v1alpha1.WorkItem, actionType v1alpha1.ActionType) {
+	item.Spec.LastAction = &v1alpha1.LastAction{
+		Type: actionType, By: a.By, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: item.Spec.DueTime,
+	}
+}
+
 // CanSnooze reports whether a snooze has an effect. It cannot bring the due time forward.
 func CanSnooze(item *v1alpha1.WorkItem, until time.Time) bool {
 	return item.Spec.DueTime != nil && until.After(item.Spec.DueTime.Time)
 }
 
-// Snooze snoozes an item for which CanSnooze is true. It leaves dueTime alone, which a manifest may own. A snooze has
-// no field for a note, so a note becomes an acknowledgement of the snoozed period.
+// Snooze snoozes an item for which CanSnooze is true, as the answer page does. It leaves dueTime alone, which a manifest
+// may own. A note also becomes an acknowledgement of the snoozed period, which shows other recipients who is working on
+// the item.
 func (a Action) Snooze(item *v1alpha1.WorkItem, seen Period, until *metav1.Time) {
 	item.Spec.SnoozedUntil = until
+	a.Attribute(item, v1alpha1.ActionSnoozed)
 	if a.Note == "" {
 		return
 	}

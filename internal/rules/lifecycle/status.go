@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -126,7 +127,7 @@ func IsReopened(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
 }
 
 // buildStatus returns the status that follows from a decision. If syncOutboxes is true, it also updates the intents
-// from their outboxes and prunes them.
+// from their outboxes, prunes them and updates the history.
 func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus {
 	st := *f.Item.Status.DeepCopy()
 	st.ObservedGeneration, st.Assignee = f.Item.Generation, f.Item.Spec.Assignee
@@ -152,6 +153,9 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 		}
 	}
 	st.Notifications = buildIntents(f, d, syncOutboxes)
+	if syncOutboxes {
+		st.History = history.Next(f.Item, f.Outboxes, f.Now)
+	}
 	setConditions(&st, f, d.IsAcknowledged)
 	return st
 }

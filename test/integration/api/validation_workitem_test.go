@@ -38,6 +38,8 @@ var badWorkItems = map[string]invalidCase{
 	"a description has at most 4096 chars":     {fmt.Sprintf(`spec: {description: %s}`, strings.Repeat("x", 4097)), "spec.description", "may not be more than 4096"},
 	"a note has no BEL":                        {`spec: {completion: {note: "a\u0007b"}}`, "note", noControls},
 	"a completion is not empty":                {`spec: {completion: {}}`, "spec.completion", "at least 1 properties"},
+	"a lastAction is not a completion":         {`spec: {lastAction: {type: Completed}}`, "spec.lastAction.type", "must be Cancelled, Snoozed, Reopened or Assigned"},
+	"a lastAction has a type":                  {`spec: {lastAction: {by: ada}}`, "spec.lastAction.type", "Required value"},
 	"a description has no BEL":                 {`spec: {description: "a\u0007b"}`, "description", noControls},
 	"a description has no C1 control":          {`spec: {description: "\u009b31m"}`, "description", noControls},
 	"an assignee has at most 253 chars":        {fmt.Sprintf(`spec: {assignee: %s}`, strings.Repeat("x", 254)), "spec.assignee", "may not be more than 253"},

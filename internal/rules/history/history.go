@@ -1,0 +1,56 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package history maintains the bounded record of an item's user actions and notifications.
+//
+// No decision depends on the history, and it never causes a write: it is updated only when the status is written for
+// another reason.
+package history
+
+import (
+	"cmp"
+	"math"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+)
+
+// The limits of the schema. Actions and deliveries are separate, so that notifications cannot displace user actions.
+const (
+	MaxActions    = 32
+	MaxDeliveries = 64
+)
+
+// Of returns the stored history of an item, plus the actions in its spec that the operator has not recorded yet. Their
+// recordedTime is now, as is the startTime if the item has no stored history.
+func Of(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.History {
+	h := item.Status.History.DeepCopy()
+	if h == nil {
+		h = &v1alpha1.History{StartTime: apiutil.Timestamp(now), Observed: v1alpha1.ObservedSpec{DueTime: item.Spec.DueTime}}
+	}
+	recordActions(h, item, now)
+	return h
+}
+
+// Next returns the history to store with the item's next status. outboxes holds the outboxes of its intents, by name.
+func Next(item *v1alpha1.WorkItem, outboxes map[string]*v1alpha1.NotificationOutbox, now time.Time) *v1alpha1.History {
+	h := Of(item, now)
+	recordDeliveries(h, &item.Status, outboxes, now)
+	return h
+}
+
+// TimeOf returns when an action was taken, or else when it was recorded.
+func TimeOf(a *v1alpha1.ActionRecord) *metav1.Time { return cmp.Or(a.Time, a.RecordedTime) }
+
+// keepLatest returns the last records, up to the limit, and adds the number of the others to dropped.
+func keepLatest[T any](records []T, limit int, dropped *int32) []T {
+	excess := max(0, len(records)-limit)
+	*dropped = addCapped(*dropped, excess)
+	return records[excess:]
+}
+
+// addCapped avoids an overflow, because the API server would reject the whole status.
+func addCapped(count int32, n int) int32 { return int32(min(int64(count)+int64(n), math.MaxInt32)) }

@@ -203,8 +203,8 @@ type Attempt struct {
 	// +kubebuilder:validation:MaxLength=253
 	Holder string `json:"holder,omitempty"`
 
-	// recipient is the recipient selected from the provider's spec.recipients. It is omitted for the
-	// provider's default recipient.
+	// recipient is the recipient selected by the provider's spec.recipients or
+	// spec.email.assigneeDomains. It is omitted for the provider's default recipient.
 	// +optional
 	Recipient Recipient `json:"recipient,omitempty"`
 

@@ -70,6 +70,12 @@ type EmailAuth struct {
 // +kubebuilder:validation:XValidation:rule=`self.matches('^([-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+|([^\\x00-\\x1f\\x7f<>,;:@\"]*|\"[^\\x00-\\x1f\\x7f\"]*\") *<[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+>)$')`,message="each entry in to must be a single email address, such as ops@example.com"
 type EmailAddress string
 
+// EmailDomain is the part of an email address after the @, for example `example.com`.
+// +kubebuilder:validation:MinLength=1
+// +kubebuilder:validation:MaxLength=253
+// +kubebuilder:validation:XValidation:rule=`self.matches('^[-A-Za-z0-9]+([.][-A-Za-z0-9]+)*$')`,message="each entry in assigneeDomains must be an ASCII domain name without @ or wildcards, such as example.com"
+type EmailDomain string
+
 // EmailProvider configures the SMTP server, sender and recipients of an Email provider.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.auth) || !has(self.tls) || !has(self.tls.mode) || self.tls.mode != 'None'",message="auth must not be set if tls.mode is None, because the credentials would be sent unencrypted; enable TLS or remove auth"
@@ -117,6 +123,16 @@ type EmailProvider struct {
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=50
 	To []EmailAddress `json:"to,omitempty"`
+
+	// assigneeDomains lists up to 50 domains whose addresses can be notified as assignees. If an item's
+	// assignee is a single plain address in one of them, such as ada@example.com, that address replaces
+	// to. Case is ignored, and subdomains must be listed separately. An entry in spec.recipients takes
+	// precedence. Every user who can write WorkItems that use this provider can send email to any
+	// address in these domains.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=50
+	AssigneeDomains []EmailDomain `json:"assigneeDomains,omitempty"`
 
 	// replyTimeout is how long the operator waits for the server's response after sending the complete
 	// message. Earlier steps of the SMTP session use spec.timeout. Defaults to 10m, because a server

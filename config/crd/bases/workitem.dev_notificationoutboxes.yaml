@@ -518,8 +518,8 @@ spec:
                       type: string
                     recipient:
                       description: |-
-                        recipient is the recipient selected from the provider's spec.recipients. It is omitted for the
-                        provider's default recipient.
+                        recipient is the recipient selected by the provider's spec.recipients or
+                        spec.email.assigneeDomains. It is omitted for the provider's default recipient.
                       maxLength: 320
                       minLength: 1
                       type: string
@@ -597,8 +597,8 @@ spec:
                     type: string
                   recipient:
                     description: |-
-                      recipient is the recipient selected from the provider's spec.recipients. It is omitted for the
-                      provider's default recipient.
+                      recipient is the recipient selected by the provider's spec.recipients or
+                      spec.email.assigneeDomains. It is omitted for the provider's default recipient.
                     maxLength: 320
                     minLength: 1
                     type: string

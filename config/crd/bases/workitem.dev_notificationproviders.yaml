@@ -68,6 +68,26 @@ spec:
                 description: email configures the SMTP server, sender and recipients.
                   It is required if type is Email.
                 properties:
+                  assigneeDomains:
+                    description: |-
+                      assigneeDomains lists up to 50 domains whose addresses can be notified as assignees. If an item's
+                      assignee is a single plain address in one of them, such as ada@example.com, that address replaces
+                      to. Case is ignored, and subdomains must be listed separately. An entry in spec.recipients takes
+                      precedence. Every user who can write WorkItems that use this provider can send email to any
+                      address in these domains.
+                    items:
+                      description: EmailDomain is the part of an email address after
+                        the @, for example `example.com`.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: each entry in assigneeDomains must be an ASCII domain
+                          name without @ or wildcards, such as example.com
+                        rule: self.matches('^[-A-Za-z0-9]+([.][-A-Za-z0-9]+)*$')
+                    maxItems: 50
+                    type: array
+                    x-kubernetes-list-type: set
                   auth:
                     description: auth configures SMTP authentication. If omitted,
                       the operator does not authenticate.

@@ -8,7 +8,35 @@ import (
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
+
+// describeUnroutedAssignee explains why Email providers send an active item's notifications to their default recipients
+// instead of its assignee. It is empty unless the assignee is an address or the provider expects one.
+func (e explainer) describeUnroutedAssignee() string {
+	assignee := e.Item.Spec.Assignee
+	if strings.TrimSpace(assignee) == "" {
+		return ""
+	}
+	_, domain := apiutil.ParsePlainAddress(assignee)
+	var out strings.Builder
+	for _, name := range lifecycle.ProviderNames(e.Item) {
+		p := e.Provider(name)
+		if p == nil || p.Spec.Type != v1alpha1.ProviderEmail {
+			continue
+		}
+		const format = " %s sends to its default recipients, because the assignee %q has no entry in spec.recipients and %s."
+		switch routing := apiutil.RoutingOf(p); {
+		case routing.FindRecipient(assignee) != "":
+		case domain != "":
+			fmt.Fprintf(&out, format, name, assignee, "spec.email.assigneeDomains does not list "+domain)
+		case len(routing.Domains) > 0:
+			fmt.Fprintf(&out, format, name, assignee, "is not a single plain address, such as name@"+routing.Domains[0])
+		}
+	}
+	return out.String()
+}
 
 // describeRecipients lists the recipients of an incomplete delivery by state. It is empty for other outboxes.
 func describeRecipients(st *v1alpha1.NotificationOutboxStatus) string {

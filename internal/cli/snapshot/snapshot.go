@@ -131,9 +131,9 @@ func NotificationLabel(key string) string {
 func (d *Snapshot) DescribeRecipient(provider string, a *v1alpha1.Attempt) string {
 	p := d.Provider(provider)
 	switch {
-	case a.Recipient != "" && p != nil && apiutil.FindRecipient(p.Spec.Recipients, d.Item.Spec.Assignee) == a.Recipient:
+	case a.Recipient != "" && p != nil && apiutil.RoutingOf(p).FindEntry(d.Item.Spec.Assignee) == a.Recipient:
 		return d.Item.Spec.Assignee + " (" + string(a.Recipient) + ")"
-	case a.Recipient == "" && p != nil && len(p.Spec.Recipients) > 0:
+	case a.Recipient == "" && p != nil && apiutil.RoutingOf(p).IsEnabled():
 		return "the default recipient"
 	}
 	return string(a.Recipient)

@@ -17,6 +17,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
@@ -102,7 +103,7 @@ func CapabilitiesOf(p *v1alpha1.NotificationProvider) intent.Capabilities {
 	return intent.Capabilities{
 		OpensIncidents: OpensIncidents(p), SendsResolved: p.Spec.OnEnd == v1alpha1.EndTell,
 		SendsAcknowledged: p.Spec.OnAcknowledge == v1alpha1.AcknowledgeNotify,
-		Recipients:        p.Spec.Recipients, Quiet: p.Spec.Quiet,
+		Routing:           apiutil.RoutingOf(p), Quiet: p.Spec.Quiet,
 	}
 }
 

@@ -5,6 +5,7 @@ package apiutil
 
 import (
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -16,16 +17,65 @@ func IsSameAssignee(a, b string) bool {
 	return strings.EqualFold(strings.TrimSpace(a), strings.TrimSpace(b))
 }
 
-// FindRecipient returns the entry of a provider's spec.recipients for an assignee, or "" for the default recipient. An
-// exact match wins. Otherwise the first key in sorted order for which IsSameAssignee holds is used, so replicas agree.
-func FindRecipient(recipients map[string]v1alpha1.Recipient, assignee string) v1alpha1.Recipient {
-	if to, ok := recipients[assignee]; ok || strings.TrimSpace(assignee) == "" {
+// Routing holds the settings with which a provider maps assignees to recipients.
+type Routing struct {
+	// Recipients is spec.recipients, and Domains is spec.email.assigneeDomains.
+	Recipients map[string]v1alpha1.Recipient
+	Domains    []v1alpha1.EmailDomain
+}
+
+// RoutingOf returns the routing settings of a provider.
+func RoutingOf(p *v1alpha1.NotificationProvider) Routing {
+	r := Routing{Recipients: p.Spec.Recipients}
+	if p.Spec.Type == v1alpha1.ProviderEmail && p.Spec.Email != nil { // Other types can have an unused spec.email.
+		r.Domains = p.Spec.Email.AssigneeDomains
+	}
+	return r
+}
+
+// IsEnabled reports whether any assignee has a recipient other than the default one.
+func (r Routing) IsEnabled() bool { return len(r.Recipients) > 0 || len(r.Domains) > 0 }
+
+// FindRecipient returns the recipient for an assignee: its entry in Recipients, the assignee itself if it is an address
+// in one of Domains, or "" for the default recipient.
+func (r Routing) FindRecipient(assignee string) v1alpha1.Recipient {
+	if to := r.FindEntry(assignee); to != "" || len(r.Domains) == 0 {
 		return to
 	}
-	for _, key := range slices.Sorted(maps.Keys(recipients)) {
+	address, domain := ParsePlainAddress(assignee)
+	if slices.ContainsFunc(r.Domains, func(d v1alpha1.EmailDomain) bool { return strings.EqualFold(string(d), domain) }) {
+		return address
+	}
+	return ""
+}
+
+// FindEntry returns the entry of Recipients for an assignee, or "". An exact match wins. Otherwise the first key in
+// sorted order for which IsSameAssignee holds is used, so replicas agree.
+func (r Routing) FindEntry(assignee string) v1alpha1.Recipient {
+	if to, ok := r.Recipients[assignee]; ok || strings.TrimSpace(assignee) == "" {
+		return to
+	}
+	for _, key := range slices.Sorted(maps.Keys(r.Recipients)) {
 		if IsSameAssignee(key, assignee) {
-			return recipients[key]
+			return r.Recipients[key]
 		}
 	}
 	return ""
+}
+
+// plainAddress is narrower than RFC 5322, because mail servers interpret some valid local parts: %, !, = and quotes can
+// route a message to another domain, and | and / can name a program or a file.
+var plainAddress = regexp.MustCompile(`^(\w[-\w+'&]*(?:\.[-\w+'&]+)*)@([-A-Za-z0-9]+(?:\.[-A-Za-z0-9]+)*)$`)
+
+// maxLocalPart is the limit of RFC 5321 section 4.5.3.1.1.
+const maxLocalPart = 64
+
+// ParsePlainAddress returns an assignee as an email address, and its domain. Both are empty unless the assignee is
+// exactly one plain address. They are in lower case, so that two spellings of one assignee share groups and threads.
+func ParsePlainAddress(assignee string) (address v1alpha1.Recipient, domain string) {
+	m := plainAddress.FindStringSubmatch(strings.TrimSpace(assignee))
+	if m == nil || len(m[1]) > maxLocalPart {
+		return "", ""
+	}
+	return v1alpha1.Recipient(strings.ToLower(m[0])), strings.ToLower(m[2])
 }

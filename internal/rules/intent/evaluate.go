@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // MaxOccurrencesBehind is the number of later occurrences after which an unsent notification is suppressed. It bounds
@@ -23,9 +24,10 @@ type Capabilities struct {
 	SendsResolved bool
 	// SendsAcknowledged is true if the provider gets an Acknowledged notification when a user acknowledges the item.
 	SendsAcknowledged bool
-	// Recipients and Quiet are the provider's spec.recipients and spec.quiet.
-	Recipients map[string]v1alpha1.Recipient
-	Quiet      *v1alpha1.QuietHours
+	// Routing maps assignees to recipients.
+	Routing apiutil.Routing
+	// Quiet is the provider's spec.quiet.
+	Quiet *v1alpha1.QuietHours
 	// WasResolvedByDeletion is true if the item has just been restored, and its deletion has resolved an incident.
 	WasResolvedByDeletion bool
 	// HasUnknownRecipients is true if the provider may have recipients, but is missing.

@@ -54,7 +54,7 @@ func findReassignedTargets(d *Decision, item *v1alpha1.WorkItem, providers Provi
 			if !hasPendingNotification(item, d.Occurrence, in.ProviderName) {
 				unknown = append(unknown, target)
 			}
-		case apiutil.FindRecipient(p.Recipients, item.Spec.Assignee) != apiutil.FindRecipient(p.Recipients, item.Status.Assignee):
+		case p.Routing.FindRecipient(item.Spec.Assignee) != p.Routing.FindRecipient(item.Status.Assignee):
 			rerouted = append(rerouted, target)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -223,7 +224,9 @@ func TestUpgrade_AnnouncesNothing(t *testing.T) {
 	})
 }
 
-var routingCapabilities = intent.Capabilities{Recipients: map[string]v1alpha1.Recipient{"ada": "#ada", "bob": "#bob", "rob": "#bob"}}
+var routingCapabilities = intent.Capabilities{
+	Routing: apiutil.Routing{Recipients: map[string]v1alpha1.Recipient{"ada": "#ada", "bob": "#bob", "rob": "#bob"}},
+}
 
 func assignTo(name string) func(*v1alpha1.WorkItemSpec) {
 	return func(s *v1alpha1.WorkItemSpec) { s.Assignee = name }

@@ -279,7 +279,7 @@ func (w *world) provider(name string) *v1alpha1.NotificationProvider {
 			w.specs[name].Spec.Type, w.specs[name].Spec.OnEnd = v1alpha1.ProviderPagerDuty, v1alpha1.EndTell
 		}
 	}
-	w.specs[name].Spec.Recipients = w.capabilities[name].Recipients
+	w.specs[name].Spec.Recipients = w.capabilities[name].Routing.Recipients
 	return w.specs[name]
 }
 

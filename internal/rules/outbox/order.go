@@ -137,11 +137,12 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 	if f.Provider == nil {
 		return false
 	}
+	routing := apiutil.RoutingOf(f.Provider)
 	for _, s := range slices.Backward(earlier) {
 		if intent.IsFollowUp(s.Transition) {
 			continue
 		}
-		if len(f.Provider.Spec.Recipients) == 0 {
+		if !routing.IsEnabled() {
 			return s.isDelivered()
 		}
 		ob := findOutboxOf(f, s.Intent)
@@ -150,7 +151,7 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 		}
 		// The repeat may also stand for one that was due in the same write, for example because an acknowledgement ended.
 		isNeededAnyway := repeat.TransitionTime.Equal(f.Item.Status.RepeatTime) && !repeat.TransitionTime.Before(ob.Status.SentTime)
-		return !isNeededAnyway && DeliveredTo(ob) == apiutil.FindRecipient(f.Provider.Spec.Recipients, f.Item.Spec.Assignee)
+		return !isNeededAnyway && DeliveredTo(ob) == routing.FindRecipient(f.Item.Spec.Assignee)
 	}
 	return false
 }

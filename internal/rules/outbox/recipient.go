@@ -13,7 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// CurrentRecipient returns the recipient of an attempt made now: the provider's entry for the item's assignee or, for a
+// CurrentRecipient returns the recipient of an attempt made now: the one for the item's assignee or, for a
 // follow-up, the recipient of its trigger. "" means the provider's default recipient, which is also the fallback for a
 // rejected one.
 func CurrentRecipient(f Facts) v1alpha1.Recipient {
@@ -22,7 +22,7 @@ func CurrentRecipient(f Facts) v1alpha1.Recipient {
 	}
 	to := f.Outbox.Spec.Payload.Recipient
 	if !intent.IsFollowUp(f.Outbox.Spec.Transition) && f.Item != nil && f.Provider != nil {
-		to = apiutil.FindRecipient(f.Provider.Spec.Recipients, f.Item.Spec.Assignee)
+		to = apiutil.RoutingOf(f.Provider).FindRecipient(f.Item.Spec.Assignee)
 	}
 	if slices.ContainsFunc(f.Outbox.Status.History, func(a v1alpha1.Attempt) bool {
 		return a.Recipient == to && a.Reason == outcome.ReasonRecipientRefused
@@ -50,12 +50,16 @@ func RerouteRejection(res outcome.Result, to v1alpha1.Recipient, item *v1alpha1.
 	if !res.IsRecipientSpecific || res.Class != outcome.Rejected || res.Follow == outcome.FollowRetry {
 		return res
 	}
-	subject := string(to)
-	if item != nil && apiutil.FindRecipient(provider.Spec.Recipients, item.Spec.Assignee) == to {
+	subject, setting := string(to), "spec.recipients of the provider "+provider.Name
+	switch routing := apiutil.RoutingOf(provider); {
+	case item == nil:
+	case routing.FindEntry(item.Spec.Assignee) == to:
 		subject += ", the recipient for assignee " + strconv.Quote(item.Spec.Assignee) + ","
+	case routing.FindRecipient(item.Spec.Assignee) == to:
+		setting = "the assignee of the item " + item.Name
 	}
 	res.Follow, res.Reason = outcome.FollowRetry, outcome.ReasonRecipientRefused
-	res.Message = subject + " was rejected, so the default recipient is notified instead. Check spec.recipients of the provider " +
-		provider.Name + " and the receiver's settings: " + res.Message
+	res.Message = subject + " was rejected, so the default recipient is notified instead. Check " + setting +
+		" and the receiver's settings: " + res.Message
 	return res
 }

@@ -169,6 +169,7 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 		"notificationoutboxes.status.history":                                       "atomic",
 		"notificationproviders.spec.email.auth.oauth2.scopes":                       "atomic",
 		"notificationproviders.spec.webhook.oauth2.scopes":                          "atomic",
+		"notificationproviders.spec.email.assigneeDomains":                          "set",
 		"notificationproviders.spec.email.to":                                       "set",
 		"notificationproviders.spec.webhook.headers":                                "name",
 		"notificationproviders.spec.quiet.weekly":                                   "atomic",

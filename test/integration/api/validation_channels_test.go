@@ -66,6 +66,8 @@ var badChannels = map[string]invalidCase{
 	"a to entry with an accent":         badEmail(`to: ["zoë@example.com"]`, "email.to", "each entry in to must be a single email address"),
 	"a name with a comma":               badEmail(`to: ["Ops, team <ops@example.com>"]`, "email.to", "each entry in to must be a single email address"),
 	"two addresses in one to entry":     badEmail(`to: ["a@example.com, b@example.com"]`, "email.to", "each entry in to must be a single email address"),
+	"a wildcard domain":                 badEmail(`assigneeDomains: ["*.example.com"]`, "email.assigneeDomains", "must be an ASCII domain name"),
+	"a domain with an @":                badEmail(`assigneeDomains: ["@example.com"]`, "email.assigneeDomains", "without @ or wildcards"),
 	"to as a string":                    badEmail(`to: ops@example.com`, "email.to", "must be of type array"),
 	"an empty to list":                  badEmail(`to: []`, "email.to", "should have at least 1 items"),
 	"51 to entries":                     badEmail(`to: `+flowList(51, "a%d@example.com"), "email.to", "must have at most 50 items"),

@@ -129,6 +129,7 @@ func TestProviderCreate_RejectsWrongCredentialKind(t *testing.T) {
 		{"webhook chat", botToken, "the credential looks like a Slack token"},
 		{"webhook chat --url ftp://hooks.example.com", "", "the URL scheme must be http or https"},
 		{email + "ops@example.com", "", `invalid --host value "ops@example.com": use the SMTP server's host name`},
+		{email + "mail.example.com --tls ssl", "", `invalid --tls value "ssl": must be StartTLS, Implicit or None`},
 		{"email chat --host mail.example.com --from ops --to b@example.com", "", "notification provider chat is invalid"},
 	} {
 		s := clitest.NewShell(t, interceptor.Funcs{Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
@@ -226,6 +227,17 @@ func TestProviderCreate_ReplacePreservesTypeSettings(t *testing.T) {
 		}
 		if err := s.Client.Get(t.Context(), client.ObjectKeyFromObject(p), p); err != nil || !tc.isPreserved(p.Spec) {
 			t.Errorf("%s was not preserved: %+v %+v %+v, %v", name, p.Spec.Slack, p.Spec.PagerDuty, p.Spec.Webhook, err)
+		}
+	}
+}
+
+func TestProviderCreate_SetsTLSModeAndAssigneeDomains(t *testing.T) {
+	t.Parallel()
+	for flag, mode := range map[string]string{"none": "None", "None": "None", "STARTTLS": "StartTLS", "implicit": "Implicit"} {
+		out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}).Run("provider create email mail --host relay --from a@x.test " +
+			"--to b@x.test --assignee-domains x.test,y.test -o jsonpath={.spec.email.tls.mode}{.spec.email.assigneeDomains} --tls " + flag)
+		if want := mode + `["x.test","y.test"]`; code != cmdutil.ExitOK || out != want {
+			t.Errorf("--tls %s: got %d %q %q, want %q", flag, code, out, errOut, want)
 		}
 	}
 }

@@ -135,12 +135,13 @@ func (t *testOptions) run(ctx context.Context, args []string, output *printers.V
 }
 
 // findRecipient returns the provider's recipient for an assignee. It also accepts a configured recipient itself. Test
-// events cannot be sent to any other address.
+// events cannot be sent to an address that the provider would not notify.
 func findRecipient(p *v1alpha1.NotificationProvider, name string) (v1alpha1.Recipient, error) {
 	if name == "" {
 		return "", nil
 	}
-	if to := apiutil.FindRecipient(p.Spec.Recipients, name); to != "" {
+	routing := apiutil.RoutingOf(p)
+	if to := routing.FindRecipient(name); to != "" {
 		return to, nil
 	}
 	known := slices.Sorted(maps.Keys(p.Spec.Recipients))
@@ -148,6 +149,9 @@ func findRecipient(p *v1alpha1.NotificationProvider, name string) (v1alpha1.Reci
 		if to := p.Spec.Recipients[assignee]; string(to) == name {
 			return to, nil
 		}
+	}
+	for _, domain := range routing.Domains {
+		known = append(known, "plain addresses in "+string(domain))
 	}
 	if len(known) == 0 {
 		return "", cmdutil.UsageErrorf("invalid --recipient value %q: notification provider %s has no spec.recipients and sends "+

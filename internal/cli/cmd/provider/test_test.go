@@ -214,3 +214,28 @@ func TestProviderTest_FailsUnlessAllRecipientsAreAccepted(t *testing.T) {
 		}
 	}
 }
+
+func TestProviderTest_SendsOnlyToAssigneeDomains(t *testing.T) {
+	t.Parallel()
+	server, err := channels.StartMailServer(t.Context(), channels.NoTLS)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(server.Close)
+	p := wrappers.MakeProvider("mail", "ops").Type(v1alpha1.ProviderEmail).With(wrappers.Timeout(time.Minute)).Obj()
+	p.Spec.Email = &v1alpha1.EmailProvider{
+		Host: "127.0.0.1", Port: server.Port(), TLS: &v1alpha1.EmailTLS{Mode: v1alpha1.EmailNoTLS},
+		From: "w@x.test", To: []v1alpha1.EmailAddress{"ops@x.test"}, AssigneeDomains: []v1alpha1.EmailDomain{"x.test"},
+	}
+	s, command := clitest.NewShell(t, interceptor.Funcs{}, p), "provider test mail"+clitest.LoopbackFlags(t)+" --recipient "
+	if out, errOut, code := s.Run(command + "Ada@x.test"); code != cmdutil.ExitOK || !strings.HasPrefix(out, "Accepted for ada@x.test ") {
+		t.Errorf("got %d %q %q", code, out, errOut)
+	}
+	_, errOut, code := s.Run(command + "ada@y.test")
+	if code != cmdutil.ExitUsage || !strings.Contains(errOut, "only for plain addresses in x.test") {
+		t.Errorf("got %d %q", code, errOut)
+	}
+	if len(server.Mails()) != 1 || server.CountCommands("RCPT TO:<ada@x.test>") != 1 {
+		t.Errorf("want one message to ada, got %q", server.Commands())
+	}
+}

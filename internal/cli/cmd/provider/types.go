@@ -29,6 +29,29 @@ func checkMailHost(host string) error {
 	return nil
 }
 
+// tlsModes maps the values of --tls, in lower case, to their modes.
+var tlsModes = map[string]v1alpha1.EmailTLSMode{
+	"starttls": v1alpha1.EmailStartTLS, "implicit": v1alpha1.EmailImplicitTLS, "none": v1alpha1.EmailNoTLS,
+}
+
+func checkTLSMode(mode string) error {
+	if mode != "" && tlsModes[strings.ToLower(mode)] == "" {
+		return cmdutil.UsageErrorf("invalid --tls value %q: must be StartTLS, Implicit or None", mode)
+	}
+	return nil
+}
+
+// splitList returns the non-empty entries of a comma-separated list.
+func splitList[T ~string](list string) []T {
+	var entries []T
+	for entry := range strings.SplitSeq(list, ",") {
+		if entry = strings.TrimSpace(entry); entry != "" {
+			entries = append(entries, T(entry))
+		}
+	}
+	return entries
+}
+
 // providerTypes are the types that "provider create" supports.
 var providerTypes = []providerType{
 	{
@@ -88,7 +111,11 @@ var providerTypes = []providerType{
 		use: "email", target: "email over SMTP",
 		example: `  # Send through an SMTP server that requires a login (prompts for the password)
   kubectl workitem provider create email ops-mail --host smtp.example.com \
-    --from work@example.com --to ops@example.com --user work`,
+    --from work@example.com --to ops@example.com --user work
+
+  # Send each item's notifications to its assignee, through an in-cluster relay
+  kubectl workitem provider create email ops-mail --host relay.mail --tls none \
+    --from work@example.com --to ops@example.com --assignee-domains example.com`,
 		settings: []setting{
 			{flag: "host", usage: "SMTP server, as `host` or host:port", prompt: "SMTP server", validate: checkMailHost},
 			{flag: "from", usage: "sender `address`", prompt: "Sender address"},
@@ -97,7 +124,8 @@ var providerTypes = []providerType{
 				flag: "user", usage: "SMTP user `name`, if the server requires authentication",
 				prompt: "SMTP user name (leave empty for none)", optional: true,
 			},
-			{flag: "tls", usage: "TLS `mode`: StartTLS (default), Implicit or None"},
+			{flag: "tls", usage: "TLS `mode`: StartTLS (default), Implicit or None", validate: checkTLSMode},
+			{flag: "assignee-domains", usage: "comma-separated `domains`; an assignee that is an address in one of them is notified instead of --to"},
 		},
 		credentialPrompt: func(values map[string]string) string {
 			if values["user"] == "" {
@@ -107,12 +135,12 @@ var providerTypes = []providerType{
 		},
 		credentialKinds: constantKinds(), secretKey: "password",
 		spec: func(values map[string]string, secret *v1alpha1.SecretSource) v1alpha1.NotificationProviderSpec {
-			email := &v1alpha1.EmailProvider{Host: values["host"], From: values["from"]}
-			for address := range strings.SplitSeq(values["to"], ",") {
-				email.To = append(email.To, v1alpha1.EmailAddress(strings.TrimSpace(address)))
+			email := &v1alpha1.EmailProvider{
+				Host: values["host"], From: values["from"], To: splitList[v1alpha1.EmailAddress](values["to"]),
+				AssigneeDomains: splitList[v1alpha1.EmailDomain](values["assignee-domains"]),
 			}
-			if mode := values["tls"]; mode != "" {
-				email.TLS = &v1alpha1.EmailTLS{Mode: v1alpha1.EmailTLSMode(mode)}
+			if mode := tlsModes[strings.ToLower(values["tls"])]; mode != "" {
+				email.TLS = &v1alpha1.EmailTLS{Mode: mode}
 			}
 			if host, text, hasPort := strings.Cut(email.Host, ":"); hasPort {
 				if port, err := strconv.ParseUint(text, 10, 16); err == nil {

@@ -30,7 +30,7 @@ var (
 	stepTLS      = step{"cannot establish TLS with the mail server (spec.email.tls)", outcome.ReasonTLSFailed}
 	stepAuth     = step{"authentication with the mail server failed (spec.email.auth)", outcome.ReasonUnauthorized}
 	stepMail     = step{"the mail server did not accept the sender (spec.email.from)", outcome.ReasonForbidden}
-	stepRcpt     = step{"the mail server did not accept any recipient (spec.email.to or spec.recipients)", outcome.ReasonEndpointNotFound}
+	stepRcpt     = step{"the mail server did not accept any recipient (spec.email.to, spec.recipients or the assignee)", outcome.ReasonEndpointNotFound}
 	stepData     = step{"the mail server did not accept the message", outcome.ReasonForbidden}
 )
 

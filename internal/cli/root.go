@@ -15,6 +15,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/process"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/provider"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/schedule"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/source"
+	versioncmd "github.com/workitem-operator/workitem-operator/internal/cli/cmd/version"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/version"
 )
@@ -84,12 +86,17 @@ The plugin uses your kubeconfig and accepts kubectl's global flags, such as --na
 		item.NewAssignCommand(f),
 		board.NewCommand(f),
 	)
-	addGroup(root, "configuration", "Provider and Schedule Commands:", provider.NewCommand(f), schedule.NewCommand(f))
+	addGroup(root, "configuration", "Provider, Schedule and Source Commands:",
+		provider.NewCommand(f),
+		schedule.NewCommand(f),
+		source.NewCommand(f),
+	)
 	addGroup(root, "troubleshooting", "Troubleshooting Commands:",
 		item.NewExplainCommand(f),
 		item.NewTimelineCommand(f),
 		outbox.NewCommand(f),
 		process.NewCommand(f),
+		versioncmd.NewCommand(f),
 	)
 	root.AddCommand(item.NewHintCommands()...)
 	cmdutil.MarkFailures(root)

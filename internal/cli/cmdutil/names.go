@@ -59,7 +59,7 @@ var kindDisplayNames = map[string]string{
 var listCommands = map[string]string{
 	v1alpha1.KindWorkItem:             "kubectl workitem list",
 	v1alpha1.KindNotificationOutbox:   "kubectl workitem outbox list",
-	v1alpha1.KindNotificationProvider: "kubectl get notificationproviders.workitem.dev",
+	v1alpha1.KindNotificationProvider: "kubectl workitem provider list",
 	v1alpha1.KindWorkItemSchedule:     "kubectl workitem schedule list",
 }
 

@@ -176,7 +176,7 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 
 		"the provider does not exist": {
-			stage: newOverdueStage(), notification: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotFound), at: -1, contains: "kubectl -n ops get notificationproviders.workitem.dev",
+			stage: newOverdueStage(), notification: firstNotification, want: explain.State(v1alpha1.ReasonProviderNotFound), at: -1, contains: "kubectl workitem -n ops provider list",
 		},
 		"the provider was deleted": {
 			stage: func() *stage.Stage {

@@ -166,7 +166,7 @@ func (e explainer) explainMissingProvider(name string) Finding {
 		Why:     "NotificationProvider " + name + " does not exist in namespace " + e.Item.Namespace + ".",
 		Next:    "The notification is sent once the provider exists. Its retry deadline is paused until then.",
 		Do:      "Create the provider, or fix its name in the item. This command lists the existing providers.",
-		Command: e.kubectlCommand("get " + providersResource),
+		Command: e.pluginCommand("provider list"),
 	}
 	var names []string
 	for i := range e.Providers {

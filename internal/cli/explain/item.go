@@ -51,7 +51,7 @@ func (e explainer) explainItem() Finding {
 				" was deleted, is no longer selected or has no date.",
 			Next:    "The item reopens if the date returns. Otherwise it is deleted within 24 hours.",
 			Do:      "If this is unexpected, check the object and the WorkItemSource.",
-			Command: e.kubectlCommand("get workitemsources.workitem.dev"),
+			Command: "kubectl workitem source list -o wide",
 		}
 	}
 	return Finding{

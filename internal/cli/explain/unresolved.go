@@ -23,7 +23,7 @@ func (e explainer) addUnresolvedIncident(finding Finding, open lifecycle.Unresol
 	case open.Reason == v1alpha1.ReasonProviderNotFound, open.Reason == v1alpha1.ReasonFormatMismatch:
 		// Naming another provider in the item does not help, because the incident belongs to this one.
 		finding.Do = "Restore " + open.Provider + " with its name, type and routing key."
-		finding.Command = e.kubectlCommand("get " + providersResource)
+		finding.Command = e.pluginCommand("provider list")
 		if e.isCrossNamespace(open.Provider) {
 			finding.Do += " Its owners must also share it with namespace " + e.Item.Namespace + "."
 			finding.Command = ""

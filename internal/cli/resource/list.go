@@ -26,6 +26,7 @@ type Listing struct {
 	table                *printers.Table
 	Selector             string
 	AllNamespaces, watch bool
+	isClusterScoped      bool
 	// ByName is set if objects were requested by name. It suppresses the message for an empty list, because the caller
 	// reports missing objects.
 	ByName bool
@@ -45,6 +46,13 @@ func NewListing(f *cmdutil.Factory, cmd *cobra.Command, t *printers.Table) *List
 	return l
 }
 
+// NewClusterListing is NewListing for a cluster-scoped kind. As in kubectl, -n and -A have no effect.
+func NewClusterListing(f *cmdutil.Factory, cmd *cobra.Command, t *printers.Table) *Listing {
+	l := NewListing(f, cmd, t)
+	l.isClusterScoped, cmd.Flag("all-namespaces").Hidden = true, true
+	return l
+}
+
 // Print reads and prints list, then watches for changes if --watch is set. sortItems is called before printing and may
 // also remove items.
 func (l *Listing) Print(ctx context.Context, list client.ObjectList, sortItems func()) error {
@@ -53,13 +61,13 @@ func (l *Listing) Print(ctx context.Context, list client.ObjectList, sortItems f
 	if err != nil {
 		return cmdutil.UsageErrorf("invalid label selector: %w", err)
 	}
-	l.table.Options.WithNamespace = l.AllNamespaces
+	l.table.Options.WithNamespace = l.AllNamespaces && !l.isClusterScoped
 	show, err := l.output.Printer(f, "")
 	if err != nil {
 		return err
 	}
 	namespace, where := metav1.NamespaceAll, ""
-	if !l.AllNamespaces {
+	if !l.AllNamespaces && !l.isClusterScoped {
 		if namespace, err = f.Namespace(); err != nil {
 			return err
 		}

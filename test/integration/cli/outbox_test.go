@@ -115,3 +115,11 @@ func TestProviderCreate(t *testing.T) {
 		})
 	}
 }
+
+func TestOutboxReplayAcceptsAWorkItem(t *testing.T) {
+	t.Parallel()
+	term := openTerminal(t)
+	name := createDeadLetter(term)
+	term.expect("kubectl workitem outbox replay renew-ingress-certificate", 0, name+" replayed and sent")
+	term.expect("kubectl workitem outbox replay renew-ingress-certificate", 1, "has no notification that is Held, DeadLettered")
+}

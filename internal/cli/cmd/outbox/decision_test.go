@@ -61,7 +61,7 @@ func TestDecisions_ExplainRejection(t *testing.T) {
 		"without a reason":     {"outbox resolve e-held --mark sent", nil, `required flag(s) "reason" not set`, cmdutil.ExitUsage},
 		"invalid --mark":       {"outbox resolve e-held --mark lost --reason x", nil, `invalid --mark value "lost": must be sent or abandoned`, cmdutil.ExitUsage},
 		"without confirmation": {"outbox resolve e-held --mark sent --reason x", nil, "use --yes", cmdutil.ExitUsage},
-		"wrong kind":           {"outbox replay workitem/one", nil, "is not a NotificationOutbox", cmdutil.ExitUsage},
+		"wrong kind":           {"outbox replay np/one", nil, "is not a NotificationOutbox", cmdutil.ExitUsage},
 		"not found":            {"outbox replay nowhere", nil, `"nowhere" not found`, cmdutil.ExitNotFound},
 	} {
 		t.Run(name, func(t *testing.T) {

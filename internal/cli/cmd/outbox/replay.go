@@ -4,6 +4,9 @@
 package outbox
 
 import (
+	"context"
+	"strings"
+
 	"github.com/spf13/cobra"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -11,18 +14,21 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 )
 
+const defaultReplayReason = "replayed with kubectl workitem"
+
 func newReplayCommand(f *cmdutil.Factory) *cobra.Command {
 	d := &decisionOptions{factory: f, action: v1alpha1.DecisionReplay, operation: "replayed"}
 	s := &filter{phases: []string{string(v1alpha1.OutboxDeadLettered)}}
 	cmd := &cobra.Command{
-		Use:   "replay (NAME... | --provider NAME)",
+		Use:   "replay (NAME... | WORKITEM... | --provider NAME)",
 		Short: "Retry held, dead-lettered or pending notifications",
 		Long: `Resend notifications that are Held or DeadLettered, or retry pending notifications without waiting for their
 backoff. A replay uses the same idempotency key and payload, so a receiver that deduplicates requests processes
 it only once.
 
-First fix the cause that "explain" reports. Then specify the notifications by name or with filter flags.
---provider on its own selects that provider's DeadLettered notifications.
+First fix the cause that "explain" reports. Then specify the notifications by name, by work item or with
+filter flags. A work item selects all of its notifications that can be replayed; the command asks for confirmation
+if one is Held, because it may have arrived. --provider on its own selects that provider's DeadLettered notifications.
 
 If the work item is completed or cancelled, reopen it first. This is not needed for the notification that
 reports the completion or cancellation.
@@ -32,13 +38,16 @@ the replay.`,
 		Example: `  # Replay one notification
   kubectl workitem outbox replay renew-ingress-certificate-overdue-1-9b97a083
 
+  # Replay a work item's undelivered notifications
+  kubectl workitem outbox replay renew-ingress-certificate
+
   # Replay all of a provider's dead-lettered notifications
   kubectl workitem outbox replay --provider ops-webhook --yes`,
 		DisableFlagsInUseLine: true,
 		ValidArgsFunction:     cmdutil.CompleteNames(f, v1alpha1.KindNotificationOutbox, 0),
 	}
 	output := printers.AddObjectOutput(cmd, nil)
-	cmd.Flags().StringVar(&d.reason, "reason", "replayed with kubectl workitem", "reason to record with your user name")
+	cmd.Flags().StringVar(&d.reason, "reason", defaultReplayReason, "reason to record with your user name")
 	s.addFlags(cmd, "cause")
 	addTimeoutFlag(cmd, d)
 	yes := cmdutil.AddYesFlag(cmd)
@@ -48,11 +57,23 @@ the replay.`,
 			return err
 		}
 		if selected {
-			if err := cmdutil.Confirm(cmd.Context(), f, "Replay "+s.describeCount(len(args))+"?", *yes); err != nil {
-				return err
-			}
+			err = cmdutil.Confirm(cmd.Context(), f, "Replay "+s.describeCount(len(args))+"?", *yes)
+		} else {
+			args, err = expandAndConfirm(cmd.Context(), f, args, *yes)
+		}
+		if err != nil {
+			return err
 		}
 		return d.run(cmd.Context(), args, output)
 	}
 	return cmd
+}
+
+// expandAndConfirm returns the outboxes that args select. A Held outbox that the user did not name needs confirmation.
+func expandAndConfirm(ctx context.Context, f *cmdutil.Factory, args []string, yes bool) ([]string, error) {
+	names, held, err := expandItemNames(ctx, f, args)
+	if err != nil || len(held) == 0 {
+		return names, err
+	}
+	return names, cmdutil.Confirm(ctx, f, "Replay "+strings.Join(held, ", ")+", which may have arrived already?", yes)
 }

@@ -11,5 +11,6 @@ import (
 
 // NewCommand returns the "provider" command.
 func NewCommand(f *cmdutil.Factory) *cobra.Command {
-	return cmdutil.NewGroup("provider", "Create and test notification providers", newCreateCommand(f), newTestCommand(f))
+	return cmdutil.NewGroup("provider", "List, create and test notification providers",
+		newListCommand(f), newCreateCommand(f), newTestCommand(f))
 }

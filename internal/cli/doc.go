@@ -15,6 +15,7 @@
 //   - cmdutil has the Factory, errors and exit codes, object names, prompts, and common flags.
 //   - term wraps and colors text.
 //   - snapshot holds everything that could be read about one item. timeline, explain and diagram interpret it.
+//   - report builds the record of deadlines that cmd/export writes.
 //   - clitest runs commands in unit tests.
 //
 // # Adding a command

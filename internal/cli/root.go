@@ -10,6 +10,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/board"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/export"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/item"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/process"
@@ -84,6 +85,7 @@ The plugin uses your kubeconfig and accepts kubectl's global flags, such as --na
 		item.NewReopenCommand(f),
 		item.NewSnoozeCommand(f),
 		item.NewAssignCommand(f),
+		export.NewCommand(f),
 		board.NewCommand(f),
 	)
 	addGroup(root, "configuration", "Provider, Schedule and Source Commands:",

@@ -1,0 +1,128 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package export
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/report"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+)
+
+// NewCommand returns the "export" command.
+func NewCommand(f *cmdutil.Factory) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "export",
+		Short: "Export deadlines and their history as a report or calendar",
+		Long: `Export work items as CSV, JSON, iCalendar or a self-contained HTML report.
+
+The export has one record for each deadline that an item has had, with its outcome, the actions of users and the
+recipients who were notified. A deadline belongs to a period if it was due or overdue during the period, or has an
+action or notification in it. Without a period, all deadlines are exported.
+
+A calendar has one event per item, at its current due time, and the upcoming due times of schedules. Events keep
+their UID, so importing a later export moves them.
+
+` + report.Notice,
+		Example: `  # Write last quarter's report for an auditor
+  kubectl workitem export -A --period last-quarter --output-file report.html
+
+  # Export one team's deadlines for a spreadsheet
+  kubectl workitem export -l team=sre --from 2026-10-01 --to 2026-12-31 -o csv > deadlines.csv
+
+  # Export overdue and upcoming work as a calendar
+  kubectl workitem export --from today --output-file deadlines.ics`,
+		Args:              cobra.NoArgs,
+		ValidArgsFunction: cobra.NoFileCompletions,
+	}
+	o := &options{}
+	o.addFlags(cmd.Flags())
+	cmd.MarkFlagsMutuallyExclusive("period", "from")
+	cmd.MarkFlagsMutuallyExclusive("period", "to")
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		if err := cmdutil.CheckNotEmpty(cmd.Flags(), "period", "from", "to", "time-zone", "output", "output-file"); err != nil {
+			return err
+		}
+		return runExport(cmd.Context(), f, o)
+	}
+	return cmd
+}
+
+func runExport(ctx context.Context, f *cmdutil.Factory, o *options) error {
+	write, err := o.resolveFormat()
+	if err != nil {
+		return err
+	}
+	selection, err := o.resolveSelection(f)
+	if err != nil {
+		return err
+	}
+	c, err := f.Client()
+	if err != nil {
+		return err
+	}
+	r := report.New(selection)
+	if err := resource.ForEachPage(ctx, c, &v1alpha1.WorkItemList{}, func(page *v1alpha1.WorkItemList) {
+		for i := range page.Items {
+			r.AddItem(&page.Items[i])
+		}
+	}, client.InNamespace(selection.Namespace), client.MatchingLabelsSelector{Selector: selection.Selector}); err != nil {
+		return err
+	}
+	if o.format == "ics" {
+		addSchedules(ctx, f, c, r)
+	}
+	if err := ctx.Err(); err != nil { // An interrupt must not replace the file with a calendar that lacks the schedules.
+		return err
+	}
+	if len(r.Items) == 0 && r.CountEvents() == 0 {
+		f.Notef("no work items match this selection. %s", report.Notice)
+	}
+	var out bytes.Buffer
+	if err := write(r, &out); err != nil {
+		return fmt.Errorf("formatting the export: %w", err)
+	}
+	if o.file == "" {
+		_, err := out.WriteTo(f.Out)
+		return err
+	}
+	if err := replaceFile(o.file, out.Bytes()); err != nil {
+		return fmt.Errorf("writing %s: %w", o.file, err)
+	}
+	fmt.Fprintf(f.MessageWriter(), "Exported %s to %s.\n", describeContent(r, o.format), o.file)
+	return nil
+}
+
+// addSchedules adds upcoming due times. A failure is only a warning, because a user may be allowed to read only items.
+func addSchedules(ctx context.Context, f *cmdutil.Factory, c client.Client, r *report.Report) {
+	warn := func(err error) {
+		if err != nil {
+			f.Warn("the calendar lacks upcoming due times", err)
+			r.MarkUpcomingIncomplete()
+		}
+	}
+	warn(resource.ForEachPage(ctx, c, &v1alpha1.WorkItemScheduleList{}, func(page *v1alpha1.WorkItemScheduleList) {
+		for i := range page.Items {
+			warn(r.AddSchedule(&page.Items[i]))
+		}
+	}, client.InNamespace(r.Namespace)))
+}
+
+func describeContent(r *report.Report, format string) string {
+	count, noun := r.Summary.Deadlines, "deadline"
+	if format == "ics" {
+		count, noun = r.CountEvents(), "event"
+	}
+	if count != 1 {
+		noun += "s"
+	}
+	return fmt.Sprint(count, " ", noun)
+}

@@ -1,0 +1,127 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package export
+
+import (
+	"cmp"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/spf13/pflag"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/report"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+)
+
+// options are the flags of the command.
+type options struct {
+	allNamespaces              bool
+	selector                   string
+	period, from, to, timeZone string
+	format, file, separator    string
+}
+
+// writer writes a report in one format.
+type writer func(*report.Report, io.Writer) error
+
+func (o *options) addFlags(flags *pflag.FlagSet) {
+	flags.BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "export items in all namespaces")
+	flags.StringVarP(&o.selector, "selector", "l", "", "filter by label `selector`, such as team=sre")
+	flags.StringVar(&o.period, "period", "", "calendar `period`, such as "+report.PeriodExamples)
+	flags.StringVar(&o.from, "from", "", "first `date` of the period, such as 2026-10-01 or today, or the time at which it starts")
+	flags.StringVar(&o.to, "to", "", "last `date` of the period, which is included, or the time at which it ends")
+	flags.StringVar(&o.timeZone, "time-zone", "", "time `zone` of the period and the report, such as Europe/Berlin; local by default")
+	flags.StringVarP(&o.format, "output", "o", "", "`format`: csv, json, ics or html; defaults to the extension of --output-file, or csv")
+	flags.StringVar(&o.file, "output-file", "", "write to this `file` instead of standard output, replacing it atomically")
+	flags.StringVar(&o.separator, "separator", ",", "CSV field `separator`: a comma, or a semicolon for Excel in locales with a decimal comma")
+}
+
+// resolveFormat sets o.format if -o is omitted, and returns the writer for it.
+func (o *options) resolveFormat() (writer, error) {
+	if o.separator != "," && o.separator != ";" {
+		return nil, cmdutil.UsageErrorf("invalid --separator value %q: use ',' or ';'", o.separator)
+	}
+	writers := map[string]writer{
+		"csv":  func(r *report.Report, w io.Writer) error { return r.WriteCSV(w, rune(o.separator[0])) },
+		"json": (*report.Report).WriteJSON,
+		"ics":  (*report.Report).WriteCalendar,
+		"html": (*report.Report).WriteHTML,
+	}
+	if o.format == "" && o.file != "" {
+		o.format = strings.ToLower(strings.TrimPrefix(filepath.Ext(o.file), "."))
+		if writers[o.format] == nil {
+			return nil, cmdutil.UsageErrorf("cannot infer the format of %q: use the extension .csv, .json, .ics or .html, or specify -o", o.file)
+		}
+	}
+	o.format = cmp.Or(o.format, "csv")
+	if writers[o.format] == nil {
+		return nil, cmdutil.UsageErrorf("invalid output format %q: use csv, json, ics or html; to name a file, use --output-file", o.format)
+	}
+	return writers[o.format], nil
+}
+
+// resolveSelection returns what the report covers.
+func (o *options) resolveSelection(f *cmdutil.Factory) (selection report.Options, err error) {
+	selection.Now = f.Clock.Now()
+	if o.timeZone != "" {
+		zone, ok := datetime.LoadZone(o.timeZone)
+		if !ok {
+			return selection, cmdutil.UsageErrorf("invalid --time-zone value %q: use %s", o.timeZone, datetime.SuggestZone(o.timeZone))
+		}
+		selection.Now = selection.Now.In(zone)
+	}
+	selection.TimeZone = findZoneName(selection.Now)
+	if selection.Period, err = o.resolvePeriod(selection.Now); err != nil {
+		return selection, err
+	}
+	if selection.Selector, err = labels.Parse(o.selector); err != nil {
+		return selection, cmdutil.UsageErrorf("invalid label selector: %w", err)
+	}
+	if !o.allNamespaces {
+		selection.Namespace, err = f.Namespace()
+	}
+	return selection, err
+}
+
+func (o *options) resolvePeriod(now time.Time) (period report.Period, err error) {
+	if o.period != "" {
+		if period, err = report.ParsePeriod(o.period, now); err != nil {
+			return period, cmdutil.UsageErrorf("invalid --period value %q: %w", o.period, err)
+		}
+	}
+	if o.from != "" {
+		first, err := report.ParseBound(o.from, now)
+		if err != nil {
+			return period, cmdutil.UsageErrorf("invalid --from value %q: %w", o.from, err)
+		}
+		period.From = first.From
+	}
+	if o.to != "" {
+		last, err := report.ParseBound(o.to, now)
+		if err != nil {
+			return period, cmdutil.UsageErrorf("invalid --to value %q: %w", o.to, err)
+		}
+		if period.To = last.To; !period.To.After(period.From) {
+			return period, cmdutil.UsageErrorf("the period is empty: --to %s must be later than --from %s", o.to, o.from)
+		}
+	}
+	return period, nil
+}
+
+// findZoneName names the time zone of now. Go calls the host's zone "Local", which means nothing to a report's reader.
+func findZoneName(now time.Time) string {
+	if name := now.Location().String(); name != "Local" {
+		return name
+	}
+	target, _ := os.Readlink("/etc/localtime")
+	if _, name, ok := strings.Cut(target, "zoneinfo/"); ok {
+		return name
+	}
+	return "local (UTC" + now.Format("-07:00") + " at export)"
+}

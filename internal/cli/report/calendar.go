@@ -1,0 +1,98 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package report
+
+import (
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+
+	ics "github.com/arran4/golang-ical"
+	"github.com/google/uuid"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// calendarPriorities maps to the scale of RFC 5545, on which 1 is the highest.
+var calendarPriorities = map[v1alpha1.WorkItemPriority]int{
+	v1alpha1.PriorityCritical: 1, v1alpha1.PriorityHigh: 3, v1alpha1.PriorityNormal: 5, v1alpha1.PriorityLow: 9,
+}
+
+// tagPattern matches the start of an HTML tag.
+var tagPattern = regexp.MustCompile(`<([a-zA-Z/!?])`)
+
+// WriteCalendar writes an iCalendar file with one event per item, at its current due time. It omits items without one.
+func (r *Report) WriteCalendar(w io.Writer) error {
+	calendar := ics.NewCalendar()
+	calendar.SetProductId("-//workitem.dev//kubectl workitem//EN")
+	calendar.SetName("Work items: " + r.describeScope())
+	description := r.Notice
+	if r.lacksUpcoming {
+		description += " Upcoming due times of one or more schedules are missing."
+	}
+	calendar.SetDescription(description)
+	calendar.SetXWRCalDesc(description)
+	for _, item := range r.listDatedItems() {
+		calendar.AddVEvent(r.newEvent(&item))
+	}
+	return calendar.SerializeTo(w, ics.WithNewLineWindows)
+}
+
+// CountEvents returns the number of events in the calendar.
+func (r *Report) CountEvents() int { return len(r.listDatedItems()) }
+
+func (r *Report) listDatedItems() []Item {
+	return slices.DeleteFunc(slices.Concat(r.Items, r.upcoming), func(item Item) bool { return item.DueTime.IsZero() })
+}
+
+// newEventUID depends only on the namespace and name. These survive rescheduling and a restore, and are known before a
+// schedule creates the item. Changing it would duplicate the events in users' calendars.
+func newEventUID(item *Item) string {
+	return uuid.NewSHA1(uuid.NameSpaceURL, []byte("https://workitem.dev/workitems/"+item.Namespace+"/"+item.Name)).String()
+}
+
+func (r *Report) newEvent(item *Item) *ics.VEvent {
+	event := ics.NewEvent(newEventUID(item))
+	event.SetDtStampTime(r.ExportTime)
+	event.SetSequence(int(item.generation)) // Calendars replace an event only with one of a higher sequence.
+	event.SetStartAt(item.DueTime)
+	event.SetProperty(ics.ComponentPropertyDuration, "PT15M")
+	event.SetTimeTransparency(ics.TransparencyTransparent)
+	event.SetPriority(calendarPriorities[item.Priority])
+	summary, status := joinLines(item.Title), ics.ObjectStatusConfirmed
+	switch item.State {
+	case v1alpha1.StateCompleted: // Events have no such status.
+		summary = "Completed: " + summary
+	case v1alpha1.StateCancelled:
+		status = ics.ObjectStatusCancelled
+	case v1alpha1.StateActive:
+	}
+	event.SetSummary(summary)
+	event.SetStatus(status)
+	// Some calendars render HTML in a description. An invisible word joiner keeps a tag from being one.
+	event.SetDescription(tagPattern.ReplaceAllString(cleanText(r.describeEvent(item)), "<\u2060$1"))
+	return event
+}
+
+func (r *Report) describeEvent(item *Item) string {
+	facts := []string{"WorkItem: " + item.Namespace + "/" + item.Name}
+	if item.Assignee != "" {
+		facts = append(facts, "Assignee: "+item.Assignee)
+	}
+	if item.schedule != "" {
+		facts = append(facts, "The schedule "+item.schedule+" has not created this item yet.")
+	}
+	for _, link := range item.Links {
+		facts = append(facts, strings.TrimSpace(link.Title+" "+link.URL))
+	}
+	paragraphs := []string{item.Description, strings.Join(facts, "\n")}
+	for i := range item.Deadlines {
+		d := &item.Deadlines[i]
+		heading := "Due " + r.formatDueTime(d.DueTime) + " (" + r.TimeZone + "): " + d.Outcome.Label()
+		paragraphs = append(paragraphs, strings.Join(append([]string{heading}, r.describeActions(d)...), "\n"))
+	}
+	paragraphs = append(paragraphs, strings.TrimSpace(r.describeGaps(item)+" "+r.Notice))
+	return strings.TrimSpace(strings.Join(paragraphs, "\n\n"))
+}

@@ -1,0 +1,165 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package report
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// listDeadlines divides an item's history by the due time that each entry refers to, and decides the outcome of each.
+func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) []Deadline {
+	current, actions := toUTC(item.Spec.DueTime), listActions(item, h)
+	var deadlines []Deadline
+	find := func(due time.Time) *Deadline {
+		i := slices.IndexFunc(deadlines, func(d Deadline) bool { return d.DueTime.Equal(due) })
+		if i < 0 {
+			i, deadlines = len(deadlines), append(deadlines, Deadline{DueTime: due, Actions: []Action{}, Notifications: []Notification{}})
+		}
+		return &deadlines[i]
+	}
+	find(current)
+	for _, a := range actions {
+		d := find(cmp.Or(a.dueTime, a.NewDueTime, findDueTimeAt(actions, a.findTime(), current)))
+		d.Actions = append(d.Actions, a)
+	}
+	for _, n := range h.Deliveries {
+		d := find(cmp.Or(toUTC(n.DueTime), findDueTimeAt(actions, toUTC(n.Time), current)))
+		d.Notifications = append(d.Notifications, Notification{
+			Transition: n.Transition, EscalationLevel: n.EscalationLevel, Provider: n.ProviderName, Recipient: string(n.Recipient),
+			Result: n.Result, Reason: n.Reason, Time: toUTC(n.Time), Count: max(n.Count, 1),
+		})
+	}
+	deadlines[0].decideCurrent(item, actions, now)
+	for i := 1; i < len(deadlines); i++ {
+		deadlines[i].decideEarlier()
+	}
+	slices.SortFunc(deadlines, func(a, b Deadline) int { return compareDueTimes(a.DueTime, b.DueTime) })
+	return deadlines
+}
+
+func listActions(item *v1alpha1.WorkItem, h *v1alpha1.History) []Action {
+	stored := 0
+	if before := item.Status.History; before != nil {
+		stored = len(before.Actions) - int(h.DroppedActions-before.DroppedActions)
+	}
+	actions := make([]Action, len(h.Actions))
+	for i, a := range h.Actions {
+		actions[i] = Action{
+			Type: a.Type, By: a.By, Note: expandNote(a.Note, &item.Spec), Time: toUTC(a.Time), Until: toUTC(a.Until), Assignee: a.Assignee,
+			NewDueTime: toUTC(a.NewDueTime), dueTime: toUTC(a.DueTime),
+		}
+		if i < stored { // The others carry the time of the export, although they may be years old.
+			actions[i].RecordedTime = toUTC(a.RecordedTime)
+		}
+	}
+	return actions
+}
+
+// expandNote returns the complete text of a note that the history has truncated, if the spec still has it.
+func expandNote(note string, spec *v1alpha1.WorkItemSpec) string {
+	start, isTruncated := strings.CutSuffix(note, "…")
+	const minTruncatedBytes = 1000 // A shorter note ends with the user's own ellipsis.
+	if !isTruncated || len(start) < minTruncatedBytes {
+		return note
+	}
+	switch {
+	case spec.Completion != nil && strings.HasPrefix(spec.Completion.Note, start):
+		return spec.Completion.Note
+	case spec.LastAction != nil && strings.HasPrefix(spec.LastAction.Note, start):
+		return spec.LastAction.Note
+	case spec.Acknowledgement != nil && strings.HasPrefix(spec.Acknowledgement.Note, start):
+		return spec.Acknowledgement.Note
+	}
+	return note
+}
+
+// findTime returns when an action was taken or else recorded, or zero if neither is known.
+func (a Action) findTime() time.Time { return cmp.Or(a.Time, a.RecordedTime) }
+
+// findDueTimeAt returns the deadline for an entry that names none: the one that the item had at that time, or got next.
+func findDueTimeAt(actions []Action, at, current time.Time) time.Time {
+	for _, a := range actions {
+		isLater := a.findTime().IsZero() || !a.findTime().Before(at)
+		if a.Type == v1alpha1.ActionRescheduled && !a.dueTime.IsZero() && isLater {
+			return a.dueTime
+		}
+	}
+	return current
+}
+
+// decideCurrent takes the outcome from the spec, which is right even if the history has gaps.
+func (d *Deadline) decideCurrent(item *v1alpha1.WorkItem, actions []Action, now time.Time) {
+	state := item.Spec.Wanted()
+	if state == v1alpha1.StateActive {
+		d.Outcome = OutcomeOpen
+		if !d.DueTime.IsZero() && !now.Before(d.DueTime) {
+			d.Outcome, d.OverdueSeconds = OutcomeOverdue, now.Unix()-d.DueTime.Unix()
+		}
+		return
+	}
+	// The action may belong to an earlier deadline: a finished item can stay finished when its due time moves.
+	last := Action{Type: v1alpha1.ActionType(state)}
+	for _, a := range actions {
+		if a.Type == last.Type {
+			last = a
+		}
+	}
+	if last.Time.IsZero() && item.Status.Phase == v1alpha1.WorkItemPhase(state) {
+		last.RecordedTime = cmp.Or(toUTC(item.Status.TransitionTime), last.RecordedTime)
+		if item.Status.Occurrence == 0 && item.CreationTimestamp.After(d.DueTime) && !d.DueTime.IsZero() {
+			last.RecordedTime = time.Time{} // The item was created as the record of finished work, at an unrelated time.
+		}
+	}
+	d.closeWith(last)
+}
+
+// decideEarlier takes the outcome from the last completion or cancellation that was not undone. Without one, the
+// deadline ended when it was moved.
+func (d *Deadline) decideEarlier() {
+	var finished Action
+	moved := Action{Type: v1alpha1.ActionRescheduled}
+	for _, a := range d.Actions {
+		switch a.Type {
+		case v1alpha1.ActionCompleted, v1alpha1.ActionCancelled:
+			finished = a
+		case v1alpha1.ActionReopened:
+			finished = Action{}
+		case v1alpha1.ActionRescheduled:
+			moved = a
+		case v1alpha1.ActionAcknowledged, v1alpha1.ActionSnoozed, v1alpha1.ActionAssigned:
+		}
+	}
+	d.closeWith(cmp.Or(finished, moved))
+}
+
+// closeWith sets the outcome from a completion, a cancellation or a change of the due time.
+func (d *Deadline) closeWith(a Action) {
+	d.OutcomeTime, d.By, d.Note, d.NewDueTime = a.findTime(), a.By, a.Note, a.NewDueTime
+	hasTimes := !d.DueTime.IsZero() && !d.OutcomeTime.IsZero()
+	if hasTimes {
+		d.OverdueSeconds = max(0, d.OutcomeTime.Unix()-d.DueTime.Unix())
+	}
+	switch {
+	case a.Type != v1alpha1.ActionCompleted || !hasTimes:
+		d.Outcome = Outcome(a.Type)
+	case d.OverdueSeconds > 0:
+		d.Outcome = OutcomeCompletedLate
+	default:
+		d.Outcome = OutcomeCompletedOnTime
+	}
+}
+
+// isIn reports whether a deadline was due or overdue during a period, or has a history entry in it.
+func (d *Deadline) isIn(p Period) bool {
+	overdueUntil := time.Unix(d.DueTime.Unix()+d.OverdueSeconds, 0)
+	wasDue := !d.DueTime.IsZero() && p.hasOverlap(d.DueTime, overdueUntil)
+	return p.isUnbounded() || wasDue || p.hasTime(d.OutcomeTime) ||
+		slices.ContainsFunc(d.Actions, func(a Action) bool { return p.hasTime(a.findTime()) }) ||
+		slices.ContainsFunc(d.Notifications, func(n Notification) bool { return p.hasTime(n.Time) })
+}

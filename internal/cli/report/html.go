@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package report
+
+import (
+	"cmp"
+	_ "embed"
+	"html/template"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+)
+
+//go:embed report.html
+var htmlTemplate string
+
+// WriteHTML writes a page that needs no other file and no script.
+func (r *Report) WriteHTML(w io.Writer) error {
+	page, err := template.New("report").Funcs(template.FuncMap{
+		"formatTime":    func(at time.Time) string { return r.formatTime(at, minuteLayout) },
+		"formatDueTime": r.formatDueTime,
+		"formatSeconds": func(seconds int64) string { return duration.HumanDuration(time.Duration(seconds) * time.Second) },
+		"describeActor": apiutil.DescribeActor,
+		"listEntries":   r.listEntries,
+		"describeGaps":  r.describeGaps,
+		"lower":         func(o Outcome) string { return strings.ToLower(string(o)) },
+	}).Parse(htmlTemplate)
+	if err != nil {
+		return err
+	}
+	return page.Execute(w, map[string]any{
+		"Report": r, "Scope": r.describeScope(), "Period": r.describePeriod(), "Outcomes": outcomes, "Rows": r.listRows(),
+	})
+}
+
+// entry is a line in the history of a deadline.
+type entry struct {
+	Text           string
+	IsNotification bool
+	time           time.Time
+}
+
+// listEntries returns a deadline's notifications and actions in chronological order.
+func (r *Report) listEntries(d *Deadline) []entry {
+	var entries []entry
+	for i, text := range r.describeNotifications(d) {
+		entries = append(entries, entry{Text: text, IsNotification: true, time: d.Notifications[i].Time})
+	}
+	for i, text := range r.describeActions(d) {
+		entries = append(entries, entry{Text: text, time: cmp.Or(d.Actions[i].findTime(), r.ExportTime)})
+	}
+	slices.SortStableFunc(entries, func(a, b entry) int { return a.time.Compare(b.time) })
+	return entries
+}

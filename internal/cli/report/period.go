@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package report
+
+import (
+	"errors"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+)
+
+// PeriodExamples lists example values of ParsePeriod, for help and error messages.
+const PeriodExamples = "last-quarter, this-month, next-year, 2026-Q4, 2026-12 or 2026"
+
+// Period is a time range that includes From and excludes To. A zero time leaves that side unbounded.
+type Period struct{ From, To time.Time }
+
+var (
+	relativePattern = regexp.MustCompile(`^(last|this|next)[- ](month|quarter|year)$`)
+	absolutePattern = regexp.MustCompile(`^([12]\d{3})(?:-?q([1-4])|-(0?[1-9]|1[0-2]))?$`)
+)
+
+// ParsePeriod parses the name of a calendar month, quarter or year in the time zone of now.
+func ParsePeriod(text string, now time.Time) (Period, error) {
+	text = strings.ToLower(strings.TrimSpace(text))
+	if m := relativePattern.FindStringSubmatch(text); m != nil {
+		length := map[string]int{"month": 1, "quarter": 3, "year": 12}[m[2]]
+		shift := map[string]int{"last": -1, "next": 1}[m[1]]
+		return newPeriod(now.Year(), int(now.Month()-1)/length+shift, length, now.Location()), nil
+	}
+	m := absolutePattern.FindStringSubmatch(text)
+	if m == nil {
+		return Period{}, errors.New("use a period such as " + PeriodExamples)
+	}
+	year, _ := strconv.Atoi(m[1])
+	if quarter, err := strconv.Atoi(m[2]); err == nil {
+		return newPeriod(year, quarter-1, 3, now.Location()), nil
+	}
+	if month, err := strconv.Atoi(m[3]); err == nil {
+		return newPeriod(year, month-1, 1, now.Location()), nil
+	}
+	return newPeriod(year, 0, 12, now.Location()), nil
+}
+
+// newPeriod divides a year into parts of length months, and returns the part with an index, which may be outside the year.
+func newPeriod(year, index, length int, zone *time.Location) Period {
+	first := time.Date(year, time.Month(1+index*length), 1, 0, 0, 0, 0, time.UTC)
+	return Period{From: findMidnight(first, zone), To: findMidnight(first.AddDate(0, length, 0), zone)}
+}
+
+// ParseBound parses one end of a period in the time zone of now. A date or "today" gives that whole day. For a time, From
+// equals To.
+func ParseBound(text string, now time.Time) (Period, error) {
+	if text = strings.TrimSpace(text); strings.EqualFold(text, "today") {
+		text = now.Format(time.DateOnly)
+	}
+	at, isDay, err := datetime.Parse(text, now.Location())
+	switch {
+	case errors.Is(err, datetime.ErrFormat):
+		return Period{}, errors.New(`use a date or time such as today, 2026-12-01 or "2026-12-01 09:00"`)
+	case err != nil:
+		return Period{}, err
+	case isDay:
+		return Period{From: findMidnight(at, now.Location()), To: findMidnight(at.AddDate(0, 0, 1), now.Location())}, nil
+	}
+	return Period{From: at, To: at}, nil
+}
+
+// findMidnight returns the first instant of a calendar day in a zone.
+func findMidnight(day time.Time, zone *time.Location) time.Time {
+	at := time.Date(day.Year(), day.Month(), day.Day(), 0, 0, 0, 0, zone)
+	if at.Day() != day.Day() { // Daylight saving time skips midnight, as in America/Santiago.
+		return at.Add(time.Hour)
+	}
+	return at
+}
+
+func (p Period) isUnbounded() bool { return p.From.IsZero() && p.To.IsZero() }
+
+// hasTime reports whether a time is set and falls in the period.
+func (p Period) hasTime(at time.Time) bool { return !at.IsZero() && p.hasOverlap(at, at) }
+
+// hasOverlap reports whether any time from first to last falls in the period.
+func (p Period) hasOverlap(first, last time.Time) bool {
+	return !last.Before(p.From) && (p.To.IsZero() || first.Before(p.To))
+}

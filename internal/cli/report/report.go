@@ -1,0 +1,120 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package report
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+)
+
+// Notice states the limits of the history. Every format includes it.
+const Notice = "History is best-effort: it is bounded, and it is lost when an item is deleted or the operator is rolled back."
+
+// recordingDelay is how long the operator may take to see a change before the report points out the delay.
+const recordingDelay = time.Minute
+
+// Options describes what a report covers.
+type Options struct {
+	// Now is the time of the export in the report's time zone, and TimeZone is the name of that zone.
+	Now      time.Time
+	TimeZone string
+	Period   Period
+	// Namespace and Selector are those of the list request. An empty Namespace means all.
+	Namespace string
+	Selector  labels.Selector
+}
+
+// New returns a report without items.
+func New(o Options) *Report {
+	r := &Report{
+		FormatVersion: 1, ExportTime: o.Now.UTC().Truncate(time.Second), TimeZone: o.TimeZone, From: o.Period.From.UTC(), To: o.Period.To.UTC(),
+		Namespace: o.Namespace, Selector: o.Selector.String(), Notice: Notice, Summary: Summary{Outcomes: map[Outcome]int{}}, Items: []Item{},
+		options: o, existing: map[types.NamespacedName]bool{},
+	}
+	for _, outcome := range outcomes {
+		r.Summary.Outcomes[outcome] = 0
+	}
+	return r
+}
+
+// AddItem adds an item with those of its deadlines that belong to the period, if there are any.
+func (r *Report) AddItem(source *v1alpha1.WorkItem) {
+	r.existing[types.NamespacedName{Namespace: source.Namespace, Name: source.Name}] = true
+	if apiutil.IsDigest(source) {
+		return
+	}
+	h := history.Of(source, r.ExportTime)
+	item := newItem(source)
+	item.History = newCoverage(source, h)
+	item.Deadlines = slices.DeleteFunc(listDeadlines(source, h, r.ExportTime), func(d Deadline) bool { return !d.isIn(r.options.Period) })
+	if len(item.Deadlines) == 0 {
+		return
+	}
+	r.Items = append(r.Items, item)
+	r.Summary.Items++
+	if item.History.StartsLate || item.History.Truncated {
+		r.Summary.ItemsWithGaps++
+	}
+	for _, d := range item.Deadlines {
+		r.Summary.Deadlines++
+		r.Summary.Outcomes[d.Outcome]++
+	}
+}
+
+func newItem(source *v1alpha1.WorkItem) Item {
+	spec := &source.Spec
+	return Item{
+		Namespace: source.Namespace, Name: source.Name, Title: spec.Title, Description: spec.Description, Assignee: spec.Assignee,
+		Priority: cmp.Or(spec.Priority, v1alpha1.PriorityNormal), Labels: source.Labels, Links: spec.Links, State: spec.Wanted(),
+		DueTime: toUTC(spec.DueTime), generation: source.Generation,
+	}
+}
+
+func newCoverage(source *v1alpha1.WorkItem, h *v1alpha1.History) Coverage {
+	c := Coverage{
+		Truncated: h.DroppedActions > 0 || h.DroppedDeliveries > 0, DroppedActions: h.DroppedActions, DroppedNotifications: h.DroppedDeliveries,
+	}
+	if source.Status.History != nil {
+		c.StartTime = toUTC(h.StartTime)
+	}
+	c.StartsLate = c.StartTime.IsZero() || c.StartTime.Sub(source.CreationTimestamp.Time) > recordingDelay
+	return c
+}
+
+// row is a deadline with its item.
+type row struct {
+	Item     *Item
+	Deadline *Deadline
+}
+
+// listRows returns the deadlines of all items by due time.
+func (r *Report) listRows() []row {
+	var rows []row
+	for i := range r.Items {
+		for j := range r.Items[i].Deadlines {
+			rows = append(rows, row{&r.Items[i], &r.Items[i].Deadlines[j]})
+		}
+	}
+	slices.SortStableFunc(rows, func(a, b row) int { return compareDueTimes(a.Deadline.DueTime, b.Deadline.DueTime) })
+	return rows
+}
+
+// compareDueTimes sorts a missing due time last.
+func compareDueTimes(a, b time.Time) int {
+	if a.IsZero() || b.IsZero() {
+		return b.Compare(a)
+	}
+	return a.Compare(b)
+}
+
+func toUTC(t *metav1.Time) time.Time { return apiutil.TimeOf(t).UTC() }

@@ -1,0 +1,171 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+)
+
+const (
+	minuteLayout  = "2006-01-02 15:04"
+	secondsPerDay = 24 * 60 * 60
+)
+
+// Label returns the outcome in words.
+func (o Outcome) Label() string {
+	return cmp.Or(map[Outcome]string{OutcomeCompletedOnTime: "Completed on time", OutcomeCompletedLate: "Completed late"}[o], string(o))
+}
+
+// formatTime formats a time in the report's zone. It returns "" for the zero time.
+func (r *Report) formatTime(at time.Time, layout string) string {
+	if at.IsZero() {
+		return ""
+	}
+	return at.In(r.options.Now.Location()).Format(layout)
+}
+
+func (r *Report) formatDueTime(at time.Time) string {
+	return cmp.Or(r.formatTime(at, minuteLayout), "not set")
+}
+
+func (r *Report) describeScope() string {
+	scope := "all namespaces"
+	if r.Namespace != "" {
+		scope = "namespace " + r.Namespace
+	}
+	if r.Selector != "" {
+		scope += ", labels " + r.Selector
+	}
+	return scope
+}
+
+// describePeriod names the first and last day, or the times if the period does not consist of whole days.
+func (r *Report) describePeriod() string {
+	format := func(at time.Time, shift time.Duration) string {
+		if r.formatTime(at, time.DateOnly) != r.formatTime(at.Add(-time.Second), time.DateOnly) {
+			return r.formatTime(at.Add(shift), time.DateOnly)
+		}
+		return r.formatTime(at, minuteLayout)
+	}
+	switch {
+	case r.options.Period.isUnbounded():
+		return "All dates"
+	case r.To.IsZero():
+		return "From " + format(r.From, 0)
+	case r.From.IsZero():
+		return "Up to " + format(r.To, -time.Second)
+	}
+	return format(r.From, 0) + " to " + format(r.To, -time.Second)
+}
+
+// describeGaps returns the known gaps in an item's history, or "" if there are none.
+func (r *Report) describeGaps(item *Item) string {
+	var gaps []string
+	switch h := item.History; {
+	case h.StartsLate && h.StartTime.IsZero():
+		gaps = append(gaps, "No history is recorded; only the current state is known.")
+	case h.StartsLate:
+		gaps = append(gaps, "History starts late, at "+r.formatTime(h.StartTime, minuteLayout)+".")
+	}
+	if h := item.History; h.Truncated {
+		gaps = append(gaps, fmt.Sprintf("History is truncated (older actions dropped: %d, notifications: %d).",
+			h.DroppedActions, h.DroppedNotifications))
+	}
+	return strings.Join(gaps, " ")
+}
+
+// describeActions returns lines such as "2026-12-01 09:00 Completed by ada: renewed".
+func (r *Report) describeActions(d *Deadline) []string {
+	lines := make([]string, len(d.Actions))
+	for i, a := range d.Actions {
+		line := strings.TrimSpace(r.formatTime(a.findTime(), minuteLayout) + " " + string(a.Type))
+		switch {
+		case a.Type == v1alpha1.ActionRescheduled:
+			line += " to " + cmp.Or(r.formatTime(a.NewDueTime, minuteLayout), "no due time")
+		case a.Type == v1alpha1.ActionAssigned:
+			line += " to " + cmp.Or(a.Assignee, "no assignee")
+		case a.Type == v1alpha1.ActionReopened && !a.Until.IsZero():
+			line += " and snoozed"
+		}
+		line += prefixIfSet(" until ", r.formatTime(a.Until, minuteLayout)) + prefixIfSet(" by ", apiutil.DescribeActor(a.By))
+		// The client supplies the time, so an auditor must be able to see that an action was backdated.
+		if !a.RecordedTime.IsZero() && a.RecordedTime.Sub(a.findTime()).Abs() > recordingDelay {
+			line += " (recorded " + r.formatTime(a.RecordedTime, minuteLayout) + ")"
+		}
+		// On one line, a note cannot pass for another entry.
+		lines[i] = line + prefixIfSet(": ", joinLines(a.Note))
+	}
+	return lines
+}
+
+// describeNotifications returns lines such as "2026-12-01 09:00 Reminder sent to mail (ada@example.com)".
+func (r *Report) describeNotifications(d *Deadline) []string {
+	lines := make([]string, len(d.Notifications))
+	for i, n := range d.Notifications {
+		what := map[v1alpha1.Transition]string{
+			v1alpha1.TransitionOverdue:   "Overdue notification",
+			v1alpha1.TransitionEscalated: fmt.Sprintf("Escalation step %d", n.EscalationLevel),
+			v1alpha1.TransitionRepeated:  "Repeat",
+		}[n.Transition]
+		if n.Count > 1 {
+			what = fmt.Sprintf("Last of %d repeats", n.Count)
+		}
+		result := map[v1alpha1.NotificationPhase]string{
+			v1alpha1.NotificationSent:         "sent to",
+			v1alpha1.NotificationDeadLettered: "failed for",
+			v1alpha1.NotificationHeld:         "unconfirmed for",
+		}[n.Result]
+		words := []string{r.formatTime(n.Time, minuteLayout), cmp.Or(what, string(n.Transition)), cmp.Or(result, string(n.Result))}
+		lines[i] = strings.Join(append(words, n.describeRecipient()), " ") + prefixIfSet(": ", n.Reason)
+	}
+	return lines
+}
+
+func (n Notification) describeRecipient() string {
+	if n.Recipient == "" {
+		return n.Provider
+	}
+	return n.Provider + " (" + n.Recipient + ")"
+}
+
+// listNotified returns the distinct recipients of the notifications that were sent.
+func (d *Deadline) listNotified() []string {
+	var names []string
+	for _, n := range d.Notifications {
+		if name := n.describeRecipient(); n.Result == v1alpha1.NotificationSent && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+func prefixIfSet(prefix, text string) string {
+	if text == "" {
+		return ""
+	}
+	return prefix + text
+}
+
+func joinLines(text string) string { return strings.Join(strings.Fields(cleanText(text)), " ") }
+
+// cleanText converts every kind of line break to a newline, and removes other control characters except tabs.
+func cleanText(text string) string {
+	return strings.Map(func(c rune) rune {
+		switch {
+		case strings.ContainsRune("\r\n\u0085\u2028\u2029", c):
+			return '\n'
+		case c != '\t' && unicode.IsControl(c):
+			return -1
+		}
+		return c
+	}, strings.ReplaceAll(text, "\r\n", "\n"))
+}

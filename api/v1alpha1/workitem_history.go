@@ -168,6 +168,11 @@ type DeliveryRecord struct {
 	Count int32 `json:"count,omitempty"`
 }
 
+// ActionDigest identifies the value of spec.acknowledgement, spec.completion or spec.lastAction.
+// +kubebuilder:validation:MinLength=1
+// +kubebuilder:validation:MaxLength=71
+type ActionDigest string
+
 // ObservedSpec is the part of an item's spec that the operator last compared with the history. It is
 // used to detect actions, and its format can change.
 type ObservedSpec struct {
@@ -185,9 +190,7 @@ type ObservedSpec struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=3
-	// +kubebuilder:validation:items:MinLength=1
-	// +kubebuilder:validation:items:MaxLength=71
-	Recorded []string `json:"recorded,omitempty"`
+	Recorded []ActionDigest `json:"recorded,omitempty"`
 }
 
 // History contains the latest user actions and notifications of an item. It is best-effort: it is

@@ -860,7 +860,7 @@ func (in *ObservedSpec) DeepCopyInto(out *ObservedSpec) {
 	}
 	if in.Recorded != nil {
 		in, out := &in.Recorded, &out.Recorded
-		*out = make([]string, len(*in))
+		*out = make([]ActionDigest, len(*in))
 		copy(*out, *in)
 	}
 }

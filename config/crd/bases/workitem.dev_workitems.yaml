@@ -986,6 +986,8 @@ spec:
                         description: recorded identifies the acknowledgement, completion
                           and lastAction that are already in the history.
                         items:
+                          description: ActionDigest identifies the value of spec.acknowledgement,
+                            spec.completion or spec.lastAction.
                           maxLength: 71
                           minLength: 1
                           type: string

@@ -4,7 +4,9 @@
 package resource
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -18,6 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
 )
 
 // MaxWriteAttempts limits how often a write is attempted when it conflicts with a status update. The operator writes at
@@ -118,11 +121,22 @@ func changeItem(
 		if dryRun.IsClient() {
 			return item, result, nil
 		}
-		// A patch preserves fields of a newer API version that this plugin does not know.
-		err = dryRun.WrapClient(c).Patch(ctx, item, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
-		if !apierrors.IsConflict(err) {
+		if err = patchItem(ctx, dryRun.WrapClient(c), before, item, &result); !apierrors.IsConflict(err) {
 			return item, result, err
 		}
 	}
 	return nil, ChangeResult{}, fmt.Errorf("work item %s could not be updated because of repeated conflicts; try again later", key.Name)
+}
+
+// patchItem writes a change as a patch, which preserves fields of a newer API version that this plugin does not know.
+// A CRD that lacks spec.lastAction does not prevent the action, because that field is only for the history.
+func patchItem(ctx context.Context, c client.Client, before, item *v1alpha1.WorkItem, result *ChangeResult) error {
+	patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
+	err := c.Patch(ctx, item, patch)
+	if outdated, ok := errors.AsType[*kube.OutdatedCRDError](err); ok && item.Spec.LastAction != nil {
+		item.Spec.LastAction = nil
+		result.Warning = cmp.Or(result.Warning, "does not record your user name and note, because "+outdated.Error())
+		return c.Patch(ctx, item, patch)
+	}
+	return err
 }

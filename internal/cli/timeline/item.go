@@ -57,6 +57,7 @@ func (t *builder) addItemLifecycle() {
 	}
 	t.addDueTime()
 	t.addUserActions()
+	t.addHistory()
 	t.addPhase()
 }
 
@@ -66,7 +67,7 @@ func (t *builder) addDueTime() {
 	due, end := t.Item.Spec.DueTime, t.Item.Spec.DueAt()
 	if isSnoozed := end != due && end.After(t.Now) && lifecycle.IsActive(t.Item); isSnoozed {
 		f := Fact{Time: *end, What: Due, Source: t.itemSource("spec.snoozedUntil"), Detail: "upcoming: the snooze ends"}
-		if _, known := t.findSnoozeWrite(); !known {
+		if _, known := t.findSnoozeWrite(); !known && !t.isSnoozeInHistory() {
 			f.Detail = joinDetails(f.Detail, t.describeSpecChange("snoozedUntil"))
 		}
 		t.addFact(f)
@@ -98,7 +99,7 @@ func (t *builder) wasFinishedBefore(at time.Time) bool {
 // addUserActions adds the snooze and the completion.
 func (t *builder) addUserActions() {
 	spec := &t.Item.Spec
-	if w, ok := t.findSnoozeWrite(); ok {
+	if w, ok := t.findSnoozeWrite(); ok && !t.isSnoozeInHistory() {
 		t.addFact(Fact{
 			Time: toFactTime(w.Time), What: Snoozed, Source: t.itemSource("spec.snoozedUntil"), By: w.Manager, Detail: "until " + formatTime(spec.SnoozedUntil.Time),
 		})

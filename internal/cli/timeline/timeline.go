@@ -41,7 +41,7 @@ const (
 // tieBreakOrder orders facts within the same second, since most timestamps have no finer resolution. Unlisted types,
 // such as delivery results, sort after attempts.
 var tieBreakOrder = []FactType{
-	Created, Due, Snoozed, Done, FactType(v1alpha1.TransitionReminder),
+	Created, Due, Snoozed, Done, FactType(v1alpha1.ActionReopened), FactType(v1alpha1.ActionAssigned), FactType(v1alpha1.TransitionReminder),
 	FactType(v1alpha1.PhaseOpen), FactType(v1alpha1.TransitionOverdue), FactType(v1alpha1.TransitionEscalated), FactType(v1alpha1.TransitionRepeated), FactType(v1alpha1.TransitionAcknowledged),
 	FactType(v1alpha1.PhaseCompleted), FactType(v1alpha1.PhaseCancelled),
 	Intent, Outbox, FactType(v1alpha1.DecisionReplay), Claimed, TakenOver, Attempt,

@@ -23,7 +23,7 @@ const maxNoteBytes = 1024
 type declaration struct {
 	action v1alpha1.ActionRecord
 	// id changes whenever the field does.
-	id string
+	id v1alpha1.ActionDigest
 	// isApplied is false if the spec lacks the change that the field describes.
 	isApplied bool
 }
@@ -133,10 +133,10 @@ func findStateChange(item *v1alpha1.WorkItem, wasSnoozedUntil *metav1.Time, now 
 }
 
 // identify returns a short digest of a field of the spec.
-func identify[T v1alpha1.Acknowledgement | v1alpha1.Completion | v1alpha1.LastAction](field *T) string {
+func identify[T v1alpha1.Acknowledgement | v1alpha1.Completion | v1alpha1.LastAction](field *T) v1alpha1.ActionDigest {
 	const length = len("sha256:") + 16
 	encoded, _ := json.Marshal(field) // Marshaling these types cannot fail.
-	return apiutil.Digest(string(encoded))[:length]
+	return v1alpha1.ActionDigest(apiutil.Digest(string(encoded))[:length])
 }
 
 func truncateNote(note string) string {

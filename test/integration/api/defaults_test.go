@@ -192,8 +192,8 @@ func escalation(after string) string {
 	return fmt.Sprintf(`{after: %s, notify: %s}`, after, flowList(16, `{providerName: p%d}`))
 }
 
-// TestLargestWorkItemStatusIsAccepted protects the operator's status writes: validating 2,048 intents must stay within
-// the CEL cost budget of one request.
+// TestLargestWorkItemStatusIsAccepted protects the operator's status writes: validating 2,048 intents and a full
+// history must stay within the CEL cost budget of one request.
 func TestLargestWorkItemStatusIsAccepted(t *testing.T) {
 	response, name := workItem.mustCreate(t, encode(t, workItem.withPatch(t, "")))
 	const text = `
@@ -203,7 +203,13 @@ status:
 	intent := fmt.Sprintf(`{outboxName: %s%%04d, idempotencyKey: %s, transition: Escalated, escalationLevel: 8, occurrence: 2147483647, `+
 		`providerName: %s, transitionTime: "2026-12-01T09:00:00Z", phase: Superseded, reason: %s}`,
 		strings.Repeat("x", 249), strings.Repeat("k", 168), strings.Repeat("p", 63), strings.Repeat("R", 40))
-	body := encode(t, mergePatch(decode(t, response), parse(t, text+flowList(2048, intent))))
+	const at = `"2026-12-01T09:00:00Z"`
+	action := fmt.Sprintf(`{type: Acknowledged, by: %s, note: %s%%04d, time: %s, recordedTime: %[3]s, dueTime: %[3]s, until: %[3]s}`,
+		strings.Repeat("u", 253), strings.Repeat("n", 1020), at)
+	delivery := fmt.Sprintf(`{transition: Repeated, providerName: %s, recipient: %s%%04d, result: Sent, time: %s, dueTime: %[3]s}`,
+		strings.Repeat("p", 63), strings.Repeat("r", 316), at)
+	history := fmt.Sprintf("\n  history: {startTime: %s, actions: %s, deliveries: %s}", at, flowList(32, action), flowList(64, delivery))
+	body := encode(t, mergePatch(decode(t, response), parse(t, text+flowList(2048, intent)+history)))
 	if _, err := workItem.update(t, body, nil, name, "status"); err != nil {
 		t.Errorf("%d bytes were rejected: %v", len(body), err)
 	}

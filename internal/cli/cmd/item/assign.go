@@ -47,6 +47,7 @@ requires the workitem-editor role; workitem-responder is not sufficient.`,
 	cmd.Flags().BoolVar(&o.shouldUnassign, "unassign", false, "remove the assignee")
 	cmd.Flags().StringVarP(&o.selector, "selector", "l", "", "assign the active items that match a label `selector`, such as team=sre")
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil), DryRun: cmdutil.AddDryRunFlag(cmd)}
+	action := addNoteFlag(cmd, v1alpha1.ActionAssigned)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		err := o.validate(cmd, args)
 		if err == nil && o.selector != "" {
@@ -55,7 +56,7 @@ requires the workitem-editor role; workitem-responder is not sufficient.`,
 		if err != nil {
 			return err
 		}
-		return resource.ChangeItems(f, cmd, args, flags, o.assign)
+		return action.changeItems(f, cmd, args, flags, o.assign)
 	}
 	return cmd
 }

@@ -28,13 +28,16 @@ notifications are discarded, even if you reopen the item later.
 Providers with "onEnd: Tell", such as PagerDuty, are notified of the cancellation. Use --wait to wait for
 those notifications, for example before you delete the item.`,
 		Example: `  # Cancel an item without a confirmation prompt
-  kubectl workitem cancel renew-ingress-certificate --yes`,
+  kubectl workitem cancel renew-ingress-certificate --yes
+
+  # Record the reason in the item's history
+  kubectl workitem cancel renew-ingress-certificate --yes --note "service retired"`,
 		Args:              cmdutil.RequireNames(v1alpha1.KindWorkItem),
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil), Wait: resource.AddWaitFlags(cmd)}
 	yes := cmdutil.AddYesFlag(cmd)
-	deadline := addDeadlineFlag(cmd, "cancel")
+	deadline, action := addDeadlineFlag(cmd, "cancel"), addNoteFlag(cmd, v1alpha1.ActionCancelled)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := deadline.parse(f.Clock.Now()); err != nil {
 			return err
@@ -47,7 +50,7 @@ those notifications, for example before you delete the item.`,
 		if err := cmdutil.Confirm(cmd.Context(), f, question, *yes); err != nil {
 			return err
 		}
-		return resource.ChangeItems(f, cmd, args, flags, deadline.guard(cancel))
+		return action.changeItems(f, cmd, args, flags, deadline.guard(cancel))
 	}
 	return cmd
 }

@@ -39,14 +39,14 @@ the item as you reopen it.`,
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil)}
-	timeFlags := cmdutil.AddTimeFlags(cmd)
+	timeFlags, action := cmdutil.AddTimeFlags(cmd), addNoteFlag(cmd, v1alpha1.ActionReopened)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		args = timeFlags.ConsumeArgs(args, f.Clock.Now())
 		until, err := timeFlags.Resolve(f.Clock.Now())
 		if err != nil {
 			return err
 		}
-		return resource.ChangeItems(f, cmd, args, flags, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+		return action.changeItems(f, cmd, args, flags, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
 			now := f.Clock.Now()
 			item.Spec.Acknowledgement = nil
 			if over := item.Spec.SnoozedUntil; until == nil && item.Spec.State == v1alpha1.StateActive && (over.IsZero() || !over.After(now)) {

@@ -8,8 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
@@ -21,7 +19,7 @@ func TestReopen_KeepsExpiredSnooze(t *testing.T) {
 	t.Parallel()
 	item := wrappers.MakeWorkItem("late", "ops").Due(clitest.Now.Add(-2 * time.Hour)).Obj()
 	item.Spec.SnoozedUntil = clitest.MetaTime(clitest.Now.Add(-time.Hour))
-	s := clitest.NewShell(t, interceptor.Funcs{}, item)
+	s := clitest.NewShell(t, clitest.FakeOperator(nil), item)
 	if out, errOut, code := s.Run("reopen late"); out != "workitem.workitem.dev/late unchanged\n" || errOut != "" || code != cmdutil.ExitOK {
 		t.Errorf("exit code %d\n%s%s", code, out, errOut)
 	}
@@ -35,7 +33,7 @@ func TestReopen_HandlesRepeatingItem(t *testing.T) {
 	t.Parallel()
 	item := wrappers.MakeWorkItem("late", "ops").Due(clitest.Now.Add(-2 * time.Hour)).Notify("hook").State(v1alpha1.StateCompleted).Obj()
 	item.Spec.RepeatEvery = "1d"
-	s := clitest.NewShell(t, interceptor.Funcs{}, item)
+	s := clitest.NewShell(t, clitest.FakeOperator(nil), item)
 	if out, errOut, code := s.Run("reopen late"); out != "workitem.workitem.dev/late reopened\n" || !strings.Contains(errOut, "notifies hook") || code != cmdutil.ExitOK {
 		t.Errorf("exit code %d\n%s%s", code, out, errOut)
 	}
@@ -54,7 +52,7 @@ func TestReopen_WarnsAboutImmediateNotifications(t *testing.T) {
 		"reopen escalated": "Note: escalated was due 26h ago, so it becomes overdue again now and notifies chat, pager. " +
 			"2 escalation steps fire immediately. The next step, in 22h, notifies boss\n",
 	} {
-		if _, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, late.Obj(), done.Obj(), escalated.Obj()).Run(command); errOut != want || code != cmdutil.ExitOK {
+		if _, errOut, code := clitest.NewShell(t, clitest.FakeOperator(nil), late.Obj(), done.Obj(), escalated.Obj()).Run(command); errOut != want || code != cmdutil.ExitOK {
 			t.Errorf("%s: exit code %d, got stderr %q, want %q", command, code, errOut, want)
 		}
 	}

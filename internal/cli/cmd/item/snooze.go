@@ -48,7 +48,7 @@ To end a snooze early, use "reopen".`,
 	overdue := &overdueSelector{}
 	cmd.Flags().BoolVar(&overdue.all, "overdue", false, "snooze all overdue items in the namespace")
 	cmd.Flags().StringVarP(&overdue.selector, "selector", "l", "", "filter --overdue by label `selector`, such as team=sre")
-	deadline := addDeadlineFlag(cmd, "snooze")
+	deadline, action := addDeadlineFlag(cmd, "snooze"), addNoteFlag(cmd, v1alpha1.ActionSnoozed)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := deadline.parse(f.Clock.Now()); err != nil {
 			return err
@@ -69,7 +69,7 @@ To end a snooze early, use "reopen".`,
 				return err
 			}
 		}
-		return resource.ChangeItems(f, cmd, args, flags, deadline.guardTemporary(snoozeActive(until, f.Clock.Now())))
+		return action.changeItems(f, cmd, args, flags, deadline.guardTemporary(snoozeActive(until, f.Clock.Now())))
 	}
 	return cmd
 }
@@ -119,6 +119,6 @@ func snooze(item *v1alpha1.WorkItem, until *metav1.Time, now time.Time) resource
 	case !lifecycle.CanSnooze(item, until.Time):
 		return resource.ChangeResult{SkipReason: "is due " + printers.LocalTime(due, now) + "; a snooze that ends by then has no effect"}
 	}
-	lifecycle.Action{Time: now}.Snooze(item, lifecycle.PeriodOf(item.Status.Phase, item.Status.Occurrence), until)
+	item.Spec.SnoozedUntil = until
 	return resource.ChangeResult{Operation: "snoozed until " + printers.LocalTime(until, now)}
 }

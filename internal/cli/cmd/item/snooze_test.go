@@ -8,8 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
@@ -18,7 +16,7 @@ import (
 
 func TestSnooze_RejectsInactiveItem(t *testing.T) {
 	t.Parallel()
-	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeWorkItem("done", "ops").State(v1alpha1.StateCancelled).Obj())
+	s := clitest.NewShell(t, clitest.FakeOperator(nil), wrappers.MakeWorkItem("done", "ops").State(v1alpha1.StateCancelled).Obj())
 	if _, errOut, code := s.Run("snooze done --for 1d"); code != cmdutil.ExitFailed || !strings.Contains(errOut, "reopen") {
 		t.Errorf("exit code %d\n%s", code, errOut)
 	}
@@ -26,7 +24,7 @@ func TestSnooze_RejectsInactiveItem(t *testing.T) {
 
 func TestSnooze_NeverAdvancesDueTime(t *testing.T) {
 	t.Parallel()
-	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeWorkItem("late", "ops").Due(clitest.Now.Add(-time.Hour)).Obj(),
+	s := clitest.NewShell(t, clitest.FakeOperator(nil), wrappers.MakeWorkItem("late", "ops").Due(clitest.Now.Add(-time.Hour)).Obj(),
 		wrappers.MakeWorkItem("week", "ops").Due(clitest.Now.Add(7*24*time.Hour)).Obj(), wrappers.MakeWorkItem("never", "ops").Obj())
 	out, errOut, code := s.Run("snooze late week never --for 1m")
 	want := `workitem.workitem.dev/late snoozed until 2026-12-01T09:01:00Z
@@ -58,7 +56,7 @@ func TestSnooze_SelectsAllOverdueItems(t *testing.T) {
 		"snooze -l team=sre a --for 1d":     "",
 		"snooze --overdue":                  "",
 	} {
-		s := clitest.NewShell(t, interceptor.Funcs{}, clitest.MakeOverdueItem("a").Obj(), labelled.DeepCopy(), clitest.MakeOverdueItem("done").State(v1alpha1.StateCompleted).Obj(),
+		s := clitest.NewShell(t, clitest.FakeOperator(nil), clitest.MakeOverdueItem("a").Obj(), labelled.DeepCopy(), clitest.MakeOverdueItem("done").State(v1alpha1.StateCompleted).Obj(),
 			wrappers.MakeWorkItem("open", "ops").Due(clitest.Now.Add(time.Hour)).Phase(v1alpha1.PhaseOpen).Obj())
 		out, errOut, code := s.Run(command)
 		var got []string

@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package timeline
+
+import (
+	"slices"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+)
+
+// listDatedActions returns the actions in the history whose time is known, except the current completion and
+// acknowledgement, which are read from the spec.
+func (t *builder) listDatedActions() []v1alpha1.ActionRecord {
+	done, ack := t.Item.Spec.Completion, t.Item.Spec.Acknowledgement
+	return slices.DeleteFunc(history.Of(t.Item, t.Now).Actions, func(a v1alpha1.ActionRecord) bool {
+		isCurrentCompletion := a.Type == v1alpha1.ActionCompleted && done != nil && a.Time.Equal(done.Time) && a.By == done.By
+		isCurrentAcknowledgement := a.Type == v1alpha1.ActionAcknowledged && ack != nil && a.Time.Equal(ack.Time) && a.By == ack.By
+		return a.Time == nil || isCurrentCompletion || isCurrentAcknowledgement
+	})
+}
+
+// addHistory adds the user actions that the spec no longer shows, or shows without a user.
+func (t *builder) addHistory() {
+	for _, a := range t.listDatedActions() {
+		f := Fact{Time: *a.Time, What: FactType(a.Type), Source: t.itemSource("status.history"), By: a.By, Detail: a.Note}
+		if a.Type == v1alpha1.ActionCompleted {
+			f.What = Done
+		}
+		if a.Until != nil {
+			f.Detail = joinDetails("until "+formatTime(a.Until.Time), f.Detail)
+		}
+		if a.Assignee != "" {
+			f.Detail = joinDetails("to "+a.Assignee, f.Detail)
+		}
+		t.addFact(f)
+	}
+}
+
+// isSnoozeInHistory reports whether addHistory adds the current snooze.
+func (t *builder) isSnoozeInHistory() bool {
+	return slices.ContainsFunc(t.listDatedActions(), func(a v1alpha1.ActionRecord) bool {
+		return a.Type == v1alpha1.ActionSnoozed && a.Until.Equal(t.Item.Spec.SnoozedUntil)
+	})
+}

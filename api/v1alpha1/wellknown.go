@@ -45,6 +45,14 @@ const (
 	LabelObjectUID = GroupName + "/object-uid"
 )
 
+// Metadata on items that `kubectl workitem import` creates.
+const (
+	// LabelImport contains the name of the import.
+	LabelImport = GroupName + "/import"
+	// AnnotationLastImported contains digests of what was last imported, to recognize the cells that changed.
+	AnnotationLastImported = GroupName + "/last-imported"
+)
+
 // Annotations on items that a WorkItemSource creates.
 const (
 	// AnnotationObject contains the name of the object that the item tracks.

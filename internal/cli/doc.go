@@ -16,6 +16,7 @@
 //   - term wraps and colors text.
 //   - snapshot holds everything that could be read about one item. timeline, explain and diagram interpret it.
 //   - report builds the record of deadlines that cmd/export writes.
+//   - spreadsheet reads CSV and xlsx files. importer turns their rows into changes to items.
 //   - clitest runs commands in unit tests.
 //
 // # Adding a command

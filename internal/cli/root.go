@@ -79,6 +79,7 @@ The plugin uses your kubeconfig and accepts kubectl's global flags, such as --na
 	addGroup(root, "items", "Work Item Commands:",
 		item.NewListCommand(f),
 		item.NewCreateCommand(f),
+		item.NewImportCommand(f),
 		item.NewAckCommand(f),
 		item.NewCompleteCommand(f),
 		item.NewCancelCommand(f),

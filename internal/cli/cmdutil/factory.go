@@ -39,7 +39,9 @@ type Factory struct {
 	NewClient   ClientFunc
 	// TerminalWidth returns the width of a stream in columns; 0 means unlimited, as for a file.
 	TerminalWidth func(stream io.Writer) int
-	warnings      warnings
+	// IsBulk turns off the client's rate limit, for a command that limits its concurrent requests instead.
+	IsBulk   bool
+	warnings warnings
 }
 
 // NewFactory returns a Factory that uses the real clock, terminal and kubeconfig.
@@ -71,6 +73,9 @@ func (f *Factory) RESTConfig() (*rest.Config, error) {
 	config = rest.CopyConfig(config)
 	// A command sends a short burst of requests, and the API server has its own rate limits.
 	config.QPS, config.Burst = 50, 300
+	if f.IsBulk {
+		config.QPS = -1
+	}
 	config.WarningHandler = rest.NewWarningWriter(f.MessageWriter(), rest.WarningWriterOptions{Deduplicate: true})
 	return config, nil
 }

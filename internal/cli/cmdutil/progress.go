@@ -17,6 +17,11 @@ const progressInterval = 5 * time.Second
 // ShowProgress periodically prints a message such as "still waiting for the operator (10s)" until done is called. It
 // prints nothing unless stderr is a terminal.
 func ShowProgress(ctx context.Context, f *Factory, activity string) (done func()) {
+	return ShowProgressFunc(ctx, f, func() string { return activity })
+}
+
+// ShowProgressFunc is like ShowProgress, but calls describe for each message, on another goroutine.
+func ShowProgressFunc(ctx context.Context, f *Factory, describe func() string) (done func()) {
 	if !printers.IsTerminal(f.ErrOut) {
 		return func() {}
 	}
@@ -29,7 +34,7 @@ func ShowProgress(ctx context.Context, f *Factory, activity string) (done func()
 			case <-ctx.Done():
 				return
 			case <-f.Clock.After(progressInterval):
-				fmt.Fprintf(f.MessageWriter(), "still %s (%s)\n", activity, elapsed)
+				fmt.Fprintf(f.MessageWriter(), "still %s (%s)\n", describe(), elapsed)
 			}
 		}
 	}()

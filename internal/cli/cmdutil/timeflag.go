@@ -21,8 +21,8 @@ import (
 // TimeExamples lists example formats of a future time, for help and error messages.
 const TimeExamples = `17:00, tomorrow, "monday 14:00", 14d, 2027-03-01 or "2027-03-01 09:00"`
 
-// defaultTimeOfDay is used when a date is given without a time.
-const defaultTimeOfDay = 9 * time.Hour
+// DefaultTimeOfDay is used when a date is given without a time.
+const DefaultTimeOfDay = 9 * time.Hour
 
 // TimeFlags is a future time given by --for or --until.
 type TimeFlags struct {
@@ -70,16 +70,26 @@ func CheckNotEmpty(flags *pflag.FlagSet, names ...string) error {
 
 // ParseTimeFlag parses a flag value that must be a future time. It returns nil if text is empty.
 func ParseTimeFlag(flag, text string, now time.Time) (*metav1.Time, error) {
+	at, err := ParseDueFlag(flag, text, now)
+	if at != nil && !at.After(now) {
+		return nil, UsageErrorf("invalid --%s value %q: %s is in the past", flag, strings.TrimSpace(text),
+			at.In(now.Location()).Format(time.RFC3339))
+	}
+	return at, err
+}
+
+// ParseDueFlag is like ParseTimeFlag, but also accepts "now" and times in the past.
+func ParseDueFlag(flag, text string, now time.Time) (*metav1.Time, error) {
 	text = strings.TrimSpace(text)
 	if text == "" {
 		return nil, nil
 	}
+	if strings.EqualFold(text, "now") {
+		return TruncateToSeconds(now), nil
+	}
 	at, err := parseTime(text, now)
 	if err != nil {
 		return nil, UsageErrorf("invalid --%s value %q: %s", flag, text, suggestTime(text, err))
-	}
-	if !at.After(now) {
-		return nil, UsageErrorf("invalid --%s value %q: %s is in the past", flag, text, at.In(now.Location()).Format(time.RFC3339))
 	}
 	return TruncateToSeconds(at), nil
 }
@@ -129,7 +139,7 @@ func parseTime(text string, now time.Time) (time.Time, error) {
 	if span, err := model.ParseDuration(text); err == nil && span > 0 {
 		return now.Add(time.Duration(span)), nil
 	}
-	return datetime.ParseFrom(text, now, defaultTimeOfDay)
+	return datetime.ParseFrom(text, now, DefaultTimeOfDay)
 }
 
 var (

@@ -60,7 +60,9 @@ func TestCreate_ExplainsInvalidInput(t *testing.T) {
 		"create y z":                             "specify exactly one work item name",
 		"create x --due 1d":                      "x already exists",
 		"create y --due soon":                    "use a time such as 17:00",
-		"create y --due 2020-01-01":              "2020-01-01T09:00:00Z is in the past",
+		"create y --label team":                  "use KEY=VALUE",
+		"create y --label team=a/b":              "a valid label must",
+		"create y --label workitem.dev/source=a": "is reserved",
 		"create y --remind 1d":                   "require a due time",
 		"create y --due 7d --remind 1":           "use 1m, 1h, 1d or 1w",
 		"create y --due 7d --remind 1d,24h":      "--remind lists 24h twice",
@@ -115,6 +117,23 @@ func TestCreate_WarnsAboutMissingProviders(t *testing.T) {
 	} {
 		if _, errOut, code := s.Run(command); errOut != want || code != cmdutil.ExitOK {
 			t.Errorf("%s: exit code %d\n%s", command, code, errOut)
+		}
+	}
+}
+
+func TestCreate_AcceptsLabelsAndDueTimesThatHavePassed(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeProvider("chat", "ops").Obj())
+	for _, tc := range []struct{ name, due, wantDue, wantNote string }{
+		{"a", "now", "2026-12-01T09:00:00Z", ""},
+		{"b", "2020-01-01", "2020-01-01T09:00:00Z", "Note: 2020-01-01T09:00:00Z is in the past, so b is overdue at once\n"},
+	} {
+		out, errOut, code := s.Run("create " + tc.name + " --notify chat --label team=sre,tier=1 --label a.example/b= --due " + tc.due)
+		if code != cmdutil.ExitOK || !strings.Contains(out, "created, due "+tc.wantDue) || errOut != tc.wantNote {
+			t.Fatalf("--due %s: exit code %d\n%s%s", tc.due, code, out, errOut)
+		}
+		if diff := cmp.Diff(map[string]string{"team": "sre", "tier": "1", "a.example/b": ""}, s.GetItem(tc.name).Labels); diff != "" {
+			t.Errorf("unexpected labels (-want +got):\n%s", diff)
 		}
 	}
 }

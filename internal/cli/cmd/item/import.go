@@ -1,0 +1,209 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"time"
+
+	"github.com/spf13/cobra"
+	utilerrors "k8s.io/apimachinery/pkg/util/errors"
+	"k8s.io/apimachinery/pkg/util/validation"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/importer"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+)
+
+// importOptions holds the parameters of one "import" command.
+type importOptions struct {
+	*cmdutil.Factory
+	itemFlags
+
+	name, sheet, encoding, dateFormat, timeZone string
+	columns                                     []string
+	shouldAdopt                                 bool
+	yes                                         *bool
+	dry                                         *cmdutil.DryRun
+	output                                      *printers.ObjectOutput
+	// client is nil in a client dry run.
+	client    client.Client
+	namespace string
+}
+
+// NewImportCommand returns the "import" command.
+func NewImportCommand(f *cmdutil.Factory) *cobra.Command {
+	o := &importOptions{Factory: f}
+	cmd := &cobra.Command{
+		Use:   "import FILE",
+		Short: "Create and update work items from a spreadsheet",
+		Long: `Create and update work items from a CSV, TSV or xlsx file. Use - to read standard input.
+
+The file needs a header row with a title or name, and a due or expiry date. Columns for the owner, priority,
+notes, link and status are optional. Use --column for headers that are not recognized. Flags such as --notify
+apply to every row, and --assignee, --priority and --link to rows that have no value of their own.
+
+The command validates all rows, shows a preview and asks for confirmation. Run it again after the file changes:
+it applies the cells and flags that changed, keeps what users did in the cluster, and deletes nothing. An item
+is identified by the id column, or else by its name or title.
+
+A date without a time means 09:00. --dry-run=client does not contact the cluster and shows every row as new;
+use --dry-run=server to preview an update.`,
+		Example: `  # Import a spreadsheet, with reminders before each date
+  kubectl workitem import expiries.xlsx --notify team-chat --remind 30d,7d
+
+  # Name the columns, the order of dates and their time zone
+  kubectl workitem import fristen.csv --column title=Was --column due=Ablauf \
+    --date-format DMY --time-zone Europe/Berlin --notify team-chat
+
+  # Write manifests without a cluster
+  kubectl workitem import expiries.csv --dry-run=client -o yaml > items.yaml`,
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) != 1 {
+				return errors.New("specify exactly one file, or - for standard input")
+			}
+			return nil
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := cmdutil.CheckNotEmpty(cmd.Flags(), "import-name", "sheet", "time-zone"); err != nil {
+				return err
+			}
+			return o.run(cmd.Context(), args[0])
+		},
+	}
+	flags := cmd.Flags()
+	flags.StringArrayVar(&o.columns, "column", nil, "column for a field, as `FIELD=HEADER`, or FIELD= to ignore it; FIELD is id, name, "+
+		"title, due, assignee, priority, description, link or status (can be repeated)")
+	flags.StringVar(&o.sheet, "sheet", "", "`name` of the sheet to read, if a workbook has several")
+	flags.StringVar(&o.encoding, "encoding", "", "`encoding` of a text file that is not UTF-8, UTF-16 or Windows-1252, such as windows-1250")
+	flags.StringVar(&o.dateFormat, "date-format", "", "`order` of day, month and year in dates such as 01/02/27: DMY, MDY or YMD")
+	flags.StringVar(&o.timeZone, "time-zone", "", "time `zone` of the dates, such as Europe/Berlin; defaults to the one given in an "+
+		"earlier run, or the local one")
+	flags.StringVar(&o.name, "import-name", "", "`name` that identifies the items of this list; defaults to the name of the file")
+	flags.BoolVar(&o.shouldAdopt, "adopt", false, "update existing items of the same name that this import did not create")
+	o.addFlags(f, cmd)
+	o.yes, o.dry, o.output = cmdutil.AddYesFlag(cmd), cmdutil.AddDryRunFlag(cmd), printers.AddObjectOutput(cmd, nil)
+	return cmd
+}
+
+func (o *importOptions) run(ctx context.Context, path string) error {
+	options, err := o.parseFlags(path)
+	if err != nil {
+		return err
+	}
+	table, err := o.readTable(path, options.Mapping)
+	if err != nil {
+		return err
+	}
+	existing, err := o.listItems(ctx)
+	if err != nil {
+		return err
+	}
+	options.Defaults.Namespace = o.namespace
+	if zone, ok := datetime.LoadZone(importer.FindTimeZone(options.Name, existing)); ok && !options.IsZoneChosen {
+		options.Zone = zone
+	}
+	im, errs := importer.Parse(table, options)
+	if len(errs) > 0 {
+		return newInputError(errs)
+	}
+	plan, errs := im.NewPlan(existing)
+	if len(errs) > 0 {
+		return utilerrors.NewAggregate(errs)
+	}
+	o.printPreview(ctx, table, im, plan)
+	if count := len(plan.Changes) - plan.Count(importer.Unchanged); count > 0 && !o.dry.IsEnabled() {
+		if err := cmdutil.Confirm(ctx, o.Factory, fmt.Sprintf("Write %d work item(s)?", count), *o.yes); err != nil {
+			return err
+		}
+	}
+	return o.applyPlan(ctx, im, plan)
+}
+
+// parseFlags validates the flags before the file is read.
+func (o *importOptions) parseFlags(path string) (importer.Options, error) {
+	if path == "-" {
+		path = "stdin"
+	}
+	options := importer.Options{
+		Name: cmp.Or(o.name, importer.DeriveImportName(path, o.sheet)), Defaults: &v1alpha1.WorkItem{}, ShouldAdopt: o.shouldAdopt,
+		Now: o.Clock.Now(), TimeOfDay: cmdutil.DefaultTimeOfDay, IsZoneChosen: o.timeZone != "", Zone: time.Local,
+	}
+	_, outputErr := o.output.Printer(o.Factory, "")
+	if err := cmp.Or(outputErr, o.dry.Validate(), o.applyTo(options.Defaults)); err != nil {
+		return options, err
+	}
+	if len(validation.IsDNS1123Label(options.Name)) > 0 {
+		return options, cmdutil.UsageErrorf("invalid --import-name value %q: use up to 63 lowercase letters, digits and '-'", o.name)
+	}
+	if options.IsZoneChosen {
+		var ok bool
+		if options.Zone, ok = datetime.LoadZone(o.timeZone); !ok {
+			return options, cmdutil.UsageErrorf("invalid --time-zone value %q: use %s", o.timeZone, datetime.SuggestZone(o.timeZone))
+		}
+	}
+	var mappingErr, orderErr error
+	options.Mapping, mappingErr = importer.ParseMapping(o.columns)
+	options.DateOrder, orderErr = importer.ParseDateOrder(o.dateFormat)
+	if err := cmp.Or(mappingErr, orderErr); err != nil {
+		return options, cmdutil.UsageErrorf("%w", err)
+	}
+	return options, nil
+}
+
+func (o *importOptions) readTable(path string, mapping importer.Mapping) (*spreadsheet.Table, error) {
+	in := o.In
+	if path != "-" {
+		file, err := os.Open(path)
+		if err != nil {
+			return nil, cmdutil.UsageErrorf("%w", err)
+		}
+		defer file.Close()
+		in = file
+	}
+	table, err := spreadsheet.Read(in, spreadsheet.Options{Sheet: o.sheet, Encoding: o.encoding, ScoreHeader: mapping.ScoreHeader})
+	if errors.Is(err, spreadsheet.ErrNoHeader) {
+		err = fmt.Errorf(`%w; add a row such as "title,due", or use --column title=HEADER --column due=HEADER`, err)
+	}
+	if err != nil {
+		return nil, cmdutil.UsageErrorf("%w", err)
+	}
+	return table, nil
+}
+
+// listItems connects to the cluster and returns all items of the namespace, because any of them can have the name of a row. A
+// client dry run sees none.
+func (o *importOptions) listItems(ctx context.Context) (items []v1alpha1.WorkItem, err error) {
+	if o.dry.IsClient() {
+		o.namespace = ptr.Deref(o.ConfigFlags.Namespace, "") // The manifests have a namespace only if -n was given.
+		return nil, nil
+	}
+	o.IsBulk = true
+	if o.client, o.namespace, err = o.ClientAndNamespace(); err != nil {
+		return nil, err
+	}
+	err = resource.ForEachPage(ctx, o.client, &v1alpha1.WorkItemList{}, func(page *v1alpha1.WorkItemList) {
+		items = append(items, page.Items...)
+		page.Items = nil // The next page must not be decoded into these items.
+	}, client.InNamespace(o.namespace))
+	return items, err
+}
+
+// newInputError reports the errors in a file, one per line.
+func newInputError(errs []error) error {
+	for i, err := range errs {
+		errs[i] = cmdutil.UsageErrorf("%w", err)
+	}
+	return utilerrors.NewAggregate(errs)
+}

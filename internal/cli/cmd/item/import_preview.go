@@ -1,0 +1,146 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/importer"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// maxPreviewItems is the number of items that the preview names for each kind of change.
+const maxPreviewItems = 20
+
+// printPreview describes an import on stderr, which leaves stdout to the objects.
+func (o *importOptions) printPreview(ctx context.Context, table *spreadsheet.Table, im *importer.Import, plan *importer.Plan) {
+	out := o.MessageWriter()
+	source := ""
+	if table.Sheet != "" {
+		source = " of sheet " + spreadsheet.Quote(table.Sheet)
+	}
+	fmt.Fprintf(out, "Import %s: %d row(s)%s\n", im.Name, len(plan.Changes), source)
+	fmt.Fprintf(out, "Columns: %s\n", strings.Join(im.Columns, ", "))
+	fmt.Fprintf(out, "Time zone: %s\n", describeZone(im))
+	fmt.Fprintf(out, "Items: %d to create, %d to update, %d unchanged\n", plan.Count(importer.Created), plan.Count(importer.Updated),
+		plan.Count(importer.Unchanged))
+	printUpdates(out, plan)
+	var providers lifecycle.Providers
+	if o.client != nil {
+		providers = checkProviders(ctx, o.Factory, o.client, o.namespace, listProviderNames(plan))
+	}
+	fmt.Fprintf(out, "Notifications sent at once: %s\n", formatCounts(plan.CountNotifications(providers, im.Now)))
+	for _, note := range slices.Concat(im.Notes, listPlanNotes(plan)) {
+		o.Notef("%s", note)
+	}
+	for _, warning := range slices.Concat(im.Warnings, plan.ListWarnings()) {
+		fmt.Fprintln(out, "Warning: "+warning)
+	}
+}
+
+func describeZone(im *importer.Import) string {
+	switch {
+	case im.IsZoneChosen:
+		return im.Zone.String()
+	case im.Zone != time.Local:
+		return im.Zone.String() + ", as in an earlier run"
+	}
+	return "local, now " + im.Now.In(im.Zone).Format("UTC-07:00") + "; use --time-zone to set one for this import"
+}
+
+// printUpdates prints the fields that change in the first items, and counts them for the others.
+func printUpdates(out io.Writer, plan *importer.Plan) {
+	count, others := 0, map[string]int{}
+	for i := range plan.Changes {
+		change := &plan.Changes[i]
+		if change.Operation != importer.Updated {
+			continue
+		}
+		count++
+		var texts []string
+		for _, d := range change.ListDifferences() {
+			texts = append(texts, fmt.Sprintf("%s %s -> %s", d.Field, quoteValue(d.Before), quoteValue(d.After)))
+			if count > maxPreviewItems {
+				others[d.Field]++
+			}
+		}
+		if len(texts) == 0 {
+			texts = []string{"annotation " + v1alpha1.AnnotationLastImported}
+		}
+		if count <= maxPreviewItems {
+			fmt.Fprintf(out, "  %s (row %d): %s\n", change.After.Name, change.Entry.Row, strings.Join(texts, ", "))
+		}
+	}
+	if count > maxPreviewItems {
+		fmt.Fprintf(out, "  %d more item(s), with changed fields: %s\n", count-maxPreviewItems, formatCounts(others))
+	}
+}
+
+func quoteValue(value string) string {
+	if value == "" {
+		return printers.None
+	}
+	return spreadsheet.Quote(value)
+}
+
+// formatCounts returns a total with its parts, such as "3 (2 Overdue, 1 Reminder)".
+func formatCounts[K ~string](counts map[K]int) string {
+	total, parts := 0, []string{}
+	for _, key := range slices.Sorted(maps.Keys(counts)) {
+		total, parts = total+counts[key], append(parts, fmt.Sprintf("%d %s", counts[key], key))
+	}
+	if total == 0 {
+		return "0"
+	}
+	return fmt.Sprintf("%d (%s)", total, strings.Join(parts, ", "))
+}
+
+func listProviderNames(plan *importer.Plan) []string {
+	names := map[string]bool{}
+	for i := range plan.Changes {
+		for _, name := range lifecycle.ProviderNames(plan.Changes[i].After) {
+			names[name] = true
+		}
+	}
+	return slices.Sorted(maps.Keys(names))
+}
+
+// listPlanNotes describes finished rows, and where the cluster continues to differ from the file.
+func listPlanNotes(plan *importer.Plan) (notes []string) {
+	finished := plan.FindRows(func(c *importer.Change) bool {
+		return !lifecycle.IsActive(c.After) && (c.Before == nil || lifecycle.IsActive(c.Before))
+	})
+	if len(finished) > 0 {
+		notes = append(notes, spreadsheet.FormatRows(finished)+": completed or cancelled in the file, so no notification is sent")
+	}
+	var kept []string
+	for i := range plan.Changes {
+		if c := &plan.Changes[i]; len(c.Kept) > 0 {
+			kept = append(kept, fmt.Sprintf("%s (%s)", c.After.Name, strings.Join(c.Kept, ", ")))
+		}
+	}
+	if len(kept) > 0 {
+		notes = append(notes, "kept the changes that were made in the cluster to "+joinFirst(kept))
+	}
+	if len(plan.Missing) > 0 {
+		notes = append(notes, "no longer in the file, but still active: "+joinFirst(plan.Missing)+`; use "cancel" if they are not needed`)
+	}
+	return notes
+}
+
+func joinFirst(texts []string) string {
+	if len(texts) <= maxPreviewItems {
+		return strings.Join(texts, ", ")
+	}
+	return fmt.Sprintf("%s and %d more", strings.Join(texts[:maxPreviewItems], ", "), len(texts)-maxPreviewItems)
+}

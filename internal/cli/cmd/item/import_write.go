@@ -1,0 +1,114 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync/atomic"
+
+	"golang.org/x/sync/errgroup"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/importer"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+)
+
+// maxConcurrentWrites limits the load that an import puts on the API server.
+const maxConcurrentWrites = 8
+
+// applyPlan writes the changes, and prints the items in the order of the rows. After a failure, it starts no more writes,
+// because most causes apply to every row.
+func (o *importOptions) applyPlan(ctx context.Context, im *importer.Import, plan *importer.Plan) error {
+	var written atomic.Int64
+	total := len(plan.Changes) - plan.Count(importer.Unchanged)
+	stopProgress := cmdutil.ShowProgressFunc(ctx, o.Factory, func() string {
+		return fmt.Sprintf("importing: %d of %d written", written.Load(), total)
+	})
+	isDone := make([]bool, len(plan.Changes))
+	// The writes use ctx, so that those in flight finish after another one fails and their results are known.
+	group, failed := errgroup.WithContext(ctx)
+	group.SetLimit(maxConcurrentWrites)
+	for i := range plan.Changes {
+		change := &plan.Changes[i]
+		if isDone[i] = change.Operation == importer.Unchanged || o.dry.IsClient(); isDone[i] {
+			continue
+		}
+		group.Go(func() error {
+			if failed.Err() != nil {
+				return ctx.Err()
+			}
+			if err := o.writeChange(ctx, im, change); err != nil {
+				return err
+			}
+			isDone[i] = true
+			written.Add(1)
+			return nil
+		})
+	}
+	err := group.Wait()
+	stopProgress()
+	err = errors.Join(err, o.printItems(plan, isDone))
+	if err != nil && !o.dry.IsEnabled() {
+		o.Notef("wrote %d of %d work item(s); run the command again to continue", written.Load(), total)
+	}
+	return err
+}
+
+// writeChange creates or patches one item. If the item changed after the preview, it merges the row with the new version, so
+// that a user's action in between is kept.
+func (o *importOptions) writeChange(ctx context.Context, im *importer.Import, change *importer.Change) error {
+	c, e := o.dry.WrapClient(o.client), change.Entry
+	var err error
+	for range resource.MaxWriteAttempts {
+		switch change.Operation {
+		case importer.Created:
+			err = c.Create(ctx, change.After)
+		case importer.Updated:
+			err = c.Patch(ctx, change.After, client.MergeFromWithOptions(change.Before, client.MergeFromWithOptimisticLock{}))
+		case importer.Unchanged:
+			return nil
+		}
+		if !apierrors.IsConflict(err) && !apierrors.IsAlreadyExists(err) {
+			break
+		}
+		current := &v1alpha1.WorkItem{}
+		if err := c.Get(ctx, client.ObjectKeyFromObject(e.Item), current); err != nil {
+			return fmt.Errorf("row %d: %w", e.Row, err)
+		}
+		next, err := im.PlanChange(e, current)
+		if err != nil {
+			return err
+		}
+		*change = next
+	}
+	if err != nil {
+		return fmt.Errorf("row %d: %w", e.Row, err)
+	}
+	return nil
+}
+
+func (o *importOptions) printItems(plan *importer.Plan, isDone []bool) (err error) {
+	var show func(runtime.Object) error
+	for i, change := range plan.Changes {
+		if !isDone[i] {
+			continue
+		}
+		// YAML documents are separated only if one printer prints them all.
+		if show == nil || o.output.Format() == "" {
+			if show, err = o.output.Printer(o.Factory, o.dry.FormatOperation(string(change.Operation))); err != nil {
+				return err
+			}
+		}
+		if err := show(change.After); err != nil {
+			return err
+		}
+	}
+	return nil
+}

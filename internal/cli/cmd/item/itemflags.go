@@ -1,0 +1,192 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/prometheus/common/model"
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/validate/content"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/period"
+)
+
+var priorities = []string{
+	string(v1alpha1.PriorityLow), string(v1alpha1.PriorityNormal), string(v1alpha1.PriorityHigh), string(v1alpha1.PriorityCritical),
+}
+
+// itemFlags holds the flags that "create" and "import" share.
+type itemFlags struct {
+	assignee, priority, repeat              string
+	notify, remind, escalate, links, labels []string
+}
+
+func (o *itemFlags) addFlags(f *cmdutil.Factory, cmd *cobra.Command) {
+	flags := cmd.Flags()
+	flags.StringVar(&o.assignee, "assignee", "", "user or team responsible for the item")
+	flags.StringVar(&o.priority, "priority", "", "priority of the item: "+strings.Join(priorities, ", "))
+	flags.StringArrayVar(&o.links, "link", nil, "related link, as `URL` or TITLE=URL (can be repeated)")
+	flags.StringSliceVar(&o.notify, "notify", nil, "comma-separated `providers` to notify when the item becomes overdue")
+	flags.StringSliceVar(&o.remind, "remind", nil, "send reminders at these `periods` before the due time, such as 30d,7d,1d")
+	flags.StringSliceVar(&o.escalate, "escalate", nil, "escalation `steps` as DELAY=PROVIDER, counted from the due time, such as 1h=pager")
+	flags.StringVar(&o.repeat, "repeat", "", "repeat the notification at this `interval` while the item is overdue, such as 4h or 1d")
+	flags.StringSliceVar(&o.labels, "label", nil, "comma-separated `labels` as KEY=VALUE, such as team=sre")
+	// These fail only if the flag does not exist.
+	_ = cmd.RegisterFlagCompletionFunc("priority", cobra.FixedCompletions(priorities, cobra.ShellCompDirectiveNoFileComp))
+	_ = cmd.RegisterFlagCompletionFunc("notify", cmdutil.CompleteNames(f, v1alpha1.KindNotificationProvider, 0))
+}
+
+// applyTo validates the flags and copies them into item.
+func (o *itemFlags) applyTo(item *v1alpha1.WorkItem) (err error) {
+	if item.Labels, err = parseLabels(o.labels); err != nil {
+		return err
+	}
+	spec := &item.Spec
+	spec.Assignee = o.assignee
+	if o.priority != "" {
+		at := slices.IndexFunc(priorities, func(p string) bool { return strings.EqualFold(p, o.priority) })
+		if at < 0 {
+			return cmdutil.UsageErrorf("invalid priority %q: must be one of %s", o.priority, strings.Join(priorities, ", "))
+		}
+		spec.Priority = v1alpha1.WorkItemPriority(priorities[at])
+	}
+	for _, link := range o.links {
+		title, url, titled := strings.Cut(link, "=")
+		if !titled || strings.Contains(title, "://") {
+			title, url = "", link
+		}
+		spec.Links = append(spec.Links, v1alpha1.Link{Title: strings.TrimSpace(title), URL: strings.TrimSpace(url)})
+	}
+	for _, name := range o.notify {
+		spec.Notify = addTarget(spec.Notify, name)
+	}
+	if o.repeat != "" {
+		if _, err := period.Parse(o.repeat); err != nil {
+			return cmdutil.UsageErrorf("invalid --repeat value %q: %w", o.repeat, err)
+		}
+		spec.RepeatEvery = o.repeat
+	}
+	if spec.Reminders, err = parseReminders(o.remind); err != nil {
+		return err
+	}
+	spec.Escalations, err = parseEscalations(o.escalate)
+	return err
+}
+
+// parseLabels parses values such as team=sre.
+func parseLabels(texts []string) (map[string]string, error) {
+	labels := map[string]string{}
+	for _, text := range texts {
+		key, value, hasValue := strings.Cut(strings.TrimSpace(text), "=")
+		switch problems := append(content.IsLabelKey(key), content.IsLabelValue(value)...); {
+		case !hasValue:
+			return nil, cmdutil.UsageErrorf("invalid --label value %q: use KEY=VALUE, such as team=sre", text)
+		case len(problems) > 0:
+			return nil, cmdutil.UsageErrorf("invalid --label value %q: %s", text, problems[0])
+		case strings.HasPrefix(key, v1alpha1.GroupName+"/"):
+			return nil, cmdutil.UsageErrorf("invalid --label value %q: the prefix %s/ is reserved; use another key", text, v1alpha1.GroupName)
+		}
+		labels[key] = value
+	}
+	return labels, nil
+}
+
+// addTarget appends a provider to targets unless it is already present.
+func addTarget(targets []v1alpha1.NotifyTarget, provider string) []v1alpha1.NotifyTarget {
+	target := v1alpha1.NotifyTarget{ProviderName: strings.TrimSpace(provider)}
+	if slices.Contains(targets, target) {
+		return targets
+	}
+	return append(targets, target)
+}
+
+// parseReminders parses values such as 30d,7d,1d=pager. Entries with the same period that each name a provider are
+// merged into one reminder.
+func parseReminders(texts []string) ([]v1alpha1.Reminder, error) {
+	var all []v1alpha1.Reminder
+	lengths := map[time.Duration]int{}
+	for _, text := range texts {
+		before, provider, named := strings.Cut(strings.TrimSpace(text), "=")
+		length, err := period.Parse(before)
+		if err != nil {
+			return nil, cmdutil.UsageErrorf("invalid --remind value %q: %w", text, err)
+		}
+		at, known := lengths[length]
+		if !known {
+			at = len(all)
+			lengths[length] = at
+			all = append(all, v1alpha1.Reminder{Before: before})
+		}
+		if known && (!named || len(all[at].Notify) == 0) {
+			return nil, cmdutil.UsageErrorf("--remind lists %s twice: remove one entry, or name a provider in each, such as %s=pager",
+				before, before)
+		}
+		if named {
+			all[at].Notify = addTarget(all[at].Notify, provider)
+		}
+	}
+	return all, nil
+}
+
+// parseEscalations parses values such as 1h=pager,1d=manager. Entries with the same delay are merged into one step.
+func parseEscalations(texts []string) ([]v1alpha1.EscalationStep, error) {
+	var all []v1alpha1.EscalationStep
+	for _, text := range texts {
+		span, provider, named := strings.Cut(strings.TrimSpace(text), "=")
+		after, err := model.ParseDuration(span)
+		if err != nil || !named {
+			return nil, cmdutil.UsageErrorf("invalid --escalate value %q: use DELAY=PROVIDER, such as 1h=pager", text)
+		}
+		at := slices.IndexFunc(all, func(s v1alpha1.EscalationStep) bool { return s.After.Duration == time.Duration(after) })
+		if at < 0 {
+			at = len(all)
+			all = append(all, v1alpha1.EscalationStep{After: metav1.Duration{Duration: time.Duration(after)}})
+		}
+		all[at].Notify = addTarget(all[at].Notify, provider)
+	}
+	slices.SortFunc(all, func(a, b v1alpha1.EscalationStep) int { return cmp.Compare(a.After.Duration, b.After.Duration) })
+	return all, nil
+}
+
+// checkProviders prints a note for each of the named providers that does not exist, because the missing notifications could
+// otherwise go unnoticed. It returns the capabilities of the providers in the namespace.
+func checkProviders(ctx context.Context, f *cmdutil.Factory, c client.Client, namespace string, names []string) lifecycle.Providers {
+	if len(names) == 0 {
+		return nil
+	}
+	list := &v1alpha1.NotificationProviderList{}
+	if err := c.List(ctx, list, client.InNamespace(namespace)); err != nil {
+		f.Warn("could not check the provider names", err)
+		return nil
+	}
+	var existing []string
+	providers := lifecycle.Providers{}
+	for i := range list.Items {
+		existing = append(existing, list.Items[i].Name)
+		providers[list.Items[i].Name] = provider.CapabilitiesOf(&list.Items[i])
+	}
+	for _, name := range names {
+		if slices.Contains(existing, name) || strings.Contains(name, "/") {
+			continue
+		}
+		hint := `create it with "kubectl workitem provider create"`
+		if similar := snapshot.FindSimilar(name, existing); similar != "" {
+			hint = "did you mean " + similar + "?"
+		}
+		f.Notef("notification provider %s does not exist; %s", name, hint)
+	}
+	return providers
+}

@@ -1,0 +1,197 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+)
+
+// DateOrder is the order of day, month and year in a date such as 01/02/27.
+type DateOrder string
+
+// The orders that are in use.
+const (
+	DayFirst   DateOrder = "DMY"
+	MonthFirst DateOrder = "MDY"
+	YearFirst  DateOrder = "YMD"
+)
+
+var dateOrders = []DateOrder{DayFirst, MonthFirst, YearFirst}
+
+// ParseDateOrder parses DMY, MDY or YMD, or a pattern such as dd/mm/yyyy. An empty text gives an empty order.
+func ParseDateOrder(text string) (DateOrder, error) {
+	letters := slices.DeleteFunc([]byte(strings.ToUpper(text)), func(b byte) bool { return b < 'A' || b > 'Z' })
+	order := DateOrder(slices.Compact(letters))
+	if text != "" && !slices.Contains(dateOrders, order) {
+		return "", fmt.Errorf("invalid --date-format value %q: must be DMY, MDY or YMD", text)
+	}
+	return order, nil
+}
+
+var (
+	// shortDatePattern matches a date whose meaning can depend on the order: a weekday, three parts, and the time.
+	shortDatePattern = regexp.MustCompile(`(?i)^((?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\.?,? )?` +
+		`(\d\d?|[a-z]{3,9})([-/., ]+)(\d\d?|[a-z]{3,9})[-/., ]+(\d{4}|\d\d)\.?((?:[, ]|T\d).*)?$`)
+	midnightPattern = regexp.MustCompile(`(?i)[ T,]+(0?0:00(:00([.,]0+)?)?|12:00(:00)? ?AM)$`)
+	numberPattern   = regexp.MustCompile(`^\d{1,6}([.,]\d+)?$`)
+	// placeholderPattern matches what users write in place of a date that does not exist.
+	placeholderPattern = regexp.MustCompile(`(?i)^(\p{Pd}*|n/?a|none|never|null|tb[acd])$`)
+)
+
+// dateCell is the due date of a row.
+type dateCell struct {
+	// text is empty if the row has no date.
+	text string
+	// style identifies the dates that are written alike, and so have the same order. It is empty if text has one meaning.
+	style string
+	// readings has text with the year first, for each order that gives a valid date.
+	readings map[DateOrder]string
+}
+
+func newDateCell(cell spreadsheet.Cell) dateCell {
+	text := strings.Join(strings.Fields(strings.TrimPrefix(cmp.Or(cell.Date, cell.Text), "'")), " ")
+	if placeholderPattern.MatchString(text) {
+		return dateCell{}
+	}
+	// Spreadsheets store a day as its midnight, and many exports write it so.
+	d := dateCell{text: midnightPattern.ReplaceAllString(text, "")}
+	m := shortDatePattern.FindStringSubmatch(d.text)
+	if m == nil {
+		return d
+	}
+	parts, isShortYear := []string{m[2], m[4], m[5]}, len(m[5]) == 2
+	hasMonthName := parseDigits(m[2]) < 0 || parseDigits(m[4]) < 0
+	if hasMonthName && !isShortYear {
+		return d
+	}
+	d.style, d.readings = fmt.Sprint(m[3], hasMonthName), map[DateOrder]string{}
+	for _, order := range dateOrders {
+		pick := func(letter string) string { return parts[strings.Index(string(order), letter)] }
+		if day, ok := formatDay(pick("Y"), pick("M"), pick("D")); ok {
+			d.readings[order] = m[1] + day + m[6]
+		}
+	}
+	return d
+}
+
+// formatDay returns a date as 2006-01-02. A two-digit year is in this century.
+func formatDay(year, month, day string) (text string, ok bool) {
+	if len(year) == 2 {
+		year = "20" + year
+	}
+	for _, layout := range []string{"2006 1 2", "2006 Jan 2", "2006 January 2"} {
+		if at, err := time.Parse(layout, year+" "+month+" "+day); err == nil {
+			return at.Format(time.DateOnly), true
+		}
+	}
+	return "", false
+}
+
+// parseDigits returns -1 if text is not a number.
+func parseDigits(text string) int {
+	n, err := strconv.Atoi(text)
+	if err != nil {
+		return -1
+	}
+	return n
+}
+
+// dateColumn decides the order of the dates in a column.
+type dateColumn struct {
+	// chosen is the order that the user specified, or empty.
+	chosen DateOrder
+	// orders has, for each style, the orders that fit all of its dates.
+	orders map[string][]DateOrder
+	// inferred lists the orders that other rows decided for an ambiguous date.
+	inferred []DateOrder
+}
+
+func newDateColumn(cells []dateCell, chosen DateOrder, now time.Time) *dateColumn {
+	// A deadline that passed this long ago is implausible.
+	const staleYears = 5
+	c := &dateColumn{chosen: chosen, orders: map[string][]DateOrder{}}
+	stale := map[string]map[DateOrder]bool{}
+	for _, cell := range cells {
+		if len(cell.readings) == 0 {
+			continue
+		}
+		if stale[cell.style] == nil {
+			c.orders[cell.style], stale[cell.style] = slices.Clone(dateOrders), map[DateOrder]bool{}
+		}
+		c.orders[cell.style] = slices.DeleteFunc(c.orders[cell.style], func(o DateOrder) bool { return cell.readings[o] == "" })
+		for order, text := range cell.readings {
+			at, _, err := datetime.Parse(text, time.UTC)
+			stale[cell.style][order] = stale[cell.style][order] || (err == nil && at.Year() < now.Year()-staleYears)
+		}
+	}
+	// Every day of a month is also a two-digit year, so no date can disprove that the year comes first. It is ruled out if it
+	// gives an implausible date and another order gives none.
+	for style, orders := range c.orders {
+		if stale[style][YearFirst] && slices.ContainsFunc(orders, func(o DateOrder) bool { return !stale[style][o] }) {
+			c.orders[style] = slices.DeleteFunc(orders, func(o DateOrder) bool { return o == YearFirst })
+		}
+	}
+	return c
+}
+
+// resolve returns a date in a form that has one meaning.
+func (c *dateColumn) resolve(cell dateCell) (string, error) {
+	switch {
+	case cell.style == "":
+		return cell.text, nil
+	case len(cell.readings) == 0:
+		return "", errors.New("no such date exists; check the day and the month")
+	case c.chosen != "" && cell.readings[c.chosen] == "":
+		return "", fmt.Errorf("the date does not fit --date-format %s", c.chosen)
+	case c.chosen != "":
+		return cell.readings[c.chosen], nil
+	}
+	orders := c.orders[cell.style]
+	if len(orders) == 0 { // The rows contradict each other, so they prove nothing.
+		orders = dateOrders
+	}
+	texts, choices := cell.listReadings(orders)
+	if len(texts) > 1 {
+		return "", fmt.Errorf("the date is ambiguous; use --date-format %s", strings.Join(choices, " or "))
+	}
+	if all, _ := cell.listReadings(dateOrders); len(all) > 1 && !slices.Contains(c.inferred, orders[0]) {
+		c.inferred = append(c.inferred, orders[0])
+	}
+	return texts[0], nil
+}
+
+// listReadings returns the distinct dates that orders give, and a description of each.
+func (d dateCell) listReadings(orders []DateOrder) (texts, choices []string) {
+	for _, order := range orders {
+		if text := d.readings[order]; text != "" && !slices.Contains(texts, text) {
+			texts, choices = append(texts, text), append(choices, fmt.Sprintf("%s for %s", order, spreadsheet.Quote(text)))
+		}
+	}
+	return texts, choices
+}
+
+// parseDue parses a resolved date in a time zone. Unlike a flag, a cell cannot be relative, such as "monday" or 14d, because
+// each run would move it.
+func parseDue(text string, zone *time.Location, timeOfDay time.Duration) (time.Time, error) {
+	at, _, err := datetime.Parse(text, zone)
+	switch {
+	case numberPattern.MatchString(text):
+		return at, errors.New("the value is a number; format the column as dates and save the file again")
+	case errors.Is(err, datetime.ErrFormat):
+		return at, errors.New("the value is not a date; use a date such as 2027-03-01 or 2027-03-01 09:00")
+	case err != nil:
+		return at, err
+	}
+	return datetime.ParseFrom(text, at.In(zone), timeOfDay)
+}

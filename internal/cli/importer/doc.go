@@ -1,0 +1,8 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package importer turns the rows of a table into WorkItems, and decides how they change the items of an earlier import.
+// It does not contact a cluster.
+//
+// Parse maps the columns, reads the dates and validates each row. NewPlan merges the result with the existing items.
+package importer

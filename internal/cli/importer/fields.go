@@ -1,0 +1,130 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// itemField is a part of an item that an import can set.
+type itemField struct {
+	name string
+	// column is empty if only a flag can set the field.
+	column Field
+	// format returns the value for comparing and for the preview. It is empty if the field is not set.
+	format func(item *v1alpha1.WorkItem) string
+	// set copies the value.
+	set func(to, from *v1alpha1.WorkItem)
+}
+
+const dueTimeName = "dueTime"
+
+// specFields is applied in order. The state comes last, because it depends on the due time.
+var specFields = []itemField{
+	newTextField("title", FieldTitle, func(s *v1alpha1.WorkItemSpec) *string { return &s.Title }),
+	newSpecField(dueTimeName, FieldDue, func(s *v1alpha1.WorkItemSpec) **metav1.Time { return &s.DueTime }, formatTime),
+	newTextField("assignee", FieldAssignee, func(s *v1alpha1.WorkItemSpec) *string { return &s.Assignee }),
+	newTextField("priority", FieldPriority, func(s *v1alpha1.WorkItemSpec) *v1alpha1.WorkItemPriority { return &s.Priority }),
+	newTextField("description", FieldDescription, func(s *v1alpha1.WorkItemSpec) *string { return &s.Description }),
+	newSpecField("links", FieldLink, func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.Link { return &s.Links }, formatLinks),
+	newSpecField("notify", "", func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.NotifyTarget { return &s.Notify }, formatTargets),
+	newSpecField("reminders", "", func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.Reminder { return &s.Reminders }, formatReminders),
+	newTextField("repeatEvery", "", func(s *v1alpha1.WorkItemSpec) *string { return &s.RepeatEvery }),
+	newSpecField("escalations", "", func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.EscalationStep { return &s.Escalations }, formatEscalations),
+	{name: "state", column: FieldStatus, format: formatState, set: setState},
+}
+
+// listFields returns specFields and a field for each label of an item.
+func listFields(item *v1alpha1.WorkItem) []itemField {
+	fields := slices.Clone(specFields)
+	for _, key := range slices.Sorted(maps.Keys(item.Labels)) {
+		fields = append(fields, itemField{
+			name: "label " + key,
+			format: func(item *v1alpha1.WorkItem) string {
+				if value, ok := item.Labels[key]; ok {
+					return cmp.Or(value, "(empty)")
+				}
+				return ""
+			},
+			set: func(to, from *v1alpha1.WorkItem) { metav1.SetMetaDataLabel(&to.ObjectMeta, key, from.Labels[key]) },
+		})
+	}
+	return fields
+}
+
+func newSpecField[T any](name string, column Field, locate func(*v1alpha1.WorkItemSpec) *T, format func(T) string) itemField {
+	return itemField{
+		name: name, column: column,
+		format: func(item *v1alpha1.WorkItem) string { return format(*locate(&item.Spec)) },
+		set:    func(to, from *v1alpha1.WorkItem) { *locate(&to.Spec) = *locate(&from.Spec) },
+	}
+}
+
+func newTextField[T ~string](name string, column Field, locate func(*v1alpha1.WorkItemSpec) *T) itemField {
+	return newSpecField(name, column, locate, func(value T) string { return string(value) })
+}
+
+func formatTime(t *metav1.Time) string {
+	if t == nil {
+		return ""
+	}
+	return t.UTC().Format(time.RFC3339)
+}
+
+func formatEach[T any](values []T, format func(T) string) string {
+	texts := make([]string, len(values))
+	for i, value := range values {
+		texts[i] = strings.Trim(format(value), "=")
+	}
+	return strings.Join(texts, ",")
+}
+
+func formatLinks(links []v1alpha1.Link) string {
+	return formatEach(links, func(l v1alpha1.Link) string { return l.Title + "=" + l.URL })
+}
+
+func formatTargets(targets []v1alpha1.NotifyTarget) string {
+	return formatEach(targets, func(t v1alpha1.NotifyTarget) string { return t.ProviderName })
+}
+
+func formatReminders(reminders []v1alpha1.Reminder) string {
+	return formatEach(reminders, func(r v1alpha1.Reminder) string { return r.Before + "=" + formatTargets(r.Notify) })
+}
+
+func formatEscalations(steps []v1alpha1.EscalationStep) string {
+	return formatEach(steps, func(s v1alpha1.EscalationStep) string {
+		return s.After.Duration.String() + "=" + formatTargets(s.Notify)
+	})
+}
+
+func formatState(item *v1alpha1.WorkItem) string {
+	if item.Spec.State == v1alpha1.StateActive {
+		return ""
+	}
+	return string(item.Spec.State)
+}
+
+// setState finishes an active item, or reopens one. It keeps a completion that a user recorded.
+func setState(to, from *v1alpha1.WorkItem) {
+	isCompletedByUser := to.Spec.Completion != nil && to.Spec.Completion.Note != completionNote
+	switch {
+	case from.Spec.State == "" && !isCompletedByUser:
+		to.Spec.State, to.Spec.Completion = v1alpha1.StateActive, nil
+	case from.Spec.State == v1alpha1.StateCompleted && lifecycle.IsActive(to):
+		// The file does not record who did the work, or when.
+		lifecycle.Action{Note: completionNote}.Complete(to)
+		to.Spec.Completion.Time = nil
+	case from.Spec.State == v1alpha1.StateCancelled && lifecycle.IsActive(to):
+		to.Spec.State = v1alpha1.StateCancelled
+	}
+}

@@ -1,0 +1,130 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// Operation is what an import does to an item.
+type Operation string
+
+// The operations, as they are printed.
+const (
+	Created   Operation = "created"
+	Updated   Operation = "updated"
+	Unchanged Operation = "unchanged"
+)
+
+// Change is the effect of one row.
+type Change struct {
+	Entry     *Entry
+	Operation Operation
+	// Before is nil if the item does not exist.
+	Before, After *v1alpha1.WorkItem
+	// Kept lists the fields that were edited in the cluster and keep their value.
+	Kept []string
+}
+
+// Plan is the effect of an import on a namespace.
+type Plan struct {
+	// Changes is in the order of the rows.
+	Changes []Change
+	// Missing has the names of the import's active items that have no row.
+	Missing []string
+}
+
+// NewPlan compares an import with all items of a namespace. It returns only errors if a row names an item that the import
+// may not update.
+func (im *Import) NewPlan(existing []v1alpha1.WorkItem) (*Plan, []error) {
+	byName := make(map[string]*v1alpha1.WorkItem, len(existing))
+	for i := range existing {
+		byName[existing[i].Name] = &existing[i]
+	}
+	plan := &Plan{}
+	var errs []error
+	for i := range im.Entries {
+		e := &im.Entries[i]
+		change, err := im.PlanChange(e, byName[e.Item.Name])
+		if err != nil {
+			errs = append(errs, err)
+		}
+		plan.Changes = append(plan.Changes, change)
+		delete(byName, e.Item.Name)
+	}
+	if len(errs) > maxErrors {
+		errs = append(errs[:maxErrors], fmt.Errorf("%d more rows name items that this import did not create", len(errs)-maxErrors))
+	}
+	if len(errs) > 0 {
+		return nil, errs
+	}
+	for _, name := range slices.Sorted(maps.Keys(byName)) {
+		if item := byName[name]; item.Labels[v1alpha1.LabelImport] == im.Name && lifecycle.IsActive(item) {
+			plan.Missing = append(plan.Missing, name)
+		}
+	}
+	return plan, nil
+}
+
+// PlanChange returns the effect of an entry on an item, which is nil if it does not exist.
+func (im *Import) PlanChange(e *Entry, existing *v1alpha1.WorkItem) (Change, error) {
+	change := Change{Entry: e, Operation: Created, Before: existing, After: &v1alpha1.WorkItem{}}
+	change.After.Name, change.After.Namespace = e.Item.Name, e.Item.Namespace
+	if existing != nil {
+		if err := im.checkOwner(existing); err != nil {
+			return Change{}, fmt.Errorf("row %d: work item %s %w", e.Row, existing.Name, err)
+		}
+		change.Operation, change.After = Updated, existing.DeepCopy()
+	}
+	change.Kept = im.merge(change.After, e)
+	if existing != nil && equality.Semantic.DeepEqual(existing, change.After) {
+		change.Operation = Unchanged
+	}
+	return change, nil
+}
+
+// checkOwner returns an error if the import may not update an item.
+func (im *Import) checkOwner(item *v1alpha1.WorkItem) error {
+	switch owner := item.Labels[v1alpha1.LabelImport]; {
+	case item.Labels[v1alpha1.LabelSchedule] != "":
+		return fmt.Errorf("belongs to the WorkItemSchedule %s; rename or delete the row", item.Labels[v1alpha1.LabelSchedule])
+	case item.Labels[v1alpha1.LabelSource] != "":
+		return fmt.Errorf("belongs to the WorkItemSource %s; rename or delete the row", item.Labels[v1alpha1.LabelSource])
+	case owner == im.Name || im.ShouldAdopt:
+		return nil
+	case owner != "":
+		return fmt.Errorf("belongs to the import %s; if this is the same list, use --import-name %s, and otherwise rename the row",
+			owner, owner)
+	}
+	return fmt.Errorf("exists and was not imported; rename the row, or use --adopt to add the item to the import %s", im.Name)
+}
+
+// Difference is a field that an update changes. A value is empty if the field is not set.
+type Difference struct{ Field, Before, After string }
+
+// ListDifferences returns the fields that an update changes.
+func (c *Change) ListDifferences() []Difference {
+	var all []Difference
+	for _, f := range listFields(c.After) {
+		before, after := f.format(c.Before), f.format(c.After)
+		if f.column == FieldStatus { // A later due time also reopens an item.
+			before, after = string(c.Before.Spec.Wanted()), string(c.After.Spec.Wanted())
+		}
+		if f.column == FieldPriority {
+			before, after = cmp.Or(before, string(v1alpha1.PriorityNormal)), cmp.Or(after, string(v1alpha1.PriorityNormal))
+		}
+		if before != after {
+			all = append(all, Difference{f.name, before, after})
+		}
+	}
+	return all
+}

@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/schema"
+	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+)
+
+// validateItem returns the errors that the API server would report for a new item.
+func validateItem(item *v1alpha1.WorkItem) field.ErrorList {
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(item)
+	if err != nil {
+		return field.ErrorList{field.InternalError(nil, err)}
+	}
+	obj := &unstructured.Unstructured{Object: content}
+	obj.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(v1alpha1.KindWorkItem))
+	errs := schema.Validate(obj)
+	// An error without a field only adds that the CEL rules were skipped.
+	if named := slices.DeleteFunc(slices.Clone(errs), func(e *field.Error) bool { return !strings.Contains(e.Field, ".") }); len(named) > 0 {
+		return named
+	}
+	return errs
+}
+
+// validateDefaults checks the flags on their own, so that a mistake in them is not reported for every row.
+func validateDefaults(options Options) (errs []error) {
+	item := options.Defaults.DeepCopy()
+	item.Name, item.Spec.Title, item.Spec.DueTime = "defaults", "Defaults", &metav1.Time{Time: options.Now}
+	for _, err := range validateItem(item) {
+		errs = append(errs, fmt.Errorf("the flags give an invalid %s: %s", err.Field, describeViolation(err)))
+	}
+	return errs
+}
+
+// validateRow records the schema errors of a row's item at the cells that caused them.
+func (p *parser) validateRow(row spreadsheet.Row, item *v1alpha1.WorkItem) {
+	for _, err := range validateItem(item) {
+		column := p.columns.findKeyField()
+		for _, f := range specFields {
+			if f.column != "" && strings.HasPrefix(err.Field, "spec."+f.name) {
+				column = f.column
+			}
+		}
+		// A completion repeats the due time.
+		if !strings.HasPrefix(err.Field, "spec.completion") {
+			p.addError(row, column, errors.New(describeViolation(err)))
+		}
+	}
+}
+
+// describeViolation omits the value, which can be long and can contain control characters.
+func describeViolation(err *field.Error) string {
+	if err.Detail == "" {
+		return err.Type.String()
+	}
+	return err.Detail
+}

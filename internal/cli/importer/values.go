@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+var priorities = map[string]v1alpha1.WorkItemPriority{
+	"low": v1alpha1.PriorityLow, "normal": v1alpha1.PriorityNormal, "medium": v1alpha1.PriorityNormal,
+	"high": v1alpha1.PriorityHigh, "critical": v1alpha1.PriorityCritical,
+}
+
+func parsePriority(text string) (v1alpha1.WorkItemPriority, error) {
+	priority, ok := priorities[strings.ToLower(text)]
+	if !ok {
+		return "", errors.New("the priority must be Low, Normal, Medium, High or Critical; to ignore the column, use --column priority=")
+	}
+	return priority, nil
+}
+
+var (
+	completedWords = []string{"done", "complete", "completed", "closed", "finished", "resolved"}
+	cancelledWords = []string{"cancelled", "canceled"}
+	activeWords    = []string{
+		"", "open", "active", "new", "todo", "to do", "pending", "planned", "not started", "in progress", "blocked", "overdue",
+		"valid", "expiring", "expired", "no", "n", "false", "0", "-",
+	}
+	// checkedPattern matches a check mark or a date. It means done only below a header such as "Done".
+	checkedPattern = regexp.MustCompile(`^(yes|y|x|true|1|100%|[✓✔✅☑]\x{fe0f}?|\d+[-/.]\w+[-/.]\d+.*)$`)
+)
+
+// parseStatus returns the state for a status cell, or "" if the work is not finished. A word that it does not know, such as
+// "renewed", never finishes an item, because that would silence the deadline.
+func parseStatus(text, header string) (state v1alpha1.WorkItemState, isKnown bool) {
+	text = strings.ToLower(text)
+	isChecked := slices.Contains(completedWords, normalizeHeader(header)) && checkedPattern.MatchString(text)
+	switch {
+	case isChecked || slices.Contains(completedWords, text):
+		return v1alpha1.StateCompleted, true
+	case slices.Contains(cancelledWords, text):
+		return v1alpha1.StateCancelled, true
+	}
+	return "", slices.Contains(activeWords, text)
+}
+
+// parseLinks parses URLs that are separated by whitespace. The schema validates them.
+func parseLinks(text string) []v1alpha1.Link {
+	var links []v1alpha1.Link
+	for url := range strings.FieldsSeq(text) {
+		links = append(links, v1alpha1.Link{URL: strings.TrimRight(url, ",;")})
+	}
+	return links
+}

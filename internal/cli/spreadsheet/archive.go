@@ -1,0 +1,105 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package spreadsheet
+
+import (
+	"archive/zip"
+	"bytes"
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"io"
+	"path"
+	"strings"
+)
+
+// Limits on the tags and attributes of a workbook. Each takes far more memory than its few bytes, especially outside the
+// sheets, where excelize does not stream.
+const (
+	maxSheetMarkup = 4_000_000
+	maxOtherMarkup = 1_000_000
+)
+
+// archive has the decompressed files of a workbook by their lowercase paths.
+type archive map[string][]byte
+
+// readArchive decompresses a workbook and rejects it if it is too large to pass to excelize.
+func readArchive(data []byte) (archive, error) {
+	reader, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
+	if err != nil {
+		return nil, newDamagedError(err)
+	}
+	parts, remaining := archive{}, uint64(MaxExpandedSize)
+	for _, file := range reader.File {
+		// The zip package fails if a file is larger than it declares.
+		if file.UncompressedSize64 > remaining {
+			return nil, fmt.Errorf("the decompressed workbook is larger than the limit of %d MiB; save the sheet as CSV", MaxExpandedSize>>20)
+		}
+		remaining -= file.UncompressedSize64
+		if parts[strings.ToLower(strings.ReplaceAll(file.Name, `\`, "/"))], err = readPart(file); err != nil {
+			return nil, newDamagedError(err)
+		}
+	}
+	switch {
+	case bytes.Contains(parts["mimetype"], []byte("opendocument")):
+		return nil, errors.New("the OpenDocument format (.ods) is not supported; save the file as .xlsx or CSV")
+	case parts["xl/workbook.xml"] == nil:
+		return nil, errors.New("the file is a ZIP archive, but not an xlsx workbook; extract it, or save it as .xlsx or CSV")
+	}
+	return parts, parts.checkMarkup()
+}
+
+func readPart(file *zip.File) ([]byte, error) {
+	content, err := file.Open()
+	if err != nil {
+		return nil, err
+	}
+	defer content.Close()
+	return io.ReadAll(content)
+}
+
+func (a archive) checkMarkup() error {
+	sheets, others := 0, 0
+	for name, content := range a {
+		count := bytes.Count(content, []byte("<")) + bytes.Count(content, []byte("="))
+		if strings.HasPrefix(name, "xl/worksheets/") {
+			sheets += count
+		} else if !strings.HasPrefix(name, "xl/media/") {
+			others += count
+		}
+	}
+	if sheets > maxSheetMarkup || others > maxOtherMarkup {
+		return errors.New("the workbook has more cells, strings or styles than the limit allows; save the sheet as CSV")
+	}
+	return nil
+}
+
+// findSheet returns the XML of the sheet with a relationship ID.
+func (a archive) findSheet(id string) ([]byte, error) {
+	var list struct {
+		Relationships []struct {
+			ID     string `xml:"Id,attr"`
+			Target string `xml:"Target,attr"`
+		} `xml:"Relationship"`
+	}
+	if err := newDecoder(a["xl/_rels/workbook.xml.rels"]).Decode(&list); err != nil {
+		return nil, newDamagedError(err)
+	}
+	for _, relationship := range list.Relationships {
+		target := strings.ToLower(strings.ReplaceAll(relationship.Target, `\`, "/"))
+		if !path.IsAbs(target) {
+			target = path.Join("/xl", target)
+		}
+		if content, ok := a[target[1:]]; ok && relationship.ID == id {
+			return content, nil
+		}
+	}
+	return nil, newDamagedError(errors.New("a sheet is missing"))
+}
+
+func newDecoder(content []byte) *xml.Decoder { return xml.NewDecoder(bytes.NewReader(content)) }
+
+func newDamagedError(cause error) error {
+	return fmt.Errorf("the workbook is damaged (%s); open it in a spreadsheet program and save it again", Quote(cause.Error()))
+}

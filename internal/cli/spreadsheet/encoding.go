@@ -1,0 +1,97 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package spreadsheet
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding"
+	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/htmlindex"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/encoding/unicode/utf32"
+)
+
+// byteOrderMarks is searched in order, because the mark of UTF-32 begins with that of UTF-16.
+var byteOrderMarks = []struct {
+	mark     string
+	encoding encoding.Encoding
+}{
+	{"\xef\xbb\xbf", unicode.UTF8BOM},
+	{"\xff\xfe\x00\x00", utf32.UTF32(utf32.LittleEndian, utf32.UseBOM)},
+	{"\x00\x00\xfe\xff", utf32.UTF32(utf32.BigEndian, utf32.UseBOM)},
+	{"\xff\xfe", unicode.UTF16(unicode.LittleEndian, unicode.UseBOM)},
+	{"\xfe\xff", unicode.UTF16(unicode.BigEndian, unicode.UseBOM)},
+}
+
+// decodeText converts a file to UTF-8 with line feeds. note is set if the encoding is a guess.
+func decodeText(data []byte, name string) (text, note string, err error) {
+	chosen, note, err := chooseEncoding(data, name)
+	if err != nil {
+		return "", "", err
+	}
+	if data, err = chosen.NewDecoder().Bytes(data); err != nil {
+		return "", "", fmt.Errorf("decoding the text: %w", err)
+	}
+	// Some programs pad a file or end it with the DOS end-of-file character.
+	text = strings.TrimRight(string(data), "\x00\x1a")
+	start := strings.ToLower(strings.TrimSpace(text[:min(len(text), 64)]))
+	isMarkup := strings.HasPrefix(start, "<?xml") || strings.HasPrefix(start, "<!doctype") || strings.HasPrefix(start, "<html")
+	if isMarkup || strings.HasPrefix(start, "%pdf") || strings.Contains(text, "\x00") {
+		return "", "", errors.New("the file is not CSV, TSV or xlsx; open it in a spreadsheet program and save it in one of these formats")
+	}
+	return strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n").Replace(text), note, nil
+}
+
+func chooseEncoding(data []byte, name string) (chosen encoding.Encoding, note string, err error) {
+	for _, bom := range byteOrderMarks {
+		if bytes.HasPrefix(data, []byte(bom.mark)) {
+			return bom.encoding, "", nil
+		}
+	}
+	if name != "" {
+		if chosen, err = htmlindex.Get(name); err != nil {
+			return nil, "", fmt.Errorf("unknown --encoding %q; use a name such as utf-8, windows-1250 or shift_jis", name)
+		}
+		return chosen, "", nil
+	}
+	// In UTF-16, one byte of each separator and digit is zero.
+	var zeros [2]int
+	for i, b := range data[:min(len(data), 1024)] {
+		if b == 0 {
+			zeros[i%2]++
+		}
+	}
+	switch {
+	case zeros[1] > 4*zeros[0]+1:
+		return unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), "", nil
+	case zeros[0] > 4*zeros[1]+1:
+		return unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM), "", nil
+	case utf8.Valid(data) || bytes.IndexByte(data, 0) >= 0:
+		return unicode.UTF8, "", nil
+	}
+	return charmap.Windows1252, "the file is not UTF-8 and was read as Windows-1252; if letters look wrong, use --encoding",
+		checkSingleByteText(data)
+}
+
+// checkSingleByteText rejects a file that is partly UTF-8, which Windows-1252 would garble.
+func checkSingleByteText(data []byte) error {
+	firstInvalid, hasMultibyte := -1, false
+	for at := 0; at < len(data); {
+		r, size := utf8.DecodeRune(data[at:])
+		if r == utf8.RuneError && firstInvalid < 0 {
+			firstInvalid = at
+		}
+		at, hasMultibyte = at+size, hasMultibyte || size > 1
+	}
+	if !hasMultibyte {
+		return nil
+	}
+	return fmt.Errorf("line %d is not UTF-8, and the encoding cannot be detected; save the file as UTF-8, or use --encoding",
+		bytes.Count(data[:firstInvalid], []byte("\n"))+1)
+}

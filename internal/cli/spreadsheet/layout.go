@@ -1,0 +1,151 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package spreadsheet
+
+import (
+	"cmp"
+	"encoding/xml"
+	"errors"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/xuri/excelize/v2"
+)
+
+// maxDepth is several times the depth of the XML that spreadsheet programs write.
+const maxDepth = 64
+
+// layout has what the row iterator of excelize does not report about a sheet. The iterator also takes malformed XML for the
+// end of the sheet, and the other functions of excelize allocate every cell up to the last one.
+type layout struct {
+	merges []merge
+	// problems has the values of Cell.Problem by row number and column.
+	problems map[int]map[int]string
+}
+
+// merge is a range of merged cells. Columns are counted from 0.
+type merge struct{ top, bottom, left, right int }
+
+// layoutScanner holds the position within the XML of a sheet.
+type layoutScanner struct {
+	layout
+
+	depth, row, column int
+	// The remaining fields describe the current cell.
+	cellType             string
+	hasFormula, hasValue bool
+	isInValue            bool
+}
+
+// scanLayout reads the layout of a sheet, and rejects a sheet that is malformed or too wide.
+func scanLayout(content []byte) (layout, error) {
+	s := layoutScanner{layout: layout{problems: map[int]map[int]string{}}}
+	for decoder := newDecoder(content); ; {
+		token, err := decoder.Token()
+		if errors.Is(err, io.EOF) {
+			return s.layout, nil
+		} else if err != nil {
+			return layout{}, newDamagedError(err)
+		}
+		switch token := token.(type) {
+		case xml.StartElement:
+			if err := s.startElement(token); err != nil {
+				return layout{}, newDamagedError(err)
+			}
+		case xml.CharData:
+			s.hasValue = s.hasValue || s.isInValue
+		case xml.EndElement:
+			if err := s.endElement(token); err != nil {
+				return layout{}, err
+			}
+		}
+	}
+}
+
+func (s *layoutScanner) startElement(element xml.StartElement) error {
+	if s.depth++; s.depth > maxDepth {
+		return errors.New("the XML is nested too deeply")
+	}
+	switch element.Name.Local {
+	case "row":
+		number, _ := strconv.Atoi(findAttribute(element, "r")) // The number is optional.
+		if number = cmp.Or(number, s.row+1); number <= s.row || number > excelize.TotalRows {
+			return errors.New("the row numbers are invalid")
+		}
+		s.row, s.column = number, -1
+	case "c":
+		s.column++
+		s.cellType, s.hasFormula, s.hasValue = findAttribute(element, "t"), false, false
+		if name := findAttribute(element, "r"); name != "" {
+			column, _, err := excelize.CellNameToCoordinates(name)
+			s.column = column - 1
+			return err
+		}
+	case "f":
+		s.hasFormula = true
+	case "v", "t":
+		s.isInValue = true
+	case "mergeCell":
+		first, last, _ := strings.Cut(findAttribute(element, "ref"), ":")
+		left, top, firstErr := excelize.CellNameToCoordinates(first)
+		right, bottom, lastErr := excelize.CellNameToCoordinates(cmp.Or(last, first))
+		s.merges = append(s.merges, merge{top: top, bottom: bottom, left: left - 1, right: right - 1})
+		return cmp.Or(firstErr, lastErr)
+	}
+	return nil
+}
+
+func (s *layoutScanner) endElement(element xml.EndElement) error {
+	s.depth--
+	s.isInValue = false
+	switch {
+	case element.Name.Local != "c" || (!s.hasValue && !s.hasFormula):
+	case s.column >= MaxColumns:
+		return newColumnLimitError(s.row, s.column)
+	case s.cellType == "e":
+		s.addProblem("the cell has a formula error; fix the formula")
+	case !s.hasValue && s.cellType != "str":
+		s.addProblem("the formula has no stored result; open the workbook in a spreadsheet program and save it")
+	}
+	return nil
+}
+
+func (s *layoutScanner) addProblem(problem string) {
+	if s.problems[s.row] == nil {
+		s.problems[s.row] = map[int]string{}
+	}
+	s.problems[s.row][s.column] = problem
+}
+
+func findAttribute(element xml.StartElement, name string) string {
+	for _, attribute := range element.Attr {
+		if attribute.Name.Local == name {
+			return attribute.Value
+		}
+	}
+	return ""
+}
+
+// applyMerges copies the value of each merged cell to the other rows that it spans, as in one owner for several tasks.
+func (l layout) applyMerges(rows []Row) error {
+	work := 0
+	for _, m := range l.merges {
+		top, found := slices.BinarySearchFunc(rows, m.top, func(row Row, number int) int { return row.Number - number })
+		if !found || rows[top].Cell(m.left).IsEmpty() {
+			continue
+		}
+		rows[top].hasWideCell = rows[top].hasWideCell || m.right > m.left
+		for i := top + 1; i < len(rows) && rows[i].Number <= m.bottom; i++ {
+			missing := max(m.left+1-len(rows[i].Cells), 0)
+			if work += 1 + missing; work > MaxCells {
+				return errors.New("the merged cells span more cells than the limit allows; unmerge them")
+			}
+			rows[i].Cells = append(rows[i].Cells, make([]Cell, missing)...)
+			rows[i].Cells[m.left] = rows[top].Cells[m.left]
+		}
+	}
+	return nil
+}

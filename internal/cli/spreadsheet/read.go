@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package spreadsheet
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+)
+
+// Options control how a file is read.
+type Options struct {
+	// Sheet is the name of the sheet to read. It may be empty if only one sheet of the workbook has a table.
+	Sheet string
+	// Encoding is the encoding of a text file without a byte order mark. It is detected if empty.
+	Encoding string
+	// ScoreHeader returns the number of columns that the caller recognizes in a row, or 0 if the row cannot be the header.
+	ScoreHeader func(Row) int
+}
+
+// Read reads the table in a file. The format is detected from the content, because file extensions are often wrong.
+func Read(in io.Reader, options Options) (*Table, error) {
+	data, err := io.ReadAll(io.LimitReader(in, MaxFileSize+1))
+	switch {
+	case err != nil:
+		return nil, err
+	case len(data) > MaxFileSize:
+		return nil, fmt.Errorf("the file is larger than the limit of %d MiB; split it", MaxFileSize>>20)
+	case bytes.HasPrefix(data, []byte("PK\x03\x04")):
+		return readWorkbook(data, options)
+	case bytes.HasPrefix(data, []byte("\xd0\xcf\x11\xe0")):
+		return nil, describeCompoundFile(data)
+	case options.Sheet != "":
+		return nil, errors.New("the file is not an xlsx workbook, so it has no sheets; omit --sheet")
+	}
+	return readText(data, options)
+}
+
+// describeCompoundFile names the format of an OLE file, the container of both .xls and encrypted xlsx files.
+func describeCompoundFile(data []byte) error {
+	streamName := strings.Join(strings.Split("EncryptedPackage", ""), "\x00") // In UTF-16.
+	if bytes.Contains(data, []byte(streamName)) {
+		return errors.New("the workbook is encrypted; save a copy without a password or sensitivity label")
+	}
+	return errors.New("the Excel 97-2003 format (.xls) is not supported; save the file as .xlsx or CSV")
+}

@@ -1,0 +1,134 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package spreadsheet
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+)
+
+// separators are the field separators that are detected. The first wins a tie.
+const separators = ",;\t|"
+
+// separatorLine is the first line with which a file can name its separator. Excel does not show it as a row.
+var separatorLine = regexp.MustCompile(`(?i)^"?sep=([\t -~])"?[,;\t]*\n`)
+
+// readText reads a CSV or TSV file.
+func readText(data []byte, options Options) (*Table, error) {
+	text, note, err := decodeText(data, options.Encoding)
+	if err != nil {
+		return nil, err
+	}
+	candidates := separators
+	if m := separatorLine.FindStringSubmatch(text); m != nil {
+		candidates, text = m[1], text[len(m[0]):]
+	}
+	separator := chooseSeparator(text, candidates, options.ScoreHeader)
+	rows, err := splitRows(text, separator, len(text))
+	if err != nil {
+		return nil, err
+	}
+	t, err := newTable(rows, options.ScoreHeader)
+	if err != nil {
+		return nil, err
+	}
+	for _, row := range t.Rows {
+		// The values of such a row may have moved to the wrong columns.
+		if len(row.Cells) > t.Header.fields {
+			return nil, fmt.Errorf("%s: the row has more values than the header has columns; put values that contain %q in double quotes",
+				Position(row.Number, len(row.Cells)-1), separator)
+		}
+	}
+	if note != "" {
+		t.Notes = append(t.Notes, note)
+	}
+	return t, nil
+}
+
+// chooseSeparator returns the candidate that gives the best header, and among those the most columns.
+func chooseSeparator(text, candidates string, scoreHeader func(Row) int) byte {
+	best, bestRank := candidates[0], 0
+	for _, separator := range []byte(candidates) {
+		rows, _ := splitRows(text, separator, maxHeaderRows) // The error is reported if this separator is chosen.
+		at, score := findHeader(rows, scoreHeader)
+		if score > 0 {
+			rows = rows[at : at+1]
+		}
+		for _, row := range rows {
+			if rank := score*(MaxColumns+1) + len(row.Cells); rank > bestRank {
+				best, bestRank = separator, rank
+			}
+		}
+	}
+	return best
+}
+
+// splitRows returns up to limit non-empty rows. After an error, it returns the rows before it.
+//
+// It replaces encoding/csv, which either rejects a value such as `19" rack` or, with LazyQuotes, lets an unclosed quote
+// swallow the following rows. That package also cannot limit the number of fields.
+func splitRows(text string, separator byte, limit int) ([]Row, error) {
+	var c collector
+	var cells []Cell
+	for number := 1; text != "" && len(c.rows) < limit; number++ {
+		row := Row{Number: number, Cells: cells[:0]}
+		for hasMore := true; hasMore; row.fields++ {
+			value, rest, ok := cutField(text, separator)
+			switch {
+			case !ok:
+				return c.rows, fmt.Errorf("%s: the opening quote is not closed; add the closing quote, and double quotes within the value",
+					Position(number, row.fields))
+			case row.fields < MaxColumns:
+				row.Cells = append(row.Cells, Cell{Text: value})
+			case strings.TrimSpace(value) != "":
+				return c.rows, newColumnLimitError(number, row.fields)
+			}
+			hasMore, text = rest != "" && rest[0] == separator, rest[min(len(rest), 1):]
+		}
+		if err := c.add(row); err != nil {
+			return c.rows, err
+		}
+		cells = row.Cells
+	}
+	return c.rows, nil
+}
+
+// cutField returns the first field of text. rest is empty or begins with the separator or a line feed. ok is false if a
+// quote is not closed.
+func cutField(text string, separator byte) (value, rest string, ok bool) {
+	// Exports write ="007" to keep Excel from converting a value.
+	if quoted, isQuoted := strings.CutPrefix(strings.TrimPrefix(strings.TrimLeft(text, " "), "="), `"`); isQuoted {
+		end := findClosingQuote(quoted)
+		if end < 0 {
+			return "", "", false
+		}
+		value, rest = quoted[:end], strings.TrimLeft(quoted[end+1:], " ")
+		if rest == "" || rest[0] == separator || rest[0] == '\n' {
+			return strings.ReplaceAll(value, `""`, `"`), rest, true
+		}
+		if strings.Contains(value, "\n") {
+			return "", "", false
+		}
+		// The quotes are part of the value, as in `"Blue" cluster`.
+	}
+	end := 0
+	for end < len(text) && text[end] != separator && text[end] != '\n' {
+		end++
+	}
+	return text[:end], text[end:], true
+}
+
+// findClosingQuote returns the index of the first quote that is not doubled, or -1.
+func findClosingQuote(text string) int {
+	for at := 0; ; at += 2 {
+		next := strings.IndexByte(text[at:], '"')
+		if next < 0 {
+			return -1
+		}
+		if at += next; !strings.HasPrefix(text[at:], `""`) {
+			return at
+		}
+	}
+}

@@ -1,0 +1,196 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package spreadsheet
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/xuri/excelize/v2"
+)
+
+// workbook is an open xlsx file.
+type workbook struct {
+	file  *excelize.File
+	parts archive
+	// epoch is the day from which the workbook counts dates.
+	epoch time.Time
+}
+
+// sheet identifies a sheet of a workbook.
+type sheet struct {
+	name, id string
+	isHidden bool
+}
+
+// readWorkbook reads an xlsx file.
+func readWorkbook(data []byte, options Options) (t *Table, err error) {
+	defer func() {
+		// excelize panics on some malformed workbooks.
+		if cause := recover(); cause != nil {
+			t, err = nil, newDamagedError(fmt.Errorf("%v", cause))
+		}
+	}()
+	w := &workbook{epoch: time.Date(1899, time.December, 30, 0, 0, 0, 0, time.UTC)}
+	if w.parts, err = readArchive(data); err != nil {
+		return nil, err
+	}
+	// With equal limits, excelize writes no temporary files.
+	w.file, err = excelize.OpenReader(bytes.NewReader(data),
+		excelize.Options{UnzipSizeLimit: MaxExpandedSize, UnzipXMLSizeLimit: MaxExpandedSize, ShortDatePattern: "yyyy-mm-dd"})
+	if err != nil {
+		return nil, newDamagedError(err)
+	}
+	defer w.file.Close()
+	if properties := w.file.WorkBook.WorkbookPr; properties != nil && properties.Date1904 {
+		w.epoch = time.Date(1904, time.January, 1, 0, 0, 0, 0, time.UTC)
+	}
+	return w.readTable(options)
+}
+
+func (w *workbook) readTable(options Options) (*Table, error) {
+	var sheets []sheet
+	for _, s := range w.file.WorkBook.Sheets.Sheet {
+		sheets = append(sheets, sheet{name: s.Name, id: s.ID, isHidden: s.State != "" && s.State != "visible"})
+	}
+	chosen, err := w.chooseSheet(sheets, options)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := w.readSheet(chosen)
+	var t *Table
+	if err == nil {
+		t, err = newTable(rows, options.ScoreHeader)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("sheet %s: %w", Quote(chosen.name), err)
+	}
+	t.Sheet = chosen.name
+	if others := slices.DeleteFunc(sheets, func(s sheet) bool { return s == chosen }); len(others) > 0 && options.Sheet == "" {
+		t.Notes = append(t.Notes, "skipped the other sheets: "+quoteNames(others))
+	}
+	return t, nil
+}
+
+// chooseSheet returns the requested sheet, or else the only visible one that has a table.
+func (w *workbook) chooseSheet(sheets []sheet, options Options) (sheet, error) {
+	if options.Sheet != "" {
+		at := slices.IndexFunc(sheets, func(s sheet) bool { return strings.EqualFold(cleanText(s.name), cleanText(options.Sheet)) })
+		if at < 0 {
+			return sheet{}, fmt.Errorf("the workbook has no sheet %s; use --sheet with one of %s", Quote(options.Sheet), quoteNames(sheets))
+		}
+		return sheets[at], nil
+	}
+	var best []sheet
+	bestRank := 0
+	for _, s := range sheets[:min(len(sheets), maxSheets)] {
+		switch rank := w.rankSheet(s, options.ScoreHeader); {
+		case rank > bestRank:
+			best, bestRank = []sheet{s}, rank
+		case rank == bestRank:
+			best = append(best, s)
+		}
+	}
+	switch {
+	case len(best) == 0:
+		return sheet{}, newDamagedError(errors.New("it has no sheets"))
+	case len(sheets) > maxSheets:
+		return sheet{}, fmt.Errorf("the workbook has more than %d sheets; choose one with --sheet", maxSheets)
+	case len(best) > 1 && bestRank > 0:
+		return sheet{}, fmt.Errorf("the workbook has several sheets with data; use --sheet with one of %s", quoteNames(best))
+	}
+	return best[0], nil
+}
+
+// maxSheets is the number of sheets that are searched for a table.
+const maxSheets = 64
+
+// rankSheet returns 0 for a hidden or empty sheet, and more for one without a header, with one known column, and with
+// several. A single known word can be the heading of a cover sheet.
+func (w *workbook) rankSheet(s sheet, scoreHeader func(Row) int) int {
+	if s.isHidden {
+		return 0
+	}
+	rows, _ := w.readRows(s, layout{}, maxHeaderRows) // The error is reported if this sheet is chosen.
+	_, score := findHeader(rows, scoreHeader)
+	return min(len(rows), 1) + min(score, 2)
+}
+
+func quoteNames(sheets []sheet) string {
+	var names []string
+	for _, s := range sheets {
+		names = append(names, s.name)
+	}
+	return quoteAll(names)
+}
+
+func (w *workbook) readSheet(s sheet) ([]Row, error) {
+	content, err := w.parts.findSheet(s.id)
+	if err != nil {
+		return nil, err
+	}
+	l, err := scanLayout(content)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := w.readRows(s, l, excelize.TotalRows)
+	if err != nil {
+		return nil, err
+	}
+	return rows, l.applyMerges(rows)
+}
+
+// readRows returns up to limit non-empty rows. It reads the sheet with and without number formats, because text is needed
+// as users see it, and a formatted date can be ambiguous or lack its year.
+func (w *workbook) readRows(s sheet, l layout, limit int) ([]Row, error) {
+	shown, shownErr := w.file.Rows(s.name)
+	stored, storedErr := w.file.Rows(s.name)
+	if err := cmp.Or(shownErr, storedErr); err != nil {
+		return nil, newDamagedError(err)
+	}
+	var c collector
+	for number := 1; len(c.rows) < limit && number <= excelize.TotalRows && shown.Next() && stored.Next(); number++ {
+		row := Row{Number: number, isHidden: shown.GetRowOpts().Hidden}
+		texts, shownErr := shown.Columns()
+		values, storedErr := stored.Columns(excelize.Options{RawCellValue: true})
+		if err := cmp.Or(shownErr, storedErr); err != nil {
+			return c.rows, newDamagedError(err)
+		}
+		row.Cells = make([]Cell, max(len(texts), len(values)))
+		for i := range row.Cells {
+			row.Cells[i].Problem = l.problems[number][i]
+		}
+		for i, text := range texts {
+			row.Cells[i].Text = text
+		}
+		for i, value := range values {
+			row.Cells[i].Date = w.formatDate(value)
+		}
+		if err := c.add(row); err != nil {
+			return c.rows, err
+		}
+	}
+	return c.rows, nil
+}
+
+// formatDate returns the value of Cell.Date for a stored value. Numbers before 1970 are years or counts, not dates.
+func (w *workbook) formatDate(value string) string {
+	const maxDays, secondsPerDay = 3_000_000, 24 * 60 * 60
+	days, err := strconv.ParseFloat(value, 64)
+	if isInRange := days > 0 && days < maxDays; err != nil || !isInRange {
+		return ""
+	}
+	at := time.Unix(w.epoch.Unix()+int64(math.Round(days*secondsPerDay)), 0).UTC()
+	if at.Year() < 1970 || at.Year() > 9999 {
+		return ""
+	}
+	return at.Format(time.DateTime)
+}

@@ -31,7 +31,7 @@ those notifications, for example before you delete the item.`,
   kubectl workitem cancel renew-ingress-certificate --yes
 
   # Record the reason in the item's history
-  kubectl workitem cancel renew-ingress-certificate --yes --note "service retired"`,
+  kubectl workitem cancel renew-ingress-certificate --note "service retired"`,
 		Args:              cmdutil.RequireNames(v1alpha1.KindWorkItem),
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}

@@ -104,7 +104,7 @@ func (s *environment) start(ctx context.Context) (err error) {
 	return nil
 }
 
-// objects returns the team's providers and items.
+// objects returns the team's providers, items and schedule.
 func (s *environment) objects(now time.Time) []client.Object {
 	out := []client.Object{&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: team}}}
 	for _, name := range []string{"pager", "chat"} {
@@ -122,7 +122,10 @@ func (s *environment) objects(now time.Time) []client.Object {
 	})
 	item("rotate-database-password", "Rotate the password of the order database", "chris", 2*time.Hour, v1alpha1.PriorityNormal, wrappers.Notify("chat"))
 	item("test-restore", "Restore last night's backup to the test system", "", 27*time.Hour, v1alpha1.PriorityNormal, wrappers.Notify("chat"))
-	return out
+	review := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "access-review", Namespace: team}}
+	review.Spec.Schedule, review.Spec.TimeZone = "0 9 1 */3 *", "Europe/Berlin"
+	review.Spec.Template.Spec.Title, review.Spec.Template.Spec.Assignee = "Review who has access", "ada"
+	return append(out, review)
 }
 
 // runFailover delivers the notification with one manager that is killed during its request and another that takes over.
@@ -163,7 +166,10 @@ func (s *environment) waitForDelivery(ctx context.Context) error {
 
 // startManager starts a manager process and waits until it is ready.
 func (s *environment) startManager(ctx context.Context) (*launch.Manager, error) {
-	m, err := launch.Start(launch.Options{Name: "the manager", Binary: filepath.Join(s.dir, "manager"), Kubeconfig: s.plane.Kubeconfig()})
+	m, err := launch.Start(launch.Options{
+		Name: "the manager", Binary: filepath.Join(s.dir, "manager"), Kubeconfig: s.plane.Kubeconfig(),
+		Flags: []string{"--controllers=workitem,dispatcher,schedule"}, Controllers: 4,
+	})
 	if err != nil {
 		return nil, err
 	}

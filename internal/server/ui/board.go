@@ -13,6 +13,9 @@ import (
 var (
 	//go:embed board.css
 	boardStyle string
+	// boardScript never replaces the form, because the user may be typing in it. It must have no comments: html/template
+	// removes them, and the hash in LivePolicy would not match.
+	//
 	//go:embed board.js
 	boardScript string
 	//go:embed board.html
@@ -21,14 +24,16 @@ var (
 	deliveryPage string
 
 	// liveRefreshBlocks keeps a page up to date: in place with JavaScript, and otherwise by reloading it.
-	liveRefreshBlocks = `{{define "head"}}<noscript><meta http-equiv="refresh" content="10"></noscript>
-<style>` + boardStyle + `</style>{{end}}
+	liveRefreshBlocks = `{{define "reload"}}<noscript><meta http-equiv="refresh" content="10"></noscript>{{end}}
+{{define "style"}}<style>` + boardStyle + `</style>{{end}}
 {{define "live"}}<p class="news bad" id="ended" role="alert" hidden>Live updates have stopped. Run "kubectl workitem board" again to resume them.</p>
 <script>` + boardScript + `</script>{{end}}`
+	// alwaysReloadBlock is for the pages without a form.
+	alwaysReloadBlock = `{{define "head"}}{{template "reload"}}{{template "style"}}{{end}}`
 
 	boardTemplate      = NewTemplate(liveRefreshBlocks + boardPage)
-	deliveryTemplate   = NewTemplate(liveRefreshBlocks + deliveryPage)
-	liveNoticeTemplate = NewTemplate(liveRefreshBlocks + noticePage)
+	deliveryTemplate   = NewTemplate(liveRefreshBlocks + alwaysReloadBlock + deliveryPage)
+	liveNoticeTemplate = NewTemplate(liveRefreshBlocks + alwaysReloadBlock + noticePage)
 )
 
 // LivePolicy is the Content-Security-Policy for Board, Delivery and LiveNotice. It extends Policy so that they can poll
@@ -37,41 +42,87 @@ var LivePolicy = strings.NewReplacer(
 	"style-src ", "style-src "+cspHash(boardStyle)+" ", "script-src ", "script-src "+cspHash(boardScript)+" ",
 ).Replace(Policy) + "; connect-src 'self'"
 
-// Board is the overview page that lists work items.
+// Board is the overview page. It shows either a List or Months.
 type Board struct {
 	// Scope describes the scope of the list.
 	Scope string
-	// Summary is a short status summary.
+	// Summary is a short status summary, which the filters do not affect.
 	Summary string
 	// Warning reports that the data is stale or incomplete. It is empty otherwise.
 	Warning string
-	// Sections are groups of items, the most urgent first.
-	Sections []Section
-	// Unlisted describes the items that are not listed.
-	Unlisted string
+	// Views link to the list and to the months.
+	Views []Choice
+	Form  FilterForm
+	// Alerts precede the results and Notes follow them.
+	Alerts, Notes []Note
+	// List and Months are both nil if the filters are invalid.
+	List   *List
+	Months *Months
+	// IdleSchedules are the schedules whose upcoming work is not shown.
+	IdleSchedules []IdleSchedule
+	// IsReloading makes the page reload itself without JavaScript. This is optional, because it discards typed text.
+	// ReloadURL toggles it.
+	IsReloading bool
+	ReloadURL   string
 }
 
-// Section is a section of a Board.
-type Section struct {
-	// Name is the heading. Count includes the items that are not in Rows.
-	Name  string
-	Count int
-	Rows  []Row
-	// EmptyText is the text shown if there are no rows.
-	EmptyText string
-	// Omitted reports how many items are omitted. It is empty if none are.
-	Omitted string
+// Choice is a link or an option of a select element.
+type Choice struct {
+	// Value is the URL of a link.
+	Label, Value string
+	IsSelected   bool
+}
+
+// FilterForm is the form that filters a Board.
+type FilterForm struct {
+	Fields []Field
+	// ResetURL removes all filters. It is empty if none is set.
+	ResetURL string
+}
+
+// Field is a control of a FilterForm.
+type Field struct {
+	Name, Label, Value string
+	// Type is the type of an input element. A field with Choices is a select element instead.
+	Type      string
+	Choices   []Choice
+	IsInvalid bool
+}
+
+// Note is a sentence, optionally followed by a link. ID must be stable, so that a refresh can restore the focus.
+type Note struct{ ID, Text, LinkText, URL string }
+
+// List is one page of work items.
+type List struct {
+	// Caption reports which rows of how many are shown.
+	Caption string
+	Columns []Column
+	Rows    []Row
+	// Page counts from 1. The URLs are empty where there is no such page.
+	Page, Pages                             int
+	FirstURL, PreviousURL, NextURL, LastURL string
+}
+
+// Column is a column heading of a List.
+type Column struct {
+	// URL sorts by the column. It is empty if the column cannot be sorted.
+	Label, URL string
+	// Order is ascending or descending if the list is sorted by this column.
+	Order string
 }
 
 // Row is one item on a Board.
 type Row struct {
-	// Link is the URL of the item's page.
+	// Link is the URL of the item's page. It is empty if a schedule has yet to create the item.
 	Link string
-	// Title is user input. Name is the item's name, with its namespace where needed.
+	// Title is user input. Name is the name of the item or its schedule, with the namespace where needed.
 	Title, Name string
-	// Priority is empty for normal priority.
-	Priority string
-	// Due is the due time relative to now, and DueTime the absolute time. IsOverdue is true once it has passed.
+	// Phase is a short label such as Overdue.
+	Phase string
+	// Priority is highlighted if IsImportant is set.
+	Priority    string
+	IsImportant bool
+	// Due is the due time relative to now, and DueTime the absolute time. Both may be unset.
 	Due       string
 	DueTime   time.Time
 	IsOverdue bool
@@ -82,6 +133,31 @@ type Row struct {
 	// DeliveryStatus summarizes the item's notifications. HasProblem is true if they need manual action, which turns
 	// the status into a link to the item's page.
 	DeliveryStatus string
+	HasProblem     bool
+}
+
+// Months counts the unfinished work by due time.
+type Months struct {
+	Caption string
+	Periods []Period
+	// Largest is the highest Total, which scales the bars.
+	Largest int
+}
+
+// Period is a row of Months.
+type Period struct {
+	// URL lists the work that is counted.
+	Label, URL string
+	// Total includes Important, the work with a high or critical priority, and Scheduled, the work without an item.
+	Total, Important, Scheduled int
+	IsOverdue                   bool
+}
+
+// IdleSchedule is a schedule that is not creating its items.
+type IdleSchedule struct {
+	Title, Name string
+	// State is a short label such as Suspended, and Message explains it.
+	State, Message string
 	HasProblem     bool
 }
 

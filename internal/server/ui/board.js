@@ -11,11 +11,14 @@
       ended.hidden = true;
       if (!next || !getSelection().isCollapsed) return;
       localizeTimes(next);
-      if (next.innerHTML === main.innerHTML) return;
-      const focused = main.contains(document.activeElement) && document.activeElement.id;
-      main.replaceWith(next);
+      const focused = document.activeElement;
+      const parts = main.querySelector("form") && next.querySelector("form") ? ["#summary", "#results"] : ["main"];
+      for (const part of parts) {
+        const shown = document.querySelector(part), fresh = page.querySelector(part);
+        if (shown.innerHTML !== fresh.innerHTML) shown.replaceWith(fresh);
+      }
       document.title = page.title;
-      if (focused) document.getElementById(focused)?.focus({preventScroll: true});
+      if (!focused.isConnected) document.getElementById(focused.id)?.focus({preventScroll: true});
     } catch {
       ended.hidden = false;
     } finally {

@@ -18,15 +18,35 @@ import (
 func livePages(text string) map[string]interface{ Write(w io.Writer) error } {
 	advice := ui.Advice{Why: text, Next: text, Do: text, Command: text}
 	process := ui.Process{Letter: "A", Color: 1, Name: text}
+	notes := []ui.Note{{ID: "note", Text: text, LinkText: text, URL: "./"}}
+	board := ui.Board{
+		Scope: text, Summary: text, Warning: text, Alerts: notes, Notes: notes, ReloadURL: "./",
+		Views:         []ui.Choice{{Label: "Items", Value: "./", IsSelected: true}, {Label: "Months", Value: "./months"}},
+		IdleSchedules: []ui.IdleSchedule{{Title: text, Name: text, State: "Stalled", Message: text, HasProblem: true}},
+		Form: ui.FilterForm{ResetURL: "./", Fields: []ui.Field{
+			{Name: "search", Label: "Search", Type: "search", Value: text},
+			{Name: "phase", Label: "Status", Choices: []ui.Choice{{Label: text, Value: text, IsSelected: true}}, IsInvalid: true},
+			{Name: "due-to", Label: "Due to", Type: "date"},
+			{Name: "sort-by", Type: "hidden", Value: text},
+		}},
+	}
+	months := board
+	months.Months = &ui.Months{Caption: text, Largest: 10000, Periods: []ui.Period{{Label: "September 2027", URL: "./", Total: 10000}}}
+	board.List = &ui.List{
+		Caption: text, Page: 2, Pages: 3, FirstURL: "./", PreviousURL: "./", NextURL: "./", LastURL: "./",
+		Columns: []ui.Column{{Label: "Item", URL: "./", Order: "ascending"}, {Label: "Notifications"}},
+		Rows: []ui.Row{{Title: text, Name: text, Phase: "Scheduled", DeliveryStatus: text}, {
+			Link: "items/ops/a", Title: text, Name: text, Phase: text, Priority: text, IsImportant: true, Due: text, DueTime: noon, IsOverdue: true,
+			AcknowledgedBy: text, Assignee: text, Next: text, DeliveryStatus: text, HasProblem: true,
+		}},
+	}
 	return map[string]interface{ Write(w io.Writer) error }{
-		"board": ui.Board{
-			Scope: text, Summary: text, Warning: text, Unlisted: text, Sections: []ui.Section{{Name: text, Count: 1, EmptyText: text}, {Name: text, Count: 2, Omitted: text, Rows: []ui.Row{{
-				Link: "items/ops/a", Title: text, Name: text, Priority: text, Due: text, DueTime: noon, IsOverdue: true, AcknowledgedBy: text, Assignee: text, Next: text, DeliveryStatus: text, HasProblem: true,
-			}}}},
-		},
+		"board": board, "months": months,
 		"notice": ui.LiveNotice{Title: text, Message: ui.Sentence{Before: text}, Advice: text, BoardURL: "../../"},
 		"delivery": ui.Delivery{
 			BoardURL: "../../", State: text, IsOverdue: true, Due: noon, RelativeDue: text, Title: text, Name: text, Warning: text, Facts: []ui.Fact{{Name: text, Value: text}}, Advice: advice,
+			Description: text, Links: []ui.Link{{Title: text, URL: "https://wiki.example.com/"}},
+			History:   ui.History{Limits: text, Records: []ui.Record{{At: noon, Due: noon, Summary: text, Note: text}}},
 			Processes: []ui.Process{process}, Omitted: text, ReadErrors: []string{text}, Steps: []ui.Step{{Name: text, At: noon, Timelines: []ui.Timeline{{
 				Provider: text, State: text, Style: "good", AltText: text, WasRetried: true, WasTakenOver: true, Claims: []ui.Claim{{Process: process, X: "3.00%", Width: "9.00%"}},
 				Marks: []ui.Mark{{X: "3.00%", Style: "good", Symbol: "✓"}}, Gaps: []ui.Gap{{X: "9.00%", Duration: text}},

@@ -97,16 +97,16 @@ func must(t *testing.T, errs ...error) {
 	}
 }
 
-// Keyboard focus survives a refresh, and a warning is visible once refreshing stops.
+// Typed text and keyboard focus survive a refresh, and a warning is visible once refreshing stops.
 func TestBoardRefreshesInPlace(t *testing.T) {
 	t.Parallel()
 	window := startBrowser(t)
 	board := func(summary string, items ...string) ui.Board {
-		section := ui.Section{Name: "Overdue"}
+		list := &ui.List{}
 		for _, item := range items {
-			section.Rows = append(section.Rows, ui.Row{Link: item, Title: item, DueTime: noon})
+			list.Rows = append(list.Rows, ui.Row{Link: item, Title: item, DueTime: noon})
 		}
-		return ui.Board{Summary: summary, Sections: []ui.Section{section}}
+		return ui.Board{Summary: summary, List: list, Form: ui.FilterForm{Fields: []ui.Field{{Name: "search", Label: "Search", Type: "search"}}}}
 	}
 	address, replace := servePage(t, board("1 overdue", "mine"))
 	waitFor := func(condition string) {
@@ -114,10 +114,19 @@ func TestBoardRefreshesInPlace(t *testing.T) {
 		must(t, window.Evaluate("new Promise(resolve => { const poll = () => "+condition+" ? resolve() : setTimeout(poll, 50); poll(); })", nil))
 	}
 	must(t, window.SetView(browser.View{Width: 390, Scale: 1, Zone: "Asia/Kolkata"}), window.Open(address), window.Press("Tab"))
+	must(t, window.Type("cert"))
+	replace(board("2 overdue", "mine", "other"))
+	waitFor(`document.querySelector("h1").innerText === "2 overdue"`)
+	var typed string
+	must(t, window.Type("ificate"), window.Evaluate("document.activeElement.value", &typed))
+	if typed != "certificate" {
+		t.Errorf("the focused field has %q after a refresh, want certificate", typed)
+	}
+	must(t, window.Press("Tab"), window.Press("Tab"))
 	waitFor(`document.activeElement.id === "mine"`)
 	replace(board("40 overdue", append(strings.Split(strings.Repeat("other ", 39), " ")[:39], "mine")...))
 	waitFor(`document.querySelector("h1").innerText === "40 overdue" && document.title.startsWith("40")`)
-	waitFor(`document.activeElement.id === "mine" && document.activeElement.closest("li").querySelector("time").innerText.includes("17:30")`)
+	waitFor(`document.activeElement.id === "mine" && document.activeElement.closest("tr").querySelector("time").innerText.includes("17:30")`)
 	must(t, window.Evaluate("scrollTo(0, document.body.scrollHeight)", nil))
 	replace(nil)
 	waitFor(`(box => box.height > 0 && box.top >= 0 && box.bottom <= innerHeight)(document.getElementById("ended").getBoundingClientRect())`)

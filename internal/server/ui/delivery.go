@@ -25,6 +25,9 @@ type Delivery struct {
 	RelativeDue string
 	// Facts are additional details of the item.
 	Facts []Fact
+	// Description and Links are user input.
+	Description string
+	Links       []Link
 	// Advice describes what happens next.
 	Advice Advice
 	// Processes are the processes that handled the notifications.
@@ -32,8 +35,25 @@ type Delivery struct {
 	// Steps are the transitions that caused notifications, newest first. Omitted reports how many are omitted.
 	Steps   []Step
 	Omitted string
+	History History
 	// ReadErrors lists the objects that could not be read, so the page may be incomplete.
 	ReadErrors []string
+}
+
+// History is the record of an item's user actions and notifications.
+type History struct {
+	// Records are ordered newest first.
+	Records []Record
+	// Limits describes what may be missing.
+	Limits string
+}
+
+// Record is an entry of a History.
+type Record struct {
+	// Due is the deadline that the entry applied to. Either time may be zero.
+	At, Due time.Time
+	// Note is the user's comment, if any.
+	Summary, Note string
 }
 
 // Advice explains the cause of a state, what happens next and what the user can do.

@@ -50,9 +50,9 @@ func cspHash(text string) string {
 }
 
 // NewTemplate combines the layout with page, which must define the templates "title" and "main". Templates cannot call
-// methods. They can use the templates "sentence" and "facts", and these functions:
+// methods. They can use the templates "sentence", "facts" and "description", and these functions:
 //
-//   - time, when, day and clock format a time in full, in short, with its weekday, and with seconds.
+//   - time, when, day and clock format a time in full, in short, with its weekday and year, and with seconds.
 //   - dated formats the timestamps within a sentence.
 //   - known reports whether a time is non-zero.
 //   - lines splits text into lines.
@@ -60,7 +60,7 @@ func NewTemplate(page string) *template.Template {
 	t := template.New("layout").Funcs(template.FuncMap{
 		"time":  func(t time.Time) template.HTML { return timeElement(t, "", FormatTime(t)) },
 		"when":  func(t time.Time) template.HTML { return timeElement(t, "when", t.Format("2 Jan, 15:04 MST")) },
-		"day":   func(t time.Time) template.HTML { return timeElement(t, "day", t.Format("Mon 2 Jan, 15:04 MST")) },
+		"day":   func(t time.Time) template.HTML { return timeElement(t, "day", t.Format("Mon 2 Jan 2006, 15:04 MST")) },
 		"clock": func(t time.Time) template.HTML { return timeElement(t, "clock", t.Format("15:04:05 MST")) },
 		"dated": renderTimestamps,
 		"known": func(t time.Time) bool { return !t.IsZero() },
@@ -92,7 +92,7 @@ func renderTimestamps(sentence string) template.HTML {
 	rest := 0
 	for _, at := range timestampPattern.FindAllStringIndex(sentence, -1) {
 		if t, err := time.Parse(time.RFC3339, sentence[at[0]:at[1]]); err == nil {
-			b.WriteString(template.HTMLEscapeString(sentence[rest:at[0]]) + string(timeElement(t, "moment", t.Local().Format("Mon 2 Jan, 15:04:05 MST"))))
+			b.WriteString(template.HTMLEscapeString(sentence[rest:at[0]]) + string(timeElement(t, "moment", t.Local().Format("Mon 2 Jan 2006, 15:04:05 MST"))))
 			rest = at[1]
 		}
 	}

@@ -1,8 +1,9 @@
 const localizeTimes = (() => {
   const day = {day: "numeric", month: "short"}, time = {hour: "2-digit", minute: "2-digit"}, clock = {...time, second: "2-digit"};
+  const date = {weekday: "short", ...day, year: "numeric"};
   const formats = Object.fromEntries(Object.entries({
     "": {weekday: "long", day: "numeric", month: "long", year: "numeric", ...time, timeZoneName: "short"},
-    when: {...day, ...time}, day: {weekday: "short", ...day, ...time}, moment: {weekday: "short", ...day, ...clock}, clock,
+    when: {...day, ...time}, day: {...date, ...time}, moment: {...date, ...clock}, clock,
   }).map(([name, parts]) => [name, new Intl.DateTimeFormat("en-GB", parts)]));
   const {timeZone} = formats[""].resolvedOptions();
   return page => {

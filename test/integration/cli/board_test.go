@@ -99,3 +99,19 @@ func TestBoard(t *testing.T) {
 	term.AwaitReported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
 	term.awaitPage(item, "Retried", "Taken over", "2 attempts, first by A, taken over by B", "</b> dead</li>", "</b> "+m.Name+"_")
 }
+
+func TestBoardSearchesItemsAndScheduledWork(t *testing.T) {
+	t.Parallel()
+	term := openTerminal(t)
+	address := term.startBoard()
+	term.Item("renew", wrappers.DueIn(-time.Hour), func(item *v1alpha1.WorkItem) { item.Spec.Description = "Ask the registrar" })
+	term.Item("rotate", wrappers.DueIn(-time.Hour))
+	createReconciledSchedule(term, "access-review", func(*v1alpha1.WorkItemSchedule) {})
+	createReconciledSchedule(term, "paused", func(s *v1alpha1.WorkItemSchedule) { s.Spec.Suspend = true })
+
+	// No operator is running, so the items have no status.
+	term.awaitPage(address+"?search=registrar", "2 overdue", "items/"+term.Namespace+"/renew", "The filters hide 1 overdue item.")
+	term.awaitPage(address+"?phase=Scheduled", "<caption>2 items", "From schedule access-review, for billing", "paused: no items are created")
+	term.awaitPage(address+"months?search=access", "<td>2</td><td>0</td><td>2</td>")
+	term.awaitPage(address+"items/"+term.Namespace+"/renew", "Ask the registrar")
+}

@@ -4,6 +4,7 @@
 package cli
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -37,6 +38,10 @@ func TestList(t *testing.T) {
 	term.record("kubectl workitem list -l team=sre -o wide")
 	term.record("kubectl workitem list -l team=unknown")
 	term.checkGolden("list")
+	const query = "kubectl workitem list --phase Overdue,Open --search the --due-to 7d --sort-by priority --limit 1 -o name"
+	if output, code := term.run(query); code != 0 || !strings.Contains(output, "/rotate-database-password") || !strings.Contains(output, "1 of 2") {
+		t.Errorf("%s exits with %d, want the first of two items:\n%s", query, code, output)
+	}
 
 	term.transcript.Reset()
 	for _, format := range []string{"name", "json", "yaml", "jsonpath={.items[*].spec.title}"} {

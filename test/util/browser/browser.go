@@ -32,6 +32,8 @@ type Browser struct {
 	last    int
 	// loaded counts the pages that were loaded.
 	loaded int
+	// consoleErrors holds the events that Chromium shows as errors in its console.
+	consoleErrors []string
 }
 
 // Start starts a browser with a new profile under dir. It runs until ctx is done or Close is called.
@@ -92,13 +94,14 @@ func (b *Browser) createPage() error {
 		return err
 	}
 	b.session = session.ID
-	return b.runCommand("Page.enable", nil, nil)
+	return errors.Join(b.runCommand("Page.enable", nil, nil), b.runCommand("Runtime.enable", nil, nil), b.runCommand("Log.enable", nil, nil))
 }
 
 // message is a DevTools message: the result of a command, or an event.
 type message struct {
 	ID     int             `json:"id"`
 	Method string          `json:"method"`
+	Params json.RawMessage `json:"params"`
 	Result json.RawMessage `json:"result"`
 	Error  *struct {
 		Message string `json:"message"`
@@ -118,7 +121,33 @@ func (b *Browser) readMessage() (message, error) {
 	if a.Method == "Page.loadEventFired" {
 		b.loaded++
 	}
+	if isConsoleError(a) {
+		b.consoleErrors = append(b.consoleErrors, string(a.Params))
+	}
 	return a, nil
+}
+
+// isConsoleError reports whether an event is an uncaught exception or a logged error, such as a violation of the
+// Content-Security-Policy.
+func isConsoleError(event message) bool {
+	if event.Method != "Log.entryAdded" && event.Method != "Runtime.consoleAPICalled" {
+		return event.Method == "Runtime.exceptionThrown"
+	}
+	var params struct {
+		Type  string `json:"type"`
+		Entry struct {
+			Level string `json:"level"`
+		} `json:"entry"`
+	}
+	return json.Unmarshal(event.Params, &params) != nil || params.Type == "error" || params.Entry.Level == "error"
+}
+
+// ConsoleErrors returns the errors of all pages up to the last command.
+func (b *Browser) ConsoleErrors() []string { return b.consoleErrors }
+
+// DisableScripts turns off the JavaScript of the pages that are opened later. Evaluate still works.
+func (b *Browser) DisableScripts() error {
+	return b.runCommand("Emulation.setScriptExecutionDisabled", map[string]any{"value": true}, nil)
 }
 
 // runCommand sends a command and waits for its result.

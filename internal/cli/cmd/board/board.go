@@ -18,6 +18,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -34,8 +35,9 @@ func NewCommand(f *cmdutil.Factory) *cobra.Command {
 		Use:        "board",
 		SuggestFor: []string{"dashboard", "ui", "serve", "proxy", "web"},
 		Short:      "Serve a read-only web dashboard of work items",
-		Long: `Serve a read-only web dashboard of overdue and upcoming work items. The page for each item shows its
-notifications, their delivery attempts and the operator replica that made each attempt.
+		Long: `Serve a read-only web dashboard of overdue and upcoming work, including the work that schedules will create.
+You can search, filter and sort the items, and see how many are due in each of the next 12 months. The page for
+each item shows its description, history and notifications.
 
 The command prints the URL of the board and runs until you interrupt it. It reads the cluster with your
 credentials and updates the page automatically.
@@ -87,14 +89,14 @@ it.`,
 	return cmd
 }
 
-// startMirrors starts caching the items and their unfinished outboxes. Failing to list the items is an error; failing
-// to list the outboxes is only a warning.
+// startMirrors starts caching the items, their unfinished outboxes and the schedules. Only failing to list the items
+// is an error.
 func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) error {
 	var err error
 	items := &resource.ListWatcher{Client: b.client, List: &v1alpha1.WorkItemList{}, Options: options}
 	if b.items, err = resource.NewMirror(items, &v1alpha1.WorkItem{}, b.Clock, func(obj any) (any, error) {
 		if item, ok := obj.(*v1alpha1.WorkItem); ok {
-			item.ManagedFields, item.Spec.Description = nil, ""
+			item.ManagedFields, item.Status.History = nil, nil // An item's page reads the whole item.
 		}
 		return obj, nil
 	}); err != nil {
@@ -113,10 +115,16 @@ func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) 
 	}); err != nil {
 		return err
 	}
+	b.selector = options.LabelSelector
+	schedules := &resource.ListWatcher{Client: b.client, List: &v1alpha1.WorkItemScheduleList{}, Options: &client.ListOptions{Namespace: options.Namespace}}
+	if b.schedules, err = resource.NewMirror(schedules, &v1alpha1.WorkItemSchedule{}, b.Clock, cache.TransformStripManagedFields()); err != nil {
+		return err
+	}
 	if err := b.items.Start(ctx); err != nil {
 		return err
 	}
 	b.Warn(resource.IncompleteStatusWarning, b.outboxes.Start(ctx))
+	_ = b.schedules.Start(ctx) // The page reports the error for as long as it lasts.
 	return ctx.Err()
 }
 

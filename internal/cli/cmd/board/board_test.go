@@ -6,7 +6,6 @@ package board_test
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -16,8 +15,10 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
+	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
@@ -30,14 +31,25 @@ import (
 // newBoard returns a board for the namespace ops.
 func newBoard(t *testing.T, funcs interceptor.Funcs, objects ...client.Object) *board.Server {
 	t.Helper()
-	s := clitest.NewShell(t, funcs, objects...)
+	return openBoard(t, clitest.NewShell(t, funcs, objects...).Client, labels.Everything())
+}
+
+func openBoard(tb testing.TB, c client.WithWatch, selector labels.Selector) *board.Server {
+	tb.Helper()
 	f := cmdutil.NewFactory(genericiooptions.IOStreams{In: strings.NewReader(""), Out: io.Discard, ErrOut: io.Discard})
-	f.Clock = s.Clock
-	b, err := board.Open(t.Context(), f, s.Client)
+	f.Clock = clocktesting.NewFakeClock(clitest.Now)
+	b, err := board.Open(tb.Context(), f, c, selector)
 	if err != nil {
-		t.Fatal(err)
+		tb.Fatal(err)
 	}
 	return b
+}
+
+// sampleItems returns the shared sample with a spec that matches each status, because the board evaluates the spec.
+func sampleItems() []client.Object {
+	items := clitest.SampleItems()
+	items[0].(*v1alpha1.WorkItem).Spec.State = v1alpha1.StateCompleted
+	return items
 }
 
 func fetchPage(t *testing.T, b *board.Server, method, address string) (status int, text string) {
@@ -64,7 +76,7 @@ func assertContainsInOrder(t *testing.T, page string, texts ...string) {
 
 func TestBoard_ListsOverdueItemsFirst(t *testing.T) {
 	t.Parallel()
-	b := newBoard(t, interceptor.Funcs{}, clitest.SampleItems()...)
+	b := newBoard(t, interceptor.Funcs{}, sampleItems()...)
 	status, page := fetchPage(t, b, http.MethodGet, address)
 	if status != http.StatusOK {
 		t.Errorf("got status %d", status)
@@ -77,7 +89,7 @@ func TestBoard_ListsOverdueItemsFirst(t *testing.T) {
 
 func TestBoard_RequiresTokenAndLoopbackHost(t *testing.T) {
 	t.Parallel()
-	b := newBoard(t, interceptor.Funcs{}, clitest.SampleItems()...)
+	b := newBoard(t, interceptor.Funcs{}, sampleItems()...)
 	for _, c := range []struct {
 		method, address string
 		want            int
@@ -103,27 +115,6 @@ func TestBoard_RequiresTokenAndLoopbackHost(t *testing.T) {
 	}
 }
 
-func TestBoard_LimitsRowsAndCountsTheRest(t *testing.T) {
-	t.Parallel()
-	var items []client.Object
-	for i := range 10_000 {
-		item, ok := clitest.SampleItems()[2].(*v1alpha1.WorkItem)
-		if !ok {
-			t.Fatal("the sample object is not a WorkItem")
-		}
-		item.Name, item.Status.Occurrence, item.Status.OverdueTime = fmt.Sprintf("late-%d", i), 1, item.Spec.DueTime
-		if i < 9_999 { // Only the last item is unacknowledged.
-			item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
-		}
-		items = append(items, item)
-	}
-	_, page := fetchPage(t, newBoard(t, interceptor.Funcs{}, items...), http.MethodGet, address)
-	if rows := strings.Count(page, `<li class="late">`); rows != board.MaxRows {
-		t.Errorf("the page has %d rows, want %d", rows, board.MaxRows)
-	}
-	assertContainsInOrder(t, page, "10000 overdue, 1 unacknowledged", "items/ops/late-9999", "Unacknowledged", "Acknowledged by <bdi>ada</bdi>", "And 9900 more")
-}
-
 // The item is read once, regardless of the number of page loads.
 func TestBoard_CachesItemPage(t *testing.T) {
 	t.Parallel()
@@ -133,7 +124,7 @@ func TestBoard_CachesItemPage(t *testing.T) {
 			reads.Add(1)
 			return c.Get(ctx, key, obj, opts...)
 		},
-	}, clitest.SampleItems()...)
+	}, sampleItems()...)
 	for range 50 {
 		_, page := fetchPage(t, b, http.MethodGet, address+"items/ops/c-late")
 		assertContainsInOrder(t, page, "All items", "Overdue")
@@ -163,7 +154,7 @@ func TestBoard_ShowsAgeOfStaleData(t *testing.T) {
 			once.Do(func() { close(failureRecorded) }) // The watch failure is already recorded.
 			return errors.New("connection lost")
 		},
-	}, clitest.SampleItems()...)
+	}, sampleItems()...)
 	<-failureRecorded
 	s, ok := b.Clock.(interface{ Step(d time.Duration) })
 	if !ok {
@@ -184,7 +175,7 @@ func TestBoard_ServesCachedItemPageOnError(t *testing.T) {
 			}
 			return c.Get(ctx, key, obj, opts...)
 		},
-	}, clitest.SampleItems()...)
+	}, sampleItems()...)
 	item := address + "items/ops/c-late"
 	fetchPage(t, b, http.MethodGet, item)
 	s, ok := b.Clock.(interface{ Step(d time.Duration) })
@@ -211,14 +202,14 @@ func TestBoard_ReportsOutboxesThatCannotBeRead(t *testing.T) {
 			return clitest.ErrStorage
 		}
 		return c.List(ctx, list, opts...)
-	}}, clitest.SampleItems()...)
+	}}, sampleItems()...)
 	_, page := fetchPage(t, b, http.MethodGet, address)
 	assertContainsInOrder(t, page, "Delivery status may be incomplete", clitest.ErrStorage.Error(), "c-late")
 }
 
 func TestBoard_OmitsDigests(t *testing.T) {
 	t.Parallel()
-	_, page := fetchPage(t, newBoard(t, interceptor.Funcs{}, append(clitest.SampleItems(), clitest.UnsentDigest())...), http.MethodGet, address)
+	_, page := fetchPage(t, newBoard(t, interceptor.Funcs{}, append(sampleItems(), clitest.UnsentDigest())...), http.MethodGet, address)
 	assertContainsInOrder(t, page, "2 overdue, 2 unacknowledged")
 	if strings.Contains(page, "weekly") {
 		t.Error("the board shows a digest")

@@ -6,6 +6,7 @@ package board
 import (
 	"context"
 
+	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
@@ -14,10 +15,8 @@ import (
 // Server is exported for the tests, which are external because clitest imports this package.
 type Server = server
 
-const MaxRows = maxRows
-
 // Open returns a server for the namespace ops whose URL token is TOKEN.
-func Open(ctx context.Context, f *cmdutil.Factory, c client.WithWatch) (*Server, error) {
+func Open(ctx context.Context, f *cmdutil.Factory, c client.WithWatch, selector labels.Selector) (*Server, error) {
 	b := &server{Factory: f, client: c, scope: "Namespace ops", token: "TOKEN", itemPages: map[client.ObjectKey]*itemPage{}}
-	return b, b.startMirrors(ctx, &client.ListOptions{Namespace: "ops"})
+	return b, b.startMirrors(ctx, &client.ListOptions{Namespace: "ops", LabelSelector: selector})
 }

@@ -4,188 +4,127 @@
 package board
 
 import (
-	"cmp"
 	"context"
+	"net/http"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	itemcmd "github.com/workitem-operator/workitem-operator/internal/cli/cmd/item"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
-	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// maxRows is the maximum number of items shown per section.
-const maxRows = 100
-
-// providerReadTimeout bounds how long an unavailable API server delays the overview.
-const providerReadTimeout = 2 * time.Second
-
-// overview returns the overview page, which is rebuilt at most once per minRefreshInterval.
-func (b *server) overview(ctx context.Context) ui.Board {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if now := b.Clock.Now(); b.overviewTime.IsZero() || now.Sub(b.overviewTime) >= minRefreshInterval {
-		ctx, stop := context.WithTimeout(context.WithoutCancel(ctx), providerReadTimeout) // The page is shared by all viewers.
-		defer stop()
-		b.overviewPage, b.overviewTime = b.buildOverview(ctx), now
+// serveOverview returns the list or the months.
+func (b *server) serveOverview(ctx context.Context, path, rawQuery string) (int, page) {
+	inv := b.loadInventory()
+	v, err := parseView(path, rawQuery, inv.now)
+	out := ui.Board{
+		Scope: b.scope, Summary: inv.summarize(), Warning: b.describeMirrors(), Form: v.buildForm(err),
+		Views: []ui.Choice{
+			{Label: "Items", Value: v.buildURL(listPath, nil), IsSelected: path == listPath},
+			{Label: "Months", Value: v.buildURL(monthsPath, nil), IsSelected: path == monthsPath},
+		},
+		IsReloading: v.params.Has(paramReload),
 	}
-	return b.overviewPage
+	toggle := map[string]string{paramPage: v.params.Get(paramPage), paramReload: "true"}
+	if out.IsReloading {
+		toggle[paramReload] = ""
+	}
+	out.ReloadURL = v.buildURL(path, toggle)
+	if err != nil {
+		out.Alerts = []ui.Note{{ID: "invalid", Text: capitalize(err.Error()) + ".", LinkText: "Show all items", URL: "./"}}
+		return http.StatusBadRequest, out
+	}
+	if path == monthsPath {
+		out.Months = buildMonths(inv, v)
+	} else {
+		out.List = b.buildList(ctx, inv, v)
+	}
+	out.Alerts, out.IdleSchedules = listAlerts(inv, v), inv.idleSchedules
+	out.Notes = append(listUnlistedItems(inv, v), b.listScheduleNotes(inv, v)...)
+	return http.StatusOK, out
 }
 
-// buildOverview groups and counts the cached items.
-func (b *server) buildOverview(ctx context.Context) ui.Board {
-	var overdue, upcoming []*v1alpha1.WorkItem
-	unacknowledged, undated, finished := 0, 0, 0
-	for _, obj := range b.items.Objects() {
-		switch item, ok := obj.(*v1alpha1.WorkItem); {
-		case !ok || apiutil.IsDigest(item):
-		case !lifecycle.IsActive(item) || itemcmd.PhaseRank(item.Status.Phase) > itemcmd.PhaseRank(v1alpha1.PhaseOpen):
-			finished++
-		case item.Status.Phase == v1alpha1.PhaseOverdue:
-			overdue = append(overdue, item)
-			if itemcmd.AcknowledgedBy(item, b.Clock.Now()) == printers.None {
-				unacknowledged++
-			}
-		case item.Spec.DueAt().IsZero():
-			undated++
-		default:
-			upcoming = append(upcoming, item)
-		}
-	}
-	out := ui.Board{Scope: b.scope, Summary: "No overdue items", Sections: []ui.Section{
-		b.buildSection(ctx, "Overdue", "No overdue items.", overdue), b.buildSection(ctx, "Next", "No upcoming items.", upcoming),
-	}}
-	if len(overdue)+len(upcoming)+undated+finished == 0 {
-		out.Summary = "No work items"
-	}
-	if len(overdue) > 0 {
-		out.Summary = strconv.Itoa(len(overdue)) + " overdue"
-	}
-	if unacknowledged > 0 {
-		out.Summary += ", " + strconv.Itoa(unacknowledged) + " unacknowledged"
-	}
-	var unlisted []string
-	if undated > 0 {
-		unlisted = append(unlisted, pluralize(undated, "item without a due time", "items without a due time"))
-	}
-	if finished > 0 {
-		unlisted = append(unlisted, pluralize(finished, "completed or cancelled item", "completed or cancelled items"))
-	}
-	if len(unlisted) > 0 {
-		out.Unlisted = "Not listed: " + strings.Join(unlisted, ", ") + "."
-	}
+// describeMirrors reports that the items or the outboxes are out of date. It returns "" if they are current.
+func (b *server) describeMirrors() string {
 	if since, cause := b.items.StaleSince(); !since.IsZero() {
-		out.Warning = b.describeStaleness(since, cause)
-	} else if _, cause := b.outboxes.StaleSince(); cause != nil {
+		return b.describeStaleness(since, cause)
+	}
+	if _, cause := b.outboxes.StaleSince(); cause != nil {
 		message, _ := cmdutil.ClassifyError(cause, b.APIServer())
-		out.Warning = capitalize(resource.IncompleteStatusWarning) + ": " + message + "."
+		return capitalize(resource.IncompleteStatusWarning) + ": " + message + "."
 	}
-	return out
+	return ""
 }
 
-func (b *server) buildSection(ctx context.Context, name, emptyText string, items []*v1alpha1.WorkItem) ui.Section {
-	acknowledged := map[*v1alpha1.WorkItem]int{} // Unacknowledged items sort first, so maxRows drops them last.
-	for _, item := range items {
-		if itemcmd.AcknowledgedBy(item, b.Clock.Now()) != printers.None {
-			acknowledged[item] = 1
+// listAlerts reports the problems that the results do not show.
+func listAlerts(inv *inventory, v *view) (alerts []ui.Note) {
+	if n := inv.count(func(e itemquery.Entry) bool { return isOverdue(e) && !v.query.IsMatch(e) }); n > 0 {
+		alerts = append(alerts, ui.Note{
+			ID: "hidden", Text: "The filters hide " + pluralize(n, "overdue item", "overdue items") + ".",
+			LinkText: "Show all overdue items", URL: "./?" + itemquery.ParamPhase + "=" + string(v1alpha1.PhaseOverdue),
+		})
+	}
+	if name := v.query.Assignee; name != nil && *name != "" && inv.count(v.query.HasAssignee) == 0 {
+		alerts = append(alerts, ui.Note{
+			ID: "assignee", Text: "No item is assigned to “" + *name + "”. Check the spelling, or search for part of a name.",
+		})
+	}
+	stalled := slices.DeleteFunc(slices.Clone(inv.idleSchedules), func(s ui.IdleSchedule) bool { return !s.HasProblem })
+	if len(stalled) > 0 {
+		alerts = append(alerts, ui.Note{
+			ID: "stalled", Text: pluralize(len(stalled), "schedule is not creating its items.", "schedules are not creating their items."),
+			LinkText: "Show the cause", URL: "#schedules",
+		})
+	}
+	return alerts
+}
+
+// listUnlistedItems reports the matching items that the view leaves out by default.
+func listUnlistedItems(inv *inventory, v *view) []ui.Note {
+	q := v.query
+	if v.path == monthsPath {
+		q.Phases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseOpen}
+		if n := inv.count(func(e itemquery.Entry) bool { return e.Due.IsZero() && q.IsMatch(e) }); n > 0 {
+			return []ui.Note{{
+				ID: "undated", Text: "Not counted: " + pluralize(n, "item", "items") + " without a due time.", LinkText: "Show items without a due time first",
+				URL: v.buildURL(listPath, map[string]string{itemquery.ParamSortBy: "-" + string(itemquery.SortByDue)}),
+			}}
 		}
+		return nil
 	}
-	slices.SortFunc(items, func(x, y *v1alpha1.WorkItem) int {
-		return cmp.Or(acknowledged[x]-acknowledged[y], itemcmd.Compare(*x, *y))
-	})
-	out := ui.Section{Name: name, Count: len(items), EmptyText: emptyText}
-	for _, item := range items[:min(len(items), maxRows)] {
-		out.Rows = append(out.Rows, b.buildRow(ctx, item))
+	q.Phases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled}
+	if n := inv.count(q.IsMatch); n > 0 && !v.params.Has(itemquery.ParamPhase) {
+		return []ui.Note{{
+			ID: "finished", Text: "Not listed: " + pluralize(n, "completed or cancelled item", "completed or cancelled items") + ".",
+			LinkText: "Show finished items", URL: v.buildURL(listPath, map[string]string{itemquery.ParamPhase: "Completed,Cancelled"}),
+		}}
 	}
-	if more := len(items) - len(out.Rows); more > 0 {
-		out.Omitted = "And " + strconv.Itoa(more) + ` more. Run "kubectl workitem list" to see all items.`
-	}
-	return out
+	return nil
 }
 
-// problemNotices are the delivery states that are highlighted as problems.
-var problemNotices = []diagnosis.Notice{
-	diagnosis.NoticeDeadLettered, diagnosis.NoticeHeld, diagnosis.NoticeSuspended, diagnosis.NoticeWaiting, diagnosis.NoticeRetrying,
-}
-
-func (b *server) buildRow(ctx context.Context, item *v1alpha1.WorkItem) ui.Row {
-	at := item.Spec.DueAt()
-	out := ui.Row{
-		Link: "items/" + item.Namespace + "/" + item.Name, Title: item.Spec.Title, Name: item.Name, Assignee: item.Spec.Assignee,
-		Due: itemcmd.FormatDue(item, b.Clock.Now()), DueTime: at.Local(), IsOverdue: !at.After(b.Clock.Now()),
+// listScheduleNotes reports which scheduled work the view lacks.
+func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
+	if !slices.Contains(v.query.Phases, itemquery.PhaseScheduled) {
+		return nil
 	}
-	if b.allNamespaces {
-		out.Name = item.Namespace + "/" + item.Name
+	if _, cause := b.schedules.StaleSince(); cause != nil {
+		message, _ := cmdutil.ClassifyError(cause, b.APIServer())
+		notes = append(notes, ui.Note{ID: "unread", Text: "The upcoming work of schedules may be missing: " + message + "."})
 	}
-	if p := item.Spec.Priority; p == v1alpha1.PriorityHigh || p == v1alpha1.PriorityCritical {
-		out.Priority = string(p)
+	if inv.count(isScheduled) == 0 {
+		return notes
 	}
-	if by := itemcmd.AcknowledgedBy(item, b.Clock.Now()); by != printers.None {
-		out.AcknowledgedBy = by
+	if v.path == listPath && !v.query.HasDueRange() {
+		return append(notes, ui.Note{ID: "later", Text: "Only the next work of each schedule is listed. Filter by due time to see more."})
 	}
-	b.Warn("the next reminder may ignore quiet hours", b.forecaster.Load(ctx, b.client, item, b.Clock.Now()))
-	if next := b.forecaster.Next(item, b.Clock.Now()); itemcmd.TransitionLabels[next.Transition] != "" {
-		out.Next = "Next " + itemcmd.TransitionLabels[next.Transition] + " " + printers.RelativeTime(&metav1.Time{Time: next.At}, b.Clock.Now())
+	lastMonth := startOfMonth(inv.now, monthCount).Add(-time.Second).Format(monthLayout)
+	notes = append(notes, ui.Note{ID: "later", Text: "Scheduled work after " + lastMonth + " is omitted, unless it is the next of its schedule."})
+	for i, text := range inv.truncations {
+		notes = append(notes, ui.Note{ID: "truncated-" + strconv.Itoa(i), Text: text})
 	}
-	notice := diagnosis.Notified(item, func(name string) *v1alpha1.NotificationOutbox {
-		return resource.Lookup[*v1alpha1.NotificationOutbox](b.outboxes, client.ObjectKey{Namespace: item.Namespace, Name: name})
-	})
-	for _, n := range diagnosis.Notices {
-		if n.Notice == notice && notice != diagnosis.NoticeNotDue {
-			out.DeliveryStatus = capitalize(n.Means)
-		}
-	}
-	if notice == diagnosis.NoticeNobody {
-		out.DeliveryStatus = "No providers to notify"
-	}
-	out.HasProblem = slices.Contains(problemNotices, notice)
-	return out
-}
-
-// buildFacts returns the summary fields of an item page, omitting empty ones.
-func (b *server) buildFacts(item *v1alpha1.WorkItem) []ui.Fact {
-	var out []ui.Fact
-	add := func(name, value string) {
-		if value != printers.None && value != "" {
-			out = append(out, ui.Fact{Name: name, Value: value})
-		}
-	}
-	add("Acknowledged by", itemcmd.AcknowledgedBy(item, b.Clock.Now()))
-	add("Assignee", item.Spec.Assignee)
-	add("Priority", string(item.Spec.Priority))
-	return out
-}
-
-// describeStaleness reports when the data on a page was last current, and why it cannot be refreshed.
-func (b *server) describeStaleness(since time.Time, cause error) string {
-	at := &metav1.Time{Time: since}
-	message, _ := cmdutil.ClassifyError(cause, b.APIServer())
-	return "This page is out of date. It was last updated at " + since.UTC().Format(time.RFC3339) + ", " +
-		printers.RelativeTime(at, b.Clock.Now()) + ". " + capitalize(message) + "."
-}
-
-func capitalize(text string) string {
-	if text == "" {
-		return ""
-	}
-	return strings.ToUpper(text[:1]) + text[1:]
-}
-
-// pluralize returns n followed by the singular or plural phrase.
-func pluralize(n int, singular, plural string) string {
-	if n == 1 {
-		return "1 " + singular
-	}
-	return strconv.Itoa(n) + " " + plural
+	return notes
 }

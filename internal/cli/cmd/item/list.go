@@ -4,7 +4,6 @@
 package item
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -29,14 +28,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// NewListCommand returns the "list" command.
-func NewListCommand(f *cmdutil.Factory) *cobra.Command {
-	cmd := &cobra.Command{
-		Use:     "list [NAME...]",
-		Aliases: []string{"ls", "get"},
-		Short:   "List work items, overdue items first",
-		Long: `List work items. Overdue items come first, then open items, then completed and cancelled items. Each group is
-sorted by due time.
+const listHelp = `List work items. Overdue items come first, then open items, then completed and cancelled items. Each group is
+sorted by due time. --sort-by selects another order; urgency puts the overdue items with the highest priority first.
+
+An item must match every filter. --phase Overdue includes items whose due time has passed even if the operator has
+not recorded that yet. With --watch, the change after which an item no longer matches is also printed.
 
 PHASE shows Digest instead of Overdue for a schedule's digest that is being sent. It is listed with the open items.
 
@@ -48,12 +44,26 @@ HAS IT shows who acknowledged the item. For an acknowledgement through an answer
 NOTIFIED shows the delivery status. If an item has several notifications, it shows the most severe status;
 "explain" shows each one.
 
-` + describeNotices(),
+`
+
+// NewListCommand returns the "list" command.
+func NewListCommand(f *cmdutil.Factory) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:     "list [NAME...]",
+		Aliases: []string{"ls", "get"},
+		Short:   "List work items, overdue items first",
+		Long:    listHelp + describeNotices(),
 		Example: `  # List the items in the current namespace
   kubectl workitem list
 
   # List one team's items in all namespaces, with extra columns
-  kubectl workitem list -A -l team=sre -o wide`,
+  kubectl workitem list -A -l team=sre -o wide
+
+  # List the ten most urgent overdue items that are not acknowledged
+  kubectl workitem list --phase Overdue --acknowledged=false --sort-by urgency --limit 10
+
+  # Find Ada's certificates that are due in the next 90 days
+  kubectl workitem list --search certificate --assignee ada --due-from now --due-to 90d`,
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
 	pending, forecaster := &resource.PendingOutboxes{}, &resource.Forecaster{}
@@ -66,13 +76,18 @@ NOTIFIED shows the delivery status. If an item has several notifications, it sho
 			}
 		}
 	}
+	query := addQueryFlags(cmd)
+	l.Filter = query.shouldPrint
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := query.parseFlags(cmd.Flags(), f.Clock); err != nil {
+			return err
+		}
 		missing, err := filterByName(l, args)
 		if err != nil {
 			return err
 		}
 		items := &v1alpha1.WorkItemList{}
-		if err := l.Print(cmd.Context(), items, func() { slices.SortFunc(items.Items, Compare) }); err != nil {
+		if err := l.Print(cmd.Context(), items, func() { query.sortAndLimit(f, items) }); err != nil {
 			return err
 		}
 		return missing()
@@ -89,7 +104,7 @@ func describeNotices() string {
 	return strings.TrimSuffix(text.String(), "\n")
 }
 
-// filterByName restricts l to the items named in args. After the list is printed, missing returns a NotFound error for
+// filterByName further restricts l to the items named in args. After the list is printed, missing returns a NotFound error for
 // each name that did not match.
 func filterByName(l *resource.Listing, args []string) (missing func() error, err error) {
 	if len(args) == 1 && cmdutil.IsKind(args[0], v1alpha1.KindWorkItem) {
@@ -104,12 +119,13 @@ func filterByName(l *resource.Listing, args []string) (missing func() error, err
 		names[name] = false
 	}
 	if l.ByName = len(names) > 0; l.ByName {
+		isMatch := l.Filter
 		l.Filter = func(obj client.Object) bool {
 			_, named := names[obj.GetName()]
 			if named {
 				names[obj.GetName()] = true
 			}
-			return named
+			return named && isMatch(obj)
 		}
 	}
 	return func() error {
@@ -218,35 +234,4 @@ func formatAcknowledgementExpiry(item *v1alpha1.WorkItem, now time.Time) string 
 		return "never"
 	}
 	return printers.RelativeTime(end, now)
-}
-
-// Compare orders items by urgency: by PhaseRank, then by due time, namespace and name.
-func Compare(a, b v1alpha1.WorkItem) int {
-	return cmp.Or(
-		cmp.Compare(PhaseRank(displayPhase(&a)), PhaseRank(displayPhase(&b))),
-		sortableDueTime(a).Compare(sortableDueTime(b)),
-		cmp.Compare(a.Namespace, b.Namespace),
-		cmp.Compare(a.Name, b.Name),
-	)
-}
-
-// PhaseRank returns the sort order of a phase: overdue, then open, then completed or cancelled.
-func PhaseRank(phase v1alpha1.WorkItemPhase) int {
-	switch phase {
-	case v1alpha1.PhaseOverdue:
-		return 0
-	case v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled:
-		return 2
-	case v1alpha1.PhaseOpen:
-	}
-	return 1
-}
-
-// sortableDueTime returns the due time, or a time in the far future so that undated items sort last.
-func sortableDueTime(item v1alpha1.WorkItem) time.Time {
-	due := item.Spec.DueAt()
-	if due.IsZero() {
-		return time.Unix(1<<40, 0)
-	}
-	return due.Time
 }

@@ -16,10 +16,10 @@
     const below = background(e), ratio = contrast(blend(parseColor(getComputedStyle(e).color), below), below);
     if (ratio < 4.5) problems.push(`contrast ${ratio.toFixed(2)}: ${name(e)}`);
   }
-  for (const e of document.querySelectorAll("a, button, input:not([type=hidden]), textarea, svg[role=img]")) {
+  for (const e of document.querySelectorAll("a, button, input:not([type=hidden]), select, textarea, svg[role=img]")) {
     if (!e.checkVisibility()) continue;
     if (!(e.innerText || e.getAttribute("aria-label") || e.labels?.length)) problems.push(`no accessible name: ${name(e)}`);
-    if (e.matches("a, button, input, textarea")) {
+    if (e.matches("a, button, input, select, textarea")) {
       e.focus();
       if (document.activeElement !== e) problems.push(`not focusable: ${name(e)}`);
       if (e.getBoundingClientRect().height < 16) problems.push(`target too small: ${name(e)}`);

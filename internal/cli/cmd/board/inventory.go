@@ -1,0 +1,83 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+// inventory is all work at one point in time. Requests share it and must not modify it.
+type inventory struct {
+	now time.Time
+	// entries are the items and the next work of each schedule, by urgency. later is the rest of the scheduled work.
+	entries, later []itemquery.Entry
+	// idleSchedules are the schedules that have no entries because they are not creating items.
+	idleSchedules []ui.IdleSchedule
+	// truncations report the schedules that have too much work to list all of it.
+	truncations []string
+}
+
+// loadInventory returns the inventory, which is rebuilt at most once per minRefreshInterval.
+func (b *server) loadInventory() *inventory {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	now := b.Clock.Now()
+	if b.inventory != nil && now.Sub(b.inventory.now) < minRefreshInterval {
+		return b.inventory
+	}
+	objects := b.items.Objects()
+	inv := &inventory{now: now, entries: make([]itemquery.Entry, 0, len(objects))}
+	for _, obj := range objects {
+		if item, ok := obj.(*v1alpha1.WorkItem); ok && !apiutil.IsDigest(item) {
+			inv.entries = append(inv.entries, itemquery.NewEntry(item, now))
+		}
+	}
+	b.addScheduledWork(inv)
+	slices.SortFunc(inv.entries, (&itemquery.Query{}).Compare)
+	b.inventory = inv
+	return inv
+}
+
+// listAll returns the items and all scheduled work.
+func (inv *inventory) listAll() []itemquery.Entry { return slices.Concat(inv.entries, inv.later) }
+
+// count returns the number of entries for which isCounted is true.
+func (inv *inventory) count(isCounted func(itemquery.Entry) bool) (n int) {
+	for _, entry := range inv.entries {
+		if isCounted(entry) {
+			n++
+		}
+	}
+	return n
+}
+
+// summarize returns the heading of the board.
+func (inv *inventory) summarize() string {
+	overdue := inv.count(isOverdue)
+	unacknowledged := inv.count(func(e itemquery.Entry) bool { return isOverdue(e) && !e.IsAcknowledged })
+	switch {
+	case len(inv.entries) == 0:
+		return "No work items"
+	case overdue == 0:
+		return "No overdue items"
+	case unacknowledged == 0:
+		return strconv.Itoa(overdue) + " overdue"
+	}
+	return strconv.Itoa(overdue) + " overdue, " + strconv.Itoa(unacknowledged) + " unacknowledged"
+}
+
+func isOverdue(e itemquery.Entry) bool { return e.Phase == v1alpha1.PhaseOverdue }
+
+func isScheduled(e itemquery.Entry) bool { return e.Phase == itemquery.PhaseScheduled }
+
+func isImportant(e itemquery.Entry) bool {
+	return e.Priority() == v1alpha1.PriorityCritical || e.Priority() == v1alpha1.PriorityHigh
+}

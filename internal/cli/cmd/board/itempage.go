@@ -1,0 +1,170 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	itemcmd "github.com/workitem-operator/workitem-operator/internal/cli/cmd/item"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/diagram"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+// itemPage is the cached page of one item.
+type itemPage struct {
+	mu sync.Mutex
+	// readTime is the time of the last successful read. attemptTime is the time of the last attempt, and err its error.
+	readTime, attemptTime time.Time
+	err                   error
+	// resourceVersion is the version of the item at readTime.
+	resourceVersion string
+	page            ui.Delivery
+	// hasPending is true if the item has a pending notification.
+	hasPending bool
+}
+
+const (
+	// minRefreshInterval is the minimum time for which a page is cached.
+	minRefreshInterval = time.Second
+	// An unchanged item is re-read every pendingRefreshInterval while it has a pending notification, and every
+	// idleRefreshInterval otherwise.
+	pendingRefreshInterval, idleRefreshInterval = 3 * time.Second, 30 * time.Second
+	// readTimeout limits the time for loading one item and its related objects.
+	readTimeout = 10 * time.Second
+)
+
+// overviewLink is the relative link from an item page to the overview.
+const overviewLink = "../../"
+
+// serveItem returns the page of one item and refreshes it if it is stale. It also evicts cached pages that were not
+// refreshed in the last minute.
+func (b *server) serveItem(ctx context.Context, key client.ObjectKey) (int, page) {
+	b.mu.Lock()
+	now := b.Clock.Now()
+	for other, entry := range b.itemPages {
+		if entry.mu.TryLock() { // A locked entry is in use.
+			if now.Sub(entry.attemptTime) > time.Minute {
+				delete(b.itemPages, other)
+			}
+			entry.mu.Unlock()
+		}
+	}
+	entry := b.itemPages[key]
+	if entry == nil {
+		entry = &itemPage{}
+		b.itemPages[key] = entry
+	}
+	b.mu.Unlock()
+
+	entry.mu.Lock()
+	defer entry.mu.Unlock()
+	if b.isStale(entry, key) {
+		// The result is shared with other requests, so the read must not be cancelled with this one.
+		ctx, stop := context.WithTimeout(context.WithoutCancel(ctx), readTimeout)
+		defer stop()
+		entry.err = b.refreshItem(ctx, entry, key)
+		entry.attemptTime = b.Clock.Now()
+	}
+	return b.cachedResponse(entry, key)
+}
+
+// cachedResponse returns the last page that was read for an item, or an error page.
+func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, page) {
+	switch {
+	case entry.err == nil:
+		return http.StatusOK, entry.page
+	case apierrors.IsNotFound(entry.err):
+		return http.StatusNotFound, ui.LiveNotice{
+			Title:   "Work item not found",
+			Message: ui.Sentence{Before: key.String() + " does not exist. It may have been deleted."}, BoardURL: overviewLink,
+		}
+	case entry.readTime.IsZero():
+		message, _ := cmdutil.ClassifyError(entry.err, b.APIServer())
+		return http.StatusBadGateway, ui.LiveNotice{
+			Title:   "Cannot load this work item",
+			Message: ui.Sentence{Before: capitalize(message) + "."}, BoardURL: overviewLink,
+		}
+	}
+	stale := entry.page
+	stale.Warning = b.describeStaleness(entry.readTime, entry.err)
+	return http.StatusOK, stale
+}
+
+// isStale reports whether an item must be read again.
+func (b *server) isStale(entry *itemPage, key client.ObjectKey) bool {
+	if entry.err != nil {
+		return b.Clock.Since(entry.attemptTime) >= pendingRefreshInterval
+	}
+	age := b.Clock.Since(entry.readTime)
+	cached := resource.Lookup[*v1alpha1.WorkItem](b.items, key)
+	changed := cached == nil || cached.ResourceVersion != entry.resourceVersion
+	isPendingDue := entry.hasPending && age >= pendingRefreshInterval
+	isChangeDue := changed && age >= minRefreshInterval
+	return age >= idleRefreshInterval || isPendingDue || isChangeDue
+}
+
+// refreshItem reads an item and rebuilds its page.
+func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.ObjectKey) error {
+	item := &v1alpha1.WorkItem{}
+	if err := b.client.Get(ctx, key, item); err != nil {
+		return err
+	}
+	loader, err := resource.LoadSnapshot(ctx, b.Factory, b.client, item)
+	if err != nil {
+		return err
+	}
+	entry.readTime, entry.resourceVersion = b.Clock.Now(), item.ResourceVersion
+	entry.hasPending = slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return lifecycle.IsPending(in.Phase) })
+	explanation := loader.Explain(ctx)
+	p := ui.Delivery{
+		BoardURL: overviewLink, State: cmp.Or(string(item.Status.Phase), "Not reconciled yet"),
+		IsOverdue: item.Status.Phase == v1alpha1.PhaseOverdue,
+		Title:     item.Spec.Title, Name: key.String(), Facts: b.buildFacts(item), Advice: *diagram.NewAdvice(&explanation.Findings[0]),
+	}
+	p.Description, p.History = item.Spec.Description, buildHistory(item, b.Clock.Now())
+	for _, link := range item.Spec.Links {
+		p.Links = append(p.Links, ui.Link{Title: cmp.Or(strings.TrimSpace(link.Title), link.URL), URL: link.URL})
+	}
+	if at := item.Spec.DueAt(); !at.IsZero() {
+		p.Due, p.RelativeDue = at.Local(), printers.RelativeTime(at, b.Clock.Now())
+	}
+	for _, unread := range loader.Snapshot.Unread {
+		p.ReadErrors = append(p.ReadErrors, "Could not read "+unread.Kind+" objects. "+capitalize(unread.Cause)+".")
+	}
+	var omitted int
+	if p.Steps, p.Processes, omitted = diagram.Build(loader.Snapshot, &explanation); omitted > 0 {
+		p.Omitted = pluralize(omitted, "earlier transition is", "earlier transitions are") + ` not shown. Run "kubectl workitem ` +
+			`timeline" to see the full history.`
+	}
+	entry.page = p
+	return nil
+}
+
+// buildFacts returns the summary fields of an item page, omitting empty ones.
+func (b *server) buildFacts(item *v1alpha1.WorkItem) []ui.Fact {
+	var out []ui.Fact
+	add := func(name, value string) {
+		if value != printers.None && value != "" {
+			out = append(out, ui.Fact{Name: name, Value: value})
+		}
+	}
+	add("Acknowledged by", itemcmd.AcknowledgedBy(item, b.Clock.Now()))
+	add("Assignee", item.Spec.Assignee)
+	add("Priority", string(item.Spec.Priority))
+	return out
+}

@@ -1,0 +1,141 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	itemcmd "github.com/workitem-operator/workitem-operator/internal/cli/cmd/item"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+// pageSize is the number of rows on a page.
+const pageSize = 100
+
+// providerReadTimeout bounds how long an unavailable API server delays the list.
+const providerReadTimeout = 2 * time.Second
+
+// buildList returns the requested page of the matching entries.
+func (b *server) buildList(ctx context.Context, inv *inventory, v *view) *ui.List {
+	entries := inv.entries
+	if v.query.HasDueRange() { // Otherwise a daily schedule would bury all other work.
+		entries = inv.listAll()
+	}
+	entries = v.query.Select(entries)
+	switch {
+	case len(entries) == 0 && v.hasFilters():
+		return &ui.List{Caption: "No items match the filters."}
+	case len(entries) == 0:
+		return &ui.List{Caption: "No overdue items and no upcoming work."}
+	}
+	out := &ui.List{Columns: listColumns(v), Pages: (len(entries) + pageSize - 1) / pageSize}
+	out.Page = min(v.page, out.Pages) // The list may have become shorter while the last page was open.
+	first, end := (out.Page-1)*pageSize, min(out.Page*pageSize, len(entries))
+	out.Caption = pluralize(len(entries), "item", "items")
+	if out.Pages > 1 {
+		out.Caption = fmt.Sprintf("%d to %d of %s", first+1, end, out.Caption)
+	}
+	linkPage := func(n int) string { return v.buildURL(listPath, map[string]string{paramPage: strconv.Itoa(n)}) }
+	if out.Page > 1 {
+		out.FirstURL, out.PreviousURL = linkPage(1), linkPage(out.Page-1)
+	}
+	if out.Page < out.Pages {
+		out.NextURL, out.LastURL = linkPage(out.Page+1), linkPage(out.Pages)
+	}
+	b.mu.Lock() // For the forecaster.
+	defer b.mu.Unlock()
+	ctx, stop := context.WithTimeout(ctx, providerReadTimeout)
+	defer stop()
+	for _, entry := range entries[first:end] {
+		out.Rows = append(out.Rows, b.buildRow(ctx, entry, inv.now))
+	}
+	return out
+}
+
+// listColumns returns the column headings. The link of the sorted column reverses the order.
+func listColumns(v *view) []ui.Column {
+	buildColumn := func(label string, key itemquery.SortKey) ui.Column {
+		column, next := ui.Column{Label: label}, string(key)
+		switch {
+		case key != cmp.Or(v.query.SortBy, itemquery.SortByUrgency):
+		case v.query.IsDescending:
+			column.Order = "descending"
+		default:
+			column.Order, next = "ascending", "-"+next
+		}
+		column.URL = v.buildURL(listPath, map[string]string{itemquery.ParamSortBy: next})
+		return column
+	}
+	return []ui.Column{
+		buildColumn("Item", itemquery.SortByTitle), buildColumn("Status", itemquery.SortByUrgency),
+		buildColumn("Priority", itemquery.SortByPriority), buildColumn("Due", itemquery.SortByDue),
+		buildColumn("Assignee", itemquery.SortByAssignee), {Label: "Notifications"},
+	}
+}
+
+func (b *server) buildRow(ctx context.Context, entry itemquery.Entry, now time.Time) ui.Row {
+	item := entry.Item
+	out := ui.Row{
+		Title: item.Spec.Title, Phase: string(entry.Phase), IsOverdue: isOverdue(entry), DueTime: entry.Due.Local(),
+		Priority: string(entry.Priority()), IsImportant: isImportant(entry), Assignee: item.Spec.Assignee,
+	}
+	if isScheduled(entry) {
+		out.Name = "From schedule " + b.formatName(item.Namespace, item.Labels[v1alpha1.LabelSchedule])
+		if each := item.Labels[v1alpha1.LabelEntry]; each != "" {
+			out.Name += ", for " + each
+		}
+		out.Due, out.DeliveryStatus = printers.RelativeTime(&metav1.Time{Time: entry.Due}, now), "Item not created yet"
+		return out
+	}
+	out.Link, out.Name = "items/"+item.Namespace+"/"+item.Name, b.formatName(item.Namespace, item.Name)
+	if entry.Due.IsZero() {
+		out.Due = "No due time"
+	} else if lifecycle.IsActive(item) {
+		out.Due = itemcmd.FormatDue(item, now)
+	}
+	if entry.IsAcknowledged {
+		out.AcknowledgedBy = itemcmd.AcknowledgedBy(item, now)
+	}
+	b.Warn("the next reminder may ignore quiet hours", b.forecaster.Load(ctx, b.client, item, now))
+	if next := b.forecaster.Next(item, now); itemcmd.TransitionLabels[next.Transition] != "" {
+		out.Next = "Next " + itemcmd.TransitionLabels[next.Transition] + " " + printers.RelativeTime(&metav1.Time{Time: next.At}, now)
+	}
+	out.DeliveryStatus, out.HasProblem = b.describeDelivery(item)
+	return out
+}
+
+// problemNotices are the delivery states that are highlighted as problems.
+var problemNotices = []diagnosis.Notice{
+	diagnosis.NoticeDeadLettered, diagnosis.NoticeHeld, diagnosis.NoticeSuspended, diagnosis.NoticeWaiting, diagnosis.NoticeRetrying,
+}
+
+// describeDelivery summarizes the notifications of an item.
+func (b *server) describeDelivery(item *v1alpha1.WorkItem) (status string, hasProblem bool) {
+	notice := diagnosis.Notified(item, func(name string) *v1alpha1.NotificationOutbox {
+		return resource.Lookup[*v1alpha1.NotificationOutbox](b.outboxes, client.ObjectKey{Namespace: item.Namespace, Name: name})
+	})
+	for _, n := range diagnosis.Notices {
+		if n.Notice == notice && notice != diagnosis.NoticeNotDue {
+			status = capitalize(n.Means)
+		}
+	}
+	if notice == diagnosis.NoticeNobody && lifecycle.IsActive(item) {
+		status = "No providers to notify"
+	}
+	return status, slices.Contains(problemNotices, notice)
+}

@@ -1,0 +1,192 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board_test
+
+import (
+	"context"
+	"errors"
+	"html"
+	"net/http"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/board"
+	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// assertPage checks that the page at a path has the given number of rows, and texts in order.
+func assertPage(t *testing.T, b *board.Server, path string, rows int, texts ...string) string {
+	t.Helper()
+	_, page := fetchPage(t, b, http.MethodGet, address+path)
+	if got := strings.Count(page, `<th scope="row"`); got != rows {
+		t.Errorf("%q has %d rows, want %d", path, got, rows)
+	}
+	assertContainsInOrder(t, page, texts...)
+	return page
+}
+
+// findLink returns the path of the link with the given text.
+func findLink(t *testing.T, page, text string) string {
+	t.Helper()
+	found := regexp.MustCompile(`href="\./([^"]*)"[^>]*>` + text + `</a>`).FindStringSubmatch(page)
+	if found == nil {
+		t.Fatalf("the page has no link %q", text)
+	}
+	return html.UnescapeString(found[1])
+}
+
+func TestBoard_ReportsWhatTheFiltersHide(t *testing.T) {
+	t.Parallel()
+	b := newBoard(t, interceptor.Funcs{}, append(sampleItems(), wrappers.MakeWorkItem("undated", "ops").Obj())...)
+	page := assertPage(t, b, "?search=very", 1, "2 overdue", `value="very"`, "The filters hide 1 overdue item.", "d-very-late")
+	if page = assertPage(t, b, findLink(t, page, "Show all overdue items"), 2); strings.Contains(page, "filters hide") {
+		t.Error("the page of all overdue items reports hidden ones")
+	}
+	page = assertPage(t, b, "?search=done", 0, "No items match the filters.", "Not listed: 1 completed or cancelled item.")
+	assertPage(t, b, findLink(t, page, "Show finished items"), 1, "a-done", "Completed")
+	assertPage(t, b, findLink(t, page, "Clear filters"), 5, "b-later", "undated", "No due time")
+	assertPage(t, b, "?assignee=adda", 0, "The filters hide 2 overdue items.", "No item is assigned to “adda”")
+	assertPage(t, b, "months", 15, "Not counted: 1 item without a due time.")
+	assertPage(t, b, "?page=9", 5, "d-very-late")
+}
+
+func TestBoard_FormKeepsEveryFilterOfTheURL(t *testing.T) {
+	t.Parallel()
+	b := newBoard(t, interceptor.Funcs{}, sampleItems()...)
+	assertPage(t, b, "?phase=open&phase=overdue&priority=normal&due-from=2026-12-01&due-to=1h&sort-by=-due", 3,
+		`<option value="open,overdue" selected>`, `<option value="Normal" selected>`, `type="date" name="due-from" value="2026-12-01"`,
+		`type="text" name="due-to" value="1h"`, `type="hidden" name="sort-by" value="-due"`, `aria-sort="descending"`, "e-soon", "c-late")
+}
+
+func TestBoard_RejectsInvalidFilters(t *testing.T) {
+	t.Parallel()
+	b := newBoard(t, interceptor.Funcs{}, sampleItems()...)
+	for path, want := range map[string]string{
+		"?phase=overdeu": "Invalid phase value", "?due-to=soon": `value="soon" aria-invalid="true"`, "?page=0": "Invalid page value",
+		"?sort-by=size": "Invalid sort-by value", "months?priority=urgent": "Invalid priority value", "?search=100%": "The URL is malformed",
+	} {
+		if status, _ := fetchPage(t, b, http.MethodGet, address+path); status != http.StatusBadRequest {
+			t.Errorf("%s: got status %d", path, status)
+		}
+		assertPage(t, b, path, 0, "2 overdue", want)
+	}
+}
+
+// A reload would discard what the user is typing.
+func TestBoard_ReloadsWithoutJavaScriptOnlyOnRequest(t *testing.T) {
+	t.Parallel()
+	const reload = `http-equiv="refresh"`
+	b := newBoard(t, interceptor.Funcs{}, sampleItems()...)
+	still := assertPage(t, b, "?search=late", 3)
+	reloading := assertPage(t, b, findLink(t, still, "Reload every 10 seconds"), 3)
+	if strings.Contains(still, reload) || !strings.Contains(reloading, reload) || findLink(t, reloading, "Stop reloading") != "?search=late" {
+		t.Error("the link does not toggle the reload")
+	}
+	if !strings.Contains(assertPage(t, b, "items/ops/c-late", 0), reload) {
+		t.Error("the page of an item does not reload")
+	}
+}
+
+// makeSchedule returns a schedule that the planner has reconciled.
+func makeSchedule(name, cron string) *v1alpha1.WorkItemSchedule {
+	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: "ops"}}
+	s.Spec.Schedule, s.Spec.Template.Spec.Title = cron, "Title of "+name
+	s.Status = v1alpha1.WorkItemScheduleStatus{
+		ObservedGeneration: 1, ObservedSchedule: cron + " UTC", StartTime: clitest.MetaTime(clitest.Now),
+		Conditions: []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue}},
+	}
+	return s
+}
+
+func TestBoard_ShowsScheduledWorkThatHasNoItem(t *testing.T) {
+	t.Parallel()
+	s := makeSchedule("patch", "0 12 15 * *")
+	s.Spec.Each = []v1alpha1.ScheduledFor{{Name: "db", Assignee: "ada"}, {Name: "web"}}
+	created := recurrence.NewItem(s, s.Spec.Each[0], time.Date(2026, 12, 15, 12, 0, 0, 0, time.UTC))
+	b := newBoard(t, interceptor.Funcs{}, s, created)
+
+	assertPage(t, b, "", 3, "items/ops/"+created.Name, "From schedule patch, for web", "Scheduled", "2026-12-15T12:00:00Z",
+		"From schedule patch, for db", "2027-01-15T12:00:00Z", "Only the next work of each schedule is listed.")
+	months := assertPage(t, b, "months", 15, "December 2026", "<td>2</td><td>0</td><td>1</td>", "December 2027", "<td>2</td><td>0</td><td>2</td>",
+		"Later", "<td>0</td>", "Scheduled work after December 2027 is omitted")
+	assertPage(t, b, findLink(t, months, "December 2026"), 2)
+	assertPage(t, b, findLink(t, months, "March 2027"), 2, "2027-03-15T12:00:00Z")
+	assertPage(t, b, findLink(t, assertPage(t, b, "months?assignee=ada", 15), "March 2027"), 1, "for db")
+}
+
+func TestBoard_DoesNotForecastIdleSchedules(t *testing.T) {
+	t.Parallel()
+	suspended, refused, unseen, digest := makeSchedule("d-paused", "@daily"), makeSchedule("b-refused", "@daily"),
+		makeSchedule("c-unseen", "@daily"), makeSchedule("summary", "@daily")
+	suspended.Spec.Suspend, unseen.Status, digest.Spec.Digest = true, v1alpha1.WorkItemScheduleStatus{}, &v1alpha1.Digest{Within: "30d"}
+	refused.Status.Conditions[0].Status, refused.Status.Conditions[0].Message = metav1.ConditionFalse, "quota exceeded"
+	b := newBoard(t, interceptor.Funcs{}, suspended, refused, unseen, digest, makeSchedule("a-invalid", "61 * * * *"))
+	page := assertPage(t, b, "?due-from=now", 0, "3 schedules are not creating their items.", "Title of a-invalid", "Stalled", "61",
+		"Title of b-refused", "Stalled", "quota exceeded", "Title of c-unseen", "Not reconciled yet", "Title of d-paused", "Suspended")
+	if strings.Contains(page, "Title of summary") {
+		t.Error("the board shows a digest schedule")
+	}
+}
+
+func TestBoard_BoundsTheForecastOfAFrequentSchedule(t *testing.T) {
+	t.Parallel()
+	b := newBoard(t, interceptor.Funcs{}, makeSchedule("tick", "* * * * *"))
+	assertPage(t, b, "months", 15, "December 2026", "<td>2000</td>", "The schedule tick has too many due times", "2026-12-02T18:21:00Z")
+}
+
+func TestBoard_AppliesTheSelectorToTheItemsOfSchedules(t *testing.T) {
+	t.Parallel()
+	ours, theirs := makeSchedule("ours", "@daily"), makeSchedule("theirs", "@daily")
+	theirs.Labels = map[string]string{"team": "sre"}
+	ours.Spec.Template.Metadata.Labels = map[string]v1alpha1.LabelValue{"team": "sre"}
+	b := openBoard(t, clitest.NewShell(t, interceptor.Funcs{}, ours, theirs).Client, labels.SelectorFromSet(theirs.Labels))
+	assertPage(t, b, "", 1, "From schedule ours")
+}
+
+func TestBoard_WorksWithoutSchedules(t *testing.T) {
+	t.Parallel()
+	for want, cause := range map[string]error{
+		"does not have the required CRD": &meta.NoKindMatchError{GroupKind: schema.GroupKind{Kind: "WorkItemSchedule"}},
+		"lack permission to list workitemschedules": apierrors.NewForbidden(schema.GroupResource{}, "",
+			errors.New(`User "ada" cannot list resource "workitemschedules" in API group "workitem.dev" in the namespace "ops"`)),
+	} {
+		b := newBoard(t, interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
+			if _, ok := list.(*v1alpha1.WorkItemScheduleList); ok {
+				return cause
+			}
+			return c.List(ctx, list, opts...)
+		}}, sampleItems()...)
+		assertPage(t, b, "", 4, "The upcoming work of schedules may be missing", want)
+	}
+}
+
+func TestBoard_ItemPageShowsDescriptionLinksAndHistory(t *testing.T) {
+	t.Parallel()
+	item := clitest.MakeAcknowledgedItem("ada", func(*v1alpha1.Acknowledgement) {})
+	item.Spec.Description, item.Spec.Links = "First <b>\nSecond", []v1alpha1.Link{{URL: "https://wiki.example.com/certs"}}
+	at := func(hours time.Duration) *metav1.Time { return clitest.MetaTime(clitest.Now.Add(-hours * time.Hour)) }
+	item.Status.History = &v1alpha1.History{
+		DroppedActions: 3, Observed: v1alpha1.ObservedSpec{DueTime: item.Spec.DueTime},
+		Actions: []v1alpha1.ActionRecord{{Type: v1alpha1.ActionSnoozed, By: "ben", Note: "on leave", Time: at(9), Until: at(5), DueTime: at(10)}},
+		Deliveries: []v1alpha1.DeliveryRecord{
+			{Transition: v1alpha1.TransitionOverdue, ProviderName: "mail", Recipient: "ada@example.com", Result: v1alpha1.NotificationSent, Time: at(1)},
+		},
+	}
+	assertPage(t, newBoard(t, interceptor.Funcs{}, item), "items/ops/x", 0,
+		"First &lt;b&gt;<br>Second", `href="https://wiki.example.com/certs"`, "<h2>History</h2>", "Acknowledged by ada", "waiting",
+		"Overdue notification to mail (ada@example.com): sent", "Snoozed until", "by ben", "on leave", "for the deadline", "3 older records were dropped")
+}

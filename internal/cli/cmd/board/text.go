@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"strconv"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+)
+
+// describeStaleness reports when the data on a page was last current, and why it cannot be refreshed.
+func (b *server) describeStaleness(since time.Time, cause error) string {
+	at := &metav1.Time{Time: since}
+	message, _ := cmdutil.ClassifyError(cause, b.APIServer())
+	return "This page is out of date. It was last updated at " + since.UTC().Format(time.RFC3339) + ", " +
+		printers.RelativeTime(at, b.Clock.Now()) + ". " + capitalize(message) + "."
+}
+
+func capitalize(text string) string {
+	if text == "" {
+		return ""
+	}
+	return strings.ToUpper(text[:1]) + text[1:]
+}
+
+// pluralize returns n followed by the singular or plural phrase.
+func pluralize(n int, singular, plural string) string {
+	if n == 1 {
+		return "1 " + singular
+	}
+	return strconv.Itoa(n) + " " + plural
+}
+
+// formatName returns the name of an object, with its namespace if the board shows several.
+func (b *server) formatName(namespace, name string) string {
+	if b.allNamespaces {
+		return namespace + "/" + name
+	}
+	return name
+}

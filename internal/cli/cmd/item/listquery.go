@@ -1,0 +1,137 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
+)
+
+// listQuery applies the filter, sort and limit flags of "list".
+type listQuery struct {
+	query itemquery.Query
+	clock clock.PassiveClock
+	limit uint
+	// matched holds the items that matched when they were last seen.
+	matched map[client.ObjectKey]bool
+	// isAssigneeKnown is set once an item has passed the assignee filter.
+	isAssigneeKnown bool
+}
+
+func addQueryFlags(cmd *cobra.Command) *listQuery {
+	q, flags := &listQuery{matched: map[client.ObjectKey]bool{}}, cmd.Flags()
+	flags.String(itemquery.ParamSearch, "", "filter by `words` that must all occur in the name, title, description or assignee")
+	flags.StringSlice(itemquery.ParamPhase, nil, "filter by `phases`: "+itemquery.FormatChoices(itemquery.ItemPhases))
+	flags.StringSlice(itemquery.ParamPriority, nil, "filter by `priorities`: "+itemquery.FormatChoices(itemquery.Priorities))
+	flags.String(itemquery.ParamAssignee, "", "filter by assignee `name`; none selects unassigned items")
+	flags.Bool(itemquery.ParamAcknowledged, false, "list only acknowledged items; --acknowledged=false lists the others")
+	flags.String(itemquery.ParamDueFrom, "", "list items due at or after this `time`, such as 2027-03-01, today, now or -7d")
+	flags.String(itemquery.ParamDueTo, "", "list items due at or before this `time`, such as 2027-03-31 or 30d; a date includes the whole day")
+	flags.String(itemquery.ParamSortBy, "", "sort by `key`: "+itemquery.FormatChoices(itemquery.SortKeys)+"; a leading - reverses the order")
+	flags.UintVar(&q.limit, "limit", 0, "list at most this `number` of items, after sorting; 0 lists all")
+	completeChoices(cmd, itemquery.ParamPhase, itemquery.ItemPhases)
+	completeChoices(cmd, itemquery.ParamPriority, itemquery.Priorities)
+	completeChoices(cmd, itemquery.ParamSortBy, itemquery.SortKeys)
+	return q
+}
+
+func completeChoices[T ~string](cmd *cobra.Command, flag string, choices []T) {
+	names := make([]string, len(choices))
+	for i, choice := range choices {
+		names[i] = string(choice)
+	}
+	// This fails only if the flag does not exist.
+	_ = cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(names, cobra.ShellCompDirectiveNoFileComp))
+}
+
+// parseFlags builds the query, or returns a usage error.
+func (q *listQuery) parseFlags(flags *pflag.FlagSet, clk clock.PassiveClock) error {
+	if isWatching, _ := flags.GetBool("watch"); isWatching && q.limit > 0 {
+		return cmdutil.UsageErrorf("--limit cannot be combined with --watch, which prints every change; use a filter instead")
+	}
+	params := map[string][]string{}
+	for _, name := range append(slices.Clone(itemquery.FilterParams), itemquery.ParamSortBy) {
+		flag := flags.Lookup(name)
+		if !flag.Changed {
+			continue
+		}
+		params[name] = []string{flag.Value.String()}
+		if list, ok := flag.Value.(pflag.SliceValue); ok {
+			params[name] = list.GetSlice()
+		}
+		if strings.TrimSpace(strings.Join(params[name], "")) == "" {
+			return cmdutil.UsageErrorf("--%s is empty; specify a value or omit the flag", name)
+		}
+	}
+	var err error
+	q.clock = clk
+	q.query, err = itemquery.Parse(params, itemquery.ItemPhases, clk.Now())
+	if invalid, ok := errors.AsType[*itemquery.ValueError](err); ok {
+		return cmdutil.UsageErrorf("invalid --%s value %q: %s", invalid.Param, invalid.Value, invalid.Remedy)
+	}
+	return err
+}
+
+// shouldPrint reports whether an item matches or has just stopped matching. As with a label selector, a watch prints
+// that last change, or a completed item would still appear overdue.
+func (q *listQuery) shouldPrint(obj client.Object) bool {
+	item, ok := obj.(*v1alpha1.WorkItem)
+	if !ok {
+		return false
+	}
+	key, entry := client.ObjectKeyFromObject(item), itemquery.NewEntry(item, q.clock.Now())
+	q.isAssigneeKnown = q.isAssigneeKnown || q.query.HasAssignee(entry)
+	if q.query.IsMatch(entry) {
+		q.matched[key] = true
+		return true
+	}
+	wasMatch := q.matched[key]
+	delete(q.matched, key)
+	return wasMatch
+}
+
+// sortAndLimit orders and shortens the filtered list, and reports why it may be shorter than the user expects.
+func (q *listQuery) sortAndLimit(f *cmdutil.Factory, list *v1alpha1.WorkItemList) {
+	entries := make([]itemquery.Entry, len(list.Items))
+	for i := range list.Items {
+		entries[i] = itemquery.NewEntry(&list.Items[i], q.clock.Now())
+	}
+	if q.query.SortBy == "" {
+		slices.SortFunc(entries, compareByPhaseAndDue)
+	} else {
+		slices.SortFunc(entries, q.query.Compare)
+	}
+	if q.limit > 0 && uint(len(entries)) > q.limit {
+		fmt.Fprintf(f.MessageWriter(), "Showing %d of %d items because of --limit.\n", q.limit, len(entries))
+		entries = entries[:q.limit]
+	}
+	list.Items = make([]v1alpha1.WorkItem, len(entries))
+	for i, entry := range entries {
+		list.Items[i] = *entry.Item
+	}
+	// Assignees are free text, so a misspelled one cannot be told apart from one who has no items.
+	if assignee := q.query.Assignee; assignee != nil && *assignee != "" && !q.isAssigneeKnown {
+		fmt.Fprintf(f.MessageWriter(), "Warning: no item is assigned to %q; check the spelling, or use --search for part of a name\n", *assignee)
+	}
+}
+
+// compareByPhaseAndDue is the default order: by the phase that the table shows, then by due time, namespace and name.
+func compareByPhaseAndDue(a, b itemquery.Entry) int {
+	return cmp.Or(
+		itemquery.RankPhase(displayPhase(a.Item))-itemquery.RankPhase(displayPhase(b.Item)), itemquery.CompareDue(a, b),
+		strings.Compare(a.Item.Namespace, b.Item.Namespace), strings.Compare(a.Item.Name, b.Item.Name),
+	)
+}

@@ -1,0 +1,113 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package itemquery searches, filters and sorts WorkItems for "kubectl workitem list" and the board.
+//
+// Its functions are pure: they take objects and the current time, and never modify the objects.
+package itemquery
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// PhaseScheduled is the phase of an entry for work whose item a schedule has not created yet.
+const PhaseScheduled v1alpha1.WorkItemPhase = "Scheduled"
+
+// ItemPhases are the phases of existing items, and Priorities their priorities. Both start with the most urgent.
+var (
+	ItemPhases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseOverdue, v1alpha1.PhaseOpen, v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled}
+	Priorities = []v1alpha1.WorkItemPriority{v1alpha1.PriorityCritical, v1alpha1.PriorityHigh, v1alpha1.PriorityNormal, v1alpha1.PriorityLow}
+)
+
+// Entry is an item with the state that queries use, which is computed once instead of for each comparison.
+type Entry struct {
+	Item  *v1alpha1.WorkItem
+	Phase v1alpha1.WorkItemPhase
+	// Due is the due time or the end of a snooze, or zero if there is none.
+	Due            time.Time
+	IsAcknowledged bool
+}
+
+// NewEntry evaluates an item at now. The phase does not come from the status, so that a filter for overdue items also
+// finds them while the operator is down. A digest is not a task, and counts as open while it is being sent.
+func NewEntry(item *v1alpha1.WorkItem, now time.Time) Entry {
+	d := lifecycle.Evaluate(item, nil, now)
+	if d.Phase == v1alpha1.PhaseOverdue && apiutil.IsDigest(item) {
+		d.Phase = v1alpha1.PhaseOpen
+	}
+	return Entry{Item: item, Phase: d.Phase, Due: apiutil.TimeOf(item.Spec.DueAt()), IsAcknowledged: d.IsAcknowledged}
+}
+
+// Priority returns the item's priority, or the default for an item that the API server has not defaulted.
+func (e Entry) Priority() v1alpha1.WorkItemPriority {
+	return cmp.Or(e.Item.Spec.Priority, v1alpha1.PriorityNormal)
+}
+
+// Query selects and orders entries. An entry must pass every filter that is set. The zero value selects all entries,
+// by urgency.
+type Query struct {
+	// Words are lowercase. Each must occur in the name, title, description or assignee.
+	Words      []string
+	Phases     []v1alpha1.WorkItemPhase
+	Priorities []v1alpha1.WorkItemPriority
+	// Assignee points to the empty string to select unassigned items.
+	Assignee     *string
+	Acknowledged *bool
+	// DueFrom and DueTo are inclusive. If either is set, items without a due time do not match.
+	DueFrom, DueTo time.Time
+
+	SortBy       SortKey
+	IsDescending bool
+}
+
+// Select returns the matching entries in order, as a new slice.
+func (q *Query) Select(entries []Entry) []Entry {
+	selected := slices.DeleteFunc(slices.Clone(entries), func(e Entry) bool { return !q.IsMatch(e) })
+	slices.SortFunc(selected, q.Compare)
+	return selected
+}
+
+// IsMatch reports whether an entry passes all filters.
+func (q *Query) IsMatch(e Entry) bool {
+	hasPhase := len(q.Phases) == 0 || slices.Contains(q.Phases, e.Phase)
+	hasPriority := len(q.Priorities) == 0 || slices.Contains(q.Priorities, e.Priority())
+	hasAcknowledgement := q.Acknowledged == nil || *q.Acknowledged == e.IsAcknowledged
+	return hasPhase && hasPriority && hasAcknowledgement && q.HasAssignee(e) && q.isInDueRange(e.Due) && q.hasWords(e.Item)
+}
+
+// HasAssignee reports whether an entry passes the assignee filter.
+func (q *Query) HasAssignee(e Entry) bool {
+	return q.Assignee == nil || apiutil.IsSameAssignee(*q.Assignee, e.Item.Spec.Assignee)
+}
+
+// HasDueRange reports whether the query filters by due time.
+func (q *Query) HasDueRange() bool { return !q.DueFrom.IsZero() || !q.DueTo.IsZero() }
+
+func (q *Query) isInDueRange(due time.Time) bool {
+	if due.IsZero() {
+		return !q.HasDueRange()
+	}
+	return !due.Before(q.DueFrom) && (q.DueTo.IsZero() || !due.After(q.DueTo))
+}
+
+func (q *Query) hasWords(item *v1alpha1.WorkItem) bool {
+	if len(q.Words) == 0 {
+		return true
+	}
+	text := strings.ToLower(item.Name + " " + item.Spec.Title + " " + item.Spec.Assignee + " " + item.Spec.Description)
+	for _, word := range q.Words {
+		// Without the slash, a word that is part of the namespace would match every item in it.
+		isQualifiedName := strings.Contains(word, "/") && strings.HasPrefix(item.Namespace+"/"+item.Name, word)
+		if !isQualifiedName && !strings.Contains(text, word) {
+			return false
+		}
+	}
+	return true
+}

@@ -17,6 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/provider"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/schedule"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/source"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/validate"
 	versioncmd "github.com/workitem-operator/workitem-operator/internal/cli/cmd/version"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/version"
@@ -88,6 +89,7 @@ The plugin uses your kubeconfig and accepts kubectl's global flags, such as --na
 		item.NewAssignCommand(f),
 		export.NewCommand(f),
 		board.NewCommand(f),
+		validate.NewCommand(f),
 	)
 	addGroup(root, "configuration", "Provider, Schedule and Source Commands:",
 		provider.NewCommand(f),

@@ -154,10 +154,13 @@ func (k kind) url(parts ...string) string {
 // dryRun holds the query parameters of a server-side dry run.
 var dryRun = map[string]string{"dryRun": "All"}
 
-// create posts body unchanged, with strict field validation.
+// create posts body unchanged, with strict field validation. It also requires `kubectl workitem validate` to agree with
+// the API server, so that every manifest in these tests covers both.
 func (k kind) create(t *testing.T, body []byte, params map[string]string) ([]byte, error) {
 	t.Helper()
-	return send(t, "POST", k.url(), "application/json", body, params)
+	response, err := send(t, "POST", k.url(), "application/json", body, params)
+	checkOfflineResult(t, body, err)
+	return response, err
 }
 
 // mustCreate creates an object and returns the response and the object's name. The object is deleted when the test

@@ -87,6 +87,9 @@ func TestManifestsInTheDocsAreAccepted(t *testing.T) {
 				if err := dryRunManifest(t, mapper, document); err != nil {
 					t.Errorf("%s#%s: %v", name, block.Section, err)
 				}
+				for _, found := range validateOffline(t, document) {
+					t.Errorf("%s#%s: kubectl workitem validate reports %+v", name, block.Section, found)
+				}
 			}
 		}
 	}

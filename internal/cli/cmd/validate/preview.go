@@ -1,0 +1,174 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package validate
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/cli-runtime/pkg/printers"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
+)
+
+// preview lists the earliest notifications that the objects send if they are created now and no user responds.
+type preview struct {
+	Notifications []notification `json:"notifications"`
+	// Omitted counts the notifications beyond the limit.
+	Omitted int `json:"omitted"`
+}
+
+type notification struct {
+	Time            time.Time           `json:"time"`
+	Namespace       string              `json:"namespace,omitempty"`
+	Item            string              `json:"item"`
+	DueTime         time.Time           `json:"dueTime"`
+	Transition      v1alpha1.Transition `json:"transition"`
+	EscalationLevel int32               `json:"escalationLevel,omitempty"`
+	Provider        string              `json:"provider"`
+	IsDigest        bool                `json:"digest,omitempty"`
+	// RepeatEvery is set on the first repeat, which stands for all of them.
+	RepeatEvery string `json:"repeatEvery,omitempty"`
+	Note        string `json:"note,omitempty"`
+}
+
+func (v *validator) buildPreview(limit, dueTimes int) *preview {
+	p := &preview{Notifications: []notification{}}
+	add := func(item *v1alpha1.WorkItem, created time.Time) {
+		if p.Notifications = append(p.Notifications, v.forecastItem(item, created)...); len(p.Notifications)/2 > limit {
+			p.keepEarliest(limit)
+		}
+	}
+	for _, item := range v.items {
+		add(item, v.now)
+	}
+	for _, s := range v.schedules {
+		// checkSchedule has reported the errors.
+		rule, _ := recurrence.ParseSpec(&s.Spec)
+		lead, _ := recurrence.LeadTime(&s.Spec.Template.Spec)
+		for i, due := 0, rule.Next(v.now); i < dueTimes && !due.IsZero(); i, due = i+1, rule.Next(due) {
+			for _, entry := range recurrence.Entries(s) {
+				item := recurrence.NewItem(s, entry, due)
+				if s.Spec.Digest != nil {
+					recurrence.FillDigest(item, digest.Summary{}, due)
+				}
+				add(item, datetime.Later(v.now, due.Add(-lead)))
+			}
+		}
+	}
+	p.keepEarliest(limit)
+	return p
+}
+
+func (p *preview) keepEarliest(limit int) {
+	slices.SortStableFunc(p.Notifications, func(a, b notification) int { return a.Time.Compare(b.Time) })
+	if excess := len(p.Notifications) - limit; excess > 0 {
+		p.Notifications, p.Omitted = p.Notifications[:limit], p.Omitted+excess
+	}
+}
+
+// forecastItem returns the notifications of an item that is created at the given time. It modifies the item.
+func (v *validator) forecastItem(item *v1alpha1.WorkItem, created time.Time) (out []notification) {
+	capabilities, quiet, notes := lifecycle.Providers{}, map[string]*v1alpha1.QuietHours{}, map[string]string{}
+	for _, name := range lifecycle.ProviderNames(item) {
+		if p, _ := v.providers.find(apiutil.ProviderKey(item.Namespace, name)); p != nil {
+			capabilities[name], quiet[name] = provider.CapabilitiesOf(p), p.Spec.Quiet
+			if p.Spec.Suspend {
+				notes[name] = "provider suspended"
+			}
+		}
+	}
+	item.CreationTimestamp, item.Generation, item.UID = metav1.NewTime(created), 1, ""
+	all := forecastIntents(item, capabilities, created)
+	item.Status.Notifications = all
+	for i := range all {
+		in := &all[i]
+		at, isSent := outbox.ForecastSendTime(item, in, quiet)
+		committed := slices.DeleteFunc(slices.Clone(all), func(other v1alpha1.Intent) bool { return other.TransitionTime.After(at) })
+		isDelayed := at.After(in.TransitionTime.Time)
+		if !isSent || (isDelayed && intent.IsReplaced(committed, in)) {
+			continue
+		}
+		n := notification{
+			Time: at.In(v.now.Location()), Namespace: item.Namespace, Item: cmp.Or(item.Name, item.GenerateName),
+			DueTime: item.Spec.DueAt().In(v.now.Location()), Transition: in.Transition, EscalationLevel: in.EscalationLevel,
+			Provider: in.ProviderName, IsDigest: apiutil.IsDigest(item), Note: notes[in.ProviderName],
+		}
+		if in.Transition == v1alpha1.TransitionRepeated {
+			n.RepeatEvery = item.Spec.RepeatEvery
+		}
+		if isDelayed {
+			n.Note = cmp.Or(n.Note, "after quiet hours")
+		} else if at.Equal(v.now) {
+			n.Note = cmp.Or(n.Note, "when applied")
+		}
+		out = append(out, n)
+	}
+	return out
+}
+
+// forecastIntents returns the intents that the controller commits for a new item, in order.
+func forecastIntents(item *v1alpha1.WorkItem, providers lifecycle.Providers, created time.Time) (all []v1alpha1.Intent) {
+	add := func(firing lifecycle.Firing, at time.Time) {
+		for _, target := range firing.Notify {
+			all = append(all, v1alpha1.Intent{
+				OutboxName: strconv.Itoa(len(all)), Transition: firing.Transition, EscalationLevel: firing.Level, Occurrence: 1,
+				ProviderName: target.ProviderName, TransitionTime: &metav1.Time{Time: at},
+			})
+		}
+	}
+	for _, firing := range lifecycle.Evaluate(item, providers, created).Fired { // Forecast omits what is due already.
+		add(firing, created)
+	}
+	for next := range lifecycle.Forecast(item, providers, created) {
+		add(next.Firing, next.At)
+	}
+	return all
+}
+
+func (p *preview) printText(f *cmdutil.Factory) error {
+	if len(p.Notifications) == 0 {
+		fmt.Fprintln(f.ResultWriter(), "\nThe valid items and schedules send no notifications.")
+		return nil
+	}
+	fmt.Fprintln(f.Out)
+	w := printers.GetNewTabWriter(f.Out)
+	fmt.Fprintln(w, "TIME\tITEM\tNOTIFICATION\tPROVIDER")
+	for _, n := range p.Notifications {
+		what, to := string(n.Transition), n.Provider
+		if n.IsDigest {
+			what = "Digest"
+		}
+		if n.EscalationLevel > 0 {
+			what += fmt.Sprintf(" (step %d)", n.EscalationLevel)
+		}
+		if n.RepeatEvery != "" {
+			what += " (every " + n.RepeatEvery + ")"
+		}
+		if n.Note != "" {
+			to += " (" + n.Note + ")"
+		}
+		fmt.Fprintf(w, "%s\t%s\t%s\t%s\n", n.Time.Format(time.RFC3339), qualifyName(n.Namespace, n.Item), what, to)
+	}
+	if err := w.Flush(); err != nil {
+		return err
+	}
+	if p.Omitted > 0 {
+		f.Notef("the preview omits %s; raise --preview-limit to see more", formatCount(p.Omitted, "later notification"))
+	}
+	return nil
+}

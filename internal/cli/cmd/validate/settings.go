@@ -1,0 +1,185 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package validate
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
+	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
+)
+
+// checkSettings runs the controllers' checks on an object that the API server accepts.
+func (v *validator) checkSettings(o object, stored *unstructured.Unstructured) {
+	stored.SetCreationTimestamp(metav1.NewTime(v.now))
+	var err error
+	switch o.id.Kind {
+	case v1alpha1.KindWorkItem:
+		err = decodeAndCheck(o, stored, v.checkItem)
+	case v1alpha1.KindWorkItemSchedule:
+		err = decodeAndCheck(o, stored, v.checkSchedule)
+	case v1alpha1.KindWorkItemSource:
+		err = decodeAndCheck(o, stored, v.checkSource)
+	case v1alpha1.KindNotificationProvider:
+		err = decodeAndCheck(o, stored, v.checkProvider)
+	}
+	if err != nil {
+		v.addError(checkSettings, o.locate(""), "the operator cannot decode the object: "+err.Error())
+	}
+}
+
+func decodeAndCheck[T any](o object, stored *unstructured.Unstructured, check func(object, *T)) error {
+	typed := new(T)
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(stored.Object, typed); err != nil {
+		return err
+	}
+	check(o, typed)
+	return nil
+}
+
+func (v *validator) checkItem(o object, item *v1alpha1.WorkItem) {
+	if !lifecycle.IsActive(item) {
+		return
+	}
+	v.items = append(v.items, item)
+	v.collectReferences(o, "spec", &item.Spec)
+	switch {
+	case item.Spec.DueAt() != nil:
+		v.checkTargets(o, "spec", item)
+	case len(lifecycle.ProviderNames(item))+len(item.Spec.Reminders) > 0:
+		v.addWarning(checkSettings, o.locate("spec.dueTime"), "the item has no due time, so it sends no notifications; set dueTime")
+	}
+}
+
+// checkTargets reports the times at which an item would notify no provider. path is that of its spec in o.
+func (v *validator) checkTargets(o object, path string, item *v1alpha1.WorkItem) {
+	if len(item.Spec.Notify)+len(item.Spec.Escalations) == 0 {
+		v.addWarning(checkSettings, o.locate(path+".notify"), "no provider is notified when the item becomes overdue; add one to notify")
+	}
+	for i := range item.Spec.Reminders {
+		if len(intent.ReminderTargets(item, &item.Spec.Reminders[i])) == 0 {
+			v.addWarning(checkSettings, o.locate(fmt.Sprintf("%s.reminders[%d]", path, i)),
+				"the reminder has no provider, so it is never sent; set notify on the reminder or on the item")
+		}
+	}
+}
+
+func (v *validator) checkTemplate(o object, from *v1alpha1.WorkItemTemplateSpec) {
+	const path = "spec.template.spec"
+	item := &v1alpha1.WorkItem{Spec: v1alpha1.WorkItemSpec{Notify: from.Notify, Reminders: from.Reminders, Escalations: from.Escalations}}
+	v.collectReferences(o, path, &item.Spec)
+	v.checkTargets(o, path, item)
+}
+
+func (v *validator) checkSchedule(o object, s *v1alpha1.WorkItemSchedule) {
+	before := v.Errors
+	v.checkTimeZone(o, "spec.timeZone", &s.Spec.TimeZone)
+	v.checkTemplate(o, &s.Spec.Template.Spec)
+	for _, warning := range recurrence.ListWarnings(&s.Spec) {
+		at, message := locateMessage(o, warning)
+		v.addWarning(checkSettings, at, message)
+	}
+	switch next, err := recurrence.UpcomingDueTime(s, v.now); {
+	case err != nil:
+		v.addRuleError(o, err)
+	case next.IsZero():
+		v.addWarning(checkSettings, o.locate("spec"), "the schedule has no future due time, so it creates no items")
+	case v.Errors == before && !s.Spec.Suspend:
+		v.schedules = append(v.schedules, s)
+	}
+}
+
+func (v *validator) checkSource(o object, src *v1alpha1.WorkItemSource) {
+	v.checkTimeZone(o, "spec.timeZone", &src.Spec.TimeZone)
+	v.checkTemplate(o, &src.Spec.Template.Spec)
+	if _, err := datesource.Compile(src); err != nil {
+		v.addRuleError(o, err)
+	}
+}
+
+func (v *validator) checkProvider(o object, p *v1alpha1.NotificationProvider) {
+	provider.ApplyDefaults(p)
+	v.providers.add(types.NamespacedName{Namespace: p.Namespace, Name: p.Name}, p)
+	v.checkTimeZone(o, "spec.timeZone", &p.Spec.TimeZone)
+	if err := provider.Validate(p); err != nil {
+		v.addRuleError(o, err)
+	}
+	if err := checkSender(p); err != nil {
+		v.addRuleError(o, err)
+	}
+	if sharing := p.Spec.SharedWith; sharing != nil && sharing.NamespaceSelector != nil {
+		if _, err := metav1.LabelSelectorAsSelector(sharing.NamespaceSelector.Unbounded()); err != nil {
+			v.addError(checkSettings, o.locate("spec.sharedWith.namespaceSelector"), "matches no namespace because it is invalid: "+err.Error())
+		}
+	}
+	if p.Spec.Quiet == nil || !v.checkTimeZone(o, "spec.quiet.timeZone", &p.Spec.Quiet.TimeZone) {
+		return
+	}
+	hours, err := quiethours.Parse(p.Spec.Quiet)
+	if err != nil {
+		v.addRuleError(o, fmt.Errorf("spec.quiet.%w", err))
+	}
+	if until, isQuiet := hours.At(v.now); isQuiet && until.IsZero() {
+		v.addError(checkSettings, o.locate("spec.quiet"), "covers all times, so no notifications are sent; leave a gap, or set spec.suspend instead")
+	}
+}
+
+// checkSender builds the provider's sender with empty Secret values, which sends no request. It ignores the errors that
+// those values may have caused.
+func checkSender(p *v1alpha1.NotificationProvider) error {
+	t, err := provider.TypeOf(p)
+	if err != nil {
+		return nil //nolint:nilerr // provider.Validate reports it.
+	}
+	sender, err := t.Open(p, func(v1alpha1.SecretKeyReference) (string, error) { return "", nil }, delivery.Network{})
+	if err == nil {
+		sender.Close()
+	} else if _, isInSpec := errors.AsType[*delivery.FieldError](err); isInSpec || len(t.Secrets(p)) == 0 {
+		return err
+	}
+	return nil
+}
+
+// checkTimeZone reports whether a time zone is known or unset. It clears an unknown one, because the rules stop at their
+// first error.
+func (v *validator) checkTimeZone(o object, path string, name *string) bool {
+	if _, isKnown := datetime.LoadZone(*name); isKnown || *name == "" {
+		return true
+	}
+	v.addError(checkSettings, o.locate(path), fmt.Sprintf("unknown time zone %q; use %s", *name, datetime.SuggestZone(*name)))
+	*name = ""
+	return false
+}
+
+func (v *validator) addRuleError(o object, err error) {
+	at, message := locateMessage(o, err.Error())
+	v.addError(checkSettings, at, message)
+}
+
+var leadingField = regexp.MustCompile(`^(?:spec\.)?([\w.\[\]]+):? `)
+
+// locateMessage separates the field from a message of the operator's rules, which by convention start with it.
+func locateMessage(o object, message string) (at location, rest string) {
+	if match := leadingField.FindStringSubmatch(message); match != nil {
+		if _, exists := o.FindLine("spec." + match[1]); exists {
+			return o.locate("spec." + match[1]), strings.TrimPrefix(message, match[0])
+		}
+	}
+	return o.locate("spec"), message
+}

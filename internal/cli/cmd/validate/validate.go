@@ -1,0 +1,119 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package validate implements `kubectl workitem validate`, which checks manifests without a cluster.
+package validate
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/manifest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+)
+
+const maxPreviewDueTimes = 50
+
+type options struct {
+	paths, knownProviders                []string
+	isRecursive, isStrict, shouldPreview bool
+	previewLimit, previewDueTimes        int
+	output                               *printers.ValueOutput
+}
+
+// NewCommand returns the validate command.
+func NewCommand(f *cmdutil.Factory) *cobra.Command {
+	var o options
+	cmd := &cobra.Command{
+		Use:   "validate -f PATH...",
+		Short: "Check manifests without a cluster",
+		Long: fmt.Sprintf(`Check YAML and JSON manifests without a cluster or a kubeconfig.
+
+The command applies the schema and validation rules of this version's CRDs. It also checks what the API server
+accepts but the operator cannot use, such as unknown time zones, invalid cron expressions and CEL expressions, and
+references to missing providers. Objects of other API groups are skipped. A file can have up to %d MiB.
+
+The exit code is 1 if there is an error or nothing to validate. Warnings fail only with --strict.`, manifest.MaxFileMiB),
+		Example: `  # Check a directory and its subdirectories
+  kubectl workitem validate -R -f deadlines/
+
+  # Check rendered manifests in CI; the provider exists only in the cluster
+  kustomize build . | kubectl workitem validate -f - --strict \
+    --known-provider platform/pager
+
+  # Show when each provider will be notified
+  kubectl workitem validate -f deadlines/ --preview`,
+	}
+	flags := cmd.Flags()
+	flags.StringArrayVarP(&o.paths, "filename", "f", nil, "`path` of a file or directory, or - for standard input; can be repeated")
+	flags.BoolVarP(&o.isRecursive, "recursive", "R", false, "also read subdirectories, except hidden ones")
+	flags.BoolVar(&o.isStrict, "strict", false, "fail if there are warnings")
+	flags.StringSliceVar(&o.knownProviders, "known-provider", nil,
+		"`names` of the providers that exist outside the manifests, as NAME or NAMESPACE/NAME; any other missing provider is then an error")
+	flags.BoolVar(&o.shouldPreview, "preview", false, "list the notifications that items and schedules will send if no user responds")
+	flags.IntVar(&o.previewLimit, "preview-limit", 100, "maximum `number` of notifications in the preview")
+	flags.IntVar(&o.previewDueTimes, "preview-due-times", 3,
+		fmt.Sprintf("`number` of due times to preview for each schedule, at most %d", maxPreviewDueTimes))
+	o.output = printers.AddValueOutput(cmd)
+	cmd.RunE = func(_ *cobra.Command, args []string) error {
+		o.paths = append(o.paths, args...) // The shell expands -f *.yaml to one flag and several arguments.
+		o.shouldPreview = o.shouldPreview || flags.Changed("preview-limit") || flags.Changed("preview-due-times")
+		if err := o.checkFlags(); err != nil {
+			return err
+		}
+		return o.run(f)
+	}
+	return cmd
+}
+
+func (o *options) checkFlags() error {
+	switch {
+	case len(o.paths) == 0 || slices.Contains(o.paths, ""):
+		return cmdutil.UsageErrorf("specify the manifests with -f FILE, -f DIRECTORY or -f - for standard input")
+	case o.previewLimit < 1:
+		return cmdutil.UsageErrorf("--preview-limit must be at least 1")
+	case o.previewDueTimes < 1 || o.previewDueTimes > maxPreviewDueTimes:
+		return cmdutil.UsageErrorf("--preview-due-times must be between 1 and %d", maxPreviewDueTimes)
+	}
+	for _, name := range o.knownProviders {
+		if len(validation.IsDNS1123Subdomain(strings.Replace(name, "/", ".", 1))) > 0 {
+			return cmdutil.UsageErrorf("invalid --known-provider %q: use NAME or NAMESPACE/NAME", name)
+		}
+	}
+	return o.output.Validate()
+}
+
+func (o *options) run(f *cmdutil.Factory) error {
+	// The kubeconfig's namespace is not used, so that the result is the same on a workstation and in CI.
+	v := newValidator(*f.ConfigFlags.Namespace, o.knownProviders, f.Clock.Now())
+	for d := range manifest.Read(o.paths, o.isRecursive, f.In) {
+		v.checkDocument(d)
+	}
+	v.checkReferences()
+	r := &v.report
+	r.sortFindings()
+	if o.shouldPreview {
+		r.Preview = v.buildPreview(o.previewLimit, o.previewDueTimes)
+	}
+	var failure error
+	switch {
+	case r.Errors > 0:
+		failure = errors.New("validation failed")
+	case r.Objects == 0:
+		failure = errors.New("found no workitem.dev objects to validate; check the path, or add -R to read subdirectories")
+	case r.Warnings > 0 && o.isStrict:
+		failure = errors.New("validation failed because --strict does not allow warnings")
+	}
+	r.IsValid = failure == nil
+	if err := o.output.Print(f.Out, r, func(io.Writer) error { return r.printText(f) }); err != nil {
+		return err
+	}
+	return failure
+}

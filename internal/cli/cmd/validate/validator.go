@@ -1,0 +1,159 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package validate
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"path/filepath"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/manifest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/schema"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+)
+
+// validator checks each document as it is read, and collects what the checks across documents and the preview need.
+type validator struct {
+	report
+	namespace string
+	now       time.Time
+
+	definitions     map[objectID]location
+	namespaceLabels map[string]map[string]string
+	providers       providerIndex
+	// isProviderListComplete is true if the user has named the providers that exist outside the manifests.
+	isProviderListComplete bool
+	references             []reference
+	items                  []*v1alpha1.WorkItem
+	schedules              []*v1alpha1.WorkItemSchedule
+}
+
+func newValidator(namespace string, knownProviders []string, now time.Time) *validator {
+	v := &validator{
+		report: report{Findings: []finding{}}, namespace: namespace, now: now.Truncate(time.Second),
+		definitions: map[objectID]location{}, namespaceLabels: map[string]map[string]string{},
+		providers: providerIndex{}, isProviderListComplete: len(knownProviders) > 0,
+	}
+	for _, name := range knownProviders {
+		v.providers.add(apiutil.ProviderKey("", name), nil)
+	}
+	return v
+}
+
+// object is a document that is being checked.
+type object struct {
+	*manifest.Document
+	id objectID
+}
+
+func (o object) locate(path string) location {
+	line, _ := o.FindLine(path)
+	return location{File: o.File, Line: line, objectID: o.id, Field: path}
+}
+
+func (v *validator) checkDocument(d *manifest.Document) {
+	if d.Err != nil {
+		v.addError(checkSyntax, location{File: d.File, Line: d.Line}, d.Err.Error())
+		return
+	}
+	o := object{d, objectID{Kind: d.Object.GetKind(), Namespace: cmp.Or(d.Object.GetNamespace(), v.namespace), Name: d.Object.GetName()}}
+	if o.id.Kind == v1alpha1.KindWorkItemSource {
+		o.id.Namespace = ""
+	}
+	for _, duplicate := range d.ListDuplicates() {
+		// A missing separator lets the next object overwrite one of ours, whatever its own kind is.
+		if duplicate.Field == "kind" || isOperatorObject(&d.Object) {
+			v.addError(checkSyntax, location{File: d.File, Line: duplicate.Line, objectID: o.id, Field: duplicate.Field},
+				fmt.Sprintf("already set on line %d; remove one of the values, or separate objects with ---", duplicate.FirstLine))
+		}
+	}
+	if !isOperatorObject(&d.Object) {
+		v.skipObject(o)
+		return
+	}
+	v.Objects++
+	if !v.checkType(o) {
+		return
+	}
+	v.checkUniqueName(o)
+	stored, isValid := v.checkSchema(o)
+	if o.id.Kind == v1alpha1.KindNotificationProvider {
+		// An invalid provider is still defined, so references to it are not reported too.
+		v.providers.add(types.NamespacedName{Namespace: o.id.Namespace, Name: o.id.Name}, nil)
+	}
+	if isValid { // The operator's rules rely on the schema.
+		stored.SetNamespace(o.id.Namespace)
+		v.checkSettings(o, stored)
+	}
+}
+
+func (v *validator) skipObject(o object) {
+	v.Skipped++
+	switch apiVersion := o.Object.GetAPIVersion(); {
+	case apiVersion == "" || o.id.Kind == "":
+		v.addWarning(checkSchema, o.locate(""), "skipped because apiVersion or kind is missing")
+	case findKind(o.id.Kind) == o.id.Kind:
+		v.addWarning(checkSchema, o.locate("apiVersion"),
+			fmt.Sprintf("skipped because %s is another API group; did you mean %s?", apiVersion, v1alpha1.GroupVersion))
+	case o.id.Kind == "List":
+		v.addWarning(checkSchema, o.locate(""), "skipped because items is missing or is not a list")
+	case apiVersion == "v1" && o.id.Kind == "Namespace":
+		labels := map[string]string{corev1.LabelMetadataName: o.id.Name}
+		maps.Copy(labels, o.Object.GetLabels())
+		v.namespaceLabels[o.id.Name] = labels
+	}
+}
+
+// checkUniqueName reports an object that would overwrite an earlier one. Separate directories may be for separate
+// clusters or namespaces.
+func (v *validator) checkUniqueName(o object) {
+	at := o.locate("metadata.name")
+	first, isDefined := v.definitions[o.id]
+	v.definitions[o.id] = at
+	if !isDefined || o.id.Name == "" {
+		return
+	}
+	message := "also defined at " + manifest.FormatPosition(first.File, first.Line) + ", and applying both keeps only one; rename one of them"
+	if filepath.Dir(first.File) == filepath.Dir(o.File) {
+		v.addError(checkDuplicate, at, message)
+	} else {
+		v.addWarning(checkDuplicate, at, message)
+	}
+}
+
+// checkSchema returns the object as the API server would store it. isValid ignores unknown fields, which it lacks.
+func (v *validator) checkSchema(o object) (stored *unstructured.Unstructured, isValid bool) {
+	stored, errs := schema.DryRunCreate(&o.Object)
+	isValid = true
+	for _, err := range errs {
+		isValid = isValid && err.Detail == schema.UnknownField
+		path := strings.TrimPrefix(err.Field, "<nil>") // That is the path of the whole object.
+		v.addError(checkSchema, o.locate(path), describeFieldError(*err, o.id.Kind))
+	}
+	return stored, isValid
+}
+
+// describeFieldError returns the API server's message for err, without a value that is long or may be a credential.
+func describeFieldError(err field.Error, kind string) string {
+	const maxValueBytes = 100
+	if err.Detail == schema.UnknownField {
+		return "unknown field; check its spelling and indentation"
+	}
+	value, _ := json.Marshal(err.BadValue)
+	if kind == v1alpha1.KindNotificationProvider || len(value) > maxValueBytes {
+		err.BadValue = field.OmitValueType{}
+	}
+	err.Detail = strings.TrimPrefix(err.Detail, err.Field+" in body ")
+	return err.ErrorBody()
+}

@@ -1,0 +1,134 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package manifest
+
+import (
+	"strconv"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+)
+
+// Document is one object in a file, or the reason why a file or a part of it cannot be read.
+type Document struct {
+	File string
+	// Line is where the object or the error is, counted from 1. It is 0 for an error about the whole file.
+	Line int
+	// Object is empty if Err is set or the document is not a mapping.
+	Object unstructured.Unstructured
+	Err    error
+
+	node       *yaml.Node
+	lineOffset int
+}
+
+// yieldObjects yields d, or its items if it is a List. It returns false if yield does.
+func (d *Document) yieldObjects(yield func(*Document) bool) bool {
+	itemKind, hasListKind := strings.CutSuffix(d.Object.GetKind(), "List")
+	items, hasItems := d.Object.Object["items"].([]any)
+	// kubectl applies the items even if the kind is misspelled.
+	if isList := hasItems && (hasListKind || d.Object.Object["spec"] == nil); !isList {
+		return yield(d)
+	}
+	_, list, _ := findChild(d.node, "items")
+	for i, value := range items {
+		item := &Document{File: d.File, node: &yaml.Node{Line: d.node.Line}, lineOffset: d.lineOffset}
+		if list != nil && i < len(list.Content) { // Otherwise the items come from an alias.
+			item.node = list.Content[i]
+		}
+		item.Line = d.lineOffset + item.node.Line
+		item.Object.Object, _ = value.(map[string]any)
+		if hasListKind && item.Object.GetKind() == "" && item.Object.GetAPIVersion() == "" {
+			item.Object.SetKind(itemKind)
+			item.Object.SetAPIVersion(d.Object.GetAPIVersion())
+		}
+		if !item.yieldObjects(yield) {
+			return false
+		}
+	}
+	return true
+}
+
+var bracketRemover = strings.NewReplacer("[", ".", "]", "")
+
+// FindLine returns the line of a field, such as spec.notify[0].providerName. If the document does not have the field,
+// ok is false and the line is that of its closest parent.
+func (d *Document) FindLine(path string) (line int, ok bool) {
+	if d.node == nil {
+		return d.Line, false
+	}
+	line = d.node.Line
+	for node, rest := d.node, bracketRemover.Replace(path); rest != ""; {
+		var key *yaml.Node
+		if key, node, rest = findChild(node, rest); key == nil {
+			return d.lineOffset + line, false
+		}
+		line = key.Line
+	}
+	return d.lineOffset + line, true
+}
+
+// findChild follows the first step of a dotted path. Keys may contain dots, so the longest one that matches is chosen.
+// key is nil if there is no such child.
+func findChild(node *yaml.Node, path string) (key, value *yaml.Node, rest string) {
+	if node.Kind == yaml.SequenceNode {
+		step, rest, _ := strings.Cut(path, ".")
+		if i, err := strconv.Atoi(step); err == nil && i >= 0 && i < len(node.Content) {
+			return node.Content[i], node.Content[i], rest
+		}
+		return nil, nil, ""
+	}
+	for i := 0; i+1 < len(node.Content); i += 2 {
+		after, isPrefix := strings.CutPrefix(path, node.Content[i].Value)
+		isMatch := isPrefix && (after == "" || after[0] == '.')
+		if isMatch && (key == nil || len(node.Content[i].Value) >= len(key.Value)) {
+			key, value, rest = node.Content[i], node.Content[i+1], strings.TrimPrefix(after, ".")
+		}
+	}
+	return key, value, rest
+}
+
+// Duplicate is a field that a mapping sets again. Object has only its last value.
+type Duplicate struct {
+	Field           string
+	Line, FirstLine int
+}
+
+// ListDuplicates returns the fields that are set more than once.
+func (d *Document) ListDuplicates() []Duplicate {
+	if d.node == nil {
+		return nil
+	}
+	return d.appendDuplicates(nil, d.node, nil)
+}
+
+func (d *Document) appendDuplicates(found []Duplicate, node *yaml.Node, path *field.Path) []Duplicate {
+	if node.Kind == yaml.SequenceNode {
+		for i, item := range node.Content {
+			found = d.appendDuplicates(found, item, path.Index(i))
+		}
+		return found
+	}
+	firstLines := map[string]int{}
+	for i := 0; i+1 < len(node.Content); i += 2 {
+		key := node.Content[i]
+		if first, isSet := firstLines[key.Value]; isSet && key.Value != "<<" {
+			found = append(found, Duplicate{path.Child(key.Value).String(), d.lineOffset + key.Line, d.lineOffset + first})
+		} else {
+			firstLines[key.Value] = key.Line
+		}
+		found = d.appendDuplicates(found, node.Content[i+1], path.Child(key.Value))
+	}
+	return found
+}
+
+// FormatPosition returns FILE:LINE, which editors and CI systems turn into a link, or only the file if line is 0.
+func FormatPosition(file string, line int) string {
+	if line == 0 {
+		return file
+	}
+	return file + ":" + strconv.Itoa(line)
+}

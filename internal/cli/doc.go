@@ -8,8 +8,8 @@
 //
 // # Packages
 //
-//   - cmd/item, cmd/outbox, cmd/provider, cmd/schedule, cmd/export, cmd/process and cmd/board contain the commands.
-//     They do not import each other, except that board imports item and provider imports outbox.
+//   - cmd/item, cmd/outbox, cmd/provider, cmd/schedule, cmd/source, cmd/export, cmd/process, cmd/board and cmd/version
+//     contain the commands. They do not import each other, except that board imports item and provider imports outbox.
 //   - manifest reads YAML and JSON files, and schema checks objects against the embedded CRDs. cmd/validate uses both.
 //   - resource reads, lists, watches and updates objects.
 //   - printers implements -o and tables.

@@ -125,7 +125,7 @@ var providerTypes = []providerType{
 				prompt: "SMTP user name (leave empty for none)", optional: true,
 			},
 			{flag: "tls", usage: "TLS `mode`: StartTLS (default), Implicit or None", validate: checkTLSMode},
-			{flag: "assignee-domains", usage: "comma-separated `domains`; an assignee that is an address in one of them is notified instead of --to"},
+			{flag: "assignee-domains", usage: "comma-separated `domains`; an assignee with an address in one is notified instead of --to"},
 		},
 		credentialPrompt: func(values map[string]string) string {
 			if values["user"] == "" {

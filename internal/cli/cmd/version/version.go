@@ -64,7 +64,8 @@ func NewCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "version",
 		Short: "Show the versions of the plugin and the operator",
-		Long: `Show the version of the plugin, and the image tag of each of the operator's Deployments.
+		Long: `Show the version of the plugin, and the image tag of each of the operator's Deployments. An image
+that has only a digest is shown in full.
 
 The command searches all namespaces. If you lack the permission, it searches the namespace from -n, or
 ` + operatorNamespace + `. If it cannot find the operator, it prints a warning and still succeeds.`,

@@ -163,6 +163,18 @@ func TestValidate_ResolvesProviderReferences(t *testing.T) {
 	})
 }
 
+func TestValidate_LimitsTheErrorsOfOneObject(t *testing.T) {
+	t.Parallel()
+	fields := []string{"title: A"}
+	for i := range 150 {
+		fields = append(fields, fmt.Sprintf("a%d: b", i))
+	}
+	got, _ := validate(t, formatItem(strings.Join(fields, ", ")), "")
+	if !strings.Contains(got, "only 100 of the object's 150 errors are shown") || strings.Count(got, "unknown field") != 100 {
+		t.Errorf("got\n%s", got)
+	}
+}
+
 func TestValidate_PrintsNoCredentialsOrControlCharacters(t *testing.T) {
 	t.Parallel()
 	input := formatProvider("a", "type: Webhook, webhook: {url: 'hooks.example.com/hunter2'}") +

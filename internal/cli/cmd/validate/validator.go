@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"maps"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -22,6 +23,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/schema"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
+
+// maxSchemaErrors limits the errors that are located and printed for one object.
+const maxSchemaErrors = 100
 
 // validator checks each document as it is read, and collects what the checks across documents and the preview need.
 type validator struct {
@@ -135,9 +139,12 @@ func (v *validator) checkUniqueName(o object) {
 // checkSchema returns the object as the API server would store it. isValid ignores unknown fields, which it lacks.
 func (v *validator) checkSchema(o object) (stored *unstructured.Unstructured, isValid bool) {
 	stored, errs := schema.DryRunCreate(&o.Object)
-	isValid = true
+	isValid = !slices.ContainsFunc(errs, func(err *field.Error) bool { return err.Detail != schema.UnknownField })
+	if len(errs) > maxSchemaErrors {
+		v.addError(checkSchema, o.locate(""), fmt.Sprintf("only %d of the object's %d errors are shown", maxSchemaErrors, len(errs)))
+		errs = errs[:maxSchemaErrors]
+	}
 	for _, err := range errs {
-		isValid = isValid && err.Detail == schema.UnknownField
 		path := strings.TrimPrefix(err.Field, "<nil>") // That is the path of the whole object.
 		v.addError(checkSchema, o.locate(path), describeFieldError(*err, o.id.Kind))
 	}

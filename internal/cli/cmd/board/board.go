@@ -116,8 +116,11 @@ func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) 
 		return err
 	}
 	b.selector = options.LabelSelector
-	schedules := &resource.ListWatcher{Client: b.client, List: &v1alpha1.WorkItemScheduleList{}, Options: &client.ListOptions{Namespace: options.Namespace}}
-	if b.schedules, err = resource.NewMirror(schedules, &v1alpha1.WorkItemSchedule{}, b.Clock, cache.TransformStripManagedFields()); err != nil {
+	schedules := &resource.ListWatcher{
+		Client: b.client, List: &v1alpha1.WorkItemScheduleList{}, Options: &client.ListOptions{Namespace: options.Namespace},
+	}
+	b.schedules, err = resource.NewMirror(schedules, &v1alpha1.WorkItemSchedule{}, b.Clock, cache.TransformStripManagedFields())
+	if err != nil {
 		return err
 	}
 	if err := b.items.Start(ctx); err != nil {

@@ -19,13 +19,17 @@ import (
 // buildHistory returns the user actions and finished notifications of an item, newest first.
 func buildHistory(item *v1alpha1.WorkItem, now time.Time) ui.History {
 	h := history.Of(item, now)
-	out := ui.History{Limits: "The history is best-effort: it is bounded, and it is lost if the item is deleted or the operator is rolled back."}
+	out := ui.History{
+		Limits: "The history is best-effort: it is bounded, and it is lost if the item is deleted or the operator is rolled back.",
+	}
 	if dropped := int(h.DroppedActions) + int(h.DroppedDeliveries); dropped > 0 {
 		out.Limits += " " + pluralize(dropped, "older record was", "older records were") + " dropped."
 	}
 	for i := range h.Deliveries {
 		d := &h.Deliveries[i]
-		out.Records = append(out.Records, ui.Record{At: apiutil.TimeOf(d.Time).Local(), Summary: summarizeDelivery(d), Due: apiutil.TimeOf(d.DueTime).Local()})
+		out.Records = append(out.Records, ui.Record{
+			At: apiutil.TimeOf(d.Time).Local(), Summary: summarizeDelivery(d), Due: apiutil.TimeOf(d.DueTime).Local(),
+		})
 	}
 	for i := range h.Actions {
 		a := &h.Actions[i]

@@ -90,8 +90,9 @@ func listUnlistedItems(inv *inventory, v *view) []ui.Note {
 		q.Phases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseOpen}
 		if n := inv.count(func(e itemquery.Entry) bool { return e.Due.IsZero() && q.IsMatch(e) }); n > 0 {
 			return []ui.Note{{
-				ID: "undated", Text: "Not counted: " + pluralize(n, "item", "items") + " without a due time.", LinkText: "Show items without a due time first",
-				URL: v.buildURL(listPath, map[string]string{itemquery.ParamSortBy: "-" + string(itemquery.SortByDue)}),
+				ID: "undated", Text: "Not counted: " + pluralize(n, "item", "items") + " without a due time.",
+				LinkText: "Show items without a due time first",
+				URL:      v.buildURL(listPath, map[string]string{itemquery.ParamSortBy: "-" + string(itemquery.SortByDue)}),
 			}}
 		}
 		return nil
@@ -122,7 +123,9 @@ func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 		return append(notes, ui.Note{ID: "later", Text: "Only the next work of each schedule is listed. Filter by due time to see more."})
 	}
 	lastMonth := startOfMonth(inv.now, monthCount).Add(-time.Second).Format(monthLayout)
-	notes = append(notes, ui.Note{ID: "later", Text: "Scheduled work after " + lastMonth + " is omitted, unless it is the next of its schedule."})
+	notes = append(notes, ui.Note{
+		ID: "later", Text: "Scheduled work after " + lastMonth + " is omitted, unless it is the next of its schedule.",
+	})
 	for i, text := range inv.truncations {
 		notes = append(notes, ui.Note{ID: "truncated-" + strconv.Itoa(i), Text: text})
 	}

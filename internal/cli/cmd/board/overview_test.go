@@ -18,6 +18,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
@@ -126,6 +127,15 @@ func TestBoard_ShowsScheduledWorkThatHasNoItem(t *testing.T) {
 	assertPage(t, b, findLink(t, months, "December 2026"), 2)
 	assertPage(t, b, findLink(t, months, "March 2027"), 2, "2027-03-15T12:00:00Z")
 	assertPage(t, b, findLink(t, assertPage(t, b, "months?assignee=ada", 15), "March 2027"), 1, "for db")
+}
+
+// The planner is down, so the status of the schedule does not change. It will create only the latest missed item.
+func TestBoard_ForecastFollowsTheClock(t *testing.T) {
+	t.Parallel()
+	b := newBoard(t, interceptor.Funcs{}, makeSchedule("tick", "*/10 * * * *"))
+	assertPage(t, b, "", 1, "in 10m", "2026-12-01T09:10:00Z")
+	b.Clock.(*clocktesting.FakeClock).Step(25 * time.Minute)
+	assertPage(t, b, "", 1, "5m ago", "2026-12-01T09:20:00Z", "Item not created yet")
 }
 
 func TestBoard_DoesNotForecastIdleSchedules(t *testing.T) {

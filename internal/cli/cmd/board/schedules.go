@@ -15,6 +15,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -23,8 +24,8 @@ import (
 const (
 	// maxScheduledItems bounds the forecast of one schedule, which can be due every minute.
 	maxScheduledItems = 2000
-	// forecastTTL is how long the forecast of an unchanged schedule is reused.
-	forecastTTL = time.Minute
+	// forecastTTL is the longest time for which the forecast of an unchanged schedule is reused.
+	forecastTTL = time.Hour
 )
 
 // forecast is the work that one schedule has yet to create.
@@ -107,6 +108,7 @@ func (b *server) buildForecast(s *v1alpha1.WorkItemSchedule, now time.Time) *for
 		f.idle.Title, f.idle.Name = s.Spec.Template.Spec.Title, b.formatName(s.Namespace, s.Name)
 		return f
 	}
+	f.expires = apiutil.Earlier(f.expires, decision.RequeueAt)
 	for _, due := range decision.Due {
 		f.addDueTime(due, items)
 	}

@@ -59,11 +59,11 @@ func NewListCommand(f *cmdutil.Factory) *cobra.Command {
   # List one team's items in all namespaces, with extra columns
   kubectl workitem list -A -l team=sre -o wide
 
-  # List the ten most urgent overdue items that are not acknowledged
-  kubectl workitem list --phase Overdue --acknowledged=false --sort-by urgency --limit 10
+  # List the ten most urgent overdue items
+  kubectl workitem list --phase Overdue --sort-by urgency --limit 10
 
-  # Find Ada's certificates that are due in the next 90 days
-  kubectl workitem list --search certificate --assignee ada --due-from now --due-to 90d`,
+  # Find Ada's certificates that are overdue or due within 90 days
+  kubectl workitem list --search cert --assignee ada --due-to 90d`,
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
 	pending, forecaster := &resource.PendingOutboxes{}, &resource.Forecaster{}

@@ -80,7 +80,7 @@ linters:
             - github.com/workitem-operator/workitem-operator/api/
             - github.com/workitem-operator/workitem-operator/internal/rules/
             - github.com/workitem-operator/workitem-operator/internal/cli/snapshot$
-            - github.com/robfig/cron/v3$
+            - github.com/netresearch/go-cron$
             # CEL expressions have no access to the clock or to random numbers.
             - cel.dev/cel-go/
             - google.golang.org/protobuf/types/known/structpb$

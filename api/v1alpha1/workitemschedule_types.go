@@ -120,21 +120,27 @@ type ScheduledFor struct {
 	Assignee string `json:"assignee,omitempty"`
 }
 
-// WorkItemScheduleSpec defines a recurring task and its cron schedule.
+// WorkItemScheduleSpec defines a recurring task and its due times.
+// +kubebuilder:validation:XValidation:rule="has(self.schedule) != has(self.recurrence)",message="exactly one of schedule and recurrence must be set; to exclude dates from a cron expression, move it to recurrence.cron"
 // +kubebuilder:validation:XValidation:rule="has(self.template) && has(self.template.spec) && has(self.template.spec.title) && self.template.spec.title.size() > 0",message="template.spec.title must be set"
 // +kubebuilder:validation:XValidation:rule="!has(self.digest) || !has(self.template) || !has(self.template.spec) || (!has(self.template.spec.repeatEvery) && (!has(self.template.spec.reminders) || self.template.spec.reminders.size() == 0) && (!has(self.template.spec.escalations) || self.template.spec.escalations.size() == 0))",message="template.spec must not have reminders, escalations or repeatEvery when digest is set, because a digest is sent once; remove them"
 type WorkItemScheduleSpec struct {
 	// schedule is a cron expression for the due times, with the five fields minute, hour, day of
 	// month, month and day of week. For example, `0 9 15 1,4,7,10 *` is 09:00 on the 15th of January,
-	// April, July and October. Each item is created at the time of its first reminder, or at its due
-	// time if it has no reminders.
-	// +required
+	// April, July and October. The day of month can be L (last day) or LW (last weekday), and the day
+	// of week can be MON#1 (first Monday) or FRI#L (last Friday). Each item is created at the time of
+	// its first reminder, or at its due time if it has no reminders. Set either schedule or recurrence.
+	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:XValidation:rule=`!self.contains('TZ=')`,message="schedule must not contain a time zone; set timeZone instead"
 	// +kubebuilder:validation:XValidation:rule=`!self.startsWith('@every')`,message="schedule must not use @every; use a five-field cron expression, for example 0 9 * * 1 for 09:00 every Monday"
 	// +kubebuilder:validation:XValidation:rule=`self.startsWith('@') || self.trim().matches('^\\S+(\\s+\\S+){4}$')`,message="schedule must have five fields (minute, hour, day of month, month and day of week), for example 0 9 1 * * for 09:00 on the first day of every month"
 	Schedule string `json:"schedule,omitempty"`
+
+	// recurrence is the alternative to schedule for fixed intervals and excluded dates.
+	// +optional
+	Recurrence *Recurrence `json:"recurrence,omitempty"`
 
 	// timeZone is the IANA time zone of the schedule, for example Europe/Berlin. Defaults to UTC.
 	// +optional
@@ -199,9 +205,10 @@ type StartedDueTime struct {
 
 // WorkItemScheduleStatus is the observed state of a WorkItemSchedule.
 type WorkItemScheduleStatus struct {
-	// conditions contains the Ready condition. Stalled and MissedTimes are present only while they are
-	// True. MissedTimes means that due times passed without items being created, for example because
-	// the operator was down. It is removed when the next items are created on time.
+	// conditions contains the Ready condition. Stalled, MissedTimes, Misleading and ExtendedSyntax are
+	// present only while they are True. MissedTimes means that due times passed without items being
+	// created, for example because the operator was down. It is removed when the next items are created
+	// on time.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -214,11 +221,16 @@ type WorkItemScheduleStatus struct {
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// observedSchedule is the cron expression in effect, followed by its time zone.
+	// observedSchedule is the cron expression or a summary of the recurrence in effect, followed by
+	// its time zone.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=256
 	ObservedSchedule string `json:"observedSchedule,omitempty"`
+
+	// observedRecurrence is the value of spec.recurrence that is in effect.
+	// +optional
+	ObservedRecurrence *Recurrence `json:"observedRecurrence,omitempty"`
 
 	// startTime is when observedSchedule took effect: when the schedule was created, changed or
 	// resumed. No items are created for earlier due times. It is omitted while the schedule is
@@ -259,7 +271,7 @@ type WorkItemScheduleStatus struct {
 	OpenItems int32 `json:"openItems,omitempty"`
 }
 
-// WorkItemSchedule creates WorkItems for a recurring task on a cron schedule.
+// WorkItemSchedule creates WorkItems for a recurring task on a cron schedule or at a fixed interval.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -271,6 +283,8 @@ type WorkItemScheduleStatus struct {
 // +kubebuilder:printcolumn:name="Open",type=integer,JSONPath=`.status.openItems`,description="Number of items that are neither completed nor cancelled"
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name="Recurrence",type=string,JSONPath=`.spec.recurrence['cron','every']`,description="Cron expression or interval in spec.recurrence"
+// +kubebuilder:printcolumn:name="Exclude",type=string,JSONPath=`.spec.recurrence.exclude`,priority=1,description="Excluded dates"
 type WorkItemSchedule struct {
 	metav1.TypeMeta `json:",inline"`
 
@@ -278,7 +292,7 @@ type WorkItemSchedule struct {
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec defines the recurring task and its cron schedule.
+	// spec defines the recurring task and its due times.
 	// +required
 	Spec WorkItemScheduleSpec `json:"spec,omitzero"`
 

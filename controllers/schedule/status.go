@@ -49,7 +49,7 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 	p.messages.RecordWrite(after.UID, before.Status.Conditions, after.Status.Conditions)
 	p.versions.Observe(after, p.clock.Now())
 	logf.FromContext(ctx).V(1).Info("Updated status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.decision.Next)
-	for _, kind := range []string{v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes} {
+	for _, kind := range []string{v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes, v1alpha1.ConditionMisleading} {
 		previous, current := meta.FindStatusCondition(before.Status.Conditions, kind), meta.FindStatusCondition(after.Status.Conditions, kind)
 		if current != nil && (previous == nil || previous.Message != current.Message) {
 			p.events.Eventf(after, nil, corev1.EventTypeWarning, current.Reason, actionFollow, "%s", current.Message)
@@ -64,6 +64,8 @@ func (p *reconciliation) computeStatus() v1alpha1.WorkItemScheduleStatus {
 	st.ObservedGeneration = p.schedule.Generation
 	if last, ok := p.decision.LastDueTimeAfter(p.reached); ok {
 		st.ObservedSchedule, st.StartTime, st.LastDueTime = p.decision.ObservedSchedule, toAPITime(p.decision.Start), toAPITime(last)
+		st.ObservedRecurrence = p.decision.ObservedRecurrence.DeepCopy()
+		p.setExtendedSyntax(&st)
 	}
 	st.StartedDueTimes = p.startedDueTimes()
 	st.NextDueTime = toAPITime(p.decision.Next)
@@ -116,6 +118,11 @@ func (p *reconciliation) setConditions(st *v1alpha1.WorkItemScheduleStatus) {
 		set(v1alpha1.ConditionMissedTimes, metav1.ConditionTrue, v1alpha1.ConditionMissedTimes, missed)
 	} else if len(p.decision.Due) > 0 {
 		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionMissedTimes)
+	}
+	if warnings := recurrence.ListWarnings(&p.schedule.Spec); len(warnings) > 0 {
+		set(v1alpha1.ConditionMisleading, metav1.ConditionTrue, v1alpha1.ConditionMisleading, strings.Join(warnings, ". "))
+	} else {
+		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionMisleading)
 	}
 }
 

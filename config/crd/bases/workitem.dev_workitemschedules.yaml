@@ -42,11 +42,20 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - description: Cron expression or interval in spec.recurrence
+      jsonPath: .spec.recurrence['cron','every']
+      name: Recurrence
+      type: string
+    - description: Excluded dates
+      jsonPath: .spec.recurrence.exclude
+      name: Exclude
+      priority: 1
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
         description: WorkItemSchedule creates WorkItems for a recurring task on a
-          cron schedule.
+          cron schedule or at a fixed interval.
         properties:
           apiVersion:
             description: |-
@@ -66,7 +75,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec defines the recurring task and its cron schedule.
+            description: spec defines the recurring task and its due times.
             properties:
               digest:
                 description: |-
@@ -257,12 +266,80 @@ spec:
                     && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                     >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                     <= 314496000
+              recurrence:
+                description: recurrence is the alternative to schedule for fixed intervals
+                  and excluded dates.
+                properties:
+                  cron:
+                    description: cron is a cron expression with the same syntax as
+                      spec.schedule.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: cron must have five fields (minute, hour, day of month,
+                        month and day of week) and no time zone, for example 0 9 1
+                        * *
+                      rule: '!self.contains(''TZ='') && !self.startsWith(''@every'')
+                        && (self.startsWith(''@'') || self.trim().matches(''^\\S+(\\s+\\S+){4}$''))'
+                  every:
+                    description: |-
+                      every is the interval between due times: 1 to 999 days (d), weeks (w), months (mo) or years (y),
+                      for example 2w or 18mo. Each due time has the local time of day of start. If a month is too short
+                      for the day of start, its last day is used.
+                    maxLength: 16
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: every must be 1 to 999 days, weeks, months or years,
+                        for example 90d, 2w, 18mo or 1y
+                      rule: self.matches('^[1-9][0-9]{0,2}(d|w|mo|y)$')
+                  exclude:
+                    description: |-
+                      exclude lists up to 100 days or ranges of days in the schedule's time zone. A due time on such a
+                      day is skipped, not moved. Items that already exist are not affected.
+                    items:
+                      description: |-
+                        ExcludedDate is a day such as 2027-03-26, a day of every year such as 12-25 (month, then day), or an
+                        inclusive range of either, such as 2027-08-02/2027-08-20 or 12-24/01-01.
+                      maxLength: 21
+                      minLength: 5
+                      type: string
+                      x-kubernetes-validations:
+                      - message: exclude must contain days between 2000 and 2099 such
+                          as 2027-03-26, yearly days such as 12-25, or ranges such
+                          as 2027-08-02/2027-08-20 and 12-24/01-01
+                        rule: self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
+                          && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  start:
+                    description: |-
+                      start is the first due time of the interval, as a date and time in the schedule's time zone, for
+                      example 2027-01-04T09:00. It can be in the past; no items are created for due times before the
+                      schedule was created.
+                    maxLength: 32
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: start must be a local date and time between 1970 and
+                        2099, without seconds or a time zone, for example 2027-01-04T09:00
+                      rule: self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9]T([01][0-9]|2[0-3]):[0-5][0-9]$')
+                type: object
+                x-kubernetes-validations:
+                - message: exactly one of cron and every must be set
+                  rule: has(self.cron) != has(self.every)
+                - message: 'every and start must be set together, for example every:
+                    2w and start: 2027-01-04T09:00'
+                  rule: has(self.every) == has(self.start)
               schedule:
                 description: |-
                   schedule is a cron expression for the due times, with the five fields minute, hour, day of
                   month, month and day of week. For example, `0 9 15 1,4,7,10 *` is 09:00 on the 15th of January,
-                  April, July and October. Each item is created at the time of its first reminder, or at its due
-                  time if it has no reminders.
+                  April, July and October. The day of month can be L (last day) or LW (last weekday), and the day
+                  of week can be MON#1 (first Monday) or FRI#L (last Friday). Each item is created at the time of
+                  its first reminder, or at its due time if it has no reminders. Set either schedule or recurrence.
                 maxLength: 128
                 minLength: 1
                 type: string
@@ -597,10 +674,11 @@ spec:
                 - message: timeZone must be an IANA time zone name, for example Europe/Berlin
                     or UTC
                   rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
-            required:
-            - schedule
             type: object
             x-kubernetes-validations:
+            - message: exactly one of schedule and recurrence must be set; to exclude
+                dates from a cron expression, move it to recurrence.cron
+              rule: has(self.schedule) != has(self.recurrence)
             - message: template.spec.title must be set
               rule: has(self.template) && has(self.template.spec) && has(self.template.spec.title)
                 && self.template.spec.title.size() > 0
@@ -618,9 +696,10 @@ spec:
             properties:
               conditions:
                 description: |-
-                  conditions contains the Ready condition. Stalled and MissedTimes are present only while they are
-                  True. MissedTimes means that due times passed without items being created, for example because
-                  the operator was down. It is removed when the next items are created on time.
+                  conditions contains the Ready condition. Stalled, MissedTimes, Misleading and ExtendedSyntax are
+                  present only while they are True. MissedTimes means that due times passed without items being
+                  created, for example because the operator was down. It is removed when the next items are created
+                  on time.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -706,9 +785,77 @@ spec:
                 format: int64
                 minimum: -1
                 type: integer
+              observedRecurrence:
+                description: observedRecurrence is the value of spec.recurrence that
+                  is in effect.
+                properties:
+                  cron:
+                    description: cron is a cron expression with the same syntax as
+                      spec.schedule.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: cron must have five fields (minute, hour, day of month,
+                        month and day of week) and no time zone, for example 0 9 1
+                        * *
+                      rule: '!self.contains(''TZ='') && !self.startsWith(''@every'')
+                        && (self.startsWith(''@'') || self.trim().matches(''^\\S+(\\s+\\S+){4}$''))'
+                  every:
+                    description: |-
+                      every is the interval between due times: 1 to 999 days (d), weeks (w), months (mo) or years (y),
+                      for example 2w or 18mo. Each due time has the local time of day of start. If a month is too short
+                      for the day of start, its last day is used.
+                    maxLength: 16
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: every must be 1 to 999 days, weeks, months or years,
+                        for example 90d, 2w, 18mo or 1y
+                      rule: self.matches('^[1-9][0-9]{0,2}(d|w|mo|y)$')
+                  exclude:
+                    description: |-
+                      exclude lists up to 100 days or ranges of days in the schedule's time zone. A due time on such a
+                      day is skipped, not moved. Items that already exist are not affected.
+                    items:
+                      description: |-
+                        ExcludedDate is a day such as 2027-03-26, a day of every year such as 12-25 (month, then day), or an
+                        inclusive range of either, such as 2027-08-02/2027-08-20 or 12-24/01-01.
+                      maxLength: 21
+                      minLength: 5
+                      type: string
+                      x-kubernetes-validations:
+                      - message: exclude must contain days between 2000 and 2099 such
+                          as 2027-03-26, yearly days such as 12-25, or ranges such
+                          as 2027-08-02/2027-08-20 and 12-24/01-01
+                        rule: self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
+                          && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  start:
+                    description: |-
+                      start is the first due time of the interval, as a date and time in the schedule's time zone, for
+                      example 2027-01-04T09:00. It can be in the past; no items are created for due times before the
+                      schedule was created.
+                    maxLength: 32
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: start must be a local date and time between 1970 and
+                        2099, without seconds or a time zone, for example 2027-01-04T09:00
+                      rule: self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9]T([01][0-9]|2[0-3]):[0-5][0-9]$')
+                type: object
+                x-kubernetes-validations:
+                - message: exactly one of cron and every must be set
+                  rule: has(self.cron) != has(self.every)
+                - message: 'every and start must be set together, for example every:
+                    2w and start: 2027-01-04T09:00'
+                  rule: has(self.every) == has(self.start)
               observedSchedule:
-                description: observedSchedule is the cron expression in effect, followed
-                  by its time zone.
+                description: |-
+                  observedSchedule is the cron expression or a summary of the recurrence in effect, followed by
+                  its time zone.
                 maxLength: 256
                 minLength: 0
                 type: string

@@ -4,9 +4,8 @@
 package recurrence
 
 import (
-	"errors"
 	"fmt"
-	"strings"
+	"slices"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -35,6 +34,10 @@ type Decision struct {
 	Start            time.Time
 	ObservedSchedule string
 	Last             time.Time
+	// ObservedRecurrence is the value of status.observedRecurrence that belongs to ObservedSchedule.
+	ObservedRecurrence *v1alpha1.Recurrence
+	// IsExtended is set if the schedule is active with a rule for which Rule.IsExtended is true.
+	IsExtended bool
 	// base is the value of Last if none of the items is created.
 	base time.Time
 	// Next is the following due time, or zero if there is none. RequeueAt is when to call Decide again, normally the time at
@@ -45,7 +48,7 @@ type Decision struct {
 // Decide computes which items a schedule needs at now. The error is meant for the schedule's author. The decision is
 // valid even with an error: an invalid schedule is treated as suspended.
 func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Decision, error) {
-	idle := Decision{ObservedSchedule: s.Status.ObservedSchedule}
+	idle := Decision{ObservedSchedule: s.Status.ObservedSchedule, ObservedRecurrence: s.Status.ObservedRecurrence}
 	if s.Status.LastDueTime != nil {
 		idle.Last, idle.base = s.Status.LastDueTime.Time, s.Status.LastDueTime.Time
 	}
@@ -70,7 +73,7 @@ func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Decision, error) {
 		return idle, fmt.Errorf(
 			"more than %d due times fall within the longest reminder period: shorten the reminders or make the schedule less frequent", maxAhead)
 	}
-	return newDecisionBuilder(s, idle, now).build(rule, lead, now), nil
+	return newDecisionBuilder(s, rule, idle, now).build(rule, lead, now), nil
 }
 
 // LastDueTimeAfter returns the value of Last if only the first count entries of Due have their items. ok is false if a remaining
@@ -113,39 +116,38 @@ func hasTooManyDueTimes(rule Rule, from, until time.Time) bool {
 // decisionBuilder accumulates a Decision.
 type decisionBuilder struct {
 	Decision
-	// previous is the rule recorded in the status if the schedule has since been changed or resumed; otherwise zero.
-	previous Rule
+	// isRestarted is set if the schedule was changed or resumed since its status was written. previous is then the rule
+	// that the status records, or zero if that is unknown.
+	isRestarted bool
+	previous    Rule
 }
 
 // newDecisionBuilder determines when the current rule took effect. After a change of the rule or a suspension, that is
-// now, so that past due times are not backfilled. An outstanding due time of the previous rule is added first.
-func newDecisionBuilder(s *v1alpha1.WorkItemSchedule, base Decision, now time.Time) *decisionBuilder {
+// now, so that past due times are not backfilled. An outstanding due time of the previous rule is added first, unless
+// its day is now excluded.
+func newDecisionBuilder(s *v1alpha1.WorkItemSchedule, rule Rule, base Decision, now time.Time) *decisionBuilder {
 	d := &decisionBuilder{Decision: base}
-	d.ObservedSchedule = formatObservedSchedule(s.Spec.Schedule, s.Spec.TimeZone)
+	d.ObservedSchedule, d.ObservedRecurrence, d.IsExtended = formatObservedSchedule(&s.Spec), s.Spec.Recurrence, rule.IsExtended()
 	if s.Status.ObservedGeneration <= 0 { // The schedule has never been reconciled.
 		d.Start = s.CreationTimestamp.Time
 		return d
 	}
-	if base.ObservedSchedule != "" && (base.ObservedSchedule != d.ObservedSchedule || s.Status.StartTime == nil) {
-		d.previous, _ = parseObservedSchedule(base.ObservedSchedule) // On error, a deleted item may be recreated.
+	start := findStartTime(&s.Status)
+	if !start.IsZero() && base.ObservedSchedule == d.ObservedSchedule {
+		d.Start = start
+		return d
 	}
-	switch {
-	case s.Status.StartTime == nil:
-		d.Start = now
-	case base.ObservedSchedule != d.ObservedSchedule:
-		d.catchUp(d.previous, datetime.Later(s.Status.StartTime.Time, d.Last), now)
-		d.Start = now
-	default:
-		d.Start = s.Status.StartTime.Time
+	d.Start, d.isRestarted, d.previous = now, base.ObservedSchedule != "", parseObservedRule(&s.Status)
+	if !start.IsZero() {
+		outstanding := d.previous
+		outstanding.exclusions = slices.Concat(outstanding.exclusions, rule.exclusions)
+		d.catchUp(outstanding, datetime.Later(start, d.Last), now)
 	}
 	return d
 }
 
 // catchUp handles the due times in (since, now]: the latest gets its items, and the others are missed.
 func (d *decisionBuilder) catchUp(rule Rule, since, now time.Time) {
-	if rule.spec == nil {
-		return
-	}
 	latest := rule.Latest(since, now)
 	if latest.IsZero() {
 		return
@@ -164,13 +166,13 @@ func (d *decisionBuilder) catchUp(rule Rule, since, now time.Time) {
 // build adds the past due times and those within the lead time, and returns the decision.
 func (d *decisionBuilder) build(rule Rule, lead time.Duration, now time.Time) Decision {
 	since := datetime.Later(d.Start, d.Last)
-	if d.previous.spec != nil {
+	if d.isRestarted {
 		since = d.Start
 	}
 	d.catchUp(rule, since, now)
 	at := rule.Next(datetime.Later(since, now))
 	lastCreated := d.Last
-	if lastCreated.After(now) && d.previous.spec != nil {
+	if lastCreated.After(now) && d.isRestarted {
 		d.Last, d.base = time.Time{}, time.Time{} // Last is from the previous rule and must not hide earlier due times.
 	}
 	for ; !at.IsZero() && !at.Add(-lead).After(now); at = rule.Next(at) {
@@ -183,22 +185,6 @@ func (d *decisionBuilder) build(rule Rule, lead time.Duration, now time.Time) De
 		d.Next, d.RequeueAt = at, at.Add(-lead)
 	}
 	return d.Decision
-}
-
-// formatObservedSchedule returns the value of status.observedSchedule: the cron expression followed by the time zone.
-func formatObservedSchedule(schedule, timeZone string) string {
-	if timeZone == "" {
-		timeZone = "UTC"
-	}
-	return strings.Join(strings.Fields(schedule), " ") + " " + timeZone
-}
-
-func parseObservedSchedule(text string) (Rule, error) {
-	i := strings.LastIndex(text, " ")
-	if i < 0 {
-		return Rule{}, errors.New("observedSchedule has no time zone")
-	}
-	return Parse(text[:i], text[i+1:])
 }
 
 // UpcomingDueTime returns the next due time that needs items, or zero if there is none. It ignores spec.suspend.

@@ -51,6 +51,7 @@ func (f *simulation) reconcile(now time.Time) time.Time {
 		f.missed = append(f.missed, due.Format(time.RFC3339))
 	}
 	f.Status.ObservedGeneration, f.Status.ObservedSchedule = f.Generation, d.ObservedSchedule
+	f.Status.ObservedRecurrence = d.ObservedRecurrence.DeepCopy()
 	f.Status.StartTime, f.Status.LastDueTime = toAPITime(d.Start), toAPITime(d.Last)
 	return d.RequeueAt
 }

@@ -10,100 +10,133 @@ package recurrence
 import (
 	"errors"
 	"fmt"
-	"strings"
+	"slices"
 	"time"
-
-	"github.com/robfig/cron/v3"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
-// Rule is a cron schedule in a time zone. The zero value is never due.
+// searchYears limits the search for a due time. The rarest day, such as the fifth Monday of February, can be 40 years away.
+const searchYears = 41
+
+// searchStart is where the search for any due time begins, so that the validity of a rule does not depend on the date.
+var searchStart = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
+
+// pattern yields wall-clock times, which are given as if the zone were UTC.
+type pattern interface {
+	// Next returns the first match after the given time, or zero if there is none.
+	Next(after time.Time) time.Time
+}
+
+// Rule is a cron expression or an interval in a time zone, without its excluded days. The zero value is never due.
 //
-// Cron fields match the local wall-clock time. Due times in an hour that a DST change skips collapse into one, at the
+// The pattern matches the local wall-clock time. Due times in an hour that a DST change skips collapse into one, at the
 // first instant after the gap. In a repeated hour, only the first instance is due.
 type Rule struct {
-	spec *cron.SpecSchedule
-	zone *time.Location
+	pattern    pattern
+	exclusions []exclusion
+	zone       *time.Location
+	isExtended bool
 }
 
 // ParseSpec returns the rule for a schedule's due times. Errors suggest a fix.
 func ParseSpec(spec *v1alpha1.WorkItemScheduleSpec) (Rule, error) {
-	return Parse(spec.Schedule, spec.TimeZone)
+	if (spec.Schedule == "") == (spec.Recurrence == nil) {
+		return Rule{}, errors.New("the due times are not defined: set exactly one of schedule and recurrence")
+	}
+	if spec.Recurrence == nil {
+		return Parse(spec.Schedule, spec.TimeZone)
+	}
+	return parseRecurrence(spec.Recurrence, spec.TimeZone)
 }
 
-// Parse parses a five-field cron expression and a time zone name, which defaults to UTC. Errors suggest a fix.
+// Parse parses a cron expression and a time zone name, which defaults to UTC. For a schedule, use ParseSpec.
 func Parse(schedule, timeZone string) (Rule, error) {
-	if timeZone == "Local" {
-		return Rule{}, errors.New("timeZone Local is not supported because it depends on the host: use an IANA name such as Europe/Berlin")
-	}
-	zone, err := time.LoadLocation(timeZone)
-	if err != nil {
-		return Rule{}, fmt.Errorf("timeZone %q is unknown: use an IANA name such as Europe/Berlin or UTC", timeZone)
-	}
-	spec, err := parseCron(schedule)
+	zone, err := loadZone(timeZone)
 	if err != nil {
 		return Rule{}, err
 	}
-	spec.Location = time.UTC
-	// 2000 is a leap year, so it contains every possible day.
-	if spec.Next(time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC).Add(-time.Second)).IsZero() {
-		return Rule{}, fmt.Errorf("schedule %q never matches because none of its months has that day: use a day that exists, such as 28", schedule)
+	expression, err := parseCron("schedule", schedule)
+	if err != nil {
+		return Rule{}, err
 	}
-	return Rule{spec: spec, zone: zone}, nil
+	return Rule{pattern: expression, zone: zone, isExtended: expression.isExtended}, nil
 }
 
-// cronFields lists the cron fields and their allowed values, for error messages.
-var cronFields = [...]struct{ name, allowed string }{
-	{"minute", "0 to 59"},
-	{"hour", "0 to 23"},
-	{"day of the month", "1 to 31"},
-	{"month", "1 to 12, or JAN to DEC"},
-	{"day of the week", "0 to 6, where 0 is Sunday, or SUN to SAT"},
+func parseRecurrence(spec *v1alpha1.Recurrence, timeZone string) (Rule, error) {
+	zone, err := loadZone(timeZone)
+	if err != nil {
+		return Rule{}, err
+	}
+	r := Rule{zone: zone, isExtended: true}
+	switch {
+	case spec.Cron != "" && spec.Every == "" && spec.Start == "":
+		r.pattern, err = parseCron("recurrence.cron", spec.Cron)
+	case spec.Cron == "" && spec.Every != "":
+		r.pattern, err = parseInterval(spec.Every, spec.Start)
+	default:
+		err = errors.New("recurrence must have either cron, or every and start")
+	}
+	if err != nil {
+		return Rule{}, err
+	}
+	if r.exclusions, err = parseExclusions(spec.Exclude); err != nil {
+		return Rule{}, err
+	}
+	yearly := r // The other exclusions end, so they cannot exclude everything.
+	yearly.exclusions = slices.DeleteFunc(slices.Clone(r.exclusions), func(e exclusion) bool { return !e.isYearly })
+	if yearly.Next(searchStart).IsZero() {
+		return Rule{}, errors.New("recurrence.exclude excludes every due time: remove a yearly entry, or set suspend to stop the schedule")
+	}
+	return r, nil
 }
 
-func parseCron(schedule string) (*cron.SpecSchedule, error) {
-	parts := strings.Fields(schedule)
-	if strings.Contains(schedule, "TZ=") { // The parser accepts this prefix, and panics if nothing follows it.
-		return nil, errors.New("schedule must not include a time zone: set timeZone instead")
+func loadZone(name string) (*time.Location, error) {
+	if name == "Local" {
+		return nil, errors.New("timeZone Local is not supported because it depends on the host: use an IANA name such as Europe/Berlin")
 	}
-	if len(parts) != len(cronFields) && !strings.HasPrefix(schedule, "@") {
-		return nil, fmt.Errorf("schedule %q has %d fields, but must have five (minute, hour, day, month, weekday), "+
-			"such as 0 9 1 * *", schedule, len(parts))
+	zone, err := time.LoadLocation(name)
+	if err != nil {
+		return nil, fmt.Errorf("timeZone %q is unknown: use an IANA name such as Europe/Berlin or UTC", name)
 	}
-	parsed, err := cron.ParseStandard(schedule)
-	if spec, ok := parsed.(*cron.SpecSchedule); ok && err == nil {
-		return spec, nil
-	}
-	if strings.HasPrefix(schedule, "@") {
-		return nil, fmt.Errorf("schedule %q is not supported: use five fields, such as 0 9 1 * *, or @monthly, @weekly, @daily or @hourly", schedule)
-	}
-	for i, part := range parts {
-		isolated := []string{"*", "*", "*", "*", "*"}
-		isolated[i] = part
-		if _, err := cron.ParseStandard(strings.Join(isolated, " ")); err != nil {
-			return nil, fmt.Errorf("schedule has the invalid value %q for the %s: use %s; * matches any value, 1,4 is a list, "+
-				"1-5 is a range and */2 is a step", part, cronFields[i].name, cronFields[i].allowed)
-		}
-	}
-	return nil, fmt.Errorf("schedule %q cannot be parsed: %w", schedule, err)
+	return zone, nil
 }
+
+// IsExtended reports whether the rule uses spec.recurrence or syntax beyond that of a Kubernetes CronJob.
+func (r Rule) IsExtended() bool { return r.isExtended }
 
 // Next returns the first due time after the given time, or zero if there is none.
 func (r Rule) Next(after time.Time) time.Time {
-	if r.spec == nil {
+	return r.findNext(after, func(time.Time, exclusion) {})
+}
+
+// findNext implements Next, and calls skip once for each excluded day on the way.
+func (r Rule) findNext(after time.Time, skip func(time.Time, exclusion)) time.Time {
+	if r.pattern == nil {
 		return time.Time{}
 	}
+	var limit time.Time // Set while yearly exclusions, which never end, skip one day after another.
 	wall := after.UTC().Add(datetime.Offset(r.zone, after))
 	for {
-		if wall = r.spec.Next(wall); wall.IsZero() {
+		if wall = r.pattern.Next(wall); wall.IsZero() || (!limit.IsZero() && wall.After(limit)) {
 			return time.Time{}
 		}
-		// In a repeated hour, the first instance of this local time may already have passed.
-		if at := r.resolveLocalTime(wall); at.After(after) {
-			return at
+		at := r.resolveLocalTime(wall)
+		if !at.After(after) { // In a repeated hour, the first instance of this local time may already have passed.
+			continue
 		}
+		by, isExcluded := findExclusion(r.exclusions, wall)
+		switch {
+		case !isExcluded:
+			return at
+		case !by.isYearly:
+			limit = time.Time{}
+		case limit.IsZero():
+			limit = wall.AddDate(searchYears, 0, 0)
+		}
+		skip(at, by)
+		wall = computeEndOfDay(wall)
 	}
 }
 

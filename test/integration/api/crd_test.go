@@ -96,6 +96,7 @@ func TestCRDsHaveTheExpectedStructure(t *testing.T) {
 			{"Open", ".status.openItems"},
 			{"Ready", `.status.conditions[?(@.type=="Ready")].status`},
 			age,
+			{"Recurrence", ".spec.recurrence['cron','every']"},
 		}},
 		"workitemsources": {"WorkItemSource", "wisrc", apiextensionsv1.ClusterScoped, []column{
 			{"Resource", ".spec.resource.resource"},
@@ -181,6 +182,8 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 		"workitemschedules.spec.digest.namespaceSelector.matchExpressions":          "atomic",
 		"workitemschedules.spec.digest.namespaceSelector.matchExpressions[].values": "atomic",
 		"workitemschedules.spec.each":                                               "name",
+		"workitemschedules.spec.recurrence.exclude":                                 "atomic",
+		"workitemschedules.status.observedRecurrence.exclude":                       "atomic",
 		"workitemschedules.status.startedDueTimes":                                  "atomic",
 		"workitemschedules.status.startedDueTimes[].missing":                        "atomic",
 		"workitemschedules.status.conditions":                                       "type",
@@ -292,7 +295,7 @@ func TestAPIServerPrintsTheColumns(t *testing.T) {
 		{workItem, "NAME PHASE PRIORITY DUE ASSIGNEE NOTIFIED AGE"},
 		{outbox, "NAME PHASE TRANSITION PROVIDER ATTEMPTS GUARANTEE AGE DORMANT"},
 		{provider, "NAME TYPE READY REASON GUARANTEE SUSPEND AGE"},
-		{workSchedule, "NAME SCHEDULE TIME ZONE SUSPEND NEXT DUE OPEN READY AGE"},
+		{workSchedule, "NAME SCHEDULE TIME ZONE SUSPEND NEXT DUE OPEN READY AGE RECURRENCE"},
 		{workSource, "NAME RESOURCE OBJECTS UNDATED OPEN READY AGE FAILED"},
 	} {
 		t.Run(tt.kind.plural, func(t *testing.T) {

@@ -21,7 +21,7 @@ const (
 )
 
 var badSchedules = map[string]invalidCase{
-	"no schedule":                     {`spec: {schedule: null}`, "spec.schedule", "Required value"},
+	"no schedule":                     {`spec: {schedule: null}`, "spec", "exactly one of schedule and recurrence must be set"},
 	"an empty schedule":               {`spec: {schedule: ""}`, "spec.schedule", "at least 1 char"},
 	"a schedule of four fields":       {`spec: {schedule: "0 9 * *"}`, "spec.schedule", fiveFields},
 	"a schedule with seconds":         {`spec: {schedule: "0 0 9 * * 1"}`, "spec.schedule", fiveFields},
@@ -78,6 +78,25 @@ var badSources = map[string]invalidCase{
 	"a selector with too many values":      {`spec: {namespaceSelector: {matchExpressions: [{key: a, operator: NotIn, values: ` + flowList(257, `a%d`) + `}]}}`, "spec.namespaceSelector.matchExpressions[0].values", "must have at most 256 items"},
 }
 
+// withRecurrence returns a patch that replaces spec.schedule with the given fields of spec.recurrence.
+func withRecurrence(fields string) string {
+	return `spec: {schedule: null, recurrence: {` + fields + `}}`
+}
+
+var badRecurrences = map[string]invalidCase{
+	"schedule and recurrence":     {`spec: {recurrence: {cron: "@daily"}}`, "spec", "move it to recurrence.cron"},
+	"only excluded dates":         {withRecurrence(`exclude: [12-25]`), "spec.recurrence", "exactly one of cron and every"},
+	"cron and every":              {withRecurrence(`cron: "@daily", every: 1d, start: 2027-01-04T09:00`), "spec.recurrence", "exactly one of cron and every"},
+	"an interval without a start": {withRecurrence(`every: 2w`), "spec.recurrence", "every and start must be set together"},
+	"cron with a start":           {withRecurrence(`cron: "@daily", start: 2027-01-04T09:00`), "spec.recurrence", "every and start must be set together"},
+	"cron with four fields":       {withRecurrence(`cron: "0 9 * *"`), "spec.recurrence.cron", "cron must have five fields"},
+	"months written as m":         {withRecurrence(`every: 3m, start: 2027-01-04T09:00`), "spec.recurrence.every", "90d, 2w, 18mo or 1y"},
+	"an interval of zero":         {withRecurrence(`every: 0d, start: 2027-01-04T09:00`), "spec.recurrence.every", "1 to 999"},
+	"a start in UTC":              {withRecurrence(`every: 1d, start: "2027-01-04T09:00:00Z"`), "spec.recurrence.start", "without seconds or a time zone"},
+	"the day before the month":    {withRecurrence(`cron: "@daily", exclude: [25-12]`), "spec.recurrence.exclude[0]", "yearly days such as 12-25"},
+	"a reversed range":            {withRecurrence(`cron: "@daily", exclude: [2027-02-01/2027-01-01]`), "spec.recurrence.exclude[0]", "exclude must contain"},
+}
+
 // badTemplates are rejected in both schedules and sources.
 var badTemplates = map[string]invalidCase{
 	"a label with a space":                 {`spec: {template: {metadata: {labels: {audit: all backups}}}}`, "spec.template.metadata.labels", labelText},
@@ -120,6 +139,8 @@ func TestSchedulesAndSourcesAreAccepted(t *testing.T) {
 		patch string
 	}{
 		{workSchedule, `spec: {schedule: "@monthly"}`},
+		{workSchedule, withRecurrence(`cron: "0 9 * * FRI#L", exclude: [12-25, 12-24/01-01, 2027-03-26, 2027-08-02/2027-08-20]`)},
+		{workSchedule, withRecurrence(`every: 18mo, start: 2027-01-31T09:00, exclude: ` + flowList(100, `20%02d-05-01`))},
 		{workSchedule, `spec: {schedule: " 30 16  28 JAN-MAR,12 MON "}`},
 		{workSchedule, `spec: {schedule: "0 9 1 */3 *", timeZone: America/Argentina/Buenos_Aires, suspend: true, keepFinished: 520w, ` +
 			`each: ` + flowList(200, `{name: a-%d, assignee: Jürgen}`) + `, ` + fullTemplate + `}`},

@@ -41,6 +41,7 @@ var badManifests = []struct {
 	{provider, badQuietHours},
 	{outbox, badOutboxes},
 	{workSchedule, badSchedules},
+	{workSchedule, badRecurrences},
 	{workSchedule, badTemplates},
 	{workSource, badSources},
 	{workSource, badTemplates},

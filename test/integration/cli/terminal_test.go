@@ -113,6 +113,7 @@ var volatilePatterns = []struct {
 	placeholder string
 }{
 	{regexp.MustCompile(`\d{4}-\d\d-\d\d[T ]\d\d:\d\d(:\d\d(\.\d+)?)?Z?`), "TIME"},
+	{regexp.MustCompile(`\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun) TIME`), "TIME"},
 	{regexp.MustCompile(`As of .* \d\d:\d\d`), "As of TIME"},
 	{regexp.MustCompile(`\d{8}t\d{4}\b`), "DUE"}, // In the name of a recurring item.
 	{regexp.MustCompile(`\b\d\d:\d\d:\d\d(\.\d+)?\b`), "CLOCK"},

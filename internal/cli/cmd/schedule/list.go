@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -25,6 +26,8 @@ func newListCommand(f *cmdutil.Factory) *cobra.Command {
 		Aliases: []string{"ls", "get"},
 		Short:   "List schedules by next due time",
 		Long: `List schedules by next due time. Suspended and invalid schedules come last.
+
+SCHEDULE shows the cron expression or the interval. -o wide adds the start of an interval and the excluded dates.
 
 STATE shows Active, Suspended or the reason why the schedule creates no items. Use -o wide to see the full
 message.
@@ -54,6 +57,8 @@ func scheduleTable(f *cmdutil.Factory) *printers.Table {
 			{Name: "Title", Priority: 1},
 			{Name: "Message", Priority: 1},
 			{Name: "Digest"},
+			{Name: "Start", Priority: 1},
+			{Name: "Exclude", Priority: 1},
 		},
 		Droppable: []string{"Open", "Time zone", "Digest"},
 		Cells: func(obj runtime.Object) []any {
@@ -66,20 +71,42 @@ func scheduleTable(f *cmdutil.Factory) *printers.Table {
 			if s.Spec.Digest != nil {
 				within = s.Spec.Digest.Within
 			}
+			rule, start, exclude := describeRule(&s.Spec)
 			return []any{
-				s.Name, s.Spec.Schedule, cmp.Or(s.Spec.TimeZone, "UTC"), printers.RelativeTime(upcomingDueTime(s), f.Clock.Now()), fmt.Sprint(s.Status.OpenItems), state,
-				s.Spec.Template.Spec.Title, printers.OrNone(message), within,
+				s.Name, rule, cmp.Or(s.Spec.TimeZone, "UTC"), printers.RelativeTime(upcomingDueTime(s), f.Clock.Now()),
+				fmt.Sprint(s.Status.OpenItems), state, s.Spec.Template.Spec.Title, printers.OrNone(message), within,
+				printers.OrNone(start), printers.OrNone(exclude),
 			}
 		},
 	}
 }
 
+// describeRule returns the SCHEDULE, START and EXCLUDE cells of a schedule.
+func describeRule(spec *v1alpha1.WorkItemScheduleSpec) (rule, start, exclude string) {
+	r := spec.Recurrence
+	if r == nil {
+		return printers.OrNone(spec.Schedule), "", ""
+	}
+	rule = cmp.Or(r.Cron, "every "+r.Every)
+	if len(r.Exclude) > 0 {
+		rule += " with exclusions"
+	}
+	dates := make([]string, len(r.Exclude))
+	for i, date := range r.Exclude {
+		dates[i] = string(date)
+	}
+	return rule, r.Start, strings.Join(dates, ",")
+}
+
 // describeState returns the STATE and MESSAGE cells of a schedule. The message gives the reason why no items are
-// created, or reports missed due times.
+// created, or reports missed due times or a misleading setting.
 func describeState(s *v1alpha1.WorkItemSchedule) (state, message string) {
 	ready := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady)
-	if missed := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionMissedTimes); missed != nil {
-		message = missed.Message
+	if notice := cmp.Or(
+		meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionMissedTimes),
+		meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionMisleading),
+	); notice != nil {
+		message = notice.Message
 	}
 	switch {
 	case s.Spec.Suspend:

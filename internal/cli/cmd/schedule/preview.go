@@ -22,22 +22,35 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
+const (
+	defaultPreviewCount = 5
+	maxPreviewCount     = 1000
+)
+
 func newPreviewCommand(f *cmdutil.Factory) *cobra.Command {
 	var filename string
+	var count int
 	cmd := &cobra.Command{
 		Use:   "preview (NAME | -f FILE)",
-		Short: "Show what a schedule's digest would list now",
-		Long: `Show the title and the list that a schedule's digest would have now, once for each entry of spec.each. Nothing is
-created or sent.
+		Short: "Show a schedule's next due times and its digest",
+		Long: `Show a schedule's next due times and the days that its exclusions skip, and warn about misleading settings.
+Nothing is created or sent.
 
-The preview uses your own permissions. You need to list work items and, if the digest has a namespaceSelector,
-namespaces. A warning names the selected namespaces whose items you cannot list.`,
-		Example: `  # Preview a digest
+For a schedule with spec.digest, the command first shows the title and the list that the digest would have now,
+once for each entry of spec.each. It uses your own permissions. You need to list work items and, if the digest
+has a namespaceSelector, namespaces. A warning names the selected namespaces whose items you cannot list.`,
+		Example: `  # Show the next 12 due times
+  kubectl workitem schedule preview access-review --count 12
+
+  # Preview a digest
   kubectl workitem schedule preview weekly-deadlines
 
   # Preview a schedule before you apply it
   kubectl workitem schedule preview -f weekly-deadlines.yaml`,
 		Args: func(cmd *cobra.Command, args []string) error {
+			if count < 1 || count > maxPreviewCount {
+				return fmt.Errorf("--count must be between 1 and %d", maxPreviewCount)
+			}
 			if filename == "" {
 				return cmdutil.RequireOneName(v1alpha1.KindWorkItemSchedule)(cmd, args)
 			}
@@ -49,34 +62,56 @@ namespaces. A warning names the selected namespaces whose items you cannot list.
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItemSchedule, 1),
 	}
 	cmd.Flags().StringVarP(&filename, "filename", "f", "", "read the schedule from a manifest `file`, or from standard input with -")
+	cmd.Flags().IntVar(&count, "count", defaultPreviewCount, "the `number` of due times to show")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		s := &v1alpha1.WorkItemSchedule{}
-		var c client.Client
 		var err error
 		if filename == "" {
-			c, err = resource.Get(cmd.Context(), f, v1alpha1.KindWorkItemSchedule, args, s)
-		} else if s, err = readManifest(f, filename); err == nil {
-			c, err = f.Client()
+			_, err = resource.Get(cmd.Context(), f, v1alpha1.KindWorkItemSchedule, args, s)
+		} else {
+			s, err = readManifest(f, filename)
 		}
 		if err != nil {
 			return err
 		}
-		return printPreview(cmd.Context(), f, c, s)
+		return printPreview(cmd.Context(), f, s, count)
 	}
 	return cmd
 }
 
-// printPreview prints the digest of each of a schedule's entries.
-func printPreview(ctx context.Context, f *cmdutil.Factory, c client.Client, s *v1alpha1.WorkItemSchedule) error {
-	name := term.Sanitize(s.Name)
+// printPreview prints a schedule's digest, if it has one, and its due times. Only the digest needs a cluster.
+func printPreview(ctx context.Context, f *cmdutil.Factory, s *v1alpha1.WorkItemSchedule, count int) error {
+	printSpecWarnings(f, s)
 	if s.Spec.Digest == nil {
-		return fmt.Errorf("schedule %s creates tasks, so it has no digest to preview; set spec.digest to send a summary instead", name)
+		warnIfInactive(f, s, "its items may not be created", "no items are created")
+	} else {
+		c, err := f.Client()
+		if err != nil {
+			return err
+		}
+		if err := printDigest(ctx, f, c, s); err != nil {
+			return err
+		}
+		fmt.Fprintln(f.Out)
 	}
+	rule, err := recurrence.ParseSpec(&s.Spec)
+	if err != nil {
+		return fmt.Errorf("schedule %s is invalid: %s", term.Sanitize(s.Name), term.Sanitize(err.Error()))
+	}
+	printDueTimes(f, s, rule, count)
+	return nil
+}
+
+// printDigest prints the digest of each of a schedule's entries.
+func printDigest(ctx context.Context, f *cmdutil.Factory, c client.Client, s *v1alpha1.WorkItemSchedule) error {
 	query, err := digest.NewQuery(s)
 	if err != nil {
-		return fmt.Errorf("schedule %s cannot create digests: %s", name, term.Sanitize(err.Error()))
+		return fmt.Errorf("schedule %s cannot create digests: %s", term.Sanitize(s.Name), term.Sanitize(err.Error()))
 	}
-	warnIfNotSent(f, s)
+	warnIfInactive(f, s, "this digest may not be sent", "no digest is sent")
+	if s.Spec.Digest.NamespaceSelector != nil && len(s.Status.Conditions) == 0 {
+		f.Notef("digest.namespaceSelector works only if the manager flag --digest-namespaces names the schedule's namespace")
+	}
 	now := f.Clock.Now()
 	items, err := listDigestItems(ctx, f, c, s.Namespace, query)
 	if err != nil {
@@ -98,14 +133,12 @@ func printPreview(ctx context.Context, f *cmdutil.Factory, c client.Client, s *v
 	return nil
 }
 
-// warnIfNotSent reports why the operator does not, or may not, send what the preview shows.
-func warnIfNotSent(f *cmdutil.Factory, s *v1alpha1.WorkItemSchedule) {
+// warnIfInactive reports why the operator does not, or may not, do what the preview shows, and with which consequence.
+func warnIfInactive(f *cmdutil.Factory, s *v1alpha1.WorkItemSchedule, ifStalled, ifSuspended string) {
 	switch stalled := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionStalled); {
 	case stalled != nil && stalled.Status == metav1.ConditionTrue:
-		f.Warn("the schedule is Stalled, so this digest may not be sent", errors.New(stalled.Message))
+		f.Warn("the schedule is Stalled, so "+ifStalled, errors.New(stalled.Message))
 	case s.Spec.Suspend:
-		f.Notef("the schedule is suspended, so no digest is sent until you resume it")
-	case s.Spec.Digest.NamespaceSelector != nil && len(s.Status.Conditions) == 0:
-		f.Notef("digest.namespaceSelector works only if the manager flag --digest-namespaces names the schedule's namespace")
+		f.Notef("the schedule is suspended, so %s until you resume it", ifSuspended)
 	}
 }

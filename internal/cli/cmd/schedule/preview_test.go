@@ -82,7 +82,15 @@ func TestPreview(t *testing.T) {
 			want: []string{"1 overdue"}, log: "Stalled, so this digest may not be sent: the cause",
 		},
 		"suspended": {change: func(s *v1alpha1.WorkItemSchedule) { s.Spec.Suspend = true }, log: "is suspended"},
-		"no digest": {change: func(s *v1alpha1.WorkItemSchedule) { s.Spec.Digest = nil }, log: "set spec.digest", code: cmdutil.ExitFailed},
+		"no digest": {change: func(s *v1alpha1.WorkItemSchedule) { s.Spec.Digest = nil }, want: []string{"(UTC):\n  Mon "}, unwanted: "overdue"},
+		"suspended tasks": {
+			change: func(s *v1alpha1.WorkItemSchedule) { s.Spec.Digest, s.Spec.Suspend = nil, true }, log: "no items are created until you resume it",
+		},
+		"misleading": {
+			change: func(s *v1alpha1.WorkItemSchedule) { s.Spec.Schedule = "0 9 1-7 * 1" },
+			want:   []string{"1 overdue", "\n\nNext due times"}, log: "Warning: spec.schedule is due on day 1-7",
+		},
+		"invalid": {change: func(s *v1alpha1.WorkItemSchedule) { s.Spec.Schedule = "0 9 31 2 *" }, log: "never matches", code: cmdutil.ExitFailed},
 	} {
 		out, errOut, code := newShell(t, c.funcs, c.change).Run("schedule preview weekly")
 		if code != c.code || !strings.Contains(errOut, c.log) || (c.unwanted != "" && strings.Contains(out, c.unwanted)) {
@@ -111,6 +119,44 @@ func TestPreview_ReadsAManifest(t *testing.T) {
 		s.Input = manifest
 		if out, errOut, _ := s.Run("schedule preview -f -"); !strings.Contains(out+errOut, want) {
 			t.Errorf("the output for %q lacks %q:\n%s%s", manifest, want, out, errOut)
+		}
+	}
+}
+
+func useInterval(s *v1alpha1.WorkItemSchedule) {
+	s.Spec.Schedule, s.Spec.Digest, s.Spec.TimeZone = "", nil, "Europe/Berlin"
+	s.Spec.Recurrence = &v1alpha1.Recurrence{Every: "2w", Start: "2040-12-10T09:00", Exclude: []v1alpha1.ExcludedDate{"12-24/01-01"}}
+}
+
+func TestPreview_ShowsSkippedDays(t *testing.T) {
+	t.Parallel()
+	const want = `Next due times (Europe/Berlin):
+  Mon 2040-12-10 09:00
+  Mon 2040-12-24 09:00  skipped (excluded by 12-24/01-01)
+  Mon 2041-01-07 09:00
+`
+	s := newShell(t, interceptor.Funcs{}, useInterval)
+	if out, errOut, _ := s.Run("schedule preview weekly --count 2"); out != want || errOut != "" {
+		t.Errorf("got\n%s%s", out, errOut)
+	}
+	if _, errOut, code := s.Run("schedule preview weekly --count 0"); code != cmdutil.ExitUsage {
+		t.Errorf("exit code %d: %s", code, errOut)
+	}
+	s = newShell(t, interceptor.Funcs{}, func(s *v1alpha1.WorkItemSchedule) {
+		useInterval(s)
+		s.Spec.Recurrence.Every, s.Spec.Recurrence.Exclude = "1d", []v1alpha1.ExcludedDate{"2040-12-11/2040-12-30"}
+	})
+	if out, errOut, _ := s.Run("schedule preview weekly"); !strings.Contains(out, "  ... and 6 more skipped\n  Mon 2040-12-31 09:00\n") {
+		t.Errorf("got\n%s%s", out, errOut)
+	}
+}
+
+func TestList_ShowsTheRecurrence(t *testing.T) {
+	t.Parallel()
+	out, errOut, _ := newShell(t, interceptor.Funcs{}, useInterval).Run("schedule list -o wide")
+	for _, want := range []string{"every 2w with exclusions", "2040-12-10T09:00", "12-24/01-01"} {
+		if !strings.Contains(out, want) {
+			t.Errorf("the output lacks %q:\n%s%s", want, out, errOut)
 		}
 	}
 }

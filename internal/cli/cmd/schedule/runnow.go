@@ -29,7 +29,7 @@ func newRunNowCommand(f *cmdutil.Factory) *cobra.Command {
 early. The items keep their scheduled due time, and the schedule does not create them again. This also works on
 a suspended schedule.
 
-For a schedule with spec.digest, this command only shows a preview, as "schedule preview" does. The operator
+For a schedule with spec.digest, this command only shows the digest, as "schedule preview" does. The operator
 creates each digest at its due time, so that the list is current.`,
 		Example: `  # Create the next items ahead of schedule
   kubectl workitem schedule run-now access-review`,
@@ -51,7 +51,7 @@ creates each digest at its due time, so that the list is current.`,
 			if output.Format() != "" {
 				return nil // Scripts expect only the created items.
 			}
-			return printPreview(cmd.Context(), f, c, s)
+			return printDigest(cmd.Context(), f, c, s)
 		}
 		return createNextItems(cmd.Context(), f, c, s, output)
 	}

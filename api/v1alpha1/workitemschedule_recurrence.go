@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package v1alpha1
+
+// ExcludedDate is a day such as 2027-03-26, a day of every year such as 12-25 (month, then day), or an
+// inclusive range of either, such as 2027-08-02/2027-08-20 or 12-24/01-01.
+// +kubebuilder:validation:MinLength=5
+// +kubebuilder:validation:MaxLength=21
+// +kubebuilder:validation:XValidation:rule="self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$') && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))",message="exclude must contain days between 2000 and 2099 such as 2027-03-26, yearly days such as 12-25, or ranges such as 2027-08-02/2027-08-20 and 12-24/01-01"
+type ExcludedDate string
+
+// Recurrence defines due times by a cron expression or a fixed interval, with optional excluded dates.
+// +kubebuilder:validation:XValidation:rule="has(self.cron) != has(self.every)",message="exactly one of cron and every must be set"
+// +kubebuilder:validation:XValidation:rule="has(self.every) == has(self.start)",message="every and start must be set together, for example every: 2w and start: 2027-01-04T09:00"
+type Recurrence struct {
+	// cron is a cron expression with the same syntax as spec.schedule.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=128
+	// +kubebuilder:validation:XValidation:rule=`!self.contains('TZ=') && !self.startsWith('@every') && (self.startsWith('@') || self.trim().matches('^\\S+(\\s+\\S+){4}$'))`,message="cron must have five fields (minute, hour, day of month, month and day of week) and no time zone, for example 0 9 1 * *"
+	Cron string `json:"cron,omitempty"`
+
+	// every is the interval between due times: 1 to 999 days (d), weeks (w), months (mo) or years (y),
+	// for example 2w or 18mo. Each due time has the local time of day of start. If a month is too short
+	// for the day of start, its last day is used.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=16
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[1-9][0-9]{0,2}(d|w|mo|y)$')",message="every must be 1 to 999 days, weeks, months or years, for example 90d, 2w, 18mo or 1y"
+	Every string `json:"every,omitempty"`
+
+	// start is the first due time of the interval, as a date and time in the schedule's time zone, for
+	// example 2027-01-04T09:00. It can be in the past; no items are created for due times before the
+	// schedule was created.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule="self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9]T([01][0-9]|2[0-3]):[0-5][0-9]$')",message="start must be a local date and time between 1970 and 2099, without seconds or a time zone, for example 2027-01-04T09:00"
+	Start string `json:"start,omitempty"`
+
+	// exclude lists up to 100 days or ranges of days in the schedule's time zone. A due time on such a
+	// day is skipped, not moved. Items that already exist are not affected.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	Exclude []ExcludedDate `json:"exclude,omitempty"`
+}

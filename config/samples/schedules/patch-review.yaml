@@ -1,0 +1,24 @@
+# SPDX-FileCopyrightText: The WorkItem Operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# Creates a WorkItem for every second Monday, except on holidays. It notifies the provider ops-webhook
+# from the basic samples. For details, see docs/guides/schedules.md.
+apiVersion: workitem.dev/v1alpha1
+kind: WorkItemSchedule
+metadata:
+  name: patch-review
+spec:
+  recurrence:
+    every: 2w
+    # The first due time, in timeZone. It also sets the weekday and the time of day.
+    start: "2027-01-04T09:00"
+    exclude:
+    - "2027-03-29"  # One day.
+    - "12-24/01-01" # From 24 December to 1 January, every year.
+  timeZone: Europe/Berlin
+  template:
+    spec:
+      title: Review pending security patches
+      assignee: sre-oncall
+      notify:
+      - providerName: ops-webhook

@@ -1,0 +1,26 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package schedule
+
+import (
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// setExtendedSyntax marks an active schedule on which 0e26efe stalls. That version removes status.startTime but keeps
+// this condition, from which recurrence.Decide recovers the time.
+func (p *reconciliation) setExtendedSyntax(st *v1alpha1.WorkItemScheduleStatus) {
+	const kind = v1alpha1.ConditionExtendedSyntax
+	if !p.decision.IsExtended || st.StartTime == nil {
+		meta.RemoveStatusCondition(&st.Conditions, kind)
+		return
+	}
+	meta.SetStatusCondition(&st.Conditions, metav1.Condition{
+		Type: kind, Status: metav1.ConditionTrue, Reason: kind, ObservedGeneration: p.schedule.Generation,
+		Message: "the schedule uses spec.recurrence or a cron extension, so it stalls after a rollback to an operator that lacks them",
+	})
+	meta.FindStatusCondition(st.Conditions, kind).LastTransitionTime = *st.StartTime
+}

@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package recurrence
+
+import (
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// PreviewEntry is an upcoming due time, or the first skipped time of an excluded day.
+type PreviewEntry struct {
+	// Time is in the schedule's time zone.
+	Time time.Time
+	// ExcludedBy is the entry of recurrence.exclude that skips the day, if any.
+	ExcludedBy v1alpha1.ExcludedDate
+}
+
+// ListUpcoming returns the next count due times after the given time, and the days that are skipped before them, in order.
+func (r Rule) ListUpcoming(after time.Time, count int) []PreviewEntry {
+	var entries []PreviewEntry
+	for range count {
+		after = r.findNext(after, func(at time.Time, by exclusion) {
+			entries = append(entries, PreviewEntry{Time: at.In(r.zone), ExcludedBy: by.text})
+		})
+		if after.IsZero() {
+			break
+		}
+		entries = append(entries, PreviewEntry{Time: after.In(r.zone)})
+	}
+	return entries
+}

@@ -136,8 +136,8 @@ type DeliveryRecord struct {
 	// +kubebuilder:validation:MaxLength=127
 	ProviderName string `json:"providerName,omitempty"`
 
-	// recipient is the recipient that the provider selected for the assignee. It is omitted for the
-	// provider's default recipient.
+	// recipient is the recipient that the provider selected for the assignee, or else the provider's
+	// email addresses or Slack channel, unless the provider is in another namespace.
 	// +optional
 	Recipient Recipient `json:"recipient,omitempty"`
 

@@ -913,8 +913,8 @@ spec:
                           type: string
                         recipient:
                           description: |-
-                            recipient is the recipient that the provider selected for the assignee. It is omitted for the
-                            provider's default recipient.
+                            recipient is the recipient that the provider selected for the assignee, or else the provider's
+                            email addresses or Slack channel, unless the provider is in another namespace.
                           maxLength: 320
                           minLength: 1
                           type: string

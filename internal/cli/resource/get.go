@@ -6,7 +6,6 @@ package resource
 import (
 	"cmp"
 	"context"
-	"fmt"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -22,7 +21,7 @@ func ForEachPage[L client.ObjectList](ctx context.Context, c client.Client, page
 	options = append(options, client.Limit(pageSize))
 	for {
 		if err := c.List(ctx, page, options...); err != nil {
-			return fmt.Errorf("listing %T: %w", page, err)
+			return err
 		}
 		visit(page)
 		m, err := meta.ListAccessor(page)

@@ -22,6 +22,8 @@ type Routing struct {
 	// Recipients is spec.recipients, and Domains is spec.email.assigneeDomains.
 	Recipients map[string]v1alpha1.Recipient
 	Domains    []v1alpha1.EmailDomain
+	// Defaults is spec.email.to or spec.slack.channel. Other destinations are part of a Secret or a URL.
+	Defaults []string
 }
 
 // RoutingOf returns the routing settings of a provider.
@@ -29,6 +31,12 @@ func RoutingOf(p *v1alpha1.NotificationProvider) Routing {
 	r := Routing{Recipients: p.Spec.Recipients}
 	if p.Spec.Type == v1alpha1.ProviderEmail && p.Spec.Email != nil { // Other types can have an unused spec.email.
 		r.Domains = p.Spec.Email.AssigneeDomains
+		for _, address := range p.Spec.Email.To {
+			r.Defaults = append(r.Defaults, string(address))
+		}
+	}
+	if p.Spec.Type == v1alpha1.ProviderSlack && p.Spec.Slack != nil && p.Spec.Slack.Channel != "" {
+		r.Defaults = []string{p.Spec.Slack.Channel}
 	}
 	return r
 }

@@ -48,7 +48,7 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 		}
 	}
 	for i := range added {
-		added[i].RecordedTime, added[i].Note = apiutil.Timestamp(now), truncateNote(added[i].Note)
+		added[i].RecordedTime, added[i].Note = apiutil.Timestamp(now), shorten(added[i].Note, maxNoteBytes)
 	}
 	slices.SortStableFunc(added, func(a, b v1alpha1.ActionRecord) int { return TimeOf(&a).Compare(TimeOf(&b).Time) })
 	h.Actions, h.Observed = keepLatest(append(h.Actions, added...), MaxActions, &h.DroppedActions), observed
@@ -137,12 +137,4 @@ func identify[T v1alpha1.Acknowledgement | v1alpha1.Completion | v1alpha1.LastAc
 	const length = len("sha256:") + 16
 	encoded, _ := json.Marshal(field) // Marshaling these types cannot fail.
 	return v1alpha1.ActionDigest(apiutil.Digest(string(encoded))[:length])
-}
-
-func truncateNote(note string) string {
-	const ellipsis = "…"
-	if len(note) <= maxNoteBytes {
-		return note
-	}
-	return apiutil.Truncate(note, maxNoteBytes-len(ellipsis)) + ellipsis
 }

@@ -6,6 +6,7 @@ package history
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -19,32 +20,45 @@ import (
 // recordedResults omits Superseded, because such a notification was not needed.
 var recordedResults = []v1alpha1.NotificationPhase{v1alpha1.NotificationSent, v1alpha1.NotificationDeadLettered, v1alpha1.NotificationHeld}
 
-// recordDeliveries appends the results that the committed status does not show yet. The same write copies them to the
-// intents, so each is recorded once.
-func recordDeliveries(h *v1alpha1.History, st *v1alpha1.WorkItemStatus, outboxes map[string]*v1alpha1.NotificationOutbox, now time.Time) {
-	for i := range st.Notifications {
-		in := &st.Notifications[i]
-		ob := outboxes[in.OutboxName]
-		if ob == nil || intent.IsFollowUp(in.Transition) {
-			continue
-		}
-		result := v1alpha1.NotificationPhase(ob.Status.Phase)
-		if result == in.Phase || !slices.Contains(recordedResults, result) {
-			continue
-		}
-		record := v1alpha1.DeliveryRecord{
-			Transition: in.Transition, EscalationLevel: in.EscalationLevel, ProviderName: in.ProviderName, Result: result,
-			Time: cmp.Or(ob.Status.FinishedTime, apiutil.Timestamp(now)), DueTime: findDeadline(h, st, in),
-		}
-		if reason := apiutil.DeliveredCondition(&ob.Status).Reason; reason != v1alpha1.ReasonSent {
-			record.Reason = reason
-		}
-		if attempt := ob.Status.LastAttempt; attempt != nil {
-			record.Recipient = attempt.Recipient
-		}
-		h.Deliveries = appendDelivery(h.Deliveries, record)
+// maxRecipientBytes is the limit of the schema.
+const maxRecipientBytes = 320
+
+// hasNewResult reports whether an outbox has a result that the committed status does not show yet. The write that records
+// it also copies it to the intent, so it is recorded once. ob may be nil.
+func hasNewResult(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
+	if ob == nil || intent.IsFollowUp(in.Transition) {
+		return false
 	}
-	h.Deliveries = keepLatest(h.Deliveries, MaxDeliveries, &h.DroppedDeliveries)
+	result := v1alpha1.NotificationPhase(ob.Status.Phase)
+	return result != in.Phase && slices.Contains(recordedResults, result)
+}
+
+func newDeliveryRecord(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.DeliveryRecord {
+	record := v1alpha1.DeliveryRecord{
+		Transition: in.Transition, EscalationLevel: in.EscalationLevel, ProviderName: in.ProviderName,
+		Result: v1alpha1.NotificationPhase(ob.Status.Phase), Time: cmp.Or(ob.Status.FinishedTime, apiutil.Timestamp(now)),
+	}
+	if reason := apiutil.DeliveredCondition(&ob.Status).Reason; reason != v1alpha1.ReasonSent {
+		record.Reason = reason
+	}
+	return record
+}
+
+// findRecipient returns the recipient of an outbox's last attempt. The outbox does not name default recipients, so they
+// come from the provider's current spec, without those that the mail server did not accept.
+func findRecipient(ob *v1alpha1.NotificationOutbox, routing apiutil.Routing) v1alpha1.Recipient {
+	if attempt := ob.Status.LastAttempt; attempt != nil && attempt.Recipient != "" {
+		return attempt.Recipient
+	}
+	if strings.Contains(ob.Spec.ProviderName, "/") {
+		return "" // The spec of a shared provider is not disclosed to other namespaces.
+	}
+	names := slices.DeleteFunc(slices.Clone(routing.Defaults), func(name string) bool {
+		return slices.ContainsFunc(ob.Status.Recipients, func(r v1alpha1.RecipientStatus) bool {
+			return strings.EqualFold(r.Address, name) && r.State != v1alpha1.RecipientAccepted
+		})
+	})
+	return v1alpha1.Recipient(shorten(strings.Join(names, ", "), maxRecipientBytes))
 }
 
 // appendDelivery combines a repeat with an earlier one that differs only in its time, so that frequent repeats do not

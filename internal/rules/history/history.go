@@ -16,6 +16,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
 // The limits of the schema. Actions and deliveries are separate, so that notifications cannot displace user actions.
@@ -35,10 +36,21 @@ func Of(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.History {
 	return h
 }
 
-// Next returns the history to store with the item's next status. outboxes holds the outboxes of its intents, by name.
-func Next(item *v1alpha1.WorkItem, outboxes map[string]*v1alpha1.NotificationOutbox, now time.Time) *v1alpha1.History {
+// Next returns the history to store with the item's next status. outboxes holds the outboxes of its intents, and providers
+// the providers that they name.
+func Next(
+	item *v1alpha1.WorkItem, outboxes map[string]*v1alpha1.NotificationOutbox, providers map[string]intent.Capabilities, now time.Time,
+) *v1alpha1.History {
 	h := Of(item, now)
-	recordDeliveries(h, &item.Status, outboxes, now)
+	for i := range item.Status.Notifications {
+		in := &item.Status.Notifications[i]
+		if ob := outboxes[in.OutboxName]; hasNewResult(in, ob) {
+			record := newDeliveryRecord(in, ob, now)
+			record.Recipient, record.DueTime = findRecipient(ob, providers[in.ProviderName].Routing), findDeadline(h, &item.Status, in)
+			h.Deliveries = appendDelivery(h.Deliveries, record)
+		}
+	}
+	h.Deliveries = keepLatest(h.Deliveries, MaxDeliveries, &h.DroppedDeliveries)
 	return h
 }
 
@@ -54,3 +66,12 @@ func keepLatest[T any](records []T, limit int, dropped *int32) []T {
 
 // addCapped avoids an overflow, because the API server would reject the whole status.
 func addCapped(count int32, n int) int32 { return int32(min(int64(count)+int64(n), math.MaxInt32)) }
+
+// shorten truncates text to a number of bytes, and marks the cut.
+func shorten(text string, limit int) string {
+	const ellipsis = "…"
+	if len(text) <= limit {
+		return text
+	}
+	return apiutil.Truncate(text, limit-len(ellipsis)) + ellipsis
+}

@@ -5,6 +5,7 @@ package history_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -14,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -248,5 +250,35 @@ func TestHistoryIsBounded(t *testing.T) {
 	last := h.Actions[len(h.Actions)-1]
 	if !last.Time.Time.Equal(f.now) || len(last.Note) > 1024 || !utf8.ValidString(last.Note) || !strings.HasSuffix(last.Note, "🔥…") {
 		t.Errorf("got %+v, want the latest completion with a truncated note", last)
+	}
+}
+
+func TestDefaultRecipientsAreRecorded(t *testing.T) {
+	two, many := []string{"ops@example.com", "gone@example.com"}, slices.Repeat([]string{"ops@example.com"}, 50)
+	rejected := []v1alpha1.RecipientStatus{{Address: "gone@example.com", State: v1alpha1.RecipientRejected}}
+	for name, tt := range map[string]struct {
+		provider string
+		to       []string
+		partial  []v1alpha1.RecipientStatus
+		want     string
+	}{
+		"all addresses":     {"mail", two, nil, "ops@example.com, gone@example.com"},
+		"one is rejected":   {"mail", two, rejected, "ops@example.com"},
+		"a shared provider": {"platform/mail", two, nil, ""},
+		"too many":          {"mail", many, nil, strings.Join(many, ", ")[:317] + "…"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			item := &v1alpha1.WorkItem{Status: v1alpha1.WorkItemStatus{Notifications: []v1alpha1.Intent{
+				{OutboxName: "ob", Transition: v1alpha1.TransitionOverdue, ProviderName: tt.provider, Phase: v1alpha1.NotificationPending},
+			}}}
+			outboxes := map[string]*v1alpha1.NotificationOutbox{"ob": {
+				Spec:   v1alpha1.NotificationOutboxSpec{ProviderName: tt.provider},
+				Status: v1alpha1.NotificationOutboxStatus{Phase: v1alpha1.OutboxSent, Recipients: tt.partial},
+			}}
+			providers := lifecycle.Providers{tt.provider: {Routing: apiutil.Routing{Defaults: tt.to}}}
+			if got := history.Next(item, outboxes, providers, day(10).Time).Deliveries[0].Recipient; string(got) != tt.want {
+				t.Errorf("got %q, want %q", got, tt.want)
+			}
+		})
 	}
 }

@@ -154,7 +154,7 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	}
 	st.Notifications = buildIntents(f, d, syncOutboxes)
 	if syncOutboxes {
-		st.History = history.Next(f.Item, f.Outboxes, f.Now)
+		st.History = history.Next(f.Item, f.Outboxes, f.Providers, f.Now)
 	}
 	setConditions(&st, f, d.IsAcknowledged)
 	return st

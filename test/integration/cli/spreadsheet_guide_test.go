@@ -203,7 +203,7 @@ func (g *spreadsheetGuide) expectReports() {
 		got[cell("Name")] = append(got[cell("Name")], cell("Outcome"), cell("By"), cell("Note"), cell("Notified"))
 	}
 	want := map[string][]string{
-		"backup-restore-test":       {"Overdue", "", "", "ops-mail, ops-mail (bob@example.com)"},
+		"backup-restore-test":       {"Overdue", "", "", "ops-mail (ops@example.com), ops-mail (bob@example.com)"},
 		"wildcard-certificate":      {"Completed late", "admin", "Replaced, serial 4F:2A", "ops-mail (ada@example.com)"},
 		"firewall-support-contract": {"Open", "", "", "ops-mail (bob@example.com)"},
 		"profiler-license":          {"Cancelled", "admin", "No longer used", ""},

@@ -82,15 +82,20 @@ func TestPreview(t *testing.T) {
 			want: []string{"1 overdue"}, log: "Stalled, so this digest may not be sent: the cause",
 		},
 		"suspended": {change: func(s *v1alpha1.WorkItemSchedule) { s.Spec.Suspend = true }, log: "is suspended"},
-		"no digest": {change: func(s *v1alpha1.WorkItemSchedule) { s.Spec.Digest = nil }, want: []string{"(UTC):\n  Mon "}, unwanted: "overdue"},
+		"no digest": {
+			change: func(s *v1alpha1.WorkItemSchedule) { s.Spec.Digest = nil }, want: []string{"(UTC):\n  Mon "}, unwanted: "overdue",
+		},
 		"suspended tasks": {
-			change: func(s *v1alpha1.WorkItemSchedule) { s.Spec.Digest, s.Spec.Suspend = nil, true }, log: "no items are created until you resume it",
+			change: func(s *v1alpha1.WorkItemSchedule) { s.Spec.Digest, s.Spec.Suspend = nil, true },
+			log:    "no items are created until you resume it",
 		},
 		"misleading": {
 			change: func(s *v1alpha1.WorkItemSchedule) { s.Spec.Schedule = "0 9 1-7 * 1" },
 			want:   []string{"1 overdue", "\n\nNext due times"}, log: "Warning: spec.schedule is due on day 1-7",
 		},
-		"invalid": {change: func(s *v1alpha1.WorkItemSchedule) { s.Spec.Schedule = "0 9 31 2 *" }, log: "never matches", code: cmdutil.ExitFailed},
+		"invalid": {
+			change: func(s *v1alpha1.WorkItemSchedule) { s.Spec.Schedule = "0 9 31 2 *" }, log: "never matches", code: cmdutil.ExitFailed,
+		},
 	} {
 		out, errOut, code := newShell(t, c.funcs, c.change).Run("schedule preview weekly")
 		if code != c.code || !strings.Contains(errOut, c.log) || (c.unwanted != "" && strings.Contains(out, c.unwanted)) {

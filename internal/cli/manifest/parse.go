@@ -78,7 +78,8 @@ func parseYAML(text []byte) (root *yaml.Node, line int, err error) {
 		if err = decoder.Decode(&second); errors.Is(err, io.EOF) {
 			return first.Content[0], 0, nil
 		} else if err == nil {
-			return nil, second.Line, errors.New("kubectl does not read this document; start it with a line that contains only ---" + suggestFix(text))
+			return nil, second.Line, errors.New("kubectl does not read this document; start it with a line that contains only ---" +
+				suggestFix(text))
 		}
 	}
 	line, message := 1, "the document cannot be parsed"

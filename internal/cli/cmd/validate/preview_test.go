@@ -43,6 +43,10 @@ func TestPreview_ListsNotificationsInOrder(t *testing.T) {
 2027-02-18T07:00:00Z a-db-20270401t0700 Reminder mail
 2027-04-01T07:00:00Z a-db-20270401t0700 Overdue mail`,
 		},
+		"interval": {formatSchedule("recurrence: {every: 2w, start: '2027-01-04T09:00', exclude: ['2027-01-18']}, " + template), "", `
+2027-01-04T09:00:00Z a-20270104t0900 Overdue mail
+2027-02-01T09:00:00Z a-20270201t0900 Overdue mail
+2027-02-15T09:00:00Z a-20270215t0900 Overdue mail`},
 		"limit": {formatSchedule("schedule: '@daily', digest: {}, " + template), "--preview-due-times 50 --preview-limit 1", `
 2026-12-02T00:00:00Z a-20261202t0000 Digest mail
 Note: the preview omits 49 later notifications; raise --preview-limit to see more`},

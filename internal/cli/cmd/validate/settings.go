@@ -136,7 +136,8 @@ func (v *validator) checkProvider(o object, p *v1alpha1.NotificationProvider) {
 		v.addRuleError(o, fmt.Errorf("spec.quiet.%w", err))
 	}
 	if until, isQuiet := hours.At(v.now); isQuiet && until.IsZero() {
-		v.addError(checkSettings, o.locate("spec.quiet"), "covers all times, so no notifications are sent; leave a gap, or set spec.suspend instead")
+		v.addError(checkSettings, o.locate("spec.quiet"),
+			"covers all times, so no notifications are sent; leave a gap, or set spec.suspend instead")
 	}
 }
 

@@ -77,12 +77,13 @@ func TestValidate_SelectsTheOperatorsObjects(t *testing.T) {
 	}
 	const secret = "{apiVersion: v1, kind: Secret}\n---\n"
 	runCases(t, map[string]testCase{
-		"other group":        {secret + item, "--strict", 0, "Checked 1 object and skipped 1 other document: 0 errors, 0 warnings"},
-		"only other groups":  {secret, "", 1, "found no workitem.dev objects"},
-		"empty":              {"", "", 1, "found no workitem.dev objects"},
-		"missing file":       {item, "-f absent.yaml", 1, "absent.yaml: error: cannot read the file"},
-		"empty path":         {item, "--filename=", 2, "specify the manifests"},
-		"kind":               {replace("WorkItem", "Workitem"), "", 1, "<stdin>:3: error: Workitem b: kind: unknown kind; did you mean WorkItem?"},
+		"other group":       {secret + item, "--strict", 0, "Checked 1 object and skipped 1 other document: 0 errors, 0 warnings"},
+		"only other groups": {secret, "", 1, "found no workitem.dev objects"},
+		"empty":             {"", "", 1, "found no workitem.dev objects"},
+		"missing file":      {item, "-f absent.yaml", 1, "absent.yaml: error: cannot read the file"},
+		"empty path":        {item, "--filename=", 2, "specify the manifests"},
+		"kind": {replace("WorkItem", "Workitem"), "", 1,
+			"<stdin>:3: error: Workitem b: kind: unknown kind; did you mean WorkItem?"},
 		"unknown kind":       {replace("WorkItem", "Provider"), "", 1, "kind: must be one of"},
 		"group":              {replace("workitem.dev", "workitems.io"), "", 1, "apiVersion: must be workitem.dev/v1alpha1"},
 		"transposed group":   {replace("workitem.dev", "wokritem.dev"), "", 1, "apiVersion: must be"},
@@ -110,8 +111,12 @@ func TestValidate_ReportsSettingsThatTheAPIServerAccepts(t *testing.T) {
 		"schedule zone":  {formatSchedule("schedule: '@daily', timeZone: Berlin, " + template), "", 1, "spec.timeZone: " + berlin},
 		"zone and cron":  {formatSchedule("schedule: 0 25 * * *, timeZone: Berlin, " + template), "", 1, "2 errors"},
 		"suspended cron": {formatSchedule("schedule: 0 25 * * *, suspend: true, " + template), "", 1, "a: spec.schedule: "},
-		"keepFinished":   {formatSchedule("schedule: '@daily', keepFinished: 12m, " + template), "", 0, "spec.keepFinished: 12m is in minutes"},
-		"template":       {formatSchedule("schedule: '@daily', template: {spec: {title: A}}"), "", 0, "spec.template.spec.notify: no provider"},
+		"day and weekday": {formatSchedule("schedule: 0 9 1-7 * 1, " + template), "--strict", 1,
+			"warning: WorkItemSchedule a: spec.schedule: is due on"},
+		"step":         {formatSchedule("schedule: 0 9 */90 * *, " + template), "", 0, "spec.schedule: has */90"},
+		"short months": {formatSchedule("recurrence: {cron: 0 9 31 * *}, " + template), "", 0, "spec.recurrence.cron: has day 31"},
+		"keepFinished": {formatSchedule("schedule: '@daily', keepFinished: 12m, " + template), "", 0, "spec.keepFinished: 12m is in minutes"},
+		"template":     {formatSchedule("schedule: '@daily', template: {spec: {title: A}}"), "", 0, "spec.template.spec.notify: no provider"},
 		"source zone": {
 			formatObject("WorkItemSource", "a", source+", dueTimeExpression: object.a, timeZone: Berlin"), "", 1, "spec.timeZone: " + berlin,
 		},
@@ -120,7 +125,8 @@ func TestValidate_ReportsSettingsThatTheAPIServerAccepts(t *testing.T) {
 		"quiet zone":        {formatProvider("a", quiet+"Berlin, dates: ['2027-01-01']}"), "", 1, "spec.quiet.timeZone: " + berlin},
 		"always quiet":      {formatProvider("a", quiet+"UTC, weekly: [{from: '00:00', to: '24:00'}]}"), "", 1, "spec.quiet: covers all times"},
 		"provider expression": {
-			formatProvider("a", "type: Slack, text: 'item.', slack: {webhookURLFrom: {secretKeyRef: {name: a, key: a}}}"), "", 1, "spec.text: is invalid",
+			formatProvider("a", "type: Slack, text: 'item.', slack: {webhookURLFrom: {secretKeyRef: {name: a, key: a}}}"), "", 1,
+			"spec.text: is invalid",
 		},
 		"address": {
 			formatProvider("a", "type: Email, email: {host: a.example, from: 'Ops <a@a.example', to: [b@a.example], "+
@@ -149,7 +155,8 @@ func TestValidate_ResolvesProviderReferences(t *testing.T) {
 			mail + refer("a", "mial"), "", 0,
 			"<stdin>:3: warning: WorkItem a: spec.escalations[0].notify[0].providerName: provider mial is not in the manifests; did you mean mail?",
 		},
-		"only items":       {refer("a", "mail") + refer("b", "mail") + refer("c", "mial"), "", 0, "mial is not in the manifests; did you mean mail?"},
+		"only items": {refer("a", "mail") + refer("b", "mail") + refer("c", "mial"), "", 0,
+			"mial is not in the manifests; did you mean mail?"},
 		"reported once":    {refer("a", "mail") + refer("b", "mail"), "", 0, "0 errors, 1 warning\n"},
 		"known":            {refer(inShop, "mail"), "--strict --known-provider mail", 0, "0 warnings"},
 		"not known":        {refer("a", "platform/mial"), "--known-provider platform/mail", 1, "did you mean platform/mail?"},

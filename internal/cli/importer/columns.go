@@ -88,7 +88,8 @@ func (m Mapping) findCandidates(header spreadsheet.Row) map[Field][]int {
 	for i, cell := range header.Cells {
 		name, isChosen := normalizeHeader(cell.Text), false
 		for field, chosen := range m {
-			if chosen != "" && (chosen == cell.Text || (name != "" && normalizeHeader(chosen) == name)) {
+			isSameName := name != "" && normalizeHeader(chosen) == name
+			if chosen != "" && (chosen == cell.Text || isSameName) {
 				found[field], isChosen = append(found[field], i), true
 			}
 		}
@@ -97,19 +98,28 @@ func (m Mapping) findCandidates(header spreadsheet.Row) map[Field][]int {
 			known[name] = append(known[name], i)
 		}
 	}
-	for field, groups := range knownHeaders {
-		for _, group := range groups {
-			if _, isChosen := m[field]; isChosen || len(found[field]) > 0 {
-				break
-			}
-			for name := range strings.FieldsSeq(group) {
-				if matches := known[name]; len(matches) > 0 {
-					found[field] = append(found[field], matches...)
-				}
-			}
+	for _, field := range Fields {
+		if _, isChosen := m[field]; isChosen {
+			continue
+		}
+		if matches := findKnownColumns(field, known); len(matches) > 0 {
+			found[field] = matches
 		}
 	}
 	return found
+}
+
+// findKnownColumns returns the columns that have one of a field's preferred headers.
+func findKnownColumns(field Field, byHeader map[string][]int) (matches []int) {
+	for _, group := range knownHeaders[field] {
+		for name := range strings.FieldsSeq(group) {
+			matches = append(matches, byHeader[name]...)
+		}
+		if len(matches) > 0 {
+			break
+		}
+	}
+	return matches
 }
 
 // columns has the column of each field that a table has.

@@ -90,6 +90,9 @@ func formatDay(year, month, day string) (text string, ok bool) {
 	if len(year) == 2 {
 		year = "20" + year
 	}
+	if strings.EqualFold(month, "Sept") {
+		month = "Sep"
+	}
 	for _, layout := range []string{"2006 1 2", "2006 Jan 2", "2006 January 2"} {
 		if at, err := time.Parse(layout, year+" "+month+" "+day); err == nil {
 			return at.Format(time.DateOnly), true

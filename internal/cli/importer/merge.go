@@ -54,42 +54,39 @@ func (im *Import) merge(item *v1alpha1.WorkItem, e *Entry) (kept []string) {
 	isDueUnchanged := e.localDue == r.LocalDue && !isZoneApplied
 	for _, f := range listFields(wanted) {
 		value, last := f.format(wanted), cmp.Or(r.Cells[f.name], r.Flags[f.name])
-		switch current := f.format(item); {
-		case f.name == dueTimeName && (value == "" || isDueUnchanged):
-			// An emptied cell does not remove the deadline either.
-			if value != "" && hashText(current) != last {
-				kept = append(kept, f.name)
+		isEdited := hashText(f.format(item)) != last
+		isUnchanged := hashText(value) == last || (f.name == dueTimeName && isDueUnchanged)
+		switch {
+		case value == "":
+			// An emptied cell clears its field, except for the deadline. An omitted flag or column changes nothing.
+			if f.name == dueTimeName || !im.columns.has(f.column) || r.Cells[f.name] == "" {
+				continue
 			}
-		case value != "":
-			if hashText(value) != last {
-				f.set(item, wanted)
-			} else if current != value {
-				kept = append(kept, f.name)
-			}
-			r.remember(f.name, value, slices.Contains(e.filled, f.column))
-		case im.columns.has(f.column) && r.Cells[f.name] != "":
-			// The cell was emptied. An omitted flag or column, in contrast, changes nothing.
-			if hashText(current) == last {
+			if delete(r.Cells, f.name); !isEdited {
 				f.set(item, wanted)
 			}
-			delete(r.Cells, f.name)
+		case !isUnchanged:
+			f.set(item, wanted)
+			r.remember(f.name, hashText(value), slices.Contains(e.filled, f.column))
+		case isEdited:
+			kept = append(kept, f.name)
 		}
 	}
 	r.LocalDue = cmp.Or(e.localDue, r.LocalDue)
 	if im.Zone != time.Local {
 		r.TimeZone = im.Zone.String()
 	}
-	encoded, _ := json.Marshal(r) //nolint:errchkjson // A record contains only strings.
+	encoded, _ := json.Marshal(r) // This cannot fail, because a record contains only strings.
 	metav1.SetMetaDataAnnotation(&item.ObjectMeta, v1alpha1.AnnotationLastImported, string(encoded))
 	return kept
 }
 
-func (r *record) remember(name, value string, isFromCell bool) {
+func (r *record) remember(name, hash string, isFromCell bool) {
 	origin, other := r.Flags, r.Cells
 	if isFromCell {
 		origin, other = other, origin
 	}
-	origin[name] = hashText(value)
+	origin[name] = hash
 	delete(other, name)
 }
 

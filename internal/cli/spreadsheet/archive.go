@@ -21,6 +21,12 @@ const (
 	maxOtherMarkup = 1_000_000
 )
 
+// Limits on the bytes of XML that are decoded at once, before the limits on cells can apply.
+const (
+	maxRowXML    = 4 << 20
+	maxStringXML = 256 << 10
+)
+
 // archive has the decompressed files of a workbook by their lowercase paths.
 type archive map[string][]byte
 
@@ -61,18 +67,33 @@ func readPart(file *zip.File) ([]byte, error) {
 
 func (a archive) checkMarkup() error {
 	sheets, others := 0, 0
+	hasLongElement := hasLongGap(a["xl/sharedstrings.xml"], "si>", maxStringXML)
 	for name, content := range a {
 		count := bytes.Count(content, []byte("<")) + bytes.Count(content, []byte("="))
 		if strings.HasPrefix(name, "xl/worksheets/") {
 			sheets += count
+			hasLongElement = hasLongElement || hasLongGap(content, "row", maxRowXML)
 		} else if !strings.HasPrefix(name, "xl/media/") {
 			others += count
 		}
+	}
+	if hasLongElement {
+		return errors.New("the workbook has a row or a text that is larger than the limit; shorten it, or save the sheet as CSV")
 	}
 	if sheets > maxSheetMarkup || others > maxOtherMarkup {
 		return errors.New("the workbook has more cells, strings or styles than the limit allows; save the sheet as CSV")
 	}
 	return nil
+}
+
+// hasLongGap reports whether content has more than limit consecutive bytes without tag.
+func hasLongGap(content []byte, tag string, limit int) bool {
+	for gap := range bytes.SplitSeq(content, []byte(tag)) {
+		if len(gap) > limit {
+			return true
+		}
+	}
+	return false
 }
 
 // findSheet returns the XML of the sheet with a relationship ID.

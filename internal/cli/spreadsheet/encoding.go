@@ -42,8 +42,12 @@ func decodeText(data []byte, name string) (text, note string, err error) {
 	text = strings.TrimRight(string(data), "\x00\x1a")
 	start := strings.ToLower(strings.TrimSpace(text[:min(len(text), 64)]))
 	isMarkup := strings.HasPrefix(start, "<?xml") || strings.HasPrefix(start, "<!doctype") || strings.HasPrefix(start, "<html")
-	if isMarkup || strings.HasPrefix(start, "%pdf") || strings.Contains(text, "\x00") {
+	if isMarkup || strings.HasPrefix(start, "%pdf") {
 		return "", "", errors.New("the file is not CSV, TSV or xlsx; open it in a spreadsheet program and save it in one of these formats")
+	}
+	if before, _, hasNUL := strings.Cut(text, "\x00"); hasNUL {
+		return "", "", fmt.Errorf("line %d has a NUL character, so the file is damaged or not text; save it again as CSV or xlsx",
+			strings.Count(before, "\n")+1)
 	}
 	return strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n").Replace(text), note, nil
 }

@@ -118,5 +118,8 @@ var invisibles = strings.NewReplacer(
 
 // cleanText gives the same result for values that look the same.
 func cleanText(text string) string {
+	if text == "" {
+		return "" // Most cells of a sparse file.
+	}
 	return norm.NFC.String(strings.TrimFunc(invisibles.Replace(text), unicode.IsSpace))
 }

@@ -118,7 +118,7 @@ func findFooter(header Row, body []Row) int {
 }
 
 var (
-	remarkPattern = regexp.MustCompile(`(?i)^(# |// |\*+ |(notes?|source|legend):|(generated|exported|printed|last updated)\b|` +
+	remarkPattern = regexp.MustCompile(`(?i)^(\x60{3}|# |// |\*+ |(notes?|source|legend):|(generated|exported|printed|last updated)\b|` +
 		`\(?\d+ (rows?|records?|items?)\b)`)
 	// totalPattern matches the values of a row, joined by tabs: a label, and numbers that are too short for a date.
 	totalPattern = regexp.MustCompile(`(?i)^((grand |sub)?totals?|sum|count)( (rows|records|items))?:?` +

@@ -65,7 +65,7 @@ func (w *workbook) readTable(options Options) (*Table, error) {
 	if err != nil {
 		return nil, err
 	}
-	rows, err := w.readSheet(chosen)
+	rows, err := w.readSheet(chosen, excelize.TotalRows)
 	var t *Table
 	if err == nil {
 		t, err = newTable(rows, options.ScoreHeader)
@@ -89,9 +89,17 @@ func (w *workbook) chooseSheet(sheets []sheet, options Options) (sheet, error) {
 		}
 		return sheets[at], nil
 	}
+	switch {
+	case len(sheets) == 0:
+		return sheet{}, newDamagedError(errors.New("it has no sheets"))
+	case len(sheets) == 1:
+		return sheets[0], nil
+	case len(sheets) > maxSheets:
+		return sheet{}, fmt.Errorf("the workbook has more than %d sheets; choose one with --sheet", maxSheets)
+	}
 	var best []sheet
 	bestRank := 0
-	for _, s := range sheets[:min(len(sheets), maxSheets)] {
+	for _, s := range sheets {
 		switch rank := w.rankSheet(s, options.ScoreHeader); {
 		case rank > bestRank:
 			best, bestRank = []sheet{s}, rank
@@ -99,12 +107,7 @@ func (w *workbook) chooseSheet(sheets []sheet, options Options) (sheet, error) {
 			best = append(best, s)
 		}
 	}
-	switch {
-	case len(best) == 0:
-		return sheet{}, newDamagedError(errors.New("it has no sheets"))
-	case len(sheets) > maxSheets:
-		return sheet{}, fmt.Errorf("the workbook has more than %d sheets; choose one with --sheet", maxSheets)
-	case len(best) > 1 && bestRank > 0:
+	if len(best) > 1 && bestRank > 0 {
 		return sheet{}, fmt.Errorf("the workbook has several sheets with data; use --sheet with one of %s", quoteNames(best))
 	}
 	return best[0], nil
@@ -119,9 +122,13 @@ func (w *workbook) rankSheet(s sheet, scoreHeader func(Row) int) int {
 	if s.isHidden {
 		return 0
 	}
-	rows, _ := w.readRows(s, layout{}, maxHeaderRows) // The error is reported if this sheet is chosen.
+	const several = 2
+	rows, err := w.readSheet(s, maxHeaderRows)
+	if err != nil {
+		return 1 + several // The sheet may have the table. The error is reported if it is chosen.
+	}
 	_, score := findHeader(rows, scoreHeader)
-	return min(len(rows), 1) + min(score, 2)
+	return min(len(rows), 1) + min(score, several)
 }
 
 func quoteNames(sheets []sheet) string {
@@ -132,7 +139,8 @@ func quoteNames(sheets []sheet) string {
 	return quoteAll(names)
 }
 
-func (w *workbook) readSheet(s sheet) ([]Row, error) {
+// readSheet returns up to limit non-empty rows.
+func (w *workbook) readSheet(s sheet, limit int) ([]Row, error) {
 	content, err := w.parts.findSheet(s.id)
 	if err != nil {
 		return nil, err
@@ -141,15 +149,15 @@ func (w *workbook) readSheet(s sheet) ([]Row, error) {
 	if err != nil {
 		return nil, err
 	}
-	rows, err := w.readRows(s, l, excelize.TotalRows)
+	rows, err := w.readRows(s, l, limit)
 	if err != nil {
 		return nil, err
 	}
 	return rows, l.applyMerges(rows)
 }
 
-// readRows returns up to limit non-empty rows. It reads the sheet with and without number formats, because text is needed
-// as users see it, and a formatted date can be ambiguous or lack its year.
+// readRows reads a sheet both with and without number formats, because text is needed as users see it, and a formatted date
+// can be ambiguous or lack its year.
 func (w *workbook) readRows(s sheet, l layout, limit int) ([]Row, error) {
 	shown, shownErr := w.file.Rows(s.name)
 	stored, storedErr := w.file.Rows(s.name)
@@ -162,7 +170,7 @@ func (w *workbook) readRows(s sheet, l layout, limit int) ([]Row, error) {
 		texts, shownErr := shown.Columns()
 		values, storedErr := stored.Columns(excelize.Options{RawCellValue: true})
 		if err := cmp.Or(shownErr, storedErr); err != nil {
-			return c.rows, newDamagedError(err)
+			return nil, newDamagedError(err)
 		}
 		row.Cells = make([]Cell, max(len(texts), len(values)))
 		for i := range row.Cells {
@@ -175,7 +183,7 @@ func (w *workbook) readRows(s sheet, l layout, limit int) ([]Row, error) {
 			row.Cells[i].Date = w.formatDate(value)
 		}
 		if err := c.add(row); err != nil {
-			return c.rows, err
+			return nil, err
 		}
 	}
 	return c.rows, nil

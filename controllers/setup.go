@@ -143,6 +143,7 @@ func addPlanner(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	}
 	if s.Options.Runs(options.Source) {
 		r := source.New(mgr, s.Clock, kube.NewRecorder(mgr.GetEventRecorder("workitem-sources")))
+		r.SetReadTLSSecrets(s.Options.ReadTLSSecrets)
 		if err := r.SetupWithManager(ctx, mgr, nil); err != nil {
 			return fmt.Errorf("setting up the source controller: %w", err)
 		}

@@ -8,11 +8,13 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 has_chromium() { command -v chromium >/dev/null; }
+has_openssl() { command -v openssl >/dev/null; }
 has_flask() { "$PYTHON" -c 'import flask' 2>/dev/null; }
 has_express() { node -e 'require("express")' 2>/dev/null; }
 
 if [[ ${1:-} != install ]]; then
   has_chromium || echo 'Skipped the browser tests: chromium is missing. Run make test-tools.'
+  has_openssl || echo 'Skipped the TLS Secret test: openssl is missing. Run make test-tools.'
   has_flask || echo 'Skipped the Python receiver test: Flask is missing. Run make test-tools.'
   has_express || echo 'Skipped the Node.js receiver test: Express is missing. Run make test-tools.'
   [[ -x bin/mailpit ]] || echo 'Skipped the Mailpit test: bin/mailpit is missing. Run make test-tools.'
@@ -23,6 +25,7 @@ fi
 
 packages=()
 has_chromium || packages+=(chromium)
+has_openssl || packages+=(openssl)
 has_flask || packages+=(python3-flask)
 command -v shellcheck >/dev/null || packages+=(shellcheck)
 has_express || command -v npm >/dev/null || packages+=(npm)

@@ -23,6 +23,8 @@ const (
 	ReasonKindNotInstalled = "KindNotInstalled"
 	// ReasonKindForbidden means that the operator lacks permission to read the kind.
 	ReasonKindForbidden = "KindForbidden"
+	// ReasonSecretDataNotAllowed means that spec.certificates is set for Secrets, but the planner lacks --read-tls-secrets.
+	ReasonSecretDataNotAllowed = "SecretDataNotAllowed"
 	// ReasonReadingObjects means that not all objects have been reconciled yet.
 	ReasonReadingObjects = "ReadingObjects"
 	// ReasonResourceNotServed means that spec.resource has the wrong version or name.

@@ -31,12 +31,37 @@ type SourceResource struct {
 	Resource string `json:"resource,omitempty"`
 }
 
+// NamespaceName is the name of a namespace.
+// +kubebuilder:validation:MinLength=1
+// +kubebuilder:validation:MaxLength=63
+type NamespaceName string
+
+// SourceCertificates configures how a source reads certificates from Secrets or ConfigMaps.
+type SourceCertificates struct {
+	// namespaces lists the namespaces to read, so that the operator needs permission only there.
+	// Defaults to all namespaces, which requires cluster-wide permission.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=100
+	// +kubebuilder:validation:XValidation:rule=`self.all(n, n.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'))`,message="namespaces must be valid namespace names, for example platform"
+	Namespaces []NamespaceName `json:"namespaces,omitempty"`
+}
+
 // WorkItemSourceSpec defines the objects to watch and how to derive WorkItems from them.
+// +kubebuilder:validation:XValidation:rule="!has(self.certificates) || ((!has(self.resource.group) || self.resource.group.size() == 0) && self.resource.resource in ['secrets', 'configmaps'])",message="resource must be secrets or configmaps if certificates is set"
 type WorkItemSourceSpec struct {
 	// resource identifies the resource to watch. Its CRD does not need to be installed yet. The
 	// operator needs RBAC permission to read it; see docs/guides/sources.md.
 	// +required
 	Resource SourceResource `json:"resource,omitzero"`
+
+	// certificates makes the source read the certificates in Secrets or ConfigMaps and discard all
+	// other data, such as private keys. dueTimeExpression must then call certificateExpiry. For
+	// Secrets, the source reads only those of type kubernetes.io/tls, and the planner needs the flag
+	// --read-tls-secrets. If omitted, a source reads only the metadata of Secrets.
+	// +optional
+	Certificates *SourceCertificates `json:"certificates,omitempty"`
 
 	// namespaceSelector restricts the source to objects in namespaces with matching labels. Defaults
 	// to all namespaces.

@@ -15,5 +15,8 @@ resources:
 - namespaces.yaml
 - policyexceptions.yaml
 - rollouts.yaml
-# Disabled by default, because permission to list Secrets includes their data. See secrets.yaml.
+# Disabled by default, because permission to list Secrets includes their data. See the files.
 # - secrets.yaml
+# - tls-secrets.yaml
+# Disabled by default, because it needs permission to read all ConfigMaps.
+# - ca-bundles.yaml

@@ -19,7 +19,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/watch"
@@ -157,7 +156,7 @@ func (c *fakeCluster) newReconciler() *Reconciler {
 		feeds: &feedRegistry{
 			dynamic: c.objects, metadata: metadatafake.NewSimpleMetadataClient(metadatafake.NewTestScheme()),
 			discovery: &discoveryfake.FakeDiscovery{Fake: &clienttesting.Fake{Resources: served}},
-			clock:     clock.RealClock{}, toStart: make(chan *feed), byKind: map[schema.GroupVersionResource]*feed{},
+			clock:     clock.RealClock{}, toStart: make(chan *feed), byKey: map[feedKey]*feed{},
 		},
 	}
 }

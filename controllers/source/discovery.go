@@ -79,7 +79,8 @@ func (s servedResources) suggestResources(matches func(metav1.APIResource) bool)
 }
 
 // explainRejection explains a 403, 404 or 405. A wrong name gets a 403 too, because RBAC is checked first.
-func (s servedResources) explainRejection(kind schema.GroupVersionResource, err error) watchFailure {
+func (s servedResources) explainRejection(key feedKey, err error) watchFailure {
+	kind := key.kind
 	group := cmp.Or(kind.Group, "the core group")
 	name := strings.TrimSpace(kind.Version+" "+kind.Resource) + " in " + group
 	inGroup := func(r metav1.APIResource) bool { return r.Group == kind.Group }
@@ -101,6 +102,10 @@ func (s servedResources) explainRejection(kind schema.GroupVersionResource, err 
 		return watchFailure{reason: v1alpha1.ReasonKindNotInstalled, message: "waiting for " + name + " to be installed" + hint}
 	case apierrors.IsMethodNotSupported(err):
 		return watchFailure{reason: v1alpha1.ReasonKindForbidden, isStalled: true, message: name + " does not support list and watch"}
+	case key.namespace != "":
+		return watchFailure{reason: v1alpha1.ReasonKindForbidden, message: fmt.Sprintf(
+			"waiting for permission to read %s in the namespace %s: allow the planner's ServiceAccount to list and watch them with a "+
+				"RoleBinding there, or remove the namespace from spec.certificates.namespaces", kind.Resource, key.namespace)}
 	}
 	return watchFailure{reason: v1alpha1.ReasonKindForbidden, message: fmt.Sprintf(
 		`waiting for permission to read %[1]s in %[2]s: create a ClusterRole with the label %[3]s: "true" and the rule {apiGroups: [%[4]q], resources: [%[1]s], verbs: [list, watch]}`,

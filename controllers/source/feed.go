@@ -35,13 +35,24 @@ var metadataOnlyKinds = map[schema.GroupResource]schema.GroupVersionKind{
 	crds.GroupResource():    crds.GroupVersion().WithKind("CustomResourceDefinition"),
 }
 
-func isMetadataOnly(kind schema.GroupVersionResource) bool {
-	_, ok := metadataOnlyKinds[kind.GroupResource()]
-	return ok
+// feedKey specifies what a feed reads.
+type feedKey struct {
+	kind schema.GroupVersionResource
+	// namespace is empty for all namespaces.
+	namespace string
+	// readsCertificates is set if the feed has the certificates in the objects, and no other data.
+	readsCertificates bool
 }
 
-// feedRegistry manages one feed per watched kind. Sources that read the same kind share its feed, which stops when the
-// last of them unsubscribes.
+func (k feedKey) isMetadataOnly() bool {
+	_, ok := metadataOnlyKinds[k.kind.GroupResource()]
+	return ok && !k.readsCertificates
+}
+
+func (k feedKey) isSecrets() bool { return k.kind.GroupResource() == secrets.GroupResource() }
+
+// feedRegistry manages one feed per key. Sources with the same key share its feed, which stops when the last of them
+// unsubscribes.
 type feedRegistry struct {
 	dynamic   dynamic.Interface
 	metadata  metadata.Interface
@@ -54,13 +65,14 @@ type feedRegistry struct {
 	onObjectChange func(source string, kind schema.GroupVersionResource, obj *unstructured.Unstructured)
 	onStateChange  func(source string)
 
-	mu     sync.Mutex
-	byKind map[schema.GroupVersionResource]*feed
+	mu    sync.Mutex
+	byKey map[feedKey]*feed
 }
 
 // feed watches and caches the objects of one kind.
 type feed struct {
-	kind     schema.GroupVersionResource
+	feedKey
+
 	informer cache.SharedIndexInformer
 	// retryNow cuts short the backoff after a failed list.
 	retryNow chan struct{}
@@ -74,7 +86,7 @@ type feed struct {
 
 // run starts new feeds until ctx is cancelled. It also watches CRDs, under an empty subscriber name.
 func (f *feedRegistry) run(ctx context.Context) {
-	f.subscribe(crds, "")
+	f.subscribe(feedKey{kind: crds}, "")
 	for {
 		select {
 		case fd := <-f.toStart:
@@ -104,13 +116,13 @@ func (f *feedRegistry) runFeed(ctx context.Context, fd *feed) {
 	}
 }
 
-// subscribe subscribes a source to the feed of a kind, starting the feed if necessary.
-func (f *feedRegistry) subscribe(kind schema.GroupVersionResource, source string) *feed {
+// subscribe subscribes a source to a feed, starting the feed if necessary.
+func (f *feedRegistry) subscribe(key feedKey, source string) *feed {
 	f.mu.Lock()
-	fd, known := f.byKind[kind]
+	fd, known := f.byKey[key]
 	if !known {
-		fd = f.newFeed(kind)
-		f.byKind[kind] = fd
+		fd = f.newFeed(key)
+		f.byKey[key] = fd
 	}
 	fd.mu.Lock()
 	fd.subscribers[source] = struct{}{}
@@ -129,17 +141,17 @@ func (f *feedRegistry) unsubscribe(fd *feed, source string) {
 	fd.mu.Lock()
 	defer fd.mu.Unlock()
 	delete(fd.subscribers, source)
-	if len(fd.subscribers) == 0 && f.byKind[fd.kind] == fd {
-		delete(f.byKind, fd.kind)
+	if len(fd.subscribers) == 0 && f.byKey[fd.feedKey] == fd {
+		delete(f.byKey, fd.feedKey)
 		close(fd.stopped)
 	}
 }
 
-func (f *feedRegistry) newFeed(kind schema.GroupVersionResource) *feed {
-	fd := &feed{kind: kind, retryNow: make(chan struct{}, 1), stopped: make(chan struct{}), subscribers: map[string]struct{}{}}
-	lw := &listWatcher{feeds: f, feed: fd, resource: kind}
+func (f *feedRegistry) newFeed(key feedKey) *feed {
+	fd := &feed{feedKey: key, retryNow: make(chan struct{}, 1), stopped: make(chan struct{}), subscribers: map[string]struct{}{}}
+	lw := &listWatcher{feeds: f, feed: fd, resource: key.kind}
 	var example runtime.Object = &unstructured.Unstructured{}
-	if isMetadataOnly(kind) {
+	if key.isMetadataOnly() {
 		example = &metav1.PartialObjectMetadata{}
 	}
 	fd.informer = kube.NewInformer(&cache.ListWatch{ListWithContextFunc: lw.listObjects, WatchFuncWithContext: lw.watchObjects},
@@ -149,7 +161,7 @@ func (f *feedRegistry) newFeed(kind schema.GroupVersionResource) *feed {
 	_, _ = fd.informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
 		AddFunc: func(obj any) { f.handleObjectChange(fd, obj) },
 		UpdateFunc: func(old, obj any) {
-			if kind != namespaces || !hasSameMetadata(old, obj) {
+			if key.kind != namespaces || !hasSameMetadata(old, obj) {
 				f.handleObjectChange(fd, obj)
 			}
 		},
@@ -200,8 +212,8 @@ func (f *feedRegistry) handleObjectChange(fd *feed, obj any) {
 func (f *feedRegistry) retryGroupOf(crdName string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	for kind, fd := range f.byKind {
-		if kind.Group != schema.ParseGroupResource(crdName).Group {
+	for _, fd := range f.byKey {
+		if fd.kind.Group != schema.ParseGroupResource(crdName).Group {
 			continue
 		}
 		select {

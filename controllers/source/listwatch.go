@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/go-logr/logr"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -91,20 +92,37 @@ func (lw *listWatcher) listPage(ctx context.Context, o metav1.ListOptions) (runt
 			return nil, apierrors.NewNotFound(kind.GroupResource(), "")
 		}
 	}
-	if isMetadataOnly(kind) {
+	if lw.feed.isSecrets() || lw.feed.readsCertificates {
+		// client-go logs the response from verbosity 8. Even the metadata of a Secret can have its data, in an annotation.
+		ctx = logr.NewContext(ctx, logr.Discard())
+	}
+	switch {
+	case lw.feed.readsCertificates:
+		return lw.newCertificateClient().listObjects(ctx, o)
+	case lw.feed.isMetadataOnly():
 		return lw.feeds.metadata.Resource(lw.resource).List(ctx, o)
 	}
 	return lw.feeds.dynamic.Resource(lw.resource).List(ctx, o)
 }
 
-func (lw *listWatcher) watchObjects(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
-	start := lw.feeds.dynamic.Resource(lw.resource).Watch
-	if isMetadataOnly(lw.resource) {
-		start = lw.feeds.metadata.Resource(lw.resource).Watch
+func (lw *listWatcher) startWatch(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
+	switch {
+	case lw.feed.readsCertificates:
+		return lw.newCertificateClient().watchObjects(logr.NewContext(ctx, logr.Discard()), o)
+	case lw.feed.isMetadataOnly():
+		return lw.feeds.metadata.Resource(lw.resource).Watch(ctx, o)
 	}
+	return lw.feeds.dynamic.Resource(lw.resource).Watch(ctx, o)
+}
+
+func (lw *listWatcher) newCertificateClient() certificateClient {
+	return certificateClient{resource: lw.feeds.dynamic.Resource(lw.resource).Namespace(lw.feed.namespace), isSecrets: lw.feed.isSecrets()}
+}
+
+func (lw *listWatcher) watchObjects(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
 	watchCtx, cancel := context.WithCancelCause(ctx)
 	timeout := time.AfterFunc(requestTimeout, func() { cancel(fmt.Errorf("the watch did not start within %s", requestTimeout)) })
-	upstream, err := start(watchCtx, o)
+	upstream, err := lw.startWatch(watchCtx, o)
 	timeout.Stop()
 	if err != nil {
 		err = cmp.Or(context.Cause(watchCtx), err)
@@ -169,7 +187,7 @@ func (lw *listWatcher) recordFailure(ctx context.Context, err error) string {
 		ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 		defer cancel()
 		if served, discoveryErr := discoverResources(ctx, lw.feeds.discovery, kind.Group); discoveryErr == nil {
-			failure = served.explainRejection(kind, err)
+			failure = served.explainRejection(lw.feed.feedKey, err)
 		}
 	}
 	lw.feeds.setFailure(lw.feed, failure)

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
@@ -54,6 +55,8 @@ type Reconciler struct {
 	versions kube.Versions
 	messages kube.MessageGuard
 	warnings *warnings
+	// canReadTLSSecrets is the value of --read-tls-secrets.
+	canReadTLSSecrets bool
 
 	mu sync.Mutex
 	// states holds the state of each known source, by name.
@@ -126,7 +129,7 @@ func (r *Reconciler) reconcileSource(ctx context.Context, req ctrl.Request) (ctr
 	return r.updateStatus(ctx, src, state)
 }
 
-// newState compiles a source and, unless it is invalid or suspended, subscribes it to its feeds.
+// newState compiles a source and, unless it is invalid, suspended or not allowed, subscribes it to its feeds.
 func (r *Reconciler) newState(src *v1alpha1.WorkItemSource) *sourceState {
 	state := &sourceState{
 		source: src, results: map[types.NamespacedName]objectResult{}, uncached: map[types.NamespacedName]string{},
@@ -135,12 +138,22 @@ func (r *Reconciler) newState(src *v1alpha1.WorkItemSource) *sourceState {
 	if state.rules, state.compileError = datesource.Compile(src); state.compileError != nil || src.Spec.Suspend {
 		return state
 	}
-	kind := schema.GroupVersionResource(src.Spec.Resource)
-	if kind.Group == "" {
-		kind.Version = cmp.Or(kind.Version, "v1") // The core group has no other version.
+	key := feedKey{kind: schema.GroupVersionResource(src.Spec.Resource), readsCertificates: src.Spec.Certificates != nil}
+	if key.kind.Group == "" {
+		key.kind.Version = cmp.Or(key.kind.Version, "v1") // The core group has no other version.
 	}
-	state.objects = r.feeds.subscribe(kind, src.Name)
-	state.namespaces = r.feeds.subscribe(namespaces, src.Name)
+	if state.isSecretDataDenied = key.readsCertificates && key.isSecrets() && !r.canReadTLSSecrets; state.isSecretDataDenied {
+		return state
+	}
+	scopes := []v1alpha1.NamespaceName{metav1.NamespaceAll}
+	if key.readsCertificates && len(src.Spec.Certificates.Namespaces) > 0 {
+		scopes = src.Spec.Certificates.Namespaces
+	}
+	for _, namespace := range scopes {
+		key.namespace = string(namespace)
+		state.objects = append(state.objects, r.feeds.subscribe(key, src.Name))
+	}
+	state.namespaces = r.feeds.subscribe(feedKey{kind: namespaces}, src.Name)
 	return state
 }
 
@@ -156,8 +169,8 @@ func (r *Reconciler) replaceState(source string, state *sourceState) {
 	if old == nil {
 		return
 	}
-	for _, fd := range []*feed{old.objects, old.namespaces} {
-		if fd != nil && (state == nil || (fd != state.objects && fd != state.namespaces)) {
+	for _, fd := range old.listFeeds() {
+		if state == nil || !slices.Contains(state.listFeeds(), fd) {
 			r.feeds.unsubscribe(fd, source)
 		}
 	}

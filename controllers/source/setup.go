@@ -55,7 +55,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	if err := mgr.GetFieldIndexer().IndexField(ctx, &v1alpha1.WorkItem{}, indexSource, indexItemBySource); err != nil {
 		return fmt.Errorf("indexing WorkItems by source: %w", err)
 	}
-	r.feeds = &feedRegistry{dynamic: dynamicClient, metadata: metadataClient, discovery: discoveryClient, clock: r.clock, toStart: make(chan *feed), byKind: map[schema.GroupVersionResource]*feed{}}
+	r.feeds = &feedRegistry{dynamic: dynamicClient, metadata: metadataClient, discovery: discoveryClient, clock: r.clock, toStart: make(chan *feed), byKey: map[feedKey]*feed{}}
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitemsource").
 		// Status changes count too: a reconcile that compared with a stale status must be repeated.
@@ -82,10 +82,10 @@ func (r *Reconciler) startFeeds(ctx context.Context, queue workqueue.TypedRateLi
 // objects in it.
 func (r *Reconciler) enqueueAffectedObjects(source string, kind schema.GroupVersionResource, object *unstructured.Unstructured) {
 	state := r.getState(source)
-	if state == nil || state.objects == nil {
+	if state == nil || len(state.objects) == 0 {
 		return // The source enqueues all objects when it starts.
 	}
-	if kind == state.objects.kind {
+	if kind == state.objects[0].kind {
 		kube.EnqueueLowestPriority(r.queue, state.objectRequest(object))
 	}
 	if kind == namespaces {

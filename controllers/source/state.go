@@ -4,11 +4,12 @@
 package source
 
 import (
-	"cmp"
+	"slices"
 	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/cache"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -24,8 +25,12 @@ type sourceState struct {
 	rules  *datesource.Source
 	// compileError is set if the source's spec is invalid.
 	compileError error
-	// objects and namespaces are the feeds that the source reads. They are nil if it is suspended or invalid.
-	objects, namespaces *feed
+	// isSecretDataDenied is set if the source needs --read-tls-secrets, and that is not set.
+	isSecretDataDenied bool
+	// objects has one feed for all namespaces, or one for each of spec.certificates.namespaces. Like namespaces, it is nil
+	// if the source is suspended, invalid or not allowed.
+	objects    []*feed
+	namespaces *feed
 
 	// Only reconciles of the source itself use the next three fields, and those never overlap.
 
@@ -57,17 +62,27 @@ type namespaceState struct {
 	remaining int
 }
 
-// hasSynced reports whether both informers have synced.
+// listFeeds returns all feeds that the source reads.
+func (st *sourceState) listFeeds() []*feed {
+	if st.namespaces == nil {
+		return nil
+	}
+	return append(slices.Clip(st.objects), st.namespaces)
+}
+
+// hasSynced reports whether the source has feeds, and all of them have synced.
 func (st *sourceState) hasSynced() bool {
-	return st.objects != nil && st.objects.informer.HasSynced() && st.namespaces.informer.HasSynced()
+	return st.objects != nil && !slices.ContainsFunc(st.listFeeds(), func(fd *feed) bool { return !fd.informer.HasSynced() })
 }
 
 // watchFailure returns why the objects or their namespaces may be out of date.
 func (st *sourceState) watchFailure() watchFailure {
-	if st.objects == nil {
-		return watchFailure{}
+	for _, fd := range st.listFeeds() {
+		if failure := fd.currentFailure(); failure.reason != "" {
+			return failure
+		}
 	}
-	return cmp.Or(st.objects.currentFailure(), st.namespaces.currentFailure())
+	return watchFailure{}
 }
 
 // hasStarted reports whether objects may be reconciled.
@@ -110,19 +125,14 @@ func (st *sourceState) recordResult(request types.NamespacedName, result objectR
 
 // listObjects returns the cached objects in a namespace, or all of them if namespace is empty.
 func (st *sourceState) listObjects(namespace string) []*unstructured.Unstructured {
-	if st.objects == nil {
-		return nil
-	}
-	found := st.objects.informer.GetIndexer().List()
-	if namespace != "" {
-		// ByIndex cannot fail, because newFeed adds the index.
-		found, _ = st.objects.informer.GetIndexer().ByIndex(cache.NamespaceIndex, namespace)
-	}
-	out := make([]*unstructured.Unstructured, 0, len(found))
-	for _, fd := range found {
-		if object, ok := fd.(*unstructured.Unstructured); ok {
-			out = append(out, object)
-		}
+	var out []*unstructured.Unstructured
+	for _, fd := range st.objects {
+		// This cannot fail, because newFeed adds the index.
+		_ = cache.ListAllByNamespace(fd.informer.GetIndexer(), namespace, labels.Everything(), func(found any) {
+			if object, ok := found.(*unstructured.Unstructured); ok {
+				out = append(out, object)
+			}
+		})
 	}
 	return out
 }
@@ -133,7 +143,7 @@ func (st *sourceState) itemNamespace(object *unstructured.Unstructured) string {
 	switch {
 	case object.GetNamespace() != "":
 		return object.GetNamespace()
-	case st.source.Spec.ItemNamespace == "" && st.objects.kind == namespaces:
+	case st.source.Spec.ItemNamespace == "" && st.objects[0].kind == namespaces:
 		return object.GetName()
 	}
 	return st.source.Spec.ItemNamespace
@@ -146,11 +156,13 @@ func (st *sourceState) objectRequest(object *unstructured.Unstructured) ctrl.Req
 
 // findObject returns the object whose items are in a namespace; nil if it is gone.
 func (st *sourceState) findObject(namespace, name string) *unstructured.Unstructured {
-	if object := st.objects.getObject(namespace, name); object != nil {
-		return object
-	}
-	if object := st.objects.getObject("", name); object != nil && st.itemNamespace(object) == namespace {
-		return object
+	for _, fd := range st.objects {
+		if object := fd.getObject(namespace, name); object != nil {
+			return object
+		}
+		if object := fd.getObject("", name); object != nil && st.itemNamespace(object) == namespace {
+			return object
+		}
 	}
 	return nil
 }
@@ -162,7 +174,7 @@ func (st *sourceState) toRuleObject(object *unstructured.Unstructured) *datesour
 		Namespace: map[string]any{},
 	}
 	namespace := object
-	if st.objects.kind != namespaces {
+	if st.objects[0].kind != namespaces {
 		namespace = st.namespaces.getObject("", object.GetNamespace())
 	}
 	if namespace != nil {

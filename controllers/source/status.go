@@ -110,6 +110,9 @@ func (st *sourceState) computeReadiness(sum *summary, failure watchFailure) read
 		return readiness{stalled, v1alpha1.ReasonExpressionInvalid, st.compileError.Error()}
 	case st.source.Spec.Suspend:
 		return readiness{"", v1alpha1.ReasonSuspended, "spec.suspend is set: no items are created or updated"}
+	case st.isSecretDataDenied:
+		return readiness{stalled, v1alpha1.ReasonSecretDataNotAllowed, "spec.certificates is set, but the planner may not read the data of " +
+			"Secrets, so no items are created or updated; start it with --read-tls-secrets (Helm value planner.readTLSSecrets)"}
 	case failure.isStalled:
 		return readiness{stalled, failure.reason, failure.message}
 	case failure.reason != "":

@@ -60,6 +60,9 @@ planner:
   # Namespaces whose digests may list the items of other namespaces. Users who can write schedules there can read the
   # titles of all items.
   digestNamespaces: []
+  # Allow sources to read the certificates in TLS Secrets. The planner then receives their private keys, and discards
+  # them. This grants no RBAC permission.
+  readTLSSecrets: false
 answers:
   # Add answer links to notifications and deploy the answer page.
   enabled: false

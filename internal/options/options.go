@@ -58,6 +58,8 @@ type Options struct {
 	WatchNamespaces []string
 	// DigestNamespaces lists the namespaces whose digests may select other namespaces.
 	DigestNamespaces []string
+	// ReadTLSSecrets allows sources to read the certificates in TLS Secrets.
+	ReadTLSSecrets bool
 	// AllowProviderCIDRs lists address ranges that providers may connect to although they are blocked by default.
 	AllowProviderCIDRs []netip.Prefix
 	// Proxy is the HTTP proxy for requests to providers.
@@ -107,6 +109,9 @@ func (o *Options) Bind(fs *flag.FlagSet) {
 	fs.Func("digest-namespaces",
 		"Comma-separated list of namespaces whose WorkItemSchedules may set spec.digest.namespaceSelector. Users who can write schedules "+
 			"there can read the titles of all WorkItems, including those outside --watch-namespaces.", setNamespaces(&o.DigestNamespaces))
+	fs.BoolVar(&o.ReadTLSSecrets, "read-tls-secrets", false,
+		"Allow WorkItemSources with spec.certificates to read Secrets of type kubernetes.io/tls. The process then receives their private "+
+			"keys, and discards them.")
 	fs.Func("allow-provider-cidr",
 		"Allow provider requests to a CIDR range that is blocked by default, such as 127.0.0.0/8. Can be repeated.", o.addCIDR)
 	o.Proxy.bind(fs)

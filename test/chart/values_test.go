@@ -65,6 +65,15 @@ func TestDigestNamespacesReachThePlanner(t *testing.T) {
 	}
 }
 
+func TestPlannerReadsTLSSecretsOnlyOnRequest(t *testing.T) {
+	for value, want := range map[string]bool{"planner.enabled=true": false, "planner.readTLSSecrets=true": true} {
+		planner := decodeDeployment(t, render(t, "--set", value), "workitem-operator-planner")
+		if args := planner.Spec.Template.Spec.Containers[0].Args; slices.Contains(args, "--read-tls-secrets") != want {
+			t.Errorf("with %s, the arguments are %v", value, args)
+		}
+	}
+}
+
 // TestEmptyValuesUseTheDefaults leaves every value empty, which happens with --set key= and when all lines below a key
 // are commented out.
 func TestEmptyValuesUseTheDefaults(t *testing.T) {

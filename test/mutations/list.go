@@ -21,7 +21,7 @@ type mutation struct {
 	// Name is a unique name in lower case with hyphens.
 	Name string `json:"name"`
 	// Protects lists the guarantees (docs/concepts/guarantees.md) and failure windows (docs/development/failure-windows.md) that depend on
-	// the mechanism.
+	// the mechanism. Security stands for a statement in docs/operations/security.md.
 	Protects []string `json:"protects"`
 	// Mechanism describes what is removed, and Change the resulting behaviour.
 	Mechanism string `json:"mechanism"`
@@ -70,7 +70,7 @@ func load(raw []byte) ([]mutation, error) {
 
 var (
 	namePattern     = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
-	protectsPattern = regexp.MustCompile(`^(I([1-9]|1[0-5])|W[1-5])$`)
+	protectsPattern = regexp.MustCompile(`^(I([1-9]|1[0-5])|W[1-5]|Security)$`)
 )
 
 func (m mutation) validate() error {

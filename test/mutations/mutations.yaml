@@ -1152,3 +1152,25 @@ mutations:
     new: if isLeader && ctx.Err() != nil {
     package: ./internal/kube/leaderelection
     tests: ^TestEachTermEnqueuesAllObjects$
+
+  # --- Certificates.
+
+  - name: private-key-cached
+    protects: [Security]
+    mechanism: only certificates reach the cache of a source with spec.certificates
+    change: tls.crt is cached as it is, with a key that it contains
+    file: controllers/source/certificates.go
+    old: EncodeToString(certificate.Filter(data))
+    new: EncodeToString(data)
+    package: ./controllers/source
+    tests: ^TestCacheHasOnlyCertificates$
+
+  - name: secret-data-read-without-flag
+    protects: [Security]
+    mechanism: the planner reads TLS Secrets only with --read-tls-secrets
+    change: the field of a source is enough
+    file: controllers/source/reconciler.go
+    old: '&& !r.canReadTLSSecrets'
+    new: '&& false'
+    package: ./controllers/source
+    tests: ^TestSecretDataIsReadOnlyWithTheFlag$

@@ -76,6 +76,31 @@ spec:
                 maxLength: 4096
                 minLength: 1
                 type: string
+              certificates:
+                description: |-
+                  certificates makes the source read the certificates in Secrets or ConfigMaps and discard all
+                  other data, such as private keys. dueTimeExpression must then call certificateExpiry. For
+                  Secrets, the source reads only those of type kubernetes.io/tls, and the planner needs the flag
+                  --read-tls-secrets. If omitted, a source reads only the metadata of Secrets.
+                properties:
+                  namespaces:
+                    description: |-
+                      namespaces lists the namespaces to read, so that the operator needs permission only there.
+                      Defaults to all namespaces, which requires cluster-wide permission.
+                    items:
+                      description: NamespaceName is the name of a namespace.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: set
+                    x-kubernetes-validations:
+                    - message: namespaces must be valid namespace names, for example
+                        platform
+                      rule: self.all(n, n.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'))
+                type: object
               descriptionExpression:
                 description: |-
                   descriptionExpression is a CEL expression that overrides the template's description. It can use
@@ -599,6 +624,10 @@ spec:
             - dueTimeExpression
             - resource
             type: object
+            x-kubernetes-validations:
+            - message: resource must be secrets or configmaps if certificates is set
+              rule: '!has(self.certificates) || ((!has(self.resource.group) || self.resource.group.size()
+                == 0) && self.resource.resource in [''secrets'', ''configmaps''])'
           status:
             default:
               observedGeneration: -1

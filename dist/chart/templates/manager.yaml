@@ -128,6 +128,9 @@ spec:
         {{- with $digests }}
         - --digest-namespaces={{ join "," . }}
         {{- end }}
+        {{- if ($.Values.planner | default dict).readTLSSecrets }}
+        - --read-tls-secrets
+        {{- end }}
         {{- else if $answers }}
         - --controllers=answers
         {{- else if $.Values.split }}

@@ -23,7 +23,7 @@ const (
 	maxRange = 10_000
 )
 
-// environment has the language features and CEL extensions that Kubernetes enables, plus cel.bind.
+// environment has the language features and CEL extensions that Kubernetes enables, plus cel.bind and certificateExpiry.
 //
 // The Kubernetes CEL libraries are built on another module path of cel-go and cannot be loaded here. The four of their functions that
 // help to extract a date are declared below.
@@ -31,7 +31,7 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 	list, twoStrings := []*cel.Type{cel.ListType(cel.DynType)}, []*cel.Type{cel.StringType, cel.StringType}
 	return cel.NewEnv(append(celrules.Functions(),
 		cel.Variable("object", cel.DynType), cel.Variable(namespaceVariable, cel.DynType),
-		ext.Bindings(), ext.Lists(ext.ListsMaxRangeSize(maxRange)), ext.Sets(), ext.TwoVarComprehensions(),
+		ext.Bindings(), ext.Lists(ext.ListsMaxRangeSize(maxRange)), ext.Sets(), ext.TwoVarComprehensions(), declareExpiryFunction(),
 		cel.Function("min", cel.MemberOverload("list_min", list, cel.DynType, bindExtremum(types.IntNegOne))),
 		cel.Function("max", cel.MemberOverload("list_max", list, cel.DynType, bindExtremum(types.IntOne))),
 		cel.Function("find", cel.MemberOverload("string_find", twoStrings, cel.StringType,

@@ -82,7 +82,7 @@ func compileExpression(source string, want resultType) (*expression, error) {
 	// variable, which then binds to the first overload of the enclosing call: timestamp(object.data['t']) would
 	// accept only a timestamp. An unchecked AST selects overloads by the values at run time.
 	ast, _ = env.Parse(rewriteNamespaceVariable(source))
-	program, err := env.Program(ast, celrules.Limits(maxValueBytes)...)
+	program, err := env.Program(ast, append(celrules.Limits(maxValueBytes), cel.CostTracking(expiryCost{}))...)
 	if err != nil {
 		return nil, fmt.Errorf("preparing the expression: %w", err)
 	}

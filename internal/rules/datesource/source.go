@@ -69,6 +69,9 @@ func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 			return nil, fmt.Errorf("spec.%s: %w", field.name, err)
 		}
 	}
+	if err := checkCertificates(spec, s.date); err != nil {
+		return nil, err
+	}
 	return s, nil
 }
 

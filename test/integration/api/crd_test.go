@@ -187,6 +187,7 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 		"workitemschedules.status.startedDueTimes":                                  "atomic",
 		"workitemschedules.status.startedDueTimes[].missing":                        "atomic",
 		"workitemschedules.status.conditions":                                       "type",
+		"workitemsources.spec.certificates.namespaces":                              "set",
 		"workitemsources.status.conditions":                                         "type",
 	}
 	// Templates have the same lists as a WorkItem.

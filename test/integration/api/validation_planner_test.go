@@ -55,6 +55,8 @@ var badSchedules = map[string]invalidCase{
 	"a template with an empty title":   {`spec: {template: {spec: {title: ""}}}`, "spec", needsTitle},
 }
 
+const secretResource = `resource: {group: null, resource: secrets}`
+
 var badSources = map[string]invalidCase{
 	"a name too long for a label":          {`metadata: {name: ` + strings.Repeat("x", 64) + `}`, "metadata.name", "metadata.name must have at most 63 characters"},
 	"no resource":                          {`spec: {resource: null}`, "spec.resource", "Required value"},
@@ -62,6 +64,9 @@ var badSources = map[string]invalidCase{
 	"a kind in place of the plural":        {`spec: {resource: {resource: Certificate}}`, "spec.resource.resource", pluralName},
 	"a plural with its group":              {`spec: {resource: {resource: certificates.cert-manager.io}}`, "spec.resource.resource", pluralName},
 	"WorkItems as the resource":            {`spec: {resource: {group: workitem.dev, version: v1alpha1, resource: workitems}}`, "spec.resource", "group must not be workitem.dev"},
+	"certificates of another resource":     {`spec: {certificates: {}}`, "spec", "resource must be secrets or configmaps if certificates is set"},
+	"certificates in no namespace":         {`spec: {` + secretResource + `, certificates: {namespaces: []}}`, "spec.certificates.namespaces", "at least 1 items"},
+	"certificates in a wildcard namespace": {`spec: {` + secretResource + `, certificates: {namespaces: ["*"]}}`, "spec.certificates.namespaces", "namespaces must be valid namespace names"},
 	"no date":                              {`spec: {dueTimeExpression: null}`, "spec.dueTimeExpression", "Required value"},
 	"an empty expression":                  {`spec: {dueTimeExpression: ""}`, "spec.dueTimeExpression", "at least 1 char"},
 	"an expression of 4097 chars":          {`spec: {titleExpression: ` + strings.Repeat("x", 4097) + `}`, "spec.titleExpression", "may not be more than 4096"},
@@ -144,6 +149,7 @@ func TestSchedulesAndSourcesAreAccepted(t *testing.T) {
 		{workSchedule, `spec: {schedule: " 30 16  28 JAN-MAR,12 MON "}`},
 		{workSchedule, `spec: {schedule: "0 9 1 */3 *", timeZone: America/Argentina/Buenos_Aires, suspend: true, keepFinished: 520w, ` +
 			`each: ` + flowList(200, `{name: a-%d, assignee: Jürgen}`) + `, ` + fullTemplate + `}`},
+		{workSource, `spec: {` + secretResource + `, certificates: {namespaces: [shop, platform]}}`},
 		{workSource, `spec: {resource: {group: null, resource: namespaces}, itemNamespace: platform, template: null}`},
 		{workSource, `spec: {dueAt: "23:59", timeZone: Etc/GMT+5, titleExpression: "'a'", descriptionExpression: "'b'", assigneeExpression: "'c'", ` +
 			`limitPerNamespace: 10000, suspend: true, selector: {matchLabels: {app: web}}, ` +

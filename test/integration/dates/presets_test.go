@@ -101,8 +101,8 @@ func TestPresetsCreateTheDocumentedItems(t *testing.T) {
 		ns.Annotations = map[string]string{"workitem.dev/review": "2099-05-01", "workitem.dev/owner": "ada"}
 	})
 	files, err := filepath.Glob(repository + "/config/sources/*.yaml")
-	if err != nil || len(files) != 8 {
-		t.Fatalf("got %d preset files, want 8: %v", len(files), err)
+	if err != nil || len(files) != 10 {
+		t.Fatalf("got %d preset files, want 10: %v", len(files), err)
 	}
 	startSources(env)
 	for _, file := range files {
@@ -111,8 +111,8 @@ func TestPresetsCreateTheDocumentedItems(t *testing.T) {
 			t.Fatal(err)
 		}
 		if filepath.Base(file) == "kustomization.yaml" {
-			if strings.Contains(string(text), "\n- secrets.yaml") {
-				t.Error("Secrets are read by default")
+			if regexp.MustCompile(`(?m)^- (secrets|tls-secrets|ca-bundles)\.yaml`).Match(text) {
+				t.Error("Secrets or ConfigMaps are read by default")
 			}
 			continue
 		}
@@ -160,8 +160,8 @@ func TestExamplesInTheSourceDocsWork(t *testing.T) {
 		t.Fatal(err)
 	}
 	examples := yamlBlock.FindAllStringSubmatch(string(text), -1)
-	if len(examples) != 2 {
-		t.Fatalf("got %d examples, want 2", len(examples))
+	if len(examples) != 3 {
+		t.Fatalf("got %d examples, want 3", len(examples))
 	}
 	for _, found := range examples {
 		apply(env, found[1])

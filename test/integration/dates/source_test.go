@@ -36,13 +36,15 @@ import (
 const certManager = "cert-manager.io"
 
 // startSources starts a manager that runs only the source controller.
-func startSources(env *framework.Env) *framework.Manager {
+func startSources(env *framework.Env, opts ...framework.ManagerOption) *framework.Manager {
 	env.T.Helper()
 	env.T.Cleanup(func() { deleteSourceItems(env) })
 	return env.StartCustomManager(func(mgr ctrl.Manager, _ string) error {
 		recorder := kube.NewRecorder(mgr.GetEventRecorder("workitem-source"))
-		return source.New(mgr, clock.RealClock{}, recorder).SetupWithManager(env.T.Context(), mgr, nil)
-	}, framework.WatchAllNamespaces)
+		r := source.New(mgr, clock.RealClock{}, recorder)
+		r.SetReadTLSSecrets(true)
+		return r.SetupWithManager(env.T.Context(), mgr, nil)
+	}, append(opts, framework.WatchAllNamespaces)...)
 }
 
 // deleteSourceItems keeps the next test's manager from emitting Warnings about the orphans of this one.

@@ -1,0 +1,111 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package certificate reads the expiry of X.509 certificates from PEM data, and removes everything else from such data.
+//
+// The data may contain private keys, so no error quotes any part of it.
+package certificate
+
+import (
+	"bytes"
+	"crypto/x509/pkix"
+	"encoding/asn1"
+	"encoding/pem"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+)
+
+const (
+	blockType = "CERTIFICATE"
+	beginLine = "-----BEGIN " + blockType + "-----"
+	endLine   = "-----END " + blockType + "-----"
+)
+
+// certificate is an X.509 certificate as defined in RFC 5280, section 4.1, up to its public key. crypto/x509 would reject
+// certificates that are in use and whose expiry is clear, such as those with a negative serial number.
+type certificate struct {
+	Raw  asn1.RawContent
+	Body struct {
+		Version      int `asn1:"optional,explicit,default:0,tag:0"`
+		SerialNumber asn1.RawValue
+		Algorithm    pkix.AlgorithmIdentifier
+		Issuer       asn1.RawValue
+		Validity     struct{ NotBefore, NotAfter time.Time }
+		Subject      asn1.RawValue
+		PublicKey    asn1.RawValue
+	}
+	Algorithm pkix.AlgorithmIdentifier
+	Signature asn1.BitString
+}
+
+// FindExpiry returns when PEM data needs to be renewed: the earliest expiry among its subjects. The expiry of a subject is that of its
+// latest certificate, because a bundle keeps the old certificate of a CA during a rotation.
+//
+// One corrupt certificate is an error, because it may be the one that expires first.
+func FindExpiry(data []byte) (time.Time, error) {
+	certificates, isIntact := parseBundle(data)
+	if !isIntact {
+		return time.Time{}, fmt.Errorf("certificate %d in the data is corrupt; replace or remove it", len(certificates)+1)
+	}
+	if len(certificates) == 0 {
+		return time.Time{}, errors.New("the data has no certificate; provide one in PEM format, starting with " + beginLine)
+	}
+	bySubject := map[string]time.Time{}
+	for _, c := range certificates {
+		subject := string(c.Body.Subject.FullBytes)
+		if len(c.Body.Subject.Bytes) == 0 {
+			subject = string(c.Raw) // Certificates that have only alternative names do not replace each other.
+		}
+		if latest, isKnown := bySubject[subject]; !isKnown || c.Body.Validity.NotAfter.After(latest) {
+			bySubject[subject] = c.Body.Validity.NotAfter
+		}
+	}
+	return slices.MinFunc(slices.Collect(maps.Values(bySubject)), time.Time.Compare).UTC(), nil
+}
+
+// Filter returns the certificates in PEM data, encoded anew, without keys, headers or other text. It ends with an empty block in place of
+// the first corrupt certificate, so FindExpiry has the same result for the input and the output.
+func Filter(data []byte) []byte {
+	certificates, isIntact := parseBundle(data)
+	var out []byte
+	for _, c := range certificates {
+		out = append(out, pem.EncodeToMemory(&pem.Block{Type: blockType, Bytes: c.Raw})...)
+	}
+	if !isIntact {
+		out = append(out, pem.EncodeToMemory(&pem.Block{Type: blockType})...)
+	}
+	return out
+}
+
+// parseBundle returns the certificates up to the first corrupt one. It finds the blocks itself, because pem.Decode silently skips those
+// that are malformed or indented.
+func parseBundle(data []byte) (certificates []certificate, isIntact bool) {
+	for {
+		block, rest, hasEnd := bytes.Cut(data, []byte(endLine))
+		_, body, hasBegin := bytes.Cut(block, []byte(beginLine))
+		if !hasBegin || !hasEnd {
+			return certificates, !hasBegin && !hasEnd
+		}
+		c, ok := parseCertificate(body)
+		if !ok {
+			return certificates, false
+		}
+		certificates, data = append(certificates, c), rest
+	}
+}
+
+// parseCertificate parses the text between the first and the last line of a PEM block.
+func parseCertificate(body []byte) (c certificate, ok bool) {
+	if bytes.Contains(body, []byte(beginLine)) {
+		return c, false // The block is truncated, and pem.Decode would return the next one.
+	}
+	block, _ := pem.Decode(fmt.Appendf(nil, "%s\n%s\n%s\n", beginLine, bytes.TrimSpace(body), endLine))
+	if block == nil || block.Type != blockType {
+		return c, false
+	}
+	rest, err := asn1.Unmarshal(block.Bytes, &c)
+	return c, err == nil && len(rest) == 0
+}

@@ -65,6 +65,22 @@ type LastAction struct {
 	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z')`,message="dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999"
 	DueTime *metav1.Time `json:"dueTime,omitempty"`
+
+	// until is the value of spec.snoozedUntil after a Snoozed or Reopened action, in RFC 3339 format
+	// with whole seconds. The action is recorded only if the two match.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:validation:MaxLength=64
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z')`,message="until must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999"
+	Until *metav1.Time `json:"until,omitempty"`
+
+	// assignee is the value of spec.assignee after an Assigned action. The action is recorded only if
+	// the two match. The maximum length is 253 characters.
+	// +optional
+	// +kubebuilder:validation:MinLength=0
+	// +kubebuilder:validation:MaxLength=253
+	Assignee string `json:"assignee,omitempty"`
 }
 
 // ActionRecord is a user action in the history of an item.
@@ -186,7 +202,7 @@ type ObservedSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="snoozedUntil must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	SnoozedUntil *metav1.Time `json:"snoozedUntil,omitempty"`
 
-	// recorded identifies the acknowledgement, completion and lastAction that are already in the history.
+	// recorded identifies the acknowledgement, completion and lastAction that the operator has observed.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=3

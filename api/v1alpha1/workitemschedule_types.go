@@ -294,7 +294,7 @@ type WorkItemSchedule struct {
 
 	// spec defines the recurring task and its due times.
 	// +required
-	Spec WorkItemScheduleSpec `json:"spec,omitzero"`
+	Spec WorkItemScheduleSpec `json:"spec,omitzero"` //nolint:kubeapilinter // A CEL rule requires schedule or recurrence.
 
 	// status is the observed state of the schedule. Only the operator writes it.
 	// +optional

@@ -362,6 +362,13 @@ spec:
                   lastAction records who last cancelled, snoozed, reopened or assigned the item, for its history.
                   Set it together with the change that it describes. Omit it from manifests in Git.
                 properties:
+                  assignee:
+                    description: |-
+                      assignee is the value of spec.assignee after an Assigned action. The action is recorded only if
+                      the two match. The maximum length is 253 characters.
+                    maxLength: 253
+                    minLength: 0
+                    type: string
                   by:
                     description: by is the user who took the action. The maximum length
                       is 253 characters.
@@ -421,6 +428,19 @@ spec:
                     - message: type must be Cancelled, Snoozed, Reopened or Assigned;
                         use spec.completion or spec.acknowledgement for other actions
                       rule: self in ['Cancelled', 'Snoozed', 'Reopened', 'Assigned']
+                  until:
+                    description: |-
+                      until is the value of spec.snoozedUntil after a Snoozed or Reopened action, in RFC 3339 format
+                      with whole seconds. The action is recorded only if the two match.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: until must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
                 required:
                 - type
                 type: object
@@ -984,7 +1004,7 @@ spec:
                             9999
                       recorded:
                         description: recorded identifies the acknowledgement, completion
-                          and lastAction that are already in the history.
+                          and lastAction that the operator has observed.
                         items:
                           description: ActionDigest identifies the value of spec.acknowledgement,
                             spec.completion or spec.lastAction.

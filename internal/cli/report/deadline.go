@@ -30,10 +30,7 @@ func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) 
 	}
 	for _, n := range h.Deliveries {
 		d := find(cmp.Or(toUTC(n.DueTime), findDueTimeAt(actions, toUTC(n.Time), current)))
-		d.Notifications = append(d.Notifications, Notification{
-			Transition: n.Transition, EscalationLevel: n.EscalationLevel, Provider: n.ProviderName, Recipient: string(n.Recipient),
-			Result: n.Result, Reason: n.Reason, Time: toUTC(n.Time), Count: max(n.Count, 1),
-		})
+		d.Notifications = append(d.Notifications, NewNotification(&n))
 	}
 	deadlines[0].decideCurrent(item, actions, now)
 	for i := 1; i < len(deadlines); i++ {
@@ -43,6 +40,22 @@ func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) 
 	return deadlines
 }
 
+// NewNotification converts a record of an item's history.
+func NewNotification(n *v1alpha1.DeliveryRecord) Notification {
+	return Notification{
+		Transition: n.Transition, EscalationLevel: n.EscalationLevel, Provider: n.ProviderName, Recipient: string(n.Recipient),
+		Result: n.Result, Reason: n.Reason, Time: toUTC(n.Time), Count: max(n.Count, 1),
+	}
+}
+
+// NewAction converts a record of an item's history, without its recorded time.
+func NewAction(a *v1alpha1.ActionRecord) Action {
+	return Action{
+		Type: a.Type, By: a.By, Note: a.Note, Time: toUTC(a.Time), Until: toUTC(a.Until), Assignee: a.Assignee,
+		NewDueTime: toUTC(a.NewDueTime), dueTime: toUTC(a.DueTime),
+	}
+}
+
 func listActions(item *v1alpha1.WorkItem, h *v1alpha1.History) []Action {
 	stored := 0
 	if before := item.Status.History; before != nil {
@@ -50,10 +63,8 @@ func listActions(item *v1alpha1.WorkItem, h *v1alpha1.History) []Action {
 	}
 	actions := make([]Action, len(h.Actions))
 	for i, a := range h.Actions {
-		actions[i] = Action{
-			Type: a.Type, By: a.By, Note: expandNote(a.Note, &item.Spec), Time: toUTC(a.Time), Until: toUTC(a.Until), Assignee: a.Assignee,
-			NewDueTime: toUTC(a.NewDueTime), dueTime: toUTC(a.DueTime),
-		}
+		actions[i] = NewAction(&a)
+		actions[i].Note = expandNote(a.Note, &item.Spec)
 		if i < stored { // The others carry the time of the export, although they may be years old.
 			actions[i].RecordedTime = toUTC(a.RecordedTime)
 		}

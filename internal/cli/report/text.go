@@ -87,16 +87,9 @@ func (r *Report) describeGaps(item *Item) string {
 func (r *Report) describeActions(d *Deadline) []string {
 	lines := make([]string, len(d.Actions))
 	for i, a := range d.Actions {
-		line := strings.TrimSpace(r.formatTime(a.findTime(), minuteLayout) + " " + string(a.Type))
-		switch {
-		case a.Type == v1alpha1.ActionRescheduled:
-			line += " to " + cmp.Or(r.formatTime(a.NewDueTime, minuteLayout), "no due time")
-		case a.Type == v1alpha1.ActionAssigned:
-			line += " to " + cmp.Or(a.Assignee, "no assignee")
-		case a.Type == v1alpha1.ActionReopened && !a.Until.IsZero():
-			line += " and snoozed"
-		}
-		line += prefixIfSet(" until ", r.formatTime(a.Until, minuteLayout)) + prefixIfSet(" by ", apiutil.DescribeActor(a.By))
+		line := strings.TrimSpace(r.formatTime(a.findTime(), minuteLayout) + " " + a.Summarize(func(at time.Time) string {
+			return r.formatTime(at, minuteLayout)
+		}))
 		// The client supplies the time, so an auditor must be able to see that an action was backdated.
 		if !a.RecordedTime.IsZero() && a.RecordedTime.Sub(a.findTime()).Abs() > recordingDelay {
 			line += " (recorded " + r.formatTime(a.RecordedTime, minuteLayout) + ")"
@@ -111,23 +104,47 @@ func (r *Report) describeActions(d *Deadline) []string {
 func (r *Report) describeNotifications(d *Deadline) []string {
 	lines := make([]string, len(d.Notifications))
 	for i, n := range d.Notifications {
-		what := map[v1alpha1.Transition]string{
-			v1alpha1.TransitionOverdue:   "Overdue notification",
-			v1alpha1.TransitionEscalated: fmt.Sprintf("Escalation step %d", n.EscalationLevel),
-			v1alpha1.TransitionRepeated:  "Repeat",
-		}[n.Transition]
-		if n.Count > 1 {
-			what = fmt.Sprintf("Last of %d repeats", n.Count)
-		}
-		result := map[v1alpha1.NotificationPhase]string{
-			v1alpha1.NotificationSent:         "sent to",
-			v1alpha1.NotificationDeadLettered: "failed for",
-			v1alpha1.NotificationHeld:         "unconfirmed for",
-		}[n.Result]
-		words := []string{r.formatTime(n.Time, minuteLayout), cmp.Or(what, string(n.Transition)), cmp.Or(result, string(n.Result))}
-		lines[i] = strings.Join(append(words, n.describeRecipient()), " ") + prefixIfSet(": ", n.Reason)
+		lines[i] = r.formatTime(n.Time, minuteLayout) + " " + n.Summarize()
 	}
 	return lines
+}
+
+// Summarize returns a text such as "Snoozed until 2026-12-01 09:00 by ada". It omits the time and the note.
+func (a Action) Summarize(formatTime func(time.Time) string) string {
+	text := string(a.Type)
+	switch {
+	case a.Type == v1alpha1.ActionRescheduled && a.NewDueTime.IsZero():
+		text += " to no due time"
+	case a.Type == v1alpha1.ActionRescheduled:
+		text += " to " + formatTime(a.NewDueTime)
+	case a.Type == v1alpha1.ActionAssigned:
+		text += " to " + cmp.Or(a.Assignee, "no assignee")
+	case a.Type == v1alpha1.ActionReopened && !a.Until.IsZero():
+		text += " and snoozed"
+	}
+	if !a.Until.IsZero() {
+		text += " until " + formatTime(a.Until)
+	}
+	return text + prefixIfSet(" by ", apiutil.DescribeActor(a.By))
+}
+
+// Summarize returns a text such as "Reminder sent to mail (ada@example.com)". It omits the time.
+func (n Notification) Summarize() string {
+	what := map[v1alpha1.Transition]string{
+		v1alpha1.TransitionOverdue:   "Overdue notification",
+		v1alpha1.TransitionEscalated: fmt.Sprintf("Escalation step %d", n.EscalationLevel),
+		v1alpha1.TransitionRepeated:  "Repeat",
+	}[n.Transition]
+	if n.Count > 1 {
+		what = fmt.Sprintf("Last of %d repeats", n.Count)
+	}
+	result := map[v1alpha1.NotificationPhase]string{
+		v1alpha1.NotificationSent:         "sent to",
+		v1alpha1.NotificationDeadLettered: "failed for",
+		v1alpha1.NotificationHeld:         "unconfirmed for",
+	}[n.Result]
+	words := []string{cmp.Or(what, string(n.Transition)), cmp.Or(result, string(n.Result)), n.describeRecipient()}
+	return strings.Join(words, " ") + prefixIfSet(": ", n.Reason)
 }
 
 func (n Notification) describeRecipient() string {

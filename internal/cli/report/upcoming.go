@@ -5,6 +5,7 @@ package report
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/labels"
@@ -35,8 +36,9 @@ func (r *Report) AddSchedule(s *v1alpha1.WorkItemSchedule) error {
 	}
 	dueTimes, err := r.listDueTimes(s)
 	for _, due := range dueTimes {
-		for _, entry := range entries {
-			if future := recurrence.NewItem(s, entry, due); !r.existing[types.NamespacedName{Namespace: s.Namespace, Name: future.Name}] {
+		for _, entry := range recurrence.PendingEntries(s, due) {
+			future := recurrence.NewItem(s, entry, due)
+			if slices.Contains(entries, entry) && !r.existing[types.NamespacedName{Namespace: s.Namespace, Name: future.Name}] {
 				item := newItem(future)
 				item.schedule = s.Name
 				r.upcoming = append(r.upcoming, item)
@@ -55,19 +57,19 @@ func (r *Report) listDueTimes(s *v1alpha1.WorkItemSchedule) ([]time.Time, error)
 	if err != nil {
 		return nil, err
 	}
-	due, err := recurrence.UpcomingDueTime(s, r.ExportTime)
+	decision, err := recurrence.Decide(s, r.ExportTime)
 	if err != nil {
 		return nil, err
 	}
 	period := r.options.Period
-	if due.Before(period.From) {
-		due = rule.Next(period.From.Add(-time.Nanosecond))
-	}
 	if period.To.IsZero() {
 		period.To = datetime.Later(period.From, r.ExportTime).AddDate(1, 0, 0)
 	}
 	var dueTimes []time.Time
-	for ; period.hasTime(due); due = rule.Next(due) {
+	for due := range recurrence.ListUpcoming(decision, rule, period.From) {
+		if !period.hasTime(due) {
+			break
+		}
 		if len(dueTimes) == maxUpcoming {
 			return dueTimes, fmt.Errorf("only the first %d due times are included; export a shorter period", maxUpcoming)
 		}

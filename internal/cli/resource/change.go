@@ -8,6 +8,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -129,14 +130,19 @@ func changeItem(
 }
 
 // patchItem writes a change as a patch, which preserves fields of a newer API version that this plugin does not know.
-// A CRD that lacks spec.lastAction does not prevent the action, because that field is only for the history.
+//
+// spec.lastAction is only for the history, so it does not prevent an action if the CRD lacks it, or if the admission
+// policy of 0e26efe denies it after a rollback.
 func patchItem(ctx context.Context, c client.Client, before, item *v1alpha1.WorkItem, result *ChangeResult) error {
 	patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
 	err := c.Patch(ctx, item, patch)
-	if outdated, ok := errors.AsType[*kube.OutdatedCRDError](err); ok && item.Spec.LastAction != nil {
-		item.Spec.LastAction = nil
-		result.Warning = cmp.Or(result.Warning, "does not record your user name and note, because "+outdated.Error())
-		return c.Patch(ctx, item, patch)
+	_, isOutdated := errors.AsType[*kube.OutdatedCRDError](err)
+	isDenied := apierrors.IsInvalid(err) && strings.Contains(err.Error(), "ValidatingAdmissionPolicy")
+	if isRejected := isOutdated || isDenied; !isRejected || equality.Semantic.DeepEqual(before.Spec.LastAction, item.Spec.LastAction) {
+		return err
 	}
-	return err
+	item.Spec.LastAction = before.Spec.LastAction
+	result.Warning = cmp.Or(result.Warning, "does not record your user name and note, because the installed CRD or admission policy "+
+		"is outdated; upgrade the operator")
+	return c.Patch(ctx, item, patch)
 }

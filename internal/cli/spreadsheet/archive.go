@@ -61,7 +61,7 @@ func readPart(file *zip.File) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer content.Close()
+	defer func() { _ = content.Close() }()
 	return io.ReadAll(content)
 }
 

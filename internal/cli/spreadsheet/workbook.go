@@ -49,7 +49,7 @@ func readWorkbook(data []byte, options Options) (t *Table, err error) {
 	if err != nil {
 		return nil, newDamagedError(err)
 	}
-	defer w.file.Close()
+	defer func() { _ = w.file.Close() }()
 	if properties := w.file.WorkBook.WorkbookPr; properties != nil && properties.Date1904 {
 		w.epoch = time.Date(1904, time.January, 1, 0, 0, 0, 0, time.UTC)
 	}

@@ -34,11 +34,8 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 	observed := v1alpha1.ObservedSpec{DueTime: item.Spec.DueTime, SnoozedUntil: item.Spec.SnoozedUntil}
 	var added []v1alpha1.ActionRecord
 	for _, d := range listDeclarations(item) {
-		isRecorded := slices.Contains(h.Observed.Recorded, d.id)
-		if isRecorded || d.isApplied {
-			observed.Recorded = append(observed.Recorded, d.id)
-		}
-		if !isRecorded && d.isApplied {
+		observed.Recorded = append(observed.Recorded, d.id)
+		if d.isApplied && !slices.Contains(h.Observed.Recorded, d.id) && !updateAcknowledgementEnd(h, &d.action) {
 			added = append(added, d.action)
 		}
 	}
@@ -52,6 +49,19 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 	}
 	slices.SortStableFunc(added, func(a, b v1alpha1.ActionRecord) int { return TimeOf(&a).Compare(TimeOf(&b).Time) })
 	h.Actions, h.Observed = keepLatest(append(h.Actions, added...), MaxActions, &h.DroppedActions), observed
+}
+
+// updateAcknowledgementEnd reports whether an action only releases or extends a recorded acknowledgement, and if so
+// updates that record.
+func updateAcknowledgementEnd(h *v1alpha1.History, a *v1alpha1.ActionRecord) bool {
+	i := slices.IndexFunc(h.Actions, func(r v1alpha1.ActionRecord) bool {
+		return r.Type == a.Type && r.By == a.By && r.Time.Equal(a.Time) && r.Note == shorten(a.Note, maxNoteBytes) && !r.Until.Equal(a.Until)
+	})
+	if i < 0 || a.Type != v1alpha1.ActionAcknowledged || a.Time == nil {
+		return false
+	}
+	h.Actions[i].Until = a.Until
+	return true
 }
 
 // describes reports whether a declared action accounts for a change. An item can be snoozed as it is reopened.
@@ -80,20 +90,15 @@ func listDeclarations(item *v1alpha1.WorkItem) []declaration {
 }
 
 func declareLastAction(a *v1alpha1.LastAction, spec *v1alpha1.WorkItemSpec) declaration {
-	d := declaration{id: identify(a), isApplied: true, action: v1alpha1.ActionRecord{
-		Type: a.Type, By: a.By, Note: a.Note, Time: a.Time, DueTime: cmp.Or(a.DueTime, spec.DueTime),
+	isApplied := map[v1alpha1.ActionType]bool{
+		v1alpha1.ActionCancelled: spec.State == v1alpha1.StateCancelled,
+		v1alpha1.ActionSnoozed:   a.Until != nil && a.Until.Equal(spec.SnoozedUntil),
+		v1alpha1.ActionReopened:  spec.Wanted() == v1alpha1.StateActive && a.Until.Equal(spec.SnoozedUntil),
+		v1alpha1.ActionAssigned:  a.Assignee == spec.Assignee,
+	}[a.Type]
+	return declaration{id: identify(a), isApplied: isApplied, action: v1alpha1.ActionRecord{
+		Type: a.Type, By: a.By, Note: a.Note, Time: a.Time, DueTime: cmp.Or(a.DueTime, spec.DueTime), Until: a.Until, Assignee: a.Assignee,
 	}}
-	switch a.Type { //nolint:exhaustive // The schema allows only these types.
-	case v1alpha1.ActionCancelled:
-		d.isApplied = spec.State == v1alpha1.StateCancelled
-	case v1alpha1.ActionSnoozed:
-		d.isApplied, d.action.Until = spec.SnoozedUntil != nil, spec.SnoozedUntil
-	case v1alpha1.ActionReopened:
-		d.isApplied, d.action.Until = spec.Wanted() == v1alpha1.StateActive, spec.SnoozedUntil
-	case v1alpha1.ActionAssigned:
-		d.action.Assignee = spec.Assignee
-	}
-	return d
 }
 
 // listChanges returns the differences between the spec and what the operator last observed.

@@ -44,20 +44,36 @@ func newDeliveryRecord(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, now
 	return record
 }
 
-// findRecipient returns the recipient of an outbox's last attempt. The outbox does not name default recipients, so they
-// come from the provider's current spec, without those that the mail server did not accept.
-func findRecipient(ob *v1alpha1.NotificationOutbox, routing apiutil.Routing) v1alpha1.Recipient {
-	if attempt := ob.Status.LastAttempt; attempt != nil && attempt.Recipient != "" {
-		return attempt.Recipient
+// addRecipients returns a record with the recipient of an outbox's last attempt. The outbox does not name default
+// recipients, so they come from the provider's current spec. A partial delivery has two records.
+func addRecipients(record v1alpha1.DeliveryRecord, ob *v1alpha1.NotificationOutbox, routing apiutil.Routing) []v1alpha1.DeliveryRecord {
+	var accepted, others []string
+	for _, r := range ob.Status.Recipients {
+		if r.State == v1alpha1.RecipientAccepted {
+			accepted = append(accepted, r.Address)
+		} else {
+			others = append(others, r.Address)
+		}
 	}
-	if strings.Contains(ob.Spec.ProviderName, "/") {
-		return "" // The spec of a shared provider is not disclosed to other namespaces.
+	switch attempt := ob.Status.LastAttempt; {
+	case len(accepted) > 0 && len(others) > 0:
+		sent := record
+		sent.Result, sent.Reason, sent.Recipient = v1alpha1.NotificationSent, "", joinRecipients(accepted)
+		record.Recipient = joinRecipients(others)
+		return []v1alpha1.DeliveryRecord{sent, record}
+	case attempt != nil && attempt.Recipient != "":
+		record.Recipient = attempt.Recipient
+	case !strings.Contains(ob.Spec.ProviderName, "/"): // The spec of a shared provider is not disclosed to other namespaces.
+		record.Recipient = joinRecipients(routing.Defaults)
 	}
-	names := slices.DeleteFunc(slices.Clone(routing.Defaults), func(name string) bool {
-		return slices.ContainsFunc(ob.Status.Recipients, func(r v1alpha1.RecipientStatus) bool {
-			return strings.EqualFold(r.Address, name) && r.State != v1alpha1.RecipientAccepted
-		})
-	})
+	return []v1alpha1.DeliveryRecord{record}
+}
+
+// joinRecipients returns "" for the addresses of a shared provider, which an outbox leaves empty.
+func joinRecipients(names []string) v1alpha1.Recipient {
+	if slices.Contains(names, "") {
+		return ""
+	}
 	return v1alpha1.Recipient(shorten(strings.Join(names, ", "), maxRecipientBytes))
 }
 
@@ -75,19 +91,19 @@ func appendDelivery(records []v1alpha1.DeliveryRecord, added v1alpha1.DeliveryRe
 	return append(records, added)
 }
 
-// findDeadline returns the spec.dueTime that a notification was about, or nil if its occurrence is no longer the latest.
-func findDeadline(h *v1alpha1.History, st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) *metav1.Time {
+// findDeadline returns the spec.dueTime that an item had when it committed an intent.
+func findDeadline(item *v1alpha1.WorkItem, in *v1alpha1.Intent) *metav1.Time {
 	if _, due, isReminder := intent.ParseReminder(in); isReminder {
 		return apiutil.Timestamp(due)
 	}
-	if in.Occurrence != st.Occurrence || st.OverdueTime == nil {
-		return nil
+	stored := item.Status.History
+	if stored == nil {
+		return item.Spec.DueTime
 	}
-	// After a snooze, overdueTime is the end of that snooze.
-	for _, a := range slices.Backward(h.Actions) {
-		if a.Type != v1alpha1.ActionAcknowledged && a.Until.Equal(st.OverdueTime) {
+	for _, a := range stored.Actions {
+		if a.Type == v1alpha1.ActionRescheduled && in.TransitionTime.Before(a.RecordedTime) {
 			return a.DueTime
 		}
 	}
-	return st.OverdueTime
+	return stored.Observed.DueTime
 }

@@ -31,6 +31,9 @@ func Of(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.History {
 	h := item.Status.History.DeepCopy()
 	if h == nil {
 		h = &v1alpha1.History{StartTime: apiutil.Timestamp(now), Observed: v1alpha1.ObservedSpec{DueTime: item.Spec.DueTime}}
+		if until := item.Spec.SnoozedUntil; apiutil.TimeOf(until).Before(now) { // An expired snooze did not happen now.
+			h.Observed.SnoozedUntil = until
+		}
 	}
 	recordActions(h, item, now)
 	return h
@@ -46,8 +49,10 @@ func Next(
 		in := &item.Status.Notifications[i]
 		if ob := outboxes[in.OutboxName]; hasNewResult(in, ob) {
 			record := newDeliveryRecord(in, ob, now)
-			record.Recipient, record.DueTime = findRecipient(ob, providers[in.ProviderName].Routing), findDeadline(h, &item.Status, in)
-			h.Deliveries = appendDelivery(h.Deliveries, record)
+			record.DueTime = findDeadline(item, in)
+			for _, r := range addRecipients(record, ob, providers[in.ProviderName].Routing) {
+				h.Deliveries = appendDelivery(h.Deliveries, r)
+			}
 		}
 	}
 	h.Deliveries = keepLatest(h.Deliveries, MaxDeliveries, &h.DroppedDeliveries)
@@ -65,7 +70,9 @@ func keepLatest[T any](records []T, limit int, dropped *int32) []T {
 }
 
 // addCapped avoids an overflow, because the API server would reject the whole status.
-func addCapped(count int32, n int) int32 { return int32(min(int64(count)+int64(n), math.MaxInt32)) }
+func addCapped(count int32, n int) int32 {
+	return int32(min(int64(count)+int64(n), math.MaxInt32)) //nolint:gosec // min prevents the overflow.
+}
 
 // shorten truncates text to a number of bytes, and marks the cut.
 func shorten(text string, limit int) string {

@@ -149,6 +149,12 @@ func TestActionsAreRecordedOnce(t *testing.T) {
 		"a lastAction without its change": {
 			[]step{declare(v1alpha1.ActionCancelled, setState(v1alpha1.StateActive))}, nil,
 		},
+		"a reverted lastAction is not attributed to a later change": {
+			[]step{declare(v1alpha1.ActionCancelled, reopen), setState(v1alpha1.StateCancelled)}, []string{"Cancelled due=10"},
+		},
+		"a lastAction that a manifest has overwritten": {
+			[]step{together(declare(v1alpha1.ActionAssigned, reopen), assign)}, []string{"Assigned due=10 eve"},
+		},
 		"attributed changes": {
 			[]step{declare(v1alpha1.ActionSnoozed, snooze), declare(v1alpha1.ActionAssigned, assign), declare(v1alpha1.ActionReopened, reopen)},
 			[]string{"Snoozed due=10 bob why to=12", "Assigned due=10 bob why eve", "Reopened due=10 bob why"},
@@ -165,11 +171,11 @@ func TestActionsAreRecordedOnce(t *testing.T) {
 				item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, UID: "other"}
 			}}, nil,
 		},
-		"an acknowledgement": {
+		"a released acknowledgement": {
 			[]step{func(f *fixture, item *v1alpha1.WorkItem) {
 				f.as("ada", "on it").Acknowledge(item, lifecycle.PeriodOf(v1alpha1.PhaseOpen, 0), day(5))
-			}, assign},
-			[]string{"Acknowledged due=10 ada on it to=5", "Assigned due=10 eve"},
+			}, func(_ *fixture, item *v1alpha1.WorkItem) { item.Spec.Acknowledgement.Until = day(2) }, assign},
+			[]string{"Acknowledged due=10 ada on it to=2", "Assigned due=10 eve"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -196,6 +202,12 @@ func TestDeliveriesOutliveTheirOutboxes(t *testing.T) {
 	}
 	f.edit(func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = day(20) })
 	f.deliverOn(20, v1alpha1.OutboxSent, "bob@example.com")
+	f.edit(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = day(15) })
+	f.now = day(21).Time
+	f.reconcile() // The repeat is in flight during the next move.
+	f.now = f.now.Add(time.Minute)
+	f.edit(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = day(30) })
+	f.deliverOn(22, v1alpha1.OutboxSent, "bob@example.com")
 	clear(f.outboxes)
 	f.edit(func(item *v1alpha1.WorkItem) { f.as("bob", "").Complete(item) })
 
@@ -209,6 +221,7 @@ func TestDeliveriesOutliveTheirOutboxes(t *testing.T) {
 		"10 Overdue Sent mail<ada@example.com> due=10 x0",
 		"13 Repeated Sent mail<ada@example.com> due=10 x3",
 		"20 Overdue Sent mail<bob@example.com> due=10 x0",
+		"22 Repeated Sent mail<bob@example.com> due=15 x0",
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("deliveries (-want +got):\n%s", diff)
@@ -253,31 +266,49 @@ func TestHistoryIsBounded(t *testing.T) {
 	}
 }
 
+func TestAnExpiredSnoozeIsNotDatedToTheStartOfTheHistory(t *testing.T) {
+	f := newFixture()
+	f.item.Status.History, f.now = nil, day(20).Time
+	f.edit(func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = day(12) })
+	if got := summarizeActions(f.item.Status.History); len(got) > 0 {
+		t.Errorf("got %q, want no actions", got)
+	}
+}
+
 func TestDefaultRecipientsAreRecorded(t *testing.T) {
 	two, many := []string{"ops@example.com", "gone@example.com"}, slices.Repeat([]string{"ops@example.com"}, 50)
-	rejected := []v1alpha1.RecipientStatus{{Address: "gone@example.com", State: v1alpha1.RecipientRejected}}
+	partial := func(accepted, rejected string) v1alpha1.NotificationOutboxStatus {
+		return v1alpha1.NotificationOutboxStatus{Phase: v1alpha1.OutboxDeadLettered, Recipients: []v1alpha1.RecipientStatus{
+			{Address: accepted, State: v1alpha1.RecipientAccepted}, {Address: rejected, State: v1alpha1.RecipientRejected},
+		}}
+	}
+	sent := v1alpha1.NotificationOutboxStatus{Phase: v1alpha1.OutboxSent}
 	for name, tt := range map[string]struct {
 		provider string
 		to       []string
-		partial  []v1alpha1.RecipientStatus
-		want     string
+		status   v1alpha1.NotificationOutboxStatus
+		want     []string
 	}{
-		"all addresses":     {"mail", two, nil, "ops@example.com, gone@example.com"},
-		"one is rejected":   {"mail", two, rejected, "ops@example.com"},
-		"a shared provider": {"platform/mail", two, nil, ""},
-		"too many":          {"mail", many, nil, strings.Join(many, ", ")[:317] + "…"},
+		"all addresses":        {"mail", two, sent, []string{"Sent ops@example.com, gone@example.com"}},
+		"one is rejected":      {"mail", two, partial(two[0], two[1]), []string{"Sent ops@example.com", "DeadLettered gone@example.com"}},
+		"a shared provider":    {"platform/mail", two, sent, []string{"Sent "}},
+		"shared, one rejected": {"platform/mail", two, partial("", ""), []string{"Sent ", "DeadLettered "}},
+		"too many":             {"mail", many, sent, []string{"Sent " + strings.Join(many, ", ")[:317] + "…"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			item := &v1alpha1.WorkItem{Status: v1alpha1.WorkItemStatus{Notifications: []v1alpha1.Intent{
 				{OutboxName: "ob", Transition: v1alpha1.TransitionOverdue, ProviderName: tt.provider, Phase: v1alpha1.NotificationPending},
 			}}}
-			outboxes := map[string]*v1alpha1.NotificationOutbox{"ob": {
-				Spec:   v1alpha1.NotificationOutboxSpec{ProviderName: tt.provider},
-				Status: v1alpha1.NotificationOutboxStatus{Phase: v1alpha1.OutboxSent, Recipients: tt.partial},
-			}}
+			outboxes := map[string]*v1alpha1.NotificationOutbox{
+				"ob": {Spec: v1alpha1.NotificationOutboxSpec{ProviderName: tt.provider}, Status: tt.status},
+			}
 			providers := lifecycle.Providers{tt.provider: {Routing: apiutil.Routing{Defaults: tt.to}}}
-			if got := history.Next(item, outboxes, providers, day(10).Time).Deliveries[0].Recipient; string(got) != tt.want {
-				t.Errorf("got %q, want %q", got, tt.want)
+			var got []string
+			for _, d := range history.Next(item, outboxes, providers, day(10).Time).Deliveries {
+				got = append(got, fmt.Sprint(d.Result, " ", d.Recipient))
+			}
+			if diff := cmp.Diff(tt.want, got); diff != "" {
+				t.Errorf("deliveries (-want +got):\n%s", diff)
 			}
 		})
 	}

@@ -56,9 +56,14 @@ func (a Action) CompleteFor(item *v1alpha1.WorkItem, due *metav1.Time) {
 
 // Attribute records who cancelled, snoozed, reopened or assigned an item. Call it after making that change.
 func (a Action) Attribute(item *v1alpha1.WorkItem, actionType v1alpha1.ActionType) {
-	item.Spec.LastAction = &v1alpha1.LastAction{
-		Type: actionType, By: a.By, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: item.Spec.DueTime,
+	last := &v1alpha1.LastAction{Type: actionType, By: a.By, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: item.Spec.DueTime}
+	if actionType == v1alpha1.ActionSnoozed || actionType == v1alpha1.ActionReopened {
+		last.Until = item.Spec.SnoozedUntil
 	}
+	if actionType == v1alpha1.ActionAssigned {
+		last.Assignee = item.Spec.Assignee
+	}
+	item.Spec.LastAction = last
 }
 
 // CanSnooze reports whether a snooze has an effect. It cannot bring the due time forward.

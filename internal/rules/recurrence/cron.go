@@ -47,7 +47,7 @@ var cronFields = [...]cronField{
 
 // cronParser keeps the meaning of every expression that a Kubernetes CronJob accepts. In particular, a day matches if
 // either day field does.
-var cronParser = cron.NewParser(
+var cronParser = cron.MustNewParser(
 	cron.Minute | cron.Hour | cron.Dom | cron.Month | cron.Dow | cron.Descriptor | cron.Extended | cron.RobfigCompat,
 ).WithMaxSearchYears(searchYears)
 

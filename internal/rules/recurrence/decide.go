@@ -5,6 +5,7 @@ package recurrence
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 	"time"
 
@@ -196,4 +197,23 @@ func UpcomingDueTime(s *v1alpha1.WorkItemSchedule, now time.Time) (time.Time, er
 		return d.Due[0], err
 	}
 	return d.Next, err
+}
+
+// ListUpcoming yields the due times that need items, in order: those of a decision, and then the later ones of its rule.
+// It starts at from.
+func ListUpcoming(d Decision, rule Rule, from time.Time) iter.Seq[time.Time] {
+	return func(yield func(time.Time) bool) {
+		for _, due := range d.Due {
+			if !due.Before(from) && !yield(due) {
+				return
+			}
+		}
+		due := d.Next
+		if !due.IsZero() && due.Before(from) {
+			due = rule.Next(from.Add(-time.Nanosecond))
+		}
+		for !due.IsZero() && yield(due) {
+			due = rule.Next(due)
+		}
+	}
 }

@@ -44,7 +44,7 @@ func listDayFieldWarnings(e cronExpression) []string {
 		intended[dayField], intended[weekdayField] = "*", fmt.Sprintf("%s#%d", e.fields[weekdayField], week)
 		remedy = fmt.Sprintf("for only the day that matches both, use %q", strings.Join(intended, " "))
 	}
-	return []string{fmt.Sprintf("is due on day %s of the month and also on every weekday %s; %s",
+	return []string{fmt.Sprintf("is due on day %s of the month and also on day of the week %s; %s",
 		e.fields[dayField], e.fields[weekdayField], remedy)}
 }
 

@@ -84,7 +84,8 @@ func listColumns(v *view) []ui.Column {
 	return []ui.Column{
 		buildColumn("Item", itemquery.SortByTitle), buildColumn("Status", itemquery.SortByUrgency),
 		buildColumn("Priority", itemquery.SortByPriority), buildColumn("Due", itemquery.SortByDue),
-		buildColumn("Assignee", itemquery.SortByAssignee), {Label: "Notifications"},
+		buildColumn("Assignee", itemquery.SortByAssignee),
+		{Label: "Notifications"},
 	}
 }
 

@@ -188,7 +188,9 @@ func TestBoard_ItemPageShowsDescriptionLinksAndHistory(t *testing.T) {
 	t.Parallel()
 	item := clitest.MakeAcknowledgedItem("ada", func(*v1alpha1.Acknowledgement) {})
 	item.Spec.Description, item.Spec.Links = "First <b>\nSecond", []v1alpha1.Link{{URL: "https://wiki.example.com/certs"}}
-	at := func(hours time.Duration) *metav1.Time { return clitest.MetaTime(clitest.Now.Add(-hours * time.Hour)) }
+	at := func(hours int) *metav1.Time {
+		return clitest.MetaTime(clitest.Now.Add(-time.Duration(hours) * time.Hour))
+	}
 	item.Status.History = &v1alpha1.History{
 		DroppedActions: 3, Observed: v1alpha1.ObservedSpec{DueTime: item.Spec.DueTime},
 		Actions: []v1alpha1.ActionRecord{{Type: v1alpha1.ActionSnoozed, By: "ben", Note: "on leave", Time: at(9), Until: at(5), DueTime: at(10)}},
@@ -198,5 +200,5 @@ func TestBoard_ItemPageShowsDescriptionLinksAndHistory(t *testing.T) {
 	}
 	assertPage(t, newBoard(t, interceptor.Funcs{}, item), "items/ops/x", 0,
 		"First &lt;b&gt;<br>Second", `href="https://wiki.example.com/certs"`, "<h2>History</h2>", "Acknowledged by ada", "waiting",
-		"Overdue notification to mail (ada@example.com): sent", "Snoozed until", "by ben", "on leave", "for the deadline", "3 older records were dropped")
+		"Overdue notification sent to mail (ada@example.com)", "Snoozed until", "by ben", "on leave", "for the deadline", "3 older records were dropped")
 }

@@ -109,11 +109,11 @@ func (b *server) buildForecast(s *v1alpha1.WorkItemSchedule, now time.Time) *for
 		return f
 	}
 	f.expires = apiutil.Earlier(f.expires, decision.RequeueAt)
-	for _, due := range decision.Due {
-		f.addDueTime(due, items)
-	}
 	end := startOfMonth(now, monthCount)
-	for due := decision.Next; !due.IsZero() && (due.Before(end) || due.Equal(decision.Next)); due = rule.Next(due) {
+	for due := range recurrence.ListUpcoming(decision, rule, time.Time{}) {
+		if !due.Before(end) && due.After(decision.Next) {
+			break
+		}
 		if len(f.work) >= maxScheduledItems {
 			f.omittedFrom = due
 			break

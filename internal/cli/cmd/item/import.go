@@ -165,11 +165,11 @@ func (o *importOptions) parseFlags(path string) (importer.Options, error) {
 func (o *importOptions) readTable(path string, mapping importer.Mapping) (*spreadsheet.Table, error) {
 	in := o.In
 	if path != "-" {
-		file, err := os.Open(path)
+		file, err := os.Open(path) //nolint:gosec // The user names the file.
 		if err != nil {
 			return nil, cmdutil.UsageErrorf("%w", err)
 		}
-		defer file.Close()
+		defer func() { _ = file.Close() }()
 		in = file
 	}
 	table, err := spreadsheet.Read(in, spreadsheet.Options{Sheet: o.sheet, Encoding: o.encoding, ScoreHeader: mapping.ScoreHeader})

@@ -259,7 +259,7 @@ func TestImport_KeepsAnActionBetweenPreviewAndWrite(t *testing.T) {
 		Patch: func(ctx context.Context, c client.WithWatch, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
 			if !isEdited {
 				isEdited = true
-				editItem(t, s, "a", func(spec *v1alpha1.WorkItemSpec) { spec.State = v1alpha1.StateCancelled })
+				editItem(t, s, "a", func(spec *v1alpha1.WorkItemSpec) { spec.State = v1alpha1.StateCancelled }) //nolint:contextcheck // It uses t's.
 			}
 			return c.Patch(ctx, obj, patch, opts...)
 		},

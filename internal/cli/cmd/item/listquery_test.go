@@ -102,7 +102,7 @@ func TestList_WatchShowsTheChangeThatEndsAMatch(t *testing.T) {
 			return events, nil
 		},
 	}).Run("list --phase overdue --watch -o name")
-	if got := strings.Fields(strings.ReplaceAll(out, "workitem.workitem.dev/", "")); strings.Join(got, " ") != "x y y z" {
+	if got := strings.Fields(strings.ReplaceAll(out, "workitem.workitem.dev/", "")); strings.Join(got, ",") != "x,y,y,z" {
 		t.Errorf("got %q, want x, y, y and z\n%s", got, errOut)
 	}
 }

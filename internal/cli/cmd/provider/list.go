@@ -46,7 +46,12 @@ whether the provider has spec.sharedWith; use -A to find the providers of other 
 func newProviderTable(f *cmdutil.Factory) *printers.Table {
 	return &printers.Table{
 		Columns: []metav1.TableColumnDefinition{
-			{Name: "Name"}, {Name: "Type"}, {Name: "State"}, {Name: "Guarantee"}, {Name: "Shared"}, {Name: "Age"},
+			{Name: "Name"},
+			{Name: "Type"},
+			{Name: "State"},
+			{Name: "Guarantee"},
+			{Name: "Shared"},
+			{Name: "Age"},
 			{Name: "Message", Priority: 1},
 		},
 		Droppable: []string{"Age", "Guarantee", "Shared"},

@@ -52,8 +52,15 @@ STATE shows Ready, Suspended or the reason for a problem. Use -o wide to see the
 func newSourceTable(f *cmdutil.Factory) *printers.Table {
 	return &printers.Table{
 		Columns: []metav1.TableColumnDefinition{
-			{Name: "Name"}, {Name: "Resource"}, {Name: "Objects"}, {Name: "Undated"}, {Name: "Failed"}, {Name: "Open"},
-			{Name: "State"}, {Name: "Age"}, {Name: "Message", Priority: 1},
+			{Name: "Name"},
+			{Name: "Resource"},
+			{Name: "Objects"},
+			{Name: "Undated"},
+			{Name: "Failed"},
+			{Name: "Open"},
+			{Name: "State"},
+			{Name: "Age"},
+			{Name: "Message", Priority: 1},
 		},
 		Droppable: []string{"Age", "Undated", "Objects", "Resource"},
 		Cells: func(obj runtime.Object) []any {

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
@@ -69,7 +70,7 @@ func (s *secretCache) get(ctx context.Context, key types.NamespacedName, fresh F
 // fetch reads a Secret into r. Its age is measured from before the request.
 func (s *secretCache) fetch(ctx context.Context, key types.NamespacedName, r *cacheEntry, now time.Time) error {
 	secret := &corev1.Secret{}
-	err := s.api.Get(ctx, key, secret)
+	err := s.api.Get(logr.NewContext(ctx, logr.Discard()), key, secret) // client-go logs the response from verbosity 8.
 	switch {
 	case apierrors.IsNotFound(err):
 		r.secret = secretValue{}

@@ -106,7 +106,11 @@ func (d *decisionOptions) waitForResults(ctx context.Context, pending []*pending
 		}
 		errs = append(errs, err)
 	}
-	err := wait.PollUntilContextTimeout(ctx, pollInterval, d.timeout, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(ctx, pollInterval, d.timeout, true, func(poll context.Context) (bool, error) {
+		// The timeout cancels the requests. As a deadline, it would make the client's rate limiter fail them early.
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
+		defer context.AfterFunc(poll, cancel)()
 		pending = slices.DeleteFunc(pending, func(p *pendingDecision) bool {
 			ob := &v1alpha1.NotificationOutbox{}
 			if err := d.client.Get(ctx, p.key, ob); err != nil {

@@ -4,6 +4,8 @@
 package outbox_test
 
 import (
+	"context"
+	"errors"
 	"strings"
 	"testing"
 
@@ -140,5 +142,20 @@ func TestFilters_SelectByProviderPhaseAndReason(t *testing.T) {
 				t.Errorf("got %d %q %q", code, got, errOut)
 			}
 		})
+	}
+}
+
+// The client's rate limiter fails a request that it cannot start before the deadline of its context.
+func TestReplay_PollsWithoutADeadline(t *testing.T) {
+	t.Parallel()
+	funcs := clitest.FakeOperator(nil)
+	funcs.Get = func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
+		if _, hasDeadline := ctx.Deadline(); hasDeadline {
+			return errors.New("rate: Wait(n=1) would exceed context deadline")
+		}
+		return c.Get(ctx, key, obj, opts...)
+	}
+	if out, errOut, code := clitest.NewShell(t, funcs, clitest.SampleOutboxes()...).Run("outbox replay e-held"); code != cmdutil.ExitOK {
+		t.Errorf("got %d %q %q", code, out, errOut)
 	}
 }

@@ -79,7 +79,8 @@ func listDeclarations(item *v1alpha1.WorkItem) []declaration {
 		}})
 	}
 	if c := spec.Completion; c != nil {
-		all = append(all, declaration{id: identify(c), isApplied: spec.State == v1alpha1.StateCompleted, action: v1alpha1.ActionRecord{
+		isApplied := spec.State == v1alpha1.StateCompleted || c.DueTime.Before(spec.DueTime)
+		all = append(all, declaration{id: identify(c), isApplied: isApplied, action: v1alpha1.ActionRecord{
 			Type: v1alpha1.ActionCompleted, By: c.By, Note: c.Note, Time: c.Time, DueTime: cmp.Or(c.DueTime, spec.DueTime),
 		}})
 	}

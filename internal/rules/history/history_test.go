@@ -134,6 +134,10 @@ func TestActionsAreRecordedOnce(t *testing.T) {
 		"a completion and a move between two reconciles": {
 			[]step{together(complete("ada"), move)}, []string{"Completed due=10 ada done", "Rescheduled due=10 to=20"},
 		},
+		"a completion, and then a manifest with the next due time and an active state": {
+			[]step{together(complete("ada"), together(move, setState(v1alpha1.StateActive)))},
+			[]string{"Completed due=10 ada done", "Rescheduled due=10 to=20"},
+		},
 		"an identical completion after reopening": {
 			[]step{complete("ada"), reopen, complete("ada")},
 			[]string{"Completed due=10 ada done", "Reopened due=10", "Completed due=10 ada done"},

@@ -85,6 +85,13 @@ func newDateCell(cell spreadsheet.Cell) dateCell {
 	return d
 }
 
+// isDate reports whether a cell is a date in any order of day, month and year.
+func isDate(cell spreadsheet.Cell) bool {
+	d := newDateCell(cell)
+	_, err := parseDue(d.text, time.UTC, 0)
+	return len(d.readings) > 0 || err == nil
+}
+
 // formatDay returns a date as 2006-01-02. A two-digit year is in this century.
 func formatDay(year, month, day string) (text string, ok bool) {
 	if len(year) == 2 {

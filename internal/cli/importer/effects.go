@@ -13,8 +13,8 @@ import (
 )
 
 // CountNotifications returns how many notifications of each transition the controller records as soon as it sees the created
-// and updated items.
-func (p *Plan) CountNotifications(providers lifecycle.Providers, now time.Time) map[v1alpha1.Transition]int {
+// and updated items. It omits those to missing providers, which cannot be sent.
+func (p *Plan) CountNotifications(providers lifecycle.Providers, missing []string, now time.Time) map[v1alpha1.Transition]int {
 	counts := map[v1alpha1.Transition]int{}
 	for i := range p.Changes {
 		if p.Changes[i].Operation == Unchanged {
@@ -27,8 +27,10 @@ func (p *Plan) CountNotifications(providers lifecycle.Providers, now time.Time) 
 		}
 		d := lifecycle.Evaluate(&item, providers, now)
 		for _, firing := range slices.Concat(d.Fired, d.Added) {
-			for range firing.Notify {
-				counts[firing.Transition]++
+			for _, target := range firing.Notify {
+				if !slices.Contains(missing, target.ProviderName) {
+					counts[firing.Transition]++
+				}
 			}
 		}
 	}
@@ -53,17 +55,47 @@ var checks = []struct {
 		"no providers to notify at the due time; use --notify to set them",
 	},
 	{
-		func(c *Change) bool { return lifecycle.IsActive(c.After) && !lifecycle.IsActive(c.Entry.Item) },
+		func(c *Change) bool {
+			return lifecycle.IsActive(c.After) && !lifecycle.IsActive(c.Entry.Item) && !c.IsRenewal()
+		},
 		"finished in the file, but the item is active because it was reopened or has a later due time; update the status, or " +
 			"complete the item",
 	},
 	{
 		func(c *Change) bool {
-			isMoved := c.Before != nil && !c.Before.Spec.DueTime.Equal(c.After.Spec.DueTime)
-			return isMoved && !lifecycle.IsActive(c.After) && lifecycle.IsActive(c.Entry.Item)
+			return c.isMoved() && !lifecycle.IsActive(c.After) && lifecycle.IsActive(c.Entry.Item)
 		},
 		`the item stays completed or cancelled, so its new due time sends no notification; use "reopen" if it is still needed`,
 	},
+	{
+		func(c *Change) bool {
+			isDone := c.Entry.Item.Spec.State == v1alpha1.StateCompleted && !lifecycle.IsActive(c.After)
+			return isDone && (c.IsFinishing() || c.isMoved()) && isLater(c.After.Spec.DueTime, &c.now)
+		},
+		`done, but not due yet, so no notification is sent for that date; if it is the next deadline, clear the status or use "reopen"`,
+	},
+	{
+		func(c *Change) bool {
+			until := c.After.Spec.SnoozedUntil
+			return c.isMoved() && lifecycle.IsActive(c.After) && isLater(until, c.After.Spec.DueTime) && isLater(until, &c.now)
+		},
+		`the item is snoozed past its new due time, so its notifications wait until the snooze ends; use "reopen" to end it`,
+	},
+}
+
+func (c *Change) isMoved() bool {
+	return c.Before != nil && !c.Before.Spec.DueTime.Equal(c.After.Spec.DueTime)
+}
+
+// IsFinishing reports whether a change completes or cancels an item, or creates one in such a state.
+func (c *Change) IsFinishing() bool {
+	return !lifecycle.IsActive(c.After) && (c.Before == nil || lifecycle.IsActive(c.Before))
+}
+
+// IsRenewal reports whether a row is done, but its item is active because the change moves it to a later due time.
+func (c *Change) IsRenewal() bool {
+	isDone := c.Entry.Item.Spec.State == v1alpha1.StateCompleted
+	return isDone && c.Before != nil && isLater(c.After.Spec.DueTime, c.Before.Spec.DueTime) && lifecycle.IsActive(c.After)
 }
 
 func isScheduled(item *v1alpha1.WorkItem) bool {

@@ -13,7 +13,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // itemField is a part of an item that an import can set.
@@ -27,7 +26,7 @@ type itemField struct {
 	set func(to, from *v1alpha1.WorkItem)
 }
 
-const dueTimeName = "dueTime"
+const dueTimeName, stateName = "dueTime", "state"
 
 // specFields is applied in order. The state comes last, because it depends on the due time.
 var specFields = []itemField{
@@ -41,7 +40,7 @@ var specFields = []itemField{
 	newSpecField("reminders", "", func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.Reminder { return &s.Reminders }, formatReminders),
 	newTextField("repeatEvery", "", func(s *v1alpha1.WorkItemSpec) *string { return &s.RepeatEvery }),
 	newSpecField("escalations", "", func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.EscalationStep { return &s.Escalations }, formatEscalations),
-	{name: "state", column: FieldStatus, format: formatState, set: setState},
+	{name: stateName, column: FieldStatus, format: formatState, set: setState},
 }
 
 // listFields returns specFields and a field for each label of an item.
@@ -105,26 +104,4 @@ func formatEscalations(steps []v1alpha1.EscalationStep) string {
 	return formatEach(steps, func(s v1alpha1.EscalationStep) string {
 		return s.After.Duration.String() + "=" + formatTargets(s.Notify)
 	})
-}
-
-func formatState(item *v1alpha1.WorkItem) string {
-	if item.Spec.State == v1alpha1.StateActive {
-		return ""
-	}
-	return string(item.Spec.State)
-}
-
-// setState finishes an active item, or reopens one. It keeps a completion that a user recorded.
-func setState(to, from *v1alpha1.WorkItem) {
-	isCompletedByUser := to.Spec.Completion != nil && to.Spec.Completion.Note != completionNote
-	switch {
-	case from.Spec.State == "" && !isCompletedByUser:
-		to.Spec.State, to.Spec.Completion = v1alpha1.StateActive, nil
-	case from.Spec.State == v1alpha1.StateCompleted && lifecycle.IsActive(to):
-		// The file does not record who did the work, or when.
-		lifecycle.Action{Note: completionNote}.Complete(to)
-		to.Spec.Completion.Time = nil
-	case from.Spec.State == v1alpha1.StateCancelled && lifecycle.IsActive(to):
-		to.Spec.State = v1alpha1.StateCancelled
-	}
 }

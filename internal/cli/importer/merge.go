@@ -20,8 +20,9 @@ type record struct {
 	// Cells and Flags have the hash of the value that each field last had in the file or in a flag.
 	Cells map[string]string `json:"cells,omitempty"`
 	Flags map[string]string `json:"flags,omitempty"`
-	// LocalDue is Entry.localDue.
-	LocalDue string `json:"localDue,omitempty"`
+	// LocalDue and LocalDone are the latest values of Entry.localDue and Entry.localDone.
+	LocalDue  string `json:"localDue,omitempty"`
+	LocalDone string `json:"localDone,omitempty"`
 	// TimeZone is the zone that a user chose for the import.
 	TimeZone string `json:"timeZone,omitempty"`
 }
@@ -52,6 +53,7 @@ func (im *Import) merge(item *v1alpha1.WorkItem, e *Entry) (kept []string) {
 	// and never a reason to reopen an item.
 	isZoneApplied := im.IsZoneChosen && lifecycle.IsActive(item)
 	isDueUnchanged := e.localDue == r.LocalDue && !isZoneApplied
+	r.mergeCompletion(item, e)
 	for _, f := range listFields(wanted) {
 		value, last := f.format(wanted), cmp.Or(r.Cells[f.name], r.Flags[f.name])
 		isEdited := hashText(f.format(item)) != last

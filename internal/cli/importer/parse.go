@@ -20,9 +20,6 @@ import (
 // maxErrors is the number of errors after which the remaining rows are not checked.
 const maxErrors = 20
 
-// completionNote marks the completions that a status column caused.
-const completionNote = "Marked as done in the imported file"
-
 // Options are the settings of an import.
 type Options struct {
 	// Name is the value of v1alpha1.LabelImport.
@@ -62,15 +59,17 @@ type Entry struct {
 
 	// filled lists the fields whose cells have a value.
 	filled []Field
-	// localDue is the due time as if the import's time zone were UTC. It is the same on every machine.
-	localDue string
+	// localDue and localDone are the due time and the completion time as if the import's time zone were UTC. They are the same
+	// on every machine.
+	localDue, localDone string
 }
 
 // parser holds the state of Parse.
 type parser struct {
 	*Import
 
-	dates *dateColumn
+	// dates decides the order of due dates, and doneDates that of dates in the status column.
+	dates, doneDates *dateColumn
 	// rowOfName has the first row for each name.
 	rowOfName map[string]int
 	errs      []error
@@ -86,11 +85,12 @@ func Parse(table *spreadsheet.Table, options Options) (*Import, []error) {
 		return nil, errs
 	}
 	p := parser{Import: &Import{Options: options, columns: c, Notes: slices.Clone(table.Notes)}, rowOfName: map[string]int{}}
-	dates := make([]dateCell, len(table.Rows))
+	dates, doneDates := make([]dateCell, len(table.Rows)), make([]dateCell, len(table.Rows))
 	for i, row := range table.Rows {
-		dates[i] = newDateCell(c.readCell(row, FieldDue))
+		dates[i], doneDates[i] = newDateCell(c.readCell(row, FieldDue)), newDateCell(c.readCell(row, FieldStatus))
 	}
 	p.dates = newDateColumn(dates, options.DateOrder, options.Now)
+	p.doneDates = newDateColumn(slices.Concat(dates, doneDates), options.DateOrder, options.Now)
 	var skipped []int
 	for i, row := range table.Rows {
 		if len(p.errs) >= maxErrors {
@@ -109,6 +109,7 @@ func Parse(table *spreadsheet.Table, options Options) (*Import, []error) {
 		return nil, []error{fmt.Errorf("the table has no data below the header in row %d", table.Header.Number)}
 	}
 	p.addNotes(table.Rows, skipped)
+	p.checkQuotes(table)
 	return p.Import, nil
 }
 
@@ -125,6 +126,8 @@ func (p *parser) parseRow(row spreadsheet.Row, date dateCell) {
 			err = fmt.Errorf("the cell is empty; enter the %s, or delete the row", field)
 		case field == FieldDue:
 			err = p.setDue(&e, date)
+		case field == FieldStatus && cell.Text != "":
+			p.setStatus(&e, cell)
 		case cell.Text != "":
 			err = p.setField(&e, field, cell.Text)
 		}
@@ -150,20 +153,44 @@ func (p *parser) setDue(e *Entry, date dateCell) error {
 	if date.text == "" {
 		return nil
 	}
-	text, err := p.dates.resolve(date)
+	due, local, err := p.parseDate(p.dates, date)
 	if err != nil {
 		return err
 	}
-	due, err := parseDue(text, p.Zone, p.TimeOfDay)
+	e.Item.Spec.DueTime, e.localDue, e.filled = due, local, append(e.filled, FieldDue)
+	return nil
+}
+
+// parseDate returns the time of a cell, and a text for it that does not depend on the import's time zone.
+func (p *parser) parseDate(column *dateColumn, date dateCell) (*metav1.Time, string, error) {
+	text, err := column.resolve(date)
 	if err != nil {
-		return err
+		return nil, "", err
+	}
+	at, err := parseDue(text, p.Zone, p.TimeOfDay)
+	if err != nil {
+		return nil, "", err
 	}
 	// This fails for an abbreviation that only the import's zone defines, and the text then identifies the time.
 	if local, err := parseDue(text, time.UTC, p.TimeOfDay); err == nil {
 		text = local.UTC().Format(time.DateTime)
 	}
-	e.Item.Spec.DueTime, e.localDue, e.filled = &metav1.Time{Time: due.UTC()}, text, append(e.filled, FieldDue)
-	return nil
+	return &metav1.Time{Time: at.UTC()}, text, nil
+}
+
+func (p *parser) setStatus(e *Entry, cell spreadsheet.Cell) {
+	spec := &e.Item.Spec
+	e.filled = append(e.filled, FieldStatus)
+	if spec.State, _ = parseStatus(cell.Text, p.columns.readCell(p.columns.header, FieldStatus).Text); spec.State != v1alpha1.StateCompleted {
+		return
+	}
+	spec.Completion = &v1alpha1.Completion{Note: completionNote, DueTime: spec.DueTime}
+	// The time only affects reports, so a date that is ambiguous or impossible leaves it unknown.
+	if at, local, err := p.parseDate(p.doneDates, newDateCell(cell)); err == nil {
+		if e.localDone = local; at.Unix() >= 0 && !at.After(p.Now) {
+			spec.Completion.Time = at
+		}
+	}
 }
 
 func (p *parser) setField(e *Entry, field Field, text string) (err error) {
@@ -180,12 +207,7 @@ func (p *parser) setField(e *Entry, field Field, text string) (err error) {
 		spec.Priority, err = parsePriority(text)
 	case FieldLink:
 		spec.Links = parseLinks(text)
-	case FieldStatus:
-		if spec.State, _ = parseStatus(text, p.columns.readCell(p.columns.header, field).Text); spec.State == v1alpha1.StateCompleted {
-			// With the due time, a later date in the file makes the item active again.
-			spec.Completion = &v1alpha1.Completion{Note: completionNote, DueTime: spec.DueTime}
-		}
-	case FieldID, FieldName, FieldDue:
+	case FieldID, FieldName, FieldDue, FieldStatus:
 	}
 	return err
 }
@@ -225,5 +247,23 @@ func (p *parser) addNotes(rows []spreadsheet.Row, skipped []int) {
 	if len(unknown) > 0 {
 		p.Warnings = append(p.Warnings, fmt.Sprintf(`%s: a status such as %s counts as not finished; write "done" or "cancelled" `+
 			"for work that needs no notifications", spreadsheet.FormatRows(unknown), spreadsheet.Quote(example)))
+	}
+}
+
+// checkQuotes warns about cells that contain rows of the table. Two stray quotes are valid CSV, and make one cell of the lines
+// between them.
+func (p *parser) checkQuotes(table *spreadsheet.Table) {
+	if !p.columns.has(FieldDue) {
+		return
+	}
+	var rows []int
+	for _, row := range table.Rows {
+		if slices.ContainsFunc(table.ListEnclosedCells(row, p.columns.index[FieldDue]), isDate) {
+			rows = append(rows, row.Number)
+		}
+	}
+	if len(rows) > 0 {
+		p.Warnings = append(p.Warnings, spreadsheet.FormatRows(rows)+": a quoted cell contains lines that look like rows, and they are "+
+			"not imported; if they are rows, remove the quote at the start of the cell")
 	}
 }

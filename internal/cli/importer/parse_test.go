@@ -168,7 +168,7 @@ func BenchmarkImport(b *testing.B) {
 					if len(errs) > 0 || len(plan.Changes) != rows {
 						b.Fatal(errs)
 					}
-					plan.CountNotifications(nil, im.Now)
+					plan.CountNotifications(nil, nil, im.Now)
 				}
 			})
 		}

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
@@ -33,6 +34,8 @@ type Change struct {
 	Before, After *v1alpha1.WorkItem
 	// Kept lists the fields that were edited in the cluster and keep their value.
 	Kept []string
+
+	now metav1.Time
 }
 
 // Plan is the effect of an import on a namespace.
@@ -77,7 +80,7 @@ func (im *Import) NewPlan(existing []v1alpha1.WorkItem) (*Plan, []error) {
 
 // PlanChange returns the effect of an entry on an item, which is nil if it does not exist.
 func (im *Import) PlanChange(e *Entry, existing *v1alpha1.WorkItem) (Change, error) {
-	change := Change{Entry: e, Operation: Created, Before: existing, After: &v1alpha1.WorkItem{}}
+	change := Change{Entry: e, Operation: Created, Before: existing, After: &v1alpha1.WorkItem{}, now: metav1.NewTime(im.Now)}
 	change.After.Name, change.After.Namespace = e.Item.Name, e.Item.Namespace
 	if existing != nil {
 		if err := im.checkOwner(existing); err != nil {

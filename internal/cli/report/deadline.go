@@ -34,7 +34,7 @@ func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) 
 	}
 	deadlines[0].decideCurrent(item, actions, now)
 	for i := 1; i < len(deadlines); i++ {
-		deadlines[i].decideEarlier()
+		deadlines[i].decideEarlier(toUTC(h.StartTime))
 	}
 	slices.SortFunc(deadlines, func(a, b Deadline) int { return compareDueTimes(a.DueTime, b.DueTime) })
 	return deadlines
@@ -132,7 +132,7 @@ func (d *Deadline) decideCurrent(item *v1alpha1.WorkItem, actions []Action, now 
 
 // decideEarlier takes the outcome from the last completion or cancellation that was not undone. Without one, the
 // deadline ended when it was moved.
-func (d *Deadline) decideEarlier() {
+func (d *Deadline) decideEarlier(historyStart time.Time) {
 	var finished Action
 	moved := Action{Type: v1alpha1.ActionRescheduled}
 	for _, a := range d.Actions {
@@ -145,6 +145,10 @@ func (d *Deadline) decideEarlier() {
 			moved = a
 		case v1alpha1.ActionAcknowledged, v1alpha1.ActionSnoozed, v1alpha1.ActionAssigned:
 		}
+	}
+	// An item that was finished when its history began was finished at some earlier time, which need not be after the deadline.
+	if finished.RecordedTime.Equal(historyStart) && historyStart.After(d.DueTime) {
+		finished.RecordedTime = time.Time{}
 	}
 	d.closeWith(cmp.Or(finished, moved))
 }

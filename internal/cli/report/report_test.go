@@ -50,6 +50,15 @@ func newStory(name, due string) story {
 	return story{item}.edit("2026-01-01", func(*v1alpha1.WorkItem) {})
 }
 
+// newFinishedStory returns an item that was created completed, without a completion time, five months after its due time.
+func newFinishedStory() story {
+	s := newStory("x", "2026-03-01")
+	s.item.CreationTimestamp, s.item.Status = *metaAt("2026-08-01"), v1alpha1.WorkItemStatus{}
+	s.item.Spec.State, s.item.Spec.Completion = v1alpha1.StateCompleted, &v1alpha1.Completion{DueTime: s.item.Spec.DueTime}
+	s.reconcile(at("2026-08-01"))
+	return s
+}
+
 func (s story) reconcile(now time.Time) {
 	if plan := lifecycle.NextStatus(lifecycle.Facts{Item: s.item, Now: now}, lifecycle.Evaluate(s.item, nil, now)); plan.ShouldWrite {
 		s.item.Status = plan.Status
@@ -137,10 +146,6 @@ func summarizeDeadlines(r *report.Report) []string {
 func TestEachDeadlineHasItsOwnOutcome(t *testing.T) {
 	t.Parallel()
 	due := func() story { return newStory("x", "2026-03-01") }
-	createdDone := due().loseHistory()
-	createdDone.item.CreationTimestamp, createdDone.item.Status = *metaAt("2026-08-01"), v1alpha1.WorkItemStatus{}
-	createdDone.item.Spec.State = v1alpha1.StateCompleted
-	createdDone.reconcile(at("2026-08-01"))
 	for name, tt := range map[string]struct {
 		story story
 		want  []string
@@ -167,7 +172,8 @@ func TestEachDeadlineHasItsOwnOutcome(t *testing.T) {
 			[]string{"03-01 CompletedLate ada +10d"},
 		},
 		"completed by a manifest":      {due().setState("2026-03-03", v1alpha1.StateCompleted), []string{"03-01 CompletedLate +2d"}},
-		"created as finished work":     {createdDone, []string{"03-01 Completed"}},
+		"created as finished work":     {newFinishedStory(), []string{"03-01 Completed"}},
+		"created finished, then moved": {newFinishedStory().move("2026-09-01", "2027-09-01"), []string{"03-01 Completed", "09-01 Open"}},
 		"the first due time is set":    {newStory("x", "").move("2026-02-01", "2027-09-01"), []string{"09-01 Open"}},
 		"completed without a due time": {newStory("x", "").complete("2026-02-01", "ada", ""), []string{"01-01 Completed ada"}},
 		"a notification without a due time": {

@@ -5,6 +5,7 @@ package schema
 
 import (
 	"cmp"
+	"strings"
 
 	structuralschema "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/objectmeta"
@@ -53,4 +54,33 @@ func (d *definition) validateMetadata(obj *unstructured.Unstructured) field.Erro
 		return field.ErrorList{field.InternalError(path, err)}
 	}
 	return validation.ValidateObjectMeta(meta, meta.Namespace != "", validation.NameIsDNSSubdomain, path)
+}
+
+// DescribeForm returns the required fields of the object or the list of objects at a path, such as [{providerName: ...}] for
+// spec.notify. It returns "" for any other path.
+func DescribeForm(kind, path string) string {
+	load, ok := definitions[kind]
+	if !ok {
+		return ""
+	}
+	d, err := load()
+	if err != nil {
+		return ""
+	}
+	s := d.structural
+	for part := range strings.SplitSeq(path, ".") {
+		name, _, hasIndex := strings.Cut(part, "[")
+		property := s.Properties[name]
+		if s = &property; hasIndex && s.Items != nil {
+			s = s.Items
+		}
+	}
+	prefix, suffix := "{", "}"
+	if s.Items != nil {
+		s, prefix, suffix = s.Items, "[{", "}]"
+	}
+	if s.ValueValidation == nil || len(s.ValueValidation.Required) == 0 {
+		return ""
+	}
+	return prefix + strings.Join(s.ValueValidation.Required, ": ..., ") + ": ..." + suffix
 }

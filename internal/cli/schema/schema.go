@@ -56,7 +56,9 @@ func DryRunCreate(obj *unstructured.Unstructured) (*unstructured.Unstructured, f
 
 	errs := d.validateMetadata(stored)
 	errs = append(errs, validation.ValidateCustomResource(nil, stored.Object, d.openAPI)...)
-	errs = append(errs, listtype.ValidateListSetsAndMaps(nil, d.structural, stored.Object)...)
+	// Apart from duplicates, this check only repeats that an element has the wrong type.
+	errs = append(errs, slices.DeleteFunc(listtype.ValidateListSetsAndMaps(nil, d.structural, stored.Object),
+		func(err *field.Error) bool { return err.Type != field.ErrorTypeDuplicate })...)
 	if !slices.ContainsFunc(errs, isBlockingRules) {
 		// The cost budget bounds the evaluation, so there is nothing to cancel.
 		violations, _ := d.rules.Validate(context.Background(), nil, d.structural, stored.Object, nil, celconfig.RuntimeCELCostBudget)

@@ -19,6 +19,9 @@ type Table struct {
 	Rows   []Row
 	// Notes reports what was assumed or left out. Each non-empty row of the sheet is in Header, Rows or a note.
 	Notes []string
+
+	// separator is empty for a workbook.
+	separator string
 }
 
 // ErrNoHeader means that Options.ScoreHeader accepted no row.

@@ -34,6 +34,7 @@ func readText(data []byte, options Options) (*Table, error) {
 	if err != nil {
 		return nil, err
 	}
+	t.separator = string(separator)
 	for _, row := range t.Rows {
 		// The values of such a row may have moved to the wrong columns.
 		if len(row.Cells) > t.Header.fields {
@@ -45,6 +46,29 @@ func readText(data []byte, options Options) (*Table, error) {
 		t.Notes = append(t.Notes, note)
 	}
 	return t, nil
+}
+
+// ListEnclosedCells reads a row of a text file as if its multiline cells had no quotes. It returns the cell in a column for each
+// line that then has as many fields as the header or the row. It omits the row's own cell.
+func (t *Table) ListEnclosedCells(row Row, column int) []Cell {
+	if t.separator == "" {
+		return nil
+	}
+	// Separators within other cells are properly quoted, so only the positions of those cells matter.
+	texts := make([]string, min(row.fields, MaxColumns))
+	for i, cell := range row.Cells {
+		if strings.Contains(cell.Text, "\n") {
+			texts[i] = cell.Text
+		}
+	}
+	var cells []Cell
+	for line := range strings.SplitSeq(strings.Join(texts, t.separator), "\n") {
+		fields := strings.Split(line, t.separator)
+		if isRow := len(fields) == t.Header.fields || len(fields) == row.fields; isRow && column < len(fields) && fields[column] != "" {
+			cells = append(cells, Cell{Text: fields[column]})
+		}
+	}
+	return cells
 }
 
 // chooseSeparator returns the candidate that gives the best header, and among those the most columns.

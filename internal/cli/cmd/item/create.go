@@ -126,7 +126,10 @@ func createItem(ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem
 	if len(names) == 0 && item.Spec.DueTime != nil {
 		f.Notef("%s has no providers, so no notification is sent when it is due; use --notify to set them", item.Name)
 	}
-	checkProviders(ctx, f, c, namespace, names)
+	_, _, messages := checkProviders(ctx, f, c, namespace, names)
+	for _, message := range messages {
+		f.Notef("%s", message)
+	}
 	return nil
 }
 

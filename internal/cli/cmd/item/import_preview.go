@@ -36,14 +36,15 @@ func (o *importOptions) printPreview(ctx context.Context, table *spreadsheet.Tab
 		plan.Count(importer.Unchanged))
 	printUpdates(out, plan)
 	var providers lifecycle.Providers
+	var missing, warnings []string
 	if o.client != nil {
-		providers = checkProviders(ctx, o.Factory, o.client, o.namespace, listProviderNames(plan))
+		providers, missing, warnings = checkProviders(ctx, o.Factory, o.client, o.namespace, listProviderNames(plan))
 	}
-	fmt.Fprintf(out, "Notifications sent at once: %s\n", formatCounts(plan.CountNotifications(providers, im.Now)))
+	fmt.Fprintf(out, "Notifications sent at once: %s\n", formatCounts(plan.CountNotifications(providers, missing, im.Now)))
 	for _, note := range slices.Concat(im.Notes, listPlanNotes(plan)) {
 		o.Notef("%s", note)
 	}
-	for _, warning := range slices.Concat(im.Warnings, plan.ListWarnings()) {
+	for _, warning := range slices.Concat(warnings, im.Warnings, plan.ListWarnings()) {
 		fmt.Fprintln(out, "Warning: "+warning)
 	}
 }
@@ -115,12 +116,13 @@ func listProviderNames(plan *importer.Plan) []string {
 	return slices.Sorted(maps.Keys(names))
 }
 
-// listPlanNotes describes finished rows, and where the cluster continues to differ from the file.
+// listPlanNotes describes renewed and finished rows, and where the cluster continues to differ from the file.
 func listPlanNotes(plan *importer.Plan) (notes []string) {
-	finished := plan.FindRows(func(c *importer.Change) bool {
-		return !lifecycle.IsActive(c.After) && (c.Before == nil || lifecycle.IsActive(c.Before))
-	})
-	if len(finished) > 0 {
+	if renewed := plan.FindRows((*importer.Change).IsRenewal); len(renewed) > 0 {
+		notes = append(notes, spreadsheet.FormatRows(renewed)+": the date moved later, so the status refers to the previous deadline, "+
+			`and the item is active for the new one; use "complete" if that one is done too`)
+	}
+	if finished := plan.FindRows((*importer.Change).IsFinishing); len(finished) > 0 {
 		notes = append(notes, spreadsheet.FormatRows(finished)+": completed or cancelled in the file, so no notification is sent")
 	}
 	var kept []string

@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
@@ -70,9 +72,9 @@ func TestImport_BuildsItemsFromCellsAndFlags(t *testing.T) {
 		"VPN certificate,2026-12-05,ada,high,Serial 4711,https://a.example/vpn,10,\n" +
 		"Domain,2026-11-01,,,,,,renewed\nLicense,,,,,,,\nAudit,2026-10-01,,,,,,Done\n"
 	runImport(t, s, importInZone+" --notify chat --remind 30d,7d --escalate 1h=pager --assignee sre --label team=a", file, cmdutil.ExitOK,
-		"4 to create, 0 to update, 0 unchanged", "Notifications sent at once: 3 (1 Escalated, 1 Overdue, 1 Reminder)", `ignored "Cost" (G)`,
+		"4 to create, 0 to update, 0 unchanged", "Notifications sent at once: 2 (1 Overdue, 1 Reminder)", `ignored "Cost" (G)`,
 		"Warning: row 4: no due date", `Warning: row 3: a status such as "renewed"`, "row 5: completed or cancelled in the file",
-		"provider pager does not exist", "workitem.workitem.dev/vpn-certificate created")
+		"Warning: notification provider pager does not exist", "workitem.workitem.dev/vpn-certificate created")
 	item := s.GetItem("vpn-certificate")
 	item.Spec.Escalations = nil
 	want := v1alpha1.WorkItemSpec{
@@ -186,7 +188,7 @@ func TestImport_RerunAppliesChangedCells(t *testing.T) {
 		`a (row 2): dueTime "2027-01-01T09:00:00Z" -> "2028-01-01T09:00:00Z", state "Completed" -> "Active"`,
 		"Warning: row 3: the item stays completed or cancelled",
 		`c (row 4): title "C" -> "New", assignee "bob" -> "eve"`+"\n", "Warning: row 4: no due date in the file",
-		`d (row 5): assignee "ada" -> <none>, state "Completed" -> "Active"`, "Warning: row 6: finished in the file, but the item is active",
+		`d (row 5): assignee "ada" -> <none>, state "Completed" -> "Active"`, "Note: row 6: the date moved later",
 		`f (row 7): state "Active" -> "Completed"`, "no longer in the file, but still active: g;")
 	for name, want := range map[string]v1alpha1.WorkItemState{
 		"a": "Active", "b": "Cancelled", "c": "Active", "d": "Active", "e": "Active", "f": "Completed", "g": "Active",
@@ -249,6 +251,20 @@ func TestImport_ContinuesAfterAFailedWrite(t *testing.T) {
 	runImport(t, s, importInZone, file, cmdutil.ExitFailed, "storage is unavailable", "run the command again")
 	runImport(t, s, importInZone, file, cmdutil.ExitOK, fmt.Sprintf("0 to update, %d unchanged", len(listItemVersions(t, s))))
 	runImport(t, s, importInZone, "title,due\n"+makeRows(25, 2), cmdutil.ExitOK, "25 to update", "5 more item(s)")
+}
+
+func TestImport_ExplainsAMissingNamespace(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, interceptor.Funcs{
+		Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
+			return apierrors.NewNotFound(corev1.Resource("namespaces"), "nope")
+		},
+	})
+	s.Input = "title,due\n" + makeRows(2, 1)
+	_, errOut, code := s.Run(importInZone + " -n nope")
+	if code != cmdutil.ExitNotFound || !strings.Contains(errOut, "kubectl create namespace nope") || strings.Contains(errOut, "again") {
+		t.Errorf("exit code %d\n%s", code, errOut)
+	}
 }
 
 func TestImport_KeepsAnActionBetweenPreviewAndWrite(t *testing.T) {

@@ -55,8 +55,8 @@ func (o *importOptions) applyPlan(ctx context.Context, im *importer.Import, plan
 	err := group.Wait()
 	stopProgress()
 	err = errors.Join(err, o.printItems(plan, isDone))
-	if err != nil && !o.dry.IsEnabled() {
-		o.Notef("wrote %d of %d work item(s); run the command again to continue", written.Load(), total)
+	if err != nil && written.Load() > 0 && !o.dry.IsEnabled() {
+		o.Notef("wrote %d of %d work item(s); fix the error and run the command again to continue", written.Load(), total)
 	}
 	return err
 }
@@ -88,10 +88,18 @@ func (o *importOptions) writeChange(ctx context.Context, im *importer.Import, ch
 		}
 		*change = next
 	}
-	if err != nil {
+	switch {
+	case isNamespaceMissing(err):
+		return fmt.Errorf("%w; choose another one with --namespace, or create it with: kubectl create namespace %s", err, o.namespace)
+	case err != nil:
 		return fmt.Errorf("row %d: %w", e.Row, err)
 	}
 	return nil
+}
+
+func isNamespaceMissing(err error) bool {
+	status, ok := errors.AsType[*apierrors.StatusError](err)
+	return ok && apierrors.IsNotFound(err) && status.ErrStatus.Details != nil && status.ErrStatus.Details.Kind == "namespaces"
 }
 
 func (o *importOptions) printItems(plan *importer.Plan, isDone []bool) (err error) {

@@ -161,19 +161,21 @@ func parseEscalations(texts []string) ([]v1alpha1.EscalationStep, error) {
 	return all, nil
 }
 
-// checkProviders prints a note for each of the named providers that does not exist, because the missing notifications could
-// otherwise go unnoticed. It returns the capabilities of the providers in the namespace.
-func checkProviders(ctx context.Context, f *cmdutil.Factory, c client.Client, namespace string, names []string) lifecycle.Providers {
+// checkProviders returns the capabilities of the providers in a namespace. It also returns a message for each of the named providers
+// that does not exist, because the missing notifications could otherwise go unnoticed.
+func checkProviders(
+	ctx context.Context, f *cmdutil.Factory, c client.Client, namespace string, names []string,
+) (providers lifecycle.Providers, missing, messages []string) {
 	if len(names) == 0 {
-		return nil
+		return nil, nil, nil
 	}
 	list := &v1alpha1.NotificationProviderList{}
 	if err := c.List(ctx, list, client.InNamespace(namespace)); err != nil {
 		f.Warn("could not check the provider names", err)
-		return nil
+		return nil, nil, nil
 	}
 	var existing []string
-	providers := lifecycle.Providers{}
+	providers = lifecycle.Providers{}
 	for i := range list.Items {
 		existing = append(existing, list.Items[i].Name)
 		providers[list.Items[i].Name] = provider.CapabilitiesOf(&list.Items[i])
@@ -186,7 +188,7 @@ func checkProviders(ctx context.Context, f *cmdutil.Factory, c client.Client, na
 		if similar := snapshot.FindSimilar(name, existing); similar != "" {
 			hint = "did you mean " + similar + "?"
 		}
-		f.Notef("notification provider %s does not exist; %s", name, hint)
+		missing, messages = append(missing, name), append(messages, "notification provider "+name+" does not exist; "+hint)
 	}
-	return providers
+	return providers, missing, messages
 }

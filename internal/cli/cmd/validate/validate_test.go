@@ -104,6 +104,20 @@ func TestValidate_SelectsTheOperatorsObjects(t *testing.T) {
 	})
 }
 
+func TestValidate_ShowsTheFormOfAnObjectOnce(t *testing.T) {
+	t.Parallel()
+	for input, want := range map[string]string{
+		formatItem(due + "notify: [mail]"):  "use the form {providerName: ...}",
+		formatItem(due + "notify: mail"):    "use the form [{providerName: ...}]",
+		formatItem(due + "reminders: [7d]"): "use the form {before: ...}",
+		formatSchedule(`schedule: "0 9 1 * *", timeZone: UTC, template: {spec: {title: A, notify: [mail]}}`): "{providerName: ...}",
+	} {
+		if got, _ := validate(t, input, ""); !strings.Contains(got, want) || !strings.Contains(got, ": 1 error,") {
+			t.Errorf("%s: want one error with %q, got\n%s", input, want, got)
+		}
+	}
+}
+
 func TestValidate_ReportsSettingsThatTheAPIServerAccepts(t *testing.T) {
 	t.Parallel()
 	const source = "resource: {version: v1, resource: namespaces}, " + template

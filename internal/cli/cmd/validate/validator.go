@@ -162,5 +162,8 @@ func describeFieldError(err field.Error, kind string) string {
 		err.BadValue = field.OmitValueType{}
 	}
 	err.Detail = strings.TrimPrefix(err.Detail, err.Field+" in body ")
+	if form := schema.DescribeForm(kind, err.Field); err.Type == field.ErrorTypeTypeInvalid && form != "" {
+		err.Detail += "; use the form " + form
+	}
 	return err.ErrorBody()
 }

@@ -1,0 +1,104 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
+
+// runSteps imports each step that has a comma as the row of the item a, and runs the others as commands. It checks the output
+// of the last step.
+func runSteps(t *testing.T, header string, steps []string, want string) *clitest.Shell {
+	t.Helper()
+	s := clitest.NewShell(t, clitest.FakeOperator(nil))
+	for i, step := range steps {
+		command, file, part := step, "", ""
+		if strings.Contains(step, ",") {
+			command, file = importInZone, "Title,Due,"+header+"\nA,"+step+"\n"
+		}
+		if i == len(steps)-1 {
+			part = want
+		}
+		runImport(t, s, command, file, cmdutil.ExitOK, part)
+	}
+	return s
+}
+
+func TestImport_DoneRefersToThePreviousDeadlineOfARenewal(t *testing.T) {
+	t.Parallel()
+	const (
+		open, renewed = "2026-11-01,open", "2027-11-01,done"
+		note          = "Note: row 2: the date moved later"
+		early         = "Warning: row 2: done, but not due yet"
+		active        = "Warning: row 2: finished in the file, but the item is active"
+	)
+	for name, tt := range map[string]struct {
+		steps []string
+		// want has the state, the deadline of the completion and its time.
+		want, output string
+	}{
+		"renewed":            {[]string{open, renewed}, "Active 2026-11-01", note},
+		"completed by user":  {[]string{open, "complete a", renewed}, "Active 2026-11-01 " + clitest.Now.Format(time.DateOnly), note},
+		"imported again":     {[]string{open, renewed, renewed}, "Active 2026-11-01", active},
+		"stays done":         {[]string{open, renewed, "2028-11-01,done"}, "Active 2026-11-01", note},
+		"moved and restored": {[]string{open, renewed, "2028-11-01,done", renewed}, "Active 2026-11-01", active},
+		"moved earlier":      {[]string{open, "2026-10-01,done"}, "Completed 2026-10-01", "Note: row 2: completed or cancelled"},
+		"created done":       {[]string{renewed}, "Completed 2027-11-01", early},
+		"done a run later":   {[]string{open, "2027-11-01,open", renewed}, "Completed 2027-11-01", early},
+		"dated":              {[]string{"2026-11-01,2026-10-20"}, "Completed 2026-11-01 2026-10-20", ""},
+		"date added":         {[]string{"2026-11-01,x", "2026-11-01,20.10.2026"}, "Completed 2026-11-01 2026-10-20", ""},
+		"order of due dates": {[]string{"13/11/2026,02/10/2026"}, "Completed 2026-11-13 2026-10-02", ""},
+		"ambiguous date":     {[]string{"2026-11-01,02/10/2026"}, "Completed 2026-11-01", ""},
+		"future date":        {[]string{"2026-11-01,2030-01-01"}, "Completed 2026-11-01", ""},
+		"dated renewals": {
+			[]string{"2025-11-01,", "2026-11-01,2025-10-20", "2027-11-01,2026-10-21"}, "Active 2026-11-01 2026-10-21", note,
+		},
+		"date corrected after a renewal": {
+			[]string{open, "2027-11-01,2026-10-20", "2027-11-01,2026-10-21"}, "Active 2026-11-01 2026-10-20", active,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			spec := runSteps(t, "Completed", tt.steps, tt.output).GetItem("a").Spec
+			got := string(spec.Wanted()) + " " + spec.Completion.DueTime.UTC().Format(time.DateOnly)
+			if at := spec.Completion.Time; at != nil {
+				got += " " + at.UTC().Format(time.DateOnly)
+			}
+			if got != tt.want {
+				t.Errorf("got %q, want %q", got, tt.want)
+			}
+		})
+	}
+}
+
+func TestImport_WarnsIfASnoozeHidesAChangedDate(t *testing.T) {
+	t.Parallel()
+	for _, date := range []string{"2026-11-20", "2027-06-15"} {
+		runSteps(t, "Status", []string{"2027-06-01,open", "snooze a --until 2027-07-01", date + ",open"}, "Warning: row 2: the item is snoozed")
+	}
+}
+
+func TestImport_WarnsIfQuotesSwallowRows(t *testing.T) {
+	t.Parallel()
+	for rows, want := range map[string]bool{
+		"A,2027-01-01,\"5 inch\nB,2027-01-02,x\nC,2027-01-03,disk 3\"\nD,2027-01-04,\n": true,
+		"A,,\"5 inch\nB,13.01.2027,3\"\n":                                               true,
+		"\"A,2027-01-01,\nB\",2027-01-02,\n":                                            true,
+		"A,2027-01-01,\"Call Ada\nthen Bob, Eve, or Joe\"\n":                            false,
+		"\"A\nB\",2027-01-01,\"Last renewed\nby Ada,2026-01-01\"\n":                     false,
+	} {
+		s := clitest.NewShell(t, interceptor.Funcs{})
+		s.Input = "Title,Due,Size\n" + rows
+		if _, errOut, code := s.Run(importInZone); code != 0 || strings.Contains(errOut, "Warning: row 2: a quoted cell") != want {
+			t.Errorf("%q: want a warning: %t, got exit code %d and\n%s", rows, want, code, errOut)
+		}
+	}
+}

@@ -527,8 +527,8 @@ spec:
                       type: string
                     recipient:
                       description: |-
-                        recipient is the recipient selected from the provider's spec.recipients. It is omitted for the
-                        provider's default recipient.
+                        recipient is the recipient selected by the provider's spec.recipients or
+                        spec.email.assigneeDomains. It is omitted for the provider's default recipient.
                       maxLength: 320
                       minLength: 1
                       type: string
@@ -606,8 +606,8 @@ spec:
                     type: string
                   recipient:
                     description: |-
-                      recipient is the recipient selected from the provider's spec.recipients. It is omitted for the
-                      provider's default recipient.
+                      recipient is the recipient selected by the provider's spec.recipients or
+                      spec.email.assigneeDomains. It is omitted for the provider's default recipient.
                     maxLength: 320
                     minLength: 1
                     type: string
@@ -805,6 +805,26 @@ spec:
                 description: email configures the SMTP server, sender and recipients.
                   It is required if type is Email.
                 properties:
+                  assigneeDomains:
+                    description: |-
+                      assigneeDomains lists up to 50 domains whose addresses can be notified as assignees. If an item's
+                      assignee is a single plain address in one of them, such as ada@example.com, that address replaces
+                      to. Case is ignored, and subdomains must be listed separately. An entry in spec.recipients takes
+                      precedence. Every user who can write WorkItems that use this provider can send email to any
+                      address in these domains.
+                    items:
+                      description: EmailDomain is the part of an email address after
+                        the @, for example `example.com`.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: each entry in assigneeDomains must be an ASCII domain
+                          name without @ or wildcards, such as example.com
+                        rule: self.matches('^[-A-Za-z0-9]+([.][-A-Za-z0-9]+)*$')
+                    maxItems: 50
+                    type: array
+                    x-kubernetes-list-type: set
                   auth:
                     description: auth configures SMTP authentication. If omitted,
                       the operator does not authenticate.
@@ -2930,6 +2950,94 @@ spec:
                   rule: self.exists(e, !e.after.matches('^([0-9.]+(ms|s|m|h))+$'))
                     || (self.map(e, duration(e.after)).isSorted() && self.all(e, self.exists_one(o,
                     duration(o.after) == duration(e.after))))
+              lastAction:
+                description: |-
+                  lastAction records who last cancelled, snoozed, reopened or assigned the item, for its history.
+                  Set it together with the change that it describes. Omit it from manifests in Git.
+                properties:
+                  assignee:
+                    description: |-
+                      assignee is the value of spec.assignee after an Assigned action. The action is recorded only if
+                      the two match. The maximum length is 253 characters.
+                    maxLength: 253
+                    minLength: 0
+                    type: string
+                  by:
+                    description: by is the user who took the action. The maximum length
+                      is 253 characters.
+                    maxLength: 253
+                    minLength: 0
+                    type: string
+                    x-kubernetes-validations:
+                    - message: by must not contain control characters; remove them
+                      rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
+                  dueTime:
+                    description: |-
+                      dueTime is the value of spec.dueTime at the time of the action, in RFC 3339 format with whole
+                      seconds.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  note:
+                    description: note is a free-form comment, for example a reason.
+                      The maximum length is 4096 characters.
+                    maxLength: 4096
+                    minLength: 0
+                    type: string
+                    x-kubernetes-validations:
+                    - message: note must not contain control characters other than
+                        tab, newline and carriage return; remove them
+                      rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
+                  time:
+                    description: time is when the user took the action, in RFC 3339
+                      format with whole seconds.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  type:
+                    description: type is Cancelled, Snoozed, Reopened or Assigned.
+                    enum:
+                    - Acknowledged
+                    - Completed
+                    - Cancelled
+                    - Snoozed
+                    - Reopened
+                    - Assigned
+                    - Rescheduled
+                    type: string
+                    x-kubernetes-validations:
+                    - message: type must be Cancelled, Snoozed, Reopened or Assigned;
+                        use spec.completion or spec.acknowledgement for other actions
+                      rule: self in ['Cancelled', 'Snoozed', 'Reopened', 'Assigned']
+                  until:
+                    description: |-
+                      until is the value of spec.snoozedUntil after a Snoozed or Reopened action, in RFC 3339 format
+                      with whole seconds. The action is recorded only if the two match.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: until must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                required:
+                - type
+                type: object
+                x-kubernetes-map-type: atomic
               links:
                 description: links lists up to 8 related pages, such as a runbook.
                   Notifications include them.
@@ -3279,6 +3387,246 @@ spec:
                 maximum: 8
                 minimum: 0
                 type: integer
+              history:
+                description: history contains the latest user actions and notifications.
+                  Older operator versions remove it.
+                properties:
+                  actions:
+                    description: actions lists the latest 32 user actions, oldest
+                      first.
+                    items:
+                      description: ActionRecord is a user action in the history of
+                        an item.
+                      properties:
+                        assignee:
+                          description: assignee is the assignee after an Assigned
+                            action. It is omitted if the assignee was removed.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        by:
+                          description: |-
+                            by is the user who took the action. It is omitted if the change did not name one, as when a
+                            manifest is applied.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        dueTime:
+                          description: dueTime is the deadline that the action applied
+                            to. For Rescheduled, it is the previous one.
+                          format: date-time
+                          type: string
+                          x-kubernetes-validations:
+                          - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                            rule: self.getFullYear() >= 1970 && self.getFullYear()
+                              <= 9999
+                        newDueTime:
+                          description: newDueTime is the deadline after a Rescheduled
+                            action. It is omitted if the deadline was removed.
+                          format: date-time
+                          type: string
+                          x-kubernetes-validations:
+                          - message: newDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                            rule: self.getFullYear() >= 1970 && self.getFullYear()
+                              <= 9999
+                        note:
+                          description: note is the user's comment, truncated to 1024
+                            bytes.
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        recordedTime:
+                          description: recordedTime is when the operator recorded
+                            the action.
+                          format: date-time
+                          type: string
+                          x-kubernetes-validations:
+                          - message: recordedTime must be an RFC 3339 time such as
+                              2026-12-01T09:00:00Z
+                            rule: self.getFullYear() >= 1970 && self.getFullYear()
+                              <= 9999
+                        time:
+                          description: time is when the action was taken, according
+                            to the user's client.
+                          format: date-time
+                          type: string
+                          x-kubernetes-validations:
+                          - message: time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                            rule: self.getFullYear() >= 1970 && self.getFullYear()
+                              <= 9999
+                        type:
+                          description: type is Acknowledged, Completed, Cancelled,
+                            Snoozed, Reopened, Assigned or Rescheduled.
+                          enum:
+                          - Acknowledged
+                          - Completed
+                          - Cancelled
+                          - Snoozed
+                          - Reopened
+                          - Assigned
+                          - Rescheduled
+                          type: string
+                        until:
+                          description: until is when a snooze or an acknowledgement
+                            ends.
+                          format: date-time
+                          type: string
+                          x-kubernetes-validations:
+                          - message: until must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                            rule: self.getFullYear() >= 1970 && self.getFullYear()
+                              <= 9999
+                      required:
+                      - recordedTime
+                      - type
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  deliveries:
+                    description: deliveries lists the latest 64 results of notifications,
+                      oldest first.
+                    items:
+                      description: DeliveryRecord is the result of a notification
+                        in the history of an item.
+                      properties:
+                        count:
+                          description: count is the number of repeats that this record
+                            combines. It is omitted for a single notification.
+                          format: int32
+                          maximum: 2147483647
+                          minimum: 1
+                          type: integer
+                        dueTime:
+                          description: dueTime is the deadline that the notification
+                            was about, if it is known.
+                          format: date-time
+                          type: string
+                          x-kubernetes-validations:
+                          - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                            rule: self.getFullYear() >= 1970 && self.getFullYear()
+                              <= 9999
+                        escalationLevel:
+                          description: escalationLevel is the number of the escalation
+                            step. It is set only for Escalated.
+                          format: int32
+                          maximum: 8
+                          minimum: 1
+                          type: integer
+                        providerName:
+                          description: providerName is the NotificationProvider, as
+                            referenced in the item's spec.
+                          maxLength: 127
+                          minLength: 1
+                          type: string
+                        reason:
+                          description: reason is a CamelCase reason for the result.
+                            It is omitted for an ordinary delivery.
+                          maxLength: 128
+                          minLength: 1
+                          type: string
+                        recipient:
+                          description: |-
+                            recipient is the recipient that the provider selected for the assignee, or else the provider's
+                            email addresses or Slack channel, unless the provider is in another namespace.
+                          maxLength: 320
+                          minLength: 1
+                          type: string
+                        result:
+                          description: result is Sent, DeadLettered or Held.
+                          enum:
+                          - Recorded
+                          - Pending
+                          - Sent
+                          - DeadLettered
+                          - Held
+                          - Superseded
+                          type: string
+                        time:
+                          description: time is when the notification finished. For
+                            combined repeats, it is the time of the latest.
+                          format: date-time
+                          type: string
+                          x-kubernetes-validations:
+                          - message: time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                            rule: self.getFullYear() >= 1970 && self.getFullYear()
+                              <= 9999
+                        transition:
+                          description: transition is Reminder, Overdue, Escalated
+                            or Repeated.
+                          enum:
+                          - Overdue
+                          - Escalated
+                          - Reminder
+                          - Repeated
+                          - Acknowledged
+                          - Cleared
+                          type: string
+                      required:
+                      - providerName
+                      - result
+                      - time
+                      - transition
+                      type: object
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  droppedActions:
+                    description: droppedActions is the number of older records that
+                      were removed from actions.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                  droppedDeliveries:
+                    description: droppedDeliveries is the number of older records
+                      that were removed from deliveries.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                  observed:
+                    description: observed is the operator's state for detecting actions.
+                    properties:
+                      dueTime:
+                        description: dueTime is the last observed value of spec.dueTime.
+                        format: date-time
+                        type: string
+                        x-kubernetes-validations:
+                        - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                          rule: self.getFullYear() >= 1970 && self.getFullYear() <=
+                            9999
+                      recorded:
+                        description: recorded identifies the acknowledgement, completion
+                          and lastAction that the operator has observed.
+                        items:
+                          description: ActionDigest identifies the value of spec.acknowledgement,
+                            spec.completion or spec.lastAction.
+                          maxLength: 71
+                          minLength: 1
+                          type: string
+                        maxItems: 3
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      snoozedUntil:
+                        description: snoozedUntil is the last observed value of spec.snoozedUntil.
+                        format: date-time
+                        type: string
+                        x-kubernetes-validations:
+                        - message: snoozedUntil must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                          rule: self.getFullYear() >= 1970 && self.getFullYear() <=
+                            9999
+                    type: object
+                  startTime:
+                    description: startTime is when the operator began to record the
+                      history.
+                    format: date-time
+                    type: string
+                    x-kubernetes-validations:
+                    - message: startTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                      rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+                required:
+                - startTime
+                type: object
               notifications:
                 description: |-
                   notifications contains one entry for each notification of the latest occurrence. Entries from
@@ -3625,11 +3973,20 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - description: Cron expression or interval in spec.recurrence
+      jsonPath: .spec.recurrence['cron','every']
+      name: Recurrence
+      type: string
+    - description: Excluded dates
+      jsonPath: .spec.recurrence.exclude
+      name: Exclude
+      priority: 1
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
         description: WorkItemSchedule creates WorkItems for a recurring task on a
-          cron schedule.
+          cron schedule or at a fixed interval.
         properties:
           apiVersion:
             description: |-
@@ -3649,7 +4006,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec defines the recurring task and its cron schedule.
+            description: spec defines the recurring task and its due times.
             properties:
               digest:
                 description: |-
@@ -3840,12 +4197,80 @@ spec:
                     && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                     >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                     <= 314496000
+              recurrence:
+                description: recurrence is the alternative to schedule for fixed intervals
+                  and excluded dates.
+                properties:
+                  cron:
+                    description: cron is a cron expression with the same syntax as
+                      spec.schedule.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: cron must have five fields (minute, hour, day of month,
+                        month and day of week) and no time zone, for example 0 9 1
+                        * *
+                      rule: '!self.contains(''TZ='') && !self.startsWith(''@every'')
+                        && (self.startsWith(''@'') || self.trim().matches(''^\\S+(\\s+\\S+){4}$''))'
+                  every:
+                    description: |-
+                      every is the interval between due times: 1 to 999 days (d), weeks (w), months (mo) or years (y),
+                      for example 2w or 18mo. Each due time has the local time of day of start. If a month is too short
+                      for the day of start, its last day is used.
+                    maxLength: 16
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: every must be 1 to 999 days, weeks, months or years,
+                        for example 90d, 2w, 18mo or 1y
+                      rule: self.matches('^[1-9][0-9]{0,2}(d|w|mo|y)$')
+                  exclude:
+                    description: |-
+                      exclude lists up to 100 days or ranges of days in the schedule's time zone. A due time on such a
+                      day is skipped, not moved. Items that already exist are not affected.
+                    items:
+                      description: |-
+                        ExcludedDate is a day such as 2027-03-26, a day of every year such as 12-25 (month, then day), or an
+                        inclusive range of either, such as 2027-08-02/2027-08-20 or 12-24/01-01.
+                      maxLength: 21
+                      minLength: 5
+                      type: string
+                      x-kubernetes-validations:
+                      - message: exclude must contain days between 2000 and 2099 such
+                          as 2027-03-26, yearly days such as 12-25, or ranges such
+                          as 2027-08-02/2027-08-20 and 12-24/01-01
+                        rule: self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
+                          && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  start:
+                    description: |-
+                      start is the first due time of the interval, as a date and time in the schedule's time zone, for
+                      example 2027-01-04T09:00. It can be in the past; no items are created for due times before the
+                      schedule was created.
+                    maxLength: 32
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: start must be a local date and time between 1970 and
+                        2099, without seconds or a time zone, for example 2027-01-04T09:00
+                      rule: self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9]T([01][0-9]|2[0-3]):[0-5][0-9]$')
+                type: object
+                x-kubernetes-validations:
+                - message: exactly one of cron and every must be set
+                  rule: has(self.cron) != has(self.every)
+                - message: 'every and start must be set together, for example every:
+                    2w and start: 2027-01-04T09:00'
+                  rule: has(self.every) == has(self.start)
               schedule:
                 description: |-
                   schedule is a cron expression for the due times, with the five fields minute, hour, day of
                   month, month and day of week. For example, `0 9 15 1,4,7,10 *` is 09:00 on the 15th of January,
-                  April, July and October. Each item is created at the time of its first reminder, or at its due
-                  time if it has no reminders.
+                  April, July and October. The day of month can be L (last day) or LW (last weekday), and the day
+                  of week can be MON#1 (first Monday) or FRI#L (last Friday). Each item is created at the time of
+                  its first reminder, or at its due time if it has no reminders. Set either schedule or recurrence.
                 maxLength: 128
                 minLength: 1
                 type: string
@@ -4180,10 +4605,11 @@ spec:
                 - message: timeZone must be an IANA time zone name, for example Europe/Berlin
                     or UTC
                   rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
-            required:
-            - schedule
             type: object
             x-kubernetes-validations:
+            - message: exactly one of schedule and recurrence must be set; to exclude
+                dates from a cron expression, move it to recurrence.cron
+              rule: has(self.schedule) != has(self.recurrence)
             - message: template.spec.title must be set
               rule: has(self.template) && has(self.template.spec) && has(self.template.spec.title)
                 && self.template.spec.title.size() > 0
@@ -4201,9 +4627,10 @@ spec:
             properties:
               conditions:
                 description: |-
-                  conditions contains the Ready condition. Stalled and MissedTimes are present only while they are
-                  True. MissedTimes means that due times passed without items being created, for example because
-                  the operator was down. It is removed when the next items are created on time.
+                  conditions contains the Ready condition. Stalled, MissedTimes, Misleading and ExtendedSyntax are
+                  present only while they are True. MissedTimes means that due times passed without items being
+                  created, for example because the operator was down. It is removed when the next items are created
+                  on time.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -4289,9 +4716,77 @@ spec:
                 format: int64
                 minimum: -1
                 type: integer
+              observedRecurrence:
+                description: observedRecurrence is the value of spec.recurrence that
+                  is in effect.
+                properties:
+                  cron:
+                    description: cron is a cron expression with the same syntax as
+                      spec.schedule.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: cron must have five fields (minute, hour, day of month,
+                        month and day of week) and no time zone, for example 0 9 1
+                        * *
+                      rule: '!self.contains(''TZ='') && !self.startsWith(''@every'')
+                        && (self.startsWith(''@'') || self.trim().matches(''^\\S+(\\s+\\S+){4}$''))'
+                  every:
+                    description: |-
+                      every is the interval between due times: 1 to 999 days (d), weeks (w), months (mo) or years (y),
+                      for example 2w or 18mo. Each due time has the local time of day of start. If a month is too short
+                      for the day of start, its last day is used.
+                    maxLength: 16
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: every must be 1 to 999 days, weeks, months or years,
+                        for example 90d, 2w, 18mo or 1y
+                      rule: self.matches('^[1-9][0-9]{0,2}(d|w|mo|y)$')
+                  exclude:
+                    description: |-
+                      exclude lists up to 100 days or ranges of days in the schedule's time zone. A due time on such a
+                      day is skipped, not moved. Items that already exist are not affected.
+                    items:
+                      description: |-
+                        ExcludedDate is a day such as 2027-03-26, a day of every year such as 12-25 (month, then day), or an
+                        inclusive range of either, such as 2027-08-02/2027-08-20 or 12-24/01-01.
+                      maxLength: 21
+                      minLength: 5
+                      type: string
+                      x-kubernetes-validations:
+                      - message: exclude must contain days between 2000 and 2099 such
+                          as 2027-03-26, yearly days such as 12-25, or ranges such
+                          as 2027-08-02/2027-08-20 and 12-24/01-01
+                        rule: self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
+                          && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  start:
+                    description: |-
+                      start is the first due time of the interval, as a date and time in the schedule's time zone, for
+                      example 2027-01-04T09:00. It can be in the past; no items are created for due times before the
+                      schedule was created.
+                    maxLength: 32
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: start must be a local date and time between 1970 and
+                        2099, without seconds or a time zone, for example 2027-01-04T09:00
+                      rule: self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9]T([01][0-9]|2[0-3]):[0-5][0-9]$')
+                type: object
+                x-kubernetes-validations:
+                - message: exactly one of cron and every must be set
+                  rule: has(self.cron) != has(self.every)
+                - message: 'every and start must be set together, for example every:
+                    2w and start: 2027-01-04T09:00'
+                  rule: has(self.every) == has(self.start)
               observedSchedule:
-                description: observedSchedule is the cron expression in effect, followed
-                  by its time zone.
+                description: |-
+                  observedSchedule is the cron expression or a summary of the recurrence in effect, followed by
+                  its time zone.
                 maxLength: 256
                 minLength: 0
                 type: string
@@ -4444,6 +4939,31 @@ spec:
                 maxLength: 4096
                 minLength: 1
                 type: string
+              certificates:
+                description: |-
+                  certificates makes the source read the certificates in Secrets or ConfigMaps and discard all
+                  other data, such as private keys. dueTimeExpression must then call certificateExpiry. For
+                  Secrets, the source reads only those of type kubernetes.io/tls, and the planner needs the flag
+                  --read-tls-secrets. If omitted, a source reads only the metadata of Secrets.
+                properties:
+                  namespaces:
+                    description: |-
+                      namespaces lists the namespaces to read, so that the operator needs permission only there.
+                      Defaults to all namespaces, which requires cluster-wide permission.
+                    items:
+                      description: NamespaceName is the name of a namespace.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: set
+                    x-kubernetes-validations:
+                    - message: namespaces must be valid namespace names, for example
+                        platform
+                      rule: self.all(n, n.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'))
+                type: object
               descriptionExpression:
                 description: |-
                   descriptionExpression is a CEL expression that overrides the template's description. It can use
@@ -4967,6 +5487,10 @@ spec:
             - dueTimeExpression
             - resource
             type: object
+            x-kubernetes-validations:
+            - message: resource must be secrets or configmaps if certificates is set
+              rule: '!has(self.certificates) || ((!has(self.resource.group) || self.resource.group.size()
+                == 0) && self.resource.resource in [''secrets'', ''configmaps''])'
           status:
             default:
               observedGeneration: -1
@@ -5971,8 +6495,9 @@ spec:
   - expression: variables.spec.all(field, field in variables.answers || (field in
       variables.oldSpec && variables.spec[field] == variables.oldSpec[field])) &&
       variables.oldSpec.all(field, field in variables.answers || field in variables.spec)
-    message: you can only change state, completion, acknowledgement and snoozedUntil
-      on this WorkItem; changing other fields requires the workitem-editor role
+    message: you can only change state, completion, acknowledgement, snoozedUntil
+      and lastAction on this WorkItem; changing other fields requires the workitem-editor
+      role
   - expression: object.metadata.?labels.orValue({}) == oldObject.metadata.?labels.orValue({})
       && object.metadata.?annotations.orValue({}) == oldObject.metadata.?annotations.orValue({})
       && object.metadata.?ownerReferences.orValue([]) == oldObject.metadata.?ownerReferences.orValue([])
@@ -5980,7 +6505,8 @@ spec:
     message: changing the labels, annotations, owner references or finalizers of this
       WorkItem requires the workitem-editor role
   variables:
-  - expression: '[''acknowledgement'', ''completion'', ''snoozedUntil'', ''state'']'
+  - expression: '[''acknowledgement'', ''completion'', ''lastAction'', ''snoozedUntil'',
+      ''state'']'
     name: answers
   - expression: dyn(object.spec)
     name: spec
@@ -6014,11 +6540,16 @@ spec:
       == request.userInfo.username'
     message: spec.acknowledgement.by must be your own user name
     messageExpression: '"spec.acknowledgement.by must be your own user name, " + request.userInfo.username'
+  - expression: '!variables.attributed || variables.page || object.spec.?lastAction.?by.orValue(request.userInfo.username)
+      == request.userInfo.username'
+    message: spec.lastAction.by must be your own user name
+    messageExpression: '"spec.lastAction.by must be your own user name, " + request.userInfo.username'
   - expression: '!variables.page || ((!variables.completed || (object.spec.?completion.?by.orValue('''').startsWith(''link:'')
       && (oldObject.spec.?state.orValue('''') != ''Completed'' || oldObject.spec.?completion.?dueTime
       != oldObject.spec.?dueTime))) && (!variables.acknowledged || object.spec.?acknowledgement.?by.orValue('''').startsWith(''link:''))
-      && (object.spec.?state == oldObject.spec.?state || (object.spec.?state.orValue('''')
-      == ''Completed'' && variables.completed)))'
+      && (!variables.attributed || (object.spec.?lastAction.?by.orValue('''').startsWith(''link:'')
+      && object.spec.lastAction.type == ''Snoozed'')) && (object.spec.?state == oldObject.spec.?state
+      || (object.spec.?state.orValue('''') == ''Completed'' && variables.completed)))'
     message: 'the answer page can only acknowledge, complete and snooze a WorkItem,
       and the by field must start with link:'
   variables:
@@ -6030,6 +6561,8 @@ spec:
     name: completed
   - expression: object.spec.?acknowledgement != oldObject.spec.?acknowledgement
     name: acknowledged
+  - expression: object.spec.?lastAction != oldObject.spec.?lastAction
+    name: attributed
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

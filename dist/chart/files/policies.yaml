@@ -23,8 +23,9 @@ spec:
   - expression: variables.spec.all(field, field in variables.answers || (field in
       variables.oldSpec && variables.spec[field] == variables.oldSpec[field])) &&
       variables.oldSpec.all(field, field in variables.answers || field in variables.spec)
-    message: you can only change state, completion, acknowledgement and snoozedUntil
-      on this WorkItem; changing other fields requires the workitem-editor role
+    message: you can only change state, completion, acknowledgement, snoozedUntil
+      and lastAction on this WorkItem; changing other fields requires the workitem-editor
+      role
   - expression: object.metadata.?labels.orValue({}) == oldObject.metadata.?labels.orValue({})
       && object.metadata.?annotations.orValue({}) == oldObject.metadata.?annotations.orValue({})
       && object.metadata.?ownerReferences.orValue([]) == oldObject.metadata.?ownerReferences.orValue([])
@@ -32,7 +33,8 @@ spec:
     message: changing the labels, annotations, owner references or finalizers of this
       WorkItem requires the workitem-editor role
   variables:
-  - expression: '[''acknowledgement'', ''completion'', ''snoozedUntil'', ''state'']'
+  - expression: '[''acknowledgement'', ''completion'', ''lastAction'', ''snoozedUntil'',
+      ''state'']'
     name: answers
   - expression: dyn(object.spec)
     name: spec
@@ -66,11 +68,16 @@ spec:
       == request.userInfo.username'
     message: spec.acknowledgement.by must be your own user name
     messageExpression: '"spec.acknowledgement.by must be your own user name, " + request.userInfo.username'
+  - expression: '!variables.attributed || variables.page || object.spec.?lastAction.?by.orValue(request.userInfo.username)
+      == request.userInfo.username'
+    message: spec.lastAction.by must be your own user name
+    messageExpression: '"spec.lastAction.by must be your own user name, " + request.userInfo.username'
   - expression: '!variables.page || ((!variables.completed || (object.spec.?completion.?by.orValue('''').startsWith(''link:'')
       && (oldObject.spec.?state.orValue('''') != ''Completed'' || oldObject.spec.?completion.?dueTime
       != oldObject.spec.?dueTime))) && (!variables.acknowledged || object.spec.?acknowledgement.?by.orValue('''').startsWith(''link:''))
-      && (object.spec.?state == oldObject.spec.?state || (object.spec.?state.orValue('''')
-      == ''Completed'' && variables.completed)))'
+      && (!variables.attributed || (object.spec.?lastAction.?by.orValue('''').startsWith(''link:'')
+      && object.spec.lastAction.type == ''Snoozed'')) && (object.spec.?state == oldObject.spec.?state
+      || (object.spec.?state.orValue('''') == ''Completed'' && variables.completed)))'
     message: 'the answer page can only acknowledge, complete and snooze a WorkItem,
       and the by field must start with link:'
   variables:
@@ -82,6 +89,8 @@ spec:
     name: completed
   - expression: object.spec.?acknowledgement != oldObject.spec.?acknowledgement
     name: acknowledged
+  - expression: object.spec.?lastAction != oldObject.spec.?lastAction
+    name: attributed
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -15,6 +15,9 @@ const (
 	ConditionLimitReached = "LimitReached"
 	// ConditionItemsOutdated is True while open items have values from an earlier template.
 	ConditionItemsOutdated = "ItemsOutdated"
+	// ConditionNamespacesNotFound is True while a namespace in spec.certificates.namespaces does not exist. It is also the reason of
+	// Ready if the source then has no objects.
+	ConditionNamespacesNotFound = "NamespacesNotFound"
 )
 
 // The reasons of Ready on a WorkItemSource in addition to Reconciled, Suspended and ExpressionInvalid.

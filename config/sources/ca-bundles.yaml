@@ -30,7 +30,7 @@ spec:
     - {key: workitem.dev/ca-bundle, operator: Exists}
   dueTimeExpression: |-
     cel.bind(key, object.metadata.labels['workitem.dev/ca-bundle'],
-      certificateExpiry(object.?data[?key].or(object.?binaryData[?key]).orValue('')))
+      certificateExpiry(object.?data[?key].or(object.?binaryData[?key])))
   titleExpression: "'A certificate in the CA bundle ' + object.metadata.name + ' expires'"
   assigneeExpression: object.metadata.?annotations[?'workitem.dev/owner']
   template:

@@ -19,12 +19,9 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/dynamic"
 
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/certificate"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 )
-
-// safeAnnotations is an allow list, because kubectl, kapp and other tools copy the whole object to annotations of their own.
-var safeAnnotations = []string{v1alpha1.GroupName + "/owner", "cert-manager.io/certificate-name"}
 
 // SetReadTLSSecrets allows sources to read the certificates in TLS Secrets. Call it before the manager starts.
 func (r *Reconciler) SetReadTLSSecrets(isAllowed bool) { r.canReadTLSSecrets = isAllowed }
@@ -86,14 +83,7 @@ func (c certificateClient) filterEvent(event watch.Event) watch.Event {
 // filterObject builds a new object from the certificates and the safe metadata of one.
 func (c certificateClient) filterObject(object *unstructured.Unstructured) *unstructured.Unstructured {
 	out := &unstructured.Unstructured{Object: map[string]any{}}
-	paths := [][]string{{"apiVersion"}, {"kind"}, {"type"}}
-	for _, field := range []string{"name", "namespace", "uid", "resourceVersion", "creationTimestamp", "deletionTimestamp", "labels"} {
-		paths = append(paths, []string{"metadata", field})
-	}
-	for _, key := range safeAnnotations {
-		paths = append(paths, []string{"metadata", "annotations", key})
-	}
-	for _, path := range paths {
+	for _, path := range datesource.ListKeptMetadata() {
 		if value, isSet, _ := unstructured.NestedFieldNoCopy(object.Object, path...); isSet {
 			_ = unstructured.SetNestedField(out.Object, value, path...) // The parents are maps.
 		}

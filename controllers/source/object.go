@@ -60,6 +60,8 @@ func (r *Reconciler) reconcileObject(ctx context.Context, state *sourceState, re
 	object := state.findObject(req.Namespace, name)
 	if object != nil {
 		s.object = state.toRuleObject(object)
+	} else if moved := state.objects[0].getObject("", name); moved != nil {
+		s.object = state.toRuleObject(moved) // spec.itemNamespace has changed, so the object must not count as deleted.
 	}
 	var err error
 	if shouldSync := object == nil || s.evaluateObject(); shouldSync {

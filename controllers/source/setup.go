@@ -89,6 +89,9 @@ func (r *Reconciler) enqueueAffectedObjects(source string, kind schema.GroupVers
 		kube.EnqueueLowestPriority(r.queue, state.objectRequest(object))
 	}
 	if kind == namespaces {
+		if state.objects[0].namespace != "" {
+			r.queue.AddAfter(newSourceRequest(source), debounceDelay) // The status reports listed namespaces that do not exist.
+		}
 		for _, member := range state.listObjects(object.GetName()) {
 			kube.EnqueueLowestPriority(r.queue, state.objectRequest(member))
 		}

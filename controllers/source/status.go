@@ -4,6 +4,7 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -29,7 +30,9 @@ const (
 )
 
 // problemConditions are present only while they are True.
-var problemConditions = []string{v1alpha1.ConditionObjectsFailed, v1alpha1.ConditionLimitReached, v1alpha1.ConditionItemsOutdated}
+var problemConditions = []string{
+	v1alpha1.ConditionObjectsFailed, v1alpha1.ConditionLimitReached, v1alpha1.ConditionItemsOutdated, v1alpha1.ConditionNamespacesNotFound,
+}
 
 // updateStatus writes the status of a source if it has changed, at a limited rate.
 func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSource, state *sourceState) (ctrl.Result, error) {
@@ -130,10 +133,12 @@ func (st *sourceState) computeReadiness(sum *summary, failure watchFailure) read
 	case sum.countFailures() > 0:
 		// One tenant's bad object must not fail the health check of a cluster-wide source.
 		return readiness{"", v1alpha1.ReasonReconciled, fmt.Sprintf("%d of %d objects failed; see the other conditions", sum.countFailures(), sum.objects)}
+	case sum.objects == 0 && len(sum.missingNamespaces) > 0:
+		return readiness{reconciling, v1alpha1.ConditionNamespacesNotFound, sum.describeMissingNamespaces()}
 	case sum.objects == 0:
 		return readiness{"", v1alpha1.ReasonReconciled, "no objects are selected"}
-	case sum.withItem == 0 && sum.missingField != "":
-		return readiness{"", v1alpha1.ReasonReconciled, "the selected objects have " + sum.missingField}
+	case sum.withItem == 0:
+		return readiness{"", v1alpha1.ReasonReconciled, "the selected objects have " + cmp.Or(sum.missingField, "no date")}
 	}
 	return readiness{"", v1alpha1.ReasonReconciled, "every selected object with a date has an item"}
 }

@@ -33,6 +33,8 @@ type summary struct {
 	overLimit, retryable []types.NamespacedName
 	// missingField is an example of why an object has no date.
 	missingField string
+	// missingNamespaces has those of spec.certificates.namespaces that do not exist.
+	missingNamespaces []string
 }
 
 func (st *sourceState) summarizeResults(items []v1alpha1.WorkItem) summary {
@@ -41,6 +43,11 @@ func (st *sourceState) summarizeResults(items []v1alpha1.WorkItem) summary {
 	s := summary{pending: len(st.pending)}
 	for request, result := range st.results {
 		s.addResult(request, result)
+	}
+	for _, fd := range st.objects {
+		if fd.namespace != "" && st.namespaces.getObject("", fd.namespace) == nil {
+			s.missingNamespaces = append(s.missingNamespaces, fd.namespace)
+		}
 	}
 	slices.Sort(s.failed)
 	slices.Sort(s.outdated)
@@ -106,7 +113,15 @@ func (s *summary) describeProblems(src *v1alpha1.WorkItemSource) map[string]stri
 				"They are updated when their dates change; to update them now, run: kubectl annotate workitems -A -l %s=%s %s=true",
 			len(s.outdated), s.openItems, joinExamples(s.outdated, ", "), v1alpha1.LabelSource, src.Name, v1alpha1.AnnotationReapplyTemplate)
 	}
+	if len(s.missingNamespaces) > 0 {
+		problems[v1alpha1.ConditionNamespacesNotFound] = s.describeMissingNamespaces()
+	}
 	return problems
+}
+
+func (s *summary) describeMissingNamespaces() string {
+	return "spec.certificates.namespaces lists namespaces that do not exist: " + strings.Join(s.missingNamespaces, ", ") +
+		"; fix the names or create the namespaces"
 }
 
 func (s *summary) describeFailures() string {

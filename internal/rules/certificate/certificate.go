@@ -51,7 +51,8 @@ func FindExpiry(data []byte) (time.Time, error) {
 		return time.Time{}, fmt.Errorf("certificate %d in the data is corrupt; replace or remove it", len(certificates)+1)
 	}
 	if len(certificates) == 0 {
-		return time.Time{}, errors.New("the data has no certificate; provide one in PEM format, starting with " + beginLine)
+		return time.Time{}, errors.New("the data has no certificate; provide one in PEM format, starting with " + beginLine +
+			", or convert DER with: openssl x509 -inform der -in FILE")
 	}
 	bySubject := map[string]time.Time{}
 	for _, c := range certificates {

@@ -26,12 +26,27 @@ const (
 
 func declareExpiryFunction() cel.EnvOption {
 	return cel.Function(expiryFunction,
-		cel.Overload("certificate_expiry_string", []*cel.Type{cel.StringType}, cel.TimestampType, cel.UnaryBinding(evaluateExpiry)))
+		cel.Overload("certificate_expiry_string", []*cel.Type{cel.StringType}, cel.TimestampType, cel.UnaryBinding(evaluateExpiry)),
+		cel.Overload("certificate_expiry_optional", []*cel.Type{cel.OptionalType(cel.StringType)}, cel.TimestampType,
+			cel.UnaryBinding(evaluateExpiry)))
+}
+
+// unwrapText returns the argument of certificateExpiry. ok is false for an empty optional.
+func unwrapText(value ref.Val) (text string, ok bool) {
+	if optional, isOptional := value.(*types.Optional); isOptional {
+		value = optional.GetValue()
+	}
+	text, ok = value.Value().(string)
+	return text, ok
 }
 
 // evaluateExpiry accepts PEM text and its base64 encoding. They cannot be confused, because base64 has no hyphens.
 func evaluateExpiry(value ref.Val) ref.Val {
-	text := string(value.(types.String)) // CEL checks argument types before the call.
+	text, ok := unwrapText(value)
+	if !ok {
+		return types.NewErr("the key is missing from the data; add it or fix its name, " +
+			"which the ca-bundles preset takes from the value of the label workitem.dev/ca-bundle")
+	}
 	if len(text) > maxBundleBytes {
 		return types.NewErr("the certificate data is larger than 2 MiB; split it")
 	}
@@ -54,7 +69,7 @@ func (expiryCost) CallCost(function, _ string, args []ref.Val, _ ref.Val) *uint6
 	if function != expiryFunction || len(args) != 1 {
 		return nil
 	}
-	text, _ := args[0].(types.String)
+	text, _ := unwrapText(args[0])
 	return new(1 + uint64(min(len(text), maxBundleBytes))/bytesPerCostUnit) //nolint:gosec // A length is not negative.
 }
 
@@ -64,13 +79,16 @@ func checkCertificates(spec *v1alpha1.WorkItemSourceSpec, date *expression) erro
 	if date == nil || date.ast.NativeRep().Expr().Kind() == celast.LiteralKind {
 		return nil // A constant needs no data, and null is how users withdraw all items.
 	}
-	readsSecrets := spec.Resource.Group == "" && spec.Resource.Resource == "secrets"
 	callsFunction := len(celast.MatchDescendants(celast.NavigateAST(date.ast.NativeRep()), celast.FunctionMatcher(expiryFunction))) > 0
 	switch {
 	case spec.Certificates != nil && !callsFunction:
 		return errors.New("spec.certificates: dueTimeExpression does not call certificateExpiry; call it or remove the field")
-	case spec.Certificates == nil && readsSecrets && callsFunction:
+	case spec.Certificates == nil && hasSecrets(spec) && callsFunction:
 		return errors.New("spec.dueTimeExpression: certificateExpiry cannot read the data of Secrets; add certificates: {} to the spec")
 	}
 	return nil
+}
+
+func hasSecrets(spec *v1alpha1.WorkItemSourceSpec) bool {
+	return spec.Resource.Group == "" && spec.Resource.Resource == "secrets"
 }

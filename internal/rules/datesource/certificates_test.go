@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 	"github.com/workitem-operator/workitem-operator/test/util/pemtest"
@@ -40,12 +42,16 @@ func TestCertificateExpiry(t *testing.T) {
 			webhook(map[string]any{"caBundle": pemtest.EncodeBase64(endless)}), webhook(map[string]any{}),
 			webhook(map[string]any{"caBundle": pemtest.EncodeBase64(leaf)}),
 		}, "2031-03-01 12:00:00"},
-		"too large":    {call, largest + largest, "larger than 2 MiB"},
-		"costly loop":  {"lists.range(10000).map(i, " + call + ")[0]", largest, "cost limit exceeded"},
-		"empty":        {call, "", "the data has no certificate"},
-		"key":          {call, key, "the data has no certificate"},
-		"corrupt":      {call, leaf + leaf[:100], "certificate 2 in the data is corrupt"},
-		"not a string": {call, int64(1), "no such overload"},
+		"too large":     {call, largest + largest, "larger than 2 MiB"},
+		"costly loop":   {"lists.range(10000).map(i, " + call + ")[0]", largest, "cost limit exceeded"},
+		"empty":         {call, "", "the data has no certificate"},
+		"key":           {call, key, "the data has no certificate"},
+		"corrupt":       {call, leaf + leaf[:100], "certificate 2 in the data is corrupt"},
+		"DER":           {call, pemtest.EncodeBase64("\x30\x82\x01"), "openssl x509 -inform der"},
+		"optional":      {"certificateExpiry(object.?value)", leaf, "2031-03-01 12:00:00"},
+		"missing key":   {"certificateExpiry(object.?data[?'true'])", leaf, "the key is missing"},
+		"optional loop": {"lists.range(10000).map(i, certificateExpiry(object.?value))[0]", largest, "cost limit exceeded"},
+		"not a string":  {call, int64(1), "no such overload"},
 	} {
 		task, err := mustCompile(t, newSource(tc.expression)).Evaluate(&datesource.Object{Content: map[string]any{"value": tc.value}})
 		got := fmt.Sprint(err)
@@ -71,7 +77,7 @@ func TestCertificatesFieldAndFunctionNeedEachOther(t *testing.T) {
 		{"secrets", "null", &v1alpha1.SourceCertificates{}, "<nil>"},
 		{"configmaps", call, nil, "<nil>"},
 		{"secrets", call, nil, "add certificates: {} to the spec"},
-		{"secrets", "object.data.expires // " + call, &v1alpha1.SourceCertificates{}, "does not call certificateExpiry"},
+		{"secrets", "object.metadata.labels.expires // " + call, &v1alpha1.SourceCertificates{}, "does not call certificateExpiry"},
 	} {
 		_, err := datesource.Compile(newSource(tc.expression, func(s *v1alpha1.WorkItemSourceSpec) {
 			s.Resource.Resource, s.Certificates = tc.resource, tc.certificates
@@ -79,5 +85,67 @@ func TestCertificatesFieldAndFunctionNeedEachOther(t *testing.T) {
 		if !strings.Contains(fmt.Sprint(err), tc.want) {
 			t.Errorf("%s on %s: got %v, want %s", tc.expression, tc.resource, err, tc.want)
 		}
+	}
+}
+
+func TestExpressionsCannotReadDiscardedFields(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct{ resource, expression, want string }{
+		{"secrets", "object.data['tls.cert']", "object.data.tls.cert"},
+		{"secrets", "object.?data[?'tls.key'].orValue('')", "object.data.tls.key"},
+		{"secrets", "has(object.metadata.annotations.team) ? 'a' : ''", "object.metadata.annotations.team"},
+		{"secrets", "'team' in object.metadata.?annotations.orValue({}) ? 'a' : ''", "object.metadata.annotations.team"},
+		{"configmaps", "object.metadata.ownerReferences[0].name", "object.metadata.ownerReferences"},
+		{"configmaps", "object.data['tls.cert'] + object.binaryData.ca", ""},
+		{"secrets", "object.data['ca.crt'] + object.data[object.metadata.labels.key]", ""},
+		{"secrets", "object.metadata.annotations['workitem.dev/owner'] + namespace.metadata.annotations.team", ""},
+	} {
+		for field, change := range map[string]func(*v1alpha1.WorkItemSourceSpec){
+			"dueTimeExpression":  func(s *v1alpha1.WorkItemSourceSpec) { s.DueTimeExpression = "certificateExpiry(" + tc.expression + ")" },
+			"assigneeExpression": func(s *v1alpha1.WorkItemSourceSpec) { s.AssigneeExpression = tc.expression },
+		} {
+			_, err := datesource.Compile(newSource("null", change, func(s *v1alpha1.WorkItemSourceSpec) {
+				s.Resource.Resource, s.Certificates = tc.resource, &v1alpha1.SourceCertificates{}
+			}))
+			want := "<nil>"
+			if tc.want != "" {
+				want = "spec." + field + ": " + tc.want + " is never present"
+			}
+			if !strings.HasPrefix(fmt.Sprint(err), want) {
+				t.Errorf("%s on %s: got %v, want %s", tc.expression, tc.resource, err, want)
+			}
+		}
+	}
+}
+
+func TestObjectsOutsideTheWatchDoNotCountAsDeleted(t *testing.T) {
+	t.Parallel()
+	compile := func(certificates *v1alpha1.SourceCertificates) *datesource.Source {
+		const date = "has(object.data) ? certificateExpiry(object.data.ca) : timestamp('2027-03-01T00:00:00Z')"
+		return mustCompile(t, newSource(date, func(s *v1alpha1.WorkItemSourceSpec) { s.Certificates = certificates }))
+	}
+	sources := []*datesource.Source{
+		compile(nil), compile(&v1alpha1.SourceCertificates{}),
+		compile(&v1alpha1.SourceCertificates{Namespaces: []v1alpha1.NamespaceName{"default"}}),
+		compile(&v1alpha1.SourceCertificates{Namespaces: []v1alpha1.NamespaceName{"other"}}),
+	}
+	now := metav1.Now()
+	for i, before := range sources {
+		item := newItem(t, before, march, asWithdrawn(v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCancelled, TransitionTime: &now}))
+		for j, after := range sources {
+			steps := after.PlanSteps(&datesource.Object{Name: "web"}, nil, []*v1alpha1.WorkItem{item}, now.Time)
+			if isDeleted := len(steps.Delete) > 0; isDeleted != (i == j) {
+				t.Errorf("from source %d to source %d: the item is deleted: %t", i, j, isDeleted)
+			}
+		}
+	}
+}
+
+// Another digest would make an upgrade rewrite every item.
+func TestDateDigestWithoutCertificatesIsStable(t *testing.T) {
+	t.Parallel()
+	item := newItem(t, mustCompile(t, newSource("object.status.notAfter")), march)
+	if got := item.Annotations[v1alpha1.AnnotationLastApplied]; !strings.Contains(got, `"dateExpression":"a44eaa1eee7a"`) {
+		t.Errorf("got %s", got)
 	}
 }

@@ -19,7 +19,7 @@ import (
 // lastApplied is the value of AnnotationLastApplied: the base of a three-way merge, as in kubectl apply. Unlike
 // managedFields, it shows that a user removed a field, and it survives any backup and restore.
 type lastApplied struct {
-	// DateExpression is the digest of the resource and the dueTimeExpression that produced the item's date.
+	// DateExpression is the digest of the resource, spec.certificates and the dueTimeExpression that produced the item's date.
 	DateExpression string `json:"dateExpression"`
 	// TextExpressions is the digest of the other expressions. Results holds the digest of each result, by field.
 	TextExpressions string            `json:"textExpressions"`

@@ -27,14 +27,18 @@ type Source struct {
 	title       *expression
 	description *expression
 	assignee    *expression
-	// dateDigest and textDigest change when the expressions are edited.
+	// dateDigest and textDigest change when the expressions are edited, and dateDigest also when the watch changes.
 	dateDigest, textDigest string
 }
 
 // Compile validates a WorkItemSource and compiles its selectors and expressions. An error names the invalid field.
 func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 	spec := src.Spec.DeepCopy()
-	s := &Source{name: src.Name, spec: spec, dateDigest: digestValue([]any{spec.Resource, spec.DueTimeExpression})}
+	dateInputs := []any{spec.Resource, spec.DueTimeExpression}
+	if spec.Certificates != nil { // Other sources keep their digest, so that an upgrade does not rewrite their items.
+		dateInputs = append(dateInputs, spec.Certificates)
+	}
+	s := &Source{name: src.Name, spec: spec, dateDigest: digestValue(dateInputs)}
 	s.textDigest = digestValue([]string{spec.TitleExpression, spec.DescriptionExpression, spec.AssigneeExpression})
 	var err error
 	if s.zone, err = time.LoadLocation(spec.TimeZone); err != nil {
@@ -65,7 +69,10 @@ func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 		if field.source == "" {
 			continue
 		}
-		if *field.to, err = compileExpression(field.source, field.want); err != nil {
+		if *field.to, err = compileExpression(field.source, field.want); err == nil {
+			err = checkKeptFields(spec, *field.to)
+		}
+		if err != nil {
 			return nil, fmt.Errorf("spec.%s: %w", field.name, err)
 		}
 	}

@@ -74,7 +74,7 @@ func (s *Source) deletionTime(item *v1alpha1.WorkItem, o *Object) (at time.Time,
 		return time.Time{}, false
 	}
 	// Deleting an object is usually final, so its item is kept only if it has user state to lose. After an edit
-	// of spec.resource, objects only seem to be deleted.
+	// of spec.resource or spec.certificates, objects only seem to be deleted.
 	applied, _ := readLastApplied(item)
 	isDeleted := o.Content == nil && applied.DateExpression == s.dateDigest
 	hasUserState := item.Spec.Acknowledgement != nil || item.Spec.SnoozedUntil != nil || hasEditedFields(item)

@@ -6,6 +6,7 @@ package dates
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -258,6 +259,34 @@ func TestOnlyTLSSecretsOfTheListedNamespacesAreReceived(t *testing.T) {
 	}
 }
 
+func TestListedNamespaceThatDoesNotExistIsReported(t *testing.T) {
+	env := framework.New(t)
+	certificate, key := pemtest.NewCertificate(t, "shop", day(40))
+	applyTLSSecret(env, "web", certificate, key, nil)
+	startSources(env)
+	const notFound = v1alpha1.ConditionNamespacesNotFound
+	later := env.Namespace + "-later"
+	src := createSource(env, "tls", tlsSecretSpec(later))
+	if ready := awaitReason(env, src.Name, notFound); ready.Status != metav1.ConditionFalse || !strings.Contains(ready.Message, later) {
+		t.Errorf("got %+v, want False and the name of the namespace", ready)
+	}
+	env.Eventually("the source has an Event", framework.Soon, func() error {
+		var events corev1.EventList
+		err := env.Client.List(t.Context(), &events, client.MatchingFields{"involvedObject.name": src.Name, "reason": notFound})
+		if err == nil && len(events.Items) == 0 {
+			return errors.New("it has none")
+		}
+		return err
+	})
+
+	editSource(env, src.Name, tlsSecretSpec(later, env.Namespace))
+	awaitSource(env, src.Name, "serves the other namespace", func(s *v1alpha1.WorkItemSource) bool {
+		return isReady(s) && s.Status.OpenItems == 1 && strings.Contains(findCondition(s, notFound).Message, later)
+	})
+	createUntilTestEnds(env, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: later}})
+	awaitSource(env, src.Name, "notices the namespace", func(s *v1alpha1.WorkItemSource) bool { return findCondition(s, notFound).Type == "" })
+}
+
 func TestSecretDataNeedsTheFlagAndTheField(t *testing.T) {
 	env := framework.New(t)
 	certificate, key := pemtest.NewCertificate(t, "shop", day(40))
@@ -268,7 +297,9 @@ func TestSecretDataNeedsTheFlagAndTheField(t *testing.T) {
 	probe := createSource(env, "metadata", func(s *v1alpha1.WorkItemSourceSpec) {
 		s.Resource, s.DueTimeExpression = v1alpha1.SourceResource{Resource: "secrets"}, "has(object.data) ? 'not a date' : ''"
 	})
-	awaitSource(env, probe.Name, "without the field sees no data", func(s *v1alpha1.WorkItemSource) bool { return s.Status.Undated == 1 })
+	awaitSource(env, probe.Name, "without the field sees no data", func(s *v1alpha1.WorkItemSource) bool {
+		return s.Status.Undated == 1 && findCondition(s, v1alpha1.ConditionReady).Message == "the selected objects have no date"
+	})
 	editSource(env, probe.Name, func(s *v1alpha1.WorkItemSourceSpec) { s.Suspend = true })
 	allowed.Stop()
 
@@ -303,7 +334,7 @@ func TestCABundlePresetFollowsARotation(t *testing.T) {
 	env.Provider("chat", deliverytest.Always(deliverytest.Response{Status: http.StatusOK}))
 	env.StartManager()
 	name := applyPreset(env, "ca-bundles")
-	awaitFailedObject(env, name, "ConfigMap", "mislabeled", "the data has no certificate")
+	awaitFailedObject(env, name, "ConfigMap", "mislabeled", "the key is missing")
 	item := awaitItems(env, "the bundle has an item", 1, isDueAt(day(200)))[0]
 
 	framework.Change(env, &corev1.ConfigMap{}, "trusted", func(cm *corev1.ConfigMap) {
@@ -311,5 +342,30 @@ func TestCABundlePresetFollowsARotation(t *testing.T) {
 	})
 	env.EventuallyItem(item.Name, "is open until the new CA expires", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		return isDueAt(never)(it) && it.Status.ObservedGeneration == it.Generation && it.Status.Phase == v1alpha1.PhaseOpen
+	})
+}
+
+func TestItemsSurviveAWrongNamespace(t *testing.T) {
+	env, other := framework.New(t), framework.New(t)
+	certificate, key := pemtest.NewCertificate(t, "shop", day(40))
+	applyTLSSecret(env, "web", certificate, key, nil)
+	env.StartManager()
+	startSources(env)
+	itemsIn := func(namespace string) func(*v1alpha1.WorkItemSourceSpec) {
+		return func(s *v1alpha1.WorkItemSourceSpec) {
+			s.Resource, s.DueTimeExpression, s.ItemNamespace = v1alpha1.SourceResource{Resource: "namespaces"}, "'2099-01-01'", namespace
+		}
+	}
+	secrets, reviews := createSource(env, "tls", tlsSecretSpec(env.Namespace)), createSource(env, "reviews", itemsIn(env.Namespace))
+	before := awaitItems(env, "both sources have an item", 2, nil)
+
+	editSource(env, secrets.Name, tlsSecretSpec(other.Namespace))
+	editSource(env, reviews.Name, itemsIn(other.Namespace))
+	awaitItems(env, "the items are withdrawn", 2, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == v1alpha1.PhaseCancelled })
+
+	editSource(env, secrets.Name, tlsSecretSpec(env.Namespace))
+	editSource(env, reviews.Name, itemsIn(env.Namespace))
+	awaitItems(env, "the same items are reopened", 2, func(it *v1alpha1.WorkItem) bool {
+		return it.Spec.State == v1alpha1.StateActive && (it.UID == before[0].UID || it.UID == before[1].UID)
 	})
 }

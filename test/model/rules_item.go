@@ -68,9 +68,9 @@ func (r *rules) summarizeItem(item *v1alpha1.WorkItem) itemInfo {
 	return info
 }
 
-// normalizeItem removes the transition times, which no rule reads.
+// normalizeItem removes the transition times and the history, which no decision reads.
 func (r *rules) normalizeItem(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
-	item.Status.TransitionTime = nil
+	item.Status.TransitionTime, item.Status.History = nil, nil
 	if r.timeless && item.Status.OccurrenceTime != nil {
 		item.Status.OccurrenceTime = &metav1.Time{Time: toWallTime(startTime, 0)}
 	}

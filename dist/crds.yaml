@@ -5491,8 +5491,8 @@ spec:
                 description: |-
                   conditions contains the Ready condition. Reconciling and Stalled are present only while they are
                   True. ObjectsFailed is True while some objects cannot be processed, LimitReached while a
-                  namespace has more dates than limitPerNamespace, and ItemsOutdated while open items have values
-                  from an earlier template.
+                  namespace has more dates than limitPerNamespace, ItemsOutdated while open items have values
+                  from an earlier template, and NamespacesNotFound while certificates.namespaces lists a missing one.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.

@@ -151,8 +151,8 @@ type WorkItemSourceSpec struct {
 type WorkItemSourceStatus struct {
 	// conditions contains the Ready condition. Reconciling and Stalled are present only while they are
 	// True. ObjectsFailed is True while some objects cannot be processed, LimitReached while a
-	// namespace has more dates than limitPerNamespace, and ItemsOutdated while open items have values
-	// from an earlier template.
+	// namespace has more dates than limitPerNamespace, ItemsOutdated while open items have values
+	// from an earlier template, and NamespacesNotFound while certificates.namespaces lists a missing one.
 	// +optional
 	// +listType=map
 	// +listMapKey=type

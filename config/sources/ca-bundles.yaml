@@ -5,8 +5,9 @@
 #
 #   kubectl label configmap trusted-cas workitem.dev/ca-bundle=ca.crt
 #
-# This ClusterRole lets the ServiceAccount workitem-operator-planner read every ConfigMap in the cluster. The planner
-# keeps only their certificates. If the key is missing, the ConfigMap is reported as failed.
+# This ClusterRole lets the ServiceAccount workitem-operator-planner read every ConfigMap in the cluster. This source
+# keeps only their certificates, but other sources can then read whole ConfigMaps. If the key is missing, the ConfigMap
+# is reported as failed.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -8,7 +8,6 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
-	"net/http"
 	"net/url"
 
 	corev1 "k8s.io/api/core/v1"
@@ -135,7 +134,7 @@ func redactStatus(err error) *metav1.Status {
 		return out
 	}
 	out.Code, out.Reason = status.ErrStatus.Code, status.ErrStatus.Reason
-	out.Message = fmt.Sprintf("the API server responded with %d %s%s", out.Code, http.StatusText(int(out.Code)), omitted)
+	out.Message = fmt.Sprintf("the API server responded with %d%s", out.Code, omitted)
 	if apierrors.HasStatusCause(err, metav1.CauseTypeResourceVersionTooLarge) {
 		out.Details = &metav1.StatusDetails{Causes: []metav1.StatusCause{{Type: metav1.CauseTypeResourceVersionTooLarge}}}
 	}

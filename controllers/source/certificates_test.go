@@ -142,14 +142,14 @@ func TestInvalidResponsesAreReportedWithoutTheKey(t *testing.T) {
 	}{
 		"list without a kind":   {cannedServer{http.StatusOK, "{" + data + "}", ""}, invalid},
 		"truncated list":        {cannedServer{http.StatusOK, "{" + data, ""}, invalid},
-		"error page of a proxy": {cannedServer{http.StatusBadGateway, data, ""}, "responded with 502 Bad Gateway"},
+		"error page of a proxy": {cannedServer{http.StatusBadGateway, data, ""}, "responded with 502"},
 		"event without a kind":  {cannedServer{http.StatusOK, emptyList, `{"type":"ADDED","object":{` + data + `}}`}, invalid},
 		"error with an object": {
 			cannedServer{http.StatusOK, emptyList, `{"type":"ERROR","object":{"apiVersion":"v1","kind":"Secret",` + data + `}}`}, invalid,
 		},
 		"expired watch": {cannedServer{
 			http.StatusOK, emptyList, `{"type":"ERROR","object":{"apiVersion":"v1","kind":"Status","status":"Failure","code":410}}`,
-		}, "responded with 410 Gone"},
+		}, "responded with 410"},
 	} {
 		_, reported := observeFeed(t, feedKey{kind: secrets, readsCertificates: true}, tc.server)
 		if !strings.Contains(reported, tc.want) || pemtest.HasKey(reported, key) {

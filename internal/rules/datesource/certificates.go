@@ -70,7 +70,7 @@ func (expiryCost) CallCost(function, _ string, args []ref.Val, _ ref.Val) *uint6
 		return nil
 	}
 	text, _ := unwrapText(args[0])
-	return new(1 + uint64(min(len(text), maxBundleBytes))/bytesPerCostUnit) //nolint:gosec // A length is not negative.
+	return new(1 + uint64(min(len(text), maxBundleBytes))/bytesPerCostUnit)
 }
 
 // checkCertificates rejects a source that would find no data in its Secrets and therefore withdraw its items. That happens if

@@ -50,6 +50,11 @@ var knownHeaders = map[Field][]string{
 // headerRemark matches a hint in a header, as in "Due (dd/mm/yyyy)".
 var headerRemark = regexp.MustCompile(`\(.*\)|\[.*\]`)
 
+// extractHeaderName returns a normalized header without its remark.
+func extractHeaderName(text string) string {
+	return normalizeHeader(headerRemark.ReplaceAllString(text, ""))
+}
+
 // normalizeHeader removes the differences between spellings such as "Due date", due_date and "DUE DATE:".
 func normalizeHeader(text string) string {
 	return strings.Map(func(r rune) rune {
@@ -94,7 +99,7 @@ func (m Mapping) findCandidates(header spreadsheet.Row) map[Field][]int {
 			}
 		}
 		if !isChosen {
-			name = normalizeHeader(headerRemark.ReplaceAllString(cell.Text, ""))
+			name = extractHeaderName(cell.Text)
 			known[name] = append(known[name], i)
 		}
 	}

@@ -192,3 +192,22 @@ func makeFiles(b *testing.B, rows int) map[string]string {
 	}
 	return map[string]string{"csv": text.String(), "xlsx": workbook.String()}
 }
+
+func TestParseRejectsATableAboveTheHeader(t *testing.T) {
+	t.Parallel()
+	_, err := parseFile("Name,Expires\na,2027-01-01\n\nName,Expires,Owner\nb,2027-01-02,ada\n", makeOptions())
+	if err == nil || !strings.Contains(err.Error(), "row 4 starts a second table") {
+		t.Errorf("got %v, want an error instead of skipping the first table", err)
+	}
+}
+
+func TestParseIgnoresARemarkInTheStatusHeader(t *testing.T) {
+	t.Parallel()
+	im, err := parseFile("Name,Expires,Done (y/n)\na,2020-01-01,yes\n", makeOptions())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := im.Entries[0].Item.Spec.State; got != v1alpha1.StateCompleted {
+		t.Errorf("got the state %q, want Completed", got)
+	}
+}

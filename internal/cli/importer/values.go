@@ -40,7 +40,7 @@ var (
 // "renewed", never finishes an item, because that would silence the deadline.
 func parseStatus(text, header string) (state v1alpha1.WorkItemState, isKnown bool) {
 	text = strings.ToLower(text)
-	isChecked := slices.Contains(completedWords, normalizeHeader(header)) && checkedPattern.MatchString(text)
+	isChecked := slices.Contains(completedWords, extractHeaderName(header)) && checkedPattern.MatchString(text)
 	switch {
 	case isChecked || slices.Contains(completedWords, text):
 		return v1alpha1.StateCompleted, true

@@ -46,6 +46,10 @@ func newHeaderError(rows []Row) error {
 	return fmt.Errorf("%w (row %d has %s)", ErrNoHeader, widest.Number, quoteAll(widest.listValues()))
 }
 
+func newSecondTableError(header Row) error {
+	return fmt.Errorf("row %d starts a second table with other columns; move it to its own file or sheet", header.Number)
+}
+
 func quoteAll(values []string) string {
 	const limit = 12
 	var quoted []string
@@ -64,6 +68,10 @@ func newTable(rows []Row, scoreHeader func(Row) int) (*Table, error) {
 	if score == 0 {
 		return nil, newHeaderError(rows)
 	}
+	// A header directly above the chosen one has no data to lose.
+	if slices.ContainsFunc(rows[:max(0, at-1)], func(row Row) bool { return scoreHeader(row) > 1 }) {
+		return nil, newSecondTableError(rows[at])
+	}
 	t, body := &Table{Header: rows[at]}, rows[at+1:]
 	if len(body) > MaxRows {
 		return nil, errTooManyRows
@@ -75,7 +83,7 @@ func newTable(rows []Row, scoreHeader func(Row) int) (*Table, error) {
 		case slices.EqualFunc(row.Cells, t.Header.Cells, func(a, b Cell) bool { return strings.EqualFold(a.Text, b.Text) }):
 			repeats = append(repeats, row)
 		case score > 1 && scoreHeader(row) >= score:
-			return nil, fmt.Errorf("row %d starts a second table with other columns; move it to its own file or sheet", row.Number)
+			return nil, newSecondTableError(row)
 		case i >= footer || isRemark(row):
 			remarks = append(remarks, row)
 		default:

@@ -180,7 +180,7 @@ func (w *workbook) readRows(s sheet, l layout, limit int) ([]Row, error) {
 			row.Cells[i].Text = text
 		}
 		for i, value := range values {
-			row.Cells[i].Date = w.formatDate(value)
+			row.Cells[i].Date = w.formatDate(value, row.Cells[i].Text)
 		}
 		if err := c.add(row); err != nil {
 			return nil, err
@@ -190,14 +190,15 @@ func (w *workbook) readRows(s sheet, l layout, limit int) ([]Row, error) {
 }
 
 // formatDate returns the value of Cell.Date for a stored value. Numbers before 1970 are years or counts, not dates.
-func (w *workbook) formatDate(value string) string {
+// Those from 2100 are dates only in a formatted cell, because they may be typed digits such as 270301.
+func (w *workbook) formatDate(value, shown string) string {
 	const maxDays, secondsPerDay = 3_000_000, 24 * 60 * 60
 	days, err := strconv.ParseFloat(value, 64)
 	if isInRange := days > 0 && days < maxDays; err != nil || !isInRange {
 		return ""
 	}
 	at := time.Unix(w.epoch.Unix()+int64(math.Round(days*secondsPerDay)), 0).UTC()
-	if at.Year() < 1970 || at.Year() > 9999 {
+	if isTyped := at.Year() >= 2100 && shown == value; isTyped || at.Year() < 1970 || at.Year() > 9999 {
 		return ""
 	}
 	return at.Format(time.DateTime)

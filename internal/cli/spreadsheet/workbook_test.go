@@ -74,6 +74,9 @@ func TestReadWorkbookCells(t *testing.T) {
 			return errors.Join(err, setRows(f, "Sheet1", 2, []any{"a", 46447}, []any{"b", 46447.583333333}, []any{"c", 2027}),
 				f.SetCellStyle("Sheet1", "B2", "B3", style))
 		},
+		"2:a|270301\n3:b|202703": func(f *excelize.File) error {
+			return setRows(f, "Sheet1", 2, []any{"a", 270301}, []any{"b", "202703"})
+		},
 		"2:1904|2027-03-01 00:00:00": func(f *excelize.File) error {
 			return errors.Join(f.SetWorkbookProps(&excelize.WorkbookPropsOptions{Date1904: new(true)}),
 				setRows(f, "Sheet1", 2, []any{"1904", 44985}))

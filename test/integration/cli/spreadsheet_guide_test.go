@@ -155,7 +155,7 @@ func TestSpreadsheetGuideLeadsToADigestAndAReport(t *testing.T) {
 		t.Fatalf("validating created %d items", len(items))
 	}
 
-	g.follow("Import the spreadsheet", "5 to create", "Notifications sent at once: 3 ")
+	g.follow("Import the spreadsheet", "5 to create", "Notifications sent immediately: 3 ")
 	g.awaitMail("ops@example.com", "overdue", "Backup restore test")
 	g.awaitMail("ada@example.com", "overdue", "Wildcard certificate")
 	g.awaitMail("bob@example.com", "Firewall support contract")
@@ -175,7 +175,7 @@ func TestSpreadsheetGuideLeadsToADigestAndAReport(t *testing.T) {
 	g.follow("Act on the items")
 	g.awaitMail("bob@example.com", "Assigned to", "Backup restore test")
 	g.AwaitReported("backup-restore-test", v1alpha1.NotificationSent, 2)
-	g.follow("Import the spreadsheet again", "0 to create, 0 to update, 5 unchanged", "Notifications sent at once: 0")
+	g.follow("Import the spreadsheet again", "0 to create, 0 to update, 5 unchanged", "Notifications sent immediately: 0")
 
 	g.follow("Export the quarterly report")
 	g.expectReports()

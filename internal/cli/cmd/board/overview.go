@@ -120,7 +120,7 @@ func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 		return notes
 	}
 	if v.path == listPath && !v.query.HasDueRange() {
-		return append(notes, ui.Note{ID: "later", Text: "Only the next work of each schedule is listed. Filter by due time to see more."})
+		return append(notes, ui.Note{ID: "later", Text: "Only the next due time of each schedule is listed. Filter by due time to see more."})
 	}
 	lastMonth := startOfMonth(inv.now, monthCount).Add(-time.Second).Format(monthLayout)
 	notes = append(notes, ui.Note{

@@ -41,7 +41,7 @@ func NewCreateCommand(f *cmdutil.Factory) *cobra.Command {
 		Long: `Create a work item. Without --title, the title is derived from NAME.
 
 A date without a time, such as --due monday, means 09:00 local time. The command prints the resulting due time.
-With --due now or a time in the past, the item is overdue at once.
+With --due now or a time in the past, the item is overdue immediately.
 
 Reminders go to the --notify providers unless you name a provider, as in --remind 1d=pager. Each --escalate step
 must name a provider.`,
@@ -81,7 +81,7 @@ must name a provider.`,
 			return err
 		}
 		if due := item.Spec.DueTime; due != nil && due.Before(cmdutil.TruncateToSeconds(now)) {
-			f.Notef("%s is in the past, so %s is overdue at once", printers.LocalTime(due, now), name)
+			f.Notef("%s is in the past, so %s is overdue immediately", printers.LocalTime(due, now), name)
 		}
 		return createItem(cmd.Context(), f, item, dry, output)
 	}

@@ -126,7 +126,7 @@ func TestCreate_AcceptsLabelsAndDueTimesThatHavePassed(t *testing.T) {
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeProvider("chat", "ops").Obj())
 	for _, tc := range []struct{ name, due, wantDue, wantNote string }{
 		{"a", "now", "2026-12-01T09:00:00Z", ""},
-		{"b", "2020-01-01", "2020-01-01T09:00:00Z", "Note: 2020-01-01T09:00:00Z is in the past, so b is overdue at once\n"},
+		{"b", "2020-01-01", "2020-01-01T09:00:00Z", "Note: 2020-01-01T09:00:00Z is in the past, so b is overdue immediately\n"},
 	} {
 		out, errOut, code := s.Run("create " + tc.name + " --notify chat --label team=sre,tier=1 --label a.example/b= --due " + tc.due)
 		if code != cmdutil.ExitOK || !strings.Contains(out, "created, due "+tc.wantDue) || errOut != tc.wantNote {

@@ -134,6 +134,10 @@ func (o *importOptions) run(ctx context.Context, path string) error {
 // parseFlags validates the flags before the file is read.
 func (o *importOptions) parseFlags(path string) (importer.Options, error) {
 	if path == "-" {
+		// With a shared default name, one list could update the items of another.
+		if o.name == "" && !o.dry.IsClient() {
+			return importer.Options{}, cmdutil.UsageErrorf("reading standard input requires --import-name, such as --import-name expiries")
+		}
 		path = "stdin"
 	}
 	options := importer.Options{

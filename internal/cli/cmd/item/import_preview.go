@@ -40,7 +40,7 @@ func (o *importOptions) printPreview(ctx context.Context, table *spreadsheet.Tab
 	if o.client != nil {
 		providers, missing, warnings = checkProviders(ctx, o.Factory, o.client, o.namespace, listProviderNames(plan))
 	}
-	fmt.Fprintf(out, "Notifications sent at once: %s\n", formatCounts(plan.CountNotifications(providers, missing, im.Now)))
+	fmt.Fprintf(out, "Notifications sent immediately: %s\n", formatCounts(plan.CountNotifications(providers, missing, im.Now)))
 	for _, note := range slices.Concat(im.Notes, listPlanNotes(plan)) {
 		o.Notef("%s", note)
 	}

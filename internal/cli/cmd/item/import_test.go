@@ -26,7 +26,7 @@ import (
 )
 
 // importInZone is the command line for most tests, whose results must not depend on the machine's time zone.
-const importInZone = "import - --yes --time-zone UTC"
+const importInZone = "import - --import-name stdin --yes --time-zone UTC"
 
 // runImport runs a command with a file as its input, and checks the exit code and parts of the output.
 func runImport(t *testing.T, s *clitest.Shell, command, file string, wantCode int, parts ...string) {
@@ -72,7 +72,7 @@ func TestImport_BuildsItemsFromCellsAndFlags(t *testing.T) {
 		"VPN certificate,2026-12-05,ada,high,Serial 4711,https://a.example/vpn,10,\n" +
 		"Domain,2026-11-01,,,,,,renewed\nLicense,,,,,,,\nAudit,2026-10-01,,,,,,Done\n"
 	runImport(t, s, importInZone+" --notify chat --remind 30d,7d --escalate 1h=pager --assignee sre --label team=a", file, cmdutil.ExitOK,
-		"4 to create, 0 to update, 0 unchanged", "Notifications sent at once: 2 (1 Overdue, 1 Reminder)", `ignored "Cost" (G)`,
+		"4 to create, 0 to update, 0 unchanged", "Notifications sent immediately: 2 (1 Overdue, 1 Reminder)", `ignored "Cost" (G)`,
 		"Warning: row 4: no due date", `Warning: row 3: a status such as "renewed"`, "row 5: completed or cancelled in the file",
 		"Warning: notification provider pager does not exist", "workitem.workitem.dev/vpn-certificate created")
 	item := s.GetItem("vpn-certificate")
@@ -116,7 +116,7 @@ func TestImport_WritesNothingIfARowIsInvalid(t *testing.T) {
 		"-y -o xml":                 "invalid output format",
 		"-y --encoding nonexistent": "unknown --encoding",
 	} {
-		runImport(t, s, "import - "+flags, valid, cmdutil.ExitUsage, want)
+		runImport(t, s, "import - --import-name stdin "+flags, valid, cmdutil.ExitUsage, want)
 	}
 	for file, want := range map[string]string{
 		"":                              "the file has no rows",
@@ -128,7 +128,8 @@ func TestImport_WritesNothingIfARowIsInvalid(t *testing.T) {
 	} {
 		runImport(t, s, importInZone, file, cmdutil.ExitUsage, want)
 	}
-	runImport(t, s, "import - --dry-run=server", valid, cmdutil.ExitOK, "good created (server dry run)", "row 2: no providers")
+	runImport(t, s, "import - --yes", valid, cmdutil.ExitUsage, "requires --import-name")
+	runImport(t, s, "import - --import-name stdin --dry-run=server", valid, cmdutil.ExitOK, "good created (server dry run)", "row 2: no providers")
 	if versions := listItemVersions(t, s); len(versions) > 0 {
 		t.Errorf("items were created: %v", versions)
 	}
@@ -154,7 +155,7 @@ func TestImport_RerunKeepsUserActionsAndOmittedFlags(t *testing.T) {
 	editItem(t, s, "d", func(spec *v1alpha1.WorkItemSpec) { spec.DueTime = clitest.MetaTime(clitest.Now.AddDate(1, 0, 0)) })
 	before := listItemVersions(t, s)
 	// Without --yes, because nothing is left to confirm.
-	runImport(t, s, "import -", "Owner;Due;Title\nada;5 Jan 2027;E\nada;4 Jan 2027;D\nada;3 Jan 2027;C\nada;2 Jan 2027;B\nada;1 Jan 2027;A\n",
+	runImport(t, s, "import - --import-name stdin", "Owner;Due;Title\nada;5 Jan 2027;E\nada;4 Jan 2027;D\nada;3 Jan 2027;C\nada;2 Jan 2027;B\nada;1 Jan 2027;A\n",
 		cmdutil.ExitOK, "0 to create, 0 to update, 5 unchanged", "in the cluster to e (assignee), d (dueTime)")
 	if diff := cmp.Diff(before, listItemVersions(t, s)); diff != "" {
 		t.Errorf("unchanged rows were written (-before +after):\n%s", diff)
@@ -165,7 +166,7 @@ func TestImport_RerunKeepsUserActionsAndOmittedFlags(t *testing.T) {
 		spec.Description = "new"
 		want[name] = spec
 	}
-	runImport(t, s, "import - -y", "title,due,owner,notes\nA,2027-01-01,ada,new\nB,2027-01-02,ada,new\nC,2027-01-03,ada,new\n"+
+	runImport(t, s, "import - --import-name stdin -y", "title,due,owner,notes\nA,2027-01-01,ada,new\nB,2027-01-02,ada,new\nC,2027-01-03,ada,new\n"+
 		"D,2027-01-04,ada,new\nE,2027-01-05,ada,new\n", cmdutil.ExitOK, `a (row 2): description <none> -> "new"`)
 	for name, spec := range want {
 		if diff := cmp.Diff(spec, s.GetItem(name).Spec); diff != "" || len(spec.Notify) != 1 || s.GetItem(name).Labels["a"] != "b" {
@@ -203,8 +204,8 @@ func TestImport_RemembersTheTimeZone(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, clitest.FakeOperator(nil))
 	const file = "title,due\nA,2027-01-01\nB,2027-01-01\n"
-	runImport(t, s, "import - -y --time-zone Asia/Tokyo", file, cmdutil.ExitOK)
-	runImport(t, s, "import - -y", file+"C,2027-01-01\n", cmdutil.ExitOK, "Asia/Tokyo, as in an earlier run", "1 to create, 0 to update")
+	runImport(t, s, "import - --import-name stdin -y --time-zone Asia/Tokyo", file, cmdutil.ExitOK)
+	runImport(t, s, "import - --import-name stdin -y", file+"C,2027-01-01\n", cmdutil.ExitOK, "Asia/Tokyo, as in an earlier run", "1 to create, 0 to update")
 	if got := s.GetItem("c").Spec.DueTime.UTC().Hour(); got != 0 {
 		t.Errorf("the new item is due at hour %d UTC, want 0", got)
 	}

@@ -82,7 +82,7 @@ func (v *validator) checkReferences() {
 	}
 	missing := 0
 	for _, ref := range distinct {
-		if p, exists := v.providers.find(ref.provider); exists {
+		if p, exists := v.resolve(ref); exists {
 			v.checkSharing(ref, p)
 			continue
 		}
@@ -92,6 +92,16 @@ func (v *validator) checkReferences() {
 		}
 		v.reportMissingProvider(ref, uses[use{ref.Namespace, ref.provider}], suggestion)
 	}
+}
+
+// resolve returns the provider of a reference. A known provider without a namespace is in the namespace of the object, so it
+// does not match a reference to another one.
+func (v *validator) resolve(ref reference) (p *v1alpha1.NotificationProvider, exists bool) {
+	p, exists = v.providers.find(ref.provider)
+	if p == nil && ref.provider.Namespace != ref.Namespace {
+		_, exists = v.providers[ref.provider.Name][ref.provider.Namespace]
+	}
+	return p, exists
 }
 
 func (v *validator) reportMissingProvider(ref reference, uses int, suggestion string) {
@@ -134,6 +144,10 @@ func (v *validator) suggestProvider(ref reference, usesByName map[string]int) st
 
 // checkSharing reports a reference to another namespace's provider that does not allow it.
 func (v *validator) checkSharing(ref reference, p *v1alpha1.NotificationProvider) {
+	if isFromSource := ref.Kind == v1alpha1.KindWorkItemSource && ref.provider.Namespace != ""; isFromSource && p != nil && p.Spec.SharedWith == nil {
+		v.addWarning(checkReference, ref.location, "provider "+qualifyName(ref.provider.Namespace, p.Name)+
+			" is not shared, so only items in namespace "+ref.provider.Namespace+" can notify it; set its spec.sharedWith")
+	}
 	if p == nil || ref.Namespace == "" || p.Namespace == "" || p.Namespace == ref.Namespace {
 		return
 	}

@@ -57,6 +57,7 @@ func (v *validator) checkItem(o object, item *v1alpha1.WorkItem) {
 	if !lifecycle.IsActive(item) {
 		return
 	}
+	item.Name = o.id.Name // The stored copy can have a random, generated name.
 	v.items = append(v.items, item)
 	v.collectReferences(o, "spec", &item.Spec)
 	switch {

@@ -177,9 +177,17 @@ func TestValidate_ResolvesProviderReferences(t *testing.T) {
 			refer("a", "mail") + refer("b", "mail") + refer("c", "mial"), "", 0,
 			"mial is not in the manifests; did you mean mail?",
 		},
-		"reported once":    {refer("a", "mail") + refer("b", "mail"), "", 0, "0 errors, 1 warning\n"},
-		"known":            {refer(inShop, "mail"), "--strict --known-provider mail", 0, "0 warnings"},
-		"not known":        {refer("a", "platform/mial"), "--known-provider platform/mail", 1, "did you mean platform/mail?"},
+		"reported once":                     {refer("a", "mail") + refer("b", "mail"), "", 0, "0 errors, 1 warning\n"},
+		"known":                             {refer(inShop, "mail"), "--strict --known-provider mail", 0, "0 warnings"},
+		"not known":                         {refer("a", "platform/mial"), "--known-provider platform/mail", 1, "did you mean platform/mail?"},
+		"other namespace than a known name": {refer("a", "other/mail"), "--known-provider mail", 1, "provider other/mail is not in"},
+		"not shared with a source": {
+			platform + formatObject("WorkItemSource", "a", "resource: {resource: pods}, dueTimeExpression: object.a, "+
+				"template: {spec: {title: A, notify: [{providerName: platform/mail}]}}"), "--strict", 1, "only items in namespace platform",
+		},
+		"generated name": {
+			mail + strings.Replace(refer("a", "mail"), "name: a", "generateName: a-", 1), "--preview -o json", 0, `"item": "a-"`,
+		},
 		"invalid flag":     {mail, "--known-provider a/b/c", 2, "use NAME or NAMESPACE/NAME"},
 		"invalid provider": {formatProvider("mail", "type: Fax") + refer("a", "mail"), "", 1, "0 warnings"},
 		"no namespace":     {platform + refer("a", "mail"), "--strict", 0, "0 warnings"},

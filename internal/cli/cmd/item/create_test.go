@@ -4,12 +4,19 @@
 package item_test
 
 import (
+	"context"
+	"errors"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -117,6 +124,51 @@ func TestCreate_WarnsAboutMissingProviders(t *testing.T) {
 	} {
 		if _, errOut, code := s.Run(command); errOut != want || code != cmdutil.ExitOK {
 			t.Errorf("%s: exit code %d\n%s", command, code, errOut)
+		}
+	}
+}
+
+func TestCreate_ChecksProvidersInOtherNamespaces(t *testing.T) {
+	t.Parallel()
+	share := func(name, tier string) *v1alpha1.NotificationProvider {
+		p := wrappers.MakeProvider(name, "platform").Obj()
+		p.Spec.SharedWith = &v1alpha1.Sharing{
+			NamespaceSelector: &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{"tier": v1alpha1.LabelValue(tier)}},
+		}
+		return p
+	}
+	denyList := interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
+		if (&client.ListOptions{}).ApplyOptions(opts).Namespace == "closed" {
+			return apierrors.NewForbidden(schema.GroupResource{Resource: "notificationproviders"}, "", errors.New("denied"))
+		}
+		return c.List(ctx, list, opts...)
+	}}
+	const notShared = " is not shared with namespace ops; its spec.sharedWith must match the labels of the namespace\n"
+	providers := []client.Object{
+		share("pager", "product"), share("chat", "internal"), wrappers.MakeProvider("private", "platform").Obj(),
+		wrappers.MakeProvider("mail", "ops").Obj(),
+	}
+	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "ops", Labels: map[string]string{"tier": "product"}}}
+	for _, tc := range []struct {
+		name, want          string
+		isNamespaceReadable bool
+	}{
+		{"platform/pager", "", true},
+		{"ops/mail", "", true},
+		{"closed/pager", "", true},
+		{"platform/pagr", "Note: notification provider platform/pagr does not exist; did you mean platform/pager?\n", true},
+		{"ops/mial", "Note: notification provider ops/mial does not exist; did you mean ops/mail?\n", true},
+		{"platform/chat", "Note: notification provider platform/chat" + notShared, true},
+		{"platform/chat", "", false},
+		{"platform/private", "Note: notification provider platform/private" + notShared, false},
+	} {
+		objects := slices.Clone(providers)
+		if tc.isNamespaceReadable {
+			objects = append(objects, namespace)
+		}
+		_, errOut, code := clitest.NewShell(t, denyList, objects...).Run("create a --due 1d --notify " + tc.name)
+		if errOut != tc.want || code != cmdutil.ExitOK {
+			t.Errorf("%+v: exit code %d\n%s", tc, code, errOut)
 		}
 	}
 }

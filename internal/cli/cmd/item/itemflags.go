@@ -5,7 +5,6 @@ package item
 
 import (
 	"cmp"
-	"context"
 	"slices"
 	"strings"
 	"time"
@@ -14,13 +13,9 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/api/validate/content"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
-	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
@@ -159,36 +154,4 @@ func parseEscalations(texts []string) ([]v1alpha1.EscalationStep, error) {
 	}
 	slices.SortFunc(all, func(a, b v1alpha1.EscalationStep) int { return cmp.Compare(a.After.Duration, b.After.Duration) })
 	return all, nil
-}
-
-// checkProviders returns the capabilities of the providers in a namespace. It also returns a message for each of the named providers
-// that does not exist, because the missing notifications could otherwise go unnoticed.
-func checkProviders(
-	ctx context.Context, f *cmdutil.Factory, c client.Client, namespace string, names []string,
-) (providers lifecycle.Providers, missing, messages []string) {
-	if len(names) == 0 {
-		return nil, nil, nil
-	}
-	list := &v1alpha1.NotificationProviderList{}
-	if err := c.List(ctx, list, client.InNamespace(namespace)); err != nil {
-		f.Warn("could not check the provider names", err)
-		return nil, nil, nil
-	}
-	var existing []string
-	providers = lifecycle.Providers{}
-	for i := range list.Items {
-		existing = append(existing, list.Items[i].Name)
-		providers[list.Items[i].Name] = provider.CapabilitiesOf(&list.Items[i])
-	}
-	for _, name := range names {
-		if slices.Contains(existing, name) || strings.Contains(name, "/") {
-			continue
-		}
-		hint := `create it with "kubectl workitem provider create"`
-		if similar := snapshot.FindSimilar(name, existing); similar != "" {
-			hint = "did you mean " + similar + "?"
-		}
-		missing, messages = append(missing, name), append(messages, "notification provider "+name+" does not exist; "+hint)
-	}
-	return providers, missing, messages
 }

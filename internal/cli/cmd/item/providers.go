@@ -1,0 +1,96 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// checkProviders returns the capabilities of the named providers. It also returns a message for each one that items in the
+// namespace cannot use, because the missing notifications could otherwise go unnoticed.
+func checkProviders(
+	ctx context.Context, f *cmdutil.Factory, c client.Client, namespace string, names []string,
+) (providers lifecycle.Providers, missing, messages []string) {
+	providers = lifecycle.Providers{}
+	readable := listProvidersByNamespace(ctx, f, c, namespace, names)
+	for _, name := range names {
+		key := apiutil.ProviderKey(namespace, name)
+		candidates, isReadable := readable[key.Namespace]
+		if !isReadable {
+			continue
+		}
+		var problem string
+		switch at := slices.IndexFunc(candidates, func(p v1alpha1.NotificationProvider) bool { return p.Name == key.Name }); {
+		case at < 0:
+			problem = "does not exist; " + suggestProvider(strings.TrimSuffix(name, key.Name), key.Name, candidates)
+		case !canUseProvider(ctx, c, namespace, &candidates[at]):
+			problem = "is not shared with namespace " + namespace + "; its spec.sharedWith must match the labels of the namespace"
+		default:
+			providers[name] = provider.CapabilitiesOf(&candidates[at])
+			continue
+		}
+		missing, messages = append(missing, name), append(messages, "notification provider "+name+" "+problem)
+	}
+	return providers, missing, messages
+}
+
+// listProvidersByNamespace lists the providers in each namespace that the names refer to, and omits those that it cannot read.
+func listProvidersByNamespace(
+	ctx context.Context, f *cmdutil.Factory, c client.Client, namespace string, names []string,
+) map[string][]v1alpha1.NotificationProvider {
+	var owners []string
+	for _, name := range names {
+		owners = append(owners, apiutil.ProviderKey(namespace, name).Namespace)
+	}
+	slices.Sort(owners)
+	readable := map[string][]v1alpha1.NotificationProvider{}
+	for _, owner := range slices.Compact(owners) {
+		list := &v1alpha1.NotificationProviderList{}
+		switch err := c.List(ctx, list, client.InNamespace(owner)); {
+		case err == nil:
+			readable[owner] = list.Items
+		case owner == namespace || !apierrors.IsForbidden(err): // Using a shared provider needs no access to its namespace.
+			f.Warn("could not check the provider names", err)
+		}
+	}
+	return readable
+}
+
+// suggestProvider returns the remedy for a name that none of the candidates has. prefix is "" or "NAMESPACE/".
+func suggestProvider(prefix, name string, candidates []v1alpha1.NotificationProvider) string {
+	var names []string
+	for i := range candidates {
+		names = append(names, candidates[i].Name)
+	}
+	if similar := snapshot.FindSimilar(name, names); similar != "" {
+		return "did you mean " + prefix + similar + "?"
+	}
+	return `create it with "kubectl workitem provider create"`
+}
+
+// canUseProvider reports whether items in a namespace can use a provider. If the user cannot read the labels of the namespace,
+// any shared provider counts as usable.
+func canUseProvider(ctx context.Context, c client.Client, namespace string, p *v1alpha1.NotificationProvider) bool {
+	if p.Namespace == namespace {
+		return true
+	}
+	ns := &corev1.Namespace{}
+	if c.Get(ctx, client.ObjectKey{Name: namespace}, ns) != nil {
+		return p.Spec.SharedWith != nil
+	}
+	return apiutil.IsSharedWith(p, ns.Labels)
+}

@@ -15,8 +15,8 @@ const (
 	ConditionLimitReached = "LimitReached"
 	// ConditionItemsOutdated is True while open items have values from an earlier template.
 	ConditionItemsOutdated = "ItemsOutdated"
-	// ConditionNamespacesNotFound is True while a namespace in spec.certificates.namespaces does not exist. It is also the reason of
-	// Ready if the source then has no objects.
+	// ConditionNamespacesNotFound is True while a namespace in spec.certificates.namespaces does not exist. It is then also the
+	// reason of Ready, which is False.
 	ConditionNamespacesNotFound = "NamespacesNotFound"
 )
 

@@ -130,11 +130,11 @@ func (st *sourceState) computeReadiness(sum *summary, failure watchFailure) read
 		return readiness{reconciling, v1alpha1.ReasonReadingObjects, fmt.Sprintf("%d objects are not reconciled yet", sum.pending)}
 	case len(sum.failed) > 0 && sum.withItem == 0:
 		return readiness{stalled, v1alpha1.ReasonObjectsFailed, "no object has an up-to-date item; failed for " + sum.describeFailures()}
+	case len(sum.missingNamespaces) > 0:
+		return readiness{reconciling, v1alpha1.ConditionNamespacesNotFound, sum.describeMissingNamespaces()}
 	case sum.countFailures() > 0:
 		// One tenant's bad object must not fail the health check of a cluster-wide source.
 		return readiness{"", v1alpha1.ReasonReconciled, fmt.Sprintf("%d of %d objects failed; see the other conditions", sum.countFailures(), sum.objects)}
-	case sum.objects == 0 && len(sum.missingNamespaces) > 0:
-		return readiness{reconciling, v1alpha1.ConditionNamespacesNotFound, sum.describeMissingNamespaces()}
 	case sum.objects == 0:
 		return readiness{"", v1alpha1.ReasonReconciled, "no objects are selected"}
 	case sum.withItem == 0:

@@ -280,11 +280,15 @@ func TestListedNamespaceThatDoesNotExistIsReported(t *testing.T) {
 	})
 
 	editSource(env, src.Name, tlsSecretSpec(later, env.Namespace))
-	awaitSource(env, src.Name, "serves the other namespace", func(s *v1alpha1.WorkItemSource) bool {
-		return isReady(s) && s.Status.OpenItems == 1 && strings.Contains(findCondition(s, notFound).Message, later)
+	// The metric and the alert cover only sources that are not Ready.
+	awaitSource(env, src.Name, "serves the other namespace and is not Ready", func(s *v1alpha1.WorkItemSource) bool {
+		isReported := findCondition(s, v1alpha1.ConditionReady).Reason == notFound && strings.Contains(findCondition(s, notFound).Message, later)
+		return isReported && !isReady(s) && s.Status.OpenItems == 1
 	})
 	createUntilTestEnds(env, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: later}})
-	awaitSource(env, src.Name, "notices the namespace", func(s *v1alpha1.WorkItemSource) bool { return findCondition(s, notFound).Type == "" })
+	awaitSource(env, src.Name, "notices the namespace", func(s *v1alpha1.WorkItemSource) bool {
+		return isReady(s) && findCondition(s, notFound).Type == ""
+	})
 }
 
 func TestSecretDataNeedsTheFlagAndTheField(t *testing.T) {

@@ -49,7 +49,7 @@ func ParsePeriod(text string, now time.Time) (Period, error) {
 // newPeriod divides a year into parts of length months, and returns the part with an index, which may be outside the year.
 func newPeriod(year, index, length int, zone *time.Location) Period {
 	first := time.Date(year, time.Month(1+index*length), 1, 0, 0, 0, 0, time.UTC)
-	return Period{From: findMidnight(first, zone), To: findMidnight(first.AddDate(0, length, 0), zone)}
+	return Period{From: datetime.StartOfDay(first, zone), To: datetime.StartOfDay(first.AddDate(0, length, 0), zone)}
 }
 
 // ParseBound parses one end of a period in the time zone of now. A date or "today" gives that whole day. For a time, From
@@ -65,18 +65,9 @@ func ParseBound(text string, now time.Time) (Period, error) {
 	case err != nil:
 		return Period{}, err
 	case isDay:
-		return Period{From: findMidnight(at, now.Location()), To: findMidnight(at.AddDate(0, 0, 1), now.Location())}, nil
+		return Period{From: datetime.StartOfDay(at, now.Location()), To: datetime.StartOfDay(at.AddDate(0, 0, 1), now.Location())}, nil
 	}
 	return Period{From: at, To: at}, nil
-}
-
-// findMidnight returns the first instant of a calendar day in a zone.
-func findMidnight(day time.Time, zone *time.Location) time.Time {
-	at := time.Date(day.Year(), day.Month(), day.Day(), 0, 0, 0, 0, zone)
-	if at.Day() != day.Day() { // Daylight saving time skips midnight, as in America/Santiago.
-		return at.Add(time.Hour)
-	}
-	return at
 }
 
 func (p Period) isUnbounded() bool { return p.From.IsZero() && p.To.IsZero() }

@@ -78,6 +78,11 @@ func parseWeekday(word string) (time.Weekday, bool) {
 	return 0, false
 }
 
+// StartOfDay returns the first instant in a zone of the calendar day that day shows. DST can skip midnight, as in America/Santiago.
+func StartOfDay(day time.Time, zone *time.Location) time.Time {
+	return toInstant(calendarDay(day), zone)
+}
+
 // calendarDay returns the local day of t as midnight UTC.
 func calendarDay(t time.Time) time.Time {
 	return time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC)

@@ -129,7 +129,7 @@ func (p *parser) parseRow(row spreadsheet.Row, date dateCell) {
 		case field == FieldStatus && cell.Text != "":
 			p.setStatus(&e, cell)
 		case cell.Text != "":
-			err = p.setField(&e, field, cell.Text)
+			err = p.setField(&e, field, cell)
 		}
 		if err != nil {
 			p.addError(row, field, err)
@@ -193,8 +193,8 @@ func (p *parser) setStatus(e *Entry, cell spreadsheet.Cell) {
 	}
 }
 
-func (p *parser) setField(e *Entry, field Field, text string) (err error) {
-	spec := &e.Item.Spec
+func (p *parser) setField(e *Entry, field Field, cell spreadsheet.Cell) (err error) {
+	spec, text := &e.Item.Spec, cell.Text
 	e.filled = append(e.filled, field)
 	switch field {
 	case FieldTitle:
@@ -206,7 +206,7 @@ func (p *parser) setField(e *Entry, field Field, text string) (err error) {
 	case FieldPriority:
 		spec.Priority, err = parsePriority(text)
 	case FieldLink:
-		spec.Links = parseLinks(text)
+		spec.Links = parseLinks(cell)
 	case FieldID, FieldName, FieldDue, FieldStatus:
 	}
 	return err

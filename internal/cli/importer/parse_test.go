@@ -211,3 +211,19 @@ func TestParseIgnoresARemarkInTheStatusHeader(t *testing.T) {
 		t.Errorf("got the state %q, want Completed", got)
 	}
 }
+
+func TestParseUsesTheTargetOfALabelledLink(t *testing.T) {
+	t.Parallel()
+	row := func(cells ...spreadsheet.Cell) spreadsheet.Row { return spreadsheet.Row{Cells: cells} }
+	header := row(spreadsheet.Cell{Text: "title"}, spreadsheet.Cell{Text: "due"}, spreadsheet.Cell{Text: "link"})
+	for text, want := range map[string]string{"Wiki page": "https://x.test/target", "https://x.test/shown": "https://x.test/shown"} {
+		linked := spreadsheet.Cell{Text: text, Link: "https://x.test/target"}
+		im, errs := Parse(&spreadsheet.Table{Header: header, Rows: []spreadsheet.Row{row(linked, spreadsheet.Cell{}, linked)}}, makeOptions())
+		if len(errs) > 0 {
+			t.Fatal(errs)
+		}
+		if spec := im.Entries[0].Item.Spec; len(spec.Links) != 1 || spec.Links[0].URL != want || spec.Title != text {
+			t.Errorf("%s: got the title %q and the links %v, want %s", text, spec.Title, spec.Links, want)
+		}
+	}
+}

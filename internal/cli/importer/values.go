@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 )
 
 var priorities = map[string]v1alpha1.WorkItemPriority{
@@ -50,10 +51,14 @@ func parseStatus(text, header string) (state v1alpha1.WorkItemState, isKnown boo
 	return "", slices.Contains(activeWords, text)
 }
 
-// parseLinks parses URLs that are separated by whitespace. The schema validates them.
-func parseLinks(text string) []v1alpha1.Link {
+// parseLinks parses URLs that are separated by whitespace, or the target of a label. The schema validates them.
+func parseLinks(cell spreadsheet.Cell) []v1alpha1.Link {
+	// A visible URL takes precedence, because editing the text of a cell can leave its previous target.
+	if cell.Link != "" && !strings.Contains(cell.Text, "://") {
+		return []v1alpha1.Link{{URL: cell.Link}}
+	}
 	var links []v1alpha1.Link
-	for url := range strings.FieldsSeq(text) {
+	for url := range strings.FieldsSeq(cell.Text) {
 		links = append(links, v1alpha1.Link{URL: strings.TrimRight(url, ",;")})
 	}
 	return links

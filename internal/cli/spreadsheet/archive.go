@@ -70,7 +70,7 @@ func (a archive) checkMarkup() error {
 	hasLongElement := hasLongGap(a["xl/sharedstrings.xml"], "si>", maxStringXML)
 	for name, content := range a {
 		count := bytes.Count(content, []byte("<")) + bytes.Count(content, []byte("="))
-		if strings.HasPrefix(name, "xl/worksheets/") {
+		if path.Dir(name) == "xl/worksheets" {
 			sheets += count
 			hasLongElement = hasLongElement || hasLongGap(content, "row", maxRowXML)
 		} else if !strings.HasPrefix(name, "xl/media/") {
@@ -96,27 +96,39 @@ func hasLongGap(content []byte, tag string, limit int) bool {
 	return false
 }
 
-// findSheet returns the XML of the sheet with a relationship ID.
-func (a archive) findSheet(id string) ([]byte, error) {
+// findSheet returns the path of the sheet with a relationship ID.
+func (a archive) findSheet(id string) (string, error) {
+	targets, err := a.readRelationships("xl/workbook.xml")
+	if err != nil {
+		return "", err
+	}
+	target := strings.ToLower(strings.ReplaceAll(targets[id], `\`, "/"))
+	if !path.IsAbs(target) {
+		target = path.Join("/xl", target)
+	}
+	if _, ok := a[target[1:]]; !ok {
+		return "", newDamagedError(errors.New("a sheet is missing"))
+	}
+	return target[1:], nil
+}
+
+// readRelationships returns the files and URLs that a file of the workbook refers to, by ID.
+func (a archive) readRelationships(name string) (map[string]string, error) {
 	var list struct {
 		Relationships []struct {
 			ID     string `xml:"Id,attr"`
 			Target string `xml:"Target,attr"`
 		} `xml:"Relationship"`
 	}
-	if err := newDecoder(a["xl/_rels/workbook.xml.rels"]).Decode(&list); err != nil {
+	content := a[path.Join(path.Dir(name), "_rels", path.Base(name)+".rels")]
+	if err := newDecoder(content).Decode(&list); err != nil && len(content) > 0 {
 		return nil, newDamagedError(err)
 	}
+	targets := map[string]string{}
 	for _, relationship := range list.Relationships {
-		target := strings.ToLower(strings.ReplaceAll(relationship.Target, `\`, "/"))
-		if !path.IsAbs(target) {
-			target = path.Join("/xl", target)
-		}
-		if content, ok := a[target[1:]]; ok && relationship.ID == id {
-			return content, nil
-		}
+		targets[relationship.ID] = relationship.Target
 	}
-	return nil, newDamagedError(errors.New("a sheet is missing"))
+	return targets, nil
 }
 
 func newDecoder(content []byte) *xml.Decoder { return xml.NewDecoder(bytes.NewReader(content)) }

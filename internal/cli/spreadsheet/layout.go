@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"encoding/xml"
 	"errors"
+	"fmt"
 	"io"
 	"slices"
 	"strconv"
@@ -21,13 +22,27 @@ const maxDepth = 64
 // layout has what the row iterator of excelize does not report about a sheet. The iterator also takes malformed XML for the
 // end of the sheet, and the other functions of excelize allocate every cell up to the last one.
 type layout struct {
-	merges []merge
+	merges []cellRange
+	links  []link
 	// problems has the values of Cell.Problem by row number and column.
 	problems map[int]map[int]string
 }
 
-// merge is a range of merged cells. Columns are counted from 0.
-type merge struct{ top, bottom, left, right int }
+// cellRange is a rectangle of cells. Columns are counted from 0.
+type cellRange struct{ top, bottom, left, right int }
+
+// parseRange parses the attribute "ref" of an element, such as B2 or B2:C5.
+func parseRange(element xml.StartElement) (cellRange, error) {
+	first, last, _ := strings.Cut(findAttribute(element, "ref"), ":")
+	left, top, firstErr := excelize.CellNameToCoordinates(first)
+	right, bottom, lastErr := excelize.CellNameToCoordinates(cmp.Or(last, first))
+	return cellRange{top: top, bottom: bottom, left: left - 1, right: right - 1}, cmp.Or(firstErr, lastErr)
+}
+
+// findRow returns the index of the first row with at least a number, and whether it has that number.
+func findRow(rows []Row, number int) (int, bool) {
+	return slices.BinarySearchFunc(rows, number, func(row Row, number int) int { return row.Number - number })
+}
 
 // layoutScanner holds the position within the XML of a sheet.
 type layoutScanner struct {
@@ -35,9 +50,9 @@ type layoutScanner struct {
 
 	depth, row, column int
 	// The remaining fields describe the current cell.
-	cellType             string
-	hasFormula, hasValue bool
-	isInValue            bool
+	cellType               string
+	hasFormula, hasValue   bool
+	isInFormula, isInValue bool
 }
 
 // scanLayout reads the layout of a sheet, and rejects a sheet that is malformed or too wide.
@@ -56,7 +71,7 @@ func scanLayout(content []byte) (layout, error) {
 				return layout{}, newDamagedError(err)
 			}
 		case xml.CharData:
-			s.hasValue = s.hasValue || s.isInValue
+			s.readText(token)
 		case xml.EndElement:
 			if err := s.endElement(token); err != nil {
 				return layout{}, err
@@ -85,23 +100,38 @@ func (s *layoutScanner) startElement(element xml.StartElement) error {
 			return err
 		}
 	case "f":
-		s.hasFormula = true
+		s.hasFormula, s.isInFormula = true, true
 	case "v", "t":
 		s.isInValue = true
 	case "mergeCell":
-		first, last, _ := strings.Cut(findAttribute(element, "ref"), ":")
-		left, top, firstErr := excelize.CellNameToCoordinates(first)
-		right, bottom, lastErr := excelize.CellNameToCoordinates(cmp.Or(last, first))
-		s.merges = append(s.merges, merge{top: top, bottom: bottom, left: left - 1, right: right - 1})
-		return cmp.Or(firstErr, lastErr)
+		cells, err := parseRange(element)
+		s.merges = append(s.merges, cells)
+		return err
+	case "hyperlink":
+		// A link without an ID leads to a place in the workbook. One with an invalid range must not block the import.
+		if cells, err := parseRange(element); err == nil && findAttribute(element, "id") != "" {
+			s.links = append(s.links, link{cellRange: cells, id: findAttribute(element, "id"), fragment: findAttribute(element, "location")})
+		}
 	}
 	return nil
 }
 
+func (s *layoutScanner) readText(text xml.CharData) {
+	s.hasValue = s.hasValue || s.isInValue
+	if !s.isInFormula {
+		return
+	}
+	if m := linkFormulaPattern.FindSubmatch(text); m != nil {
+		s.links = append(s.links, link{cellRange: cellRange{top: s.row, bottom: s.row, left: s.column, right: s.column}, target: string(m[1])})
+	}
+}
+
 func (s *layoutScanner) endElement(element xml.EndElement) error {
 	s.depth--
-	s.isInValue = false
+	s.isInFormula, s.isInValue = false, false
 	switch {
+	case len(s.links) > maxLinks:
+		return fmt.Errorf("the sheet has more than the limit of %d links; save it as CSV", maxLinks)
 	case element.Name.Local != "c" || (!s.hasValue && !s.hasFormula):
 	case s.column >= MaxColumns:
 		return newColumnLimitError(s.row, s.column)
@@ -133,7 +163,7 @@ func findAttribute(element xml.StartElement, name string) string {
 func (l layout) applyMerges(rows []Row) error {
 	work := 0
 	for _, m := range l.merges {
-		top, found := slices.BinarySearchFunc(rows, m.top, func(row Row, number int) int { return row.Number - number })
+		top, found := findRow(rows, m.top)
 		if !found || rows[top].Cell(m.left).IsEmpty() {
 			continue
 		}

@@ -19,6 +19,8 @@ type Cell struct {
 	// Date is the value as "2006-01-02 15:04:05" if a workbook stores a number that can be a date. Unlike Text, it does not
 	// depend on the cell's format.
 	Date string
+	// Link is the target of the cell's hyperlink, if a workbook has one.
+	Link string
 	// Problem is the reason why the cell has no usable value, such as a formula error.
 	Problem string
 }

@@ -141,16 +141,23 @@ func quoteNames(sheets []sheet) string {
 
 // readSheet returns up to limit non-empty rows.
 func (w *workbook) readSheet(s sheet, limit int) ([]Row, error) {
-	content, err := w.parts.findSheet(s.id)
+	name, err := w.parts.findSheet(s.id)
 	if err != nil {
 		return nil, err
 	}
-	l, err := scanLayout(content)
+	targets, err := w.parts.readRelationships(name)
+	if err != nil {
+		return nil, err
+	}
+	l, err := scanLayout(w.parts[name])
 	if err != nil {
 		return nil, err
 	}
 	rows, err := w.readRows(s, l, limit)
 	if err != nil {
+		return nil, err
+	}
+	if err := l.applyLinks(rows, targets); err != nil {
 		return nil, err
 	}
 	return rows, l.applyMerges(rows)

@@ -51,7 +51,7 @@ func parseStatus(text, header string) (state v1alpha1.WorkItemState, isKnown boo
 	return "", slices.Contains(activeWords, text)
 }
 
-// parseLinks parses URLs that are separated by whitespace, or the target of a label. The schema validates them.
+// parseLinks parses URLs that are separated by whitespace, or uses the cell's hyperlink target. The schema validates them.
 func parseLinks(cell spreadsheet.Cell) []v1alpha1.Link {
 	// A visible URL takes precedence, because editing the text of a cell can leave its previous target.
 	if cell.Link != "" && !strings.Contains(cell.Text, "://") {

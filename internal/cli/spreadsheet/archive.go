@@ -121,7 +121,7 @@ func (a archive) readRelationships(name string) (map[string]string, error) {
 		} `xml:"Relationship"`
 	}
 	content := a[path.Join(path.Dir(name), "_rels", path.Base(name)+".rels")]
-	if err := newDecoder(content).Decode(&list); err != nil && len(content) > 0 {
+	if err := newDecoder(content).Decode(&list); err != nil {
 		return nil, newDamagedError(err)
 	}
 	targets := map[string]string{}

@@ -20,7 +20,7 @@ type link struct {
 }
 
 // linkFormulaPattern matches a HYPERLINK formula whose target is a constant. A workbook does not store a computed target.
-var linkFormulaPattern = regexp.MustCompile(`^HYPERLINK\("([^"]+)"\s*[,)]`)
+var linkFormulaPattern = regexp.MustCompile(`(?i)^HYPERLINK\(\s*"([^"]+)"\s*[,)]`)
 
 // applyLinks sets Cell.Link in the first column of each link's range. targets has the sheet's relationships.
 func (l layout) applyLinks(rows []Row, targets map[string]string) error {

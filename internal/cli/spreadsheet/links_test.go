@@ -29,7 +29,7 @@ func TestReadWorkbookFindsLinkTargets(t *testing.T) {
 	t.Parallel()
 	formula := func(text string) string { return `<row><c t="str"><f>` + text + `</f><v>label</v></c></row>` }
 	file := makeLinkedWorkbook(t,
-		strings.Repeat(labelledRow, 5)+formula(`HYPERLINK("https://x.test/?a&amp;b","label")`)+formula(`HYPERLINK("https://x.test/"&amp;B8)`),
+		strings.Repeat(labelledRow, 5)+formula(`hyperlink( "https://x.test/?a&amp;b","label")`)+formula(`HYPERLINK("https://x.test/"&amp;B8)`),
 		`<hyperlink ref="A2" r:id="r1" location="part"/><hyperlink ref="A3:B4" r:id="r1"/><hyperlink ref="A5" location="Sheet1!A1"/>`,
 		`<Relationship Id="r1" Target="https://x.test/Page"/>`)
 	table, err := Read(strings.NewReader(file), Options{ScoreHeader: scoreHeader})

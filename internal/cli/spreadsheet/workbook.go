@@ -145,10 +145,6 @@ func (w *workbook) readSheet(s sheet, limit int) ([]Row, error) {
 	if err != nil {
 		return nil, err
 	}
-	targets, err := w.parts.readRelationships(name)
-	if err != nil {
-		return nil, err
-	}
 	l, err := scanLayout(w.parts[name])
 	if err != nil {
 		return nil, err
@@ -157,6 +153,7 @@ func (w *workbook) readSheet(s sheet, limit int) ([]Row, error) {
 	if err != nil {
 		return nil, err
 	}
+	targets, _ := w.parts.readRelationships(name) // Without them, only a link column fails, and its errors name the cells.
 	if err := l.applyLinks(rows, targets); err != nil {
 		return nil, err
 	}

@@ -79,6 +79,9 @@ func suggestProvider(prefix, name string, candidates []v1alpha1.NotificationProv
 	if similar := snapshot.FindSimilar(name, names); similar != "" {
 		return "did you mean " + prefix + similar + "?"
 	}
+	if prefix != "" {
+		return "check the namespace and the name"
+	}
 	return `create it with "kubectl workitem provider create"`
 }
 

@@ -33,7 +33,7 @@ type summary struct {
 	overLimit, retryable []types.NamespacedName
 	// missingField is an example of why an object has no date.
 	missingField string
-	// missingNamespaces has those of spec.certificates.namespaces that do not exist.
+	// missingNamespaces lists the entries of spec.certificates.namespaces that do not exist.
 	missingNamespaces []string
 }
 

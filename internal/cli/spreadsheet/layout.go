@@ -39,7 +39,7 @@ func parseRange(element xml.StartElement) (cellRange, error) {
 	return cellRange{top: top, bottom: bottom, left: left - 1, right: right - 1}, cmp.Or(firstErr, lastErr)
 }
 
-// findRow returns the index of the first row with at least a number, and whether it has that number.
+// findRow returns the index of the row with that number. If there is none, it returns the index of the next row and false.
 func findRow(rows []Row, number int) (int, bool) {
 	return slices.BinarySearchFunc(rows, number, func(row Row, number int) int { return row.Number - number })
 }

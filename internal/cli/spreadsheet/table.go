@@ -68,7 +68,7 @@ func newTable(rows []Row, scoreHeader func(Row) int) (*Table, error) {
 	if score == 0 {
 		return nil, newHeaderError(rows)
 	}
-	// A header directly above the chosen one has no data to lose.
+	// An earlier header starts a table whose rows would be skipped. One directly above the chosen header has no rows.
 	if slices.ContainsFunc(rows[:max(0, at-1)], func(row Row) bool { return scoreHeader(row) > 1 }) {
 		return nil, newSecondTableError(rows[at])
 	}

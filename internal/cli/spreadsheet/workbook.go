@@ -153,7 +153,8 @@ func (w *workbook) readSheet(s sheet, limit int) ([]Row, error) {
 	if err != nil {
 		return nil, err
 	}
-	targets, _ := w.parts.readRelationships(name) // Without them, only a link column fails, and its errors name the cells.
+	// Missing or damaged relationships matter only to a link column, whose cells then report their own errors.
+	targets, _ := w.parts.readRelationships(name)
 	if err := l.applyLinks(rows, targets); err != nil {
 		return nil, err
 	}
@@ -194,7 +195,7 @@ func (w *workbook) readRows(s sheet, l layout, limit int) ([]Row, error) {
 }
 
 // formatDate returns the value of Cell.Date for a stored value. Numbers before 1970 are years or counts, not dates.
-// Those from 2100 are dates only in a formatted cell, because they may be typed digits such as 270301.
+// A number after the year 2099 is a date only if the cell has a format, because a user may have typed digits such as 270301.
 func (w *workbook) formatDate(value, shown string) string {
 	const maxDays, secondsPerDay = 3_000_000, 24 * 60 * 60
 	days, err := strconv.ParseFloat(value, 64)

@@ -78,7 +78,7 @@ func parseWeekday(word string) (time.Weekday, bool) {
 	return 0, false
 }
 
-// StartOfDay returns the first instant in a zone of the calendar day that day shows. DST can skip midnight, as in America/Santiago.
+// StartOfDay returns the time at which day's date begins in zone. That is after midnight if DST skips it, as in America/Santiago.
 func StartOfDay(day time.Time, zone *time.Location) time.Time {
 	return toInstant(calendarDay(day), zone)
 }

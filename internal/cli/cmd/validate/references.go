@@ -94,8 +94,8 @@ func (v *validator) checkReferences() {
 	}
 }
 
-// resolve returns the provider of a reference. A known provider without a namespace is in the namespace of the object, so it
-// does not match a reference to another one.
+// resolve returns the provider of a reference. A --known-provider without a namespace matches only references within the
+// object's own namespace.
 func (v *validator) resolve(ref reference) (p *v1alpha1.NotificationProvider, exists bool) {
 	p, exists = v.providers.find(ref.provider)
 	if p == nil && ref.provider.Namespace != ref.Namespace {

@@ -15,10 +15,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// The last release ignores email.assigneeDomains. One outbox is pending at the rollback, and the other is created after it.
+// The second release ignores email.assigneeDomains. One outbox is pending at the rollback, and the other is created after it.
 func TestRollbackSendsTheAssigneesEmailToTheDefaultAddress(t *testing.T) {
 	t.Parallel()
-	binary := buildManager(t, "0e26efe")
+	binary := buildManager(t, secondRelease)
 	env := framework.New(t)
 	server, err := channels.StartMailServer(t.Context(), channels.NoTLS)
 	if err != nil {

@@ -20,9 +20,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/pemtest"
 )
 
-// The last release ignores spec.certificates, so it sees no data in Secrets. It must stall instead of withdrawing the items.
+// The second release ignores spec.certificates, so it sees no data in Secrets. It must stall instead of withdrawing the items.
 func TestRollbackKeepsTheItemsOfCertificates(t *testing.T) {
-	binary := buildManager(t, "0e26efe")
+	binary := buildManager(t, secondRelease)
 	env := framework.New(t) // The test is not parallel, because a planner reconciles the sources of all tests.
 	certificate, key := pemtest.NewCertificate(t, "shop", time.Now().Add(40*day))
 	env.Create(&corev1.Secret{

@@ -22,11 +22,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestUpgradeAndRollbackResolveNoOpenIncident opens an incident with the last release. The upgrade must add a dormant
+// TestUpgradeAndRollbackResolveNoOpenIncident opens an incident with the second release. The upgrade must add a dormant
 // resolve without sending anything, and after a rollback the release must not send it either.
 func TestUpgradeAndRollbackResolveNoOpenIncident(t *testing.T) {
 	t.Parallel()
-	binary := buildManager(t, "0e26efe")
+	binary := buildManager(t, secondRelease)
 	env := framework.New(t)
 	pager := createPager(env)
 	released := env.StartProcessWith(launch.Options{Name: "released", Binary: binary})
@@ -58,11 +58,11 @@ func TestUpgradeAndRollbackResolveNoOpenIncident(t *testing.T) {
 	}
 }
 
-// After a repeat has replaced an acknowledged incident, the last release must leave the new one open while the item is
+// After a repeat has replaced an acknowledged incident, the second release must leave the new one open while the item is
 // overdue, and resolve it when the item is completed.
 func TestRollbackKeepsAndThenResolvesAReplacementIncident(t *testing.T) {
 	t.Parallel()
-	binary := buildManager(t, "0e26efe")
+	binary := buildManager(t, secondRelease)
 	env := framework.New(t)
 	pager := createPager(env)
 	current := env.StartProcessWith(launch.Options{Name: "current"})

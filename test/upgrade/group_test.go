@@ -70,10 +70,10 @@ func awaitGroupedRequest(env *framework.Env, hook *deliverytest.Endpoint, provid
 }
 
 // The current dispatcher crashes with three groups: one is waiting, one has its request in flight, and one was accepted
-// but only two members have recorded that. The last release must send every member that is not Sent, and no other.
+// but only two members have recorded that. The second release must send every member that is not Sent, and no other.
 func TestRollbackInTheMiddleOfAGroupLosesNothing(t *testing.T) {
 	t.Parallel()
-	binary := buildManager(t, "0e26efe")
+	binary := buildManager(t, secondRelease)
 	env := framework.New(t)
 	hooks := map[string]*deliverytest.Endpoint{
 		"waiting":  createGroupingProvider(env, "waiting", 10*time.Minute),
@@ -117,10 +117,10 @@ func TestRollbackInTheMiddleOfAGroupLosesNothing(t *testing.T) {
 	}
 }
 
-// The last release creates outboxes without an entry. They must not wait for a group that they cannot join.
-func TestOutboxesOfTheLastReleaseAreSentIndividually(t *testing.T) {
+// The second release creates outboxes without an entry. They must not wait for a group that they cannot join.
+func TestOutboxesOfTheSecondReleaseAreSentIndividually(t *testing.T) {
 	t.Parallel()
-	binary := buildManager(t, "0e26efe")
+	binary := buildManager(t, secondRelease)
 	env := framework.New(t)
 	hook := createGroupingProvider(env, "chat", 10*time.Minute, wrappers.Suspended, wrappers.LeaseDuration(time.Minute))
 	released := env.StartProcessWith(launch.Options{Name: "released", Binary: binary})

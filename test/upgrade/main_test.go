@@ -10,11 +10,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// firstRelease predates reminders, shared providers, schedules and sources.
-const firstRelease = "fcd4b56"
+const (
+	// firstRelease predates reminders, shared providers, schedules and sources.
+	firstRelease = "fcd4b56"
+	// secondRelease predates history, grouping, digests, deletion resolves and restores.
+	secondRelease = "0e26efe"
+	// thirdRelease is the latest release.
+	thirdRelease = "3b38408"
+)
 
 // releases are the commits that the takeover and mixed-version tests run against.
-var releases = []string{firstRelease, "0e26efe"}
+var releases = []string{firstRelease, secondRelease}
 
 // namespace is the namespace of the recorded objects. It is fixed because the stored payloads contain it.
 const namespace = "released"

@@ -58,7 +58,7 @@ func awaitScheduleConditions(env *framework.Env, kind, reason string) []v1alpha1
 
 func TestExtendedSchedulesStallOnTheReleasedManager(t *testing.T) {
 	t.Parallel()
-	binary := buildManager(t, "0e26efe")
+	binary := buildManager(t, secondRelease)
 	env := framework.New(t)
 	// With this reminder, a manager that accepts a schedule creates an item immediately.
 	createSchedules(env, map[string]v1alpha1.WorkItemScheduleSpec{
@@ -90,7 +90,7 @@ func TestExtendedSchedulesStallOnTheReleasedManager(t *testing.T) {
 // A rollback must count as an outage, not as a suspension: the latest due time gets its item, and the others are reported.
 func TestExtendedSchedulesCatchUpAfterARollback(t *testing.T) {
 	t.Parallel()
-	binary := buildManager(t, "0e26efe")
+	binary := buildManager(t, secondRelease)
 	env := framework.New(t)
 	first := time.Now().UTC().Add(day / 2).Truncate(time.Minute)
 	daily, exclude := first.Format("4 15 * * "), []v1alpha1.ExcludedDate{v1alpha1.ExcludedDate(first.Add(day).Format(time.DateOnly))}

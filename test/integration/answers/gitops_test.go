@@ -11,11 +11,10 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/sets"
-	"k8s.io/client-go/util/csaupgrade"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/test/util/flux"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
@@ -37,8 +36,8 @@ spec:
 `, m.name, env.Namespace, m.title, m.due.UTC().Format(time.RFC3339))
 }
 
-// tools simulates deployment tools by sending the requests that they send. Each handles both the first deployment and
-// later ones.
+// tools deploys with Flux's library and with kubectl, and sends the requests of Helm. Each handles both the first
+// deployment and later ones.
 var tools = map[string]func(env *framework.Env, m manifest){
 	"flux":            deployWithFlux,
 	"argocd-client":   kubectlApply("--field-manager=argocd-controller"),
@@ -59,32 +58,9 @@ func kubectlApply(flags ...string) func(*framework.Env, manifest) {
 	}
 }
 
-// deployWithFlux deploys like Flux's kustomize-controller: it takes over the fields of every field manager whose name
-// starts with kubectl, and force-applies the manifest.
 func deployWithFlux(env *framework.Env, m manifest) {
 	env.T.Helper()
-	const manager = "kustomize-controller"
-	item := &v1alpha1.WorkItem{}
-	err := env.Client.Get(env.T.Context(), client.ObjectKey{Namespace: env.Namespace, Name: m.name}, item)
-	if client.IgnoreNotFound(err) != nil {
-		env.T.Fatal(err)
-	}
-	theirs := sets.New[string]()
-	for _, entry := range item.ManagedFields {
-		if strings.HasPrefix(entry.Manager, "kubectl") {
-			theirs.Insert(entry.Manager)
-		}
-	}
-	if len(theirs) > 0 {
-		patch, err := csaupgrade.UpgradeManagedFieldsPatch(item, theirs, manager)
-		if err == nil && patch != nil {
-			err = env.Client.Patch(env.T.Context(), item, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(manager))
-		}
-		if err != nil {
-			env.T.Fatal("taking over kubectl's fields:", err)
-		}
-	}
-	kubectlApply("--server-side", "--force-conflicts", "--field-manager="+manager)(env, m)
+	flux.Kustomization{Client: env.Client}.Sync(env.T, m.yaml(env))
 }
 
 // deployWithHelm deploys a custom resource like Helm 3: with a merge patch of the difference between the last release's

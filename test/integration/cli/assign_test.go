@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/test/util/flux"
 )
 
 func TestAssign(t *testing.T) {
@@ -34,6 +35,6 @@ func TestAssign(t *testing.T) {
 	}
 	const manifest = `{"apiVersion":"workitem.dev/v1alpha1","kind":"WorkItem","metadata":{"name":"git"},` +
 		`"spec":{"title":"Git","assignee":"ada"}}`
-	term.expect("echo '"+manifest+"' | kubectl apply --server-side --field-manager=kustomize-controller -f -", 0)
+	flux.Kustomization{Client: term.Client, TargetNamespace: term.Namespace}.Sync(t, manifest)
 	term.expect("kubectl workitem assign git --to bob", 0, "Warning: ", "kustomize-controller")
 }

@@ -62,10 +62,16 @@ func describePluginTables(t *testing.T) surface {
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "review"},
 		Spec:       v1alpha1.WorkItemScheduleSpec{Schedule: "@daily", Template: v1alpha1.WorkItemTemplate{Spec: v1alpha1.WorkItemTemplateSpec{Title: "Review"}}},
 	})
+	env.Create(&v1alpha1.WorkItemSource{
+		ObjectMeta: metav1.ObjectMeta{Name: "expiries"},
+		Spec: v1alpha1.WorkItemSourceSpec{
+			Resource: v1alpha1.SourceResource{Version: "v1", Resource: "configmaps"}, DueTimeExpression: "object.data.expires",
+		},
+	})
 	env.StartManager(framework.Run(options.WorkItem))
 	env.OutboxOf("renew", "hook")
-	commands := []string{"timeline renew"}
-	for _, list := range []string{"list", "outbox list", "schedule list"} {
+	commands := []string{"timeline renew", "source list", "source list -o wide"}
+	for _, list := range []string{"list", "outbox list", "provider list", "schedule list"} {
 		commands = append(commands, list, list+" -A", list+" -o wide")
 	}
 	s, cache := surface{}, t.TempDir()

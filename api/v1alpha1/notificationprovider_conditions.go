@@ -27,8 +27,8 @@ const (
 	ReasonTimeZoneUnknown = "TimeZoneUnknown"
 	// ReasonEndpointGone means that the endpoint responded with 410. Nothing is sent until the provider's configuration changes.
 	ReasonEndpointGone = "EndpointGone"
-	// ReasonRefusesAll means that the provider rejected several consecutive, different notifications with the same error. Other
-	// notifications wait until its configuration changes or it accepts one.
+	// ReasonRefusesAll means that the provider rejected several consecutive, different notifications with the same error, or that
+	// the sender's quota is used up. Other notifications wait until its configuration changes or it accepts one.
 	ReasonRefusesAll = "RefusesAll"
 	// ReasonTimesOut means that several consecutive requests got no response within spec.timeout. Other notifications wait as for
 	// ReasonRefusesAll.

@@ -16,6 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
@@ -38,7 +39,10 @@ func (r *Reconciler) reportOutcome(j *job, ob *v1alpha1.NotificationOutbox, res 
 	isCrossNamespaceFailure := j.provider.Namespace != ob.Namespace && res.Class != outcome.Accepted
 	concernsOwner := isCrossNamespaceFailure || outcome.IsPartial(res.Reason) || res.Reason == outcome.ReasonGroupRefused
 	isNew := !isRepeatedReason(ob.Status.History) || apiutil.IsFinished(&ob.Status)
-	if (concernsOwner && isNew) || res.Reason == outcome.ReasonRecipientRefused {
+	switch {
+	case res.Reason == outcome.ReasonQuotaExceeded: // The Event names no outbox, so that the probes form one series.
+		r.Events.Eventf(j.provider, nil, corev1.EventTypeWarning, res.Reason, actionDispatch, "%s", providerhealth.DescribeQuota(res))
+	case concernsOwner && isNew, res.Reason == outcome.ReasonRecipientRefused:
 		// An outbox in another namespace omits the receiver's response, and a bad address must be
 		// corrected in the provider's spec.
 		r.Events.Eventf(j.provider, ob, corev1.EventTypeWarning, res.Reason, actionDispatch, "%s", res.Message)

@@ -31,7 +31,7 @@ func wasRejected(a *v1alpha1.Attempt) bool {
 	}
 	switch a.Reason {
 	case outcome.ReasonRateLimited, outcome.ReasonUnavailable, outcome.ReasonRequestTimeout, outcome.ReasonTooEarly,
-		outcome.ReasonRecipientRefused:
+		outcome.ReasonQuotaExceeded, outcome.ReasonRecipientRefused:
 		return false
 	}
 	return true

@@ -31,6 +31,8 @@ const (
 	ReasonTooEarly = "TooEarly"
 	// ReasonRateLimited is 429.
 	ReasonRateLimited = "RateLimited"
+	// ReasonQuotaExceeded means that the sender has used up its quota at a mail server. It goes with FollowPause.
+	ReasonQuotaExceeded = "QuotaExceeded"
 	// ReasonUnavailable is 503. As with 408, a Retry-After makes it certain that the request was not processed.
 	ReasonUnavailable = "Unavailable"
 	// ReasonServerError is 500, 502, 504 and every other 5xx except 503. The request may have taken effect before the

@@ -17,6 +17,8 @@ func pauseMessage(class failureClass, res outcome.Result, provider *v1alpha1.Not
 	switch class {
 	case classMisconfigured, classGone:
 		return appendAdvice(res.Message, adviceFor(res), provider)
+	case classQuota:
+		return appendAdvice(DescribeQuota(res), "", provider)
 	case classRejected:
 		cause := "the receiver rejected several different notifications with the same error; last response: " + res.Message
 		return appendAdvice(cause, faultAdvice(v1alpha1.ReasonRefusesAll, provider), provider)
@@ -26,6 +28,16 @@ func pauseMessage(class failureClass, res outcome.Result, provider *v1alpha1.Not
 	case classNone, classRateLimited, classRetryAfter, classUnreachable:
 	}
 	return res.Message
+}
+
+// maxQuotaResponseBytes limits the response in DescribeQuota, so that the remedy also fits into an Event.
+const maxQuotaResponseBytes = 600
+
+// DescribeQuota returns the cause and the remedy for a result with the reason QuotaExceeded.
+func DescribeQuota(res outcome.Result) string {
+	return "the sender's quota is used up (" + apiutil.Truncate(res.Message, maxQuotaResponseBytes) +
+		"); delivery resumes automatically when the server accepts messages again. To avoid the delay, raise the quota, " +
+		"free up space if the sender's mailbox is full, or set spec.grouping to send fewer messages"
 }
 
 // adviceByReason has the remedy for each response that pauses a provider.

@@ -49,7 +49,7 @@ func FailureSignature(res outcome.Result, attempt int32) string {
 	switch {
 	case IsTimeout(res):
 		return res.Reason
-	case res.Class != outcome.Rejected || !res.HasResponse():
+	case res.Class != outcome.Rejected || !res.HasResponse() || res.Reason == outcome.ReasonQuotaExceeded:
 		return ""
 	case outcome.IsPartial(res.Reason):
 		return "" // The provider accepted the same message for other recipients.

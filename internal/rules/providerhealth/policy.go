@@ -21,6 +21,8 @@ const (
 	classMisconfigured
 	// classGone is a response that the endpoint was removed permanently, such as 410.
 	classGone
+	// classQuota is a response that the sender's quota is used up. No notification or tenant can be at fault for it.
+	classQuota
 	// classRejected is a permanent rejection of the notification, such as 400.
 	classRejected
 	// classTimeout is a request that was sent and got no response in time.
@@ -55,6 +57,10 @@ var policies = map[failureClass]policy{
 	classRejected:      {threshold: 3, firstPause: firstRejectionBackoff, reason: v1alpha1.ReasonRefusesAll},
 	classTimeout:       {threshold: 3, firstPause: FirstTimeoutBackoff, reason: v1alpha1.ReasonTimesOut},
 
+	// A quota has no pause reason of its own. During a rolling update, a replica that does not know the reason would
+	// keep marking the provider as Ready and resuming the retry deadlines.
+	classQuota: {threshold: 1, firstPause: time.Minute, reason: v1alpha1.ReasonRefusesAll},
+
 	// These count responses with Retry-After since the last accepted request. If that was not within
 	// acceptedWindow, the first response pauses the provider.
 	classRateLimited: {threshold: 1},
@@ -86,6 +92,8 @@ const (
 func classify(res outcome.Result) failureClass {
 	hasRetryAfter := res.Class == outcome.Rejected && res.Follow == outcome.FollowRetry && res.RetryAfter > 0
 	switch {
+	case res.Reason == outcome.ReasonQuotaExceeded:
+		return classQuota
 	case res.Follow == outcome.FollowPause:
 		return classMisconfigured
 	case res.Follow == outcome.FollowDisable:

@@ -130,7 +130,7 @@ func (s *State) observeResponse(o Observation) outcome.Follow {
 		if s.retryAfters >= policies[class].threshold || !o.Now.Before(s.availableUntil) {
 			s.pause(class, o)
 		}
-	case class == classMisconfigured || class == classGone: // There was no response, so no tenant is at fault.
+	case class == classQuota, class == classMisconfigured, class == classGone: // Without a signature, no tenant is at fault.
 		s.pause(class, o)
 	}
 	return res.Follow

@@ -155,6 +155,17 @@ const (
 	none, retry, pause       = outcome.FollowNone, outcome.FollowRetry, outcome.FollowPause
 )
 
+func TestQuotaPausesTheProvider(t *testing.T) {
+	t.Parallel()
+	quota := results(1, outcome.Result{Class: outcome.Rejected, Follow: pause, Reason: outcome.ReasonQuotaExceeded})
+	run(t, map[string]testCase{
+		"one response":                    {[]step{quota}, want{pause, paused, "RefusesAll", time.Minute}},
+		"one tenant of a shared provider": {[]step{share, quota}, want{pause, paused, "RefusesAll", time.Minute}},
+		"probe fails":                     {[]step{quota, wait(time.Minute), quota}, want{pause, paused, "RefusesAll", 2 * time.Minute}},
+		"probe to an assignee succeeds":   {[]step{quota, wait(time.Minute), responses(1, 200, ownRecipient)}, want{none, healthy, "", 0}},
+	})
+}
+
 func TestRejectionsPauseTheProvider(t *testing.T) {
 	t.Parallel()
 	run(t, map[string]testCase{

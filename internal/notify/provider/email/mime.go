@@ -25,6 +25,8 @@ import (
 type outgoingMessage struct {
 	text       []byte
 	recipients recipientList
+	// hasOwnRecipient is true if the message goes to an assignee instead of the default recipients.
+	hasOwnRecipient bool
 	// thread is the Message-ID of the first message in the thread, which may be this one.
 	thread string
 }
@@ -74,7 +76,7 @@ func (s *Sender) buildMessage(msg delivery.Message) (outgoingMessage, error) {
 	if _, err := m.WriteTo(&text); err != nil {
 		return outgoingMessage{}, fmt.Errorf("encoding the email: %w", err)
 	}
-	return outgoingMessage{text: text.Bytes(), recipients: newRecipientList(msg, to), thread: id}, nil
+	return outgoingMessage{text: text.Bytes(), recipients: newRecipientList(msg, to), hasOwnRecipient: msg.Recipient != "", thread: id}, nil
 }
 
 // escapeEncodedWords encodes an ASCII subject that a mail client would otherwise decode (RFC 2047).

@@ -83,8 +83,20 @@ func (l recipientList) summarize(class outcome.Class) outcome.Result {
 func classifyRecipientError(reply *textproto.Error) outcome.RecipientState {
 	// Some servers report their limit of recipients per message as permanent (RFC 5321 section 4.5.3.1.10).
 	isOverLimit := strings.HasPrefix(reply.Msg, "5.5.3 ") || strings.Contains(strings.ToLower(reply.Msg), "too many recipients")
-	if reply.Code < 500 || isOverLimit {
+	if reply.Code < 500 || isOverLimit || findLimit(reply, stepRcpt) == senderQuota {
 		return outcome.RecipientDeferred
 	}
 	return outcome.RecipientRejected
+}
+
+// rankRecipientError returns a lower number for a reply that should determine the result if the server accepts no
+// recipient. A failure that can end by itself takes precedence over a permanent one.
+func rankRecipientError(reply *textproto.Error) int {
+	switch found := findLimit(reply, stepRcpt); {
+	case found == senderQuota:
+		return 0
+	case found == fullMailbox && reply.Code >= 500:
+		return 499
+	}
+	return reply.Code
 }

@@ -7,7 +7,6 @@ import (
 	"context"
 	"errors"
 	"net/textproto"
-	"regexp"
 	"strconv"
 	"strings"
 
@@ -72,7 +71,7 @@ func (s *Sender) classifyUnsent(ctx context.Context, err error) outcome.Result {
 	text := s.redactor.Error(err)
 	reply, replied := errors.AsType[*textproto.Error](err)
 	switch {
-	case replied && at != stepTLS:
+	case replied && (at != stepTLS || findLimit(reply, at) != noLimit):
 		result := classifyCommandReply(reply, at)
 		result.Message = text
 		return result
@@ -94,9 +93,11 @@ func (s *Sender) classifyUnsent(ctx context.Context, err error) outcome.Result {
 
 // classifyCommandReply classifies a negative reply received before the terminating dot.
 func classifyCommandReply(reply *textproto.Error, at step) outcome.Result {
-	switch {
-	case reply.Code < 500:
-		return classifyTransientReply(reply)
+	switch found := findLimit(reply, at); {
+	case found == senderQuota || reply.Code < 500:
+		return classifyTemporaryFailure(found)
+	case found == fullMailbox:
+		return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused}
 	case reply.Code == 530 || reply.Code == 534 || reply.Code == 535 || reply.Code == 538: // RFC 4954 section 6.
 		at = stepAuth
 	case strings.HasPrefix(reply.Msg, "5.7.30 Basic auth"): // Exchange Online has disabled passwords.
@@ -107,29 +108,27 @@ func classifyCommandReply(reply *textproto.Error, at step) outcome.Result {
 
 // classifyDataReply classifies the reply to the terminating dot.
 func classifyDataReply(reply *textproto.Error) outcome.Result {
-	switch reply.Code / 100 {
-	case 2:
+	switch class, found := reply.Code/100, findLimit(reply, stepData); {
+	case class == 2:
 		return outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted}
-	case 4:
-		return classifyTransientReply(reply)
-	case 5:
-		if strings.Contains(reply.Msg, "SendAsDenied") { // Exchange checks the sender last.
-			return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonForbidden}
-		}
+	case class == 4, class == 5 && found == senderQuota:
+		return classifyTemporaryFailure(found)
+	case class == 5 && strings.Contains(reply.Msg, "SendAsDenied"): // Exchange checks the sender last.
+		return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonForbidden}
+	case class == 5:
 		return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused}
 	}
 	return outcome.NoResponse(outcome.ReasonUnclearAnswer, "")
 }
 
-// rateLimitPattern matches replies that indicate rate limiting. The reply code is not enough, because most replies
-// with the same codes have other causes.
-var rateLimitPattern = regexp.MustCompile(`(?i)\brate[- ]limit|\bthrottl|too quickly|too many (concurrent )?(connections|sessions|messages|e?mails)|(connections?|thread|sending|relay) limit`)
-
-// classifyTransientReply classifies a transient negative reply.
-func classifyTransientReply(reply *textproto.Error) outcome.Result {
-	reason := outcome.ReasonUnavailable
-	if rateLimitPattern.MatchString(reply.Msg) {
-		reason = outcome.ReasonRateLimited
+// classifyTemporaryFailure classifies a transient negative reply, or a quota with any code.
+func classifyTemporaryFailure(found limit) outcome.Result {
+	switch found {
+	case senderQuota:
+		return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonQuotaExceeded}
+	case rateLimit:
+		return outcome.NotSent(outcome.ReasonRateLimited, "")
+	case noLimit, fullMailbox:
 	}
-	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: reason}
+	return outcome.NotSent(outcome.ReasonUnavailable, "")
 }

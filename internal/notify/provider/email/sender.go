@@ -193,9 +193,12 @@ func (s *Sender) transmit(ctx, sendCtx context.Context, out outgoingMessage) out
 	defer func() { _ = conn.Close() }()
 	stopCloseOnCancel := context.AfterFunc(sendCtx, func() { _ = conn.Close() })
 	t, err := s.beginTransfer(sendCtx, conn, out)
-	switch {
-	case out.recipients.hasNothingToResend():
+	switch found := findLimitInError(err); {
+	case out.recipients.hasNothingToResend() && found != senderQuota:
 		return s.summarizeUnsent(out)
+	case found == fullMailbox && !out.hasOwnRecipient:
+		// No other recipient can replace the default ones, so wait for free space.
+		return outcome.NotSent(outcome.ReasonUnavailable, s.redactor.Error(err))
 	case err != nil:
 		return s.addLoginAdvice(s.classifyUnsent(sendCtx, err), t.mechanisms)
 	case !stopCloseOnCancel():

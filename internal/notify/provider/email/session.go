@@ -97,8 +97,7 @@ func (s *Sender) sendEnvelope(client *smtp.Client, recipients recipientList) err
 			return &stepError{stepRcpt, err}
 		}
 		to.State, to.Message = classifyRecipientError(reply), s.redactor.Text(formatReply(reply))
-		// Report the lowest code, so that a transient failure takes precedence over a permanent one.
-		if lowest == nil || reply.Code < lowest.Code {
+		if lowest == nil || rankRecipientError(reply) < rankRecipientError(lowest) {
 			lowest = reply
 		}
 	}

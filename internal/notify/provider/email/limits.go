@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package email
+
+import (
+	"errors"
+	"net/textproto"
+	"regexp"
+	"strings"
+)
+
+// limit is the kind of limit that a negative reply reports.
+type limit int
+
+const (
+	noLimit limit = iota
+	// rateLimit ends within minutes.
+	rateLimit
+	// senderQuota applies to every message of the sender, and can last for a day or longer.
+	senderQuota
+	// fullMailbox applies to one recipient.
+	fullMailbox
+)
+
+// Servers use the same codes for different limits, so these patterns match the result of normalizeReply.
+var (
+	// messageLimitPattern matches limits on the size of one message and on its number of recipients.
+	messageLimitPattern = regexp.MustCompile(`\bsize\b|too (large|big)|per (message|transaction)`)
+	// recipientPattern matches replies about what a recipient may receive.
+	recipientPattern = regexp.MustCompile(`\breceiv(e|es|ing)\b|storedrv\.deliver`)
+	mailboxPattern   = regexp.MustCompile(`^[45]\.2\.2 |(mailbox|inbox|disk|storage).{0,30}(full|quota|exceeded)|over ?quota|out of storage|exceeded storage`)
+
+	// knownQuotaPattern matches the replies of Gmail and Exchange Online, which also stops a sender whose own mailbox is
+	// full. Their remaining text varies.
+	knownQuotaPattern  = regexp.MustCompile(`^5\.4\.5 |^5\.2\.25\d |submission\S*quotaexceeded`)
+	senderQuotaPattern = regexp.MustCompile(strings.Join([]string{
+		`\b(send|sender|sending|submission|relay|outbound|outgoing)('s)?( \w+){0,3} quota`,
+		`\b(send|sender|sending|submission|relay|outbound|outgoing) ((messages?|e?mails?) )?limit`,
+		`quotaexceededexception|credits exceeded|unusual sending activity`,
+	}, "|"))
+	longPeriodPattern = regexp.MustCompile(`\b(hourly|daily|weekly|monthly|today)\b|(\bper |\ban? |\bthis |\blast |/ ?)(\d+ )?(hour|day|week|month)|\b24[- ]?h`)
+	limitWordPattern  = regexp.MustCompile(`limit|quota|exceed|\bmax|too many|\b\d+ (messages|e?mails|recipients)`)
+	policyPattern     = regexp.MustCompile(`^[45]\.7\.`)
+
+	rateLimitPattern = regexp.MustCompile(`\brate[- ]?limit|\b(submission|sending|message|mail) rate\b|\brate exceeded|\bthrottl|too (quickly|fast)|` +
+		`too much mail|too many (concurrent )?(connections|sessions|messages|e?mails)|(connections?|thread) limit|per (second|minute)`)
+
+	// noisePattern matches the status code that every further line repeats, and addresses, which can contain any word.
+	noisePattern = regexp.MustCompile(`\n[245]\.\d+\.\d+|\S+@\S+`)
+)
+
+// normalizeReply returns the text of a reply as one line in lower case.
+func normalizeReply(reply *textproto.Error) string {
+	return strings.Join(strings.Fields(noisePattern.ReplaceAllString(strings.ToLower(reply.Msg), " ")), " ") + " "
+}
+
+// findLimit returns the limit that a negative reply reports at a step.
+func findLimit(reply *textproto.Error, at step) limit {
+	text := normalizeReply(reply)
+	knowsRecipient := at == stepRcpt || at == stepData
+	isAboutSender := !messageLimitPattern.MatchString(text) && !recipientPattern.MatchString(text)
+	isAboutMailbox := knowsRecipient && mailboxPattern.MatchString(text)
+	mentionsQuota := strings.Contains(text, "quota")
+	isLongLimit := longPeriodPattern.MatchString(text) && limitWordPattern.MatchString(text)
+	// Without further words, a quota in reply to RCPT or with code 552 (storage exceeded) is the recipient's.
+	mayBeStorage := (at == stepRcpt || (at == stepData && reply.Code == 552)) && !policyPattern.MatchString(text)
+	isRate := rateLimitPattern.MatchString(text)
+	switch {
+	case knownQuotaPattern.MatchString(text), isAboutSender && senderQuotaPattern.MatchString(text):
+		return senderQuota
+	case isAboutMailbox:
+		return fullMailbox
+	case isAboutSender && (isLongLimit || (mentionsQuota && !mayBeStorage)):
+		return senderQuota
+	case isRate && reply.Code < 500:
+		return rateLimit
+	case isRate && isAboutSender: // A permanent code asks for more than a short delay.
+		return senderQuota
+	case mentionsQuota && isAboutSender:
+		return fullMailbox
+	}
+	return noLimit
+}
+
+// findLimitInError returns the limit that made a step fail.
+func findLimitInError(err error) limit {
+	failure, hasStep := errors.AsType[*stepError](err)
+	reply, replied := errors.AsType[*textproto.Error](err)
+	if !hasStep || !replied {
+		return noLimit
+	}
+	return findLimit(reply, failure.step)
+}

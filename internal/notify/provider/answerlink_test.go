@@ -31,7 +31,11 @@ func TestUserFacingPayloadsIncludeAnswerLink(t *testing.T) {
 	grant, url := longestLink()
 	keys := signedlink.Keys{{Secret: []byte(strings.Repeat("k", 32))}}
 	for kind, parts := range map[v1alpha1.ProviderType][]string{
-		v1alpha1.ProviderSlack:          {`"attachments":[{"fallback":"Take action: URL","actions":[{"type":"button","text":"Take action","url":"URL","style":"primary"}]}]`},
+		v1alpha1.ProviderSlack: {
+			`"attachments":[{"fallback":"Take action: URL","actions":[{"type":"button","text":"Take action","url":"URL","style":"primary"}]}]`,
+			// The channel shows only the blocks of a broadcast reply.
+			`{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"link","text":"Take action","url":"URL"}]}]}`,
+		},
 		v1alpha1.ProviderMicrosoftTeams: {`{"type":"ActionSet","actions":[{"type":"Action.OpenUrl","title":"Take action","url":"URL"}]}`},
 		v1alpha1.ProviderPagerDuty:      {`"client_url":"URL"`},
 		v1alpha1.ProviderEmail:          {`\nTake action:\nURL\n`, `<a href=\"URL\" style=`},

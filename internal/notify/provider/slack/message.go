@@ -97,6 +97,10 @@ func encodeNotice(n message.Notice) string {
 	// Slack treats these three as control characters even when markup is disabled.
 	escaped := strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;").Replace(n.Headline)
 	out := payload{Text: escaped, Blocks: []part{block(renderSummary(n))}}
+	if n.AnswerURL != "" {
+		// The button is not enough, because the channel shows a broadcast reply without its attachments.
+		out.Blocks = append(out.Blocks, block(renderLinks([]message.Link{{Title: message.AnswerTitle, URL: n.AnswerURL}})))
+	}
 	if n.Description != "" {
 		out.Blocks = append(out.Blocks, block(section(text(n.Description))))
 	}

@@ -37,7 +37,17 @@ func (r *Report) WriteCalendar(w io.Writer) error {
 	for _, item := range r.listDatedItems() {
 		calendar.AddVEvent(r.newEvent(&item))
 	}
+	if len(calendar.Components) == 0 {
+		addUTCZone(calendar) // RFC 5545 requires a component, and calendars do not display this one.
+	}
 	return calendar.SerializeTo(w, ics.WithNewLineWindows)
+}
+
+func addUTCZone(calendar *ics.Calendar) {
+	standard := calendar.AddTimezone("UTC").AddStandard()
+	standard.SetProperty(ics.ComponentPropertyDtStart, "19700101T000000")
+	standard.SetProperty(ics.ComponentProperty(ics.PropertyTzoffsetfrom), "+0000")
+	standard.SetProperty(ics.ComponentProperty(ics.PropertyTzoffsetto), "+0000")
 }
 
 // CountEvents returns the number of events in the calendar.

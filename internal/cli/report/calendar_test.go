@@ -33,10 +33,8 @@ func parseCalendar(t *testing.T, r *report.Report) []ical.Event {
 	if err != nil {
 		t.Fatalf("%v:\n%s", err, text)
 	}
-	if len(calendar.Children) > 0 {
-		if err := ical.NewEncoder(io.Discard).Encode(calendar); err != nil { // The encoder checks for required properties.
-			t.Fatalf("%v:\n%s", err, text)
-		}
+	if err := ical.NewEncoder(io.Discard).Encode(calendar); err != nil { // The encoder checks for required components and properties.
+		t.Fatalf("%v:\n%s", err, text)
 	}
 	return calendar.Events()
 }
@@ -73,6 +71,15 @@ func TestCalendarHasOneEventPerDatedItem(t *testing.T) {
 	}
 	if diff := cmp.Diff(want, summarizeEvents(t, r, "DTSTART", "STATUS", "SUMMARY")); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+func TestCalendarWithoutEventsIsValid(t *testing.T) {
+	t.Parallel()
+	for _, r := range []*report.Report{newReport(t, ""), newReport(t, "", newStory("undated", ""))} {
+		if events := parseCalendar(t, r); len(events) > 0 {
+			t.Errorf("got the events %+v", events)
+		}
 	}
 }
 

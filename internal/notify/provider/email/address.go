@@ -11,6 +11,9 @@ import (
 	"golang.org/x/net/idna"
 )
 
+// maxDomainBytes is the limit of DNS. A longer domain could also exceed a line of a header.
+const maxDomainBytes = 253
+
 // parseAddress parses an address and converts its domain to ASCII, which every server accepts.
 func parseAddress(text string) (*mail.Address, error) {
 	address, err := parseLeniently(text)
@@ -22,6 +25,9 @@ func parseAddress(text string) (*mail.Address, error) {
 	if !isASCII(domain) {
 		if domain, err = idna.Lookup.ToASCII(domain); err != nil {
 			return nil, fmt.Errorf("%q has an invalid domain: %w", text, err)
+		}
+		if len(domain) > maxDomainBytes {
+			return nil, fmt.Errorf("%q has an invalid domain: its ASCII form is longer than %d characters", text, maxDomainBytes)
 		}
 	}
 	if !isASCII(local) {

@@ -6,6 +6,7 @@ package email_test
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -149,6 +150,25 @@ func TestMailpitParsesMessage(t *testing.T) {
 	} {
 		if len(headers[name]) != 1 || headers[name][0] != want {
 			t.Errorf("%s is %q, want %q", name, headers[name], want)
+		}
+	}
+}
+
+func TestMailpitShowsLongSubjects(t *testing.T) {
+	t.Parallel()
+	socket, api := startMailpit(t)
+	for i, subject := range longSubjects {
+		msg := overdueMessage()
+		msg.Key, msg.Body = fmt.Sprint(key, i), fmt.Appendf(nil, `{"subject":%q,"text":"x","html":"x"}`, subject)
+		cfg := configFor(t, providertest.Target{URL: "None://" + startBridge(t, socket)})
+		result := newSender(t, cfg).Send(t.Context(), msg)
+		_, id, isQueued := strings.Cut(result.Message, "queued as ")
+		if !isQueued {
+			t.Fatalf("got %+v", result)
+		}
+		var got struct{ Subject string }
+		if getJSON(t, api, "message/"+id, &got); got.Subject != subject {
+			t.Errorf("the subject is displayed as %.40q, want %.40q", got.Subject, subject)
 		}
 	}
 }

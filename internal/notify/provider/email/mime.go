@@ -58,7 +58,7 @@ func (s *Sender) buildMessage(msg delivery.Message) (outgoingMessage, error) {
 	m := gomail.NewMsg(gomail.WithNoDefaultUserAgent(), gomail.WithBoundary(hex.EncodeToString(digest[:16])))
 	m.FromMailAddress(s.from)
 	m.ToMailAddress(to...)
-	m.Subject(escapeEncodedWords(c.Subject))
+	m.Subject(encodeASCIISubject(c.Subject))
 	m.SetDateWithValue(cmp.Or(msg.FirstAttemptTime, msg.Time).UTC())
 	m.SetGenHeader(gomail.HeaderMessageID, id)
 	m.SetGenHeader("Auto-Submitted", "auto-generated")
@@ -79,10 +79,14 @@ func (s *Sender) buildMessage(msg delivery.Message) (outgoingMessage, error) {
 	return outgoingMessage{text: text.Bytes(), recipients: newRecipientList(msg, to), hasOwnRecipient: msg.Recipient != "", thread: id}, nil
 }
 
-// escapeEncodedWords encodes an ASCII subject that a mail client would otherwise decode (RFC 2047).
-// go-mail encodes every other subject that needs it.
-func escapeEncodedWords(subject string) string {
-	if !isASCII(subject) || !strings.Contains(subject, "=?") {
+// maxLineBytes is the limit for a line of a message (RFC 5322 section 2.1.1).
+const maxLineBytes = 998
+
+// encodeASCIISubject encodes an ASCII subject (RFC 2047) that a mail client would otherwise decode, or that may exceed
+// a line: go-mail folds only at spaces. go-mail encodes every other subject that needs it.
+func encodeASCIISubject(subject string) string {
+	isSafe := !strings.Contains(subject, "=?") && len("Subject: ")+len(subject) <= maxLineBytes
+	if !isASCII(subject) || isSafe {
 		return subject
 	}
 	const bytesPerWord = 36 // Keeps the first line, with the header name, within 76 characters.

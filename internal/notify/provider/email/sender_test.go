@@ -197,7 +197,7 @@ func TestAddresses(t *testing.T) {
 	if err != nil || from[0].Name != "Zoë, ops" {
 		t.Errorf("from %v, %v", from, err)
 	}
-	for _, bad := range []string{"", "ops", "ops@", "a@example.com, b@example.com", "a@example.com\r\nBcc: b@example.com", "zoë@example.com", "a@exa mple.com"} {
+	for _, bad := range []string{"", "ops", "ops@", "a@example.com, b@example.com", "a@example.com\r\nBcc: b@example.com", "zoë@example.com", "a@exa mple.com", "a@" + strings.Repeat("証.", 150) + "com"} {
 		cfg.To = []string{bad}
 		if _, err := email.New(cfg); err == nil {
 			t.Errorf("%q was accepted", bad)

@@ -97,6 +97,8 @@ func (r *Reconciler) reportWaiting(ctx context.Context, f outbox.Facts, d outbox
 		}
 		r.Events.Eventf(f.Provider, nil, corev1.EventTypeNormal, d.Reason, actionDispatch,
 			"Notifications are delayed by the rate limit of %d requests per %s; %s", limit.Requests, limit.Period.Duration, remedy)
+	case v1alpha1.ReasonSpecInvalid:
+		r.Events.Eventf(f.Provider, nil, corev1.EventTypeWarning, d.Reason, actionDispatch, "Notifications are blocked: %s", d.Message)
 	case v1alpha1.ReasonResolvingAfterDeletion:
 		logf.FromContext(ctx).Info("Activated dormant NotificationOutbox because its WorkItem was deleted", "incidentKey", f.ResolvedIncident)
 	case v1alpha1.ReasonWaitingForOrder:

@@ -18,7 +18,7 @@ import (
 const overwriteBackoff = 30 * time.Second
 
 // versionSkew holds the state that is needed to share provider statuses with replicas of older versions during a
-// rolling update. The newest version that needs it is 0e26efe. It can be removed when upgrades from 0e26efe are no
+// rolling update. The newest version that needs it is 3b38408. It can be removed when upgrades from 3b38408 are no
 // longer supported.
 type versionSkew struct {
 	mu sync.Mutex
@@ -44,7 +44,8 @@ func (s *versionSkew) remainingOverwriteBackoff(provider *v1alpha1.NotificationP
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	last, ok := s.writes[provider.UID]
-	isFromOlderVersion := isCorrectionDropped(provider) || isAddressRejectedByOlderVersion(provider, next)
+	isFromOlderVersion := isCorrectionDropped(provider) || isAddressRejectedByOlderVersion(provider, next) ||
+		isHostAcceptedByOlderVersion(provider, next)
 	if !ok || !isFromOlderVersion || !isEquivalentStatus(&last.status, &next) {
 		return 0
 	}
@@ -63,6 +64,13 @@ func isCorrectionDropped(provider *v1alpha1.NotificationProvider) bool {
 func isAddressRejectedByOlderVersion(provider *v1alpha1.NotificationProvider, next v1alpha1.NotificationProviderStatus) bool {
 	return provider.Spec.Type == v1alpha1.ProviderEmail &&
 		readyCondition(provider.Status).Reason == v1alpha1.ReasonSecretInvalid && readyCondition(next).Reason != v1alpha1.ReasonSecretInvalid
+}
+
+// isHostAcceptedByOlderVersion recognizes a status written by 3b38408, which does not check spec.email.host. This check
+// can be removed when upgrades from 3b38408 are no longer supported.
+func isHostAcceptedByOlderVersion(provider *v1alpha1.NotificationProvider, next v1alpha1.NotificationProviderStatus) bool {
+	return provider.Spec.Type == v1alpha1.ProviderEmail &&
+		readyCondition(provider.Status).Reason != v1alpha1.ReasonSpecInvalid && readyCondition(next).Reason == v1alpha1.ReasonSpecInvalid
 }
 
 // isEquivalentStatus compares the Ready condition (without its timestamp and message), the observed generation, the guarantee, the

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -61,22 +62,39 @@ func TestBacksOffWhenAnOlderVersionRejectsAnEmailAddress(t *testing.T) {
 	p := wrappers.MakeProvider("mail", "ops").Type(v1alpha1.ProviderEmail).Obj()
 	p.Spec.Email = &v1alpha1.EmailProvider{Host: "mail.test", From: "Work [prod] <w@x.test>", To: []v1alpha1.EmailAddress{"a@x.test"}}
 	r, api, clk, _ := newReconciler(t, p)
-	reconcileAndExpect := func(reason string) {
-		t.Helper()
-		key := client.ObjectKeyFromObject(p)
-		if _, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: key}); err != nil {
-			t.Fatal(err)
-		}
-		if err := api.Get(t.Context(), key, p); err != nil || p.Status.Conditions[0].Reason != reason {
-			t.Fatalf("got %+v, %v, want %s", p.Status, err, reason)
-		}
-	}
-	reconcileAndExpect(v1alpha1.ReasonReconciled)
+	expectReason(t, r, api, p, v1alpha1.ReasonReconciled)
 	p.Status.Conditions[0].Status, p.Status.Conditions[0].Reason = metav1.ConditionFalse, v1alpha1.ReasonSecretInvalid
 	if err := api.Status().Update(t.Context(), p); err != nil {
 		t.Fatal(err)
 	}
-	reconcileAndExpect(v1alpha1.ReasonSecretInvalid)
+	expectReason(t, r, api, p, v1alpha1.ReasonSecretInvalid)
 	clk.Step(time.Minute)
-	reconcileAndExpect(v1alpha1.ReasonReconciled)
+	expectReason(t, r, api, p, v1alpha1.ReasonReconciled)
+}
+
+func TestBacksOffWhenAnOlderVersionAcceptsAnInvalidMailHost(t *testing.T) {
+	t.Parallel()
+	p := wrappers.MakeProvider("mail", "ops").Type(v1alpha1.ProviderEmail).Obj()
+	p.Spec.Email = &v1alpha1.EmailProvider{Host: "mail:25", From: "w@x.test", To: []v1alpha1.EmailAddress{"a@x.test"}}
+	r, api, clk, _ := newReconciler(t, p)
+	expectReason(t, r, api, p, v1alpha1.ReasonSpecInvalid)
+	p.Status.Conditions[0].Status, p.Status.Conditions[0].Reason = metav1.ConditionTrue, v1alpha1.ReasonReconciled
+	if err := api.Status().Update(t.Context(), p); err != nil {
+		t.Fatal(err)
+	}
+	expectReason(t, r, api, p, v1alpha1.ReasonReconciled)
+	clk.Step(time.Minute)
+	expectReason(t, r, api, p, v1alpha1.ReasonSpecInvalid)
+}
+
+// expectReason reconciles a provider, reads it again and checks the reason of its Ready condition.
+func expectReason(t *testing.T, r reconcile.Reconciler, api client.Reader, p *v1alpha1.NotificationProvider, reason string) {
+	t.Helper()
+	key := client.ObjectKeyFromObject(p)
+	if _, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: key}); err != nil {
+		t.Fatal(err)
+	}
+	if err := api.Get(t.Context(), key, p); err != nil || p.Status.Conditions[0].Reason != reason {
+		t.Fatalf("got %+v, %v, want %s", p.Status, err, reason)
+	}
 }

@@ -86,3 +86,24 @@ func TestSettings_InvalidAddressNamesItsField(t *testing.T) {
 	env.ChangeProvider("mail", func(p *v1alpha1.NotificationProvider) { p.Spec.Email.To = p.Spec.Email.To[:1] })
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
 }
+
+// Admission cannot distinguish an IPv4 address with a port from an IPv6 address.
+func TestSettings_HostWithAPortIsReportedWithItsFix(t *testing.T) {
+	t.Parallel()
+	env, port := framework.New(t), startMailServer(t, mocks.NoTLS).Port()
+	createProvider(env, "mail", `type: Email, email: {host: "127.0.0.1:%d", tls: {mode: None}, from: w@x.test, to: [a@x.test]}`, port)
+	env.StartManager()
+	env.Item("renew", wrappers.Notify("mail"))
+	const fix = `set host to "127.0.0.1" and port to `
+	env.Eventually("the provider reports the fix", framework.Soon, func() error {
+		if c := readyOf(env, "mail"); c.Reason != "SpecInvalid" || !strings.Contains(c.Message, fix) {
+			return errUnexpected(c)
+		}
+		return nil
+	})
+	if event := env.EventuallyEvent(v1alpha1.KindNotificationProvider, "mail", "SpecInvalid"); !strings.Contains(event.Note, fix) {
+		t.Errorf("the Event is %q", event.Note)
+	}
+	env.ChangeProvider("mail", func(p *v1alpha1.NotificationProvider) { p.Spec.Email.Host, p.Spec.Email.Port = "127.0.0.1", port })
+	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
+}

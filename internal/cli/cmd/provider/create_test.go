@@ -129,6 +129,7 @@ func TestProviderCreate_RejectsWrongCredentialKind(t *testing.T) {
 		{"webhook chat", botToken, "the credential looks like a Slack token"},
 		{"webhook chat --url ftp://hooks.example.com", "", "the URL scheme must be http or https"},
 		{email + "ops@example.com", "", `invalid --host value "ops@example.com": use the SMTP server's host name`},
+		{email + "mail:smtp", "", "spec.email.host: must be only a host name or an IP address"},
 		{email + "mail.example.com --tls ssl", "", `invalid --tls value "ssl": must be StartTLS, Implicit or None`},
 		{"email chat --host mail.example.com --from ops --to b@example.com", "", "notification provider chat is invalid"},
 	} {
@@ -238,6 +239,17 @@ func TestProviderCreate_SetsTLSModeAndAssigneeDomains(t *testing.T) {
 			"--to b@x.test --assignee-domains x.test,y.test -o jsonpath={.spec.email.tls.mode}{.spec.email.assigneeDomains} --tls " + flag)
 		if want := mode + `["x.test","y.test"]`; code != cmdutil.ExitOK || out != want {
 			t.Errorf("--tls %s: got %d %q %q, want %q", flag, code, out, errOut, want)
+		}
+	}
+}
+
+func TestProviderCreate_SplitsTheHostAndPort(t *testing.T) {
+	t.Parallel()
+	for host, want := range map[string]string{"mail:25": "mail|25", "[fd00::25]:465": "fd00::25|465", "fd00::25": "fd00::25|"} {
+		out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}).Run("provider create email mail --from a@x.test --to b@x.test " +
+			"-o jsonpath={.spec.email.host}|{.spec.email.port} --host " + host)
+		if code != cmdutil.ExitOK || out != want {
+			t.Errorf("--host %s: got %d %q %q, want %q", host, code, out, errOut, want)
 		}
 	}
 }

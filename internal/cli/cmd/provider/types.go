@@ -4,6 +4,7 @@
 package provider
 
 import (
+	"net"
 	"strconv"
 	"strings"
 
@@ -142,7 +143,7 @@ var providerTypes = []providerType{
 			if mode := tlsModes[strings.ToLower(values["tls"])]; mode != "" {
 				email.TLS = &v1alpha1.EmailTLS{Mode: mode}
 			}
-			if host, text, hasPort := strings.Cut(email.Host, ":"); hasPort {
+			if host, text, err := net.SplitHostPort(email.Host); err == nil {
 				if port, err := strconv.ParseUint(text, 10, 16); err == nil {
 					email.Host, email.Port = host, int32(port)
 				}

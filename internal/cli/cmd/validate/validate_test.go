@@ -150,6 +150,10 @@ func TestValidate_ReportsSettingsThatTheAPIServerAccepts(t *testing.T) {
 			formatProvider("a", "type: Email, email: {host: a.example, from: 'Ops <a@a.example', to: [b@a.example], "+
 				"auth: {username: a, passwordFrom: {secretKeyRef: {name: a, key: a}}}}"), "", 1, "spec.email.from: ",
 		},
+		"host with a port": {
+			formatProvider("a", "type: Email, email: {host: '192.0.2.1:25', from: a@a.example, to: [b@a.example]}"), "", 1,
+			`set host to "192.0.2.1" and port to 25`,
+		},
 		"reminder":    {formatItem(due + "reminders: [{before: 1d}]"), "", 0, "spec.reminders[0]: the reminder has no provider"},
 		"no provider": {formatItem(due), "", 0, "warning: WorkItem a: spec.notify: no provider is notified"},
 		"strict":      {formatItem(due), "--strict", 1, "--strict does not allow warnings"},

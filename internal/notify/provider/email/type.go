@@ -69,6 +69,9 @@ func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKe
 	if spec == nil {
 		return nil, errors.New("spec.email is missing")
 	}
+	if err := checkHost(spec.Host); err != nil {
+		return nil, &delivery.FieldError{Field: "spec.email.host", Err: err}
+	}
 	cfg := Config{
 		Host: spec.Host, TLS: StartTLS, From: spec.From, Hello: spec.Hello,
 		Timeout: p.Spec.Timeout.Duration, ReplyTimeout: replyTimeout(p), Network: network,

@@ -4,6 +4,7 @@
 package email_test
 
 import (
+	"errors"
 	"net/textproto"
 	"slices"
 	"strings"
@@ -93,5 +94,36 @@ func TestDefaults(t *testing.T) {
 	p.Spec.Email = nil
 	if _, err := (email.Type{}).Open(p, nil, network); err == nil {
 		t.Error("Open accepted a provider without settings")
+	}
+}
+
+func TestInvalidHostIsReportedWithItsFix(t *testing.T) {
+	t.Parallel()
+	for host, fix := range map[string]string{
+		"mail": "", "Mail_1.example.com.": "", "192.0.2.1": "", "::1": "", "fd00::25": "", "::ffff:192.0.2.1": "",
+		"mail:25":                     `set host to "mail" and port to 25`,
+		"db:25":                       `set host to "db" and port to 25`,
+		"192.0.2.1:587":               `set host to "192.0.2.1" and port to 587`,
+		"[fd00::25]:25":               `set host to "fd00::25" and port to 25`,
+		"[fd00::25]":                  `set host to "fd00::25"`,
+		"smtps://ada:s3cret@mail:465": `set host to "mail" and port to 465`,
+		"ada@mail":                    `set host to "mail"`,
+		"mail/relay":                  `set host to "mail"`,
+		" mail ":                      `set host to "mail"`,
+		"mail relay":                  "such as smtp.example.com",
+		"mail..example.com":           "such as smtp.example.com",
+		"fd00:::25":                   "such as smtp.example.com",
+		strings.Repeat("a", 64):       "such as smtp.example.com",
+	} {
+		p := provider(t)
+		p.Spec.Email.Host, p.Spec.Email.Auth, p.Spec.Email.TLS = host, nil, nil
+		_, err := email.Type{}.Open(p, nil, network)
+		invalid, isInSpec := errors.AsType[*delivery.FieldError](err)
+		if fix == "" && err == nil {
+			continue
+		}
+		if fix == "" || !isInSpec || invalid.Field != "spec.email.host" || !strings.HasSuffix(err.Error(), fix) || strings.Contains(err.Error(), "s3cret") {
+			t.Errorf("%q: got %v, want %q", host, err, fix)
+		}
 	}
 }

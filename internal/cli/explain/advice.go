@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
@@ -17,8 +18,11 @@ const statusInternalServerError = 500
 func adviseProviderFix(p *v1alpha1.NotificationProvider, reason string) string {
 	switch reason {
 	case outcome.ReasonUnauthorized, outcome.ReasonForbidden:
+		if reason == outcome.ReasonUnauthorized && p.Spec.Email != nil && apiutil.IsGmail(p.Spec.Email.Host) {
+			return "Gmail requires an app password in spec.email.auth.passwordFrom, or its SMTP relay service."
+		}
 		if reason == outcome.ReasonUnauthorized && hasSMTPPassword(p) {
-			return "If the server has disabled password authentication, set spec.email.auth.oauth2. Otherwise check " + locateCredentials(p) + "."
+			return "Check " + locateCredentials(p) + ". The server may require an app password or, like Exchange Online, spec.email.auth.oauth2."
 		}
 		return "Fix the credential: " + locateCredentials(p) + "."
 	case outcome.ReasonEndpointNotFound, outcome.ReasonEndpointGone, outcome.ReasonRedirected:

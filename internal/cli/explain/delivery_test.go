@@ -31,6 +31,8 @@ func TestIncompleteDeliveriesAppearInExplanationAndTimeline(t *testing.T) {
 	}
 	relay := makeWebhookProvider().Type(v1alpha1.ProviderEmail).Obj()
 	relay.Spec.Email = &v1alpha1.EmailProvider{Auth: &v1alpha1.EmailAuth{Username: "work"}}
+	gmail := relay.DeepCopy()
+	gmail.Spec.Email.Host = "smtp.gmail.com"
 	for name, tc := range map[string]struct {
 		stage            *stage.Stage
 		why, do, history string
@@ -43,8 +45,9 @@ func TestIncompleteDeliveriesAppearInExplanationAndTimeline(t *testing.T) {
 			newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", stage.PartialResult(outcome.RecipientRejected), 0),
 			"Rejected: bob@x.test.", "spec.email.to", "only some recipients (PartiallyDelivered)",
 		},
-		"duplicate limit":   {ambiguous, "does not deduplicate", "mark it as sent", "DuplicateLimitReached"},
-		"password rejected": {newOverdueStage(relay).RunAttempt(replicaA, "hook", httpcall.FromStatus(401), 0), "Unauthorized", "spec.email.auth.oauth2", "Unauthorized"},
+		"duplicate limit":         {ambiguous, "does not deduplicate", "mark it as sent", "DuplicateLimitReached"},
+		"Gmail password rejected": {newOverdueStage(gmail).RunAttempt(replicaA, "hook", httpcall.FromStatus(401), 0), "Unauthorized", "app password", "Unauthorized"},
+		"password rejected":       {newOverdueStage(relay).RunAttempt(replicaA, "hook", httpcall.FromStatus(401), 0), "Unauthorized", "spec.email.auth.oauth2", "Unauthorized"},
 	} {
 		if got := getFinding(t, explain.Build(&tc.stage.Snapshot), firstNotification); !strings.Contains(got.Why, tc.why) || !strings.Contains(got.Do, tc.do) {
 			t.Errorf("%s: got %+v", name, got)

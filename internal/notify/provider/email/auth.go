@@ -12,6 +12,7 @@ import (
 
 	"github.com/wneessen/go-mail/smtp"
 
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
@@ -39,8 +40,13 @@ func (s *Sender) addLoginAdvice(result outcome.Result, mechanisms []string) outc
 		return result
 	}
 	advice := "; offered authentication mechanisms: " + cmp.Or(strings.Join(mechanisms, ", "), "none")
-	if s.tokens == nil && slices.Contains(mechanisms, xoauth2) {
-		advice += "; if the server has disabled password authentication, set spec.email.auth.oauth2, otherwise check spec.email.auth"
+	switch {
+	case apiutil.IsGmail(s.cfg.Host) || apiutil.IsGmail(result.Message):
+		advice += "; Gmail requires an app password in spec.email.auth.passwordFrom, or its SMTP relay service"
+		result.HasAdvice = true
+	case s.tokens == nil && slices.Contains(mechanisms, xoauth2):
+		advice += "; check spec.email.auth, which may need an app password; if the server has disabled passwords and supports " +
+			"the client credentials grant, as Exchange Online does, set spec.email.auth.oauth2"
 		result.HasAdvice = true
 	}
 	result.Message = s.redactor.Text(result.Message + advice)

@@ -153,3 +153,23 @@ func TestAuthenticationErrorsListTheOfferedMechanisms(t *testing.T) {
 		expectResult(t, tc.reply, got, pauseResult(outcome.ReasonUnauthorized), tc.want, "mechanisms: "+strings.ReplaceAll(tc.offered, " ", ", "))
 	}
 }
+
+// Gmail offers XOAUTH2, but issues no token for the client credentials grant.
+func TestGmailLoginFailureRecommendsAnAppPassword(t *testing.T) {
+	t.Parallel()
+	for _, reply := range []string{
+		"535-5.7.8 Username and Password not accepted.\r\n535 5.7.8 a1b2 - gsmtp",
+		"534 5.7.9 Application-specific password required. https://support.google.com/mail/?p=InvalidSecondFactor",
+	} {
+		server := startServer(t, email.StartTLS, func(s *channels.MailServer) {
+			s.Replies["EHLO"], s.Replies["AUTH"] = "250-mail.test\r\n250-STARTTLS\r\n250 AUTH LOGIN PLAIN XOAUTH2", reply
+		})
+		cfg := configFor(t, server.Target())
+		cfg.Username, cfg.Password = "operator", "s3cret"
+		got := newSender(t, cfg).Send(t.Context(), overdueMessage())
+		expectResult(t, reply, got, pauseResult(outcome.ReasonUnauthorized), "app password")
+		if !got.HasAdvice || strings.Contains(got.Message, "auth.oauth2") {
+			t.Errorf("the advice cannot work: %+v", got)
+		}
+	}
+}

@@ -122,7 +122,11 @@ func (s *Source) classifyError(err error) outcome.Result {
 		cause = strings.TrimSpace(fmt.Sprintf("HTTP %d %s %s", status, response.ErrorCode, response.ErrorDescription))
 		if httpcall.FromStatus(status).Follow != outcome.FollowRetry && response.ErrorCode != "temporarily_unavailable" {
 			result.Follow, result.Reason, result.HasAdvice = outcome.FollowPause, outcome.ReasonUnauthorized, true
-			cause += "; check clientID, the client secret, tokenURL and scopes"
+			advice := "; check clientID, the client secret, tokenURL and scopes"
+			if response.ErrorCode == "unsupported_grant_type" {
+				advice = "; the token endpoint does not support the client credentials grant, so use another credential, such as an app password"
+			}
+			cause += advice
 		}
 	}
 	result.Message = s.client.Redactor().Text("the OAuth2 token request failed (" + s.field + "): " + cause)

@@ -111,6 +111,7 @@ func TestFailedTokenRequestSendsNothing(t *testing.T) {
 	}{
 		{401, `{"error":"invalid_client","error_description":"` + clientSecret + ` is wrong"}`, outcome.ReasonUnauthorized, "invalid_client"},
 		{400, `{"error":"invalid_scope"}`, outcome.ReasonUnauthorized, "spec.webhook.oauth2"},
+		{400, `{"error":"unsupported_grant_type"}`, outcome.ReasonUnauthorized, "does not support the client credentials grant"},
 		{307, "", outcome.ReasonUnauthorized, "HTTP 307"},
 		{429, "", outcome.ReasonTokenUnavailable, "HTTP 429"},
 		{500, "", outcome.ReasonTokenUnavailable, "HTTP 500"},

@@ -9,22 +9,42 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 // panel is a panel of the dashboard.
 type panel struct {
 	Title       string   `json:"title"`
 	Description string   `json:"description"`
+	Type        string   `json:"type"`
 	Targets     []target `json:"targets"`
+	FieldConfig struct {
+		Defaults struct {
+			Thresholds struct {
+				Steps []threshold `json:"steps"`
+			} `json:"thresholds"`
+		} `json:"defaults"`
+	} `json:"fieldConfig"`
+}
+
+// threshold sets the color from a value upward. The first one has no value, and also applies if there is no data.
+type threshold struct {
+	Color string  `json:"color"`
+	Value float64 `json:"value"`
 }
 
 // target is one query of a panel.
 type target struct {
 	Expr         string `json:"expr"`
 	LegendFormat string `json:"legendFormat"`
+	IsInstant    bool   `json:"instant"`
+	IsRange      bool   `json:"range"`
 }
 
 type grafanaDashboard struct {
@@ -109,5 +129,88 @@ func (p *prometheus) checkDashboard() {
 				p.env.T.Errorf("panel %q has no data for %s (%v)", graph.Title, query.Expr, err)
 			}
 		}
+	}
+}
+
+// With a range query, a stat panel keeps showing the last value of a series that has ended.
+func TestDashboardStatsShowOnlyCurrentData(t *testing.T) {
+	t.Parallel()
+	for _, stat := range listStats(t, ".*") {
+		if query := stat.Targets[0]; len(stat.Targets) > 1 || !query.IsInstant || query.IsRange {
+			t.Errorf("panel %q needs one instant query", stat.Title)
+		}
+		if color := stat.FieldConfig.Defaults.Thresholds.Steps[0].Color; color != "red" {
+			t.Errorf("panel %q is %s without data", stat.Title, color)
+		}
+	}
+}
+
+func listStats(t *testing.T, namespace string) []panel {
+	t.Helper()
+	stats := slices.DeleteFunc(loadDashboard(t, namespace, "1m").Panels, func(p panel) bool { return p.Type != "stat" })
+	if len(stats) == 0 {
+		t.Fatal("the dashboard has no stat panel")
+	}
+	return stats
+}
+
+// awaitStatColor waits until every value of every stat panel has the wanted color.
+func (p *prometheus) awaitStatColor(want string) {
+	p.env.T.Helper()
+	for _, stat := range listStats(p.env.T, p.env.Namespace) {
+		p.env.Eventually(fmt.Sprintf("panel %q is %s", stat.Title, want), framework.Later, func() error {
+			samples, err := p.query(stat.Targets[0].Expr)
+			if err != nil {
+				return err
+			}
+			if len(samples) == 0 {
+				samples = []sample{{Value: [2]any{0, "-Inf"}}}
+			}
+			for _, s := range samples {
+				value, err := strconv.ParseFloat(fmt.Sprint(s.Value[1]), 64)
+				if err != nil {
+					return err
+				}
+				if got := stat.findColor(value); got != want {
+					return fmt.Errorf("%v is %s", s, got)
+				}
+			}
+			return nil
+		})
+	}
+}
+
+func (p panel) findColor(value float64) (color string) {
+	for i, step := range p.FieldConfig.Defaults.Thresholds.Steps {
+		if i == 0 || value >= step.Value {
+			color = step.Color
+		}
+	}
+	return color
+}
+
+// The planner has its own Deployment, and keeps running when the manager stops.
+func TestDashboardShowsAMissingManagerBesideThePlanner(t *testing.T) {
+	t.Parallel()
+	promtool := requireBinary(t, "promtool")
+	var checks []map[string]any
+	for _, stat := range listStats(t, ".*") {
+		want := []map[string]any{}
+		if stat.Title == "Replicas" {
+			for controller, replicas := range map[string]int{"schedule": 1, "workitem": 0, "dispatcher": 0} {
+				want = append(want, map[string]any{"labels": `{controller="` + controller + `"}`, "value": replicas})
+			}
+		}
+		checks = append(checks, map[string]any{"expr": stat.Targets[0].Expr, "eval_time": "2m", "exp_samples": want})
+	}
+	file := writeYAML(t, t.TempDir(), "tests.yaml", map[string]any{"tests": []map[string]any{{
+		"interval": "30s", "promql_expr_test": checks, "input_series": []map[string]string{
+			{"series": `workitem_controller_info{controller="schedule"}`, "values": "1x5"},
+			{"series": `workitem_controller_info{controller="workitem"}`, "values": "1 stale"},
+			{"series": `workitem_controller_info{controller="dispatcher"}`, "values": "1 stale"},
+		},
+	}}})
+	if out, err := exec.CommandContext(t.Context(), promtool, "test", "rules", file).CombinedOutput(); err != nil {
+		t.Errorf("promtool test rules: %v\n%s", err, out)
 	}
 }

@@ -26,6 +26,7 @@ func TestOutageFiresTheExpectedAlerts(t *testing.T) {
 	env := framework.New(t)
 	manager, flags, prometheus := startMonitoredManager(env, 60)
 	book := newRunbook(env)
+	prometheus.awaitStatColor("green")
 
 	var repaired atomic.Bool
 	env.Provider("ops", deliverytest.Sequence())
@@ -50,6 +51,7 @@ func TestOutageFiresTheExpectedAlerts(t *testing.T) {
 	manager.Kill()
 	env.Item("late", wrappers.DueIn(time.Second), wrappers.Notify("ops"))
 	prometheus.awaitAlerts("WorkItemOperatorAbsent dispatcher", "WorkItemOperatorAbsent workitem")
+	prometheus.awaitStatColor("red")
 	book.runCommands("WorkItemOperatorAbsent", "", "No resources found")
 	env.StartProcess(flags...)
 	prometheus.awaitAlerts()

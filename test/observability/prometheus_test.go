@@ -77,6 +77,8 @@ func startPrometheus(env *framework.Env, manager string, speedup time.Duration) 
 // sample is one result of a query.
 type sample struct {
 	Metric map[string]string `json:"metric"`
+	// Value holds the time and the value.
+	Value [2]any `json:"value"`
 }
 
 // query runs an instant query.

@@ -85,8 +85,10 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "sum(max by (namespace, priority, reason) (workitem_items_untold{namespace=~\"$namespace\", reason!~\"ProviderSuspended|QuietHours|Grouping\"})) or vector(0)",
-              "legendFormat": "items"
+              "expr": "sum(max by (namespace, priority, reason) (workitem_items_untold{namespace=~\"$namespace\", reason!~\"ProviderSuspended|QuietHours|Grouping\"})) or 0 * max(workitem_controller_info{controller=~\"workitem|dispatcher\"})",
+              "legendFormat": "items",
+              "instant": true,
+              "range": false
             }
           ],
           "fieldConfig": {
@@ -97,15 +99,20 @@ data:
                 "mode": "absolute",
                 "steps": [
                   {
-                    "color": "green",
+                    "color": "red",
                     "value": null
+                  },
+                  {
+                    "color": "green",
+                    "value": 0
                   },
                   {
                     "color": "red",
                     "value": 1
                   }
                 ]
-              }
+              },
+              "noValue": "no replica"
             },
             "overrides": []
           },
@@ -114,7 +121,7 @@ data:
             "graphMode": "none",
             "reduceOptions": {
               "calcs": [
-                "lastNotNull"
+                "last"
               ]
             },
             "textMode": "auto",
@@ -147,8 +154,10 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "max(workitem_notification_oldest_wait_seconds{namespace=~\"$namespace\", reason!~\"ProviderSuspended|QuietHours|Grouping\"}) or vector(0)",
-              "legendFormat": "age"
+              "expr": "max(workitem_notification_oldest_wait_seconds{namespace=~\"$namespace\", reason!~\"ProviderSuspended|QuietHours|Grouping\"}) or 0 * max(workitem_controller_info{controller=~\"workitem|dispatcher\"})",
+              "legendFormat": "age",
+              "instant": true,
+              "range": false
             }
           ],
           "fieldConfig": {
@@ -159,15 +168,20 @@ data:
                 "mode": "absolute",
                 "steps": [
                   {
-                    "color": "green",
+                    "color": "red",
                     "value": null
+                  },
+                  {
+                    "color": "green",
+                    "value": 0
                   },
                   {
                     "color": "red",
                     "value": 30
                   }
                 ]
-              }
+              },
+              "noValue": "no replica"
             },
             "overrides": []
           },
@@ -176,7 +190,7 @@ data:
             "graphMode": "none",
             "reduceOptions": {
               "calcs": [
-                "lastNotNull"
+                "last"
               ]
             },
             "textMode": "auto",
@@ -209,8 +223,10 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "sum(max by (namespace, provider, reason) (workitem_incidents_unresolved{namespace=~\"$namespace\", reason!=\"ProviderSuspended\"})) or vector(0)",
-              "legendFormat": "incidents"
+              "expr": "sum(max by (namespace, provider, reason) (workitem_incidents_unresolved{namespace=~\"$namespace\", reason!=\"ProviderSuspended\"})) or 0 * max(workitem_controller_info{controller=~\"workitem|dispatcher\"})",
+              "legendFormat": "incidents",
+              "instant": true,
+              "range": false
             }
           ],
           "fieldConfig": {
@@ -221,15 +237,20 @@ data:
                 "mode": "absolute",
                 "steps": [
                   {
-                    "color": "green",
+                    "color": "red",
                     "value": null
+                  },
+                  {
+                    "color": "green",
+                    "value": 0
                   },
                   {
                     "color": "red",
                     "value": 1
                   }
                 ]
-              }
+              },
+              "noValue": "no replica"
             },
             "overrides": []
           },
@@ -238,7 +259,7 @@ data:
             "graphMode": "none",
             "reduceOptions": {
               "calcs": [
-                "lastNotNull"
+                "last"
               ]
             },
             "textMode": "auto",
@@ -271,8 +292,10 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "count by (controller) (workitem_controller_info)",
-              "legendFormat": "{{controller}}"
+              "expr": "count by (controller) (workitem_controller_info) or 0 * absent(workitem_controller_info{controller=\"workitem\"}) or 0 * absent(workitem_controller_info{controller=\"dispatcher\"})",
+              "legendFormat": "{{controller}}",
+              "instant": true,
+              "range": false
             }
           ],
           "fieldConfig": {
@@ -291,7 +314,8 @@ data:
                     "value": 1
                   }
                 ]
-              }
+              },
+              "noValue": "no replica"
             },
             "overrides": []
           },
@@ -300,7 +324,7 @@ data:
             "graphMode": "none",
             "reduceOptions": {
               "calcs": [
-                "lastNotNull"
+                "last"
               ]
             },
             "textMode": "auto",
@@ -334,7 +358,9 @@ data:
                 "uid": "${datasource}"
               },
               "expr": "max by (name) (leader_election_master_status{name=~\"(.+[.])?workitem-operator[.]workitem[.]dev\"})",
-              "legendFormat": "{{name}}"
+              "legendFormat": "{{name}}",
+              "instant": true,
+              "range": false
             }
           ],
           "fieldConfig": {
@@ -366,7 +392,8 @@ data:
                     }
                   }
                 }
-              ]
+              ],
+              "noValue": "none"
             },
             "overrides": []
           },
@@ -375,7 +402,7 @@ data:
             "graphMode": "none",
             "reduceOptions": {
               "calcs": [
-                "lastNotNull"
+                "last"
               ]
             },
             "textMode": "auto",

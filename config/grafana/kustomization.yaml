@@ -12,6 +12,9 @@ configMapGenerator:
   - workitem-operator.json=dashboard.json
   options:
     disableNameSuffixHash: true
+    annotations:
+      # Flux's postBuild.substitute would replace Grafana's variables.
+      kustomize.toolkit.fluxcd.io/substitute: disabled
     labels:
       app.kubernetes.io/name: workitem-operator
       grafana_dashboard: "1"

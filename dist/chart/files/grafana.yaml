@@ -643,6 +643,8 @@ data:
     }
 kind: ConfigMap
 metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
   labels:
     app.kubernetes.io/name: workitem-operator
     grafana_dashboard: "1"

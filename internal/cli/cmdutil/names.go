@@ -105,11 +105,14 @@ func ParseSharedName(kind, arg string) (namespace, name string, shared bool) {
 }
 
 // ForEachName calls do once for each distinct name in args. It continues after a failure and aggregates the errors.
+// The name of a provider may have the form NAMESPACE/NAME.
 func ForEachName(kind string, args []string, do func(name string) error) error {
 	names := make([]string, 0, len(args))
 	for _, arg := range TrimKind(kind, args) {
 		name, err := ParseName(kind, arg)
-		if err != nil {
+		if _, _, isShared := ParseSharedName(kind, arg); isShared {
+			name = arg
+		} else if err != nil {
 			return err // A usage error: do nothing.
 		}
 		if !slices.Contains(names, name) {

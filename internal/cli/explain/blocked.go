@@ -42,7 +42,7 @@ func (e explainer) explainBlocked(f outbox.Facts, d outbox.Decision) Finding {
 	case v1alpha1.ReasonProviderSuspended:
 		finding.Next = "The notification is sent once the provider is resumed. Its retry deadline is paused until then."
 		finding.Do, finding.Command = "Check with the provider's owner, then resume the provider.",
-			e.kubectlCommand("patch "+providersResource+" "+name+` --type=merge -p '{"spec":{"suspend":false}}'`)
+			e.pluginCommand("provider resume "+name)
 	case v1alpha1.ReasonQuietHours:
 		finding.Next, finding.Do = "The notification is sent when quiet hours end, unless a later notification to "+name+
 			" supersedes it. Its retry deadline is paused until then.", "Nothing. To send it sooner, shorten the provider's spec.quiet."

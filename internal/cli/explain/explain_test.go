@@ -192,7 +192,7 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 		"the provider is suspended": {
 			stage:        newOverdueStage(makeWebhookProvider().Suspend().Obj()).Dispatch("hook"),
-			notification: firstNotification, want: explain.State(v1alpha1.ReasonProviderSuspended), at: -1, contains: `patch notificationproviders.workitem.dev hook --type=merge -p '{"spec":{"suspend":false}}'`,
+			notification: firstNotification, want: explain.State(v1alpha1.ReasonProviderSuspended), at: -1, contains: "provider resume hook",
 		},
 		"the provider has quiet hours": {
 			stage:        newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("08:00", "14:00")).Obj()).Dispatch("hook"),

@@ -36,6 +36,25 @@ func LastWrite(obj metav1.Object, path ...string) (write Write, ok bool) {
 	return write, ok
 }
 
+// ListOwners returns the field managers that own the field at path.
+func ListOwners(obj metav1.Object, path ...string) []string {
+	var owners []string
+	for _, m := range obj.GetManagedFields() {
+		if _, owned := findOwnedField(m.FieldsV1, path); owned {
+			owners = append(owners, m.Manager)
+		}
+	}
+	return owners
+}
+
+// IsManifestManager reports whether a field manager is that of kubectl apply, Helm, Flux or Argo CD.
+func IsManifestManager(manager string) bool {
+	return slices.Contains([]string{
+		"kubectl", "kubectl-client-side-apply", "helm", "helm-controller", "kustomize-controller", "argocd-controller",
+		"argocd-application-controller",
+	}, manager)
+}
+
 // LastSpecWriteTime returns the time of the last known write to an object's spec, but no earlier than its creation.
 func LastSpecWriteTime(obj metav1.Object) time.Time {
 	at := obj.GetCreationTimestamp().Time

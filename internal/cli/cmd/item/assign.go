@@ -5,7 +5,6 @@ package item
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -103,17 +102,11 @@ func (o *assignOptions) assign(item *v1alpha1.WorkItem) (resource.ChangeResult, 
 	return result, nil
 }
 
-// manifestManagers are the field managers of kubectl apply, Helm, Flux and Argo CD.
-var manifestManagers = []string{
-	"kubectl", "kubectl-client-side-apply", "helm", "helm-controller", "kustomize-controller", "argocd-controller",
-	"argocd-application-controller",
-}
-
 // describeAssigneeOwner returns a warning if a manifest, source or schedule defines an item's assignee, and "" otherwise.
 func describeAssigneeOwner(item *v1alpha1.WorkItem) string {
 	source, schedule := item.Labels[v1alpha1.LabelSource], item.Labels[v1alpha1.LabelSchedule]
 	switch write, _ := snapshot.LastWrite(item, "spec", "assignee"); {
-	case slices.Contains(manifestManagers, write.Manager):
+	case snapshot.IsManifestManager(write.Manager):
 		return "gets its assignee from a manifest (field manager " + write.Manager + "); update the manifest, or applying it " +
 			"reverts this change"
 	case source != "":

@@ -32,7 +32,7 @@ hook/overdue-1: ProviderSuspended
   Why:   The NotificationProvider hook is suspended.
   Next:  The notification is sent once the provider is resumed. Its retry deadline is paused until then.
   Do:    Check with the provider's owner, then resume the provider.
-         kubectl -n ops patch notificationproviders.workitem.dev hook --type=merge -p '{"spec":{"suspend":false}}'
+         kubectl workitem -n ops provider resume hook
 `,
 		"explain renew -o yaml": `answers:
 - command: kubectl workitem -n ops complete renew --due 2026-12-01T09:00:00Z
@@ -41,8 +41,7 @@ hook/overdue-1: ProviderSuspended
   state: Overdue
   why: 'The item is overdue for the first time: it was due at 2026-12-01T09:00:00Z,
     0s ago.'
-- command: kubectl -n ops patch notificationproviders.workitem.dev hook --type=merge
-    -p '{"spec":{"suspend":false}}'
+- command: kubectl workitem -n ops provider resume hook
   do: Check with the provider's owner, then resume the provider.
   next: The notification is sent once the provider is resumed. Its retry deadline
     is paused until then.

@@ -5,17 +5,13 @@ package schedule
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/klog/v2"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
@@ -54,24 +50,12 @@ func (p *reconciliation) cancelDigest(ctx context.Context, name string) error {
 
 // patchDigest changes a digest, unless it has changed since it was read: it may have gained a notification.
 func (p *reconciliation) patchDigest(ctx context.Context, name, action string, edit func(*v1alpha1.WorkItem)) (isPatched bool, err error) {
-	before := p.items[name]
-	if p.isBackingOff(before) {
-		return false, nil
-	}
-	after := before.DeepCopy()
+	after := p.items[name].DeepCopy()
 	edit(after)
-	switch err := p.client.Patch(ctx, after, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); {
-	case err == nil:
+	if isPatched, err = p.patchItem(ctx, after, action); isPatched {
 		logf.FromContext(ctx).Info("Finished digest", "workItem", klog.KObj(after), "state", after.Spec.State)
-		p.items[name] = after
-		return true, nil
-	case apierrors.IsNotFound(err), apierrors.IsConflict(err): // The change triggers another reconcile.
-	case kube.IsPermanentRejection(err):
-		p.recordRejection(before, action, err)
-	default:
-		return false, fmt.Errorf("patching WorkItem %s: %w", name, err)
 	}
-	return false, nil
+	return isPatched, err
 }
 
 // findDigestProblem returns the reason and message for what keeps the schedule's digests from being sent, if anything.

@@ -10,7 +10,8 @@
 //  2. Create the items. Their names are derived from the due time, so no duplicate is created if another replica got
 //     there first, or if this one crashed or lost the response. A digest gets its content from a snapshot of the
 //     items that it lists.
-//  3. Complete the digests that were sent, and cancel those that step 2 has replaced.
+//  3. Complete the digests that were sent, and cancel those that step 2 has replaced. Protect existing items from
+//     pruning by Argo CD.
 //  4. Delete finished items whose retention has expired, unless step 2 would recreate them.
 //  5. Record in the status which due times are done and which items were rejected; only the latter are retried. The
 //     write uses the resourceVersion that was read.

@@ -18,6 +18,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
@@ -132,6 +133,37 @@ func (p *reconciliation) resolveNameConflict(ctx context.Context, item *v1alpha1
 	p.recordRejection(item, "be created", fmt.Errorf("a WorkItem with this name already exists without the label %s=%s; delete it or add the label",
 		v1alpha1.LabelSchedule, recurrence.LabelValue(p.schedule.Name)))
 	return nil
+}
+
+// protectItems protects the items from pruning that were created by an earlier version, or labeled afterward.
+func (p *reconciliation) protectItems(ctx context.Context) error {
+	for _, item := range p.items {
+		if protected := apiutil.ProtectFromPruning(item); protected != item {
+			if _, err := p.patchItem(ctx, protected, "be annotated"); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// patchItem writes a modified copy of an item, unless the item has changed since it was read.
+func (p *reconciliation) patchItem(ctx context.Context, after *v1alpha1.WorkItem, action string) (isPatched bool, err error) {
+	before := p.items[after.Name]
+	if p.isBackingOff(before) {
+		return false, nil
+	}
+	switch err := p.client.Patch(ctx, after, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); {
+	case err == nil:
+		p.items[after.Name] = after
+		return true, nil
+	case apierrors.IsNotFound(err), apierrors.IsConflict(err): // The change triggers another reconcile.
+	case kube.IsPermanentRejection(err):
+		p.recordRejection(before, action, err)
+	default:
+		return false, fmt.Errorf("patching WorkItem %s: %w", after.Name, err)
+	}
+	return false, nil
 }
 
 // deleteExpired deletes finished items whose retention (spec.keepFinished) has expired.

@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // NewItem builds a new item for a task in a namespace. isTaken reports whether a name is already in use.
@@ -30,7 +31,7 @@ func (s *Source) NewItem(o *Object, t *Task, namespace string, isTaken func(name
 	item.Annotations[v1alpha1.AnnotationObject], item.Annotations[v1alpha1.AnnotationObjectDate] = o.Name, t.Date.String()
 	item.Spec.DueTime = &metav1.Time{Time: t.Due}
 	s.mergeFields(item, t, true)
-	return item
+	return apiutil.ProtectFromPruning(item)
 }
 
 // renderTemplate returns an item with the fields that the template and the expressions set.

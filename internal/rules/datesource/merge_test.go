@@ -54,8 +54,11 @@ func TestMovedItemEqualsANewOne(t *testing.T) {
 			t.Errorf("add %s to fullTemplate", field.Name)
 		}
 	}
-	empty, full := mustCompile(t, newSource("object.status.notAfter")), mustCompile(t, src)
-	for before, after := range map[*datesource.Source]*datesource.Source{empty: full, full: empty} {
+	// Both templates have a label, because an item keeps its protection from pruning after it has lost its last one.
+	bare, full := mustCompile(t, newSource("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) {
+		spec.Template.Metadata.Labels = map[string]v1alpha1.LabelValue{"tier": "prod"}
+	})), mustCompile(t, src)
+	for before, after := range map[*datesource.Source]*datesource.Source{bare: full, full: bare} {
 		got, want := reconcileItem(t, after, june, newItem(t, before, march)), newItem(t, after, june)
 		want.Name, want.Annotations[v1alpha1.AnnotationPreviousDate] = got.Name, march
 		if diff := cmp.Diff(want, got); diff != "" || got.Labels[v1alpha1.LabelSource] != src.Name {

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -65,7 +66,7 @@ func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, no
 		case lifecycle.IsActive(item) && !isEarlier:
 			to = withdrawItem(item)
 		}
-		if !equality.Semantic.DeepEqual(item, to) {
+		if to = apiutil.ProtectFromPruning(to); !equality.Semantic.DeepEqual(item, to) {
 			steps.Change = append(steps.Change, Change{From: item, To: to})
 		}
 	}

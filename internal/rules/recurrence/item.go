@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
@@ -33,6 +34,12 @@ func ItemName(schedule, each string, due time.Time) string {
 		name += "-" + each
 	}
 	return shortenName(name, maxNameLength-len("-"+nameTimeLayout)) + "-" + due.UTC().Format(nameTimeLayout)
+}
+
+// ParseDueTime returns the due time in a name that ItemName returned, or zero for any other name.
+func ParseDueTime(itemName string) time.Time {
+	due, _ := time.Parse(nameTimeLayout, itemName[strings.LastIndex(itemName, "-")+1:])
+	return due
 }
 
 // LabelValue returns the value of v1alpha1.LabelSchedule for a schedule's items: its name, shortened if necessary.
@@ -81,7 +88,7 @@ func NewItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time
 	if entry.Name != "" {
 		meta.Labels[v1alpha1.LabelEntry] = entry.Name
 	}
-	return &v1alpha1.WorkItem{
+	return apiutil.ProtectFromPruning(&v1alpha1.WorkItem{
 		ObjectMeta: meta,
 		Spec: v1alpha1.WorkItemSpec{
 			Title: from.Spec.Title, Description: from.Spec.Description, Links: from.Spec.Links,
@@ -89,7 +96,7 @@ func NewItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time
 			Assignee: cmp.Or(entry.Assignee, from.Spec.Assignee), Priority: from.Spec.Priority,
 			Notify: from.Spec.Notify, Reminders: from.Spec.Reminders, RepeatEvery: from.Spec.RepeatEvery, Escalations: from.Spec.Escalations,
 		},
-	}
+	})
 }
 
 // BelongsToSchedule reports whether an item belongs to a schedule: it has the schedule's label and a name that ItemName could

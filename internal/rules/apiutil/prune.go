@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package apiutil
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+const (
+	argoTrackingID     = "argocd.argoproj.io/tracking-id"
+	argoSyncOptions    = "argocd.argoproj.io/sync-options"
+	argoCompareOptions = "argocd.argoproj.io/compare-options"
+)
+
+// ProtectFromPruning returns a generated item with the annotations that keep Argo CD from deleting it and from reporting
+// its application as OutOfSync. It returns item itself if nothing is missing, and a copy otherwise.
+//
+// Argo CD takes an object that has an application's label and no owner for one that was removed from Git. An owner
+// reference is no remedy, because the item must outlive its schedule or source.
+func ProtectFromPruning(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
+	if !canBeTracked(item) {
+		return item
+	}
+	protected := item.DeepCopy()
+	addOption(protected, argoSyncOptions, "Prune=false")
+	addOption(protected, argoSyncOptions, "Delete=false")
+	addOption(protected, argoCompareOptions, "IgnoreExtraneous")
+	if maps.Equal(item.Annotations, protected.Annotations) {
+		return item
+	}
+	return protected
+}
+
+// canBeTracked reports whether Argo CD may count an item as part of an application. Its tracking label is configurable,
+// so that can be any label except the operator's.
+func canBeTracked(item *v1alpha1.WorkItem) bool {
+	for key := range item.Labels {
+		if !strings.HasPrefix(key, v1alpha1.GroupName+"/") {
+			return true
+		}
+	}
+	return item.Annotations[argoTrackingID] != ""
+}
+
+// addOption appends an option to a comma-separated annotation, unless the user has chosen a value, as in Prune=confirm.
+func addOption(item *v1alpha1.WorkItem, annotation, option string) {
+	parseName := func(text string) string {
+		name, _, _ := strings.Cut(strings.TrimSpace(text), "=")
+		return name
+	}
+	options := strings.FieldsFunc(item.Annotations[annotation], func(r rune) bool { return r == ',' })
+	if !slices.ContainsFunc(options, func(other string) bool { return parseName(other) == parseName(option) }) {
+		metav1.SetMetaDataAnnotation(&item.ObjectMeta, annotation, strings.Join(append(options, option), ","))
+	}
+}

@@ -159,6 +159,12 @@ linters:
             - "!${base-path}/test/**"
           deny:
             - {pkg: github.com/workitem-operator/workitem-operator/test, desc: "not for production code"}
+        gitops:
+          list-mode: lax
+          files: [$all, "!$test", "!${base-path}/test/**"]
+          deny:
+            - {pkg: github.com/fluxcd, desc: "for tests only"}
+            - {pkg: github.com/yuin/gopher-lua, desc: "for tests only"}
         # What only a person's tool needs stays out of the manager.
         plugin:
           list-mode: lax

@@ -24,10 +24,12 @@ import (
 // unobserved is the health of an object whose spec has not been reconciled yet.
 const unobserved = "InProgress LatestGenerationNotObserved"
 
-// computeHealth returns an object's kstatus status, followed by the reason if there is one.
-func computeHealth(env *framework.Env, kind, name string) string {
+// checkHealth checks one version of an object with kstatus, Flux and Argo CD. want is the kstatus status, followed by
+// the reason if there is one.
+func checkHealth(env *framework.Env, kind, name, want string) {
 	env.T.Helper()
-	result, err := status.Compute(getUnstructured(env, kind, name))
+	obj := getUnstructured(env, kind, name)
+	result, err := status.Compute(obj)
 	if err != nil {
 		env.T.Fatalf("kstatus cannot read %s %s: %v", kind, name, err)
 	}
@@ -35,7 +37,11 @@ func computeHealth(env *framework.Env, kind, name string) string {
 	for _, c := range result.Conditions {
 		summary += " " + c.Reason
 	}
-	return summary
+	if summary != want {
+		env.T.Errorf("the health of %s is %s, want %s", name, summary, want)
+	}
+	checkFluxHealth(env, obj, want)
+	checkArgoHealth(env.T, obj, want)
 }
 
 // scenario sets up a state and returns the name of the object to check.
@@ -50,9 +56,7 @@ func runHealthCases(t *testing.T, kind string, states map[string]scenario) {
 			env := framework.New(t)
 			object := reach(env)
 			want, _, _ := strings.Cut(name, ": ")
-			if got := computeHealth(env, kind, object); got != want {
-				t.Errorf("the health is %s, want %s", got, want)
-			}
+			checkHealth(env, kind, object, want)
 		})
 	}
 }
@@ -256,10 +260,14 @@ func TestHealth_OfANotificationProvider(t *testing.T) {
 			env.ChangeProvider("ops", wrappers.Suspended)
 			return "ops"
 		},
-		"Current: ready":                                       reconciledProvider(v1alpha1.ReasonReconciled),
-		"Current: suspended":                                   reconciledProvider(v1alpha1.ReasonSuspended, wrappers.Suspended),
-		"Current: rate limited":                                providerAfterResponse(429, v1alpha1.ReasonReconciled),
-		"Failed Unauthorized: credentials rejected":            providerAfterResponse(401, "Unauthorized"),
+		"Current: ready":                            reconciledProvider(v1alpha1.ReasonReconciled),
+		"Current: suspended":                        reconciledProvider(v1alpha1.ReasonSuspended, wrappers.Suspended),
+		"Current: rate limited":                     providerAfterResponse(429, v1alpha1.ReasonReconciled),
+		"Failed Unauthorized: credentials rejected": providerAfterResponse(401, "Unauthorized"),
+		"Failed EndpointNotFound: wrong address":    providerAfterResponse(404, "EndpointNotFound"),
+		"Failed ExpressionInvalid: invalid body": reconciledProvider(v1alpha1.ReasonExpressionInvalid, func(p *v1alpha1.NotificationProvider) {
+			p.Spec.Webhook.Format, p.Spec.Webhook.Body = v1alpha1.FormatExpression, "1 +"
+		}),
 		"Failed EndpointGone: endpoint removed":                providerAfterResponse(410, v1alpha1.ReasonEndpointGone),
 		"InProgress SecretNotFound: its Secret does not exist": reconciledProvider(v1alpha1.ReasonSecretNotFound, wrappers.SignedWith("hook", "whsec")),
 		"Failed SecretInvalid: invalid signing key": func(env *framework.Env) string {

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package health tests against a real API server how generic tools interpret the operator's objects: kstatus, which Flux
-// and others use for health checks, kubectl wait, and Event consumers.
+// Package health tests against a real API server how generic tools interpret the operator's objects: kstatus, Flux,
+// Argo CD, kubectl wait, and Event consumers.
 package health
 
 import (

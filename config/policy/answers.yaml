@@ -63,8 +63,7 @@ spec:
 # because a restored backup contains the names of other users.
 #
 # The answer page sets by to "link:" followed by the provider that sent the link. It can only acknowledge, complete and
-# snooze items; it cannot cancel or reopen them. Like the operator in records.yaml, it is identified by a cluster-wide
-# permission that only an installation grants.
+# snooze items; it cannot cancel or reopen them. It is identified like the operator in leases.yaml.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -86,8 +85,8 @@ spec:
   variables:
   - name: page
     expression: >-
-      request.userInfo.username.matches('^system:serviceaccount:workitem-system:[^:]*-answers[^:]*$') ||
-      (request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-answers[^:]*$') &&
+      request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-answers[^:]*$') &&
+      (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:') ||
       authorizer.group('workitem.dev').resource('workitems').check('patch').allowed())
   - name: completed
     expression: object.spec.?completion != oldObject.spec.?completion

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Restricts how users with the patch permission can change an outbox. A decision must include a reason and the user's
-# own name. The operator only removes decisions. Only Kubernetes controllers can change owner references and finalizers.
+# own name. The operator only removes decisions. Only the garbage collector can change owner references and finalizers.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -34,10 +34,10 @@ spec:
       (variables.decision != oldObject.metadata.?annotations[?'workitem.dev/decision'].orValue('') ||
       variables.reason != oldObject.metadata.?annotations[?'workitem.dev/decision-reason'].orValue('') ||
       variables.by != oldObject.metadata.?annotations[?'workitem.dev/decision-by'].orValue(''))
-  - name: controller
+  - name: collector
     expression: >-
-      request.userInfo.username == 'system:kube-controller-manager' ||
-      request.userInfo.username.startsWith('system:serviceaccount:kube-system:')
+      request.userInfo.username in
+      ['system:kube-controller-manager', 'system:serviceaccount:kube-system:generic-garbage-collector']
   validations:
   - expression: "!variables.decides || variables.reason.trim() != ''"
     message: "a decision requires a reason; also set the annotation workitem.dev/decision-reason"
@@ -46,7 +46,7 @@ spec:
     messageExpression: >-
       "the annotation workitem.dev/decision-by must be your own user name, " + request.userInfo.username
   - expression: >-
-      variables.controller ||
+      variables.collector ||
       (object.metadata.?ownerReferences.orValue([]) == oldObject.metadata.?ownerReferences.orValue([]) &&
       object.metadata.?finalizers.orValue([]) == oldObject.metadata.?finalizers.orValue([]) &&
       object.metadata.?labels[?'workitem.dev/workitem-uid'].orValue('') ==

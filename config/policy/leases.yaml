@@ -5,8 +5,13 @@
 # advance. A Lease must belong to the operator both before and after a write. Otherwise the operator could take over
 # another component's Lease by adding an owner reference.
 #
-# kustomize does not rewrite names inside expressions. The policy therefore applies to every ServiceAccount in
-# workitem-system, and to ServiceAccounts in other namespaces whose name contains workitem-operator.
+# The operator chooses the label and the owner reference itself, so a claim must also be named like an outbox. This keeps it
+# from creating the Lease of a node or of another controller before its owner does.
+#
+# kustomize does not rewrite names inside expressions, so is-operator matches ServiceAccounts whose name contains
+# workitem-operator. Outside workitem-system, the account also needs a cluster-wide permission that every installation grants
+# (config/rbac/callers): a namespace administrator can create an account with such a name, but cannot grant that permission.
+# The chart replaces the expression with its exact account names.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -29,8 +34,9 @@ spec:
   matchConditions:
   - name: is-operator
     expression: >-
-      request.userInfo.username.startsWith('system:serviceaccount:workitem-system:') ||
-      request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator[^:]*$')
+      request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator[^:]*$') &&
+      (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:') ||
+      authorizer.group('authentication.k8s.io').resource('tokenreviews').check('create').allowed())
   variables:
   - name: election
     expression: >-
@@ -39,6 +45,7 @@ spec:
       object.metadata.name.endsWith('.workitem-operator.workitem.dev'))
   - name: claim
     expression: >-
+      object.metadata.name.matches('-(overdue|escalated|reminder|repeated|acknowledged|cleared)-[-0-9]+-[0-9a-f]{8}$') &&
       object.metadata.?labels[?'workitem.dev/claim'].orValue('') == 'outbox' &&
       object.metadata.?ownerReferences.orValue([]).exists(owner,
       owner.apiVersion == 'workitem.dev/v1alpha1' && owner.kind == 'NotificationOutbox' &&
@@ -51,12 +58,10 @@ spec:
       owner.apiVersion == 'workitem.dev/v1alpha1' && owner.kind == 'NotificationOutbox' &&
       owner.name == oldObject.metadata.name))
   validations:
-  - expression: "!(request.namespace in ['kube-system', 'kube-node-lease'])"
-    message: the WorkItem operator must not write Leases in kube-system or kube-node-lease
   - expression: variables.election || variables.claim
     message: >-
       the WorkItem operator can only write its leader election Lease, and Leases that have the label workitem.dev/claim=outbox
-      and are owned by the NotificationOutbox with the same name
+      and the name of the NotificationOutbox that owns them
   - expression: variables.election || variables.claimBefore
     message: the WorkItem operator must not take over a Lease that is not a claim on a NotificationOutbox
 ---

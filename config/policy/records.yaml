@@ -4,9 +4,7 @@
 # Allows only the operator to write a status or create an outbox. Delivery depends on these records, so a write by
 # another client could duplicate or lose a notification.
 #
-# Outside workitem-system, the operator is identified by its name, as in leases.yaml, and by a cluster-wide permission
-# that every installation grants (config/rbac/callers). A namespace administrator can create a ServiceAccount with a
-# matching name, but cannot grant that permission.
+# The operator is identified as in leases.yaml.
 #
 # The exception is a restore from a backup. It needs the verb restore at cluster scope (config/rbac/users/restorer.yaml),
 # which no Role can grant. The wildcard of cluster-admin includes that verb, so only the first status may be written.
@@ -43,9 +41,9 @@ spec:
   matchConditions:
   - name: is-not-operator
     expression: >-
-      !request.userInfo.username.startsWith('system:serviceaccount:workitem-system:') &&
       !(request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator[^:]*$') &&
-      authorizer.group('authentication.k8s.io').resource('tokenreviews').check('create').allowed())
+      (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:') ||
+      authorizer.group('authentication.k8s.io').resource('tokenreviews').check('create').allowed()))
   variables:
   - name: isRestorer
     expression: >-

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package chart tests the Helm chart with the Helm binary: it must render the same objects as kustomize, and a release
-// must survive install, upgrade, rollback and uninstall on a real API server without data loss. `make test-chart` runs
-// it.
+// must survive install, upgrade, rollback and uninstall on a real API server without data loss. Neither kind of
+// installation may affect other ServiceAccounts. `make test-chart` runs it.
 package chart
 
 import (
@@ -18,10 +18,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/go-logr/logr"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
-	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/yaml"
 
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -37,13 +35,7 @@ const (
 var write = flag.Bool("write", false, "write the golden file and the table in docs/operations/helm.md instead of comparing them")
 
 func TestMain(m *testing.M) {
-	flag.Parse()
-	if !framework.IsFullRun() {
-		fmt.Println("skipped: make test-chart runs these tests") //nolint:forbidigo // TestMain has no testing.T to log to.
-		return
-	}
-	log.SetLogger(logr.Discard()) // Without a logger, controller-runtime prints a stack trace.
-	m.Run()
+	os.Exit(framework.MainSlow(m, "make test-chart")) //nolint:forbidigo // TestMain is the main of the test binary.
 }
 
 // findTool returns the path of a binary that make test-chart builds and passes in an environment variable.
@@ -84,6 +76,27 @@ func render(t *testing.T, values ...string) string {
 		t.Fatal(err)
 	}
 	return out
+}
+
+// buildOverlay builds a kustomization, in which CONFIG stands for the config directory.
+func buildOverlay(t *testing.T, kustomization string) string {
+	t.Helper()
+	dir := t.TempDir()
+	config, err := filepath.Abs(root + "/config")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if config, err = filepath.Rel(dir, config); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(dir, "kustomization.yaml"), []byte(strings.ReplaceAll(kustomization, "CONFIG", config)), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	built, err := run(t, findTool(t, "KUSTOMIZE"), "build", dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return built
 }
 
 // parseObjects decodes manifests into a map keyed by kind, namespace and name.

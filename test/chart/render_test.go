@@ -7,7 +7,6 @@ import (
 	"bufio"
 	"maps"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -26,8 +25,9 @@ func TestChartPassesLint(t *testing.T) {
 	}
 }
 
-// TestChartMatchesKustomize compares every object for each installation variant in config/. Two differences are
-// expected: Helm creates the namespace, and the CRDs are annotated so that Helm keeps them on uninstall.
+// TestChartMatchesKustomize compares every object for each installation variant in config/. Three differences are
+// expected: Helm creates the namespace, the CRDs are annotated so that Helm keeps them on uninstall, and the chart's
+// admission policies name its exact accounts.
 func TestChartMatchesKustomize(t *testing.T) {
 	for dirs, values := range map[string][]string{
 		"default":                    nil,
@@ -39,14 +39,11 @@ func TestChartMatchesKustomize(t *testing.T) {
 		t.Run(dirs, func(t *testing.T) {
 			want := map[string]*unstructured.Unstructured{}
 			for dir := range strings.FieldsSeq(dirs) {
-				from := root + "/config/" + dir
+				overlay := "resources: [CONFIG/" + dir + "]"
 				if dir == "answers" {
-					from = createActionPageOverlay(t)
+					overlay = actionPageOverlay
 				}
-				built, err := run(t, findTool(t, "KUSTOMIZE"), "build", from)
-				if err != nil {
-					t.Fatal(err)
-				}
+				built := buildOverlay(t, overlay)
 				maps.Copy(want, parseObjects(t, strings.ReplaceAll(built, "$(ANSWER_URL)", "https://workitems.example.com")))
 			}
 			delete(want, "Namespace /"+namespace)
@@ -66,6 +63,8 @@ func TestChartMatchesKustomize(t *testing.T) {
 					t.Errorf("the chart lacks %s", key)
 					continue
 				}
+				removeIdentities(want[key])
+				removeIdentities(got[key])
 				if diff := cmp.Diff(want[key].Object, got[key].Object); diff != "" {
 					t.Errorf("%s differs (-kustomize +chart):\n%s", key, diff)
 				}
@@ -94,32 +93,31 @@ func TestPrometheusCanSelectByLabels(t *testing.T) {
 	}
 }
 
-// createActionPageOverlay creates an overlay that enables the action page. The component reads the page's URL from a
-// ConfigMap and the chart from a value, so the overlay removes the environment variable.
-func createActionPageOverlay(t *testing.T) string {
-	t.Helper()
-	dir := t.TempDir()
-	config, err := filepath.Abs(root + "/config")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if config, err = filepath.Rel(dir, config); err != nil {
-		t.Fatal(err)
-	}
-	overlay := `apiVersion: kustomize.config.k8s.io/v1beta1
-kind: Kustomization
-resources: [` + config + `/default]
-components: [` + config + `/answers]
+// actionPageOverlay enables the action page. The component reads the page's URL from a ConfigMap and the chart from a
+// value, so the overlay removes the environment variable.
+const actionPageOverlay = `
+resources: [CONFIG/default]
+components: [CONFIG/answers]
 patches:
 - target: {kind: Deployment, name: workitem-operator}
   patch: |-
     - {op: test, path: /spec/template/spec/containers/0/env/0/name, value: ANSWER_URL}
     - {op: remove, path: /spec/template/spec/containers/0/env/0}
 `
-	if err := os.WriteFile(filepath.Join(dir, "kustomization.yaml"), []byte(overlay), 0o600); err != nil {
-		t.Fatal(err)
+
+// removeIdentities removes the parts of an admission policy that identify the operator's accounts and namespaces.
+// TestInstallationLeavesNeighborsAlone checks their effect.
+func removeIdentities(policy *unstructured.Unstructured) {
+	unstructured.RemoveNestedField(policy.Object, "spec", "matchConstraints", "namespaceSelector")
+	for _, field := range []string{"matchConditions", "variables"} {
+		value, _, _ := unstructured.NestedFieldNoCopy(policy.Object, "spec", field)
+		entries, _ := value.([]any)
+		for _, entry := range entries {
+			if named := entry.(map[string]any); slices.Contains([]any{"is-operator", "is-not-operator", "page"}, named["name"]) {
+				delete(named, "expression")
+			}
+		}
 	}
-	return dir
 }
 
 func TestNonDefaultValuesMatchGoldenFile(t *testing.T) {
@@ -153,6 +151,19 @@ func TestNamesFollowReleaseAndNamespace(t *testing.T) {
 	for key := range parseObjects(t, out) {
 		if strings.Contains(key, "/workitem-operator") {
 			t.Errorf("%s has the name of another release", key)
+		}
+	}
+}
+
+func TestNamesMayContainTheDefaultNamespace(t *testing.T) {
+	const name, ns = "workitem-system", "workitem-system-eu"
+	out, err := helm(t, "template", name, chartDir, "--namespace", ns, "--set", "monitoring.enabled=true")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for key, obj := range parseObjects(t, out) {
+		if obj.GetNamespace() != "" && (obj.GetNamespace() != ns || !strings.HasPrefix(obj.GetName(), name+"-operator")) {
+			t.Errorf("got %s, want the namespace %s and the prefix %s-operator", key, ns, name)
 		}
 	}
 }

@@ -129,9 +129,9 @@ overdue:
   metrics: null
 `
 
-// TestRendersTheSameAsASubchart renders the chart as an aliased dependency, with all values that Helm passes to
-// subcharts.
-func TestRendersTheSameAsASubchart(t *testing.T) {
+// createParentChart returns a chart that has this chart as a dependency with the alias overdue.
+func createParentChart(t *testing.T) string {
+	t.Helper()
 	dir := t.TempDir()
 	if err := os.CopyFS(filepath.Join(dir, "charts", "workitem-operator"), os.DirFS(chartDir)); err != nil {
 		t.Fatal(err)
@@ -141,7 +141,13 @@ func TestRendersTheSameAsASubchart(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	out, err := helm(t, "template", release, dir, "--namespace", namespace)
+	return dir
+}
+
+// TestRendersTheSameAsASubchart renders the chart as an aliased dependency, with all values that Helm passes to
+// subcharts.
+func TestRendersTheSameAsASubchart(t *testing.T) {
+	out, err := helm(t, "template", release, createParentChart(t), "--namespace", namespace)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -81,9 +81,9 @@ spec:
     message: 'the answer page can only acknowledge, complete and snooze a WorkItem,
       and the by field must start with link:'
   variables:
-  - expression: request.userInfo.username.matches('^system:serviceaccount:workitem-system:[^:]*-answers[^:]*$')
-      || (request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-answers[^:]*$')
-      && authorizer.group('workitem.dev').resource('workitems').check('patch').allowed())
+  - expression: request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-answers[^:]*$')
+      && (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:')
+      || authorizer.group('workitem.dev').resource('workitems').check('patch').allowed())
     name: page
   - expression: object.spec.?completion != oldObject.spec.?completion
     name: completed
@@ -117,7 +117,7 @@ spec:
     message: the annotation workitem.dev/decision-by must be your own user name
     messageExpression: '"the annotation workitem.dev/decision-by must be your own
       user name, " + request.userInfo.username'
-  - expression: variables.controller || (object.metadata.?ownerReferences.orValue([])
+  - expression: variables.collector || (object.metadata.?ownerReferences.orValue([])
       == oldObject.metadata.?ownerReferences.orValue([]) && object.metadata.?finalizers.orValue([])
       == oldObject.metadata.?finalizers.orValue([]) && object.metadata.?labels[?'workitem.dev/workitem-uid'].orValue('')
       == oldObject.metadata.?labels[?'workitem.dev/workitem-uid'].orValue(''))
@@ -134,8 +134,8 @@ spec:
       || variables.reason != oldObject.metadata.?annotations[?'workitem.dev/decision-reason'].orValue('')
       || variables.by != oldObject.metadata.?annotations[?'workitem.dev/decision-by'].orValue(''))
     name: decides
-  - expression: request.userInfo.username == 'system:kube-controller-manager' || request.userInfo.username.startsWith('system:serviceaccount:kube-system:')
-    name: controller
+  - expression: request.userInfo.username in ['system:kube-controller-manager', 'system:serviceaccount:kube-system:generic-garbage-collector']
+    name: collector
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -176,8 +176,9 @@ metadata:
 spec:
   failurePolicy: Fail
   matchConditions:
-  - expression: request.userInfo.username.startsWith('system:serviceaccount:workitem-system:')
-      || request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator[^:]*$')
+  - expression: request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator[^:]*$')
+      && (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:')
+      || authorizer.group('authentication.k8s.io').resource('tokenreviews').check('create').allowed())
     name: is-operator
   matchConstraints:
     resourceRules:
@@ -191,12 +192,10 @@ spec:
       resources:
       - leases
   validations:
-  - expression: '!(request.namespace in [''kube-system'', ''kube-node-lease''])'
-    message: the WorkItem operator must not write Leases in kube-system or kube-node-lease
   - expression: variables.election || variables.claim
     message: the WorkItem operator can only write its leader election Lease, and Leases
-      that have the label workitem.dev/claim=outbox and are owned by the NotificationOutbox
-      with the same name
+      that have the label workitem.dev/claim=outbox and the name of the NotificationOutbox
+      that owns them
   - expression: variables.election || variables.claimBefore
     message: the WorkItem operator must not take over a Lease that is not a claim
       on a NotificationOutbox
@@ -204,8 +203,9 @@ spec:
   - expression: request.userInfo.username.startsWith('system:serviceaccount:' + request.namespace
       + ':') && (object.metadata.name == 'workitem-operator.workitem.dev' || object.metadata.name.endsWith('.workitem-operator.workitem.dev'))
     name: election
-  - expression: object.metadata.?labels[?'workitem.dev/claim'].orValue('') == 'outbox'
-      && object.metadata.?ownerReferences.orValue([]).exists(owner, owner.apiVersion
+  - expression: object.metadata.name.matches('-(overdue|escalated|reminder|repeated|acknowledged|cleared)-[-0-9]+-[0-9a-f]{8}$')
+      && object.metadata.?labels[?'workitem.dev/claim'].orValue('') == 'outbox' &&
+      object.metadata.?ownerReferences.orValue([]).exists(owner, owner.apiVersion
       == 'workitem.dev/v1alpha1' && owner.kind == 'NotificationOutbox' && owner.name
       == object.metadata.name)
     name: claim
@@ -224,9 +224,9 @@ metadata:
 spec:
   failurePolicy: Fail
   matchConditions:
-  - expression: '!request.userInfo.username.startsWith(''system:serviceaccount:workitem-system:'')
-      && !(request.userInfo.username.matches(''^system:serviceaccount:[^:]+:[^:]*workitem-operator[^:]*$'')
-      && authorizer.group(''authentication.k8s.io'').resource(''tokenreviews'').check(''create'').allowed())'
+  - expression: '!(request.userInfo.username.matches(''^system:serviceaccount:[^:]+:[^:]*workitem-operator[^:]*$'')
+      && (request.userInfo.username.startsWith(''system:serviceaccount:workitem-system:'')
+      || authorizer.group(''authentication.k8s.io'').resource(''tokenreviews'').check(''create'').allowed()))'
     name: is-not-operator
   matchConstraints:
     resourceRules:

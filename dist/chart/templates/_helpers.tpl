@@ -51,8 +51,7 @@ app.kubernetes.io/name label and the name of the leader election Lease do not ch
 {{- $root.Files.Get (index . 1)
   | replace "ame: workitem-operator-" (printf "ame: %s-" $fullname)
   | replace "\n  name: workitem-operator\n" (printf "\n  name: %q\n" $fullname)
-  | replace "namespace: workitem-system" (printf "namespace: %q" $root.Release.Namespace)
-  | replace "workitem-system" $root.Release.Namespace -}}
+  | replace "namespace: workitem-system" (printf "namespace: %q" $root.Release.Namespace) -}}
 {{- end -}}
 
 {{/*
@@ -116,6 +115,15 @@ memory limit.
 , {"suffix": "-answers", "component": "answers"}
 {{- end -}}
 ]
+{{- end -}}
+
+{{/* The watched namespaces as a JSON list of strings. */}}
+{{- define "workitem.watchNamespaces" -}}
+{{- $watched := list -}}
+{{- range .Values.watchNamespaces | default list -}}
+{{- $watched = include "workitem.text" . | append $watched -}}
+{{- end -}}
+{{- toJson $watched -}}
 {{- end -}}
 
 {{/* Reports whether the planner is deployed. It cannot be restricted to specific namespaces. */}}

@@ -1,10 +1,7 @@
 {{- $fullname := include "workitem.fullname" . }}
 {{- $measures := include "workitem.on" (list . "metrics") }}
 {{- $priority := .Values.priorityClass | default dict }}
-{{- $watched := list }}
-{{- range .Values.watchNamespaces | default list }}
-{{- $watched = include "workitem.text" . | append $watched }}
-{{- end }}
+{{- $watched := include "workitem.watchNamespaces" . | fromJsonArray }}
 {{- $digests := list }}
 {{- range (.Values.planner | default dict).digestNamespaces | default list }}
 {{- $digests = include "workitem.text" . | append $digests }}

@@ -1,3 +1,30 @@
 {{- if include "workitem.on" (list . "policies") }}
-{{ include "workitem.generated" (list . "files/policies.yaml") }}
+{{- /* The generated policies recognize the operator by a name pattern. The chart knows its exact accounts. */}}
+{{- $operator := list }}
+{{- $page := list }}
+{{- range include "workitem.parts" . | fromJsonArray }}
+{{- $user := printf "system:serviceaccount:%s:%s%s" $.Release.Namespace (include "workitem.fullname" $) .suffix }}
+{{- if eq .component "answers" }}
+{{- $page = append $page $user }}
+{{- else }}
+{{- $operator = append $operator $user }}
+{{- end }}
+{{- end }}
+{{- $isOperator := print "request.userInfo.username in " (toJson $operator) }}
+{{- $isPage := print "request.userInfo.username in " (toJson $page) }}
+{{- $identities := dict "is-operator" $isOperator "is-not-operator" (printf "!(%s)" $isOperator) "page" $isPage }}
+{{- $watched := include "workitem.watchNamespaces" . | fromJsonArray }}
+{{- range include "workitem.generated" (list . "files/policies.yaml") | splitList "\n---\n" }}
+{{- $object := fromYaml . }}
+{{- range concat ($object.spec.matchConditions | default list) ($object.spec.variables | default list) }}
+{{- $_ := get $identities .name | default .expression | set . "expression" }}
+{{- end }}
+{{- /* Another release may serve the other namespaces. The policy for Leases applies only to this release's accounts. */}}
+{{- if and $watched $object.spec.matchConstraints (not (hasSuffix "-leases" $object.metadata.name)) }}
+{{- $names := dict "key" "kubernetes.io/metadata.name" "operator" "In" "values" $watched }}
+{{- $_ := dict "matchExpressions" (list $names) | set $object.spec.matchConstraints "namespaceSelector" }}
+{{- end }}
+---
+{{ toYaml $object }}
+{{- end }}
 {{- end }}

@@ -13,6 +13,7 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -28,6 +29,8 @@ const (
 	operatorUser = "system:serviceaccount:" + system + ":workitem-operator"
 	collector    = "system:serviceaccount:kube-system:generic-garbage-collector"
 	masters      = "system:masters"
+	// claimSuffix ends the name of an outbox, and so of its claim.
+	claimSuffix = "-overdue-1-0a1b2c3d"
 )
 
 // attempt is a request by one user and its expected result.
@@ -128,20 +131,21 @@ func patchStatus(obj client.Object, change string) func(context.Context, client.
 func TestOperatorMayWriteOnlyItsOwnLeases(t *testing.T) {
 	env := newEnvWithPolicies(t)
 	operator := env.As(operatorUser, masters) // Any denial must come from admission, not RBAC.
-	scheduler, foreign := newLease("kube-system", "kube-scheduler"), newLease(env.Namespace, "foreign")
+	scheduler, foreign := newLease("kube-system", "kube-scheduler"), newLease(env.Namespace, "foreign"+claimSuffix)
 	for _, existing := range []*coordinationv1.Lease{scheduler, foreign} {
 		env.Create(existing)
 	}
+	env.Allow("workitem-operator-tools", rbacv1.PolicyRule{APIGroups: []string{"coordination.k8s.io"}, Resources: []string{"leases"}, Verbs: []string{"create"}})
 	takeOver := func(l *coordinationv1.Lease) func(context.Context, client.Client) error {
 		taken := newClaim(l.Namespace, l.Name)
 		taken.ResourceVersion = l.ResourceVersion
 		return func(ctx context.Context, c client.Client) error { return c.Update(ctx, taken) }
 	}
-	misnamed := newClaim(env.Namespace, "this")
-	misnamed.Name = "that"
-	unlabelled := newClaim(env.Namespace, "unlabelled")
+	misnamed := newClaim(env.Namespace, "this"+claimSuffix)
+	misnamed.Name = "that" + claimSuffix
+	unlabelled := newClaim(env.Namespace, "unlabelled"+claimSuffix)
 	unlabelled.Labels = nil
-	mine := newClaim(env.Namespace, "mine")
+	mine := newClaim(env.Namespace, "mine"+claimSuffix)
 	runAttempts(t, []attempt{
 		{"a claim", operator, create(mine), ""},
 		{"a renewal", operator, patch(mine, `{"spec":{"holderIdentity":"another replica"}}`), ""},
@@ -153,10 +157,43 @@ func TestOperatorMayWriteOnlyItsOwnLeases(t *testing.T) {
 		{"a claim under another name", operator, create(misnamed), "can only write its leader election Lease"},
 		{"a claim without the label", operator, create(unlabelled), "can only write its leader election Lease"},
 		{"a foreign Lease", operator, takeOver(foreign), "must not take over a Lease"},
-		{"a claim in kube-system", operator, create(newClaim("kube-system", "claim")), "in kube-system or kube-node-lease"},
-		{"the scheduler's Lease", operator, takeOver(scheduler), "in kube-system or kube-node-lease"},
+		{"a claim in kube-system", operator, create(newClaim("kube-system", "claim"+claimSuffix)), ""},
+		{"a claim with a component's name", operator, create(newClaim("kube-system", "kube-controller-manager")), "can only write its leader election Lease"},
+		{"a claim with a node's name", operator, create(newClaim("kube-node-lease", "pool-1-0a1b2c3d")), "can only write its leader election Lease"},
+		{"a claim with another controller's name", operator, create(newClaim(env.Namespace, "cert-manager-controller")), "can only write its leader election Lease"},
+		{"the scheduler's Lease", operator, takeOver(scheduler), "can only write its leader election Lease"},
+		{"a Lease by a tenant's account with a similar name", env.As("system:serviceaccount:" + env.Namespace + ":workitem-operator-tools"), create(newLease(env.Namespace, "tools")), ""},
 		{"the scheduler's Lease by the scheduler", env.As("system:kube-scheduler", masters), patch(scheduler, `{"spec":{"holderIdentity":"me"}}`), ""},
 	})
+}
+
+// TestOperatorMayClaimTheOutboxOfEveryTransition takes the transitions from the CRD, so that it fails if the policy lacks
+// a new one.
+func TestOperatorMayClaimTheOutboxOfEveryTransition(t *testing.T) {
+	env := newEnvWithPolicies(t)
+	var transitions []v1alpha1.Transition
+	for _, crd := range decodeAll[apiextensionsv1.CustomResourceDefinition](t, readInstallManifest(t), "CustomResourceDefinition") {
+		for _, value := range crd.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties["transition"].Enum {
+			transitions = append(transitions, v1alpha1.Transition(strings.Trim(string(value.Raw), `"`)))
+		}
+	}
+	if len(transitions) == 0 {
+		t.Fatal("the CRDs list no transitions")
+	}
+	operator := env.As(operatorUser)
+	for _, transition := range transitions {
+		for _, id := range []intent.Identity{
+			{WorkItemName: "a"},
+			{WorkItemName: "example.com", Level: 8},
+			{WorkItemName: strings.Repeat("a", 253), Detail: "12"},
+			{WorkItemName: "a", Detail: intent.ReminderDetail(time.Hour, time.Unix(-1, 0))},
+		} {
+			id.Transition, id.Occurrence = transition, 10
+			if err := operator.Create(t.Context(), newClaim("kube-system", id.Name()), client.DryRunAll); err != nil {
+				t.Error(err)
+			}
+		}
+	}
 }
 
 func TestOnlyOperatorMayWriteStatusAndCreateOutboxes(t *testing.T) {

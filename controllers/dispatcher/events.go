@@ -103,6 +103,12 @@ func (r *Reconciler) reportWaiting(ctx context.Context, f outbox.Facts, d outbox
 		logf.FromContext(ctx).Info("Activated dormant NotificationOutbox because its WorkItem was deleted", "incidentKey", f.ResolvedIncident)
 	case v1alpha1.ReasonWaitingForOrder:
 		r.Events.Eventf(f.Outbox, relatedObject(f.Item), corev1.EventTypeNormal, d.Reason, actionDispatch, "%s", d.Message)
+	case v1alpha1.ReasonClaimRefused:
+		r.Events.Eventf(f.Outbox, relatedObject(f.Item), corev1.EventTypeWarning, d.Reason, actionDispatch, "%s", d.Message)
+		if f.Item != nil {
+			r.Events.Eventf(f.Item, f.Outbox, corev1.EventTypeWarning, d.Reason, actionDispatch,
+				"Cannot notify %s: %s", f.Outbox.Spec.ProviderName, d.Message)
+		}
 	case v1alpha1.ReasonNotRequested:
 		r.Events.Eventf(f.Outbox, relatedObject(f.Item), corev1.EventTypeWarning, d.Reason, actionDispatch, "%s", d.Message)
 		if f.Item != nil {

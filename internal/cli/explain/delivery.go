@@ -35,6 +35,9 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 	if ob.Annotations[v1alpha1.AnnotationDecision] == "" && apiutil.IsFinished(&ob.Status) {
 		return e.explainFinished(ob)
 	}
+	if reason, message := readDeliveredCondition(ob); reason == v1alpha1.ReasonClaimRefused {
+		return e.explainDeniedClaim(ob, message) // Sending, superseding and applying a decision all need the claim.
+	}
 	if lease := e.Claim(ob); e.isCrossNamespace(ob.Spec.ProviderName) && (lease == nil || !isAttemptInFlight(ob)) {
 		return e.explainCrossNamespace(ob)
 	}

@@ -23,13 +23,6 @@ import (
 // explainReady returns the finding for a notification that is due for an attempt: either the attempt is in flight, or
 // something prevents the replicas from starting it.
 func (e explainer) explainReady(f outbox.Facts) Finding {
-	if reason, message := readDeliveredCondition(f.Outbox); reason == v1alpha1.ReasonClaimRefused {
-		return Finding{
-			State: State(reason), Why: formatSentence(message), Next: "The operator retries every 30s.",
-			Do:      "Fix the cause that the API server reports, such as an exceeded quota for Leases.",
-			Command: e.kubectlCommand("get resourcequota"),
-		}
-	}
 	lease := e.Claim(f.Outbox)
 	if lease != nil && isAttemptInFlight(f.Outbox) {
 		return e.explainInFlight(f, lease)

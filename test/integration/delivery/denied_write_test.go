@@ -111,7 +111,7 @@ func newProbeOutbox(env *framework.Env, item string) *v1alpha1.NotificationOutbo
 	return desiredOutbox(env, it, 1)
 }
 
-func TestDeniedClaimIsReportedAsACondition(t *testing.T) {
+func TestDeniedClaimIsReportedAsAConditionAndAWarning(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)
@@ -120,6 +120,11 @@ func TestDeniedClaimIsReportedAsACondition(t *testing.T) {
 	env.Item("report", wrappers.Notify("ops"))
 	ob := env.OutboxOf("report", "ops")
 	env.EventuallyOutbox(ob.Name, "the claim is denied", framework.Soon, framework.HasReason(v1alpha1.ReasonClaimRefused))
+	for kind, name := range map[string]string{v1alpha1.KindNotificationOutbox: ob.Name, v1alpha1.KindWorkItem: "report"} {
+		if ev := env.EventuallyEvent(kind, name, v1alpha1.ReasonClaimRefused); ev.Type != "Warning" || !strings.Contains(ev.Note, "denied the Lease") {
+			t.Errorf("the Event on the %s is %s: %s", kind, ev.Type, ev.Note)
+		}
+	}
 	env.Consistently("the retry is slow", framework.MinLease, func() error {
 		if n := denied.Hits(); n > 2 {
 			return errors.New("the claim is retried too often")

@@ -86,6 +86,10 @@ networkPolicy:
   enabled: true
   # API server ports to allow for egress. Include the ports of the `kubernetes` Service and of its endpoints.
   apiServerPorts: [443, 6443, 8443]
+  # Additional ingress rules for every NetworkPolicy, for example for a service mesh.
+  extraIngress: []
+  # Additional egress rules for every NetworkPolicy.
+  extraEgress: []
 podDisruptionBudget:
   # Create PodDisruptionBudgets that allow one eviction at a time.
   enabled: true

@@ -4,11 +4,17 @@
 package chart
 
 import (
+	"os"
+	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
 	networkingv1 "k8s.io/api/networking/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
 // The kustomize variants are covered by TestChartMatchesKustomize, which compares them with the chart.
@@ -19,14 +25,9 @@ func TestEveryNetworkPolicyAllowsTheAPIServerPorts(t *testing.T) {
 		"apiServerPorts={443,16443}": {443, 16443},
 	} {
 		t.Run(value, func(t *testing.T) {
-			rendered := parseObjects(t, render(t, "--set", "answers.enabled=true,answers.url=https://workitems.example.com", "--set", "networkPolicy."+value))
-			for _, name := range []string{"workitem-operator", "workitem-operator-planner", "workitem-operator-answers"} {
-				var policy networkingv1.NetworkPolicy
-				if err := runtime.DefaultUnstructuredConverter.FromUnstructured(rendered["NetworkPolicy "+namespace+"/"+name].Object, &policy); err != nil {
-					t.Fatal(err)
-				}
+			for name, policy := range renderNetworkPolicies(t, "--set", "networkPolicy."+value) {
 				var got []int32
-				for _, rule := range policy.Spec.Egress {
+				for _, rule := range policy.Egress {
 					for _, port := range rule.Ports {
 						got = append(got, port.Port.IntVal)
 					}
@@ -37,4 +38,46 @@ func TestEveryNetworkPolicyAllowsTheAPIServerPorts(t *testing.T) {
 			}
 		})
 	}
+}
+
+// TestServiceMeshValuesExtendEveryNetworkPolicy renders the values for Istio from the manual.
+func TestServiceMeshValuesExtendEveryNetworkPolicy(t *testing.T) {
+	page, err := os.ReadFile(root + "/docs/operations/helm.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, section, _ := strings.Cut(string(page), "### Istio\n")
+	_, block, _ := strings.Cut(section, "```yaml\n")
+	values, _, _ := strings.Cut(block, "```")
+	file := filepath.Join(t.TempDir(), "values.yaml")
+	if err := os.WriteFile(file, []byte(values), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	defaults := renderNetworkPolicies(t)
+	for name, got := range renderNetworkPolicies(t, "--values", file) {
+		want := defaults[name]
+		want.Ingress = append(want.Ingress, networkingv1.NetworkPolicyIngressRule{Ports: []networkingv1.NetworkPolicyPort{{Port: new(intstr.FromInt32(15008))}}})
+		want.Egress = append(want.Egress, networkingv1.NetworkPolicyEgressRule{
+			To:    []networkingv1.NetworkPolicyPeer{{NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{"kubernetes.io/metadata.name": "istio-system"}}}},
+			Ports: []networkingv1.NetworkPolicyPort{{Port: new(intstr.FromInt32(15012))}},
+		})
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Errorf("%s differs (-want +got):\n%s", name, diff)
+		}
+	}
+}
+
+// renderNetworkPolicies returns the NetworkPolicies of all three components by name.
+func renderNetworkPolicies(t *testing.T, values ...string) map[string]networkingv1.NetworkPolicySpec {
+	t.Helper()
+	rendered := parseObjects(t, render(t, append(values, "--set", "answers.enabled=true,answers.url=https://workitems.example.com")...))
+	specs := map[string]networkingv1.NetworkPolicySpec{}
+	for _, name := range []string{"workitem-operator", "workitem-operator-planner", "workitem-operator-answers"} {
+		var policy networkingv1.NetworkPolicy
+		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(rendered["NetworkPolicy "+namespace+"/"+name].Object, &policy); err != nil {
+			t.Fatal(err)
+		}
+		specs[name] = policy.Spec
+	}
+	return specs
 }

@@ -55,16 +55,20 @@ app.kubernetes.io/name label and the name of the leader election Lease do not ch
 {{- end -}}
 
 {{/*
-A generated NetworkPolicy with the ports of networkPolicy.apiServerPorts. An empty value keeps the default ports, because a rule
-without ports would allow all traffic.
+A generated NetworkPolicy with the API server ports and the extra rules. An empty apiServerPorts keeps the default ports, because
+a rule without ports would allow all traffic.
 */}}
 {{- define "workitem.networkPolicy" -}}
 {{- $default := "    - port: 443\n    - port: 6443\n    - port: 8443\n" -}}
+{{- $values := (index . 0).Values.networkPolicy | default dict -}}
 {{- $ports := "" -}}
-{{- range ((index . 0).Values.networkPolicy | default dict).apiServerPorts | default list -}}
+{{- range $values.apiServerPorts | default list -}}
 {{- $ports = printf "%s    - port: %d\n" $ports (int .) -}}
 {{- end -}}
-{{- include "workitem.generated" . | replace $default ($ports | default $default) -}}
+{{- $policy := include "workitem.generated" . | replace $default ($ports | default $default) | fromYaml -}}
+{{- $_ := $values.extraIngress | default list | concat $policy.spec.ingress | set $policy.spec "ingress" -}}
+{{- $_ := $values.extraEgress | default list | concat $policy.spec.egress | set $policy.spec "egress" -}}
+{{- toYaml $policy -}}
 {{- end -}}
 
 {{- define "workitem.image" -}}

@@ -308,8 +308,8 @@ cluster-kubeconfig: ## Print the path of the cluster's kubeconfig.
 ##@ Deployment
 
 .PHONY: deploy
-deploy: ## Deploy the operator to the cluster in the current kubectl context.
-	$(KUBECTL) apply --server-side -f dist/install.yaml
+deploy: ## Deploy the operator with the image IMG to the cluster in the current kubectl context.
+	sed 's|^\( *image: \).*|\1$(IMG)|' dist/install.yaml | $(KUBECTL) apply --server-side -f -
 
 .PHONY: undeploy
 undeploy: ## Remove the operator from the cluster. The CRDs and custom resources are kept.

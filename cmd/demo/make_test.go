@@ -16,29 +16,64 @@ import (
 
 // The go command can compile for minutes without output, so each target must print an estimate first.
 func TestSlowTargetsPrintDurationFirst(t *testing.T) {
-	t.Parallel()
-	root, err := controlplane.ModuleRoot()
-	if err != nil {
-		t.Fatal(err)
-	}
-	bin := t.TempDir()
-	// A stub go command that prints a marker and fails. It allows "go env", which the Makefile uses to get the version.
-	compiler := "#!/bin/sh\nif [ \"$1\" != env ]; then echo compiling >&2; exit 1; fi\n"
-	if err := os.WriteFile(filepath.Join(bin, "go"), []byte(compiler), 0o755); err != nil {
-		t.Fatal(err)
-	}
-	// Missing tools must not be downloaded.
-	if err := os.WriteFile(filepath.Join(bin, "micromamba"), []byte("#!/bin/sh\nexit 1\n"), 0o755); err != nil {
-		t.Fatal(err)
-	}
 	duration := regexp.MustCompile(`\b(seconds|minutes?)\b`)
 	for _, target := range []string{"test", "run", "demo", "image", "image-load"} {
-		cmd := exec.CommandContext(t.Context(), "make", "--no-print-directory", "-C", root, target)
-		cmd.Env = append(os.Environ(), "MAKEFLAGS=", "PATH="+bin+string(os.PathListSeparator)+os.Getenv("PATH"))
-		output, err := cmd.CombinedOutput()
-		first, _, compiled := strings.Cut(string(output), "compiling\n")
+		output, err := runMake(t, map[string]string{"kind": "echo kind"}, target)
+		first, _, compiled := strings.Cut(output, "compiling\n")
 		if err == nil || !compiled || !duration.MatchString(first) {
 			t.Errorf("make %s: output before compiling is %q, want a duration; full output:\n%s", target, first, output)
 		}
 	}
+}
+
+// The tests in this file do not run in parallel: a script cannot be executed while another goroutine's fork holds it open.
+func TestImageLoadChecksTheClusterBeforeBuilding(t *testing.T) {
+	for name, tc := range map[string]struct {
+		kind string
+		args []string
+		// want is part of the output. The stub go command prints "compiling".
+		want string
+	}{
+		"no loader":           {"", []string{"IMAGE_LOAD=not-installed load"}, "make image-push"},
+		"no cluster":          {"echo No kind clusters found. >&2", nil, "kind create cluster"},
+		"another cluster":     {"echo dev", nil, "KIND_CLUSTER_NAME"},
+		"no container engine": {"echo no engine >&2; exit 1", nil, "no engine"},
+		"a named cluster":     {"echo dev", []string{"KIND_CLUSTER_NAME=dev"}, "compiling"},
+		"a name flag":         {"echo dev", []string{"IMAGE_LOAD=kind load image-archive --name dev"}, "compiling"},
+		"another loader":      {"exit 1", []string{"IMAGE_LOAD=A=b true"}, "compiling"},
+	} {
+		output, err := runMake(t, map[string]string{"kind": tc.kind}, append(tc.args, "image-load")...)
+		if err == nil || !strings.Contains(output, tc.want) || (tc.want != "compiling" && strings.Contains(output, "compiling")) {
+			t.Errorf("%s: want %q, got %v:\n%s", name, tc.want, err, output)
+		}
+	}
+}
+
+func TestDeployUsesTheGivenImage(t *testing.T) {
+	const image = "registry.example.com:5000/team/manager:1"
+	output, err := runMake(t, map[string]string{"kubectl": "grep ' image: '"}, "--silent", "deploy", "IMG="+image)
+	if want := "image: " + image + "\n"; err != nil || strings.Count(output, want) != 2 || strings.Count(output, "image: ") != 2 {
+		t.Errorf("want the image of both Deployments to be %s, got %v:\n%s", image, err, output)
+	}
+}
+
+// runMake runs make with stub commands, given as shell scripts by name. Nothing is compiled or downloaded.
+func runMake(t *testing.T, stubs map[string]string, args ...string) (string, error) {
+	t.Helper()
+	root, err := controlplane.ModuleRoot()
+	if err != nil {
+		t.Fatal(err)
+	}
+	// The Makefile uses "go env" to get the version.
+	stubs["go"], stubs["micromamba"] = `if [ "$1" != env ]; then echo compiling >&2; exit 1; fi`, "exit 1"
+	bin := t.TempDir()
+	for name, script := range stubs {
+		if err := os.WriteFile(filepath.Join(bin, name), []byte("#!/bin/sh\n"+script+"\n"), 0o755); err != nil {
+			t.Fatal(err)
+		}
+	}
+	cmd := exec.CommandContext(t.Context(), "make", append([]string{"--no-print-directory", "-C", root}, args...)...)
+	cmd.Env = append(os.Environ(), "MAKEFLAGS=", "KIND_CLUSTER_NAME=", "PATH="+bin+string(os.PathListSeparator)+os.Getenv("PATH"))
+	output, err := cmd.CombinedOutput()
+	return string(output), err
 }

@@ -41,7 +41,9 @@ image: $(IMAGE_TOOLS) $(if $(filter false,$(SBOM)),,bin/syft) ## Build the amd64
 	@$(BUILD_ENV) hack/release/image.sh -name "$(IMG)" -sbom $(SBOM) $(IMAGE_FLAGS)
 
 .PHONY: image-load
-image-load: image ## Build the image and load it into a cluster with IMAGE_LOAD.
+image-load: ## Build the image for IMAGE_ARCH and load it into a cluster with IMAGE_LOAD.
+	@hack/release/check-loader.sh $(IMAGE_LOAD)
+	@$(MAKE) --no-print-directory image IMAGE_FLAGS="-platforms linux/$(IMAGE_ARCH) $(IMAGE_FLAGS)"
 	$(IMAGE_LOAD) bin/image/image-linux-$(IMAGE_ARCH).tar
 
 .PHONY: image-push

@@ -4987,7 +4987,7 @@ spec:
               dueTimeExpression:
                 description: |-
                   dueTimeExpression is a CEL expression that returns the date of an object, for example
-                  `object.status.notAfter`. It can use the variables object and namespace. The result is a
+                  `object.status.notAfter`. It can use the variables object, namespace, item and otherSources. The result is a
                   timestamp, a string such as 2027-03-01T09:00:00Z or 2027-03-01, or null. If the result is null
                   or a referenced field is missing, the object has no date.
                 maxLength: 4096

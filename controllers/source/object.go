@@ -63,8 +63,8 @@ func (r *Reconciler) reconcileObject(ctx context.Context, state *sourceState, re
 	} else if moved := state.objects[0].getObject("", name); moved != nil {
 		s.object = state.toRuleObject(moved) // spec.itemNamespace has changed, so the object must not count as deleted.
 	}
-	var err error
-	if shouldSync := object == nil || s.evaluateObject(); shouldSync {
+	err := s.loadItems(ctx)
+	if shouldSync := err == nil && (object == nil || s.evaluateObject()); shouldSync {
 		err = s.syncItems(ctx)
 	}
 	if errors.Is(err, errStaleCache) {
@@ -118,7 +118,7 @@ func (s *objectSync) evaluateObject() (shouldSync bool) {
 }
 
 func (s *objectSync) syncItems(ctx context.Context) error {
-	if err := s.loadItems(ctx); err != nil {
+	if err := s.loadManagedFields(ctx); err != nil {
 		return err
 	}
 	steps := s.state.rules.PlanSteps(s.object, s.task, s.items, s.clock.Now())
@@ -145,6 +145,7 @@ func (s *objectSync) syncItems(ctx context.Context) error {
 	return s.deleteItems(ctx, steps.Delete)
 }
 
+// loadItems reads the object's items from the cache, and passes them to its expressions.
 func (s *objectSync) loadItems(ctx context.Context) error {
 	items, err := s.listItems(ctx, s.state.source.Name+"/"+s.object.Name, client.InNamespace(s.namespace))
 	if err != nil {
@@ -152,10 +153,39 @@ func (s *objectSync) loadItems(ctx context.Context) error {
 	}
 	s.state.markCached(items)
 	s.items = slices.DeleteFunc(items, func(item *v1alpha1.WorkItem) bool { return item.DeletionTimestamp != nil })
-	for i, item := range s.items {
-		if s.versions.IsStale(item, s.clock.Now()) {
-			return errStaleCache
+	if slices.ContainsFunc(s.items, func(item *v1alpha1.WorkItem) bool { return s.versions.IsStale(item, s.clock.Now()) }) {
+		return errStaleCache
+	}
+	others, err := s.listItemsOfOtherSources(ctx)
+	s.object.SetItems(s.items, others, s.clock.Now())
+	return err
+}
+
+// listItemsOfOtherSources returns the items that other sources of the same resource have for the object.
+func (s *objectSync) listItemsOfOtherSources(ctx context.Context) ([]*v1alpha1.WorkItem, error) {
+	var sources v1alpha1.WorkItemSourceList
+	if err := s.client.List(ctx, &sources, client.UnsafeDisableDeepCopy); err != nil {
+		return nil, fmt.Errorf("listing WorkItemSources: %w", err)
+	}
+	var all []*v1alpha1.WorkItem
+	own := s.state.source
+	for i := range sources.Items {
+		other := &sources.Items[i]
+		if other.Name == own.Name || formatResource(other) != formatResource(own) {
+			continue
 		}
+		items, err := s.listItems(ctx, other.Name+"/"+s.object.Name, client.InNamespace(s.namespace))
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, items...)
+	}
+	return all, nil
+}
+
+// loadManagedFields replaces the cached items whose managedFields are needed with complete ones.
+func (s *objectSync) loadManagedFields(ctx context.Context) error {
+	for i, item := range s.items {
 		if s.task == nil || !datesource.NeedsManagedFields(item) {
 			continue
 		}

@@ -15,6 +15,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -141,6 +142,11 @@ func (st *sourceState) computeReadiness(sum *summary, failure watchFailure) read
 		return readiness{"", v1alpha1.ReasonReconciled, "the selected objects have " + cmp.Or(sum.missingField, "no date")}
 	}
 	return readiness{"", v1alpha1.ReasonReconciled, "every selected object with a date has an item"}
+}
+
+// formatResource returns a source's resource as RESOURCE.GROUP, which is the name of its CRD.
+func formatResource(src *v1alpha1.WorkItemSource) string {
+	return schema.GroupResource{Group: src.Spec.Resource.Group, Resource: src.Spec.Resource.Resource}.String()
 }
 
 func setReadiness(src *v1alpha1.WorkItemSource, ready readiness, now time.Time) {

@@ -30,6 +30,7 @@ func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.W
 		if o == nil || !s.Selects(o) {
 			continue
 		}
+		o.SetItems([]*v1alpha1.WorkItem{item}, nil, item.CreationTimestamp.Time) // Any time shows whether a field is missing.
 		switch _, err := s.date.evaluateDate(o, s.zone); {
 		case err == nil:
 			return nil

@@ -31,6 +31,7 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 	list, twoStrings := []*cel.Type{cel.ListType(cel.DynType)}, []*cel.Type{cel.StringType, cel.StringType}
 	return cel.NewEnv(append(celrules.Functions(),
 		cel.Variable("object", cel.DynType), cel.Variable(namespaceVariable, cel.DynType),
+		cel.Variable("item", cel.DynType), cel.Variable("otherSources", cel.ListType(cel.StringType)),
 		ext.Bindings(), ext.Lists(ext.ListsMaxRangeSize(maxRange)), ext.Sets(), ext.TwoVarComprehensions(), declareExpiryFunction(),
 		cel.Function("min", cel.MemberOverload("list_min", list, cel.DynType, bindExtremum(types.IntNegOne))),
 		cel.Function("max", cel.MemberOverload("list_max", list, cel.DynType, bindExtremum(types.IntOne))),

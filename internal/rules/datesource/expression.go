@@ -24,7 +24,7 @@ const (
 	resultText
 )
 
-// expression is a compiled CEL expression over the variables object and namespace.
+// expression is a compiled CEL expression.
 type expression struct {
 	program cel.Program
 	ast     *cel.Ast
@@ -49,8 +49,8 @@ func rewriteNamespaceVariable(source string) string {
 }
 
 var compileHints = []celrules.Hint{
-	{Substring: "undeclared reference", Suggestion: "the variables are object and namespace, and strings must be quoted, " +
-		"as in 'Renew ' + object.metadata.name"},
+	{Substring: "undeclared reference", Suggestion: "the variables are object and namespace, plus item and otherSources, and " +
+		"strings must be quoted, as in 'Renew ' + object.metadata.name"},
 	{Substring: "token recognition error", Suggestion: "strings must be quoted and end on the same line"},
 	{Substring: "Syntax error", Suggestion: "strings must be quoted, as in 'Renew ' + object.metadata.name"},
 }
@@ -99,7 +99,9 @@ func newTypeError(want resultType, actual string) error {
 
 // evaluate evaluates the expression for an object. It returns ErrMissingField if a field does not exist.
 func (e *expression) evaluate(o *Object) (ref.Val, error) {
-	out, _, err := e.program.Eval(map[string]any{"object": o.Content, namespaceVariable: o.Namespace})
+	out, _, err := e.program.Eval(map[string]any{
+		"object": o.Content, namespaceVariable: o.Namespace, "item": o.item, "otherSources": o.otherSources,
+	})
 	if err != nil {
 		if strings.HasPrefix(err.Error(), "no such key") {
 			return nil, fmt.Errorf("%w (%w)", ErrMissingField, err)

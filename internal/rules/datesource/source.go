@@ -82,7 +82,7 @@ func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 	return s, nil
 }
 
-// Object is the read-only input of the rules: an unstructured object and its namespace.
+// Object is the input of the rules: an unstructured object and its namespace, which are read-only.
 type Object struct {
 	// Content is the object; nil if it was deleted.
 	Content map[string]any
@@ -94,6 +94,10 @@ type Object struct {
 	Labels    map[string]string
 	// NamespaceLabels are the labels of Namespace.
 	NamespaceLabels map[string]string
+
+	// item and otherSources are the variables that SetItems sets.
+	item         map[string]any
+	otherSources []string
 }
 
 // Selects reports whether an object matches the source's selector and namespaceSelector.

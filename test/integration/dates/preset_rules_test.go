@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -17,18 +18,14 @@ import (
 	rules "github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 )
 
-// evaluatePreset returns "SOURCE DUE" for each source in a file of config/sources that yields an item for the object.
-func evaluatePreset(t *testing.T, file, fields string) string {
+// compilePreset returns the sources in a file of config/sources, by name.
+func compilePreset(t *testing.T, file string) map[string]*rules.Source {
 	t.Helper()
 	text, err := os.ReadFile(repository + "/config/sources/" + file + ".yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
-	object := &rules.Object{Name: "web"}
-	if err := yaml.Unmarshal([]byte("{metadata: {name: web, creationTimestamp: '2027-01-01T00:00:00Z'}, "+fields+"}"), &object.Content); err != nil {
-		t.Fatal(err)
-	}
-	var results []string
+	sources := map[string]*rules.Source{}
 	for document := range strings.SplitSeq(string(text), "\n---\n") {
 		var src v1alpha1.WorkItemSource
 		if err := yaml.Unmarshal([]byte(document), &src); err != nil {
@@ -37,18 +34,31 @@ func evaluatePreset(t *testing.T, file, fields string) string {
 		if src.Kind != v1alpha1.KindWorkItemSource {
 			continue
 		}
-		compiled, err := rules.Compile(&src)
-		if err != nil {
+		if sources[src.Name], err = rules.Compile(&src); err != nil {
 			t.Fatal(err)
 		}
+	}
+	return sources
+}
+
+// evaluatePreset returns "SOURCE DUE" for each source in a file of config/sources that yields an item for the object.
+func evaluatePreset(t *testing.T, file, fields string) string {
+	t.Helper()
+	object := &rules.Object{Name: "web"}
+	if err := yaml.Unmarshal([]byte("{metadata: {name: web, creationTimestamp: '2027-01-01T00:00:00Z'}, "+fields+"}"), &object.Content); err != nil {
+		t.Fatal(err)
+	}
+	var results []string
+	for name, compiled := range compilePreset(t, file) {
 		// A preset must return null explicitly, or applying a new version of it could look like a typo.
 		switch task, err := compiled.Evaluate(object); {
 		case err == nil:
-			results = append(results, src.Name+" "+task.Due.Format(time.DateTime))
+			results = append(results, name+" "+task.Due.Format(time.DateTime))
 		case errors.Is(err, rules.ErrMissingField) || !errors.Is(err, rules.ErrNoDate):
 			results = append(results, err.Error())
 		}
 	}
+	slices.Sort(results)
 	return strings.Join(results, ", ")
 }
 
@@ -60,7 +70,12 @@ func TestPresetDueTimes(t *testing.T) {
 	paused := func(reason, strategy string) string {
 		return "spec: {strategy: {" + strategy + "}}, status: {currentStepIndex: 1, pauseConditions: [{reason: " + reason + ", startTime: '2027-02-01T00:00:00Z'}]}"
 	}
+	notReady := func(reason, since string) string {
+		return "conditions: [{type: Ready, status: 'False', reason: " + reason + ", lastTransitionTime: '" + since + "T00:00:00Z'}]}"
+	}
 	const (
+		quarterly       = "spec: {}, status: {notBefore: '2027-01-01T00:00:00Z', notAfter: '2027-04-01T00:00:00Z', renewalTime: '2027-03-02T00:00:00Z', "
+		atRenewal       = "short-certificates 2027-03-02 02:00:00"
 		approval        = "spec: {customRef: {kind: ApprovalTask}"
 		pausedCondition = "status: {conditions: [{type: Paused, status: 'True', lastTransitionTime: '2027-02-01T00:00:00Z'}]}"
 		aDayAfterPause  = "rollouts 2027-02-02 00:00:00"
@@ -72,7 +87,11 @@ func TestPresetDueTimes(t *testing.T) {
 		"a one-hour certificate":                  {"certificates", issued("2027-01-01T01:00", "2027-01-01T00:40"), "short-certificates 2027-01-01 00:45:00"},
 		"a renewal scheduled after expiry":        {"certificates", issued("2027-01-07T00:00", "2027-01-09T00:00"), "short-certificates 2027-01-05 02:00:00"},
 		"no renewal scheduled":                    {"certificates", "spec: {}, status: {notBefore: '2027-01-01T00:00:00Z', notAfter: '2027-01-07T00:00:00Z'}", "short-certificates 2027-01-05 02:00:00"},
-		"a certificate that is not issued":        {"certificates", "spec: {}", ""},
+		"a certificate that is not issued":        {"certificates", "spec: {}", "short-certificates 2027-01-01 02:00:00"},
+		"a one-year request that is not issued":   {"certificates", "spec: {duration: 8760h}", "certificates 2027-01-01 02:00:00"},
+		"a renewal that has failed for days":      {"certificates", quarterly + "failedIssuanceAttempts: 7, lastFailureTime: '2027-03-05T00:00:00Z'}", atRenewal},
+		"an expired certificate":                  {"certificates", quarterly + notReady("Expired", "2027-04-01"), atRenewal},
+		"unsatisfiable renewal windows":           {"certificates", quarterly + notReady("WindowError", "2027-01-01"), atRenewal},
 
 		"the default approval timeout": {"approvals", approval + "}", "approvals 2027-01-01 00:30:00"},
 		"a short approval timeout":     {"approvals", approval + ", timeout: 10m0s}", "approvals 2027-01-01 00:05:00"},

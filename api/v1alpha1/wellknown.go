@@ -74,6 +74,10 @@ const (
 	AnnotationResumedOccurrences = GroupName + "/resumed-occurrences"
 )
 
+// AnnotationOptionalResource, on a WorkItemSource, names a resource as RESOURCE.GROUP. If that is the source's resource, the source is
+// Ready while the resource is not installed. Repeating the name keeps a typo in spec.resource from passing as a missing CRD.
+const AnnotationOptionalResource = GroupName + "/optional-resource"
+
 // AnnotationTraceParent contains an outbox's trace context in the W3C traceparent format. It is set only if tracing was enabled when the
 // outbox was created.
 const AnnotationTraceParent = GroupName + "/traceparent"

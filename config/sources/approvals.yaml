@@ -19,6 +19,8 @@ apiVersion: workitem.dev/v1alpha1
 kind: WorkItemSource
 metadata:
   name: approvals
+  annotations:
+    workitem.dev/optional-resource: customruns.tekton.dev
 spec:
   resource: {group: tekton.dev, version: v1beta1, resource: customruns}
   dueTimeExpression: |-

@@ -27,6 +27,8 @@ apiVersion: workitem.dev/v1alpha1
 kind: WorkItemSource
 metadata:
   name: certificates
+  annotations:
+    workitem.dev/optional-resource: certificates.cert-manager.io
 spec:
   resource: {group: cert-manager.io, version: v1, resource: certificates}
   dueTimeExpression: |-
@@ -88,6 +90,8 @@ apiVersion: workitem.dev/v1alpha1
 kind: WorkItemSource
 metadata:
   name: short-certificates
+  annotations:
+    workitem.dev/optional-resource: certificates.cert-manager.io
 spec:
   resource: {group: cert-manager.io, version: v1, resource: certificates}
   dueTimeExpression: |-

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # WorkItemSource presets, each with the RBAC permissions that it needs. You can apply all of them, because a
-# source waits until its CRD is installed.
+# preset is Ready while it waits for its CRD.
 #
 # The presets create items in many namespaces, and all items notify the provider platform/team-chat. Replace
 # that name with a provider of yours that sets spec.sharedWith. See docs/guides/sources.md.

@@ -19,6 +19,8 @@ apiVersion: workitem.dev/v1alpha1
 kind: WorkItemSource
 metadata:
   name: machines
+  annotations:
+    workitem.dev/optional-resource: machines.cluster.x-k8s.io
 spec:
   # The version is omitted because v1beta2 requires Cluster API 1.11, and v1beta1 has the same field.
   resource: {group: cluster.x-k8s.io, resource: machines}

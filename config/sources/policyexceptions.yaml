@@ -18,6 +18,8 @@ apiVersion: workitem.dev/v1alpha1
 kind: WorkItemSource
 metadata:
   name: policyexceptions
+  annotations:
+    workitem.dev/optional-resource: policyexceptions.kyverno.io
 spec:
   resource: {group: kyverno.io, version: v2, resource: policyexceptions}
   dueTimeExpression: object.metadata.?annotations[?'workitem.dev/end']
@@ -36,6 +38,8 @@ apiVersion: workitem.dev/v1alpha1
 kind: WorkItemSource
 metadata:
   name: cel-policyexceptions
+  annotations:
+    workitem.dev/optional-resource: policyexceptions.policies.kyverno.io
 spec:
   resource: {group: policies.kyverno.io, resource: policyexceptions}
   dueTimeExpression: object.?spec.expiresAt.or(object.metadata.?annotations[?'workitem.dev/end'])

@@ -19,6 +19,8 @@ apiVersion: workitem.dev/v1alpha1
 kind: WorkItemSource
 metadata:
   name: rollouts
+  annotations:
+    workitem.dev/optional-resource: rollouts.argoproj.io
 spec:
   resource: {group: argoproj.io, version: v1alpha1, resource: rollouts}
   dueTimeExpression: |-

@@ -50,6 +50,9 @@ func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSou
 		return ctrl.Result{RequeueAfter: grace}, nil // Neither success nor failure is certain yet.
 	}
 	ready, previous := state.computeReadiness(&sum, failure), findReason(src, v1alpha1.ConditionReady)
+	if ready.reason == v1alpha1.ReasonKindNotInstalled && canBeReadyWithoutKind(src) {
+		ready.companion = ""
+	}
 	state.isInitialized = state.isInitialized || ready.reason != v1alpha1.ReasonReadingObjects
 	if isRestart := !state.isInitialized && src.Status.ObservedGeneration == src.Generation; isRestart && previous != ready.reason {
 		return ctrl.Result{}, nil // Keep the result of the previous process until this one has its own.
@@ -142,6 +145,14 @@ func (st *sourceState) computeReadiness(sum *summary, failure watchFailure) read
 		return readiness{"", v1alpha1.ReasonReconciled, "the selected objects have " + cmp.Or(sum.missingField, "no date")}
 	}
 	return readiness{"", v1alpha1.ReasonReconciled, "every selected object with a date has an item"}
+}
+
+// canBeReadyWithoutKind reports whether a source's resource is optional, and has not disappeared while it had objects.
+// The objects of a newly installed kind are counted before its watch has proved stable, which is not such a loss.
+func canBeReadyWithoutKind(src *v1alpha1.WorkItemSource) bool {
+	wasWaiting := meta.IsStatusConditionTrue(src.Status.Conditions, v1alpha1.ConditionReady) &&
+		findReason(src, v1alpha1.ConditionReady) == v1alpha1.ReasonKindNotInstalled
+	return src.Annotations[v1alpha1.AnnotationOptionalResource] == formatResource(src) && (src.Status.Objects == 0 || wasWaiting)
 }
 
 // formatResource returns a source's resource as RESOURCE.GROUP, which is the name of its CRD.

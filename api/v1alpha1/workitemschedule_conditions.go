@@ -7,10 +7,6 @@ package v1alpha1
 // absent otherwise. Schedules also have the common Ready and Stalled conditions.
 const ConditionMissedTimes = "MissedTimes"
 
-// ConditionItemDeleted is True if an open item of a WorkItemSchedule was deleted before it became overdue. It is removed when the
-// next items are created, and does not affect Ready.
-const ConditionItemDeleted = "ItemDeleted"
-
 // ConditionMisleading is True if a valid setting of a WorkItemSchedule probably does not mean what its author intended. It is
 // absent otherwise, and does not affect Ready.
 const ConditionMisleading = "Misleading"

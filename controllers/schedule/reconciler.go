@@ -43,7 +43,6 @@ type Reconciler struct {
 	versions   kube.Versions
 	rejections kube.Rejections
 	messages   kube.MessageGuard
-	deletions  deletions
 	// digestNamespaces lists the namespaces whose digests may select other namespaces.
 	digestNamespaces []string
 }
@@ -57,7 +56,6 @@ func New(c client.Client, api client.Reader, clk clock.WithTicker, recorder kube
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	s := &v1alpha1.WorkItemSchedule{}
 	if err := r.client.Get(ctx, req.NamespacedName, s); err != nil {
-		r.deletions.take(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	if s.DeletionTimestamp != nil {
@@ -67,11 +65,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{RequeueAfter: staleCacheDelay}, nil
 	}
 	p := &reconciliation{Reconciler: r, schedule: s, now: r.clock.Now(), uncommitted: map[string]bool{}}
-	p.deleted = r.deletions.take(req.NamespacedName)
 	err := p.run(ctx)
-	if err != nil {
-		r.deletions.add(req.NamespacedName, p.deleted...)
-	}
 	switch {
 	case apierrors.IsNotFound(err): // The schedule was deleted during the reconcile.
 		return ctrl.Result{}, nil
@@ -99,8 +93,6 @@ type reconciliation struct {
 	// uncommitted holds the names of items whose creation is not yet recorded in the status. If deleted now, they would
 	// be recreated.
 	uncommitted map[string]bool
-	// deleted names the items that were deleted before they became overdue, and are not yet reported.
-	deleted []string
 	// reached is the number of leading due times in the decision that have all their items. started lists the later
 	// ones that have at least one.
 	reached int

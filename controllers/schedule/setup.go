@@ -41,7 +41,7 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, elect
 			UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) {
 				r.enqueueScheduleOf(ctx, e.ObjectNew, q)
 			},
-			DeleteFunc: r.handleDeletion,
+			DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requestQueue) { r.enqueueScheduleOf(ctx, e.Object, q) },
 		}).
 		WithOptions(kube.ControllerOptions(workers))
 	if election == nil {
@@ -54,32 +54,15 @@ type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
 // enqueueScheduleOf enqueues the schedule that an item belongs to, after debounceDelay.
 func (r *Reconciler) enqueueScheduleOf(ctx context.Context, item client.Object, q requestQueue) {
-	if req, ok := r.findScheduleOf(ctx, item); ok {
-		q.AddAfter(req, debounceDelay)
-	}
-}
-
-// handleDeletion enqueues the schedule of a deleted item, and records the item if its deadline is lost.
-func (r *Reconciler) handleDeletion(ctx context.Context, e event.DeleteEvent, q requestQueue) {
-	req, ok := r.findScheduleOf(ctx, e.Object)
-	if !ok {
+	label := item.GetLabels()[v1alpha1.LabelSchedule]
+	if label == "" {
 		return
 	}
-	if item, isItem := e.Object.(*v1alpha1.WorkItem); isItem && isAwaitingDueTime(item) {
-		r.deletions.add(req.NamespacedName, item.Name)
-	}
-	q.AddAfter(req, debounceDelay)
-}
-
-func (r *Reconciler) findScheduleOf(ctx context.Context, item client.Object) (ctrl.Request, bool) {
-	if label := item.GetLabels()[v1alpha1.LabelSchedule]; label != "" {
-		for _, req := range r.listRequests(ctx, client.InNamespace(item.GetNamespace())) {
-			if recurrence.LabelValue(req.Name) == label {
-				return req, true
-			}
+	for _, req := range r.listRequests(ctx, client.InNamespace(item.GetNamespace())) {
+		if recurrence.LabelValue(req.Name) == label {
+			q.AddAfter(req, debounceDelay)
 		}
 	}
-	return ctrl.Request{}, false
 }
 
 // listAllRequests returns a request for every cached schedule.

@@ -49,7 +49,7 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 	p.messages.RecordWrite(after.UID, before.Status.Conditions, after.Status.Conditions)
 	p.versions.Observe(after, p.clock.Now())
 	logf.FromContext(ctx).V(1).Info("Updated status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.decision.Next)
-	for _, kind := range []string{v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes, v1alpha1.ConditionItemDeleted, v1alpha1.ConditionMisleading} {
+	for _, kind := range []string{v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes, v1alpha1.ConditionMisleading} {
 		previous, current := meta.FindStatusCondition(before.Status.Conditions, kind), meta.FindStatusCondition(after.Status.Conditions, kind)
 		if current != nil && (previous == nil || previous.Message != current.Message) {
 			p.events.Eventf(after, nil, corev1.EventTypeWarning, current.Reason, actionFollow, "%s", current.Message)
@@ -118,11 +118,6 @@ func (p *reconciliation) setConditions(st *v1alpha1.WorkItemScheduleStatus) {
 		set(v1alpha1.ConditionMissedTimes, metav1.ConditionTrue, v1alpha1.ConditionMissedTimes, missed)
 	} else if len(p.decision.Due) > 0 {
 		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionMissedTimes)
-	}
-	if deleted := p.describeDeletedItems(); deleted != "" {
-		set(v1alpha1.ConditionItemDeleted, metav1.ConditionTrue, v1alpha1.ConditionItemDeleted, deleted)
-	} else if len(p.decision.Due) > 0 {
-		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionItemDeleted)
 	}
 	if warnings := recurrence.ListWarnings(&p.schedule.Spec); len(warnings) > 0 {
 		set(v1alpha1.ConditionMisleading, metav1.ConditionTrue, v1alpha1.ConditionMisleading, strings.Join(warnings, ". "))

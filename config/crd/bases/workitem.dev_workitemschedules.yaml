@@ -696,7 +696,7 @@ spec:
             properties:
               conditions:
                 description: |-
-                  conditions contains the Ready condition. Stalled, MissedTimes, ItemDeleted, Misleading and ExtendedSyntax are
+                  conditions contains the Ready condition. Stalled, MissedTimes, Misleading and ExtendedSyntax are
                   present only while they are True. MissedTimes means that due times passed without items being
                   created, for example because the operator was down. It is removed when the next items are created
                   on time.

@@ -36,12 +36,6 @@ func ItemName(schedule, each string, due time.Time) string {
 	return shortenName(name, maxNameLength-len("-"+nameTimeLayout)) + "-" + due.UTC().Format(nameTimeLayout)
 }
 
-// ParseDueTime returns the due time in a name that ItemName returned, or zero for any other name.
-func ParseDueTime(itemName string) time.Time {
-	due, _ := time.Parse(nameTimeLayout, itemName[strings.LastIndex(itemName, "-")+1:])
-	return due
-}
-
 // LabelValue returns the value of v1alpha1.LabelSchedule for a schedule's items: its name, shortened if necessary.
 func LabelValue(schedule string) string { return shortenName(schedule, maxLabelLength) }
 

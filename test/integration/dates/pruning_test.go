@@ -4,15 +4,12 @@
 package dates
 
 import (
-	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
@@ -63,37 +60,4 @@ func TestItemsOfASourceAreProtectedFromPruning(t *testing.T) {
 		spec.Template.Metadata.Labels = map[string]v1alpha1.LabelValue{instanceLabel: "shop"}
 	})
 	checkPruneProtection(env)
-}
-
-func TestSchedule_ReportsAnItemThatIsDeletedBeforeItIsDue(t *testing.T) {
-	t.Parallel()
-	const kind = v1alpha1.ConditionItemDeleted
-	env := framework.New(t)
-	clk := &offsetClock{}
-	startPlanner(env, clk)
-	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder, withEntries("cancelled", "lost", "overdue")))
-	s := awaitSchedule(env, "review", "the items are created", hasCreatedItems)
-	items := env.Items()
-	early := recurrence.NewItem(s, s.Spec.Each[1], s.Status.NextDueTime.Time) // The planner will create it again.
-	env.Create(early)
-	items = append(items, *early)
-	env.ChangeItem(items[0].Name, func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCancelled })
-	framework.ChangeStatus(env, &v1alpha1.WorkItem{}, items[2].Name, func(it *v1alpha1.WorkItem) { it.Status.Phase = v1alpha1.PhaseOverdue })
-	for _, i := range []int{0, 2, 3, 1} {
-		if err := env.Client.Delete(t.Context(), &items[i]); err != nil {
-			t.Fatal(err)
-		}
-	}
-	reported := awaitSchedule(env, "review", "the deletion is reported", hasReason(kind, kind))
-	message := meta.FindStatusCondition(reported.Status.Conditions, kind).Message
-	if !strings.HasPrefix(message, "WorkItem "+items[1].Name+" was deleted") {
-		t.Errorf("want only %s in the message, got %q", items[1].Name, message)
-	}
-	env.EventuallyEvent(v1alpha1.KindWorkItemSchedule, "review", kind)
-
-	clk.set(s.Status.LastDueTime.Time)
-	editReviewSchedule(env, func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Template.Spec.Description = "Triggers a reconcile." })
-	awaitSchedule(env, "review", "the next items end the report", func(st *v1alpha1.WorkItemScheduleStatus) bool {
-		return st.OpenItems == 3 && meta.FindStatusCondition(st.Conditions, kind) == nil
-	})
 }

@@ -8,6 +8,7 @@
 // they were stored when the manager of that commit was killed. TestRecord produces it: it builds
 // the manager and the plugin of the commit and runs them against that commit's CRDs, with
 // receivers that accept, reject, fail or never respond, until there is an object in every phase.
+// TestFixturesCoverTheStoredFeatures lists what else a recording must contain.
 // To add a release, record it and append it to releases:
 //
 //	go test ./test/upgrade -run TestRecord -record COMMIT

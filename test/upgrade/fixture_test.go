@@ -7,6 +7,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"net/http"
@@ -119,12 +120,40 @@ func restoreFixture(env *framework.Env, commit string, services *services) clock
 		for _, content := range objects {
 			obj := &unstructured.Unstructured{Object: content}
 			services.redirect(env.T, obj)
-			putInEtcd(env, path.Join(kind.key, obj.GetNamespace(), obj.GetName()), obj)
+			served := putInEtcd(env, path.Join(kind.key, obj.GetNamespace(), obj.GetName()), obj)
+			checkFieldsKept(env.T, obj.GetKind()+" "+obj.GetName(), obj.Object, served.Object)
 		}
 	}
 	var info recording
 	readYAML(env.T, filepath.Join(fixtureDir(commit), recordingFile), &info)
 	return offsetClock{offset: time.Until(info.Time.Time)}
+}
+
+// checkFieldsKept fails the test unless every field of a decoded object has the same value in a later version of it.
+// Fields may be added, and lists may be extended.
+func checkFieldsKept(t *testing.T, field string, was, is any) {
+	t.Helper()
+	switch was := was.(type) {
+	case map[string]any:
+		fields, _ := is.(map[string]any)
+		for name, value := range was {
+			checkFieldsKept(t, field+"."+name, value, fields[name])
+		}
+	case []any:
+		entries, _ := is.([]any)
+		if len(entries) < len(was) {
+			t.Errorf("%s is %v, it was %v", field, is, was)
+			return
+		}
+		for i, value := range was {
+			checkFieldsKept(t, fmt.Sprintf("%s[%d]", field, i), value, entries[i])
+		}
+	default:
+		// YAML decodes a number as a float, and the client as an integer.
+		if number, isInteger := is.(int64); is != was && (!isInteger || float64(number) != was) {
+			t.Errorf("%s is %v, it was %v", field, is, was)
+		}
+	}
 }
 
 // offsetClock runs at the speed of the real clock from another starting point.
@@ -139,8 +168,8 @@ func (c offsetClock) Now() time.Time { return time.Now().Add(c.offset) }
 // Since implements clock.Clock.
 func (c offsetClock) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
 
-// putInEtcd writes an object to etcd, and waits until the API server serves it.
-func putInEtcd(env *framework.Env, key string, obj *unstructured.Unstructured) {
+// putInEtcd writes an object to etcd, and returns it as the API server serves it.
+func putInEtcd(env *framework.Env, key string, obj *unstructured.Unstructured) *unstructured.Unstructured {
 	env.T.Helper()
 	value, err := json.Marshal(obj)
 	if err != nil {
@@ -160,9 +189,10 @@ func putInEtcd(env *framework.Env, key string, obj *unstructured.Unstructured) {
 	}
 	// Watches start from the API server's watch cache, so the object must be in it.
 	cached := &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: "0"}}
+	served := &unstructured.Unstructured{}
+	served.SetGroupVersionKind(obj.GroupVersionKind())
 	env.Eventually("the API server serves "+obj.GetName(), framework.Soon, func() error {
-		shown := &unstructured.Unstructured{}
-		shown.SetGroupVersionKind(obj.GroupVersionKind())
-		return env.Client.Get(env.T.Context(), client.ObjectKeyFromObject(obj), shown, cached)
+		return env.Client.Get(env.T.Context(), client.ObjectKeyFromObject(obj), served, cached)
 	})
+	return served
 }

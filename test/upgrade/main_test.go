@@ -5,6 +5,7 @@ package upgrade
 
 import (
 	"os"
+	"slices"
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -15,12 +16,17 @@ const (
 	firstRelease = "fcd4b56"
 	// secondRelease predates history, grouping, digests, deletion resolves and restores.
 	secondRelease = "0e26efe"
-	// thirdRelease is the latest release.
+	// thirdRelease is the first whose fixture has all of those.
 	thirdRelease = "3b38408"
 )
 
-// releases are the commits that the takeover and mixed-version tests run against.
-var releases = []string{firstRelease, secondRelease}
+// releases are the commits that the takeover and mixed-version tests run against, oldest first.
+var releases = []string{firstRelease, secondRelease, thirdRelease}
+
+// isAtLeast reports whether a release is the other one or a later one.
+func isAtLeast(commit, other string) bool {
+	return slices.Index(releases, commit) >= slices.Index(releases, other)
+}
 
 // namespace is the namespace of the recorded objects. It is fixed because the stored payloads contain it.
 const namespace = "released"

@@ -25,7 +25,7 @@ import (
 // notified once per item, and the managers must not keep overwriting each other.
 func TestRunsAlongsideTheReleasedManager(t *testing.T) {
 	t.Parallel()
-	for _, commit := range append(slices.Clone(releases), thirdRelease) {
+	for _, commit := range releases {
 		t.Run(commit, func(t *testing.T) {
 			t.Parallel()
 			checkSideBySide(t, buildManager(t, commit))

@@ -6,9 +6,11 @@ package upgrade
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -80,4 +82,25 @@ func checkItemFollowsItsObject(env *framework.Env) {
 	due := env.GetItem(name).Spec.DueTime.Add(day)
 	annotateConfigMap(env, "cm-open", "expires", due.Format(time.RFC3339))
 	env.EventuallyItem(name, "moved to the new date", framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Spec.DueTime.Time.Equal(due) })
+}
+
+func listSchedules(env *framework.Env) []v1alpha1.WorkItemSchedule {
+	env.T.Helper()
+	var schedules v1alpha1.WorkItemScheduleList
+	if err := env.Client.List(env.T.Context(), &schedules); err != nil {
+		env.T.Fatal(err)
+	}
+	return schedules.Items
+}
+
+// checkSchedulesKept fails the test if a schedule lost its position, from which it would repeat or skip a due time.
+func checkSchedulesKept(env *framework.Env, before []v1alpha1.WorkItemSchedule) {
+	env.T.Helper()
+	isSame := func(was, is v1alpha1.WorkItemSchedule) bool {
+		return is.UID == was.UID && is.Status.StartTime.Equal(was.Status.StartTime) &&
+			is.Status.LastDueTime.Equal(was.Status.LastDueTime) && is.Status.NextDueTime.Equal(was.Status.NextDueTime)
+	}
+	if after := listSchedules(env); !slices.EqualFunc(before, after, isSame) {
+		env.T.Errorf("the takeover changed the schedules (-before +after):\n%s", cmp.Diff(before, after))
+	}
 }

@@ -4,6 +4,7 @@
 package upgrade
 
 import (
+	"fmt"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -15,8 +16,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// channelProviders are the recorded providers that are not webhooks.
+// channelProviders are the recorded providers of each type other than Webhook.
 var channelProviders = []string{"slack", "teams", "pager", "mail"}
+
+// groupingProvider is the recorded Slack provider with grouping. createMembers names its items.
+const groupingProvider = "grouping"
 
 // recordUserActions creates items with reminders, repeats and every action of the plugin.
 func (r *recorder) recordUserActions() {
@@ -40,19 +44,27 @@ func (r *recorder) recordUserActions() {
 		r.runPlugin(append(args, name)...)
 		r.EventuallyItem(name, "reconciled", framework.Soon, isReconciled)
 	}
+	r.Item("plugin-reopened", notify, wrappers.DueIn(48*time.Hour))
+	for _, args := range [][]string{{"assign", "--to=bob"}, {"complete", "--note=Too early"}, {"reopen"}} {
+		r.EventuallyItem("plugin-reopened", "reconciled", framework.Soon, isReconciled)
+		r.runPlugin(append(args, "plugin-reopened")...)
+	}
 	r.AwaitReported("repeated", v1alpha1.NotificationSent, 2)
 	r.EventuallyItem("plugin-ack-expired", "no longer acknowledged", framework.Soon, func(item *v1alpha1.WorkItem) bool { return !isAcknowledged(item) })
 }
 
-// recordChannels leaves sent and pending notifications for each provider type, and PagerDuty
-// incidents that are triggered, acknowledged and resolved.
-func (r *recorder) recordChannels() {
+// createChannels creates channelProviders and groupingProvider.
+func (r *recorder) createChannels() {
 	r.T.Helper()
 	secret := func(key string) v1alpha1.SecretSource {
 		return v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: "services", Key: key}}
 	}
 	for name, spec := range map[string]v1alpha1.NotificationProviderSpec{
 		"slack": {Type: v1alpha1.ProviderSlack, Slack: &v1alpha1.SlackProvider{WebhookURLFrom: new(secret("slack"))}},
+		groupingProvider: {
+			Type: v1alpha1.ProviderSlack, Slack: &v1alpha1.SlackProvider{WebhookURLFrom: new(secret(groupingProvider))},
+			Grouping: &v1alpha1.Grouping{Wait: metav1.Duration{Duration: 2 * time.Second}},
+		},
 		"teams": {Type: v1alpha1.ProviderMicrosoftTeams, MicrosoftTeams: &v1alpha1.MicrosoftTeamsProvider{URLFrom: secret("teams")}},
 		"pager": {Type: v1alpha1.ProviderPagerDuty, PagerDuty: &v1alpha1.PagerDutyProvider{
 			RoutingKeyFrom: secret("pager"), URL: r.services.endpoints["pager"].URL(),
@@ -64,6 +76,14 @@ func (r *recorder) recordChannels() {
 	} {
 		r.Create(&v1alpha1.NotificationProvider{ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: name}, Spec: spec})
 	}
+}
+
+// recordChannels leaves sent and pending notifications for each provider type, and PagerDuty incidents that are
+// triggered, acknowledged, resolved, and still open after their item was deleted.
+func (r *recorder) recordChannels() {
+	r.T.Helper()
+	r.Item("incident-deleted", wrappers.Notify("pager"))
+	r.AwaitReported("incident-deleted", v1alpha1.NotificationSent, 1)
 	r.Item("channels-sent", wrappers.Notify(channelProviders...))
 	r.AwaitReported("channels-sent", v1alpha1.NotificationSent, len(channelProviders))
 	for name, command := range map[string]string{"incident-acknowledged": "ack", "incident-resolved": "complete"} {
@@ -78,6 +98,20 @@ func (r *recorder) recordChannels() {
 	r.Item("channels-pending", wrappers.Notify(channelProviders...))
 	for _, name := range channelProviders {
 		r.OutboxOf("channels-pending", name)
+	}
+	r.deleteItem("incident-deleted")
+}
+
+// recordGroups leaves one group that was sent, and one that waits for its provider.
+func (r *recorder) recordGroups() {
+	r.T.Helper()
+	for _, ob := range createMembers(r.Env, groupingProvider) {
+		r.AwaitReported(ob.Spec.WorkItemRef.Name, v1alpha1.NotificationSent, 1)
+	}
+	r.suspendProvider(groupingProvider)
+	for i := range groupSize {
+		item := r.Item(fmt.Sprintf("%s-%d", groupingProvider, groupSize+i), wrappers.Notify(groupingProvider))
+		r.OutboxOf(item.Name, groupingProvider)
 	}
 }
 

@@ -26,7 +26,10 @@ const (
 
 func (r *recorder) createSchedule(name string, spec v1alpha1.WorkItemScheduleSpec) {
 	r.T.Helper()
-	spec.Template.Spec.Title, spec.Template.Spec.Notify = "Review access", wrappers.Targets([]string{"plain"})
+	spec.Template.Spec.Title = "Review access"
+	if spec.Template.Spec.Notify == nil {
+		spec.Template.Spec.Notify = wrappers.Targets([]string{"plain"})
+	}
 	r.Create(&v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: name}, Spec: spec})
 }
 
@@ -50,6 +53,9 @@ func (r *recorder) recordSchedules() {
 	r.createSchedule("run-early", v1alpha1.WorkItemScheduleSpec{Schedule: yearly})
 	r.createSchedule("suspended", v1alpha1.WorkItemScheduleSpec{Schedule: yearly, Suspend: true})
 	r.createSchedule("invalid", v1alpha1.WorkItemScheduleSpec{Schedule: yearly, TimeZone: "Europe/Nowhere"})
+	r.createSchedule("interval", v1alpha1.WorkItemScheduleSpec{
+		Recurrence: &v1alpha1.Recurrence{Every: "90d", Start: time.Now().Add(3*day).Format(time.DateOnly) + "T09:00"},
+	})
 	r.createSchedule("started", v1alpha1.WorkItemScheduleSpec{
 		Schedule: yearly, TimeZone: "Europe/Berlin", KeepFinished: "52w",
 		Each:     []v1alpha1.ScheduledFor{{Name: "open", Assignee: "ada"}, {Name: "completed"}, {Name: "deleted"}},
@@ -67,6 +73,21 @@ func (r *recorder) recordSchedules() {
 	}
 	r.runPlugin("complete", awaitPlannedItem(r.Env, "started-completed"))
 	r.deleteObject(r.GetItem(awaitPlannedItem(r.Env, "started-deleted")))
+}
+
+// recordDigests leaves one digest that was sent, and one that waits for its provider.
+func (r *recorder) recordDigests() {
+	r.T.Helper()
+	due := time.Now().UTC().Add(70 * time.Second).Truncate(time.Minute)
+	for name, provider := range map[string]string{"digest-sent": "plain", "digest-pending": "suspended"} {
+		r.createSchedule(name, v1alpha1.WorkItemScheduleSpec{
+			Schedule: due.Format("4 15 2 1 *"), Digest: &v1alpha1.Digest{Within: "7d"},
+			Template: v1alpha1.WorkItemTemplate{Spec: v1alpha1.WorkItemTemplateSpec{Notify: wrappers.Targets([]string{provider})}},
+		})
+	}
+	time.Sleep(time.Until(due)) // The clock of a released binary cannot be set.
+	r.EventuallyItem(awaitPlannedItem(r.Env, "digest-sent"), "Completed", framework.Soon, isInPhase(v1alpha1.PhaseCompleted))
+	r.OutboxOf(awaitPlannedItem(r.Env, "digest-pending"), "suspended")
 }
 
 // createSource creates a source of the ConfigMaps that are labelled with its name.

@@ -75,19 +75,28 @@ func TestRecord(t *testing.T) {
 	r := &recorder{Env: env, services: services, kubeconfig: plane.Kubeconfig(), plugin: filepath.Join(t.TempDir(), "kubectl-workitem")}
 	run(t, source, "go", "build", "-o", r.plugin, "./cmd/kubectl-workitem")
 	r.missDueTimes()
-	manager := startManager(t, launch.Options{
+	release := launch.Options{
 		Name: "the manager", Binary: buildManager(t, *record), Kubeconfig: plane.Kubeconfig(),
 		Flags: []string{"--controllers=" + strings.Join(allControllers, ",")},
-	})
+	}
+	manager := startManager(t, release)
+	r.createChannels()
+	backedUp := r.recordBackedUpItems()
+	manager.Kill()
+	r.restoreItems(backedUp...)
+	manager = startManager(t, release)
 	recordItemPhases(env)
 	r.recordUserActions()
 	r.recordChannels()
+	r.recordGroups()
 	r.recordSchedules()
 	r.recordSourceItems()
 	r.recordSourceConditions()
+	r.recordDigests()
 	recordFailures(env, services.endpoints)
 	recordDecisions(env)
 	manager.Kill()
+	r.restoreItems("restored-last")
 	info := recording{Time: metav1.Time{Time: time.Now().UTC().Truncate(time.Second)}}
 	commit, err := exec.Command("git", "rev-parse", *record+"^{commit}").Output()
 	if err != nil {

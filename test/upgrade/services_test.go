@@ -37,10 +37,11 @@ func startServices(env *framework.Env) *services {
 	}
 	env.T.Cleanup(server.Close)
 	scripts := map[string]deliverytest.Script{
-		"missing": nil,
-		"slack":   deliverytest.Always(deliverytest.Response{Body: "ok"}),
-		"teams":   deliverytest.AlwaysStatus(http.StatusAccepted),
-		"pager":   deliverytest.Always(deliverytest.Response{Status: http.StatusAccepted, Body: `{"status":"success"}`}),
+		"missing":        nil,
+		"slack":          deliverytest.Always(deliverytest.Response{Body: "ok"}),
+		groupingProvider: deliverytest.Always(deliverytest.Response{Body: "ok"}),
+		"teams":          deliverytest.AlwaysStatus(http.StatusAccepted),
+		"pager":          deliverytest.Always(deliverytest.Response{Status: http.StatusAccepted, Body: `{"status":"success"}`}),
 	}
 	for name := range receivers() {
 		scripts[name] = nil
@@ -57,7 +58,10 @@ func startServices(env *framework.Env) *services {
 	s.mailPort = int32(netip.MustParseAddrPort(address).Port())
 	env.Create(&corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "services"},
-		StringData: map[string]string{"slack": s.endpoints["slack"].URL(), "teams": s.endpoints["teams"].URL(), "pager": "r0uting"},
+		StringData: map[string]string{
+			"slack": s.endpoints["slack"].URL(), "teams": s.endpoints["teams"].URL(), "pager": "r0uting",
+			groupingProvider: s.endpoints[groupingProvider].URL(),
+		},
 	})
 	return s
 }
@@ -80,16 +84,21 @@ func (s *services) redirect(t *testing.T, obj *unstructured.Unstructured) {
 }
 
 // checkReceived fails the test unless each provider received exactly the notifications with these
-// sorted keys. Only webhooks transmit the key, so for other types the number is compared.
+// sorted keys. Only webhooks transmit the key, so for other types the number is compared. A
+// grouped message counts once for each item that it names.
 func (s *services) checkReceived(t *testing.T, want map[string][]string) {
 	t.Helper()
 	for name, endpoint := range s.endpoints {
 		var keys []string
 		for _, call := range endpoint.Calls() {
-			keys = append(keys, call.Key)
+			if name == groupingProvider {
+				keys = append(keys, channels.ListNamed(call.Body, name+"-")...)
+			} else {
+				keys = append(keys, call.Key)
+			}
 		}
 		slices.Sort(keys)
-		isWebhook := !slices.Contains(channelProviders, name)
+		isWebhook := name != groupingProvider && !slices.Contains(channelProviders, name)
 		if len(keys) != len(want[name]) || (isWebhook && !slices.Equal(keys, want[name])) {
 			t.Errorf("provider %s received %q, want %q", name, keys, want[name])
 		}

@@ -14,9 +14,13 @@ import (
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/options"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
@@ -41,7 +45,8 @@ func checkTakeover(t *testing.T, commit string) {
 	services := startServices(env)
 	clk := restoreFixture(env, commit, services)
 	before, waiting, suspended := itemsByName(env), listUnsentKeys(env), listSuspendedProviders(env)
-	hasSources := commit != firstRelease
+	outboxes, schedules := env.Outboxes(), listSchedules(env)
+	hasSources := isAtLeast(commit, secondRelease)
 	start := func() *framework.Manager {
 		m := env.StartManager(framework.Run(allControllers...), framework.WatchAllNamespaces, framework.WithClock(clk))
 		if hasSources {
@@ -63,6 +68,7 @@ func checkTakeover(t *testing.T, commit string) {
 	env.ChangeProvider("gone", func(p *v1alpha1.NotificationProvider) { p.Spec.Webhook.URL += "?moved" })
 	env.Create(env.NewProvider("missing", func(p *v1alpha1.NotificationProvider) { p.Spec.Webhook.URL = services.endpoints["missing"].URL() }))
 	awaitSent(env, waiting)
+	awaitDigestsCompleted(env)
 	checkNoErrors(t, manager)
 	manager.Stop()
 
@@ -72,8 +78,13 @@ func checkTakeover(t *testing.T, commit string) {
 	awaitIdle(env, reconciled, abandoned)
 	services.checkReceived(t, waiting)
 	checkItemsUnchanged(t, before, itemsByName(env))
+	checkOutboxesKept(env, outboxes, itemsByName(env))
+	checkSchedulesKept(env, schedules)
 	if hasSources {
 		checkItemFollowsItsObject(env)
+	}
+	if isAtLeast(commit, thirdRelease) {
+		checkRestoredIncidentsEnd(env, services.endpoints["pager"], before)
 	}
 	checkNoErrors(t, second)
 }
@@ -107,10 +118,15 @@ func isRejectedWrite(r *wire.Request) bool {
 	return r.IsWrite() && r.Code >= http.StatusBadRequest && r.Code != http.StatusConflict && r.Code != http.StatusNotFound
 }
 
-// awaitSent waits until the items report every waiting notification as Sent.
+// awaitSent waits until the items report every waiting notification as Sent, and the resolves of deleted items are sent.
 func awaitSent(env *framework.Env, waiting map[string][]string) {
 	env.T.Helper()
 	env.Eventually("every pending notification is sent", framework.Later, func() error {
+		for _, ob := range env.Outboxes() {
+			if isActiveResolve(&ob) && slices.Contains(waiting[ob.Spec.ProviderName], ob.Spec.IdempotencyKey) {
+				return fmt.Errorf("%s is %s", ob.Name, ob.Status.Phase)
+			}
+		}
 		for _, item := range env.Items() {
 			for _, in := range item.Status.Notifications {
 				if slices.Contains(waiting[in.ProviderName], in.IdempotencyKey) && in.Phase != v1alpha1.NotificationSent {
@@ -120,6 +136,15 @@ func awaitSent(env *framework.Env, waiting map[string][]string) {
 		}
 		return nil
 	})
+}
+
+func awaitDigestsCompleted(env *framework.Env) {
+	env.T.Helper()
+	for _, item := range env.Items() {
+		if isDigest(&item) {
+			env.EventuallyItem(item.Name, "Completed", framework.Soon, isInPhase(v1alpha1.PhaseCompleted))
+		}
+	}
 }
 
 func itemsByName(env *framework.Env) map[string]v1alpha1.WorkItem {
@@ -134,11 +159,13 @@ func itemsByName(env *framework.Env) map[string]v1alpha1.WorkItem {
 // listUnsentKeys returns the sorted idempotency keys of the notifications that are still to be sent, by provider.
 func listUnsentKeys(env *framework.Env) map[string][]string {
 	env.T.Helper()
-	finished := map[string]bool{}
+	finished, out := map[string]bool{}, map[string][]string{}
 	for _, ob := range env.Outboxes() {
 		finished[ob.Name] = ob.Status.Phase != "" && ob.Status.Phase != v1alpha1.OutboxPending
+		if isActiveResolve(&ob) {
+			out[ob.Spec.ProviderName] = append(out[ob.Spec.ProviderName], ob.Spec.IdempotencyKey)
+		}
 	}
-	out := map[string][]string{}
 	for _, item := range env.Items() {
 		for _, in := range item.Status.Notifications {
 			if (in.Phase == v1alpha1.NotificationRecorded || in.Phase == v1alpha1.NotificationPending) && !finished[in.OutboxName] {
@@ -170,8 +197,14 @@ func checkItemsUnchanged(t *testing.T, before, after map[string]v1alpha1.WorkIte
 			}
 			continue
 		}
+		is := item.Status
+		if isDigest(&was) && was.Status.Phase == v1alpha1.PhaseOverdue {
+			// The planner completes a digest once it is sent.
+			was.Generation++
+			was.Status.Phase, was.Status.TransitionTime = v1alpha1.PhaseCompleted, is.TransitionTime
+		}
 		checkUserState(t, &was, &item)
-		is := after[name].Status
+		checkRecordsKept(t, &was, &item)
 		if is.Phase != was.Status.Phase || is.Occurrence != was.Status.Occurrence || is.EscalationLevel != was.Status.EscalationLevel ||
 			!is.OverdueTime.Equal(was.Status.OverdueTime) || !is.TransitionTime.Equal(was.Status.TransitionTime) {
 			t.Errorf("WorkItem %s was taken over as\n%+v, it was\n%+v", name, is, was.Status)
@@ -211,4 +244,52 @@ func checkUserState(t *testing.T, was, is *v1alpha1.WorkItem) {
 	}
 	checkKept(was.Labels, is.Labels)
 	checkKept(was.Annotations, is.Annotations)
+}
+
+// checkRecordsKept fails the test if an item lost a part of its history or an earlier UID. Both may be extended.
+func checkRecordsKept(t *testing.T, was, is *v1alpha1.WorkItem) {
+	t.Helper()
+	records := func(item *v1alpha1.WorkItem) map[string]any {
+		status := v1alpha1.WorkItemStatus{PreviousUIDs: item.Status.PreviousUIDs}
+		if h := item.Status.History; h != nil {
+			status.History = &v1alpha1.History{StartTime: h.StartTime, Actions: h.Actions, Deliveries: h.Deliveries}
+		}
+		fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&status)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return fields
+	}
+	checkFieldsKept(t, "WorkItem "+was.Name+" status", records(was), records(is))
+}
+
+// checkOutboxesKept fails the test if the outbox of an item was deleted or replaced, or a finished or dormant one changed.
+func checkOutboxesKept(env *framework.Env, before []v1alpha1.NotificationOutbox, items map[string]v1alpha1.WorkItem) {
+	env.T.Helper()
+	for _, was := range before {
+		if _, exists := items[was.Spec.WorkItemRef.Name]; !exists {
+			continue
+		}
+		is := env.GetOutbox(was.Name)
+		isAtRest := apiutil.IsFinished(&was.Status) || outbox.IsDormant(&was)
+		// A dormant outbox gets its receipt when the trigger is sent.
+		hasReceipt := was.Status.Receipt == "" || is.Status.Receipt == was.Status.Receipt
+		isSame := is.Status.Phase == was.Status.Phase && is.Status.Attempts == was.Status.Attempts && hasReceipt
+		if is.UID != was.UID || (isAtRest && !isSame) {
+			env.T.Errorf("outbox %s was replaced or changed (-before +after):\n%s", was.Name, cmp.Diff(was.Status, is.Status))
+		}
+	}
+}
+
+// checkRestoredIncidentsEnd checks that restored items still control the incidents that their originals opened.
+func checkRestoredIncidentsEnd(env *framework.Env, pager *deliverytest.Endpoint, recorded map[string]v1alpha1.WorkItem) {
+	env.T.Helper()
+	for _, name := range []string{"restored-incident", "restored-last"} {
+		env.ChangeItem(name, func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
+		env.AwaitReported(name, v1alpha1.NotificationSent, 2)
+		key := recorded[name].Status.Notifications[0].IdempotencyKey
+		if _, resolved := countIncidents(env.T, pager); resolved[key] != 1 {
+			env.T.Errorf("completing %s did not resolve %s once; the resolved incidents are %v", name, key, resolved)
+		}
+	}
 }

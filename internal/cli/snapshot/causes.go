@@ -31,14 +31,17 @@ func DescribeIntent(in *v1alpha1.Intent) []string {
 	if in.Cleared != nil && in.Cleared.Reason == v1alpha1.ClearReplaced {
 		phrases = append(phrases, "resolves an acknowledged incident that a new one has replaced")
 	}
+	if intent.IsCopied(in) {
+		phrases = append(phrases, "belongs to the item that this one was copied from, so this item does not follow up on it")
+	}
 	if in.PreviousKey != "" {
 		phrases = append(phrases, "may also have been sent before the item was restored, with the key "+in.PreviousKey)
 	}
 	return phrases
 }
 
-// IsFromBackup reports whether a notification has a key of the item from before its restore. It then has no outbox.
+// IsFromBackup reports whether a notification finished before the item was restored. It then has no outbox.
 func (d *Snapshot) IsFromBackup(in *v1alpha1.Intent) bool {
 	uid := intent.UIDOfKey(in.IdempotencyKey)
-	return uid != d.Item.UID && intent.HasUID(d.Item, uid)
+	return intent.IsCopied(in) || (uid != d.Item.UID && intent.HasUID(d.Item, uid))
 }

@@ -54,7 +54,7 @@ func FindIncident(item *v1alpha1.WorkItem, key string) Incident {
 			// That is certain only with an incident key, because older versions record no ambiguous outcome.
 			wasReplacedUnsent := in.Reason == v1alpha1.ReasonOutdated && in.IncidentKey != "" && WasNeverSent(in)
 			mayBeOpen = mayBeOpen || in.Phase == v1alpha1.NotificationRecorded || in.Phase == v1alpha1.NotificationPending ||
-				(Applies(item, in) && !wasReplacedUnsent)
+				(Applies(item, in) && !wasReplacedUnsent && !IsCopied(in))
 		case in.Transition == v1alpha1.TransitionCleared && slices.ContainsFunc(triggers, isReferenced):
 			awaitsResolve = awaitsResolve || MayLeaveIncidentOpen(in)
 			if in.Phase == v1alpha1.NotificationSent || in.Reason == v1alpha1.ReasonAbandoned {

@@ -31,7 +31,13 @@ func IsFailedResolve(in *v1alpha1.Intent) bool {
 	return IsResolve(in) && (in.Phase == v1alpha1.NotificationDeadLettered || in.Phase == v1alpha1.NotificationHeld)
 }
 
-// WasNeverSent reports whether the status records that a notification was superseded and cannot have arrived.
+// IsCopied reports whether a notification belongs to the item that this one was copied from.
+func IsCopied(in *v1alpha1.Intent) bool { return in.Reason == v1alpha1.ReasonCopied }
+
+// WasNeverSent reports whether the status records that a finished notification cannot have arrived from this item.
 func WasNeverSent(in *v1alpha1.Intent) bool {
+	if IsCopied(in) {
+		return true
+	}
 	return in.Phase == v1alpha1.NotificationSuperseded && in.Reason != v1alpha1.ReasonGivenUp && in.Outcome == "" && in.PreviousKey == ""
 }

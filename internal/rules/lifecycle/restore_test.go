@@ -16,6 +16,11 @@ import (
 // restore replaces the item with one that has a new UID and the same status, but no outboxes.
 func (w *world) restore(t *testing.T, uid types.UID) {
 	t.Helper()
+	w.adopt(t, uid, false)
+}
+
+func (w *world) adopt(t *testing.T, uid types.UID, isCopy bool) {
+	t.Helper()
 	w.item = w.item.DeepCopy()
 	w.item.UID, w.item.Generation = uid, 1
 	clear(w.outboxes)
@@ -23,7 +28,9 @@ func (w *world) restore(t *testing.T, uid types.UID) {
 	if !d.IsUrgent(w.item) {
 		t.Fatal("the restored status is not adopted first")
 	}
-	w.item.Status = lifecycle.NextStatus(w.facts(d), d).Status
+	f := w.facts(d)
+	f.IsCopy = isCopy
+	w.item.Status = lifecycle.NextStatus(f, d).Status
 }
 
 func TestRestore_RepeatsNothingAndKeepsAcknowledgement(t *testing.T) {

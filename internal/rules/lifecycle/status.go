@@ -44,6 +44,8 @@ type Facts struct {
 	CreateErrors map[string]string
 	// DeletionResolveError is why a deletion resolve could not be created, or "".
 	DeletionResolveError string
+	// IsCopy is true if the item has a restored status whose incidents belong to another item; see Lineage.
+	IsCopy bool
 }
 
 // Plan is the desired status of an item, and when to write it.
@@ -164,6 +166,9 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 // are therefore committed in one write (I2).
 func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 	out := slices.Clone(f.Item.Status.Notifications)
+	if f.IsCopy && intent.IsRestored(f.Item) {
+		out = detachCopy(f.Item)
+	}
 	rekeyRestored(f.Item, out)
 	committed := len(out)
 	out = appendFired(f, d, out)

@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+)
+
+// Lineage is what decides which of several items with the same backup gets the incidents.
+type Lineage struct {
+	UID     types.UID
+	Created time.Time
+	// IsRestored is true if the item has not adopted its status yet.
+	IsRestored bool
+	// IncidentUIDs are the UIDs whose incidents the item may act on. A copy has none of its status.previousUIDs here.
+	IncidentUIDs []types.UID
+}
+
+// NewLineage returns the lineage of an item.
+func NewLineage(item *v1alpha1.WorkItem) Lineage {
+	uids := []types.UID{item.UID, intent.StatusUID(item)}
+	for i := range item.Status.Notifications {
+		uids = append(uids, intent.UIDOfKey(intent.IncidentKey(&item.Status.Notifications[i])))
+	}
+	slices.Sort(uids)
+	return Lineage{UID: item.UID, Created: item.CreationTimestamp.Time, IsRestored: intent.IsRestored(item), IncidentUIDs: slices.Compact(uids)}
+}
+
+// IsCopyOf reports whether a restored item must leave the incidents to another item with one of its IncidentUIDs. That
+// is the item that was backed up, or another restore of it. If neither has adopted its status yet, the older one wins.
+func (l Lineage) IsCopyOf(other Lineage) bool {
+	isOlder := cmp.Or(other.Created.Compare(l.Created), cmp.Compare(other.UID, l.UID)) < 0
+	return other.UID != l.UID && (!other.IsRestored || isOlder)
+}
+
+// detachCopy returns the intents of a copy without any reference to the keys, incidents and messages of its original.
+// What the original has sent stays recorded, so that it is not sent again. What is pending becomes the copy's own.
+func detachCopy(item *v1alpha1.WorkItem) []v1alpha1.Intent {
+	var out []v1alpha1.Intent
+	for _, in := range item.Status.Notifications {
+		if intent.IsFollowUp(in.Transition) {
+			continue
+		}
+		switch {
+		case IsPending(in.Phase):
+			in.Phase = v1alpha1.NotificationRecorded
+		case in.Phase == v1alpha1.NotificationSent:
+			in.Reason = v1alpha1.ReasonCopied
+		case !intent.WasNeverSent(&in): // A user decides about a failed notification on the original.
+			in.Phase, in.Reason = v1alpha1.NotificationSuperseded, v1alpha1.ReasonCopied
+		}
+		id := intent.IdentityIn(item, &in)
+		in.OutboxName, in.IdempotencyKey = id.Name(), id.Key()
+		in.PreviousKey, in.IncidentKey, in.Receipt, in.Outcome = "", "", "", ""
+		out = append(out, in)
+	}
+	return out
+}

@@ -75,6 +75,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 		r := workitem.New(mgr.GetClient(), mgr.GetAPIReader(), s.Clock, kube.NewRecorder(mgr.GetEventRecorder("workitem-controller")), providers)
 		r.LinkTo(s.Options.AnswerURL)
 		r.SetClusterName(s.Options.ClusterName)
+		r.SetWatchNamespaces(s.Options.WatchNamespaces)
 		// Only processes that run this controller join the election. Any other leader would commit nothing.
 		election, err := addElection(mgr, s)
 		if err != nil {

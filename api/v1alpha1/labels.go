@@ -65,9 +65,12 @@ func (s *Selector) Unbounded() *metav1.LabelSelector {
 	return out
 }
 
-// ObjectMeta returns copies of the labels and annotations, which the caller may modify.
+// ObjectMeta returns copies of the labels and annotations, which the caller may modify. It omits LabelRestoreName,
+// because a generated item has no status to wait for.
 func (m *WorkItemTemplateMetadata) ObjectMeta() metav1.ObjectMeta {
-	return metav1.ObjectMeta{Labels: toStringMap(m.Labels), Annotations: toStringMap(m.Annotations)}
+	labels := toStringMap(m.Labels)
+	delete(labels, LabelRestoreName)
+	return metav1.ObjectMeta{Labels: labels, Annotations: toStringMap(m.Annotations)}
 }
 
 func toStringMap[V ~string](values map[string]V) map[string]string {

@@ -64,6 +64,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if r.versions.IsStale(s, r.clock.Now()) {
 		return ctrl.Result{RequeueAfter: staleCacheDelay}, nil
 	}
+	if wait := r.events.AwaitRestore(s, s.Status.ObservedGeneration, r.clock.Now()); wait > 0 {
+		return ctrl.Result{RequeueAfter: wait}, nil
+	}
 	p := &reconciliation{Reconciler: r, schedule: s, now: r.clock.Now(), uncommitted: map[string]bool{}}
 	err := p.run(ctx)
 	switch {

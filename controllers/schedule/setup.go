@@ -20,6 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/kube/leaderelection"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
@@ -35,7 +36,7 @@ const (
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, election *leaderelection.Election) error {
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitemschedule").
-		For(&v1alpha1.WorkItemSchedule{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		For(&v1alpha1.WorkItemSchedule{}, builder.WithPredicates(predicate.Or(predicate.GenerationChangedPredicate{}, awaitedRestore))).
 		Watches(&v1alpha1.WorkItem{}, handler.Funcs{
 			CreateFunc: func(ctx context.Context, e event.CreateEvent, q requestQueue) { r.enqueueScheduleOf(ctx, e.Object, q) },
 			UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) {
@@ -48,6 +49,14 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, elect
 		return controller.Complete(r)
 	}
 	return controller.WatchesRawSource(election.ResyncSource(r.listAllRequests)).Complete(election.LeaderOnly(r))
+}
+
+// awaitedRestore accepts any change of a schedule that was waiting for its restored status.
+var awaitedRestore = predicate.Funcs{
+	UpdateFunc: func(e event.UpdateEvent) bool {
+		old, ok := e.ObjectOld.(*v1alpha1.WorkItemSchedule)
+		return ok && !apiutil.RestoreDeadline(old, old.Status.ObservedGeneration).IsZero()
+	},
 }
 
 type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]

@@ -48,6 +48,7 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 	}
 	p.messages.RecordWrite(after.UID, before.Status.Conditions, after.Status.Conditions)
 	p.versions.Observe(after, p.clock.Now())
+	p.events.WarnIfNotRestored(after, before.Status.ObservedGeneration)
 	logf.FromContext(ctx).V(1).Info("Updated status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.decision.Next)
 	for _, kind := range []string{v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes, v1alpha1.ConditionMisleading} {
 		previous, current := meta.FindStatusCondition(before.Status.Conditions, kind), meta.FindStatusCondition(after.Status.Conditions, kind)

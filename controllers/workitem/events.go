@@ -160,7 +160,13 @@ func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkIte
 
 // recordRestoredEvent reports that the controller has adopted a status from a backup.
 func (p *reconciliation) recordRestoredEvent(before, after *v1alpha1.WorkItem) {
-	if intent.IsRestored(before) {
+	switch {
+	case !intent.IsRestored(before):
+	case p.facts.IsCopy:
+		p.events.Eventf(after, nil, corev1.EventTypeWarning, v1alpha1.ReasonCopied, actionRecord,
+			"The WorkItem with UID %s, or another restore of it, still exists and keeps its incidents; this copy does not acknowledge or resolve them",
+			intent.StatusUID(before))
+	default:
 		p.events.Eventf(after, nil, corev1.EventTypeNormal, reasonRestored, actionRecord,
 			"Adopted the status of the WorkItem with UID %s; notifications that it records as sent are not sent again", intent.StatusUID(before))
 	}

@@ -25,6 +25,9 @@ func (p *reconciliation) gatherFacts(ctx context.Context) error {
 		NameConflicts: map[string]bool{}, CreateErrors: map[string]string{},
 		Providers: lifecycle.Providers{},
 	}
+	if err := p.observeOriginal(ctx); err != nil {
+		return err
+	}
 	for i := range p.item.Status.Notifications {
 		if err := p.observeIntent(ctx, &p.item.Status.Notifications[i]); err != nil {
 			return err

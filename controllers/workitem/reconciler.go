@@ -63,6 +63,9 @@ type Reconciler struct {
 	answerURL string
 	// clusterName identifies the cluster in messages. It may be empty.
 	clusterName string
+	// watchNamespaces lists the namespaces in the cache. Empty means all.
+	watchNamespaces []string
+	live            liveIndex
 }
 
 // New returns a Reconciler. It reads from the cache of c, and from api where a stale object would be unsafe.
@@ -75,6 +78,9 @@ func (r *Reconciler) LinkTo(address string) { r.answerURL = address }
 
 // SetClusterName sets the cluster name that messages show. Call it before the first reconciliation.
 func (r *Reconciler) SetClusterName(name string) { r.clusterName = name }
+
+// SetWatchNamespaces names the namespaces to which the cache is restricted. Call it before the first reconciliation.
+func (r *Reconciler) SetWatchNamespaces(namespaces []string) { r.watchNamespaces = namespaces }
 
 // Reconcile reconciles one item. See the package documentation for the steps.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
@@ -130,6 +136,9 @@ type reconciliation struct {
 func (p *reconciliation) requeueBy(t time.Time) { p.requeueAt = apiutil.Earlier(p.requeueAt, t) }
 
 func (p *reconciliation) run(ctx context.Context) (ctrl.Result, error) {
+	if wait := p.events.AwaitRestore(p.item, p.item.Status.ObservedGeneration, p.now); wait > 0 {
+		return ctrl.Result{RequeueAfter: wait}, nil
+	}
 	if err := p.gatherFacts(ctx); err != nil {
 		return ctrl.Result{}, err
 	}

@@ -49,6 +49,9 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	if err := fields.IndexField(ctx, &v1alpha1.WorkItem{}, indexProviderName, providerNames); err != nil {
 		return fmt.Errorf("indexing WorkItems by provider: %w", err)
 	}
+	if err := fields.IndexField(ctx, &v1alpha1.WorkItem{}, indexIncidentUID, incidentUIDs); err != nil {
+		return fmt.Errorf("indexing WorkItems by incident: %w", err)
+	}
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitem").
 		For(&v1alpha1.WorkItem{}).

@@ -1127,6 +1127,56 @@ mutations:
     package: ./internal/rules/lifecycle
     tests: ^TestRestore_RekeysUnfinishedNotifications$
 
+  - name: copy-adopts-incidents
+    protects: [I15]
+    mechanism: a restored item leaves the incidents to an original that still exists
+    change: completing a copy resolves the incident of its original
+    file: internal/rules/lifecycle/status.go
+    old: 'if f.IsCopy && intent.IsRestored(f.Item) {'
+    new: 'if f.IsCopy && !intent.IsRestored(f.Item) {'
+    package: ./internal/rules/lifecycle
+    tests: ^TestCopy_FollowsUpOnNothingThatItsOriginalSent$
+
+  - name: copy-trusts-partial-cache
+    protects: [I15]
+    mechanism: a manager that watches only some namespaces asks the API server for the original
+    change: an original in another namespace is overlooked
+    file: controllers/workitem/originals.go
+    old: 'if len(p.watchNamespaces) > 0 {'
+    new: 'if len(p.watchNamespaces) > 1 {'
+    package: ./test/integration/delivery
+    tests: ^TestI15_CopyLeavesTheIncidentOfItsOriginalAlone$
+
+  - name: restore-not-awaited
+    protects: [I15]
+    mechanism: an item that a restore has created waits for its status
+    change: the controller writes the first status, and notifies again
+    file: controllers/workitem/reconciler.go
+    old: 'p.now); wait > 0 {'
+    new: 'p.now); wait < 0 {'
+    package: ./test/integration/delivery
+    tests: ^TestI15_MarkedItemWaitsForItsStatus$
+
+  - name: restore-awaited-forever
+    protects: [I9]
+    mechanism: an item is requeued for the end of its wait for a restored status
+    change: an item whose status never arrives does not notify
+    file: controllers/workitem/reconciler.go
+    old: 'return ctrl.Result{RequeueAfter: wait}, nil'
+    new: 'return ctrl.Result{}, nil'
+    package: ./test/integration/delivery
+    tests: ^TestI9_MarkedItemNotifiesIfItsStatusNeverArrives$
+
+  - name: restored-schedule-not-awaited
+    protects: [I15]
+    mechanism: a schedule that a restore has created waits for its status
+    change: the controller writes the first status, and skips the due times since the backup
+    file: controllers/schedule/reconciler.go
+    old: 'r.clock.Now()); wait > 0 {'
+    new: 'r.clock.Now()); wait < 0 {'
+    package: ./test/integration/dates
+    tests: ^TestSchedule_MarkedScheduleWaitsForItsStatus$
+
   # --- Leader election.
 
   - name: lost-leadership-exits-process

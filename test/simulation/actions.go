@@ -21,7 +21,8 @@ import (
 // apply applies the action of a step. All other goroutines are blocked, so it needs no lock.
 func (w *world) apply(ctx context.Context, s step) error {
 	switch s.kind { //nolint:exhaustive // The other actions concern an item.
-	case idle:
+	case restoreCopy:
+		return w.restoreCopy(ctx, s)
 	case failNext:
 		w.receivers[s.provider].failsNext = true
 	case oracle.Rename, oracle.Unshare, oracle.Disconnect, oracle.RejectResolves, oracle.Repair:
@@ -232,5 +233,20 @@ func (w *world) restore(ctx context.Context, s step) error {
 		fieldOf(item, "Status").Set(fieldOf(saved, "Status"))
 		err = errors.Join(err, w.store.update(item, true))
 	}
+	return err
+}
+
+// restoreCopy gives the manager a second to act on a cancelled copy of an item.
+func (w *world) restoreCopy(ctx context.Context, s step) error {
+	original, exists := w.store.objects[v1alpha1.KindWorkItem][client.ObjectKey{Namespace: itemNamespace, Name: s.item}].(*v1alpha1.WorkItem)
+	if !exists || intent.IsRestored(original) {
+		return nil
+	}
+	item := original.DeepCopy()
+	item.Name, item.Spec.State = "copy", v1alpha1.StateCancelled
+	err := w.store.create(item)
+	item.Status = *original.Status.DeepCopy()
+	err = errors.Join(err, w.store.update(item, true), w.runUntil(ctx, time.Now().Add(time.Second), nil))
+	w.store.remove(w.store.objects[v1alpha1.KindWorkItem][client.ObjectKeyFromObject(item)])
 	return err
 }

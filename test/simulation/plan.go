@@ -13,14 +13,14 @@ import (
 
 // Kinds of steps that the oracle does not need to know.
 const (
-	// idle only lets time pass.
-	idle oracle.Kind = "idle"
 	// failNext makes a receiver process its next request and then respond with an error.
 	failNext oracle.Kind = "fail next response"
 	// crashLater crashes the manager after step.count more writes.
 	crashLater oracle.Kind = "crash later"
 	// migrate stops the manager, takes a backup and restores it.
 	migrate oracle.Kind = "migrate"
+	// restoreCopy restores an item under another name, and then cancels and deletes that copy. No receiver may notice.
+	restoreCopy oracle.Kind = "restore a copy"
 )
 
 // pace is how a run continues after an action.
@@ -57,7 +57,7 @@ type step struct {
 var weightedKinds = slices.Concat(
 	slices.Repeat([]oracle.Kind{oracle.Acknowledge}, 5),
 	slices.Repeat([]oracle.Kind{oracle.Reassign, oracle.Reschedule}, 3),
-	slices.Repeat([]oracle.Kind{oracle.Unacknowledge, oracle.Snooze, oracle.ResolveByHand, oracle.Complete, idle}, 2),
+	slices.Repeat([]oracle.Kind{oracle.Unacknowledge, oracle.Snooze, oracle.ResolveByHand, oracle.Complete, restoreCopy}, 2),
 	[]oracle.Kind{oracle.Cancel, oracle.Delete, oracle.Rename, oracle.Unshare, oracle.Disconnect, oracle.RejectResolves, failNext},
 	[]oracle.Kind{oracle.Stop, oracle.Stop, oracle.Crash, crashLater, crashLater, oracle.Backup, migrate},
 )

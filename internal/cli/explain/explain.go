@@ -46,6 +46,8 @@ const (
 	Expected State = "Expected"
 	// NotWatched means that reconciliation is overdue: no operator is running, or none watches the namespace.
 	NotWatched State = "NotWatched"
+	// AwaitingRestore means that a restore has created the item, and has not written its status yet.
+	AwaitingRestore State = v1alpha1.ReasonAwaitingRestore
 )
 
 // The states of a notification.

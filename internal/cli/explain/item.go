@@ -13,6 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
@@ -29,6 +30,14 @@ func (e explainer) explainItem() Finding {
 			Do:      "Wait for the controllers that own the finalizers to remove them.",
 			Command: e.kubectlCommand("get " + workItemsResource + " " + item.Name + " -o yaml"),
 		}
+	}
+	if deadline := apiutil.RestoreDeadline(item, item.Status.ObservedGeneration); e.Now.Before(deadline) {
+		return Finding{
+			State: AwaitingRestore,
+			Why:   "The restore " + item.Labels[v1alpha1.LabelRestoreName] + " created the item, and has not written its status yet.",
+			Next:  "The operator waits for the status until " + e.formatTime(deadline) + ". Without one, it treats the item as new.",
+			Do:    "Nothing.",
+		}.withTime(deadline)
 	}
 	decision := lifecycle.Evaluate(item, nil, e.Now)
 	if decision.HasChanged || item.Status.ObservedGeneration != item.Generation || intent.IsRestored(item) {
@@ -78,7 +87,7 @@ func (e explainer) explainUnreconciled() Finding {
 // unreconciledSince returns when the item began to need reconciliation: at the last spec change, or at the first
 // time-based transition after it.
 func (e explainer) unreconciledSince() time.Time {
-	written := snapshot.LastSpecWriteTime(e.Item)
+	written := datetime.Later(snapshot.LastSpecWriteTime(e.Item), apiutil.RestoreDeadline(e.Item, e.Item.Status.ObservedGeneration))
 	atWrite := lifecycle.Evaluate(e.Item, nil, written)
 	if e.Item.Status.ObservedGeneration == e.Item.Generation && !atWrite.HasChanged && !atWrite.NextCheck.IsZero() {
 		return atWrite.NextCheck

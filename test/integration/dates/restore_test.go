@@ -98,3 +98,24 @@ func TestSchedule_RestoredScheduleCatchesUp(t *testing.T) {
 		t.Errorf("the items are %v, want %v", got, want)
 	}
 }
+
+func TestSchedule_MarkedScheduleWaitsForItsStatus(t *testing.T) {
+	env := framework.New(t)
+	s := newSchedule(env, "review", "0 15 * * *")
+	s.Labels = map[string]string{"velero.io/restore-name": "nightly"}
+	s.Spec.Template.Metadata.Labels = map[string]v1alpha1.LabelValue{"velero.io/restore-name": "nightly"}
+	env.Create(s)
+	clk := &offsetClock{}
+	clk.set(day(-1).Add(time.Hour))
+	startPlanner(env, clk)
+
+	env.EventuallyEvent(v1alpha1.KindWorkItemSchedule, "review", "AwaitingRestore")
+	s.Status = v1alpha1.WorkItemScheduleStatus{
+		ObservedGeneration: 4, ObservedSchedule: "0 15 * * * UTC",
+		StartTime: &metav1.Time{Time: day(-30)}, LastDueTime: &metav1.Time{Time: day(-2)},
+	}
+	env.Await("writing the first status", env.Client.Status().Update(t.Context(), s))
+	awaitItems(env, "the missed item is created, and is not marked", 1, func(item *v1alpha1.WorkItem) bool {
+		return item.Name == recurrence.ItemName("review", "", day(-1)) && item.Labels["velero.io/restore-name"] == ""
+	})
+}

@@ -7,9 +7,13 @@ import (
 	"fmt"
 	"testing"
 
+	clocktesting "k8s.io/utils/clock/testing"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // races is how often the test races the trigger against the timer.
@@ -105,4 +109,21 @@ func TestReplicaWithoutADispatcherServesTheTrigger(t *testing.T) {
 	env.StartManager()
 	awaitSent(env, "report")
 	wantCalls(t, provider, 1)
+}
+
+func TestItemThatAwaitsItsRestoredStatusIsSkipped(t *testing.T) {
+	t.Parallel()
+	env := framework.New(t)
+	env.Provider("ops", nil)
+	item := env.Item("restored", wrappers.Notify("ops"), func(it *v1alpha1.WorkItem) {
+		it.Labels = map[string]string{"velero.io/restore-name": "nightly"}
+	})
+	clk := clocktesting.NewFakeClock(item.CreationTimestamp.Time)
+	m := env.StartTriggerOnlyManager(framework.WithClock(clk), framework.Run(options.WorkItem))
+	m.AwaitCached(&v1alpha1.WorkItem{}, item.Name)
+
+	wantResult(t, mustTrigger(env, m.TriggerURL()+"?namespace="+env.Namespace, createAuthorizedCaller(env)), 0, 0)
+	if got := env.GetItem(item.Name); got.ResourceVersion != item.ResourceVersion {
+		t.Errorf("the item has the status %+v", got.Status)
+	}
 }

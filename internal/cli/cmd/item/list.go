@@ -165,13 +165,21 @@ func itemTable(f *cmdutil.Factory, pending *resource.PendingOutboxes, forecaster
 				return nil
 			}
 			return []any{
-				item.Name, printers.OrNone(displayPhase(item)), printers.OrNone(item.Spec.Priority), FormatDue(item, f.Clock.Now()), formatNext(forecaster.Next(item, f.Clock.Now()), f.Clock.Now()),
+				item.Name, formatPhase(item, f.Clock.Now()), printers.OrNone(item.Spec.Priority), FormatDue(item, f.Clock.Now()), formatNext(forecaster.Next(item, f.Clock.Now()), f.Clock.Now()),
 				printers.OrNone(item.Spec.Assignee), AcknowledgedBy(item, f.Clock.Now()), printers.OrNone(diagnosis.Notified(item, pending.ForItem(item))), printers.Age(item.CreationTimestamp, f.Clock.Now()),
 				printers.Timestamp(item.Spec.DueTime), printers.Timestamp(item.Spec.SnoozedUntil), fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Spec.Escalations)), item.Spec.Title,
 				formatAcknowledgementExpiry(item, f.Clock.Now()),
 			}
 		},
 	}
+}
+
+// formatPhase returns the PHASE column.
+func formatPhase(item *v1alpha1.WorkItem, now time.Time) string {
+	if now.Before(apiutil.RestoreDeadline(item, item.Status.ObservedGeneration)) {
+		return v1alpha1.ReasonAwaitingRestore
+	}
+	return printers.OrNone(displayPhase(item))
 }
 
 // displayPhase returns the item's phase, except that a digest is never overdue: it has that phase while it is being sent.

@@ -49,6 +49,21 @@ a-done        Completed   Normal     2d ago     <none>   <none>     <none>   Nob
 	}
 }
 
+func TestListAndExplain_ShowThatAnItemAwaitsItsRestoredStatus(t *testing.T) {
+	t.Parallel()
+	for age, want := range map[time.Duration]string{30 * time.Second: "AwaitingRestore", 61 * time.Second: "Expected", time.Hour: "NotWatched"} {
+		item := wrappers.MakeWorkItem("renew", "ops").Due(clitest.Now.Add(-24 * time.Hour)).Obj()
+		item.Labels, item.CreationTimestamp = map[string]string{v1alpha1.LabelRestoreName: "nightly"}, *clitest.MetaTime(clitest.Now.Add(-age))
+		shell := clitest.NewShell(t, interceptor.Funcs{}, item)
+		if out, _, _ := shell.Run("explain renew -o json"); !strings.Contains(out, `"`+want+`"`) {
+			t.Errorf("after %s, explain does not show %s:\n%s", age, want, out)
+		}
+		if out, _, _ := shell.Run("list"); strings.Contains(out, "AwaitingRestore") != (want == "AwaitingRestore") {
+			t.Errorf("after %s, list shows:\n%s", age, out)
+		}
+	}
+}
+
 func TestList_MarksSnoozedItems(t *testing.T) {
 	t.Parallel()
 	makeSnoozedItem := func(name string, until time.Duration) client.Object {

@@ -1,0 +1,123 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workitem
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+const (
+	// indexIncidentUID indexes items by the UIDs whose incidents they may act on.
+	indexIncidentUID = "status.notifications.incidentUID"
+	// pageSize is the number of WorkItems per list request.
+	pageSize = 500
+	// liveIndexTTL is how long the items of one restore can share a list.
+	liveIndexTTL = time.Minute
+)
+
+func incidentUIDs(obj client.Object) []string {
+	item, ok := obj.(*v1alpha1.WorkItem)
+	if !ok {
+		return nil
+	}
+	var values []string
+	for _, uid := range lifecycle.NewLineage(item).IncidentUIDs {
+		values = append(values, string(uid))
+	}
+	return values
+}
+
+// observeOriginal records whether a restored item is a copy of an item that still exists.
+func (p *reconciliation) observeOriginal(ctx context.Context) error {
+	if !intent.IsRestored(p.item) || len(p.item.Status.Notifications) == 0 {
+		return nil
+	}
+	own := lifecycle.NewLineage(p.item)
+	for _, uid := range own.IncidentUIDs {
+		related, err := p.listByIncidentUID(ctx, uid)
+		if err != nil {
+			return fmt.Errorf("looking for the original of the restored item: %w", err)
+		}
+		p.facts.IsCopy = p.facts.IsCopy || slices.ContainsFunc(related, own.IsCopyOf)
+	}
+	return nil
+}
+
+// listByIncidentUID returns the items that may act on the incidents of a UID. A cache of all namespaces has a single,
+// ordered watch: if it has the copy, it has the original, which is older. Any other cache may lack the original.
+func (p *reconciliation) listByIncidentUID(ctx context.Context, uid types.UID) ([]lifecycle.Lineage, error) {
+	if len(p.watchNamespaces) > 0 {
+		index, err := p.getLiveIndex(ctx)
+		return index[uid], err
+	}
+	var list v1alpha1.WorkItemList
+	err := p.client.List(ctx, &list, client.MatchingFields{indexIncidentUID: string(uid)}, client.UnsafeDisableDeepCopy)
+	index := lineageIndex{}
+	index.add(list.Items)
+	return index[uid], err
+}
+
+// lineageIndex has items by the UIDs whose incidents they may act on.
+type lineageIndex map[types.UID][]lifecycle.Lineage
+
+func (index lineageIndex) add(items []v1alpha1.WorkItem) {
+	for i := range items {
+		lineage := lifecycle.NewLineage(&items[i])
+		for _, uid := range lineage.IncidentUIDs {
+			index[uid] = append(index[uid], lineage)
+		}
+	}
+}
+
+// liveIndex is the latest list of items from the API server.
+type liveIndex struct {
+	mu      sync.Mutex
+	index   lineageIndex
+	expires time.Time
+}
+
+// getLiveIndex returns the items of all namespaces, or of the watched ones if it may not list the others. It reuses a
+// list that already shows this item's restored status, so that a large restore does not need one list per item.
+func (p *reconciliation) getLiveIndex(ctx context.Context) (lineageIndex, error) {
+	p.live.mu.Lock()
+	defer p.live.mu.Unlock()
+	isOwn := func(listed lifecycle.Lineage) bool { return listed.UID == p.item.UID }
+	if p.now.Before(p.live.expires) && slices.ContainsFunc(p.live.index[intent.StatusUID(p.item)], isOwn) {
+		return p.live.index, nil
+	}
+	index, err := p.buildLiveIndex(ctx, metav1.NamespaceAll)
+	if apierrors.IsForbidden(err) {
+		index, err = p.buildLiveIndex(ctx, p.watchNamespaces...)
+	}
+	p.live.index, p.live.expires = index, p.clock.Now().Add(liveIndexTTL)
+	return index, err
+}
+
+func (p *reconciliation) buildLiveIndex(ctx context.Context, namespaces ...string) (lineageIndex, error) {
+	index := lineageIndex{}
+	for _, namespace := range namespaces {
+		for token, hasMore := "", true; hasMore; hasMore = token != "" {
+			var page v1alpha1.WorkItemList
+			if err := p.api.List(ctx, &page, client.InNamespace(namespace), client.Limit(pageSize), client.Continue(token)); err != nil {
+				return nil, err
+			}
+			index.add(page.Items)
+			token = page.Continue
+		}
+	}
+	return index, nil
+}

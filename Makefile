@@ -209,8 +209,8 @@ test-chart: bin/helm bin/kustomize ## Test the Helm chart. WRITE=1 updates the v
 	$(call proof,chart) $(if $(WRITE),-write)
 
 .PHONY: test-restore
-test-restore: ## Follow the backup guide from one control plane to another.
-	@$(call proof,restore)
+test-restore: bin/helm ## Follow the backup guide from one control plane to another.
+	@export HELM=$(CURDIR)/bin/helm; $(call proof,restore)
 
 .PHONY: test-observability
 test-observability: bin/prometheus bin/collector bin/kube-state-metrics ## Test alerts and traces with Prometheus and an OpenTelemetry Collector. The first run builds both.

@@ -112,6 +112,11 @@ func (c *cluster) awaitGarbageCollection() {
 // follow runs the first shell block below a heading of the guide.
 func (c *cluster) follow(heading string) {
 	c.T.Helper()
+	c.run(c.readCommands(heading))
+}
+
+func (c *cluster) readCommands(heading string) string {
+	c.T.Helper()
 	guide, err := os.ReadFile(guidePath)
 	if err != nil {
 		c.T.Fatal(err)
@@ -123,7 +128,7 @@ func (c *cluster) follow(heading string) {
 	if !ok {
 		c.T.Fatalf("%s has no commands below the heading %q", guidePath, heading)
 	}
-	c.run(script)
+	return script
 }
 
 // run runs a shell script as the cluster administrator.

@@ -88,7 +88,7 @@ func migrate(source, target *cluster) {
 	// Backdating the schedule in the backup stands in for waiting until its next due time.
 	backdateSchedule(source, lastDueTime.Add(-time.Hour))
 
-	target.follow("Stop the operator")
+	target.follow("Stop the planner")
 	target.syncProcesses()
 	createPrerequisites(target)
 	target.follow("Restore with kubectl")

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -32,6 +33,8 @@ type renewalReplay struct {
 	t       *testing.T
 	sources map[string]*rules.Source
 	items   map[string][]*v1alpha1.WorkItem
+	// seen is the Certificate as the planner last read it.
+	seen map[string]any
 	// events lists when an item became overdue or was cancelled.
 	events []string
 }
@@ -55,11 +58,16 @@ func replayRenewals(t *testing.T, scenario func(r *renewalReplay)) {
 	}
 }
 
-// reconcile runs several rounds, because the planner also reconciles after its own writes.
+// reconcile runs the planner if the Certificate has changed, and again after each of its own writes.
 func (r *renewalReplay) reconcile() {
-	for range 3 {
+	if object := r.Object().Object; !reflect.DeepEqual(object, r.seen) {
+		r.seen = object
 		for _, name := range slices.Sorted(maps.Keys(r.sources)) {
-			r.syncItems(name)
+			for round := 0; r.syncItems(name); round++ {
+				if round > 3 {
+					r.t.Fatalf("at %s the source %s keeps writing", r.Now, name)
+				}
+			}
 		}
 	}
 	for _, item := range slices.Concat(r.items["certificates"], r.items["short-certificates"]) {
@@ -75,7 +83,7 @@ func (r *renewalReplay) reconcile() {
 	}
 }
 
-func (r *renewalReplay) syncItems(name string) {
+func (r *renewalReplay) syncItems(name string) (hasWritten bool) {
 	source, own := r.sources[name], r.items[name]
 	var others []*v1alpha1.WorkItem
 	for other, items := range r.items {
@@ -83,7 +91,7 @@ func (r *renewalReplay) syncItems(name string) {
 			others = append(others, items...)
 		}
 	}
-	object := &rules.Object{Name: "web", UID: "web", Content: r.Object().Object}
+	object := &rules.Object{Name: "web", UID: "web", Content: r.seen}
 	object.SetItems(own, others, r.Now)
 	task, err := source.Evaluate(object)
 	if err != nil && (errors.Is(err, rules.ErrMissingField) || !errors.Is(err, rules.ErrNoDate)) {
@@ -96,6 +104,7 @@ func (r *renewalReplay) syncItems(name string) {
 	if steps.Create {
 		r.items[name] = append(own, source.NewItem(object, task, "shop", func(string) bool { return false }))
 	}
+	return steps.Create || len(steps.Change) > 0
 }
 
 func (r *renewalReplay) wait(d time.Duration) {
@@ -165,7 +174,10 @@ func TestHealthyRenewalsDoNotNotify(t *testing.T) {
 
 func TestOverdueCertificateStaysOverdueUntilItIsIssued(t *testing.T) {
 	for name, interfere := range map[string]func(r *renewalReplay){
-		"it expires":            func(r *renewalReplay) { r.failFor(130 * oneDay) },
+		"it expires": func(r *renewalReplay) {
+			r.wait(130 * oneDay)
+			r.Sync()
+		},
 		"its Secret is deleted": func(r *renewalReplay) { r.DeleteSecret() },
 		"it gets a temporary certificate": func(r *renewalReplay) {
 			r.DeleteSecret()
@@ -182,10 +194,10 @@ func TestOverdueCertificateStaysOverdueUntilItIsIssued(t *testing.T) {
 			replayRenewals(t, func(r *renewalReplay) {
 				r.issueFirst()
 				due := r.startRenewal()
-				r.failFor(oneDay)
+				r.failFor(2 * grace)
 				interfere(r)
 				r.expect(due, "Overdue")
-				r.failFor(5 * oneDay)
+				r.failFor(2 * grace)
 				r.Issue()
 				r.expect(r.RenewalTime().Add(grace), "Overdue")
 			})
@@ -199,7 +211,7 @@ func TestNeverIssuedCertificateBecomesOverdue(t *testing.T) {
 		r.wait(time.Second)
 		r.Sync()
 		r.expect(due)
-		r.failFor(5 * oneDay)
+		r.failFor(2 * grace)
 		r.wait(oneDay)
 		r.expect(due, "Overdue")
 		r.Issue()
@@ -216,7 +228,7 @@ func TestEarlyRenewalHasItsOwnGracePeriod(t *testing.T) {
 		"the DNS names change":     func(r *renewalReplay) { r.SetDNSName("other.example.com") },
 		"the ACME server urges it": func(r *renewalReplay) { r.SuggestRenewal(r.Now.Add(-2*oneDay), r.Now.Add(-oneDay)) },
 	} {
-		for _, failure := range []time.Duration{0, time.Hour, 5 * oneDay} {
+		for _, failure := range []time.Duration{0, time.Hour, 2 * grace} {
 			t.Run(fmt.Sprintf("%s and it fails for %s", name, failure), func(t *testing.T) {
 				replayRenewals(t, func(r *renewalReplay) {
 					r.issueFirst()
@@ -255,9 +267,11 @@ func TestCertificateIsOverdueWhileCertManagerIsDown(t *testing.T) {
 		r.SetRenewBefore(30 * oneDay)
 		due := r.RenewalTime().Add(grace)
 		r.wait(due.Sub(r.Now) + oneDay)
+		r.seen = nil // The planner restarts.
+		r.reconcile()
 		r.expect(due, "Overdue")
 		r.Sync()
-		r.failFor(oneDay)
+		r.failFor(2 * grace)
 		r.expect(due, "Overdue")
 	})
 }
@@ -267,7 +281,7 @@ func TestRevertedEditEndsTheAlarm(t *testing.T) {
 	replayRenewals(t, func(r *renewalReplay) {
 		r.issueFirst()
 		r.SetDNSName("typo.example.com")
-		r.failFor(oneDay)
+		r.failFor(2 * grace)
 		r.Fail()
 		r.SetDNSName(certmanager.DNSName)
 		r.expect(r.RenewalTime().Add(grace), "Overdue")
@@ -279,7 +293,7 @@ func TestCompletedItemIsNotReplacedDuringRetries(t *testing.T) {
 	replayRenewals(t, func(r *renewalReplay) {
 		r.issueFirst()
 		r.startRenewal()
-		r.failFor(oneDay)
+		r.failFor(2 * grace)
 		r.getOpenItem().Spec.State = v1alpha1.StateCompleted
 		r.DeleteSecret()
 		r.wait(oneDay)

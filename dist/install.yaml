@@ -6675,7 +6675,7 @@ spec:
   - expression: request.userInfo.username.startsWith('system:serviceaccount:' + request.namespace
       + ':') && (object.metadata.name == 'workitem-operator.workitem.dev' || object.metadata.name.endsWith('.workitem-operator.workitem.dev'))
     name: election
-  - expression: object.metadata.name.matches('-(overdue|escalated|reminder|repeated|acknowledged|cleared)-[-0-9]+-[0-9a-f]{8}$')
+  - expression: object.metadata.name.matches('-(overdue|escalated|reminder|repeated|acknowledged|cleared)(-.+)?-[0-9]+-[0-9a-f]{8}$')
       && object.metadata.?labels[?'workitem.dev/claim'].orValue('') == 'outbox' &&
       object.metadata.?ownerReferences.orValue([]).exists(owner, owner.apiVersion
       == 'workitem.dev/v1alpha1' && owner.kind == 'NotificationOutbox' && owner.name
@@ -6729,8 +6729,8 @@ spec:
   - expression: '!variables.isRestorer || oldObject.?status.?observedGeneration.orValue(-1)
       < 1 || object.?status == oldObject.?status'
     message: only the WorkItem operator can write the status of an object that already
-      has a status; to restore it from a backup, stop the operator, delete the object
-      and restore it again
+      has a status; to restore it from a backup, delete the object and restore it
+      with the label velero.io/restore-name
   - expression: request.operation != 'CREATE'
     message: only the WorkItem operator can create a NotificationOutbox; create a
       WorkItem that references the provider

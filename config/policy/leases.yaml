@@ -45,7 +45,7 @@ spec:
       object.metadata.name.endsWith('.workitem-operator.workitem.dev'))
   - name: claim
     expression: >-
-      object.metadata.name.matches('-(overdue|escalated|reminder|repeated|acknowledged|cleared)-[-0-9]+-[0-9a-f]{8}$') &&
+      object.metadata.name.matches('-(overdue|escalated|reminder|repeated|acknowledged|cleared)(-.+)?-[0-9]+-[0-9a-f]{8}$') &&
       object.metadata.?labels[?'workitem.dev/claim'].orValue('') == 'outbox' &&
       object.metadata.?ownerReferences.orValue([]).exists(owner,
       owner.apiVersion == 'workitem.dev/v1alpha1' && owner.kind == 'NotificationOutbox' &&

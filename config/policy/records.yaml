@@ -56,7 +56,7 @@ spec:
       !variables.isRestorer || oldObject.?status.?observedGeneration.orValue(-1) < 1 || object.?status == oldObject.?status
     message: >-
       only the WorkItem operator can write the status of an object that already has a status; to restore it from a backup,
-      stop the operator, delete the object and restore it again
+      delete the object and restore it with the label velero.io/restore-name
   - expression: request.operation != 'CREATE'
     message: "only the WorkItem operator can create a NotificationOutbox; create a WorkItem that references the provider"
 ---

@@ -187,6 +187,7 @@ func TestOperatorMayClaimTheOutboxOfEveryTransition(t *testing.T) {
 			{WorkItemName: "example.com", Level: 8},
 			{WorkItemName: strings.Repeat("a", 253), Detail: "12"},
 			{WorkItemName: "a", Detail: intent.ReminderDetail(time.Hour, time.Unix(-1, 0))},
+			intent.DeletionIdentity("a", "work-item:b4a1:status:Overdue:1:pager", 1, "pager"),
 		} {
 			id.Transition, id.Occurrence = transition, 10
 			if err := operator.Create(t.Context(), newClaim("kube-system", id.Name()), client.DryRunAll); err != nil {

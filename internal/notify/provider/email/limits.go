@@ -28,7 +28,7 @@ var (
 	// messageLimitPattern matches limits on the size of one message and on its number of recipients.
 	messageLimitPattern = regexp.MustCompile(`\bsize\b|too (large|big)|per (message|transaction)`)
 	// recipientPattern matches replies about what a recipient may receive.
-	recipientPattern = regexp.MustCompile(`\breceiv(e|es|ing)\b|storedrv\.deliver`)
+	recipientPattern = regexp.MustCompile(`\breceiv(e|es|ing)\b|storedrv\.deliver|^[45]\.2\.1 |\b(this|per) (recipient|mailbox)\b`)
 	mailboxPattern   = regexp.MustCompile(`^[45]\.2\.2 |(mailbox|inbox|disk|storage).{0,30}(full|quota|exceeded)|over ?quota|out of storage|exceeded storage`)
 
 	// knownQuotaPattern matches the replies of Gmail and Exchange Online, which also stops a sender whose own mailbox is

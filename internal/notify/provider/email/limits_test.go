@@ -119,3 +119,17 @@ func TestQuotaWithinAMessageKeepsTheRemainingRecipients(t *testing.T) {
 	msg.Progress = first.Recipients
 	expectResult(t, "the retry", newSender(t, cfg).Send(t.Context(), msg), pauseResult("QuotaExceeded"))
 }
+
+func TestLimitOfOneRecipientIsNotTheSendersQuota(t *testing.T) {
+	t.Parallel()
+	for _, reply := range []string{
+		"450 4.2.1 Daily limit exceeded",
+		"450 4.7.1 Daily limit for this recipient exceeded",
+		"550 5.7.1 Too many messages for this recipient",
+		"550 5.7.1 At most 100 messages per hour to this mailbox",
+	} {
+		if got := sendWithReply(t, "RCPT", reply, "ada@example.com"); got.Reason == outcome.ReasonQuotaExceeded {
+			t.Errorf("%s pauses the provider for all recipients: %+v", reply, got)
+		}
+	}
+}

@@ -171,7 +171,7 @@ func completeAsUser(c *cluster) {
 	awaitIdle(c, "")
 	for _, tool := range tools {
 		item := c.GetItem(tool + "-done")
-		patch := client.MergeFrom(item.DeepCopy())
+		patch := client.MergeFromWithOptions(item.DeepCopy(), client.MergeFromWithOptimisticLock{})
 		lifecycle.Action{Time: time.Now()}.Complete(item)
 		c.Await("completing an item", c.Client.Patch(c.T.Context(), item, patch, client.FieldOwner("workitem-cli")))
 	}

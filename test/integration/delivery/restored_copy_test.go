@@ -45,13 +45,13 @@ func awaitAdoption(env *framework.Env, name string) *v1alpha1.WorkItem {
 	return env.EventuallyItem(name, "has adopted its status", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.UID == it.UID })
 }
 
-// backUpIncident returns an item with an open incident. No manager runs afterward.
-func (d deletionTest) backUpIncident(name string) *v1alpha1.WorkItem {
+// backUpIncident returns the item "renew" with an open incident. No manager runs afterward.
+func (d deletionTest) backUpIncident() *v1alpha1.WorkItem {
 	d.T.Helper()
 	m := d.StartManager()
 	defer m.Stop()
-	d.openIncident(name)
-	return d.GetItem(name)
+	d.openIncident("renew")
+	return d.GetItem("renew")
 }
 
 func TestI15_CopyLeavesTheIncidentOfItsOriginalAlone(t *testing.T) {
@@ -60,7 +60,7 @@ func TestI15_CopyLeavesTheIncidentOfItsOriginalAlone(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			original := newDeletionTest(framework.New(t))
-			backup, d := original.backUpIncident("renew"), original
+			backup, d := original.backUpIncident(), original
 			if !watchesOriginal {
 				d = newDeletionTest(framework.New(t))
 			}
@@ -85,7 +85,7 @@ func TestI15_CopyLeavesTheIncidentOfItsOriginalAlone(t *testing.T) {
 func TestI15_OnlyOneOfSeveralRestoresAdoptsAnIncident(t *testing.T) {
 	t.Parallel()
 	d := newDeletionTest(framework.NewPlane(t).New(t))
-	backup := d.backUpIncident("renew")
+	backup := d.backUpIncident()
 	d.StartManager(framework.WatchAllNamespaces, framework.Run(options.WorkItem))
 	restore := func(name string) (hasIncident bool) {
 		createLikeVelero(d.Env, name, backup)
@@ -107,7 +107,7 @@ func TestI15_OnlyOneOfSeveralRestoresAdoptsAnIncident(t *testing.T) {
 func TestI15_CopyIsRecognizedWithNamespacedPermissions(t *testing.T) {
 	t.Parallel()
 	original, d := newDeletionTest(framework.New(t)), newDeletionTest(framework.New(t))
-	backup := original.backUpIncident("renew")
+	backup := original.backUpIncident()
 	createLikeVelero(d.Env, "renew", backup)
 	restoreStatus(d.Env, "renew", backup)
 
@@ -124,7 +124,7 @@ func TestI15_CopyIsRecognizedWithNamespacedPermissions(t *testing.T) {
 func TestI15_MarkedItemWaitsForItsStatus(t *testing.T) {
 	t.Parallel()
 	d := newDeletionTest(framework.New(t))
-	backup := d.backUpIncident("renew")
+	backup := d.backUpIncident()
 	d.deleteItem("renew")
 	backup.Spec.DueTime = wrappers.DueTime(time.Now().Add(-time.Hour))
 	createLikeVelero(d.Env, "renew", backup)

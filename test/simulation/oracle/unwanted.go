@@ -62,7 +62,8 @@ func (j *judge) checkCopies(m *message, before []*message) (isCopy bool) {
 }
 
 func (j *judge) checkOrder(m, previous *message) {
-	if previous == nil || j.items[m.item].wasDeleted(span{earlier(m.committed, previous.committed), m.At}) {
+	isUnknown := j.items[m.item] == nil // Such as a copy, which must send nothing.
+	if previous == nil || isUnknown || j.items[m.item].wasDeleted(span{earlier(m.committed, previous.committed), m.At}) {
 		return
 	}
 	// Except at a webhook, the latest trigger is tried first, and the earlier ones are dropped once it is confirmed.

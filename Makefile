@@ -159,7 +159,7 @@ test-integration: ## Run the integration tests. ENVTEST_K8S_VERSION=1.30 selects
 	@$(RECEIVER_ENV) hack/test-tools.sh
 
 .PHONY: test-tools
-test-tools: bin/mailpit ## Install Chromium, OpenSSL, Flask, Express and ShellCheck. Some checks are skipped without them.
+test-tools: bin/mailpit ## Install Chromium, OpenSSL, Flask, Express, jq and ShellCheck. Some checks are skipped without them.
 	@$(RECEIVER_ENV) hack/test-tools.sh install
 
 .PHONY: test-fuzz

@@ -27,6 +27,7 @@ packages=()
 has_chromium || packages+=(chromium)
 has_openssl || packages+=(openssl)
 has_flask || packages+=(python3-flask)
+command -v jq >/dev/null || packages+=(jq)
 command -v shellcheck >/dev/null || packages+=(shellcheck)
 has_express || command -v npm >/dev/null || packages+=(npm)
 if ((${#packages[@]} > 0)); then

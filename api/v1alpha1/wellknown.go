@@ -74,7 +74,7 @@ const (
 	AnnotationResumedOccurrences = GroupName + "/resumed-occurrences"
 )
 
-// AnnotationOptionalResource, on a WorkItemSource, names a resource as RESOURCE.GROUP. If that is the source's resource, the source is
+// AnnotationOptionalResource names a resource as RESOURCE.GROUP on a WorkItemSource. If that is the source's resource, the source is
 // Ready while the resource is not installed. Repeating the name keeps a typo in spec.resource from passing as a missing CRD.
 const AnnotationOptionalResource = GroupName + "/optional-resource"
 

@@ -43,7 +43,6 @@ type renewalReplay struct {
 // does not set spec.duration, so the longer lifetime is one that the issuer chose.
 func replayRenewals(t *testing.T, scenario func(r *renewalReplay)) {
 	t.Helper()
-	t.Parallel()
 	sources := compilePreset(t, "certificates")
 	for _, lifetime := range []time.Duration{90 * oneDay, 360 * oneDay} {
 		for _, isReadinessFirst := range []bool{true, false} {

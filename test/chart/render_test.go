@@ -176,6 +176,9 @@ func TestSchemaRejectsInvalidValues(t *testing.T) {
 		"a CIDR without a prefix":   "allowProviderCidrs={10.0.0.1}",
 		"a port out of range":       "networkPolicy.apiServerPorts={65536}",
 		"a string for a number":     "replicas=two",
+		// Kubernetes reads both as a rule that allows all traffic.
+		"a rule with empty ports": "networkPolicy.extraIngress[0].ports=null",
+		"a misspelled rule":       "networkPolicy.extraEgress[0].port=15012",
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := helm(t, "template", release, chartDir, "--set", value)

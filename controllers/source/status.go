@@ -50,8 +50,8 @@ func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSou
 		return ctrl.Result{RequeueAfter: grace}, nil // Neither success nor failure is certain yet.
 	}
 	ready, previous := state.computeReadiness(&sum, failure), findReason(src, v1alpha1.ConditionReady)
-	if ready.reason == v1alpha1.ReasonKindNotInstalled && canBeReadyWithoutKind(src) {
-		ready.companion = ""
+	if ready.reason == v1alpha1.ReasonKindNotInstalled {
+		ready = applyOptionalResource(src, ready)
 	}
 	state.isInitialized = state.isInitialized || ready.reason != v1alpha1.ReasonReadingObjects
 	if isRestart := !state.isInitialized && src.Status.ObservedGeneration == src.Generation; isRestart && previous != ready.reason {
@@ -147,12 +147,20 @@ func (st *sourceState) computeReadiness(sum *summary, failure watchFailure) read
 	return readiness{"", v1alpha1.ReasonReconciled, "every selected object with a date has an item"}
 }
 
-// canBeReadyWithoutKind reports whether a source's resource is optional, and has not disappeared while it had objects.
-// The objects of a newly installed kind are counted before its watch has proved stable, which is not such a loss.
-func canBeReadyWithoutKind(src *v1alpha1.WorkItemSource) bool {
+// applyOptionalResource returns the readiness of a source whose kind is not installed. It is Ready if its resource is
+// optional and has not disappeared while it had objects. The objects of a newly installed kind are counted before its
+// watch has proved stable, which is not such a loss.
+func applyOptionalResource(src *v1alpha1.WorkItemSource, ready readiness) readiness {
 	wasWaiting := meta.IsStatusConditionTrue(src.Status.Conditions, v1alpha1.ConditionReady) &&
 		findReason(src, v1alpha1.ConditionReady) == v1alpha1.ReasonKindNotInstalled
-	return src.Annotations[v1alpha1.AnnotationOptionalResource] == formatResource(src) && (src.Status.Objects == 0 || wasWaiting)
+	switch optional, isSet := src.Annotations[v1alpha1.AnnotationOptionalResource]; {
+	case isSet && optional != formatResource(src):
+		ready.message += "; the annotation " + v1alpha1.AnnotationOptionalResource + " differs from spec.resource, which is " +
+			formatResource(src)
+	case isSet && (src.Status.Objects == 0 || wasWaiting):
+		ready.companion = ""
+	}
+	return ready
 }
 
 // formatResource returns a source's resource as RESOURCE.GROUP, which is the name of its CRD.

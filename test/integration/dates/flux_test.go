@@ -38,7 +38,8 @@ func TestPresetsAreReadyForFluxWithoutTheirCRDs(t *testing.T) {
 	for _, name := range []string{"rollouts", "approvals"} {
 		awaitSource(env, name, "reports the typo", func(s *v1alpha1.WorkItemSource) bool {
 			ready := findCondition(s, v1alpha1.ConditionReady)
-			return ready.ObservedGeneration == s.Generation && ready.Reason == v1alpha1.ReasonKindNotInstalled
+			return ready.ObservedGeneration == s.Generation && ready.Reason == v1alpha1.ReasonKindNotInstalled &&
+				strings.Contains(ready.Message, v1alpha1.AnnotationOptionalResource)
 		})
 		source := decode(env, "{apiVersion: workitem.dev/v1alpha1, kind: WorkItemSource}")
 		if err := env.Client.Get(t.Context(), client.ObjectKey{Name: name}, source); err != nil {

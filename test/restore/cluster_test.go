@@ -74,11 +74,12 @@ func (c *cluster) startControllerManager() {
 	if err != nil {
 		c.T.Fatal(err)
 	}
-	// The decisions policy lets only Kubernetes' own controllers change the owners and finalizers of an outbox.
-	c.run("kubectl -n kube-system create serviceaccount controllers\n" +
-		"kubectl create clusterrolebinding controllers --clusterrole=cluster-admin --serviceaccount=kube-system:controllers")
+	// The decisions policy lets only the garbage collector's account change the owners and finalizers of an outbox.
+	const account = "generic-garbage-collector"
+	c.run("kubectl -n kube-system create serviceaccount " + account + "\n" +
+		"kubectl create clusterrolebinding controllers --clusterrole=cluster-admin --serviceaccount=kube-system:" + account)
 	kubeconfig := filepath.Join(c.T.TempDir(), "kubeconfig")
-	c.WriteKubeconfig(kubeconfig, c.Account("kube-system", "controllers"))
+	c.WriteKubeconfig(kubeconfig, c.Account("kube-system", account))
 	cmd := exec.CommandContext(c.T.Context(), binary, "--kubeconfig="+kubeconfig,
 		"--controllers=garbagecollector,clusterrole-aggregation", "--leader-elect=false", "--secure-port=0")
 	var log bytes.Buffer

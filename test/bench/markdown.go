@@ -27,7 +27,7 @@ func (f figure) isPublished() bool {
 	return f.Target != "" || f.Name == figureStormTime || f.Name == figurePeakMemory || slices.ContainsFunc(publishedPrefixes, hasPrefix)
 }
 
-// printMarkdown prints the results in a JSON file as the table of docs/operations/capacity.md.
+// printMarkdown prints the results in a JSON file as the table of test/bench/README.md.
 func printMarkdown(to io.Writer, path string) error {
 	text, err := os.ReadFile(path)
 	if err != nil {

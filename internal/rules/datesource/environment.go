@@ -29,7 +29,7 @@ const (
 // help to extract a date are declared below.
 var environment = sync.OnceValues(func() (*cel.Env, error) {
 	list, twoStrings := []*cel.Type{cel.ListType(cel.DynType)}, []*cel.Type{cel.StringType, cel.StringType}
-	return cel.NewEnv(append(celrules.Functions(),
+	return celrules.NewEnvironment(
 		cel.Variable("object", cel.DynType), cel.Variable(namespaceVariable, cel.DynType),
 		cel.Variable("item", cel.DynType), cel.Variable("otherSources", cel.ListType(cel.StringType)),
 		ext.Bindings(), ext.Lists(ext.ListsMaxRangeSize(maxRange)), ext.Sets(), ext.TwoVarComprehensions(), declareExpiryFunction(),
@@ -39,7 +39,7 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 			bindRegexp(func(re *regexp.Regexp, text string) any { return re.FindString(text) }))),
 		cel.Function("findAll", cel.MemberOverload("string_find_all", twoStrings, cel.ListType(cel.StringType),
 			bindRegexp(func(re *regexp.Regexp, text string) any { return re.FindAllString(text, -1) }))),
-	)...)
+	)
 })
 
 // bindExtremum implements min for the order -1, and max for 1.

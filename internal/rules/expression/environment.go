@@ -33,14 +33,26 @@ const (
 
 // environment returns the CEL environment for expressions over an event.
 var environment = sync.OnceValues(func() (*cel.Env, error) {
-	return cel.NewEnv(append(Functions(),
+	return NewEnvironment(
 		ext.NativeTypes(reflect.TypeFor[message.Event](), ext.ParseStructTag("json")),
-		cel.Variable(variable, cel.ObjectType("message.Event")))...)
+		cel.Variable(variable, cel.ObjectType("message.Event")))
 })
 
-// Functions returns the environment options shared by all expressions, whatever their variables. They include the limit
-// on the length of an expression.
-func Functions() []cel.EnvOption {
+// NewEnvironment returns an environment with the options that all expressions share, followed by the given ones. It is
+// safe for concurrent use.
+func NewEnvironment(options ...cel.EnvOption) (*cel.Env, error) {
+	env, err := cel.NewEnv(append(sharedOptions(), options...)...)
+	if err != nil {
+		return nil, err
+	}
+	// cel-go 0.33 builds a catalog of suggestions at the first undeclared name, while other checks read it without a
+	// lock. This builds it before the environment is shared.
+	_, _ = env.Compile("undeclared")
+	return env, nil
+}
+
+// sharedOptions returns the functions of all expressions, and the limit on their length.
+func sharedOptions() []cel.EnvOption {
 	return []cel.EnvOption{
 		cel.ParserExpressionSizeLimit(maxSourceLength),
 		cel.OptionalTypes(),

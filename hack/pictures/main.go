@@ -3,8 +3,8 @@
 
 // Command pictures creates the screenshots for the README: the action page, and the email and Slack messages that
 // the last "make demo" saved in bin/notifications. With the argument board, it captures "kubectl workitem board" for
-// docs/guides/board.md. With outage, it captures the dashboard for the outage that "make picture-outage" recorded. It
-// requires chromium.
+// docs/guides/from-a-spreadsheet.md. With outage, it captures the dashboard for the outage that "make picture-outage"
+// recorded. It requires chromium.
 package main
 
 import (

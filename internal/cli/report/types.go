@@ -11,7 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// Report is the content of an export. Its JSON form is a public interface, which docs/guides/history-and-export.md
+// Report is the content of an export. Its JSON form is a public interface, which docs/reference/import-and-export.md
 // describes: fields may be added, but not changed. Times are in UTC.
 type Report struct {
 	FormatVersion int       `json:"formatVersion"`

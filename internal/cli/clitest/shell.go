@@ -10,7 +10,12 @@ import (
 	"testing"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
+	authenticationv1 "k8s.io/api/authentication/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -48,12 +53,22 @@ func NewShellFromStage(t *testing.T, s *stage.Stage, funcs interceptor.Funcs) *S
 	}
 	sh := NewShell(t, funcs)
 	sh.Clock.SetTime(s.Now)
-	sh.Client = fake.NewClientBuilder().WithScheme(cmdutil.NewScheme()).WithObjects(objects...).WithStatusSubresource(
+	sh.Client = fake.NewClientBuilder().WithScheme(newScheme()).WithObjects(objects...).WithStatusSubresource(
 		&v1alpha1.WorkItem{}, &v1alpha1.NotificationOutbox{}, &v1alpha1.NotificationProvider{},
 	).WithIndex(&corev1.Event{}, "involvedObject.kind", func(obj client.Object) []string {
 		return []string{obj.(*corev1.Event).InvolvedObject.Kind}
 	}).WithReturnManagedFields().WithInterceptorFuncs(funcs).Build()
 	return sh
+}
+
+// newScheme returns a scheme for one fake client, which may add kinds to it. It has only the API groups that the commands
+// use, because the client builds a REST mapper for the whole scheme on every write.
+func newScheme() *runtime.Scheme {
+	scheme := runtime.NewScheme()
+	builder := runtime.NewSchemeBuilder(v1alpha1.AddToScheme, corev1.AddToScheme, coordinationv1.AddToScheme,
+		authenticationv1.AddToScheme, appsv1.AddToScheme)
+	utilruntime.Must(builder.AddToScheme(scheme))
+	return scheme
 }
 
 // Now is the initial time of a Shell's clock.
@@ -73,7 +88,7 @@ type Shell struct {
 // NewShell returns a Shell whose client contains objects. funcs can intercept its requests.
 func NewShell(t *testing.T, funcs interceptor.Funcs, objects ...client.Object) *Shell {
 	t.Helper()
-	c := fake.NewClientBuilder().WithScheme(cmdutil.NewScheme()).WithObjects(objects...).WithStatusSubresource(
+	c := fake.NewClientBuilder().WithScheme(newScheme()).WithObjects(objects...).WithStatusSubresource(
 		&v1alpha1.WorkItem{}, &v1alpha1.NotificationOutbox{}, &v1alpha1.NotificationProvider{},
 	).WithInterceptorFuncs(funcs).Build()
 	return &Shell{t: t, Client: c, Clock: clocktesting.NewFakeClock(Now)}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"sync"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -99,13 +100,14 @@ func (f *Factory) ClientAndNamespace() (client.WithWatch, string, error) {
 	return c, namespace, err
 }
 
-// NewScheme returns a scheme with all kinds that the commands use.
-func NewScheme() *runtime.Scheme {
+// Scheme returns the scheme with all kinds that the commands use. It is built once, because every command that prints
+// objects needs it to define its flags.
+var Scheme = sync.OnceValue(func() *runtime.Scheme {
 	s := runtime.NewScheme()
 	utilruntime.Must(clientgoscheme.AddToScheme(s))
 	utilruntime.Must(v1alpha1.AddToScheme(s))
 	return s
-}
+})
 
 // newClient creates a client for the API server. It shares kubectl's discovery cache.
 func newClient(f *Factory) (client.WithWatch, error) {
@@ -117,7 +119,7 @@ func newClient(f *Factory) (client.WithWatch, error) {
 	if err != nil {
 		return nil, fmt.Errorf("discovering API resources: %w", err)
 	}
-	c, err := client.NewWithWatch(config, client.Options{Scheme: NewScheme(), Mapper: mapper, FieldOwner: fieldOwner})
+	c, err := client.NewWithWatch(config, client.Options{Scheme: Scheme(), Mapper: mapper, FieldOwner: fieldOwner})
 	if err != nil {
 		return nil, fmt.Errorf("connecting to the API server: %w", err)
 	}

@@ -30,7 +30,7 @@ type ObjectOutput struct {
 
 // AddObjectOutput adds kubectl's print flags, such as -o and --template. t is nil if the command prints no table.
 func AddObjectOutput(cmd *cobra.Command, t *Table) *ObjectOutput {
-	o := &ObjectOutput{flags: genericclioptions.NewPrintFlags("").WithTypeSetter(cmdutil.NewScheme()), table: t}
+	o := &ObjectOutput{flags: genericclioptions.NewPrintFlags("").WithTypeSetter(cmdutil.Scheme()), table: t}
 	o.flags.AddFlags(cmd)
 	formats, usage := o.flags.AllowedFormats(), "output `format`: json, yaml, name or a kubectl template format such as jsonpath"
 	if t != nil {

@@ -13,7 +13,6 @@ import (
 	"os/signal"
 	"regexp"
 	"syscall"
-	"time"
 
 	"github.com/workitem-operator/workitem-operator/test/controlplane"
 )
@@ -55,7 +54,7 @@ func parseFlags(args []string, stderr io.Writer) (flags, error) {
 	set := flag.NewFlagSet("mutations", flag.ContinueOnError)
 	set.SetOutput(stderr)
 	only := set.String("run", "", "run only the mutations whose name matches this `regexp`")
-	set.IntVar(&f.sample, "sample", 0, "run only `n` mutations, selected by a daily rotation that covers all of them")
+	set.IntVar(&f.sample, "sample", 0, "run only `n` mutations, which are the same in every run")
 	set.BoolVar(&f.list, "list", false, "list the mutations without running them")
 	set.BoolVar(&f.markdown, "markdown", false, "print the mutations as a Markdown table without running them")
 	set.BoolVar(&f.keep, "keep", false, "keep the mutated copies and the output of their tests")
@@ -95,9 +94,8 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		return fmt.Errorf("no mutation has a name that matches %q", f.only)
 	}
 	if f.sample > 0 {
-		today := time.Now().UTC()
-		chosen = sample(chosen, f.sample, today)
-		fmt.Fprintf(stdout, "Sample for %s: %s\n", today.Format(time.DateOnly), names(chosen))
+		chosen = sample(chosen, f.sample)
+		fmt.Fprintln(stdout, "Sample:", names(chosen))
 	}
 	switch {
 	case f.list:

@@ -70,7 +70,7 @@ func (t *trial) build(ctx context.Context) error {
 	for _, args := range [][]string{
 		// This compiles like go build, and does not link the programs.
 		{"list", "-export", "./api/...", "./cmd/...", "./controllers/...", "./internal/..."},
-		{"test", "-c", "-ldflags=-s", "-o", t.binary(), t.Package},
+		{"test", "-c", "-vet=off", "-ldflags=-s", "-o", t.binary(), t.Package},
 	} {
 		_, stderr, code, err := building.run(ctx, "go", args...)
 		if err != nil {

@@ -27,10 +27,17 @@ RACE ?=
 RACE_FLAG = $(if $(filter-out 0 false,$(RACE)),-race)
 # The number of packages to test in parallel. With more on 2 busy cores, API requests outlast the tests' 5 s Leases.
 TEST_JOBS ?= $(if $(RACE_FLAG),2,3)
-# GOGC trades memory for CPU in the compiler, the API servers and the tests.
-GO_TEST = $(RECEIVER_ENV) GOGC=400 go test $(RACE_FLAG) -shuffle=on -p $(TEST_JOBS)
-# go test starts packages in argument order. The slowest start first, so that the others run alongside them.
-SLOW_PACKAGES := $(addprefix ./test/integration/,delivery dates install permissions) ./test/upgrade
+# GOGC trades memory for CPU in the compiler, the API servers and the tests. make lint runs vet, which would otherwise
+# analyze every dependency here.
+GO_TEST = $(RECEIVER_ENV) GOGC=400 go test $(RACE_FLAG) -vet=off -shuffle=on -p $(TEST_JOBS) -timeout $(TEST_TIMEOUT)
+# envtest runs go test with the control plane binaries.
+envtest = assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" $(GO_TEST) $(TEST_FLAGS)
+# go test starts packages in argument order. Each list has the slowest first, so that the others run alongside them.
+CORE_SUITES := $(addprefix test/integration/,delivery dates api cli story)
+DEPLOYMENT_SUITES := $(addprefix test/integration/,install permissions answers trigger health) test/upgrade
+SUITES_WITH_A_TARGET := $(addprefix test/,chaos chart compatibility failuremap faults observability restore)
+# Every package that no list names, so that make test runs a new package by default.
+OTHER_PACKAGES = $(filter-out $(addprefix $(MODULE)/,$(CORE_SUITES) $(DEPLOYMENT_SUITES) $(SUITES_WITH_A_TARGET)),$(shell go list ./...))
 # The interpreter and libraries for the sample receivers. Debian installs Flask for the system's Python only.
 PYTHON ?= $(shell python3 -c 'import flask' 2>/dev/null && echo python3 || echo /usr/bin/python3)
 RECEIVER_ENV = PYTHON="$(PYTHON)" NODE_PATH="$(CURDIR)/bin/node_modules$(if $(NODE_PATH),:$(NODE_PATH))"
@@ -141,21 +148,34 @@ verify-compatibility: bin/apidiff ## Check for breaking changes to the Go API, C
 ##@ Tests
 
 .PHONY: test
-test: ## Run all unit and integration tests. RACE=1 enables the race detector.
-	@echo "Running all tests. The slowest packages start first, so the first result takes a few minutes." >&2
+test: ## Run the unit tests and the envtest suites for the API, delivery, dates and the plugin. RACE=1 enables the race detector.
+	@echo "Running the tests. The slowest packages start first, so the first result takes a few minutes." >&2
 	-@$(MAKE) --silent bin/mailpit
-	@assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" $(GO_TEST) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS) $(SLOW_PACKAGES) ./test/... ./...
+	@$(envtest) $(addprefix ./,$(CORE_SUITES)) $(OTHER_PACKAGES)
 	@$(RECEIVER_ENV) hack/test-tools.sh
+
+.PHONY: test-all
+test-all: ## Run .ci/run and then every complete suite. This takes hours, and needs root for the end-to-end tests.
+	@$(MAKE) --no-print-directory --keep-going --jobs=1 ci test-faults test-mutations test-model test-simulation test-chaos \
+	  test-integration-full test-observability verify-release test-e2e-full
+
+.PHONY: ci
+ci: ## Run .ci/run, which has every check that must pass before a merge.
+	@.ci/run
 
 .PHONY: test-unit
 test-unit: ## Run the unit tests, which need no API server.
 	-@$(MAKE) --silent bin/mailpit
-	@env -u KUBEBUILDER_ASSETS $(GO_TEST) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS) ./api/... ./internal/... ./controllers/... ./test/controlplane
+	@env -u KUBEBUILDER_ASSETS $(GO_TEST) $(TEST_FLAGS) ./api/... ./internal/... ./controllers/... ./test/controlplane
 	@$(RECEIVER_ENV) hack/test-tools.sh
 
+.PHONY: test-deployment
+test-deployment: ## Run the envtest suites for installation, permissions, GitOps, the HTTP endpoints and upgrades.
+	@$(envtest) $(addprefix ./,$(DEPLOYMENT_SUITES))
+
 .PHONY: test-integration
-test-integration: ## Run the integration tests. ENVTEST_K8S_VERSION=1.30 selects the API server version.
-	@assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" $(GO_TEST) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS) $(SLOW_PACKAGES) ./test/...
+test-integration: ## Run all envtest suites. ENVTEST_K8S_VERSION=1.30 selects the API server version.
+	@$(envtest) $(addprefix ./,$(CORE_SUITES) $(DEPLOYMENT_SUITES))
 	@$(RECEIVER_ENV) hack/test-tools.sh
 
 .PHONY: test-tools
@@ -174,7 +194,7 @@ test-fuzz: ## Run each fuzz target for FUZZTIME.
 .PHONY: deflake
 deflake: ## Repeat the tests that match FOCUS in the packages PKG until one fails.
 	@assets=$(ASSETS); round=1; \
-	while KUBEBUILDER_ASSETS="$$assets" $(GO_TEST) -count=1 -timeout $(TEST_TIMEOUT) -run '$(FOCUS)' $(TEST_FLAGS) $(PKG); do \
+	while KUBEBUILDER_ASSETS="$$assets" $(GO_TEST) -count=1 -run '$(FOCUS)' $(TEST_FLAGS) $(PKG); do \
 	  echo "round $$((round++)) passed"; \
 	done; \
 	echo "round $$round failed" >&2; exit 1
@@ -189,7 +209,7 @@ cli-docs: ## Update docs/reference/cli.md from the kubectl plugin's output.
 # PROOF_FLAGS passes additional flags, which each package documents.
 PROOF_FLAGS ?=
 proof = assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" WORKITEM_TEST_FULL=1 \
-	go -C test/$(1) test -count=1 -timeout 60m $(PROOF_FLAGS)
+	go -C test/$(1) test -vet=off -count=1 -timeout 60m $(PROOF_FLAGS)
 
 .PHONY: failure-map
 failure-map: ## Measure each failure window in three designs and compare with docs/development/failure-windows.md.
@@ -202,6 +222,10 @@ test-faults: ## Inject a crash and each type of error at every request of the ma
 .PHONY: test-chaos
 test-chaos: ## Kill, pause, partition and delay managers, and count lost and duplicate notifications.
 	@$(call proof,chaos)
+
+.PHONY: test-integration-full
+test-integration-full: ## Run all envtest suites with their long variants, and with the managers of all earlier releases.
+	@WORKITEM_TEST_FULL=1 $(MAKE) --no-print-directory test-integration TEST_TIMEOUT=60m
 
 .PHONY: test-chart
 test-chart: bin/helm bin/kustomize ## Test the Helm chart. WRITE=1 updates the values table and the golden file.
@@ -219,6 +243,10 @@ test-observability: bin/prometheus bin/collector bin/kube-state-metrics ## Test 
 .PHONY: test-e2e
 test-e2e: bin/helm ## Run the end-to-end tests in a real cluster. KEEP=1 keeps the cluster afterward.
 	@test/e2e/run.sh $(PROOF_FLAGS)
+
+.PHONY: test-e2e-full
+test-e2e-full: ## Run the end-to-end tests with more load, long outages, an upgrade and a release.
+	@WORKITEM_TEST_FULL=1 $(MAKE) --no-print-directory test-e2e
 
 .PHONY: test-model
 test-model: ## Check every reachable state of the delivery protocol model.

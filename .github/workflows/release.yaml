@@ -18,13 +18,18 @@ jobs:
     permissions:
       contents: read
 
+  test-all:
+    uses: ./.github/workflows/nightly.yaml
+    permissions:
+      contents: read
+
   vulnerabilities:
     uses: ./.github/workflows/vulnerabilities.yaml
     permissions:
       contents: read
 
   release:
-    needs: [ci, vulnerabilities]
+    needs: [ci, test-all, vulnerabilities]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     permissions:

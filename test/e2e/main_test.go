@@ -4,7 +4,7 @@
 //go:build e2e
 
 // Package e2e tests the installation in a real cluster, with a kubelet, scheduler, garbage collector and Services. Run it with
-// `make test-e2e`; WORKITEM_TEST_FULL=1 adds the slow tests. Each test sets up the installation it needs, so it can run on its
+// `make test-e2e`; `make test-e2e-full` adds the slow tests. Each test sets up the installation it needs, so it can run on its
 // own.
 package e2e
 
@@ -32,6 +32,9 @@ const (
 	system  = "workitem-system"
 	manager = "workitem-operator"
 )
+
+// fullTarget also runs the slow tests.
+const fullTarget = "make test-e2e-full"
 
 // cluster holds the state shared by all tests.
 var cluster struct {

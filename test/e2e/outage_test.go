@@ -43,6 +43,7 @@ func TestRollingUpdate(t *testing.T) {
 }
 
 func TestAPIServerRestart(t *testing.T) {
+	framework.SkipUnlessFullRun(t, fullTarget)
 	requireNode(t)
 	w := newWorld(t, 3, 50*time.Millisecond, withLongLease)
 	stop := w.startLoad(loadRate())
@@ -60,6 +61,7 @@ const freezeScript = `pid=$(cat /run/kube-apiserver.pid) && kill -STOP "$pid" &&
 // TestAPIServerFrozen freezes the API server while every replica has requests in flight, and the receiver responds during the
 // freeze. No manager may exit on losing leadership, and no response may be lost.
 func TestAPIServerFrozen(t *testing.T) {
+	framework.SkipUnlessFullRun(t, fullTarget)
 	requireNode(t)
 	w := newWorld(t, 3, 10*time.Second, wrappers.HoldAmbiguous, func(p *v1alpha1.NotificationProvider) {
 		p.Spec.LeaseDuration.Duration = 2 * time.Minute
@@ -110,6 +112,7 @@ func TestPartitionFromAPIServer(t *testing.T) {
 
 // TestPartitionFromReceiver partitions all replicas from the receiver while it responds and while another item becomes due.
 func TestPartitionFromReceiver(t *testing.T) {
+	framework.SkipUnlessFullRun(t, fullTarget)
 	w := newWorld(t, 3, 0, wrappers.Timeout(2*time.Second))
 	w.endpoint.hold()
 	w.createItems(12, time.Now())

@@ -20,6 +20,7 @@ import (
 // TestInstallFromRelease builds a release and installs it from its artifacts alone, once with install.yaml and once with the
 // chart. Both reference the image by digest, and the node loads that image from the release too.
 func TestInstallFromRelease(t *testing.T) {
+	framework.SkipUnlessFullRun(t, fullTarget)
 	requireNode(t)
 	dir, version, platform := t.TempDir(), "v0.0.1-e2e", "linux/"+runtime.GOARCH
 	out, err := runCommand(t.Context(), "", "make", "--no-print-directory", "release", "VERSION="+version,

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Runs the in-cluster suite: `make test-e2e`. If no cluster is running, starts one with hack/cluster and stops it afterwards
-# unless KEEP=1. WORKITEM_TEST_FULL=1 adds an upgrade and more load. With E2E_KUBECONFIG, images are loaded with
+# unless KEEP=1. WORKITEM_TEST_FULL=1 adds the slow tests and more load. With E2E_KUBECONFIG, images are loaded with
 # the command in IMAGE_LOAD. Arguments are passed to go test.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
@@ -52,4 +52,4 @@ fi
 image e2e-receiver -package ./test/e2e/receiver -name workitem.dev/receiver:e2e
 
 # Run in the package directory so that go test prints the results table even when the suite passes.
-go -C test/e2e test -tags e2e -count=1 -timeout 60m "$@"
+go -C test/e2e test -tags e2e -vet=off -count=1 -timeout 60m "$@"

@@ -43,11 +43,10 @@ func TestTriggerThroughItsService(t *testing.T) {
 	w.finish("trigger through its Service: 401, 403, 200")
 }
 
-// TestTriggerRespondsDuringARollout opens new connections to the Service while every pod is replaced.
+// TestTriggerRespondsDuringARollout opens new connections to the Service while every pod is replaced. It needs a
+// node that updates its routes within the preStop sleep.
 func TestTriggerRespondsDuringARollout(t *testing.T) {
-	if !framework.IsFullRun() {
-		t.Skipf("it needs a node that updates its routes within the preStop sleep: %s=1 runs it", framework.FullVariable)
-	}
+	framework.SkipUnlessFullRun(t, fullTarget)
 	w := newWorld(t, 2, 0)
 	const path = "/trigger" + trigger.OpenAPIPath
 	w.Eventually("the Service has endpoints", framework.Soon, func() error {

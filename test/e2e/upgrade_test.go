@@ -23,9 +23,7 @@ import (
 // TestUpgrade upgrades from the previous commit and rolls back as described in docs/operations/upgrade.md, with items and notifications in
 // every phase.
 func TestUpgrade(t *testing.T) {
-	if !framework.IsFullRun() {
-		t.Skip("set " + framework.FullVariable + "=1 to build the previous commit and run this test")
-	}
+	framework.SkipUnlessFullRun(t, fullTarget)
 	content, err := os.ReadFile(filepath.Join(cluster.root, "bin", "e2e-previous-source", "dist", "install.yaml"))
 	if err != nil {
 		t.Fatal(err)
@@ -53,9 +51,7 @@ func TestUpgrade(t *testing.T) {
 // TestUpgradeIncludingCRDs upgrades a full installation of the previous commit, including its CRDs. Stored objects must keep
 // their state, and no notification may be sent again.
 func TestUpgradeIncludingCRDs(t *testing.T) {
-	if !framework.IsFullRun() {
-		t.Skip("set " + framework.FullVariable + "=1 to build the previous commit and run this test")
-	}
+	framework.SkipUnlessFullRun(t, fullTarget)
 	content, err := os.ReadFile(filepath.Join(cluster.root, "bin", "e2e-previous-source", "dist", "install.yaml"))
 	if err != nil {
 		t.Fatal(err)

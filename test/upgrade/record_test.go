@@ -76,7 +76,7 @@ func TestRecord(t *testing.T) {
 	run(t, source, "go", "build", "-o", r.plugin, "./cmd/kubectl-workitem")
 	r.missDueTimes()
 	release := launch.Options{
-		Name: "the manager", Binary: buildManager(t, *record), Kubeconfig: plane.Kubeconfig(),
+		Name: "the manager", Binary: buildCommit(t, *record), Kubeconfig: plane.Kubeconfig(),
 		Flags: []string{"--controllers=" + strings.Join(allControllers, ",")},
 	}
 	manager := startManager(t, release)

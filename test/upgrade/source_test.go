@@ -18,8 +18,18 @@ import (
 
 var buildMutex sync.Mutex
 
-// buildManager returns the path of a commit's manager. A commit never changes, so the binary is kept in bin/test.
-func buildManager(t *testing.T, commit string) string {
+// buildManager returns the path of a release's manager. Each build takes minutes, so only a full run tests the releases
+// before the last one.
+func buildManager(t *testing.T, release string) string {
+	t.Helper()
+	if release != releases[len(releases)-1] {
+		framework.SkipUnlessFullRun(t, "make test-integration-full")
+	}
+	return buildCommit(t, release)
+}
+
+// buildCommit returns the path of a commit's manager. A commit never changes, so the binary is kept in bin/test.
+func buildCommit(t *testing.T, commit string) string {
 	t.Helper()
 	buildMutex.Lock()
 	defer buildMutex.Unlock()

@@ -16,6 +16,14 @@ const FullVariable = "WORKITEM_TEST_FULL"
 // IsFullRun reports whether slow tests are enabled.
 func IsFullRun() bool { return os.Getenv(FullVariable) != "" }
 
+// SkipUnlessFullRun skips a slow test, and names the make target that runs it.
+func SkipUnlessFullRun(t *testing.T, target string) {
+	t.Helper()
+	if !IsFullRun() {
+		t.Skip(target + " runs this test")
+	}
+}
+
 // MainSlow replaces Main in slow suites. It skips the suite unless slow tests are enabled, and names the make target that
 // runs it.
 func MainSlow(m *testing.M, target string) int {

@@ -37,7 +37,7 @@ CORE_SUITES := $(addprefix test/integration/,delivery dates api cli story)
 DEPLOYMENT_SUITES := $(addprefix test/integration/,install permissions answers trigger health) test/upgrade
 SUITES_WITH_A_TARGET := $(addprefix test/,chaos chart compatibility failuremap faults observability restore)
 # Every package that no list names, so that make test runs a new package by default.
-OTHER_PACKAGES = $(filter-out $(addprefix $(MODULE)/,$(CORE_SUITES) $(DEPLOYMENT_SUITES) $(SUITES_WITH_A_TARGET)),$(shell go list ./...))
+OTHER_PACKAGES = $(filter-out $(addprefix $(MODULE)/,$(CORE_SUITES) $(DEPLOYMENT_SUITES) $(SUITES_WITH_A_TARGET)),$(shell go list -e ./...))
 # The interpreter and libraries for the sample receivers. Debian installs Flask for the system's Python only.
 PYTHON ?= $(shell python3 -c 'import flask' 2>/dev/null && echo python3 || echo /usr/bin/python3)
 RECEIVER_ENV = PYTHON="$(PYTHON)" NODE_PATH="$(CURDIR)/bin/node_modules$(if $(NODE_PATH),:$(NODE_PATH))"
@@ -175,7 +175,7 @@ test-deployment: ## Run the envtest suites for installation, permissions, GitOps
 
 .PHONY: test-integration
 test-integration: ## Run all envtest suites. ENVTEST_K8S_VERSION=1.30 selects the API server version.
-	@$(envtest) $(addprefix ./,$(CORE_SUITES) $(DEPLOYMENT_SUITES))
+	@$(envtest) $(addprefix ./,$(CORE_SUITES) $(DEPLOYMENT_SUITES)) ./test/controlplane
 	@$(RECEIVER_ENV) hack/test-tools.sh
 
 .PHONY: test-tools

@@ -11,7 +11,7 @@ import (
 // +kubebuilder:validation:Enum=Pending;Sent;DeadLettered;Held;Superseded
 type OutboxPhase string
 
-// The phases of an outbox. docs/concepts/lifecycle.md shows the transitions.
+// The phases of an outbox. docs/concepts/lifecycle.md describes them.
 const (
 	// OutboxPending means that the notification still has to be sent.
 	OutboxPending OutboxPhase = "Pending"

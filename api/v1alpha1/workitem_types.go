@@ -43,7 +43,7 @@ const (
 // +kubebuilder:validation:Enum=Open;Overdue;Completed;Cancelled
 type WorkItemPhase string
 
-// The phases of a WorkItem. docs/concepts/lifecycle.md shows the transitions.
+// The phases of a WorkItem. docs/concepts/lifecycle.md describes them.
 const (
 	// PhaseOpen means that the due time has not passed, or the item has no due time.
 	PhaseOpen WorkItemPhase = "Open"

@@ -47,7 +47,8 @@ type policy struct {
 	reason string
 }
 
-// policies specifies how many failures pause a provider, and for how long. docs/concepts/delivery.md documents the values.
+// policies specifies how many failures pause a provider, and for how long. docs/concepts/delivery.md and design note 0004
+// document the values.
 // Pauses are published in status.pause and apply to all replicas, except that of classUnreachable.
 var policies = map[failureClass]policy{
 	// These count different notifications that failed in the same way, with no request accepted in between.

@@ -38,8 +38,8 @@ func TestEveryAcceptedSpecDecodes(t *testing.T) {
 		format string
 		values []string
 	}{
-		{workItem, `{"spec":{"dueTime":%s}}`, quoteAsJSON(edgeTimes(60))},
-		{workItem, `{"spec":{"acknowledgement":{"occurrence":1,"until":%s}}}`, quoteAsJSON(edgeTimes(60))},
+		{workItem, `{"spec":{"dueTime":%s}}`, quoteAsJSON(edgeTimes(randomEdges()))},
+		{workItem, `{"spec":{"acknowledgement":{"occurrence":1,"until":%s}}}`, quoteAsJSON(edgeTimes(randomEdges()))},
 		{workItem, `{"spec":{"acknowledgement":{"occurrence":%s}}}`, edgeNumbers},
 		{workItem, `{"spec":{"title":%s}}`, edgeTexts},
 		{workItem, `{"spec":{"escalations":[{"after":%s,"notify":[{"providerName":"a"}]}]}}`, quoteAsJSON(edgeDurations())},

@@ -10,7 +10,17 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
+
+// randomEdges returns the number of random values that join the listed ones. Each costs several requests per field.
+func randomEdges() int {
+	if framework.IsFullRun() {
+		return 60
+	}
+	return 5
+}
 
 var edgeNumbers = []string{
 	"0", "-0", "1", "1.0", "1e0", "1e2", "10e-1", "8", "9", "100", "999", "1000", "1001", "1.5", "-1", "1e-1",
@@ -66,7 +76,7 @@ func edgeDurations() []string {
 	}
 	// A fixed seed keeps the test deterministic.
 	random := rand.New(rand.NewPCG(3, 4))
-	for range 60 {
+	for range randomEdges() {
 		d := time.Duration(random.Int64N(int64(2 * time.Hour)))
 		edges = append(edges, d.String(), mutateOneRune(random, d.Round(time.Millisecond).String(), "0123456789.hmsnuµ-+ "))
 	}

@@ -19,7 +19,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/server/answers"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
-	"github.com/workitem-operator/workitem-operator/test/util/browser"
 )
 
 // singleItemReader is a client.Reader with a single item.
@@ -65,7 +64,7 @@ func newReleaseItem(due time.Time) *v1alpha1.WorkItem {
 }
 
 // drawActionPage takes screenshots of the action page.
-func drawActionPage(window *browser.Browser) error {
+func drawActionPage(tab context.Context) error {
 	due := time.Date(2027, 3, 1, 16, 0, 0, 0, time.UTC)
 	item := newReleaseItem(due)
 	keys := signedlink.Keys{{Secret: []byte(strings.Repeat("k", 32))}}
@@ -77,7 +76,7 @@ func drawActionPage(window *browser.Browser) error {
 	defer served.Close()
 	grant := signedlink.Grant{Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "mail", Since: due}
 
-	return savePhoneView(window, served.URL+"/a/"+grant.Token(keys), "answer")
+	return savePhoneView(tab, served.URL+"/a/"+grant.Token(keys), "answer")
 }
 
 // fixedClock is a fixed clock.

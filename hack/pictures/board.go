@@ -23,7 +23,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/test/util/browser"
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -49,8 +48,8 @@ type environment struct {
 
 // drawBoard takes screenshots of "kubectl workitem board". One item is delivered by two managers, because the first
 // is killed during its request. The processes are real, so this takes a minute or two.
-func drawBoard(ctx context.Context, window *browser.Browser) (err error) {
-	ctx, stop := context.WithTimeout(ctx, boardTimeout)
+func drawBoard(tab context.Context) (err error) {
+	ctx, stop := context.WithTimeout(tab, boardTimeout)
 	defer stop()
 	s := &environment{}
 	if s.dir, err = os.MkdirTemp("", "pictures"); err != nil {
@@ -67,11 +66,11 @@ func drawBoard(ctx context.Context, window *browser.Browser) (err error) {
 	if err != nil {
 		return err
 	}
-	list, err := captureViews(window, address, "board")
+	list, err := captureViews(ctx, address, "board")
 	if err != nil {
 		return err
 	}
-	item, err := captureViews(window, address+"items/"+team+"/"+renewal, "delivery")
+	item, err := captureViews(ctx, address+"items/"+team+"/"+renewal, "delivery")
 	if err != nil {
 		return err
 	}

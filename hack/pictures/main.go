@@ -19,7 +19,6 @@ import (
 	"net/http/httptest"
 	"net/mail"
 	"os"
-	"os/exec"
 	"path/filepath"
 
 	"github.com/workitem-operator/workitem-operator/test/util/browser"
@@ -65,34 +64,25 @@ func main() {
 	}
 }
 
-func run(ctx context.Context) error {
-	chromium, err := exec.LookPath("chromium")
-	if err != nil {
-		return fmt.Errorf("install chromium first: %w", err)
-	}
-	dir, err := os.MkdirTemp("", "pictures")
+func run(ctx context.Context) (err error) {
+	tab, stop, err := browser.Start(ctx)
 	if err != nil {
 		return err
 	}
-	defer func() { _ = os.RemoveAll(dir) }()
-	window, err := browser.Start(ctx, chromium, dir)
-	if err != nil {
-		return err
-	}
-	defer window.Close()
+	defer func() { err = errors.Join(err, stop()) }()
 	if len(os.Args) > 1 {
 		switch os.Args[1] {
 		case "outage":
-			return drawOutage(window)
+			return drawOutage(tab)
 		case "board":
-			return drawBoard(ctx, window)
+			return drawBoard(tab)
 		}
 	}
-	return errors.Join(drawActionPage(window), drawMessages(window))
+	return errors.Join(drawActionPage(tab), drawMessages(tab))
 }
 
 // drawMessages takes screenshots of the email and the Slack thread that the demo saved.
-func drawMessages(window *browser.Browser) error {
+func drawMessages(tab context.Context) error {
 	received, err := readMail(filepath.Join(messagesDir, "email-1.eml"))
 	if err != nil {
 		return err
@@ -110,11 +100,11 @@ func drawMessages(window *browser.Browser) error {
 	mailPage, chatPage := servePage("page.html", content{Mail: received}), servePage("page.html", chat)
 	defer mailPage.Close()
 	defer chatPage.Close()
-	return errors.Join(savePhoneView(window, mailPage.URL, "email"), savePhoneView(window, chatPage.URL, "slack"))
+	return errors.Join(savePhoneView(tab, mailPage.URL, "email"), savePhoneView(tab, chatPage.URL, "slack"))
 }
 
 // drawOutage draws the recording of test/observability.
-func drawOutage(window *browser.Browser) error {
+func drawOutage(tab context.Context) error {
 	raw, err := os.ReadFile("bin/outage.json")
 	if err != nil {
 		return fmt.Errorf("run make picture-outage: %w", err)
@@ -125,7 +115,7 @@ func drawOutage(window *browser.Browser) error {
 	}
 	page := servePage("outage.html", recording)
 	defer page.Close()
-	shots, err := captureViews(window, page.URL, "outage")
+	shots, err := captureViews(tab, page.URL, "outage")
 	if err != nil {
 		return err
 	}

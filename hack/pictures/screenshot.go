@@ -5,7 +5,7 @@ package main
 
 import (
 	"bytes"
-	"errors"
+	"context"
 	"fmt"
 	"image"
 	"image/color"
@@ -16,6 +16,8 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/chromedp/chromedp"
+
 	"github.com/workitem-operator/workitem-operator/test/util/browser"
 )
 
@@ -23,8 +25,8 @@ import (
 const phone, desktop, cropHeight = 362, 900, 840
 
 // savePhoneView captures all views of a page, and saves the top of the light phone view for the README.
-func savePhoneView(window *browser.Browser, url, name string) error {
-	shots, err := captureViews(window, url, name)
+func savePhoneView(tab context.Context, url, name string) error {
+	shots, err := captureViews(tab, url, name)
 	if err != nil {
 		return err
 	}
@@ -41,14 +43,14 @@ var views = map[string]browser.View{
 }
 
 // captureViews takes a screenshot of a page in each view and saves them in bin for developers.
-func captureViews(window *browser.Browser, url, name string) (map[string]image.Image, error) {
+func captureViews(tab context.Context, url, name string) (map[string]image.Image, error) {
 	shots := map[string]image.Image{}
 	for viewName, view := range views {
 		view.Zone = "Europe/Berlin"
-		if err := errors.Join(window.SetView(view), window.Open(url)); err != nil {
+		if err := chromedp.Do(tab, browser.SetView(view), chromedp.Navigate(url)); err != nil {
 			return nil, err
 		}
-		raw, err := window.Screenshot()
+		raw, err := chromedp.Run(tab, chromedp.FullScreenshot(100)) // Quality 100 selects PNG.
 		if err != nil {
 			return nil, err
 		}

@@ -15,13 +15,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp"
 	"github.com/google/go-cmp/cmp"
 	"golang.org/x/net/html"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/report"
 	"github.com/workitem-operator/workitem-operator/test/util/browser"
-	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
 )
 
 var hostileTexts = []string{
@@ -230,34 +230,21 @@ func TestUserTextAddsNoMarkupToHTML(t *testing.T) {
 
 func TestHTMLFitsAPhoneAndFollowsTheColorScheme(t *testing.T) {
 	t.Parallel()
-	path, ok := browser.Find()
-	if !ok {
-		prerequisite.SkipOrFailf(t, "chromium is not on PATH: run make test-tools")
-	}
+	tab := browser.StartForTest(t)
 	r, file := newSampleReport(t), filepath.Join(t.TempDir(), "report.html")
 	r.AddItem(newHostileStory(strings.Repeat("W", 250)).move("2026-11-01", "2027-06-01").item)
 	if err := os.WriteFile(file, []byte(render(t, r.WriteHTML)), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	window, err := browser.Start(t.Context(), path, t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(window.Close)
-	if err := window.Open("file://" + file); err != nil {
-		t.Fatal(err)
-	}
+	browser.Do(tab, t, chromedp.Navigate("file://"+file))
 	for view, want := range map[browser.View]string{
 		{Width: 360, Scale: 1, Dark: true}: "0 rgb(16, 19, 26)", {Width: 1280, Scale: 1}: "0 rgb(255, 255, 255)",
 	} {
 		const script = `(document.documentElement.scrollWidth - document.documentElement.clientWidth) + " " +
 			getComputedStyle(document.body).backgroundColor`
-		if err := window.SetView(view); err != nil {
-			t.Fatal(err)
-		}
-		var got string
-		if err := window.Evaluate(script, &got); err != nil || got != want {
-			t.Errorf("%+v: got overflow and background %q, %v; want %q", view, got, err, want)
+		browser.Do(tab, t, browser.SetView(view))
+		if got := browser.Evaluate[string](tab, t, script); got != want {
+			t.Errorf("%+v: got overflow and background %q, want %q", view, got, want)
 		}
 	}
 }

@@ -5,7 +5,6 @@ package ui_test
 
 import (
 	_ "embed"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -13,10 +12,13 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/test/util/browser"
-	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
 )
 
 // accessibilityScript returns the accessibility problems of a page.
@@ -27,24 +29,10 @@ var accessibilityScript string
 // document is a renderable page.
 type document = interface{ Write(w io.Writer) error }
 
-func startBrowser(t *testing.T) *browser.Browser {
-	t.Helper()
-	path, ok := browser.Find()
-	if !ok {
-		prerequisite.SkipOrFailf(t, "chromium is not on PATH: run make test-tools")
-	}
-	window, err := browser.Start(t.Context(), path, t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(window.Close)
-	return window
-}
-
 // Each page is checked at phone width, zoomed and in dark mode.
 func TestPagesAreAccessible(t *testing.T) {
 	t.Parallel()
-	window := startBrowser(t)
+	tab := browser.StartForTest(t)
 	pages := livePages("A long text of the kind that users enter when there is no size limit, with a_word_that_is_longer_than_any_line_of_a_phone_has_room_for")
 	for _, success := range []bool{false, true} {
 		item := fullItem("Renew the certificate")
@@ -56,12 +44,11 @@ func TestPagesAreAccessible(t *testing.T) {
 	pages["confirmation"] = ui.Confirmation{Title: "Renew the certificate", Due: noon}
 	for name, page := range pages {
 		address, _ := servePage(t, page)
-		must(t, window.SetView(browser.View{Width: 1280, Scale: 1, Zone: "Asia/Kolkata"}), window.Open(address))
+		browser.Do(tab, t, browser.SetView(browser.View{Width: 1280, Scale: 1, Zone: "Asia/Kolkata"}), chromedp.Navigate(address))
 		for _, view := range []browser.View{{Width: 320, Scale: 1}, {Width: 640, Scale: 2, Dark: true}, {Width: 1280, Scale: 1}} {
 			view.Zone = "Asia/Kolkata"
-			var found []string
-			must(t, window.SetView(view), window.Evaluate(accessibilityScript, &found))
-			if len(found) > 0 {
+			browser.Do(tab, t, browser.SetView(view))
+			if found := browser.Evaluate[[]string](tab, t, accessibilityScript); len(found) > 0 {
 				t.Errorf("%s, %+v:\n%s", name, view, strings.Join(found, "\n"))
 			}
 		}
@@ -90,17 +77,10 @@ func servePage(t *testing.T, page document) (address string, replace func(docume
 	}
 }
 
-func must(t *testing.T, errs ...error) {
-	t.Helper()
-	if err := errors.Join(errs...); err != nil {
-		t.Fatal(err)
-	}
-}
-
 // Typed text and keyboard focus survive a refresh, and a warning is visible once refreshing stops.
 func TestBoardRefreshesInPlace(t *testing.T) {
 	t.Parallel()
-	window := startBrowser(t)
+	tab := browser.StartForTest(t)
 	board := func(summary string, items ...string) ui.Board {
 		list := &ui.List{}
 		for _, item := range items {
@@ -111,23 +91,24 @@ func TestBoardRefreshesInPlace(t *testing.T) {
 	address, replace := servePage(t, board("1 overdue", "mine"))
 	waitFor := func(condition string) {
 		t.Helper()
-		must(t, window.Evaluate("new Promise(resolve => { const poll = () => "+condition+" ? resolve() : setTimeout(poll, 50); poll(); })", nil))
+		poll := chromedp.Poll[chromedp.Void](condition, chromedp.WithPollingInterval(50*time.Millisecond), chromedp.WithPollingTimeout(2*time.Minute))
+		if err := chromedp.Do(tab, poll); err != nil {
+			t.Fatalf("waiting for %s: %v", condition, err)
+		}
 	}
-	must(t, window.SetView(browser.View{Width: 390, Scale: 1, Zone: "Asia/Kolkata"}), window.Open(address), window.Press("Tab"))
-	must(t, window.Type("cert"))
+	browser.Do(tab, t, browser.SetView(browser.View{Width: 390, Scale: 1, Zone: "Asia/Kolkata"}), chromedp.Navigate(address), chromedp.KeyEvent(kb.Tab+"cert"))
 	replace(board("2 overdue", "mine", "other"))
 	waitFor(`document.querySelector("h1").innerText === "2 overdue"`)
-	var typed string
-	must(t, window.Type("ificate"), window.Evaluate("document.activeElement.value", &typed))
-	if typed != "certificate" {
+	browser.Do(tab, t, chromedp.KeyEvent("ificate"))
+	if typed := browser.Evaluate[string](tab, t, "document.activeElement.value"); typed != "certificate" {
 		t.Errorf("the focused field has %q after a refresh, want certificate", typed)
 	}
-	must(t, window.Press("Tab"), window.Press("Tab"))
+	browser.Do(tab, t, chromedp.KeyEvent(kb.Tab+kb.Tab))
 	waitFor(`document.activeElement.id === "mine"`)
 	replace(board("40 overdue", append(strings.Split(strings.Repeat("other ", 39), " ")[:39], "mine")...))
 	waitFor(`document.querySelector("h1").innerText === "40 overdue" && document.title.startsWith("40")`)
 	waitFor(`document.activeElement.id === "mine" && document.activeElement.closest("tr").querySelector("time").innerText.includes("17:30")`)
-	must(t, window.Evaluate("scrollTo(0, document.body.scrollHeight)", nil))
+	browser.Evaluate[chromedp.Void](tab, t, "scrollTo(0, document.body.scrollHeight)")
 	replace(nil)
 	waitFor(`(box => box.height > 0 && box.top >= 0 && box.bottom <= innerHeight)(document.getElementById("ended").getBoundingClientRect())`)
 }

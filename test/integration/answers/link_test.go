@@ -16,6 +16,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -27,7 +29,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/browser"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
-	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -105,10 +106,7 @@ func extractLink(t *testing.T, raw []byte) string {
 // The recipient uses a phone and has no kubectl.
 func TestAnswerLinkRecordsAnAction(t *testing.T) {
 	t.Parallel()
-	path, ok := browser.Find()
-	if !ok {
-		prerequisite.SkipOrFailf(t, "chromium is not on PATH: run make test-tools")
-	}
+	tab := browser.StartForTest(t)
 	env := framework.New(t)
 	page := env.NewActionPage()
 	inbox, ops, incidents, boss := createMailProvider(env), createSlackProvider(env), createPagerProvider(env), env.Provider("boss", deliverytest.Sequence())
@@ -117,21 +115,9 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 		it.Spec.Title = "Approve release <4.2>"
 	})
 	env.AwaitReported("approve", v1alpha1.NotificationSent, 3)
-	window, err := browser.Start(t.Context(), path, t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(window.Close)
-	must := func(err error) {
-		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
 	wantText := func(parts ...string) {
 		t.Helper()
-		text, err := window.Text()
-		must(err)
+		text := browser.Evaluate[string](tab, t, "document.body.innerText")
 		for _, part := range parts {
 			if !strings.Contains(text, part) {
 				t.Errorf("the page lacks %q:\n%s", part, text)
@@ -140,15 +126,11 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 	}
 
 	// Use only the keyboard, and the recipient's time zone.
-	must(window.SetView(browser.View{Width: 390, Scale: 1, Zone: "Europe/Berlin"}))
-	must(window.Open(extractLink(t, inbox.Mails()[0])))
+	browser.Do(tab, t, browser.SetView(browser.View{Width: 390, Scale: 1, Zone: "Europe/Berlin"}), chromedp.Navigate(extractLink(t, inbox.Mails()[0])))
 	wantText("Overdue", "Approve release <4.2>", "Escalation to boss", "Overdue notification to slack", "CE") // CET or CEST.
-	must(window.Evaluate(`document.querySelector("input[name=name]").focus()`, nil))
-	must(window.Type("Ada"))
-	must(window.Press("Tab"))
-	must(window.Type("Investigating"))
-	must(window.Press("Tab"))
-	must(window.Submit())
+	browser.Evaluate[chromedp.Void](tab, t, `document.querySelector("input[name=name]").focus()`)
+	browser.Do(tab, t, chromedp.KeyEvent("Ada"+kb.Tab+"Investigating"+kb.Tab))
+	browser.Submit(tab, t)
 	wantText("Acknowledged. Escalation is paused.", "Acknowledged by a recipient (via mail link)", "Ada: Investigating")
 
 	env.ChangeItem("approve", func(it *v1alpha1.WorkItem) { it.Spec.Escalations[0].After = metav1.Duration{Duration: time.Second} })
@@ -158,9 +140,9 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 		}
 		return nil
 	})
-	must(window.Open(ops.Posts[0].Buttons["Take action"]))
-	must(window.Evaluate(`document.querySelector("button[value=done]").focus()`, nil))
-	must(window.Submit())
+	browser.Do(tab, t, chromedp.Navigate(ops.Posts[0].Buttons["Take action"]))
+	browser.Evaluate[chromedp.Void](tab, t, `document.querySelector("button[value=done]").focus()`)
+	browser.Submit(tab, t)
 	wantText("Marked as done.")
 
 	env.Eventually("the incident is resolved", framework.Soon, func() error {
@@ -196,7 +178,9 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 
 	// Read access to everything except Secrets must not be enough to obtain a valid link.
 	keys, err := page.ReadKeys()
-	must(err)
+	if err != nil {
+		t.Fatal(err)
+	}
 	for _, raw := range inbox.Mails() {
 		link := extractLink(t, raw)
 		if state := env.State(); strings.Contains(state, link[len(link)-24:]) || len(keys) != 1 {

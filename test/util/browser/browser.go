@@ -1,300 +1,129 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package browser drives a headless Chromium: it opens pages, sends keyboard input and takes screenshots. It uses the
-// DevTools protocol over two pipes, so that no other process can reach the browser.
+// Package browser starts a headless Chromium for chromedp, and has the helpers that several callers need.
 package browser
 
 import (
-	"bufio"
+	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"os/exec"
+	"testing"
 	"time"
+
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
 )
 
-// Find returns the path of chromium. ok is false if it is not installed.
-func Find() (path string, ok bool) {
+var errNotInstalled = errors.New("chromium is not on PATH: run make test-tools")
+
+// Start starts a browser and returns the chromedp context of its tab. stop ends the browser and removes its files.
+//
+// chromedp connects over pipes, so no other process can reach the browser and the start has no timeout. It adds
+// --no-sandbox only for root, where Chromium does not start otherwise.
+func Start(ctx context.Context) (tab context.Context, stop func() error, err error) {
 	path, err := exec.LookPath("chromium")
-	return path, err == nil
-}
-
-// Browser is a Chromium with one page. It is not safe for concurrent use.
-type Browser struct {
-	cmd     *exec.Cmd
-	in      io.WriteCloser
-	out     *bufio.Reader
-	session string
-	last    int
-	// loaded counts the pages that were loaded.
-	loaded int
-	// consoleErrors holds the events that Chromium shows as errors in its console.
-	consoleErrors []string
-}
-
-// Start starts a browser with a new profile under dir. It runs until ctx is done or Close is called.
-func Start(ctx context.Context, path, dir string) (*Browser, error) {
-	profile, err := os.MkdirTemp(dir, "profile")
 	if err != nil {
-		return nil, fmt.Errorf("creating a profile: %w", err)
+		return nil, nil, errNotInstalled
 	}
-	args := []string{
-		"--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update",
-		"--disable-sync", "--hide-scrollbars", "--remote-debugging-pipe", "--user-data-dir=" + profile,
-	}
-	if os.Geteuid() == 0 {
-		args = append(args, "--no-sandbox") // Chromium does not start as root otherwise.
-	}
-	theirIn, in, err := os.Pipe()
+	// Chromium creates a Unix socket here, and the path of testing.T.TempDir can be too long for one.
+	dir, err := os.MkdirTemp("", "browser")
 	if err != nil {
-		return nil, fmt.Errorf("creating a pipe: %w", err)
+		return nil, nil, fmt.Errorf("creating a profile: %w", err)
 	}
-	out, theirOut, err := os.Pipe()
-	if err != nil {
-		return nil, fmt.Errorf("creating a pipe: %w", err)
+	var stderr bytes.Buffer
+	tab, cancel := chromedp.NewContext(ctx, chromedp.WithAllocatorOptions(
+		chromedp.ExecPath(path), chromedp.UserDataDir(dir),
+		chromedp.Env("TMPDIR="+dir), // Chromium does not remove its temporary files when it is killed.
+		chromedp.Flag("disable-gpu", true), chromedp.Flag("disable-quic", true), chromedp.Flag("disable-sync", true),
+		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true),
+		// Chromium's child processes outlive it briefly and write to the profile. They inherit this pipe, so cancel waits for them.
+		chromedp.ModifyCmdFunc(func(cmd *exec.Cmd) { cmd.Stderr, cmd.WaitDelay = &stderr, time.Minute }),
+	))
+	stop = func() error {
+		cancel()
+		return os.RemoveAll(dir)
 	}
-	b := &Browser{cmd: exec.CommandContext(ctx, path, args...), in: in, out: bufio.NewReader(out)}
-	b.cmd.ExtraFiles = []*os.File{theirIn, theirOut} // Chromium expects them as 3 and 4.
-	// Chromium's child processes outlive it briefly and write to the profile. They inherit this pipe, so Wait waits for them.
-	b.cmd.Stderr, b.cmd.WaitDelay = io.Discard, time.Minute
-	err = b.cmd.Start()
-	if err = errors.Join(err, theirIn.Close(), theirOut.Close()); err != nil {
-		return nil, fmt.Errorf("starting chromium: %w", err)
+	if err := chromedp.Do(tab); err != nil {
+		err = errors.Join(err, stop())
+		return nil, nil, fmt.Errorf("starting chromium: %w\n%s", err, &stderr)
 	}
-	if err := b.createPage(); err != nil {
-		b.Close()
-		return nil, err
-	}
-	return b, nil
+	return tab, stop, nil
 }
 
-// Close stops the browser.
-func (b *Browser) Close() {
-	_ = b.in.Close()
-	_ = b.cmd.Process.Kill()
-	_ = b.cmd.Wait() // It was killed.
-}
-
-// createPage creates the page and attaches to it.
-func (b *Browser) createPage() error {
-	var target struct {
-		ID string `json:"targetId"`
-	}
-	if err := b.runCommand("Target.createTarget", map[string]any{"url": "about:blank"}, &target); err != nil {
-		return err
-	}
-	var session struct {
-		ID string `json:"sessionId"`
-	}
-	if err := b.runCommand("Target.attachToTarget", map[string]any{"targetId": target.ID, "flatten": true}, &session); err != nil {
-		return err
-	}
-	b.session = session.ID
-	return errors.Join(b.runCommand("Page.enable", nil, nil), b.runCommand("Runtime.enable", nil, nil), b.runCommand("Log.enable", nil, nil))
-}
-
-// message is a DevTools message: the result of a command, or an event.
-type message struct {
-	ID     int             `json:"id"`
-	Method string          `json:"method"`
-	Params json.RawMessage `json:"params"`
-	Result json.RawMessage `json:"result"`
-	Error  *struct {
-		Message string `json:"message"`
-	} `json:"error"`
-}
-
-// readMessage reads the next message from the browser.
-func (b *Browser) readMessage() (message, error) {
-	raw, err := b.out.ReadBytes(0)
-	if err != nil {
-		return message{}, fmt.Errorf("chromium has exited: %w", err)
-	}
-	var a message
-	if err := json.Unmarshal(raw[:len(raw)-1], &a); err != nil {
-		return message{}, fmt.Errorf("decoding a message from chromium: %w", err)
-	}
-	if a.Method == "Page.loadEventFired" {
-		b.loaded++
-	}
-	if isConsoleError(a) {
-		b.consoleErrors = append(b.consoleErrors, string(a.Params))
-	}
-	return a, nil
-}
-
-// isConsoleError reports whether an event is an uncaught exception or a logged error, such as a violation of the
-// Content-Security-Policy.
-func isConsoleError(event message) bool {
-	if event.Method != "Log.entryAdded" && event.Method != "Runtime.consoleAPICalled" {
-		return event.Method == "Runtime.exceptionThrown"
-	}
-	var params struct {
-		Type  string `json:"type"`
-		Entry struct {
-			Level string `json:"level"`
-		} `json:"entry"`
-	}
-	return json.Unmarshal(event.Params, &params) != nil || params.Type == "error" || params.Entry.Level == "error"
-}
-
-// ConsoleErrors returns the errors of all pages up to the last command.
-func (b *Browser) ConsoleErrors() []string { return b.consoleErrors }
-
-// DisableScripts turns off the JavaScript of the pages that are opened later. Evaluate still works.
-func (b *Browser) DisableScripts() error {
-	return b.runCommand("Emulation.setScriptExecutionDisabled", map[string]any{"value": true}, nil)
-}
-
-// runCommand sends a command and waits for its result.
-func (b *Browser) runCommand(method string, params, result any) error {
-	b.last++
-	command, err := json.Marshal(map[string]any{"id": b.last, "method": method, "params": params, "sessionId": b.session})
-	if b.session == "" {
-		command, err = json.Marshal(map[string]any{"id": b.last, "method": method, "params": params})
+// StartForTest starts a browser that runs until the test ends. Chromium is a prerequisite of the test.
+func StartForTest(t *testing.T) context.Context {
+	t.Helper()
+	tab, stop, err := Start(t.Context())
+	if errors.Is(err, errNotInstalled) {
+		prerequisite.SkipOrFailf(t, "%v", err)
 	}
 	if err != nil {
-		return fmt.Errorf("%s: %w", method, err)
+		t.Fatal(err)
 	}
-	if _, err := b.in.Write(append(command, 0)); err != nil {
-		return fmt.Errorf("%s: %w", method, err)
-	}
-	for {
-		a, err := b.readMessage()
-		switch {
-		case err != nil:
-			return err
-		case a.ID != b.last:
-		case a.Error != nil:
-			return fmt.Errorf("%s: %s", method, a.Error.Message)
-		case result == nil:
-			return nil
-		default:
-			return json.Unmarshal(a.Result, result)
+	t.Cleanup(func() {
+		if err := stop(); err != nil {
+			t.Error(err)
 		}
-	}
-}
-
-// awaitLoad runs an action that loads a page, and waits for the load event.
-func (b *Browser) awaitLoad(action func() error) error {
-	before := b.loaded
-	if err := action(); err != nil {
-		return err
-	}
-	for b.loaded == before {
-		if _, err := b.readMessage(); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// Open opens a page.
-func (b *Browser) Open(url string) error {
-	return b.awaitLoad(func() error {
-		var result struct {
-			Problem string `json:"errorText"`
-		}
-		if err := b.runCommand("Page.navigate", map[string]any{"url": url}, &result); err != nil {
-			return err
-		}
-		if result.Problem != "" {
-			return fmt.Errorf("opening %s: %s", url, result.Problem)
-		}
-		return nil
 	})
+	return tab
 }
 
-// Evaluate runs a script in the page and decodes its value into result. It awaits a returned promise.
-func (b *Browser) Evaluate(script string, result any) error {
-	var out struct {
-		Result struct {
-			Value json.RawMessage `json:"value"`
-		} `json:"result"`
-		Exception *struct {
-			Text string `json:"text"`
-		} `json:"exceptionDetails"`
+// Do runs actions, and ends the test if one fails.
+func Do(tab context.Context, t *testing.T, actions ...chromedp.Action[chromedp.Void]) {
+	t.Helper()
+	if err := chromedp.Do(tab, actions...); err != nil {
+		t.Fatal(err)
 	}
-	if err := b.runCommand("Runtime.evaluate", map[string]any{"expression": script, "returnByValue": true, "awaitPromise": true}, &out); err != nil {
-		return err
-	}
-	if out.Exception != nil {
-		return fmt.Errorf("%s: %s", script, out.Exception.Text)
-	}
-	if result == nil || len(out.Result.Value) == 0 {
-		return nil
-	}
-	return json.Unmarshal(out.Result.Value, result)
 }
 
-// Text returns the visible text of the page.
-func (b *Browser) Text() (text string, err error) {
-	err = b.Evaluate("document.body.innerText", &text)
-	return text, err
-}
-
-// Type writes into the element that has the focus.
-func (b *Browser) Type(text string) error {
-	return b.runCommand("Input.insertText", map[string]any{"text": text}, nil)
-}
-
-// keys maps the keys that Press supports to their key codes.
-var keys = map[string]int{"Tab": 9, "Enter": 13}
-
-// Press presses a key: Tab, or Enter.
-func (b *Browser) Press(key string) error {
-	params := map[string]any{"type": "keyDown", "key": key, "code": key, "windowsVirtualKeyCode": keys[key]}
-	if key == "Enter" {
-		params["text"] = "\r"
+// Evaluate returns the value of a script or of its promise, and ends the test if the script fails.
+func Evaluate[T any](tab context.Context, t *testing.T, script string) T {
+	t.Helper()
+	value, err := chromedp.Run(tab, chromedp.Evaluate[T](script, chromedp.EvalAwaitPromise))
+	if err != nil {
+		t.Fatalf("%s: %v", script, err)
 	}
-	if err := b.runCommand("Input.dispatchKeyEvent", params, nil); err != nil {
-		return err
-	}
-	return b.runCommand("Input.dispatchKeyEvent", map[string]any{"type": "keyUp", "key": key, "code": key, "windowsVirtualKeyCode": keys[key]}, nil)
+	return value
 }
 
-// Submit presses Enter to submit a form, and waits for the next page.
-func (b *Browser) Submit() error { return b.awaitLoad(func() error { return b.Press("Enter") }) }
+// Submit presses Enter on the focused link or form, and waits for the next page.
+func Submit(tab context.Context, t *testing.T) {
+	t.Helper()
+	if _, err := chromedp.RunResponse(tab, chromedp.KeyEvent(kb.Enter)); err != nil {
+		t.Fatal(err)
+	}
+}
 
 // View describes the emulated display.
 type View struct {
 	// Width is the window width in pixels, and Scale the device scale factor.
-	Width int
+	Width int64
 	Scale float64
-	// Dark selects the dark colour scheme.
+	// Dark selects the dark color scheme.
 	Dark bool
 	// Zone is the emulated time zone. Empty means the machine's.
 	Zone string
 }
 
-// SetView applies a view to the open page and to later ones.
-func (b *Browser) SetView(v View) error {
-	scheme := map[bool]string{false: "light", true: "dark"}[v.Dark]
-	return errors.Join(
-		b.runCommand("Emulation.setDeviceMetricsOverride", map[string]any{"width": v.Width, "height": 400, "deviceScaleFactor": v.Scale, "mobile": v.Width < 600}, nil),
-		b.runCommand("Emulation.setEmulatedMedia", map[string]any{"features": []map[string]string{{"name": "prefers-color-scheme", "value": scheme}}}, nil),
-		b.runCommand("Emulation.setTimezoneOverride", map[string]any{"timezoneId": v.Zone}, nil),
-	)
-}
-
-// Screenshot returns a PNG screenshot of the whole page.
-func (b *Browser) Screenshot() ([]byte, error) {
-	var layout struct {
-		Size struct{ Width, Height float64 } `json:"cssContentSize"`
+// SetView returns an action that applies a view to the open page and to later ones.
+func SetView(v View) chromedp.Action[chromedp.Void] {
+	scheme := &emulation.MediaFeature{Name: "prefers-color-scheme", Value: "light"}
+	if v.Dark {
+		scheme.Value = "dark"
 	}
-	if err := b.runCommand("Page.getLayoutMetrics", nil, &layout); err != nil {
-		return nil, err
-	}
-	var shot struct {
-		Data []byte `json:"data"`
-	}
-	err := b.runCommand("Page.captureScreenshot", map[string]any{
-		"format": "png", "captureBeyondViewport": true,
-		"clip": map[string]any{"x": 0, "y": 0, "width": layout.Size.Width, "height": layout.Size.Height, "scale": 1},
-	}, &shot)
-	return shot.Data, err
+	return chromedp.Func(func(ctx context.Context, tab *chromedp.Target) error {
+		_, sizeErr := cdp.Call(ctx, tab, emulation.SetDeviceMetricsOverride,
+			emulation.SetDeviceMetricsOverrideParams{Width: v.Width, Height: 400, DeviceScaleFactor: v.Scale, Mobile: v.Width < 600})
+		_, schemeErr := cdp.Call(ctx, tab, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{scheme}})
+		_, zoneErr := cdp.Call(ctx, tab, emulation.SetTimezoneOverride, emulation.SetTimezoneOverrideParams{TimezoneID: v.Zone})
+		return errors.Join(sizeErr, schemeErr, zoneErr)
+	})
 }

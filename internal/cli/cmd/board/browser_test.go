@@ -5,14 +5,20 @@ package board_test
 
 import (
 	"context"
-	"errors"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/log"
+	"github.com/chromedp/cdproto/runtime"
+	"github.com/chromedp/chromedp"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/watch"
 	clocktesting "k8s.io/utils/clock/testing"
@@ -23,7 +29,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/board"
 	"github.com/workitem-operator/workitem-operator/test/util/browser"
-	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -54,55 +59,37 @@ func newLargeBoard(tb testing.TB) *board.Server {
 	}), labels.Everything())
 }
 
-// window is a browser that fails the test on any error.
-type window struct {
-	*browser.Browser
-
-	t *testing.T
-}
-
-func openWindow(t *testing.T) *window {
+// recordConsoleErrors records uncaught exceptions and logged errors, such as violations of the Content-Security-Policy.
+// It does not use chromedp.Console, which cannot report that there are no more messages.
+func recordConsoleErrors(tab context.Context, t *testing.T) (recorded func() []string) {
 	t.Helper()
-	path, ok := browser.Find()
-	if !ok {
-		prerequisite.SkipOrFailf(t, "chromium is not on PATH: run make test-tools")
-	}
-	b, err := browser.Start(t.Context(), path, t.TempDir())
+	var mu sync.Mutex
+	var errs []string
+	err := chromedp.Listen(tab, func(event any) {
+		mu.Lock()
+		defer mu.Unlock()
+		switch e := event.(type) {
+		case *runtime.EventExceptionThrown:
+			errs = append(errs, (&chromedp.ExceptionError{ExceptionDetails: e.ExceptionDetails}).Error())
+		case *runtime.EventConsoleAPICalled:
+			if e.Type == runtime.ConsoleAPICalledTypeError {
+				args, _ := json.Marshal(e.Args) // They were decoded from JSON.
+				errs = append(errs, string(args))
+			}
+		case *log.EventEntryAdded:
+			if e.Entry.Level == log.EntryLevelError {
+				errs = append(errs, e.Entry.URL+": "+e.Entry.Text)
+			}
+		}
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(b.Close)
-	return &window{b, t}
-}
-
-func (w *window) check(errs ...error) {
-	w.t.Helper()
-	if err := errors.Join(errs...); err != nil {
-		w.t.Fatal(err)
-	}
-}
-
-// follow opens the link with the given text by keyboard.
-func (w *window) follow(text string) {
-	w.t.Helper()
-	w.check(w.Evaluate(fmt.Sprintf(`[...document.links].find(a => a.textContent === %q).focus()`, text), nil))
-	w.check(w.Submit())
-}
-
-// search submits the form with text in its search field.
-func (w *window) search(text string) {
-	w.t.Helper()
-	w.check(w.Evaluate(`(field => { field.focus(); field.select(); })(document.querySelector("[name=search]"))`, nil), w.Type(text))
-	w.check(w.Submit())
-}
-
-// expect checks that the first element that matches a selector contains a text.
-func (w *window) expect(selector, want string) {
-	w.t.Helper()
-	var got string
-	w.check(w.Evaluate(fmt.Sprintf(`document.querySelector(%q)?.textContent ?? ""`, selector), &got))
-	if !strings.Contains(got, want) {
-		w.t.Errorf("%s has %q, want %q", selector, got, want)
+	return func() []string {
+		browser.Evaluate[int](tab, t, "0") // The listener receives all earlier events before this returns.
+		mu.Lock()
+		defer mu.Unlock()
+		return slices.Clone(errs)
 	}
 }
 
@@ -119,53 +106,74 @@ const collectRows = `(async () => {
 
 func TestBoard_WorksInABrowserWithTenThousandItems(t *testing.T) {
 	t.Parallel()
-	w := openWindow(t)
+	tab := browser.StartForTest(t)
+	consoleErrors := recordConsoleErrors(tab, t)
+	follow := func(linkText string) {
+		t.Helper()
+		browser.Evaluate[chromedp.Void](tab, t, fmt.Sprintf(`[...document.links].find(a => a.textContent === %q).focus()`, linkText))
+		browser.Submit(tab, t)
+	}
+	search := func(text string) {
+		t.Helper()
+		browser.Evaluate[chromedp.Void](tab, t, `(field => { field.focus(); field.select(); })(document.querySelector("[name=search]"))`)
+		browser.Do(tab, t, chromedp.KeyEvent(text))
+		browser.Submit(tab, t)
+	}
+	expect := func(selector, want string) {
+		t.Helper()
+		if got := browser.Evaluate[string](tab, t, fmt.Sprintf(`document.querySelector(%q)?.textContent ?? ""`, selector)); !strings.Contains(got, want) {
+			t.Errorf("%s has %q, want %q", selector, got, want)
+		}
+	}
 	server := httptest.NewServer(newLargeBoard(t))
 	t.Cleanup(server.Close)
-	w.check(w.SetView(browser.View{Width: 360, Scale: 1, Zone: "UTC"}), w.Open(server.URL+"/TOKEN/"))
+	browser.Do(tab, t, browser.SetView(browser.View{Width: 360, Scale: 1, Zone: "UTC"}), chromedp.Navigate(server.URL+"/TOKEN/"))
 
-	w.expect("h1", "3000 overdue, 3000 unacknowledged")
-	w.expect("tbody tr", "item-2999")
-	w.expect("tbody tr", "Critical")
-	w.expect("tbody time", "1 Dec 2026")
-	var seen struct{ Rows, Distinct int }
-	if w.check(w.Evaluate(collectRows, &seen)); seen.Rows != largeCount || seen.Distinct != largeCount {
+	expect("h1", "3000 overdue, 3000 unacknowledged")
+	expect("tbody tr", "item-2999")
+	expect("tbody tr", "Critical")
+	expect("tbody time", "1 Dec 2026")
+	if seen := browser.Evaluate[struct{ Rows, Distinct int }](tab, t, collectRows); seen.Rows != largeCount || seen.Distinct != largeCount {
 		t.Errorf("the pages have %+v, want each of the %d items once", seen, largeCount)
 	}
-	w.follow("Last")
-	w.expect("caption", "9901 to 10000 of 10000 items")
+	follow("Last")
+	expect("caption", "9901 to 10000 of 10000 items")
 
-	w.follow("Due")
-	w.expect("[aria-sort=ascending]", "Due")
-	w.expect("tbody tr", "item-0000")
-	w.follow("Due")
-	w.follow("Next")
-	w.expect("[aria-sort=descending]", "Due")
-	w.expect("tbody tr", "item-9899")
+	follow("Due")
+	expect("[aria-sort=ascending]", "Due")
+	expect("tbody tr", "item-0000")
+	follow("Due")
+	follow("Next")
+	expect("[aria-sort=descending]", "Due")
+	expect("tbody tr", "item-9899")
 
-	w.search("<b>Registrar")
-	w.expect("tbody tr:only-child", "item-7777")
-	w.expect("#hidden", "The filters hide 3000 overdue items.")
-	w.expect("[aria-sort=descending]", "Due")
-	w.follow("Clear filters")
+	search("<b>Registrar")
+	expect("tbody tr:only-child", "item-7777")
+	expect("#hidden", "The filters hide 3000 overdue items.")
+	expect("[aria-sort=descending]", "Due")
+	follow("Clear filters")
 
-	w.follow("Months")
-	w.expect("tbody tr:nth-child(4) th", "February 2027")
-	w.expect("tbody tr:nth-child(4) td", "672") // 28 days of 24 items.
-	w.follow("February 2027")
-	w.expect("caption", "1 to 100 of 672 items")
-	w.expect("tbody time", "1 Feb 2027")
-	if errs := w.ConsoleErrors(); len(errs) > 0 {
+	follow("Months")
+	expect("tbody tr:nth-child(4) th", "February 2027")
+	expect("tbody tr:nth-child(4) td", "672") // 28 days of 24 items.
+	follow("February 2027")
+	expect("caption", "1 to 100 of 672 items")
+	expect("tbody time", "1 Feb 2027")
+	if errs := consoleErrors(); len(errs) > 0 {
 		t.Errorf("the console has errors: %s", errs)
 	}
 
-	w.check(w.DisableScripts(), w.Open(server.URL+"/TOKEN/"))
-	w.search("item-0042")
-	w.expect("noscript a", "Reload")
-	w.expect("tbody tr:only-child", "item-0042")
+	if _, err := chromedp.Call(tab, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true}); err != nil {
+		t.Fatal(err)
+	}
+	browser.Do(tab, t, chromedp.Navigate(server.URL+"/TOKEN/"))
+	search("item-0042")
+	expect("noscript a", "Reload")
+	expect("tbody tr:only-child", "item-0042")
 
 	// The check above would also pass if the browser reported no errors at all.
-	if w.check(w.Open(server.URL+"/TOKEN/?page=0"), w.Evaluate("0", nil)); len(w.ConsoleErrors()) == 0 {
+	browser.Do(tab, t, chromedp.Navigate(server.URL+"/TOKEN/?page=0"))
+	if len(consoleErrors()) == 0 {
 		t.Error("the console has no error for an invalid request")
 	}
 }

@@ -33,11 +33,12 @@ GO_TEST = $(RECEIVER_ENV) GOGC=400 go test $(RACE_FLAG) -vet=off -shuffle=on -p 
 # envtest runs go test with the control plane binaries.
 envtest = assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" $(GO_TEST) $(TEST_FLAGS)
 # go test starts packages in argument order. Each list has the slowest first, so that the others run alongside them.
-CORE_SUITES := $(addprefix test/integration/,delivery dates api cli story)
-DEPLOYMENT_SUITES := $(addprefix test/integration/,install permissions answers trigger health) test/upgrade
-SUITES_WITH_A_TARGET := $(addprefix test/,chaos chart compatibility failuremap faults observability restore)
+CORE_SUITES := $(addprefix test/integration/,delivery dates api cli)
+DEPLOYMENT_SUITES := $(addprefix test/integration/,install permissions answers story trigger health) test/upgrade test/controlplane
+SUITES_WITH_A_TARGET := $(addprefix test/,chaos chart compatibility failuremap faults model observability restore)
 # Every package that no list names, so that make test runs a new package by default.
-OTHER_PACKAGES = $(filter-out $(addprefix $(MODULE)/,$(CORE_SUITES) $(DEPLOYMENT_SUITES) $(SUITES_WITH_A_TARGET)),$(shell go list -e ./...))
+OTHER_PACKAGES = $$(go list -e -f '{{if or .TestGoFiles .XTestGoFiles .Error}}{{.ImportPath}}{{end}}' ./... \
+  | grep -vxF $(addprefix -e $(MODULE)/,$(CORE_SUITES) $(DEPLOYMENT_SUITES) $(SUITES_WITH_A_TARGET)))
 # The interpreter and libraries for the sample receivers. Debian installs Flask for the system's Python only.
 PYTHON ?= $(shell python3 -c 'import flask' 2>/dev/null && echo python3 || echo /usr/bin/python3)
 RECEIVER_ENV = PYTHON="$(PYTHON)" NODE_PATH="$(CURDIR)/bin/node_modules$(if $(NODE_PATH),:$(NODE_PATH))"
@@ -170,12 +171,12 @@ test-unit: ## Run the unit tests, which need no API server.
 	@$(RECEIVER_ENV) hack/test-tools.sh
 
 .PHONY: test-deployment
-test-deployment: ## Run the envtest suites for installation, permissions, GitOps, the HTTP endpoints and upgrades.
+test-deployment: ## Run the envtest suites for installation, permissions, GitOps, diagnosis, the HTTP endpoints and upgrades.
 	@$(envtest) $(addprefix ./,$(DEPLOYMENT_SUITES))
 
 .PHONY: test-integration
 test-integration: ## Run all envtest suites. ENVTEST_K8S_VERSION=1.30 selects the API server version.
-	@$(envtest) $(addprefix ./,$(CORE_SUITES) $(DEPLOYMENT_SUITES)) ./test/controlplane
+	@$(envtest) $(addprefix ./,$(CORE_SUITES) $(DEPLOYMENT_SUITES))
 	@$(RECEIVER_ENV) hack/test-tools.sh
 
 .PHONY: test-tools

@@ -225,8 +225,8 @@ test-chaos: ## Kill, pause, partition and delay managers, and count lost and dup
 	@$(call proof,chaos)
 
 .PHONY: test-integration-full
-test-integration-full: ## Run all envtest suites with their long variants, and with the managers of all earlier releases.
-	@WORKITEM_TEST_FULL=1 $(MAKE) --no-print-directory test-integration TEST_TIMEOUT=60m
+test-integration-full: ## Run all envtest suites with the race detector, their long variants and the managers of all earlier releases.
+	@WORKITEM_TEST_FULL=1 $(MAKE) --no-print-directory test-integration RACE=1 TEST_TIMEOUT=60m
 
 .PHONY: test-chart
 test-chart: bin/helm bin/kustomize ## Test the Helm chart. WRITE=1 updates the values table and the golden file.
@@ -256,6 +256,7 @@ test-model: ## Check every reachable state of the delivery protocol model.
 .PHONY: test-simulation
 test-simulation: ## Apply 10,000 random sequences of user actions and restarts, and check what the receivers got.
 	@go -C test/simulation test -count=1 -timeout 60m -v -sequences 10000 $(PROOF_FLAGS)
+	@go test -count=1 ./internal/rules/lifecycle -run 'TestYearMatchesReferenceModel|TestNoIncidentStaysOpen' -year.items 100
 
 .PHONY: test-mutations
 test-mutations: ## Disable each safety mechanism in turn and check that the expected test fails.

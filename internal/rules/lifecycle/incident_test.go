@@ -34,9 +34,6 @@ func (w *world) applyToPager(in *v1alpha1.Intent) {
 func TestNoIncidentStaysOpen(t *testing.T) {
 	t.Parallel()
 	first := *yearSeed
-	if first == 0 {
-		first = rand.Uint64()
-	}
 	opened, seed := 0, first
 	t.Cleanup(func() {
 		if t.Failed() {

@@ -24,8 +24,8 @@ import (
 )
 
 var (
-	yearItems = flag.Int("year.items", 30, "number of items to simulate for a year")
-	yearSeed  = flag.Uint64("year.seed", 0, "seed of the first item; 0 picks a random seed")
+	yearItems = flag.Int("year.items", 6, "number of items to simulate for a year; make test-simulation has more")
+	yearSeed  = flag.Uint64("year.seed", 1, "seed of the first item")
 )
 
 // year is the length of a simulated year in minutes.
@@ -36,9 +36,6 @@ const year = 365 * 1440
 func TestYearMatchesReferenceModel(t *testing.T) {
 	t.Parallel()
 	first := *yearSeed
-	if first == 0 {
-		first = rand.Uint64()
-	}
 	messages := 0
 	for i := range *yearItems {
 		seed := first + uint64(i)

@@ -256,7 +256,7 @@ test-model: ## Check every reachable state of the delivery protocol model.
 .PHONY: test-simulation
 test-simulation: ## Apply 10,000 random sequences of user actions and restarts, and check what the receivers got.
 	@go -C test/simulation test -count=1 -timeout 60m -v -sequences 10000 $(PROOF_FLAGS)
-	@go test -count=1 ./internal/rules/lifecycle -run 'TestYearMatchesReferenceModel|TestNoIncidentStaysOpen' -year.items 100
+	@go test -count=1 ./internal/rules/lifecycle -run 'TestYearMatchesReferenceModel|TestNoIncidentStaysOpen' -year.items 100 -year.seed 0
 
 .PHONY: test-mutations
 test-mutations: ## Disable each safety mechanism in turn and check that the expected test fails.

@@ -33,7 +33,7 @@ func (w *world) applyToPager(in *v1alpha1.Intent) {
 // item. No incident therefore stays open forever.
 func TestNoIncidentStaysOpen(t *testing.T) {
 	t.Parallel()
-	first := *yearSeed
+	first := chooseFirstSeed()
 	opened, seed := 0, first
 	t.Cleanup(func() {
 		if t.Failed() {

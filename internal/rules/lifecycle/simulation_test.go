@@ -25,8 +25,16 @@ import (
 
 var (
 	yearItems = flag.Int("year.items", 6, "number of items to simulate for a year; make test-simulation has more")
-	yearSeed  = flag.Uint64("year.seed", 1, "seed of the first item")
+	yearSeed  = flag.Uint64("year.seed", 1, "seed of the first item; 0 picks a random seed")
 )
+
+// chooseFirstSeed returns the seed of the first item.
+func chooseFirstSeed() uint64 {
+	if *yearSeed == 0 {
+		return rand.Uint64()
+	}
+	return *yearSeed
+}
 
 // year is the length of a simulated year in minutes.
 const year = 365 * 1440
@@ -35,7 +43,7 @@ const year = 365 * 1440
 // those of the reference model exactly.
 func TestYearMatchesReferenceModel(t *testing.T) {
 	t.Parallel()
-	first := *yearSeed
+	first := chooseFirstSeed()
 	messages := 0
 	for i := range *yearItems {
 		seed := first + uint64(i)

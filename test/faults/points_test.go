@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"testing"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/faults/points"
@@ -79,8 +80,9 @@ func (r *recording) add(scenario string, names []string) {
 }
 
 var (
-	repeated        = regexp.MustCompile(`\.[0-9]+$`)
-	deliveryRequest = regexp.MustCompile(`^call\.|^\w+\.(leases|notificationoutboxes)`)
+	repeated         = regexp.MustCompile(`\.[0-9]+$`)
+	conditionalWrite = regexp.MustCompile(`^(update|delete)\.`)
+	deliveryRequest  = regexp.MustCompile(`^call\.|^\w+\.(leases|notificationoutboxes)`)
 )
 
 // isPoint reports whether a manager's request is a point of the scenario. The first list and watch are points if the
@@ -122,9 +124,9 @@ func (s *scenario) requiredPoints(names []string) []string {
 	return slices.DeleteFunc(slices.Clone(names), s.isOptional)
 }
 
-// unlistedPoints returns the reached points that are not listed, except for one read of each
-// outbox. The dispatcher confirms a first attempt with that read if it has seen no recent outbox
-// event, which depends on the order in which the informers' handlers run.
+// unlistedPoints returns the reached points that are not listed, except for those that depend on timing in every scenario:
+//   - One read of each outbox. The dispatcher confirms a first attempt with it if it has seen no recent outbox event.
+//   - The repetition of a listed write that has a precondition. It follows a conflict, or a reconcile from a stale cache.
 func unlistedPoints(reached, listed []string) []string {
 	var unlisted []string
 	confirmed := map[string]bool{}
@@ -132,6 +134,7 @@ func unlistedPoints(reached, listed []string) []string {
 		request := repeated.ReplaceAllString(name, "")
 		switch {
 		case slices.Contains(listed, name):
+		case conditionalWrite.MatchString(request) && slices.Contains(listed, request):
 		case strings.HasPrefix(request, "get.notificationoutboxes.") && !confirmed[request]:
 			confirmed[request] = true
 		default:
@@ -170,4 +173,14 @@ func faultsAt(point string) []points.Fault {
 		return slices.Concat(crash, []points.Fault{points.CrashLate}, errors, []points.Fault{points.ResponseLost, points.TimedOut})
 	}
 	return slices.Concat(crash, []points.Fault{points.CrashLate}, errors, []points.Fault{points.ResponseLost, points.TimedOut, points.Raced})
+}
+
+func TestUnlistedPoints(t *testing.T) {
+	t.Parallel()
+	listed := []string{"call.a", "create.leases.a", "delete.notificationoutboxes.a", "update.workitems-status.Overdue"}
+	timing := []string{"delete.notificationoutboxes.a.2", "update.workitems-status.Overdue.2", "get.notificationoutboxes.a"}
+	want := []string{"call.a.2", "create.leases.a.2", "delete.notificationoutboxes.b", "get.notificationoutboxes.a.2"}
+	if got := unlistedPoints(slices.Concat(listed, timing, want), listed); !slices.Equal(got, want) {
+		t.Errorf("the unlisted points are %q, want %q", got, want)
+	}
 }

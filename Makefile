@@ -170,6 +170,10 @@ test-unit: ## Run the unit tests, which need no API server.
 	@env -u KUBEBUILDER_ASSETS $(GO_TEST) $(TEST_FLAGS) ./api/... ./internal/... ./controllers/... ./test/controlplane
 	@$(RECEIVER_ENV) hack/test-tools.sh
 
+.PHONY: test-race
+test-race: ## Run the unit tests of the manager's concurrent code with the race detector.
+	@env -u KUBEBUILDER_ASSETS $(GO_TEST) -race $(TEST_FLAGS) ./controllers/... $(addprefix ./internal/,kube/... notify/... server/...)
+
 .PHONY: test-deployment
 test-deployment: ## Run the envtest suites for installation, permissions, GitOps, diagnosis, the HTTP endpoints and upgrades.
 	@$(envtest) $(addprefix ./,$(DEPLOYMENT_SUITES))

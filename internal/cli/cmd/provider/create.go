@@ -194,7 +194,11 @@ func writeObjects(ctx context.Context, f *cmdutil.Factory, w *writeOptions, name
 		return err
 	}
 	if !w.dry.IsEnabled() && !w.replace {
-		f.Notef("to send a test notification, run: kubectl workitem provider test %s", name)
+		command := "kubectl workitem provider test " + name
+		if namespace := *f.ConfigFlags.Namespace; namespace != "" {
+			command += " -n " + namespace
+		}
+		f.Notef("to send a test notification, run: %s", command)
 	}
 	return nil
 }

@@ -253,3 +253,12 @@ func TestProviderCreate_SplitsTheHostAndPort(t *testing.T) {
 		}
 	}
 }
+
+func TestProviderCreate_SuggestsATestInTheSameNamespace(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, interceptor.Funcs{})
+	s.Input = credential
+	if _, errOut, _ := s.Run("provider create slack chat -n shop"); !strings.Contains(errOut, "provider test chat -n shop\n") {
+		t.Errorf("the note is %q", errOut)
+	}
+}

@@ -173,3 +173,20 @@ func TestRunNow_PrintsNoPreviewForScripts(t *testing.T) {
 		t.Errorf("exit code %d:\n%s%s", code, out, errOut)
 	}
 }
+
+func TestRunNow_WarnsThatACancelledItemStaysCancelled(t *testing.T) {
+	t.Parallel()
+	s := newShell(t, interceptor.Funcs{Create: func(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.CreateOption) error {
+		if item, ok := obj.DeepCopyObject().(*v1alpha1.WorkItem); ok {
+			item.Spec.State = v1alpha1.StateCancelled
+			if err := c.Create(ctx, item); err != nil {
+				return err
+			}
+		}
+		return c.Create(ctx, obj, opts...)
+	}}, func(s *v1alpha1.WorkItemSchedule) { s.Spec.Digest = nil })
+	out, errOut, code := s.Run("schedule run-now weekly")
+	if code != cmdutil.ExitOK || !strings.Contains(out, "unchanged") || !strings.Contains(errOut, "is Cancelled") || !strings.Contains(errOut, "reopen weekly-") {
+		t.Errorf("exit code %d:\n%s%s", code, out, errOut)
+	}
+}

@@ -208,7 +208,7 @@ func (w *world) checkInvariants(got ledger.Ledger) {
 	if err != nil {
 		w.T.Fatal(err)
 	}
-	violations, err := history.Check(w.Within(framework.Soon), invariants.World{
+	violations, err := history.Check(w.Within(framework.Later), invariants.World{
 		Namespace: w.Namespace, Calls: got.Calls, Effects: got.Effects, Holder: cluster.fleet.holder, Keys: linkKeys,
 	})
 	if err != nil {

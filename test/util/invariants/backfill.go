@@ -16,10 +16,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// backfill records the changes to one kind after the revision from, and returns the last revision that it covered. A
-// restarted API server has no earlier events, so a watch that requests them fails as expired. etcd still has every
-// version, so the missed changes are listed revision by revision.
+// backfillRevisions is the number of revisions that are listed before a watch is tried again. Under load, revisions
+// arise faster than they can be listed, but only those before the restart are unavailable to a watch.
+const backfillRevisions = 20
 
+// backfill records some of the changes to one kind after the revision from, and returns the last revision that it
+// covered. A restarted API server has no earlier events, so a watch that requests them fails as expired. etcd still has
+// every version, so the missed changes are listed revision by revision.
 func (r *Recorder) backfill(ctx context.Context, list client.ObjectList, from string) (to string, err error) {
 	now, err := r.listAt(ctx, list, "", metav1.NamespaceAll)
 	if err != nil {
@@ -29,18 +32,18 @@ func (r *Recorder) backfill(ctx context.Context, list client.ObjectList, from st
 	if err != nil {
 		return "", err
 	}
-	to = now.GetResourceVersion()
 	first, err1 := strconv.ParseUint(from, 10, 64)
-	last, err2 := strconv.ParseUint(to, 10, 64)
+	latest, err2 := strconv.ParseUint(now.GetResourceVersion(), 10, 64)
 	if err1 != nil || err2 != nil {
-		return "", fmt.Errorf("the revisions %q and %q are not numbers", from, to)
+		return "", fmt.Errorf("the revisions %q and %q are not numbers", from, now.GetResourceVersion())
 	}
+	last := min(first+backfillRevisions, latest)
 	for _, namespace := range namespaces {
 		if err := r.backfillNamespace(ctx, list, namespace, first, last); err != nil {
 			return "", err
 		}
 	}
-	return to, nil
+	return strconv.FormatUint(last, 10), nil
 }
 
 // backfillNamespace records the changes in one namespace between two revisions.

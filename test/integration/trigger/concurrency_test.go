@@ -8,9 +8,11 @@ import (
 	"net/http"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // Two hundred clients send concurrent requests to two trigger-only replicas.
@@ -21,7 +23,8 @@ func TestTwoHundredCallersShareTwoHundredItems(t *testing.T) {
 		clients = 200
 	}
 	env := framework.New(t)
-	provider := env.Provider("ops", nil)
+	// This load can delay a write beyond the shortest Lease, and the retry would then be a legitimate duplicate.
+	provider := env.Provider("ops", nil, wrappers.LeaseDuration(time.Minute))
 	a, b := env.StartTriggerOnlyManager(), env.StartTriggerOnlyManager()
 	for n := range clients {
 		createOverdueItem(env, fmt.Sprintf("report-%d", n), "ops", a, b)

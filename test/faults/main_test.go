@@ -23,6 +23,8 @@ const (
 	defaultParallelism = "40"
 	// gcPercent is the GOGC of the tests and the API server. It trades memory for time.
 	gcPercent = 400
+	// memoryLimit ends that trade before the complete suite exhausts the machine's memory.
+	memoryLimit = 6 << 30
 )
 
 func TestMain(m *testing.M) {
@@ -40,6 +42,7 @@ func run(m *testing.M) int {
 		}
 	}
 	debug.SetGCPercent(gcPercent)
+	debug.SetMemoryLimit(memoryLimit)
 	if err := os.Setenv("GOGC", fmt.Sprint(gcPercent)); err != nil { // For the API server and etcd.
 		fmt.Fprintln(os.Stderr, "setting GOGC:", err)
 		return 1

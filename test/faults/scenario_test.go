@@ -101,6 +101,10 @@ func (e finalState) check(s points.State) error {
 			return fmt.Errorf("the item %s is %s %d/%d, observed %d of %d",
 				name, st.Phase, st.Occurrence, st.EscalationLevel, st.ObservedGeneration, item.Generation)
 		}
+		// The deletion resolves of two incidents have the same stem, so the earlier one can stand in for a missing one.
+		if meta.IsStatusConditionTrue(st.Conditions, v1alpha1.ConditionDeletionResolveMissing) {
+			return fmt.Errorf("the item %s lacks a deletion resolve", name)
+		}
 		for _, in := range st.Notifications {
 			intents[points.Stem(in.OutboxName)] = in.Phase
 		}

@@ -24,7 +24,7 @@ const (
 	// gcPercent is the GOGC of the tests and the API server. It trades memory for time.
 	gcPercent = 400
 	// memoryLimit ends that trade before the complete suite exhausts the machine's memory.
-	memoryLimit = 6 << 30
+	memoryLimit = 8 << 30
 )
 
 func TestMain(m *testing.M) {

@@ -72,7 +72,7 @@ func createNextItems(ctx context.Context, f *cmdutil.Factory, c client.Client, s
 		}
 		if err != nil {
 			errs = append(errs, err)
-		} else if state := item.Spec.State; state == v1alpha1.StateCompleted || state == v1alpha1.StateCancelled {
+		} else if state := item.Spec.Wanted(); state != v1alpha1.StateActive {
 			f.Notef("%[1]s already exists and is %[2]s; to use it again, run: kubectl workitem -n %[3]s reopen %[1]s", item.Name, state, item.Namespace)
 		}
 	}

@@ -23,7 +23,7 @@ const (
 	defaultParallelism = "40"
 	// gcPercent is the GOGC of the tests and the API server. It trades memory for time.
 	gcPercent = 400
-	// memoryLimit ends that trade before the complete suite exhausts the machine's memory.
+	// memoryLimit keeps the complete suite from running out of memory at that GOGC.
 	memoryLimit = 8 << 30
 )
 

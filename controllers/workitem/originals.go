@@ -83,41 +83,60 @@ func (index lineageIndex) add(items []v1alpha1.WorkItem) {
 	}
 }
 
-// liveIndex is the latest list of items from the API server.
+// liveIndex is the latest list of items from the API server. Listing a large cluster can take longer than one reconcile,
+// so the next reconcile continues an unfinished list.
 type liveIndex struct {
-	mu      sync.Mutex
-	index   lineageIndex
-	expires time.Time
+	mu    sync.Mutex
+	index lineageIndex
+	// namespaces are those that remain to be listed, and token continues the first of them.
+	namespaces []string
+	token      string
+	expires    time.Time
 }
 
 // getLiveIndex returns the items of all namespaces, or of the watched ones if it may not list the others. It reuses a
 // list that already shows this item's restored status, so that a large restore does not need one list per item.
 func (p *reconciliation) getLiveIndex(ctx context.Context) (lineageIndex, error) {
-	p.live.mu.Lock()
-	defer p.live.mu.Unlock()
-	isOwn := func(listed lifecycle.Lineage) bool { return listed.UID == p.item.UID }
-	if p.now.Before(p.live.expires) && slices.ContainsFunc(p.live.index[intent.StatusUID(p.item)], isOwn) {
-		return p.live.index, nil
-	}
-	index, err := p.buildLiveIndex(ctx, metav1.NamespaceAll)
-	if apierrors.IsForbidden(err) {
-		index, err = p.buildLiveIndex(ctx, p.watchNamespaces...)
-	}
-	p.live.index, p.live.expires = index, p.clock.Now().Add(liveIndexTTL)
-	return index, err
-}
-
-func (p *reconciliation) buildLiveIndex(ctx context.Context, namespaces ...string) (lineageIndex, error) {
-	index := lineageIndex{}
-	for _, namespace := range namespaces {
-		for token, hasMore := "", true; hasMore; hasMore = token != "" {
-			var page v1alpha1.WorkItemList
-			if err := p.api.List(ctx, &page, client.InNamespace(namespace), client.Limit(pageSize), client.Continue(token)); err != nil {
-				return nil, err
-			}
-			index.add(page.Items)
-			token = page.Continue
+	live := &p.live
+	live.mu.Lock()
+	defer live.mu.Unlock()
+	if p.now.Before(live.expires) {
+		if err := p.finishLiveIndex(ctx); err != nil {
+			return nil, err
+		}
+		isOwn := func(listed lifecycle.Lineage) bool { return listed.UID == p.item.UID }
+		if slices.ContainsFunc(live.index[intent.StatusUID(p.item)], isOwn) {
+			return live.index, nil
 		}
 	}
-	return index, nil
+	live.index, live.namespaces, live.token = lineageIndex{}, []string{metav1.NamespaceAll}, ""
+	if err := p.finishLiveIndex(ctx); err != nil {
+		return nil, err
+	}
+	return live.index, nil
+}
+
+// finishLiveIndex lists the remaining pages. The caller holds the mutex.
+func (p *reconciliation) finishLiveIndex(ctx context.Context) error {
+	live := &p.live
+	for len(live.namespaces) > 0 {
+		var page v1alpha1.WorkItemList
+		namespace := live.namespaces[0]
+		switch err := p.api.List(ctx, &page, client.InNamespace(namespace), client.Limit(pageSize), client.Continue(live.token)); {
+		case apierrors.IsForbidden(err) && namespace == metav1.NamespaceAll:
+			live.namespaces, live.token = p.watchNamespaces, ""
+			continue
+		case apierrors.IsResourceExpired(err):
+			live.expires = time.Time{}
+			return err
+		case err != nil:
+			return err
+		}
+		live.index.add(page.Items)
+		live.token, live.expires = page.Continue, p.clock.Now().Add(liveIndexTTL)
+		if live.token == "" {
+			live.namespaces = live.namespaces[1:]
+		}
+	}
+	return nil
 }

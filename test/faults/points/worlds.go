@@ -21,6 +21,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/controllers"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
 // Worlds runs thousands of small worlds on a test package's API server. To keep each one cheap, they share a client, a
@@ -113,7 +114,9 @@ func (w *World) StartTracedManager(trap *Trap, opts ...framework.ManagerOption) 
 	}
 	w.BeginManager(append(opts, w.all.shareSchemeAndMapper(), framework.Unattended, framework.Prepare(func(started *framework.Manager) {
 		m.Manager = started
-		started.Above = func(wire, base http.RoundTripper) http.RoundTripper { return m.traceTransport(w.Journal, wire, base) }
+		started.Above = func(above, base http.RoundTripper) http.RoundTripper {
+			return m.traceTransport(w.Journal, w.hideOtherWorlds(above), base)
+		}
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		w.managers[m.Identity] = m
@@ -121,6 +124,18 @@ func (w *World) StartTracedManager(trap *Trap, opts ...framework.ManagerOption) 
 	w.all.ended.Go(func() { <-m.Done() })
 	w.T.Cleanup(m.Crash)
 	return m
+}
+
+// hideOtherWorlds restricts a list of all WorkItems to the world's namespace. A manager makes one after a restore, and
+// would otherwise read the items of thousands of worlds.
+func (w *World) hideOtherWorlds(next http.RoundTripper) http.RoundTripper {
+	return wire.RoundTripper(func(req *http.Request) (*http.Response, error) {
+		if prefix := "/apis/" + v1alpha1.GroupVersion.String(); req.URL.Path == prefix+"/workitems" {
+			req = req.Clone(req.Context())
+			req.URL.Path = prefix + "/namespaces/" + w.Namespace + "/workitems"
+		}
+		return next.RoundTrip(req)
+	})
 }
 
 // manager returns the manager with the given identity, or nil.

@@ -10,6 +10,7 @@ import (
 	"net"
 	"path/filepath"
 	"strconv"
+	"strings"
 	"time"
 
 	"k8s.io/client-go/rest"
@@ -22,6 +23,8 @@ const (
 	// failures on a busy two-core machine.
 	startTimeout = 60 * time.Second
 	stopTimeout  = 60 * time.Second
+	// maxPortChoices is how often Start picks free ports before it gives up.
+	maxPortChoices = 3
 )
 
 // Options configures a control plane. The zero value suits most tests.
@@ -60,6 +63,21 @@ func Start(ctx context.Context, opts Options) (*Plane, error) {
 		}
 		opts.AssetsDir = dir
 	}
+	p, err := startProcesses(ctx, opts)
+	// Another process can take a free port before etcd or the API server binds it, and envtest retries with the same port.
+	for choices := 1; err != nil && strings.Contains(err.Error(), "address already in use") && choices < maxPortChoices; choices++ {
+		p, err = startProcesses(ctx, opts)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if err := p.install(ctx, opts.CRDDirs); err != nil {
+		return nil, errors.Join(err, p.Stop())
+	}
+	return p, nil
+}
+
+func startProcesses(ctx context.Context, opts Options) (*Plane, error) {
 	if err := checkPort(ctx, opts.Port); err != nil {
 		return nil, err
 	}
@@ -69,9 +87,6 @@ func Start(ctx context.Context, opts Options) (*Plane, error) {
 		// Capture the output before Stop adds to it.
 		err = fmt.Errorf("starting the control plane: %w\nlast output of etcd:\n%s\nlast output of kube-apiserver:\n%s",
 			err, etcdOutput, serverOutput)
-		return nil, errors.Join(err, p.Stop())
-	}
-	if err := p.install(ctx, opts.CRDDirs); err != nil {
 		return nil, errors.Join(err, p.Stop())
 	}
 	return p, nil

@@ -6,6 +6,9 @@ package controlplane
 import (
 	"bytes"
 	"errors"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"testing"
@@ -99,6 +102,37 @@ func TestPlaneServesUsersAndKeepsItsData(t *testing.T) {
 	client = kubernetes.NewForConfigOrDie(startPlane(t, opts).Config())
 	if _, err := client.CoreV1().ConfigMaps("default").Get(t.Context(), "kept", metav1.GetOptions{}); err != nil {
 		t.Errorf("after the next start on the same data: %v", err)
+	}
+}
+
+// etcdWithTakenPort runs etcd, but replaces the first client URL that it is given with another one each time.
+const etcdWithTakenPort = `#!/bin/sh
+for arg; do
+  case $arg in --listen-client-urls=*)
+    [ -e "$0.first" ] || echo "$arg" >"$0.first"
+    [ "$arg" = "$(cat "$0.first")" ] && set -- "$@" --listen-client-urls=%s
+  esac
+done
+exec %q "$@"
+`
+
+func TestPlaneStartsAlthoughItsPortWasTaken(t *testing.T) {
+	assets, dir := os.Getenv(AssetsVariable), t.TempDir()
+	if assets == "" {
+		t.Skip(AssetsVariable + " is not set; make test sets it")
+	}
+	other := httptest.NewServer(http.NotFoundHandler())
+	defer other.Close()
+	if err := errors.Join(
+		os.Symlink(filepath.Join(assets, "kube-apiserver"), filepath.Join(dir, "kube-apiserver")),
+		os.WriteFile(filepath.Join(dir, "etcd"), fmt.Appendf(nil, etcdWithTakenPort, other.URL, filepath.Join(assets, "etcd")), 0o700),
+	); err != nil {
+		t.Fatal(err)
+	}
+
+	plane := startPlane(t, Options{AssetsDir: dir})
+	if first, err := os.ReadFile(filepath.Join(dir, "etcd.first")); err != nil || bytes.HasSuffix(first, []byte(plane.EtcdURL()+"\n")) {
+		t.Errorf("etcd listens on %s, and its first choice was %s (%v)", plane.EtcdURL(), first, err)
 	}
 }
 

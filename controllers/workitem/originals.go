@@ -88,10 +88,11 @@ func (index lineageIndex) add(items []v1alpha1.WorkItem) {
 type liveIndex struct {
 	mu    sync.Mutex
 	index lineageIndex
-	// namespaces are those that remain to be listed, and token continues the first of them.
+	// namespaces remain to be listed, and token is the continue token of the first one.
 	namespaces []string
 	token      string
-	expires    time.Time
+	// expires is when the list becomes too old to reuse or continue. Each page extends it.
+	expires time.Time
 }
 
 // getLiveIndex returns the items of all namespaces, or of the watched ones if it may not list the others. It reuses a

@@ -23,7 +23,7 @@ const (
 	// failures on a busy two-core machine.
 	startTimeout = 60 * time.Second
 	stopTimeout  = 60 * time.Second
-	// maxPortChoices is how often Start picks free ports before it gives up.
+	// maxPortChoices limits how many times Start picks free ports.
 	maxPortChoices = 3
 )
 

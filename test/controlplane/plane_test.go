@@ -105,7 +105,8 @@ func TestPlaneServesUsersAndKeepsItsData(t *testing.T) {
 	}
 }
 
-// etcdWithTakenPort runs etcd, but replaces the first client URL that it is given with another one each time.
+// etcdWithTakenPort wraps etcd so that envtest's first choice of a port always fails. It replaces that port with one
+// that is in use.
 const etcdWithTakenPort = `#!/bin/sh
 for arg; do
   case $arg in --listen-client-urls=*)

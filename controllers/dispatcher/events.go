@@ -12,7 +12,6 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	providertypes "github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
@@ -92,7 +91,7 @@ func (r *Reconciler) reportWaiting(ctx context.Context, f outbox.Facts, d outbox
 	case v1alpha1.ReasonWaitingForRateLimit: // The Event names no outbox, so that a backlog forms one series.
 		limit := f.Provider.Spec.RateLimit // Only a provider with a limit causes this reason.
 		remedy := "increase spec.rateLimit if the receiver allows more"
-		if _, canGroup := providertypes.GrouperOf(f.Provider); canGroup && f.Provider.Spec.Grouping == nil {
+		if apiutil.TraitsOf(f.Provider.Spec.Type).CanGroup && f.Provider.Spec.Grouping == nil {
 			remedy += ", or set spec.grouping to send fewer messages"
 		}
 		r.Events.Eventf(f.Provider, nil, corev1.EventTypeNormal, d.Reason, actionDispatch,

@@ -4,6 +4,7 @@
 package explain
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -35,42 +36,23 @@ func adviseProviderFix(p *v1alpha1.NotificationProvider, reason string) string {
 
 func hasSMTPPassword(p *v1alpha1.NotificationProvider) bool {
 	settings := p.Spec.Email
-	return p.Spec.Type == v1alpha1.ProviderEmail && settings != nil && settings.Auth != nil && settings.Auth.OAuth2 == nil
+	return apiutil.TraitsOf(p.Spec.Type).UsesSMTP && settings != nil && settings.Auth != nil && settings.Auth.OAuth2 == nil
 }
 
-// adviseWhereToLook returns advice on how to check whether a notification arrived. Chat and e-mail messages cannot be
-// looked up by idempotency key.
+// adviseWhereToLook returns advice on how to check whether a notification arrived.
 func adviseWhereToLook(ob *v1alpha1.NotificationOutbox) string {
-	switch ob.Spec.Payload.Format {
-	case v1alpha1.ProviderSlack:
-		return "check the Slack channel and its threads"
-	case v1alpha1.ProviderMicrosoftTeams:
-		return "check Teams and the workflow's run history (the workflow responds before it posts)"
-	case v1alpha1.ProviderEmail:
-		return "check the spam folder or ask the mail server's administrator"
-	case v1alpha1.ProviderWebhook, v1alpha1.ProviderPagerDuty:
-	}
-	return "search the receiver for the idempotency key " + ob.Spec.IdempotencyKey
+	return cmp.Or(apiutil.TraitsOf(ob.Spec.Payload.Format).WhereToLook, "search the receiver for the idempotency key "+ob.Spec.IdempotencyKey)
 }
 
 // locateServiceCredential describes where the credential of a non-webhook provider is configured. That is also its
 // address, or part of it. It returns "" for a webhook.
 func locateServiceCredential(p *v1alpha1.NotificationProvider) string {
-	switch s := &p.Spec; {
-	case s.Slack != nil && s.Slack.TokenFrom != nil && s.Type == v1alpha1.ProviderSlack:
-		return describeSecretKey(s.Slack.TokenFrom.SecretKeyRef) + ", or spec.slack.channel"
-	case s.Slack != nil && s.Slack.WebhookURLFrom != nil && s.Type == v1alpha1.ProviderSlack:
-		return describeSecretKey(s.Slack.WebhookURLFrom.SecretKeyRef)
-	case s.MicrosoftTeams != nil && s.Type == v1alpha1.ProviderMicrosoftTeams:
-		return describeSecretKey(s.MicrosoftTeams.URLFrom.SecretKeyRef)
-	case s.PagerDuty != nil && s.Type == v1alpha1.ProviderPagerDuty:
-		return describeSecretKey(s.PagerDuty.RoutingKeyFrom.SecretKeyRef) + ", or spec.pagerDuty.region"
-	case s.Email != nil && s.Email.Auth != nil && s.Type == v1alpha1.ProviderEmail:
-		if settings := s.Email.Auth.OAuth2; settings != nil {
-			return describeSecretKey(settings.ClientSecretFrom.SecretKeyRef) + ", or spec.email"
-		}
-		return describeSecretKey(s.Email.Auth.PasswordFrom.SecretKeyRef) + ", or spec.email"
-	case s.Type != v1alpha1.ProviderWebhook || s.Webhook == nil:
+	switch account := apiutil.AccountOf(p); {
+	case account.Credential != nil && account.Field != "":
+		return describeSecretKey(account.Credential.SecretKeyRef) + ", or " + account.Field
+	case account.Credential != nil:
+		return describeSecretKey(account.Credential.SecretKeyRef)
+	case !apiutil.TraitsOf(p.Spec.Type).IsGeneric || p.Spec.Webhook == nil:
 		return "see the provider's spec"
 	}
 	return ""

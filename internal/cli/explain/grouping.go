@@ -49,13 +49,6 @@ func wasGroupRefused(ob *v1alpha1.NotificationOutbox) bool {
 const groupRefusedCause = "The receiver rejected a grouped message that listed this notification (GroupRefused). " +
 	"Any of its entries can be the cause, so each is sent individually."
 
-// canEnableGrouping reports whether a provider supports grouping and does not use it. It lists the types that
-// implement provider.Grouper, because this package must not depend on the provider implementations.
-func canEnableGrouping(p *v1alpha1.NotificationProvider) bool {
-	types := []v1alpha1.ProviderType{v1alpha1.ProviderSlack, v1alpha1.ProviderMicrosoftTeams, v1alpha1.ProviderEmail}
-	return p.Spec.Grouping == nil && slices.Contains(types, p.Spec.Type)
-}
-
 // keepOnePerRequest removes the attempts that repeat the outcome of a grouped request for its other members.
 func keepOnePerRequest(attempts []v1alpha1.Attempt) []v1alpha1.Attempt {
 	type request struct {

@@ -64,7 +64,7 @@ func (e explainer) explainRateLimit(f outbox.Facts) Finding {
 		Next:  "The notification is sent when the rate limit allows, in order of priority and age.",
 		Do:    "Nothing. If the receiver allows more requests, you can raise spec.rateLimit.", Command: e.describeProviderCommand(p.Name),
 	}
-	if canEnableGrouping(p) {
+	if apiutil.TraitsOf(p.Spec.Type).CanGroup && p.Spec.Grouping == nil {
 		finding.Do += " To send fewer messages, set spec.grouping."
 	}
 	if last := f.Outbox.Status.LastAttempt; last != nil && last.Outcome != "" {

@@ -23,7 +23,7 @@ func (e explainer) describeUnroutedAssignee() string {
 	var out strings.Builder
 	for _, name := range lifecycle.ProviderNames(e.Item) {
 		p := e.Provider(name)
-		if p == nil || p.Spec.Type != v1alpha1.ProviderEmail {
+		if p == nil || !apiutil.TraitsOf(p.Spec.Type).UsesSMTP {
 			continue
 		}
 		const format = " %s sends to its default recipients, because the assignee %q has no entry in spec.recipients and %s."

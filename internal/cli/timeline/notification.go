@@ -188,7 +188,7 @@ func (t *builder) explainGuarantee(ob *v1alpha1.NotificationOutbox, provider *v1
 		return "as recorded in the outbox; " + name + " has changed since then"
 	case outbox.HasChangedKey(&ob.Spec):
 		return "the item was restored from a backup, and " + name + " may already have accepted the key " + ob.Spec.PreviousKey
-	case provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed && provider.Spec.Type != v1alpha1.ProviderWebhook:
+	case provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed && !apiutil.TraitsOf(provider.Spec.Type).IsGeneric:
 		return name + " does not support idempotency keys, so a retry may create a duplicate"
 	case provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed:
 		return name + " is not configured to deduplicate by idempotency key, so a retry may create a duplicate"

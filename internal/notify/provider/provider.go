@@ -4,9 +4,9 @@
 // Package provider defines the interface that every provider type (spec.type) implements, and registers the types. The
 // rest of the operator is independent of the provider type.
 //
-// Each type has a subpackage here, an API type in api/v1alpha1 and an entry in types.go, and must pass the conformance
-// suite in package providertest. Within a subpackage, only type.go uses API types; the other files work with a
-// configuration and an event.
+// Each type has a subpackage here, an API type in api/v1alpha1, an entry in types.go and one in apiutil/traits.go. It
+// must pass the conformance suite in package providertest. Within a subpackage, only type.go uses API types; the other
+// files work with a configuration and an event.
 package provider
 
 import (
@@ -61,17 +61,13 @@ type RateLimited interface {
 // resolved. By default, such providers are notified when an item is no longer overdue.
 type IncidentOpener interface {
 	Type
-	// OpensIncidents reports whether the service opens incidents.
-	OpensIncidents() bool
 	// RenderResolve returns the body that resolves an incident. Stored outboxes are compared with it, so it must not change.
 	RenderResolve(incidentKey string) (body, contentType string)
 }
 
 // OpensIncidents reports whether the provider's service opens incidents.
 func OpensIncidents(p *v1alpha1.NotificationProvider) bool {
-	t, err := TypeOf(p)
-	opener, ok := t.(IncidentOpener)
-	return err == nil && ok && opener.OpensIncidents()
+	return apiutil.TraitsOf(p.Spec.Type).OpensIncidents
 }
 
 // ApplyDefaults writes type-specific values into the provider's spec, so that rules can read the spec without knowing

@@ -28,17 +28,8 @@ type Routing struct {
 
 // RoutingOf returns the routing settings of a provider.
 func RoutingOf(p *v1alpha1.NotificationProvider) Routing {
-	r := Routing{Recipients: p.Spec.Recipients}
-	if p.Spec.Type == v1alpha1.ProviderEmail && p.Spec.Email != nil { // Other types can have an unused spec.email.
-		r.Domains = p.Spec.Email.AssigneeDomains
-		for _, address := range p.Spec.Email.To {
-			r.Defaults = append(r.Defaults, string(address))
-		}
-	}
-	if p.Spec.Type == v1alpha1.ProviderSlack && p.Spec.Slack != nil && p.Spec.Slack.Channel != "" {
-		r.Defaults = []string{p.Spec.Slack.Channel}
-	}
-	return r
+	account := AccountOf(p)
+	return Routing{Recipients: p.Spec.Recipients, Domains: account.Domains, Defaults: account.Defaults}
 }
 
 // IsEnabled reports whether any assignee has a recipient other than the default one.

@@ -12,7 +12,7 @@ import (
 // HasIncident reports whether an outbox triggers or updates an incident. The payload decides, because the provider may
 // have been deleted or changed to another type.
 func HasIncident(ob *v1alpha1.NotificationOutbox) bool {
-	return ob.Spec.Payload.Format == v1alpha1.ProviderPagerDuty
+	return TraitsOf(ob.Spec.Payload.Format).OpensIncidents
 }
 
 // IsResolve reports whether an outbox resolves an incident.

@@ -104,11 +104,11 @@ func (s sibling) isDelayed() bool {
 	return s.outbox != nil && !isUnderway && apiutil.LastAttemptReason(&s.outbox.Status) != v1alpha1.ReasonHolderLost
 }
 
-// isReplaceable reports whether the delivery of a later notification makes a sibling unnecessary. A webhook gets every
-// event, except those that quiet hours delayed.
+// isReplaceable reports whether the delivery of a later notification makes a sibling unnecessary. A receiver that wants
+// every event does not get those that quiet hours delayed.
 func (s sibling) isReplaceable(format v1alpha1.ProviderType) bool {
 	_, reason := s.result()
-	return format != v1alpha1.ProviderWebhook || reason == v1alpha1.ReasonQuietHours
+	return !apiutil.TraitsOf(format).WantsEveryEvent || reason == v1alpha1.ReasonQuietHours
 }
 
 // checkReplaced supersedes a notification that the delivery of a sibling has made unnecessary. It precedes

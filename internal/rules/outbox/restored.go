@@ -5,13 +5,14 @@ package outbox
 
 import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 )
 
-// HasChangedKey reports whether a restore changed the key by which the receiver deduplicates a notification. PagerDuty
-// deduplicates by the incident key, which a restore preserves.
+// HasChangedKey reports whether a restore changed the key by which the receiver deduplicates a notification. A restore
+// preserves incident keys.
 func HasChangedKey(spec *v1alpha1.NotificationOutboxSpec) bool {
-	return spec.PreviousKey != "" && spec.Payload.Format != v1alpha1.ProviderPagerDuty
+	return spec.PreviousKey != "" && !apiutil.TraitsOf(spec.Payload.Format).OpensIncidents
 }
 
 // checkRestored applies onAmbiguous: Hold to a notification that was unfinished in a backup. It may have been delivered

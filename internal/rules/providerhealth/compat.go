@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // IsMisreportedAsInvalid reports whether a provider's status is from a version that supports only webhooks
@@ -15,7 +16,7 @@ import (
 //
 // The newest version that needs it is fcd4b56. Remove it when upgrades from that version are no longer supported.
 func IsMisreportedAsInvalid(p *v1alpha1.NotificationProvider) bool {
-	if p == nil || p.Spec.Type == v1alpha1.ProviderWebhook || p.Status.Correction != nil {
+	if p == nil || apiutil.TraitsOf(p.Spec.Type).IsGeneric || p.Status.Correction != nil {
 		return false
 	}
 	c := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady)

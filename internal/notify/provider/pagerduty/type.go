@@ -42,9 +42,6 @@ func (Type) IdempotencyWindow(*v1alpha1.NotificationProvider) time.Duration {
 	return maxIdempotencyWindow
 }
 
-// OpensIncidents returns true: each notification opens an incident.
-func (Type) OpensIncidents() bool { return true }
-
 // Timeout returns spec.timeout.
 func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.Spec.Timeout.Duration }
 

@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package apiutil
+
+import (
+	"cmp"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// Traits is what the rules know about a provider type. They never name a type themselves.
+type Traits struct {
+	// OpensIncidents is true if each notification opens an incident, which stays open until it is resolved. The receiver
+	// deduplicates by the incident key.
+	OpensIncidents bool
+	// WantsEveryEvent is true if the receiver is a program, for which a later notification does not replace an earlier one.
+	WantsEveryEvent bool
+	// CanGroup is true if one message can list several notifications.
+	CanGroup bool
+	// IsGeneric is true if the provider's spec describes the receiver, including whether it deduplicates.
+	IsGeneric bool
+	// UsesSMTP is true if spec.email applies. Other types can have an unused spec.email.
+	UsesSMTP bool
+	// WhereToLook is advice on finding a message. It is empty if the receiver can be searched for the idempotency key.
+	WhereToLook string
+	// readAccount returns the account at the service. It is nil for a generic type.
+	readAccount func(*v1alpha1.NotificationProviderSpec) Account
+}
+
+// Account has the settings that select where a service delivers a provider's messages.
+type Account struct {
+	// Credential is nil if the service needs none. Field is the part of the spec that must match it, if any.
+	Credential *v1alpha1.SecretSource
+	Field      string
+	// Defaults and Domains are as in Routing.
+	Defaults []string
+	Domains  []v1alpha1.EmailDomain
+}
+
+var traits = map[v1alpha1.ProviderType]Traits{
+	v1alpha1.ProviderWebhook:   {WantsEveryEvent: true, IsGeneric: true},
+	v1alpha1.ProviderPagerDuty: {OpensIncidents: true, readAccount: readPagerDuty},
+	v1alpha1.ProviderSlack:     {CanGroup: true, readAccount: readSlack, WhereToLook: "check the Slack channel and its threads"},
+	v1alpha1.ProviderMicrosoftTeams: {
+		CanGroup: true, readAccount: readTeams, WhereToLook: "check Teams and the workflow's run history (the workflow responds before it posts)",
+	},
+	v1alpha1.ProviderEmail: {
+		CanGroup: true, UsesSMTP: true, readAccount: readEmail, WhereToLook: "check the spam folder or ask the mail server's administrator",
+	},
+}
+
+// TraitsOf returns the traits of a provider type or payload format. A type that a later version added has none.
+func TraitsOf(format v1alpha1.ProviderType) Traits { return traits[format] }
+
+// AccountOf returns the account of a provider, which is empty for a generic or unknown type.
+func AccountOf(p *v1alpha1.NotificationProvider) Account {
+	if read := traits[p.Spec.Type].readAccount; read != nil {
+		return read(&p.Spec)
+	}
+	return Account{}
+}
+
+func readPagerDuty(s *v1alpha1.NotificationProviderSpec) Account {
+	return Account{Credential: &cmp.Or(s.PagerDuty, &v1alpha1.PagerDutyProvider{}).RoutingKeyFrom, Field: "spec.pagerDuty.region"}
+}
+
+func readTeams(s *v1alpha1.NotificationProviderSpec) Account {
+	return Account{Credential: &cmp.Or(s.MicrosoftTeams, &v1alpha1.MicrosoftTeamsProvider{}).URLFrom}
+}
+
+func readSlack(s *v1alpha1.NotificationProviderSpec) Account {
+	slack := cmp.Or(s.Slack, &v1alpha1.SlackProvider{})
+	a := Account{Credential: cmp.Or(slack.TokenFrom, slack.WebhookURLFrom)}
+	if slack.Channel != "" {
+		a.Field, a.Defaults = "spec.slack.channel", []string{slack.Channel}
+	}
+	return a
+}
+
+func readEmail(s *v1alpha1.NotificationProviderSpec) Account {
+	email := cmp.Or(s.Email, &v1alpha1.EmailProvider{})
+	a := Account{Field: "spec.email", Domains: email.AssigneeDomains}
+	for _, address := range email.To {
+		a.Defaults = append(a.Defaults, string(address))
+	}
+	if auth := email.Auth; auth != nil && auth.OAuth2 != nil {
+		a.Credential = &auth.OAuth2.ClientSecretFrom
+	} else if auth != nil {
+		a.Credential = &auth.PasswordFrom
+	}
+	return a
+}

@@ -17,8 +17,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
 // defaultWithin is the API server's default for spec.digest.within.
@@ -41,7 +41,7 @@ type Query struct {
 func NewQuery(s *v1alpha1.WorkItemSchedule) (*Query, error) {
 	spec, q := s.Spec.Digest, &Query{Selector: labels.Everything(), schedule: s}
 	var err error
-	if q.within, err = period.Parse(cmp.Or(spec.Within, defaultWithin)); err != nil {
+	if q.within, err = datetime.ParsePeriod(cmp.Or(spec.Within, defaultWithin)); err != nil {
 		return nil, fmt.Errorf("digest.within is invalid: %w", err)
 	}
 	if q.zone, err = time.LoadLocation(s.Spec.TimeZone); err != nil {

@@ -12,7 +12,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
-	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
 // ReminderDueTime returns the due time that reminders refer to, or nil if there is none. An item that is snoozed past
@@ -76,7 +75,7 @@ func isReminderOfDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 func isReminderTarget(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	before, _, _ := ParseReminder(in)
 	return slices.ContainsFunc(item.Spec.Reminders, func(r v1alpha1.Reminder) bool {
-		leadTime, err := period.Parse(r.Before)
+		leadTime, err := datetime.ParsePeriod(r.Before)
 		return err == nil && leadTime == before && hasTarget(ReminderTargets(item, &r), in.ProviderName)
 	})
 }

@@ -13,7 +13,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
-	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
 // The parameters of a query. They are both the flags of "list" and the URL parameters of the board.
@@ -147,7 +146,7 @@ func (p *parser) parseTime(param string, now time.Time, timeOfDay time.Duration)
 		return now
 	}
 	length, isPast := strings.CutPrefix(text, "-")
-	if span, err := period.Parse(length); err == nil {
+	if span, err := datetime.ParsePeriod(length); err == nil {
 		if span < time.Hour { // 3m for three months would report that nothing is due.
 			p.reject(param, text, "m means minutes, and the shortest period is 1h; for months, use days such as 90d")
 		}

@@ -12,7 +12,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
-	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
 
@@ -91,7 +90,7 @@ func listReminders(item *v1alpha1.WorkItem, due time.Time) []reminder {
 	var out []reminder
 	for i := range item.Spec.Reminders {
 		spec := &item.Spec.Reminders[i]
-		if before, err := period.Parse(spec.Before); err == nil { // Validation rejects any other period.
+		if before, err := datetime.ParsePeriod(spec.Before); err == nil { // Validation rejects any other period.
 			out = append(out, reminder{before: before, at: due.Add(-before), targets: intent.ReminderTargets(item, spec)})
 		}
 	}

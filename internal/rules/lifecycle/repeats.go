@@ -12,7 +12,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
-	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
 // applyRepeats notifies providers again: those with a new recipient after a reassignment, and the most recently notified
@@ -64,7 +63,7 @@ func scheduleRepeat(d *Decision, item *v1alpha1.WorkItem, now time.Time) (isDue 
 	if item.Spec.RepeatEvery == "" {
 		return false
 	}
-	every, err := period.Parse(item.Spec.RepeatEvery)
+	every, err := datetime.ParsePeriod(item.Spec.RepeatEvery)
 	if err != nil {
 		return false // Validation rejects such a period.
 	}

@@ -12,7 +12,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
 const (
@@ -95,7 +94,7 @@ func (d Decision) LastDueTimeAfter(count int) (last time.Time, ok bool) {
 func LeadTime(template *v1alpha1.WorkItemTemplateSpec) (time.Duration, error) {
 	var lead time.Duration
 	for _, reminder := range template.Reminders {
-		before, err := period.Parse(reminder.Before)
+		before, err := datetime.ParsePeriod(reminder.Before)
 		if err != nil {
 			return 0, fmt.Errorf("template.spec.reminders has an invalid before value %q: %w", reminder.Before, err)
 		}

@@ -15,8 +15,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 )
 
 const (
@@ -112,7 +112,7 @@ func BelongsToSchedule(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) bo
 // ExpiryTime returns when a schedule's item may be deleted, or zero if it must be kept. An item expires only after it is
 // finished and its notifications are delivered.
 func ExpiryTime(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time {
-	keep, err := period.Parse(s.Spec.KeepFinished)
+	keep, err := datetime.ParsePeriod(s.Spec.KeepFinished)
 	isTerminal := item.Status.Phase == v1alpha1.PhaseCompleted || item.Status.Phase == v1alpha1.PhaseCancelled
 	if err != nil || !BelongsToSchedule(s, item) || lifecycle.IsActive(item) || item.Status.ObservedGeneration != item.Generation ||
 		!isTerminal || !lifecycle.IsFullyDelivered(&item.Status) {

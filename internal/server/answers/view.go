@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/rules/period"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
@@ -96,7 +96,7 @@ func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 			out = append(out, describeUpcoming(next.At, next.Transition, next.Notify))
 		}
 	}
-	if every, err := period.Parse(item.Spec.RepeatEvery); err == nil && every > 0 && len(out) > 0 {
+	if every, err := datetime.ParsePeriod(item.Spec.RepeatEvery); err == nil && every > 0 && len(out) > 0 {
 		out = append(out, ui.Event{Description: "The latest notification repeats every " + formatDuration(every) + "."})
 	}
 	return out

@@ -12,7 +12,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/workitem-operator/workitem-operator/internal/rules/period"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 const (
@@ -80,7 +80,7 @@ func TestAPIServerAndOperatorAcceptTheSamePeriods(t *testing.T) {
 	}
 	accepted := 0
 	for _, text := range periods {
-		length, err := period.Parse(text)
+		length, err := datetime.ParsePeriod(text)
 		for patch, readable := range map[string]bool{
 			`spec: {reminders: [{before: %q}]}`: err == nil,
 			`spec: {repeatEvery: %q}`:           err == nil && length >= 5*time.Minute,

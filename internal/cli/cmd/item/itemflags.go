@@ -16,7 +16,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/period"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 var priorities = []string{
@@ -69,7 +69,7 @@ func (o *itemFlags) applyTo(item *v1alpha1.WorkItem) (err error) {
 		spec.Notify = addTarget(spec.Notify, name)
 	}
 	if o.repeat != "" {
-		if _, err := period.Parse(o.repeat); err != nil {
+		if _, err := datetime.ParsePeriod(o.repeat); err != nil {
 			return cmdutil.UsageErrorf("invalid --repeat value %q: %w", o.repeat, err)
 		}
 		spec.RepeatEvery = o.repeat
@@ -115,7 +115,7 @@ func parseReminders(texts []string) ([]v1alpha1.Reminder, error) {
 	lengths := map[time.Duration]int{}
 	for _, text := range texts {
 		before, provider, named := strings.Cut(strings.TrimSpace(text), "=")
-		length, err := period.Parse(before)
+		length, err := datetime.ParsePeriod(before)
 		if err != nil {
 			return nil, cmdutil.UsageErrorf("invalid --remind value %q: %w", text, err)
 		}

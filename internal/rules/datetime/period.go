@@ -1,9 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package period parses periods such as 30d, 2w, 36h and 1d12h, as used in a WorkItem's spec.reminders and
-// spec.repeatEvery.
-package period
+package datetime
 
 import (
 	"errors"
@@ -16,32 +14,25 @@ import (
 
 // The bounds of a period.
 const (
-	// Shortest is the shortest period.
-	Shortest = time.Minute
-	// Longest is the longest period: 520 weeks, almost ten years.
-	Longest = 520 * week
-)
-
-const (
-	day  = 24 * time.Hour
-	week = 7 * day
+	shortestPeriod = time.Minute
+	longestPeriod  = 520 * 7 * 24 * time.Hour
 )
 
 // periodPattern requires units in descending order. The API server validates the same syntax.
 var (
 	periodPattern = regexp.MustCompile(`^(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?(?:([0-9]{1,5})h)?(?:([0-9]{1,7})m)?$`)
-	units         = [...]time.Duration{week, day, time.Hour, time.Minute}
+	periodUnits   = [...]time.Duration{7 * 24 * time.Hour, 24 * time.Hour, time.Hour, time.Minute}
 )
 
-// Parse parses a period. A day is always 24 hours. An error describes the problem and suggests a fix, but does not quote
-// the input.
-func Parse(text string) (time.Duration, error) {
+// ParsePeriod parses a period such as 30d, 2w or 1d12h. A day is always 24 hours. An error describes the problem and
+// suggests a fix, but does not quote the input.
+func ParsePeriod(text string) (time.Duration, error) {
 	parts := periodPattern.FindStringSubmatch(text)
 	if text == "" || parts == nil {
-		return 0, errors.New(explainSyntaxError(text))
+		return 0, errors.New(explainPeriodSyntax(text))
 	}
 	var length time.Duration
-	for i, unit := range units {
+	for i, unit := range periodUnits {
 		if parts[i+1] == "" {
 			continue
 		}
@@ -51,10 +42,10 @@ func Parse(text string) (time.Duration, error) {
 		}
 		length += time.Duration(count) * unit
 	}
-	if length < Shortest {
+	if length < shortestPeriod {
 		return 0, errors.New("the minimum period is 1m")
 	}
-	if length > Longest {
+	if length > longestPeriod {
 		return 0, errors.New("the maximum period is 520w")
 	}
 	return length, nil
@@ -69,8 +60,8 @@ var (
 	secondsPattern   = regexp.MustCompile(`[0-9]m?s`)
 )
 
-// explainSyntaxError returns the error message for text that does not match periodPattern.
-func explainSyntaxError(text string) string {
+// explainPeriodSyntax returns the error message for text that does not match periodPattern.
+func explainPeriodSyntax(text string) string {
 	switch {
 	case text == "":
 		return "the period is empty: use a value such as 30d, 2w, 36h or 1d12h"

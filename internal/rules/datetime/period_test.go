@@ -1,17 +1,17 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package period_test
+package datetime_test
 
 import (
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/rules/period"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
-func TestParse_AcceptsValidPeriods(t *testing.T) {
+func TestParsePeriod_AcceptsValidPeriods(t *testing.T) {
 	t.Parallel()
 	const day = 24 * time.Hour
 	for text, want := range map[string]time.Duration{
@@ -30,13 +30,13 @@ func TestParse_AcceptsValidPeriods(t *testing.T) {
 		"5241600m":  520 * 7 * day,
 		"519w6d24h": 520 * 7 * day,
 	} {
-		if got, err := period.Parse(text); err != nil || got != want {
+		if got, err := datetime.ParsePeriod(text); err != nil || got != want {
 			t.Errorf("%s: got %s and %v, want %s", text, got, err, want)
 		}
 	}
 }
 
-func TestParse_ExplainsInvalidPeriods(t *testing.T) {
+func TestParsePeriod_ExplainsInvalidPeriods(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
 		"":             "is empty",
@@ -62,7 +62,7 @@ func TestParse_ExplainsInvalidPeriods(t *testing.T) {
 		"1000w":        "the maximum period is 520w",
 		"99999999999d": "the maximum period is 520w",
 	} {
-		if got, err := period.Parse(text); err == nil || !strings.Contains(err.Error(), want) {
+		if got, err := datetime.ParsePeriod(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %s and %v, want %q", text, got, err, want)
 		}
 	}

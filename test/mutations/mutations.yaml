@@ -164,7 +164,7 @@ mutations:
     mechanism: the payload of an outbox must match its digest
     change: any non-empty payload digest is accepted
     file: internal/rules/outbox/object.go
-    old: apiutil.Digest(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest
+    old: apiutil.Hash(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest
     new: ob.Spec.PayloadDigest != ""
     package: ./internal/rules/outbox
     tests: ^TestI3_MatchesIntent$
@@ -836,8 +836,8 @@ mutations:
     mechanism: the acknowledged phase in the status is tied to one acknowledgement by its digest
     change: a new acknowledgement inherits the phase of one made before the due time and is ignored
     file: internal/rules/lifecycle/compat.go
-    old: 'st.AcknowledgementDigest == "" || st.AcknowledgementDigest == digest'
-    new: 'digest != ""'
+    old: 'st.AcknowledgementDigest == "" || st.AcknowledgementDigest == hash'
+    new: 'hash != ""'
     package: ./internal/rules/lifecycle
     tests: ^TestAcknowledgement_WithoutPhaseBindsToCurrentPhase$
 

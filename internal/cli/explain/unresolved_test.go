@@ -56,7 +56,7 @@ func TestUnresolvedIncidentIsExplained(t *testing.T) {
 		s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile()
 		ob := s.LastOutboxFor("hook")
 		ob.Spec.Payload.Body = `{"event_action":"resolve","dedup_key":"` + key + `"}`
-		ob.Spec.PayloadDigest = apiutil.Digest(ob.Spec.Payload.Body)
+		ob.Spec.PayloadDigest = apiutil.Hash(ob.Spec.Payload.Body)
 		tc.change(s)
 
 		explanation := explain.Build(&s.Snapshot)

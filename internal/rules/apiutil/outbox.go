@@ -43,8 +43,8 @@ func DeliveredCondition(st *v1alpha1.NotificationOutboxStatus) metav1.Condition 
 	return metav1.Condition{}
 }
 
-// Digest returns the SHA-256 digest of body in the format of payloadDigest.
-func Digest(body string) string {
+// Hash returns the SHA-256 hash of body in the format of payloadDigest.
+func Hash(body string) string {
 	sum := sha256.Sum256([]byte(body))
 	return "sha256:" + hex.EncodeToString(sum[:])
 }

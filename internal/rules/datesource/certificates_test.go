@@ -141,8 +141,8 @@ func TestObjectsOutsideTheWatchDoNotCountAsDeleted(t *testing.T) {
 	}
 }
 
-// Another digest would make an upgrade rewrite every item.
-func TestDateDigestWithoutCertificatesIsStable(t *testing.T) {
+// Another hash would make an upgrade rewrite every item.
+func TestDateHashWithoutCertificatesIsStable(t *testing.T) {
 	t.Parallel()
 	item := newItem(t, mustCompile(t, newSource("object.status.notAfter")), march)
 	if got := item.Annotations[v1alpha1.AnnotationLastApplied]; !strings.Contains(got, `"dateExpression":"a44eaa1eee7a"`) {

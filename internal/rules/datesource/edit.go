@@ -23,7 +23,7 @@ func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.W
 		if !isRecorded || !lifecycle.IsActive(item) || wasWithdrawn(item) {
 			continue
 		}
-		if applied.DateExpression == s.dateDigest {
+		if applied.DateExpression == s.dateHash {
 			return nil
 		}
 		o := objectOf(item)

@@ -24,9 +24,9 @@ const (
 
 // accessor reads and copies one field.
 type accessor struct {
-	// digest is empty if the field is not set.
-	digest func(item *v1alpha1.WorkItem) string
-	copy   func(to, from *v1alpha1.WorkItem)
+	// hash is empty if the field is not set.
+	hash func(item *v1alpha1.WorkItem) string
+	copy func(to, from *v1alpha1.WorkItem)
 }
 
 type itemSpec = v1alpha1.WorkItemSpec
@@ -53,16 +53,16 @@ var reservedKeys = []string{
 
 func accessSpec[T any](field func(*itemSpec) *T) accessor {
 	return accessor{
-		digest: func(item *v1alpha1.WorkItem) string { return digestValue(*field(&item.Spec)) },
-		copy:   func(to, from *v1alpha1.WorkItem) { *field(&to.Spec) = *field(&from.Spec) },
+		hash: func(item *v1alpha1.WorkItem) string { return hashValue(*field(&item.Spec)) },
+		copy: func(to, from *v1alpha1.WorkItem) { *field(&to.Spec) = *field(&from.Spec) },
 	}
 }
 
 func accessMetadata(entries func(*v1alpha1.WorkItem) map[string]string, key string) accessor {
 	return accessor{
-		digest: func(item *v1alpha1.WorkItem) string {
+		hash: func(item *v1alpha1.WorkItem) string {
 			if value, ok := entries(item)[key]; ok {
-				return digestValue("=" + value) // An empty value is still set.
+				return hashValue("=" + value) // An empty value is still set.
 			}
 			return ""
 		},
@@ -93,8 +93,8 @@ func listFields(desired *v1alpha1.WorkItem, applied map[string]string) map[strin
 	return fields
 }
 
-// digestValue returns a short digest, or "" for an empty value. Digests are stored, so the method must not change.
-func digestValue(value any) string {
+// hashValue returns a short hash, or "" for an empty value. Hashes are stored, so the method must not change.
+func hashValue(value any) string {
 	encoded, _ := json.Marshal(value) // API types always encode.
 	if slices.Contains([]string{`""`, "null", "[]", "{}"}, string(encoded)) {
 		return ""

@@ -19,12 +19,12 @@ import (
 // lastApplied is the value of AnnotationLastApplied: the base of a three-way merge, as in kubectl apply. Unlike
 // managedFields, it shows that a user removed a field, and it survives any backup and restore.
 type lastApplied struct {
-	// DateExpression is the digest of the resource, spec.certificates and the dueTimeExpression that produced the item's date.
+	// DateExpression is the hash of the resource, spec.certificates and the dueTimeExpression that produced the item's date.
 	DateExpression string `json:"dateExpression"`
-	// TextExpressions is the digest of the other expressions. Results holds the digest of each result, by field.
+	// TextExpressions is the hash of the other expressions. Results holds the hash of each result, by field.
 	TextExpressions string            `json:"textExpressions"`
 	Results         map[string]string `json:"results,omitempty"`
-	// Fields has the digest of each non-empty field, as the source wrote it.
+	// Fields has the hash of each non-empty field, as the source wrote it.
 	Fields map[string]string `json:"fields"`
 }
 
@@ -43,7 +43,7 @@ func (s *Source) mergeFields(item *v1alpha1.WorkItem, t *Task, reapply bool) (is
 	}
 	hasNewResult := s.recordResults(&applied, t, desired)
 	for name, field := range listFields(desired, applied.Fields) {
-		have, want := field.digest(item), field.digest(desired)
+		have, want := field.hash(item), field.hash(desired)
 		switch {
 		case isFailure(t.texts[name]):
 			// Keep the last good value.
@@ -58,8 +58,8 @@ func (s *Source) mergeFields(item *v1alpha1.WorkItem, t *Task, reapply bool) (is
 			isOutdated = true
 		}
 	}
-	maps.DeleteFunc(applied.Fields, func(_, digest string) bool { return digest == "" })
-	applied.DateExpression = s.dateDigest
+	maps.DeleteFunc(applied.Fields, func(_, hash string) bool { return hash == "" })
+	applied.DateExpression = s.dateHash
 	encoded, _ := json.Marshal(applied) // Encoding strings cannot fail.
 	item.Annotations[v1alpha1.AnnotationLastApplied] = string(encoded)
 	return isOutdated
@@ -68,10 +68,10 @@ func (s *Source) mergeFields(item *v1alpha1.WorkItem, t *Task, reapply bool) (is
 // recordResults records the results of the text expressions, and returns the fields whose result has changed. A field
 // that goes missing with an edit of the source is probably a typo: it does not count, and leaves the item outdated.
 func (s *Source) recordResults(applied *lastApplied, t *Task, desired *v1alpha1.WorkItem) (hasChanged map[string]bool) {
-	previous, isEdited := applied.Results, applied.TextExpressions != s.textDigest
-	applied.Results, applied.TextExpressions, hasChanged = map[string]string{}, s.textDigest, map[string]bool{}
+	previous, isEdited := applied.Results, applied.TextExpressions != s.textHash
+	applied.Results, applied.TextExpressions, hasChanged = map[string]string{}, s.textHash, map[string]bool{}
 	for name, err := range t.texts {
-		result := specFields[name].digest(desired)
+		result := specFields[name].hash(desired)
 		if isFailure(err) {
 			result = previous[name]
 		}
@@ -88,7 +88,7 @@ func hasEditedFields(item *v1alpha1.WorkItem) bool {
 		return false
 	}
 	for name, field := range listFields(&v1alpha1.WorkItem{}, applied.Fields) {
-		if field.digest(item) != applied.Fields[name] {
+		if field.hash(item) != applied.Fields[name] {
 			return true
 		}
 	}
@@ -111,9 +111,9 @@ func inferAppliedFields(item, desired *v1alpha1.WorkItem) map[string]string {
 			return ownsField(entry, name) && !ownsField(entry, "annotations/"+v1alpha1.AnnotationObject)
 		})
 		if isEdited {
-			applied[name] = field.digest(desired)
+			applied[name] = field.hash(desired)
 		} else {
-			applied[name] = field.digest(item)
+			applied[name] = field.hash(item)
 		}
 	}
 	return applied

@@ -27,19 +27,19 @@ type Source struct {
 	title       *expression
 	description *expression
 	assignee    *expression
-	// dateDigest and textDigest change when the expressions are edited, and dateDigest also when the watch changes.
-	dateDigest, textDigest string
+	// dateHash and textHash change when the expressions are edited, and dateHash also when the watch changes.
+	dateHash, textHash string
 }
 
 // Compile validates a WorkItemSource and compiles its selectors and expressions. An error names the invalid field.
 func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 	spec := src.Spec.DeepCopy()
 	dateInputs := []any{spec.Resource, spec.DueTimeExpression}
-	if spec.Certificates != nil { // Other sources keep their digest, so that an upgrade does not rewrite their items.
+	if spec.Certificates != nil { // Other sources keep their hash, so that an upgrade does not rewrite their items.
 		dateInputs = append(dateInputs, spec.Certificates)
 	}
-	s := &Source{name: src.Name, spec: spec, dateDigest: digestValue(dateInputs)}
-	s.textDigest = digestValue([]string{spec.TitleExpression, spec.DescriptionExpression, spec.AssigneeExpression})
+	s := &Source{name: src.Name, spec: spec, dateHash: hashValue(dateInputs)}
+	s.textHash = hashValue([]string{spec.TitleExpression, spec.DescriptionExpression, spec.AssigneeExpression})
 	var err error
 	if s.zone, err = time.LoadLocation(spec.TimeZone); err != nil {
 		return nil, fmt.Errorf("spec.timeZone: unknown time zone %s; use an IANA name such as Europe/Berlin", spec.TimeZone)

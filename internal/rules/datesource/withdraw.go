@@ -76,7 +76,7 @@ func (s *Source) deletionTime(item *v1alpha1.WorkItem, o *Object) (at time.Time,
 	// Deleting an object is usually final, so its item is kept only if it has user state to lose. After an edit
 	// of spec.resource or spec.certificates, objects only seem to be deleted.
 	applied, _ := readLastApplied(item)
-	isDeleted := o.Content == nil && applied.DateExpression == s.dateDigest
+	isDeleted := o.Content == nil && applied.DateExpression == s.dateHash
 	hasUserState := item.Spec.Acknowledgement != nil || item.Spec.SnoozedUntil != nil || hasEditedFields(item)
 	if shouldKeep := !isDeleted || hasUserState; shouldKeep && st.TransitionTime != nil {
 		return st.TransitionTime.Add(withdrawnRetention), true

@@ -138,9 +138,9 @@ func findStateChange(item *v1alpha1.WorkItem, wasSnoozedUntil *metav1.Time, now 
 	return ""
 }
 
-// identify returns a short digest of a field of the spec.
+// identify returns a short hash of a field of the spec.
 func identify[T v1alpha1.Acknowledgement | v1alpha1.Completion | v1alpha1.LastAction](field *T) v1alpha1.ActionDigest {
 	const length = len("sha256:") + 16
 	encoded, _ := json.Marshal(field) // Marshaling these types cannot fail.
-	return v1alpha1.ActionDigest(apiutil.Digest(string(encoded))[:length])
+	return v1alpha1.ActionDigest(apiutil.Hash(string(encoded))[:length])
 }

@@ -71,7 +71,7 @@ func (id Identity) Key() string {
 	return keyPrefix + string(id.WorkItemUID) + ":status:" + id.transition() + ":" + strconv.Itoa(int(id.Occurrence)) + ":" + id.Provider
 }
 
-// Name returns the outbox name (I3): a readable prefix and a digest of the key. Because the API server enforces unique
+// Name returns the outbox name (I3): a readable prefix and a hash of the key. Because the API server enforces unique
 // names, there is at most one outbox per key.
 func (id Identity) Name() string {
 	sum := sha256.Sum256([]byte(id.Key()))

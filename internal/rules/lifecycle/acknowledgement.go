@@ -28,7 +28,7 @@ func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 		return
 	}
 	if ack.Phase == "" && d.AcknowledgedPhase == "" {
-		d.AcknowledgedPhase, d.AcknowledgementDigest = d.Phase, digestOf(ack)
+		d.AcknowledgedPhase, d.AcknowledgementDigest = d.Phase, hashAcknowledgement(ack)
 	}
 	if cmp.Or(ack.Phase, d.AcknowledgedPhase) != d.Phase {
 		return
@@ -53,8 +53,8 @@ func restoreAcknowledgedPhase(d *Decision, item *v1alpha1.WorkItem) {
 	if ack == nil || ack.Phase != "" || st.AcknowledgedPhase == "" {
 		return
 	}
-	if digest := digestOf(ack); matchesDigest(st, digest) {
-		d.AcknowledgedPhase, d.AcknowledgementDigest = st.AcknowledgedPhase, digest
+	if hash := hashAcknowledgement(ack); matchesHash(st, hash) {
+		d.AcknowledgedPhase, d.AcknowledgementDigest = st.AcknowledgedPhase, hash
 	}
 }
 
@@ -66,7 +66,7 @@ func hasAcknowledgementEnded(d *Decision, item *v1alpha1.WorkItem) bool {
 	return !isFromOlderVersion(st) && intent.IsOngoing(st, d.Occurrence) && wasAcknowledged && !d.IsAcknowledged
 }
 
-func digestOf(ack *v1alpha1.Acknowledgement) string {
+func hashAcknowledgement(ack *v1alpha1.Acknowledgement) string {
 	encoded, _ := json.Marshal(ack) // Marshaling this type cannot fail.
-	return apiutil.Digest(string(encoded))
+	return apiutil.Hash(string(encoded))
 }

@@ -51,10 +51,10 @@ func hideOvertaken(in *v1alpha1.Intent) {
 	}
 }
 
-// matchesDigest reports whether the status refers to the acknowledgement with this digest. 0e26efe stored no digest.
+// matchesHash reports whether the status refers to the acknowledgement with this hash. 0e26efe stored no hash.
 // Remove the special case when objects stored by 0e26efe are no longer supported.
-func matchesDigest(st *v1alpha1.WorkItemStatus, digest string) bool {
-	return st.AcknowledgementDigest == "" || st.AcknowledgementDigest == digest
+func matchesHash(st *v1alpha1.WorkItemStatus, hash string) bool {
+	return st.AcknowledgementDigest == "" || st.AcknowledgementDigest == hash
 }
 
 // isFromOlderVersion reports whether 0e26efe or an earlier version wrote a status. The upgrade must notify no one, so

@@ -16,7 +16,7 @@ func isReassigned(item *v1alpha1.WorkItem) bool {
 	return !isFromOlderVersion(&item.Status) && !apiutil.IsSameAssignee(item.Status.Assignee, item.Spec.Assignee)
 }
 
-// findEndedAcknowledgement returns the digest of the item's acknowledgement if a reassignment has ended it, or "".
+// findEndedAcknowledgement returns the hash of the item's acknowledgement if a reassignment has ended it, or "".
 //
 // If the controller missed several edits, it cannot know whether the acknowledgement came before the reassignment. It
 // then ends, because an unnecessary notification does less harm than a new assignee who is never notified.
@@ -29,8 +29,8 @@ func findEndedAcknowledgement(item *v1alpha1.WorkItem) string {
 	// A restored item counts its generations anew.
 	isFromSameEdit := item.Generation == st.ObservedGeneration+1 && !intent.IsAcknowledged(item) && !intent.IsRestored(item)
 	endsNow := isReassigned(item) && !isByAssignee && !isFromSameEdit
-	if digest := digestOf(ack); endsNow || digest == st.EndedAcknowledgementDigest {
-		return digest
+	if hash := hashAcknowledgement(ack); endsNow || hash == st.EndedAcknowledgementDigest {
+		return hash
 	}
 	return ""
 }

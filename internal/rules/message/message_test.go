@@ -226,7 +226,7 @@ func TestSameInputSameBytes(t *testing.T) {
 		item.Spec.Description = rapid.StringN(0, 4096, -1).Draw(t, "description")
 		first, b := renderAndDecode(t, item, in)
 		second, _ := renderAndDecode(t, item.DeepCopy(), in.DeepCopy())
-		if first != second || apiutil.Digest(first) != apiutil.Digest(second) {
+		if first != second || apiutil.Hash(first) != apiutil.Hash(second) {
 			t.Fatal("two renders differ")
 		}
 		if len(first) > maxBody {

@@ -116,7 +116,7 @@ func TestDecide(t *testing.T) {
 		"I2: an outbox with a wrong digest is never sent": {
 			func(s *fixture) {
 				ob := s.outbox.Obj()
-				ob.Spec.PayloadDigest = apiutil.Digest("other")
+				ob.Spec.PayloadDigest = apiutil.Hash("other")
 				s.outbox = wrappers.OutboxFrom(ob)
 			}, blocked(v1alpha1.ReasonNotRequested),
 		},

@@ -29,7 +29,7 @@ func NewDeletionResolve(namespace string, id intent.Identity, payload v1alpha1.P
 		Spec: v1alpha1.NotificationOutboxSpec{
 			WorkItemRef: v1alpha1.WorkItemReference{Name: id.WorkItemName, UID: id.WorkItemUID},
 			Transition:  id.Transition, Occurrence: id.Occurrence, ProviderName: id.Provider, IdempotencyKey: id.Key(),
-			Payload: payload, PayloadDigest: apiutil.Digest(payload.Body),
+			Payload: payload, PayloadDigest: apiutil.Hash(payload.Body),
 		},
 	}
 }

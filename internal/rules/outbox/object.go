@@ -40,7 +40,7 @@ func New(item *v1alpha1.WorkItem, in *v1alpha1.Intent, payload v1alpha1.Payload)
 			PreviousKey:     in.PreviousKey,
 			TransitionTime:  in.TransitionTime,
 			Payload:         payload,
-			PayloadDigest:   apiutil.Digest(payload.Body),
+			PayloadDigest:   apiutil.Hash(payload.Body),
 		},
 	}
 }
@@ -61,5 +61,5 @@ func isWellFormed(ob *v1alpha1.NotificationOutbox) bool {
 	id := intent.IdentityOf(ob)
 	return owner != nil && owner.Kind == v1alpha1.KindWorkItem && owner.UID == ob.Spec.WorkItemRef.UID &&
 		id.Name() == ob.Name && id.Key() == ob.Spec.IdempotencyKey &&
-		apiutil.Digest(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest
+		apiutil.Hash(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest
 }

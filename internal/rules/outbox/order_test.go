@@ -261,7 +261,7 @@ func TestOrder_ReassignmentIsNotSentWithoutRecipients(t *testing.T) {
 	t.Parallel()
 	s := newSiblings(v1alpha1.ProviderWebhook)
 	s.attempt(s.add(v1alpha1.TransitionOverdue), 200)
-	s.item.Status.EndedAcknowledgementDigest = apiutil.Digest("")
+	s.item.Status.EndedAcknowledgementDigest = apiutil.Hash("")
 	s.addLater(v1alpha1.TransitionRepeated)
 	s.item.Status.Notifications[1].Cause = v1alpha1.RepeatReassigned
 	if got := s.run(5*time.Minute, func(int) int { return 200 }); got != "" {

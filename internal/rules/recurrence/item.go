@@ -39,14 +39,14 @@ func ItemName(schedule, each string, due time.Time) string {
 // LabelValue returns the value of v1alpha1.LabelSchedule for a schedule's items: its name, shortened if necessary.
 func LabelValue(schedule string) string { return shortenName(schedule, maxLabelLength) }
 
-// shortenName truncates a name that exceeds limit, and appends a digest to keep it unique.
+// shortenName truncates a name that exceeds limit, and appends a hash to keep it unique.
 func shortenName(name string, limit int) string {
 	if len(name) <= limit {
 		return name
 	}
 	sum := sha256.Sum256([]byte(name))
-	digest := "-" + hex.EncodeToString(sum[:4])
-	return strings.TrimRight(name[:limit-len(digest)], "-.") + digest
+	hash := "-" + hex.EncodeToString(sum[:4])
+	return strings.TrimRight(name[:limit-len(hash)], "-.") + hash
 }
 
 // Entries returns spec.each, or a single unnamed entry if that is empty.

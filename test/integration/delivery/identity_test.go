@@ -148,7 +148,7 @@ func TestI4_ARequestIsFrozenAtAdmission(t *testing.T) {
 	for what, change := range map[string]func(*v1alpha1.NotificationOutbox){
 		"key":      func(o *v1alpha1.NotificationOutbox) { o.Spec.IdempotencyKey += "x" },
 		"body":     func(o *v1alpha1.NotificationOutbox) { o.Spec.Payload.Body += " " },
-		"digest":   func(o *v1alpha1.NotificationOutbox) { o.Spec.PayloadDigest = apiutil.Digest("another") },
+		"digest":   func(o *v1alpha1.NotificationOutbox) { o.Spec.PayloadDigest = apiutil.Hash("another") },
 		"provider": func(o *v1alpha1.NotificationOutbox) { o.Spec.ProviderName = "pager" },
 	} {
 		changed := env.GetOutbox(ob.Name)
@@ -176,7 +176,7 @@ func TestEveryAttemptSendsTheSameBytes(t *testing.T) {
 	wantIdenticalRequests(t, calls)
 	wantCalls(t, provider, 3, 1)
 	ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
-	if string(calls[0].Body) != ob.Spec.Payload.Body || apiutil.Digest(string(calls[2].Body)) != ob.Spec.PayloadDigest {
+	if string(calls[0].Body) != ob.Spec.Payload.Body || apiutil.Hash(string(calls[2].Body)) != ob.Spec.PayloadDigest {
 		t.Errorf("the request differs from the recorded payload: %s", calls[0].Body)
 	}
 	for n, call := range calls {

@@ -54,8 +54,8 @@ func (s *Sender) buildMessage(msg delivery.Message) (outgoingMessage, error) {
 	// A Message-ID must not contain a colon.
 	id := "<" + strings.ReplaceAll(msg.Key, ":", ".") + "@" + s.domain + ">"
 	// Derive the MIME boundary from the content. A body cannot contain its own hash, so it cannot inject a part.
-	digest := sha256.Sum256(append([]byte(msg.Key), msg.Body...))
-	m := gomail.NewMsg(gomail.WithNoDefaultUserAgent(), gomail.WithBoundary(hex.EncodeToString(digest[:16])))
+	hash := sha256.Sum256(append([]byte(msg.Key), msg.Body...))
+	m := gomail.NewMsg(gomail.WithNoDefaultUserAgent(), gomail.WithBoundary(hex.EncodeToString(hash[:16])))
 	m.FromMailAddress(s.from)
 	m.ToMailAddress(to...)
 	m.Subject(encodeASCIISubject(c.Subject))

@@ -14,7 +14,7 @@ import (
 // this condition, from which recurrence.Decide recovers the time.
 func (p *reconciliation) setExtendedSyntax(st *v1alpha1.WorkItemScheduleStatus) {
 	const kind = v1alpha1.ConditionExtendedSyntax
-	if !p.decision.IsExtended || st.StartTime == nil {
+	if !p.plan.IsExtended || st.StartTime == nil {
 		meta.RemoveStatusCondition(&st.Conditions, kind)
 		return
 	}

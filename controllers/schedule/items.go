@@ -41,8 +41,8 @@ func (p *reconciliation) listItems(ctx context.Context) error {
 
 // createDueItems creates the missing items of each due time. A rejected item does not block the others.
 func (p *reconciliation) createDueItems(ctx context.Context) error {
-	p.reached = len(p.decision.Due)
-	for i, due := range p.decision.Due {
+	p.reached = len(p.plan.Due)
+	for i, due := range p.plan.Due {
 		created, missing, err := p.createItemsForDueTime(ctx, due)
 		if len(missing) > 0 {
 			p.reached = min(p.reached, i)

@@ -88,7 +88,7 @@ type reconciliation struct {
 	*Reconciler
 	schedule *v1alpha1.WorkItemSchedule
 	now      time.Time
-	decision recurrence.Decision
+	plan     recurrence.Plan
 	// invalid is the schedule's validation error, if any.
 	invalid error
 	// items are the schedule's items by name, both cached and newly created.
@@ -96,7 +96,7 @@ type reconciliation struct {
 	// uncommitted holds the names of items whose creation is not yet recorded in the status. If deleted now, they would
 	// be recreated.
 	uncommitted map[string]bool
-	// reached is the number of leading due times in the decision that have all their items. started lists the later
+	// reached is the number of leading due times in the plan that have all their items. started lists the later
 	// ones that have at least one.
 	reached int
 	started []v1alpha1.StartedDueTime
@@ -140,8 +140,8 @@ func (p *reconciliation) run(ctx context.Context) error {
 }
 
 func (p *reconciliation) decideDueTimes(ctx context.Context) error {
-	p.decision, p.invalid = recurrence.Decide(p.schedule, p.now)
-	if len(p.decision.Due) == 0 {
+	p.plan, p.invalid = recurrence.Decide(p.schedule, p.now)
+	if len(p.plan.Due) == 0 {
 		return nil
 	}
 	live := &v1alpha1.WorkItemSchedule{}
@@ -150,13 +150,13 @@ func (p *reconciliation) decideDueTimes(ctx context.Context) error {
 	}
 	p.versions.Observe(live, p.now)
 	p.schedule = live
-	p.decision, p.invalid = recurrence.Decide(live, p.now)
+	p.plan, p.invalid = recurrence.Decide(live, p.now)
 	return nil
 }
 
 // requeueResult returns the result that schedules the next reconcile, if one is needed.
 func (p *reconciliation) requeueResult() ctrl.Result {
-	p.requeueBy(p.decision.RequeueAt)
+	p.requeueBy(p.plan.RequeueAt)
 	if p.requeueAt.IsZero() {
 		return ctrl.Result{}
 	}

@@ -49,7 +49,7 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 	p.messages.RecordWrite(after.UID, before.Status.Conditions, after.Status.Conditions)
 	p.versions.Observe(after, p.clock.Now())
 	p.events.WarnIfNotRestored(after, before.Status.ObservedGeneration)
-	logf.FromContext(ctx).V(1).Info("Updated status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.decision.Next)
+	logf.FromContext(ctx).V(1).Info("Updated status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.plan.Next)
 	for _, kind := range []string{v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes, v1alpha1.ConditionMisleading} {
 		previous, current := meta.FindStatusCondition(before.Status.Conditions, kind), meta.FindStatusCondition(after.Status.Conditions, kind)
 		if current != nil && (previous == nil || previous.Message != current.Message) {
@@ -63,15 +63,15 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 func (p *reconciliation) computeStatus() v1alpha1.WorkItemScheduleStatus {
 	st := *p.schedule.Status.DeepCopy()
 	st.ObservedGeneration = p.schedule.Generation
-	if last, ok := p.decision.LastDueTimeAfter(p.reached); ok {
-		st.ObservedSchedule, st.StartTime, st.LastDueTime = p.decision.ObservedSchedule, toAPITime(p.decision.Start), toAPITime(last)
-		st.ObservedRecurrence = p.decision.ObservedRecurrence.DeepCopy()
+	if last, ok := p.plan.LastDueTimeAfter(p.reached); ok {
+		st.ObservedSchedule, st.StartTime, st.LastDueTime = p.plan.ObservedSchedule, toAPITime(p.plan.Start), toAPITime(last)
+		st.ObservedRecurrence = p.plan.ObservedRecurrence.DeepCopy()
 		p.setExtendedSyntax(&st)
 	}
 	st.StartedDueTimes = p.startedDueTimes()
-	st.NextDueTime = toAPITime(p.decision.Next)
-	if p.reached < len(p.decision.Due) {
-		st.NextDueTime = toAPITime(p.decision.Due[p.reached])
+	st.NextDueTime = toAPITime(p.plan.Next)
+	if p.reached < len(p.plan.Due) {
+		st.NextDueTime = toAPITime(p.plan.Due[p.reached])
 	}
 	st.OpenItems, st.UpcomingDueTime = 0, st.NextDueTime
 	for _, item := range p.items {
@@ -94,7 +94,7 @@ func (p *reconciliation) startedDueTimes() []v1alpha1.StartedDueTime {
 	all := p.started
 	for _, previous := range p.schedule.Status.StartedDueTimes {
 		isSame := previous.DueTime.Time.Equal
-		if !slices.ContainsFunc(p.decision.Due, isSame) && (previous.DueTime.After(p.now) || slices.ContainsFunc(p.decision.Missed, isSame)) {
+		if !slices.ContainsFunc(p.plan.Due, isSame) && (previous.DueTime.After(p.now) || slices.ContainsFunc(p.plan.Missed, isSame)) {
 			all = append(all, previous)
 		}
 	}
@@ -117,7 +117,7 @@ func (p *reconciliation) setConditions(st *v1alpha1.WorkItemScheduleStatus) {
 	}
 	if missed := p.describeMissedTimes(); missed != "" {
 		set(v1alpha1.ConditionMissedTimes, metav1.ConditionTrue, v1alpha1.ConditionMissedTimes, missed)
-	} else if len(p.decision.Due) > 0 {
+	} else if len(p.plan.Due) > 0 {
 		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionMissedTimes)
 	}
 	if warnings := recurrence.ListWarnings(&p.schedule.Spec); len(warnings) > 0 {
@@ -140,17 +140,17 @@ func (p *reconciliation) computeReadiness() (ready metav1.ConditionStatus, reaso
 			"spec.suspend is set: no items are created, and due times that pass during the suspension are skipped"
 	case digestReason != "":
 		return metav1.ConditionFalse, digestReason, digestMessage
-	case p.decision.RequeueAt.IsZero():
+	case p.plan.RequeueAt.IsZero():
 		return metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the schedule has no more due times"
 	}
-	return metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the next items will be created at " + p.decision.RequeueAt.UTC().Format(time.RFC3339)
+	return metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the next items will be created at " + p.plan.RequeueAt.UTC().Format(time.RFC3339)
 }
 
 // describeMissedTimes lists the due times that passed without items, or returns "" if there are none. It checks the
 // items too, because a replica may have created them and stopped before it wrote the status.
 func (p *reconciliation) describeMissedTimes() string {
 	var times []string
-	for _, due := range p.decision.Missed {
+	for _, due := range p.plan.Missed {
 		if slices.ContainsFunc(recurrence.PendingEntries(p.schedule, due), func(entry v1alpha1.ScheduledFor) bool {
 			return p.items[recurrence.ItemName(p.schedule.Name, entry.Name, due)] == nil
 		}) {
@@ -161,7 +161,7 @@ func (p *reconciliation) describeMissedTimes() string {
 		return ""
 	}
 	text := "No items were created for " + strings.Join(times, ", ")
-	if p.decision.MoreMissed {
+	if p.plan.MoreMissed {
 		text += " and later due times"
 	}
 	return text + " because the operator was down or the items were rejected. Items are created only for the most recent missed due time"

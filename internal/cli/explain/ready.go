@@ -125,7 +125,7 @@ func (e explainer) readySince(f outbox.Facts) time.Time {
 
 // evaluateClaim estimates whether a claim is still valid. Replicas determine that by watching the Lease; this function
 // has to trust the holder's clock.
-func (e explainer) evaluateClaim(lease *coordinationv1.Lease, ob *v1alpha1.NotificationOutbox) claim.Decision {
+func (e explainer) evaluateClaim(lease *coordinationv1.Lease, ob *v1alpha1.NotificationOutbox) claim.Step {
 	return claim.Decide(claim.Facts{Lease: lease, OutboxUID: ob.UID, Duration: time.Minute, ObservedAt: lastRenewTime(lease), Now: e.Now})
 }
 

@@ -37,7 +37,7 @@ const (
 	// TakeOver means that the claim has expired. Update the Lease with a resourceVersion precondition, then re-read the
 	// outbox before doing anything else.
 	TakeOver
-	// Wait means that the claim may still be valid. Check again after Decision.After.
+	// Wait means that the claim may still be valid. Check again after Step.After.
 	Wait
 )
 
@@ -60,26 +60,26 @@ type Facts struct {
 	CanRenew bool
 }
 
-// Decision is the result of Decide.
-type Decision struct {
-	// Action is the step to take.
+// Step is the result of Decide.
+type Step struct {
+	// Action is what the replica must do.
 	Action Action
 	// After is the delay before the next check, if Action is Wait.
 	After time.Duration
 }
 
 // Decide returns the next step for a claim.
-func Decide(f Facts) Decision {
+func Decide(f Facts) Step {
 	if f.Lease == nil {
-		return Decision{Action: Create}
+		return Step{Action: Create}
 	}
 	if f.CanRenew && Holder(f.Lease) == f.Self && f.Self != "" && IsForOutbox(f.Lease, f.OutboxUID) {
-		return Decision{Action: Renew}
+		return Step{Action: Renew}
 	}
 	if left := DurationOf(f.Lease, f.Duration) - f.Now.Sub(f.ObservedAt); left > 0 {
-		return Decision{Action: Wait, After: left}
+		return Step{Action: Wait, After: left}
 	}
-	return Decision{Action: TakeOver}
+	return Step{Action: TakeOver}
 }
 
 // IsForOutbox reports whether a Lease claims the outbox with this UID, as opposed to an earlier outbox with the same name.

@@ -35,14 +35,14 @@ func leaseHeldBy(by string) *wrappers.Lease {
 
 func TestDecide(t *testing.T) {
 	t.Parallel()
-	create, renew, takeOver := claim.Decision{Action: claim.Create}, claim.Decision{Action: claim.Renew}, claim.Decision{Action: claim.TakeOver}
-	wait := func(d time.Duration) claim.Decision { return claim.Decision{Action: claim.Wait, After: d} }
+	create, renew, takeOver := claim.Step{Action: claim.Create}, claim.Step{Action: claim.Renew}, claim.Step{Action: claim.TakeOver}
+	wait := func(d time.Duration) claim.Step { return claim.Step{Action: claim.Wait, After: d} }
 	cases := map[string]struct {
 		lease    *wrappers.Lease
 		canRenew bool
 		self     string
 		observed time.Duration
-		want     claim.Decision
+		want     claim.Step
 	}{
 		"no Lease":                                        {want: create},
 		"no Lease, after a rejection":                     {canRenew: true, want: create},

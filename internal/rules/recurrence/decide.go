@@ -22,8 +22,8 @@ const (
 	maxMissed = 10
 )
 
-// Decision is the result of Decide.
-type Decision struct {
+// Plan is the result of Decide.
+type Plan struct {
 	// Due lists the due times whose items must be created now, in order.
 	Due []time.Time
 	// Missed lists up to maxMissed due times that passed without items, in order. MoreMissed is set if there were more.
@@ -45,10 +45,10 @@ type Decision struct {
 	Next, RequeueAt time.Time
 }
 
-// Decide computes which items a schedule needs at now. The error is meant for the schedule's author. The decision is
+// Decide computes which items a schedule needs at now. The error is meant for the schedule's author. The plan is
 // valid even with an error: an invalid schedule is treated as suspended.
-func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Decision, error) {
-	idle := Decision{ObservedSchedule: s.Status.ObservedSchedule, ObservedRecurrence: s.Status.ObservedRecurrence}
+func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Plan, error) {
+	idle := Plan{ObservedSchedule: s.Status.ObservedSchedule, ObservedRecurrence: s.Status.ObservedRecurrence}
 	if s.Status.LastDueTime != nil {
 		idle.Last, idle.base = s.Status.LastDueTime.Time, s.Status.LastDueTime.Time
 	}
@@ -71,23 +71,23 @@ func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Decision, error) {
 	if hasTooManyDueTimes(rule, now, now.Add(lead)) {
 		idle.RequeueAt = now.Add(time.Hour) // There may be fewer due times later in the year.
 		return idle, fmt.Errorf(
-			"more than %d due times fall within the longest reminder period: shorten the reminders or make the schedule less frequent", maxAhead)
+			"more than %p due times fall within the longest reminder period: shorten the reminders or make the schedule less frequent", maxAhead)
 	}
-	return newDecisionBuilder(s, rule, idle, now).build(rule, lead, now), nil
+	return newPlanBuilder(s, rule, idle, now).build(rule, lead, now), nil
 }
 
 // LastDueTimeAfter returns the value of Last if only the first count entries of Due have their items. ok is false if a remaining
 // entry belongs to the previous rule, in which case the status must keep that rule.
-func (d Decision) LastDueTimeAfter(count int) (last time.Time, ok bool) {
+func (p Plan) LastDueTimeAfter(count int) (last time.Time, ok bool) {
 	switch {
-	case count == len(d.Due):
-		return d.Last, true
-	case !d.Due[count].After(d.Start):
+	case count == len(p.Due):
+		return p.Last, true
+	case !p.Due[count].After(p.Start):
 		return time.Time{}, false
 	case count == 0:
-		return d.base, true
+		return p.base, true
 	}
-	return d.Due[count-1], true
+	return p.Due[count-1], true
 }
 
 // LeadTime returns how long before its due time an item is created, which is the longest reminder period.
@@ -113,101 +113,101 @@ func hasTooManyDueTimes(rule Rule, from, until time.Time) bool {
 	return true
 }
 
-// decisionBuilder accumulates a Decision.
-type decisionBuilder struct {
-	Decision
+// planBuilder accumulates a Plan.
+type planBuilder struct {
+	Plan
 	// isRestarted is set if the schedule was changed or resumed since its status was written. previous is then the rule
 	// that the status records, or zero if that is unknown.
 	isRestarted bool
 	previous    Rule
 }
 
-// newDecisionBuilder determines when the current rule took effect. After a change of the rule or a suspension, that is
+// newPlanBuilder determines when the current rule took effect. After a change of the rule or a suspension, that is
 // now, so that past due times are not backfilled. An outstanding due time of the previous rule is added first, unless
 // its day is now excluded.
-func newDecisionBuilder(s *v1alpha1.WorkItemSchedule, rule Rule, base Decision, now time.Time) *decisionBuilder {
-	d := &decisionBuilder{Decision: base}
-	d.ObservedSchedule, d.ObservedRecurrence, d.IsExtended = formatObservedSchedule(&s.Spec), s.Spec.Recurrence, rule.IsExtended()
+func newPlanBuilder(s *v1alpha1.WorkItemSchedule, rule Rule, base Plan, now time.Time) *planBuilder {
+	p := &planBuilder{Plan: base}
+	p.ObservedSchedule, p.ObservedRecurrence, p.IsExtended = formatObservedSchedule(&s.Spec), s.Spec.Recurrence, rule.IsExtended()
 	if s.Status.ObservedGeneration <= 0 { // The schedule has never been reconciled.
-		d.Start = s.CreationTimestamp.Time
-		return d
+		p.Start = s.CreationTimestamp.Time
+		return p
 	}
 	start := findStartTime(&s.Status)
-	if !start.IsZero() && base.ObservedSchedule == d.ObservedSchedule {
-		d.Start = start
-		return d
+	if !start.IsZero() && base.ObservedSchedule == p.ObservedSchedule {
+		p.Start = start
+		return p
 	}
-	d.Start, d.isRestarted, d.previous = now, base.ObservedSchedule != "", parseObservedRule(&s.Status)
+	p.Start, p.isRestarted, p.previous = now, base.ObservedSchedule != "", parseObservedRule(&s.Status)
 	if !start.IsZero() {
-		outstanding := d.previous
+		outstanding := p.previous
 		outstanding.exclusions = slices.Concat(outstanding.exclusions, rule.exclusions)
-		d.catchUp(outstanding, datetime.Later(start, d.Last), now)
+		p.catchUp(outstanding, datetime.Later(start, p.Last), now)
 	}
-	return d
+	return p
 }
 
 // catchUp handles the due times in (since, now]: the latest gets its items, and the others are missed.
-func (d *decisionBuilder) catchUp(rule Rule, since, now time.Time) {
+func (p *planBuilder) catchUp(rule Rule, since, now time.Time) {
 	latest := rule.Latest(since, now)
 	if latest.IsZero() {
 		return
 	}
 	for at := rule.Next(since); at.Before(latest); at = rule.Next(at) {
-		if len(d.Missed) == maxMissed {
-			d.MoreMissed = true
+		if len(p.Missed) == maxMissed {
+			p.MoreMissed = true
 			break
 		}
-		d.Missed = append(d.Missed, at)
+		p.Missed = append(p.Missed, at)
 	}
-	d.Due = append(d.Due, latest)
-	d.Last = latest
+	p.Due = append(p.Due, latest)
+	p.Last = latest
 }
 
-// build adds the past due times and those within the lead time, and returns the decision.
-func (d *decisionBuilder) build(rule Rule, lead time.Duration, now time.Time) Decision {
-	since := datetime.Later(d.Start, d.Last)
-	if d.isRestarted {
-		since = d.Start
+// build adds the past due times and those within the lead time, and returns the plan.
+func (p *planBuilder) build(rule Rule, lead time.Duration, now time.Time) Plan {
+	since := datetime.Later(p.Start, p.Last)
+	if p.isRestarted {
+		since = p.Start
 	}
-	d.catchUp(rule, since, now)
+	p.catchUp(rule, since, now)
 	at := rule.Next(datetime.Later(since, now))
-	lastCreated := d.Last
-	if lastCreated.After(now) && d.isRestarted {
-		d.Last, d.base = time.Time{}, time.Time{} // Last is from the previous rule and must not hide earlier due times.
+	lastCreated := p.Last
+	if lastCreated.After(now) && p.isRestarted {
+		p.Last, p.base = time.Time{}, time.Time{} // Last is from the previous rule and must not hide earlier due times.
 	}
 	for ; !at.IsZero() && !at.Add(-lead).After(now); at = rule.Next(at) {
-		if at.After(lastCreated) || !d.previous.isDueTime(at) {
-			d.Due = append(d.Due, at)
+		if at.After(lastCreated) || !p.previous.isDueTime(at) {
+			p.Due = append(p.Due, at)
 		}
-		d.Last = at
+		p.Last = at
 	}
 	if !at.IsZero() {
-		d.Next, d.RequeueAt = at, at.Add(-lead)
+		p.Next, p.RequeueAt = at, at.Add(-lead)
 	}
-	return d.Decision
+	return p.Plan
 }
 
 // UpcomingDueTime returns the next due time that needs items, or zero if there is none. It ignores spec.suspend.
 func UpcomingDueTime(s *v1alpha1.WorkItemSchedule, now time.Time) (time.Time, error) {
 	s = s.DeepCopy()
 	s.Spec.Suspend = false
-	d, err := Decide(s, now)
-	if len(d.Due) > 0 {
-		return d.Due[0], err
+	p, err := Decide(s, now)
+	if len(p.Due) > 0 {
+		return p.Due[0], err
 	}
-	return d.Next, err
+	return p.Next, err
 }
 
-// ListUpcoming yields the due times that need items, in order: those of a decision, and then the later ones of its rule.
+// ListUpcoming yields the due times that need items, in order: those of a plan, and then the later ones of its rule.
 // It starts at from.
-func ListUpcoming(d Decision, rule Rule, from time.Time) iter.Seq[time.Time] {
+func ListUpcoming(p Plan, rule Rule, from time.Time) iter.Seq[time.Time] {
 	return func(yield func(time.Time) bool) {
-		for _, due := range d.Due {
+		for _, due := range p.Due {
 			if !due.Before(from) && !yield(due) {
 				return
 			}
 		}
-		due := d.Next
+		due := p.Next
 		if !due.IsZero() && due.Before(from) {
 			due = rule.Next(from.Add(-time.Nanosecond))
 		}

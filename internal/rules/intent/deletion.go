@@ -53,7 +53,7 @@ func FindIncident(item *v1alpha1.WorkItem, key string) Incident {
 			// A trigger that never arrived can be revived or replayed for as long as it applies, unless another replaced it.
 			// That is certain only with an incident key, because older versions record no ambiguous outcome.
 			wasReplacedUnsent := in.Reason == v1alpha1.ReasonOutdated && in.IncidentKey != "" && WasNeverSent(in)
-			mayBeOpen = mayBeOpen || in.Phase == v1alpha1.NotificationRecorded || in.Phase == v1alpha1.NotificationPending ||
+			mayBeOpen = mayBeOpen || IsPending(in.Phase) ||
 				(Applies(item, in) && !wasReplacedUnsent && !IsCopied(in))
 		case in.Transition == v1alpha1.TransitionCleared && slices.ContainsFunc(triggers, isReferenced):
 			awaitsResolve = awaitsResolve || MayLeaveIncidentOpen(in)

@@ -46,6 +46,11 @@ func LatestReminders(all []v1alpha1.Intent) (due time.Time, latest []*v1alpha1.I
 	return due, latest
 }
 
+// IsPending reports whether a notification has not finished.
+func IsPending(phase v1alpha1.NotificationPhase) bool {
+	return phase == v1alpha1.NotificationRecorded || phase == v1alpha1.NotificationPending
+}
+
 // IsAcknowledged reports whether the item's committed status shows a valid acknowledgement.
 func IsAcknowledged(item *v1alpha1.WorkItem) bool {
 	return meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionAcknowledged)

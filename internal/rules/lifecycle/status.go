@@ -107,7 +107,7 @@ func reportDeadline(ob *v1alpha1.NotificationOutbox, now time.Time) time.Time {
 
 // IsPending reports whether a notification has not finished.
 func IsPending(phase v1alpha1.NotificationPhase) bool {
-	return phase == v1alpha1.NotificationRecorded || phase == v1alpha1.NotificationPending
+	return intent.IsPending(phase)
 }
 
 // PhaseOf returns the phase of an intent according to its outbox, or the recorded phase if ob is nil.

@@ -209,8 +209,13 @@ func IsReplaced(all []v1alpha1.Intent, in *v1alpha1.Intent) bool {
 	if in.Transition != v1alpha1.TransitionReminder && in.Transition != v1alpha1.TransitionRepeated {
 		return false
 	}
-	own := slices.IndexFunc(all, func(other v1alpha1.Intent) bool { return other.OutboxName == in.OutboxName })
-	return own >= 0 && slices.ContainsFunc(all[own+1:], func(later v1alpha1.Intent) bool {
-		return later.ProviderName == in.ProviderName && !IsFollowUp(later.Transition) && later.Phase != v1alpha1.NotificationSuperseded
+	return hasLater(all, in, func(later *v1alpha1.Intent) bool {
+		return !IsFollowUp(later.Transition) && later.Phase != v1alpha1.NotificationSuperseded
 	})
+}
+
+// hasLater reports whether a later notification to the same provider matches.
+func hasLater(all []v1alpha1.Intent, in *v1alpha1.Intent, matches func(*v1alpha1.Intent) bool) bool {
+	own := slices.IndexFunc(all, func(other v1alpha1.Intent) bool { return other.OutboxName == in.OutboxName })
+	return own >= 0 && slices.ContainsFunc(all[own+1:], func(later v1alpha1.Intent) bool { return later.ProviderName == in.ProviderName && matches(&later) })
 }

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
@@ -125,6 +126,18 @@ func hasTarget(targets []v1alpha1.NotifyTarget, provider string) bool {
 func FiredSteps(item *v1alpha1.WorkItem) []v1alpha1.EscalationStep {
 	steps := item.Spec.Escalations
 	return steps[:min(int(item.Status.EscalationLevel), len(steps))]
+}
+
+// CoversStep reports whether an intent of the latest occurrence has notified its provider of the step with this index.
+// Any escalation does that was committed at or after the step's time, so the result survives edits of the other steps.
+func CoversStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent, index int) bool {
+	step, due := item.Spec.Escalations[index], apiutil.TimeOf(item.Spec.DueAt())
+	at := due.Add(step.After.Duration)
+	if int(in.EscalationLevel) == index+1 {
+		// The step's own intent records whole seconds, and the due time may since have moved within the past.
+		at = apiutil.Earlier(due, apiutil.TimeOf(item.Status.OverdueTime)).Add(step.After.Duration).Truncate(time.Second)
+	}
+	return in.Transition == v1alpha1.TransitionEscalated && hasTarget(step.Notify, in.ProviderName) && !apiutil.TimeOf(in.TransitionTime).Before(at)
 }
 
 // DueSince returns when an item became due: at due, or at its creation if that was later.

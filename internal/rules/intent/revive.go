@@ -23,7 +23,19 @@ func IsTerminalReason(reason string) bool {
 // CanRevive reports whether a notification applies again and is no longer suppressed. The caller must also know that
 // it was never delivered.
 func CanRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
-	return Applies(item, in) && IsTargeted(item, in) && !IsSuppressed(item, in) && !isFormerReminder(item, in)
+	return Applies(item, in) && IsTargeted(item, in) && !IsSuppressed(item, in) && !isFormerReminder(item, in) && !isFormerStep(item, in)
+}
+
+// isFormerStep reports whether the step of an escalation was removed or postponed, and a later one has taken its place.
+func isFormerStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+	for i := range item.Spec.Escalations {
+		if CoversStep(item, in, i) {
+			return false
+		}
+	}
+	return in.Transition == v1alpha1.TransitionEscalated && hasLater(item.Status.Notifications, in, func(later *v1alpha1.Intent) bool {
+		return later.Transition == v1alpha1.TransitionEscalated
+	})
 }
 
 // isFormerReminder reports whether a reminder is followed by one for another due time. It is then kept only so that its

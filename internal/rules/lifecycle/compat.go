@@ -86,3 +86,13 @@ func omitNewFields(desired *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
 		}
 	}
 }
+
+// omitOlderEdits removes the targets of a fired step that only an upgrade would notify. fcd4b56 ignored edits during an
+// occurrence. Up to 3b38408, an edit of a fired step notified only the providers that had no escalation yet.
+func omitOlderEdits(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
+	if d.NotifyOccurrence != d.Occurrence {
+		return nil
+	}
+	isEdited := item.Generation != item.Status.ObservedGeneration && !intent.IsRestored(item)
+	return omitNotified(d, item, targets, func(in *v1alpha1.Intent) bool { return !isEdited && in.Transition == v1alpha1.TransitionEscalated })
+}

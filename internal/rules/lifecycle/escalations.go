@@ -8,101 +8,79 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// applyEscalations fires every escalation step that is due. After an operator outage several steps fire at once, so
-// that no provider is skipped.
+// maxEscalationNumber is the schema's limit for the number in an escalation's key.
+const maxEscalationNumber = 8
+
+// applyEscalations sets d.Level to the number of steps that have fired, and notifies their providers. After an operator
+// outage several steps fire at once, so that no provider is skipped.
+//
+// An edit renumbers the steps, so the committed level does not show which of them have fired. The intents' times do.
 func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
-	due := item.Spec.DueAt().Time
-	steps, notified := item.Spec.Escalations, countNotifiedSteps(item, d)
-	for int(d.Level) < len(steps) {
-		step := steps[d.Level]
-		at := due.Add(step.After.Duration)
-		if now.Before(at) {
+	committed := d.Level
+	for d.Level = 0; int(d.Level) < len(item.Spec.Escalations); d.Level++ {
+		step := item.Spec.Escalations[d.Level]
+		at := item.Spec.DueAt().Add(step.After.Duration)
+		unnotified := omitNotified(d, item, step.Notify, func(in *v1alpha1.Intent) bool { return intent.CoversStep(item, in, int(d.Level)) })
+		// The replica that committed the level may have a clock that is ahead.
+		wasReached := d.Level < committed && !at.After(datetime.Later(now, apiutil.TimeOf(item.Status.TransitionTime)))
+		switch {
+		case len(unnotified) == 0:
+		case wasReached:
+			d.Added, _ = appendStep(d.Added, d, item, omitOlderEdits(d, item, unnotified))
+		case d.IsAcknowledged:
+			return
+		case now.Before(at):
 			d.checkAgainAt(at)
 			return
+		default:
+			d.Fired, unnotified = appendStep(d.Fired, d, item, unnotified)
+			fireRepeat(d, item, "", unnotified)
 		}
-		d.Level++
-		d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionEscalated, Level: d.Level, Notify: selectUnnotified(steps[:d.Level], notified)})
 	}
 }
 
-// countNotifiedSteps returns, per provider, the number of sent or pending escalations in the decision's occurrence.
-// DeadLettered and GivenUp notifications do not count, because they may not have arrived.
-func countNotifiedSteps(item *v1alpha1.WorkItem, d *Decision) map[string]int {
-	notified := map[string]int{}
-	for _, in := range item.Status.Notifications {
-		if in.Occurrence == d.Occurrence && in.Transition == v1alpha1.TransitionEscalated &&
-			in.Phase != v1alpha1.NotificationDeadLettered && in.Reason != v1alpha1.ReasonGivenUp {
-			notified[in.ProviderName]++
-		}
-	}
-	for _, added := range d.Added {
-		for _, target := range added.Notify {
-			if added.Transition == v1alpha1.TransitionEscalated {
-				notified[target.ProviderName]++
+// appendStep appends the firings of the step that follows d.Level. It also returns the targets that have no number left.
+func appendStep(firings []Firing, d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget) ([]Firing, []v1alpha1.NotifyTarget) {
+	// A provider that has used the step's own number before an edit takes its next free one.
+	for offset := int32(0); offset < maxEscalationNumber && len(targets) > 0; offset++ {
+		number := (d.Level+offset)%maxEscalationNumber + 1
+		free := omitNotified(d, item, targets, func(in *v1alpha1.Intent) bool { return in.EscalationLevel == number })
+		for _, other := range slices.Concat(d.Fired, d.Added) {
+			if other.Level == number {
+				free = omitTargets(free, other.Notify)
 			}
 		}
+		if len(free) > 0 {
+			firings = append(firings, Firing{Transition: v1alpha1.TransitionEscalated, Level: number, Notify: free})
+			targets = omitTargets(targets, free)
+		}
 	}
-	return notified
+	return firings, targets
 }
 
-// selectUnnotified returns the providers to notify for the last of steps, and counts them in notified. A provider is
-// selected if more steps name it than it has been notified of.
-//
-// Inserting a step renumbers the later ones, so a step that has fired can fire again. Counting prevents a duplicate.
-func selectUnnotified(steps []v1alpha1.EscalationStep, notified map[string]int) []v1alpha1.NotifyTarget {
-	var out []v1alpha1.NotifyTarget
-	for _, target := range steps[len(steps)-1].Notify {
-		mentions := 0
-		for _, step := range steps {
-			if slices.ContainsFunc(step.Notify, func(t v1alpha1.NotifyTarget) bool { return t.ProviderName == target.ProviderName }) {
-				mentions++
-			}
-		}
-		if notified[target.ProviderName] < mentions {
-			notified[target.ProviderName]++
-			out = append(out, target)
-		}
+// applyAddedTargets notifies the providers that were added to spec.notify during the latest occurrence.
+func applyAddedTargets(d *Decision, item *v1alpha1.WorkItem) {
+	added := omitNotified(d, item, item.Spec.Notify, func(in *v1alpha1.Intent) bool { return in.Transition == v1alpha1.TransitionOverdue })
+	if len(added) > 0 {
+		d.Added = append(d.Added, Firing{Transition: v1alpha1.TransitionOverdue, Notify: added})
 	}
-	return out
 }
 
-// applyAddedTargets sets d.Added to the providers that were added to the spec after their transition fired in the latest
-// occurrence. A provider that already has an escalation in this occurrence does not get another one this way.
-//
-// An inserted step can take the number of one that has fired. Its providers are added when it is due.
-func applyAddedTargets(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
-	escalated := map[string]bool{}
-	notified := map[string]bool{}
-	for _, in := range item.Status.Notifications {
-		switch {
-		case in.Occurrence != item.Status.Occurrence:
-		case in.Transition == v1alpha1.TransitionEscalated:
-			escalated[in.ProviderName] = true
-		case in.Transition == v1alpha1.TransitionOverdue:
-			notified[in.ProviderName] = true
+// omitNotified returns the targets that have no matching intent in the decision's occurrence.
+func omitNotified(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget, matches func(*v1alpha1.Intent) bool) []v1alpha1.NotifyTarget {
+	for i := range item.Status.Notifications {
+		if in := &item.Status.Notifications[i]; in.Occurrence == d.Occurrence && matches(in) {
+			targets = omitTargets(targets, []v1alpha1.NotifyTarget{{ProviderName: in.ProviderName}})
 		}
 	}
-	collect := func(transition v1alpha1.Transition, level int32, targets []v1alpha1.NotifyTarget, seen map[string]bool) {
-		var added []v1alpha1.NotifyTarget
-		for _, target := range targets {
-			if !seen[target.ProviderName] {
-				seen[target.ProviderName] = true
-				added = append(added, target)
-			}
-		}
-		if len(added) > 0 {
-			d.Added = append(d.Added, Firing{Transition: transition, Level: level, Notify: added})
-		}
-	}
-	collect(v1alpha1.TransitionOverdue, 0, item.Spec.Notify, notified)
-	for i, step := range intent.FiredSteps(item) {
-		if at := item.Spec.DueAt().Add(step.After.Duration); now.Before(at) {
-			d.checkAgainAt(at)
-			return // Later steps are not due either.
-		}
-		collect(v1alpha1.TransitionEscalated, int32(i)+1, step.Notify, escalated)
-	}
+	return targets
+}
+
+func omitTargets(targets, omitted []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
+	return slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return slices.Contains(omitted, t) })
 }

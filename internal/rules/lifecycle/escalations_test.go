@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// Steps are identified by position. Removing one renumbers the others, which may or may not have fired.
+// Removing a step renumbers the others, which may or may not have fired.
 func TestRenumberedStepsNotifyOnceAndOnTime(t *testing.T) {
 	t.Parallel()
 	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(-3*time.Hour)).Notify("a").
@@ -27,6 +27,7 @@ func TestRenumberedStepsNotifyOnceAndOnTime(t *testing.T) {
 	w.converge(t)
 	steps := w.item.Spec.Escalations
 	w.item.Spec.Escalations = steps[1:]
+	w.item.Generation++
 	w.converge(t)
 	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Open"})
 	if d := lifecycle.Evaluate(w.item, nil, w.now); !d.NextCheck.Equal(noon.Add(time.Hour)) {
@@ -42,6 +43,7 @@ func TestRenumberedStepsNotifyOnceAndOnTime(t *testing.T) {
 	w.converge(t)
 	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Sent", "ops": "Open"})
 	w.item.Spec.Escalations = steps[1:]
+	w.item.Generation++
 	w.now = noon.Add(time.Hour)
 	w.converge(t)
 	checkPhases(t, w, map[string]string{"a": "Open", "team": "Sent", "boss": "Sent", "ops": "Superseded NoLongerNotified", "ceo": "Open"})

@@ -19,7 +19,7 @@ import (
 type Firing struct {
 	// Transition is Overdue, Escalated, Reminder or Repeated.
 	Transition v1alpha1.Transition
-	// Level is the escalation step, counted from 1. It is 0 for other transitions.
+	// Level is the number of an escalation, counted from 1. It is 0 for other transitions.
 	Level int32
 	// Detail distinguishes reminders and repeats; see intent.Identity.
 	Detail string
@@ -109,13 +109,13 @@ func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, no
 		d.NotifyOccurrence = d.Occurrence
 		d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionOverdue, Notify: item.Spec.Notify})
 	} else if d.NotifyOccurrence == d.Occurrence {
-		applyAddedTargets(d, item, now)
+		applyAddedTargets(d, item)
 	}
 	if d.OverdueTime == nil {
 		d.OverdueTime = &metav1.Time{Time: due}
 	}
-	if applyAcknowledgement(d, item, now); !d.IsAcknowledged {
-		applyEscalations(d, item, now)
+	applyAcknowledgement(d, item, now)
+	if applyEscalations(d, item, now); !d.IsAcknowledged {
 		applyRepeats(d, item, providers, now)
 		retriggerResolved(d, item, providers)
 	}

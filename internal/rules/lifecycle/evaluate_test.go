@@ -86,9 +86,9 @@ func TestEvaluate(t *testing.T) {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseOverdue).Occurrence(1).Level(1).OverdueTime(hourAgo).Escalate(0, "pager"),
 			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, Level: 1, OverdueTime: metaTime(hourAgo)},
 		},
-		"the level stays when the list of steps shrinks": {
+		"the level follows when the list of steps shrinks": {
 			item: item().Due(hourAgo).Phase(v1alpha1.PhaseOverdue).Occurrence(1).Level(3).OverdueTime(hourAgo).Escalate(0, "pager"),
-			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, Level: 3, OverdueTime: metaTime(hourAgo)},
+			want: lifecycle.Decision{Phase: v1alpha1.PhaseOverdue, Occurrence: 1, Level: 1, OverdueTime: metaTime(hourAgo), HasChanged: true},
 		},
 		"moving the due time into the future opens the item": {
 			item: item().Due(inAnHour).Phase(v1alpha1.PhaseOverdue).Occurrence(2).Level(1).OverdueTime(hourAgo),

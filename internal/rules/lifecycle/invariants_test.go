@@ -193,8 +193,8 @@ func (w *world) checkOccurrence(t fataler, before, after v1alpha1.WorkItemStatus
 	if began != (after.Occurrence > before.Occurrence) {
 		t.Fatalf("I1: occurrence %d -> %d, and Overdue fires: %t", before.Occurrence, after.Occurrence, began)
 	}
-	if after.Occurrence == before.Occurrence && after.EscalationLevel < before.EscalationLevel {
-		t.Fatalf("the level decreased from %d to %d within an occurrence", before.EscalationLevel, after.EscalationLevel)
+	if after.Occurrence == before.Occurrence && after.EscalationLevel < before.EscalationLevel && after.ObservedGeneration == before.ObservedGeneration {
+		t.Fatalf("the level decreased from %d to %d without an edit", before.EscalationLevel, after.EscalationLevel)
 	}
 }
 

@@ -118,13 +118,24 @@ func (r reminder) planTime(quiet *v1alpha1.QuietHours, now time.Time) time.Time 
 }
 
 // wasReminded reports whether a provider needs no reminder, because one for the same due time is recorded with this
-// lead time or a shorter one. One that fired early because of quiet hours counts only for its own provider.
+// lead time or a shorter one. One that fired early because of quiet hours counts only for its own provider. So do all
+// of them if an edit has dropped one before it was sent, for example by correcting a provider's name.
 func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) bool {
-	return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
-		before, due, ok := intent.ParseReminder(&in)
-		wasEarly := in.TransitionTime != nil && in.TransitionTime.Time.Before(due.Add(-before))
-		return ok && due.Unix() == d.ReminderDueTime.Unix() && before <= r.before && (!wasEarly || in.ProviderName == provider)
-	})
+	_, latest := intent.LatestReminders(item.Status.Notifications)
+	var hasFired, wasDropped bool
+	for i := range item.Status.Notifications {
+		in := &item.Status.Notifications[i]
+		switch before, due, ok := intent.ParseReminder(in); {
+		case !ok || due.Unix() != d.ReminderDueTime.Unix() || before > r.before:
+		case in.Phase != v1alpha1.NotificationSent && !intent.IsTargeted(item, in) && slices.Contains(latest, in):
+			wasDropped = true
+		case in.ProviderName == provider:
+			return true
+		case in.TransitionTime == nil || !in.TransitionTime.Time.Before(due.Add(-before)):
+			hasFired = true
+		}
+	}
+	return hasFired && !wasDropped
 }
 
 // isSkippedByMove reports whether a reminder is skipped because its planned time had passed when the due time moved.

@@ -18,8 +18,8 @@ import (
 // ones when an acknowledgement ends or repeatEvery has passed. Each provider gets at most one notification.
 func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
 	targets := item.Spec.Notify
-	if steps := item.Spec.Escalations[:min(int(d.Level), len(item.Spec.Escalations))]; len(steps) > 0 {
-		targets = steps[len(steps)-1].Notify
+	if d.Level > 0 {
+		targets = item.Spec.Escalations[d.Level-1].Notify
 	}
 	isDue := len(targets) > 0 && scheduleRepeat(d, item, now)
 	rerouted, unknown := findReassignedTargets(d, item, providers)
@@ -94,11 +94,9 @@ func isAboutOverdue(in *v1alpha1.Intent, occurrence int32) bool {
 // fireRepeat fires a repeat to the targets that are not about to be notified anyway: by a transition of this decision,
 // or by a step that the acknowledgement deferred.
 func fireRepeat(d *Decision, item *v1alpha1.WorkItem, cause v1alpha1.RepeatCause, targets []v1alpha1.NotifyTarget) {
-	isNotified, number := map[string]bool{}, 1
+	number := 1
 	for _, fired := range slices.Concat(d.Fired, d.Added) {
-		for _, target := range fired.Notify {
-			isNotified[target.ProviderName] = true
-		}
+		targets = omitTargets(targets, fired.Notify)
 	}
 	unacknowledged, isDeferred := intent.Facts{Item: item, Occurrence: d.Occurrence}, map[string]bool{}
 	for _, in := range item.Status.Notifications {
@@ -113,9 +111,7 @@ func fireRepeat(d *Decision, item *v1alpha1.WorkItem, cause v1alpha1.RepeatCause
 			isDeferred[in.ProviderName] = true
 		}
 	}
-	targets = slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool {
-		return isNotified[t.ProviderName] || isDeferred[t.ProviderName]
-	})
+	targets = slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return isDeferred[t.ProviderName] })
 	if len(targets) > 0 {
 		d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionRepeated, Detail: strconv.Itoa(number), Cause: cause, Notify: targets})
 	}

@@ -4,22 +4,26 @@
 package invariants
 
 import (
+	"k8s.io/apimachinery/pkg/api/equality"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
 // checkTransitions checks I1 and the first half of I2: occurrences and escalation levels increase one at a time, and each is
-// committed in the same version as its intents.
+// committed in the same version as its intents. Editing the steps renumbers them, so levels are checked only until then.
 func (c *checker) checkTransitions(item *objectHistory[*v1alpha1.WorkItem]) {
 	var before v1alpha1.WorkItemStatus
+	isEdited := false
 	for _, v := range item.versions {
 		st := &v.obj.Status
+		isEdited = isEdited || !equality.Semantic.DeepEqual(v.obj.Spec.Escalations, item.versions[0].obj.Spec.Escalations)
 		if hasRestoredStatus(v.obj) {
 			before = *st // These transitions were committed before the backup.
 		}
 		switch {
 		case st.Occurrence < before.Occurrence, st.Occurrence > before.Occurrence+1:
 			c.addViolation("I1", "%s goes from occurrence %d to %d", v.obj.Name, before.Occurrence, st.Occurrence)
-		case st.Occurrence == before.Occurrence && st.EscalationLevel < before.EscalationLevel:
+		case st.Occurrence == before.Occurrence && st.EscalationLevel < before.EscalationLevel && !isEdited:
 			c.addViolation("I1", "%s goes from level %d back to %d in occurrence %d", v.obj.Name, before.EscalationLevel, st.EscalationLevel, st.Occurrence)
 		}
 		if st.Occurrence > before.Occurrence {
@@ -30,7 +34,7 @@ func (c *checker) checkTransitions(item *objectHistory[*v1alpha1.WorkItem]) {
 			before.EscalationLevel = 0
 		}
 		for level := before.EscalationLevel + 1; level <= st.EscalationLevel; level++ {
-			if int(level) <= len(v.obj.Spec.Escalations) {
+			if int(level) <= len(v.obj.Spec.Escalations) && !isEdited {
 				c.checkIntentsCommitted(v.obj, v1alpha1.TransitionEscalated, level, v.obj.Spec.Escalations[level-1].Notify)
 			}
 		}

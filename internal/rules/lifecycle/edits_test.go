@@ -1,0 +1,147 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+const boss = "boss"
+
+// stepOn returns a step that fires on day n for an item that is due on day 40.
+func stepOn(n int, providers ...string) v1alpha1.EscalationStep {
+	return v1alpha1.EscalationStep{After: metav1.Duration{Duration: time.Duration(n-40) * 24 * time.Hour}, Notify: targets(providers...)}
+}
+
+func setSteps(steps ...v1alpha1.EscalationStep) func(*v1alpha1.WorkItemSpec) {
+	return func(s *v1alpha1.WorkItemSpec) { s.Escalations = steps }
+}
+
+// escalatingWorld returns a world whose item notified the team on day 40.
+func escalatingWorld(t *testing.T, steps ...v1alpha1.EscalationStep) *world {
+	t.Helper()
+	w := notifiedWorld(t, setSteps(steps...), team)
+	w.providers[boss], w.providers[pager] = true, true
+	return w
+}
+
+func TestRemovedStep_DoesNotSendRepeatsToTheNextStep(t *testing.T) {
+	t.Parallel()
+	w := escalatingWorld(t, stepOn(41, boss), stepOn(50, pager))
+	checkSent(t, w.runDay(t, 41, repeatDaily), "boss: Escalated-1:1")
+	checkSent(t, w.runDay(t, 42, setSteps(stepOn(50, pager))), "team: Repeated-1:1")
+	checkSent(t, w.runDay(t, 50, retitled), "pager: Escalated-1:1")
+	checkSent(t, w.runDay(t, 51, retitled), "pager: Repeated-2:1")
+}
+
+func TestEditedSteps_FireOnceAtTheirOwnTime(t *testing.T) {
+	t.Parallel()
+	type steps = []v1alpha1.EscalationStep
+	first, second, last := stepOn(42, boss), stepOn(44, pager), stepOn(50, boss)
+	for name, tc := range map[string]struct {
+		edited steps
+		want   []string
+	}{
+		"first removed":           {steps{second, last}, []string{"50 boss: Escalated-2:1"}},
+		"all fired ones removed":  {steps{last}, []string{"50 boss: Escalated-2:1"}},
+		"inserted first":          {steps{stepOn(41, team), first, second, last}, []string{"46 team: Escalated-1:1", "50 boss: Escalated-4:1"}},
+		"inserted in the past":    {steps{first, stepOn(43, boss), second}, []string{"46 boss: Escalated-2:1"}},
+		"fired one moved earlier": {steps{stepOn(41, pager), first}, nil},
+		"fired one postponed":     {steps{second, stepOn(48, boss), last}, []string{"48 boss: Escalated-2:1", "50 boss: Escalated-3:1"}},
+		"last moved to the past":  {steps{stepOn(45, boss)}, []string{"46 boss: Escalated-2:1"}},
+		"different free numbers":  {steps{stepOn(48, boss, team)}, []string{"48 boss: Escalated-2:1", "48 team: Escalated-1:1"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := escalatingWorld(t, first, second, last)
+			checkSent(t, w.runDay(t, 42, retitled), "boss: Escalated-1:1")
+			checkSent(t, w.runDay(t, 44, retitled), "pager: Escalated-2:1")
+			var got []string
+			for n := 46; n < 53; n++ {
+				for _, sent := range w.runDay(t, n, setSteps(tc.edited...)) {
+					got = append(got, fmt.Sprint(n, " ", sent))
+				}
+			}
+			checkSent(t, got, tc.want...)
+		})
+	}
+}
+
+func TestRemovedStep_IsNotRevivedByTheNextStep(t *testing.T) {
+	t.Parallel()
+	w := escalatingWorld(t, stepOn(41, boss), stepOn(50, boss))
+	w.isDown = true
+	checkSent(t, w.runDay(t, 41, retitled))
+	checkSent(t, w.runDay(t, 42, setSteps(stepOn(50, boss))))
+	w.isDown = false
+	checkSent(t, w.runDay(t, 43, retitled))
+	if next := lifecycle.NextNotification(w.item, nil, w.now); !next.At.Equal(minute(50 * day)) {
+		t.Errorf("the forecast is %+v, want the step on day 50", next)
+	}
+	checkSent(t, w.runDay(t, 50, retitled), "boss: Escalated-2:1")
+}
+
+func TestNinthStep_IsSentAsARepeat(t *testing.T) {
+	t.Parallel()
+	w := escalatingWorld(t)
+	for n := 1; n <= 8; n++ {
+		checkSent(t, w.runDay(t, 40+n, setSteps(stepOn(40+n, boss))), fmt.Sprintf("boss: Escalated-%d:1", n))
+	}
+	checkSent(t, w.runDay(t, 49, setSteps(stepOn(50, boss))))
+	checkSent(t, w.runDay(t, 50, retitled), "boss: Repeated-1:1")
+	checkSent(t, w.runDay(t, 51, retitled))
+}
+
+func TestFiredStep_IsNotRepeatedWhenTheDueTimeMovesWithinThePast(t *testing.T) {
+	t.Parallel()
+	w := upcomingWorld(team)
+	setSteps(stepOn(45, team))(&w.item.Spec)
+	checkSent(t, w.runDay(t, 50, due(40)), "team: Escalated-1:1", "team: Overdue:1")
+	checkSent(t, w.runDay(t, 51, due(49)))
+	checkSent(t, w.runDay(t, 60, retitled))
+}
+
+// Intents record whole seconds.
+func TestStepsWithinOneSecond_FireOnceEach(t *testing.T) {
+	t.Parallel()
+	w := newWorld(item().Due(noon).Escalate(200*time.Millisecond, boss).Escalate(600*time.Millisecond, boss).Obj())
+	for _, want := range []int{1, 2, 3, 3, 3} {
+		w.item.Generation++
+		if w.reconcile(t); len(w.item.Status.Notifications) != want {
+			t.Fatalf("at %s: %v, want %d notifications", w.now, describeIntents(w.item.Status), want)
+		}
+		w.now = w.now.Add(400 * time.Millisecond)
+	}
+	if d := lifecycle.Evaluate(w.item, nil, noon.Add(-time.Minute)); d.IsUrgent(w.item) {
+		t.Errorf("a clock that is behind decides %+v", d)
+	}
+}
+
+func TestWaitingReminder_SurvivesAnEdit(t *testing.T) {
+	t.Parallel()
+	t.Run("corrected provider name", func(t *testing.T) {
+		t.Parallel()
+		w := upcomingWorld(team)
+		w.providers[boss], w.item.Spec.Notify = true, targets(team, "bos")
+		checkSent(t, w.runDay(t, 12, due(40)), "team: Reminder-43200:1")
+		checkSent(t, w.runDay(t, 13, func(s *v1alpha1.WorkItemSpec) { s.Notify = targets(team, boss) }), "boss: Reminder-43200:1")
+		checkSent(t, w.runDay(t, 14, retitled))
+	})
+	t.Run("longer lead time", func(t *testing.T) {
+		t.Parallel()
+		w := upcomingWorld(team)
+		w.isDown = true
+		checkSent(t, w.runDay(t, 12, due(40)))
+		w.isDown = false
+		checkSent(t, w.runDay(t, 13, func(s *v1alpha1.WorkItemSpec) { s.Reminders[0].Before = "31d" }), "team: Reminder-44640:1")
+		checkSent(t, w.runDay(t, 14, func(s *v1alpha1.WorkItemSpec) { s.Reminders[0].Before = "30d" }))
+	})
+}

@@ -1042,7 +1042,7 @@ mutations:
     mechanism: the end of an acknowledgement causes a notification
     change: an item stays silent after its acknowledgement has expired or was removed
     file: internal/rules/lifecycle/repeats.go
-    old: 'fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, targets)'
+    old: 'fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, addSilencedTargets(d, item, providers, targets))'
     new: 'fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, nil)'
     package: ./test/integration/delivery
     tests: ^TestI13_EndOfAnAcknowledgementNotifiesOnce$

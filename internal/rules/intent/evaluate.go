@@ -178,10 +178,18 @@ func checkResumed(f Facts, in *v1alpha1.Intent) string {
 }
 
 func checkUnacknowledged(f Facts, in *v1alpha1.Intent) string {
-	if f.IsAcknowledged && in.Occurrence == f.Item.Status.Occurrence {
+	ack := f.Item.Spec.Acknowledgement
+	isForOtherUser := isHandover(in) && ack != nil && !IsByAssignee(f.Item, ack)
+	if f.IsAcknowledged && in.Occurrence == f.Item.Status.Occurrence && !isForOtherUser {
 		return v1alpha1.ReasonLapsed
 	}
 	return ""
+}
+
+// isHandover reports whether a repeat has to reach a new assignee. Once the status records a reason to suppress it, it
+// is an ordinary repeat. 3b38408 treats it as one from the start, so both versions agree on what that one has written.
+func isHandover(in *v1alpha1.Intent) bool {
+	return in.Cause == v1alpha1.RepeatReassigned && in.Reason == ""
 }
 
 func checkAcknowledged(f Facts, _ *v1alpha1.Intent) string {
@@ -210,7 +218,9 @@ func IsReplaced(all []v1alpha1.Intent, in *v1alpha1.Intent) bool {
 		return false
 	}
 	return hasLater(all, in, func(later *v1alpha1.Intent) bool {
-		return !IsFollowUp(later.Transition) && later.Phase != v1alpha1.NotificationSuperseded
+		// An acknowledgement could still stop any other replacement of a handover.
+		canReplace := !isHandover(in) || later.Cause == in.Cause
+		return canReplace && !IsFollowUp(later.Transition) && later.Phase != v1alpha1.NotificationSuperseded
 	})
 }
 

@@ -57,6 +57,11 @@ func IsAcknowledged(item *v1alpha1.WorkItem) bool {
 	return meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionAcknowledged)
 }
 
+// IsByAssignee reports whether the item's assignee gave an acknowledgement.
+func IsByAssignee(item *v1alpha1.WorkItem, ack *v1alpha1.Acknowledgement) bool {
+	return ack.By != "" && apiutil.IsSameAssignee(ack.By, item.Spec.Assignee)
+}
+
 // AppliesIn reports whether a notification's message is true of an item in this phase and occurrence. Before the due
 // time, only a Reminder or an Acknowledged can apply.
 func AppliesIn(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase, occurrence int32, in *v1alpha1.Intent) bool {

@@ -190,13 +190,20 @@ func (p *model) escalateAndRepeat(now, dueAt int, hasFired bool) {
 		p.send(now, fmt.Sprintf("Escalated-%d", p.fired), p.steps[p.fired-1].notify, 0)
 	}
 	isDue := p.every != 0 && (now-dueAt)/p.every != (p.last-dueAt)/p.every
-	if hasFired || (!isDue && !hasAckEnded) {
+	alertsPager := hasAckEnded && p.isLastIncidentAcked()
+	if !alertsPager && (hasFired || (!isDue && !hasAckEnded)) {
 		return
 	}
 	p.last = now
 	to := p.notify
 	if p.fired > 0 {
 		to = p.steps[p.fired-1].notify
+	}
+	if hasFired {
+		to = nil
+	}
+	if alertsPager && !slices.Contains(to, pager) {
+		to = append(slices.Clone(to), pager)
 	}
 	p.repeat(now, to)
 }

@@ -25,10 +25,9 @@ func findEndedAcknowledgement(item *v1alpha1.WorkItem) string {
 	if ack == nil {
 		return ""
 	}
-	isByAssignee := ack.By != "" && apiutil.IsSameAssignee(ack.By, item.Spec.Assignee)
 	// A restored item counts its generations anew.
 	isFromSameEdit := item.Generation == st.ObservedGeneration+1 && !intent.IsAcknowledged(item) && !intent.IsRestored(item)
-	endsNow := isReassigned(item) && !isByAssignee && !isFromSameEdit
+	endsNow := isReassigned(item) && !intent.IsByAssignee(item, ack) && !isFromSameEdit
 	if hash := hashAcknowledgement(ack); endsNow || hash == st.EndedAcknowledgementDigest {
 		return hash
 	}

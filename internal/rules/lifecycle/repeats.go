@@ -28,7 +28,7 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 	switch {
 	case hasAcknowledgementEnded(d, item):
 		d.RepeatTime = apiutil.Timestamp(now)
-		fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, targets)
+		fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, addSilencedTargets(d, item, providers, targets))
 	case isDue:
 		d.RepeatTime = apiutil.Timestamp(now)
 		fireRepeat(d, item, "", omitSkippedRepeats(d, item, providers, targets))
@@ -40,6 +40,19 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 	// The recipients of a missing provider are unknown, so the dispatcher decides when it is back. This comes last, so
 	// that it does not displace a repeat that is certainly needed.
 	fireRepeat(d, item, v1alpha1.RepeatReassigned, unknown)
+}
+
+// addSilencedTargets adds the providers whose incidents the operator has acknowledged, which would not alert again.
+func addSilencedTargets(d *Decision, item *v1alpha1.WorkItem, providers Providers, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
+	view := newIncidents(Facts{Item: item, Providers: providers}, *d, item.Status.Notifications)
+	for _, i := range view {
+		target := v1alpha1.NotifyTarget{ProviderName: i.trigger.ProviderName}
+		isSilenced := i.provider.OpensIncidents && isAboutOverdue(i.trigger, d.Occurrence) && i.mayBeAcknowledged()
+		if isSilenced && intent.IsTargeted(item, i.trigger) && !slices.Contains(targets, target) {
+			targets = append(slices.Clip(targets), target)
+		}
+	}
+	return targets
 }
 
 // findGivenUpTargets returns the targets whose latest notification is a step that will not be sent after all. The end of

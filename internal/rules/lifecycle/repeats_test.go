@@ -303,3 +303,39 @@ func TestReassignment_EndsAcknowledgement(t *testing.T) {
 		t.Error("an acknowledgement from the same edit as the reassignment does not apply")
 	}
 }
+
+func TestReassignment_IsDeliveredUnlessTheAssigneeAcknowledges(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		assignee  string
+		meanwhile func(*v1alpha1.WorkItemSpec)
+		want      []string
+	}{
+		"another user acknowledges": {"bob", retitled, []string{"team: Repeated-1:1"}},
+		"a repeat waits too":        {"bob", repeatDaily, []string{"team: Repeated-1:1"}},
+		"a step waits too":          {"bob", setSteps(stepOn(42, team)), []string{"team: Repeated-1:1"}},
+		"the assignee acknowledges": {"Ada", retitled, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := notifiedWorld(t, retitled, team)
+			w.capabilities[team], w.isDown = routingCapabilities, true
+			checkSent(t, w.runDay(t, 41, assignTo(tc.assignee)))
+			checkSent(t, w.runDay(t, 42, tc.meanwhile))
+			checkSent(t, w.runDay(t, 43, acknowledgeUntil(99)))
+			w.isDown = false
+			checkSent(t, w.runDay(t, 44, retitled), tc.want...)
+		})
+	}
+}
+
+func TestAcknowledgementEnd_AlertsTheIncidentsOfEarlierSteps(t *testing.T) {
+	t.Parallel()
+	for stepDay, want := range map[int]string{41: "team: Repeated-1:1", 43: "team: Escalated-1:1"} {
+		w := notifiedWorld(t, setSteps(stepOn(stepDay, team)), pager, boss)
+		w.runDay(t, 41, retitled)
+		checkSent(t, w.runDay(t, 42, acknowledgeUntil(44)), "pager: Acknowledged-1:1")
+		checkSent(t, w.runDay(t, 44, retitled), "pager: Cleared-1:1", "pager: Repeated-1:1", want)
+		checkSent(t, w.runDay(t, 45, repeatDaily), "team: Repeated-2:1")
+	}
+}

@@ -219,3 +219,13 @@ func TestReminder_PrecedesQuietHoursThatLastUntilTheDueTime(t *testing.T) {
 		}
 	}
 }
+
+func TestReminder_SentAgainIfTheLastMessageNamedAnotherDueTime(t *testing.T) {
+	t.Parallel()
+	w := upcomingWorld(team)
+	w.capabilities = lifecycle.Providers{team: chatCapabilities}
+	checkSent(t, w.runDay(t, 1, due(10)), "team: Reminder-43200:1")
+	checkSent(t, w.runDay(t, 1, due(375)), "team: Cleared-1:1")
+	checkSent(t, w.runDay(t, 1, due(21)), "team: Reminder-43200:1")
+	checkSent(t, w.runDay(t, 2, due(20)), "team: Cleared-2:1") // This one names the current due time.
+}

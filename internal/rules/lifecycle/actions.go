@@ -44,12 +44,14 @@ func (a Action) Acknowledge(item *v1alpha1.WorkItem, seen Period, until *metav1.
 // Complete completes an item for its current due time.
 func (a Action) Complete(item *v1alpha1.WorkItem) { a.CompleteFor(item, item.Spec.DueTime) }
 
-// CompleteFor completes an item for a due time. If the item has moved to a later one, it stays active. Otherwise its
-// snooze ends, which would delay the next due time.
+// CompleteFor completes an item for a due time. If the item has moved to a later one, it stays active. Its snooze
+// ends, because it would silence the next due time (I13), unless a user has snoozed that due time.
 func (a Action) CompleteFor(item *v1alpha1.WorkItem, due *metav1.Time) {
 	item.Spec.State = v1alpha1.StateCompleted
 	item.Spec.Completion = &v1alpha1.Completion{By: a.By, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: due}
-	if !IsActive(item) {
+	last := item.Spec.LastAction
+	isSnoozeForLater := last != nil && last.Until.Equal(item.Spec.SnoozedUntil) && due.Before(last.DueTime)
+	if !IsActive(item) || !isSnoozeForLater {
 		item.Spec.SnoozedUntil = nil
 	}
 }

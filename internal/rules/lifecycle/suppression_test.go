@@ -382,3 +382,17 @@ func TestCompletionAppliesToItsDueTime(t *testing.T) {
 		})
 	}
 }
+
+func TestI13_CompletingAnEarlierDueTimeEndsItsSnooze(t *testing.T) {
+	t.Parallel()
+	next, until := noon.Add(48*time.Hour), noon.Add(7*24*time.Hour)
+	for snoozedDue, want := range map[time.Time]time.Time{noon: next, next: until} {
+		obj, action := item().Due(snoozedDue).Obj(), lifecycle.Action{By: "ada", Time: noon}
+		action.Snooze(obj, lifecycle.Period{}, metaTime(until))
+		obj.Spec.DueTime = metaTime(next)
+		action.CompleteFor(obj, metaTime(noon))
+		if got := lifecycle.NextNotification(obj, nil, noon).At; !got.Equal(want) {
+			t.Errorf("snoozed when it was due at %s: the next notification is at %s, want %s", snoozedDue, got, want)
+		}
+	}
+}

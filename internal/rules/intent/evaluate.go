@@ -47,8 +47,8 @@ type Facts struct {
 	Provider Capabilities
 	// IsReplayed is true if a user has requested the delivery manually.
 	IsReplayed bool
-	// IsDelayed is true if quiet hours have delayed the delivery.
-	IsDelayed bool
+	// MustBeCurrent is true if the receiver has no use for the notification of an occurrence that has ended.
+	MustBeCurrent bool
 }
 
 // NewFacts returns the facts of an item's committed status.
@@ -158,8 +158,8 @@ func checkOccurrence(f Facts, in *v1alpha1.Intent) string {
 		return in.Reason
 	case IsSnoozed(f.Item):
 		return v1alpha1.ReasonSnoozed
-	case !isOngoing && (f.Provider.SendsResolved || f.IsDelayed):
-		// It could arrive after its Cleared and leave an incident open, or be days old.
+	case !isOngoing && (f.Provider.SendsResolved || f.MustBeCurrent):
+		// It could arrive after its Cleared and leave an incident open, or call recipients to an item that is not overdue.
 		return v1alpha1.ReasonNotOverdue
 	case f.Provider.SendsResolved && IsCleared(st.Notifications, in):
 		return v1alpha1.ReasonOutdated // A newer incident has replaced this one, and nothing would resolve it again.

@@ -396,3 +396,12 @@ func TestI13_CompletingAnEarlierDueTimeEndsItsSnooze(t *testing.T) {
 		}
 	}
 }
+
+func TestReschedulingDropsUnsentNotificationsExceptToWebhooks(t *testing.T) {
+	t.Parallel()
+	w := overdueWorld(t)
+	w.outboxes[w.item.Status.Notifications[0].OutboxName].Spec.Payload.Format = v1alpha1.ProviderSlack
+	w.item.Spec.DueTime = metaTime(noon.Add(time.Hour))
+	w.converge(t)
+	checkPhases(t, w, map[string]string{"a": "Superseded NotOverdue", "b": "Open"})
+}

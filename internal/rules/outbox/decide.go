@@ -175,7 +175,8 @@ func checkSuppression(f Facts) (Decision, bool) {
 	facts := intent.NewFacts(f.Item, f.Now)
 	facts.Provider.SendsResolved = sendsResolved(f.Provider)
 	facts.IsReplayed = f.Outbox.Status.Decision != nil
-	facts.IsDelayed = apiutil.DeliveredCondition(&f.Outbox.Status).Reason == v1alpha1.ReasonQuietHours
+	isWantedAnyway := facts.IsReplayed || apiutil.TraitsOf(f.Outbox.Spec.Payload.Format).WantsEveryEvent
+	facts.MustBeCurrent = !isWantedAnyway || apiutil.DeliveredCondition(&f.Outbox.Status).Reason == v1alpha1.ReasonQuietHours
 	switch result := intent.Evaluate(facts, in); result.Action {
 	case intent.Suppress:
 		return finishAs(v1alpha1.OutboxSuperseded, result.Reason), true

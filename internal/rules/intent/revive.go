@@ -23,6 +23,9 @@ func IsTerminalReason(reason string) bool {
 // CanRevive reports whether a notification applies again and is no longer suppressed. The caller must also know that
 // it was never delivered.
 func CanRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+	if isHandover(in) && IsAcknowledged(item) {
+		return false // 3b38408 would supersede it again.
+	}
 	return Applies(item, in) && IsTargeted(item, in) && !IsSuppressed(item, in) && !isFormerReminder(item, in) && !isFormerStep(item, in)
 }
 

@@ -145,3 +145,12 @@ func TestWaitingReminder_SurvivesAnEdit(t *testing.T) {
 		checkSent(t, w.runDay(t, 14, func(s *v1alpha1.WorkItemSpec) { s.Reminders[0].Before = "30d" }))
 	})
 }
+
+func TestStepsEditedDuringAnAcknowledgement_AreSentAtItsEnd(t *testing.T) {
+	t.Parallel()
+	w := escalatingWorld(t, stepOn(41, team), stepOn(43, boss), stepOn(44, boss))
+	checkSent(t, w.runDay(t, 41, retitled), "team: Escalated-1:1")
+	checkSent(t, w.runDay(t, 42, acknowledgeUntil(46)))
+	checkSent(t, w.runDay(t, 45, setSteps(stepOn(43, boss), stepOn(44, boss))))
+	checkSent(t, w.runDay(t, 46, retitled), "boss: Escalated-1:1", "boss: Escalated-2:1")
+}

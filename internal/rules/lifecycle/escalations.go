@@ -21,7 +21,7 @@ const maxEscalationNumber = 8
 //
 // An edit renumbers the steps, so the committed level does not show which of them have fired. The intents' times do.
 func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
-	committed := d.Level
+	committed, addedBefore := d.Level, len(d.Added)
 	for d.Level = 0; int(d.Level) < len(item.Spec.Escalations); d.Level++ {
 		step := item.Spec.Escalations[d.Level]
 		at := item.Spec.DueAt().Add(step.After.Duration)
@@ -32,7 +32,8 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 		case len(unnotified) == 0:
 		case wasReached:
 			d.Added, _ = appendStep(d.Added, d, item, omitOlderEdits(d, item, unnotified))
-		case d.IsAcknowledged:
+		// An added step would cover the others that are due, so they are recorded with it. All wait for the acknowledgement.
+		case d.IsAcknowledged && len(d.Added) == addedBefore:
 			return
 		case now.Before(at):
 			d.checkAgainAt(at)

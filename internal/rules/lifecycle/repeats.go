@@ -48,7 +48,8 @@ func addSilencedTargets(d *Decision, item *v1alpha1.WorkItem, providers Provider
 	for _, i := range view {
 		target := v1alpha1.NotifyTarget{ProviderName: i.trigger.ProviderName}
 		isSilenced := i.provider.OpensIncidents && isAboutOverdue(i.trigger, d.Occurrence) && i.mayBeAcknowledged()
-		if isSilenced && intent.IsTargeted(item, i.trigger) && !slices.Contains(targets, target) {
+		repeat := &v1alpha1.Intent{Transition: v1alpha1.TransitionRepeated, ProviderName: target.ProviderName}
+		if isSilenced && intent.IsTargeted(item, repeat) && !slices.Contains(targets, target) {
 			targets = append(slices.Clip(targets), target)
 		}
 	}

@@ -49,13 +49,12 @@ func (r *Reconciler) shouldReportRateLimit(f outbox.Facts) bool {
 		return false
 	}
 	r.tracker.update(f.Outbox, func(known *record) { known.rateLimited = cmp.Or(known.rateLimited, f.Now) })
-	known, last := r.tracker.get(f.Outbox), f.Outbox.Status.LastAttempt
+	known := r.tracker.get(f.Outbox)
 	// The attempt of another replica would conflict with the write. A claim that has expired is no such attempt.
 	isClaimed := f.Now.Sub(known.lease.at) < known.lease.duration
-	mayBeRunning := isUntouched(f.Outbox) || (last != nil && last.Outcome == "")
 	// A replica that sees another obstacle overwrites the reason, and the two must not take turns quickly.
 	wroteRecently := f.Now.Sub(known.lastWaitWrite) < reportRateLimitAfter
-	if (isClaimed && mayBeRunning) || wroteRecently {
+	if (isClaimed && outbox.MayBeInFlight(f.Outbox)) || wroteRecently {
 		return false
 	}
 	return f.Now.Sub(known.rateLimited)+backlog >= reportRateLimitAfter

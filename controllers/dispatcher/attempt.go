@@ -20,7 +20,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/notify/flowcontrol"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -187,7 +186,7 @@ func (r *Reconciler) prepareAttempt(ctx context.Context, f outbox.Facts, reserve
 		}
 	}
 	start := outbox.RunningAttempt{Number: 1, Holder: r.Identity, At: f.Now}
-	if held.created && isUntouched(f.Outbox) {
+	if held.created && outbox.StateOf(f.Outbox) == outbox.StateNew {
 		return r.newJob(f, held, start), nil // The created Lease is the record of a first attempt.
 	}
 	if r.hasUnsentAttempt(f.Outbox) {
@@ -239,11 +238,7 @@ func leaseDuration(provider *v1alpha1.NotificationProvider) time.Duration {
 // outbox: this process created its Lease and has sent nothing for it, and the cache is too recent to show an outbox that
 // was deleted together with an earlier Lease.
 func (r *Reconciler) isProvenFirstAttempt(f outbox.Facts, held *heldClaim) bool {
-	return held.created && isUntouched(f.Outbox) && r.tracker.get(f.Outbox).lastSentAttempt == 0 && r.freshness.isTrusted(f.Outbox.Namespace, f.Now)
-}
-
-func isUntouched(ob *v1alpha1.NotificationOutbox) bool {
-	return ob.Status.Attempts == 0 && ob.Status.Decision == nil && ob.Status.NextAttemptTime == nil && !apiutil.IsFinished(&ob.Status)
+	return held.created && outbox.StateOf(f.Outbox) == outbox.StateNew && r.tracker.get(f.Outbox).lastSentAttempt == 0 && r.freshness.isTrusted(f.Outbox.Namespace, f.Now)
 }
 
 // decideAgain reads a claimed outbox from the API server and decides again, because a stale cache must never cause a
@@ -308,7 +303,7 @@ func (r *Reconciler) hasUnsentAttempt(ob *v1alpha1.NotificationOutbox) bool {
 func (r *Reconciler) findUnsentAttempt(ob *v1alpha1.NotificationOutbox, lost *outbox.LostAttempt) (_ outbox.RunningAttempt, ok bool) {
 	start := outbox.RunningAttempt{Number: 1, Holder: r.Identity}
 	if !r.hasUnsentAttempt(ob) {
-		return start, isUntouched(ob) && lost == nil
+		return start, outbox.StateOf(ob) == outbox.StateNew && lost == nil
 	}
 	last := ob.Status.LastAttempt
 	start.Number = last.Number

@@ -32,6 +32,6 @@ func (r *Reconciler) observePeerAttempt(f outbox.Facts) {
 		return
 	}
 	r.Pauses.Update(f.Provider, func(health providerhealth.State) providerhealth.State {
-		return providerhealth.ObservePeer(health, f.Provider, f.Outbox, f.Now)
+		return providerhealth.ObservePeer(health, f.Provider, f.Outbox, outbox.StateOf(f.Outbox) == outbox.StateAwaitingAttribution, f.Now)
 	})
 }

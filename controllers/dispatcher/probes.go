@@ -51,7 +51,7 @@ func (r *Reconciler) yieldToProbe(ctx context.Context, f outbox.Facts) time.Dura
 		delete(r.probes.byProvider, f.Provider.UID)
 		return 0
 	}
-	if outbox.IsReplayedSincePause(&f.Outbox.Status, health.Pause) {
+	if outbox.IsReplayedSincePause(f.Outbox, health.Pause) {
 		return 0
 	}
 	p := r.probes.getOrReset(f.Provider.UID, health.Pause.Since)

@@ -92,7 +92,7 @@ func (r *Reconciler) recordAbortOnce(ctx context.Context, j *job, base *v1alpha1
 	if err := r.API.Get(ctx, client.ObjectKeyFromObject(j.outbox), live); err != nil {
 		return nil, err
 	}
-	isRecorded := live.Status.Attempts == 0 && live.Status.NextAttemptTime != nil
+	isRecorded := live.Status.Attempts == 0 && outbox.StateOf(live) != outbox.StateNew
 	if live.UID != j.outbox.UID || isRecorded || outbox.StateOfAttempt(live, j.start) != outbox.StillRunning {
 		return nil, nil
 	}

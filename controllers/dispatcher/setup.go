@@ -21,7 +21,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
@@ -104,7 +103,7 @@ func (r *Reconciler) trackCacheEvents() predicate.Predicate {
 // first.
 func (r *Reconciler) enqueueByUrgency() handler.EventHandler {
 	return handler.Funcs{CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) {
-		if ob, ok := e.Object.(*v1alpha1.NotificationOutbox); ok && !apiutil.IsFinished(&ob.Status) && !outbox.IsDormant(ob) {
+		if ob, ok := e.Object.(*v1alpha1.NotificationOutbox); ok && outbox.IsBacklog(ob) {
 			item, _ := r.getItem(ctx, r.Client, ob) // The reconcile reports the error.
 			kube.EnqueueWithPriority(q, ob, urgencyOf(item))
 		}
@@ -143,7 +142,7 @@ func indexByItem(obj client.Object) []string {
 }
 
 func indexUnfinishedByProvider(obj client.Object) []string {
-	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && !apiutil.IsFinished(&ob.Status) && !outbox.IsDormant(ob) {
+	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && outbox.IsBacklog(ob) {
 		return sharing.IndexValues([]string{ob.Spec.ProviderName})
 	}
 	return nil

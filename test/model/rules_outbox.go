@@ -100,7 +100,7 @@ func (r *rules) normalizeOutbox(ob *v1alpha1.NotificationOutbox) *v1alpha1.Notif
 	if a := st.LastAttempt; a != nil {
 		a.StartTime, a.FinishTime, a.Message, a.HTTPStatus = nil, nil, "", 0
 	}
-	if st.Decision != nil {
+	if st.Decision != nil && outbox.StateOf(ob) != outbox.StateReplayed {
 		st.Decision.Time = nil
 	}
 	return ob

@@ -278,8 +278,8 @@ mutations:
     mechanism: after a takeover the outbox is read from the API server
     change: after a takeover the cached outbox is used
     file: controllers/dispatcher/attempt.go
-    old: return held.created && isUntouched(f.Outbox)
-    new: return isUntouched(f.Outbox)
+    old: return held.created && outbox.StateOf(f.Outbox) == outbox.StateNew
+    new: return outbox.StateOf(f.Outbox) == outbox.StateNew
     package: ./test/integration/delivery
     tests: ^TestI5_StaleOutboxCacheCausesNoDelivery$
 

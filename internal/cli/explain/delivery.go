@@ -38,7 +38,7 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 	if reason, message := readDeliveredCondition(ob); reason == v1alpha1.ReasonClaimRefused {
 		return e.explainDeniedClaim(ob, message) // Sending, superseding and applying a decision all need the claim.
 	}
-	if lease := e.Claim(ob); e.isCrossNamespace(ob.Spec.ProviderName) && (lease == nil || !isAttemptInFlight(ob)) {
+	if lease := e.Claim(ob); e.isCrossNamespace(ob.Spec.ProviderName) && (lease == nil || !outbox.MayBeInFlight(ob)) {
 		return e.explainCrossNamespace(ob)
 	}
 	if why := e.UnreadCause(v1alpha1.KindNotificationProvider); f.Provider == nil && why != "" {
@@ -80,7 +80,7 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 // must hold the claim to record that.
 func (e explainer) explainFinishing(f outbox.Facts, d outbox.Decision) Finding {
 	lease, end := e.Claim(f.Outbox), "The notification becomes "+string(d.Phase)+" ("+d.Reason+") "
-	if lease != nil && isAttemptInFlight(f.Outbox) {
+	if lease != nil && outbox.MayBeInFlight(f.Outbox) {
 		finding := e.explainInFlight(f, lease)
 		finding.Next = end + "when the current attempt ends, unless the receiver accepts it."
 		return finding
@@ -173,9 +173,9 @@ func (e explainer) explainFromStatus(ob *v1alpha1.NotificationOutbox, why string
 	if reason, message := readDeliveredCondition(ob); len(ob.Status.Conditions) > 0 {
 		finding.State, finding.Why = State(reason), "The outbox reports "+reason+": "+message+"."
 	}
-	if next := ob.Status.NextAttemptTime; next != nil && next.After(e.Now) {
-		finding.Next = "The next attempt is scheduled for " + e.formatTime(next.Time) + ". " + finding.Next
-		return finding.withTime(next.Time)
+	if next := apiutil.TimeOf(ob.Status.NextAttemptTime); next.After(e.Now) {
+		finding.Next = "The next attempt is scheduled for " + e.formatTime(next) + ". " + finding.Next
+		return finding.withTime(next)
 	}
 	return finding
 }

@@ -24,7 +24,7 @@ import (
 // something prevents the replicas from starting it.
 func (e explainer) explainReady(f outbox.Facts) Finding {
 	lease := e.Claim(f.Outbox)
-	if lease != nil && isAttemptInFlight(f.Outbox) {
+	if lease != nil && outbox.MayBeInFlight(f.Outbox) {
 		return e.explainInFlight(f, lease)
 	}
 	if outbox.IsRateLimited(&f.Outbox.Status) && f.Provider.Spec.RateLimit != nil {
@@ -44,16 +44,6 @@ func (e explainer) explainReady(f outbox.Facts) Finding {
 		}
 	}
 	return e.explainAwaitingOperator("The notification has been ready to be sent", e.readySince(f))
-}
-
-// isAttemptInFlight reports whether the latest attempt has no outcome yet. Only the claim records that a first attempt
-// has started.
-func isAttemptInFlight(ob *v1alpha1.NotificationOutbox) bool {
-	last := ob.Status.LastAttempt
-	if last == nil && ob.Status.NextAttemptTime != nil {
-		return false // The claim did not lead to a request.
-	}
-	return !apiutil.IsFinished(&ob.Status) && (last == nil || last.Outcome == "")
 }
 
 func (e explainer) explainRateLimit(f outbox.Facts) Finding {
@@ -111,9 +101,7 @@ func (e explainer) readySince(f outbox.Facts) time.Time {
 		}
 	}
 	advanceTo(snapshot.LastSpecWriteTime(e.Item))
-	if next := f.Outbox.Status.NextAttemptTime; next != nil {
-		advanceTo(next.Time)
-	}
+	advanceTo(apiutil.TimeOf(f.Outbox.Status.NextAttemptTime))
 	if p := f.Provider; p != nil {
 		advanceTo(snapshot.LastSpecWriteTime(p))
 		if pause := p.Status.Pause; pause != nil && pause.Until != nil {
@@ -191,7 +179,7 @@ func (e explainer) findBusiestReplica(p *v1alpha1.NotificationProvider) (replica
 	count := map[string]int{}
 	for _, ob := range e.listProviderOutboxes(p) {
 		lease := e.Claim(ob)
-		if lease == nil || !isAttemptInFlight(ob) || e.evaluateClaim(lease, ob).Action != claim.Wait {
+		if lease == nil || !outbox.MayBeInFlight(ob) || e.evaluateClaim(lease, ob).Action != claim.Wait {
 			continue
 		}
 		holder := claim.Holder(lease)

@@ -65,18 +65,15 @@ func BeginAttempt(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificati
 }
 
 // RecordLostAttempt returns the status with a lost attempt, if there is one, recorded as Ambiguous.
-//
-// An outbox with a nextAttemptTime but no attempts has not lost one: it was revived, or its first attempt was aborted
-// before sending. From then on, every attempt is counted by a status write.
 func RecordLostAttempt(ob *v1alpha1.NotificationOutbox, lost *LostAttempt) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
 	const message = "the process that made this attempt did not record its outcome"
-	switch {
-	case st.LastAttempt != nil && st.LastAttempt.Outcome == "":
+	switch state := StateOf(ob); {
+	case state == StateInFlight:
 		a := *st.LastAttempt
 		a.Outcome, a.Reason, a.Message = v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost, message
 		appendHistory(&st, a)
-	case st.Attempts == 0 && lost != nil && st.NextAttemptTime == nil:
+	case state == StateNew && lost != nil:
 		a := v1alpha1.Attempt{
 			Number: 1, Holder: apiutil.Truncate(lost.Holder, 253), Recipient: lost.Recipient, StartTime: lost.Since,
 			Outcome: v1alpha1.OutcomeAmbiguous, Reason: v1alpha1.ReasonHolderLost, Message: message,
@@ -162,8 +159,7 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 // RecordAbort returns the status after an attempt was aborted before sending, so that the next claim holder does not
 // treat it as ambiguous. The notification stays due.
 //
-// A first attempt is not counted, which nextAttemptTime marks as it does after a revival. An attempt that was already
-// counted is recorded as Rejected.
+// A first attempt is not counted, and leads to StateRequeued. One that was already counted is recorded as Rejected.
 func RecordAbort(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt, now time.Time) v1alpha1.NotificationOutboxStatus {
 	res := outcome.NotSent(outcome.ReasonCancelled, "the attempt was cancelled before the request was sent")
 	st := *ob.Status.DeepCopy()

@@ -12,6 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
@@ -203,7 +204,7 @@ func checkProvider(f Facts) (Decision, bool) {
 		c.ObservedGeneration == p.Generation && isConfigurationProblem(c.Reason) && !providerhealth.IsMisreportedAsInvalid(p) {
 		return blockWith(c.Reason, NotReadyMessage(f.Outbox, c.Reason, c.Message)), true
 	}
-	if pause := f.Pause; pause != nil && providerhealth.NeedsFix(pause) && !IsReplayedSincePause(&f.Outbox.Status, pause) {
+	if pause := f.Pause; pause != nil && providerhealth.NeedsFix(pause) && !IsReplayedSincePause(f.Outbox, pause) {
 		if isPausedByOwnAttempt(&f.Outbox.Status) {
 			// The last attempt has already recorded the reason and paused the retry deadline.
 			return Decision{Action: Wait, At: apiutil.TimeOf(pause.Until)}, true
@@ -215,19 +216,11 @@ func checkProvider(f Facts) (Decision, bool) {
 	return Decision{}, false
 }
 
-// IsReplayedSincePause reports whether a user replayed an outbox after its provider was paused. The outbox then probes
-// the provider, unless the endpoint is gone. The two times may come from different clocks, which can cost an extra
-// attempt or a longer wait.
-func IsReplayedSincePause(st *v1alpha1.NotificationOutboxStatus, pause *v1alpha1.ProviderPause) bool {
-	return pause.Until != nil && apiutil.DeliveredCondition(st).Reason == v1alpha1.ReasonReplayed && st.Decision != nil &&
-		!apiutil.TimeOf(st.Decision.Time).Before(apiutil.TimeOf(pause.Since))
-}
-
-// isPausedByOwnAttempt reports whether an outbox's own last attempt paused its provider. Its status then needs no
-// update.
-func isPausedByOwnAttempt(st *v1alpha1.NotificationOutboxStatus) bool {
-	last := apiutil.LastAttemptReason(st)
-	return st.ExcusedSince != nil && last != "" && (providerhealth.NeedsFixReason(last) || apiutil.DeliveredCondition(st).Reason == last)
+// IsReplayedSincePause reports whether a user replayed an outbox after its provider was paused, and nothing has blocked
+// it since. The outbox then probes the provider, unless the endpoint is gone. The two times may come from different
+// clocks, which can cost an extra attempt or a longer wait.
+func IsReplayedSincePause(ob *v1alpha1.NotificationOutbox, pause *v1alpha1.ProviderPause) bool {
+	return pause.Until != nil && StateOf(ob) == StateReplayed && ob.Status.ExcusedSince == nil && !ob.Status.Decision.Time.Before(pause.Since)
 }
 
 // isConfigurationProblem reports whether a provider is not Ready because of its spec or a Secret. The
@@ -245,7 +238,7 @@ func isConfigurationProblem(reason string) bool {
 // provider specifies onAmbiguous: Hold.
 func checkDeadline(f Facts) (Decision, bool) {
 	st := &f.Outbox.Status
-	if providerhealth.IsUnattributedRejection(st) && !providerhealth.IsFixedSinceAttempt(st, f.Provider) {
+	if StateOf(f.Outbox) == StateAwaitingAttribution && !providerhealth.IsFixedSinceAttempt(st, f.Provider) {
 		at := st.LastAttempt.FinishTime.Add(providerhealth.AttributionDelay)
 		if f.Now.Before(at) {
 			return Decision{Action: Wait, At: at}, true
@@ -257,7 +250,7 @@ func checkDeadline(f Facts) (Decision, bool) {
 		}
 	}
 	if last := st.LastAttempt; last != nil && last.Outcome == v1alpha1.OutcomeAmbiguous &&
-		f.Provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold && st.NextAttemptTime == nil {
+		f.Provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold && StateOf(f.Outbox) != StateReplayed {
 		return finishAs(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome), true
 	}
 	if at, counting := RetryDeadline(st, f.Provider.Spec.Retry, f.Now); counting && !f.Now.Before(at) {
@@ -288,10 +281,10 @@ func WaitUntil(f Facts, at time.Time) Decision {
 func NextAttempt(f Facts) time.Time {
 	st := &f.Outbox.Status
 	at := f.Now
-	if st.NextAttemptTime != nil && st.NextAttemptTime.After(at) && !isPausedByOwnAttempt(st) && !providerhealth.IsFixedSinceAttempt(st, f.Provider) {
-		at = st.NextAttemptTime.Time
+	if StateOf(f.Outbox) != StateAwaitingFix && !providerhealth.IsFixedSinceAttempt(st, f.Provider) {
+		at = datetime.Later(at, apiutil.TimeOf(st.NextAttemptTime))
 	}
-	if p := f.Pause; p != nil && p.Until != nil && p.Until.After(at) && (!providerhealth.NeedsFix(p) || !IsReplayedSincePause(st, p)) {
+	if p := f.Pause; p != nil && p.Until != nil && p.Until.After(at) && (!providerhealth.NeedsFix(p) || !IsReplayedSincePause(f.Outbox, p)) {
 		at = p.Until.Time
 	}
 	return at

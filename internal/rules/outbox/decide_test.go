@@ -285,7 +285,8 @@ func TestDecide(t *testing.T) {
 		"I12: a replay is sent": {
 			func(s *fixture) {
 				s.provider = makeProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
-				s.outbox.Attempts(1, noon).LastAttempt("a", v1alpha1.OutcomeAmbiguous, outcome.ReasonTimeout).NextAttempt(noon).Phase(v1alpha1.OutboxPending)
+				s.outbox.Attempts(1, noon).LastAttempt("a", v1alpha1.OutcomeAmbiguous, outcome.ReasonTimeout)
+				s.outbox.Status(outbox.RecordDecision(s.outbox.Obj(), s.provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay}, noon))
 			}, outbox.Decision{Action: outbox.Attempt},
 		},
 		"I12: with policy Retry an attempt with an unknown outcome is retried": {

@@ -40,13 +40,6 @@ func IsDeletionResolve(ob *v1alpha1.NotificationOutbox) bool {
 	return intent.IsDeletionKey(ob.Spec.IdempotencyKey)
 }
 
-// IsDormant reports whether a deletion resolve still waits for the deletion of its WorkItem. It is not backlog until
-// then. Activation sets nextAttemptTime, which older versions preserve, unlike the reason.
-func IsDormant(ob *v1alpha1.NotificationOutbox) bool {
-	st := &ob.Status
-	return IsDeletionResolve(ob) && !apiutil.IsFinished(st) && st.Attempts == 0 && st.NextAttemptTime == nil
-}
-
 // EnqueueTime returns when an outbox became backlog: at its creation or, for a deletion resolve, at its activation.
 func EnqueueTime(ob *v1alpha1.NotificationOutbox) metav1.Time {
 	if delivered := apiutil.DeliveredCondition(&ob.Status); IsDeletionResolve(ob) && delivered.Status == metav1.ConditionFalse {

@@ -77,7 +77,7 @@ func validateReplay(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision
 	switch {
 	case st.Phase == v1alpha1.OutboxHeld, st.Phase == v1alpha1.OutboxDeadLettered:
 		return DecisionValid, ""
-	case isApplied(ob, requested) && (apiutil.IsFinished(st) || st.NextAttemptTime.Equal(st.Decision.Time)):
+	case isApplied(ob, requested) && (apiutil.IsFinished(st) || StateOf(ob) == StateReplayed):
 		return DecisionApplied, "" // The outbox has finished since, or has not been attempted yet.
 	case !apiutil.IsFinished(st) && (hasCountedAttempt(st) || apiutil.DeliveredCondition(st).Reason == v1alpha1.ReasonProviderNotReady):
 		return DecisionValid, ""
@@ -107,7 +107,7 @@ func RecordDecision(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notifica
 	switch requested.Action {
 	case v1alpha1.DecisionReplay:
 		st.Phase = v1alpha1.OutboxPending
-		// nextAttemptTime distinguishes a replay from a lost attempt, which onAmbiguous: Hold would hold again.
+		// StateOf recognizes a replay by a nextAttemptTime that equals the decision's time.
 		st.FinishedTime, st.NextAttemptTime, st.ExcusedSince = nil, apiutil.Timestamp(now), nil
 		st.RetryStartTime, st.ExcusedSeconds = apiutil.Timestamp(now), 0
 		requeueRejectedRecipients(&st)

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
@@ -67,7 +66,7 @@ func TestRecipientIsResolvedForEachAttempt(t *testing.T) {
 	if res.Reason != outcome.ReasonRecipientRefused || !strings.Contains(res.Message, `"payments"`) || !strings.HasSuffix(res.Message, "Check spec.recipients of the provider ops and the receiver's settings: channel_not_found") {
 		t.Errorf("got %+v", res)
 	}
-	if st := &f.Outbox.Status; apiutil.IsFinished(st) || providerhealth.IsUnattributedRejection(st) || st.ExcusedSince != nil || outbox.WasLastAttemptRejected(st) ||
+	if st := &f.Outbox.Status; outbox.StateOf(f.Outbox) != outbox.StateBackingOff || st.ExcusedSince != nil || outbox.WasLastAttemptRejected(st) ||
 		wrappers.PauseAfter(res, f.Provider, "", f.Now) != nil || providerhealth.FailureSignature(res, 2) != "" {
 		t.Errorf("the notification or the provider is at fault: %+v", st)
 	}

@@ -28,8 +28,8 @@ func canRevive(f Facts) bool {
 // RecordRevival returns the status of a superseded outbox that becomes pending again. The retry deadline restarts,
 // because nothing was attempted in the meantime.
 //
-// It sets nextAttemptTime so that the Lease, which belongs to the process that superseded the outbox, is not mistaken
-// for a lost attempt.
+// The outbox must not return to StateNew, in which the Lease of the process that superseded it would count as a lost
+// attempt.
 func RecordRevival(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
 	st.Phase = v1alpha1.OutboxPending

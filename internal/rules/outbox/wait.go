@@ -29,7 +29,7 @@ func RecordWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next
 		st = *f.Outbox.Status.DeepCopy()
 	}
 	if d.CountsTowardsDeadline && st.ExcusedSince != nil && st.RetryStartTime != nil {
-		if isPausedByOwnAttempt(&st) || st.NextAttemptTime == nil {
+		if StateOf(f.Outbox) == StateAwaitingFix {
 			st.NextAttemptTime = apiutil.Timestamp(f.Now) // The attempt was only waiting for the provider.
 		}
 		runRetryDeadline(&st, f.Now)

@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
@@ -90,5 +91,38 @@ func TestWaitResumesTheDeadline(t *testing.T) {
 	f.Outbox.Status.RetryStartTime = nil
 	if st, _ := outbox.RecordWait(f, backoff); !cmp.Equal(st, f.Outbox.Status) {
 		t.Errorf("the status changed before the deadline has started: %+v", st)
+	}
+}
+
+// I12: the holder of attempt 2 crashes. Whatever the outbox then waits for, the next holder must not send it again.
+func TestI12_NoWaitReleasesALostAttempt(t *testing.T) {
+	t.Parallel()
+	throttle := func(f *outbox.Facts) { f.Pause = newPause(outcome.ReasonRateLimited, metaTime(f.Now.Add(time.Second))) }
+	waits := map[string]func(*outbox.Facts){
+		"suspension":       func(f *outbox.Facts) { f.Provider.Spec.Suspend = true },
+		"missing provider": func(f *outbox.Facts) { f.Provider = nil },
+		"pause":            func(f *outbox.Facts) { f.Pause = newPause(outcome.ReasonUnauthorized, nil) },
+		"Retry-After":      throttle,
+		"earlier version": func(f *outbox.Facts) {
+			throttle(f)
+			f.Outbox.Status.NextAttemptTime = metaTime(f.Now)
+		},
+	}
+	for first := range waits {
+		for second := range waits {
+			provider := makeProvider().OnAmbiguous(v1alpha1.AmbiguousHold)
+			item, _, ob := newItemAndOutbox(provider.Obj())
+			ob.Status = outbox.RecordOutcome(ob, provider.Obj(), outbox.RunningAttempt{Number: 1, Holder: "a", At: noon}, httpcall.FromStatus(429), noon, noon)
+			ob.Status, _ = outbox.BeginAttempt(ob, provider.Obj(), nil, "a", noon.Add(time.Minute))
+			for _, name := range []string{first, second} {
+				f := outbox.Facts{Outbox: ob, Item: item, Provider: provider.Obj(), Now: noon.Add(2 * time.Minute)}
+				waits[name](&f)
+				ob.Status, _ = outbox.RecordWait(f, outbox.Decide(f))
+			}
+			ob.Status = outbox.RecordLostAttempt(ob, nil)
+			if d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider.Obj(), Now: noon.Add(time.Hour)}); d.Phase != v1alpha1.OutboxHeld {
+				t.Errorf("after %s and %s: got %+v, want Held", first, second, d)
+			}
+		}
 	}
 }

@@ -20,12 +20,6 @@ import (
 // ones wait for the fix like all the others.
 const AttributionDelay = 5 * time.Second
 
-// IsUnattributedRejection reports whether an outbox was rejected permanently and it is not yet known whether the notification or
-// the provider is at fault. An outbox that is retried for another reason has a nextAttemptTime or an excusedSince.
-func IsUnattributedRejection(st *v1alpha1.NotificationOutboxStatus) bool {
-	return isPendingAfterRejection(st) && IsPermanentRejection(st.LastAttempt.Reason) && st.NextAttemptTime == nil
-}
-
 // isPendingAfterRejection reports whether the last attempt was rejected without finishing the outbox or pausing its
 // retry deadline.
 func isPendingAfterRejection(st *v1alpha1.NotificationOutboxStatus) bool {
@@ -155,12 +149,12 @@ func (s *State) observeRejection(o Observation) outcome.Follow {
 		// notifications probe it at once.
 		s.publish(newPause(class, o, 0), o)
 	}
-	return outcome.FollowRetry // For a permanent rejection, see IsUnattributedRejection.
+	return outcome.FollowRetry // For a permanent rejection, see AttributionDelay.
 }
 
 // ObservePeer returns the state after another replica has recorded the last attempt of an outbox. Each replica sends
 // only some of the requests, so it also counts the rejections that the others could not attribute yet.
-func ObservePeer(s State, provider *v1alpha1.NotificationProvider, ob *v1alpha1.NotificationOutbox, now time.Time) State {
+func ObservePeer(s State, provider *v1alpha1.NotificationProvider, ob *v1alpha1.NotificationOutbox, isUnattributed bool, now time.Time) State {
 	st, last := &ob.Status, ob.Status.LastAttempt
 	if s.Pause != nil || !isPendingAfterRejection(st) || !isAttributable(last.Reason) || IsFixedSinceAttempt(st, provider) {
 		return s
@@ -168,7 +162,6 @@ func ObservePeer(s State, provider *v1alpha1.NotificationProvider, ob *v1alpha1.
 	if last.Group != "" {
 		return s // One request would count once for each member.
 	}
-	isUnattributed := IsUnattributedRejection(st)
 	if provider.Spec.SharedWith != nil {
 		// The rejections of a single tenant are retried, so they count only while they are recent.
 		isRecent := now.Sub(last.FinishTime.Time) < AttributionDelay

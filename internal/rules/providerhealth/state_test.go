@@ -66,7 +66,7 @@ func peer(status int, namespace string, ago time.Duration) step {
 		ob, res, at := r.newOutbox(namespace), httpcall.FromStatus(status), r.now.Add(-ago)
 		res.Follow = outcome.FollowRetry
 		ob.Status = outbox.RecordOutcome(ob, r.provider, outbox.RunningAttempt{Number: 1, Holder: "peer", At: at}, res, at, at)
-		r.State = providerhealth.ObservePeer(r.State, r.provider, ob, r.now)
+		r.State = providerhealth.ObservePeer(r.State, r.provider, ob, outbox.StateOf(ob) == outbox.StateAwaitingAttribution, r.now)
 	}
 }
 

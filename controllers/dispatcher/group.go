@@ -63,7 +63,7 @@ func (r *Reconciler) joinGroup(ctx context.Context, f outbox.Facts, key groupKey
 		return err
 	}
 	name := key.name()
-	readyAt := r.groups.Join(name, key.wait, newCandidate(f, 0), f.Now)
+	readyAt := r.groups.Join(name, outbox.EndBeforeQuietHours(f, key.wait), newCandidate(f, 0), f.Now)
 	r.workers.enqueue(name)
 	d := outbox.Decision{Action: outbox.Wait, At: datetime.Later(readyAt, f.Now).Add(outbox.GroupQueueTime)}
 	if f.Now.Sub(readyAt) >= outbox.GroupQueueTime && r.shouldReportRateLimit(f) {

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // Groups collects the outboxes that may share a message. The first member of a group opens a window. When that closes,
@@ -47,20 +49,23 @@ type GroupState struct {
 	Contested time.Time
 }
 
-// Join adds an outbox to a group, unless it is a member already, and returns when it is ready. wait is the length of the
-// group's windows.
+// Join adds an outbox to a group, or updates its urgency, and returns when it is ready. The open window closes after
+// wait at the latest.
 func (gs *Groups) Join(name types.NamespacedName, wait time.Duration, c Candidate, now time.Time) (readyAt time.Time) {
 	gs.mu.Lock()
 	defer gs.mu.Unlock()
 	g := gs.getOrCreate(name)
-	if m := gs.members[c.Key]; m.group == g {
-		return m.readyAt
-	}
-	gs.remove(c.Key)
 	g.closeWindow(now)
-	if g.closes.IsZero() {
-		g.closes = now.Add(wait)
+	if _, isReady := g.ready.items[c.Key]; isReady {
+		g.ready.add(c)
+		return apiutil.Earlier(gs.members[c.Key].readyAt, now)
 	}
+	if joined, isMember := g.collecting[c.Key]; isMember {
+		c.Since = joined.Since
+	} else {
+		gs.remove(c.Key)
+	}
+	g.closes = apiutil.Earlier(g.closes, now.Add(wait))
 	c.Rank, c.sequence = 0, 1 // Ties are broken by name, so that all replicas begin with the same member.
 	g.collecting[c.Key] = c
 	gs.members[c.Key] = membership{group: g, readyAt: g.closes}

@@ -87,3 +87,26 @@ func TestAnOutboxIsInOneGroupAndIdleGroupsAreDropped(t *testing.T) {
 		t.Errorf("state %+v, with %d groups and %d members left", state, len(gs.byName), len(gs.members))
 	}
 }
+
+func TestMemberMovesWhenItsUrgencyChanges(t *testing.T) {
+	t.Parallel()
+	gs := &Groups{}
+	raise := func(key string, urgency int, after time.Duration) {
+		c := newMember(key)
+		c.Urgency = urgency
+		gs.Join(groupName, window, c, windowStart.Add(after))
+	}
+	joinAll(gs, 0, "a/1", "a/2", "a/3")
+	raise("a/2", 1, window/2)
+	expectReady(t, gs, 9, window, "a/2", "a/1", "a/3")
+	raise("a/3", 2, window)
+	expectReady(t, gs, 9, window, "a/3", "a/2", "a/1")
+}
+
+func TestMemberThatCannotWaitClosesTheWindowEarly(t *testing.T) {
+	t.Parallel()
+	gs := &Groups{}
+	joinAll(gs, 0, "a/1", "a/2")
+	gs.Join(groupName, time.Second, newMember("a/2"), windowStart)
+	expectReady(t, gs, 9, time.Second, "a/1", "a/2")
+}

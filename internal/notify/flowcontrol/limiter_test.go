@@ -379,3 +379,18 @@ func TestSpecChangeKeepsCountingRequestsInFlight(t *testing.T) {
 	old.Release(serverError)
 	b.mustAcquire(changed, "new", 1)
 }
+
+func TestQueuedOutboxMovesWhenItsUrgencyChanges(t *testing.T) {
+	t.Parallel()
+	b, provider := newFixture(t), wrappers.MakeProvider("hook", "ops").Obj()
+	slot := b.mustAcquire(provider, "running", 1)
+	for _, name := range []string{"lowered", "unchanged", "raised"} {
+		b.mustWait(provider, name, 1)
+	}
+	b.Acquire(provider, Candidate{Key: newKey("raised"), Urgency: 1}, 1, time.Time{})
+	b.Acquire(provider, Candidate{Key: newKey("lowered"), Urgency: -1}, 1, time.Time{})
+	slot.Release(accepted)
+	if want := []string{"raised", "unchanged"}; !slices.Equal(b.enqueued, want) {
+		t.Errorf("enqueued %v, want %v", b.enqueued, want)
+	}
+}

@@ -80,10 +80,12 @@ const treeDegree = 8
 
 func (q *fairQueue) len() int { return len(q.items) }
 
-// add queues a candidate, unless it is queued already.
+// add queues a candidate. One that is queued already keeps its place, unless its urgency has changed.
 func (q *fairQueue) add(c Candidate) {
-	if _, isQueued := q.items[c.Key]; isQueued {
-		return
+	if queued, isQueued := q.items[c.Key]; isQueued {
+		q.remove(c.Key)
+		queued.Urgency = c.Urgency
+		c = queued
 	}
 	if c.sequence == 0 {
 		q.sequence++

@@ -13,6 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
+	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
 
 const (
@@ -23,6 +24,8 @@ const (
 	// GroupQueueTime is how long a member waits for the rate limit before its outbox reports that. Reporting it costs a
 	// write, which a short wait is not worth.
 	GroupQueueTime = time.Minute
+	// quietLead is how long before quiet hours a group stops waiting, so that its claims and requests precede them.
+	quietLead = 15 * time.Second
 	// maxGroupedFailures is how often a notification may fail before it is sent individually; see mayDependOnContent.
 	// Without a limit, one faulty notification would make each of its groups fail.
 	maxGroupedFailures = 3
@@ -40,6 +43,22 @@ func GroupingWait(f Facts) (wait time.Duration, isGrouped bool) {
 		return 0, true
 	}
 	return f.Provider.Spec.Grouping.Wait.Duration, true
+}
+
+// EndBeforeQuietHours shortens a grouping wait that would run into the provider's quiet hours, which could delay a
+// reminder until after its deadline.
+func EndBeforeQuietHours(f Facts, wait time.Duration) time.Duration {
+	hours, _ := quiethours.Parse(f.Provider.Spec.Quiet) // The provider's status reports invalid quiet hours.
+	if _, isQuiet := hours.At(f.Now); isQuiet {
+		return wait // The notification is due, so it is exempt.
+	}
+	// Quiet hours start at a whole minute.
+	for at := f.Now.Truncate(time.Minute); at.Sub(f.Now) < wait+quietLead; at = at.Add(time.Minute) {
+		if _, isQuiet := hours.At(at); isQuiet {
+			return max(at.Sub(f.Now)-quietLead, 0)
+		}
+	}
+	return wait
 }
 
 // mayCauseFailure reports whether earlier attempts suggest that the receiver fails on a notification's content. One

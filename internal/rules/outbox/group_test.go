@@ -129,3 +129,18 @@ func TestGroupIDDependsOnAllKeysButNotTheirOrder(t *testing.T) {
 		t.Errorf("the ID %s does not identify the set of keys", id)
 	}
 }
+
+func TestGroupingWaitEndsBeforeQuietHours(t *testing.T) {
+	t.Parallel()
+	f := newGroupMember()
+	wrappers.Quiet("09:00", "09:02")(f.Provider)
+	const wait = 10 * time.Minute
+	for before, want := range map[time.Duration]time.Duration{
+		time.Hour: wait, wait: wait - 15*time.Second, time.Minute: 45 * time.Second, 10 * time.Second: 0, 0: wait, -2 * time.Minute: wait,
+	} {
+		f.Now = groupTime.Add(-before)
+		if got := outbox.EndBeforeQuietHours(f, wait); got != want {
+			t.Errorf("%s before quiet hours, the wait is %s, want %s", before, got, want)
+		}
+	}
+}

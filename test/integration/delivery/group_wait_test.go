@@ -148,3 +148,13 @@ func TestGrouping_ReleasedBacklogIsGrouped(t *testing.T) {
 		})
 	}
 }
+
+func TestGrouping_WaitEndsBeforeQuietHours(t *testing.T) {
+	t.Parallel()
+	start := time.Now().UTC().Truncate(time.Minute).Add(5 * time.Minute)
+	s := newStorm(t, v1alpha1.ProviderSlack, 0, groupFor(longWait), wrappers.Quiet(start.Format("15:04"), start.Add(time.Hour).Format("15:04")))
+	members := s.addMembers(1)
+	s.startDispatcher(framework.WithClock(&pausedClock{at: start.Add(-10 * time.Second)}))
+	awaitSent(members)
+	wantNamed(t, s.listMessages(), members, 1)
+}

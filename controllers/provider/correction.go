@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
@@ -56,9 +57,5 @@ func initialCorrection(f Facts, generation int64) v1alpha1.ProviderCorrection {
 }
 
 func retryNowValue(provider *v1alpha1.NotificationProvider) string {
-	value := strings.ToValidUTF8(provider.Annotations[v1alpha1.AnnotationRetryNow], "")
-	if len(value) > maxRetryNowBytes {
-		value = strings.ToValidUTF8(value[:maxRetryNowBytes], "")
-	}
-	return value
+	return apiutil.Truncate(strings.ToValidUTF8(provider.Annotations[v1alpha1.AnnotationRetryNow], ""), maxRetryNowBytes)
 }

@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -20,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
@@ -199,7 +199,7 @@ func setSummary(src *v1alpha1.WorkItemSource, sum *summary, now time.Time) {
 }
 
 func setCondition(src *v1alpha1.WorkItemSource, c metav1.Condition, now time.Time) {
-	c.Message, c.ObservedGeneration = truncateMessage(c.Message), src.Generation
+	c.Message, c.ObservedGeneration = apiutil.ShortenBytes(c.Message, maxMessageBytes+len("…")), src.Generation
 	c.LastTransitionTime = metav1.Time{Time: now.UTC().Truncate(time.Second)}
 	meta.SetStatusCondition(&src.Status.Conditions, c)
 }
@@ -213,10 +213,3 @@ func findReason(src *v1alpha1.WorkItemSource, kind string) string {
 
 // maxMessageBytes limits condition messages to a readable length. The API server accepts more.
 const maxMessageBytes = 2048
-
-func truncateMessage(message string) string {
-	if len(message) > maxMessageBytes {
-		return strings.ToValidUTF8(message[:maxMessageBytes], "") + "…"
-	}
-	return message
-}

@@ -191,10 +191,8 @@ func describeCompletion(item *v1alpha1.WorkItem) string {
 	if completion.By != "" {
 		text = " by " + completion.By
 	}
-	if note := []rune(completion.Note); len(note) > maxNoteRunes {
-		text += ": " + string(note[:maxNoteRunes-1]) + "…"
-	} else if len(note) > 0 {
-		text += ": " + completion.Note
+	if completion.Note != "" {
+		text += ": " + apiutil.Shorten(completion.Note, maxNoteRunes)
 	}
 	return text
 }

@@ -5,12 +5,13 @@ package kube
 
 import (
 	"fmt"
-	"strings"
 
 	"golang.org/x/time/rate"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/events"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // maxNoteBytes is the API server's size limit for the note of an Event.
@@ -41,9 +42,6 @@ func (r Recorder) Eventf(regarding, related runtime.Object, eventtype, reason, a
 	if eventtype == corev1.EventTypeNormal && r.Pace != nil && !r.Pace.Allow() {
 		return
 	}
-	text := fmt.Sprintf(note, args...)
-	if len(text) > maxNoteBytes {
-		text = strings.ToValidUTF8(text[:maxNoteBytes-len("…")], "") + "…"
-	}
+	text := apiutil.ShortenBytes(fmt.Sprintf(note, args...), maxNoteBytes)
 	r.Events.Eventf(regarding, related, eventtype, reason, action, "%s", text)
 }

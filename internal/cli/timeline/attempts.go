@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
@@ -126,14 +127,7 @@ func describeResponse(a *v1alpha1.Attempt) string {
 	if a.Message == "" || a.Message == status {
 		return ""
 	}
-	return ": " + truncateMessage(strings.TrimPrefix(a.Message, status+": "))
-}
-
-func truncateMessage(message string) string {
-	if runes := []rune(message); len(runes) > maxMessageLength {
-		return string(runes[:maxMessageLength-1]) + "…"
-	}
-	return message
+	return ": " + apiutil.Shorten(strings.TrimPrefix(a.Message, status+": "), maxMessageLength)
 }
 
 // latestLossTime returns the latest time at which the holder of attempt i, which has no recorded result, can have been

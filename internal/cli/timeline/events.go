@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // eventTimeTolerance is the maximum difference between an Event and the write it reports. Events are recorded after the
@@ -32,7 +33,7 @@ func (t *builder) addEvents() {
 			continue
 		}
 		t.addFact(Fact{
-			Time: snapshot.EventTime(ev), What: FactType(ev.Reason), Notification: label, Detail: truncateMessage(ev.Message),
+			Time: snapshot.EventTime(ev), What: FactType(ev.Reason), Notification: label, Detail: apiutil.Shorten(ev.Message, maxMessageLength),
 			By:     strings.TrimPrefix(ev.ReportingInstance, ev.ReportingController+"-"),
 			Source: Source{Kind: snapshot.KindEvent, Name: ev.Name},
 		})

@@ -5,6 +5,7 @@ package provider
 
 import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
@@ -37,5 +38,5 @@ func renderEntry(event message.Event) *v1alpha1.GroupEntry {
 	if needsBody || notice.Headline == "" || len(notice.AnswerURL) > maxEntryURLLength {
 		return nil
 	}
-	return &v1alpha1.GroupEntry{Headline: message.Shorten(notice.Headline, maxEntryHeadlineLength), AnswerURL: notice.AnswerURL}
+	return &v1alpha1.GroupEntry{Headline: apiutil.Shorten(notice.Headline, maxEntryHeadlineLength), AnswerURL: notice.AnswerURL}
 }

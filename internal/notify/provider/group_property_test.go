@@ -17,6 +17,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
@@ -93,7 +94,7 @@ func newRandomGroup(random *rand.Rand, recipients []string) message.Group {
 			headline += headlineFragments[random.IntN(len(headlineFragments))]
 		}
 		entry := message.Entry{
-			Headline: message.Shorten(headline, 512), Item: fmt.Sprintf("ns/item-%02d%s", i, strings.Repeat("n", random.IntN(40))),
+			Headline: apiutil.Shorten(headline, 512), Item: fmt.Sprintf("ns/item-%02d%s", i, strings.Repeat("n", random.IntN(40))),
 			Recipient: recipients[random.IntN(len(recipients))],
 		}
 		if random.IntN(4) > 0 {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/expression"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
@@ -102,7 +103,7 @@ func RenderPayload(p *v1alpha1.NotificationProvider, event message.Event) (v1alp
 		text, contentType, err := c.render(event)
 		switch {
 		case err != nil:
-			payload.ExpressionError = message.Shorten(c.field+" failed: "+err.Error(), maxErrorLength)
+			payload.ExpressionError = apiutil.Shorten(c.field+" failed: "+err.Error(), maxErrorLength)
 			payload.ProviderGeneration = p.Generation
 		case c.field == fieldBody:
 			payload.Body, payload.ContentType = text, contentType

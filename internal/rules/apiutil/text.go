@@ -17,3 +17,19 @@ func Truncate(s string, limit int) string {
 	}
 	return strings.ToValidUTF8(s[:limit], "")
 }
+
+// Shorten truncates s to at most limit characters, including an ellipsis that marks the cut.
+func Shorten(s string, limit int) string {
+	if characters := []rune(s); len(characters) > limit {
+		return string(characters[:limit-1]) + "…"
+	}
+	return s
+}
+
+// ShortenBytes is like Shorten with a limit in bytes.
+func ShortenBytes(s string, limit int) string {
+	if len(s) <= limit {
+		return s
+	}
+	return Truncate(s, limit-len("…")) + "…"
+}

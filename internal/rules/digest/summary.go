@@ -84,7 +84,7 @@ func (q *Query) formatTitle(entry v1alpha1.ScheduledFor, s Summary) string {
 // formatDescription returns the template's description, as many lines as fit, the remainder and the time of the snapshot.
 func (q *Query) formatDescription(sections []section, showAssignee bool, now time.Time) string {
 	text := ""
-	if introduction := message.Shorten(strings.TrimSpace(q.schedule.Spec.Template.Spec.Description), maxIntroduction); introduction != "" {
+	if introduction := apiutil.Shorten(strings.TrimSpace(q.schedule.Spec.Template.Spec.Description), maxIntroduction); introduction != "" {
 		text = introduction + "\n\n"
 	}
 	footer := "As of " + now.In(q.zone).Format("Mon 2 Jan 2006 15:04") + " (" + q.zone.String() + ")."

@@ -11,7 +11,7 @@ import (
 	"unicode/utf16"
 	"unicode/utf8"
 
-	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // maxWeightedLength is the limit of a description, as measured by weightedLength.
@@ -43,7 +43,7 @@ func toLine(text string, limit int) string {
 		}
 		return r
 	}, text)
-	return message.Shorten(strings.Join(strings.Fields(text), " "), limit)
+	return apiutil.Shorten(strings.Join(strings.Fields(text), " "), limit)
 }
 
 // formatPeriod formats a period in the largest of days, hours and minutes that divides it.

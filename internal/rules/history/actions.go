@@ -45,7 +45,7 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 		}
 	}
 	for i := range added {
-		added[i].RecordedTime, added[i].Note = apiutil.Timestamp(now), shorten(added[i].Note, maxNoteBytes)
+		added[i].RecordedTime, added[i].Note = apiutil.Timestamp(now), apiutil.ShortenBytes(added[i].Note, maxNoteBytes)
 	}
 	slices.SortStableFunc(added, func(a, b v1alpha1.ActionRecord) int { return TimeOf(&a).Compare(TimeOf(&b).Time) })
 	h.Actions, h.Observed = keepLatest(append(h.Actions, added...), MaxActions, &h.DroppedActions), observed
@@ -55,7 +55,7 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 // updates that record.
 func updateAcknowledgementEnd(h *v1alpha1.History, a *v1alpha1.ActionRecord) bool {
 	i := slices.IndexFunc(h.Actions, func(r v1alpha1.ActionRecord) bool {
-		return r.Type == a.Type && r.By == a.By && r.Time.Equal(a.Time) && r.Note == shorten(a.Note, maxNoteBytes) && !r.Until.Equal(a.Until)
+		return r.Type == a.Type && r.By == a.By && r.Time.Equal(a.Time) && r.Note == apiutil.ShortenBytes(a.Note, maxNoteBytes) && !r.Until.Equal(a.Until)
 	})
 	if i < 0 || a.Type != v1alpha1.ActionAcknowledged || a.Time == nil {
 		return false

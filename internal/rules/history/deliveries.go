@@ -74,7 +74,7 @@ func joinRecipients(names []string) v1alpha1.Recipient {
 	if slices.Contains(names, "") {
 		return ""
 	}
-	return v1alpha1.Recipient(shorten(strings.Join(names, ", "), maxRecipientBytes))
+	return v1alpha1.Recipient(apiutil.ShortenBytes(strings.Join(names, ", "), maxRecipientBytes))
 }
 
 // appendDelivery combines a repeat with an earlier one that differs only in its time, so that frequent repeats do not

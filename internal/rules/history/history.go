@@ -73,12 +73,3 @@ func keepLatest[T any](records []T, limit int, dropped *int32) []T {
 func addCapped(count int32, n int) int32 {
 	return int32(min(int64(count)+int64(n), math.MaxInt32)) //nolint:gosec // min prevents the overflow.
 }
-
-// shorten truncates text to a number of bytes, and marks the cut.
-func shorten(text string, limit int) string {
-	const ellipsis = "…"
-	if len(text) <= limit {
-		return text
-	}
-	return apiutil.Truncate(text, limit-len(ellipsis)) + ellipsis
-}

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // maxDigestHeadlineLength limits the custom part of a digest's headline, in characters, so that it cannot displace the
@@ -31,7 +33,7 @@ func (e Event) isDigest() bool { return e.Data.Digest && !e.IsFollowUp() }
 // is usually written for tasks, so it replaces neither the list nor the title, which has the counts.
 func (e Event) WithDigestHeadline(text string) Event {
 	line, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
-	e.Data.Headline = Shorten(collapseSpace(line), maxDigestHeadlineLength)
+	e.Data.Headline = apiutil.Shorten(collapseSpace(line), maxDigestHeadlineLength)
 	if title := e.describeItem(); !strings.Contains(e.Data.Headline, title) {
 		e.Data.Headline += " - " + title
 	}

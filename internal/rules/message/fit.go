@@ -8,14 +8,6 @@ import "slices"
 // ellipsis marks the end of a truncated text.
 const ellipsis = "…"
 
-// Shorten truncates a text to at most limit characters, including an ellipsis.
-func Shorten(text string, limit int) string {
-	if characters := []rune(text); len(characters) > limit {
-		return string(characters[:limit-1]) + ellipsis
-	}
-	return text
-}
-
 // Fit encodes an event in at most limit bytes. It truncates the note and then the description, or Text if
 // that is set, as little as possible. If that is not enough, it drops links from the end, and finally truncates the
 // headline. The list of a digest loses whole lines. The remaining fields must fit at the maximum sizes that admission

@@ -93,7 +93,7 @@ func (e Event) describeCause() string {
 	return "Still open"
 }
 
-func shortenName(name string) string { return Shorten(collapseSpace(name), maxNameLength) }
+func shortenName(name string) string { return apiutil.Shorten(collapseSpace(name), maxNameLength) }
 
 // describeLateness returns the time from the due time to the transition, rounded down. It is empty below two minutes.
 func (e Event) describeLateness() string {

@@ -6,6 +6,7 @@ package pagerduty
 import (
 	"cmp"
 
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
@@ -88,7 +89,7 @@ func newTriggerEvent(event message.Event, severity string) triggerEvent {
 	t := triggerEvent{
 		Action: actionTrigger, DedupKey: cmp.Or(event.IncidentKey, event.ID), Client: "WorkItem operator", ClientURL: notice.AnswerURL,
 		Payload: payload{
-			Summary: message.Shorten(summary, maxSummaryLength), Source: data.Namespace + "/" + data.Name, Severity: severity,
+			Summary: apiutil.Shorten(summary, maxSummaryLength), Source: data.Namespace + "/" + data.Name, Severity: severity,
 			Timestamp: event.Time, Group: data.Namespace, Class: data.Transition, Details: buildDetails(notice),
 		},
 	}

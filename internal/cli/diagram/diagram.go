@@ -19,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/cli/timeline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -182,7 +183,7 @@ func describeTransition(in *v1alpha1.Intent) string {
 	switch in.Transition {
 	case v1alpha1.TransitionReminder:
 		if before, _, ok := intent.ParseReminder(in); ok {
-			return "Reminder " + snapshot.FormatPeriod(before) + " before the due time"
+			return "Reminder " + datetime.FormatPeriod(before) + " before the due time"
 		}
 	case v1alpha1.TransitionEscalated:
 		_, level, _ := strings.Cut(in.IdempotencyKey, string(in.Transition)+"-")

@@ -166,7 +166,7 @@ func describeEscalations(escalations []v1alpha1.EscalationStep) string {
 		}
 		after := "Escalates immediately"
 		if step.After.Duration > 0 {
-			after = "Escalates after " + snapshot.FormatPeriod(step.After.Duration)
+			after = "Escalates after " + datetime.FormatPeriod(step.After.Duration)
 		}
 		text.WriteString(" " + after + " to " + strings.Join(names, ", ") + ".")
 	}

@@ -10,7 +10,6 @@ package snapshot
 
 import (
 	"regexp"
-	"strconv"
 	"strings"
 	"time"
 
@@ -22,6 +21,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -121,7 +121,7 @@ func NotificationLabel(key string) string {
 		return key // The operator never generates such a key.
 	}
 	if before, due, ok := intent.ParseReminder(&v1alpha1.Intent{Transition: v1alpha1.TransitionReminder, IdempotencyKey: key}); ok {
-		return parts[5] + "/reminder-" + FormatPeriod(before) + "-" + due.Format("20060102T1504")
+		return parts[5] + "/reminder-" + datetime.FormatPeriod(before) + "-" + due.Format("20060102T1504")
 	}
 	return parts[5] + "/" + strings.ToLower(parts[3]) + "-" + parts[4]
 }
@@ -137,19 +137,6 @@ func (d *Snapshot) DescribeRecipient(provider string, a *v1alpha1.Attempt) strin
 		return "the default recipient"
 	}
 	return string(a.Recipient)
-}
-
-// FormatPeriod formats a whole number of minutes compactly, such as 30d, 36h or 1h30m.
-func FormatPeriod(d time.Duration) string {
-	const day = 24 * time.Hour
-	if d%day == 0 {
-		return strconv.Itoa(int(d/day)) + "d"
-	}
-	text := strings.TrimSuffix(d.String(), "0s")
-	if d%time.Hour == 0 {
-		text = strings.TrimSuffix(text, "0m")
-	}
-	return text
 }
 
 // EventTime returns when an Event first occurred.

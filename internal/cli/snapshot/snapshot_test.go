@@ -81,15 +81,6 @@ func TestLabelsAreDistinct(t *testing.T) {
 	}
 }
 
-func TestPeriodsAreFormattedCompactly(t *testing.T) {
-	t.Parallel()
-	for want, d := range map[string]time.Duration{"30d": 720 * time.Hour, "36h": 36 * time.Hour, "1h30m": 90 * time.Minute, "10m": 10 * time.Minute, "10h": 10 * time.Hour} {
-		if got := snapshot.FormatPeriod(d); got != want {
-			t.Errorf("FormatPeriod(%s) = %s, want %s", d, got, want)
-		}
-	}
-}
-
 func TestSimilarNameIsSuggested(t *testing.T) {
 	t.Parallel()
 	names := []string{"pager", "ops-webhook", "mail"}

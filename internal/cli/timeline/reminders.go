@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
@@ -47,7 +48,7 @@ func (t *builder) addRemindersAndRepeats() {
 		f := Fact{Time: *at, What: FactType(in.Transition), Source: source}
 		switch before, due, reminder := intent.ParseReminder(&in); {
 		case reminder:
-			f.Detail = snapshot.FormatPeriod(before) + " before the due time " + formatTime(due)
+			f.Detail = datetime.FormatPeriod(before) + " before the due time " + formatTime(due)
 		case in.Transition == v1alpha1.TransitionRepeated:
 			f.Detail = "occurrence " + strconv.Itoa(int(in.Occurrence)) + ", repeat " + strconv.Itoa(intent.SequenceNumber(&in))
 			if cause := snapshot.DescribeCause(in.Cause); cause != "" {

@@ -12,16 +12,16 @@ import (
 	"time"
 )
 
-// The bounds of a period.
 const (
+	dayLength      = 24 * time.Hour
 	shortestPeriod = time.Minute
-	longestPeriod  = 520 * 7 * 24 * time.Hour
+	longestPeriod  = 520 * 7 * dayLength
 )
 
 // periodPattern requires units in descending order. The API server validates the same syntax.
 var (
 	periodPattern = regexp.MustCompile(`^(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?(?:([0-9]{1,5})h)?(?:([0-9]{1,7})m)?$`)
-	periodUnits   = [...]time.Duration{7 * 24 * time.Hour, 24 * time.Hour, time.Hour, time.Minute}
+	periodUnits   = [...]time.Duration{7 * dayLength, dayLength, time.Hour, time.Minute}
 )
 
 // ParsePeriod parses a period such as 30d, 2w or 1d12h. A day is always 24 hours. An error describes the problem and
@@ -79,4 +79,29 @@ func explainPeriodSyntax(text string) string {
 		return "seconds are not supported: the minimum period is 1m"
 	}
 	return "use a period such as 30d, 2w, 36h or 1d12h: weeks (w), days (d), hours (h) and minutes (m), without spaces"
+}
+
+// FormatPeriod formats a duration compactly, such as 30d, 36h, 1h30m or 30s.
+func FormatPeriod(d time.Duration) string {
+	if d > 0 && d%dayLength == 0 {
+		return fmt.Sprintf("%dd", d/dayLength)
+	}
+	return strings.NewReplacer("h0m0s", "h", "m0s", "m").Replace(d.String())
+}
+
+// DescribePeriod formats a duration in the largest unit that divides it, such as "1 day" or "90 minutes".
+func DescribePeriod(d time.Duration) string {
+	unit, name := time.Second, "second"
+	switch {
+	case d%dayLength == 0:
+		unit, name = dayLength, "day"
+	case d%time.Hour == 0:
+		unit, name = time.Hour, "hour"
+	case d%time.Minute == 0:
+		unit, name = time.Minute, "minute"
+	}
+	if d/unit == 1 {
+		return "1 " + name
+	}
+	return fmt.Sprintf("%d %ss", d/unit, name)
 }

@@ -67,3 +67,21 @@ func TestParsePeriod_ExplainsInvalidPeriods(t *testing.T) {
 		}
 	}
 }
+
+func TestFormattedPeriodsKeepTheirLength(t *testing.T) {
+	t.Parallel()
+	for d, want := range map[time.Duration][2]string{
+		720 * time.Hour:  {"30d", "30 days"},
+		24 * time.Hour:   {"1d", "1 day"},
+		36 * time.Hour:   {"36h", "36 hours"},
+		10 * time.Hour:   {"10h", "10 hours"},
+		90 * time.Minute: {"1h30m", "90 minutes"},
+		10 * time.Minute: {"10m", "10 minutes"},
+		90 * time.Second: {"1m30s", "90 seconds"},
+		30 * time.Second: {"30s", "30 seconds"},
+	} {
+		if got := [2]string{datetime.FormatPeriod(d), datetime.DescribePeriod(d)}; got != want {
+			t.Errorf("%s: got %q, want %q", d, got, want)
+		}
+	}
+}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
@@ -58,7 +59,7 @@ func (q *Query) Summarize(entry v1alpha1.ScheduledFor, items []v1alpha1.WorkItem
 	}
 	summary := Summary{Overdue: len(overdue), Upcoming: len(upcoming), Snoozed: len(snoozed)}
 	summary.Title = q.formatTitle(entry, summary)
-	sections := []section{{"Overdue", overdue}, {"Due within " + formatPeriod(q.within), upcoming}, {"Snoozed", snoozed}}
+	sections := []section{{"Overdue", overdue}, {"Due within " + datetime.DescribePeriod(q.within), upcoming}, {"Snoozed", snoozed}}
 	summary.Description = q.formatDescription(sections, !isFiltered, now)
 	return summary
 }
@@ -70,7 +71,7 @@ func isSnoozed(item *v1alpha1.WorkItem, now time.Time) bool {
 
 // formatTitle appends the counts to the template's title, which is truncated if both do not fit.
 func (q *Query) formatTitle(entry v1alpha1.ScheduledFor, s Summary) string {
-	suffix := fmt.Sprintf(": %d overdue, %d due within %s", s.Overdue, s.Upcoming, formatPeriod(q.within))
+	suffix := fmt.Sprintf(": %d overdue, %d due within %s", s.Overdue, s.Upcoming, datetime.DescribePeriod(q.within))
 	if s.Snoozed > 0 {
 		suffix += fmt.Sprintf(", %d snoozed", s.Snoozed)
 	}
@@ -93,7 +94,7 @@ func (q *Query) formatDescription(sections []section, showAssignee bool, now tim
 		total += len(s.items)
 	}
 	if total == 0 {
-		return text + "No items are overdue or due within " + formatPeriod(q.within) + ".\n\n" + footer
+		return text + "No items are overdue or due within " + datetime.DescribePeriod(q.within) + ".\n\n" + footer
 	}
 	list, listed := q.formatList(sections, showAssignee, now, maxWeightedLength-weightedLength(text+formatRemainder(total)+footer))
 	if text += list; listed < total {

@@ -4,9 +4,7 @@
 package digest
 
 import (
-	"fmt"
 	"strings"
-	"time"
 	"unicode"
 	"unicode/utf16"
 	"unicode/utf8"
@@ -44,20 +42,4 @@ func toLine(text string, limit int) string {
 		return r
 	}, text)
 	return apiutil.Shorten(strings.Join(strings.Fields(text), " "), limit)
-}
-
-// formatPeriod formats a period in the largest of days, hours and minutes that divides it.
-func formatPeriod(length time.Duration) string {
-	const day = 24 * time.Hour
-	unit, name := time.Minute, "minute"
-	switch {
-	case length%day == 0:
-		unit, name = day, "day"
-	case length%time.Hour == 0:
-		unit, name = time.Hour, "hour"
-	}
-	if length == unit {
-		return "1 " + name
-	}
-	return fmt.Sprintf("%d %ss", length/unit, name)
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -76,7 +77,10 @@ func (h *handler) buildForm(item *v1alpha1.WorkItem, now time.Time, g signedlink
 	if findScope(item, g, now) != scopeAll {
 		return f
 	}
-	f.AcknowledgeFor, f.CanRelease = formatSpan(h.acknowledgeFor), canRelease(item, now)
+	f.AcknowledgeFor, f.CanRelease = datetime.DescribePeriod(h.acknowledgeFor), canRelease(item, now)
+	if h.acknowledgeFor == 24*time.Hour {
+		f.AcknowledgeFor = "24 hours" // "1 day" could mean until midnight.
+	}
 	for _, s := range snoozeOptions {
 		until := s.endTime(now, time.Local)
 		if !lifecycle.CanSnooze(item, until) {

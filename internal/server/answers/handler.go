@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
@@ -55,7 +56,7 @@ func noticeResponse(status int, title, sentence, advice string) response {
 
 // expiredResponse returns the page for an expired link, which reveals nothing about the item.
 func expiredResponse() response {
-	return noticeResponse(http.StatusGone, "Link expired", "Links expire "+formatDuration(signedlink.Lifetime)+
+	return noticeResponse(http.StatusGone, "Link expired", "Links expire "+datetime.DescribePeriod(signedlink.Lifetime)+
 		" after the notification or the due time in it, whichever is later, or when the item is rescheduled.", adviceUseLatestLink)
 }
 

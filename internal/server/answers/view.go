@@ -5,7 +5,6 @@ package answers
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -97,7 +96,7 @@ func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 		}
 	}
 	if every, err := datetime.ParsePeriod(item.Spec.RepeatEvery); err == nil && every > 0 && len(out) > 0 {
-		out = append(out, ui.Event{Description: "The latest notification repeats every " + formatDuration(every) + "."})
+		out = append(out, ui.Event{Description: "The latest notification repeats every " + strings.TrimPrefix(datetime.DescribePeriod(every), "1 ") + "."})
 	}
 	return out
 }
@@ -111,31 +110,4 @@ func describeUpcoming(at time.Time, transition v1alpha1.Transition, targets []v1
 		names = append(names, target.ProviderName)
 	}
 	return ui.Event{At: at.Local(), Recipient: strings.Join(names, ", "), Description: transitionLabels[transition]}
-}
-
-// formatSpan formats a duration with its number, such as "1 hour", "24 hours" or "2 days".
-func formatSpan(d time.Duration) string {
-	switch text := formatDuration(d); text {
-	case "day":
-		return "24 hours"
-	case "hour", "minute":
-		return "1 " + text
-	default:
-		return text
-	}
-}
-
-// formatDuration formats a duration as text, such as "day", "2 days" or "90 minutes".
-func formatDuration(d time.Duration) string {
-	unit, unitLength := "minute", time.Minute
-	switch {
-	case d%(24*time.Hour) == 0:
-		unit, unitLength = "day", 24*time.Hour
-	case d%time.Hour == 0:
-		unit, unitLength = "hour", time.Hour
-	}
-	if d == unitLength {
-		return unit
-	}
-	return strconv.Itoa(int(d/unitLength)) + " " + unit + "s"
 }

@@ -63,7 +63,7 @@ func addRecipients(record v1alpha1.DeliveryRecord, ob *v1alpha1.NotificationOutb
 		return []v1alpha1.DeliveryRecord{sent, record}
 	case attempt != nil && attempt.Recipient != "":
 		record.Recipient = attempt.Recipient
-	case !strings.Contains(ob.Spec.ProviderName, "/"): // The spec of a shared provider is not disclosed to other namespaces.
+	case !apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName): // A provider's spec is not disclosed to other namespaces.
 		record.Recipient = joinRecipients(routing.Defaults)
 	}
 	return []v1alpha1.DeliveryRecord{record}

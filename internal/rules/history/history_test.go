@@ -295,6 +295,7 @@ func TestDefaultRecipientsAreRecorded(t *testing.T) {
 	}{
 		"all addresses":        {"mail", two, sent, []string{"Sent ops@example.com, gone@example.com"}},
 		"one is rejected":      {"mail", two, partial(two[0], two[1]), []string{"Sent ops@example.com", "DeadLettered gone@example.com"}},
+		"own namespace":        {"ops/mail", two[:1], sent, []string{"Sent ops@example.com"}},
 		"a shared provider":    {"platform/mail", two, sent, []string{"Sent "}},
 		"shared, one rejected": {"platform/mail", two, partial("", ""), []string{"Sent ", "DeadLettered "}},
 		"too many":             {"mail", many, sent, []string{"Sent " + strings.Join(many, ", ")[:317] + "…"}},
@@ -306,6 +307,7 @@ func TestDefaultRecipientsAreRecorded(t *testing.T) {
 			outboxes := map[string]*v1alpha1.NotificationOutbox{
 				"ob": {Spec: v1alpha1.NotificationOutboxSpec{ProviderName: tt.provider}, Status: tt.status},
 			}
+			outboxes["ob"].Namespace = "ops"
 			providers := lifecycle.Providers{tt.provider: {Routing: apiutil.Routing{Defaults: tt.to}}}
 			var got []string
 			for _, d := range history.Next(item, outboxes, providers, day(10).Time).Deliveries {

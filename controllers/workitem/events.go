@@ -139,14 +139,18 @@ func (p *reconciliation) recordProviderAddedEvent(item *v1alpha1.WorkItem, added
 	}
 }
 
-// recordDueTimeMovedEvent warns that the due time of a finished item moved later and that no notification will be sent.
-// This happens if the item is cancelled, or does not specify which due time it was completed for.
+// recordDueTimeMovedEvent warns that a finished item has a new due time, for which no notification will be sent. The
+// due time may have moved after the item finished, or before a completion that was meant for the previous one.
 func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkItem) {
 	previous := cmp.Or(before.Status.CompletedDueTime, before.Status.CancelledDueTime)
 	current := cmp.Or(after.Status.CompletedDueTime, after.Status.CancelledDueTime)
+	if before.Status.Phase != after.Status.Phase && after.Status.Phase == v1alpha1.PhaseCompleted {
+		previous = cmp.Or(previous, lifecycle.FindUncompletedDueTime(after))
+	}
 	// Older versions recorded neither field.
 	isEdited := before.Status.UID != "" && before.Status.ObservedGeneration != after.Generation && before.Status.Phase == after.Status.Phase
-	if current == nil || (previous == nil && !isEdited) || !current.After(apiutil.TimeOf(previous)) {
+	hasMoved := current != nil && !current.Equal(previous) && (previous != nil || isEdited)
+	if !hasMoved || (current.Before(previous) && !current.After(p.now)) {
 		return
 	}
 	from := "none"
@@ -154,7 +158,7 @@ func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkIte
 		from = previous.UTC().Format(time.RFC3339)
 	}
 	p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
-		"dueTime changed from %s to %s, but the item is still %s, so no notifications will be sent. To reopen it, set spec.state to Active",
+		"dueTime changed from %s to %s, but the item is %s, so no notifications will be sent. To reopen it, set spec.state to Active",
 		from, current.UTC().Format(time.RFC3339), after.Status.Phase)
 }
 

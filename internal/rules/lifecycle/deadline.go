@@ -31,6 +31,27 @@ func HasUnnotifiedSourceDate(item *v1alpha1.WorkItem) bool {
 	return item.Annotations[v1alpha1.AnnotationPreviousDate] != "" && hasUnnotifiedDueTime(item)
 }
 
+// FindUncompletedDueTime returns the due time from which an item was postponed without a completion, or nil. Until a
+// notification names the new due time, a user who completes the item may mean that one. A source handles this itself.
+func FindUncompletedDueTime(item *v1alpha1.WorkItem) (previous *metav1.Time) {
+	if item.Status.History == nil || !hasUnnotifiedDueTime(item) || HasUnnotifiedSourceDate(item) {
+		return nil
+	}
+	var completed []*metav1.Time
+	for _, a := range item.Status.History.Actions {
+		if a.Type == v1alpha1.ActionRescheduled {
+			previous = a.DueTime
+		}
+		if a.Type == v1alpha1.ActionCompleted {
+			completed = append(completed, a.DueTime)
+		}
+	}
+	if !previous.Before(item.Spec.DueTime) || slices.ContainsFunc(completed, previous.Equal) {
+		return nil
+	}
+	return previous
+}
+
 func hasUnnotifiedDueTime(item *v1alpha1.WorkItem) bool {
 	if item.Spec.DueTime == nil || hasBeenOverdue(item) {
 		return false

@@ -12,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -57,6 +58,28 @@ func TestCancellation_LaterDueTimeCausesAWarning(t *testing.T) {
 		event := env.EventuallyEvent(v1alpha1.KindWorkItem, name, "DueTimeMoved")
 		if event.Type != corev1.EventTypeWarning || !strings.Contains(event.Note, "Cancelled") {
 			t.Errorf("the Event of the %s item is %s: %s", name, event.Type, event.Note)
+		}
+	}
+}
+
+func TestCompletion_ThatSilencesAnotherDueTimeCausesAWarning(t *testing.T) {
+	t.Parallel()
+	env := framework.New(t)
+	env.StartManager()
+	complete := lifecycle.Action{By: "ada", Time: time.Now()}.Complete
+	for name, changes := range map[string][]wrappers.ItemChange{
+		"moved-earlier": {complete, wrappers.DueIn(time.Hour)},
+		"moved-first":   {wrappers.DueIn(365 * 24 * time.Hour), complete},
+	} {
+		env.Item(name, wrappers.DueIn(24*time.Hour))
+		for _, change := range changes {
+			awaitIntents(env, name)
+			env.ChangeItem(name, change)
+		}
+		due := env.GetItem(name).Spec.DueTime.UTC().Format(time.RFC3339)
+		event := env.EventuallyEvent(v1alpha1.KindWorkItem, name, "DueTimeMoved")
+		if event.Type != corev1.EventTypeWarning || !strings.Contains(event.Note, "to "+due) {
+			t.Errorf("the Event of %s is %s: %s", name, event.Type, event.Note)
 		}
 	}
 }

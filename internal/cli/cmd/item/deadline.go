@@ -102,15 +102,18 @@ func (d *deadlineFlag) suggestCurrent(item *v1alpha1.WorkItem) string {
 func (d *deadlineFlag) describeMove(item *v1alpha1.WorkItem) string {
 	due := printers.Timestamp(item.Spec.DueTime)
 	hasMoved := lifecycle.HasMovedSinceNotification(item)
+	undo := ", and this action applies to the new due time. To undo it, run: " + apiutil.PluginCommand(item.Namespace, "reopen "+item.Name)
 	// A source keeps the cancellation of an item that never had a notification.
 	isFinished := item.Spec.Wanted() == v1alpha1.StateCompleted || (item.Spec.State == v1alpha1.StateCancelled && hasMoved)
 	switch {
 	case isFinished && lifecycle.HasUnnotifiedSourceDate(item):
 		return "was moved to " + due + " by its source, which applies this action to the previous date and creates a new item " +
 			"for the new one"
-	case d.seen == nil && hasMoved:
-		return "was moved to " + due + " after its last notification, and this action applies to the new due time. To undo it, run: " +
-			apiutil.PluginCommand(item.Namespace, "reopen "+item.Name)
+	case d.seen != nil:
+	case hasMoved:
+		return "was moved to " + due + " after its last notification" + undo
+	case isFinished && lifecycle.FindUncompletedDueTime(item) != nil:
+		return "was moved to " + due + " before it was completed" + undo
 	}
 	return ""
 }

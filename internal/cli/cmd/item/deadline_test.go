@@ -193,3 +193,18 @@ func TestComplete_LeavesNothingThatSilencesTheNextDeadline(t *testing.T) {
 		}
 	}
 }
+
+func TestComplete_WarnsIfThePreviousDueTimeWasNotCompleted(t *testing.T) {
+	t.Parallel()
+	for _, wasCompleted := range []bool{false, true} {
+		s := stage.New(clitest.Now, wrappers.MakeWorkItem("x", "ops").Due(clitest.Now.Add(time.Hour)).Obj()).Reconcile()
+		if wasCompleted {
+			s = s.UpdateSpec(lifecycle.Action{Time: clitest.Now}.Complete).Reconcile()
+		}
+		item := s.UpdateSpec(wrappers.Due(clitest.Now.AddDate(1, 0, 0))).Reconcile().Item
+		_, errOut, code := clitest.NewShell(t, clitest.FakeOperator(nil), item).Run("complete x")
+		if code != cmdutil.ExitOK || strings.Contains(errOut, "Warning: x was moved to 2027-12-01T09:00:00Z") == wasCompleted {
+			t.Errorf("completed before: %t, exit code %d\n%s", wasCompleted, code, errOut)
+		}
+	}
+}

@@ -147,11 +147,14 @@ func computeWaitingStatus(p *v1alpha1.NotificationProvider, count *v1alpha1.Prov
 	if count == nil {
 		return nil
 	}
-	if reported != nil && (reported.Until == nil || now.Before(reported.Until.Time)) && 4*math.Abs(float64(reported.Notifications-count.Notifications)) <= float64(reported.Notifications) {
+	isClose := reported != nil && 4*math.Abs(float64(reported.Notifications-count.Notifications)) <= float64(reported.Notifications)
+	if isClose && (reported.Until == nil || now.Before(reported.Until.Time)) {
 		return reported
 	}
+	// If the estimate passed without progress, as in quiet hours, each further one would be wrong too and cost a write.
+	isStalled := isClose && reported.Since.Equal(count.Since)
 	out := count.DeepCopy()
-	if limit := p.Spec.RateLimit; limit != nil {
+	if limit := p.Spec.RateLimit; limit != nil && !isStalled {
 		until := now.Add(time.Duration(out.Notifications) * ratelimit.Interval(*limit))
 		out.Until = &metav1.Time{Time: until.UTC().Truncate(time.Second)}
 	}

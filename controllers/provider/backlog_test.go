@@ -70,3 +70,26 @@ func TestStatusReportsTheBacklog(t *testing.T) {
 		t.Errorf("another replica reports %v", got)
 	}
 }
+
+// During quiet hours or a suspension, every estimate that is based on the rate limit passes without progress.
+func TestStalledBacklogCausesNoFurtherWrites(t *testing.T) {
+	t.Parallel()
+	now := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
+	slack := wrappers.MakeProvider("chat", "ops").Type(v1alpha1.ProviderSlack).Obj()
+	provider.ApplyDefaults(slack)
+	count := &v1alpha1.ProviderWaiting{Notifications: 1, Since: &metav1.Time{Time: now.Add(-time.Minute)}}
+	slack.Status.Waiting = computeWaitingStatus(slack, count, now)
+	now = now.Add(backlogInterval)
+
+	moving := &v1alpha1.ProviderWaiting{Notifications: 1, Since: &metav1.Time{Time: now.Add(-time.Minute)}}
+	if got := computeWaitingStatus(slack, moving, now); got.Until == nil || !got.Until.After(now) {
+		t.Errorf("a backlog that moves got no new estimate: %+v", got)
+	}
+	slack.Status.Waiting = computeWaitingStatus(slack, count, now)
+	if diff := cmp.Diff(count, slack.Status.Waiting); diff != "" {
+		t.Errorf("after the estimate passed (-want +got):\n%s", diff)
+	}
+	if got := computeWaitingStatus(slack, count, now.Add(time.Hour)); got != slack.Status.Waiting {
+		t.Errorf("the status changed to %+v", got)
+	}
+}

@@ -5,6 +5,7 @@ package schedule
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strconv"
 	"time"
@@ -21,6 +22,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
+
+var errNameTaken = errors.New("an item of another schedule has this name; rename the entry or the schedule")
 
 // listItems loads the schedule's items from the cache.
 func (p *reconciliation) listItems(ctx context.Context) error {
@@ -63,13 +66,21 @@ func (p *reconciliation) createDueItems(ctx context.Context) error {
 // createItemsForDueTime creates the missing items of one due time. missing lists the entries whose items were rejected.
 func (p *reconciliation) createItemsForDueTime(ctx context.Context, due time.Time) (created []*v1alpha1.WorkItem, missing []v1alpha1.EntryName, err error) {
 	for _, entry := range recurrence.PendingEntries(p.schedule, due) {
-		item := recurrence.NewItem(p.schedule, entry, due)
-		p.uncommitted[item.Name] = true
-		if p.items[item.Name] != nil {
+		names := recurrence.NewItemNames(p.schedule.Name, entry.Name, due)
+		p.uncommitted[names.Usual], p.uncommitted[names.Fallback] = true, true
+		if p.hasItem(names) {
 			continue
 		}
+		item := recurrence.NewItem(p.schedule, entry, due)
 		isNew, err := p.createItem(ctx, item, entry)
-		if err != nil {
+		if errors.Is(err, errNameTaken) {
+			item = recurrence.NewItem(p.schedule, entry, due)
+			item.Name = names.Fallback
+			isNew, err = p.createItem(ctx, item, entry)
+		}
+		if errors.Is(err, errNameTaken) {
+			p.recordRejection(item, "be created", err)
+		} else if err != nil {
 			return created, missing, err
 		}
 		if isNew {
@@ -80,6 +91,10 @@ func (p *reconciliation) createItemsForDueTime(ctx context.Context, due time.Tim
 		}
 	}
 	return created, missing, nil
+}
+
+func (p *reconciliation) hasItem(names recurrence.ItemNames) bool {
+	return p.items[names.Usual] != nil || p.items[names.Fallback] != nil
 }
 
 func formatCreatedMessage(created []*v1alpha1.WorkItem, due time.Time) string {
@@ -115,8 +130,8 @@ func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem
 	return false, fmt.Errorf("creating WorkItem %s: %w", item.Name, err)
 }
 
-// resolveNameConflict handles AlreadyExists: it accepts the existing item if it belongs to the schedule, and records a
-// rejection otherwise.
+// resolveNameConflict handles AlreadyExists: it accepts the existing item if it belongs to the schedule, returns
+// errNameTaken if it belongs to another, and records a rejection otherwise.
 func (p *reconciliation) resolveNameConflict(ctx context.Context, item *v1alpha1.WorkItem) error {
 	live := &v1alpha1.WorkItem{}
 	err := p.api.Get(ctx, client.ObjectKeyFromObject(item), live)
@@ -129,6 +144,8 @@ func (p *reconciliation) resolveNameConflict(ctx context.Context, item *v1alpha1
 	case recurrence.BelongsToSchedule(p.schedule, live):
 		p.items[item.Name] = live
 		return nil
+	case live.Labels[v1alpha1.LabelSchedule] != "":
+		return errNameTaken
 	}
 	p.recordRejection(item, "be created", fmt.Errorf("a WorkItem with this name already exists without the label %s=%s; delete it or add the label",
 		v1alpha1.LabelSchedule, recurrence.LabelValue(p.schedule.Name)))

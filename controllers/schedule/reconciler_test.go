@@ -204,3 +204,29 @@ func TestUpcomingDueTimeIncludesExistingItems(t *testing.T) {
 		}
 	}
 }
+
+func TestSchedulesWithTheSameItemNameBothGetItems(t *testing.T) {
+	t.Parallel()
+	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) { s.Spec.Each = []v1alpha1.ScheduledFor{{Name: "billing"}} })
+	l.accepts = quota(10)
+	other := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "review-billing", Namespace: "ops"}}
+	if err := l.client.Create(t.Context(), recurrence.NewItem(other, v1alpha1.ScheduledFor{}, noon.Add(-3*time.Hour))); err != nil {
+		t.Fatal(err)
+	}
+	const usual, fallback = "review-billing-20270301t0900", "review-billing-c97ace4c-20270301t0900"
+	before := l.status()
+	l.reconcile()
+	l.expectItems("both schedules have an item", usual, fallback)
+	s := l.schedule()
+	if s.Status.OpenItems != 1 || !s.Status.LastDueTime.Time.Equal(noon.Add(-3*time.Hour)) {
+		t.Errorf("the status is %+v", s.Status)
+	}
+
+	s.Status = *before // As after a crash before the status write.
+	if err := l.client.Status().Update(t.Context(), s); err != nil {
+		t.Fatal(err)
+	}
+	l.deleteItem(usual)
+	l.reconcile()
+	l.expectItems("no second item once the name is free", fallback)
+}

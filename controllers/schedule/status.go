@@ -152,7 +152,7 @@ func (p *reconciliation) describeMissedTimes() string {
 	var times []string
 	for _, due := range p.plan.Missed {
 		if slices.ContainsFunc(recurrence.PendingEntries(p.schedule, due), func(entry v1alpha1.ScheduledFor) bool {
-			return p.items[recurrence.ItemName(p.schedule.Name, entry.Name, due)] == nil
+			return !p.hasItem(recurrence.NewItemNames(p.schedule.Name, entry.Name, due))
 		}) {
 			times = append(times, due.UTC().Format(time.RFC3339))
 		}

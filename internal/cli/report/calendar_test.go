@@ -4,7 +4,9 @@
 package report_test
 
 import (
+	"errors"
 	"io"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -175,5 +177,19 @@ func TestUpcomingEventsAreBoundedAndFiltered(t *testing.T) {
 		if got := len(parseCalendar(t, r)); got != tt.want || !isExpected {
 			t.Errorf("%s: got %d events and the error %q, want %d and %q", name, got, message, tt.want, tt.wantError)
 		}
+	}
+}
+
+func TestSchedulesWithTheSameItemNamesHaveDistinctEvents(t *testing.T) {
+	t.Parallel()
+	review := newSchedule("0 0 1 * *", func(s *v1alpha1.WorkItemSchedule) { s.Spec.Each = []v1alpha1.ScheduledFor{{Name: "billing"}} })
+	other := newSchedule("0 0 1 * *", func(s *v1alpha1.WorkItemSchedule) { s.Name = "review-billing" })
+	r := newReport(t, "2027-Q2", story{recurrence.NewItem(other, v1alpha1.ScheduledFor{}, at("2027-03-31 22:00"))})
+	if err := errors.Join(r.AddSchedule(review), r.AddSchedule(other)); err != nil {
+		t.Fatal(err)
+	}
+	uids := summarizeEvents(t, r, "UID")
+	if distinct := slices.Compact(slices.Sorted(slices.Values(uids))); len(uids) != 6 || len(distinct) != 6 {
+		t.Errorf("got %q, want 6 distinct events", uids)
 	}
 }

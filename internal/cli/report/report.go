@@ -39,7 +39,7 @@ func New(o Options) *Report {
 	r := &Report{
 		FormatVersion: 1, ExportTime: o.Now.UTC().Truncate(time.Second), TimeZone: o.TimeZone, From: o.Period.From.UTC(), To: o.Period.To.UTC(),
 		Namespace: o.Namespace, Selector: o.Selector.String(), Notice: Notice, Summary: Summary{Outcomes: map[Outcome]int{}}, Items: []Item{},
-		options: o, existing: map[types.NamespacedName]bool{},
+		options: o, existing: map[types.NamespacedName]string{},
 	}
 	for _, outcome := range outcomes {
 		r.Summary.Outcomes[outcome] = 0
@@ -49,7 +49,7 @@ func New(o Options) *Report {
 
 // AddItem adds an item with those of its deadlines that belong to the period, if there are any.
 func (r *Report) AddItem(source *v1alpha1.WorkItem) {
-	r.existing[types.NamespacedName{Namespace: source.Namespace, Name: source.Name}] = true
+	r.existing[types.NamespacedName{Namespace: source.Namespace, Name: source.Name}] = source.Labels[v1alpha1.LabelSchedule]
 	if apiutil.IsDigest(source) {
 		return
 	}

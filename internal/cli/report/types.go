@@ -26,8 +26,8 @@ type Report struct {
 	Items         []Item    `json:"items"`
 
 	options Options
-	// existing has every item that was added, including those outside the period.
-	existing map[types.NamespacedName]bool
+	// existing has the schedule label of every item that was added, including upcoming ones and those outside the period.
+	existing map[types.NamespacedName]string
 	// upcoming has the items that schedules will create.
 	upcoming      []Item
 	lacksUpcoming bool

@@ -34,11 +34,16 @@ func (r *Report) AddSchedule(s *v1alpha1.WorkItemSchedule) error {
 	if len(entries) == 0 {
 		return nil
 	}
+	keyOf := func(name string) types.NamespacedName {
+		return types.NamespacedName{Namespace: s.Namespace, Name: name}
+	}
 	dueTimes, err := r.listDueTimes(s)
 	for _, due := range dueTimes {
 		for _, entry := range recurrence.PendingEntries(s, due) {
 			future := recurrence.NewItem(s, entry, due)
-			if slices.Contains(entries, entry) && !r.existing[types.NamespacedName{Namespace: s.Namespace, Name: future.Name}] {
+			future.Name = recurrence.NewItemNames(s.Name, entry.Name, due).Choose(func(name string) string { return r.existing[keyOf(name)] })
+			if _, exists := r.existing[keyOf(future.Name)]; !exists && slices.Contains(entries, entry) {
+				r.existing[keyOf(future.Name)] = future.Labels[v1alpha1.LabelSchedule]
 				item := newItem(future)
 				item.schedule = s.Name
 				r.upcoming = append(r.upcoming, item)

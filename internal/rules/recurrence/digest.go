@@ -40,12 +40,12 @@ const (
 // ClassifyDigests returns the state of each open digest by name. items are the items that belong to a schedule, by name.
 // The schedule's spec plays no part: adding or removing spec.digest does not change what its existing items are.
 func ClassifyDigests(items map[string]*v1alpha1.WorkItem) map[string]DigestState {
-	// The names of an entry's items differ only in the due time at their end, so they sort by it.
-	entryOf := func(name string) string { return name[:len(name)-len(nameTimeLayout)] }
+	// A user can edit the due time in the spec, but not the one at the end of the name, which sorts as text.
+	dueOf := func(name string) string { return name[len(name)-len(nameTimeLayout):] }
 	latest := map[string]string{}
 	for name, item := range items {
-		if apiutil.IsDigest(item) {
-			latest[entryOf(name)] = max(latest[entryOf(name)], name)
+		if entry := item.Labels[v1alpha1.LabelEntry]; apiutil.IsDigest(item) {
+			latest[entry] = max(latest[entry], dueOf(name))
 		}
 	}
 	states := map[string]DigestState{}
@@ -58,7 +58,7 @@ func ClassifyDigests(items map[string]*v1alpha1.WorkItem) map[string]DigestState
 		switch reason := notifiedReason(item); {
 		case isDue && reason == v1alpha1.ReasonAllSent:
 			states[name] = DigestSent
-		case name != latest[entryOf(name)]:
+		case dueOf(name) != latest[item.Labels[v1alpha1.LabelEntry]]:
 			states[name] = DigestReplaced
 		case isDue && reason == v1alpha1.ReasonNotAllSent, meta.IsStatusConditionFalse(item.Status.Conditions, v1alpha1.ConditionReady):
 			states[name] = DigestFailed

@@ -4,6 +4,7 @@
 package recurrence_test
 
 import (
+	"maps"
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -37,5 +38,20 @@ func TestClassifyDigests(t *testing.T) {
 		if got := recurrence.ClassifyDigests(map[string]*v1alpha1.WorkItem{name: item})[name]; got != tc.want {
 			t.Errorf("%s: the state is %d, want %d", description, got, tc.want)
 		}
+	}
+}
+
+func TestLaterDigestReplacesOneWithAFallbackName(t *testing.T) {
+	t.Parallel()
+	const earlier, later, other = "weekly-ada-c97ace4c-20261201t0900", "weekly-ada-20261208t0900", "weekly-bob-20261201t0900"
+	items := map[string]*v1alpha1.WorkItem{}
+	for name, entry := range map[string]string{earlier: "ada", later: "ada", other: "bob"} {
+		items[name] = &v1alpha1.WorkItem{}
+		wrappers.Digest(items[name])
+		items[name].Labels[v1alpha1.LabelEntry] = entry
+	}
+	want := map[string]recurrence.DigestState{earlier: recurrence.DigestReplaced, later: recurrence.DigestWaiting, other: recurrence.DigestWaiting}
+	if got := recurrence.ClassifyDigests(items); !maps.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
 	}
 }

@@ -36,6 +36,31 @@ func ItemName(schedule, each string, due time.Time) string {
 	return shortenName(name, maxNameLength-len("-"+nameTimeLayout)) + "-" + due.UTC().Format(nameTimeLayout)
 }
 
+// ItemNames are the two names that an item can have. The usual one is ambiguous: the schedule review with the entry
+// billing shares it with the schedule review-billing. Whichever creates its item second uses the fallback.
+type ItemNames struct {
+	Usual, Fallback string
+	label           string
+}
+
+// NewItemNames returns ItemName and its fallback, which also contains a hash of the schedule's name.
+func NewItemNames(schedule, each string, due time.Time) ItemNames {
+	return ItemNames{
+		Usual:    ItemName(schedule, each, due),
+		Fallback: ItemName(schedule, strings.TrimPrefix(each+hashSuffix(schedule), "-"), due),
+		label:    LabelValue(schedule),
+	}
+}
+
+// Choose returns the name that the item has or will get. labelOf returns the v1alpha1.LabelSchedule of the item with a
+// name, or "" if there is none.
+func (n ItemNames) Choose(labelOf func(name string) string) string {
+	if owner := labelOf(n.Usual); owner == n.label || (owner == "" && labelOf(n.Fallback) != n.label) {
+		return n.Usual
+	}
+	return n.Fallback
+}
+
 // LabelValue returns the value of v1alpha1.LabelSchedule for a schedule's items: its name, shortened if necessary.
 func LabelValue(schedule string) string { return shortenName(schedule, maxLabelLength) }
 
@@ -44,9 +69,13 @@ func shortenName(name string, limit int) string {
 	if len(name) <= limit {
 		return name
 	}
-	sum := sha256.Sum256([]byte(name))
-	hash := "-" + hex.EncodeToString(sum[:4])
+	hash := hashSuffix(name)
 	return strings.TrimRight(name[:limit-len(hash)], "-.") + hash
+}
+
+func hashSuffix(name string) string {
+	sum := sha256.Sum256([]byte(name))
+	return "-" + hex.EncodeToString(sum[:4])
 }
 
 // Entries returns spec.each, or a single unnamed entry if that is empty.

@@ -202,3 +202,12 @@ func TestBoard_ItemPageShowsDescriptionLinksAndHistory(t *testing.T) {
 		"First &lt;b&gt;<br>Second", `href="https://wiki.example.com/certs"`, "<h2>History</h2>", "Acknowledged by ada", "waiting",
 		"Overdue notification sent to mail (ada@example.com)", "Snoozed until", "by ben", "on leave", "for the deadline", "3 older records were dropped")
 }
+
+func TestBoard_ShowsScheduledWorkWhoseNameAnotherScheduleUses(t *testing.T) {
+	t.Parallel()
+	s := makeSchedule("patch", "0 12 15 * *")
+	s.Spec.Each = []v1alpha1.ScheduledFor{{Name: "db"}}
+	other := recurrence.NewItem(makeSchedule("patch-db", "0 12 15 * *"), v1alpha1.ScheduledFor{}, time.Date(2026, 12, 15, 12, 0, 0, 0, time.UTC))
+	b := newBoard(t, interceptor.Funcs{}, s, other)
+	assertPage(t, b, findLink(t, assertPage(t, b, "months", 15), "December 2026"), 2)
+}

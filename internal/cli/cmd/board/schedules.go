@@ -42,7 +42,7 @@ type forecast struct {
 
 // scheduledWork is an item that does not exist yet.
 type scheduledWork struct {
-	key client.ObjectKey
+	names recurrence.ItemNames
 	// entry shares its Item with the other due times of the same element of spec.each.
 	entry itemquery.Entry
 }
@@ -76,10 +76,16 @@ func (b *server) addForecast(inv *inventory, f *forecast) {
 		inv.truncations = append(inv.truncations, "The schedule "+b.formatName(f.schedule.Namespace, f.schedule.Name)+
 			" has too many due times to show. Its work is omitted from "+f.omittedFrom.UTC().Format(time.RFC3339)+".")
 	}
+	labelOf := func(name string) string {
+		if item := resource.Lookup[*v1alpha1.WorkItem](b.items, client.ObjectKey{Namespace: f.schedule.Namespace, Name: name}); item != nil {
+			return item.Labels[v1alpha1.LabelSchedule]
+		}
+		return ""
+	}
 	hasNext := map[*v1alpha1.WorkItem]bool{}
 	for _, work := range f.work {
 		switch {
-		case resource.Lookup[*v1alpha1.WorkItem](b.items, work.key) != nil: // The planner writes the status after the item.
+		case labelOf(work.names.Choose(labelOf)) != "": // The planner writes the status after the item.
 		case hasNext[work.entry.Item]:
 			inv.later = append(inv.later, work.entry)
 		default:
@@ -128,7 +134,7 @@ func (f *forecast) addDueTime(due time.Time, items map[string]*v1alpha1.WorkItem
 	for _, each := range recurrence.PendingEntries(f.schedule, due) {
 		if item := items[each.Name]; item != nil {
 			f.work = append(f.work, scheduledWork{
-				key:   client.ObjectKey{Namespace: item.Namespace, Name: recurrence.ItemName(f.schedule.Name, each.Name, due)},
+				names: recurrence.NewItemNames(f.schedule.Name, each.Name, due),
 				entry: itemquery.Entry{Item: item, Phase: itemquery.PhaseScheduled, Due: due},
 			})
 		}

@@ -190,3 +190,19 @@ func TestRunNow_WarnsThatACancelledItemStaysCancelled(t *testing.T) {
 		t.Errorf("exit code %d:\n%s%s", code, out, errOut)
 	}
 }
+
+func TestRunNow_DoesNotMistakeAnotherSchedulesItemForItsOwn(t *testing.T) {
+	t.Parallel()
+	review := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "review", Namespace: "ops"}}
+	review.Spec.Schedule = "0 9 * * 1"
+	other := review.DeepCopy()
+	other.Name, review.Spec.Each = "review-billing", []v1alpha1.ScheduledFor{{Name: "billing"}}
+	s := clitest.NewShell(t, interceptor.Funcs{}, review, other)
+	for _, want := range []string{"created", "unchanged"} {
+		for _, name := range []string{review.Name, other.Name} {
+			if out, errOut, _ := s.Run("schedule run-now " + name); !strings.Contains(out, want) {
+				t.Errorf("the item of %s is not %s:\n%s%s", name, want, out, errOut)
+			}
+		}
+	}
+}

@@ -64,9 +64,16 @@ func createNextItems(ctx context.Context, f *cmdutil.Factory, c client.Client, s
 	if err != nil {
 		return fmt.Errorf("schedule %s cannot create items: %w", s.Name, err)
 	}
+	labelOf := func(name string) string {
+		var item v1alpha1.WorkItem
+		_ = c.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: name}, &item) // The user may be allowed only to create items.
+		return item.Labels[v1alpha1.LabelSchedule]
+	}
 	var errs []error
 	for _, entry := range recurrence.Entries(s) {
-		item, operation, err := createIfMissing(ctx, c, recurrence.NewItem(s, entry, due))
+		item := recurrence.NewItem(s, entry, due)
+		item.Name = recurrence.NewItemNames(s.Name, entry.Name, due).Choose(labelOf)
+		operation, err := createIfMissing(ctx, c, item)
 		if err == nil {
 			err = output.Print(f, operation, item)
 		}
@@ -82,11 +89,11 @@ func createNextItems(ctx context.Context, f *cmdutil.Factory, c client.Client, s
 	return utilerrors.NewAggregate(errs)
 }
 
-// createIfMissing creates an item, or returns the existing one.
-func createIfMissing(ctx context.Context, c client.Client, item *v1alpha1.WorkItem) (created *v1alpha1.WorkItem, operation string, err error) {
+// createIfMissing creates an item, or reads the existing one into it.
+func createIfMissing(ctx context.Context, c client.Client, item *v1alpha1.WorkItem) (operation string, err error) {
 	err = c.Create(ctx, item)
 	if apierrors.IsAlreadyExists(err) {
-		return item, "unchanged", c.Get(ctx, client.ObjectKeyFromObject(item), item)
+		return "unchanged", c.Get(ctx, client.ObjectKeyFromObject(item), item)
 	}
-	return item, "created", err
+	return "created", err
 }

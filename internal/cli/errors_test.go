@@ -6,13 +6,16 @@ package cli_test
 import (
 	"context"
 	"errors"
+	"io"
 	"strings"
 	"testing"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/workitem-operator/workitem-operator/internal/cli"
 	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -55,6 +58,22 @@ func TestExitCode_MatchesErrorKind(t *testing.T) {
 		}
 		if usage := strings.Contains(errOut, "--help'"); usage != (want == cmdutil.ExitUsage) {
 			t.Errorf("%s: unexpected stderr:\n%s", command, errOut)
+		}
+	}
+}
+
+func TestHints_NameTheItemThatTheUserMeant(t *testing.T) {
+	t.Parallel()
+	for command, want := range map[string]string{
+		"-n team delete x":                         "kubectl delete workitems.workitem.dev x --namespace=team\n",
+		"rm workitem x -n team --force":            `"cancel x --namespace=team"`,
+		"--context prod edit -o yaml wi/x -n team": "kubectl edit workitems.workitem.dev x --context=prod --namespace=team\n",
+		"delete --token secret --namespace=team":   "kubectl delete workitems.workitem.dev NAME --namespace=team\n",
+	} {
+		var errOut strings.Builder
+		code := cli.Run(t.Context(), strings.Fields(command), genericiooptions.IOStreams{Out: io.Discard, ErrOut: &errOut})
+		if code != cmdutil.ExitUsage || !strings.Contains(errOut.String(), want) {
+			t.Errorf("%s: got exit code %d and %q, want a usage error with %q", command, code, errOut.String(), want)
 		}
 	}
 }

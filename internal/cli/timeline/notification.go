@@ -180,6 +180,8 @@ func (t *builder) addGuarantee(ob *v1alpha1.NotificationOutbox, label string) {
 func (t *builder) explainGuarantee(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, guarantee v1alpha1.Guarantee, at time.Time) string {
 	name := ob.Spec.ProviderName
 	switch why := t.UnreadCause(v1alpha1.KindNotificationProvider); {
+	case apiutil.IsCrossNamespace(ob.Namespace, name):
+		return "as recorded in the outbox; " + name + " is in another namespace"
 	case provider == nil && why != "":
 		return "as recorded in the outbox; the provider could not be read: " + why
 	case provider == nil:

@@ -452,3 +452,14 @@ func TestLaterWriteDoesNotDateEarlierFields(t *testing.T) {
 		t.Errorf("the snooze begins after its end:\n%s", history)
 	}
 }
+
+func TestSharedProviderIsNotReportedAsDeleted(t *testing.T) {
+	t.Parallel()
+	for name, want := range map[string]string{"platform/hook": "is in another namespace", "ops/hook": "no longer exists"} {
+		s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()
+		s.Providers, s.Outboxes[0].Spec.ProviderName, s.Item.Status.Notifications[0].ProviderName = nil, name, name
+		if got := strings.Join(formatFacts(t, s), "\n"); !strings.Contains(got, name+" "+want) {
+			t.Errorf("the timeline does not report that %s %s:\n%s", name, want, got)
+		}
+	}
+}

@@ -108,7 +108,7 @@ func TestOversizedDigestLosesWholeLinesAndNamesTheItem(t *testing.T) {
 	event, lines := newDigestEvent("😀")
 	for _, kind := range []v1alpha1.ProviderType{v1alpha1.ProviderSlack, v1alpha1.ProviderMicrosoftTeams, v1alpha1.ProviderEmail} {
 		body := renderBody(t, v1alpha1.NotificationProviderSpec{Type: kind, Headline: "'a'"}, event)
-		if !strings.Contains(body, digestTitle) || !strings.Contains(body, lines[5]) || !strings.Contains(body, "kubectl get workitem weekly -n ops") {
+		if !strings.Contains(body, digestTitle) || !strings.Contains(body, lines[5]) || !strings.Contains(body, "kubectl get workitems.workitem.dev weekly -n ops") {
 			t.Errorf("%s lacks the title, the first lines or the command:\n%s", kind, body)
 		}
 		if started, ended := strings.Count(body, " 😀"), strings.Count(body, "😀."); started != ended || len(body) > 20000 {

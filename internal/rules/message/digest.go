@@ -42,7 +42,7 @@ func (e Event) WithDigestHeadline(text string) Event {
 
 // truncateList removes lines from the end of a digest's list until fits returns true, and adds where to find them.
 func (e *Event) truncateList(fits func() bool) {
-	note := fmt.Sprintf("… The list is too long for this message. To see the rest, run: kubectl get workitem %s -n %s -o yaml",
+	note := fmt.Sprintf("… The list is too long for this message. To see the rest, run: kubectl get workitems.workitem.dev %s -n %s -o yaml",
 		e.Data.Name, e.Data.Namespace)
 	lines := strings.SplitAfter(e.Data.Description, "\n")
 	for kept := range slices.Backward(lines) {

@@ -54,8 +54,8 @@ func (g Group) describeState() string {
 		return "still overdue"
 	case v1alpha1.TransitionAcknowledged:
 		return "acknowledged"
-	case v1alpha1.TransitionCleared:
-		return "no longer overdue"
+	case v1alpha1.TransitionCleared: // An item that only had a reminder was never overdue.
+		return "completed, cancelled, rescheduled or snoozed"
 	case v1alpha1.TransitionOverdue:
 	}
 	return "overdue"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package docs parses the repository's Markdown files. Its tests check links, anchors and the reachability of pages.
+// Package docs parses the repository's Markdown files. Its tests check links, anchors, commands and the reachability of pages.
 // Package test/integration/api validates the manifests in the pages against an API server.
 package docs
 
@@ -30,6 +30,8 @@ type Page struct {
 	Anchors map[string]bool
 	// YAML holds the code blocks that are marked as YAML.
 	YAML []Block
+	// Code holds the text of all code blocks and code spans.
+	Code []string
 }
 
 // Block is a fenced code block.
@@ -97,6 +99,9 @@ func parsePage(source []byte) (*Page, error) {
 	for node := range root.Descendants() {
 		if isHeading(node) {
 			section = page.addHeading(collectText(node))
+		}
+		if node.DataAtom == atom.Code {
+			page.Code = append(page.Code, collectText(node))
 		}
 		for _, attribute := range node.Attr {
 			switch key, value := attribute.Key, attribute.Val; {

@@ -27,7 +27,7 @@ type missingProviders struct {
 
 // update records which of an item's providers are missing. It returns the sorted names of those whose grace period has
 // expired, and the time of the next expiry, or zero if there is none. If isReported is true, the status already reports
-// missing providers for this generation, so a provider that this process has not tracked yet gets no grace period.
+// missing providers for this generation, which ends the grace period: replicas would otherwise overwrite each other.
 func (a *missingProviders) update(item types.NamespacedName, missing []string, isReported bool, now time.Time) (expired []string, next time.Time) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -38,11 +38,10 @@ func (a *missingProviders) update(item types.NamespacedName, missing []string, i
 	since := map[string]time.Time{}
 	for _, name := range missing {
 		at, isTracked := a.since[item][name]
-		if !isTracked {
+		if isReported {
+			at = now.Add(-missingGracePeriod)
+		} else if !isTracked {
 			at = now
-			if isReported {
-				at = now.Add(-missingGracePeriod)
-			}
 		}
 		since[name] = at
 		if deadline := at.Add(missingGracePeriod); !now.Before(deadline) {

@@ -154,3 +154,13 @@ func TestStepsEditedDuringAnAcknowledgement_AreSentAtItsEnd(t *testing.T) {
 	checkSent(t, w.runDay(t, 45, setSteps(stepOn(43, boss), stepOn(44, boss))))
 	checkSent(t, w.runDay(t, 46, retitled), "boss: Escalated-1:1", "boss: Escalated-2:1")
 }
+
+func TestRetimedReminder_IsNotSentAgainIfItMayHaveArrived(t *testing.T) {
+	t.Parallel()
+	w := upcomingWorld(team)
+	w.isDown = true
+	checkSent(t, w.runDay(t, 12, due(40)))
+	w.recordAmbiguous(team)
+	w.isDown = false
+	checkSent(t, w.runDay(t, 13, func(s *v1alpha1.WorkItemSpec) { s.Reminders[0].Before = "31d" }))
+}

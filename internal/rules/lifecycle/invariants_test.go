@@ -170,6 +170,19 @@ func (w *world) commit(t fataler, st v1alpha1.WorkItemStatus, d lifecycle.Decisi
 	}
 	w.item = w.item.DeepCopy()
 	w.item.Status = *st.DeepCopy()
+	w.replaceDroppedReminders(t, before)
+}
+
+// replaceDroppedReminders commits the reminders that can fire only after a write has recorded another as superseded.
+func (w *world) replaceDroppedReminders(t fataler, before v1alpha1.WorkItemStatus) {
+	t.Helper()
+	hasDropped := slices.ContainsFunc(w.item.Status.Notifications, func(in v1alpha1.Intent) bool {
+		was := before.Notification(in.OutboxName)
+		return in.Transition == v1alpha1.TransitionReminder && intent.WasNeverSent(&in) && was != nil && !intent.WasNeverSent(was)
+	})
+	if d := w.decide(); hasDropped && d.Phase == v1alpha1.PhaseOpen && len(d.Fired) > 0 {
+		w.commit(t, lifecycle.NextStatus(w.facts(d), d).Status, d)
+	}
 }
 
 // checkOccurrence verifies that one occurrence starts each time the item becomes overdue, including when it misses a

@@ -127,7 +127,7 @@ func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider stri
 		in := &item.Status.Notifications[i]
 		switch before, due, ok := intent.ParseReminder(in); {
 		case !ok || due.Unix() != d.ReminderDueTime.Unix() || before > r.before:
-		case in.Phase != v1alpha1.NotificationSent && !intent.IsTargeted(item, in) && slices.Contains(latest, in):
+		case intent.WasNeverSent(in) && !intent.IsTargeted(item, in) && slices.Contains(latest, in):
 			wasDropped = true
 		case in.ProviderName == provider:
 			return true

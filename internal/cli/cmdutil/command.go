@@ -3,7 +3,11 @@
 
 package cmdutil
 
-import "github.com/spf13/cobra"
+import (
+	"cmp"
+
+	"github.com/spf13/cobra"
+)
 
 // NewGroup returns a parent command that only groups subcommands.
 func NewGroup(use, short string, commands ...*cobra.Command) *cobra.Command {
@@ -29,5 +33,16 @@ func MarkFailures(cmd *cobra.Command) {
 	}
 	for _, child := range cmd.Commands() {
 		MarkFailures(child)
+	}
+}
+
+// AddFlagCheck runs check before cmd has any effect. An error is reported as invalid usage.
+func AddFlagCheck(cmd *cobra.Command, check func() error) {
+	previous := cmd.PreRunE
+	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
+		if previous == nil {
+			return check()
+		}
+		return cmp.Or(previous(cmd, args), check())
 	}
 }

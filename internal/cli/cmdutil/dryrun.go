@@ -19,11 +19,11 @@ func AddDryRunFlag(cmd *cobra.Command) *DryRun {
 	cmd.Flags().Lookup("dry-run").NoOptDefVal = "client"
 	// This fails only if the flag does not exist.
 	_ = cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions([]string{"none", "client", "server"}, cobra.ShellCompDirectiveNoFileComp))
+	AddFlagCheck(cmd, d.validate)
 	return d
 }
 
-// Validate rejects unknown values. Call it before any other method.
-func (d *DryRun) Validate() error {
+func (d *DryRun) validate() error {
 	switch d.value {
 	case "none", "client", "server":
 		return nil

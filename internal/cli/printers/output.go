@@ -43,23 +43,36 @@ func AddObjectOutput(cmd *cobra.Command, t *Table) *ObjectOutput {
 	}
 	o.formats = formats
 	registerFormatCompletion(cmd, formats)
+	cmdutil.AddFlagCheck(cmd, o.validate)
 	return o
 }
 
-// Printer returns a function that prints objects and lists, or a usage error if the format is invalid. operation, such
-// as "completed", appears in the line that is printed without -o.
+func (o *ObjectOutput) validate() error {
+	_, err := o.flags.ToPrinter()
+	switch {
+	case err == nil || o.isTable():
+		return nil
+	case genericclioptions.IsNoCompatiblePrinterError(err):
+		return cmdutil.UsageErrorf("invalid output format %q: must be one of %s", o.Format(), strings.Join(o.formats, ", "))
+	}
+	return cmdutil.UsageErrorf("invalid output format: %w", err)
+}
+
+func (o *ObjectOutput) isTable() bool {
+	return o.table != nil && (o.Format() == "" || o.Format() == "wide")
+}
+
+// Printer returns a function that prints objects and lists. operation, such as "completed", appears in the line that is
+// printed without -o.
 func (o *ObjectOutput) Printer(f *cmdutil.Factory, operation string) (func(runtime.Object) error, error) {
 	format := o.Format()
-	if o.table != nil && (format == "" || format == "wide") {
+	if o.isTable() {
 		return o.table.newPrinter(f, format == "wide"), nil
 	}
 	o.flags.NamePrintFlags.Operation = operation
 	p, err := o.flags.ToPrinter()
-	if genericclioptions.IsNoCompatiblePrinterError(err) {
-		return nil, cmdutil.UsageErrorf("invalid output format %q: must be one of %s", format, strings.Join(o.formats, ", "))
-	}
 	if err != nil {
-		return nil, cmdutil.UsageErrorf("invalid output format: %w", err)
+		return nil, err
 	}
 	out := f.Out
 	if format == "" {
@@ -95,17 +108,13 @@ func (o *ObjectOutput) Print(f *cmdutil.Factory, operation string, objects ...cl
 func (o *ObjectOutput) Format() string { return *o.flags.OutputFormat }
 
 // ForEach calls do for each name in args, and prints the returned object and operation.
-func (o *ObjectOutput) ForEach(f *cmdutil.Factory, kind string, args []string, do func(name string) (obj runtime.Object, operation string, err error)) error {
+func (o *ObjectOutput) ForEach(f *cmdutil.Factory, kind string, args []string, do func(name string) (obj client.Object, operation string, err error)) error {
 	return cmdutil.ForEachName(kind, args, func(name string) error {
 		obj, operation, err := do(name)
 		if err != nil {
 			return err
 		}
-		show, err := o.Printer(f, operation)
-		if err != nil {
-			return err
-		}
-		return show(obj)
+		return o.Print(f, operation, obj)
 	})
 }
 
@@ -117,11 +126,11 @@ func AddValueOutput(cmd *cobra.Command) *ValueOutput {
 	o, formats := &ValueOutput{}, []string{"json", "yaml"}
 	cmd.Flags().StringVarP(&o.format, "output", "o", "", "output `format`: one of "+strings.Join(formats, ", "))
 	registerFormatCompletion(cmd, formats)
+	cmdutil.AddFlagCheck(cmd, o.validate)
 	return o
 }
 
-// Validate rejects unknown formats. Call it before the command has any effect.
-func (o *ValueOutput) Validate() error {
+func (o *ValueOutput) validate() error {
 	if !slices.Contains([]string{"", "json", "yaml"}, o.format) {
 		return cmdutil.UsageErrorf("invalid output format %q: must be json or yaml", o.format)
 	}

@@ -13,7 +13,6 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/runtime"
 	utilerrors "k8s.io/apimachinery/pkg/util/errors"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -51,29 +50,15 @@ type ChangeFlags struct {
 	Wait   *WaitFlags
 }
 
-func (flags ChangeFlags) validate(f *cmdutil.Factory) error {
-	_, err := flags.Output.Printer(f, "")
-	if err == nil && flags.DryRun != nil {
-		err = flags.DryRun.Validate()
-	}
-	if err == nil && flags.Wait != nil {
-		err = flags.Wait.validate()
-	}
-	return err
-}
-
 // ChangeItems applies change to each item named in args, and prints the item.
 func ChangeItems(f *cmdutil.Factory, cmd *cobra.Command, args []string, flags ChangeFlags, change ChangeFunc) error {
-	if err := flags.validate(f); err != nil {
-		return err
-	}
 	c, namespace, err := f.ClientAndNamespace()
 	if err != nil {
 		return err
 	}
 	dryRun := ptr.Deref(flags.DryRun, cmdutil.DryRun{}) // The zero value is no dry run.
 	var items []*v1alpha1.WorkItem
-	err = flags.Output.ForEach(f, v1alpha1.KindWorkItem, args, func(name string) (runtime.Object, string, error) {
+	err = flags.Output.ForEach(f, v1alpha1.KindWorkItem, args, func(name string) (client.Object, string, error) {
 		item, result, err := changeItem(cmd.Context(), c, client.ObjectKey{Namespace: namespace, Name: name}, dryRun, change)
 		if err != nil {
 			return nil, "", err

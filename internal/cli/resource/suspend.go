@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -34,17 +33,11 @@ func NewSuspendCommand(f *cmdutil.Factory, target Suspendable, suspend bool, cmd
 	output := printers.AddObjectOutput(cmd, nil)
 	s := suspension{Suspendable: target, factory: f, dryRun: cmdutil.AddDryRunFlag(cmd), suspend: suspend}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if err := s.dryRun.Validate(); err != nil {
-			return err
-		}
-		if _, err := output.Printer(f, ""); err != nil {
-			return err
-		}
 		c, namespace, err := f.ClientAndNamespace()
 		if err != nil {
 			return err
 		}
-		return output.ForEach(f, target.Kind, args, func(name string) (runtime.Object, string, error) {
+		return output.ForEach(f, target.Kind, args, func(name string) (client.Object, string, error) {
 			obj, operation, err := s.apply(cmd.Context(), s.dryRun.WrapClient(c), apiutil.ProviderKey(namespace, name))
 			return obj, s.dryRun.FormatOperation(operation), err
 		})

@@ -45,6 +45,7 @@ func AddWaitFlags(cmd *cobra.Command) *WaitFlags {
 		"exit with code 1 if that fails")
 	cmd.Flags().DurationVar(&w.timeout, "timeout", 30*time.Second,
 		"how long to wait with --wait; 0 checks once; the default is extended by the providers' grouping.wait")
+	cmdutil.AddFlagCheck(cmd, w.validate)
 	return w
 }
 

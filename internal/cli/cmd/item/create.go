@@ -90,9 +90,6 @@ must name a provider.`,
 
 // createItem creates an item, or prints it in a dry run.
 func createItem(ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem, dry *cmdutil.DryRun, output *printers.ObjectOutput) error {
-	if err := dry.Validate(); err != nil {
-		return err
-	}
 	operation := dry.FormatOperation("created")
 	if item.Spec.DueTime != nil {
 		operation += ", due " + printers.LocalTime(item.Spec.DueTime, f.Clock.Now())
@@ -103,10 +100,6 @@ func createItem(ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem
 			item.Namespace = *f.ConfigFlags.Namespace
 		}
 		return output.Print(f, operation, item)
-	}
-	// Validate the output format before creating anything.
-	if _, err := output.Printer(f, ""); err != nil {
-		return err
 	}
 	c, namespace, err := f.ClientAndNamespace()
 	if err != nil {

@@ -38,9 +38,6 @@ the output names the missing permission.`,
 	}
 	output := printers.AddValueOutput(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if err := output.Validate(); err != nil {
-			return err
-		}
 		loader, err := resource.LoadNamedSnapshot(f, cmd, args)
 		if err != nil {
 			return err

@@ -144,8 +144,7 @@ func (o *importOptions) parseFlags(path string) (importer.Options, error) {
 		Name: cmp.Or(o.name, importer.DeriveImportName(path, o.sheet)), Defaults: &v1alpha1.WorkItem{}, ShouldAdopt: o.shouldAdopt,
 		Now: o.Clock.Now(), TimeOfDay: cmdutil.DefaultTimeOfDay, IsZoneChosen: o.timeZone != "", Zone: time.Local,
 	}
-	_, outputErr := o.output.Printer(o.Factory, "")
-	if err := cmp.Or(outputErr, o.dry.Validate(), o.applyTo(options.Defaults)); err != nil {
+	if err := o.applyTo(options.Defaults); err != nil {
 		return options, err
 	}
 	if len(validation.IsDNS1123Label(options.Name)) > 0 {

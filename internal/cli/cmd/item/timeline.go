@@ -43,9 +43,6 @@ completion note of a reopened item, are recorded only in Events, which most clus
 	}
 	output := printers.AddValueOutput(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if err := output.Validate(); err != nil {
-			return err
-		}
 		loader, err := resource.LoadNamedSnapshot(f, cmd, args)
 		if err != nil {
 			return err

@@ -57,10 +57,6 @@ func addTimeoutFlag(cmd *cobra.Command, d *decisionOptions) {
 
 // run submits the decision for each named outbox and prints the results.
 func (d *decisionOptions) run(ctx context.Context, args []string, output *printers.ObjectOutput) error {
-	// Validate the output format before writing anything.
-	if _, err := output.Printer(d.factory, ""); err != nil {
-		return err
-	}
 	c, namespace, err := d.factory.ClientAndNamespace()
 	if err != nil {
 		return err
@@ -70,11 +66,7 @@ func (d *decisionOptions) run(ctx context.Context, args []string, output *printe
 		return err
 	}
 	show := func(ob *v1alpha1.NotificationOutbox, operation string) error {
-		line, err := output.Printer(d.factory, operation)
-		if err != nil {
-			return err
-		}
-		return line(ob)
+		return output.Print(d.factory, operation, ob)
 	}
 	var pending []*pendingDecision
 	err = cmdutil.ForEachName(v1alpha1.KindNotificationOutbox, args, func(name string) error {

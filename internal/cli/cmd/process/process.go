@@ -46,9 +46,6 @@ your bearer token. If your kubeconfig uses a client certificate, use --service-a
 	triggerAPI.addFlags(cmd)
 	output := printers.AddValueOutput(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		if err := output.Validate(); err != nil {
-			return err
-		}
 		if wait < 0 || wait > trigger.MaxWait {
 			return cmdutil.UsageErrorf("invalid --wait value %s: must be between 0s and %s", wait, trigger.MaxWait)
 		}

@@ -76,9 +76,6 @@ func newCreateTypeCommand(f *cmdutil.Factory, s providerType) *cobra.Command {
 		given[opt.flag] = cmd.Flags().String(opt.flag, "", opt.usage)
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if err := w.dry.Validate(); err != nil {
-			return err
-		}
 		name, err := cmdutil.ParseName(v1alpha1.KindNotificationProvider, args[0])
 		if err != nil {
 			return err
@@ -178,10 +175,6 @@ func writeObjects(ctx context.Context, f *cmdutil.Factory, w *writeOptions, name
 		operation, do = "replaced", replaceAll
 	}
 	if !w.dry.IsClient() {
-		// Validate the output format before creating anything.
-		if _, err := w.output.Printer(f, ""); err != nil {
-			return err
-		}
 		c, err := f.Client()
 		if err != nil {
 			return err

@@ -73,9 +73,6 @@ user who can.`,
 	cmd.Flags().StringArrayVar(&t.allowed, "allow-provider-cidr", nil,
 		"unblock this `CIDR` range, like the operator flag of the same name (can be repeated)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if err := output.Validate(); err != nil {
-			return err
-		}
 		return t.run(cmd.Context(), args, output)
 	}
 	return cmd

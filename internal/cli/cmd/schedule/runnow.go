@@ -38,9 +38,6 @@ creates each digest at its due time, so that the list is current.`,
 	}
 	output := printers.AddObjectOutput(cmd, nil)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if _, err := output.Printer(f, ""); err != nil {
-			return err
-		}
 		s := &v1alpha1.WorkItemSchedule{}
 		c, err := resource.Get(cmd.Context(), f, v1alpha1.KindWorkItemSchedule, args, s)
 		if err != nil {

@@ -87,7 +87,7 @@ func (o *options) checkFlags() error {
 			return cmdutil.UsageErrorf("invalid --known-provider %q: use NAME or NAMESPACE/NAME", name)
 		}
 	}
-	return o.output.Validate()
+	return nil
 }
 
 func (o *options) run(f *cmdutil.Factory) error {

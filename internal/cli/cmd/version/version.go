@@ -79,9 +79,6 @@ The command searches all namespaces. If you lack the permission, it searches the
 	output := printers.AddValueOutput(cmd)
 	isClientOnly := cmd.Flags().Bool("client", false, "show only the plugin's version, without contacting a cluster")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		if err := output.Validate(); err != nil {
-			return err
-		}
 		r := report{Client: clientVersion(build.Get())}
 		var lookupErr error
 		if !*isClientOnly {

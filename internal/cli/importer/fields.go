@@ -8,11 +8,11 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // itemField is a part of an item that an import can set.
@@ -31,7 +31,7 @@ const dueTimeName, stateName = "dueTime", "state"
 // specFields is applied in order. The state comes last, because it depends on the due time.
 var specFields = []itemField{
 	newTextField("title", FieldTitle, func(s *v1alpha1.WorkItemSpec) *string { return &s.Title }),
-	newSpecField(dueTimeName, FieldDue, func(s *v1alpha1.WorkItemSpec) **metav1.Time { return &s.DueTime }, formatTime),
+	newSpecField(dueTimeName, FieldDue, func(s *v1alpha1.WorkItemSpec) **metav1.Time { return &s.DueTime }, apiutil.FormatTimestamp),
 	newTextField("assignee", FieldAssignee, func(s *v1alpha1.WorkItemSpec) *string { return &s.Assignee }),
 	newTextField("priority", FieldPriority, func(s *v1alpha1.WorkItemSpec) *v1alpha1.WorkItemPriority { return &s.Priority }),
 	newTextField("description", FieldDescription, func(s *v1alpha1.WorkItemSpec) *string { return &s.Description }),
@@ -71,13 +71,6 @@ func newSpecField[T any](name string, column Field, locate func(*v1alpha1.WorkIt
 
 func newTextField[T ~string](name string, column Field, locate func(*v1alpha1.WorkItemSpec) *T) itemField {
 	return newSpecField(name, column, locate, func(value T) string { return string(value) })
-}
-
-func formatTime(t *metav1.Time) string {
-	if t == nil {
-		return ""
-	}
-	return t.UTC().Format(time.RFC3339)
 }
 
 func formatEach[T any](values []T, format func(T) string) string {

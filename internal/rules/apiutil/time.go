@@ -34,3 +34,11 @@ func Timestamp(t time.Time) *metav1.Time {
 func TimestampRoundedUp(t time.Time) *metav1.Time {
 	return Timestamp(t.Add(time.Second - time.Nanosecond))
 }
+
+// FormatTimestamp formats t as the API does, or returns "" if t is nil.
+func FormatTimestamp(t *metav1.Time) string {
+	if t == nil {
+		return ""
+	}
+	return t.UTC().Format(time.RFC3339)
+}

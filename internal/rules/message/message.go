@@ -11,8 +11,8 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"strings"
 	"time"
-	"unicode/utf8"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -145,8 +145,8 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 			Description:     toValidUTF8(item.Spec.Description),
 			Assignee:        toValidUTF8(item.Spec.Assignee),
 			Priority:        string(item.Spec.Priority),
-			DueTime:         formatRFC3339(due),
-			SnoozedUntil:    formatRFC3339(snoozed),
+			DueTime:         apiutil.FormatTimestamp(due),
+			SnoozedUntil:    apiutil.FormatTimestamp(snoozed),
 			Transition:      string(in.Transition),
 			Occurrence:      in.Occurrence,
 			EscalationLevel: in.EscalationLevel,
@@ -157,7 +157,7 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 	}
 	applyTransition(&ev, item, in)
 	if since := item.Status.OccurrenceTime; since != nil && !since.Before(item.Spec.DueTime) {
-		ev.correctedDueTime = formatRFC3339(item.Spec.DueTime)
+		ev.correctedDueTime = apiutil.FormatTimestamp(item.Spec.DueTime)
 	}
 	if in.TransitionTime != nil {
 		ev.Time = in.TransitionTime.UTC().Format(time.RFC3339)
@@ -178,7 +178,7 @@ func applyTransition(e *Event, item *v1alpha1.WorkItem, in *v1alpha1.Intent) {
 		e.Type = TypeAcknowledged
 		if ack := item.Spec.Acknowledgement; ack != nil {
 			e.Data.AcknowledgedBy, e.Data.AcknowledgementNote = toValidUTF8(ack.By), toValidUTF8(ack.Note)
-			e.Data.AcknowledgedUntil = formatRFC3339(ack.Until)
+			e.Data.AcknowledgedUntil = apiutil.FormatTimestamp(ack.Until)
 		}
 	case v1alpha1.TransitionCleared:
 		if in.Cleared != nil {
@@ -268,16 +268,12 @@ func missedDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (due, snoozed *
 	return due, snoozed
 }
 
-func formatRFC3339(t *metav1.Time) string {
-	if t == nil {
-		return ""
-	}
-	return t.UTC().Format(time.RFC3339)
-}
-
 // JSON returns the event in the CloudEvents JSON format. The result is valid JSON for any user input.
-func (e Event) JSON() string {
-	encoded, err := JSON(e)
+func (e Event) JSON() string { return MustJSON(e) }
+
+// MustJSON is JSON for a value that consists of strings, numbers and Booleans.
+func MustJSON(value any) string {
+	encoded, err := JSON(value)
 	if err != nil {
 		panic("encoding strings and numbers cannot fail: " + err.Error())
 	}
@@ -307,8 +303,5 @@ func ParseEventTime(body string) (at time.Time, ok bool) {
 }
 
 func toValidUTF8(s string) string {
-	if utf8.ValidString(s) {
-		return s
-	}
-	return string(bytes.ToValidUTF8([]byte(s), []byte("\uFFFD")))
+	return strings.ToValidUTF8(s, "\uFFFD")
 }

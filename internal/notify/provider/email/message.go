@@ -45,11 +45,7 @@ func encodePayload(event message.Event) string {
 func isUrgent(priority string) bool { return priority == "High" || priority == "Critical" }
 
 func (c content) encode() string {
-	body, err := message.JSON(c)
-	if err != nil {
-		panic("encoding strings cannot fail: " + err.Error())
-	}
-	return body
+	return message.MustJSON(c)
 }
 
 func renderText(notice message.Notice) string {

@@ -71,11 +71,7 @@ func renderBody(event message.Event, severity string) string {
 		case event.Type == message.TypeAcknowledged && event.Data.Acknowledges != "":
 			apiEvent = updateEvent{Action: actionAcknowledge, DedupKey: cmp.Or(event.IncidentKey, event.Data.Acknowledges)}
 		}
-		body, err := message.JSON(apiEvent)
-		if err != nil {
-			panic("encoding strings cannot fail: " + err.Error())
-		}
-		return body
+		return message.MustJSON(apiEvent)
 	})
 }
 

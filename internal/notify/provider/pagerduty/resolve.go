@@ -9,9 +9,5 @@ import (
 
 // RenderResolve returns the event that resolves an incident, without the routing key.
 func (Type) RenderResolve(incidentKey string) (body, contentType string) {
-	body, err := message.JSON(updateEvent{Action: actionResolve, DedupKey: incidentKey})
-	if err != nil {
-		panic("encoding strings cannot fail: " + err.Error())
-	}
-	return body, mediaType
+	return message.MustJSON(updateEvent{Action: actionResolve, DedupKey: incidentKey}), mediaType
 }

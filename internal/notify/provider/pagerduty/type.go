@@ -4,6 +4,7 @@
 package pagerduty
 
 import (
+	"cmp"
 	"errors"
 	"time"
 
@@ -78,9 +79,5 @@ func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKe
 	if err != nil {
 		return nil, err
 	}
-	url := service.URL
-	if url == "" {
-		url = regionURLs[service.Region]
-	}
-	return New(httpcall.Config{URL: url, Network: network}, keys)
+	return New(httpcall.Config{URL: cmp.Or(service.URL, regionURLs[service.Region]), Network: network}, keys)
 }

@@ -22,7 +22,7 @@ func renderGroup(group message.Group, isQuiet bool) (body string, fits bool) {
 			elements = append(elements, text("  "), mention)
 		}
 	}
-	body = encodePayload(payload{Text: headline, Blocks: []part{block(section(elements...))}})
+	body = message.MustJSON(payload{Text: headline, Blocks: []part{block(section(elements...))}})
 	return body, escapedLength(body) <= maxBody
 }
 

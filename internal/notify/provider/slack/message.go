@@ -120,15 +120,7 @@ func encodeNotice(n message.Notice) string {
 			Actions:  []button{{Type: "button", Text: message.AnswerTitle, URL: n.AnswerURL, Style: "primary"}},
 		}}
 	}
-	return encodePayload(out)
-}
-
-func encodePayload(out payload) string {
-	encoded, err := message.JSON(out)
-	if err != nil {
-		panic("encoding strings and numbers cannot fail: " + err.Error())
-	}
-	return encoded
+	return message.MustJSON(out)
 }
 
 // renderSummary renders the headline, the due time and the facts. Slack shows the due time in the reader's time zone.

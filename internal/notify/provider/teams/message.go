@@ -89,17 +89,13 @@ func renderPayload(event message.Event) string {
 }
 
 func encodeCard(summary string, elements []element, mentions []entity) string {
-	body, err := message.JSON(post{
+	return message.MustJSON(post{
 		Type: "message", Summary: summary,
 		Attachments: []attachment{{ContentType: "application/vnd.microsoft.card.adaptive", Content: card{
 			Schema: "http://adaptivecards.io/schemas/adaptive-card.json", Type: "AdaptiveCard", Version: "1.2",
 			FallbackText: summary, Teams: layout{Width: "Full", Entities: mentions}, Body: elements,
 		}}},
 	})
-	if err != nil {
-		panic("encoding strings cannot fail: " + err.Error())
-	}
-	return body
 }
 
 func renderElements(notice message.Notice) []element {

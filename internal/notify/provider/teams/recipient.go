@@ -31,17 +31,11 @@ func renderMention(user string) (element, entity) {
 
 // addMention adds a line that mentions a user to an encoded card. The byte searches cannot match item text, because
 // quotation marks in JSON strings are escaped.
-func addMention(body []byte, user string) ([]byte, error) {
+func addMention(body []byte, user string) []byte {
 	block, mention := renderMention(user)
-	declaration, err := message.JSON(mention)
-	if err != nil {
-		return nil, err
-	}
-	line, err := message.JSON(block)
-	if err != nil {
-		return nil, err
-	}
+	declaration := message.MustJSON(mention)
+	line := message.MustJSON(block)
 	const settings, elements = `"msteams":{`, `"body":[`
 	body = bytes.Replace(body, []byte(settings), []byte(settings+`"entities":[`+declaration+`],`), 1)
-	return bytes.Replace(body, []byte(elements), []byte(elements+line+`,`), 1), nil
+	return bytes.Replace(body, []byte(elements), []byte(elements+line+`,`), 1)
 }

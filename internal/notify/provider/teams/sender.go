@@ -43,11 +43,10 @@ func isConnector(raw string) bool {
 
 func buildRequest(msg delivery.Message) (httpcall.Request, error) {
 	req := httpcall.Request{Body: msg.Body, Time: msg.Time}
-	var err error
 	if msg.Recipient != "" {
-		req.Body, err = addMention(msg.Body, msg.Recipient)
+		req.Body = addMention(msg.Body, msg.Recipient)
 	}
-	return req, err
+	return req, nil
 }
 
 // remedies maps the error codes of a misconfigured workflow to their remedies. The remedies must avoid words that occur

@@ -9,7 +9,6 @@ import (
 	"sync"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -156,7 +155,7 @@ func computeWaitingStatus(p *v1alpha1.NotificationProvider, count *v1alpha1.Prov
 	out := count.DeepCopy()
 	if limit := p.Spec.RateLimit; limit != nil && !isStalled {
 		until := now.Add(time.Duration(out.Notifications) * ratelimit.Interval(*limit))
-		out.Until = &metav1.Time{Time: until.UTC().Truncate(time.Second)}
+		out.Until = apiutil.Timestamp(until)
 	}
 	return out
 }

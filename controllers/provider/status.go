@@ -14,6 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
@@ -106,7 +107,7 @@ func computeReadiness(f Facts, pause *v1alpha1.ProviderPause) (ready metav1.Cond
 func setConditions(st *v1alpha1.NotificationProviderStatus, f Facts, ready metav1.Condition, abnormalType string) {
 	set := func(c metav1.Condition) {
 		c.ObservedGeneration = f.Provider.Generation
-		c.LastTransitionTime = metav1.Time{Time: f.Now.UTC().Truncate(time.Second)}
+		c.LastTransitionTime = *apiutil.Timestamp(f.Now)
 		meta.SetStatusCondition(&st.Conditions, c)
 	}
 	set(ready)

@@ -16,6 +16,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
@@ -112,9 +113,7 @@ type reconciliation struct {
 
 // requeueBy schedules the next reconcile no later than t. A zero t is ignored.
 func (p *reconciliation) requeueBy(t time.Time) {
-	if !t.IsZero() && (p.requeueAt.IsZero() || t.Before(p.requeueAt)) {
-		p.requeueAt = t
-	}
+	p.requeueAt = apiutil.Earlier(p.requeueAt, t)
 }
 
 func (p *reconciliation) run(ctx context.Context) error {

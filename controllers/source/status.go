@@ -200,7 +200,7 @@ func setSummary(src *v1alpha1.WorkItemSource, sum *summary, now time.Time) {
 
 func setCondition(src *v1alpha1.WorkItemSource, c metav1.Condition, now time.Time) {
 	c.Message, c.ObservedGeneration = apiutil.ShortenBytes(c.Message, maxMessageBytes+len("…")), src.Generation
-	c.LastTransitionTime = metav1.Time{Time: now.UTC().Truncate(time.Second)}
+	c.LastTransitionTime = *apiutil.Timestamp(now)
 	meta.SetStatusCondition(&src.Status.Conditions, c)
 }
 

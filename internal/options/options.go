@@ -17,6 +17,8 @@ import (
 	"unicode/utf8"
 
 	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // The controllers that a manager can run.
@@ -130,7 +132,7 @@ func (o *Options) Bind(fs *flag.FlagSet) {
 
 func (o *Options) setControllers(value string) error {
 	o.Controllers = nil
-	for _, name := range splitList(value) {
+	for _, name := range apiutil.SplitList[string](value) {
 		if !slices.Contains(knownControllers, name) {
 			return fmt.Errorf("unknown controller %q: specify a comma-separated list of workitem, dispatcher, schedule, source or answers", name)
 		}
@@ -148,7 +150,7 @@ func (o *Options) setControllers(value string) error {
 func setNamespaces(target *[]string) func(string) error {
 	return func(value string) error {
 		*target = nil
-		for _, name := range splitList(value) {
+		for _, name := range apiutil.SplitList[string](value) {
 			if problems := validation.IsDNS1123Label(name); len(problems) > 0 {
 				return fmt.Errorf("%q is not a valid namespace name: %s", name, strings.Join(problems, ", "))
 			}
@@ -177,16 +179,6 @@ func (o *Options) addCIDR(value string) error {
 	}
 	o.AllowProviderCIDRs = append(o.AllowProviderCIDRs, prefix)
 	return nil
-}
-
-func splitList(value string) []string {
-	var out []string
-	for part := range strings.SplitSeq(value, ",") {
-		if part = strings.TrimSpace(part); part != "" {
-			out = append(out, part)
-		}
-	}
-	return out
 }
 
 // Runs reports whether the named controller is enabled.

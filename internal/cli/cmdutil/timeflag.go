@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/pflag"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
@@ -55,7 +56,7 @@ func (m *TimeFlags) Resolve(now time.Time) (*metav1.Time, error) {
 	if err != nil || span <= 0 {
 		return nil, UsageErrorf("invalid --for value %q: %s", m.duration, suggestDuration(m.duration, now))
 	}
-	return TruncateToSeconds(now.Add(time.Duration(span))), nil
+	return apiutil.Timestamp(now.Add(time.Duration(span))), nil
 }
 
 // CheckNotEmpty rejects flags that were set to an empty value, as in --until "$END" with an unset variable.
@@ -85,18 +86,13 @@ func ParseDueFlag(flag, text string, now time.Time) (*metav1.Time, error) {
 		return nil, nil
 	}
 	if strings.EqualFold(text, "now") {
-		return TruncateToSeconds(now), nil
+		return apiutil.Timestamp(now), nil
 	}
 	at, err := parseTime(text, now)
 	if err != nil {
 		return nil, UsageErrorf("invalid --%s value %q: %s", flag, text, suggestTime(text, err))
 	}
-	return TruncateToSeconds(at), nil
-}
-
-// TruncateToSeconds converts t to UTC with the precision that the API stores.
-func TruncateToSeconds(t time.Time) *metav1.Time {
-	return &metav1.Time{Time: t.UTC().Truncate(time.Second)}
+	return apiutil.Timestamp(at), nil
 }
 
 // ConsumeArgs consumes a trailing time argument, as in "snooze x 2h", and returns the remaining names. A single

@@ -19,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/cli/timeline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
@@ -128,7 +129,7 @@ func (s *strip) addFact(f *timeline.Fact) {
 			s.attempts = append(s.attempts, f)
 			s.end = cmp.Or(finishTime(f), at)
 		} else if f.Detail != "" && f.What != timeline.TakenOver {
-			s.notes = append(s.notes, capitalize(f.Detail)+".")
+			s.notes = append(s.notes, apiutil.Capitalize(f.Detail)+".")
 		}
 	case timeline.Guarantee:
 		if _, why, ok := strings.Cut(f.Detail, ": "); ok && len(s.attempts) > 1 { // Detail is "GUARANTEE: REASON".
@@ -295,11 +296,4 @@ func styleForState(state string) string {
 	case v1alpha1.OutboxPending, v1alpha1.OutboxSuperseded:
 	}
 	return "open"
-}
-
-func capitalize(text string) string {
-	if text == "" {
-		return ""
-	}
-	return strings.ToUpper(text[:1]) + text[1:]
 }

@@ -30,6 +30,11 @@ type Table struct {
 	Options printers.PrintOptions
 }
 
+// CellsOf adapts a function for one kind to Table.Cells.
+func CellsOf[T runtime.Object](cells func(T) []any) func(runtime.Object) []any {
+	return func(obj runtime.Object) []any { return cells(obj.(T)) }
+}
+
 // newPrinter returns a function that prints objects and lists as rows of one table. Column widths carry over between
 // calls.
 func (t *Table) newPrinter(f *cmdutil.Factory, wide bool) func(runtime.Object) error {

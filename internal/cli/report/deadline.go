@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 // listDeadlines divides an item's history by the due time that each entry refers to, and decides the outcome of each.
@@ -36,7 +37,7 @@ func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) 
 	for i := 1; i < len(deadlines); i++ {
 		deadlines[i].decideEarlier(toUTC(h.StartTime))
 	}
-	slices.SortFunc(deadlines, func(a, b Deadline) int { return compareDueTimes(a.DueTime, b.DueTime) })
+	slices.SortFunc(deadlines, func(a, b Deadline) int { return datetime.CompareZeroLast(a.DueTime, b.DueTime) })
 	return deadlines
 }
 

@@ -14,6 +14,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
 
@@ -105,16 +106,8 @@ func (r *Report) listRows() []row {
 			rows = append(rows, row{&r.Items[i], &r.Items[i].Deadlines[j]})
 		}
 	}
-	slices.SortStableFunc(rows, func(a, b row) int { return compareDueTimes(a.Deadline.DueTime, b.Deadline.DueTime) })
+	slices.SortStableFunc(rows, func(a, b row) int { return datetime.CompareZeroLast(a.Deadline.DueTime, b.Deadline.DueTime) })
 	return rows
-}
-
-// compareDueTimes sorts a missing due time last.
-func compareDueTimes(a, b time.Time) int {
-	if a.IsZero() || b.IsZero() {
-		return b.Compare(a)
-	}
-	return a.Compare(b)
 }
 
 func toUTC(t *metav1.Time) time.Time { return apiutil.TimeOf(t).UTC() }

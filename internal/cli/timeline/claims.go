@@ -4,6 +4,7 @@
 package timeline
 
 import (
+	"cmp"
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
@@ -54,7 +55,7 @@ func (t *builder) addTakeovers(ob *v1alpha1.NotificationOutbox, label string, le
 	add := func(next string, at time.Time) {
 		f := Fact{
 			Time: toFactTime(since), Until: rangeEnd(since, at), What: TakenOver, Notification: label, By: next,
-			Source: outboxSource(ob, "status.history"), Detail: "from " + holderOrUnknown(snapshot.ShortReplicaName(holder)),
+			Source: outboxSource(ob, "status.history"), Detail: "from " + cmp.Or(snapshot.ShortReplicaName(holder), "an unknown replica"),
 		}
 		if next == current && !acquired.Before(since) && acquired.Before(at.Add(time.Second)) {
 			f.Time, f.Until = toFactTime(acquired), nil
@@ -79,13 +80,6 @@ func (t *builder) addTakeovers(ob *v1alpha1.NotificationOutbox, label string, le
 		}
 		add(current, renewed)
 	}
-}
-
-func holderOrUnknown(holder string) string {
-	if holder == "" {
-		return "an unknown replica"
-	}
-	return holder
 }
 
 // leaseTransitions returns the number of holder changes.

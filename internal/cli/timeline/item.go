@@ -20,13 +20,7 @@ import (
 
 // joinDetails joins the non-empty parts with semicolons.
 func joinDetails(parts ...string) string {
-	var nonEmpty []string
-	for _, p := range parts {
-		if p != "" {
-			nonEmpty = append(nonEmpty, p)
-		}
-	}
-	return strings.Join(nonEmpty, "; ")
+	return strings.Join(slices.DeleteFunc(slices.Clone(parts), func(part string) bool { return part == "" }), "; ")
 }
 
 // formatTime formats a time for Fact.Detail.

@@ -4,7 +4,6 @@
 package timeline
 
 import (
-	"strconv"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -135,13 +134,10 @@ func (t *builder) addResult(ob *v1alpha1.NotificationOutbox, label string) {
 }
 
 func describeAttemptCount(attempts int32) string {
-	switch attempts {
-	case 0:
+	if attempts == 0 {
 		return "with no attempts"
-	case 1:
-		return "after 1 attempt"
 	}
-	return "after " + strconv.Itoa(int(attempts)) + " attempts"
+	return "after " + apiutil.Pluralize(int(attempts), "attempt", "attempts")
 }
 
 // lastStatusWriteTime returns the last known write of an outbox's status, or its creation time.

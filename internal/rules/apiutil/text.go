@@ -3,7 +3,10 @@
 
 package apiutil
 
-import "strings"
+import (
+	"strconv"
+	"strings"
+)
 
 // PluginCommand returns the kubectl plugin command line with these arguments for a namespace.
 func PluginCommand(namespace, args string) string {
@@ -32,4 +35,31 @@ func ShortenBytes(s string, limit int) string {
 		return s
 	}
 	return Truncate(s, limit-len("…")) + "…"
+}
+
+// Capitalize converts the first letter of an English text to upper case.
+func Capitalize(text string) string {
+	if text == "" {
+		return ""
+	}
+	return strings.ToUpper(text[:1]) + text[1:]
+}
+
+// Pluralize returns n followed by the singular or plural phrase.
+func Pluralize(n int, singular, plural string) string {
+	if n == 1 {
+		return "1 " + singular
+	}
+	return strconv.Itoa(n) + " " + plural
+}
+
+// SplitList returns the non-empty entries of a comma-separated list.
+func SplitList[T ~string](list string) []T {
+	var entries []T
+	for entry := range strings.SplitSeq(list, ",") {
+		if entry = strings.TrimSpace(entry); entry != "" {
+			entries = append(entries, T(entry))
+		}
+	}
+	return entries
 }

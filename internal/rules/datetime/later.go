@@ -12,3 +12,11 @@ func Later(a, b time.Time) time.Time {
 	}
 	return a
 }
+
+// CompareZeroLast orders times from early to late, followed by the zero time.
+func CompareZeroLast(a, b time.Time) int {
+	if a.IsZero() || b.IsZero() {
+		return b.Compare(a)
+	}
+	return a.Compare(b)
+}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 // SortKey names an order of entries.
@@ -93,7 +94,7 @@ func RankPhase(phase v1alpha1.WorkItemPhase) int {
 
 // CompareDue orders entries by due time. Those without one come last.
 func CompareDue(a, b Entry) int {
-	return cmp.Or(compareFalseFirst(a.Due.IsZero(), b.Due.IsZero()), a.Due.Compare(b.Due))
+	return datetime.CompareZeroLast(a.Due, b.Due)
 }
 
 func comparePriority(a, b Entry) int {

@@ -4,6 +4,7 @@
 package answers
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -44,11 +45,7 @@ func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.It
 		}
 	}
 	for _, l := range spec.Links {
-		title := strings.TrimSpace(l.Title)
-		if title == "" {
-			title = l.URL
-		}
-		p.Links = append(p.Links, ui.Link{Title: title, URL: l.URL})
+		p.Links = append(p.Links, ui.Link{Title: cmp.Or(strings.TrimSpace(l.Title), l.URL), URL: l.URL})
 	}
 	if ack := spec.Acknowledgement; state.isAcknowledged {
 		p.Acknowledgement = &ui.Acknowledgement{By: describeActor(ack.By), Note: ack.Note}

@@ -19,7 +19,7 @@ func buildHistory(item *v1alpha1.WorkItem, now time.Time) ui.History {
 	h := history.Of(item, now)
 	out := ui.History{Limits: report.Notice}
 	if dropped := int(h.DroppedActions) + int(h.DroppedDeliveries); dropped > 0 {
-		out.Limits += " " + pluralize(dropped, "older record was", "older records were") + " dropped."
+		out.Limits += " " + apiutil.Pluralize(dropped, "older record was", "older records were") + " dropped."
 	}
 	for i := range h.Deliveries {
 		d := &h.Deliveries[i]

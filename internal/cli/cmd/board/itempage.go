@@ -21,6 +21,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/diagram"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
@@ -97,7 +98,7 @@ func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, pag
 		message, _ := cmdutil.ClassifyError(entry.err, b.APIServer())
 		return http.StatusBadGateway, ui.LiveNotice{
 			Title:   "Cannot load this work item",
-			Message: ui.Sentence{Before: capitalize(message) + "."}, BoardURL: overviewLink,
+			Message: ui.Sentence{Before: apiutil.Capitalize(message) + "."}, BoardURL: overviewLink,
 		}
 	}
 	stale := entry.page
@@ -144,11 +145,11 @@ func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.Ob
 		p.Due, p.RelativeDue = at.Local(), printers.RelativeTime(at, b.Clock.Now())
 	}
 	for _, unread := range loader.Snapshot.Unread {
-		p.ReadErrors = append(p.ReadErrors, "Could not read "+unread.Kind+" objects. "+capitalize(unread.Cause)+".")
+		p.ReadErrors = append(p.ReadErrors, "Could not read "+unread.Kind+" objects. "+apiutil.Capitalize(unread.Cause)+".")
 	}
 	var omitted int
 	if p.Steps, p.Processes, omitted = diagram.Build(loader.Snapshot, &explanation); omitted > 0 {
-		p.Omitted = pluralize(omitted, "earlier transition is", "earlier transitions are") + ` not shown. Run "kubectl workitem ` +
+		p.Omitted = apiutil.Pluralize(omitted, "earlier transition is", "earlier transitions are") + ` not shown. Run "kubectl workitem ` +
 			`timeline" to see the full history.`
 	}
 	entry.page = p

@@ -18,6 +18,7 @@ import (
 	itemcmd "github.com/workitem-operator/workitem-operator/internal/cli/cmd/item"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
@@ -46,7 +47,7 @@ func (b *server) buildList(ctx context.Context, inv *inventory, v *view) *ui.Lis
 	out := &ui.List{Columns: listColumns(v), Pages: (len(entries) + pageSize - 1) / pageSize}
 	out.Page = min(v.page, out.Pages) // The list may have become shorter while the last page was open.
 	first, end := (out.Page-1)*pageSize, min(out.Page*pageSize, len(entries))
-	out.Caption = pluralize(len(entries), "item", "items")
+	out.Caption = apiutil.Pluralize(len(entries), "item", "items")
 	if out.Pages > 1 {
 		out.Caption = fmt.Sprintf("%d to %d of %s", first+1, end, out.Caption)
 	}
@@ -132,7 +133,7 @@ func (b *server) describeDelivery(item *v1alpha1.WorkItem) (status string, hasPr
 	})
 	for _, n := range diagnosis.Notices {
 		if n.Notice == notice && notice != diagnosis.NoticeNotDue {
-			status = capitalize(n.Means)
+			status = apiutil.Capitalize(n.Means)
 		}
 	}
 	if notice == diagnosis.NoticeNobody && lifecycle.IsActive(item) {

@@ -13,6 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
@@ -35,7 +36,7 @@ func (b *server) serveOverview(ctx context.Context, path, rawQuery string) (int,
 	}
 	out.ReloadURL = v.buildURL(path, toggle)
 	if err != nil {
-		out.Alerts = []ui.Note{{ID: "invalid", Text: capitalize(err.Error()) + ".", LinkText: "Show all items", URL: "./"}}
+		out.Alerts = []ui.Note{{ID: "invalid", Text: apiutil.Capitalize(err.Error()) + ".", LinkText: "Show all items", URL: "./"}}
 		return http.StatusBadRequest, out
 	}
 	if path == monthsPath {
@@ -55,7 +56,7 @@ func (b *server) describeMirrors() string {
 	}
 	if _, cause := b.outboxes.StaleSince(); cause != nil {
 		message, _ := cmdutil.ClassifyError(cause, b.APIServer())
-		return capitalize(resource.IncompleteStatusWarning) + ": " + message + "."
+		return apiutil.Capitalize(resource.IncompleteStatusWarning) + ": " + message + "."
 	}
 	return ""
 }
@@ -64,7 +65,7 @@ func (b *server) describeMirrors() string {
 func listAlerts(inv *inventory, v *view) (alerts []ui.Note) {
 	if n := inv.count(func(e itemquery.Entry) bool { return isOverdue(e) && !v.query.IsMatch(e) }); n > 0 {
 		alerts = append(alerts, ui.Note{
-			ID: "hidden", Text: "The filters hide " + pluralize(n, "overdue item", "overdue items") + ".",
+			ID: "hidden", Text: "The filters hide " + apiutil.Pluralize(n, "overdue item", "overdue items") + ".",
 			LinkText: "Show all overdue items", URL: "./?" + itemquery.ParamPhase + "=" + string(v1alpha1.PhaseOverdue),
 		})
 	}
@@ -76,7 +77,7 @@ func listAlerts(inv *inventory, v *view) (alerts []ui.Note) {
 	stalled := slices.DeleteFunc(slices.Clone(inv.idleSchedules), func(s ui.IdleSchedule) bool { return !s.HasProblem })
 	if len(stalled) > 0 {
 		alerts = append(alerts, ui.Note{
-			ID: "stalled", Text: pluralize(len(stalled), "schedule is not creating its items.", "schedules are not creating their items."),
+			ID: "stalled", Text: apiutil.Pluralize(len(stalled), "schedule is not creating its items.", "schedules are not creating their items."),
 			LinkText: "Show the cause", URL: "#schedules",
 		})
 	}
@@ -90,7 +91,7 @@ func listUnlistedItems(inv *inventory, v *view) []ui.Note {
 		q.Phases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseOpen}
 		if n := inv.count(func(e itemquery.Entry) bool { return e.Due.IsZero() && q.IsMatch(e) }); n > 0 {
 			return []ui.Note{{
-				ID: "undated", Text: "Not counted: " + pluralize(n, "item", "items") + " without a due time.",
+				ID: "undated", Text: "Not counted: " + apiutil.Pluralize(n, "item", "items") + " without a due time.",
 				LinkText: "Show items without a due time first",
 				URL:      v.buildURL(listPath, map[string]string{itemquery.ParamSortBy: "-" + string(itemquery.SortByDue)}),
 			}}
@@ -100,7 +101,7 @@ func listUnlistedItems(inv *inventory, v *view) []ui.Note {
 	q.Phases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled}
 	if n := inv.count(q.IsMatch); n > 0 && !v.params.Has(itemquery.ParamPhase) {
 		return []ui.Note{{
-			ID: "finished", Text: "Not listed: " + pluralize(n, "completed or cancelled item", "completed or cancelled items") + ".",
+			ID: "finished", Text: "Not listed: " + apiutil.Pluralize(n, "completed or cancelled item", "completed or cancelled items") + ".",
 			LinkText: "Show finished items", URL: v.buildURL(listPath, map[string]string{itemquery.ParamPhase: "Completed,Cancelled"}),
 		}}
 	}

@@ -4,14 +4,13 @@
 package board
 
 import (
-	"strconv"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // describeStaleness reports when the data on a page was last current, and why it cannot be refreshed.
@@ -19,22 +18,7 @@ func (b *server) describeStaleness(since time.Time, cause error) string {
 	at := &metav1.Time{Time: since}
 	message, _ := cmdutil.ClassifyError(cause, b.APIServer())
 	return "This page is out of date. It was last updated at " + since.UTC().Format(time.RFC3339) + ", " +
-		printers.RelativeTime(at, b.Clock.Now()) + ". " + capitalize(message) + "."
-}
-
-func capitalize(text string) string {
-	if text == "" {
-		return ""
-	}
-	return strings.ToUpper(text[:1]) + text[1:]
-}
-
-// pluralize returns n followed by the singular or plural phrase.
-func pluralize(n int, singular, plural string) string {
-	if n == 1 {
-		return "1 " + singular
-	}
-	return strconv.Itoa(n) + " " + plural
+		printers.RelativeTime(at, b.Clock.Now()) + ". " + apiutil.Capitalize(message) + "."
 }
 
 // formatName returns the name of an object, with its namespace if the board shows several.

@@ -20,6 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -80,7 +81,7 @@ must name a provider.`,
 		if err := o.fillItem(item, now); err != nil {
 			return err
 		}
-		if due := item.Spec.DueTime; due != nil && due.Before(cmdutil.TruncateToSeconds(now)) {
+		if due := item.Spec.DueTime; due != nil && due.Before(apiutil.Timestamp(now)) {
 			f.Notef("%s is in the past, so %s is overdue immediately", printers.LocalTime(due, now), name)
 		}
 		return createItem(cmd.Context(), f, item, dry, output)

@@ -47,7 +47,7 @@ func (d *deadlineFlag) parse(now time.Time) error {
 		return cmdutil.UsageErrorf(`invalid --due value %q: use the exact due time, such as 2026-12-01T09:00:00Z; `+
 			`"list -o wide" shows it`, d.text)
 	}
-	d.seen = cmdutil.TruncateToSeconds(at)
+	d.seen = apiutil.Timestamp(at)
 	return nil
 }
 

@@ -4,7 +4,6 @@
 package item
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -16,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -88,12 +88,8 @@ func describeEscalation(item *v1alpha1.WorkItem, now time.Time) string {
 	if providers := slices.Compact(names); len(providers) > 0 {
 		text = " and notifies " + strings.Join(providers, ", ")
 	}
-	switch d.Level {
-	case 0:
-	case 1:
-		text += ". 1 escalation step fires immediately"
-	default:
-		text += fmt.Sprintf(". %d escalation steps fire immediately", d.Level)
+	if d.Level > 0 {
+		text += ". " + apiutil.Pluralize(int(d.Level), "escalation step fires", "escalation steps fire") + " immediately"
 	}
 	if !d.NextCheck.IsZero() {
 		next := providerNames(item.Spec.Escalations[d.Level].Notify)

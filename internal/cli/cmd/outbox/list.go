@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
@@ -95,16 +94,12 @@ func outboxTable(f *cmdutil.Factory) *printers.Table {
 			{Name: "Message", Priority: 1},
 		},
 		Droppable: []string{"Age", "Next", "Attempts", "Reason", "Provider"},
-		Cells: func(obj runtime.Object) []any {
-			ob, ok := obj.(*v1alpha1.NotificationOutbox)
-			if !ok {
-				return nil
-			}
+		Cells: printers.CellsOf(func(ob *v1alpha1.NotificationOutbox) []any {
 			c := apiutil.DeliveredCondition(&ob.Status)
 			return []any{
 				ob.Name, string(phaseOf(ob)), printers.OrNone(c.Reason), ob.Spec.ProviderName, fmt.Sprint(ob.Status.Attempts), printers.RelativeTime(ob.Status.NextAttemptTime, f.Clock.Now()),
 				printers.Age(ob.CreationTimestamp, f.Clock.Now()), printers.OrNone(ob.Status.Guarantee), ob.Spec.WorkItemRef.Name, printers.OrNone(c.Message),
 			}
-		},
+		}),
 	}
 }

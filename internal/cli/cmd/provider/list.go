@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
@@ -55,16 +54,12 @@ func newProviderTable(f *cmdutil.Factory) *printers.Table {
 			{Name: "Message", Priority: 1},
 		},
 		Droppable: []string{"Age", "Guarantee", "Shared"},
-		Cells: func(obj runtime.Object) []any {
-			p, ok := obj.(*v1alpha1.NotificationProvider)
-			if !ok {
-				return nil
-			}
+		Cells: printers.CellsOf(func(p *v1alpha1.NotificationProvider) []any {
 			state, message := printers.DescribeReadiness(p, p.Status.Conditions, p.Spec.Suspend)
 			return []any{
 				p.Name, string(p.Spec.Type), state, printers.OrNone(p.Status.Guarantee), strconv.FormatBool(p.Spec.SharedWith != nil),
 				printers.Age(p.CreationTimestamp, f.Clock.Now()), message,
 			}
-		},
+		}),
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // constantPrompt returns a credentialPrompt function that ignores the settings.
@@ -40,17 +41,6 @@ func checkTLSMode(mode string) error {
 		return cmdutil.UsageErrorf("invalid --tls value %q: must be StartTLS, Implicit or None", mode)
 	}
 	return nil
-}
-
-// splitList returns the non-empty entries of a comma-separated list.
-func splitList[T ~string](list string) []T {
-	var entries []T
-	for entry := range strings.SplitSeq(list, ",") {
-		if entry = strings.TrimSpace(entry); entry != "" {
-			entries = append(entries, T(entry))
-		}
-	}
-	return entries
 }
 
 // providerTypes are the types that "provider create" supports.
@@ -137,8 +127,8 @@ var providerTypes = []providerType{
 		credentialKinds: constantKinds(), secretKey: "password",
 		spec: func(values map[string]string, secret *v1alpha1.SecretSource) v1alpha1.NotificationProviderSpec {
 			email := &v1alpha1.EmailProvider{
-				Host: values["host"], From: values["from"], To: splitList[v1alpha1.EmailAddress](values["to"]),
-				AssigneeDomains: splitList[v1alpha1.EmailDomain](values["assignee-domains"]),
+				Host: values["host"], From: values["from"], To: apiutil.SplitList[v1alpha1.EmailAddress](values["to"]),
+				AssigneeDomains: apiutil.SplitList[v1alpha1.EmailDomain](values["assignee-domains"]),
 			}
 			if mode := tlsModes[strings.ToLower(values["tls"])]; mode != "" {
 				email.TLS = &v1alpha1.EmailTLS{Mode: mode}

@@ -12,12 +12,13 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 func newListCommand(f *cmdutil.Factory) *cobra.Command {
@@ -61,11 +62,7 @@ func scheduleTable(f *cmdutil.Factory) *printers.Table {
 			{Name: "Exclude", Priority: 1},
 		},
 		Droppable: []string{"Open", "Time zone", "Digest"},
-		Cells: func(obj runtime.Object) []any {
-			s, ok := obj.(*v1alpha1.WorkItemSchedule)
-			if !ok {
-				return nil
-			}
+		Cells: printers.CellsOf(func(s *v1alpha1.WorkItemSchedule) []any {
 			state, message := describeState(s)
 			within := printers.None
 			if s.Spec.Digest != nil {
@@ -77,7 +74,7 @@ func scheduleTable(f *cmdutil.Factory) *printers.Table {
 				fmt.Sprint(s.Status.OpenItems), state, s.Spec.Template.Spec.Title, printers.OrNone(message), within,
 				printers.OrNone(start), printers.OrNone(exclude),
 			}
-		},
+		}),
 	}
 }
 
@@ -125,19 +122,6 @@ func upcomingDueTime(s *v1alpha1.WorkItemSchedule) *metav1.Time {
 }
 
 func compareSchedules(a, b v1alpha1.WorkItemSchedule) int {
-	rank := func(s v1alpha1.WorkItemSchedule) int {
-		if upcomingDueTime(&s) == nil {
-			return 1
-		}
-		return 0
-	}
-	if order := cmp.Compare(rank(a), rank(b)); order != 0 {
-		return order
-	}
-	if rank(a) == 0 {
-		if order := upcomingDueTime(&a).Compare(upcomingDueTime(&b).Time); order != 0 {
-			return order
-		}
-	}
-	return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+	byDueTime := datetime.CompareZeroLast(apiutil.TimeOf(upcomingDueTime(&a)), apiutil.TimeOf(upcomingDueTime(&b)))
+	return cmp.Or(byDueTime, cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 }

@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -63,17 +62,13 @@ func newSourceTable(f *cmdutil.Factory) *printers.Table {
 			{Name: "Message", Priority: 1},
 		},
 		Droppable: []string{"Age", "Undated", "Objects", "Resource"},
-		Cells: func(obj runtime.Object) []any {
-			s, ok := obj.(*v1alpha1.WorkItemSource)
-			if !ok {
-				return nil
-			}
+		Cells: printers.CellsOf(func(s *v1alpha1.WorkItemSource) []any {
 			state, message := printers.DescribeReadiness(s, s.Status.Conditions, s.Spec.Suspend)
 			watched := schema.GroupResource{Group: s.Spec.Resource.Group, Resource: s.Spec.Resource.Resource}
 			return []any{
 				s.Name, watched.String(), fmt.Sprint(s.Status.Objects), fmt.Sprint(s.Status.Undated), fmt.Sprint(s.Status.Failed),
 				fmt.Sprint(s.Status.OpenItems), state, printers.Age(s.CreationTimestamp, f.Clock.Now()), message,
 			}
-		},
+		}),
 	}
 }

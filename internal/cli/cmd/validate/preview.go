@@ -168,7 +168,7 @@ func (p *preview) printText(f *cmdutil.Factory) error {
 		return err
 	}
 	if p.Omitted > 0 {
-		f.Notef("the preview omits %s; raise --preview-limit to see more", formatCount(p.Omitted, "later notification"))
+		f.Notef("the preview omits %s; raise --preview-limit to see more", apiutil.Pluralize(p.Omitted, "later notification", "later notifications"))
 	}
 	return nil
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/manifest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // The values of finding.Severity.
@@ -99,20 +100,13 @@ func (r *report) printText(f *cmdutil.Factory) error {
 		parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
 		fmt.Fprintln(out, term.Sanitize(strings.Join(parts, ": ")))
 	}
-	summary := "Checked " + formatCount(r.Objects, "object")
+	summary := "Checked " + apiutil.Pluralize(r.Objects, "object", "objects")
 	if r.Skipped > 0 {
-		summary += " and skipped " + formatCount(r.Skipped, "other document")
+		summary += " and skipped " + apiutil.Pluralize(r.Skipped, "other document", "other documents")
 	}
-	fmt.Fprintf(out, "%s: %s, %s\n", summary, formatCount(r.Errors, "error"), formatCount(r.Warnings, "warning"))
+	fmt.Fprintf(out, "%s: %s, %s\n", summary, apiutil.Pluralize(r.Errors, "error", "errors"), apiutil.Pluralize(r.Warnings, "warning", "warnings"))
 	if r.Preview == nil {
 		return nil
 	}
 	return r.Preview.printText(f)
-}
-
-func formatCount(count int, noun string) string {
-	if count == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", count, noun)
 }

@@ -77,3 +77,11 @@ func TestHints_NameTheItemThatTheUserMeant(t *testing.T) {
 		}
 	}
 }
+
+func TestCreate_NamesTheNamespaceOfAnExistingItem(t *testing.T) {
+	t.Parallel()
+	_, errOut, _ := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeWorkItem("renew", "ops").Obj()).Run("create renew")
+	if want := "kubectl workitem -n ops explain renew"; !strings.Contains(errOut, want) {
+		t.Errorf("got %q, want it to contain %q", errOut, want)
+	}
+}

@@ -108,8 +108,8 @@ func createItem(ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem
 	}
 	item.Namespace = namespace
 	if err := dry.WrapClient(c).Create(ctx, item); apierrors.IsAlreadyExists(err) {
-		return fmt.Errorf("work item %s already exists; choose another name, or inspect it with: kubectl workitem explain %s", item.Name,
-			item.Name)
+		return fmt.Errorf("work item %s already exists; choose another name, or inspect it with: %s", item.Name,
+			apiutil.PluginCommand(item.Namespace, "explain "+item.Name))
 	} else if err != nil {
 		return err
 	}

@@ -8,7 +8,6 @@ import (
 	"errors"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
@@ -52,12 +51,12 @@ func (p *reconciliation) observeProviders(ctx context.Context) error {
 // provider are still open, and the provider may be recreated.
 func (p *reconciliation) capabilitiesOf(name string, found *v1alpha1.NotificationProvider) intent.Capabilities {
 	if found != nil {
-		return provider.CapabilitiesOf(found)
+		return intent.CapabilitiesOf(found)
 	}
 	var assumed intent.Capabilities
 	for _, in := range p.item.Status.Notifications {
 		if ob := p.facts.Outboxes[in.OutboxName]; ob != nil && in.ProviderName == name {
-			assumed = provider.DefaultCapabilities(ob.Spec.Payload.Format)
+			assumed = intent.CapabilitiesOf(&v1alpha1.NotificationProvider{Spec: v1alpha1.NotificationProviderSpec{Type: ob.Spec.Payload.Format}})
 			assumed.SendsResolved = assumed.SendsResolved && in.OnEnd != v1alpha1.EndIgnore
 			break
 		}

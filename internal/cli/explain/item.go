@@ -259,23 +259,8 @@ func (e explainer) describeRepeat(next lifecycle.Upcoming) string {
 	return when + "; " + e.describeTargets(next.Notify, next.At) + "."
 }
 
-// capabilities returns the capabilities of the providers whose type is known. A provider in another namespace is not
-// read, but its outboxes record its type.
 func (e explainer) capabilities() lifecycle.Providers {
-	known := lifecycle.Providers{}
-	for i := range e.Outboxes {
-		if ob := &e.Outboxes[i]; ob.Spec.WorkItemRef.UID == e.Item.UID && !e.isProviderMissing(ob.Spec.ProviderName) {
-			known[ob.Spec.ProviderName] = e.CapabilitiesOfType(ob.Spec.Payload.Format)
-		}
-	}
-	for _, name := range lifecycle.ProviderNames(e.Item) {
-		if p := e.Provider(name); p != nil {
-			capabilities := e.CapabilitiesOfType(p.Spec.Type)
-			capabilities.Quiet = p.Spec.Quiet
-			known[name] = capabilities
-		}
-	}
-	return known
+	return lifecycle.NewProviders(lifecycle.ProviderNames(e.Item), e.Provider)
 }
 
 // describeTargets describes which providers are notified at the given time, which are delayed by quiet hours and which

@@ -12,31 +12,30 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// capabilitiesTTL is how long a watch or the board caches the capabilities of a provider.
-const capabilitiesTTL = time.Minute
+// providerTTL is how long a watch or the board caches a provider.
+const providerTTL = time.Minute
 
 // Forecaster computes the next notification of items. It reads providers only for reminders, because no other
 // notification depends on them. The zero value is ready to use; it is not safe for concurrent use.
 type Forecaster struct {
-	providers map[types.NamespacedName]cachedCapabilities
+	providers map[types.NamespacedName]cachedProvider
 }
 
-type cachedCapabilities struct {
-	intent.Capabilities
-	expires time.Time
+type cachedProvider struct {
+	provider *v1alpha1.NotificationProvider
+	expires  time.Time
 }
 
 // Load reads the providers that the next notification of an item depends on. A provider that the user cannot read
 // is assumed to have no quiet hours.
 func (f *Forecaster) Load(ctx context.Context, c client.Reader, item *v1alpha1.WorkItem, now time.Time) error {
 	if f.providers == nil {
-		f.providers = map[types.NamespacedName]cachedCapabilities{}
+		f.providers = map[types.NamespacedName]cachedProvider{}
 	}
 	for _, target := range listReminderTargets(item, now) {
 		key := apiutil.ProviderKey(item.Namespace, target.ProviderName)
@@ -47,9 +46,7 @@ func (f *Forecaster) Load(ctx context.Context, c client.Reader, item *v1alpha1.W
 		if err := c.Get(ctx, key, p); err != nil && !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err) {
 			return err
 		}
-		capabilities := provider.DefaultCapabilities(p.Spec.Type)
-		capabilities.Quiet = p.Spec.Quiet
-		f.providers[key] = cachedCapabilities{capabilities, now.Add(capabilitiesTTL)}
+		f.providers[key] = cachedProvider{p, now.Add(providerTTL)}
 	}
 	return nil
 }
@@ -66,9 +63,8 @@ func listReminderTargets(item *v1alpha1.WorkItem, now time.Time) (targets []v1al
 
 // Next returns the next notification of an item that was loaded.
 func (f *Forecaster) Next(item *v1alpha1.WorkItem, now time.Time) lifecycle.Upcoming {
-	providers := lifecycle.Providers{}
-	for _, name := range lifecycle.ProviderNames(item) {
-		providers[name] = f.providers[apiutil.ProviderKey(item.Namespace, name)].Capabilities
-	}
+	providers := lifecycle.NewProviders(lifecycle.ProviderNames(item), func(name string) *v1alpha1.NotificationProvider {
+		return f.providers[apiutil.ProviderKey(item.Namespace, name)].provider
+	})
 	return lifecycle.NextNotification(item, providers, now)
 }

@@ -42,7 +42,7 @@ func LoadNamedSnapshot(f *cmdutil.Factory, cmd *cobra.Command, args []string) (*
 
 // LoadSnapshot loads all objects related to item that the user may read.
 func LoadSnapshot(ctx context.Context, f *cmdutil.Factory, c client.Client, item *v1alpha1.WorkItem) (*SnapshotLoader, error) {
-	loader := &SnapshotLoader{client: c, Snapshot: &snapshot.Snapshot{Item: item, CapabilitiesOfType: provider.DefaultCapabilities}, warn: f.Warn}
+	loader := &SnapshotLoader{client: c, Snapshot: &snapshot.Snapshot{Item: item}, warn: f.Warn}
 	if err := loader.load(ctx); err != nil {
 		return nil, err
 	}

@@ -41,8 +41,6 @@ type Snapshot struct {
 	Events []corev1.Event
 	// Unread lists the kinds that could not be read.
 	Unread []Unread
-	// CapabilitiesOfType is provider.DefaultCapabilities, which a rule package must not import.
-	CapabilitiesOfType func(v1alpha1.ProviderType) intent.Capabilities
 	// Now is when the snapshot was taken.
 	Now time.Time
 }

@@ -86,28 +86,13 @@ func ApplyDefaults(p *v1alpha1.NotificationProvider) {
 	if limited, ok := t.(RateLimited); ok && p.Spec.RateLimit == nil {
 		p.Spec.RateLimit = limited.DefaultRateLimit()
 	}
-	if p.Spec.OnEnd == "" && OpensIncidents(p) {
+	capabilities := intent.CapabilitiesOf(p)
+	if capabilities.SendsResolved {
 		p.Spec.OnEnd = v1alpha1.EndTell
 	}
-	if p.Spec.OnAcknowledge == "" && OpensIncidents(p) {
+	if capabilities.SendsAcknowledged {
 		p.Spec.OnAcknowledge = v1alpha1.AcknowledgeNotify
 	}
-}
-
-// CapabilitiesOf returns the capabilities of a provider whose defaults are applied.
-func CapabilitiesOf(p *v1alpha1.NotificationProvider) intent.Capabilities {
-	return intent.Capabilities{
-		OpensIncidents: OpensIncidents(p), SendsResolved: p.Spec.OnEnd == v1alpha1.EndTell,
-		SendsAcknowledged: p.Spec.OnAcknowledge == v1alpha1.AcknowledgeNotify,
-		Routing:           apiutil.RoutingOf(p), Quiet: p.Spec.Quiet,
-	}
-}
-
-// DefaultCapabilities returns the capabilities of a provider of which only the type is known.
-func DefaultCapabilities(t v1alpha1.ProviderType) intent.Capabilities {
-	p := &v1alpha1.NotificationProvider{Spec: v1alpha1.NotificationProviderSpec{Type: t}}
-	ApplyDefaults(p)
-	return CapabilitiesOf(p)
 }
 
 // NewIncidentPlaceholder returns a provider for rendering a resolve when the incident's own provider is unavailable. A

@@ -34,6 +34,16 @@ type Capabilities struct {
 	HasUnknownRecipients bool
 }
 
+// CapabilitiesOf returns the capabilities of a provider. One that opens incidents gets follow-ups by default.
+func CapabilitiesOf(p *v1alpha1.NotificationProvider) Capabilities {
+	opensIncidents := apiutil.TraitsOf(p.Spec.Type).OpensIncidents
+	return Capabilities{
+		OpensIncidents: opensIncidents, Routing: apiutil.RoutingOf(p), Quiet: p.Spec.Quiet,
+		SendsResolved:     p.Spec.OnEnd == v1alpha1.EndTell || (p.Spec.OnEnd == "" && opensIncidents),
+		SendsAcknowledged: p.Spec.OnAcknowledge == v1alpha1.AcknowledgeNotify || (p.Spec.OnAcknowledge == "" && opensIncidents),
+	}
+}
+
 // Facts is the input of Evaluate. Start from NewFacts.
 type Facts struct {
 	Item *v1alpha1.WorkItem

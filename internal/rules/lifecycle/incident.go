@@ -14,6 +14,17 @@ import (
 // Providers has the capabilities of providers, by the name that an item uses. A provider that is absent has none.
 type Providers map[string]intent.Capabilities
 
+// NewProviders returns the capabilities of the named providers. find returns nil for an unknown one.
+func NewProviders(names []string, find func(name string) *v1alpha1.NotificationProvider) Providers {
+	providers := Providers{}
+	for _, name := range names {
+		if p := find(name); p != nil {
+			providers[name] = intent.CapabilitiesOf(p)
+		}
+	}
+	return providers
+}
+
 type incidentState int
 
 const (

@@ -32,7 +32,7 @@ type Stage struct{ snapshot.Snapshot }
 
 // New returns a Stage with the given providers and an item that was just created with kubectl.
 func New(now time.Time, item *v1alpha1.WorkItem, providers ...*v1alpha1.NotificationProvider) *Stage {
-	s := &Stage{snapshot.Snapshot{Item: item, Now: now, CapabilitiesOfType: provider.DefaultCapabilities}}
+	s := &Stage{snapshot.Snapshot{Item: item, Now: now}}
 	item.CreationTimestamp = metav1.Time{Time: now}
 	s.RecordWrite(item, "kubectl-create", "", `{"f:spec":{"f:title":{},"f:dueTime":{},"f:state":{}}}`)
 	for _, p := range providers {
@@ -94,7 +94,7 @@ func (s *Stage) facts() lifecycle.Facts {
 	for i := range s.Providers {
 		p := s.Providers[i].DeepCopy()
 		provider.ApplyDefaults(p)
-		f.Providers[p.Name] = provider.CapabilitiesOf(p)
+		f.Providers[p.Name] = intent.CapabilitiesOf(p)
 	}
 	for i := range s.Item.Status.Notifications {
 		in := &s.Item.Status.Notifications[i]

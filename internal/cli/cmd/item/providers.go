@@ -15,7 +15,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -25,7 +24,7 @@ import (
 func checkProviders(
 	ctx context.Context, f *cmdutil.Factory, c client.Client, namespace string, names []string,
 ) (providers lifecycle.Providers, missing, messages []string) {
-	providers = lifecycle.Providers{}
+	usable := map[string]*v1alpha1.NotificationProvider{}
 	readable := listProvidersByNamespace(ctx, f, c, namespace, names)
 	for _, name := range names {
 		key := apiutil.ProviderKey(namespace, name)
@@ -40,12 +39,12 @@ func checkProviders(
 		case !canUseProvider(ctx, c, namespace, &candidates[at]):
 			problem = "is not shared with namespace " + namespace + "; its spec.sharedWith must match the labels of the namespace"
 		default:
-			providers[name] = provider.CapabilitiesOf(&candidates[at])
+			usable[name] = &candidates[at]
 			continue
 		}
 		missing, messages = append(missing, name), append(messages, "notification provider "+name+" "+problem)
 	}
-	return providers, missing, messages
+	return lifecycle.NewProviders(names, func(name string) *v1alpha1.NotificationProvider { return usable[name] }), missing, messages
 }
 
 // listProvidersByNamespace lists the providers in each namespace that the names refer to, and omits those that it cannot read.

@@ -15,7 +15,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
@@ -83,14 +82,13 @@ func (p *preview) keepEarliest(limit int) {
 
 // forecastItem returns the notifications of an item that is created at the given time. It modifies the item.
 func (v *validator) forecastItem(item *v1alpha1.WorkItem, created time.Time) (out []notification) {
-	capabilities, quiet, notes := lifecycle.Providers{}, map[string]*v1alpha1.QuietHours{}, map[string]string{}
-	for _, name := range lifecycle.ProviderNames(item) {
-		if p, _ := v.providers.find(apiutil.ProviderKey(item.Namespace, name)); p != nil {
-			capabilities[name], quiet[name] = provider.CapabilitiesOf(p), p.Spec.Quiet
-			if p.Spec.Suspend {
-				notes[name] = "provider suspended"
-			}
-		}
+	find := func(name string) *v1alpha1.NotificationProvider {
+		p, _ := v.providers.find(apiutil.ProviderKey(item.Namespace, name))
+		return p
+	}
+	capabilities, quiet := lifecycle.NewProviders(lifecycle.ProviderNames(item), find), map[string]*v1alpha1.QuietHours{}
+	for name := range capabilities {
+		quiet[name] = capabilities[name].Quiet
 	}
 	item.CreationTimestamp, item.Generation, item.UID = metav1.NewTime(created), 1, ""
 	all := forecastIntents(item, capabilities, created)
@@ -106,15 +104,18 @@ func (v *validator) forecastItem(item *v1alpha1.WorkItem, created time.Time) (ou
 		n := notification{
 			Time: at.In(v.now.Location()), Namespace: item.Namespace, Item: cmp.Or(item.Name, item.GenerateName),
 			DueTime: item.Spec.DueAt().In(v.now.Location()), Transition: in.Transition, EscalationLevel: in.EscalationLevel,
-			Provider: in.ProviderName, IsDigest: apiutil.IsDigest(item), Note: notes[in.ProviderName],
+			Provider: in.ProviderName, IsDigest: apiutil.IsDigest(item),
 		}
 		if in.Transition == v1alpha1.TransitionRepeated {
 			n.RepeatEvery = item.Spec.RepeatEvery
 		}
-		if isDelayed {
-			n.Note = cmp.Or(n.Note, "after quiet hours")
-		} else if at.Equal(v.now) {
-			n.Note = cmp.Or(n.Note, "when applied")
+		switch p := find(in.ProviderName); {
+		case p != nil && p.Spec.Suspend:
+			n.Note = "provider suspended"
+		case isDelayed:
+			n.Note = "after quiet hours"
+		case at.Equal(v.now):
+			n.Note = "when applied"
 		}
 		out = append(out, n)
 	}

@@ -9,23 +9,28 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
 
 // apply applies the action of a step. All other goroutines are blocked, so it needs no lock.
-func (w *world) apply(ctx context.Context, s step) error {
+func (w *world) apply(ctx context.Context, s step) (err error) {
 	switch s.kind { //nolint:exhaustive // The other actions concern an item.
 	case restoreCopy:
 		return w.restoreCopy(ctx, s)
-	case failNext:
-		w.receivers[s.provider].failsNext = true
-	case oracle.Rename, oracle.Unshare, oracle.Disconnect, oracle.RejectResolves, oracle.Repair:
+	case disturb:
+		w.receivers[s.provider].mishaps = s.mishaps
+	case oracle.Replay:
+		w.replayHeld()
+	case addReplica:
+		w.replicas++
+		return w.startReplicas(ctx)
+	case oracle.SetHold, oracle.SetRateLimit, oracle.SetGrouping, oracle.SetQuietHours, oracle.SetIgnoreEnd:
+		return w.configureProvider(s)
+	case oracle.Suspend, oracle.RemoveSecret, oracle.Rename, oracle.Unshare, oracle.Disconnect, oracle.RejectResolves, oracle.Repair:
 		return w.applyToProvider(s)
 	case oracle.Start, oracle.Stop, oracle.Crash, crashLater:
 		return w.applyToManager(ctx, s)
@@ -34,14 +39,16 @@ func (w *world) apply(ctx context.Context, s step) error {
 	case oracle.Restore, migrate:
 		return w.restore(ctx, s)
 	default:
-		return w.applyToItem(s)
+		for _, name := range s.items {
+			err = errors.Join(err, w.applyToItem(s, name))
+		}
 	}
-	return nil
+	return err
 }
 
-func (w *world) applyToItem(s step) error {
-	a := oracle.Action{Kind: s.kind, Subject: s.item}
-	item, exists := w.store.objects[v1alpha1.KindWorkItem][client.ObjectKey{Namespace: itemNamespace, Name: s.item}].(*v1alpha1.WorkItem)
+func (w *world) applyToItem(s step, name string) error {
+	a := oracle.Action{Kind: s.kind, Subject: name}
+	item, exists := w.store.objects[v1alpha1.KindWorkItem][client.ObjectKey{Namespace: itemNamespace, Name: name}].(*v1alpha1.WorkItem)
 	switch {
 	case exists == (s.kind == oracle.Create):
 	case s.kind == oracle.Create:
@@ -74,7 +81,7 @@ func (w *world) editItem(item *v1alpha1.WorkItem, s step, a *oracle.Action) bool
 	case oracle.Reschedule:
 		a.Time, spec.DueTime = at, toTimestamp(at)
 		// The oracle identifies a deadline by its time.
-		return !slices.ContainsFunc(w.history.Actions, func(o oracle.Action) bool { return o.Time.Equal(at) })
+		return !slices.ContainsFunc(w.history.Actions, func(o oracle.Action) bool { return o.Subject == item.Name && o.Time.Equal(at) })
 	case oracle.Acknowledge:
 		if !s.isVariant {
 			a.Time = at
@@ -82,6 +89,10 @@ func (w *world) editItem(item *v1alpha1.WorkItem, s step, a *oracle.Action) bool
 		if seen.Phase == v1alpha1.PhaseOverdue {
 			a.SeenOverdue = item.Status.OverdueTime.Time
 		}
+		if s.count%3 == 1 && spec.Assignee != "" {
+			user.By = spec.Assignee
+		}
+		a.Assignee = user.By
 		user.Acknowledge(item, seen, toTimestamp(a.Time))
 	case oracle.Unacknowledge:
 		isActive, spec.Acknowledgement = isActive && spec.Acknowledgement != nil, nil
@@ -93,6 +104,19 @@ func (w *world) editItem(item *v1alpha1.WorkItem, s step, a *oracle.Action) bool
 		snoozed := spec.SnoozedUntil
 		user.Complete(item)
 		spec.SnoozedUntil = snoozed // The oracle assumes that no action moves a deadline into the past.
+	case oracle.CompletePrevious:
+		a.Time = w.findPreviousDueTime(item)
+		hasLaterCompletion := spec.Completion != nil && !spec.Completion.DueTime.Time.Before(a.Time)
+		isActive = isActive && !a.Time.IsZero() && !hasLaterCompletion && spec.DueTime.After(time.Now())
+		user.CompleteFor(item, toTimestamp(a.Time))
+	case oracle.Prioritize:
+		a.IsCritical = spec.Priority != v1alpha1.PriorityCritical
+		if spec.Priority = v1alpha1.PriorityNormal; a.IsCritical {
+			spec.Priority = v1alpha1.PriorityCritical
+		}
+	case oracle.EditSteps, oracle.EditReminders:
+		a.Policy = editPolicy(readPolicy(spec), s)
+		writePolicy(spec, a.Policy)
 	case oracle.Cancel:
 		spec.State = v1alpha1.StateCancelled
 	case oracle.Reopen:
@@ -105,148 +129,12 @@ func (w *world) editItem(item *v1alpha1.WorkItem, s step, a *oracle.Action) bool
 	return isActive
 }
 
-func (w *world) applyToProvider(s step) error {
-	wanted := newProvider(s.provider)
-	stored, exists := w.store.objects[v1alpha1.KindNotificationProvider][client.ObjectKeyFromObject(wanted)].(*v1alpha1.NotificationProvider)
-	receiver := w.receivers[s.provider]
-	isIntact := exists && (stored.Spec.SharedWith == nil) == (wanted.Spec.SharedWith == nil) && receiver.fault == ""
-	if isIntact == (s.kind == oracle.Repair) {
-		return nil
-	}
-	w.record(oracle.Action{Kind: s.kind, Subject: s.provider})
-	switch {
-	case s.kind == oracle.Rename:
-		w.store.remove(stored) // No item refers to the new name, so the provider is simply missing.
-	case s.kind == oracle.Disconnect || s.kind == oracle.RejectResolves:
-		receiver.fault = s.kind
-	case receiver.fault != "":
-		receiver.fault = ""
-	case !exists:
-		return w.store.create(wanted)
-	default:
-		changed := stored.DeepCopy()
-		if changed.Spec.SharedWith = nil; s.kind == oracle.Repair {
-			changed.Spec.SharedWith = wanted.Spec.SharedWith
-		}
-		return w.store.update(changed, false)
-	}
-	return nil
-}
-
-// replayDeadLetters acts as a user who replays failed resolves once PagerDuty accepts them again.
-func (w *world) replayDeadLetters() {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.hasDeadLetters = false
-	for _, obj := range w.store.objects.list(v1alpha1.KindNotificationOutbox) {
-		if isDeadLetter(obj) {
-			ob := copyObject(obj)
-			ob.SetAnnotations(labels.Merge(ob.GetAnnotations(), map[string]string{
-				v1alpha1.AnnotationDecision: string(v1alpha1.DecisionReplay), v1alpha1.AnnotationDecisionBy: "user",
-				v1alpha1.AnnotationDecisionReason: "repaired",
-			}))
-			w.store.commit(obj, ob)
+// findPreviousDueTime returns the most recent due time of an item that is before its current one, or zero.
+func (w *world) findPreviousDueTime(item *v1alpha1.WorkItem) time.Time {
+	for _, a := range slices.Backward(w.history.Actions) {
+		if a.Subject == item.Name && (a.Kind == oracle.Create || a.Kind == oracle.Reschedule) && a.Time.Before(item.Spec.DueTime.Time) {
+			return a.Time
 		}
 	}
-}
-
-// isDeadLetter reports whether an object is a dead-lettered outbox that no user has replayed yet.
-func isDeadLetter(obj client.Object) bool {
-	ob, ok := obj.(*v1alpha1.NotificationOutbox)
-	return ok && ob.Status.Phase == v1alpha1.OutboxDeadLettered && ob.Annotations[v1alpha1.AnnotationDecision] == ""
-}
-
-func (w *world) applyToManager(ctx context.Context, s step) error {
-	switch p := w.process; {
-	case s.kind == oracle.Start && p == nil:
-		w.record(oracle.Action{Kind: oracle.Start})
-		return w.startProcess(ctx)
-	case p == nil:
-	case s.kind == oracle.Start:
-		p.writesLeft = 0 // A later crash would have no restart.
-	case s.kind == crashLater:
-		p.writesLeft = 1 + s.count%8
-	case s.kind == oracle.Crash:
-		w.record(oracle.Action{Kind: oracle.Crash})
-		w.killProcess()
-	default:
-		return w.stopProcess(ctx)
-	}
-	return nil
-}
-
-func (w *world) killProcess() {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if w.process != nil {
-		w.process.kill()
-	}
-}
-
-// stopProcess shuts the manager down gracefully, which takes a second. Requests in flight arrive even if no manager runs.
-func (w *world) stopProcess(ctx context.Context) error {
-	if p := w.process; p != nil {
-		w.record(oracle.Action{Kind: oracle.Stop})
-		p.isStopping = true
-		p.cancel()
-	}
-	defer w.killProcess()
-	return w.runUntil(ctx, time.Now().Add(time.Second), nil)
-}
-
-// takeBackup does nothing until the previous restore is complete, which takes a running manager. Until then, an
-// acknowledgement names a UID that no status records.
-func (w *world) takeBackup() {
-	items := append([]client.Object{}, w.store.objects.list(v1alpha1.KindWorkItem)...)
-	if !slices.ContainsFunc(items, isBeingRestored) {
-		w.record(oracle.Action{Kind: oracle.Backup})
-		w.backup = items
-	}
-}
-
-func isBeingRestored(obj client.Object) bool {
-	item, ok := obj.(*v1alpha1.WorkItem)
-	return ok && intent.IsRestored(item)
-}
-
-// restore stops the manager and recreates the items of the backup with new UIDs and their status. In the same cluster,
-// the outboxes without an owner remain.
-func (w *world) restore(ctx context.Context, s step) error {
-	if s.kind == oracle.Restore && w.backup == nil {
-		return nil
-	}
-	err := w.stopProcess(ctx)
-	if s.kind == migrate {
-		w.takeBackup()
-	}
-	w.record(oracle.Action{Kind: oracle.Restore})
-	replaced := w.store.objects.list(v1alpha1.KindWorkItem)
-	if !s.isVariant {
-		replaced = append(replaced, w.store.objects.list(v1alpha1.KindNotificationOutbox)...)
-	}
-	for _, obj := range replaced {
-		w.store.remove(obj)
-	}
-	for _, saved := range w.backup {
-		item := copyObject(saved)
-		err = errors.Join(err, w.store.create(item))
-		fieldOf(item, "Status").Set(fieldOf(saved, "Status"))
-		err = errors.Join(err, w.store.update(item, true))
-	}
-	return err
-}
-
-// restoreCopy gives the manager a second to act on a cancelled copy of an item.
-func (w *world) restoreCopy(ctx context.Context, s step) error {
-	original, exists := w.store.objects[v1alpha1.KindWorkItem][client.ObjectKey{Namespace: itemNamespace, Name: s.item}].(*v1alpha1.WorkItem)
-	if !exists || intent.IsRestored(original) {
-		return nil
-	}
-	item := original.DeepCopy()
-	item.Name, item.Spec.State = "copy", v1alpha1.StateCancelled
-	err := w.store.create(item)
-	item.Status = *original.Status.DeepCopy()
-	err = errors.Join(err, w.store.update(item, true), w.runUntil(ctx, time.Now().Add(time.Second), nil))
-	w.store.remove(w.store.objects[v1alpha1.KindWorkItem][client.ObjectKeyFromObject(item)])
-	return err
+	return time.Time{}
 }

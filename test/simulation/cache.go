@@ -43,7 +43,7 @@ func newCache(w *world) *laggingCache {
 	return c
 }
 
-// applyDefaults is the manager's cache transform. It also removes the default rate limits, whose jitter has no seed.
+// applyDefaults is the manager's cache transform.
 func applyDefaults(obj client.Object) client.Object {
 	p, ok := obj.(*v1alpha1.NotificationProvider)
 	if !ok {
@@ -51,7 +51,6 @@ func applyDefaults(obj client.Object) client.Object {
 	}
 	p = p.DeepCopy()
 	provider.ApplyDefaults(p)
-	p.Spec.RateLimit = nil
 	return p
 }
 

@@ -93,12 +93,12 @@ func (c apiClient) List(ctx context.Context, list client.ObjectList, options ...
 
 // Create implements client.Client.
 func (c apiClient) Create(_ context.Context, obj client.Object, _ ...client.CreateOption) error {
-	return c.cached.process.write(func(s *store) error { return s.create(obj) })
+	return c.cached.process.write(obj, func(s *store) error { return s.create(obj) })
 }
 
 // Update implements client.Client.
 func (c apiClient) Update(_ context.Context, obj client.Object, _ ...client.UpdateOption) error {
-	return c.cached.process.write(func(s *store) error { return s.update(obj, false) })
+	return c.cached.process.write(obj, func(s *store) error { return s.update(obj, false) })
 }
 
 // Patch implements client.Client for merge patches that remove annotations.
@@ -111,13 +111,13 @@ func (c apiClient) Patch(_ context.Context, obj client.Object, patch client.Patc
 	for name := range decoded.Annotations {
 		delete(obj.GetAnnotations(), name)
 	}
-	return c.cached.process.write(func(s *store) error { return s.update(obj, false) })
+	return c.cached.process.write(obj, func(s *store) error { return s.update(obj, false) })
 }
 
 // Delete implements client.Client.
 func (c apiClient) Delete(_ context.Context, obj client.Object, options ...client.DeleteOption) error {
 	want := ptr.Deref((&client.DeleteOptions{}).ApplyOptions(options).Preconditions, metav1.Preconditions{})
-	return c.cached.process.write(func(s *store) error {
+	return c.cached.process.write(obj, func(s *store) error {
 		stored, err := s.findVersion(obj, ptr.Deref(want.UID, ""), ptr.Deref(want.ResourceVersion, ""))
 		if err == nil {
 			s.remove(stored)
@@ -137,5 +137,5 @@ type statusWriter struct {
 
 // Update implements client.SubResourceWriter.
 func (w statusWriter) Update(_ context.Context, obj client.Object, _ ...client.SubResourceUpdateOption) error {
-	return w.process.write(func(s *store) error { return s.update(obj, true) })
+	return w.process.write(obj, func(s *store) error { return s.update(obj, true) })
 }

@@ -8,12 +8,12 @@
 // is simulated in one process, on the fake clock of testing/synctest:
 //
 //   - store.go is the API server and the garbage collector.
-//   - cache.go, client.go and process.go are one manager process. Its cache lags behind the store.
+//   - cache.go, client.go, queue.go and process.go are one of up to two replicas. Its cache lags behind the store.
 //   - receivers.go is PagerDuty, Slack and a webhook.
-//   - scheduler.go runs one step at a time: a watch event, a reconcile, a request or a response. A seeded random
-//     generator picks the step, so a seed always gives the same run. Only watch events and the controllers' own timers
-//     cause reconciles.
+//   - scheduler.go runs one step at a time: a watch event, a reconcile, a write, a request or a response. A seeded
+//     random generator picks the step, so a seed always gives the same run. Only watch events and the controllers' own
+//     timers cause reconciles.
 //   - plan.go generates a sequence, actions.go applies it, and run.go judges and shrinks it.
 //
-// There is one replica, and there are no admission policies, quiet hours, rate limits, schedules or sources.
+// There are no admission policies, leader election, clock skew, schedules or sources.
 package simulation

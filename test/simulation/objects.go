@@ -4,7 +4,6 @@
 package simulation
 
 import (
-	"fmt"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -19,12 +18,11 @@ const (
 	itemNamespace = "team"
 	// sharedNamespace shares the PagerDuty provider.
 	sharedNamespace = "platform"
-	secretName      = "credentials"
 )
 
-func newSecret(namespace string) *corev1.Secret {
+func newSecret(p *v1alpha1.NotificationProvider) *corev1.Secret {
 	return &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: secretName},
+		ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: p.Name},
 		Data:       map[string][]byte{"key": []byte("simulated-credential")},
 	}
 }
@@ -34,7 +32,7 @@ func newProvider(name string) *v1alpha1.NotificationProvider {
 	url := "http://" + name + ".invalid"
 	p := wrappers.MakeProvider(name, itemNamespace).URL(url).
 		LeaseDuration(20*time.Second).Retry(24*time.Hour, 10*time.Second, 30*time.Second).TTL(10 * time.Minute).Obj()
-	secret := v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: secretName, Key: "key"}}
+	secret := v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: name, Key: "key"}}
 	switch spec := &p.Spec; name {
 	case oracle.Pager:
 		selector := &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{"paged": "true"}}
@@ -56,32 +54,12 @@ func newItem(a oracle.Action) *v1alpha1.WorkItem {
 	item := &v1alpha1.WorkItem{
 		ObjectMeta: metav1.ObjectMeta{Namespace: itemNamespace, Name: a.Subject},
 		Spec: v1alpha1.WorkItemSpec{
-			Title: a.Subject, DueTime: toTimestamp(a.Time), Assignee: a.Assignee, Notify: toTargets(a.Policy.Notify),
+			Title: a.Subject, DueTime: toTimestamp(a.Time), Assignee: a.Assignee,
 			Priority: v1alpha1.PriorityNormal, State: v1alpha1.StateActive,
 		},
 	}
-	for _, lead := range a.Policy.Reminders {
-		item.Spec.Reminders = append(item.Spec.Reminders, v1alpha1.Reminder{Before: formatMinutes(lead)})
-	}
-	for _, e := range a.Policy.Escalations {
-		step := v1alpha1.EscalationStep{After: metav1.Duration{Duration: e.After}, Notify: toTargets(e.Notify)}
-		item.Spec.Escalations = append(item.Spec.Escalations, step)
-	}
-	if a.Policy.RepeatEvery > 0 {
-		item.Spec.RepeatEvery = formatMinutes(a.Policy.RepeatEvery)
-	}
+	writePolicy(&item.Spec, a.Policy)
 	return item
-}
-
-func toTargets(providers []string) []v1alpha1.NotifyTarget {
-	var out []v1alpha1.NotifyTarget
-	for _, name := range providers {
-		if name == oracle.Pager {
-			name = sharedNamespace + "/" + name
-		}
-		out = append(out, v1alpha1.NotifyTarget{ProviderName: name})
-	}
-	return out
 }
 
 func toTimestamp(t time.Time) *metav1.Time {
@@ -90,5 +68,3 @@ func toTimestamp(t time.Time) *metav1.Time {
 	}
 	return &metav1.Time{Time: t}
 }
-
-func formatMinutes(d time.Duration) string { return fmt.Sprintf("%dm", d/time.Minute) }

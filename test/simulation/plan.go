@@ -13,8 +13,10 @@ import (
 
 // Kinds of steps that the oracle does not need to know.
 const (
-	// failNext makes a receiver process its next request and then respond with an error.
-	failNext oracle.Kind = "fail next response"
+	// disturb makes the next requests to a receiver go wrong.
+	disturb oracle.Kind = "disturb requests"
+	// addReplica runs one more replica from now on.
+	addReplica oracle.Kind = "add a replica"
 	// crashLater crashes the manager after step.count more writes.
 	crashLater oracle.Kind = "crash later"
 	// migrate stops the manager, takes a backup and restores it.
@@ -38,13 +40,17 @@ const (
 // step is an action and what follows it. It does not depend on earlier steps, so any subset of a plan is a plan. A
 // step that does not apply is skipped.
 type step struct {
-	kind                     oracle.Kind
-	item, provider, assignee string
-	policy                   oracle.Policy
+	kind               oracle.Kind
+	items              []string
+	provider, assignee string
+	mishaps            []mishap
+	policy             oracle.Policy
 	// offset gives the action's time, relative to now.
 	offset time.Duration
-	// isVariant selects an acknowledgement without expiry, an item that is already late, or a restore into the same
-	// cluster.
+	// duration is the value of a provider's setting.
+	duration time.Duration
+	// isVariant selects an acknowledgement without expiry, an item that is already late, a restore into the same
+	// cluster, or only one of the replicas.
 	isVariant bool
 	count     int
 	pace      pace
@@ -53,20 +59,27 @@ type step struct {
 	seed uint64
 }
 
-// weightedKinds lists each kind of step as often as its weight.
-var weightedKinds = slices.Concat(
-	slices.Repeat([]oracle.Kind{oracle.Acknowledge}, 5),
-	slices.Repeat([]oracle.Kind{oracle.Reassign, oracle.Reschedule}, 3),
-	slices.Repeat([]oracle.Kind{oracle.Unacknowledge, oracle.Snooze, oracle.ResolveByHand, oracle.Complete, restoreCopy}, 2),
-	[]oracle.Kind{oracle.Cancel, oracle.Delete, oracle.Rename, oracle.Unshare, oracle.Disconnect, oracle.RejectResolves, failNext},
-	[]oracle.Kind{oracle.Stop, oracle.Stop, oracle.Crash, crashLater, crashLater, oracle.Backup, migrate},
-)
+// themes are sets of steps that interact. A kind is listed as often as its weight. Most plans draw from only a few
+// themes, because a sequence that needs four particular steps hardly ever comes up among all of them.
+var themes = [][]oracle.Kind{
+	{oracle.Acknowledge, oracle.Acknowledge, oracle.Acknowledge, oracle.Unacknowledge, oracle.ResolveByHand},
+	{oracle.Acknowledge, oracle.Acknowledge, oracle.Reassign, oracle.Reassign, oracle.Reassign},
+	{oracle.Reschedule, oracle.Reschedule, oracle.Reschedule, oracle.Snooze, oracle.Snooze, oracle.CompletePrevious, oracle.CompletePrevious},
+	{oracle.Complete, oracle.Complete, oracle.Cancel, oracle.Delete, oracle.Prioritize},
+	{oracle.EditSteps, oracle.EditSteps, oracle.EditSteps, oracle.EditSteps, oracle.Prioritize},
+	{oracle.EditReminders, oracle.EditReminders, oracle.Reschedule, oracle.Reschedule, oracle.Reschedule},
+	{oracle.Rename, oracle.Unshare, oracle.Disconnect, oracle.RejectResolves, oracle.Replay},
+	{disturb, disturb, oracle.Suspend, oracle.Suspend, oracle.RemoveSecret, oracle.Replay},
+	{oracle.Stop, oracle.Stop, oracle.Crash, crashLater, crashLater},
+	{oracle.Backup, migrate, restoreCopy},
+}
 
 // undoneBy has the step that is planned soon after a step of each kind. Otherwise most runs would spend their time with
 // a finished item or without a manager.
 var undoneBy = map[oracle.Kind]oracle.Kind{
 	oracle.Complete: oracle.Reopen, oracle.Cancel: oracle.Reopen, oracle.Delete: oracle.Create,
 	oracle.Rename: oracle.Repair, oracle.Unshare: oracle.Repair, oracle.Disconnect: oracle.Repair, oracle.RejectResolves: oracle.Repair,
+	oracle.Suspend: oracle.Repair, oracle.RemoveSecret: oracle.Repair,
 	oracle.Stop: oracle.Start, oracle.Crash: oracle.Start, crashLater: oracle.Start,
 	oracle.Backup: oracle.Restore, oracle.Restore: oracle.Start, migrate: oracle.Start,
 }
@@ -77,46 +90,106 @@ var assignees = []string{"ada", "bob", " Bob", "cy", ""}
 // actionsPerPlan excludes the steps that undo others.
 const actionsPerPlan = 10
 
+// generator holds the choices that apply to a whole plan.
+type generator struct {
+	*rand.Rand
+
+	items []string
+	// focus is the provider that most items notify and most faults affect.
+	focus string
+	waits []time.Duration
+}
+
 func generatePlan(seed uint64) []step {
 	r := rand.New(rand.NewPCG(seed, 0))
-	items := pick(r, []string{"a"}, []string{"a"}, []string{"a"}, []string{"a"}, []string{"a", "b"})
-	var plan []step
-	for _, item := range items {
-		plan = append(plan, generateStep(r, oracle.Create, item))
+	g := generator{Rand: r, items: []string{"a"}, focus: pick(r, oracle.Pager, oracle.Pager, oracle.Chat, oracle.Chat, oracle.Hook)}
+	g.waits = []time.Duration{10 * time.Second, time.Minute, 3 * time.Minute, 3 * time.Minute, 6 * time.Minute, 12 * time.Minute}
+	if g.isOneIn(3) {
+		g.waits = []time.Duration{2 * time.Second, 10 * time.Second, 10 * time.Second, 20 * time.Second, time.Minute, 3 * time.Minute}
+	}
+	plan := g.generateSetup()
+	// Items affect each other mainly through rate limits and groups.
+	if g.isOneIn(20) || (g.isOneIn(3) && slices.ContainsFunc(plan, func(s step) bool { return s.kind == oracle.SetRateLimit || s.kind == oracle.SetGrouping })) {
+		g.items = []string{"a", "b", "c"}
+	}
+	create := g.generateStep(oracle.Create)
+	create.items = g.items
+	plan = append(plan, create)
+	var kinds []oracle.Kind
+	for _, i := range r.Perm(len(themes))[:pick(r, 1, 2, 2, 3, 4, len(themes))] {
+		kinds = append(kinds, themes[i]...)
 	}
 	for range actionsPerPlan {
-		plan = append(plan, generateStep(r, pick(r, weightedKinds...), pick(r, items...)))
+		plan = append(plan, g.generateStep(pick(r, kinds...)))
 	}
 	for i := 0; i < len(plan); i++ {
 		if kind, ok := undoneBy[plan[i].kind]; ok {
-			undo := generateStep(r, kind, plan[i].item)
-			undo.provider = plan[i].provider
-			plan = slices.Insert(plan, min(i+1+r.IntN(4), len(plan)), undo)
+			undo := g.generateStep(kind)
+			undo.items, undo.provider = plan[i].items, plan[i].provider
+			plan = slices.Insert(plan, min(i+1+r.IntN(pick(r, 2, 4)), len(plan)), undo)
 		}
 	}
 	return plan
 }
 
-func generateStep(r *rand.Rand, kind oracle.Kind, item string) step {
+func (g generator) isOneIn(n int) bool { return g.IntN(n) == 0 }
+
+// generateSetup returns the steps before the first item. The manager gets a second to notice each.
+func (g generator) generateSetup() []step {
+	var out []step
+	add := func(isEnabled bool, s step) {
+		if isEnabled {
+			s.wait = time.Second
+			out = append(out, s)
+		}
+	}
+	holds, isQuiet := g.isOneIn(4), g.isOneIn(4)
+	canGroup := g.focus == oracle.Chat && !holds
+	add(g.isOneIn(4), step{kind: addReplica})
+	add(holds, step{kind: oracle.SetHold, provider: g.focus})
+	add(g.isOneIn(4), step{kind: oracle.SetRateLimit, provider: g.focus, duration: pick(g.Rand, 15*time.Second, 45*time.Second, time.Minute)})
+	add(canGroup && g.isOneIn(2), step{kind: oracle.SetGrouping, provider: oracle.Chat, duration: pick(g.Rand, 30*time.Second, 90*time.Second)})
+	add(g.isOneIn(4), step{kind: oracle.SetIgnoreEnd, provider: oracle.Chat})
+	start, length := time.Duration(1+g.IntN(12))*time.Minute, pick(g.Rand, 3*time.Minute, 10*time.Minute)
+	for _, p := range oracle.Providers {
+		add(isQuiet && (p == g.focus || g.isOneIn(2)), step{kind: oracle.SetQuietHours, provider: p, offset: start, duration: length})
+	}
+	add(holds || g.isOneIn(8), step{kind: disturb, provider: g.focus, mishaps: g.generateMishaps()})
+	return out
+}
+
+func (g generator) generateMishaps() []mishap {
+	out := make([]mishap, 1+g.IntN(3))
+	for i := range out {
+		out[i] = pick(g.Rand, throttle, throttleWithDelay, failAfterProcessing, crashSender, crashSender)
+	}
+	return out
+}
+
+func (g generator) generateStep(kind oracle.Kind) step {
+	r := g.Rand
 	s := step{
-		kind: kind, item: item, provider: pick(r, oracle.Pager, oracle.Pager, oracle.Chat, oracle.Hook), assignee: pick(r, assignees...),
-		offset: pick(r, time.Second, time.Minute, 3*time.Minute, 6*time.Minute, 15*time.Minute), isVariant: r.IntN(2) == 0,
-		count: r.IntN(pick(r, 4, 12, 40)), pace: pick(r, wait, wait, wait, wait, hurry, intercept),
-		wait: pick(r, 10*time.Second, time.Minute, 3*time.Minute, 3*time.Minute, 6*time.Minute, 12*time.Minute), seed: r.Uint64(),
+		kind: kind, items: g.items, provider: pick(r, g.focus, g.focus, pick(r, oracle.Providers...)), assignee: pick(r, assignees...),
+		offset: pick(r, time.Second, time.Minute, 3*time.Minute, 6*time.Minute, 15*time.Minute), isVariant: g.isOneIn(2),
+		count: r.IntN(pick(r, 6, 20, 60)), pace: pick(r, wait, wait, wait, wait, hurry, intercept), wait: pick(r, g.waits...),
+		mishaps: g.generateMishaps(), policy: g.generatePolicy(), seed: r.Uint64(),
 	}
-	if kind == oracle.Unshare || kind == oracle.RejectResolves {
+	if kind == oracle.Prioritize || !g.isOneIn(3) {
+		s.items = []string{pick(r, g.items...)}
+	}
+	if kind == oracle.Unshare || kind == oracle.RejectResolves || (kind == oracle.RemoveSecret && s.provider == oracle.Hook) {
 		s.provider = oracle.Pager
-	}
-	if kind == oracle.Create {
-		s.policy = generatePolicy(r)
 	}
 	return s
 }
 
-func generatePolicy(r *rand.Rand) oracle.Policy {
+func (g generator) generatePolicy() oracle.Policy {
+	r := g.Rand
 	targets := func() []string {
-		return pick(r, []string{oracle.Pager}, []string{oracle.Chat}, []string{oracle.Hook},
-			[]string{oracle.Pager, oracle.Chat}, []string{oracle.Pager, oracle.Chat}, oracle.Providers)
+		if len(g.items) > 1 {
+			return []string{g.focus} // This keeps the run short.
+		}
+		return pick(r, []string{g.focus}, []string{g.focus}, []string{pick(r, oracle.Providers...)}, []string{oracle.Pager, oracle.Chat}, oracle.Providers)
 	}
 	p := oracle.Policy{
 		Notify:      targets(),

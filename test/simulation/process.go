@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"net/http"
 	"reflect"
+	"slices"
+	"sync"
 	"testing/synctest"
 	"time"
 
@@ -16,7 +18,6 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/client-go/util/workqueue"
-	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/config"
@@ -36,25 +37,30 @@ type process struct {
 	manager.Manager
 
 	world     *world
+	identity  string
 	cache     *laggingCache
 	queues    []*queue
+	writes    []*pendingWrite
 	runnables []manager.Runnable
 	cancel    context.CancelFunc
 	// isStopping is true once a graceful shutdown has begun. isDead is true once the process can have no effect.
 	isStopping, isDead bool
 	// writesLeft is the number of writes after which the process crashes, or zero.
 	writesLeft int
+	// events is held while a watch event is handled; see processClock.
+	events sync.Mutex
 }
 
 // startProcess starts a manager and waits until its watches are set up.
 func (w *world) startProcess(ctx context.Context) error {
 	w.starts++
-	p := &process{world: w, cache: newCache(w)}
+	p := &process{world: w, cache: newCache(w), identity: fmt.Sprintf("manager-%d", w.starts)}
 	ctx, p.cancel = context.WithCancel(ctx)
-	w.process = p
+	w.processes = append(w.processes, p)
+	p.recordChange(oracle.Start, oracle.StartPeer)
 	err := controllers.Setup(ctx, p, controllers.Settings{
-		Options:  options.Options{Controllers: []string{options.WorkItem, options.Dispatcher}, GracePeriod: time.Second},
-		Identity: fmt.Sprintf("manager-%d", w.starts), Clock: clock.RealClock{}, Transport: transport{p},
+		Options:  options.Options{Controllers: []string{options.WorkItem, options.Dispatcher}, GracePeriod: time.Second / 2},
+		Identity: p.identity, Clock: processClock{process: p}, Transport: transport{p},
 	})
 	if err != nil {
 		return fmt.Errorf("setting up the controllers: %w", err)
@@ -62,40 +68,74 @@ func (w *world) startProcess(ctx context.Context) error {
 	for _, r := range p.runnables {
 		w.goroutines.Go(func() { _ = r.Start(ctx) }) // One that fails to start shows as missing notifications.
 	}
+	for _, q := range p.queues {
+		w.goroutines.Go(func() { q.runWorker(ctx) })
+	}
 	synctest.Wait()
-	p.cache.announceInitialList()
+	p.handleEvents(p.cache.announceInitialList)
 	return nil
 }
 
 // kill ends the process at once. Its goroutines go on for a while, but all their requests fail. The caller holds
 // world.mu.
 func (p *process) kill() {
-	p.isDead, p.world.process = true, nil
+	w := p.world
+	p.isDead = true
+	w.processes = slices.DeleteFunc(w.processes, func(other *process) bool { return other == p })
+	for _, pending := range p.writes {
+		pending.result <- errCrashed
+	}
+	p.writes = nil
 	p.cancel()
 }
 
-// write makes a write request to the store, and crashes the process afterwards if that is planned.
-func (p *process) write(request func(*store) error) error {
-	w := p.world
-	w.mu.Lock()
-	defer w.mu.Unlock()
+// crash is kill without a graceful shutdown before it.
+func (p *process) crash() {
+	p.recordChange(oracle.Crash, oracle.CrashPeer)
+	p.kill()
+}
+
+// pendingWrite is a write request on its way to the store.
+type pendingWrite struct {
+	// key orders the writes that goroutines make at the same time.
+	key     string
+	request func(*store) error
+	result  chan error
+}
+
+// write blocks until the scheduler has passed a request to the store, so other controllers and replicas can act between
+// a read and the write that depends on it.
+func (p *process) write(obj client.Object, request func(*store) error) error {
+	pending := &pendingWrite{key: kindOf(obj) + "/" + obj.GetName(), request: request, result: make(chan error, 1)}
+	p.world.mu.Lock()
 	if p.isDead {
-		return errCrashed
+		pending.result <- errCrashed
+	} else {
+		p.writes = append(p.writes, pending)
+		p.world.wakeScheduler()
 	}
-	err := request(&w.store)
+	p.world.mu.Unlock()
+	return <-pending.result
+}
+
+// commitWrite passes a request to the store, and crashes the process afterwards if that is planned.
+func (p *process) commitWrite(pending *pendingWrite) {
+	p.world.mu.Lock()
+	defer p.world.mu.Unlock()
+	err := pending.request(&p.world.store)
 	if p.writesLeft--; p.writesLeft == 0 {
-		w.record(oracle.Action{Kind: oracle.Crash})
-		p.kill()
-		return errCrashed
+		p.crash()
+		return
 	}
-	return err
+	p.writes = slices.DeleteFunc(p.writes, func(other *pendingWrite) bool { return other == pending })
+	pending.result <- err
 }
 
 // Add implements manager.Manager. A controller keeps its watches, but the scheduler replaces its queue and its workers.
 // controller-runtime's builder has no option for that, and the controller's type is internal.
 func (p *process) Add(r manager.Runnable) error {
 	if reconciler := fieldOf(r, "Do"); reconciler.IsValid() {
-		q := &queue{world: p.world, due: map[reconcile.Request]time.Time{}}
+		q := &queue{world: p.world, due: map[reconcile.Request]time.Time{}, work: make(chan reconcile.Request)}
 		q.reconciler, _ = reflect.TypeAssert[reconcile.Reconciler](reconciler)
 		newQueue := func(string, workqueue.TypedRateLimiter[reconcile.Request]) requestQueue { return q }
 		fieldOf(r, "NewQueue").Set(reflect.ValueOf(newQueue))

@@ -21,6 +21,9 @@ type queue struct {
 	reconciler reconcile.Reconciler
 	// due has the earliest time for which each request was added.
 	due map[reconcile.Request]time.Time
+	// work passes a request to the only worker, unless that is busy.
+	work   chan reconcile.Request
+	isBusy bool
 }
 
 // Add implements workqueue.TypedInterface.
@@ -40,11 +43,27 @@ func (q *queue) AddAfter(req reconcile.Request, delay time.Duration) {
 // ShutDown implements workqueue.TypedInterface.
 func (*queue) ShutDown() {}
 
-// process reconciles a request. Like the real queue, it forgets the request's timer.
-func (q *queue) process(ctx context.Context, req reconcile.Request) {
+// start starts the reconcile of a request. Like the real queue, it forgets the request's timer.
+func (q *queue) start(req reconcile.Request) {
 	q.world.mu.Lock()
 	delete(q.due, req)
+	q.isBusy = true
 	q.world.mu.Unlock()
+	q.work <- req
+}
+
+func (q *queue) runWorker(ctx context.Context) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case req := <-q.work:
+			q.process(ctx, req)
+		}
+	}
+}
+
+func (q *queue) process(ctx context.Context, req reconcile.Request) {
 	result, err := q.reconciler.Reconcile(ctx, req)
 	switch {
 	case err != nil:
@@ -52,4 +71,7 @@ func (q *queue) process(ctx context.Context, req reconcile.Request) {
 	case result.RequeueAfter > 0:
 		q.AddAfter(req, result.RequeueAfter)
 	}
+	q.world.mu.Lock()
+	defer q.world.mu.Unlock()
+	q.isBusy = false
 }

@@ -18,12 +18,25 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
 
+// mishap is what goes wrong with one request.
+type mishap int
+
+const (
+	// throttle responds with 429, and throttleWithDelay adds Retry-After.
+	throttle mishap = iota + 1
+	throttleWithDelay
+	// failAfterProcessing processes the request and then responds with an error.
+	failAfterProcessing
+	// crashSender processes the request and crashes its sender, which restarts a few seconds later.
+	crashSender
+)
+
 // receiver is the state of a provider's receiver.
 type receiver struct {
-	// fault is oracle.Disconnect, oracle.RejectResolves or empty.
+	// fault is the action that oracle.Repair has to undo, or empty.
 	fault oracle.Kind
-	// failsNext makes it process the next request and then respond with an error.
-	failsNext bool
+	// mishaps apply to the next requests.
+	mishaps []mishap
 }
 
 // exchange is a request in flight. Its arrival and its response are separate steps, so anything can happen in between.
@@ -81,12 +94,27 @@ func (w *world) receive(e *exchange) *http.Response {
 	if state.fault == oracle.RejectResolves && bytes.Contains(e.body, []byte(`"event_action":"resolve"`)) {
 		return newResponse(http.StatusBadRequest, "")
 	}
+	var next mishap
+	if len(state.mishaps) > 0 {
+		next, state.mishaps = state.mishaps[0], state.mishaps[1:]
+	}
+	if next == throttle || next == throttleWithDelay {
+		w.record(oracle.Action{Kind: oracle.Throttle, Subject: e.provider})
+		response := newResponse(http.StatusTooManyRequests, "")
+		if next == throttleWithDelay {
+			response.Header.Set("Retry-After", "20")
+		}
+		return response
+	}
+	if next == crashSender && !e.sender.isDead && !e.sender.isStopping {
+		e.sender.crash()
+		w.restartAt = time.Now().Add(3 * time.Second)
+	}
 	w.history.Requests = append(w.history.Requests, oracle.Request{
-		At: time.Now(), Provider: e.provider, Body: e.body, IsUnconfirmed: state.failsNext || e.sender.isDead,
+		At: time.Now(), Provider: e.provider, Body: e.body, IsUnconfirmed: next == failAfterProcessing || e.sender.isDead,
 	})
 	switch {
-	case state.failsNext:
-		state.failsNext = false
+	case next == failAfterProcessing:
 		return newResponse(http.StatusInternalServerError, "")
 	case e.provider == oracle.Chat:
 		var posted struct {

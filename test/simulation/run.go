@@ -44,7 +44,7 @@ func runPlan(t *testing.T, plan []step) (r result) {
 		w := newWorld()
 		r.err = w.run(t.Context(), plan)
 		r.history, r.history.End = w.history, time.Now()
-		w.killProcess()
+		w.killProcesses(w.processes)
 		w.goroutines.Wait()
 		time.Sleep(time.Minute) // The clock stops when this function returns, and some goroutines end only after a timeout.
 	})
@@ -56,13 +56,13 @@ func runPlan(t *testing.T, plan []step) (r result) {
 
 // run installs the operator, applies a plan, and then repairs everything so that all outstanding work must get done.
 func (w *world) run(ctx context.Context, plan []step) error {
-	err := errors.Join(w.store.create(newSecret(itemNamespace)), w.store.create(newSecret(sharedNamespace)))
+	var err error
 	steps := slices.Concat([]step{{kind: oracle.Start, wait: time.Minute}}, plan)
 	for _, name := range oracle.Providers {
-		err = errors.Join(err, w.store.create(newProvider(name)))
+		err = errors.Join(err, w.store.create(newSecret(w.providers[name])), w.store.create(newProvider(name)))
 		steps = append(steps, step{kind: oracle.Repair, provider: name, wait: time.Second})
 	}
-	for _, s := range append(steps, step{kind: oracle.Start, wait: 2 * oracle.Grace}) {
+	for _, s := range append(steps, step{kind: oracle.Start, wait: 3 * oracle.Grace}) {
 		if err != nil {
 			break
 		}
@@ -135,10 +135,18 @@ func formatAction(a oracle.Action) string {
 	if !a.Time.IsZero() {
 		text += " (" + a.Time.UTC().Format(time.TimeOnly) + ")"
 	}
-	if a.Kind == oracle.Create || a.Kind == oracle.Reassign {
-		text += fmt.Sprintf(" to %q", a.Assignee)
+	if a.Duration > 0 {
+		text += " " + a.Duration.String()
 	}
-	if a.Kind == oracle.Create {
+	switch a.Kind { //nolint:exhaustive // The other actions have no further details.
+	case oracle.Create, oracle.Reassign:
+		text += fmt.Sprintf(" to %q", a.Assignee)
+	case oracle.Acknowledge:
+		text += fmt.Sprintf(" by %q", a.Assignee)
+	case oracle.Prioritize:
+		text += fmt.Sprintf(" critical=%t", a.IsCritical)
+	}
+	if a.Policy.Notify != nil {
 		text += fmt.Sprintf(" %+v", a.Policy)
 	}
 	return text

@@ -4,6 +4,7 @@
 package simulation
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"math/rand/v2"
@@ -16,11 +17,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
 
 // maxStepsPerInstant detects controllers that keep each other busy.
-const maxStepsPerInstant = 20000
+const maxStepsPerInstant = 5000
 
 var errBusyLoop = errors.New("the controllers do not come to rest")
 
@@ -37,9 +39,13 @@ type world struct {
 	hasGarbage bool
 	// hasDeadLetters is true if an outbox was dead-lettered since the last replay.
 	hasDeadLetters bool
-	// process is nil while no manager runs.
-	process   *process
-	starts    int
+	// processes are the running replicas, and replicas is their desired number.
+	processes        []*process
+	replicas, starts int
+	// restartAt is when a replica that crashed during a request is restarted, or zero.
+	restartAt time.Time
+	// providers has the providers as they are configured, without their faults.
+	providers map[string]*v1alpha1.NotificationProvider
 	receivers map[string]*receiver
 	inFlight  []*exchange
 	// backup is nil until a backup is taken.
@@ -50,10 +56,11 @@ type world struct {
 }
 
 func newWorld() *world {
-	w := &world{wake: make(chan struct{}, 1), receivers: map[string]*receiver{}}
+	w := &world{wake: make(chan struct{}, 1), receivers: map[string]*receiver{}, replicas: 1}
+	w.providers = map[string]*v1alpha1.NotificationProvider{}
 	w.store = store{objects: objects{}, watch: w.observeChange}
 	for _, name := range oracle.Providers {
-		w.receivers[name] = &receiver{}
+		w.receivers[name], w.providers[name] = &receiver{}, newProvider(name)
 	}
 	return w
 }
@@ -61,8 +68,8 @@ func newWorld() *world {
 func (w *world) observeChange(kind string, c change) {
 	w.hasGarbage = w.hasGarbage || (kind != kindLease && c.after == nil) || c.before == nil
 	w.hasDeadLetters = w.hasDeadLetters || isDeadLetter(c.after)
-	if w.process != nil {
-		w.process.cache.pending[kind] = append(w.process.cache.pending[kind], c)
+	for _, p := range w.processes {
+		p.cache.pending[kind] = append(p.cache.pending[kind], c)
 	}
 	w.wakeScheduler()
 }
@@ -79,29 +86,53 @@ func (w *world) record(a oracle.Action) {
 	w.history.Actions = append(w.history.Actions, a)
 }
 
+// recordChange records the start or the end of a replica. Its kind depends on whether another one is running.
+func (p *process) recordChange(ifAlone, withPeer oracle.Kind) {
+	a := oracle.Action{Kind: ifAlone}
+	if slices.ContainsFunc(p.world.processes, func(other *process) bool { return other != p && !other.isStopping }) {
+		a.Kind = withPeer
+	}
+	p.world.record(a)
+}
+
 // listSteps returns everything that can happen now, in a fixed order, and the time of the next requeue before limit.
-func (w *world) listSteps(ctx context.Context, limit time.Time) (steps []func(), next time.Time) {
+func (w *world) listSteps(limit time.Time) (steps []func(), next time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	slices.SortStableFunc(w.inFlight, func(a, b *exchange) int { return bytes.Compare(a.body, b.body) })
 	for _, e := range w.inFlight {
 		steps = append(steps, func() { w.advanceExchange(e) })
 	}
 	if w.hasGarbage {
 		steps = append(steps, w.collectGarbage)
 	}
-	if w.hasDeadLetters && w.receivers[oracle.Pager].fault == "" {
+	if w.hasDeadLetters && w.receivers[oracle.Pager].fault != oracle.RejectResolves {
 		steps = append(steps, w.replayDeadLetters)
 	}
-	p, now := w.process, time.Now()
-	if p == nil {
-		return steps, limit
+	if !w.restartAt.IsZero() && w.restartAt.Before(limit) {
+		limit = w.restartAt
+	}
+	for _, p := range w.processes {
+		steps, limit = p.appendSteps(steps, limit)
+	}
+	return steps, limit
+}
+
+func (p *process) appendSteps(steps []func(), limit time.Time) (_ []func(), next time.Time) {
+	slices.SortStableFunc(p.writes, func(a, b *pendingWrite) int { return strings.Compare(a.key, b.key) })
+	for _, pending := range p.writes {
+		steps = append(steps, func() { p.commitWrite(pending) })
 	}
 	for _, kind := range watchedKinds {
 		if len(p.cache.pending[kind]) > 0 {
-			steps = append(steps, func() { p.cache.applyNextEvent(kind) })
+			steps = append(steps, func() { p.applyNextEvent(kind) })
 		}
 	}
+	now := time.Now()
 	for _, q := range p.queues {
+		if q.isBusy || p.isStopping {
+			continue
+		}
 		var ready []reconcile.Request
 		for req, at := range q.due {
 			if !at.After(now) {
@@ -110,10 +141,10 @@ func (w *world) listSteps(ctx context.Context, limit time.Time) (steps []func(),
 				limit = at
 			}
 		}
-		if len(ready) > 0 && !p.isStopping {
+		if len(ready) > 0 {
 			steps = append(steps, func() {
 				slices.SortFunc(ready, func(a, b reconcile.Request) int { return strings.Compare(a.Name, b.Name) })
-				q.process(ctx, ready[w.random.IntN(len(ready))])
+				q.start(pick(p.world.random, ready...))
 			})
 		}
 	}
@@ -138,7 +169,12 @@ func (w *world) runUntil(ctx context.Context, end time.Time, shouldStop func() b
 		if shouldStop != nil && shouldStop() {
 			return nil
 		}
-		steps, next := w.listSteps(ctx, end)
+		if !w.restartAt.IsZero() && !time.Now().Before(w.restartAt) {
+			if err := w.startReplicas(ctx); err != nil {
+				return err
+			}
+		}
+		steps, next := w.listSteps(end)
 		if len(steps) > 0 {
 			steps[w.random.IntN(len(steps))]()
 			continue
@@ -169,7 +205,7 @@ func (w *world) runSteps(ctx context.Context, n int) error {
 	if err := w.runUntil(ctx, end, func() bool { n--; return n < 0 }); err != nil || !time.Now().Before(end) {
 		return err
 	}
-	if w.process != nil {
+	if len(w.processes) > 0 {
 		w.record(oracle.Action{Kind: oracle.Freeze, Time: end})
 	}
 	time.Sleep(time.Until(end))

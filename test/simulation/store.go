@@ -111,6 +111,16 @@ func (s *store) update(obj client.Object, isStatus bool) error {
 	return nil
 }
 
+// apply creates an object, or replaces its spec.
+func (s *store) apply(obj client.Object) error {
+	stored := s.objects[kindOf(obj)][client.ObjectKeyFromObject(obj)]
+	if stored == nil {
+		return s.create(obj)
+	}
+	fieldOf(obj, "ObjectMeta").Set(fieldOf(copyObject(stored), "ObjectMeta"))
+	return s.update(obj, false)
+}
+
 // findVersion returns the stored object if it meets the preconditions that are not empty.
 func (s *store) findVersion(obj client.Object, uid types.UID, version string) (client.Object, error) {
 	stored, err := s.objects.find(obj, client.ObjectKeyFromObject(obj))

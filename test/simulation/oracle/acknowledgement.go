@@ -16,6 +16,8 @@ type acknowledgement struct {
 	// hasExpired is true if the silence ended at the time that the user chose, and the manager saw that before the
 	// next action.
 	hasExpired bool
+	// isByAssignee is true if the user who acknowledged was the assignee.
+	isByAssignee bool
 }
 
 // findAcknowledgements returns the acknowledgements that apply in a term. One applies only to what the user saw: the
@@ -40,6 +42,7 @@ func findAcknowledgements(t *term, av availability) []acknowledgement {
 		if hasUnobservedReassignment(t.item.specs[:i+1], av) {
 			ack.certain.to = ack.certain.from // The manager cannot know which came first, and prefers to notify.
 		}
+		ack.isByAssignee = s.cause.Assignee == s.assignee
 		out = append(out, ack)
 	}
 	return out
@@ -64,7 +67,8 @@ func traceAcknowledgement(specs []spec, limit time.Time, av availability) acknow
 		if isReplaced || isReassigned {
 			ack.certain.to = earlier(ack.certain.to, s.from)
 		}
-		if isReplaced || (isReassigned && av.wasObserved(s.from, findReturn(specs[i+1:], first.assignee))) {
+		// Before its first reconcile, nothing records the previous assignee of an item.
+		if isReplaced || (isReassigned && av.wasObserved(s.created, s.from) && av.wasObserved(s.from, findReturn(specs[i+1:], first.assignee))) {
 			ack.possible.to = earlier(limit, s.from)
 			break
 		}

@@ -22,14 +22,21 @@ const (
 type availability struct {
 	running spans
 	crashes []time.Time
-	// outages has the periods in which a provider could not be notified. missing has those in which it did not exist or
-	// was not shared.
-	outages, missing map[string]spans
+	// outages has the periods in which a provider could not be notified. blocked has those in which no request may be
+	// made, and missing those in which it did not exist or was not shared. failures has those with error responses.
+	outages, blocked, missing, failures map[string]spans
+	// delays has the instants after which a provider may need another Grace, such as a request that uses up its rate limit.
+	delays   map[string][]span
+	settings map[string]settings
 }
 
 func newAvailability(t timeline) availability {
-	av := availability{outages: map[string]spans{}, missing: map[string]spans{}}
+	av := availability{
+		outages: map[string]spans{}, blocked: map[string]spans{}, missing: map[string]spans{}, failures: map[string]spans{},
+		delays: map[string][]span{}, settings: map[string]settings{},
+	}
 	for _, a := range t.actions {
+		av.settings[a.Subject] = av.settings[a.Subject].apply(a)
 		rest := span{a.At, never}
 		switch a.Kind { //nolint:exhaustive // The other actions concern items.
 		case Start:
@@ -38,23 +45,47 @@ func newAvailability(t timeline) availability {
 			av.running, av.crashes = av.running.without(rest), append(av.crashes, a.At)
 		case Stop:
 			av.running = av.running.without(rest)
+		case CrashPeer:
+			av.crashes = append(av.crashes, a.At)
+			fallthrough
+		case StopPeer:
+			av.addDelay(a.At, Providers...)
+		case Throttle:
+			av.addDelay(a.At, a.Subject)
 		case Freeze:
 			av.running = av.running.without(span{a.At, a.Time})
 		case Rename, Unshare:
 			av.missing[a.Subject] = append(av.missing[a.Subject], rest)
 			fallthrough
+		case Suspend, RemoveSecret:
+			av.blocked[a.Subject] = append(av.blocked[a.Subject], rest)
+			fallthrough
 		case Disconnect, RejectResolves:
 			av.outages[a.Subject] = append(av.outages[a.Subject], rest)
 		case Repair:
+			av.blocked[a.Subject] = av.blocked[a.Subject].without(rest)
 			av.outages[a.Subject], av.missing[a.Subject] = av.outages[a.Subject].without(rest), av.missing[a.Subject].without(rest)
 		}
 	}
+	for _, p := range Providers {
+		av.failures[p] = slices.Clone(av.outages[p]).without(av.blocked[p]...)
+	}
 	for _, m := range t.messages {
+		if s := av.settings[m.Provider]; s.interval+s.groupWait > 0 {
+			av.addDelay(m.At, m.Provider)
+		}
 		if m.IsUnconfirmed {
-			av.outages[m.Provider] = append(av.outages[m.Provider], span{m.At, m.At.Add(time.Second)})
+			av.addDelay(m.At, m.Provider)
+			av.failures[m.Provider] = append(av.failures[m.Provider], span{m.At, m.At.Add(time.Second)})
 		}
 	}
 	return av
+}
+
+func (av availability) addDelay(at time.Time, providers ...string) {
+	for _, p := range providers {
+		av.delays[p] = append(av.delays[p], span{at, at.Add(1)})
+	}
 }
 
 // findObservation returns by when the manager must have reacted to something that happened at a time.
@@ -73,7 +104,7 @@ func (av availability) wasObserved(from, to time.Time) bool {
 
 // mayBeAmbiguous reports whether a crash or a server error in a period may have hidden the outcome of an attempt.
 func (av availability) mayBeAmbiguous(provider string, s span) bool {
-	return slices.ContainsFunc(av.crashes, s.has) || len(av.outages[provider].without(av.missing[provider]...).within(s)) > 0
+	return slices.ContainsFunc(av.crashes, s.has) || len(av.failures[provider].within(s)) > 0
 }
 
 // mayBeRetried reports whether the operator may have missed that a message arrived.
@@ -81,17 +112,19 @@ func (av availability) mayBeRetried(m *message) bool {
 	return m.IsUnconfirmed || slices.ContainsFunc(av.crashes, func(at time.Time) bool { return !at.Before(m.At) && !av.wasObserved(m.At, at) })
 }
 
-// findDeadline returns by when the providers must have been notified of something that is needed during some periods.
-// ok is false if there was no opportunity.
-func (av availability) findDeadline(needed spans, providers ...string) (deadline time.Time, ok bool) {
+// findDeadline returns by when the providers must have been notified of something that a term needs during some periods.
+// ok is false if there was no opportunity, or if the notification may be held.
+func (av availability) findDeadline(t *term, needed spans, extra time.Duration, providers ...string) (deadline time.Time, ok bool) {
+	var working spans
 	for _, s := range needed {
-		working := av.running.within(s)
-		for _, p := range providers {
-			working = working.without(av.outages[p]...)
-		}
-		if deadline, ok = working.findRun(Grace); ok {
-			break
-		}
+		working = append(working, av.running.within(s)...)
 	}
-	return deadline, ok
+	for _, p := range providers {
+		working = working.without(av.outages[p]...).without(av.delays[p]...)
+		extra += av.settings[p].interval + av.settings[p].groupWait
+	}
+	deadline, ok = working.findRun(Grace + extra)
+	return deadline, ok && !slices.ContainsFunc(providers, func(p string) bool {
+		return av.settings[p].holds && av.mayBeAmbiguous(p, span{t.from, deadline})
+	})
 }

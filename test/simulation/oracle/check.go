@@ -34,6 +34,16 @@ const (
 	RestoreRepeatsNothing Check = "a restore repeats nothing that was recorded as sent"
 )
 
+// What the settings of a provider must achieve.
+const (
+	HeldUntilReplayed Check = "under Hold, only a replay repeats an unconfirmed notification"
+	NoneWhileBlocked  Check = "nothing is sent to a provider that is suspended or incomplete"
+	NoneInQuietHours  Check = "no trigger is sent during quiet hours"
+	WithinRateLimit   Check = "all replicas together keep the rate limit"
+	CriticalFirst     Check = "a backlog is sent by priority"
+	GroupedByKind     Check = "a grouped message has one transition"
+)
+
 // What must happen to incidents.
 const (
 	ResolvedWhenFinished    Check = "the incidents of a finished item are resolved"
@@ -43,6 +53,7 @@ const (
 	ResolvedAfterRestore    Check = "an incident from before a restore is resolved"
 	ResolvedOnlyIfReplaced  Check = "a live incident is resolved only after its replacement"
 	IncidentAcknowledged    Check = "incidents are acknowledged with their item, and only then"
+	AlertsAgain             Check = "an acknowledged incident alerts again after the acknowledgement"
 	TriggeredAgain          Check = "a repeat triggers an incident that was resolved by hand"
 )
 
@@ -51,7 +62,8 @@ var Checks = []Check{
 	OverdueNotified, SnoozeEnds, AcknowledgementEnds, StepNotified, RepeatNotified, ReminderNotified, RecipientNotified, EndNotified,
 	RestoreLosesNothing, NoneWithoutCause, NoCopies, NoneWhileSilenced, InOrder, RestoreRepeatsNothing, ResolvedWhenFinished,
 	ResolvedWhenRescheduled, ResolvedWhenDeleted, ResolvedAfterOutage, ResolvedAfterRestore, ResolvedOnlyIfReplaced,
-	IncidentAcknowledged, TriggeredAgain,
+	IncidentAcknowledged, AlertsAgain, TriggeredAgain, HeldUntilReplayed, NoneWhileBlocked, NoneInQuietHours, WithinRateLimit,
+	CriticalFirst, GroupedByKind,
 }
 
 // Violation is a failed check.
@@ -74,11 +86,11 @@ func Judge(h History) (Report, error) {
 	report := Report{Exercised: map[Check]int{}}
 	var messages []*message
 	for _, r := range h.Requests {
-		m, err := decodeRequest(r)
+		decoded, err := decodeRequest(r)
 		if err != nil {
 			return report, err
 		}
-		messages = append(messages, m)
+		messages = append(messages, decoded...)
 	}
 	for _, t := range splitAtRestores(h, messages) {
 		j := &judge{timeline: t, availability: newAvailability(t), report: &report, items: map[string]*item{}}
@@ -109,6 +121,7 @@ func (j *judge) run() {
 		}
 	}
 	j.checkArrivals()
+	j.checkSettings()
 	j.checkIncidents()
 	for _, t := range j.terms {
 		j.checkCauses(t)

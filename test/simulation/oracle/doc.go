@@ -8,10 +8,11 @@
 // The oracle derives terms from the actions: periods in which an item is active and has one deadline. Each message
 // states when it was committed, which assigns it to a term. There are two kinds of checks:
 //
-//   - Something must arrive (expected.go, incidents.go). This is required once the manager and the provider have been
-//     available for Grace without interruption, unless the need has ended by then.
-//   - Something must not arrive (unwanted.go, incidents.go). A message may contradict an action only until the manager
-//     has run for Lag without interruption.
+//   - Something must arrive (expected.go, reminders.go, incidents.go). This is required once the manager and the
+//     provider have been available for Grace without interruption, unless the need has ended by then. Rate limits,
+//     grouping and quiet hours extend that time. Under onAmbiguous: Hold, a crash or a server error ends the requirement.
+//   - Something must not arrive (unwanted.go, settings.go, incidents.go). A message may contradict an action only until
+//     the manager has run for Lag without interruption.
 //
 // A restore discards what happened after its backup, so the run continues as if the manager had crashed at the time of
 // the backup (restore.go).

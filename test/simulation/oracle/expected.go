@@ -23,20 +23,33 @@ func (j *judge) checkExpected(t *term) {
 // expect requires that one of the providers gets a matching message about the term's item, if they are all available
 // for long enough while it is needed. A trigger that pages no one does not count.
 func (j *judge) expect(check Check, t *term, needed spans, providers []string, matches func(*message) bool) {
-	deadline, ok := j.findDeadline(needed, providers...)
-	if !ok {
-		return
+	var shift time.Duration
+	for _, p := range providers {
+		quiet := j.settings[p].quiet
+		needed = needed.without(quiet)
+		// After quiet hours, the steps keep their intervals.
+		if slices.ContainsFunc(t.specs, func(s spec) bool { return len(t.listStepTimes(s.policy, p)) > 0 }) {
+			shift = max(shift, quiet.to.Sub(later(quiet.from, t.deadline)))
+		}
 	}
+	if deadline, ok := j.findDeadline(t, needed, shift, providers...); ok {
+		j.verifyArrival(check, t, span{needed[0].from, deadline}, providers, matches)
+	}
+}
+
+// verifyArrival requires a matching message by the end of a period.
+func (j *judge) verifyArrival(check Check, t *term, needed span, providers []string, matches func(*message) bool) {
+	deadline := needed.to
 	hasArrived := slices.ContainsFunc(j.messages, func(m *message) bool {
 		isRelevant := m.item == t.item.name && slices.Contains(providers, m.Provider)
 		return isRelevant && !m.At.After(deadline) && matches(m) && !slices.Contains(j.unheard, m)
 	})
 	detail := ""
 	if !hasArrived {
-		detail = fmt.Sprintf("%v got nothing about %s, needed since %s", providers, t.item.name, formatTime(needed[0].from))
+		detail = fmt.Sprintf("%v got nothing about %s, needed since %s", providers, t.item.name, formatTime(needed.from))
 	}
 	j.verify(check, deadline, hasArrived, "%s", detail)
-	if needed[0].from.Before(j.live.from) {
+	if needed.from.Before(j.live.from) {
 		j.verify(RestoreLosesNothing, deadline, hasArrived, "%s", detail)
 	}
 }
@@ -49,34 +62,6 @@ func isAlertSince(t *term, since time.Time) func(*message) bool {
 	}
 }
 
-func (j *judge) expectReminders(t *term) {
-	if !t.specs[0].due.Equal(t.deadline) {
-		return // The item is snoozed past its due time.
-	}
-	for _, lead := range t.policy.Reminders {
-		at := t.deadline.Add(-lead)
-		if !j.wasObserved(t.from, at) && j.maySkipPassedReminders(t) {
-			continue
-		}
-		needed := t.unsilenced(later(at, t.specs[0].snoozed)).within(span{to: t.deadline})
-		for _, p := range t.policy.Notify {
-			j.expect(ReminderNotified, t, needed, []string{p}, func(m *message) bool {
-				return m.kind == reminder && m.due.Equal(t.deadline) && !m.committed.Before(at)
-			})
-		}
-	}
-}
-
-// maySkipPassedReminders reports whether an item was postponed, or was already reminded of another due time.
-func (j *judge) maySkipPassedReminders(t *term) bool {
-	wasPostponed := slices.ContainsFunc(t.item.specs, func(s spec) bool {
-		return s.from.Before(t.from) && s.due.Before(t.deadline) && !t.item.wasDeleted(span{s.from, t.from})
-	})
-	return wasPostponed || slices.ContainsFunc(j.messages, func(m *message) bool {
-		return m.item == t.item.name && m.kind == reminder && m.committed.Before(t.from)
-	})
-}
-
 func (j *judge) expectOverdue(t *term) {
 	check := OverdueNotified
 	if t.specs[0].snoozed.Equal(t.deadline) {
@@ -87,20 +72,24 @@ func (j *judge) expectOverdue(t *term) {
 	}
 }
 
-// expectSteps lets a later alert stand in for a step, except at a webhook, which gets every event.
+// expectSteps lets a later alert stand in for a step, except at a webhook, which gets every event unless it has
+// quiet hours. Edits renumber the steps.
 func (j *judge) expectSteps(t *term) {
-	for i, step := range t.policy.Escalations {
-		at := t.deadline.Add(step.After)
-		isAlert := isAlertSince(t, at)
-		for _, p := range step.Notify {
-			needed := t.unsilenced(at)
+	isEdited := j.hasOccurred(span{t.deadline, t.to}, t.item.name, EditSteps)
+	for _, p := range Providers {
+		for _, e := range t.traceEntries(func(policy Policy) []time.Time { return t.listStepTimes(policy, p) }) {
+			at, isAlert, needed := e.at, isAlertSince(t, e.at), t.unsilenced(e.at).within(e.span)
+			level := 1 + slices.IndexFunc(t.item.specAt(later(at, e.from)).policy.Escalations, func(s Escalation) bool { return t.deadline.Add(s.After).Equal(at) })
 			for _, ack := range t.acks {
 				// An attempt that may have arrived is not repeated after an acknowledgement.
 				if before := (span{at, j.findObservation(ack.possible.from)}); at.Before(ack.possible.from) && j.mayBeAmbiguous(p, before) {
 					needed = needed.within(span{to: ack.possible.from})
 				}
 			}
-			j.expect(StepNotified, t, needed, []string{p}, func(m *message) bool { return isAlert(m) && (p != Hook || m.level == i+1) })
+			j.expect(StepNotified, t, needed, []string{p}, func(m *message) bool {
+				isOwnEvent := m.kind == escalated && (isEdited || m.level == level)
+				return isAlert(m) && (p != Hook || !j.settings[p].quiet.to.IsZero() || isOwnEvent)
+			})
 		}
 	}
 }
@@ -142,8 +131,13 @@ func (j *judge) expectAcknowledgementEnds(t *term) {
 	}
 }
 
+// expectRecipients requires a message for a new assignee, even if another user acknowledges the item while it waits.
 func (j *judge) expectRecipients(t *term) {
 	isAlert, changes := isAlertSince(t, t.deadline), t.reassignments()
+	first := slices.IndexFunc(t.triggers, func(m *message) bool { return m.Provider == Chat && m.isAlert() })
+	if first < 0 {
+		return
+	}
 	for i, s := range changes {
 		until := never
 		if i+1 < len(changes) {
@@ -153,8 +147,16 @@ func (j *judge) expectRecipients(t *term) {
 		if i > 0 && !j.wasObserved(changes[i-1].from, s.from) {
 			since = t.deadline // The item may have returned to its assignee before the manager noticed.
 		}
-		if slices.ContainsFunc(t.triggers, func(m *message) bool { return m.Provider == Chat && m.isAlert() && m.At.Before(s.from) }) {
-			j.expect(RecipientNotified, t, t.unsilenced(s.from).within(span{to: until}), []string{Chat}, func(m *message) bool {
+		needed := t.active.within(span{s.from, earlier(until, t.findRemoval(Chat, t.triggers[first].committed))})
+		for _, ack := range t.acks {
+			if ack.possible.from.Before(s.from) {
+				needed = needed.without(ack.possible)
+			} else if ack.isByAssignee {
+				needed = needed.within(span{to: ack.possible.from})
+			}
+		}
+		if t.triggers[first].At.Before(s.from) {
+			j.expect(RecipientNotified, t, needed, []string{Chat}, func(m *message) bool {
 				return isAlert(m) && m.channel == s.channel() && !m.At.Before(since)
 			})
 		}
@@ -173,7 +175,7 @@ func (j *judge) expectEnd(t *term) {
 			channels, end = append(channels, m.channel), later(end, t.activeAt(m.committed).to)
 		}
 	}
-	if len(channels) == 0 {
+	if len(channels) == 0 || j.settings[Chat].ignoresEnd {
 		return
 	}
 	needed := span{t.to, never}

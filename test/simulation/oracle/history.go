@@ -44,19 +44,43 @@ const (
 	Reopen   Kind = "reopen"
 	Reassign Kind = "reassign"
 	Delete   Kind = "delete"
+	// CompletePrevious completes the item for Action.Time, which is before its due time.
+	CompletePrevious Kind = "complete previous due time of"
+	// EditSteps and EditReminders replace the item's Policy.
+	EditSteps     Kind = "edit steps of"
+	EditReminders Kind = "edit reminders of"
+	Prioritize    Kind = "set priority of"
 	// ResolveByHand resolves all incidents of the item in PagerDuty.
 	ResolveByHand Kind = "resolve in PagerDuty"
 )
 
 // Actions on a provider or its receiver.
 const (
-	Rename     Kind = "rename provider"
-	Unshare    Kind = "unshare provider"
-	Disconnect Kind = "take down receiver"
+	Rename       Kind = "rename provider"
+	Unshare      Kind = "unshare provider"
+	Disconnect   Kind = "take down receiver"
+	Suspend      Kind = "suspend provider"
+	RemoveSecret Kind = "remove Secret of"
 	// RejectResolves makes PagerDuty reject resolves permanently. After the repair, a user replays them.
 	RejectResolves Kind = "reject resolves at"
-	// Repair undoes the others.
+	// Repair undoes the actions above.
 	Repair Kind = "repair provider"
+	// Throttle is a response with status 429.
+	Throttle Kind = "respond with 429 at"
+	// Replay sends one held notification again.
+	Replay Kind = "replay held notification to"
+)
+
+// Settings of a provider. They precede the first item.
+const (
+	SetHold      Kind = "set onAmbiguous: Hold on"
+	SetIgnoreEnd Kind = "set onEnd: Ignore on"
+	// SetRateLimit allows one request per Action.Duration.
+	SetRateLimit Kind = "set rate limit on"
+	// SetGrouping collects notifications for Action.Duration.
+	SetGrouping Kind = "set grouping on"
+	// SetQuietHours starts at Action.Time and lasts for Action.Duration. Both are the same for all providers.
+	SetQuietHours Kind = "set quiet hours on"
 )
 
 // Actions on the installation.
@@ -64,6 +88,10 @@ const (
 	Start Kind = "start manager"
 	Stop  Kind = "stop manager"
 	Crash Kind = "crash manager"
+	// StartPeer, StopPeer and CrashPeer concern one replica while another one is running.
+	StartPeer Kind = "start second replica"
+	StopPeer  Kind = "stop one replica"
+	CrashPeer Kind = "crash one replica"
 	// Freeze keeps the manager from running until Action.Time.
 	Freeze Kind = "freeze manager"
 	Backup Kind = "back up"
@@ -71,7 +99,7 @@ const (
 	Restore Kind = "restore"
 )
 
-// Action is something that a user or the environment did. Actions on items happen at distinct whole seconds, before the
+// Action is something that a user or the environment did. Actions on an item happen at distinct whole seconds, before the
 // manager runs in that second.
 type Action struct {
 	At   time.Time
@@ -80,9 +108,13 @@ type Action struct {
 	Subject string
 	// Time is the new due time, or the end of a snooze, an acknowledgement or a freeze. It may be zero.
 	Time time.Time
-	// Assignee is set for Create and Reassign.
+	// Duration is the value of a provider's setting.
+	Duration time.Duration
+	// IsCritical is set for Prioritize.
+	IsCritical bool
+	// Assignee is set for Create and Reassign. For Acknowledge, it is the user who acts.
 	Assignee string
-	// Policy is set for Create.
+	// Policy is set for Create, EditSteps and EditReminders.
 	Policy Policy
 	// SeenOverdue is set for Acknowledge: the missed deadline that the item's status showed, or zero if it showed none.
 	SeenOverdue time.Time

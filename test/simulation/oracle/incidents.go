@@ -44,6 +44,7 @@ func (j *judge) checkIncidents() {
 	for _, in := range j.incidents {
 		j.expectResolve(in)
 		j.expectAcknowledge(in)
+		j.expectAlertAgain(in)
 	}
 }
 
@@ -59,6 +60,9 @@ func (j *judge) openIncident(m *message) {
 	in := &incident{span: span{m.At, never}, trigger: m, term: j.findTerm(m), acknowledged: never}
 	if in.term == nil {
 		return // checkArrivals reports it.
+	}
+	if current := in.term.item.termAt(m.At); m.kind == reminder && current != nil && current.deadline.Equal(in.term.deadline) {
+		in.term = current // An unsent reminder applies again when its item is reopened.
 	}
 	resolvesIt := func(a Action) bool { return a.Kind == ResolveByHand && a.Subject == m.item && a.At.After(m.At) }
 	if i := slices.IndexFunc(j.actions, resolvesIt); i >= 0 {
@@ -124,7 +128,7 @@ func (j *judge) expectResolve(in *incident) {
 			needed.to = earlier(needed.to, a.At)
 		}
 	}
-	deadline, ok := j.findDeadline(spans{needed}, Pager)
+	deadline, ok := j.findDeadline(in.term, spans{needed}, 0, Pager)
 	if !ok {
 		return
 	}
@@ -149,7 +153,7 @@ func (j *judge) expectResolve(in *incident) {
 func (j *judge) expectAcknowledge(in *incident) {
 	for _, ack := range in.term.acks {
 		needed := spans{ack.certain}.within(in.span)
-		if deadline, ok := j.findDeadline(needed, Pager); ok {
+		if deadline, ok := j.findDeadline(in.term, needed, 0, Pager); ok {
 			j.verify(IncidentAcknowledged, deadline, !in.acknowledged.After(deadline), "still alerting: %s", in.trigger)
 		}
 	}
@@ -161,7 +165,19 @@ func (j *judge) checkAcknowledgeRequest(in *incident, m *message) {
 		return
 	}
 	isWanted := slices.ContainsFunc(in.term.acks, func(ack acknowledgement) bool {
-		return !m.At.Before(ack.possible.from) && !j.wasObserved(ack.possible.to, m.At)
+		return !m.At.Before(ack.possible.from) && !j.wasObserved(ack.possible.to, j.findDecision(m))
 	})
 	j.verify(IncidentAcknowledged, m.At, isWanted, "acknowledged although its item is not: %s", in.trigger)
+}
+
+// expectAlertAgain requires a new page after the operator has acknowledged an incident, for as long as the item names Pager.
+func (j *judge) expectAlertAgain(in *incident) {
+	if t := in.term; in.trigger.isAlert() && t.has(in.acknowledged) {
+		needed := t.unsilenced(in.acknowledged).within(span{to: t.findRemoval(Pager, in.trigger.committed)})
+		j.expect(AlertsAgain, t, needed, []string{Pager}, func(m *message) bool {
+			return m.isAlert() && m.key != in.trigger.key && j.findIncident(func(other *incident) bool {
+				return other.trigger.key == m.key && other.acknowledged.After(needed[0].from) && !other.to.Before(in.acknowledged)
+			}) != nil
+		})
+	}
 }

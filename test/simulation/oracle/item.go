@@ -15,13 +15,16 @@ type spec struct {
 	span
 
 	// cause is the action that starts the period.
-	cause               Action
-	policy              Policy
-	exists, isCancelled bool
-	due, snoozed        time.Time
+	cause                 Action
+	policy                Policy
+	exists, isCancelled   bool
+	created, due, snoozed time.Time
 	// completedFor is the due time for which the item was completed, or zero.
 	completedFor time.Time
-	assignee     string
+	// snoozedFor is the due time that the item had when it was snoozed.
+	snoozedFor time.Time
+	assignee   string
+	isCritical bool
 }
 
 func (s spec) deadline() time.Time { return later(s.due, s.snoozed) }
@@ -36,13 +39,21 @@ func normalizeName(assignee string) string { return strings.ToLower(strings.Trim
 func (s spec) apply(a Action) spec {
 	switch a.Kind { //nolint:exhaustive // The other actions change none of these fields.
 	case Create:
-		s = spec{policy: a.Policy, exists: true, due: a.Time, assignee: a.Assignee}
+		s = spec{policy: a.Policy, exists: true, created: a.At, due: a.Time, assignee: a.Assignee}
 	case Delete:
 		s.exists = false
 	case Reschedule:
 		s.due = a.Time
 	case Snooze:
-		s.snoozed = a.Time
+		s.snoozed, s.snoozedFor = a.Time, s.due
+	case CompletePrevious:
+		if s.completedFor = a.Time; !s.snoozedFor.After(a.Time) {
+			s.snoozed = time.Time{}
+		}
+	case EditSteps, EditReminders:
+		s.policy = a.Policy
+	case Prioritize:
+		s.isCritical = a.IsCritical
 	case Complete:
 		s.isCancelled, s.completedFor = false, s.due
 	case Cancel:
@@ -63,7 +74,8 @@ type term struct {
 
 	item     *item
 	deadline time.Time
-	policy   Policy
+	// policy is the one at the start. Its steps and reminders may be edited.
+	policy Policy
 	// specs excludes the gaps, and so does active.
 	specs  []spec
 	active spans
@@ -146,16 +158,68 @@ func (t *term) unsilenced(from time.Time) spans {
 	return out
 }
 
-// targetsAt returns the providers of the last step that is due at a time, and when the next step is due.
+// targetsAt returns the providers of the last step that is due at a time, and when the next step or an edit may change them.
 func (t *term) targetsAt(at time.Time) (targets []string, until time.Time) {
-	targets = t.policy.Notify
-	for _, step := range t.policy.Escalations {
+	targets, until = t.policy.Notify, never
+	if i := slices.IndexFunc(t.specs, func(s spec) bool { return s.cause.Kind == EditSteps && s.from.After(at) }); i >= 0 {
+		until = t.specs[i].from
+	}
+	for _, step := range t.item.specAt(at).policy.Escalations {
 		if due := t.deadline.Add(step.After); due.After(at) {
-			return targets, due
+			return targets, earlier(due, until)
 		}
 		targets = step.Notify
 	}
-	return targets, never
+	return targets, until
+}
+
+// listStepTimes returns when the steps of a policy notify a provider.
+func (t *term) listStepTimes(policy Policy, provider string) (out []time.Time) {
+	for _, step := range policy.Escalations {
+		if slices.Contains(step.Notify, provider) {
+			out = append(out, t.deadline.Add(step.After))
+		}
+	}
+	return out
+}
+
+// isNotifiedBy reports whether a provider is in Notify or in a step that is due at a time.
+func (t *term) isNotifiedBy(provider string, at time.Time) bool {
+	times := t.listStepTimes(t.item.specAt(at).policy, provider)
+	return slices.Contains(t.policy.Notify, provider) || (len(times) > 0 && !times[0].After(at))
+}
+
+// findRemoval returns the first edit after a time that leaves a provider without notifications.
+func (t *term) findRemoval(provider string, after time.Time) time.Time {
+	for _, s := range t.specs {
+		if s.from.After(after) && !t.isNotifiedBy(provider, s.from) {
+			return s.from
+		}
+	}
+	return never
+}
+
+// entry is the time of a step or a reminder, with a period in which the item's policy has it.
+type entry struct {
+	span
+
+	at time.Time
+}
+
+// traceEntries follows the steps or the reminders of a term through its edits.
+func (t *term) traceEntries(listTimes func(Policy) []time.Time) (out []entry) {
+	var previousEnd time.Time
+	for _, s := range t.specs {
+		for _, at := range listTimes(s.policy) {
+			if i := slices.IndexFunc(out, func(e entry) bool { return e.at.Equal(at) && e.to.Equal(previousEnd) }); i >= 0 {
+				out[i].to = s.to
+			} else {
+				out = append(out, entry{s.span, at})
+			}
+		}
+		previousEnd = s.to
+	}
+	return out
 }
 
 // reassignments returns the specs that change the item's channel while it is overdue.

@@ -33,6 +33,8 @@ type message struct {
 	committed, due time.Time
 	// key is PagerDuty's dedup_key, and channel is Slack's.
 	key, channel string
+	// entry is the position in a grouped message.
+	entry int
 	// isAfterBackup is true if a restore has made the operator forget the delivery.
 	isAfterBackup bool
 }
@@ -44,9 +46,10 @@ type body struct {
 	Payload struct {
 		Summary string `json:"summary"`
 	} `json:"payload"`
-	Text    string `json:"text"`
-	Channel string `json:"channel"`
-	Time    string `json:"time"`
+	Text    string    `json:"text"`
+	Channel string    `json:"channel"`
+	Blocks  []element `json:"blocks"`
+	Time    string    `json:"time"`
 	Data    struct {
 		Name       string `json:"name"`
 		Transition string `json:"transition"`
@@ -55,31 +58,59 @@ type body struct {
 	} `json:"data"`
 }
 
-func decodeRequest(r Request) (*message, error) {
+// element is a part of a Slack message.
+type element struct {
+	Text     any       `json:"text"`
+	Elements []element `json:"elements"`
+}
+
+// listEntries returns the headlines in a grouped message.
+func listEntries(elements []element) (out []string) {
+	for _, e := range elements {
+		if text, _ := e.Text.(string); strings.HasPrefix(text, "\n• ") {
+			out = append(out, strings.Fields(text)[1])
+		}
+		out = append(out, listEntries(e.Elements)...)
+	}
+	return out
+}
+
+// decodeRequest returns one message for each notification in a request.
+func decodeRequest(r Request) ([]*message, error) {
 	var b body
 	if err := json.Unmarshal(r.Body, &b); err != nil {
 		return nil, fmt.Errorf("decoding %s: %w", r.Body, err)
 	}
-	m := &message{Request: r, key: b.Key, channel: b.Channel, kind: b.Action}
-	if m.kind == acknowledge || m.kind == resolve {
-		return m, nil
+	headlines := listEntries(b.Blocks)
+	switch {
+	case b.Action == acknowledge || b.Action == resolve:
+		return []*message{{Request: r, key: b.Key, kind: b.Action}}, nil
+	case r.Provider == Hook:
+		headlines = []string{strings.Join([]string{b.Data.Name, b.Data.Transition, strconv.Itoa(b.Data.Level), b.Time, b.Data.Due}, "|")}
+	case len(headlines) == 0:
+		headlines = []string{cmp.Or(b.Payload.Summary, b.Text)}
 	}
-	fields := strings.Split(cmp.Or(b.Payload.Summary, b.Text), "|")
-	if r.Provider == Hook {
-		fields = []string{b.Data.Name, b.Data.Transition, strconv.Itoa(b.Data.Level), b.Time, b.Data.Due}
+	out := make([]*message, len(headlines))
+	for i, headline := range headlines {
+		out[i] = &message{Request: r, key: b.Key, channel: b.Channel, entry: i}
+		if err := out[i].parseHeadline(headline); err != nil {
+			return nil, fmt.Errorf("decoding %s: %w", r.Body, err)
+		}
 	}
+	return out, nil
+}
+
+func (m *message) parseHeadline(headline string) error {
+	fields := strings.Split(headline, "|")
 	if len(fields) != 5 {
-		return nil, fmt.Errorf("unexpected headline in %s", r.Body)
+		return fmt.Errorf("unexpected headline %q", headline)
 	}
 	var errs [3]error
 	m.item, m.kind = fields[0], fields[1]
 	m.level, errs[0] = strconv.Atoi(fields[2])
 	m.committed, errs[1] = time.Parse(time.RFC3339, fields[3])
 	m.due, errs[2] = time.Parse(time.RFC3339, fields[4])
-	if err := cmp.Or(errs[:]...); err != nil {
-		return nil, fmt.Errorf("decoding %s: %w", r.Body, err)
-	}
-	return m, nil
+	return cmp.Or(errs[:]...)
 }
 
 // isAlert reports whether a message says that its item is overdue.
@@ -111,9 +142,13 @@ func (m *message) String() string {
 
 // String summarizes the request on one line.
 func (r Request) String() string {
-	m, err := decodeRequest(r)
+	messages, err := decodeRequest(r)
 	if err != nil {
 		return err.Error()
 	}
-	return m.String()
+	texts := make([]string, len(messages))
+	for i, m := range messages {
+		texts[i] = m.String()
+	}
+	return strings.Join(texts, " + ")
 }

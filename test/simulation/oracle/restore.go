@@ -53,6 +53,11 @@ func (t timeline) hasAction(m *message, until time.Time) bool {
 	return m.isTrigger() && slices.ContainsFunc(t.actions, func(a Action) bool { return a.Subject == m.item && isBetween(a.At, m.committed, until) })
 }
 
+// hasOccurred reports whether a period has an action of one of the kinds.
+func (t timeline) hasOccurred(during span, subject string, kinds ...Kind) bool {
+	return slices.ContainsFunc(t.actions, func(a Action) bool { return a.Subject == subject && during.has(a.At) && slices.Contains(kinds, a.Kind) })
+}
+
 // rewind returns the timeline that continues after a restore. Providers are not part of the backup. A message that was
 // committed before the backup and arrived after it is kept as unconfirmed: it may be repeated, and its incident must
 // still be resolved. That does not hold after an action, because the backup may then record it as superseded.

@@ -16,7 +16,7 @@ func (j *judge) checkArrivals() {
 			continue
 		}
 		isCopy := j.checkCopies(m, j.messages[:i])
-		if !isCopy && !m.isAfterBackup && (m.isTrigger() || m.kind == cleared) {
+		if !isCopy && !m.isAfterBackup && !j.mayBeReplayed(m) && (m.isTrigger() || m.kind == cleared) {
 			stream := [2]string{m.item, m.Provider}
 			j.checkOrder(m, latest[stream])
 			latest[stream] = m
@@ -29,7 +29,9 @@ func (j *judge) checkArrivals() {
 			j.verify(NoneWithoutCause, m.At, false, "the item was not active when this was committed: %s", m)
 			continue
 		}
-		j.checkSilence(m, t)
+		if !j.mayBeReplayed(m) {
+			j.checkSilence(m, t)
+		}
 		if !isCopy {
 			t.triggers = append(t.triggers, m)
 		}
@@ -40,6 +42,11 @@ func (j *judge) checkArrivals() {
 			j.verify(RestoreRepeatsNothing, j.live.to, !isRepeated, "sent again: %s", m)
 		}
 	}
+}
+
+// mayBeReplayed reports whether a user may have asked for a message, which can then be late and out of order.
+func (j *judge) mayBeReplayed(m *message) bool {
+	return j.hasOccurred(span{m.committed, m.At.Add(1)}, m.Provider, Replay)
 }
 
 func (j *judge) findTerm(m *message) *term {
@@ -54,11 +61,17 @@ func (j *judge) checkCopies(m *message, before []*message) (isCopy bool) {
 	for _, previous := range slices.Backward(before) {
 		// One write can commit the ends of several deadlines, which look the same.
 		if m.isCopyOf(previous) && (m.isTrigger() || j.mayBeRetried(previous) || string(m.Body) == string(previous.Body)) {
-			j.verify(NoCopies, m.At, j.mayBeRetried(previous), "already confirmed at %s: %s", formatTime(previous.At), m)
+			j.verify(NoCopies, m.At, j.mayBeRetried(previous) || j.followsDeletion(m), "already confirmed at %s: %s", formatTime(previous.At), m)
 			return true
 		}
 	}
 	return false
+}
+
+// followsDeletion reports whether a message's item has just been deleted. That also deletes the claims, so a second
+// replica with a stale cache can send a copy.
+func (j *judge) followsDeletion(m *message) bool {
+	return j.hasOccurred(span{to: m.At}, "", StartPeer) && j.hasOccurred(span{j.findDecision(m).Add(-Lag), m.At.Add(1)}, m.item, Delete)
 }
 
 func (j *judge) checkOrder(m, previous *message) {
@@ -70,12 +83,13 @@ func (j *judge) checkOrder(m, previous *message) {
 	if m.Provider != Hook && j.mayBeRetried(previous) {
 		return
 	}
-	rejections := j.outages[m.Provider].without(j.missing[m.Provider]...).within(span{m.committed, previous.At})
-	mayBeOvertaken := len(rejections) > 0 && rejections[len(rejections)-1].to.Sub(rejections[0].from) >= overtakeAfter
+	late := span{m.committed.Add(overtakeAfter - time.Second), previous.At.Add(1)}
+	mayBeOvertaken := j.mayBeAmbiguous(m.Provider, late) || j.hasOccurred(late, m.Provider, Throttle)
 	if mayBeOvertaken && (m.Provider == Hook || !m.isTrigger()) {
 		return
 	}
-	isEarlierStep := m.committed.Equal(previous.committed) && m.isAlert() && previous.isAlert() && m.level < previous.level
+	isEarlierStep := m.committed.Equal(previous.committed) && m.isAlert() && previous.isAlert() && m.level < previous.level &&
+		!j.hasOccurred(span{to: m.At.Add(1)}, m.item, EditSteps)
 	j.verify(InOrder, m.At, !m.committed.Before(previous.committed) && !isEarlierStep, "%s arrived after %s", m, previous)
 }
 
@@ -89,18 +103,22 @@ func (j *judge) checkSilence(m *message, t *term) {
 	if m.kind == reminder || m.Provider == Hook {
 		wanted = findLateDelivery(m, t)
 	}
+	isHandover := m.kind == repeated && j.hasOccurred(span{t.from, m.committed.Add(1)}, m.item, Reassign) && m.Provider == Chat
 	for _, ack := range t.acks {
 		// An acknowledgement stops further notifications, but not the first one about the missed deadline.
 		if m.kind != overdue {
-			j.verify(NoneWhileSilenced, m.At, !ack.certain.has(m.committed), "committed while acknowledged: %s", m)
-			wanted = wanted.without(ack.certain)
+			isDeferredEdit := m.kind == escalated && !ack.certain.has(m.At) && j.hasOccurred(t.span, m.item, EditSteps)
+			j.verify(NoneWhileSilenced, m.At, !ack.certain.has(m.committed) || isDeferredEdit, "committed while acknowledged: %s", m)
+			if ack.isByAssignee || !isHandover {
+				wanted = wanted.without(ack.certain)
+			}
 		}
 	}
 	var last time.Time
 	for _, s := range wanted.within(span{to: m.At.Add(1)}) {
 		last = s.to
 	}
-	j.verify(NoneWhileSilenced, m.At, !j.wasObserved(later(last, m.committed), m.At), "not wanted since %s: %s", formatTime(last), m)
+	j.verify(NoneWhileSilenced, m.At, !j.wasObserved(later(last, m.committed), j.findDecision(m)), "not wanted since %s: %s", formatTime(last), m)
 }
 
 // findLateDelivery returns when a trigger may be delivered that can outlast its term. A reminder applies whenever the
@@ -120,11 +138,11 @@ func findLateDelivery(m *message, t *term) spans {
 // checkCauses checks that each trigger of a term was due and that no other one has the same cause.
 func (j *judge) checkCauses(t *term) {
 	for i, m := range t.triggers {
-		before := slices.DeleteFunc(slices.Clone(t.triggers[:i]), func(o *message) bool { return o.Provider != m.Provider })
+		before := slices.DeleteFunc(slices.Clone(t.triggers[:i]), func(o *message) bool { return o.Provider != m.Provider || o.committed.After(m.committed) })
 		var hasCause bool
 		switch m.kind {
 		case reminder:
-			hasCause = isReminderDue(t, m, before)
+			hasCause = j.isReminderDue(t, m, before)
 		case repeated:
 			hasCause = j.isRepeatDue(t, m, before)
 		default:
@@ -134,24 +152,26 @@ func (j *judge) checkCauses(t *term) {
 	}
 }
 
-func isReminderDue(t *term, m *message, before []*message) bool {
-	var previous time.Time
-	for _, o := range before {
-		previous = later(previous, o.committed)
-	}
-	return m.committed.Before(t.deadline) && slices.Contains(t.policy.Notify, m.Provider) &&
-		slices.ContainsFunc(t.policy.Reminders, func(lead time.Duration) bool { return isBetween(t.deadline.Add(-lead), previous, m.committed) })
-}
-
-// isStepDue allows each step once after the item was created or reopened.
+// isStepDue allows each step once after the item was created or reopened. An escalation covers all steps whose time has
+// passed, so moving a step within the past does not repeat it.
 func isStepDue(t *term, m *message, before []*message) bool {
-	steps := append([]Escalation{{Notify: t.policy.Notify}}, t.policy.Escalations...)
-	isTarget := m.level < len(steps) && slices.Contains(steps[m.level].Notify, m.Provider)
-	if !isTarget || m.committed.Before(t.deadline.Add(steps[m.level].After)) {
-		return false
+	times := t.listStepTimes(t.item.specAt(m.committed).policy, m.Provider)
+	if m.kind == overdue {
+		if times = nil; slices.Contains(t.policy.Notify, m.Provider) {
+			times = []time.Time{t.deadline}
+		}
 	}
-	since := t.activeAt(m.committed).from
-	return !slices.ContainsFunc(before, func(o *message) bool { return o.kind == m.kind && o.level == m.level && !o.committed.Before(since) })
+	covered, sentTogether := time.Time{}, 0
+	for _, o := range before {
+		switch {
+		case o.kind != m.kind || o.committed.Before(t.activeAt(m.committed).from):
+		case o.committed.Equal(m.committed):
+			sentTogether++
+		default:
+			covered = later(covered, o.committed)
+		}
+	}
+	return len(slices.DeleteFunc(times, func(at time.Time) bool { return !isBetween(at, covered, m.committed) })) > sentTogether
 }
 
 // isRepeatDue reports whether anything has happened since the provider's previous alert that calls for another one.
@@ -165,17 +185,17 @@ func (j *judge) isRepeatDue(t *term, m *message, before []*message) bool {
 	isNew := func(cause time.Time) bool { return isBetween(cause, previous.committed, m.committed) }
 	// An alert that was still waiting when the manager noticed the cause serves that cause too.
 	isNewRecipient := m.Provider == Chat && slices.ContainsFunc(t.reassignments(), func(s spec) bool {
-		return isNew(s.from) && (previous.channel != m.channel || !j.wasObserved(s.from, previous.At))
+		return isNew(s.from) && (previous.channel != m.channel || !j.wasObserved(s.from, j.findDecision(previous)))
 	})
 	// The deletion has resolved the incidents that the backup records as open.
 	isUndeleted := m.Provider == Pager && slices.ContainsFunc(j.undeleted, func(a Action) bool { return a.Subject == m.item && isNew(a.At) })
-	if targets, _ := t.targetsAt(m.committed); isUndeleted || !slices.Contains(targets, m.Provider) {
-		return isUndeleted || isNewRecipient
-	}
 	hasSilenceEnded := slices.ContainsFunc(t.acks, func(ack acknowledgement) bool {
 		wasDeferred := previous.kind == escalated && !previous.At.Before(ack.possible.to) && j.wasObserved(ack.certain.from, ack.certain.to)
 		return (isNew(ack.certain.to) || isNew(ack.possible.to)) && !wasDeferred
 	})
+	if targets, _ := t.targetsAt(m.committed); isUndeleted || !slices.Contains(targets, m.Provider) {
+		return isUndeleted || isNewRecipient || (m.Provider == Pager && hasSilenceEnded && t.isNotifiedBy(Pager, m.committed))
+	}
 	every := t.policy.RepeatEvery
 	isPeriodic := every > 0 && isNew(m.committed.Add(-m.committed.Sub(t.deadline)%every))
 	return isNewRecipient || hasSilenceEnded || isPeriodic

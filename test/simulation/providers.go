@@ -1,0 +1,104 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package simulation
+
+import (
+	"path"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
+)
+
+// configureProvider changes a setting for the rest of the run.
+func (w *world) configureProvider(s step) error {
+	a, p := oracle.Action{Kind: s.kind, Subject: s.provider, Duration: s.duration}, w.providers[s.provider]
+	switch s.kind { //nolint:exhaustive // The caller handles the other actions.
+	case oracle.SetHold:
+		p.Spec.OnAmbiguous = v1alpha1.AmbiguousHold
+	case oracle.SetIgnoreEnd:
+		p.Spec.OnEnd = v1alpha1.EndIgnore
+	case oracle.SetRateLimit:
+		p.Spec.RateLimit = &v1alpha1.RateLimit{Requests: 1, Period: metav1.Duration{Duration: s.duration}}
+	case oracle.SetGrouping:
+		p.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: s.duration}}
+	case oracle.SetQuietHours:
+		a.Time = time.Now().Add(s.offset).Truncate(time.Minute).UTC()
+		period := v1alpha1.QuietTime{From: a.Time.Format("15:04"), To: a.Time.Add(s.duration).Format("15:04")}
+		p.Spec.Quiet = &v1alpha1.QuietHours{TimeZone: "UTC", Weekly: []v1alpha1.QuietTime{period}}
+	}
+	w.record(a)
+	return w.store.apply(p.DeepCopy())
+}
+
+// applyToProvider starts or repairs a fault. A provider has at most one at a time.
+func (w *world) applyToProvider(s step) error {
+	p, receiver := w.providers[s.provider].DeepCopy(), w.receivers[s.provider]
+	isRepair, fault := s.kind == oracle.Repair, receiver.fault
+	if isRepair == (fault == "") {
+		return nil
+	}
+	w.record(oracle.Action{Kind: s.kind, Subject: s.provider})
+	if receiver.fault = ""; !isRepair {
+		receiver.fault, fault = s.kind, s.kind
+	}
+	var affected client.Object = p
+	if fault == oracle.RemoveSecret {
+		affected = newSecret(p)
+	}
+	switch {
+	case fault == oracle.Disconnect || fault == oracle.RejectResolves:
+		return nil
+	case isRepair:
+	case fault == oracle.Unshare:
+		p.Spec.SharedWith = nil
+	case fault == oracle.Suspend:
+		p.Spec.Suspend = true
+	default: // No item refers to the new name of a renamed provider, so it is simply missing.
+		w.store.remove(w.store.objects[kindOf(affected)][client.ObjectKeyFromObject(affected)])
+		return nil
+	}
+	return w.store.apply(affected)
+}
+
+// replayHeld acts as a user who replays all held notifications.
+func (w *world) replayHeld() {
+	for _, obj := range w.store.objects.list(v1alpha1.KindNotificationOutbox) {
+		if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && ob.Status.Phase == v1alpha1.OutboxHeld {
+			w.record(oracle.Action{Kind: oracle.Replay, Subject: path.Base(ob.Spec.ProviderName)})
+			w.replay(ob)
+		}
+	}
+}
+
+// replayDeadLetters acts as a user who replays failed resolves once PagerDuty accepts them again.
+func (w *world) replayDeadLetters() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.hasDeadLetters = false
+	for _, obj := range w.store.objects.list(v1alpha1.KindNotificationOutbox) {
+		if isDeadLetter(obj) {
+			w.replay(obj)
+		}
+	}
+}
+
+func (w *world) replay(stored client.Object) {
+	ob := copyObject(stored)
+	ob.SetAnnotations(labels.Merge(ob.GetAnnotations(), map[string]string{
+		v1alpha1.AnnotationDecision: string(v1alpha1.DecisionReplay), v1alpha1.AnnotationDecisionBy: "user",
+		v1alpha1.AnnotationDecisionReason: "repaired",
+	}))
+	w.store.commit(stored, ob)
+}
+
+// isDeadLetter reports whether an object is a dead-lettered outbox that no user has replayed yet.
+func isDeadLetter(obj client.Object) bool {
+	ob, ok := obj.(*v1alpha1.NotificationOutbox)
+	return ok && ob.Status.Phase == v1alpha1.OutboxDeadLettered && ob.Annotations[v1alpha1.AnnotationDecision] == ""
+}

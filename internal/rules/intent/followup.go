@@ -24,13 +24,13 @@ func IsFollowUp(t v1alpha1.Transition) bool {
 }
 
 // ReferencedBy returns, in order, the triggers of a follow-up or the earlier triggers of a retrigger's incident. They
-// always precede in.
+// precede in, except that an Acknowledged can be revived after a later retrigger has opened its incident.
 func ReferencedBy(all []v1alpha1.Intent, in *v1alpha1.Intent) []*v1alpha1.Intent {
 	var out []*v1alpha1.Intent
 	key := in.IncidentKey
 	for i := range all {
 		earlier := &all[i]
-		if earlier.OutboxName == in.OutboxName {
+		if earlier.OutboxName == in.OutboxName && in.Transition != v1alpha1.TransitionAcknowledged {
 			break
 		}
 		isNamed := IsFollowUp(in.Transition) && RefersTo(in, earlier)

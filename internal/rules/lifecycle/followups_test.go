@@ -255,3 +255,16 @@ func TestCleared_RemovingAProviderKeepsItsOptOut(t *testing.T) {
 	delete(w.capabilities, pager)
 	checkSent(t, w.runDay(t, 42, retitled))
 }
+
+func TestAcknowledged_FollowsAnIncidentThatALaterRepeatOpened(t *testing.T) {
+	t.Parallel()
+	obj := item().Obj()
+	obj.Status.Notifications = []v1alpha1.Intent{
+		{OutboxName: "step", Transition: v1alpha1.TransitionEscalated, IncidentKey: "k", Phase: v1alpha1.NotificationSuperseded},
+		{OutboxName: "ack", Transition: v1alpha1.TransitionAcknowledged, Acknowledges: "step", Phase: v1alpha1.NotificationRecorded},
+		{OutboxName: "repeat", Transition: v1alpha1.TransitionRepeated, IncidentKey: "k", Phase: v1alpha1.NotificationSent},
+	}
+	if lifecycle.IsBlockedByTrigger(lifecycle.Facts{Item: obj}, &obj.Status.Notifications[1]) {
+		t.Error("the acknowledgement of an open incident gets no outbox")
+	}
+}

@@ -81,8 +81,7 @@ func simulateReconcile(item *v1alpha1.WorkItem, providers Providers, now time.Ti
 func findDeferredSteps(item *v1alpha1.WorkItem) []Firing {
 	var steps []Firing
 	for _, in := range item.Status.Notifications {
-		isStep := in.Transition == v1alpha1.TransitionOverdue || in.Transition == v1alpha1.TransitionEscalated
-		if !isStep || in.Reason != v1alpha1.ReasonLapsed || !intent.IsOngoing(&item.Status, in.Occurrence) {
+		if !isStep(&in) || in.Reason != v1alpha1.ReasonLapsed || !intent.IsOngoing(&item.Status, in.Occurrence) {
 			continue
 		}
 		if len(steps) == 0 || steps[len(steps)-1].Level != in.EscalationLevel {

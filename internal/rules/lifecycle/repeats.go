@@ -15,7 +15,7 @@ import (
 )
 
 // applyRepeats notifies providers again: those with a new recipient after a reassignment, and the most recently notified
-// ones when an acknowledgement ends or repeatEvery has passed. Each provider gets at most one notification.
+// ones when an acknowledgement ends or repeatEvery has passed. Each provider gets at most one repeat.
 func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
 	targets := item.Spec.Notify
 	if d.Level > 0 {
@@ -23,8 +23,8 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 	}
 	isDue := len(targets) > 0 && scheduleRepeat(d, item, now)
 	rerouted, unknown := findReassignedTargets(d, item, providers)
-	// A pending notification may or may not reach the new recipient. The dispatcher finds out, and drops the repeat.
-	fireRepeat(d, item, v1alpha1.RepeatReassigned, rerouted)
+	// Another notification may or may not reach the new recipient. The dispatcher finds out, and drops the repeat.
+	appendRepeat(d, item, v1alpha1.RepeatReassigned, rerouted)
 	switch {
 	case hasAcknowledgementEnded(d, item):
 		d.RepeatTime = apiutil.Timestamp(now)
@@ -108,7 +108,6 @@ func isAboutOverdue(in *v1alpha1.Intent, occurrence int32) bool {
 // fireRepeat fires a repeat to the targets that are not about to be notified anyway: by a transition of this decision,
 // or by a step that the acknowledgement deferred.
 func fireRepeat(d *Decision, item *v1alpha1.WorkItem, cause v1alpha1.RepeatCause, targets []v1alpha1.NotifyTarget) {
-	number := 1
 	for _, fired := range slices.Concat(d.Fired, d.Added) {
 		targets = omitTargets(targets, fired.Notify)
 	}
@@ -117,15 +116,25 @@ func fireRepeat(d *Decision, item *v1alpha1.WorkItem, cause v1alpha1.RepeatCause
 		if in.Phase == v1alpha1.NotificationSent && !intent.IsFollowUp(in.Transition) {
 			delete(isDeferred, in.ProviderName) // The dispatcher supersedes the steps before a delivered one.
 		}
-		switch {
-		case !isAboutOverdue(&in, d.Occurrence):
-		case in.Transition == v1alpha1.TransitionRepeated:
-			number = max(number, intent.SequenceNumber(&in)+1)
-		case in.Reason == v1alpha1.ReasonLapsed && intent.Evaluate(unacknowledged, &in).Action == intent.Send:
+		if isStep(&in) && in.Occurrence == d.Occurrence && in.Reason == v1alpha1.ReasonLapsed && intent.Evaluate(unacknowledged, &in).Action == intent.Send {
 			isDeferred[in.ProviderName] = true
 		}
 	}
-	targets = slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return isDeferred[t.ProviderName] })
+	appendRepeat(d, item, cause, slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return isDeferred[t.ProviderName] }))
+}
+
+func isStep(in *v1alpha1.Intent) bool {
+	return in.Transition == v1alpha1.TransitionOverdue || in.Transition == v1alpha1.TransitionEscalated
+}
+
+// appendRepeat fires a repeat with the next sequence number.
+func appendRepeat(d *Decision, item *v1alpha1.WorkItem, cause v1alpha1.RepeatCause, targets []v1alpha1.NotifyTarget) {
+	number := 1
+	for _, in := range item.Status.Notifications {
+		if in.Occurrence == d.Occurrence && in.Transition == v1alpha1.TransitionRepeated {
+			number = max(number, intent.SequenceNumber(&in)+1)
+		}
+	}
 	if len(targets) > 0 {
 		d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionRepeated, Detail: strconv.Itoa(number), Cause: cause, Notify: targets})
 	}

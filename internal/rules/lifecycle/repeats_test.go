@@ -339,3 +339,15 @@ func TestAcknowledgementEnd_AlertsTheIncidentsOfEarlierSteps(t *testing.T) {
 		checkSent(t, w.runDay(t, 45, repeatDaily), "team: Repeated-2:1")
 	}
 }
+
+func TestReassignment_OutlivesAStepThatFiresWithIt(t *testing.T) {
+	t.Parallel()
+	for _, dropStep := range []func(*v1alpha1.WorkItemSpec){acknowledgeUntil(98), setSteps()} {
+		w := escalatingWorld(t, stepOn(42, team))
+		w.capabilities[team], w.isDown = routingCapabilities, true
+		checkSent(t, w.runDay(t, 41, acknowledgeUntil(99)))
+		checkSent(t, w.runDay(t, 43, assignTo("bob")))
+		w.isDown = false
+		checkSent(t, w.runDay(t, 44, dropStep), "team: Repeated-1:1")
+	}
+}

@@ -194,7 +194,7 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 
 // appendFired appends an intent for each provider of each transition that fires now.
 func appendFired(f Facts, d Decision, out []v1alpha1.Intent) []v1alpha1.Intent {
-	for _, fired := range slices.Concat(d.Fired, d.Added) {
+	for _, fired := range slices.Concat(d.Added, d.Fired) {
 		for _, target := range fired.Notify {
 			in := fired.newIntent(f.Item, d, target, f.Now)
 			// A manually edited status can repeat an occurrence number.

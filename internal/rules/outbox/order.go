@@ -151,7 +151,9 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 		}
 		// The repeat may also stand for one that was due in the same write, for example because an acknowledgement ended.
 		isNeededAnyway := repeat.TransitionTime.Equal(f.Item.Status.RepeatTime) && !repeat.TransitionTime.Before(ob.Status.SentTime)
-		return !isNeededAnyway && DeliveredTo(ob) == routing.FindRecipient(f.Item.Spec.Assignee)
+		// That does not matter if an escalation was due too.
+		isEscalatedSince := s.Transition == v1alpha1.TransitionEscalated && !ob.Status.SentTime.Before(repeat.TransitionTime)
+		return (!isNeededAnyway || isEscalatedSince) && DeliveredTo(ob) == routing.FindRecipient(f.Item.Spec.Assignee)
 	}
 	return false
 }

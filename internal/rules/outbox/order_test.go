@@ -230,6 +230,20 @@ func TestOrder_NewAssigneeGetsOneMessage(t *testing.T) {
 	}
 }
 
+func TestOrder_NewAssigneeGetsOnlyTheStepThatFiresWithTheReassignment(t *testing.T) {
+	t.Parallel()
+	s := newSiblings(v1alpha1.ProviderSlack)
+	s.provider.Spec.Recipients = map[string]v1alpha1.Recipient{"bob": "#bob"}
+	s.attempt(s.add(v1alpha1.TransitionOverdue), 200)
+	s.addLater(v1alpha1.TransitionEscalated)
+	s.add(v1alpha1.TransitionRepeated)
+	repeat := &s.item.Status.Notifications[2]
+	s.item.Spec.Assignee, repeat.Cause, s.item.Status.RepeatTime = "bob", v1alpha1.RepeatReassigned, repeat.TransitionTime
+	if got := s.run(5*time.Minute, func(int) int { return 200 }); got != "1" {
+		t.Errorf("delivered %q, want only the step", got)
+	}
+}
+
 // Otherwise both requests could be in flight at once.
 func TestOrder_WaitsForOutboxThatIsCreatedLate(t *testing.T) {
 	t.Parallel()

@@ -13,6 +13,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
@@ -126,7 +127,7 @@ func checkProgress(items []v1alpha1.WorkItem) (notifications int, done bool) {
 		notifications += wanted
 		ended := 0
 		for _, in := range item.Status.Notifications {
-			if !lifecycle.IsPending(in.Phase) {
+			if !intent.IsPending(in.Phase) {
 				ended++
 			}
 		}

@@ -75,7 +75,7 @@ func (p *reconciliation) createMissingOutboxes(ctx context.Context) error {
 	for i := range p.item.Status.Notifications {
 		in := &p.item.Status.Notifications[i]
 		awaitsProvider := p.facts.MissingProviders[in.ProviderName] && !intent.IsResolve(in)
-		if !lifecycle.IsPending(in.Phase) || p.facts.Outboxes[in.OutboxName] != nil || p.facts.NameConflicts[in.OutboxName] ||
+		if !intent.IsPending(in.Phase) || p.facts.Outboxes[in.OutboxName] != nil || p.facts.NameConflicts[in.OutboxName] ||
 			awaitsProvider || lifecycle.IsBlockedByTrigger(p.facts, in) || intent.IsSuppressed(p.item, in) {
 			continue
 		}
@@ -159,7 +159,7 @@ func (p *reconciliation) getCurrentItem(ctx context.Context, in v1alpha1.Intent)
 	if live.UID != p.item.UID {
 		return nil, nil
 	}
-	if current := live.Status.Notification(in.OutboxName); current == nil || !lifecycle.IsPending(current.Phase) || intent.IsSuppressed(live, current) {
+	if current := live.Status.Notification(in.OutboxName); current == nil || !intent.IsPending(current.Phase) || intent.IsSuppressed(live, current) {
 		return nil, nil
 	}
 	return live, nil

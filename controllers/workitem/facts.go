@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
@@ -90,5 +91,5 @@ func (p *reconciliation) classifyOutbox(ob *v1alpha1.NotificationOutbox, in *v1a
 		p.facts.Outboxes[in.OutboxName] = ob
 		return
 	}
-	p.facts.NameConflicts[in.OutboxName] = lifecycle.IsPending(in.Phase)
+	p.facts.NameConflicts[in.OutboxName] = intent.IsPending(in.Phase)
 }

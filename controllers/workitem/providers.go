@@ -22,7 +22,7 @@ func (p *reconciliation) observeProviders(ctx context.Context) error {
 	}
 	for i := range p.item.Status.Notifications {
 		in := &p.item.Status.Notifications[i]
-		needsOutbox := lifecycle.IsPending(in.Phase) && p.facts.Outboxes[in.OutboxName] == nil && !intent.IsSuppressed(p.item, in)
+		needsOutbox := intent.IsPending(in.Phase) && p.facts.Outboxes[in.OutboxName] == nil && !intent.IsSuppressed(p.item, in)
 		isNeeded[in.ProviderName] = isNeeded[in.ProviderName] || needsOutbox
 	}
 	for name := range isNeeded {

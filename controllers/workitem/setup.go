@@ -26,6 +26,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -146,7 +147,7 @@ func providerNames(obj client.Object) []string {
 	}
 	names := lifecycle.ProviderNames(item)
 	for _, in := range item.Status.Notifications {
-		if lifecycle.IsPending(in.Phase) && !slices.Contains(names, in.ProviderName) {
+		if intent.IsPending(in.Phase) && !slices.Contains(names, in.ProviderName) {
 			names = append(names, in.ProviderName)
 		}
 	}

@@ -17,6 +17,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -220,7 +221,7 @@ func (r *Reconciler) checkFinished(ctx context.Context, c Committed) (finished, 
 	sent = true
 	for _, name := range c.Outboxes {
 		phase := r.notificationPhase(ctx, item, name)
-		if lifecycle.IsPending(phase) {
+		if intent.IsPending(phase) {
 			return false, false
 		}
 		sent = sent && phase == v1alpha1.NotificationSent

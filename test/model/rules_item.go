@@ -45,13 +45,13 @@ func (r *rules) summarizeItem(item *v1alpha1.WorkItem) itemInfo {
 		must(k >= 0, "the space has no slot for %s", in.OutboxName)
 		info.intents |= 1 << k
 		info.intent[k] = in
-		if lifecycle.IsPending(in.Phase) {
+		if intent.IsPending(in.Phase) {
 			info.open |= 1 << k
 		}
 		if intent.IsSuppressed(item, &in) {
 			info.suppressed |= 1 << k
 		}
-		if !lifecycle.IsPending(in.Phase) && in.Phase != v1alpha1.NotificationSent && in.Reason == "" {
+		if !intent.IsPending(in.Phase) && in.Phase != v1alpha1.NotificationSent && in.Reason == "" {
 			info.violation = "I9: " + in.OutboxName + " ended as " + string(in.Phase) + " without a reason"
 		}
 		if in.IdempotencyKey != r.identity(k).Key() {
@@ -190,13 +190,13 @@ func (r *rules) classifyOutbox(f *lifecycle.Facts, in *v1alpha1.Intent, box id) 
 		f.Outboxes[in.OutboxName] = ob
 		return
 	}
-	f.NameConflicts[in.OutboxName] = lifecycle.IsPending(in.Phase)
+	f.NameConflicts[in.OutboxName] = intent.IsPending(in.Phase)
 }
 
 // findMissingOutboxes mirrors createMissingOutboxes (controllers/workitem/commit.go).
 func (r *rules) findMissingOutboxes(f lifecycle.Facts) (mask uint8) {
 	for _, in := range f.Item.Status.Notifications {
-		if !lifecycle.IsPending(in.Phase) || f.Outboxes[in.OutboxName] != nil || f.NameConflicts[in.OutboxName] || f.MissingProviders[in.ProviderName] ||
+		if !intent.IsPending(in.Phase) || f.Outboxes[in.OutboxName] != nil || f.NameConflicts[in.OutboxName] || f.MissingProviders[in.ProviderName] ||
 			(r.off != clearedLast && lifecycle.IsBlockedByTrigger(f, &in)) {
 			continue
 		}

@@ -906,7 +906,7 @@ mutations:
     mechanism: an intent is pruned from the status only after its result is reported
     change: an intent is pruned while its notification is pending
     file: internal/rules/lifecycle/prune.go
-    old: 'committed.Phase == in.Phase && !IsPending(in.Phase) && PhaseOf(in, f.Outboxes[in.OutboxName]) == in.Phase'
+    old: 'committed.Phase == in.Phase && !intent.IsPending(in.Phase) && PhaseOf(in, f.Outboxes[in.OutboxName]) == in.Phase'
     new: 'true'
     package: ./internal/rules/lifecycle
     tests: ^TestNotificationsStayBounded$
@@ -1102,8 +1102,8 @@ mutations:
     mechanism: only unfinished notifications get a new key in a restore
     change: every notification in the backup is sent again
     file: internal/rules/lifecycle/restore.go
-    old: 'needsOutbox := IsPending(in.Phase) ||'
-    new: 'needsOutbox := in.Phase == v1alpha1.NotificationSent || IsPending(in.Phase) ||'
+    old: 'needsOutbox := intent.IsPending(in.Phase) ||'
+    new: 'needsOutbox := in.Phase == v1alpha1.NotificationSent || intent.IsPending(in.Phase) ||'
     package: ./test/integration/delivery
     tests: ^TestI15_RestoredItemContinuesWhereTheBackupEnded$
 
@@ -1122,7 +1122,7 @@ mutations:
     mechanism: unfinished notifications get a key with the new UID
     change: a notification that was pending in the backup never gets an outbox
     file: internal/rules/lifecycle/restore.go
-    old: 'needsOutbox := IsPending(in.Phase) ||'
+    old: 'needsOutbox := intent.IsPending(in.Phase) ||'
     new: 'needsOutbox :='
     package: ./internal/rules/lifecycle
     tests: ^TestRestore_RekeysUnfinishedNotifications$

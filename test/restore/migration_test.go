@@ -228,7 +228,7 @@ func awaitIdle(c *cluster, suspended string) {
 	c.Eventually("all notifications have finished", framework.Later, func() error {
 		for _, item := range c.Items() {
 			hasPending := slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
-				return lifecycle.IsPending(in.Phase) && in.ProviderName != suspended
+				return intent.IsPending(in.Phase) && in.ProviderName != suspended
 			})
 			if hasPending || item.Status.ObservedGeneration != item.Generation || intent.IsRestored(&item) {
 				return fmt.Errorf("%s has the status %+v", item.Name, item.Status)

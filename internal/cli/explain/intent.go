@@ -39,7 +39,7 @@ func (e explainer) explainMissingOutbox(in *v1alpha1.Intent, conflicting *v1alph
 	why := e.UnreadCause(v1alpha1.KindNotificationOutbox)
 	ready := meta.FindStatusCondition(e.Item.Status.Conditions, v1alpha1.ConditionReady)
 	switch {
-	case !lifecycle.IsPending(in.Phase):
+	case !intent.IsPending(in.Phase):
 		return e.explainFinishedIntent(in, why)
 	case why != "":
 		return Finding{
@@ -100,7 +100,7 @@ func (e explainer) listPendingPredecessors(in *v1alpha1.Intent) []string {
 	}
 	var names []string
 	for _, earlier := range intent.ReferencedBy(e.Item.Status.Notifications, in) {
-		if lifecycle.IsPending(lifecycle.PhaseOf(earlier, e.Outbox(earlier.OutboxName))) {
+		if intent.IsPending(lifecycle.PhaseOf(earlier, e.Outbox(earlier.OutboxName))) {
 			names = append(names, snapshot.NotificationLabel(earlier.IdempotencyKey))
 		}
 	}

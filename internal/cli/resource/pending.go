@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
 // UnfinishedOutboxes excludes Sent and Superseded outboxes. They are the majority, and each can be 20 kB.
@@ -42,7 +42,7 @@ func (w *PendingOutboxes) Load(ctx context.Context, c client.WithWatch, objects 
 	namespaces := map[string]bool{}
 	for _, obj := range objects {
 		item, ok := obj.(*v1alpha1.WorkItem)
-		if ok && slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return lifecycle.IsPending(in.Phase) }) {
+		if ok && slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return intent.IsPending(in.Phase) }) {
 			pendingItems = append(pendingItems, item)
 			namespaces[item.Namespace] = true
 		}

@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
@@ -90,7 +90,7 @@ func (l *SnapshotLoader) loadOutboxes(ctx context.Context, ownedByItem client.Ma
 		return err
 	}
 	for _, in := range d.Item.Status.Notifications {
-		if !lifecycle.IsPending(in.Phase) || d.Outbox(in.OutboxName) != nil {
+		if !intent.IsPending(in.Phase) || d.Outbox(in.OutboxName) != nil {
 			continue
 		}
 		ob := &v1alpha1.NotificationOutbox{}

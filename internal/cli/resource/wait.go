@@ -129,7 +129,7 @@ func checkFinished(ctx context.Context, c client.Reader, written *v1alpha1.WorkI
 		case in.Cleared == nil:
 		case hasFailed(in):
 			return "", errors.New(describeDelivery(ctx, c, item, in))
-		case lifecycle.IsPending(in.Phase) && pending == "":
+		case intent.IsPending(in.Phase) && pending == "":
 			pending = describeDelivery(ctx, c, item, in)
 		}
 	}

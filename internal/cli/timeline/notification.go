@@ -14,7 +14,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
@@ -41,15 +40,15 @@ func (t *builder) addIntent(in *v1alpha1.Intent) {
 	f.Detail = joinDetails(f.Detail, joinDetails(snapshot.DescribeIntent(in)...))
 	ob, why := t.Outbox(in.OutboxName), t.UnreadCause(v1alpha1.KindNotificationOutbox)
 	switch {
-	case ob == nil && why == "" && lifecycle.IsPending(in.Phase):
+	case ob == nil && why == "" && intent.IsPending(in.Phase):
 		f.Detail += "; outbox not created yet"
-	case ob == nil && why != "" && lifecycle.IsPending(in.Phase):
+	case ob == nil && why != "" && intent.IsPending(in.Phase):
 		f.Detail += "; phase " + string(in.Phase) + "; the outbox could not be read: " + why
 	case ob != nil && !outbox.MatchesIntent(ob, t.Item, in):
 		f.Detail += "; another object uses the outbox name " + ob.Name
 	}
 	t.addFact(f)
-	if ob != nil || lifecycle.IsPending(in.Phase) {
+	if ob != nil || intent.IsPending(in.Phase) {
 		return
 	}
 	how := "the outbox and its attempt history were garbage-collected"

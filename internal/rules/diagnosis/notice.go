@@ -10,6 +10,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
@@ -92,10 +93,10 @@ func Notified(item *v1alpha1.WorkItem, find func(name string) *v1alpha1.Notifica
 // noticeOf returns the notice for one notification.
 func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) Notice {
 	// The notices of finished notifications are named after their phases. The item's status can lag behind the outbox.
-	if !lifecycle.IsPending(in.Phase) {
+	if !intent.IsPending(in.Phase) {
 		return Notice(in.Phase)
 	}
-	if phase := lifecycle.PhaseOf(in, ob); !lifecycle.IsPending(phase) {
+	if phase := lifecycle.PhaseOf(in, ob); !intent.IsPending(phase) {
 		return Notice(phase)
 	}
 	if ob != nil {

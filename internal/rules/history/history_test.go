@@ -17,6 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -67,7 +68,7 @@ func (f *fixture) deliverOn(n int, phase v1alpha1.OutboxPhase, recipient v1alpha
 	f.now = day(n).Time
 	f.reconcile()
 	for _, in := range f.item.Status.Notifications {
-		if lifecycle.IsPending(in.Phase) {
+		if intent.IsPending(in.Phase) {
 			f.outboxes[in.OutboxName] = &v1alpha1.NotificationOutbox{Status: v1alpha1.NotificationOutboxStatus{
 				Phase: phase, FinishedTime: day(n), LastAttempt: &v1alpha1.Attempt{Recipient: recipient},
 			}}

@@ -46,7 +46,7 @@ func restoreClearings(f Facts, d Decision, intents []v1alpha1.Intent) {
 // hideOvertaken leaves the reason Overtaken out of a pending intent, because 0e26efe would remove it again and cause a
 // write loop. Remove it when upgrades from 0e26efe are no longer supported.
 func hideOvertaken(in *v1alpha1.Intent) {
-	if IsPending(in.Phase) && in.Reason == v1alpha1.ReasonOvertaken {
+	if intent.IsPending(in.Phase) && in.Reason == v1alpha1.ReasonOvertaken {
 		in.Reason = ""
 	}
 }

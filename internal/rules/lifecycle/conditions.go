@@ -76,7 +76,7 @@ func readyCondition(st *v1alpha1.WorkItemStatus, f Facts) condition {
 	var conflicts, denied, missing []string
 	for _, in := range st.Notifications {
 		switch {
-		case !IsPending(in.Phase) || f.Outboxes[in.OutboxName] != nil:
+		case !intent.IsPending(in.Phase) || f.Outboxes[in.OutboxName] != nil:
 		case f.NameConflicts[in.OutboxName]:
 			conflicts = append(conflicts, in.OutboxName)
 		case f.CreateErrors[in.OutboxName] != "":
@@ -100,7 +100,7 @@ func readyCondition(st *v1alpha1.WorkItemStatus, f Facts) condition {
 func providerMissingCondition(st *v1alpha1.WorkItemStatus, f Facts) condition {
 	awaited := slices.DeleteFunc(slices.Clone(f.ReportedMissing), func(provider string) bool {
 		return !slices.ContainsFunc(st.Notifications, func(in v1alpha1.Intent) bool {
-			return in.ProviderName == provider && IsPending(in.Phase) && f.Outboxes[in.OutboxName] == nil
+			return in.ProviderName == provider && intent.IsPending(in.Phase) && f.Outboxes[in.OutboxName] == nil
 		})
 	})
 	switch {
@@ -176,7 +176,7 @@ func notifiedCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) con
 		return condition{metav1.ConditionUnknown, v1alpha1.ReasonNobodyToNotify, conditions.NoTargets}
 	case len(phases) == 0:
 		return falseCondition(v1alpha1.ReasonPending, conditions.NothingDue)
-	case slices.ContainsFunc(phases, IsPending):
+	case slices.ContainsFunc(phases, intent.IsPending):
 		return falseCondition(v1alpha1.ReasonPending, conditions.SomePending)
 	case slices.ContainsFunc(phases, func(phase v1alpha1.NotificationPhase) bool { return phase != v1alpha1.NotificationSent }):
 		return falseCondition(v1alpha1.ReasonNotAllSent, conditions.SomeNotSent)

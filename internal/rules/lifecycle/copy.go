@@ -50,7 +50,7 @@ func detachCopy(item *v1alpha1.WorkItem) []v1alpha1.Intent {
 			continue
 		}
 		switch {
-		case IsPending(in.Phase):
+		case intent.IsPending(in.Phase):
 			in.Phase = v1alpha1.NotificationRecorded
 		case in.Phase == v1alpha1.NotificationSent:
 			in.Reason = v1alpha1.ReasonCopied

@@ -81,7 +81,7 @@ func updateFollowUp(in *v1alpha1.Intent, referenced incidents, reason v1alpha1.C
 	isDesired := !slices.ContainsFunc(referenced, func(i *incident) bool { return i.desired != stateAfter[in.Transition] })
 	isDormant := in.Phase == v1alpha1.NotificationSuperseded && in.Reason == v1alpha1.ReasonNothingToClear
 	switch {
-	case IsPending(in.Phase) && isFinished && !mayHaveArrived:
+	case intent.IsPending(in.Phase) && isFinished && !mayHaveArrived:
 		in.Phase, in.Reason = v1alpha1.NotificationSuperseded, v1alpha1.ReasonNothingToClear
 	case isDormant && mayHaveArrived && isDesired:
 		in.Phase, in.Reason = v1alpha1.NotificationRecorded, ""

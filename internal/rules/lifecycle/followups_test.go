@@ -99,7 +99,7 @@ func TestCleared_ProviderSelection(t *testing.T) {
 func clearedIn(obj *v1alpha1.WorkItem, reason v1alpha1.ClearReason) []string {
 	var out []string
 	for _, in := range obj.Status.Notifications {
-		if in.Cleared != nil && in.Cleared.Reason == reason && lifecycle.IsPending(in.Phase) {
+		if in.Cleared != nil && in.Cleared.Reason == reason && intent.IsPending(in.Phase) {
 			part := in.IdempotencyKey[len("work-item:"+string(obj.UID)+":status:"):]
 			out = append(out, part[:len("Cleared-1")]+"/"+in.ProviderName)
 		}

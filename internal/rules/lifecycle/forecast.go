@@ -65,7 +65,7 @@ func simulateReconcile(item *v1alpha1.WorkItem, providers Providers, now time.Ti
 	}
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
-		isUnsent := IsPending(in.Phase) || in.Reason == v1alpha1.ReasonLapsed
+		isUnsent := intent.IsPending(in.Phase) || in.Reason == v1alpha1.ReasonLapsed
 		if isUnsent && !intent.IsSuppressed(item, in) {
 			in.Phase, in.Reason = v1alpha1.NotificationSent, ""
 		}

@@ -67,7 +67,7 @@ func (d delivery) plus(other delivery) delivery {
 
 func newDelivery(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) delivery {
 	phase := PhaseOf(in, ob)
-	d := delivery{hasOutbox: ob != nil, isSent: phase == v1alpha1.NotificationSent, isFinished: !IsPending(phase)}
+	d := delivery{hasOutbox: ob != nil, isSent: phase == v1alpha1.NotificationSent, isFinished: !intent.IsPending(phase)}
 	switch {
 	case ob != nil:
 		d.mayHaveArrived = apiutil.MayHaveArrived(ob)
@@ -226,7 +226,7 @@ func recordIncidents(f Facts, d Decision, intents []v1alpha1.Intent, firstNew in
 				in.IncidentKey = intent.IncidentKey(i.trigger)
 			}
 		}
-		if opensIncidents && IsPending(in.Phase) && !intent.IsFollowUp(in.Transition) {
+		if opensIncidents && intent.IsPending(in.Phase) && !intent.IsFollowUp(in.Transition) {
 			in.IncidentKey = intent.IncidentKey(in)
 		}
 		var onEnd v1alpha1.EndPolicy

@@ -112,7 +112,7 @@ func (w *world) decide() lifecycle.Decision {
 func (w *world) createOutboxes(t fataler) {
 	f := w.facts(w.decide())
 	for _, in := range w.item.Status.Notifications {
-		if !lifecycle.IsPending(in.Phase) || w.outboxes[in.OutboxName] != nil || !w.providers[in.ProviderName] || intent.IsSuppressed(w.item, &in) || lifecycle.IsBlockedByTrigger(f, &in) {
+		if !intent.IsPending(in.Phase) || w.outboxes[in.OutboxName] != nil || !w.providers[in.ProviderName] || intent.IsSuppressed(w.item, &in) || lifecycle.IsBlockedByTrigger(f, &in) {
 			continue
 		}
 		if w.collected[in.OutboxName] {
@@ -133,7 +133,7 @@ func (w *world) commit(t fataler, st v1alpha1.WorkItemStatus, d lifecycle.Decisi
 			t.Fatalf("two intents have the name %s", in.OutboxName)
 		}
 		after[in.OutboxName] = in
-		isRestored := !lifecycle.IsPending(in.Phase) && slices.Contains(st.PreviousUIDs, intent.UIDOfKey(in.IdempotencyKey))
+		isRestored := !intent.IsPending(in.Phase) && slices.Contains(st.PreviousUIDs, intent.UIDOfKey(in.IdempotencyKey))
 		if id := intent.IdentityIn(w.item, &in); !isRestored && (id.Name() != in.OutboxName || id.Key() != in.IdempotencyKey) {
 			t.Fatalf("I3: intent %s/%s does not match %+v", in.OutboxName, in.IdempotencyKey, id)
 		}
@@ -215,7 +215,7 @@ func (w *world) checkOccurrence(t fataler, before, after v1alpha1.WorkItemStatus
 func (w *world) checkPruned(t fataler, in v1alpha1.Intent, after v1alpha1.WorkItemStatus) {
 	t.Helper()
 	bounded := in.Transition != v1alpha1.TransitionOverdue && in.Transition != v1alpha1.TransitionEscalated
-	if lifecycle.IsPending(in.Phase) || (in.Occurrence >= after.Occurrence && !bounded) {
+	if intent.IsPending(in.Phase) || (in.Occurrence >= after.Occurrence && !bounded) {
 		t.Fatalf("I9: %s is pruned as %s in occurrence %d, the current one is %d", in.OutboxName, in.Phase, in.Occurrence, after.Occurrence)
 	}
 	if ob := w.outboxes[in.OutboxName]; ob != nil && string(ob.Status.Phase) != string(in.Phase) {

@@ -69,7 +69,7 @@ func (i *incident) findNeededRetriggers(f Facts) (out []*v1alpha1.Intent) {
 // isReported reports whether a notification has finished and the committed status shows it.
 func isReported(f Facts, in *v1alpha1.Intent) bool {
 	committed := f.Item.Status.Notification(in.OutboxName)
-	return committed != nil && committed.Phase == in.Phase && !IsPending(in.Phase) && PhaseOf(in, f.Outboxes[in.OutboxName]) == in.Phase
+	return committed != nil && committed.Phase == in.Phase && !intent.IsPending(in.Phase) && PhaseOf(in, f.Outboxes[in.OutboxName]) == in.Phase
 }
 
 // isSameSeries reports whether two intents share a sequence of numbers.

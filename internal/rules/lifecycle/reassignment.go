@@ -62,6 +62,6 @@ func findReassignedTargets(d *Decision, item *v1alpha1.WorkItem, providers Provi
 
 func hasPendingNotification(item *v1alpha1.WorkItem, occurrence int32, provider string) bool {
 	return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
-		return in.ProviderName == provider && isAboutOverdue(&in, occurrence) && IsPending(in.Phase)
+		return in.ProviderName == provider && isAboutOverdue(&in, occurrence) && intent.IsPending(in.Phase)
 	})
 }

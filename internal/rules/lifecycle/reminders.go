@@ -153,7 +153,7 @@ func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider 
 	reminded, latest := intent.LatestReminders(item.Status.Notifications)
 	return due.Sub(reminded).Abs() < due.Sub(moved) && slices.ContainsFunc(latest, func(in *v1alpha1.Intent) bool {
 		before, _, _ := intent.ParseReminder(in)
-		wasAttempted := !IsPending(in.Phase) && in.Phase != v1alpha1.NotificationSuperseded
+		wasAttempted := !intent.IsPending(in.Phase) && in.Phase != v1alpha1.NotificationSuperseded
 		// The Cleared for this move names the current due time. Any other has left the recipients with a wrong one, or none.
 		isWithdrawn := intent.HasClearing(item.Status.Notifications, in.OutboxName, func(c *v1alpha1.Intent) bool {
 			return c.TransitionTime.Before(d.ReminderStartTime) || !reminded.Equal(apiutil.TimeOf(d.ReminderPreviousDueTime))

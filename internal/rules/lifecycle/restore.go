@@ -31,7 +31,7 @@ func listPreviousUIDs(item *v1alpha1.WorkItem) []types.UID {
 func rekeyRestored(item *v1alpha1.WorkItem, intents []v1alpha1.Intent) {
 	for n := range intents {
 		in := &intents[n]
-		needsOutbox := IsPending(in.Phase) || in.Phase == v1alpha1.NotificationHeld
+		needsOutbox := intent.IsPending(in.Phase) || in.Phase == v1alpha1.NotificationHeld
 		if !needsOutbox || intent.UIDOfKey(in.IdempotencyKey) == item.UID {
 			continue
 		}

@@ -14,6 +14,6 @@ import (
 // manual action. Deleting the item would delete that outbox, so it could not be replayed to resolve its incident.
 func IsFullyDelivered(st *v1alpha1.WorkItemStatus) bool {
 	return !slices.ContainsFunc(st.Notifications, func(in v1alpha1.Intent) bool {
-		return IsPending(in.Phase) || intent.MayLeaveIncidentOpen(&in)
+		return intent.IsPending(in.Phase) || intent.MayLeaveIncidentOpen(&in)
 	})
 }

@@ -82,9 +82,9 @@ func findReportTime(f Facts) (at time.Time) {
 		in := &f.Item.Status.Notifications[i]
 		ob := f.Outboxes[in.OutboxName]
 		phase := PhaseOf(in, ob)
-		hasPending = hasPending || IsPending(phase)
+		hasPending = hasPending || intent.IsPending(phase)
 		isUpToDate := phase == in.Phase && !intent.IsGivenUp(&f.Item.Status, in, ob)
-		staysPending := IsPending(phase) && IsPending(in.Phase)
+		staysPending := intent.IsPending(phase) && intent.IsPending(in.Phase)
 		if !isUpToDate && !staysPending {
 			at = apiutil.Earlier(at, reportDeadline(ob, f.Now))
 		}
@@ -105,11 +105,6 @@ func reportDeadline(ob *v1alpha1.NotificationOutbox, now time.Time) time.Time {
 	return ob.Status.FinishedTime.Add(time.Second + ReportWithin)
 }
 
-// IsPending reports whether a notification has not finished.
-func IsPending(phase v1alpha1.NotificationPhase) bool {
-	return intent.IsPending(phase)
-}
-
 // PhaseOf returns the phase of an intent according to its outbox, or the recorded phase if ob is nil.
 func PhaseOf(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationPhase {
 	switch {
@@ -125,7 +120,7 @@ func PhaseOf(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) v1alpha1.Noti
 // IsReopened reports whether an outbox is pending although its intent has finished. Either the outbox was replayed or
 // revived, or it comes from a stale cache.
 func IsReopened(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
-	return !IsPending(in.Phase) && IsPending(PhaseOf(in, ob))
+	return !intent.IsPending(in.Phase) && intent.IsPending(PhaseOf(in, ob))
 }
 
 // buildStatus returns the status that follows from a decision. If syncOutboxes is true, it also updates the intents
@@ -221,7 +216,7 @@ func (f Firing) newIntent(item *v1alpha1.WorkItem, d Decision, target v1alpha1.N
 // markReplaced marks pending reminders and repeats as Outdated if a notification in the same write replaces them.
 func markReplaced(intents []v1alpha1.Intent) {
 	for i := range intents {
-		if in := &intents[i]; IsPending(in.Phase) && in.Reason == "" && intent.IsReplaced(intents, in) {
+		if in := &intents[i]; intent.IsPending(in.Phase) && in.Reason == "" && intent.IsReplaced(intents, in) {
 			in.Reason = v1alpha1.ReasonOutdated
 		}
 	}
@@ -230,7 +225,7 @@ func markReplaced(intents []v1alpha1.Intent) {
 // applySuppression records in an intent why it is suppressed. An intent without an outbox is also superseded or
 // revived here. If it has an outbox, the dispatcher does that under its claim.
 func applySuppression(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision, isOutboxAbsent bool) {
-	if IsPending(in.Phase) && in.Transition != v1alpha1.TransitionCleared {
+	if intent.IsPending(in.Phase) && in.Transition != v1alpha1.TransitionCleared {
 		// Once a completion is committed, reopening the item does not undo it for past occurrences.
 		isWithdrawn := intent.IsTerminalReason(in.Reason) && d.Phase != v1alpha1.PhaseOverdue && in.Occurrence <= d.Occurrence
 		if !isWithdrawn {
@@ -260,11 +255,11 @@ func syncWithOutbox(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, provid
 	}
 	before := in.Phase
 	in.Phase = PhaseOf(in, ob)
-	if in.Phase == before || (IsPending(before) && IsPending(in.Phase)) {
+	if in.Phase == before || (intent.IsPending(before) && intent.IsPending(in.Phase)) {
 		return
 	}
 	in.Reason = apiutil.DeliveredCondition(&ob.Status).Reason
-	if IsPending(in.Phase) || in.Reason == v1alpha1.ReasonSent {
+	if intent.IsPending(in.Phase) || in.Reason == v1alpha1.ReasonSent {
 		in.Reason = ""
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
@@ -33,7 +34,7 @@ func (w *world) phases() map[string]string {
 			continue
 		}
 		out[in.ProviderName] = string(in.Phase)
-		if lifecycle.IsPending(in.Phase) {
+		if intent.IsPending(in.Phase) {
 			out[in.ProviderName] = "Open"
 		}
 		if in.Reason != "" {

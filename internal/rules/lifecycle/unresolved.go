@@ -70,7 +70,7 @@ func ListUnresolved(
 			open.Reason = UnresolvedReason(ob)
 		case intent.IsFailedResolve(in):
 			open.Reason = string(in.Phase)
-		case IsPending(in.Phase) && isMissing(in.ProviderName):
+		case intent.IsPending(in.Phase) && isMissing(in.ProviderName):
 			open.Reason = v1alpha1.ReasonProviderNotFound
 		}
 		if open.Reason != "" {

@@ -14,7 +14,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -34,7 +34,7 @@ func summarizeIntents(item *v1alpha1.WorkItem) []string {
 			line += "/" + string(in.Cleared.Reason)
 		}
 		line += " " + in.ProviderName
-		if lifecycle.IsPending(in.Phase) {
+		if intent.IsPending(in.Phase) {
 			line += " Pending" // The status may still show Recorded.
 		} else if in.Phase != v1alpha1.NotificationSent {
 			line += " " + string(in.Phase)

@@ -12,7 +12,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -75,7 +74,7 @@ func TestReassignment_ReroutesAPendingNotification(t *testing.T) {
 
 	env.ChangeProvider("slack", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 	env.EventuallyItem("renew", "nothing is pending", framework.Later, func(it *v1alpha1.WorkItem) bool {
-		return !slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool { return lifecycle.IsPending(in.Phase) })
+		return !slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool { return intent.IsPending(in.Phase) })
 	})
 	if posts := listPostsFor(t, slack, "renew"); len(posts) != 1 || posts[0].Channel != "#bob" {
 		t.Errorf("the messages in Slack are %+v, want one to #bob", posts)

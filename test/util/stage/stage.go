@@ -74,7 +74,7 @@ func (s *Stage) Reconcile() *Stage {
 		for i := range s.Item.Status.Notifications {
 			in := &s.Item.Status.Notifications[i]
 			wanted := !intent.IsSuppressed(s.Item, in) && !lifecycle.IsBlockedByTrigger(s.facts(), in)
-			if p := s.Provider(in.ProviderName); p != nil && lifecycle.IsPending(in.Phase) && wanted && s.Outbox(in.OutboxName) == nil {
+			if p := s.Provider(in.ProviderName); p != nil && intent.IsPending(in.Phase) && wanted && s.Outbox(in.OutboxName) == nil {
 				ob := wrappers.OutboxFrom(wrappers.Desired(s.Item, in, p)).Obj()
 				ob.CreationTimestamp = metav1.Time{Time: s.Now}
 				s.Outboxes = append(s.Outboxes, *ob)

@@ -22,7 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
@@ -130,7 +130,7 @@ func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.Ob
 		return err
 	}
 	entry.readTime, entry.resourceVersion = b.Clock.Now(), item.ResourceVersion
-	entry.hasPending = slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return lifecycle.IsPending(in.Phase) })
+	entry.hasPending = slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return intent.IsPending(in.Phase) })
 	explanation := loader.Explain(ctx)
 	p := ui.Delivery{
 		BoardURL: overviewLink, State: cmp.Or(string(item.Status.Phase), "Not reconciled yet"),

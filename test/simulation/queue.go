@@ -58,7 +58,7 @@ func (q *queue) runWorker(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case req := <-q.work:
-			q.process(ctx, req)
+			q.process(context.WithoutCancel(ctx), req) // A select with a cancelled context would choose without a seed.
 		}
 	}
 }

@@ -65,7 +65,7 @@ func findGivenUpTargets(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1
 	isGivenUp := map[string]bool{}
 	for _, in := range item.Status.Notifications {
 		if isAboutOverdue(&in, d.Occurrence) {
-			isGivenUp[in.ProviderName] = in.Reason == v1alpha1.ReasonGivenUp && in.Transition != v1alpha1.TransitionRepeated
+			isGivenUp[in.ProviderName] = in.Reason == v1alpha1.ReasonGivenUp && isStep(&in) && !d.RepeatTime.Before(in.TransitionTime)
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return !isGivenUp[t.ProviderName] })

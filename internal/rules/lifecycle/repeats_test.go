@@ -194,6 +194,18 @@ func TestAcknowledgementEnd_RepeatsIfTheDeferredStepIsGivenUp(t *testing.T) {
 	}
 }
 
+func TestRemovedStep_CausesNoRepeatAfterAnAmbiguousAttempt(t *testing.T) {
+	t.Parallel()
+	w := escalatingWorld(t)
+	checkSent(t, w.runDay(t, 41, repeatDaily), "team: Repeated-1:1")
+	checkSent(t, w.runDay(t, 42, setSteps(stepOn(42, team))), "team: Escalated-1:1")
+	step := &w.item.Status.Notifications[len(w.item.Status.Notifications)-1]
+	step.Phase, step.Reason, w.item.Spec.Escalations = v1alpha1.NotificationSuperseded, v1alpha1.ReasonGivenUp, nil
+	if d := lifecycle.Evaluate(w.item, nil, w.now); len(d.Fired) > 0 {
+		t.Errorf("fired %+v, although no acknowledgement has ended", d.Fired)
+	}
+}
+
 // What happened under an older version is not announced after the upgrade.
 func TestUpgrade_AnnouncesNothing(t *testing.T) {
 	t.Parallel()

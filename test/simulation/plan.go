@@ -35,6 +35,8 @@ const (
 	hurry
 	// intercept waits for the next request to a receiver, but at most for step.wait, and then hurries.
 	intercept
+	// awaitCrash is wait, but hurries as soon as a replica crashes during a request.
+	awaitCrash
 )
 
 // step is an action and what follows it. It does not depend on earlier steps, so any subset of a plan is a plan. A
@@ -69,10 +71,12 @@ var themes = [][]oracle.Kind{
 	{oracle.EditSteps, oracle.EditSteps, oracle.EditSteps, oracle.EditSteps, oracle.Prioritize},
 	{oracle.EditReminders, oracle.EditReminders, oracle.Reschedule, oracle.Reschedule, oracle.Reschedule},
 	{oracle.Rename, oracle.Unshare, oracle.Disconnect, oracle.RejectResolves, oracle.Replay},
-	{disturb, disturb, oracle.Suspend, oracle.Suspend, oracle.RemoveSecret, oracle.Replay},
+	deliveryFaults,
 	{oracle.Stop, oracle.Stop, oracle.Crash, crashLater, crashLater},
 	{oracle.Backup, migrate, restoreCopy},
 }
+
+var deliveryFaults = []oracle.Kind{disturb, disturb, oracle.Suspend, oracle.Suspend, oracle.RemoveSecret, oracle.Replay}
 
 // undoneBy has the step that is planned soon after a step of each kind. Otherwise most runs would spend their time with
 // a finished item or without a manager.
@@ -108,16 +112,26 @@ func generatePlan(seed uint64) []step {
 		g.waits = []time.Duration{2 * time.Second, 10 * time.Second, 10 * time.Second, 20 * time.Second, time.Minute, 3 * time.Minute}
 	}
 	plan := g.generateSetup()
+	has := func(kind oracle.Kind) bool { return slices.ContainsFunc(plan, func(s step) bool { return s.kind == kind }) }
 	// Items affect each other mainly through rate limits and groups.
-	if g.isOneIn(20) || (g.isOneIn(3) && slices.ContainsFunc(plan, func(s step) bool { return s.kind == oracle.SetRateLimit || s.kind == oracle.SetGrouping })) {
+	if g.isOneIn(20) || (g.isOneIn(3) && (has(oracle.SetRateLimit) || has(oracle.SetGrouping))) {
 		g.items = []string{"a", "b", "c"}
 	}
-	create := g.generateStep(oracle.Create)
-	create.items = g.items
-	plan = append(plan, create)
 	var kinds []oracle.Kind
+	if has(oracle.SetHold) {
+		kinds = slices.Repeat(deliveryFaults, 2) // Hold has no effect without them.
+	}
 	for _, i := range r.Perm(len(themes))[:pick(r, 1, 2, 2, 3, 4, len(themes))] {
 		kinds = append(kinds, themes[i]...)
+	}
+	create := g.generateStep(oracle.Create)
+	if create.items = g.items; (slices.Contains(kinds, oracle.EditReminders) || has(oracle.SetQuietHours)) && g.isOneIn(2) {
+		// Most items are overdue too soon for their reminders to matter.
+		create.isVariant, create.offset, create.policy.Reminders = false, 8*time.Minute, []time.Duration{10 * time.Minute, 3 * time.Minute}
+	}
+	plan = append(plan, create)
+	if len(g.items) > 1 {
+		plan = append(plan, g.generateStep(oracle.Prioritize))
 	}
 	for range actionsPerPlan {
 		plan = append(plan, g.generateStep(pick(r, kinds...)))
@@ -147,7 +161,7 @@ func (g generator) generateSetup() []step {
 	canGroup := g.focus == oracle.Chat && !holds
 	add(g.isOneIn(4), step{kind: addReplica})
 	add(holds, step{kind: oracle.SetHold, provider: g.focus})
-	add(g.isOneIn(4), step{kind: oracle.SetRateLimit, provider: g.focus, duration: pick(g.Rand, 15*time.Second, 45*time.Second, time.Minute)})
+	add(g.isOneIn(4) || (holds && g.isOneIn(3)), step{kind: oracle.SetRateLimit, provider: g.focus, duration: pick(g.Rand, 15*time.Second, 45*time.Second, time.Minute)})
 	add(canGroup && g.isOneIn(2), step{kind: oracle.SetGrouping, provider: oracle.Chat, duration: pick(g.Rand, 30*time.Second, 90*time.Second)})
 	add(g.isOneIn(4), step{kind: oracle.SetIgnoreEnd, provider: oracle.Chat})
 	start, length := time.Duration(1+g.IntN(12))*time.Minute, pick(g.Rand, 3*time.Minute, 10*time.Minute)
@@ -171,7 +185,7 @@ func (g generator) generateStep(kind oracle.Kind) step {
 	s := step{
 		kind: kind, items: g.items, provider: pick(r, g.focus, g.focus, pick(r, oracle.Providers...)), assignee: pick(r, assignees...),
 		offset: pick(r, time.Second, time.Minute, 3*time.Minute, 6*time.Minute, 15*time.Minute), isVariant: g.isOneIn(2),
-		count: r.IntN(pick(r, 6, 20, 60)), pace: pick(r, wait, wait, wait, wait, hurry, intercept), wait: pick(r, g.waits...),
+		count: r.IntN(pick(r, 6, 20, 60)), pace: pick(r, wait, wait, awaitCrash, awaitCrash, hurry, intercept), wait: pick(r, g.waits...),
 		mishaps: g.generateMishaps(), policy: g.generatePolicy(), seed: r.Uint64(),
 	}
 	if kind == oracle.Prioritize || !g.isOneIn(3) {

@@ -38,10 +38,17 @@ func (r result) describeFailure() string {
 }
 
 // runPlan runs a plan on a fake clock and judges it.
-func runPlan(t *testing.T, plan []step) (r result) {
+func runPlan(t *testing.T, plan []step) result {
+	t.Helper()
+	return inspectPlan(t, plan, nil)
+}
+
+// inspectPlan is runPlan with a function for world.inspect.
+func inspectPlan(t *testing.T, plan []step, inspect func(*world)) (r result) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld()
+		w.inspect = inspect
 		r.err = w.run(t.Context(), plan)
 		r.history, r.history.End = w.history, time.Now()
 		w.killProcesses(w.processes)
@@ -79,6 +86,11 @@ func (w *world) continueAfter(ctx context.Context, s step) error {
 		return w.runUntil(ctx, end, nil)
 	case intercept:
 		if err := w.runUntil(ctx, end, func() bool { return len(w.inFlight) > 0 }); err != nil {
+			return err
+		}
+	case awaitCrash:
+		hasCrashed := func() bool { return !w.restartAt.IsZero() }
+		if err := w.runUntil(ctx, end, hasCrashed); err != nil || !hasCrashed() {
 			return err
 		}
 	case hurry:

@@ -53,6 +53,10 @@ type world struct {
 	// freezes is the number of consecutive seconds for which the manager has not caught up.
 	freezes int
 	history oracle.History
+	// lastChange is the time of the latest write or action.
+	lastChange time.Time
+	// inspect is called whenever time has passed, before the first step of the new instant. It may be nil.
+	inspect func(*world)
 }
 
 func newWorld() *world {
@@ -66,6 +70,7 @@ func newWorld() *world {
 }
 
 func (w *world) observeChange(kind string, c change) {
+	w.lastChange = time.Now()
 	w.hasGarbage = w.hasGarbage || (kind != kindLease && c.after == nil) || c.before == nil
 	w.hasDeadLetters = w.hasDeadLetters || isDeadLetter(c.after)
 	for _, p := range w.processes {
@@ -82,7 +87,7 @@ func (w *world) wakeScheduler() {
 }
 
 func (w *world) record(a oracle.Action) {
-	a.At = time.Now()
+	a.At, w.lastChange = time.Now(), time.Now()
 	w.history.Actions = append(w.history.Actions, a)
 }
 
@@ -179,17 +184,27 @@ func (w *world) runUntil(ctx context.Context, end time.Time, shouldStop func() b
 			steps[w.random.IntN(len(steps))]()
 			continue
 		}
-		w.freezes = 0
-		timer := time.NewTimer(time.Until(next))
-		select {
-		case <-timer.C:
+		if w.freezes = 0; w.sleepUntil(next, w.wake) {
 			taken = 0
-		case <-w.wake:
-			timer.Stop()
 		}
 	}
 	synctest.Wait()
 	return nil
+}
+
+// sleepUntil waits for a time or for wake, and reports whether any time has passed.
+func (w *world) sleepUntil(end time.Time, wake <-chan struct{}) bool {
+	start, timer := time.Now(), time.NewTimer(time.Until(end))
+	defer timer.Stop()
+	select {
+	case <-timer.C:
+	case <-wake:
+	}
+	hasPassed := time.Now().After(start)
+	if hasPassed && w.inspect != nil {
+		w.inspect(w)
+	}
+	return hasPassed
 }
 
 // maxFreezes keeps requests in flight from timing out.
@@ -208,7 +223,7 @@ func (w *world) runSteps(ctx context.Context, n int) error {
 	if len(w.processes) > 0 {
 		w.record(oracle.Action{Kind: oracle.Freeze, Time: end})
 	}
-	time.Sleep(time.Until(end))
+	w.sleepUntil(end, nil)
 	synctest.Wait()
 	return nil
 }

@@ -72,20 +72,26 @@ func (j *judge) expectOverdue(t *term) {
 	}
 }
 
+// findNeed returns when a provider needs a step or a reminder that is due at a time. An attempt that may have arrived is
+// not repeated after an acknowledgement.
+func (j *judge) findNeed(t *term, provider string, at time.Time) spans {
+	needed := t.unsilenced(at)
+	for _, ack := range t.acks {
+		if before := (span{at, j.findObservation(ack.possible.from)}); at.Before(ack.possible.from) && j.mayBeAmbiguous(provider, before) {
+			needed = needed.within(span{to: ack.possible.from})
+		}
+	}
+	return needed
+}
+
 // expectSteps lets a later alert stand in for a step, except at a webhook, which gets every event unless it has
 // quiet hours. Edits renumber the steps.
 func (j *judge) expectSteps(t *term) {
 	isEdited := j.hasOccurred(span{t.deadline, t.to}, t.item.name, EditSteps)
 	for _, p := range Providers {
 		for _, e := range t.traceEntries(func(policy Policy) []time.Time { return t.listStepTimes(policy, p) }) {
-			at, isAlert, needed := e.at, isAlertSince(t, e.at), t.unsilenced(e.at).within(e.span)
+			at, isAlert, needed := e.at, isAlertSince(t, e.at), j.findNeed(t, p, e.at).within(e.span)
 			level := 1 + slices.IndexFunc(t.item.specAt(later(at, e.from)).policy.Escalations, func(s Escalation) bool { return t.deadline.Add(s.After).Equal(at) })
-			for _, ack := range t.acks {
-				// An attempt that may have arrived is not repeated after an acknowledgement.
-				if before := (span{at, j.findObservation(ack.possible.from)}); at.Before(ack.possible.from) && j.mayBeAmbiguous(p, before) {
-					needed = needed.within(span{to: ack.possible.from})
-				}
-			}
 			j.expect(StepNotified, t, needed, []string{p}, func(m *message) bool {
 				isOwnEvent := m.kind == escalated && (isEdited || m.level == level)
 				return isAlert(m) && (p != Hook || !j.settings[p].quiet.to.IsZero() || isOwnEvent)
@@ -105,6 +111,9 @@ func (j *judge) expectRepeats(t *term) {
 		if len(needed) == 0 || !needed[0].from.Equal(at) {
 			continue
 		}
+		if slices.ContainsFunc(t.specs, func(s spec) bool { return s.cause.Kind == EditSteps && !s.from.After(at) && !j.wasObserved(s.from, at) }) {
+			continue // An edited step may fire now, which restarts the interval for all providers.
+		}
 		for _, p := range targets {
 			check := RepeatNotified
 			if p == Pager && j.isResolvedByHand(t, at) {
@@ -117,12 +126,12 @@ func (j *judge) expectRepeats(t *term) {
 }
 
 // expectAcknowledgementEnds accepts any provider, because a step that the acknowledgement deferred takes precedence
-// over a repeat.
+// over a repeat. Removing that step drops its notification.
 func (j *judge) expectAcknowledgementEnds(t *term) {
 	isAlert := isAlertSince(t, t.deadline)
 	for _, ack := range t.acks {
 		end := ack.possible.to
-		needed := t.unsilenced(end)
+		needed := t.unsilenced(end).within(span{to: t.findStepEdit(end)})
 		isSilence := !ack.possible.from.Before(t.deadline) && (ack.hasExpired || j.wasObserved(ack.certain.from, ack.certain.to))
 		if !isSilence || len(needed) == 0 || !needed[0].from.Equal(end) {
 			continue

@@ -171,13 +171,23 @@ func (j *judge) checkAcknowledgeRequest(in *incident, m *message) {
 }
 
 // expectAlertAgain requires a new page after the operator has acknowledged an incident, for as long as the item names Pager.
+// I13 excludes an acknowledgement that ends within seconds of an escalation, and the removal of a step that is waiting.
 func (j *judge) expectAlertAgain(in *incident) {
-	if t := in.term; in.trigger.isAlert() && t.has(in.acknowledged) {
-		needed := t.unsilenced(in.acknowledged).within(span{to: t.findRemoval(Pager, in.trigger.committed)})
-		j.expect(AlertsAgain, t, needed, []string{Pager}, func(m *message) bool {
-			return m.isAlert() && m.key != in.trigger.key && j.findIncident(func(other *incident) bool {
-				return other.trigger.key == m.key && other.acknowledged.After(needed[0].from) && !other.to.Before(in.acknowledged)
-			}) != nil
-		})
+	t := in.term
+	needed := t.unsilenced(in.acknowledged)
+	if !in.trigger.isAlert() || len(needed) == 0 {
+		return
 	}
+	end := needed[0].from
+	if slices.ContainsFunc(t.triggers, func(m *message) bool {
+		return m.Provider == Pager && m.kind == escalated && m.At.Before(end) && !j.wasObserved(m.At, end)
+	}) {
+		return
+	}
+	needed = needed.within(span{to: earlier(t.findRemoval(Pager, in.trigger.committed), t.findStepEdit(end))})
+	j.expect(AlertsAgain, t, needed, []string{Pager}, func(m *message) bool {
+		return m.isAlert() && m.key != in.trigger.key && j.findIncident(func(other *incident) bool {
+			return other.trigger.key == m.key && other.acknowledged.After(end) && !other.to.Before(in.acknowledged)
+		}) != nil
+	})
 }

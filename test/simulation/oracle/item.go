@@ -160,10 +160,7 @@ func (t *term) unsilenced(from time.Time) spans {
 
 // targetsAt returns the providers of the last step that is due at a time, and when the next step or an edit may change them.
 func (t *term) targetsAt(at time.Time) (targets []string, until time.Time) {
-	targets, until = t.policy.Notify, never
-	if i := slices.IndexFunc(t.specs, func(s spec) bool { return s.cause.Kind == EditSteps && s.from.After(at) }); i >= 0 {
-		until = t.specs[i].from
-	}
+	targets, until = t.policy.Notify, t.findStepEdit(at)
 	for _, step := range t.item.specAt(at).policy.Escalations {
 		if due := t.deadline.Add(step.After); due.After(at) {
 			return targets, earlier(due, until)
@@ -171,6 +168,14 @@ func (t *term) targetsAt(at time.Time) (targets []string, until time.Time) {
 		targets = step.Notify
 	}
 	return targets, until
+}
+
+// findStepEdit returns when the steps are next edited after a time.
+func (t *term) findStepEdit(after time.Time) time.Time {
+	if i := slices.IndexFunc(t.specs, func(s spec) bool { return s.cause.Kind == EditSteps && s.from.After(after) }); i >= 0 {
+		return t.specs[i].from
+	}
+	return never
 }
 
 // listStepTimes returns when the steps of a policy notify a provider.

@@ -42,7 +42,7 @@ func (j *judge) expectReminders(t *term) {
 			matches := func(m *message) bool {
 				return m.kind == reminder && m.due.Equal(t.deadline) && !m.committed.Before(since)
 			}
-			needed := t.unsilenced(later(at, t.specs[0].snoozed)).within(span{e.from, earlier(e.to, t.deadline)})
+			needed := j.findNeed(t, p, later(at, t.specs[0].snoozed)).within(span{e.from, earlier(e.to, t.deadline)})
 			j.expect(ReminderNotified, t, needed, []string{p}, matches)
 			j.expectBeforeQuietHours(t, needed, p, matches)
 		}

@@ -185,6 +185,9 @@ func (j *judge) isRepeatDue(t *term, m *message, before []*message) bool {
 	isNew := func(cause time.Time) bool { return isBetween(cause, previous.committed, m.committed) }
 	// An alert that was still waiting when the manager noticed the cause serves that cause too.
 	isNewRecipient := m.Provider == Chat && slices.ContainsFunc(t.reassignments(), func(s spec) bool {
+		if previous.kind == escalated && previous.committed.Equal(m.committed) && j.mayBeRetried(previous) {
+			return !s.from.After(m.committed) // The step that fired with the reassignment may not have arrived.
+		}
 		return isNew(s.from) && (previous.channel != m.channel || !j.wasObserved(s.from, j.findDecision(previous)))
 	})
 	// The deletion has resolved the incidents that the backup records as open.

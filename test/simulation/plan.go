@@ -67,7 +67,7 @@ var themes = [][]oracle.Kind{
 	{oracle.Acknowledge, oracle.Acknowledge, oracle.Acknowledge, oracle.Unacknowledge, oracle.ResolveByHand},
 	{oracle.Acknowledge, oracle.Acknowledge, oracle.Reassign, oracle.Reassign, oracle.Reassign},
 	{oracle.Reschedule, oracle.Reschedule, oracle.Reschedule, oracle.Snooze, oracle.Snooze, oracle.CompletePrevious, oracle.CompletePrevious},
-	{oracle.Complete, oracle.Complete, oracle.Cancel, oracle.Delete, oracle.Prioritize},
+	{oracle.Complete, oracle.Complete, oracle.Cancel, oracle.Delete, oracle.ResolveByHand},
 	{oracle.EditSteps, oracle.EditSteps, oracle.EditSteps, oracle.EditSteps, oracle.Prioritize},
 	{oracle.EditReminders, oracle.EditReminders, oracle.Reschedule, oracle.Reschedule, oracle.Reschedule},
 	{oracle.Rename, oracle.Unshare, oracle.Disconnect, oracle.RejectResolves, oracle.Replay},
@@ -112,7 +112,9 @@ func generatePlan(seed uint64) []step {
 		g.waits = []time.Duration{2 * time.Second, 10 * time.Second, 10 * time.Second, 20 * time.Second, time.Minute, 3 * time.Minute}
 	}
 	plan := g.generateSetup()
-	has := func(kind oracle.Kind) bool { return slices.ContainsFunc(plan, func(s step) bool { return s.kind == kind }) }
+	has := func(kind oracle.Kind) bool {
+		return slices.ContainsFunc(plan, func(s step) bool { return s.kind == kind })
+	}
 	// Items affect each other mainly through rate limits and groups.
 	if g.isOneIn(20) || (g.isOneIn(3) && (has(oracle.SetRateLimit) || has(oracle.SetGrouping))) {
 		g.items = []string{"a", "b", "c"}

@@ -18,7 +18,7 @@ import (
 )
 
 // sampleSize is enough to exercise every check.
-const sampleSize = 100
+const sampleSize = 200
 
 var (
 	firstSeed = flag.Uint64("seed", 1, "the seed of the first sequence")

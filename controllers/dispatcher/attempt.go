@@ -46,7 +46,7 @@ func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
 		return requeueError{wait}
 	}
 	if wait := r.yieldToProbe(ctx, f); wait > 0 {
-		return r.wait(ctx, f, outbox.Decision{Action: outbox.Wait, At: f.Now.Add(wait)})
+		return r.wait(ctx, f, outbox.WaitFor(outbox.CauseProbe, f.Now.Add(wait)))
 	}
 	ctx, stop := r.withShutdownGrace(ctx)
 	defer stop()
@@ -73,9 +73,8 @@ func (r *Reconciler) admitRequest(ctx context.Context, f outbox.Facts, candidate
 		// The provider controller finds the same problem and writes it to the provider's status. Until then this
 		// outbox polls.
 		r.Pauses.Enqueue(f.Provider)
-		return nil, r.wait(ctx, f, outbox.Decision{
-			Action: outbox.Block, Reason: problem.Reason, Message: outbox.NotReadyMessage(f.Outbox, problem.Reason, problem.Message), At: f.Now.Add(problemRetry),
-		})
+		d := outbox.WaitFor(outbox.Cause(problem.Reason), f.Now.Add(problemRetry))
+		return nil, r.wait(ctx, f, d.WithMessage(outbox.NotReadyMessage(f.Outbox, problem.Reason, problem.Message)))
 	}
 	if err != nil {
 		return nil, err
@@ -84,12 +83,16 @@ func (r *Reconciler) admitRequest(ctx context.Context, f outbox.Facts, candidate
 	admission := health.Admission(f.Provider, admitted)
 	slot, wait := r.limiter.Acquire(f.Provider, candidate, admission.Concurrency, admission.NotBefore)
 	if slot == nil {
-		d := outbox.WaitUntil(f, f.Now.Add(wait))
-		d.CountsTowardsDeadline = !admission.NeedsFix
-		if r.shouldReportRateLimit(f) {
-			d.Reason = v1alpha1.ReasonWaitingForRateLimit
+		cause := outbox.CauseSlot
+		switch {
+		case admission.NeedsFix:
+			cause = outbox.CauseProbe
+		case r.shouldReportRateLimit(f):
+			cause = outbox.CauseRateLimit
+		case !admission.NotBefore.IsZero():
+			cause = outbox.CauseBreaker
 		}
-		return nil, r.wait(ctx, f, d)
+		return nil, r.wait(ctx, f, outbox.WaitForAttempt(f, cause, f.Now.Add(wait)))
 	}
 	return &providerRequest{provider: f.Provider, slot: slot, admitted: admitted, health: health}, nil
 }
@@ -221,9 +224,7 @@ func (r *Reconciler) acquireClaim(ctx context.Context, f outbox.Facts, reserved 
 
 // blockOnDeniedClaim records that the API server denied the claim, and requeues the outbox for the next try.
 func (r *Reconciler) blockOnDeniedClaim(ctx context.Context, f outbox.Facts, denial kube.Rejection) error {
-	return r.wait(ctx, f, outbox.Decision{
-		Action: outbox.Block, Reason: v1alpha1.ReasonClaimRefused, Message: conditions.ClaimDenied.With(denial.Message), At: denial.Until,
-	})
+	return r.wait(ctx, f, outbox.WaitFor(outbox.CauseClaimRefused, denial.Until).WithMessage(conditions.ClaimDenied.With(denial.Message)))
 }
 
 // leaseDuration returns the duration of a claim; a minute if there is no provider.

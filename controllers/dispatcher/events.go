@@ -84,34 +84,35 @@ func (r *Reconciler) emitFinished(ob *v1alpha1.NotificationOutbox, item *v1alpha
 
 // reportWaiting reports a status write of an outbox that waits.
 func (r *Reconciler) reportWaiting(ctx context.Context, f outbox.Facts, d outbox.Decision) {
-	if d.Action == outbox.Block {
-		logf.FromContext(ctx).Info("NotificationOutbox is blocked", "reason", d.Reason)
+	reason := string(d.Cause)
+	if d.Cause.IsBlocking() {
+		logf.FromContext(ctx).Info("NotificationOutbox is blocked", "reason", reason)
 	}
-	switch d.Reason {
+	switch reason {
 	case v1alpha1.ReasonWaitingForRateLimit: // The Event names no outbox, so that a backlog forms one series.
 		limit := f.Provider.Spec.RateLimit // Only a provider with a limit causes this reason.
 		remedy := "increase spec.rateLimit if the receiver allows more"
 		if apiutil.TraitsOf(f.Provider.Spec.Type).CanGroup && f.Provider.Spec.Grouping == nil {
 			remedy += ", or set spec.grouping to send fewer messages"
 		}
-		r.Events.Eventf(f.Provider, nil, corev1.EventTypeNormal, d.Reason, actionDispatch,
+		r.Events.Eventf(f.Provider, nil, corev1.EventTypeNormal, reason, actionDispatch,
 			"Notifications are delayed by the rate limit of %d requests per %s; %s", limit.Requests, limit.Period.Duration, remedy)
 	case v1alpha1.ReasonSpecInvalid:
-		r.Events.Eventf(f.Provider, nil, corev1.EventTypeWarning, d.Reason, actionDispatch, "Notifications are blocked: %s", d.Message)
+		r.Events.Eventf(f.Provider, nil, corev1.EventTypeWarning, reason, actionDispatch, "Notifications are blocked: %s", d.Message)
 	case v1alpha1.ReasonResolvingAfterDeletion:
 		logf.FromContext(ctx).Info("Activated dormant NotificationOutbox because its WorkItem was deleted", "incidentKey", f.ResolvedIncident)
 	case v1alpha1.ReasonWaitingForOrder:
-		r.Events.Eventf(f.Outbox, relatedObject(f.Item), corev1.EventTypeNormal, d.Reason, actionDispatch, "%s", d.Message)
+		r.Events.Eventf(f.Outbox, relatedObject(f.Item), corev1.EventTypeNormal, reason, actionDispatch, "%s", d.Message)
 	case v1alpha1.ReasonClaimRefused:
-		r.Events.Eventf(f.Outbox, relatedObject(f.Item), corev1.EventTypeWarning, d.Reason, actionDispatch, "%s", d.Message)
+		r.Events.Eventf(f.Outbox, relatedObject(f.Item), corev1.EventTypeWarning, reason, actionDispatch, "%s", d.Message)
 		if f.Item != nil {
-			r.Events.Eventf(f.Item, f.Outbox, corev1.EventTypeWarning, d.Reason, actionDispatch,
+			r.Events.Eventf(f.Item, f.Outbox, corev1.EventTypeWarning, reason, actionDispatch,
 				"Cannot notify %s: %s", f.Outbox.Spec.ProviderName, d.Message)
 		}
 	case v1alpha1.ReasonNotRequested:
-		r.Events.Eventf(f.Outbox, relatedObject(f.Item), corev1.EventTypeWarning, d.Reason, actionDispatch, "%s", d.Message)
+		r.Events.Eventf(f.Outbox, relatedObject(f.Item), corev1.EventTypeWarning, reason, actionDispatch, "%s", d.Message)
 		if f.Item != nil {
-			r.Events.Eventf(f.Item, f.Outbox, corev1.EventTypeWarning, d.Reason, actionDispatch,
+			r.Events.Eventf(f.Item, f.Outbox, corev1.EventTypeWarning, reason, actionDispatch,
 				"NotificationOutbox %s references this WorkItem but is ignored: %s", f.Outbox.Name, d.Message)
 		}
 	}

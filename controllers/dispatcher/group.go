@@ -65,11 +65,13 @@ func (r *Reconciler) joinGroup(ctx context.Context, f outbox.Facts, key groupKey
 	name := key.name()
 	readyAt := r.groups.Join(name, outbox.EndBeforeQuietHours(f, key.wait), newCandidate(f, 0), f.Now)
 	r.workers.enqueue(name)
-	d := outbox.Decision{Action: outbox.Wait, At: datetime.Later(readyAt, f.Now).Add(outbox.GroupQueueTime)}
-	if f.Now.Sub(readyAt) >= outbox.GroupQueueTime && r.shouldReportRateLimit(f) {
-		d.Reason = v1alpha1.ReasonWaitingForRateLimit
+	cause := outbox.CauseQueued
+	if f.Now.Before(readyAt) {
+		cause = outbox.CauseGrouping
+	} else if f.Now.Sub(readyAt) >= outbox.GroupQueueTime && r.shouldReportRateLimit(f) {
+		cause = outbox.CauseRateLimit
 	}
-	return r.wait(ctx, f, d)
+	return r.wait(ctx, f, outbox.WaitFor(cause, datetime.Later(readyAt, f.Now).Add(outbox.GroupQueueTime)))
 }
 
 // checkClaimable returns a requeueError if a claim on an outbox is known to fail at present.

@@ -247,7 +247,7 @@ func (r *Reconciler) getItem(ctx context.Context, reader client.Reader, ob *v1al
 // trackRetry records whether the outbox waits for a retry that a fixed Secret would bring forward.
 func (r *Reconciler) trackRetry(f outbox.Facts, d outbox.Decision) {
 	var provider *v1alpha1.NotificationProvider
-	if d.CountsTowardsDeadline && f.Outbox.Status.LastAttempt != nil && endpoint.HasSecrets(f.Provider) {
+	if d.Cause.AwaitsOnlyAttempt() && f.Outbox.Status.LastAttempt != nil && endpoint.HasSecrets(f.Provider) {
 		provider = f.Provider
 	}
 	r.Pauses.SetRetrying(client.ObjectKeyFromObject(f.Outbox), provider)
@@ -258,7 +258,7 @@ func (r *Reconciler) act(ctx context.Context, f outbox.Facts, d outbox.Decision)
 	switch d.Action {
 	case outbox.Ignore:
 		return nil
-	case outbox.Wait, outbox.Block:
+	case outbox.Wait:
 		return r.wait(ctx, f, d)
 	case outbox.Attempt:
 		if key := r.findGroup(f); key != noGroup {

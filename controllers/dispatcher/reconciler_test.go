@@ -43,7 +43,7 @@ func TestRetryIsTrackedUntilTheOutboxIsDeleted(t *testing.T) {
 	ob.Status.LastAttempt = &v1alpha1.Attempt{Number: 1}
 	plain, signed := wrappers.MakeProvider("plain", "ops").Obj(), wrappers.MakeProvider("signed", "ops").Signed("s", "k").Obj()
 	for _, provider := range []*v1alpha1.NotificationProvider{plain, signed} {
-		r.trackRetry(outbox.Facts{Outbox: ob, Provider: provider}, outbox.Decision{Action: outbox.Wait, CountsTowardsDeadline: true})
+		r.trackRetry(outbox.Facts{Outbox: ob, Provider: provider}, outbox.Decision{Action: outbox.Wait, Cause: outbox.CauseBackoff})
 		if got, want := store.HasRetries(provider.UID), provider == signed; got != want {
 			t.Errorf("provider %s has retries: %t, want %t", provider.Name, got, want)
 		}

@@ -143,7 +143,7 @@ func (m *model) act(s *state, d, k int) {
 		p.pc = toRevive
 	case outbox.Ignore:
 		p.finishReconcile(0)
-	case outbox.Wait, outbox.Block:
+	case outbox.Wait:
 		if v.put == 0 {
 			p.finishReconcile(m.dropDistantTimer(s, v.at))
 			return

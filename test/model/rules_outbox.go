@@ -164,7 +164,7 @@ type decisionKey struct {
 	hasUnsentAttempt    bool
 }
 
-// decision is the result of outbox.Decide. For outbox.Block and outbox.Wait, put is the status to write, or 0 if it is
+// decision is the result of outbox.Decide. For outbox.Wait, put is the status to write, or 0 if it is
 // unchanged.
 type decision struct {
 	action outbox.Action
@@ -212,7 +212,7 @@ func (r *rules) decide(q decisionKey) decision {
 		v = decision{action: d.Action, at: toInstant(d.At, q.skew)}
 	}
 	switch d.Action {
-	case outbox.Wait, outbox.Block:
+	case outbox.Wait:
 		st, next := outbox.RecordWait(f, d)
 		v.put, v.at = r.withStatusIfChanged(f.Outbox, st), toInstant(next, q.skew)
 	case outbox.Ignore, outbox.Attempt, outbox.Finish, outbox.Confirm, outbox.Collect, outbox.ApplyDecision:

@@ -96,8 +96,8 @@ mutations:
     mechanism: the start of a retry deadline pause is recorded once
     change: every reconcile of a blocked outbox resets excusedSince, which causes a write
     file: internal/rules/outbox/wait.go
-    old: 'case pausesDeadline(d.Reason) && st.ExcusedSince == nil:'
-    new: 'case pausesDeadline(d.Reason):'
+    old: cmp.Or(st.ExcusedSince, apiutil.Timestamp(now))
+    new: cmp.Or(apiutil.Timestamp(now))
     package: ./internal/rules/outbox
     tests: ^TestI10_WaitingIsRecordedOnce$
 
@@ -410,7 +410,7 @@ mutations:
     file: controllers/dispatcher/attempt.go
     old: |-
       if slot == nil {
-      		d := outbox.WaitUntil
+      		cause := outbox.CauseSlot
     new: |-
       if slot == nil {
       		counted := f.Outbox.Status
@@ -418,7 +418,7 @@ mutations:
       		if _, err := r.updateStatus(ctx, f.Outbox, counted); err != nil {
       			return nil, err
       		}
-      		d := outbox.WaitUntil
+      		cause := outbox.CauseSlot
     package: ./test/integration/delivery
     tests: ^TestAnOpenBreakerUsesUpNoAttempts$
 
@@ -650,8 +650,8 @@ mutations:
     mechanism: an outbox that waits for a probe in flight keeps its retry deadline paused and writes nothing
     change: the retry deadline of each waiting outbox resumes during a probe, which causes a write
     file: controllers/dispatcher/attempt.go
-    old: d.CountsTowardsDeadline = !admission.NeedsFix
-    new: d.CountsTowardsDeadline = true
+    old: cause = outbox.CauseProbe
+    new: cause = outbox.CauseSlot
     package: ./controllers/dispatcher
     tests: ^TestI10_WaitingForAProbeWritesNothing$
 
@@ -660,8 +660,8 @@ mutations:
     mechanism: an outbox that yields the probe of a paused provider to another outbox writes nothing
     change: the retry deadline of an outbox resumes when another is chosen as the probe, which causes a write
     file: controllers/dispatcher/attempt.go
-    old: "outbox.Decision{Action: outbox.Wait, At: f.Now.Add(wait)}"
-    new: "outbox.Decision{Action: outbox.Wait, At: f.Now.Add(wait), CountsTowardsDeadline: true}"
+    old: outbox.WaitFor(outbox.CauseProbe,
+    new: outbox.WaitFor(outbox.CauseSlot,
     package: ./test/integration/delivery
     tests: ^TestProvider_PauseDoesNotCountTowardsTheRetryDeadline$
 

@@ -27,23 +27,22 @@ func formatSentence(message string) string {
 	return string(first) + strings.TrimSuffix(message[size:], ".") + "."
 }
 
-// explainBlocked returns the finding for a notification that is blocked from being sent.
-func (e explainer) explainBlocked(f outbox.Facts, d outbox.Decision) Finding {
+// explainWait returns the finding for the cause of a wait. The caller sets the state.
+func (e explainer) explainWait(f outbox.Facts, d outbox.Decision) Finding {
 	name := f.Outbox.Spec.ProviderName
 	finding := Finding{
-		State:   State(d.Reason),
 		Why:     formatSentence(d.Message.String()),
 		Next:    "The notification is sent once the problem is fixed. Its retry deadline is paused until then.",
 		Command: e.describeProviderCommand(name),
 	}
-	switch d.Reason {
-	case v1alpha1.ReasonProviderNotFound:
+	switch d.Cause {
+	case outbox.CauseProviderNotFound:
 		return e.explainMissingProvider(name)
-	case v1alpha1.ReasonProviderSuspended:
+	case outbox.CauseProviderSuspended:
 		finding.Next = "The notification is sent once the provider is resumed. Its retry deadline is paused until then."
 		finding.Do, finding.Command = "Check with the provider's owner, then resume the provider.",
 			e.pluginCommand("provider resume "+name)
-	case v1alpha1.ReasonQuietHours:
+	case outbox.CauseQuietHours:
 		finding.Next, finding.Do = "The notification is sent when quiet hours end, unless a later notification to "+name+
 			" supersedes it. Its retry deadline is paused until then.", "Nothing. To send it sooner, shorten the provider's spec.quiet."
 		if !d.At.IsZero() {
@@ -52,22 +51,35 @@ func (e explainer) explainBlocked(f outbox.Facts, d outbox.Decision) Finding {
 		finding.Next = "The notification is blocked until spec.quiet of " + name + " changes. Its retry deadline is paused until then."
 		finding.Do, finding.Command = "Change spec.quiet so that quiet hours end at some point, or remove it.",
 			e.kubectlCommand("edit "+providersResource+" "+name)
-	case v1alpha1.ReasonSecretNotFound:
+	case outbox.CauseSecretNotFound:
 		finding.Do, finding.Command = "Create the missing Secret or key. The operator detects the change within 30s.",
 			e.kubectlCommand("get secrets")
-	case v1alpha1.ReasonSecretInvalid:
+	case outbox.CauseSecretInvalid:
 		finding.Do = "Fix the value in the Secret. The operator detects the change within 30s."
-	case v1alpha1.ReasonSpecInvalid:
+	case outbox.CauseSpecInvalid:
 		finding.Do, finding.Command = "Fix the invalid field in the provider's spec.", e.kubectlCommand("edit "+providersResource+" "+name)
-	case v1alpha1.ReasonSecretForbidden:
+	case outbox.CauseSecretForbidden:
 		finding.Do = "Grant the operator permission to get Secrets in this namespace."
-	case v1alpha1.ReasonFormatMismatch:
+	case outbox.CauseFormatMismatch:
 		finding.Do = "Restore the provider's previous type, or abandon the notification."
-	case v1alpha1.ReasonProviderNotReady:
+	case outbox.CauseProviderNotReady, outbox.CauseProbe:
 		return e.explainPaused(f)
-	case v1alpha1.ReasonNotRequested:
+	case outbox.CauseFailingSibling, outbox.CauseEarlierSibling, outbox.CauseLaterSibling:
+		return e.explainOrder(f.Outbox, d)
+	case outbox.CauseBackoff, outbox.CauseRetryAfter, outbox.CauseAttribution:
+		return e.explainRetry(f, d)
+	case outbox.CauseSnooze:
+		return Finding{
+			Why:  "The item is snoozed until " + e.formatTime(d.At) + ".",
+			Next: "The reminder is due when the snooze ends.", Do: "Nothing. To end the snooze now, reopen the item.",
+			Command: e.pluginCommand("reopen " + e.Item.Name),
+		}.withTime(d.At)
+	case outbox.CauseNotRequested:
 		finding.Next, finding.Do, finding.Command = "Nothing. This outbox is never sent.", "Delete the outbox.",
 			e.kubectlCommand("delete "+outboxesResource+" "+f.Outbox.Name)
+	case outbox.CauseClaimRefused, outbox.CauseRateLimit, outbox.CauseBreaker, outbox.CauseGrouping, outbox.CauseSlot, outbox.CauseQueued,
+		outbox.CauseQueuedRetry, outbox.CauseDormant, outbox.CauseActivation, outbox.CauseRevival, outbox.CauseRetention:
+		// Only a replica knows these causes, or they do not concern an item's pending notifications.
 	}
 	return finding
 }
@@ -75,11 +87,11 @@ func (e explainer) explainBlocked(f outbox.Facts, d outbox.Decision) Finding {
 // explainOrder returns the finding for a notification that waits for another one to the same provider.
 func (e explainer) explainOrder(ob *v1alpha1.NotificationOutbox, d outbox.Decision) Finding {
 	finding := Finding{
-		State: State(d.Reason), Why: formatSentence(d.Message.String()),
+		Why:  formatSentence(d.Message.String()),
 		Next: "It is sent or superseded when that notification finishes. If that one keeps failing, this one is tried too.",
 		Do:   "Nothing. The timeline shows the other notification.", Command: e.timelineCommand(),
 	}
-	if d.Reason == v1alpha1.ReasonOutdated {
+	if d.Cause == outbox.CauseLaterSibling {
 		finding.Why = "The notification waits because a later notification to " + ob.Spec.ProviderName + " has newer information."
 		finding.Next = "It is superseded once the later notification is sent. If the later one fails, this one is sent instead."
 	}
@@ -91,9 +103,8 @@ func (e explainer) explainOrder(ob *v1alpha1.NotificationOutbox, d outbox.Decisi
 func (e explainer) explainPaused(f outbox.Facts) Finding {
 	p := f.Provider
 	finding := Finding{
-		State: State(v1alpha1.ReasonProviderNotReady),
-		Why:   p.Name + " is paused (" + f.Pause.Reason + "): " + formatSentence(providerhealth.MessageWithoutAdvice(f.Pause)),
-		Next:  "The notification is sent automatically once the provider or its Secret is fixed.",
+		Why:  p.Name + " is paused (" + f.Pause.Reason + "): " + formatSentence(providerhealth.MessageWithoutAdvice(f.Pause)),
+		Next: "The notification is sent automatically once the provider or its Secret is fixed.",
 		Do: adviseProviderFix(p, f.Pause.Reason) +
 			" If the problem was at the receiver, test the provider after it recovers. A successful test retries the pending notifications.",
 		// A successful test makes the operator retry immediately.
@@ -106,23 +117,22 @@ func (e explainer) explainPaused(f outbox.Facts) Finding {
 	return finding.withTime(f.Pause.Until.Time)
 }
 
-// explainWaiting returns the finding for a notification that is waiting for its next attempt.
-func (e explainer) explainWaiting(f outbox.Facts) Finding {
+// explainRetry returns the finding for a notification that is waiting for its next attempt.
+func (e explainer) explainRetry(f outbox.Facts, d outbox.Decision) Finding {
 	st, name, at := &f.Outbox.Status, f.Provider.Name, outbox.NextAttempt(f)
-	if f.Pause != nil && providerhealth.NeedsFix(f.Pause) {
-		return e.explainPaused(f)
-	}
 	next, then := "Attempt "+strconv.Itoa(int(st.Attempts)+1)+" is scheduled for "+e.formatTime(at)+", with the same idempotency key.", at
 	switch end, hasDeadline := outbox.RetryDeadline(st, f.Provider.Spec.Retry, e.Now); {
+	case d.Cause == outbox.CauseAttribution:
+		next, then = "The notification is dead-lettered at "+e.formatTime(d.At)+", unless "+name+" rejects others too.", d.At
 	case hasDeadline && end.Before(at):
 		next, then = "No more attempts are scheduled. The retry deadline expires at "+e.formatTime(end)+".", end
 	case hasDeadline:
 		next += " The retry deadline expires at " + e.formatTime(end) + "."
 	}
-	finding := Finding{State: BackingOff, Next: next, Do: "Fix the receiver, then test the provider.", Command: e.testProviderCommand(name)}
-	if f.Pause != nil && !at.After(f.Pause.Until.Time) {
-		finding.State, finding.Why = Throttled, name+" asked the operator to pause all requests until "+e.formatTime(at)+" ("+
-			f.Pause.Reason+", Retry-After)."
+	finding := Finding{Next: next, Do: "Fix the receiver, then test the provider.", Command: e.testProviderCommand(name)}
+	if d.Cause == outbox.CauseRetryAfter {
+		finding.Why = name + " asked the operator to pause all requests until " + e.formatTime(at) + " (" +
+			f.Pause.Reason + ", Retry-After)."
 		finding.Do, finding.Command = "Nothing. If this happens often, ask the receiver's administrator to raise its rate limit.",
 			e.describeProviderCommand(name)
 		return finding.withTime(then)

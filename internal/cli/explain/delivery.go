@@ -35,34 +35,33 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 	if ob.Annotations[v1alpha1.AnnotationDecision] == "" && apiutil.IsFinished(&ob.Status) {
 		return e.explainFinished(ob)
 	}
-	if reason, message := readDeliveredCondition(ob); reason == v1alpha1.ReasonClaimRefused {
-		return e.explainDeniedClaim(ob, message) // Sending, superseding and applying a decision all need the claim.
-	}
-	if lease := e.Claim(ob); e.isCrossNamespace(ob.Spec.ProviderName) && (lease == nil || !outbox.MayBeInFlight(ob)) {
+	d := outbox.Decide(f)
+	switch why := e.UnreadCause(v1alpha1.KindNotificationProvider); {
+	case d.Cause == outbox.CauseSnooze: // It depends on neither the provider nor the claim.
+	case outbox.RecordedCause(ob) == outbox.CauseClaimRefused: // Sending, superseding and applying a decision all need the claim.
+		return e.explainDeniedClaim(ob, apiutil.DeliveredCondition(&ob.Status).Message)
+	case e.isCrossNamespace(ob.Spec.ProviderName) && e.Claim(ob) != nil && outbox.MayBeInFlight(ob) && !outbox.RecordedCause(ob).IsBlocking():
+		return e.explainInFlight(f, e.Claim(ob))
+	case e.isCrossNamespace(ob.Spec.ProviderName):
 		return e.explainCrossNamespace(ob)
-	}
-	if why := e.UnreadCause(v1alpha1.KindNotificationProvider); f.Provider == nil && why != "" {
+	case f.Provider == nil && why != "":
 		return e.explainFromStatus(ob, ", which could not be read: "+why)
 	}
-	d := outbox.Decide(f)
 	if why := e.UnreadCause(snapshot.KindLease); why != "" && (d.Action == outbox.Attempt || d.Action == outbox.Finish) {
 		return Finding{
 			State: Unknown, Why: "The Lease that shows whether a replica is sending the notification could not be read: " + why + ".",
 			Next: "Unknown without the Lease.", Do: "Request the missing permission, or ask a user who has it to run this command.",
 		}
 	}
-	if d.Action != outbox.Finish && (d.Reason == v1alpha1.ReasonOutdated || d.Reason == v1alpha1.ReasonWaitingForOrder) {
-		return e.explainOrder(ob, d)
-	}
 	switch d.Action {
 	case outbox.Ignore:
 		return Finding{State: Deleting, Why: "The outbox is being deleted.", Next: "The notification will not be sent.", Do: "Nothing."}
 	case outbox.ApplyDecision:
 		return e.explainPendingDecision(ob)
-	case outbox.Block:
-		return e.explainBlocked(f, d)
 	case outbox.Wait:
-		return e.explainWaiting(f)
+		finding := e.explainWait(f, d)
+		finding.State = State(cmp.Or(d.Cause.Words().Finding, string(d.Cause)))
+		return finding
 	case outbox.Finish:
 		return e.explainFinishing(f, d)
 	case outbox.Attempt:
@@ -172,6 +171,9 @@ func (e explainer) explainFromStatus(ob *v1alpha1.NotificationOutbox, why string
 	}
 	if reason, message := readDeliveredCondition(ob); len(ob.Status.Conditions) > 0 {
 		finding.State, finding.Why = State(reason), "The outbox reports "+reason+": "+message+"."
+		if cause := outbox.RecordedCause(ob); outbox.Cause(reason).IsBlocking() && !cause.IsBlocking() {
+			finding.State, finding.Why = State(cause.Words().Finding), "The notification is no longer blocked by "+reason+"."
+		}
 	}
 	if next := apiutil.TimeOf(ob.Status.NextAttemptTime); next.After(e.Now) {
 		finding.Next = "The next attempt is scheduled for " + e.formatTime(next) + ". " + finding.Next

@@ -33,7 +33,7 @@ func TestDeniedClaimGetsTheAdviceForItsCause(t *testing.T) {
 				s := stage.New(noon, item, makeWebhookProvider().Obj(), wrappers.MakeProvider("hook", "platform").Obj()).Reconcile()
 				ob := s.LastOutboxFor(provider)
 				ob.Status = outbox.RecordBlocked(ob, makeWebhookProvider().Obj(), outbox.Decision{
-					Action: outbox.Block, Reason: v1alpha1.ReasonClaimRefused, Message: conditions.ClaimDenied.With(tc.denial),
+					Action: outbox.Wait, Cause: outbox.CauseClaimRefused, Message: conditions.ClaimDenied.With(tc.denial),
 				}, noon)
 				if situation == "completed item" {
 					s.Item.Spec.State = v1alpha1.StateCompleted

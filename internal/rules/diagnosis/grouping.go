@@ -6,7 +6,6 @@ package diagnosis
 import (
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
@@ -26,7 +25,7 @@ func isWaitingForGroup(f outbox.Facts) bool {
 // outbox does not record when they ended.
 func FindQuietHoursEnd(f outbox.Facts, lookback time.Duration) time.Time {
 	f.Now = f.Now.Add(-lookback)
-	if d := outbox.Decide(f); d.Reason == v1alpha1.ReasonQuietHours {
+	if d := outbox.Decide(f); d.Cause == outbox.CauseQuietHours {
 		return d.At
 	}
 	return time.Time{}

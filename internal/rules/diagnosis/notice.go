@@ -5,11 +5,11 @@ package diagnosis
 
 import (
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -64,16 +64,17 @@ var Notices = []struct {
 
 var noticesBySeverity = []Notice{
 	NoticeDeadLettered, NoticeHeld, NoticeSuspended, NoticeWaiting, NoticeRetrying, NoticeQuiet, NoticePending, NoticeSent, NoticeSuperseded,
+	NoticeNotDue,
 }
 
 // Notified returns the most severe notice among an item's notifications, or "" if the item has not been reconciled yet.
 // If nothing is wrong, it agrees with the Notified condition. find returns an outbox, which has more detail than its
 // intent, or nil if it is unknown.
-func Notified(item *v1alpha1.WorkItem, find func(name string) *v1alpha1.NotificationOutbox) Notice {
+func Notified(item *v1alpha1.WorkItem, find func(name string) *v1alpha1.NotificationOutbox, now time.Time) Notice {
 	worst := len(noticesBySeverity)
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
-		notice := noticeOf(item, in, find(in.OutboxName))
+		notice := noticeOf(item, in, find(in.OutboxName), now)
 		if isDone := notice == NoticeSent || notice == NoticeSuperseded; isDone && (item.Status.Phase == v1alpha1.PhaseOpen || !lifecycle.CountsAsNotified(&item.Status, in)) {
 			continue
 		}
@@ -91,7 +92,7 @@ func Notified(item *v1alpha1.WorkItem, find func(name string) *v1alpha1.Notifica
 }
 
 // noticeOf returns the notice for one notification.
-func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) Notice {
+func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, now time.Time) Notice {
 	// The notices of finished notifications are named after their phases. The item's status can lag behind the outbox.
 	if !intent.IsPending(in.Phase) {
 		return Notice(in.Phase)
@@ -99,32 +100,14 @@ func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notific
 	if phase := lifecycle.PhaseOf(in, ob); !intent.IsPending(phase) {
 		return Notice(phase)
 	}
+	if intent.Evaluate(intent.NewFacts(item, now), in).Action == intent.Wait {
+		return Notice(outbox.CauseSnooze.Words().Notice)
+	}
 	if ob != nil {
-		return pendingNotice(ob)
+		return Notice(outbox.RecordedCause(ob).Words().Notice)
 	}
 	if c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionReady); c != nil && c.Reason != v1alpha1.ReasonReconciled {
 		return NoticeWaiting
 	}
 	return NoticePending
-}
-
-// pendingNotice returns the notice for an outbox that has not finished.
-func pendingNotice(ob *v1alpha1.NotificationOutbox) Notice {
-	st := &ob.Status
-	last := st.LastAttempt
-	switch reason := apiutil.DeliveredCondition(st).Reason; {
-	case len(st.Conditions) == 0 || reason == v1alpha1.ReasonAttemptRunning || reason == v1alpha1.ReasonReplayed || reason == v1alpha1.ReasonRevived:
-		return NoticePending
-	case outbox.IsRateLimited(st) && (last == nil || reason != last.Reason):
-		return NoticePending
-	case reason == v1alpha1.ReasonWaitingForOrder:
-		return NoticePending
-	case reason == v1alpha1.ReasonProviderSuspended:
-		return NoticeSuspended
-	case reason == v1alpha1.ReasonQuietHours:
-		return NoticeQuiet
-	case last != nil && reason == last.Reason && st.ExcusedSince == nil: // A paused deadline means that the provider needs a fix.
-		return NoticeRetrying
-	}
-	return NoticeWaiting
 }

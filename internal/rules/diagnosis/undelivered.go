@@ -11,7 +11,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -173,33 +172,23 @@ func pendingObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.
 	}
 	f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: provider, Now: now}
 	f.Quiet = outbox.QuietHours(item, provider, lookup.Provider)
-	switch apiutil.DeliveredCondition(&ob.Status).Reason {
-	case v1alpha1.ReasonProviderNotFound:
-		return ObstacleProviderNotFound
-	case v1alpha1.ReasonClaimRefused, v1alpha1.ReasonNotRequested:
-		return ObstacleRefused
-	case v1alpha1.ReasonFormatMismatch:
-		return ObstacleProviderNotReady
-	case v1alpha1.ReasonWaitingForOrder:
-		return ObstacleAttemptFailed // This wait is recorded only after a failure.
-	case v1alpha1.ReasonQuietHours:
-		// The reason remains until the next attempt, which may be long after quiet hours end.
-		if outbox.Decide(f).Reason == v1alpha1.ReasonQuietHours {
-			return ObstacleQuietHours
-		}
+	return Obstacle(findCause(f).Words().Obstacle)
+}
+
+// findCause returns why an outbox waits. The status is used for what only the dispatcher knows.
+func findCause(f outbox.Facts) outbox.Cause {
+	recorded := outbox.RecordedCause(f.Outbox)
+	if recorded == outbox.CauseProviderNotFound || recorded == outbox.CauseClaimRefused || recorded == outbox.CauseFailingSibling {
+		return recorded
 	}
-	// A provider that fails must alert as such, even if its retries use up the rate limit.
-	hasFailed := ob.Status.Attempts > 0 && apiutil.DeliveredCondition(&ob.Status).Reason != v1alpha1.ReasonReplayed
-	if outbox.IsRateLimited(&ob.Status) && !hasFailed {
-		return ObstacleRateLimited
+	if d := outbox.Decide(f); d.Cause.IsBlocking() {
+		return d.Cause
 	}
-	if ob.Status.Attempts > 0 {
-		return ObstacleAttemptFailed
+	cause := outbox.UnblockedCause(f.Outbox)
+	if cause == outbox.CauseQueued && isWaitingForGroup(f) {
+		return outbox.CauseGrouping
 	}
-	if isWaitingForGroup(f) {
-		return ObstacleGrouping
-	}
-	return ObstaclePending
+	return cause
 }
 
 // hasReason reports whether the condition of this type has this reason.

@@ -250,10 +250,9 @@ func (w *world) runUntilIdle(t *testing.T) (delivered []delivery, next time.Time
 				w.outboxes[in.OutboxName] = w.outboxes[in.OutboxName].DeepCopy()
 				w.outboxes[in.OutboxName].Status = outbox.RecordFinish(ob, f.Provider, nil, d, w.now)
 				busy = true
-			case outbox.Block:
-				w.outboxes[in.OutboxName] = w.outboxes[in.OutboxName].DeepCopy()
-				w.outboxes[in.OutboxName].Status = outbox.RecordBlocked(ob, f.Provider, d, w.now)
 			case outbox.Wait:
+				w.outboxes[in.OutboxName] = w.outboxes[in.OutboxName].DeepCopy()
+				w.outboxes[in.OutboxName].Status, _ = outbox.RecordWait(f, d)
 			case outbox.Ignore, outbox.Confirm, outbox.Collect, outbox.ApplyDecision, outbox.Revive:
 				t.Fatalf("%s: %+v", in.OutboxName, d)
 			}

@@ -11,6 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // unresolvedReasons are the reasons why a resolve leaves its incident open, ordered by how much they need manual action.
@@ -29,12 +30,9 @@ func UnresolvedReason(ob *v1alpha1.NotificationOutbox) string {
 	if apiutil.IsFinished(st) {
 		return string(st.Phase)
 	}
-	switch reason := apiutil.DeliveredCondition(st).Reason; reason {
-	case v1alpha1.ReasonProviderNotFound, v1alpha1.ReasonFormatMismatch, v1alpha1.ReasonClaimRefused, v1alpha1.ReasonProviderSuspended:
+	// A block counts until the next attempt, because all versions must compute the same condition.
+	if reason := outbox.Cause(apiutil.DeliveredCondition(st).Reason).Words().Unresolved; reason != "" {
 		return reason
-	case v1alpha1.ReasonProviderNotReady, v1alpha1.ReasonSpecInvalid,
-		v1alpha1.ReasonSecretNotFound, v1alpha1.ReasonSecretInvalid, v1alpha1.ReasonSecretForbidden:
-		return v1alpha1.ReasonProviderNotReady
 	}
 	if st.Attempts > 1 || (st.LastAttempt != nil && st.LastAttempt.Outcome != "") || st.Decision != nil {
 		return v1alpha1.ReasonRetrying

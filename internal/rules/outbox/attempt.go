@@ -80,7 +80,7 @@ func RecordLostAttempt(ob *v1alpha1.NotificationOutbox, lost *LostAttempt) v1alp
 		}
 		st.Attempts = 1
 		if lost.Since != nil {
-			st.FirstAttemptTime, st.RetryStartTime, st.ExcusedSeconds = apiutil.Timestamp(lost.Since.Time), apiutil.Timestamp(lost.Since.Time), 0
+			st.FirstAttemptTime, st.RetryStartTime = apiutil.Timestamp(lost.Since.Time), apiutil.Timestamp(lost.Since.Time)
 			if st.ExcusedSince != nil && st.ExcusedSince.Before(lost.Since) {
 				// The outbox was blocked before that attempt, and may have been blocked again since.
 				st.ExcusedSince = apiutil.Timestamp(lost.Since.Time)

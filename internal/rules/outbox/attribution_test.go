@@ -74,7 +74,7 @@ func TestProviderFaultPausesTheRetryDeadline(t *testing.T) {
 		recorded, pause := failInARow(provider, res, 3, providerhealth.PriorNone)
 		ob.Status = outbox.RecordOutcome(ob, provider, start, recorded, noon, noon)
 		d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Pause: pause, Now: noon.Add(time.Second)})
-		if ob.Status.Phase != v1alpha1.OutboxPending || ob.Status.ExcusedSince == nil || d.Action != outbox.Wait || d.CountsTowardsDeadline {
+		if ob.Status.Phase != v1alpha1.OutboxPending || ob.Status.ExcusedSince == nil || d.Action != outbox.Wait || d.Cause.AwaitsOnlyAttempt() {
 			t.Errorf("%s: %+v, then %+v", name, ob.Status, d)
 		}
 	}
@@ -105,7 +105,7 @@ func TestFirstRejectedNotificationsAlsoWaitForTheFix(t *testing.T) {
 
 		_, pause := failInARow(provider, httpcall.FromStatus(status), 3, providerhealth.PriorNone)
 		d = decide(ob, provider, pause, time.Second)
-		if d.Action != outbox.Block {
+		if !d.Cause.IsBlocking() {
 			t.Fatalf("%d: with a provider that rejects all %+v, want to wait for it", status, d)
 		}
 		ob.Status = outbox.RecordBlocked(ob, provider, d, noon.Add(time.Second))
@@ -113,7 +113,7 @@ func TestFirstRejectedNotificationsAlsoWaitForTheFix(t *testing.T) {
 			t.Errorf("%d: after the fix %+v, want to send", status, d)
 		}
 		// Another notification was accepted, so this one gets one more attempt.
-		ob.Status, _ = outbox.RecordWait(outbox.Facts{Outbox: ob, Now: noon.Add(time.Minute)}, outbox.Decision{Action: outbox.Wait, CountsTowardsDeadline: true})
+		ob.Status, _ = outbox.RecordWait(outbox.Facts{Outbox: ob, Now: noon.Add(time.Minute)}, outbox.Decision{Action: outbox.Wait, Cause: outbox.CauseBackoff})
 		if d := decide(ob, provider, nil, time.Minute); d.Action != outbox.Attempt {
 			t.Errorf("%d: once another one is accepted %+v, want to send", status, d)
 		}

@@ -89,7 +89,7 @@ func retentionOf(f Facts) time.Duration {
 func decideCollection(f Facts) Decision {
 	st := &f.Outbox.Status
 	if awaitsDecision(f) {
-		return Decision{Action: Wait, At: f.Now.Add(time.Hour)}
+		return WaitFor(CauseRetention, f.Now.Add(time.Hour))
 	}
 	if st.FinishedTime == nil {
 		return Decision{Action: Ignore}
@@ -98,12 +98,12 @@ func decideCollection(f Facts) Decision {
 		return Decision{Action: Ignore}
 	}
 	if awaitsClearing(f) || awaitsRevival(f) {
-		return Decision{Action: Wait, At: f.Now.Add(time.Hour)}
+		return WaitFor(CauseRetention, f.Now.Add(time.Hour))
 	}
 	at := st.FinishedTime.Add(retentionOf(f))
 	if f.Now.Before(at) {
 		// A provider change does not enqueue finished outboxes, so check the TTL hourly.
-		return Decision{Action: Wait, At: apiutil.Earlier(at, f.Now.Add(time.Hour))}
+		return WaitFor(CauseRetention, apiutil.Earlier(at, f.Now.Add(time.Hour)))
 	}
 	if !f.IsItemLive {
 		return Decision{Action: Confirm}

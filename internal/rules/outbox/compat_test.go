@@ -21,7 +21,7 @@ func TestSecretInvalidFromAWebhookOnlyVersionDoesNotBlockDelivery(t *testing.T) 
 		t.Errorf("with the status of the old version: got %+v", d)
 	}
 	f.Provider.Status.Correction = &v1alpha1.ProviderCorrection{}
-	if d := outbox.Decide(f); d.Action != outbox.Block {
+	if d := outbox.Decide(f); !d.Cause.IsBlocking() {
 		t.Errorf("with the status of this version: got %+v", d)
 	}
 }

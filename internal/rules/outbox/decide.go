@@ -23,16 +23,13 @@ type Action int
 const (
 	// Ignore means that there is nothing to do until an event changes that.
 	Ignore Action = iota + 1
-	// Wait means that there is nothing to do before Decision.At.
+	// Wait means that the outbox waits for Decision.Cause; see RecordWait.
 	Wait
 	// Attempt means that the notification may be sent now.
 	Attempt
 	// Finish means that the outbox ends without an attempt, with Decision.Phase and Decision.Reason. The dispatcher
 	// must claim it first.
 	Finish
-	// Block means that the notification cannot be sent at present. Record Decision.Reason, and requeue at Decision.At
-	// unless that is zero.
-	Block
 	// Confirm means that the cached WorkItem may be stale. Read it from the API server and decide again.
 	Confirm
 	// Collect means that the outbox may be deleted now.
@@ -82,14 +79,12 @@ type Decision struct {
 	Action Action
 	// At is the time for the actions that have one. Zero means never. RecordWait may requeue an outbox sooner.
 	At time.Time
-	// CountsTowardsDeadline is true for a Wait that only awaits the next attempt. That time counts towards the retry
-	// deadline.
-	CountsTowardsDeadline bool
-	// Phase is set for Finish. Reason is set for Finish and Block. A Wait has a Reason only if it waits for the rate
-	// limit, another outbox or a deletion. Message is set for Block, for a Wait for another outbox, and for Finish if it
-	// adds to the reason.
-	Phase   v1alpha1.OutboxPhase
-	Reason  string
+	// Cause is set for Wait.
+	Cause Cause
+	// Phase and Reason are set for Finish.
+	Phase  v1alpha1.OutboxPhase
+	Reason string
+	// Message is set if it adds to the cause or the reason, and always for a blocking cause.
 	Message conditions.Message
 }
 
@@ -117,7 +112,7 @@ func decideIgnoringOrder(f Facts) Decision {
 	case IsDeletionResolve(f.Outbox):
 		return decideDeletionResolve(f)
 	case isRevivable:
-		return Decision{Action: Wait, At: earliestRevival(f.Outbox)}
+		return WaitFor(CauseRevival, earliestRevival(f.Outbox))
 	case apiutil.IsFinished(&f.Outbox.Status):
 		return decideCollection(f)
 	}
@@ -135,7 +130,7 @@ func decideIgnoringOrder(f Facts) Decision {
 // decision is exempt, because its intent may have been pruned with an earlier occurrence.
 func checkIntent(f Facts) (Decision, bool) {
 	if !isWellFormed(f.Outbox) {
-		return blockWith(v1alpha1.ReasonNotRequested, conditions.NotRequested), true
+		return blockWith(CauseNotRequested, conditions.NotRequested), true
 	}
 	if f.Item == nil {
 		if !f.IsItemLive {
@@ -158,7 +153,7 @@ func checkIntent(f Facts) (Decision, bool) {
 		// occurrence started.
 		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOvertaken), true
 	}
-	return blockWith(v1alpha1.ReasonNotRequested, conditions.NotRequested), true
+	return blockWith(CauseNotRequested, conditions.NotRequested), true
 }
 
 // hasCountedAttempt reports whether an attempt was made, which proves that the intent was verified. A single lost
@@ -177,12 +172,12 @@ func checkSuppression(f Facts) (Decision, bool) {
 	facts.Provider.SendsResolved = sendsResolved(f.Provider)
 	facts.IsReplayed = f.Outbox.Status.Decision != nil
 	isWantedAnyway := facts.IsReplayed || apiutil.TraitsOf(f.Outbox.Spec.Payload.Format).WantsEveryEvent
-	facts.MustBeCurrent = !isWantedAnyway || apiutil.DeliveredCondition(&f.Outbox.Status).Reason == v1alpha1.ReasonQuietHours
+	facts.MustBeCurrent = !isWantedAnyway || wasDelayedByQuietHours(f.Outbox)
 	switch result := intent.Evaluate(facts, in); result.Action {
 	case intent.Suppress:
 		return finishAs(v1alpha1.OutboxSuperseded, result.Reason), true
 	case intent.Wait:
-		return Decision{Action: Wait, At: result.Until}, true
+		return WaitFor(CauseSnooze, result.Until), true
 	case intent.Send:
 	}
 	return Decision{}, false
@@ -194,24 +189,22 @@ func checkProvider(f Facts) (Decision, bool) {
 	switch {
 	case p == nil:
 		hint := conditions.SharingHint(f.Outbox.Namespace, f.CannotReadNamespaces, name)
-		return blockWith(v1alpha1.ReasonProviderNotFound, conditions.AwaitingProvider.With(name).Append(hint)), true
+		return blockWith(CauseProviderNotFound, conditions.AwaitingProvider.With(name).Append(hint)), true
 	case p.Spec.Suspend:
-		return blockWith(v1alpha1.ReasonProviderSuspended, conditions.ProviderSuspended.With(name)), true
+		return blockWith(CauseProviderSuspended, conditions.ProviderSuspended.With(name)), true
 	case p.Spec.Type != f.Outbox.Spec.Payload.Format:
-		return blockWith(v1alpha1.ReasonFormatMismatch, conditions.FormatMismatch.With(name, string(f.Outbox.Spec.Payload.Format), string(p.Spec.Type))), true
+		return blockWith(CauseFormatMismatch, conditions.FormatMismatch.With(name, string(f.Outbox.Spec.Payload.Format), string(p.Spec.Type))), true
 	}
 	if c := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady); c != nil && c.Status == metav1.ConditionFalse &&
 		c.ObservedGeneration == p.Generation && isConfigurationProblem(c.Reason) && !providerhealth.IsMisreportedAsInvalid(p) {
-		return blockWith(c.Reason, NotReadyMessage(f.Outbox, c.Reason, c.Message)), true
+		return blockWith(Cause(c.Reason), NotReadyMessage(f.Outbox, c.Reason, c.Message)), true
 	}
 	if pause := f.Pause; pause != nil && providerhealth.NeedsFix(pause) && !IsReplayedSincePause(f.Outbox, pause) {
 		if isPausedByOwnAttempt(&f.Outbox.Status) {
 			// The last attempt has already recorded the reason and paused the retry deadline.
-			return Decision{Action: Wait, At: apiutil.TimeOf(pause.Until)}, true
+			return WaitFor(CauseProbe, apiutil.TimeOf(pause.Until)), true
 		}
-		d := blockWith(v1alpha1.ReasonProviderNotReady, conditions.ProviderNotReady.With(name, pause.Reason))
-		d.At = apiutil.TimeOf(pause.Until)
-		return d, true
+		return WaitFor(CauseProviderNotReady, apiutil.TimeOf(pause.Until)).WithMessage(conditions.ProviderNotReady.With(name, pause.Reason)), true
 	}
 	return Decision{}, false
 }
@@ -241,12 +234,11 @@ func checkDeadline(f Facts) (Decision, bool) {
 	if StateOf(f.Outbox) == StateAwaitingAttribution && !providerhealth.IsFixedSinceAttempt(st, f.Provider) {
 		at := st.LastAttempt.FinishTime.Add(providerhealth.AttributionDelay)
 		if f.Now.Before(at) {
-			return Decision{Action: Wait, At: at}, true
+			return WaitFor(CauseAttribution, at), true
 		}
 		if !f.RejectsAll { // Otherwise the provider may be at fault, so retry like the later rejections.
-			d := finishAs(v1alpha1.OutboxDeadLettered, st.LastAttempt.Reason)
-			d.Message = conditions.Message{apiutil.DeliveredCondition(st).Message}
-			return d, true
+			return finishAs(v1alpha1.OutboxDeadLettered, st.LastAttempt.Reason).
+				WithMessage(conditions.Message{apiutil.DeliveredCondition(st).Message}), true
 		}
 	}
 	if last := st.LastAttempt; last != nil && last.Outcome == v1alpha1.OutcomeAmbiguous &&
@@ -265,13 +257,16 @@ func checkBackoff(f Facts) (Decision, bool) {
 	if !f.Now.Before(at) {
 		return Decision{}, false
 	}
-	return WaitUntil(f, at), true
+	if f.Pause != nil && at.Equal(apiutil.TimeOf(f.Pause.Until)) {
+		return WaitForAttempt(f, CauseRetryAfter, at), true
+	}
+	return WaitForAttempt(f, CauseBackoff, at), true
 }
 
-// WaitUntil returns a Wait until at, or until the retry deadline if that is sooner.
-func WaitUntil(f Facts, at time.Time) Decision {
+// WaitForAttempt is WaitFor, but ends at the retry deadline if that is sooner.
+func WaitForAttempt(f Facts, cause Cause, at time.Time) Decision {
 	deadline, _ := RetryDeadline(&f.Outbox.Status, f.Provider.Spec.Retry, f.Now)
-	return Decision{Action: Wait, At: apiutil.Earlier(at, deadline), CountsTowardsDeadline: true}
+	return WaitFor(cause, apiutil.Earlier(at, deadline))
 }
 
 // NextAttempt returns the earliest time that the backoff and the provider's pause allow for the next attempt, or f.Now.
@@ -295,6 +290,16 @@ func finishAs(phase v1alpha1.OutboxPhase, reason string) Decision {
 	return Decision{Action: Finish, Phase: phase, Reason: reason}
 }
 
-func blockWith(reason string, message conditions.Message) Decision {
-	return Decision{Action: Block, Reason: reason, Message: message}
+// WaitFor returns the decision to wait for a cause. at is zero if only an event can end the wait.
+func WaitFor(cause Cause, at time.Time) Decision { return Decision{Action: Wait, Cause: cause, At: at} }
+
+// WithMessage returns the decision with a message for the Delivered condition.
+func (d Decision) WithMessage(message conditions.Message) Decision {
+	d.Message = message
+	return d
+}
+
+// blockWith returns the decision to wait until an object changes.
+func blockWith(cause Cause, message conditions.Message) Decision {
+	return WaitFor(cause, time.Time{}).WithMessage(message)
 }

@@ -49,7 +49,9 @@ func TestDecide(t *testing.T) {
 	finish := func(phase v1alpha1.OutboxPhase, reason string) outbox.Decision {
 		return outbox.Decision{Action: outbox.Finish, Phase: phase, Reason: reason}
 	}
-	blocked := func(reason string) outbox.Decision { return outbox.Decision{Action: outbox.Block, Reason: reason} }
+	blocked := func(reason string) outbox.Decision {
+		return outbox.Decision{Action: outbox.Wait, Cause: outbox.Cause(reason)}
+	}
 	superseded := func(reason string) outbox.Decision { return finish(v1alpha1.OutboxSuperseded, reason) }
 	retried := func(s *fixture, reason string, next time.Time) {
 		s.outbox.Attempts(3, in(-time.Hour)).LastAttempt("a", v1alpha1.OutcomeRejected, reason).NextAttempt(next).Phase(v1alpha1.OutboxPending)
@@ -73,20 +75,20 @@ func TestDecide(t *testing.T) {
 		"I5: a Sent outbox is not sent again": {func(s *fixture) {
 			s.outbox.Finished(v1alpha1.OutboxSent, noon)
 			s.item.Status.Notifications[0].Phase = v1alpha1.NotificationSent
-		}, outbox.Decision{Action: outbox.Wait, At: in(time.Hour)}},
+		}, outbox.WaitFor(outbox.CauseRetention, in(time.Hour))},
 		"a finished outbox is kept until it is reported": {
 			func(s *fixture) { s.outbox.Finished(v1alpha1.OutboxSent, in(-10000*time.Hour)) }, outbox.Decision{Action: outbox.Ignore},
 		},
 		"a Held outbox is kept indefinitely": {
 			func(s *fixture) { s.outbox.Finished(v1alpha1.OutboxHeld, in(-10000*time.Hour)); s.item = nil },
 			// A provider change does not enqueue the outbox, but may change its guarantee.
-			outbox.Decision{Action: outbox.Wait, At: in(time.Hour)},
+			outbox.WaitFor(outbox.CauseRetention, in(time.Hour)),
 		},
 		"superseding by an older replica is not reverted immediately": {func(s *fixture) {
 			ob := s.outbox.Obj()
 			ob.Status = outbox.RecordFinish(ob, nil, nil, superseded(v1alpha1.ReasonWorkItemCompleted), in(-10*time.Second))
 			s.outbox = wrappers.OutboxFrom(ob)
-		}, outbox.Decision{Action: outbox.Wait, At: in(20 * time.Second)}},
+		}, outbox.WaitFor(outbox.CauseRevival, in(20*time.Second))},
 		"a finished outbox without a finish time is kept": {
 			func(s *fixture) { s.outbox.Phase(v1alpha1.OutboxSent); s.item = nil }, outbox.Decision{Action: outbox.Ignore},
 		},
@@ -107,11 +109,11 @@ func TestDecide(t *testing.T) {
 			s.outbox.Finished(v1alpha1.OutboxSent, in(-time.Minute))
 			s.provider = makeProvider().TTL(time.Second).Obj()
 			s.item = nil
-		}, outbox.Decision{Action: outbox.Wait, At: in(9 * time.Minute)}},
+		}, outbox.WaitFor(outbox.CauseRetention, in(9*time.Minute))},
 		"an outbox without a provider is kept for a week": {func(s *fixture) {
 			s.outbox.Finished(v1alpha1.OutboxSent, noon)
 			s.item, s.provider = nil, nil
-		}, outbox.Decision{Action: outbox.Wait, At: in(time.Hour)}},
+		}, outbox.WaitFor(outbox.CauseRetention, in(time.Hour))},
 
 		"I2: an outbox with a wrong digest is never sent": {
 			func(s *fixture) {
@@ -151,7 +153,7 @@ func TestDecide(t *testing.T) {
 			func(s *fixture) {
 				s.item.Status.Notifications = nil
 				retried(s, outcome.ReasonUnavailable, in(time.Minute))
-			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), CountsTowardsDeadline: true},
+			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), Cause: outbox.CauseBackoff},
 		},
 
 		"an outbox of a terminating item is superseded": {
@@ -230,34 +232,34 @@ func TestDecide(t *testing.T) {
 		},
 		"with a provider paused by another outbox": {
 			func(s *fixture) { s.facts.Pause = newPause(outcome.ReasonUnauthorized, metaTime(in(time.Minute))) },
-			outbox.Decision{Action: outbox.Block, Reason: v1alpha1.ReasonProviderNotReady, At: in(time.Minute)},
+			outbox.Decision{Action: outbox.Wait, Cause: outbox.CauseProviderNotReady, At: in(time.Minute)},
 		},
 		"with a provider paused by this outbox": {
 			func(s *fixture) {
 				s.facts.Pause = newPause(outcome.ReasonForbidden, metaTime(in(time.Minute)))
 				retried(s, outcome.ReasonForbidden, in(10*time.Minute))
 				s.outbox.Excused(0, &noon)
-			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute)},
+			}, outbox.WaitFor(outbox.CauseProbe, in(time.Minute)),
 		},
 		"with a provider paused by this outbox while its deadline is running": {
 			func(s *fixture) {
 				s.facts.Pause = newPause(outcome.ReasonForbidden, metaTime(in(time.Minute)))
 				retried(s, outcome.ReasonForbidden, in(10*time.Minute))
-			}, outbox.Decision{Action: outbox.Block, Reason: v1alpha1.ReasonProviderNotReady, At: in(time.Minute)},
+			}, outbox.Decision{Action: outbox.Wait, Cause: outbox.CauseProviderNotReady, At: in(time.Minute)},
 		},
 		"a gone endpoint schedules no retry": {
 			func(s *fixture) {
 				s.facts.Pause = newPause(outcome.ReasonEndpointGone, nil)
 				retried(s, outcome.ReasonEndpointGone, in(10*time.Minute))
 				s.outbox.Excused(0, &noon)
-			}, outbox.Decision{Action: outbox.Wait},
+			}, outbox.WaitFor(outbox.CauseProbe, time.Time{}),
 		},
 		"the deadline does not expire while the provider is paused": {
 			func(s *fixture) {
 				s.facts.Pause = newPause(outcome.ReasonEndpointNotFound, metaTime(in(time.Minute)))
 				s.outbox.Attempts(3, in(-1000*time.Hour)).LastAttempt("a", v1alpha1.OutcomeRejected, outcome.ReasonEndpointNotFound).
 					Excused(0, &noon)
-			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute)},
+			}, outbox.WaitFor(outbox.CauseProbe, in(time.Minute)),
 		},
 		"the outbox that paused the provider is sent when the pause ends": {
 			func(s *fixture) {
@@ -267,7 +269,7 @@ func TestDecide(t *testing.T) {
 		},
 		"an outbox rejected through its own fault waits for its backoff": {
 			func(s *fixture) { retried(s, outcome.ReasonUnauthorized, in(10*time.Minute)) },
-			outbox.Decision{Action: outbox.Wait, At: in(10 * time.Minute), CountsTowardsDeadline: true},
+			outbox.Decision{Action: outbox.Wait, At: in(10 * time.Minute), Cause: outbox.CauseBackoff},
 		},
 
 		"I12: an attempt with an unknown outcome is held": {
@@ -311,26 +313,26 @@ func TestDecide(t *testing.T) {
 		},
 
 		"before the next attempt": {
-			func(s *fixture) { retried(s, outcome.ReasonUnavailable, in(time.Minute)) }, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), CountsTowardsDeadline: true},
+			func(s *fixture) { retried(s, outcome.ReasonUnavailable, in(time.Minute)) }, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), Cause: outbox.CauseBackoff},
 		},
 		"at the next attempt": {
 			func(s *fixture) { retried(s, outcome.ReasonUnavailable, noon) }, outbox.Decision{Action: outbox.Attempt},
 		},
 		"a provider pause applies to every outbox": {
 			func(s *fixture) { s.facts.Pause = newPause(outcome.ReasonRateLimited, metaTime(in(7*time.Second))) },
-			outbox.Decision{Action: outbox.Wait, At: in(7 * time.Second), CountsTowardsDeadline: true},
+			outbox.Decision{Action: outbox.Wait, At: in(7 * time.Second), Cause: outbox.CauseRetryAfter},
 		},
 		"the later of pause and next attempt": {
 			func(s *fixture) {
 				s.facts.Pause = newPause(outcome.ReasonRateLimited, metaTime(in(7*time.Second)))
 				retried(s, outcome.ReasonUnavailable, in(time.Minute))
-			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), CountsTowardsDeadline: true},
+			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), Cause: outbox.CauseBackoff},
 		},
 		"the wait is capped at the deadline": {
 			func(s *fixture) {
 				retried(s, outcome.ReasonUnavailable, in(time.Hour))
 				s.provider = makeProvider().Retry(61*time.Minute, time.Second, time.Minute).Obj()
-			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), CountsTowardsDeadline: true},
+			}, outbox.Decision{Action: outbox.Wait, At: in(time.Minute), Cause: outbox.CauseBackoff},
 		},
 	}
 	for name, tc := range cases {
@@ -342,8 +344,8 @@ func TestDecide(t *testing.T) {
 			if diff := cmp.Diff(tc.want, got, cmpopts.IgnoreFields(outbox.Decision{}, "Message")); diff != "" {
 				t.Errorf("decision (-want +got):\n%s", diff)
 			}
-			if (got.Action == outbox.Block) != (got.Message.String() != "") {
-				t.Errorf("%+v: want a message if and only if the action is Block", got)
+			if got.Cause.IsBlocking() != (got.Message.String() != "") {
+				t.Errorf("%+v: want a message if and only if the cause blocks", got)
 			}
 		})
 	}

@@ -55,7 +55,7 @@ func decideDeletionResolve(f Facts) Decision {
 	// This replaces the check for an intent (I2): the outbox can do nothing but resolve the incident that its key names.
 	isValid := f.ResolvedIncident != "" && id.Name() == ob.Name && id.Key() == ob.Spec.IdempotencyKey
 	if !isValid && !apiutil.IsFinished(&ob.Status) {
-		return blockWith(v1alpha1.ReasonNotRequested, conditions.NotRequested)
+		return blockWith(CauseNotRequested, conditions.NotRequested)
 	}
 	if !isValid || f.Item == nil || f.Item.DeletionTimestamp != nil {
 		return decideAfterDeletion(f)
@@ -72,7 +72,7 @@ func decideWhileItemExists(f Facts, incident intent.Incident) Decision {
 	// The status of a changed spec may still record a resolve.
 	isStatusCurrent := f.Item.Status.ObservedGeneration == f.Item.Generation && !intent.IsRestored(f.Item)
 	wasWaived := st.Decision != nil && st.Decision.Action != v1alpha1.DecisionReplay
-	stayDormant := Decision{Action: Wait, Reason: v1alpha1.ReasonAwaitingDeletion}
+	stayDormant := WaitFor(CauseDormant, time.Time{})
 	switch {
 	case isStatusCurrent && !incident.NeedsDeletionResolve:
 		return requireLiveItem(f, Decision{Action: Collect})
@@ -99,7 +99,7 @@ func decideAfterDeletion(f Facts) Decision {
 	case isUnwanted && st.Decision == nil:
 		return requireLiveItem(f, Decision{Action: Collect})
 	case IsDormant(f.Outbox):
-		return requireLiveItem(f, Decision{Action: Wait, At: activationEnd(f), Reason: v1alpha1.ReasonResolvingAfterDeletion})
+		return requireLiveItem(f, WaitFor(CauseActivation, activationEnd(f)))
 	}
 	for _, check := range []func(Facts) (Decision, bool){checkProvider, checkDeadline, checkBackoff} {
 		if d, isDecided := check(f); isDecided {

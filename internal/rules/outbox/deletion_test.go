@@ -91,9 +91,9 @@ func TestDecideDeletionResolve(t *testing.T) {
 		"adopted after it was sent":  {[]change{recreated, adopted, finished(v1alpha1.OutboxSent)}, outbox.Collect, ""},
 		"abandoned while dormant":    {[]change{waived, finished(v1alpha1.OutboxSuperseded)}, outbox.Ignore, ""},
 		"sent long ago":              {[]change{deleted, finished(v1alpha1.OutboxSent)}, outbox.Collect, ""},
-		"dead-lettered long ago":     {[]change{deleted, finished(v1alpha1.OutboxDeadLettered)}, outbox.Wait, ""},
-		"not a resolve":              {[]change{deleted, due, resolving("")}, outbox.Block, v1alpha1.ReasonNotRequested},
-		"another incident":           {[]change{deleted, due, resolving("work-item:u1:other")}, outbox.Block, v1alpha1.ReasonNotRequested},
+		"dead-lettered long ago":     {[]change{deleted, finished(v1alpha1.OutboxDeadLettered)}, outbox.Wait, string(outbox.CauseRetention)},
+		"not a resolve":              {[]change{deleted, due, resolving("")}, outbox.Wait, v1alpha1.ReasonNotRequested},
+		"another incident":           {[]change{deleted, due, resolving("work-item:u1:other")}, outbox.Wait, v1alpha1.ReasonNotRequested},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -101,7 +101,7 @@ func TestDecideDeletionResolve(t *testing.T) {
 			for _, apply := range c.changes {
 				apply(&f)
 			}
-			if d := outbox.Decide(f); d.Action != c.action || d.Reason != c.reason {
+			if d := outbox.Decide(f); d.Action != c.action || string(d.Cause) != c.reason {
 				t.Errorf("the decision is %+v, want action %d with reason %q", d, c.action, c.reason)
 			}
 		})

@@ -112,8 +112,9 @@ func (l *simulation) reconcile(t *rapid.T, self string) {
 		if d.Action == outbox.Wait && !d.At.IsZero() && !d.At.After(l.now) {
 			t.Fatalf("waits until %s at %s", d.At, l.now)
 		}
-	case outbox.Block:
-		l.write(t, outbox.RecordBlocked(l.outbox, l.provider, d, l.now))
+		if d.Cause.IsBlocking() {
+			l.write(t, outbox.RecordBlocked(l.outbox, l.provider, d, l.now))
+		}
 	case outbox.Finish:
 		if lost, _, ok := l.acquire(self); ok {
 			l.finishIfStillDue(t, lost)

@@ -137,15 +137,15 @@ func TestReplayProbesPausedProvider(t *testing.T) {
 	ob.Status = outbox.RecordDecision(ob, provider, nil, decision, noon)
 	for name, tc := range map[string]struct {
 		pause *v1alpha1.ProviderPause
-		want  outbox.Action
+		want  outbox.Cause
 	}{
-		"paused before the replay": {before, outbox.Attempt},
-		"paused after the replay":  {wrappers.PauseAfter(httpcall.FromStatus(403), provider, "", noon.Add(time.Second)), outbox.Block},
-		"endpoint gone":            {wrappers.PauseAfter(httpcall.FromStatus(410), provider, "", noon.Add(-time.Minute)), outbox.Block},
-		"rate limited":             {wrappers.PauseAfter(httpcall.FromResponse(429, time.Minute), provider, "", noon), outbox.Wait},
+		"paused before the replay": {before, ""},
+		"paused after the replay":  {wrappers.PauseAfter(httpcall.FromStatus(403), provider, "", noon.Add(time.Second)), outbox.CauseProviderNotReady},
+		"endpoint gone":            {wrappers.PauseAfter(httpcall.FromStatus(410), provider, "", noon.Add(-time.Minute)), outbox.CauseProviderNotReady},
+		"rate limited":             {wrappers.PauseAfter(httpcall.FromResponse(429, time.Minute), provider, "", noon), outbox.CauseRetryAfter},
 	} {
-		if d := decide(tc.pause); d.Action != tc.want {
-			t.Errorf("%s: %+v, want action %d", name, d, tc.want)
+		if d := decide(tc.pause); d.Cause != tc.want || (d.Action == outbox.Attempt) != (tc.want == "") {
+			t.Errorf("%s: %+v, want the cause %q", name, d, tc.want)
 		}
 	}
 }
@@ -226,7 +226,7 @@ func TestReplaySurvivesASuspendedProvider(t *testing.T) {
 	ob, start := startAttempts(provider, 1)
 	ob.Status = outbox.RecordOutcome(ob, provider, start, outcome.NoResponse(outcome.ReasonTimeout, "late"), noon, noon)
 	ob.Status = outbox.RecordDecision(ob, provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}, noon)
-	ob.Status = outbox.RecordBlocked(ob, provider, outbox.Decision{Reason: v1alpha1.ReasonProviderSuspended, Message: conditions.Message{"suspended"}}, noon)
+	ob.Status = outbox.RecordBlocked(ob, provider, outbox.Decision{Cause: outbox.CauseProviderSuspended, Message: conditions.Message{"suspended"}}, noon)
 	later := noon.Add(48 * time.Hour)
 	if d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: later}); d.Action != outbox.Attempt {
 		t.Errorf("got %+v, want to send", d)

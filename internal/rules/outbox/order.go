@@ -107,8 +107,7 @@ func (s sibling) isDelayed() bool {
 // isReplaceable reports whether the delivery of a later notification makes a sibling unnecessary. A receiver that wants
 // every event does not get those that quiet hours delayed.
 func (s sibling) isReplaceable(format v1alpha1.ProviderType) bool {
-	_, reason := s.result()
-	return !apiutil.TraitsOf(format).WantsEveryEvent || reason == v1alpha1.ReasonQuietHours
+	return !apiutil.TraitsOf(format).WantsEveryEvent || wasDelayedByQuietHours(s.outbox)
 }
 
 // checkReplaced supersedes a notification that the delivery of a sibling has made unnecessary. It precedes
@@ -124,9 +123,8 @@ func checkReplaced(f Facts) (Decision, bool) {
 		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
 	}
 	if all[own].Cause == v1alpha1.RepeatReassigned && wasNewAssigneeNotified(f, all[own], all[:own]) {
-		d := finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated)
-		d.Message = conditions.Message{"the previous notification was already delivered to the recipient for the new assignee"}
-		return d, true
+		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated).
+			WithMessage(conditions.Message{"the previous notification was already delivered to the recipient for the new assignee"}), true
 	}
 	return Decision{}, false
 }
@@ -188,9 +186,8 @@ func checkOrder(f Facts) (Decision, bool) {
 			break
 		}
 		if until, isAwaited := shouldWaitFor(f, ahead); isAwaited {
-			d := waitForSibling(f, ahead, slices.Index(all, ahead) > own)
-			d.At = until
-			return d, true
+			cause := classifySiblingWait(f, ahead, slices.Index(all, ahead) > own)
+			return WaitFor(cause, until).WithMessage(conditions.AwaitingOtherOutbox.With(ahead.OutboxName)), true
 		}
 	}
 	return Decision{}, false
@@ -214,7 +211,7 @@ func shouldWaitFor(f Facts, ahead sibling) (until time.Time, isAwaited bool) {
 	d := decideIgnoringOrder(f)
 	// A notification that is about to be superseded may still have a request in flight.
 	mayBeInFlight := d.Action == Finish && !ahead.isDelayed()
-	return time.Time{}, d.Action == Attempt || d.Action == Revive || d.CountsTowardsDeadline || mayBeInFlight
+	return time.Time{}, d.Action == Attempt || d.Action == Revive || d.Cause.AwaitsOnlyAttempt() || mayBeInFlight
 }
 
 // isOutboxExpected reports whether the controller is about to create the outbox of a sibling.
@@ -240,22 +237,19 @@ func canOvertake(ob, ahead *v1alpha1.NotificationOutbox) bool {
 	return last.FinishTime.Sub(since.Time) >= overtakeAfter && !last.FinishTime.Time.Before(readySince)
 }
 
-// waitForSibling returns the decision to wait for a sibling. The usual wait lasts for one request and is not worth a
+// classifySiblingWait returns the cause of a wait for a sibling. The usual wait lasts for one request and is not worth a
 // write. After a failure it is recorded, which also pauses the retry deadline.
-func waitForSibling(f Facts, ahead sibling, isLater bool) Decision {
-	st := &f.Outbox.Status
-	d := Decision{Action: Wait, Reason: v1alpha1.ReasonWaitingForOrder, Message: conditions.AwaitingOtherOutbox.With(ahead.OutboxName)}
-	hasFailed := st.Attempts > 0 || (ahead.outbox != nil && ahead.outbox.Status.Attempts > 0 && !apiutil.IsFinished(&ahead.outbox.Status))
-	// These reasons have paused the deadline already. Decide depends on the first, and each probe restores the second.
-	reason := apiutil.DeliveredCondition(st).Reason
-	keepsReason := reason == v1alpha1.ReasonQuietHours || reason == v1alpha1.ReasonProviderNotReady
+func classifySiblingWait(f Facts, ahead sibling, isLater bool) Cause {
+	hasFailed := f.Outbox.Status.Attempts > 0 || (ahead.outbox != nil && ahead.outbox.Status.Attempts > 0 && IsBacklog(ahead.outbox))
+	// Each failed probe of a paused provider would restore its own cause.
+	isProbing := f.Provider != nil && f.Provider.Status.Pause != nil && RecordedCause(f.Outbox) == CauseProviderNotReady
 	switch {
-	case hasFailed && !keepsReason:
-		d.Action = Block
+	case hasFailed && !isProbing && !wasDelayedByQuietHours(f.Outbox):
+		return CauseFailingSibling
 	case isLater:
-		d.Reason = v1alpha1.ReasonOutdated
+		return CauseLaterSibling
 	}
-	return d
+	return CauseEarlierSibling
 }
 
 // IsWaitingForOrder reports whether a sibling is ahead of an outbox.

@@ -92,7 +92,7 @@ func (s *siblings) run(d time.Duration, respond func(position int) int) string {
 				}
 			case outbox.Finish:
 				ob.Status = outbox.RecordFinish(ob, s.provider, nil, d, s.now)
-			case outbox.Wait, outbox.Block:
+			case outbox.Wait:
 				ob.Status, _ = outbox.RecordWait(f, d)
 			case outbox.Ignore, outbox.Confirm, outbox.Collect, outbox.ApplyDecision, outbox.Revive:
 			}
@@ -178,7 +178,7 @@ func TestOrder_WaitPausesTheRetryDeadline(t *testing.T) {
 	for range 2 {
 		s.now = s.now.Add(45 * time.Minute)
 		d := outbox.Decide(s.facts(later))
-		if d.Action != outbox.Block || d.Reason != v1alpha1.ReasonWaitingForOrder {
+		if d.Cause != outbox.CauseFailingSibling {
 			t.Fatalf("the decision is %+v", d)
 		}
 		later.Status, _ = outbox.RecordWait(s.facts(later), d)

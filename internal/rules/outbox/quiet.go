@@ -44,11 +44,9 @@ func checkQuietHours(f Facts) (Decision, bool) {
 	until, waits := quietUntil(f)
 	switch {
 	case waits && until.IsZero():
-		return blockWith(v1alpha1.ReasonQuietHours, conditions.QuietForever.With(f.Outbox.Spec.ProviderName)), true
+		return blockWith(CauseQuietHours, conditions.QuietForever.With(f.Outbox.Spec.ProviderName)), true
 	case waits:
-		d := blockWith(v1alpha1.ReasonQuietHours, conditions.QuietUntil.With(until.UTC().Format(time.RFC3339)))
-		d.At = until
-		return d, true
+		return WaitFor(CauseQuietHours, until).WithMessage(conditions.QuietUntil.With(until.UTC().Format(time.RFC3339))), true
 	}
 	return Decision{}, false
 }

@@ -90,14 +90,13 @@ func (n *quietSimulation) reconcile(now time.Time) {
 				message = p.Name + " fails"
 			}
 			n.delivered = append(n.delivered, now.Format("15:04 ")+message)
-		case outbox.Block:
-			if st := outbox.RecordBlocked(ob, p, d, now); !cmp.Equal(st, ob.Status) {
+		case outbox.Wait:
+			if st := outbox.RecordBlocked(ob, p, d, now); d.Cause.IsBlocking() && !cmp.Equal(st, ob.Status) {
 				ob.Status = st
 				n.writes[ob.Name]++
 			}
 		case outbox.Finish:
 			ob.Status = outbox.RecordFinish(ob, p, nil, d, now)
-		case outbox.Wait:
 		case outbox.Ignore, outbox.Confirm, outbox.Collect, outbox.ApplyDecision, outbox.Revive:
 			n.t.Fatalf("%s: %+v", ob.Name, d)
 		}
@@ -322,7 +321,7 @@ func TestQuietHours_MessageShowsEndTime(t *testing.T) {
 		s := newFixture()
 		s.provider = makeProvider().With(tc.quiet).Obj()
 		d := s.decide()
-		if d.Action != outbox.Block || d.Reason != v1alpha1.ReasonQuietHours || !d.At.Equal(tc.until) || !strings.Contains(d.Message.String(), tc.message) {
+		if d.Cause != outbox.CauseQuietHours || !d.At.Equal(tc.until) || !strings.Contains(d.Message.String(), tc.message) {
 			t.Errorf("%s: %+v", name, d)
 		}
 	}

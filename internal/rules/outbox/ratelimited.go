@@ -26,10 +26,10 @@ func MarkRateLimited(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.No
 	st.Phase = v1alpha1.OutboxPending
 	message := "waiting for the rate limit of the NotificationProvider " + ob.Spec.ProviderName
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonWaitingForRateLimit, message, ob.Generation, now)
-	// Decide depends on these reasons.
+	// The result of an attempt or of a user's decision says more than this wait.
 	before := apiutil.DeliveredCondition(&ob.Status)
-	isFromAttempt := before.Reason != "" && before.Reason == apiutil.LastAttemptReason(&st)
-	if isFromAttempt || before.Reason == v1alpha1.ReasonQuietHours || before.Reason == v1alpha1.ReasonReplayed {
+	isResult := (st.Attempts > 0 || st.Decision != nil) && before.Reason != "" && !Cause(before.Reason).IsBlocking()
+	if isResult || wasDelayedByQuietHours(ob) {
 		meta.SetStatusCondition(&st.Conditions, before)
 	}
 	return st

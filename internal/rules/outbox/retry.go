@@ -92,16 +92,17 @@ func RetryDeadline(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.RetryP
 
 // runRetryDeadline starts the retry deadline at the first attempt, and resumes it if it is paused.
 func runRetryDeadline(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
+	resumeRetryDeadline(st, now)
 	if st.RetryStartTime == nil {
-		st.RetryStartTime = apiutil.Timestamp(now)
-		st.ExcusedSeconds = 0
-	} else if st.ExcusedSince != nil {
+		st.RetryStartTime, st.ExcusedSeconds = apiutil.Timestamp(now), 0
+	}
+}
+
+// resumeRetryDeadline ends the pause of the retry deadline, if there is one. The time is added up even before the first
+// attempt is recorded, because that attempt may have been lost before the pause.
+func resumeRetryDeadline(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
+	if st.ExcusedSince != nil {
 		st.ExcusedSeconds += int64(max(now.Sub(st.ExcusedSince.Time), 0) / time.Second)
 	}
 	st.ExcusedSince = nil
-}
-
-// pausesDeadline reports whether the retry deadline is paused while an outbox is blocked for this reason.
-func pausesDeadline(reason string) bool {
-	return reason != v1alpha1.ReasonClaimRefused && reason != v1alpha1.ReasonNotRequested
 }

@@ -130,7 +130,7 @@ func TestTwoHourOutageDoesNotDeadLetter(t *testing.T) {
 			st, start := outbox.BeginAttempt(ob, provider, nil, "a", now)
 			ob.Status = st
 			ob.Status = outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(503), now, now.Add(time.Minute))
-		case outbox.Ignore, outbox.Finish, outbox.Block, outbox.Confirm, outbox.Collect, outbox.ApplyDecision, outbox.Revive:
+		case outbox.Ignore, outbox.Finish, outbox.Confirm, outbox.Collect, outbox.ApplyDecision, outbox.Revive:
 			t.Fatalf("attempt %d: %+v", attempts, d)
 		}
 	}

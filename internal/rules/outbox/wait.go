@@ -4,6 +4,7 @@
 package outbox
 
 import (
+	"cmp"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -13,26 +14,27 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// RecordWait returns the status of an outbox after a Wait or a Block, and when to decide again. next is zero if only an
+// RecordWait returns the status of an outbox after a Wait, and when to decide again. next is zero if only an
 // event can change the decision. Applying the same decision again changes nothing.
 func RecordWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next time.Time) {
 	switch {
-	case d.Reason == v1alpha1.ReasonAwaitingDeletion:
+	case d.Cause == CauseDormant:
 		st = recordDormancy(f)
-	case d.Reason == v1alpha1.ReasonResolvingAfterDeletion:
+	case d.Cause == CauseActivation:
 		st = recordActivation(f, d.At)
-	case d.Action == Block:
+	case d.Cause.IsBlocking():
 		st = RecordBlocked(f.Outbox, f.Provider, d, f.Now)
-	case d.Reason == v1alpha1.ReasonWaitingForRateLimit:
+	case d.Cause == CauseRateLimit:
 		st = MarkRateLimited(f.Outbox, f.Now)
 	default:
 		st = *f.Outbox.Status.DeepCopy()
 	}
-	if d.CountsTowardsDeadline && st.ExcusedSince != nil && st.RetryStartTime != nil {
+	// A released backlog only waits for slots. Before the retry deadline has started, that is not worth a write for each.
+	if d.Cause.AwaitsOnlyAttempt() && (st.RetryStartTime != nil || d.Cause != CauseSlot) {
 		if StateOf(f.Outbox) == StateAwaitingFix {
 			st.NextAttemptTime = apiutil.Timestamp(f.Now) // The attempt was only waiting for the provider.
 		}
-		runRetryDeadline(&st, f.Now)
+		resumeRetryDeadline(&st, f.Now)
 	}
 	// The guarantee stays up to date while another attempt is possible, even if that takes a manual replay (I11).
 	isOpen := !apiutil.IsFinished(&st) || st.Phase == v1alpha1.OutboxHeld
@@ -49,17 +51,16 @@ func RecordWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next
 // RecordBlocked returns the status of a blocked outbox. The status is unchanged if it already records the decision.
 func RecordBlocked(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, d Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
-	if d.Reason != v1alpha1.ReasonNotRequested {
+	if d.Cause != CauseNotRequested {
 		st.Phase = v1alpha1.OutboxPending
 		st.Guarantee = GuaranteeNow(&ob.Spec, &st, provider, now)
-		switch {
-		case pausesDeadline(d.Reason) && st.ExcusedSince == nil:
-			st.ExcusedSince = apiutil.Timestamp(now)
-		case !pausesDeadline(d.Reason) && st.RetryStartTime != nil:
-			runRetryDeadline(&st, now)
+		if causes[d.Cause].effect == blocks {
+			st.ExcusedSince = cmp.Or(st.ExcusedSince, apiutil.Timestamp(now))
+		} else {
+			resumeRetryDeadline(&st, now)
 		}
 	}
-	message := d.Message.Choose(meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionDelivered), d.Reason, ob.Generation)
-	setDelivered(&st, metav1.ConditionFalse, d.Reason, message, ob.Generation, now)
+	message := d.Message.Choose(meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionDelivered), string(d.Cause), ob.Generation)
+	setDelivered(&st, metav1.ConditionFalse, string(d.Cause), message, ob.Generation, now)
 	return st
 }

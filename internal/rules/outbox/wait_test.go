@@ -84,12 +84,12 @@ func TestWaitResumesTheDeadline(t *testing.T) {
 	if st, _ := outbox.RecordWait(f, outbox.Decision{Action: outbox.Wait}); st.ExcusedSince == nil {
 		t.Error("resumed although the wait does not count towards the deadline")
 	}
-	backoff := outbox.Decision{Action: outbox.Wait, CountsTowardsDeadline: true}
+	backoff := outbox.Decision{Action: outbox.Wait, Cause: outbox.CauseBackoff}
 	if st, _ := outbox.RecordWait(f, backoff); st.ExcusedSince != nil || st.ExcusedSeconds != 3660 {
 		t.Errorf("paused for %d s since %s, want 3660 s and running", st.ExcusedSeconds, st.ExcusedSince)
 	}
 	f.Outbox.Status.RetryStartTime = nil
-	if st, _ := outbox.RecordWait(f, backoff); !cmp.Equal(st, f.Outbox.Status) {
+	if st, _ := outbox.RecordWait(f, outbox.WaitFor(outbox.CauseSlot, noon)); !cmp.Equal(st, f.Outbox.Status) {
 		t.Errorf("the status changed before the deadline has started: %+v", st)
 	}
 }
@@ -124,5 +124,22 @@ func TestI12_NoWaitReleasesALostAttempt(t *testing.T) {
 				t.Errorf("after %s and %s: got %+v, want Held", first, second, d)
 			}
 		}
+	}
+}
+
+// The first attempt is lost, and its provider is suspended for longer than the retry deadline.
+func TestEndedBlockIsVisibleAndStillExtendsTheDeadline(t *testing.T) {
+	t.Parallel()
+	f := newKeyedFacts()
+	f.Outbox.Status, f.Provider.Spec.Suspend = v1alpha1.NotificationOutboxStatus{}, true
+	f.Outbox.Status, _ = outbox.RecordWait(f, outbox.Decide(f))
+	f.Now, f.Provider.Spec.Suspend = noon.Add(100*time.Hour), false
+	f.Outbox.Status, _ = outbox.RecordWait(f, outbox.WaitFor(outbox.CauseGrouping, f.Now.Add(time.Minute)))
+	if got := outbox.RecordedCause(f.Outbox); got != outbox.CauseQueued {
+		t.Errorf("the recorded cause is %s", got)
+	}
+	f.Outbox.Status = outbox.RecordLostAttempt(f.Outbox, &outbox.LostAttempt{Holder: "a", Since: metaTime(noon)})
+	if d := outbox.Decide(f); d.Action != outbox.Attempt {
+		t.Errorf("got %+v, want a retry", d)
 	}
 }

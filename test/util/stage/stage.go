@@ -159,11 +159,11 @@ func (s *Stage) Dispatch(provider string) *Stage {
 	f := outbox.Facts{Outbox: ob, Item: s.Item, IsItemLive: true, Provider: p, Quiet: outbox.QuietHours(s.Item, p, s.Provider), Now: s.Now}
 	f.FindOutbox = s.Outbox
 	switch d := outbox.Decide(f); d.Action {
-	case outbox.Block:
+	case outbox.Wait:
 		ob.Status, _ = outbox.RecordWait(f, d)
 	case outbox.Finish:
 		ob.Status = outbox.RecordFinish(ob, p, nil, d, s.Now)
-	case outbox.Ignore, outbox.Wait, outbox.Attempt, outbox.Confirm, outbox.Collect, outbox.ApplyDecision, outbox.Revive:
+	case outbox.Ignore, outbox.Attempt, outbox.Confirm, outbox.Collect, outbox.ApplyDecision, outbox.Revive:
 	}
 	return s
 }

@@ -130,7 +130,7 @@ var problemNotices = []diagnosis.Notice{
 func (b *server) describeDelivery(item *v1alpha1.WorkItem) (status string, hasProblem bool) {
 	notice := diagnosis.Notified(item, func(name string) *v1alpha1.NotificationOutbox {
 		return resource.Lookup[*v1alpha1.NotificationOutbox](b.outboxes, client.ObjectKey{Namespace: item.Namespace, Name: name})
-	})
+	}, b.Clock.Now())
 	for _, n := range diagnosis.Notices {
 		if n.Notice == notice && notice != diagnosis.NoticeNotDue {
 			status = apiutil.Capitalize(n.Means)

@@ -152,14 +152,13 @@ func (d *decisionOptions) describeResult(p *pendingDecision) (result string, fin
 	case v1alpha1.OutboxSent:
 		return d.operation + " and sent", true, nil
 	case v1alpha1.OutboxPending:
-		switch {
-		case reason == "" || reason == v1alpha1.ReasonReplayed || reason == v1alpha1.ReasonAttemptRunning:
+		switch state := outbox.StateOf(p.latest); {
+		case outbox.RecordedCause(p.latest).IsBlocking():
+			return d.operation + ", waiting: " + message, true, nil
+		case state == outbox.StateReplayed || state == outbox.StateInFlight:
 			return d.operation + ", delivery in progress", false, nil
-		case st.LastAttempt != nil && reason == st.LastAttempt.Reason:
-			// The attempt will be retried, possibly before the timeout.
-			return d.operation + ", not accepted yet: " + message, false, nil
 		}
-		return d.operation + ", waiting: " + message, true, nil
+		return d.operation + ", not accepted yet: " + message, false, nil // It may be retried before the timeout.
 	case v1alpha1.OutboxDeadLettered, v1alpha1.OutboxHeld, v1alpha1.OutboxSuperseded:
 	}
 	return "", true, fmt.Errorf("notification %s was %s but is %s again (%s): %s", p.key.Name, d.operation, st.Phase, reason, message)

@@ -203,10 +203,12 @@ func isOverdueOrEscalated(t v1alpha1.Transition) bool {
 // occurrence; earlier ones are read from the outboxes.
 func (t *builder) addTransitions() {
 	st := &t.Item.Status
-	seen := map[step]bool{}
+	seen := map[step][]int64{}
 	add := func(s step, at *metav1.Time, source Source) {
-		if at != nil && !seen[s] {
-			seen[s] = true
+		// An occurrence starts once, but after an edit of the steps, a number can be used again at another time.
+		isRepeatedStart := s.level == 0 && len(seen[s]) > 0
+		if at != nil && !isRepeatedStart && !slices.Contains(seen[s], at.Unix()) {
+			seen[s] = append(seen[s], at.Unix())
 			t.addFact(t.newTransitionFact(s, *at, source))
 		}
 	}

@@ -463,3 +463,21 @@ func TestSharedProviderIsNotReportedAsDeleted(t *testing.T) {
 		}
 	}
 }
+
+func TestTimelineSeparatesStepsThatShareANumberAfterAnEdit(t *testing.T) {
+	t.Parallel()
+	item := wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").
+		Escalate(time.Hour, "hook", "lead").Escalate(2*time.Hour, "boss").Obj()
+	s := stage.New(noon, item, newWebhookProvider().Obj()).Reconcile().AdvanceTime(time.Hour).Reconcile()
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Escalations = item.Spec.Escalations[1:] }).Reconcile()
+	s.AdvanceTime(time.Hour).Reconcile()
+	var got []time.Duration
+	for _, f := range timeline.Build(&s.Snapshot).Facts {
+		if f.What == timeline.FactType(v1alpha1.TransitionEscalated) {
+			got = append(got, f.Time.Sub(noon))
+		}
+	}
+	if want := []time.Duration{time.Hour, 2 * time.Hour}; !slices.Equal(got, want) {
+		t.Errorf("escalated after %v, want %v", got, want)
+	}
+}

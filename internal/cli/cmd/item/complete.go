@@ -38,7 +38,8 @@ To undo a completion, use "reopen".`,
   kubectl workitem complete renew-ingress-certificate --note "serial 4711"
 
   # Complete an item, wait until its incidents are resolved, and delete it
-  kubectl workitem complete renew --wait && kubectl delete workitems.workitem.dev renew
+  kubectl workitem complete renew --wait &&
+    kubectl delete workitems.workitem.dev renew
 
   # Complete all items that have a label
   kubectl workitem complete $(kubectl workitem list -l sprint=41 -o name)`,

@@ -270,8 +270,8 @@ spec:
             x-kubernetes-map-type: atomic
             x-kubernetes-validations:
             - message: spec is immutable because every delivery attempt must send
-                the same key and payload; to resend the notification, annotate the
-                outbox with workitem.dev/decision=Replay
+                the same key and payload; to resend the notification, use kubectl
+                workitem outbox replay
               rule: self == oldSelf
             - message: escalationLevel must be set if and only if transition is Escalated
               rule: (self.transition == 'Escalated') == has(self.escalationLevel)
@@ -2559,7 +2559,7 @@ spec:
                   until:
                     description: |-
                       until is the estimated time at which the backlog is cleared, assuming that only the rate limit
-                      delays it. It is omitted if the rate limit is unknown.
+                      delays it. It is omitted if the rate limit is unknown or the backlog makes no progress.
                     format: date-time
                     type: string
                 required:

@@ -534,7 +534,7 @@ type ProviderWaiting struct {
 	Since *metav1.Time `json:"since,omitempty"`
 
 	// until is the estimated time at which the backlog is cleared, assuming that only the rate limit
-	// delays it. It is omitted if the rate limit is unknown.
+	// delays it. It is omitted if the rate limit is unknown or the backlog makes no progress.
 	// +optional
 	Until *metav1.Time `json:"until,omitempty"`
 }

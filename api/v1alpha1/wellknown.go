@@ -28,7 +28,7 @@ const LabelClaimValue = "outbox"
 // limit.
 const AnnotationReservation = GroupName + "/rate-limit-reservation"
 
-// LabelWorkItemUID on an outbox contains the UID of its WorkItem, for use with `kubectl get nob -l`.
+// LabelWorkItemUID on an outbox contains the UID of its WorkItem, for use with a label selector.
 const LabelWorkItemUID = GroupName + "/workitem-uid"
 
 // LabelDeletionResolve selects the outboxes that resolve an incident after its WorkItem is deleted. Its value is "true".

@@ -271,8 +271,8 @@ spec:
             x-kubernetes-map-type: atomic
             x-kubernetes-validations:
             - message: spec is immutable because every delivery attempt must send
-                the same key and payload; to resend the notification, annotate the
-                outbox with workitem.dev/decision=Replay
+                the same key and payload; to resend the notification, use kubectl
+                workitem outbox replay
               rule: self == oldSelf
             - message: escalationLevel must be set if and only if transition is Escalated
               rule: (self.transition == 'Escalated') == has(self.escalationLevel)

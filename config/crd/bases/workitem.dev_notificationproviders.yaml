@@ -1832,7 +1832,7 @@ spec:
                   until:
                     description: |-
                       until is the estimated time at which the backlog is cleared, assuming that only the rate limit
-                      delays it. It is omitted if the rate limit is unknown.
+                      delays it. It is omitted if the rate limit is unknown or the backlog makes no progress.
                     format: date-time
                     type: string
                 required:

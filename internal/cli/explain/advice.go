@@ -9,6 +9,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
@@ -137,15 +138,14 @@ func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, comm
 	name, p, last := ob.Spec.ProviderName, e.Provider(ob.Spec.ProviderName), ob.Status.LastAttempt
 	reason, _ := readDeliveredCondition(ob)
 	reason = normalizeLegacyReason(reason, p)
-	// A Cleared notification contains little of the item's text, and snoozing does not send it again.
-	isContentRejected := reason == outcome.ReasonRefused && ob.Spec.Transition != v1alpha1.TransitionCleared
+	isContentRejected := reason == outcome.ReasonRefused && outbox.IsRenewedBySnooze(ob) && e.Item.Status.Phase == v1alpha1.PhaseOverdue
 	switch {
 	case reason == outcome.ReasonPartiallyDelivered:
 		return "Fix or remove the failing addresses in spec.email.to of " + name +
-			", then replay. Recipients who already received the message are skipped.", e.replayCommand(ob)
+			", then replay. Recipients who already received the message are skipped.", outbox.ReplayCommand(ob)
 	case reason == outcome.ReasonIdempotencyKeyConflict:
 		return "The receiver has already seen the idempotency key " + ob.Spec.IdempotencyKey +
-			" with a different payload. If it processed that request, mark this notification as sent.", e.markSentCommand(ob)
+			" with a different payload. If it processed that request, mark this notification as sent.", outbox.MarkSentCommand(ob)
 	case isContentRejected && last != nil && last.HTTPStatus == outcome.StatusTooLarge:
 		return "The payload is too large for the receiver, and a replay would send the same payload. Shorten the title or " +
 			"description, then snooze the item for a minute. When the snooze ends, all providers are notified again with " +
@@ -158,7 +158,7 @@ func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, comm
 		return "Fix the address: " + locateAddress(p) + ". Then replay the dead-lettered notifications for " + name + ".",
 			e.replayAllCommand(name)
 	case hasCachedFailure(ob, p):
-		return adviseOnCachedFailure(ob), e.markSentCommand(ob)
+		return adviseOnCachedFailure(ob), outbox.MarkSentCommand(ob)
 	case last != nil && last.Reason == outcome.ReasonTimeout && p != nil:
 		return adviseLongerTimeout(p) + " Then replay the provider's dead-lettered notifications.", e.replayAllCommand(name)
 	}

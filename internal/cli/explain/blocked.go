@@ -152,7 +152,7 @@ func (e explainer) explainRetry(f outbox.Facts, d outbox.Decision) Finding {
 			finding.Do = adviseLongerTimeout(f.Provider)
 		}
 		if hasCachedFailure(f.Outbox, f.Provider) {
-			finding.Do, finding.Command = adviseOnCachedFailure(f.Outbox), e.markSentCommand(f.Outbox)
+			finding.Do, finding.Command = adviseOnCachedFailure(f.Outbox), outbox.MarkSentCommand(f.Outbox)
 		}
 	}
 	return finding.withTime(then)

@@ -6,7 +6,6 @@ package explain
 import (
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
@@ -22,7 +21,7 @@ const operatorPodsCommand = "kubectl get pods -A -l app.kubernetes.io/name=worki
 
 // pluginCommand returns a "kubectl workitem" command for the item's namespace.
 func (e explainer) pluginCommand(args string) string {
-	return "kubectl workitem -n " + e.Item.Namespace + " " + args
+	return apiutil.PluginCommand(e.Item.Namespace, args)
 }
 
 // kubectlCommand returns a kubectl command for the item's namespace.
@@ -54,17 +53,9 @@ func (e explainer) testProviderCommand(provider string) string {
 	return e.pluginCommand("provider test " + provider)
 }
 
-func (e explainer) replayCommand(ob *v1alpha1.NotificationOutbox) string {
-	return e.pluginCommand("outbox replay " + ob.Name)
-}
-
 // replayAllCommand returns the command that replays all undelivered notifications of a provider.
 func (e explainer) replayAllCommand(provider string) string {
 	return e.pluginCommand("outbox replay --provider " + provider)
-}
-
-func (e explainer) markSentCommand(ob *v1alpha1.NotificationOutbox) string {
-	return e.pluginCommand("outbox resolve " + ob.Name + ` --mark sent --reason "confirmed at the receiver"`)
 }
 
 // renotifyCommand returns a short snooze, after which the providers are notified again with the item's current text.

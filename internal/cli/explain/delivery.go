@@ -5,6 +5,7 @@ package explain
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -33,7 +34,7 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 		f.Pause = p.Status.Pause
 	}
 	if ob.Annotations[v1alpha1.AnnotationDecision] == "" && apiutil.IsFinished(&ob.Status) {
-		return e.explainFinished(ob)
+		return e.explainFinished(f)
 	}
 	d := outbox.Decide(f)
 	switch why := e.UnreadCause(v1alpha1.KindNotificationProvider); {
@@ -46,6 +47,11 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 		return e.explainCrossNamespace(ob)
 	case f.Provider == nil && why != "":
 		return e.explainFromStatus(ob, ", which could not be read: "+why)
+	case d.Action == outbox.Attempt && outbox.RecordedCause(ob) == outbox.CauseQuietHours && slices.ContainsFunc(lifecycle.ProviderNames(e.Item), e.isCrossNamespace):
+		// A step keeps its interval to one that the quiet hours of a shared provider have delayed.
+		finding := e.explainFromStatus(ob, " and on the quiet hours of the item's shared providers")
+		finding.Do = "Nothing."
+		return finding
 	}
 	if why := e.UnreadCause(snapshot.KindLease); why != "" && (d.Action == outbox.Attempt || d.Action == outbox.Finish) {
 		return Finding{
@@ -72,7 +78,7 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 		return finding
 	case outbox.Confirm, outbox.Collect, outbox.Revive:
 	}
-	return e.explainFinished(ob)
+	return e.explainFinished(f)
 }
 
 // explainFinishing returns the finding for a notification that is about to finish without another attempt. A replica
@@ -95,8 +101,8 @@ func (e explainer) explainFinishing(f outbox.Facts, d outbox.Decision) Finding {
 }
 
 // explainFinished returns the finding for a finished outbox.
-func (e explainer) explainFinished(ob *v1alpha1.NotificationOutbox) Finding {
-	st, name := &ob.Status, ob.Spec.ProviderName
+func (e explainer) explainFinished(f outbox.Facts) Finding {
+	ob, st, name := f.Outbox, &f.Outbox.Status, f.Outbox.Spec.ProviderName
 	finding := Finding{State: State(st.Phase), Next: "Nothing.", Do: "Nothing.", Command: e.timelineCommand()}
 	reason, message := readDeliveredCondition(ob)
 	if last := st.LastAttempt; last != nil && last.Reason == reason && last.Message != "" {
@@ -122,25 +128,28 @@ func (e explainer) explainFinished(ob *v1alpha1.NotificationOutbox) Finding {
 			", and its onAmbiguous policy is Hold. The notification was held " + message + "."
 		finding.Next = "Nothing until you replay or resolve it."
 		finding.Do = "To find out whether it arrived, " + adviseWhereToLook(ob) + ". If it did not arrive, replay it. If it did, mark it as sent."
-		finding.Command = e.replayCommand(ob)
+		finding.Command = outbox.ReplayCommand(ob)
 		switch {
 		case reason == v1alpha1.ReasonDuplicateLimitReached:
 			finding.Why = name + " does not deduplicate requests, and the notification was held " + message + "."
-			finding.Command = e.markSentCommand(ob)
+			finding.Command = outbox.MarkSentCommand(ob)
 		case reason == outcome.ReasonKeyGone:
 			finding.Why = "An incident is still open. The notification was held " + message + "."
 			finding.Do, finding.Command = "Resolve the incident at the receiver, then mark this notification as sent.",
-				e.markSentCommand(ob)
+				outbox.MarkSentCommand(ob)
 		case hasCachedFailure(ob, e.Provider(name)):
-			finding.Do, finding.Command = adviseOnCachedFailure(ob), e.markSentCommand(ob)
+			finding.Do, finding.Command = adviseOnCachedFailure(ob), outbox.MarkSentCommand(ob)
 		}
 	case v1alpha1.OutboxSuperseded:
 		finding.Why = "The notification was superseded (" + reason + ") " + message + "."
 	case v1alpha1.OutboxPending:
 	}
-	if (st.Phase == v1alpha1.OutboxHeld || st.Phase == v1alpha1.OutboxDeadLettered) && !lifecycle.IsActive(e.Item) &&
-		ob.Spec.Transition != v1alpha1.TransitionCleared {
-		finding.Do, finding.Command = "Nothing. The item is completed or cancelled, so a replay would not be sent.", e.timelineCommand()
+	if st.Phase == v1alpha1.OutboxHeld || st.Phase == v1alpha1.OutboxDeadLettered {
+		f.Outbox = ob.DeepCopy()
+		f.Outbox.Status = outbox.RecordDecision(ob, f.Provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay}, e.Now)
+		if d := outbox.Decide(f); d.Phase == v1alpha1.OutboxSuperseded {
+			finding.Do, finding.Command = "Nothing. The notification no longer applies ("+d.Reason+"), so a replay would not be sent.", e.timelineCommand()
+		}
 	}
 	return finding
 }

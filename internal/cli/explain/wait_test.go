@@ -4,6 +4,7 @@
 package explain_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -53,5 +54,13 @@ func TestResumedProviderIsNotReportedAsSuspended(t *testing.T) {
 		if got := diagnosis.Notified(s.Item, s.Outbox, s.Now); got != want {
 			t.Errorf("the notice is %s, want %s", got, want)
 		}
+	}
+}
+
+func TestReplayIsNotSuggestedIfItWouldBeSuperseded(t *testing.T) {
+	t.Parallel()
+	s := newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0).UpdateSpec(snoozeItem).Reconcile()
+	if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); got.NeedsUserAction() || strings.Contains(got.Command, "replay") {
+		t.Errorf("unexpected finding: %+v", got)
 	}
 }

@@ -18,20 +18,47 @@ func rejectionAdvice(ob *v1alpha1.NotificationOutbox, res outcome.Result) string
 	if res.Reason != outcome.ReasonRefused {
 		return ""
 	}
-	advice := "; a replay sends the same " + strconv.Itoa(len(ob.Spec.Payload.Body)) + " bytes, so fix the receiver first"
-	if intent.IsFollowUp(ob.Spec.Transition) {
-		return advice // A snooze would not replace it.
+	advice := "; a replay sends the same " + strconv.Itoa(len(ob.Spec.Payload.Body)) + " bytes, so fix the receiver before you run `" + ReplayCommand(ob) + "`"
+	if !IsRenewedBySnooze(ob) {
+		return advice
 	}
 	shorter := ""
 	if res.HTTPStatus == outcome.StatusTooLarge {
 		shorter = "shorten the item's description and "
 	}
-	return advice + ". To send a new message instead, " + shorter + `run "` +
-		apiutil.PluginCommand(ob.Namespace, "snooze "+ob.Spec.WorkItemRef.Name+" --for 1m") + `": the item becomes overdue again and all its providers are notified again`
+	return advice + ". To send a new message instead, " + shorter + "run `" +
+		apiutil.PluginCommand(ob.Namespace, "snooze "+ob.Spec.WorkItemRef.Name+" --for 1m") + "`: the item becomes overdue again and all its providers are notified again"
 }
 
 // timeoutAdvice returns the remedy to append to the message of a timeout.
 func timeoutAdvice(provider *v1alpha1.NotificationProvider) string {
 	field, _ := provider.Spec.AnswerTimeout()
 	return "; if the receiver needs more time, increase " + field + ", or make the receiver respond before it processes the request"
+}
+
+// IsRenewedBySnooze reports whether a short snooze of an overdue item leads to a new message in place of this one.
+func IsRenewedBySnooze(ob *v1alpha1.NotificationOutbox) bool {
+	return ob.Spec.Transition != v1alpha1.TransitionReminder && !intent.IsFollowUp(ob.Spec.Transition)
+}
+
+// decisionAdvice returns the remedy to append to the message of an outbox that has finished for a reason, or "".
+func decisionAdvice(ob *v1alpha1.NotificationOutbox, reason string) string {
+	replay := "; to send the notification again, run `" + ReplayCommand(ob) + "`"
+	switch reason {
+	case v1alpha1.ReasonDeadlineExceeded:
+		return replay
+	case v1alpha1.ReasonAmbiguousOutcome, v1alpha1.ReasonDuplicateLimitReached:
+		return replay + "; if it has arrived, run `" + MarkSentCommand(ob) + "`"
+	}
+	return ""
+}
+
+// ReplayCommand returns the command that replays an outbox.
+func ReplayCommand(ob *v1alpha1.NotificationOutbox) string {
+	return apiutil.PluginCommand(ob.Namespace, "outbox replay "+ob.Name)
+}
+
+// MarkSentCommand returns the command that marks an outbox as sent.
+func MarkSentCommand(ob *v1alpha1.NotificationOutbox) string {
+	return apiutil.PluginCommand(ob.Namespace, "outbox resolve "+ob.Name+` --mark sent --reason "confirmed at the receiver"`)
 }

@@ -152,7 +152,7 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 	if phase != v1alpha1.OutboxPending {
 		finish(&ob.Spec, &st, phase, provider, now)
 	}
-	setDelivered(&st, delivered, reason, message, ob.Generation, now)
+	setDelivered(&st, delivered, reason, message+decisionAdvice(ob, reason), ob.Generation, now)
 	return st
 }
 

@@ -18,8 +18,7 @@ var duplicateLimits = map[string]int{
 	outcome.ReasonRequestInProgress: 5,
 }
 
-const duplicateLimitMessage = "several attempts had the same ambiguous result and each may have delivered a copy, so retries stopped; " +
-	"annotate the outbox with workitem.dev/decision=MarkSent, Replay or Abandon. Last result: "
+const duplicateLimitMessage = "several attempts had the same ambiguous result and each may have delivered a copy, so retries stopped. Last result: "
 
 // hasReachedDuplicateLimit reports whether the attempt just recorded must be the last automatic one. A
 // replay does not reset the count, so it adds at most one such copy.

@@ -42,13 +42,14 @@ func finish(
 func RecordFinish(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, d Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := RecordLostAttempt(ob, lost)
 	finish(&ob.Spec, &st, d.Phase, provider, now)
-	setDelivered(&st, metav1.ConditionFalse, d.Reason, cmp.Or(d.Message.String(), finishMessages[d.Reason]), ob.Generation, now)
+	message := cmp.Or(d.Message.String(), finishMessages[d.Reason]) + decisionAdvice(ob, d.Reason)
+	setDelivered(&st, metav1.ConditionFalse, d.Reason, message, ob.Generation, now)
 	return st
 }
 
 var finishMessages = map[string]string{
-	v1alpha1.ReasonDeadlineExceeded:  "the retry deadline passed; to send the notification again, annotate the outbox with workitem.dev/decision=Replay",
-	v1alpha1.ReasonAmbiguousOutcome:  "the provider may or may not have accepted the last attempt; to decide, annotate the outbox with workitem.dev/decision=Replay, MarkSent or Abandon",
+	v1alpha1.ReasonDeadlineExceeded:  "the retry deadline passed",
+	v1alpha1.ReasonAmbiguousOutcome:  "the provider may or may not have accepted the last attempt",
 	v1alpha1.ReasonWorkItemCompleted: "the WorkItem was completed",
 	v1alpha1.ReasonWorkItemCancelled: "the WorkItem was cancelled",
 	v1alpha1.ReasonWorkItemGone:      "the WorkItem was deleted",

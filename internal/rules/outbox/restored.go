@@ -22,10 +22,7 @@ func checkRestored(f Facts) (Decision, bool) {
 	if key == "" || f.Provider.Spec.OnAmbiguous != v1alpha1.AmbiguousHold || f.Outbox.Status.Decision != nil {
 		return Decision{}, false
 	}
-	d := finishAs(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome)
-	d.Message = conditions.Message{
-		"the WorkItem was restored from a backup, and the provider may already have accepted this notification with the key " + key +
-			"; to decide, annotate the outbox with workitem.dev/decision=Replay, MarkSent or Abandon",
-	}
-	return d, true
+	return finishAs(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome).WithMessage(conditions.Message{
+		"the WorkItem was restored from a backup, and the provider may already have accepted this notification with the key " + key,
+	}), true
 }

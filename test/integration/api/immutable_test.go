@@ -12,7 +12,7 @@ import (
 )
 
 // immutableMessage is the message of the immutability rule, including the remedy.
-const immutableMessage = "spec is immutable because every delivery attempt must send the same key and payload; to resend the notification, annotate the outbox with workitem.dev/decision=Replay"
+const immutableMessage = "spec is immutable because every delivery attempt must send the same key and payload; to resend the notification, use kubectl workitem outbox replay"
 
 // validSpecChanges violate only the immutability rule: each results in an otherwise valid spec.
 var validSpecChanges = map[string]string{

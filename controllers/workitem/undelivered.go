@@ -5,8 +5,6 @@ package workitem
 
 import (
 	"context"
-	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -17,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
@@ -78,8 +77,7 @@ func (s *relatedObjects) lookupFor(ctx context.Context, item *v1alpha1.WorkItem)
 			if provider == nil || !apiutil.IsCrossNamespace(item.Namespace, name) {
 				return provider
 			}
-			missing := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionProviderMissing)
-			if provider.Spec.SharedWith == nil || (missing != nil && namesProvider(missing.Message, name)) {
+			if provider.Spec.SharedWith == nil || conditions.NamesMissingProvider(item, name) {
 				return nil
 			}
 			return provider
@@ -101,11 +99,6 @@ func (s *relatedObjects) countUnresolved(ctx context.Context, items []*v1alpha1.
 		}
 	}
 	return counts
-}
-
-// namesProvider reports whether a condition message contains a provider's whole name.
-func namesProvider(message, name string) bool {
-	return slices.Contains(strings.FieldsFunc(message, func(c rune) bool { return strings.ContainsRune(" ,:;", c) }), name)
 }
 
 func (s *relatedObjects) load(ctx context.Context) {

@@ -10,9 +10,9 @@ import (
 	"unicode/utf8"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // formatSentence capitalizes a message from another component and ends it with a period.
@@ -43,7 +43,7 @@ func (e explainer) explainWait(f outbox.Facts, d outbox.Decision) Finding {
 		finding.Do, finding.Command = "Check with the provider's owner, then resume the provider.",
 			e.pluginCommand("provider resume "+name)
 	case outbox.CauseQuietHours:
-		finding.Next, finding.Do = "The notification is sent when quiet hours end, unless a later notification to "+name+
+		finding.Next, finding.reassurance = "The notification is sent when quiet hours end, unless a later notification to "+name+
 			" supersedes it. Its retry deadline is paused until then.", "Nothing. To send it sooner, shorten the provider's spec.quiet."
 		if !d.At.IsZero() {
 			return finding.withTime(d.At)
@@ -71,11 +71,11 @@ func (e explainer) explainWait(f outbox.Facts, d outbox.Decision) Finding {
 	case outbox.CauseSnooze:
 		return Finding{
 			Why:  "The item is snoozed until " + e.formatTime(d.At) + ".",
-			Next: "The reminder is due when the snooze ends.", Do: "Nothing. To end the snooze now, reopen the item.",
+			Next: "The reminder is due when the snooze ends.", reassurance: "Nothing. To end the snooze now, reopen the item.",
 			Command: e.pluginCommand("reopen " + e.Item.Name),
 		}.withTime(d.At)
 	case outbox.CauseNotRequested:
-		finding.Next, finding.Do, finding.Command = "Nothing. This outbox is never sent.", "Delete the outbox.",
+		finding.Next, finding.Do, finding.reassurance, finding.Command = "", "Nothing. This outbox is never sent.", "Delete the outbox.",
 			e.kubectlCommand("delete "+outboxesResource+" "+f.Outbox.Name)
 	case outbox.CauseClaimRefused, outbox.CauseRateLimit, outbox.CauseBreaker, outbox.CauseGrouping, outbox.CauseSlot, outbox.CauseQueued,
 		outbox.CauseQueuedRetry, outbox.CauseDormant, outbox.CauseActivation, outbox.CauseRevival, outbox.CauseRetention:
@@ -87,9 +87,9 @@ func (e explainer) explainWait(f outbox.Facts, d outbox.Decision) Finding {
 // explainOrder returns the finding for a notification that waits for another one to the same provider.
 func (e explainer) explainOrder(ob *v1alpha1.NotificationOutbox, d outbox.Decision) Finding {
 	finding := Finding{
-		Why:  formatSentence(d.Message.String()),
-		Next: "It is sent or superseded when that notification finishes. If that one keeps failing, this one is tried too.",
-		Do:   "Nothing. The timeline shows the other notification.", Command: e.timelineCommand(),
+		Why:         formatSentence(d.Message.String()),
+		Next:        "It is sent or superseded when that notification finishes. If that one keeps failing, this one is tried too.",
+		reassurance: "Nothing. The timeline shows the other notification.", Command: e.timelineCommand(),
 	}
 	if d.Cause == outbox.CauseLaterSibling {
 		finding.Why = "The notification waits because a later notification to " + ob.Spec.ProviderName + " has newer information."
@@ -103,7 +103,7 @@ func (e explainer) explainOrder(ob *v1alpha1.NotificationOutbox, d outbox.Decisi
 func (e explainer) explainPaused(f outbox.Facts) Finding {
 	p := f.Provider
 	finding := Finding{
-		Why:  p.Name + " is paused (" + f.Pause.Reason + "): " + formatSentence(providerhealth.MessageWithoutAdvice(f.Pause)),
+		Why:  p.Name + " is paused (" + f.Pause.Reason + "): " + formatSentence(conditions.PauseNextSteps.CutFrom(f.Pause.Message)),
 		Next: "The notification is sent automatically once the provider or its Secret is fixed.",
 		Do: adviseProviderFix(p, f.Pause.Reason) +
 			" If the problem was at the receiver, test the provider after it recovers. A successful test retries the pending notifications.",
@@ -133,7 +133,7 @@ func (e explainer) explainRetry(f outbox.Facts, d outbox.Decision) Finding {
 	if d.Cause == outbox.CauseRetryAfter {
 		finding.Why = name + " asked the operator to pause all requests until " + e.formatTime(at) + " (" +
 			f.Pause.Reason + ", Retry-After)."
-		finding.Do, finding.Command = "Nothing. If this happens often, ask the receiver's administrator to raise its rate limit.",
+		finding.Do, finding.reassurance, finding.Command = "", "Nothing. If this happens often, ask the receiver's administrator to raise its rate limit.",
 			e.describeProviderCommand(name)
 		return finding.withTime(then)
 	}
@@ -143,10 +143,10 @@ func (e explainer) explainRetry(f outbox.Facts, d outbox.Decision) Finding {
 			"): " + formatSentence(last.Message)
 		if last.Reason == outcome.ReasonRecipientsDeferred {
 			finding.Why = "The mail server deferred some recipients: " + last.Message + "."
-			finding.Do, finding.Command = "Nothing. Only the deferred recipients are retried.", e.timelineCommand()
+			finding.Do, finding.reassurance, finding.Command = "", "Nothing. Only the deferred recipients are retried.", e.timelineCommand()
 		}
 		if wasGroupRefused(f.Outbox) {
-			finding.Why, finding.Do, finding.Command = groupRefusedCause, "Nothing.", e.timelineCommand()
+			finding.Why, finding.Do, finding.Command = groupRefusedCause, "", e.timelineCommand()
 		}
 		if last.Reason == outcome.ReasonTimeout {
 			finding.Do = adviseLongerTimeout(f.Provider)

@@ -50,7 +50,7 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 	case d.Action == outbox.Attempt && outbox.RecordedCause(ob) == outbox.CauseQuietHours && slices.ContainsFunc(lifecycle.ProviderNames(e.Item), e.isCrossNamespace):
 		// A step keeps its interval to one that the quiet hours of a shared provider have delayed.
 		finding := e.explainFromStatus(ob, " and on the quiet hours of the item's shared providers")
-		finding.Do = "Nothing."
+		finding.Do = ""
 		return finding
 	}
 	if why := e.UnreadCause(snapshot.KindLease); why != "" && (d.Action == outbox.Attempt || d.Action == outbox.Finish) {
@@ -61,7 +61,7 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 	}
 	switch d.Action {
 	case outbox.Ignore:
-		return Finding{State: Deleting, Why: "The outbox is being deleted.", Next: "The notification will not be sent.", Do: "Nothing."}
+		return Finding{State: Deleting, Why: "The outbox is being deleted.", Next: "The notification will not be sent."}
 	case outbox.ApplyDecision:
 		return e.explainPendingDecision(ob)
 	case outbox.Wait:
@@ -103,7 +103,7 @@ func (e explainer) explainFinishing(f outbox.Facts, d outbox.Decision) Finding {
 // explainFinished returns the finding for a finished outbox.
 func (e explainer) explainFinished(f outbox.Facts) Finding {
 	ob, st, name := f.Outbox, &f.Outbox.Status, f.Outbox.Spec.ProviderName
-	finding := Finding{State: State(st.Phase), Next: "Nothing.", Do: "Nothing.", Command: e.timelineCommand()}
+	finding := Finding{State: State(st.Phase), Next: "Nothing.", Command: e.timelineCommand()}
 	reason, message := readDeliveredCondition(ob)
 	if last := st.LastAttempt; last != nil && last.Reason == reason && last.Message != "" {
 		message = last.Message // Unlike the condition, this omits the advice, which goes into Do.
@@ -148,7 +148,7 @@ func (e explainer) explainFinished(f outbox.Facts) Finding {
 		f.Outbox = ob.DeepCopy()
 		f.Outbox.Status = outbox.RecordDecision(ob, f.Provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay}, e.Now)
 		if d := outbox.Decide(f); d.Phase == v1alpha1.OutboxSuperseded {
-			finding.Do, finding.Command = "Nothing. The notification no longer applies ("+d.Reason+"), so a replay would not be sent.", e.timelineCommand()
+			finding.Do, finding.reassurance, finding.Command = "", "Nothing. The notification no longer applies ("+d.Reason+"), so a replay would not be sent.", e.timelineCommand()
 		}
 	}
 	return finding

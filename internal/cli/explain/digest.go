@@ -15,11 +15,11 @@ func (e explainer) explainDigest() Finding {
 	finding := Finding{State: State(phase), Why: "The item is a digest, which lists other items and is not a task. "}
 	if phase != v1alpha1.PhaseOverdue {
 		finding.Why += "It is " + strings.ToLower(string(phase)) + "."
-		finding.Next, finding.Do = "Nothing.", "Nothing."
+		finding.Next = "Nothing."
 		return finding
 	}
 	finding.Why += "It has the phase Overdue until its notifications are sent."
 	finding.Next = "While its schedule exists, the operator completes it after that, or cancels it when the next digest is created."
-	finding.Do = "Nothing for the item itself. Completing it would stop its unsent notifications."
+	finding.reassurance = "Nothing for the item itself. Completing it would stop its unsent notifications."
 	return finding
 }

@@ -11,8 +11,8 @@
 package explain
 
 import (
+	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -90,10 +90,14 @@ type Finding struct {
 	// abandons the notification, for a user who resolves that incident manually.
 	DedupKey       string `json:"dedupKey,omitempty"`
 	AbandonCommand string `json:"abandonCommand,omitempty"`
+
+	// Do is left empty if the user need not act. Build then fills in reassurance, or a default, and sets isIdle.
+	reassurance string
+	isIdle      bool
 }
 
 // NeedsUserAction reports whether the finding recommends that the user do something.
-func (f *Finding) NeedsUserAction() bool { return !strings.HasPrefix(f.Do, "Nothing") }
+func (f *Finding) NeedsUserAction() bool { return !f.isIdle }
 
 // Explanation holds the findings for one item.
 type Explanation struct {
@@ -142,6 +146,11 @@ func Build(d *snapshot.Snapshot) Explanation {
 		}
 	}
 	findings[0] = summarizeUnresolved(findings[0], findings[1:])
+	for i := range findings {
+		if f := &findings[i]; f.Do == "" {
+			f.Do, f.isIdle = cmp.Or(f.reassurance, "Nothing."), true
+		}
+	}
 	return Explanation{Namespace: d.Item.Namespace, Name: d.Item.Name, Findings: findings, Unread: d.Unread}
 }
 
@@ -184,7 +193,7 @@ func (e explainer) explainAwaitingOperator(what string, since time.Time) Finding
 	if e.Now.Sub(since) < reconcileGracePeriod {
 		return Finding{
 			State: Expected, Why: what + " since " + e.formatTime(since) + ".",
-			Next: "The operator normally handles this within a second.", Do: "Nothing. Check again in a few seconds.",
+			Next: "The operator normally handles this within a second.", reassurance: "Nothing. Check again in a few seconds.",
 		}
 	}
 	return Finding{

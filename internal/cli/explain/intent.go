@@ -21,7 +21,7 @@ func (e explainer) explainIntent(in *v1alpha1.Intent) Finding {
 		return Finding{
 			Notification: snapshot.NotificationLabel(in.IdempotencyKey), State: State(v1alpha1.NotificationSuperseded),
 			Why:  "The item was acknowledged before its source withdrew and restored it. Its incidents stay resolved for now.",
-			Next: "The notification is sent when the acknowledgement ends.", Do: "Nothing.",
+			Next: "The notification is sent when the acknowledgement ends.",
 		}
 	}
 	ob := e.Outbox(in.OutboxName)
@@ -62,7 +62,7 @@ func (e explainer) explainMissingOutbox(in *v1alpha1.Intent, conflicting *v1alph
 			State: State(v1alpha1.NotificationPending),
 			Why: "This notification follows up on " + strings.Join(e.listPendingPredecessors(in), ", ") +
 				", which must be delivered first.",
-			Next: "It is sent afterward, unless " + in.ProviderName + " never received the earlier notification.", Do: "Nothing.",
+			Next: "It is sent afterward, unless " + in.ProviderName + " never received the earlier notification.",
 		}
 	case intent.IsSuppressed(e.Item, in):
 		return e.explainSuppressed(in)
@@ -124,7 +124,7 @@ func (e explainer) findExpressionError(provider string) string {
 func (e explainer) explainSuppressed(in *v1alpha1.Intent) Finding {
 	finding := Finding{
 		State: State(v1alpha1.NotificationSuperseded), Why: "The item was completed or cancelled before the outbox was created.",
-		Next: "The operator marks the notification as Superseded and does not send it.", Do: "Nothing.",
+		Next: "The operator marks the notification as Superseded and does not send it.",
 	}
 	switch reason := intent.Evaluate(intent.NewFacts(e.Item, e.Now), in).Reason; reason {
 	case v1alpha1.ReasonWorkItemCompleted, v1alpha1.ReasonWorkItemCancelled:

@@ -36,7 +36,6 @@ func (e explainer) explainItem() Finding {
 			State: AwaitingRestore,
 			Why:   "The restore " + item.Labels[v1alpha1.LabelRestoreName] + " created the item, and has not written its status yet.",
 			Next:  "The operator waits for the status until " + e.formatTime(deadline) + ". Without one, it treats the item as new.",
-			Do:    "Nothing.",
 		}.withTime(deadline)
 	}
 	decision := lifecycle.Evaluate(item, nil, e.Now)
@@ -107,16 +106,16 @@ func (e explainer) explainOpen(isAcknowledged bool) Finding {
 	finding := Finding{
 		State: NotDue,
 		Why:   "The item is due at " + e.formatTime(due.Time) + ".",
-		Next: "The item becomes overdue at that time; " + e.describeTargets(e.Item.Spec.Notify, due.Time) + "." +
-			describeEscalations(e.Item.Spec.Escalations),
-		Do: "Complete the item when the work is done.", Command: e.completeCommand(),
+		Do:    "Complete the item when the work is done.", Command: e.completeCommand(),
 	}
 	next := lifecycle.NextNotification(e.Item, e.capabilities(), e.Now)
-	at := next.At
+	at, when := next.At, "at that time"
 	if next.Transition == v1alpha1.TransitionReminder {
-		finding.Next = "The next reminder is at " + e.formatTime(at) + "; " + e.describeTargets(next.Notify, at) + ". " +
-			strings.Replace(finding.Next, "at that time", "at its due time", 1)
+		finding.Next = "The next reminder is at " + e.formatTime(at) + "; " + e.describeTargets(next.Notify, at) + ". "
+		when = "at its due time"
 	}
+	finding.Next += "The item becomes overdue " + when + "; " + e.describeTargets(e.Item.Spec.Notify, due.Time) + "." +
+		describeEscalations(e.Item.Spec.Escalations)
 	switch {
 	case due != e.Item.Spec.DueTime:
 		finding.State, finding.Why = Snoozed, "The item is snoozed until "+e.formatTime(due.Time)+"; its due time is "+e.Item.Spec.DueTime.UTC().Format(time.RFC3339)+"."

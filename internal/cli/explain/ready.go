@@ -49,10 +49,10 @@ func (e explainer) explainReady(f outbox.Facts) Finding {
 func (e explainer) explainRateLimit(f outbox.Facts) Finding {
 	p, limit := f.Provider, f.Provider.Spec.RateLimit
 	finding := Finding{
-		State: State(v1alpha1.ReasonWaitingForRateLimit),
-		Why:   fmt.Sprintf("%s is rate limited to %d requests in %s.", p.Name, limit.Requests, limit.Period.Duration),
-		Next:  "The notification is sent when the rate limit allows, in order of priority and age.",
-		Do:    "Nothing. If the receiver allows more requests, you can raise spec.rateLimit.", Command: e.describeProviderCommand(p.Name),
+		State:       State(v1alpha1.ReasonWaitingForRateLimit),
+		Why:         fmt.Sprintf("%s is rate limited to %d requests in %s.", p.Name, limit.Requests, limit.Period.Duration),
+		Next:        "The notification is sent when the rate limit allows, in order of priority and age.",
+		reassurance: "Nothing. If the receiver allows more requests, you can raise spec.rateLimit.", Command: e.describeProviderCommand(p.Name),
 	}
 	if apiutil.TraitsOf(p.Spec.Type).CanGroup && p.Spec.Grouping == nil {
 		finding.Do += " To send fewer messages, set spec.grouping."
@@ -134,7 +134,7 @@ func (e explainer) explainInFlight(f outbox.Facts, lease *coordinationv1.Lease) 
 				") and is sending the notification to " + name + ".",
 			Next: "The outcome is recorded when the request finishes. If " + replica +
 				" stops first, another replica takes over the claim no earlier than " + e.formatTime(end) + ".",
-			Do: "Nothing.", Command: e.kubectlCommand("get lease " + lease.Name),
+			Command: e.kubectlCommand("get lease " + lease.Name),
 		}.withTime(end)
 	}
 	again := "retries with the same idempotency key"
@@ -147,7 +147,7 @@ func (e explainer) explainInFlight(f outbox.Facts, lease *coordinationv1.Lease) 
 			". It probably stopped during a request.",
 		Next: "Another replica takes over the claim after seeing no renewal for " +
 			claim.DurationOf(lease, time.Minute).String() + ", and " + again + ".",
-		Do: "Nothing, as long as another replica is running.", Command: operatorPodsCommand,
+		reassurance: "Nothing, as long as another replica is running.", Command: operatorPodsCommand,
 	}
 }
 
@@ -156,8 +156,8 @@ func (e explainer) explainIdleClaim(ob *v1alpha1.NotificationOutbox, lease *coor
 	replica := snapshot.ShortReplicaName(claim.Holder(lease))
 	return Finding{
 		State: Claimed, Why: replica + " has held the claim since attempt " + strconv.Itoa(int(ob.Status.Attempts)) + ".",
-		Next: "That replica makes the next attempt. If it stops, another replica takes over no earlier than " + e.formatTime(end) + ".",
-		Do:   "Nothing.", Command: e.kubectlCommand("get lease " + lease.Name),
+		Next:    "That replica makes the next attempt. If it stops, another replica takes over no earlier than " + e.formatTime(end) + ".",
+		Command: e.kubectlCommand("get lease " + lease.Name),
 	}.withTime(end)
 }
 

@@ -4,13 +4,9 @@
 package explain
 
 import (
-	"slices"
-	"strings"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
@@ -25,10 +21,7 @@ func (e explainer) isProviderMissing(name string) bool {
 	if !e.isCrossNamespace(name) {
 		return e.Provider(name) == nil && e.UnreadCause(v1alpha1.KindNotificationProvider) == ""
 	}
-	return slices.ContainsFunc(e.Item.Status.Conditions, func(c metav1.Condition) bool {
-		names := strings.FieldsFunc(c.Message, func(r rune) bool { return strings.ContainsRune(" ,:;", r) })
-		return (c.Type == v1alpha1.ConditionProviderMissing || c.Reason == v1alpha1.ReasonProviderNotFound) && slices.Contains(names, name)
-	})
+	return conditions.NamesMissingProvider(e.Item, name)
 }
 
 // explainNotShared returns the finding for a provider in another namespace that is not shared with the item's. The

@@ -91,6 +91,9 @@ var (
 // AwaitingOtherOutbox is the Delivered condition of a NotificationOutbox that waits for the named one.
 var AwaitingOtherOutbox = Message{"waiting for the NotificationOutbox $1, which is sent to the same provider first"}
 
+// PauseNextSteps begins the general advice at the end of the message of a provider's pause.
+var PauseNextSteps = Message{". Pending notifications are sent when ", ". Waiting notifications are sent when "}
+
 // Hints about a missing provider in another namespace. fcd4b56 has no shared providers and writes no hint.
 var (
 	mustBeShared = Message{

@@ -15,9 +15,11 @@ package conditions
 import (
 	"regexp"
 	"slices"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
@@ -70,4 +72,21 @@ func (m Message) Choose(stored *metav1.Condition, reason string, generation int6
 		return stored.Message
 	}
 	return m.String()
+}
+
+// NamesMissingProvider reports whether an item's conditions name a provider as missing. For a provider in another
+// namespace, only these messages show whether it is shared.
+func NamesMissingProvider(item *v1alpha1.WorkItem, name string) bool {
+	return slices.ContainsFunc(item.Status.Conditions, func(c metav1.Condition) bool {
+		isAboutProviders := c.Type == v1alpha1.ConditionProviderMissing || c.Reason == v1alpha1.ReasonProviderNotFound
+		return isAboutProviders && slices.Contains(strings.FieldsFunc(c.Message, func(r rune) bool { return strings.ContainsRune(" ,:;", r) }), name)
+	})
+}
+
+// CutFrom returns the part of a stored message that precedes any wording of m.
+func (m Message) CutFrom(stored string) string {
+	for _, text := range m {
+		stored, _, _ = strings.Cut(stored, text)
+	}
+	return stored
 }

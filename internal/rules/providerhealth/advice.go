@@ -5,10 +5,10 @@ package providerhealth
 
 import (
 	"cmp"
-	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
@@ -60,27 +60,13 @@ func adviceFor(res outcome.Result) string {
 // maxCauseBytes limits the cause, so that the advice also fits into the message of a pause.
 const maxCauseBytes = 1024
 
-// nextSteps begins the general advice at the end of a pause's message. MessageWithoutAdvice cuts stored messages at
-// this text, so after a rewording it must still recognize the old text.
-const nextSteps = ". Pending notifications are sent when "
-
-// previousNextSteps is the wording of nextSteps in pauses that earlier versions stored.
-const previousNextSteps = ". Waiting notifications are sent when "
-
 // appendAdvice joins the cause, the remedy, and what to do after the fix.
 func appendAdvice(cause, advice string, provider *v1alpha1.NotificationProvider) string {
 	if advice != "" {
 		advice = "; " + advice
 	}
-	return apiutil.Truncate(apiutil.Truncate(cause, maxCauseBytes)+advice+nextSteps+
+	return apiutil.Truncate(apiutil.Truncate(cause, maxCauseBytes)+advice+conditions.PauseNextSteps.String()+
 		"the provider or one of its Secrets changes. If you fixed only the receiver, run: "+retryNowCommand(provider), 2048)
-}
-
-// MessageWithoutAdvice returns the message of a pause without the general advice at its end.
-func MessageWithoutAdvice(pause *v1alpha1.ProviderPause) string {
-	cause, _, _ := strings.Cut(pause.Message, nextSteps)
-	cause, _, _ = strings.Cut(cause, previousNextSteps)
-	return cause
 }
 
 // retryNowCommand returns the command that makes the operator send all notifications that wait for a provider.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -124,7 +125,7 @@ func TestClearsPause(t *testing.T) {
 }
 
 // A pause keeps its message across an upgrade, so both wordings of the advice occur.
-func TestMessageWithoutAdviceRecognizesEveryWording(t *testing.T) {
+func TestEveryWordingOfTheAdviceIsCutFromAPause(t *testing.T) {
 	t.Parallel()
 	const cause = "401; fix the credentials"
 	for _, advice := range []string{
@@ -132,7 +133,7 @@ func TestMessageWithoutAdviceRecognizesEveryWording(t *testing.T) {
 		". Pending notifications are sent when the provider or one of its Secrets changes. If you fixed only the receiver, run: kubectl",
 		". Waiting notifications are sent when the provider or one of its Secrets changes. If you corrected only the receiver, run: kubectl",
 	} {
-		if got := providerhealth.MessageWithoutAdvice(&v1alpha1.ProviderPause{Message: cause + advice}); got != cause {
+		if got := conditions.PauseNextSteps.CutFrom(cause + advice); got != cause {
 			t.Errorf("with the advice %q: got %q, want %q", advice, got, cause)
 		}
 	}

@@ -197,3 +197,36 @@ func (r *Reconciler) collect(ctx context.Context, f outbox.Facts) error {
 	logf.FromContext(ctx).Info("Garbage-collected NotificationOutbox", "phase", f.Outbox.Status.Phase)
 	return nil
 }
+
+// confirmItem decides again with the WorkItem from the API server, once the cache has had time to catch up.
+func (r *Reconciler) confirmItem(ctx context.Context, f outbox.Facts) error {
+	if left := r.confirmationDelay(f); left > 0 {
+		return requeueError{left}
+	}
+	item, err := r.getItem(ctx, r.API, f.Outbox)
+	if err != nil {
+		return err
+	}
+	f.Item, f.IsItemLive = item, true
+	return r.act(ctx, f, outbox.Decide(f))
+}
+
+// confirmationDelay returns how long to wait before reading the WorkItem from the API server. It is longer for a
+// finished outbox, because every replica must have seen the WorkItem's report of it.
+func (r *Reconciler) confirmationDelay(f outbox.Facts) time.Duration {
+	if outbox.IsDeletionResolve(f.Outbox) {
+		// Deleting the item during the wait would resolve its incident twice, or leave it open after a restore.
+		return 0
+	}
+	now, ends, wait := pendingConfirmation{since: f.Now}, f.Outbox.Status.FinishedTime, confirmAfter
+	if ends != nil {
+		now.finished, wait = ends.Time, collectAfter
+	}
+	r.tracker.update(f.Outbox, func(known *record) {
+		if known.confirmation.since.IsZero() || !known.confirmation.finished.Equal(now.finished) {
+			known.confirmation = now
+		}
+		now = known.confirmation
+	})
+	return wait - f.Now.Sub(now.since)
+}

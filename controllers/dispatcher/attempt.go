@@ -142,17 +142,6 @@ func requiredSecretFreshness(f outbox.Facts) endpoint.Freshness {
 	return endpoint.Recent
 }
 
-// yieldToPeers returns how many replicas rank before this one for an outbox, and how much longer to wait for them.
-// Once the outbox is claimed, only its Lease decides which replica continues.
-func (r *Reconciler) yieldToPeers(f outbox.Facts) (rank int, wait time.Duration) {
-	if known := r.tracker.get(f.Outbox); known.hasUncachedLease || !known.lease.at.IsZero() {
-		return 0, 0
-	}
-	rank = r.peers.rank(f.Outbox.UID, f.Now)
-	r.tracker.update(f.Outbox, func(known *record) { wait = known.remainingYield(rank, f.Now) })
-	return rank, wait
-}
-
 // withShutdownGrace returns a context for API requests that must finish even if shutdown begins: a claim without a
 // request looks like an attempt whose outcome was lost. Shutdown waits at most shutdownRequestGrace for them.
 func (r *Reconciler) withShutdownGrace(ctx context.Context) (context.Context, context.CancelFunc) {

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 const (
@@ -102,4 +104,15 @@ func (p *peers) dropUnresponsive(outbox types.UID, now time.Time) {
 			delete(p.seen, other)
 		}
 	}
+}
+
+// yieldToPeers returns how many replicas rank before this one for an outbox, and how much longer to wait for them.
+// Once the outbox is claimed, only its Lease decides which replica continues.
+func (r *Reconciler) yieldToPeers(f outbox.Facts) (rank int, wait time.Duration) {
+	if known := r.tracker.get(f.Outbox); known.hasUncachedLease || !known.lease.at.IsZero() {
+		return 0, 0
+	}
+	rank = r.peers.rank(f.Outbox.UID, f.Now)
+	r.tracker.update(f.Outbox, func(known *record) { wait = known.remainingYield(rank, f.Now) })
+	return rank, wait
 }

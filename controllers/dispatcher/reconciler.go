@@ -19,10 +19,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/notify/flowcontrol"
-	providertypes "github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
@@ -182,68 +180,6 @@ func withPriority(result ctrl.Result, item *v1alpha1.WorkItem) ctrl.Result {
 	return result
 }
 
-// gatherFacts reads everything that a decision depends on, from the cache.
-func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationOutbox) (outbox.Facts, error) {
-	f := outbox.Facts{Outbox: ob, Now: r.Clock.Now()}
-	f.FindOutbox = func(name string) *v1alpha1.NotificationOutbox {
-		other := &v1alpha1.NotificationOutbox{}
-		if r.Client.Get(ctx, client.ObjectKey{Namespace: ob.Namespace, Name: name}, other) != nil {
-			return nil // A started cache fails only if the object does not exist.
-		}
-		return other
-	}
-	f.ListRepeats = func() []v1alpha1.NotificationOutbox { return r.listRepeats(ctx, ob) }
-	if outbox.IsDeletionResolve(ob) {
-		f.ResolvedIncident = providertypes.ParseResolve(ob)
-	}
-	item, err := r.getItem(ctx, r.Client, ob)
-	if err != nil {
-		return f, err
-	}
-	f.Item = item
-	provider, err := r.Providers.Find(ctx, ob.Namespace, ob.Spec.ProviderName)
-	if err != nil {
-		return f, err
-	}
-	if provider == nil || provider.DeletionTimestamp != nil {
-		f.CannotReadNamespaces = apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) && r.Providers.IsUnreadable(ob.Namespace)
-		return f, nil
-	}
-	f.Provider = provider
-	health := r.Pauses.Health(provider)
-	f.Pause = r.limiter.ObservePause(provider, health.Admission(provider, f.Now).Pause)
-	f.RejectsAll = health.RejectsAll()
-	f.Quiet = outbox.QuietHours(item, provider, r.newProviderLookup(ctx, ob.Namespace))
-	return f, nil
-}
-
-// newProviderLookup returns a function that finds a namespace's providers in the cache. A provider that cannot be
-// found has no quiet hours.
-func (r *Reconciler) newProviderLookup(ctx context.Context, namespace string) func(name string) *v1alpha1.NotificationProvider {
-	return func(name string) *v1alpha1.NotificationProvider {
-		provider, err := r.Providers.Find(ctx, namespace, name)
-		if err != nil {
-			return nil
-		}
-		return provider
-	}
-}
-
-// getItem returns the WorkItem of an outbox; nil if there is none with that name and UID. A deletion resolve accepts
-// any UID, because a restored item keeps its incidents.
-func (r *Reconciler) getItem(ctx context.Context, reader client.Reader, ob *v1alpha1.NotificationOutbox) (*v1alpha1.WorkItem, error) {
-	item := &v1alpha1.WorkItem{}
-	err := reader.Get(ctx, client.ObjectKey{Namespace: ob.Namespace, Name: ob.Spec.WorkItemRef.Name}, item)
-	isOtherItem := err == nil && item.UID != ob.Spec.WorkItemRef.UID && !outbox.IsDeletionResolve(ob)
-	if isObjectNotFound(err, ob.Spec.WorkItemRef.Name) || isOtherItem {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("getting WorkItem %s: %w", ob.Spec.WorkItemRef.Name, err)
-	}
-	return item, nil
-}
-
 // trackRetry records whether the outbox waits for a retry that a fixed Secret would bring forward.
 func (r *Reconciler) trackRetry(f outbox.Facts, d outbox.Decision) {
 	var provider *v1alpha1.NotificationProvider
@@ -277,39 +213,6 @@ func (r *Reconciler) act(ctx context.Context, f outbox.Facts, d outbox.Decision)
 		return r.handleDecision(ctx, f)
 	}
 	return fmt.Errorf("unknown action %d", d.Action)
-}
-
-// confirmItem decides again with the WorkItem from the API server, once the cache has had time to catch up.
-func (r *Reconciler) confirmItem(ctx context.Context, f outbox.Facts) error {
-	if left := r.confirmationDelay(f); left > 0 {
-		return requeueError{left}
-	}
-	item, err := r.getItem(ctx, r.API, f.Outbox)
-	if err != nil {
-		return err
-	}
-	f.Item, f.IsItemLive = item, true
-	return r.act(ctx, f, outbox.Decide(f))
-}
-
-// confirmationDelay returns how long to wait before reading the WorkItem from the API server. It is longer for a
-// finished outbox, because every replica must have seen the WorkItem's report of it.
-func (r *Reconciler) confirmationDelay(f outbox.Facts) time.Duration {
-	if outbox.IsDeletionResolve(f.Outbox) {
-		// Deleting the item during the wait would resolve its incident twice, or leave it open after a restore.
-		return 0
-	}
-	now, ends, wait := pendingConfirmation{since: f.Now}, f.Outbox.Status.FinishedTime, confirmAfter
-	if ends != nil {
-		now.finished, wait = ends.Time, collectAfter
-	}
-	r.tracker.update(f.Outbox, func(known *record) {
-		if known.confirmation.since.IsZero() || !known.confirmation.finished.Equal(now.finished) {
-			known.confirmation = now
-		}
-		now = known.confirmation
-	})
-	return wait - f.Now.Sub(now.since)
 }
 
 // isStale reports whether the cache shows an older version of an outbox than this process has seen.

@@ -9,11 +9,13 @@ import (
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	"k8s.io/client-go/util/workqueue"
+	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
@@ -21,6 +23,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
@@ -149,3 +152,54 @@ func indexUnfinishedByProvider(obj client.Object) []string {
 }
 
 func newOutboxes() client.ObjectList { return &v1alpha1.NotificationOutboxList{} }
+
+// enqueueSiblings enqueues the unfinished outboxes that may be waiting for one that has changed: those of the same item
+// and provider. The item's status shows the change only later, or not at all.
+func (r *Reconciler) enqueueSiblings() handler.EventHandler {
+	enqueue := func(ctx context.Context, obj client.Object, q requests) {
+		changed, ok := obj.(*v1alpha1.NotificationOutbox)
+		if !ok {
+			return
+		}
+		list := &v1alpha1.NotificationOutboxList{}
+		ofItem := client.MatchingFields{indexItem: changed.Spec.WorkItemRef.Name}
+		if err := r.Client.List(ctx, list, client.InNamespace(changed.Namespace), ofItem, client.UnsafeDisableDeepCopy); err != nil {
+			logf.FromContext(ctx).Error(err, "Failed to list the NotificationOutboxes of a WorkItem")
+			return
+		}
+		for i := range list.Items {
+			ob := &list.Items[i]
+			if ob.Name != changed.Name && ob.Spec.ProviderName == changed.Spec.ProviderName && !apiutil.IsFinished(&ob.Status) {
+				item, _ := r.getItem(ctx, r.Client, ob) // The reconcile reports the error.
+				kube.EnqueueWithPriority(q, ob, urgencyOf(item))
+			}
+		}
+	}
+	return handler.Funcs{
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requests) {
+			if e.ObjectOld.GetResourceVersion() != e.ObjectNew.GetResourceVersion() {
+				enqueue(ctx, e.ObjectNew, q)
+			}
+		},
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requests) { enqueue(ctx, e.Object, q) },
+	}
+}
+
+// logLostResolves logs the incident of each deletion resolve that is deleted while it is still needed. If its
+// namespace is being deleted, no object is left to report that on.
+func (r *Reconciler) logLostResolves(log klog.Logger) handler.EventHandler {
+	return handler.Funcs{DeleteFunc: func(ctx context.Context, e event.DeleteEvent, _ requests) {
+		ob, ok := e.Object.(*v1alpha1.NotificationOutbox)
+		if !ok || !outbox.IsDeletionResolve(ob) || ob.Status.Phase == v1alpha1.OutboxSent || ob.Status.Phase == v1alpha1.OutboxSuperseded {
+			return
+		}
+		f, err := r.gatherFacts(ctx, ob)
+		f.IsItemLive = true // The cache is good enough to recognize an outbox that a replica has discarded.
+		if err == nil && outbox.Decide(f).Action == outbox.Collect {
+			return
+		}
+		log.Info("NotificationOutbox was deleted before it resolved its incident; if the WorkItem is deleted too, resolve it manually",
+			"notificationOutbox", klog.KObj(ob), "workItem", ob.Spec.WorkItemRef.Name, "provider", ob.Spec.ProviderName,
+			"incidentKey", f.ResolvedIncident)
+	}}
+}

@@ -9,7 +9,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// launch mirrors deliver (controllers/dispatcher/deliver.go): it checks the claims and sends the request immediately.
+// launch mirrors deliver (controllers/dispatcher/request.go): it checks the claims and sends the request immediately.
 func (m *model) launch(s *state, d, k int) {
 	if trusted := m.checkClaims(s, d, k); trusted != 0 {
 		m.send(s, d, trusted.first())
@@ -56,7 +56,7 @@ func (m *model) sendMember(s *state, d, k int) {
 }
 
 // mustCancel reports whether the request in flight must be cancelled now. It mirrors sendRequest
-// (controllers/dispatcher/deliver.go).
+// (controllers/dispatcher/request.go).
 func (m *model) mustCancel(s *state, d, k int) bool {
 	p := &s.dispatchers[d].d[k]
 	if p.pc != calling || m.off == cancelInTime || m.off == claimFirst {
@@ -116,7 +116,7 @@ func (m *model) release(s *state, d, k int) {
 	m.collectLease(s, k)
 }
 
-// recordOnce mirrors recordOnce (controllers/dispatcher/record.go).
+// recordOnce mirrors recordOnce (controllers/dispatcher/request.go).
 func (m *model) recordOnce(s *state, d, k int, apiRes apiResult) {
 	p := &s.dispatchers[d].d[k]
 	isUnfenced := m.off == fence || (m.off == memberFence && p.isLaterMember(k))
@@ -142,7 +142,7 @@ func (m *model) finishJob(p *delivery) {
 	p.dirty = m.off != requeueAfterRequest
 }
 
-// rebase mirrors rebase (controllers/dispatcher/record.go).
+// rebase mirrors rebase (controllers/dispatcher/request.go).
 func (m *model) rebase(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	if s.boxes[k].cur == 0 {

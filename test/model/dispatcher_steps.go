@@ -118,10 +118,10 @@ func (m *model) continueAfterClaim(s *state, d, k int) {
 	}
 }
 
-// trustCacheFor mirrors trustCacheFor (controllers/dispatcher/freshness.go), in seconds.
+// trustCacheFor mirrors trustCacheFor (controllers/dispatcher/tracker.go), in seconds.
 const trustCacheFor = 2
 
-// isCacheTrusted mirrors isTrusted (controllers/dispatcher/freshness.go). Unless events may arrive very late, a cache
+// isCacheTrusted mirrors isTrusted (controllers/dispatcher/tracker.go). Unless events may arrive very late, a cache
 // that lags by more than trustCacheFor has had no event for that long.
 func (m *model) isCacheTrusted(s *state, p *delivery) bool {
 	return p.box.next == 0 || m.eventsVeryLate || s.now-p.box.next < trustCacheFor

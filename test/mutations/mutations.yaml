@@ -287,7 +287,7 @@ mutations:
     protects: [I5]
     mechanism: the outbox cache is trusted for only 2 seconds after its last event
     change: the outbox cache is trusted for 150 seconds after its last event
-    file: controllers/dispatcher/freshness.go
+    file: controllers/dispatcher/tracker.go
     old: const trustCacheFor = 2 * time.Second
     new: const trustCacheFor = 150 * time.Second
     package: ./test/integration/delivery
@@ -297,7 +297,7 @@ mutations:
     protects: [I5]
     mechanism: an outbox cache without a recent event is not trusted
     change: the outbox cache is trusted indefinitely after its first event
-    file: controllers/dispatcher/freshness.go
+    file: controllers/dispatcher/tracker.go
     old: return ok && max(now.Sub(at), now.Round(0).Sub(at.Round(0))) < trustCacheFor
     new: return ok && !now.Before(at)
     package: ./controllers/dispatcher
@@ -426,7 +426,7 @@ mutations:
     protects: [I8]
     mechanism: an unsent request does not affect the circuit breaker
     change: a slot released without a request counts as a success
-    file: controllers/dispatcher/deliver.go
+    file: controllers/dispatcher/request.go
     old: req.slot.Cancel()
     new: 'r.observeResult(req, jobs[0], outcome.Result{Class: outcome.Accepted}, r.Clock.Now()); req.slot.Cancel()'
     package: ./controllers/dispatcher
@@ -471,7 +471,7 @@ mutations:
     protects: [I6]
     mechanism: an outcome is written with the outbox resourceVersion that the holder last read
     change: an outcome is written with the latest resourceVersion and overwrites newer status
-    file: controllers/dispatcher/record.go
+    file: controllers/dispatcher/request.go
     old: |-
       updated, err := r.updateStatus(ctx, base, st)
     new: |-
@@ -503,7 +503,7 @@ mutations:
     protects: [I12]
     mechanism: a claim is not released after an ambiguous outcome
     change: the Lease is deleted as soon as an ambiguous outcome is recorded
-    file: controllers/dispatcher/record.go
+    file: controllers/dispatcher/request.go
     old: |-
       if err == nil {
       		r.reportOutcome(j, updated, res)
@@ -530,7 +530,7 @@ mutations:
     protects: [I12, W5]
     mechanism: graceful shutdown keeps the claims of the requests that it cancels
     change: shutdown deletes the Leases of the requests that it cancels
-    file: controllers/dispatcher/deliver.go
+    file: controllers/dispatcher/request.go
     old: |-
       r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now)
     new: |-
@@ -949,7 +949,7 @@ mutations:
     protects: [I5, W3]
     mechanism: the claim of each member is checked before a grouped request
     change: only the claim of the first member is checked
-    file: controllers/dispatcher/deliver.go
+    file: controllers/dispatcher/request.go
     old: j.hasClaim(r.Clock.Now())
     new: jobs[0].hasClaim(r.Clock.Now())
     package: ./controllers/dispatcher
@@ -959,7 +959,7 @@ mutations:
     protects: [I6]
     mechanism: a grouped request is cancelled if any member loses its claim
     change: a grouped request continues until all members have lost their claims
-    file: controllers/dispatcher/deliver.go
+    file: controllers/dispatcher/request.go
     old: cancelOnLostClaims(ctx, jobs, 1)
     new: cancelOnLostClaims(ctx, jobs, len(jobs))
     package: ./controllers/dispatcher
@@ -969,7 +969,7 @@ mutations:
     protects: [I9, I12]
     mechanism: each member records the outcome of a grouped request
     change: only the first member records the outcome
-    file: controllers/dispatcher/deliver.go
+    file: controllers/dispatcher/request.go
     old: r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now)
     new: if j == sending[0] { r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now) }
     package: ./controllers/dispatcher
@@ -979,7 +979,7 @@ mutations:
     protects: [I4]
     mechanism: the response to a grouped request is neither stored nor logged
     change: each member stores the receiver's text, which may quote the answer links of the others
-    file: controllers/dispatcher/groupmessage.go
+    file: controllers/dispatcher/group.go
     old: return outbox.GroupResult(send(ctx, req.sender, msg))
     new: raw := send(ctx, req.sender, msg); res := outbox.GroupResult(raw); res.Message = raw.Message; return res
     package: ./test/integration/delivery
@@ -1019,7 +1019,7 @@ mutations:
     protects: [I9]
     mechanism: a grouped request counts once towards the provider's health
     change: it counts once per member, so one rejection pauses the provider
-    file: controllers/dispatcher/deliver.go
+    file: controllers/dispatcher/request.go
     old: req.slot.Release(res)
     new: for _, j := range sending[1:] { r.observeResult(req, j, res, now) }; req.slot.Release(res)
     package: ./test/integration/delivery
@@ -1029,7 +1029,7 @@ mutations:
     protects: [I9]
     mechanism: the key of a grouped message is derived from all its members
     change: the key is derived from the first member, so a mailbox may discard a different list
-    file: controllers/dispatcher/groupmessage.go
+    file: controllers/dispatcher/group.go
     old: outbox.GroupID(keys)
     new: outbox.GroupID(keys[:1])
     package: ./test/integration/delivery

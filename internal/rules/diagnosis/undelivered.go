@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -195,4 +196,34 @@ func findCause(f outbox.Facts) outbox.Cause {
 func hasReason(conditions []metav1.Condition, kind, reason string) bool {
 	c := meta.FindStatusCondition(conditions, kind)
 	return c != nil && c.Reason == reason
+}
+
+// isWaitingForGroup reports whether the first attempt of a notification may still be waiting for its group. The
+// dispatcher does not record that wait.
+func isWaitingForGroup(f outbox.Facts) bool {
+	wait, _ := outbox.GroupingWait(f)
+	if wait == 0 {
+		return false
+	}
+	readySince := datetime.Later(outbox.EnqueueTime(f.Outbox).Time, FindQuietHoursEnd(f, wait))
+	return f.Now.Before(readySince.Add(wait))
+}
+
+// FindQuietHoursEnd returns the end of the quiet hours that delayed a notification lookback ago, or zero if none did. The
+// outbox does not record when they ended.
+func FindQuietHoursEnd(f outbox.Facts, lookback time.Duration) time.Time {
+	f.Now = f.Now.Add(-lookback)
+	if d := outbox.Decide(f); d.Cause == outbox.CauseQuietHours {
+		return d.At
+	}
+	return time.Time{}
+}
+
+// DiagnoseResolve returns why an outbox leaves an incident open, or "" if it does not. It needs no intent, so it also
+// covers deleted items. The other outboxes of a deleted item are never sent, and do not count.
+func DiagnoseResolve(ob *v1alpha1.NotificationOutbox, hasItem bool) string {
+	if outbox.IsDormant(ob) || (!hasItem && !outbox.IsDeletionResolve(ob)) {
+		return ""
+	}
+	return lifecycle.UnresolvedReason(ob)
 }

@@ -263,12 +263,6 @@ func checkBackoff(f Facts) (Decision, bool) {
 	return WaitForAttempt(f, CauseBackoff, at), true
 }
 
-// WaitForAttempt is WaitFor, but ends at the retry deadline if that is sooner.
-func WaitForAttempt(f Facts, cause Cause, at time.Time) Decision {
-	deadline, _ := RetryDeadline(&f.Outbox.Status, f.Provider.Spec.Retry, f.Now)
-	return WaitFor(cause, apiutil.Earlier(at, deadline))
-}
-
 // NextAttempt returns the earliest time that the backoff and the provider's pause allow for the next attempt, or f.Now.
 // The backoff is skipped if the outbox's own attempt paused the provider, or if the provider was fixed since.
 //
@@ -290,16 +284,8 @@ func finishAs(phase v1alpha1.OutboxPhase, reason string) Decision {
 	return Decision{Action: Finish, Phase: phase, Reason: reason}
 }
 
-// WaitFor returns the decision to wait for a cause. at is zero if only an event can end the wait.
-func WaitFor(cause Cause, at time.Time) Decision { return Decision{Action: Wait, Cause: cause, At: at} }
-
 // WithMessage returns the decision with a message for the Delivered condition.
 func (d Decision) WithMessage(message conditions.Message) Decision {
 	d.Message = message
 	return d
-}
-
-// blockWith returns the decision to wait until an object changes.
-func blockWith(cause Cause, message conditions.Message) Decision {
-	return WaitFor(cause, time.Time{}).WithMessage(message)
 }

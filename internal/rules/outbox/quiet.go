@@ -132,3 +132,15 @@ func stepsOf(item *v1alpha1.WorkItem, occurrence int32) []v1alpha1.Intent {
 	slices.SortStableFunc(out, func(a, b v1alpha1.Intent) int { return cmp.Compare(a.EscalationLevel, b.EscalationLevel) })
 	return out
 }
+
+// ForecastSendTime returns when quiet hours allow the first attempt for one of an item's intents. quiet holds the quiet
+// hours of the item's providers by name. ok is false if those of the intent's provider never end.
+func ForecastSendTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent, quiet map[string]*v1alpha1.QuietHours) (at time.Time, ok bool) {
+	committed := in.TransitionTime.Time
+	if quiet[in.ProviderName] == nil {
+		return committed, true
+	}
+	ob := &v1alpha1.NotificationOutbox{Spec: v1alpha1.NotificationOutboxSpec{ProviderName: in.ProviderName, Occurrence: in.Occurrence}}
+	earliest := findSendTime(Facts{Item: item, Outbox: ob, Quiet: quiet}, committed)
+	return findQuietEnd(quiet[in.ProviderName], datetime.Later(committed, earliest))
+}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 )
 
 // RecordWait returns the status of an outbox after a Wait, and when to decide again. next is zero if only an
@@ -63,4 +64,40 @@ func RecordBlocked(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 	message := d.Message.Choose(meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionDelivered), string(d.Cause), ob.Generation)
 	setDelivered(&st, metav1.ConditionFalse, string(d.Cause), message, ob.Generation, now)
 	return st
+}
+
+// IsRateLimited reports whether an outbox is recorded as waiting for the rate limit of its provider.
+func IsRateLimited(st *v1alpha1.NotificationOutboxStatus) bool {
+	c := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionReconciling)
+	return c != nil && c.Reason == v1alpha1.ReasonWaitingForRateLimit
+}
+
+// MarkRateLimited returns the status of an outbox that waits for the rate limit. The next change of the
+// condition Delivered removes the mark, also in earlier versions of the operator.
+func MarkRateLimited(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.NotificationOutboxStatus {
+	st := *ob.Status.DeepCopy()
+	st.Phase = v1alpha1.OutboxPending
+	message := "waiting for the rate limit of the NotificationProvider " + ob.Spec.ProviderName
+	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonWaitingForRateLimit, message, ob.Generation, now)
+	// The result of an attempt or of a user's decision says more than this wait.
+	before := apiutil.DeliveredCondition(&ob.Status)
+	isResult := (st.Attempts > 0 || st.Decision != nil) && before.Reason != "" && !Cause(before.Reason).IsBlocking()
+	if isResult || wasDelayedByQuietHours(ob) {
+		meta.SetStatusCondition(&st.Conditions, before)
+	}
+	return st
+}
+
+// WaitFor returns the decision to wait for a cause. at is zero if only an event can end the wait.
+func WaitFor(cause Cause, at time.Time) Decision { return Decision{Action: Wait, Cause: cause, At: at} }
+
+// blockWith returns the decision to wait until an object changes.
+func blockWith(cause Cause, message conditions.Message) Decision {
+	return WaitFor(cause, time.Time{}).WithMessage(message)
+}
+
+// WaitForAttempt is WaitFor, but ends at the retry deadline if that is sooner.
+func WaitForAttempt(f Facts, cause Cause, at time.Time) Decision {
+	deadline, _ := RetryDeadline(&f.Outbox.Status, f.Provider.Spec.Retry, f.Now)
+	return WaitFor(cause, apiutil.Earlier(at, deadline))
 }

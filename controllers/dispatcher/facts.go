@@ -1,0 +1,117 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package dispatcher
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	providertypes "github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+)
+
+// gatherFacts reads everything that a decision depends on, from the cache.
+func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationOutbox) (outbox.Facts, error) {
+	f := outbox.Facts{Outbox: ob, Now: r.Clock.Now()}
+	f.FindOutbox = func(name string) *v1alpha1.NotificationOutbox {
+		other := &v1alpha1.NotificationOutbox{}
+		if r.Client.Get(ctx, client.ObjectKey{Namespace: ob.Namespace, Name: name}, other) != nil {
+			return nil // A started cache fails only if the object does not exist.
+		}
+		return other
+	}
+	f.ListRepeats = func() []v1alpha1.NotificationOutbox { return r.listRepeats(ctx, ob) }
+	if outbox.IsDeletionResolve(ob) {
+		f.ResolvedIncident = providertypes.ParseResolve(ob)
+	}
+	item, err := r.getItem(ctx, r.Client, ob)
+	if err != nil {
+		return f, err
+	}
+	f.Item = item
+	provider, err := r.Providers.Find(ctx, ob.Namespace, ob.Spec.ProviderName)
+	if err != nil {
+		return f, err
+	}
+	if provider == nil || provider.DeletionTimestamp != nil {
+		f.CannotReadNamespaces = apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) && r.Providers.IsUnreadable(ob.Namespace)
+		return f, nil
+	}
+	f.Provider = provider
+	health := r.Pauses.Health(provider)
+	f.Pause = r.limiter.ObservePause(provider, health.Admission(provider, f.Now).Pause)
+	f.RejectsAll = health.RejectsAll()
+	f.Quiet = outbox.QuietHours(item, provider, r.newProviderLookup(ctx, ob.Namespace))
+	return f, nil
+}
+
+// newProviderLookup returns a function that finds a namespace's providers in the cache. A provider that cannot be
+// found has no quiet hours.
+func (r *Reconciler) newProviderLookup(ctx context.Context, namespace string) func(name string) *v1alpha1.NotificationProvider {
+	return func(name string) *v1alpha1.NotificationProvider {
+		provider, err := r.Providers.Find(ctx, namespace, name)
+		if err != nil {
+			return nil
+		}
+		return provider
+	}
+}
+
+// getItem returns the WorkItem of an outbox; nil if there is none with that name and UID. A deletion resolve accepts
+// any UID, because a restored item keeps its incidents.
+func (r *Reconciler) getItem(ctx context.Context, reader client.Reader, ob *v1alpha1.NotificationOutbox) (*v1alpha1.WorkItem, error) {
+	item := &v1alpha1.WorkItem{}
+	err := reader.Get(ctx, client.ObjectKey{Namespace: ob.Namespace, Name: ob.Spec.WorkItemRef.Name}, item)
+	isOtherItem := err == nil && item.UID != ob.Spec.WorkItemRef.UID && !outbox.IsDeletionResolve(ob)
+	if isObjectNotFound(err, ob.Spec.WorkItemRef.Name) || isOtherItem {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, fmt.Errorf("getting WorkItem %s: %w", ob.Spec.WorkItemRef.Name, err)
+	}
+	return item, nil
+}
+
+// isObjectNotFound reports whether err says that the object with this name does not exist. The API server also responds
+// with 404 if it does not serve the resource, and so may a proxy.
+func isObjectNotFound(err error, name string) bool {
+	status, ok := errors.AsType[*apierrors.StatusError](err)
+	return ok && apierrors.IsNotFound(err) && !apierrors.IsUnexpectedServerError(err) &&
+		status.ErrStatus.Details != nil && status.ErrStatus.Details.Name == name
+}
+
+const (
+	// indexRepeats finds the repeats of a WorkItem to one provider.
+	indexRepeats = "spec.transition.repeated"
+	// maxListedRepeats bounds the work of one reconcile if an item has thousands of repeats, as after an upgrade. A partial
+	// list can only delay the collection of a repeat.
+	maxListedRepeats = 100
+)
+
+func indexRepeatsByItemAndProvider(obj client.Object) []string {
+	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && ob.Spec.Transition == v1alpha1.TransitionRepeated {
+		return []string{repeatsKey(ob)}
+	}
+	return nil
+}
+
+func repeatsKey(ob *v1alpha1.NotificationOutbox) string {
+	return string(ob.Spec.WorkItemRef.UID) + "/" + ob.Spec.ProviderName
+}
+
+// listRepeats returns cached repeats with the item and provider of ob. The caller must not modify them.
+func (r *Reconciler) listRepeats(ctx context.Context, ob *v1alpha1.NotificationOutbox) []v1alpha1.NotificationOutbox {
+	var list v1alpha1.NotificationOutboxList
+	if r.Client.List(ctx, &list, client.InNamespace(ob.Namespace), client.MatchingFields{indexRepeats: repeatsKey(ob)},
+		client.Limit(maxListedRepeats), client.UnsafeDisableDeepCopy) != nil {
+		return nil // A started cache does not fail.
+	}
+	return list.Items
+}

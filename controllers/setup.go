@@ -100,14 +100,14 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	resolver := endpoint.NewResolver(mgr.GetAPIReader(), s.Clock, s.Guard, s.UserAgent)
 	resolver.UseProxy(s.Options.Proxy.Parsed)
 	resolver.UseTransport(s.Transport)
-	pauses := providerstate.NewStore()
-	if err := provider.New(mgr.GetClient(), providers, resolver, pauses, s.Clock).SetupWithManager(mgr); err != nil {
+	health := providerstate.NewStore()
+	if err := provider.New(mgr.GetClient(), providers, resolver, health, s.Clock).SetupWithManager(mgr); err != nil {
 		return fmt.Errorf("setting up the provider controller: %w", err)
 	}
 	dispatcherOpts := dispatcher.Options{
 		Client: mgr.GetClient(), API: mgr.GetAPIReader(), Clock: s.Clock,
 		Events: kube.NewRecorder(mgr.GetEventRecorder("workitem-dispatcher")), Identity: s.Identity,
-		Resolver: resolver, Pauses: pauses, Providers: providers, Grace: s.Options.GracePeriod,
+		Resolver: resolver, Pauses: health, Providers: providers, Grace: s.Options.GracePeriod,
 	}
 	if s.Options.AnswerKeyDir != "" {
 		dispatcherOpts.LinkKeys = newLinkKeyLoader(s.Options)

@@ -20,6 +20,26 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
+// actWithoutAttempt executes a decision that sends nothing.
+func (r *Reconciler) actWithoutAttempt(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
+	switch d.Action {
+	case outbox.Wait:
+		return r.wait(ctx, f, d)
+	case outbox.Finish:
+		return r.finish(ctx, f, d)
+	case outbox.Confirm:
+		return r.confirmItem(ctx, f)
+	case outbox.Collect:
+		return r.collect(ctx, f)
+	case outbox.Revive:
+		return r.revive(ctx, f)
+	case outbox.ApplyDecision:
+		return r.handleDecision(ctx, f)
+	case outbox.Ignore, outbox.Attempt:
+	}
+	return nil
+}
+
 // wait requeues an outbox that is not due or is blocked, and writes its status if that changes. Every replica makes
 // these writes without a claim.
 func (r *Reconciler) wait(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
@@ -63,16 +83,13 @@ func (r *Reconciler) shouldReportRateLimit(f outbox.Facts) bool {
 // finish moves an outbox to a terminal phase without a request. It claims the outbox first. Otherwise another process
 // could create the Lease afterwards and take that as proof that the outbox is new.
 func (r *Reconciler) finish(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
-	if err := r.lock(f.Outbox); err != nil {
-		return err
-	}
-	defer r.workers.unlock(f.Outbox.UID)
 	ctx, stop := r.withShutdownGrace(ctx)
 	defer stop()
 	held, err := r.acquireClaim(ctx, f, nil)
 	if err != nil {
 		return err
 	}
+	defer r.workers.unlock(f.Outbox.UID)
 	if !r.isProvenFirstAttempt(f, held) {
 		if f, d, err = r.decideAgain(ctx, f, held); err != nil {
 			return err
@@ -145,10 +162,6 @@ func (r *Reconciler) handleDecision(ctx context.Context, f outbox.Facts) error {
 
 // applyDecision writes a manual decision to the status, with a claim if the decision needs one.
 func (r *Reconciler) applyDecision(ctx context.Context, f outbox.Facts, decision v1alpha1.Decision) (*v1alpha1.NotificationOutbox, error) {
-	if err := r.lock(f.Outbox); err != nil {
-		return nil, err
-	}
-	defer r.workers.unlock(f.Outbox.UID)
 	ctx, stop := r.withShutdownGrace(ctx)
 	defer stop()
 	var lost *outbox.LostAttempt
@@ -158,7 +171,10 @@ func (r *Reconciler) applyDecision(ctx context.Context, f outbox.Facts, decision
 			return nil, err
 		}
 		lost = held.lost
+	} else if err := r.lock(f.Outbox); err != nil {
+		return nil, err
 	}
+	defer r.workers.unlock(f.Outbox.UID)
 	updated, err := r.updateStatus(ctx, f.Outbox, outbox.RecordDecision(f.Outbox, f.Provider, lost, decision, f.Now))
 	if err != nil {
 		return nil, err
@@ -208,7 +224,7 @@ func (r *Reconciler) confirmItem(ctx context.Context, f outbox.Facts) error {
 		return err
 	}
 	f.Item, f.IsItemLive = item, true
-	return r.act(ctx, f, outbox.Decide(f))
+	return r.deliver(ctx, f)
 }
 
 // confirmationDelay returns how long to wait before reading the WorkItem from the API server. It is longer for a

@@ -39,47 +39,20 @@ const (
 	shutdownRequestGrace = 3 * time.Second
 )
 
-// attempt prepares the request for an outbox that is due: steps 2 to 4 of the package comment. deliver sends it.
-func (r *Reconciler) attempt(ctx context.Context, f outbox.Facts) error {
-	rank, wait := r.yieldToPeers(f)
-	if wait > 0 {
-		return requeueError{wait}
-	}
-	if wait := r.yieldToProbe(ctx, f); wait > 0 {
-		return r.wait(ctx, f, outbox.WaitFor(outbox.CauseProbe, f.Now.Add(wait)))
-	}
-	ctx, stop := r.withShutdownGrace(ctx)
-	defer stop()
-	req, err := r.admitRequest(ctx, f, newCandidate(f, rank))
-	if req == nil {
-		return err
-	}
-	j, err := r.startJob(ctx, f, req.slot.Reservation)
-	if j == nil {
-		req.slot.Cancel()
-		return err
-	}
-	if rank > 0 {
-		r.peers.dropUnresponsive(f.Outbox.UID, f.Now)
-	}
-	r.launchRequest(ctx, req, []*job{j})
-	return nil
-}
-
 // admitRequest reads the provider's Secrets and acquires a slot. It returns no request if the outbox has to wait.
 func (r *Reconciler) admitRequest(ctx context.Context, f outbox.Facts, candidate flowcontrol.Candidate) (*providerRequest, error) {
 	_, err := r.Resolver.Resolve(ctx, f.Provider, requiredSecretFreshness(f))
 	if problem, ok := errors.AsType[*endpoint.Problem](err); ok {
 		// The provider controller finds the same problem and writes it to the provider's status. Until then this
 		// outbox polls.
-		r.Pauses.Enqueue(f.Provider)
+		r.health.Enqueue(f.Provider)
 		d := outbox.WaitFor(outbox.Cause(problem.Reason), f.Now.Add(problemRetry))
 		return nil, r.wait(ctx, f, d.WithMessage(outbox.NotReadyMessage(f.Outbox, problem.Reason, problem.Message)))
 	}
 	if err != nil {
 		return nil, err
 	}
-	admitted, health := r.Clock.Now(), r.Pauses.Admit(f.Provider)
+	admitted, health := r.Clock.Now(), r.health.Admit(f.Provider)
 	admission := health.Admission(f.Provider, admitted)
 	slot, wait := r.limiter.Acquire(f.Provider, candidate, admission.Concurrency, admission.NotBefore)
 	if slot == nil {
@@ -97,42 +70,6 @@ func (r *Reconciler) admitRequest(ctx context.Context, f outbox.Facts, candidate
 	return &providerRequest{provider: f.Provider, slot: slot, admitted: admitted, health: health}, nil
 }
 
-// startJob locks and claims an outbox, and renews the claim from then on. If it returns a job, that must be passed to
-// launchRequest.
-func (r *Reconciler) startJob(ctx context.Context, f outbox.Facts, reserved *flowcontrol.Reservation) (j *job, err error) {
-	if err := r.lock(f.Outbox); err != nil {
-		return nil, err
-	}
-	defer func() {
-		if j == nil {
-			r.workers.unlock(f.Outbox.UID)
-		}
-	}()
-	if j, err = r.prepareAttempt(ctx, f, reserved); j == nil {
-		return nil, err
-	}
-	r.tracker.update(f.Outbox, func(known *record) { known.rateLimited = time.Time{} })
-	j.began, j.claimed, j.previous = f.Now, r.Clock.Now(), f.Outbox
-	j.message.Thread = r.findThread(ctx, f, j.start.Recipient)
-	if st := &j.outbox.Status; outbox.HasPartialDelivery(st) {
-		j.message.Thread = st.Receipt // The remaining recipients get the same bytes.
-	}
-	r.startRenewing(j) //nolint:contextcheck // The claim outlives this reconcile.
-	return j, nil
-}
-
-// launchRequest passes the jobs of a request to the worker pool.
-func (r *Reconciler) launchRequest(ctx context.Context, req *providerRequest, jobs []*job) {
-	// The Secrets may have become too old while the claims were acquired.
-	if ep, err := r.Resolver.Resolve(ctx, req.provider, endpoint.Recent); err != nil {
-		r.Pauses.Enqueue(req.provider)
-		logf.FromContext(ctx).V(1).Info("Provider became unusable after the claim was acquired", "cause", err.Error())
-	} else {
-		req.sender, req.secrets, req.timeout = ep.Sender, ep.Secrets, ep.Timeout
-	}
-	r.workers.launch(func(ctx context.Context) { r.deliver(ctx, req, jobs) })
-}
-
 // requiredSecretFreshness returns how old the Secrets of a request may be. After a configuration change they must be
 // read again.
 func requiredSecretFreshness(f outbox.Facts) endpoint.Freshness {
@@ -142,58 +79,21 @@ func requiredSecretFreshness(f outbox.Facts) endpoint.Freshness {
 	return endpoint.Recent
 }
 
-// withShutdownGrace returns a context for API requests that must finish even if shutdown begins: a claim without a
-// request looks like an attempt whose outcome was lost. Shutdown waits at most shutdownRequestGrace for them.
-func (r *Reconciler) withShutdownGrace(ctx context.Context) (context.Context, context.CancelFunc) {
-	carried, cancel := context.WithTimeout(context.WithoutCancel(ctx), kube.ReconcileTimeout)
-	detach := context.AfterFunc(ctx, func() {
-		if kube.Sleep(r.Clock, shutdownRequestGrace, carried.Done()) {
-			cancel()
-		}
-	})
-	return carried, func() {
-		detach()
-		cancel()
-	}
-}
-
-// prepareAttempt claims an outbox and counts the attempt. It returns no job if the outbox turns out to be finished, or
-// finishes now.
-func (r *Reconciler) prepareAttempt(ctx context.Context, f outbox.Facts, reserved *flowcontrol.Reservation) (*job, error) {
-	held, err := r.acquireClaim(ctx, f, reserved)
-	if err != nil {
+// acquireClaim locks and claims an outbox. Unless it returns an error, this process holds the claim, and the caller must
+// unlock the outbox.
+func (r *Reconciler) acquireClaim(ctx context.Context, f outbox.Facts, reserved *flowcontrol.Reservation) (held *heldClaim, err error) {
+	if err := r.lock(f.Outbox); err != nil {
 		return nil, err
 	}
-	if !r.isProvenFirstAttempt(f, held) {
-		var d outbox.Decision
-		group := r.findGroup(f)
-		if f, d, err = r.decideAgain(ctx, f, held); err != nil {
-			return nil, err
+	defer func() {
+		if held == nil {
+			r.workers.unlock(f.Outbox.UID)
 		}
-		if d.Action == outbox.Finish {
-			return nil, r.finishClaimed(ctx, f, held, d)
-		}
-		if d.Action != outbox.Attempt || r.findGroup(f) != group {
-			return nil, requeueError{changedDecisionRetry}
-		}
-	}
-	start := outbox.RunningAttempt{Number: 1, Holder: r.Identity, At: f.Now}
-	if held.created && outbox.StateOf(f.Outbox) == outbox.StateNew {
-		return r.newJob(f, held, start), nil // The created Lease is the record of a first attempt.
-	}
-	if r.hasUnsentAttempt(f.Outbox) {
-		start.Number = f.Outbox.Status.LastAttempt.Number
-		return r.newJob(f, held, start), nil
-	}
-	return r.beginAttempt(ctx, f, held)
-}
-
-// acquireClaim claims an outbox. It returns an error unless this process holds the claim.
-func (r *Reconciler) acquireClaim(ctx context.Context, f outbox.Facts, reserved *flowcontrol.Reservation) (*heldClaim, error) {
+	}()
 	if denial := r.tracker.get(f.Outbox).denial; denial.IsActive(f.Now) {
 		return nil, r.blockOnDeniedClaim(ctx, f, denial)
 	}
-	held, err := r.claims.acquire(ctx, f.Outbox, leaseDuration(f.Provider), r.getOwnRequests(f.Outbox), reserved)
+	held, err = r.claims.acquire(ctx, f.Outbox, leaseDuration(f.Provider), r.getOwnRequests(f.Outbox), reserved)
 	if denied, ok := errors.AsType[deniedError](err); ok {
 		denial := kube.NewRejection(denied, f.Now.Add(deniedClaimRetry))
 		r.tracker.update(f.Outbox, func(known *record) { known.denial = denial })
@@ -224,11 +124,58 @@ func leaseDuration(provider *v1alpha1.NotificationProvider) time.Duration {
 	return provider.Spec.LeaseDuration.Duration
 }
 
+// startJob counts the attempt of a claimed outbox, and renews the claim from then on. If it returns a job, that must be
+// passed to sendClaimed. Otherwise it unlocks the outbox.
+func (r *Reconciler) startJob(ctx context.Context, f outbox.Facts, held *heldClaim) (j *job, err error) {
+	defer func() {
+		if j == nil {
+			r.workers.unlock(f.Outbox.UID)
+		}
+	}()
+	if j, err = r.countAttempt(ctx, f, held); j == nil {
+		return nil, err
+	}
+	r.tracker.update(f.Outbox, func(known *record) { known.rateLimited = time.Time{} })
+	j.began, j.claimed, j.previous = f.Now, r.Clock.Now(), f.Outbox
+	j.message.Thread = r.findThread(ctx, f, j.start.Recipient)
+	if st := &j.outbox.Status; outbox.HasPartialDelivery(st) {
+		j.message.Thread = st.Receipt // The remaining recipients get the same bytes.
+	}
+	r.startRenewing(j) //nolint:contextcheck // The claim outlives this reconcile.
+	return j, nil
+}
+
+// countAttempt returns the job of a counted attempt, or none if the outbox turns out not to be due.
+func (r *Reconciler) countAttempt(ctx context.Context, f outbox.Facts, held *heldClaim) (_ *job, err error) {
+	if !r.isProvenFirstAttempt(f, held) {
+		var d outbox.Decision
+		group := r.findGroup(f)
+		if f, d, err = r.decideAgain(ctx, f, held); err != nil {
+			return nil, err
+		}
+		if d.Action == outbox.Finish {
+			return nil, r.finishClaimed(ctx, f, held, d)
+		}
+		if d.Action != outbox.Attempt || r.findGroup(f) != group {
+			return nil, requeueError{changedDecisionRetry}
+		}
+	}
+	start := outbox.RunningAttempt{Number: 1, Holder: r.Identity, At: f.Now}
+	if held.created && outbox.StateOf(f.Outbox) == outbox.StateNew {
+		return r.newJob(f, held, start), nil // The created Lease is the record of a first attempt.
+	}
+	if r.hasUnsentAttempt(f.Outbox) {
+		start.Number = f.Outbox.Status.LastAttempt.Number
+		return r.newJob(f, held, start), nil
+	}
+	return r.beginAttempt(ctx, f, held)
+}
+
 // isProvenFirstAttempt reports whether it is certain, without a read, that no replica has attempted or finished an
 // outbox: this process created its Lease and has sent nothing for it, and the cache is too recent to show an outbox that
 // was deleted together with an earlier Lease.
 func (r *Reconciler) isProvenFirstAttempt(f outbox.Facts, held *heldClaim) bool {
-	return held.created && outbox.StateOf(f.Outbox) == outbox.StateNew && r.tracker.get(f.Outbox).lastSentAttempt == 0 && r.freshness.isTrusted(f.Outbox.Namespace, f.Now)
+	return held.created && outbox.StateOf(f.Outbox) == outbox.StateNew && r.tracker.get(f.Outbox).lastSentAttempt == 0 && r.tracker.isCacheTrusted(f.Outbox.Namespace, f.Now)
 }
 
 // decideAgain reads a claimed outbox from the API server and decides again, because a stale cache must never cause a
@@ -335,5 +282,31 @@ func newCandidate(f outbox.Facts, rank int) flowcontrol.Candidate {
 	return flowcontrol.Candidate{
 		Key: client.ObjectKeyFromObject(f.Outbox), Namespace: f.Outbox.Namespace, Rank: rank, Urgency: urgencyOf(f.Item),
 		WasRejected: outbox.WasLastAttemptRejected(&f.Outbox.Status), Since: outbox.QueuedSince(f),
+	}
+}
+
+// resolveSender reads the provider's Secrets again, because they may have become too old while the claims were acquired.
+func (r *Reconciler) resolveSender(ctx context.Context, req *providerRequest) {
+	ep, err := r.Resolver.Resolve(ctx, req.provider, endpoint.Recent)
+	if err != nil {
+		r.health.Enqueue(req.provider)
+		logf.FromContext(ctx).V(1).Info("Provider became unusable after the claim was acquired", "cause", err.Error())
+		return
+	}
+	req.sender, req.secrets, req.timeout = ep.Sender, ep.Secrets, ep.Timeout
+}
+
+// withShutdownGrace returns a context for API requests that must finish even if shutdown begins: a claim without a
+// request looks like an attempt whose outcome was lost. Shutdown waits at most shutdownRequestGrace for them.
+func (r *Reconciler) withShutdownGrace(ctx context.Context) (context.Context, context.CancelFunc) {
+	carried, cancel := context.WithTimeout(context.WithoutCancel(ctx), kube.ReconcileTimeout)
+	detach := context.AfterFunc(ctx, func() {
+		if kube.Sleep(r.Clock, shutdownRequestGrace, carried.Done()) {
+			cancel()
+		}
+	})
+	return carried, func() {
+		detach()
+		cancel()
 	}
 }

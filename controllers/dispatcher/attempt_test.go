@@ -161,7 +161,7 @@ func TestI8_ClaimWithoutARequestIsNotALostAttempt(t *testing.T) {
 					}
 				}
 				w.fault = tc.fault
-				act := first.attempt
+				act := first.deliver
 				if tc.finishes {
 					act = func(ctx context.Context, f outbox.Facts) error {
 						return first.finish(ctx, f, outbox.Decision{Action: outbox.Finish, Phase: v1alpha1.OutboxSuperseded, Reason: v1alpha1.ReasonWorkItemCompleted})
@@ -173,11 +173,11 @@ func TestI8_ClaimWithoutARequestIsNotALostAttempt(t *testing.T) {
 				stop(t, first)
 
 				next := w.newReplica("next")
-				if job, err := next.prepareAttempt(t.Context(), w.facts(t, next), nil); job != nil || !errors.As(err, &requeueError{}) {
+				if job, err := claimAndStart(t, next, w.facts(t, next)); job != nil || !errors.As(err, &requeueError{}) {
 					t.Fatalf("did not wait for the first replica's claim to expire: %v, %v", job, err)
 				}
 				time.Sleep(time.Minute)
-				job, err := next.prepareAttempt(t.Context(), w.facts(t, next), nil)
+				job, err := claimAndStart(t, next, w.facts(t, next))
 				st := w.facts(t, next).Outbox.Status
 				if err != nil || job == nil {
 					t.Fatalf("the next replica does not send: %v; the outbox is %s after %d attempts", err, st.Phase, st.Attempts)
@@ -212,8 +212,8 @@ func TestI5_LeaseSeenBeforeItsOutboxMustExpire(t *testing.T) {
 		if err := w.Create(t.Context(), ob); err != nil {
 			t.Fatal(err)
 		}
-		r.freshness.observeEvent(ob.Namespace, time.Now())
-		if job, err := r.prepareAttempt(t.Context(), w.facts(t, r), nil); job != nil || !errors.Is(err, requeueError{time.Minute}) {
+		r.tracker.observeEvent(ob.Namespace, time.Now())
+		if job, err := claimAndStart(t, r, w.facts(t, r)); job != nil || !errors.Is(err, requeueError{time.Minute}) {
 			t.Errorf("did not wait for the Lease to expire: %+v, %v", job, err)
 		}
 
@@ -247,8 +247,22 @@ func TestI10_WaitingForAProbeWritesNothing(t *testing.T) {
 			t.Fatal("there is no slot for the probe")
 		}
 		w.fault = &fault{request: writeOutbox}
-		if err := r.attempt(t.Context(), f); !errors.As(err, &requeueError{}) {
+		if err := r.deliver(t.Context(), f); !errors.As(err, &requeueError{}) {
 			t.Errorf("without a slot the attempt ends with %v", err)
 		}
 	})
+}
+
+// claimAndStart takes steps 3 and 4 of a delivery.
+func claimAndStart(t *testing.T, r *Reconciler, f outbox.Facts) (*job, error) {
+	t.Helper()
+	held, err := r.acquireClaim(t.Context(), f, nil)
+	if err != nil {
+		return nil, err
+	}
+	j, err := r.startJob(t.Context(), f, held)
+	if j != nil {
+		t.Cleanup(j.stopRenewing)
+	}
+	return j, err
 }

@@ -45,7 +45,7 @@ func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationO
 		return f, nil
 	}
 	f.Provider = provider
-	health := r.Pauses.Health(provider)
+	health := r.health.Health(provider)
 	f.Pause = r.limiter.ObservePause(provider, health.Admission(provider, f.Now).Pause)
 	f.RejectsAll = health.RejectsAll()
 	f.Quiet = outbox.QuietHours(item, provider, r.newProviderLookup(ctx, ob.Namespace))

@@ -63,7 +63,7 @@ func (r *Reconciler) findGroup(f outbox.Facts) groupKey {
 		return noGroup
 	}
 	grouper, isSupported := providertypes.GrouperOf(f.Provider)
-	health := r.Pauses.Health(f.Provider)
+	health := r.health.Health(f.Provider)
 	if !isSupported || health.IsBreakerOpen() || health.Admission(f.Provider, f.Now).NeedsFix {
 		return noGroup
 	}
@@ -189,7 +189,11 @@ func (r *Reconciler) attemptGroup(ctx context.Context, name types.NamespacedName
 	slices.SortFunc(jobs, func(a, b *job) int {
 		return cmp.Or(cmp.Compare(a.outbox.Namespace, b.outbox.Namespace), cmp.Compare(a.outbox.Name, b.outbox.Name))
 	})
-	r.launchRequest(ctx, req, jobs)
+	r.resolveSender(ctx, req)
+	r.workers.launch(func(ctx context.Context) {
+		sent, res := r.sendClaimed(ctx, req, jobs)
+		r.recordOutcomes(ctx, req, sent, res)
+	})
 	return nil
 }
 
@@ -234,9 +238,12 @@ func (r *Reconciler) claimMembers(ctx context.Context, members []outbox.Facts) [
 }
 
 // claimMember takes a member out of its group and starts its job. Without a job, the member joins again later.
-func (r *Reconciler) claimMember(ctx context.Context, f outbox.Facts, reserved *flowcontrol.Reservation) (*job, error) {
+func (r *Reconciler) claimMember(ctx context.Context, f outbox.Facts, reserved *flowcontrol.Reservation) (j *job, _ error) {
 	key := client.ObjectKeyFromObject(f.Outbox)
-	j, err := r.startJob(ctx, f, reserved)
+	held, err := r.acquireClaim(ctx, f, reserved)
+	if err == nil {
+		j, err = r.startJob(ctx, f, held)
+	}
 	if j != nil {
 		r.groups.Leave(key)
 		return j, nil

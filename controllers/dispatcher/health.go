@@ -29,7 +29,7 @@ func (r *Reconciler) observeResult(req *providerRequest, first *job, res outcome
 		Provider: req.provider, Secrets: req.secrets, Outbox: first.outbox, Attempt: first.start.Number, Result: res,
 		Prior: req.health.PriorRejection(first.previous, req.provider), Admitted: req.admitted, Started: first.start.At, Now: now,
 	}
-	r.Pauses.Update(req.provider, func(health providerhealth.State) providerhealth.State {
+	r.health.Update(req.provider, func(health providerhealth.State) providerhealth.State {
 		health, follow = providerhealth.Observe(health, observation)
 		return health
 	})
@@ -41,7 +41,7 @@ func (r *Reconciler) observePeerAttempt(f outbox.Facts) {
 	if last := f.Outbox.Status.LastAttempt; f.Provider == nil || last == nil || last.Holder == r.Identity {
 		return
 	}
-	r.Pauses.Update(f.Provider, func(health providerhealth.State) providerhealth.State {
+	r.health.Update(f.Provider, func(health providerhealth.State) providerhealth.State {
 		return providerhealth.ObservePeer(health, f.Provider, f.Outbox, outbox.StateOf(f.Outbox) == outbox.StateAwaitingAttribution, f.Now)
 	})
 }
@@ -71,7 +71,7 @@ type probe struct {
 // yieldToProbe returns how long an outbox has to wait while another one probes a paused provider. It returns 0 if the
 // provider needs no fix, if this outbox is the chosen one, or if a user replayed it.
 func (r *Reconciler) yieldToProbe(ctx context.Context, f outbox.Facts) time.Duration {
-	health := r.Pauses.Health(f.Provider)
+	health := r.health.Health(f.Provider)
 	r.probes.mu.Lock()
 	defer r.probes.mu.Unlock()
 	if !health.Admission(f.Provider, f.Now).NeedsFix {

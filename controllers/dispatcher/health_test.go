@@ -31,14 +31,15 @@ func TestUnusedSlotDoesNotAffectTheBreaker(t *testing.T) {
 		f := w.facts(t, r)
 		openBreaker(r, f)
 		time.Sleep(providerhealth.BreakDuration(f.Provider.Spec.Retry))
-		j, err := r.startJob(t.Context(), w.facts(t, r), nil)
+		j, err := claimAndStart(t, r, w.facts(t, r))
 		if err != nil {
 			t.Fatal(err)
 		}
 		withoutSender := &providerRequest{provider: f.Provider, admitted: time.Now()}
 		withoutSender.slot, _ = r.limiter.Acquire(f.Provider, flowcontrol.Candidate{Key: w.key}, 1, time.Time{})
-		r.deliver(t.Context(), withoutSender, []*job{j})
-		if a := r.Pauses.Health(f.Provider).Admission(f.Provider, time.Now()); a.Concurrency != 1 || !a.NotBefore.IsZero() {
+		sent, res := r.sendClaimed(t.Context(), withoutSender, []*job{j})
+		r.recordOutcomes(t.Context(), withoutSender, sent, res)
+		if a := r.health.Health(f.Provider).Admission(f.Provider, time.Now()); a.Concurrency != 1 || !a.NotBefore.IsZero() {
 			t.Errorf("got %+v, want one probe", a)
 		}
 		if s, _ := r.limiter.Acquire(f.Provider, flowcontrol.Candidate{Key: w.key}, 1, time.Time{}); s == nil {
@@ -58,7 +59,7 @@ func TestWaitingForTheBreakerCountsTowardsTheDeadline(t *testing.T) {
 			t.Fatalf("the deadline is not paused: %v", err)
 		}
 		openBreaker(r, f)
-		if err := r.attempt(t.Context(), f); !errors.Is(err, requeueError{providerhealth.BreakDuration(f.Provider.Spec.Retry)}) {
+		if err := r.deliver(t.Context(), f); !errors.Is(err, requeueError{providerhealth.BreakDuration(f.Provider.Spec.Retry)}) {
 			t.Errorf("got %v, want to wait for the end of the break", err)
 		}
 		if st := w.facts(t, r).Outbox.Status; st.ExcusedSince != nil || st.Attempts != 1 {

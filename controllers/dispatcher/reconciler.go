@@ -73,14 +73,15 @@ type Options struct {
 // Reconciler reconciles NotificationOutboxes.
 type Reconciler struct {
 	Options
-	tracker   *tracker
-	claims    *claims
-	limiter   *flowcontrol.Limiter
-	workers   *workerPool
-	peers     *peers
-	groups    flowcontrol.Groups
-	probes    probes
-	freshness freshness
+	// health is Options.Pauses, whose exported name predates the rest of what it holds.
+	health  *providerstate.Store
+	tracker *tracker
+	claims  *claims
+	limiter *flowcontrol.Limiter
+	workers *workerPool
+	peers   *peers
+	groups  flowcontrol.Groups
+	probes  probes
 }
 
 // New returns a Reconciler.
@@ -88,6 +89,7 @@ func New(o Options) *Reconciler {
 	known := newTracker()
 	r := &Reconciler{
 		Options: o,
+		health:  o.Pauses,
 		tracker: known,
 		claims:  &claims{client: o.Client, api: o.API, clock: o.Clock, self: o.Identity, tracker: known},
 		workers: newWorkerPool(o.Clock, o.Grace),
@@ -113,7 +115,7 @@ func requeueAt(at, now time.Time) error {
 	return requeueError{min(max(at.Sub(now), time.Millisecond), maxRequeueAfter)}
 }
 
-// Reconcile reconciles one outbox or one group; see the package comment for the steps.
+// Reconcile reconciles one outbox or one group.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	if !r.workers.beginReconcile() {
 		return ctrl.Result{}, nil // No new claims during shutdown.
@@ -126,7 +128,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	ob := &v1alpha1.NotificationOutbox{}
 	if err := r.Client.Get(ctx, req.NamespacedName, ob); err != nil {
 		if apierrors.IsNotFound(err) {
-			r.Pauses.SetRetrying(req.NamespacedName, nil)
+			r.health.SetRetrying(req.NamespacedName, nil)
 			return ctrl.Result{RequeueAfter: r.tracker.forget(req.NamespacedName, r.Clock.Now())}, nil
 		}
 		return ctrl.Result{}, err
@@ -144,15 +146,73 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	r.observePeerAttempt(facts)
 	if facts.Provider != nil {
-		r.Pauses.RecordExpressionFailure(facts.Provider, ob)
+		r.health.RecordExpressionFailure(facts.Provider, ob)
 	}
-	decision := outbox.Decide(facts)
-	r.trackRetry(facts, decision)
-	after, err := r.toRequeueDelay(ctx, ob, r.act(ctx, facts, decision))
+	after, err := r.toRequeueDelay(ctx, ob, r.deliver(ctx, facts))
 	if err != nil {
 		return ctrl.Result{}, fmt.Errorf("reconciling NotificationOutbox: %w", err)
 	}
 	return withPriority(ctrl.Result{RequeueAfter: after}, facts.Item), nil
+}
+
+// deliver takes an outbox through the six steps of a delivery. Their order follows from what a crash after each one
+// leaves behind. A group takes steps 2 and 5 once for all its members; see attemptGroup.
+func (r *Reconciler) deliver(ctx context.Context, f outbox.Facts) error {
+	// 1. Decide whether the notification is due, and whether it is this replica's turn. A crash leaves nothing behind.
+	d := outbox.Decide(f)
+	r.trackRetry(f, d)
+	if d.Action != outbox.Attempt {
+		return r.actWithoutAttempt(ctx, f, d)
+	}
+	if key := r.findGroup(f); key != noGroup {
+		return r.joinGroup(ctx, f, key)
+	}
+	rank, wait := r.yieldToPeers(f)
+	if wait > 0 {
+		return requeueError{wait}
+	}
+	if wait := r.yieldToProbe(ctx, f); wait > 0 {
+		return r.wait(ctx, f, outbox.WaitFor(outbox.CauseProbe, f.Now.Add(wait)))
+	}
+	ctx, stop := r.withShutdownGrace(ctx)
+	defer stop()
+
+	// 2. Read the provider's Secrets and acquire a slot. A delivery that stops here is not an attempt (I8).
+	req, err := r.admitRequest(ctx, f, newCandidate(f, rank))
+	if req == nil {
+		return err
+	}
+
+	// 3. Claim the outbox: create its Lease, or take it over once it was observed unchanged for its whole duration (I5,
+	// I7). A crash leaves a Lease, which the next holder lets expire and counts as an attempt.
+	held, err := r.acquireClaim(ctx, f, req.slot.Reservation)
+	if err != nil {
+		req.slot.Cancel()
+		return err
+	}
+
+	// 4. Count the attempt. Unless the Lease was just created, read the outbox from the API server, and write the
+	// attempt's number and holder with that resourceVersion (I6, I8). A crash leaves an attempt without an outcome.
+	j, err := r.startJob(ctx, f, held)
+	if j == nil {
+		req.slot.Cancel()
+		return err
+	}
+	if rank > 0 {
+		r.peers.dropUnresponsive(f.Outbox.UID, f.Now)
+	}
+
+	r.resolveSender(ctx, req)
+	r.workers.launch(func(ctx context.Context) { // A slow provider must not block reconciles.
+		// 5. Send one request, and cancel it if the claim cannot be renewed in time. After a crash, the next holder
+		// records the attempt as Ambiguous.
+		sent, res := r.sendClaimed(ctx, req, []*job{j})
+
+		// 6. Write the outcome with the resourceVersion of step 4. If another holder has begun an attempt meanwhile, the
+		// write conflicts and changes nothing.
+		r.recordOutcomes(ctx, req, sent, res)
+	})
+	return nil
 }
 
 // toRequeueDelay converts the error of a step to the delay before the next reconcile. It returns the errors that are
@@ -186,33 +246,7 @@ func (r *Reconciler) trackRetry(f outbox.Facts, d outbox.Decision) {
 	if d.Cause.AwaitsOnlyAttempt() && f.Outbox.Status.LastAttempt != nil && endpoint.HasSecrets(f.Provider) {
 		provider = f.Provider
 	}
-	r.Pauses.SetRetrying(client.ObjectKeyFromObject(f.Outbox), provider)
-}
-
-// act executes a decision.
-func (r *Reconciler) act(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
-	switch d.Action {
-	case outbox.Ignore:
-		return nil
-	case outbox.Wait:
-		return r.wait(ctx, f, d)
-	case outbox.Attempt:
-		if key := r.findGroup(f); key != noGroup {
-			return r.joinGroup(ctx, f, key)
-		}
-		return r.attempt(ctx, f)
-	case outbox.Finish:
-		return r.finish(ctx, f, d)
-	case outbox.Confirm:
-		return r.confirmItem(ctx, f)
-	case outbox.Collect:
-		return r.collect(ctx, f)
-	case outbox.Revive:
-		return r.revive(ctx, f)
-	case outbox.ApplyDecision:
-		return r.handleDecision(ctx, f)
-	}
-	return fmt.Errorf("unknown action %d", d.Action)
+	r.health.SetRetrying(client.ObjectKeyFromObject(f.Outbox), provider)
 }
 
 // isStale reports whether the cache shows an older version of an outbox than this process has seen.

@@ -38,47 +38,34 @@ type providerRequest struct {
 	// health is the provider's health before the request, and admitted is when it was checked.
 	health   providerhealth.State
 	admitted time.Time
+	// ending has a goroutine for each job, so that an outbox that cannot be written delays no other.
+	ending sync.WaitGroup
 }
 
-// deliver sends a request and records its outcome for each job: steps 5 and 6 of the package comment. Each job ends in
-// its own goroutine, so that an outbox that cannot be written delays no other.
-func (r *Reconciler) deliver(ctx context.Context, req *providerRequest, jobs []*job) {
-	var ending sync.WaitGroup
-	defer ending.Wait()
+// sendClaimed sends one request for the jobs that still have their claim, and aborts the others. It returns the jobs that
+// it sent, which may be none.
+func (r *Reconciler) sendClaimed(ctx context.Context, req *providerRequest, jobs []*job) (sent []*job, res outcome.Result) {
 	maySend := req.sender != nil && waitForSlot(ctx, req.slot, jobs)
-	var sending []*job
 	for _, j := range jobs {
 		// A claim can expire before the request, for example because the API server responded too slowly. That does not
 		// count as an attempt (I8).
 		if maySend && j.hasClaim(r.Clock.Now()) {
-			sending = append(sending, j)
+			sent = append(sent, j)
 			continue
 		}
 		if !j.held.isTrusted(r.Clock.Now()) {
 			r.log(j).V(1).Info("Claim expired before the request was sent, reacquiring it")
 		}
-		ending.Go(func() {
+		req.ending.Go(func() {
 			defer r.endJob(j)
 			r.abortAttempt(ctx, j)
 		})
 	}
-	if len(sending) == 0 {
+	if len(sent) == 0 {
 		req.slot.Cancel()
-		return
+		return nil, res
 	}
-	res := r.sendRequest(ctx, req, sending)
-	now := r.Clock.Now()
-	follow := r.observeResult(req, sending[0], res, now)
-	req.slot.Release(res)
-	for _, j := range sending {
-		ending.Go(func() {
-			defer r.endJob(j)
-			recorded := outbox.RerouteRejection(outbox.MemberResult(res, j.outbox), j.start.Recipient, j.item, j.provider)
-			recorded.Follow = follow
-			r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now)
-			j.attempt.End()
-		})
-	}
+	return sent, r.sendRequest(ctx, req, sent)
 }
 
 // waitForSlot waits until the rate limits allow the request. It returns false if they do not, or if all claims are lost
@@ -156,6 +143,26 @@ const (
 	firstRecordRetry = 200 * time.Millisecond
 	lastRecordRetry  = 5 * time.Second
 )
+
+// recordOutcomes records the result of a request for each job that was sent, and returns when all jobs have ended.
+func (r *Reconciler) recordOutcomes(ctx context.Context, req *providerRequest, sent []*job, res outcome.Result) {
+	defer req.ending.Wait()
+	if len(sent) == 0 {
+		return
+	}
+	now := r.Clock.Now()
+	follow := r.observeResult(req, sent[0], res, now)
+	req.slot.Release(res)
+	for _, j := range sent {
+		req.ending.Go(func() {
+			defer r.endJob(j)
+			recorded := outbox.RerouteRejection(outbox.MemberResult(res, j.outbox), j.start.Recipient, j.item, j.provider)
+			recorded.Follow = follow
+			r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now)
+			j.attempt.End()
+		})
+	}
+}
 
 // recordOutcome writes the outcome of a request.
 func (r *Reconciler) recordOutcome(ctx context.Context, j *job, res outcome.Result, now time.Time) {

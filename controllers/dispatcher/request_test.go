@@ -60,7 +60,7 @@ func newClaimedGroup(t *testing.T) *claimedGroup {
 			continue
 		}
 		w.key = client.ObjectKeyFromObject(obj)
-		j, err := g.replica.startJob(t.Context(), w.facts(t, g.replica), nil)
+		j, err := claimAndStart(t, g.replica, w.facts(t, g.replica))
 		if j == nil {
 			t.Fatalf("claiming %s: %v", w.key, err)
 		}
@@ -114,7 +114,8 @@ func (g *claimedGroup) deliver(t *testing.T, send func(context.Context, delivery
 		t.Fatal("there is no slot for the request")
 	}
 	req := &providerRequest{provider: g.provider, slot: slot, sender: senderFunc{send: send}, timeout: time.Hour, admitted: time.Now()}
-	g.replica.deliver(t.Context(), req, g.jobs)
+	sent, res := g.replica.sendClaimed(t.Context(), req, g.jobs)
+	g.replica.recordOutcomes(t.Context(), req, sent, res)
 }
 
 // listOutcomes returns the outcome of each member's last attempt, or "" if it has none.
@@ -188,7 +189,7 @@ func TestI5_OutboxHasOneJobPerProcess(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		g := newClaimedGroup(t)
-		j, err := g.replica.startJob(t.Context(), g.cluster.facts(t, g.replica), nil)
+		j, err := claimAndStart(t, g.replica, g.cluster.facts(t, g.replica))
 		if j != nil {
 			j.stopRenewing()
 		}

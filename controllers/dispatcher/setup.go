@@ -91,7 +91,7 @@ type requests = workqueue.TypedRateLimitingInterface[reconcile.Request]
 // filters nothing.
 func (r *Reconciler) trackCacheEvents() predicate.Predicate {
 	note := func(obj client.Object) bool {
-		r.freshness.observeEvent(obj.GetNamespace(), r.Clock.Now())
+		r.tracker.observeEvent(obj.GetNamespace(), r.Clock.Now())
 		return true
 	}
 	all := predicate.NewPredicateFuncs(note)

@@ -25,6 +25,8 @@ import (
 type tracker struct {
 	mu      sync.Mutex
 	records map[types.NamespacedName]*record
+	// lastEvents has the last event of the outbox cache per namespace, because each may have its own watch.
+	lastEvents map[string]time.Time
 }
 
 // record is the in-memory state of one outbox.
@@ -71,7 +73,7 @@ type observedLease struct {
 }
 
 func newTracker() *tracker {
-	return &tracker{records: map[types.NamespacedName]*record{}}
+	return &tracker{records: map[types.NamespacedName]*record{}, lastEvents: map[string]time.Time{}}
 }
 
 // observeOutbox records an outbox that the cache shows. It drops the record of an earlier outbox with the same name.
@@ -152,27 +154,17 @@ func (t *tracker) observeLease(lease *coordinationv1.Lease, now time.Time) time.
 // its outbox and the Lease that records a request, so an older cache may show an outbox as new that was already sent.
 const trustCacheFor = 2 * time.Second
 
-// freshness records the last event of the outbox cache per namespace, because each may have its own watch. The zero
-// value is ready to use.
-type freshness struct {
-	mu   sync.Mutex
-	seen map[string]time.Time
+func (t *tracker) observeEvent(namespace string, now time.Time) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.lastEvents[namespace] = now
 }
 
-func (f *freshness) observeEvent(namespace string, now time.Time) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if f.seen == nil {
-		f.seen = map[string]time.Time{}
-	}
-	f.seen[namespace] = now
-}
-
-// isTrusted reports whether the cache of a namespace is recent enough.
-func (f *freshness) isTrusted(namespace string, now time.Time) bool {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	at, ok := f.seen[namespace]
+// isCacheTrusted reports whether the cache of a namespace is recent enough.
+func (t *tracker) isCacheTrusted(namespace string, now time.Time) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	at, ok := t.lastEvents[namespace]
 	// The monotonic clock stops while the machine is suspended, and the wall clock can be set back.
 	return ok && max(now.Sub(at), now.Round(0).Sub(at.Round(0))) < trustCacheFor
 }

@@ -55,7 +55,7 @@ const (
 type Reconciler struct {
 	client   client.Client
 	resolver *endpoint.Resolver
-	pauses   *providerstate.Store
+	health   *providerstate.Store
 	clock    clock.WithTicker
 	backlog  *backlog
 	versions kube.Versions
@@ -68,9 +68,9 @@ type Reconciler struct {
 }
 
 // New returns a Reconciler.
-func New(c client.Client, known *sharing.Providers, resolver *endpoint.Resolver, pauses *providerstate.Store, clk clock.WithTicker) *Reconciler {
+func New(c client.Client, known *sharing.Providers, resolver *endpoint.Resolver, health *providerstate.Store, clk clock.WithTicker) *Reconciler {
 	return &Reconciler{
-		client: c, resolver: resolver, pauses: pauses, clock: clk, backlog: newBacklog(c, known, clk),
+		client: c, resolver: resolver, health: health, clock: clk, backlog: newBacklog(c, known, clk),
 		uids: map[types.NamespacedName]types.UID{}, pollingSince: map[types.UID]time.Time{},
 		skew: newVersionSkew(),
 	}
@@ -84,7 +84,7 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("notificationprovider").
 		For(&v1alpha1.NotificationProvider{}).
-		WatchesRawSource(source.Channel(r.pauses.Changes(), &handler.TypedEnqueueRequestForObject[*v1alpha1.NotificationProvider]{})).
+		WatchesRawSource(source.Channel(r.health.Changes(), &handler.TypedEnqueueRequestForObject[*v1alpha1.NotificationProvider]{})).
 		WatchesRawSource(source.Channel(r.backlog.changes, &handler.TypedEnqueueRequestForObject[*v1alpha1.NotificationProvider]{})).
 		WithOptions(kube.WithoutLeaderElection(kube.ControllerOptions(workers))).
 		Complete(r)
@@ -116,10 +116,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		// Outboxes that are already rendered do not need the expression and are still sent.
 		problem = &endpoint.Problem{Reason: v1alpha1.ReasonExpressionInvalid, Message: err.Error()}
 	}
-	lastPause := r.pauses.Health(provider).Pause
+	lastPause := r.health.Health(provider).Pause
 	facts := Facts{
 		Provider: provider, Now: now, Pause: lastPause, Secrets: ep.Secrets, Problem: problem, Remembered: r.skew.rememberCorrection(provider),
-		Failed: r.pauses.ExpressionFailure(provider), Waiting: r.backlog.takeWaitingStatus(provider, now),
+		Failed: r.health.ExpressionFailure(provider), Waiting: r.backlog.takeWaitingStatus(provider, now),
 	}
 	status := Next(facts)
 	r.messages.KeepRewordings(provider.UID, provider.Status.Conditions, status.Conditions)
@@ -134,7 +134,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 func (r *Reconciler) writeStatus(ctx context.Context, provider *v1alpha1.NotificationProvider, status v1alpha1.NotificationProviderStatus, lastPause *v1alpha1.ProviderPause) error {
 	if equality.Semantic.DeepEqual(status, provider.Status) {
-		r.pauses.MarkWritten(provider, lastPause)
+		r.health.MarkWritten(provider, lastPause)
 		return nil
 	}
 	updated := provider.DeepCopy()
@@ -145,7 +145,7 @@ func (r *Reconciler) writeStatus(ctx context.Context, provider *v1alpha1.Notific
 	r.versions.Observe(updated, r.clock.Now())
 	r.skew.recordWrite(updated, r.clock.Now())
 	r.messages.RecordWrite(provider.UID, provider.Status.Conditions, status.Conditions)
-	r.pauses.MarkWritten(updated, lastPause)
+	r.health.MarkWritten(updated, lastPause)
 	ready := readyCondition(status)
 	logf.FromContext(ctx).Info("Updated status of NotificationProvider", "ready", ready.Status, "reason", ready.Reason, "guarantee", status.Guarantee)
 	return nil
@@ -170,7 +170,7 @@ func (r *Reconciler) requeueResult(provider *v1alpha1.NotificationProvider, fact
 	pause, result := status.Pause, ctrl.Result{}
 	needsFix := pause != nil && providerhealth.NeedsFix(pause)
 	hasSecretProblem := facts.Problem != nil && facts.Problem.Reason != v1alpha1.ReasonExpressionInvalid && facts.Problem.Reason != v1alpha1.ReasonSpecInvalid
-	if hasSecretProblem || (endpoint.HasSecrets(provider) && (needsFix || r.pauses.HasRetries(provider.UID))) {
+	if hasSecretProblem || (endpoint.HasSecrets(provider) && (needsFix || r.health.HasRetries(provider.UID))) {
 		result.RequeueAfter = r.nextSecretPoll(provider.UID, facts.Now)
 	} else {
 		r.mu.Lock()
@@ -228,5 +228,5 @@ func (r *Reconciler) forgetUID(uid types.UID) {
 	r.mu.Unlock()
 	r.skew.forget(uid)
 	r.resolver.Forget(uid)
-	r.pauses.Forget(uid)
+	r.health.Forget(uid)
 }

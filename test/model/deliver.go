@@ -9,7 +9,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// launch mirrors deliver (controllers/dispatcher/request.go): it checks the claims and sends the request immediately.
+// launch mirrors sendClaimed (controllers/dispatcher/request.go): it checks the claims and sends the request immediately.
 func (m *model) launch(s *state, d, k int) {
 	if trusted := m.checkClaims(s, d, k); trusted != 0 {
 		m.send(s, d, trusted.first())

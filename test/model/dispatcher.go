@@ -11,7 +11,7 @@ import (
 
 // The API request that a delivery makes next, or the state of its request to the provider; idle if there is none.
 const (
-	toWrite      = toReport + 1 + iota // Write the status of a Wait or Block decision.
+	toWrite      = toReport + 1 + iota // Write the status of a Wait decision.
 	toConfirm                          // Read the item.
 	toReadLease                        // Read a Lease that is not in the cache.
 	toClaim                            // Create or update the Lease.
@@ -103,7 +103,7 @@ func (p *delivery) fail() {
 func (p *delivery) hasRunningJob() bool { return p.pc >= calling && p.pc <= toRebase }
 
 // reconcileOutbox begins a reconciliation with the cached versions that at selects. It mirrors Reconcile and
-// gatherFacts (controllers/dispatcher/reconciler.go).
+// gatherFacts (controllers/dispatcher/facts.go).
 func (m *model) reconcileOutbox(s *state, d, k int, at cacheVersions) {
 	p := &s.dispatchers[d].d[k]
 	p.finishReconcile(0)
@@ -133,7 +133,7 @@ func (m *model) decisionKeyOf(s *state, d, k int) decisionKey {
 	}
 }
 
-// act mirrors act (controllers/dispatcher/reconciler.go) and the handlers that it calls, up to the first API request.
+// act mirrors deliver (controllers/dispatcher/reconciler.go) and the handlers that it calls, up to the first API request.
 func (m *model) act(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
 	v := m.decide(m.decisionKeyOf(s, d, k))
@@ -171,7 +171,7 @@ func (m *model) act(s *state, d, k int) {
 }
 
 // collectableAt returns the earliest time at which a finished outbox may be collected. It mirrors confirmationDelay
-// (controllers/dispatcher/reconciler.go), except for the two-second delay of unfinished outboxes, which makes no
+// (controllers/dispatcher/actions.go), except for the two-second delay of unfinished outboxes, which makes no
 // difference here.
 func (m *model) collectableAt(s *state, d, k int) instant {
 	p := &s.dispatchers[d].d[k]

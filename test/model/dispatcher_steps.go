@@ -22,7 +22,7 @@ const (
 func (m *model) stepOutbox(s *state, d, k int, apiRes apiResult) {
 	p := &s.dispatchers[d].d[k]
 	switch p.pc {
-	case toConfirm: // confirmItem (controllers/dispatcher/reconciler.go)
+	case toConfirm: // confirmItem (controllers/dispatcher/actions.go)
 		p.item, p.confirmed = s.items[m.slots[k].item].cur, true
 		m.act(s, d, k)
 	case toRevive: // revive (controllers/dispatcher/actions.go)
@@ -99,7 +99,7 @@ func (m *model) claimOf(s *state, d, k int, start instant) id {
 	})
 }
 
-// continueAfterClaim mirrors what follows a claim in prepareAttempt (controllers/dispatcher/attempt.go), and in finish
+// continueAfterClaim mirrors what follows a claim in countAttempt (controllers/dispatcher/attempt.go), and in finish
 // and applyDecision (controllers/dispatcher/actions.go).
 func (m *model) continueAfterClaim(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]
@@ -121,7 +121,7 @@ func (m *model) continueAfterClaim(s *state, d, k int) {
 // trustCacheFor mirrors trustCacheFor (controllers/dispatcher/tracker.go), in seconds.
 const trustCacheFor = 2
 
-// isCacheTrusted mirrors isTrusted (controllers/dispatcher/tracker.go). Unless events may arrive very late, a cache
+// isCacheTrusted mirrors isCacheTrusted (controllers/dispatcher/tracker.go). Unless events may arrive very late, a cache
 // that lags by more than trustCacheFor has had no event for that long.
 func (m *model) isCacheTrusted(s *state, p *delivery) bool {
 	return p.box.next == 0 || m.eventsVeryLate || s.now-p.box.next < trustCacheFor
@@ -136,7 +136,7 @@ func (m *model) beginFirstAttempt(s *state, d, k int) {
 	f.attemptHolder, f.number = self(d), 1
 }
 
-// decideAgain mirrors decideAgain and the rest of prepareAttempt (controllers/dispatcher/attempt.go), and the rest of
+// decideAgain mirrors decideAgain and the rest of countAttempt (controllers/dispatcher/attempt.go), and the rest of
 // finish (controllers/dispatcher/actions.go).
 func (m *model) decideAgain(s *state, d, k int) {
 	p := &s.dispatchers[d].d[k]

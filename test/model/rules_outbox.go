@@ -81,7 +81,7 @@ func (r *rules) summarizeOutbox(ob *v1alpha1.NotificationOutbox) outboxInfo {
 	return info
 }
 
-// isUntouched mirrors isUntouched (controllers/dispatcher/attempt.go).
+// isUntouched mirrors outbox.StateNew.
 func (b *outboxInfo) isUntouched() bool {
 	return b.attempts == 0 && !b.decided && !b.scheduled && !b.finished
 }

@@ -107,12 +107,12 @@ mutations:
     change: every reconcile of a provider writes its status and enqueues it again
     file: controllers/provider/reconciler.go
     old: |-
-      r.pauses.MarkWritten(provider, lastPause)
+      r.health.MarkWritten(provider, lastPause)
       		return nil
       	}
     new: |-
-      r.pauses.MarkWritten(provider, lastPause)
-      		r.pauses.Enqueue(provider)
+      r.health.MarkWritten(provider, lastPause)
+      		r.health.Enqueue(provider)
       	}
     package: ./test/integration/delivery
     tests: ^TestIdleItemsCauseNoAPIRequests$
@@ -659,7 +659,7 @@ mutations:
     protects: [I10]
     mechanism: an outbox that yields the probe of a paused provider to another outbox writes nothing
     change: the retry deadline of an outbox resumes when another is chosen as the probe, which causes a write
-    file: controllers/dispatcher/attempt.go
+    file: controllers/dispatcher/reconciler.go
     old: outbox.WaitFor(outbox.CauseProbe,
     new: outbox.WaitFor(outbox.CauseSlot,
     package: ./test/integration/delivery
@@ -971,7 +971,7 @@ mutations:
     change: only the first member records the outcome
     file: controllers/dispatcher/request.go
     old: r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now)
-    new: if j == sending[0] { r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now) }
+    new: if j == sent[0] { r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now) }
     package: ./controllers/dispatcher
     tests: ^TestI12_EveryMemberRecordsTheOutcome$
 
@@ -1021,7 +1021,7 @@ mutations:
     change: it counts once per member, so one rejection pauses the provider
     file: controllers/dispatcher/request.go
     old: req.slot.Release(res)
-    new: for _, j := range sending[1:] { r.observeResult(req, j, res, now) }; req.slot.Release(res)
+    new: for _, j := range sent[1:] { r.observeResult(req, j, res, now) }; req.slot.Release(res)
     package: ./test/integration/delivery
     tests: ^TestGrouping_OneRejectionDoesNotPauseTheProvider$/^403,_shared$
 

@@ -58,7 +58,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 		For(&v1alpha1.WorkItem{}).
 		Watches(&v1alpha1.WorkItem{}, handler.Funcs{CreateFunc: r.enqueueDueAtStartup}).
 		// Reporting a notification's result is less urgent than reconciling a due item.
-		Watches(&v1alpha1.NotificationOutbox{}, kube.WithLowestPriority(handler.EnqueueRequestsFromMapFunc(r.mapToItems(indexOutboxName))),
+		Watches(&v1alpha1.NotificationOutbox{},
+			kube.WithLowestPriority(handler.EnqueueRequestsFromMapFunc(kube.MapByIndex(r.client, newItemList, indexOutboxName))),
 			builder.WithPredicates(kube.SkipInitialList, outboxPhaseChanged)).
 		Watches(&v1alpha1.NotificationOutbox{}, kube.WithLowestPriority(handler.EnqueueRequestsFromMapFunc(mapDeletionResolveToItem)),
 			builder.WithPredicates(kube.SkipInitialList, outboxPhaseChanged)).
@@ -155,8 +156,3 @@ func providerNames(obj client.Object) []string {
 }
 
 func newItemList() client.ObjectList { return &v1alpha1.WorkItemList{} }
-
-// mapToItems maps an object to the items that are indexed under its name.
-func (r *Reconciler) mapToItems(index string) handler.MapFunc {
-	return kube.MapByIndex(r.client, newItemList, index)
-}

@@ -31,7 +31,6 @@ func ControllerOptions(workers int) controller.Options {
 
 // WithoutLeaderElection makes a controller run in every replica, leader or not.
 func WithoutLeaderElection(o controller.Options) controller.Options {
-	needLeaderElection := false
-	o.NeedLeaderElection = &needLeaderElection
+	o.NeedLeaderElection = new(false)
 	return o
 }

@@ -3,16 +3,16 @@
 
 package kube
 
-import "net/http"
+import (
+	"cmp"
+	"net/http"
+)
 
 // WithoutRetries returns a client with which client-go returns 429 and 5xx errors at once. It would otherwise follow
 // Retry-After ten times, hiding the error for up to five minutes. The caller must back off itself.
 func WithoutRetries(client *http.Client) *http.Client {
 	out := *client
-	out.Transport = retryAfterRemover{next: client.Transport}
-	if client.Transport == nil {
-		out.Transport = retryAfterRemover{next: http.DefaultTransport}
-	}
+	out.Transport = retryAfterRemover{next: cmp.Or(client.Transport, http.DefaultTransport)}
 	return &out
 }
 

@@ -4,6 +4,7 @@
 package timeline
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -42,10 +43,7 @@ func (t *builder) addEvents() {
 
 // hasFactForEvent reports whether an Event duplicates an existing fact.
 func (t *builder) hasFactForEvent(ev *corev1.Event, label string) bool {
-	for _, f := range t.facts {
-		if f.What == FactType(ev.Reason) && f.Notification == label && isNear(f.Time, snapshot.EventTime(ev)) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(t.facts, func(f Fact) bool {
+		return f.What == FactType(ev.Reason) && f.Notification == label && isNear(f.Time, snapshot.EventTime(ev))
+	})
 }

@@ -4,6 +4,7 @@
 package timeline
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -182,10 +183,7 @@ func (t *builder) findStatusWriter(field, reason string, at metav1.Time) string 
 			continue
 		}
 		host := strings.TrimPrefix(ev.ReportingInstance, ev.ReportingController+"-")
-		if w.Manager == "" {
-			w.Manager = ev.ReportingController
-		}
-		return w.Manager + " on " + host
+		return cmp.Or(w.Manager, ev.ReportingController) + " on " + host
 	}
 	return w.Manager
 }

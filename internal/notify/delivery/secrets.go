@@ -5,6 +5,7 @@ package delivery
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/base64"
 	"encoding/json"
 	"html"
@@ -101,10 +102,7 @@ func UserSecrets(u *url.URL) []string {
 	if name == "" && password == "" {
 		return nil
 	}
-	secret := password
-	if secret == "" {
-		secret = name
-	}
+	secret := cmp.Or(password, name)
 	pair := name + ":" + password
 	return []string{u.User.String(), pair, secret, base64.StdEncoding.EncodeToString([]byte(pair))}
 }

@@ -4,6 +4,7 @@
 package item
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 
@@ -57,9 +58,7 @@ func printExplanation(w io.Writer, explanation explain.Explanation, width int) {
 		if i > 0 {
 			fmt.Fprintln(w)
 		}
-		if subject == "" {
-			subject = explanation.Name
-		}
+		subject = cmp.Or(subject, explanation.Name)
 		fmt.Fprintf(w, "%s: %s\n", subject, finding.State)
 		const indent = "         "
 		for _, part := range []struct{ head, text string }{{"  Why:   ", finding.Why}, {"  Next:  ", finding.Next}, {"  Do:    ", finding.Do}} {

@@ -4,6 +4,7 @@
 package deliverytest
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -63,10 +64,7 @@ func NewServer(opts ServerOptions) (*Server, error) {
 	if (opts.HTTP2 || opts.ClientCABundle != nil) && !opts.TLS {
 		return nil, errors.New("starting a provider: HTTP/2 and client certificates need TLS")
 	}
-	addr := opts.Addr
-	if addr == "" {
-		addr = "127.0.0.1:0"
-	}
+	addr := cmp.Or(opts.Addr, "127.0.0.1:0")
 	s := &Server{now: opts.Now, done: make(chan struct{}), endpoints: map[string]*Endpoint{}}
 	if s.now == nil {
 		s.now = time.Now //nolint:forbidigo // default for the injectable clock

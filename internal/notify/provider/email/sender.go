@@ -105,10 +105,7 @@ func New(cfg Config) (*Sender, error) {
 	if err != nil {
 		return nil, err
 	}
-	guard := cfg.Network.Guard
-	if guard == nil {
-		guard = &delivery.Guard{}
-	}
+	guard := cmp.Or(cfg.Network.Guard, &delivery.Guard{})
 	s := &Sender{
 		cfg: cfg, from: from, domain: domainOf(from),
 		tls:      &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots, ServerName: strings.TrimSuffix(cmp.Or(cfg.ServerName, cfg.Host), ".")},

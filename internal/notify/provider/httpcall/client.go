@@ -60,10 +60,7 @@ func New(cfg Config) (*Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	guard := cfg.Network.Guard
-	if guard == nil {
-		guard = &delivery.Guard{}
-	}
+	guard := cmp.Or(cfg.Network.Guard, &delivery.Guard{})
 	transport := newTransport(guard, &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots, GetClientCertificate: getClientCert, ServerName: cfg.ServerName})
 	if cfg.Network.Transport != nil {
 		transport.RegisterProtocol("http", cfg.Network.Transport)

@@ -7,6 +7,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"net"
+	"slices"
 	"strings"
 )
 
@@ -35,12 +36,7 @@ func isHandshakeRejected(err error) bool {
 		return false
 	}
 	// The alert's type is unexported in crypto/tls, but its text matches that of AlertError.
-	for _, known := range certificateAlerts {
-		if alert.Err.Error() == known.Error() {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(certificateAlerts, func(known tls.AlertError) bool { return alert.Err.Error() == known.Error() })
 }
 
 // unprocessedStreamPrefixes match the net/http errors for an HTTP/2 stream above the last stream ID in the server's

@@ -50,17 +50,11 @@ func (c Config) newSender() (*Sender, error) {
 	if err != nil {
 		return nil, err
 	}
-	dialect := c.Dialect
-	if dialect == "" {
-		dialect = IETF
-	}
+	dialect := cmp.Or(c.Dialect, IETF)
 	if dialect != IETF && dialect != Raw {
 		return nil, fmt.Errorf("unknown dialect %q", string(dialect))
 	}
-	contentType := c.ContentType
-	if contentType == "" {
-		contentType = cloudEventsMediaType
-	}
+	contentType := cmp.Or(c.ContentType, cloudEventsMediaType)
 	if !httpguts.ValidHeaderFieldValue(contentType) {
 		return nil, errors.New("the content type is not a valid header value")
 	}

@@ -4,10 +4,13 @@
 package kube
 
 import (
+	"errors"
+	"net/http"
 	"strings"
 	"sync"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 )
 
@@ -71,4 +74,19 @@ func (r *Rejections) Lookup(key types.NamespacedName, now time.Time) (message st
 		return "", time.Time{}, false
 	}
 	return known.Message, known.Until, ok
+}
+
+// IsPermanentRejection reports whether the API server rejected a request for a reason that persists until the cluster changes, such
+// as a quota, an admission policy, RBAC or a terminating namespace. Retrying such a request immediately does not help.
+func IsPermanentRejection(err error) bool {
+	var status apierrors.APIStatus
+	if !errors.As(err, &status) {
+		return false
+	}
+	code := status.Status().Code
+	switch code {
+	case http.StatusUnauthorized, http.StatusRequestTimeout, http.StatusConflict, http.StatusTooManyRequests:
+		return false
+	}
+	return code >= http.StatusBadRequest && code < http.StatusInternalServerError
 }

@@ -4,8 +4,12 @@
 package cmdutil
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"io"
+	"slices"
+	"sync"
 
 	"k8s.io/cli-runtime/pkg/printers"
 
@@ -36,4 +40,26 @@ func (f *Factory) MessageWriter() io.Writer {
 // Notef prints an informational note to stderr.
 func (f *Factory) Notef(format string, args ...any) {
 	fmt.Fprintf(f.MessageWriter(), "Note: "+format+"\n", args...)
+}
+
+// warnings deduplicates printed warnings, because a watch can hit the same error every second.
+type warnings struct {
+	mu      sync.Mutex
+	printed []string
+}
+
+// Warn reports an error that does not end the command, and its consequence. A nil error and an
+// interrupt print nothing.
+func (f *Factory) Warn(consequence string, err error) {
+	if err == nil || errors.Is(err, context.Canceled) {
+		return
+	}
+	cause, _ := ClassifyError(err, APIServer{})
+	line := "Warning: " + consequence + ": " + term.Sanitize(cause)
+	f.warnings.mu.Lock()
+	defer f.warnings.mu.Unlock()
+	if !slices.Contains(f.warnings.printed, line) {
+		f.warnings.printed = append(f.warnings.printed, line)
+		fmt.Fprintln(f.MessageWriter(), line)
+	}
 }

@@ -6,8 +6,11 @@ package printers
 import (
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
 // LocalTime formats t as RFC 3339 in the time zone of now, so that users can check how their input was interpreted.
@@ -51,4 +54,19 @@ func Timestamp(t *metav1.Time) string {
 		return None
 	}
 	return t.UTC().Format(time.RFC3339)
+}
+
+// DescribeReadiness returns the STATE and MESSAGE cells of a provider or source. The state is Ready, Suspended or the
+// reason of the Ready condition, which can report a problem even if the condition is true.
+func DescribeReadiness(obj metav1.Object, conditions []metav1.Condition, isSuspended bool) (state, message string) {
+	ready := meta.FindStatusCondition(conditions, v1alpha1.ConditionReady)
+	switch {
+	case isSuspended:
+		return v1alpha1.ReasonSuspended, None
+	case ready == nil || ready.ObservedGeneration < obj.GetGeneration():
+		return None, "the operator has not reconciled the current spec yet"
+	case ready.Status == metav1.ConditionTrue && ready.Reason == v1alpha1.ReasonReconciled:
+		return "Ready", OrNone(ready.Message)
+	}
+	return ready.Reason, OrNone(ready.Message)
 }

@@ -5,6 +5,8 @@ package report
 
 import (
 	"cmp"
+	"encoding/json"
+	"io"
 	"slices"
 	"time"
 
@@ -111,3 +113,10 @@ func (r *Report) listRows() []row {
 }
 
 func toUTC(t *metav1.Time) time.Time { return apiutil.TimeOf(t).UTC() }
+
+// WriteJSON writes the report as one JSON object.
+func (r *Report) WriteJSON(w io.Writer) error {
+	encoder := json.NewEncoder(w)
+	encoder.SetIndent("", "  ")
+	return encoder.Encode(r)
+}

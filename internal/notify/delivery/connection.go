@@ -7,6 +7,8 @@ import (
 	"crypto/x509"
 	"errors"
 	"net"
+	"net/http"
+	"net/url"
 	"syscall"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
@@ -39,3 +41,21 @@ func ClassifyDialError(err error) string {
 	}
 	return outcome.ReasonConnectionFailed
 }
+
+// Network configures how senders connect to receivers. The zero value uses no proxy and the default Guard.
+type Network struct {
+	// Guard restricts the reachable addresses. If nil, the zero Guard is used.
+	Guard *Guard
+	// Proxy selects the proxy for HTTP receivers. If nil, connections are direct.
+	Proxy Proxy
+	// UserAgent identifies the operator in HTTP requests.
+	UserAgent string
+	// Transport, if set, handles requests to http URLs in place of the network. Only simulations set it.
+	Transport Transport
+}
+
+// Transport sends HTTP requests.
+type Transport = http.RoundTripper
+
+// Proxy returns the HTTP proxy to use for a URL, or nil for a direct connection.
+type Proxy func(target *url.URL) *url.URL

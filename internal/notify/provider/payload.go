@@ -4,10 +4,13 @@
 package provider
 
 import (
+	"cmp"
 	"fmt"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/expression"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
@@ -142,4 +145,36 @@ func (c customization) evaluate(event message.Event) (text, contentType string, 
 		return "", "", err
 	}
 	return encodeBody(value, c.contentType)
+}
+
+// TimeZone returns the time zone for the provider's messages: spec.timeZone, that of its quiet hours, or UTC. ok is false
+// if spec.timeZone is unknown. The zone is then the default, because a typo must not block notifications.
+func TimeZone(p *v1alpha1.NotificationProvider) (zone *time.Location, ok bool) {
+	if zone, ok := datetime.LoadZone(p.Spec.TimeZone); ok {
+		return zone, true
+	}
+	if p.Spec.Quiet != nil {
+		zone, _ = datetime.LoadZone(p.Spec.Quiet.TimeZone)
+	}
+	return cmp.Or(zone, time.UTC), p.Spec.TimeZone == ""
+}
+
+// RenderResolve returns the payload that resolves an incident. ok is false if the type has no incidents.
+func RenderResolve(format v1alpha1.ProviderType, incidentKey string) (payload v1alpha1.Payload, ok bool) {
+	opener, ok := types[format].(IncidentOpener)
+	if !ok {
+		return payload, false
+	}
+	payload.Format = format
+	payload.Body, payload.ContentType = opener.RenderResolve(incidentKey)
+	return payload, true
+}
+
+// ParseResolve returns the key of the incident that an outbox resolves, or "" if its payload does anything else.
+func ParseResolve(ob *v1alpha1.NotificationOutbox) string {
+	key := apiutil.ReadDedupKey(ob)
+	if resolve, _ := RenderResolve(ob.Spec.Payload.Format, key); resolve.Body != ob.Spec.Payload.Body {
+		return ""
+	}
+	return key
 }

@@ -53,3 +53,37 @@ func isKnownZone(name string) bool {
 	_, ok := LoadZone(name)
 	return ok
 }
+
+// Offset returns how far a zone is ahead of UTC at a time.
+func Offset(zone *time.Location, at time.Time) time.Duration {
+	_, seconds := at.In(zone).Zone()
+	return time.Duration(seconds) * time.Second
+}
+
+// NextOffsetChange returns the first time after from at which a zone's offset changes, or limit if it does not
+// change until then. The interval must be at most a week long, so that it contains at most one change.
+//
+// It replaces time.Time.ZoneBounds, which returns an end in the past on the last day of a leap year.
+func NextOffsetChange(zone *time.Location, from, limit time.Time) time.Time {
+	offset := Offset(zone, from)
+	if Offset(zone, limit) == offset {
+		return limit
+	}
+	low, high := from.Unix(), limit.Unix()
+	for high-low > 1 {
+		if middle := low + (high-low)/2; Offset(zone, time.Unix(middle, 0)) == offset {
+			low = middle
+		} else {
+			high = middle
+		}
+	}
+	return time.Unix(high, 0).In(from.Location())
+}
+
+// toInstant converts a local time, given as if the zone were UTC. A time that a DST change skips moves
+// forward, so that nothing is due earlier than the user asked.
+func toInstant(wall time.Time, zone *time.Location) time.Time {
+	at := time.Date(wall.Year(), wall.Month(), wall.Day(), wall.Hour(), wall.Minute(), wall.Second(), 0, zone)
+	skipped := wall.Sub(at) - Offset(zone, at)
+	return at.Add(max(skipped, 0))
+}

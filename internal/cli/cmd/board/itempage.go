@@ -20,8 +20,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/diagram"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/cli/report"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
@@ -167,5 +169,30 @@ func (b *server) buildFacts(item *v1alpha1.WorkItem) []ui.Fact {
 	add("Acknowledged by", itemcmd.AcknowledgedBy(item, b.Clock.Now()))
 	add("Assignee", item.Spec.Assignee)
 	add("Priority", string(item.Spec.Priority))
+	return out
+}
+
+// buildHistory returns the user actions and finished notifications of an item, newest first.
+func buildHistory(item *v1alpha1.WorkItem, now time.Time) ui.History {
+	h := history.Of(item, now)
+	out := ui.History{Limits: report.Notice}
+	if dropped := int(h.DroppedActions) + int(h.DroppedDeliveries); dropped > 0 {
+		out.Limits += " " + apiutil.Pluralize(dropped, "older record was", "older records were") + " dropped."
+	}
+	for i := range h.Deliveries {
+		d := &h.Deliveries[i]
+		out.Records = append(out.Records, ui.Record{
+			At: apiutil.TimeOf(d.Time).Local(), Summary: report.NewNotification(d).Summarize(), Due: apiutil.TimeOf(d.DueTime).Local(),
+		})
+	}
+	for i := range h.Actions {
+		a := &h.Actions[i]
+		summary := report.NewAction(a).Summarize(func(at time.Time) string { return at.Format(time.RFC3339) })
+		out.Records = append(out.Records, ui.Record{
+			At: apiutil.TimeOf(history.TimeOf(a)).Local(), Summary: summary, Note: a.Note, Due: apiutil.TimeOf(a.DueTime).Local(),
+		})
+	}
+	slices.SortStableFunc(out.Records, func(a, b ui.Record) int { return a.At.Compare(b.At) })
+	slices.Reverse(out.Records)
 	return out
 }

@@ -4,7 +4,9 @@
 package schedule
 
 import (
+	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"strings"
@@ -13,9 +15,11 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/manifest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
 	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
@@ -141,4 +145,74 @@ func warnIfInactive(f *cmdutil.Factory, s *v1alpha1.WorkItemSchedule, ifStalled,
 	case s.Spec.Suspend:
 		f.Notef("the schedule is suspended, so %s until you resume it", ifSuspended)
 	}
+}
+
+const (
+	dueTimeLayout = "Mon 2006-01-02 15:04"
+	// maxSkippedRows limits the rows for consecutive skipped days, because an excluded range can span years.
+	maxSkippedRows = 14
+)
+
+// printDueTimes prints a schedule's next due times and the excluded days among them.
+func printDueTimes(f *cmdutil.Factory, s *v1alpha1.WorkItemSchedule, rule recurrence.Rule, count int) {
+	fmt.Fprintf(f.Out, "Next due times (%s):\n", term.Sanitize(cmp.Or(s.Spec.TimeZone, "UTC")))
+	skipped := 0
+	for _, entry := range rule.ListUpcoming(f.Clock.Now(), count) {
+		if entry.ExcludedBy != "" {
+			if skipped++; skipped <= maxSkippedRows {
+				fmt.Fprintf(f.Out, "  %s  skipped (excluded by %s)\n", entry.Time.Format(dueTimeLayout), entry.ExcludedBy)
+			}
+			continue
+		}
+		if skipped > maxSkippedRows {
+			fmt.Fprintf(f.Out, "  ... and %d more skipped\n", skipped-maxSkippedRows)
+		}
+		skipped = 0
+		fmt.Fprintf(f.Out, "  %s\n", entry.Time.Format(dueTimeLayout))
+	}
+}
+
+// printSpecWarnings reports the settings of a schedule that probably do not mean what their author intended.
+func printSpecWarnings(f *cmdutil.Factory, s *v1alpha1.WorkItemSchedule) {
+	for _, warning := range recurrence.ListWarnings(&s.Spec) {
+		fmt.Fprintln(f.MessageWriter(), "Warning: "+term.Sanitize(warning))
+	}
+}
+
+// readManifest returns the only schedule in a file, or in standard input if filename is "-". It skips other kinds. The
+// schedule may be a draft that the API server would reject, such as one without a name.
+func readManifest(f *cmdutil.Factory, filename string) (*v1alpha1.WorkItemSchedule, error) {
+	s, count := &v1alpha1.WorkItemSchedule{}, 0
+	for d := range manifest.Read([]string{filename}, false, f.In) {
+		err := d.Err
+		if d.Object.GetKind() == v1alpha1.KindWorkItemSchedule {
+			count++
+			err = decodeSchedule(d, s)
+		}
+		if err != nil {
+			return nil, cmdutil.UsageErrorf("%s", term.Sanitize(manifest.FormatPosition(d.File, d.Line)+": "+err.Error()))
+		}
+	}
+	if count != 1 {
+		return nil, cmdutil.UsageErrorf("the manifest must contain one WorkItemSchedule, but contains %d", count)
+	}
+	var err error
+	if s.Namespace == "" {
+		s.Namespace, err = f.Namespace()
+	}
+	return s, err
+}
+
+func decodeSchedule(d *manifest.Document, s *v1alpha1.WorkItemSchedule) error {
+	if duplicates := d.ListDuplicates(); len(duplicates) > 0 {
+		return fmt.Errorf("%s is set more than once; remove one of the values", duplicates[0].Field)
+	}
+	raw, err := json.Marshal(d.Object.Object)
+	if err == nil {
+		err = yaml.UnmarshalStrict(raw, s) // Unlike a JSON decoder, it accepts a number for a string.
+	}
+	if err != nil {
+		return fmt.Errorf("parsing the WorkItemSchedule: %w", err)
+	}
+	return nil
 }

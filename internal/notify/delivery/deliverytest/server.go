@@ -16,6 +16,7 @@ import (
 	"net/http"
 	"slices"
 	"sync"
+	"testing"
 	"time"
 )
 
@@ -193,4 +194,15 @@ func (s *Server) connState(_ net.Conn, state http.ConnState) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.connections++
+}
+
+// StartServer starts a Server and closes it when the test ends. It fails the test if the Server cannot start.
+func StartServer(t *testing.T, opts ServerOptions) *Server {
+	t.Helper()
+	server, err := NewServer(opts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(server.Close)
+	return server
 }

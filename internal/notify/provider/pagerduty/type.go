@@ -81,3 +81,8 @@ func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKe
 	}
 	return New(httpcall.Config{URL: cmp.Or(service.URL, regionURLs[service.Region]), Network: network}, keys)
 }
+
+// RenderResolve returns the event that resolves an incident, without the routing key.
+func (Type) RenderResolve(incidentKey string) (body, contentType string) {
+	return message.MustJSON(updateEvent{Action: actionResolve, DedupKey: incidentKey}), mediaType
+}

@@ -40,7 +40,9 @@ func (j *judge) expectReminders(t *term) {
 				since = t.from // A reminder stands in for those with longer lead times.
 			}
 			matches := func(m *message) bool {
-				return m.kind == reminder && m.due.Equal(t.deadline) && !m.committed.Before(since)
+				// Reopening an item does not bring back a reminder that a follow-up has cleared, even an unsent one.
+				isClearing := m.kind == cleared && !t.item.specAt(m.committed).isActive()
+				return (m.kind == reminder || isClearing) && m.due.Equal(t.deadline) && !m.committed.Before(since)
 			}
 			needed := j.findNeed(t, p, later(at, t.specs[0].snoozed)).within(span{e.from, earlier(e.to, t.deadline)})
 			j.expect(ReminderNotified, t, needed, []string{p}, matches)

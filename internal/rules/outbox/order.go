@@ -51,7 +51,7 @@ func listSiblings(f Facts) (all []sibling, own int) {
 		}
 		if s.OutboxName == f.Outbox.Name {
 			s.outbox = f.Outbox
-		} else if isPendingPhase(s.Phase) || intent.IsReversible(s.Reason) {
+		} else if intent.IsPending(s.Phase) || intent.IsReversible(s.Reason) {
 			s.outbox = findOutboxOf(f, s.Intent)
 		}
 		all = append(all, s)
@@ -69,10 +69,6 @@ func findOutboxOf(f Facts, in *v1alpha1.Intent) *v1alpha1.NotificationOutbox {
 		return ob
 	}
 	return nil
-}
-
-func isPendingPhase(phase v1alpha1.NotificationPhase) bool {
-	return phase == v1alpha1.NotificationRecorded || phase == v1alpha1.NotificationPending
 }
 
 // result returns the phase and reason of a sibling. Its outbox has them before the item's status does.
@@ -118,7 +114,7 @@ func checkReplaced(f Facts) (Decision, bool) {
 		return Decision{}, false
 	}
 	if all[own].isReplaceable(f.Outbox.Spec.Payload.Format) && slices.ContainsFunc(all[own+1:], func(later sibling) bool {
-		return !intent.IsFollowUp(later.Transition) && later.isDelivered()
+		return (!intent.IsFollowUp(later.Transition) || intent.IsFollowUp(all[own].Transition)) && later.isDelivered()
 	}) {
 		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
 	}
@@ -136,6 +132,7 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 		return false
 	}
 	routing := apiutil.RoutingOf(f.Provider)
+	hasSkipped := false
 	for _, s := range slices.Backward(earlier) {
 		if intent.IsFollowUp(s.Transition) {
 			continue
@@ -143,12 +140,16 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 		if !routing.IsEnabled() {
 			return s.isDelivered()
 		}
+		if phase, _ := s.result(); phase == v1alpha1.NotificationSuperseded {
+			hasSkipped = true // The repeat may have replaced it, and then stands for it too.
+			continue
+		}
 		ob := findOutboxOf(f, s.Intent)
 		if ob == nil || ob.Status.Phase != v1alpha1.OutboxSent {
 			return false
 		}
 		// The repeat may also stand for one that was due in the same write, for example because an acknowledgement ended.
-		isNeededAnyway := repeat.TransitionTime.Equal(f.Item.Status.RepeatTime) && !repeat.TransitionTime.Before(ob.Status.SentTime)
+		isNeededAnyway := (hasSkipped || repeat.TransitionTime.Equal(f.Item.Status.RepeatTime)) && !repeat.TransitionTime.Before(ob.Status.SentTime)
 		// That does not matter if an escalation was due too.
 		isEscalatedSince := s.Transition == v1alpha1.TransitionEscalated && !ob.Status.SentTime.Before(repeat.TransitionTime)
 		return (!isNeededAnyway || isEscalatedSince) && DeliveredTo(ob) == routing.FindRecipient(f.Item.Spec.Assignee)
@@ -201,6 +202,11 @@ func shouldWaitFor(f Facts, ahead sibling) (until time.Time, isAwaited bool) {
 		if f.Provider != nil {
 			until = datetime.Later(until, f.Provider.CreationTimestamp.Time) // No outbox is created without it.
 		}
+		for _, trigger := range intent.ReferencedBy(f.Item.Status.Notifications, ahead.Intent) {
+			if ob := findOutboxOf(f, trigger); ob != nil {
+				until = datetime.Later(until, apiutil.TimeOf(ob.Status.FinishedTime)) // Nor that of a follow-up before this.
+			}
+		}
 		until = until.Add(creationGrace)
 		return until, f.Now.Before(until) && isOutboxExpected(f, ahead.Intent)
 	}
@@ -211,14 +217,14 @@ func shouldWaitFor(f Facts, ahead sibling) (until time.Time, isAwaited bool) {
 	d := decideIgnoringOrder(f)
 	// A notification that is about to be superseded may still have a request in flight.
 	mayBeInFlight := d.Action == Finish && !ahead.isDelayed()
-	return time.Time{}, d.Action == Attempt || d.Action == Revive || d.Cause.AwaitsOnlyAttempt() || mayBeInFlight
+	return time.Time{}, d.Action == Attempt || d.Action == Revive || d.Cause == CauseRevival || d.Cause.AwaitsOnlyAttempt() || mayBeInFlight
 }
 
 // isOutboxExpected reports whether the controller is about to create the outbox of a sibling.
 func isOutboxExpected(f Facts, in *v1alpha1.Intent) bool {
 	st := &f.Item.Status
 	isRevivable := in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) && intent.CanRevive(f.Item, in)
-	isWanted := isRevivable || (isPendingPhase(in.Phase) && !intent.IsSuppressed(f.Item, in))
+	isWanted := isRevivable || (intent.IsPending(in.Phase) && !intent.IsSuppressed(f.Item, in))
 	if !isWanted || meta.IsStatusConditionTrue(st.Conditions, v1alpha1.ConditionStalled) {
 		return false
 	}
@@ -266,7 +272,7 @@ func QueuedSince(f Facts) time.Time {
 		return since
 	}
 	for i := range f.Item.Status.Notifications {
-		if in := &f.Item.Status.Notifications[i]; in.ProviderName == f.Outbox.Spec.ProviderName && isPendingPhase(in.Phase) {
+		if in := &f.Item.Status.Notifications[i]; in.ProviderName == f.Outbox.Spec.ProviderName && intent.IsPending(in.Phase) {
 			since = apiutil.Earlier(since, apiutil.TimeOf(in.TransitionTime))
 		}
 	}

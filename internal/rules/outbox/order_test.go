@@ -308,3 +308,55 @@ func TestOrder_SiblingsNeverDeadlock(t *testing.T) {
 		}
 	})
 }
+
+func (s *siblings) supersede(ob *v1alpha1.NotificationOutbox, reason string) {
+	ob.Status = outbox.RecordFinish(ob, s.provider, nil, outbox.Decision{Action: outbox.Finish, Phase: v1alpha1.OutboxSuperseded, Reason: reason}, s.now)
+}
+
+func TestOrder_WaitsForSiblingThatAwaitsItsRevival(t *testing.T) {
+	t.Parallel()
+	s := newSiblings(v1alpha1.ProviderWebhook)
+	s.item.Spec.Notify = []v1alpha1.NotifyTarget{{ProviderName: "team"}}
+	s.supersede(s.add(v1alpha1.TransitionOverdue), v1alpha1.ReasonWorkItemCompleted)
+	if d := outbox.Decide(s.facts(s.addLater(v1alpha1.TransitionEscalated))); d.Cause != outbox.CauseEarlierSibling {
+		t.Errorf("decided %+v, want a wait for the first notification", d)
+	}
+}
+
+// Otherwise the last message would name a former due time.
+func TestOrder_LaterFollowUpReplacesADelayedOne(t *testing.T) {
+	t.Parallel()
+	s := newSiblings(v1alpha1.ProviderSlack)
+	s.attempt(s.add(v1alpha1.TransitionCleared), 429)
+	s.addLater(v1alpha1.TransitionCleared)
+	if got := s.run(5*time.Minute, func(int) int { return 200 }); got != "1" {
+		t.Errorf("delivered %q, want only the later follow-up", got)
+	}
+}
+
+func TestOrder_WaitsForFollowUpWhoseTriggerFinishedLate(t *testing.T) {
+	t.Parallel()
+	s := newSiblings(v1alpha1.ProviderSlack)
+	trigger := s.add(v1alpha1.TransitionOverdue)
+	s.add(v1alpha1.TransitionCleared)
+	s.item.Status.Notifications[1].Occurrence, s.outboxes = 2, s.outboxes[:1]
+	next := s.addLater(v1alpha1.TransitionEscalated)
+	s.now = s.now.Add(time.Minute)
+	s.attempt(trigger, 200)
+	if d := outbox.Decide(s.facts(next)); d.Action != outbox.Wait || d.At.IsZero() {
+		t.Errorf("decided %+v, want a limited wait for the outbox of the follow-up", d)
+	}
+}
+
+func TestOrder_SecondReassignmentIsNotSentIfTheFirstMessageFollowedIt(t *testing.T) {
+	t.Parallel()
+	s := newSiblings(v1alpha1.ProviderSlack)
+	s.provider.Spec.Recipients, s.item.Spec.Assignee = map[string]v1alpha1.Recipient{"bob": "#bob"}, "bob"
+	s.add(v1alpha1.TransitionOverdue)
+	s.supersede(s.addLater(v1alpha1.TransitionRepeated), v1alpha1.ReasonOutdated)
+	s.addLater(v1alpha1.TransitionRepeated)
+	s.item.Status.Notifications[2].Cause, s.now = v1alpha1.RepeatReassigned, s.now.Add(time.Second)
+	if got := s.run(5*time.Minute, func(int) int { return 200 }); got != "0" {
+		t.Errorf("delivered %q, want only the first notification", got)
+	}
+}

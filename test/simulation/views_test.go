@@ -1,0 +1,240 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package simulation
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
+	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
+)
+
+// state is the content of the store at one time, and the item whose views are rendered.
+type state struct {
+	objects objects
+	now     time.Time
+	item    *v1alpha1.WorkItem
+	// isSettled is true if a manager is running and has had time to record everything.
+	isSettled bool
+}
+
+// unfinished is an outbox of the item that has no result yet, with the dispatcher's next step.
+type unfinished struct {
+	outbox *v1alpha1.NotificationOutbox
+	action outbox.Action
+	cause  outbox.Cause
+}
+
+func (s state) findProvider(name string) *v1alpha1.NotificationProvider {
+	key := client.ObjectKey{Namespace: itemNamespace, Name: path.Base(name)}
+	if key.Name == oracle.Pager {
+		key.Namespace = sharedNamespace
+	}
+	p, ok := applyDefaults(s.objects[v1alpha1.KindNotificationProvider][key]).(*v1alpha1.NotificationProvider)
+	if !ok || (key.Namespace == sharedNamespace && p.Spec.SharedWith == nil) {
+		return nil
+	}
+	return p
+}
+
+func (s state) findOutbox(name string) *v1alpha1.NotificationOutbox {
+	ob, _ := s.objects[v1alpha1.KindNotificationOutbox][client.ObjectKey{Namespace: itemNamespace, Name: name}].(*v1alpha1.NotificationOutbox)
+	return ob
+}
+
+// listUnfinished decides as a dispatcher would whose cache is up to date.
+func (s state) listUnfinished() (out []unfinished) {
+	for _, in := range s.item.Status.Notifications {
+		ob := s.findOutbox(in.OutboxName)
+		if ob == nil || apiutil.IsFinished(&ob.Status) || ob.Spec.WorkItemRef.UID != s.item.UID {
+			continue
+		}
+		p := s.findProvider(in.ProviderName)
+		f := outbox.Facts{
+			Outbox: ob, Item: s.item, IsItemLive: true, Provider: p, Quiet: outbox.QuietHours(s.item, p, s.findProvider),
+			FindOutbox: s.findOutbox, Now: s.now,
+		}
+		if p != nil && providerhealth.IsPauseInForce(p.Status.Pause, p, s.now) {
+			f.Pause = p.Status.Pause
+		}
+		d := outbox.Decide(f)
+		out = append(out, unfinished{ob, d.Action, d.Cause})
+	}
+	return out
+}
+
+// hasStableCauses is false just after time alone has changed a cause, which a queued outbox notices at its next poll,
+// when its group is due, or when the sibling ahead of it has been sent.
+func (s state) hasStableCauses() bool {
+	before := s
+	before.now = s.now.Add(-oracle.Lag)
+	if chat := s.findProvider(oracle.Chat); chat != nil && chat.Spec.Grouping != nil {
+		before.now = before.now.Add(-chat.Spec.Grouping.Wait.Duration)
+	}
+	all := s.listUnfinished()
+	isBehindSibling := func(u unfinished) bool {
+		return u.cause == outbox.CauseQuietHours && slices.ContainsFunc(all, func(other unfinished) bool {
+			return other.outbox.Spec.ProviderName == u.outbox.Spec.ProviderName && !other.cause.IsBlocking()
+		})
+	}
+	return slices.Equal(all, before.listUnfinished()) && !slices.ContainsFunc(all, isBehindSibling)
+}
+
+// listSituations describes what may affect the views. Only a state with a new situation is worth rendering.
+func (s state) listSituations() []string {
+	out := []string{fmt.Sprintln(s.item.Status.Phase, s.item.Spec.Wanted(), s.item.Spec.Acknowledgement != nil)}
+	for _, in := range s.item.Status.Notifications {
+		out = append(out, fmt.Sprintln(in.Phase, in.Reason, s.findOutbox(in.OutboxName) == nil, s.findProvider(in.ProviderName) == nil))
+	}
+	for _, u := range s.listUnfinished() {
+		name := u.outbox.Spec.ProviderName
+		out = append(out, fmt.Sprintln(s.isSettled, u.action, u.cause, outbox.StateOf(u.outbox), apiutil.DeliveredCondition(&u.outbox.Status).Reason,
+			path.Dir(name), s.findProvider(name) == nil))
+	}
+	return out
+}
+
+// sampleStates runs a sequence and returns the states that have a situation which was not seen before.
+func sampleStates(t *testing.T, seed uint64, isSeen map[string]bool) (out []state) {
+	t.Helper()
+	inspectPlan(t, generatePlan(seed), func(w *world) {
+		s := state{objects: w.store.objects, now: time.Now().Add(-time.Nanosecond)}
+		for _, obj := range w.store.objects.list(v1alpha1.KindWorkItem) {
+			s.item, _ = obj.(*v1alpha1.WorkItem)
+			s.isSettled = len(w.processes) > 0 && time.Since(w.lastChange) > 3*time.Second && s.hasStableCauses()
+			known := len(isSeen)
+			for _, situation := range s.listSituations() {
+				isSeen[situation] = true
+			}
+			if len(isSeen) == known {
+				continue
+			}
+			s.objects = objects{}
+			for kind, stored := range w.store.objects {
+				s.objects[kind] = maps.Clone(stored)
+			}
+			out = append(out, s)
+		}
+	})
+	return out
+}
+
+func TestViewsAgreeWithTheDispatcher(t *testing.T) {
+	t.Parallel()
+	isSeen, compared := map[string]bool{}, map[outbox.Cause]int{}
+	for seed := *firstSeed; seed <= *firstSeed+*sequences/10; seed++ {
+		for _, s := range sampleStates(t, seed, isSeen) {
+			if s.isSettled {
+				for _, u := range s.listUnfinished() {
+					compared[u.cause]++
+				}
+			}
+			t.Run(fmt.Sprintf("seed %d at %s", seed, s.now.UTC().Format(time.TimeOnly)), func(t *testing.T) {
+				t.Parallel()
+				checkViews(t, s)
+			})
+		}
+	}
+	t.Logf("Compared causes: %v", compared)
+	if len(compared) < 3 && *sequences >= sampleSize {
+		t.Error("The sampled states have too few causes")
+	}
+}
+
+func checkViews(t *testing.T, s state) {
+	t.Helper()
+	v := renderViews(t, s)
+	var explanation explain.Explanation
+	if err := json.Unmarshal([]byte(v.explanation), &explanation); err != nil {
+		t.Fatal(err)
+	}
+	if !s.isSettled {
+		return // The views read the status, which may be out of date.
+	}
+	all := s.listUnfinished()
+	for _, u := range all {
+		label := snapshot.NotificationLabel(u.outbox.Spec.IdempotencyKey)
+		i := slices.IndexFunc(explanation.Findings, func(f explain.Finding) bool { return f.Notification == label })
+		if i < 0 {
+			t.Fatalf("explain omits %s:\n%s", label, v.explanation)
+		}
+		finding := explanation.Findings[i]
+		if !u.isExplainedBy(finding.State) && !s.isLimitOfSharing(u, finding.State) {
+			t.Errorf("The cause is %q, but explain shows %+v", u.cause, finding)
+		}
+		if isComplete := !strings.Contains(v.itemPage, "earlier transition"); isComplete && !strings.Contains(v.itemPage, ">"+string(finding.State)+"<") {
+			t.Errorf("The board does not show the state %s of %s", finding.State, label)
+		}
+		if !strings.Contains(v.timeline, label) {
+			t.Errorf("timeline omits %s:\n%s", label, v.timeline)
+		}
+	}
+	checkList(t, v.list, all)
+	if isOverdue := s.item.Status.Phase == v1alpha1.PhaseOverdue; v.answerPage != "" && strings.Contains(v.answerPage, ">Overdue<") != isOverdue {
+		t.Errorf("The phase is %s, but the answer page is:\n%s", s.item.Status.Phase, v.answerPage)
+	}
+}
+
+// isExplainedBy requires the word for the cause. For a shared provider, explain reads only the outbox, which records
+// only blocks. In no case may it report a block or a result that does not exist.
+func (u unfinished) isExplainedBy(shown explain.State) bool {
+	isShared := path.Base(u.outbox.Spec.ProviderName) == oracle.Pager
+	if u.action == outbox.Wait && (u.cause.IsBlocking() || !isShared) {
+		return string(shown) == u.cause.Words().Finding
+	}
+	isBlock := outbox.Cause(shown).IsBlocking() && string(shown) != u.cause.Words().Finding
+	return !isBlock && !slices.Contains([]explain.State{"Sent", "Superseded", "Held", "DeadLettered"}, shown)
+}
+
+// isLimitOfSharing lists the known cases in which explain misses the cause, because it cannot read a shared provider.
+func (s state) isLimitOfSharing(u unfinished, shown explain.State) bool {
+	if shared := s.findProvider(oracle.Pager); path.Base(u.outbox.Spec.ProviderName) != oracle.Pager {
+		// A step keeps its interval to one that the shared provider's quiet hours have delayed.
+		return u.cause == outbox.CauseQuietHours && s.item.Status.EscalationLevel > 0 && shared != nil && shared.Spec.Quiet != nil
+	}
+	return outbox.Cause(shown) == u.findEndedBlock()
+}
+
+// findEndedBlock returns the block that the status still shows, or "". The dispatcher makes no write while an outbox only
+// waits for a sibling, a slot or a claim.
+func (u unfinished) findEndedBlock() outbox.Cause {
+	if recorded := outbox.RecordedCause(u.outbox); recorded.IsBlocking() && !u.cause.IsBlocking() && !u.cause.AwaitsOnlyAttempt() {
+		return recorded
+	}
+	return ""
+}
+
+// checkList checks the item's row, whose one notice stands for all notifications.
+func checkList(t *testing.T, row string, all []unfinished) {
+	t.Helper()
+	shows := func(notices ...string) bool {
+		return slices.ContainsFunc(strings.Fields(row), func(word string) bool { return slices.Contains(notices, word) })
+	}
+	var notices []string
+	for _, u := range all {
+		notice := u.cause.Words().Notice
+		notices = append(notices, notice, u.findEndedBlock().Words().Notice)
+		looksDone := shows("Sent", "Superseded", "NotDue", "Nobody") && u.cause != outbox.CauseSnooze
+		if looksDone || (u.cause.IsBlocking() && notice != "Pending" && shows("Pending")) {
+			t.Errorf("The cause of %s is %q, but list shows: %s", u.outbox.Name, u.cause, row)
+		}
+	}
+	if shows("Suspended", "Quiet") && !shows(notices...) {
+		t.Errorf("The causes call for %q, but list shows: %s", notices, row)
+	}
+}

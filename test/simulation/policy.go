@@ -30,7 +30,7 @@ func editPolicy(p oracle.Policy, s step) oracle.Policy {
 
 // editList keeps the times of the entries distinct and in order.
 func editList[T any](r *rand.Rand, list []T, added T, timeOf func(*T) *time.Duration) []T {
-	at := pick[time.Duration](r, 1, 2, 3, 4, 6, 9, 12, 20) * time.Minute
+	at := time.Duration(pick(r, 1, 2, 3, 4, 6, 9, 12, 20)) * time.Minute
 	for slices.ContainsFunc(list, func(entry T) bool { return *timeOf(&entry) == at }) {
 		at += time.Minute
 	}

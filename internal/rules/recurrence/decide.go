@@ -71,7 +71,7 @@ func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Plan, error) {
 	if hasTooManyDueTimes(rule, now, now.Add(lead)) {
 		idle.RequeueAt = now.Add(time.Hour) // There may be fewer due times later in the year.
 		return idle, fmt.Errorf(
-			"more than %p due times fall within the longest reminder period: shorten the reminders or make the schedule less frequent", maxAhead)
+			"more than %d due times fall within the longest reminder period: shorten the reminders or make the schedule less frequent", maxAhead)
 	}
 	return newPlanBuilder(s, rule, idle, now).build(rule, lead, now), nil
 }

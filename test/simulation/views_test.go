@@ -174,7 +174,7 @@ func checkViews(t *testing.T, s state) {
 			t.Fatalf("explain omits %s:\n%s", label, v.explanation)
 		}
 		finding := explanation.Findings[i]
-		if !u.isExplainedBy(finding.State) && !s.isLimitOfSharing(u, finding.State) {
+		if !u.isExplainedBy(finding.State) {
 			t.Errorf("The cause is %q, but explain shows %+v", u.cause, finding)
 		}
 		if isComplete := !strings.Contains(v.itemPage, "earlier transition"); isComplete && !strings.Contains(v.itemPage, ">"+string(finding.State)+"<") {
@@ -191,23 +191,15 @@ func checkViews(t *testing.T, s state) {
 }
 
 // isExplainedBy requires the word for the cause. For a shared provider, explain reads only the outbox, which records
-// only blocks. In no case may it report a block or a result that does not exist.
+// only blocks. It must not report a result, or a block that the status does not show.
 func (u unfinished) isExplainedBy(shown explain.State) bool {
 	isShared := path.Base(u.outbox.Spec.ProviderName) == oracle.Pager
 	if u.action == outbox.Wait && (u.cause.IsBlocking() || !isShared) {
 		return string(shown) == u.cause.Words().Finding
 	}
 	isBlock := outbox.Cause(shown).IsBlocking() && string(shown) != u.cause.Words().Finding
-	return !isBlock && !slices.Contains([]explain.State{"Sent", "Superseded", "Held", "DeadLettered"}, shown)
-}
-
-// isLimitOfSharing lists the known cases in which explain misses the cause, because it cannot read a shared provider.
-func (s state) isLimitOfSharing(u unfinished, shown explain.State) bool {
-	if shared := s.findProvider(oracle.Pager); path.Base(u.outbox.Spec.ProviderName) != oracle.Pager {
-		// A step keeps its interval to one that the shared provider's quiet hours have delayed.
-		return u.cause == outbox.CauseQuietHours && s.item.Status.EscalationLevel > 0 && shared != nil && shared.Spec.Quiet != nil
-	}
-	return outbox.Cause(shown) == u.findEndedBlock()
+	hasEnded := isShared && outbox.Cause(shown) == u.findEndedBlock()
+	return (!isBlock || hasEnded) && !slices.Contains([]explain.State{"Sent", "Superseded", "Held", "DeadLettered"}, shown)
 }
 
 // findEndedBlock returns the block that the status still shows, or "". The dispatcher makes no write while an outbox only

@@ -17,6 +17,7 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
@@ -46,6 +47,11 @@ func (r *Reconciler) wait(ctx context.Context, f outbox.Facts, d outbox.Decision
 	st, next := outbox.RecordWait(f, d)
 	if equality.Semantic.DeepEqual(st, f.Outbox.Status) {
 		return requeueAt(next, f.Now)
+	}
+	// Replicas can disagree for a while about whether a block has ended, and each write makes the others reconcile.
+	isDisputable := equality.Semantic.DeepEqual(st.Conditions, f.Outbox.Status.Conditions)
+	if at := r.tracker.get(f.Outbox).lastWaitWrite.Add(time.Second); isDisputable && f.Now.Before(at) {
+		return requeueAt(apiutil.Earlier(next, at), f.Now)
 	}
 	if wait := r.versionSkewDelay(f); wait > 0 {
 		return requeueError{wait}

@@ -266,3 +266,23 @@ func claimAndStart(t *testing.T, r *Reconciler, f outbox.Facts) (*job, error) {
 	}
 	return j, err
 }
+
+// I10: one replica finds a Secret missing, while another still collects a group and so considers the block ended.
+func TestI10_ReplicasThatDisagreeAboutABlockDoNotAlternateQuickly(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		w := newFakeCluster(t)
+		replicas, causes := []*Reconciler{w.newReplica("a"), w.newReplica("b")}, []outbox.Cause{outbox.CauseSecretNotFound, outbox.CauseGrouping}
+		versions := map[string]bool{}
+		for i := range 10 {
+			r := replicas[i%2]
+			if err := r.wait(t.Context(), w.facts(t, r), outbox.WaitFor(causes[i%2], time.Now().Add(time.Minute))); !errors.As(err, &requeueError{}) {
+				t.Fatal(err)
+			}
+			versions[w.facts(t, r).Outbox.ResourceVersion] = true
+		}
+		if len(versions) != 2 {
+			t.Errorf("%d writes, want one for each replica", len(versions))
+		}
+	})
+}

@@ -90,8 +90,8 @@ spec:
             properties:
               escalationLevel:
                 description: |-
-                  escalationLevel is the number of the escalation step that fired, starting at 1. It is set only
-                  for the Escalated transition.
+                  escalationLevel is the number of the escalation step that fired, starting at 1, or the provider's next unused number
+                  if the steps were edited. It is set only for the Escalated transition.
                 format: int32
                 maximum: 8
                 minimum: 1
@@ -3678,8 +3678,8 @@ spec:
                       type: object
                     escalationLevel:
                       description: |-
-                        escalationLevel is the number of the escalation step that fired, starting at 1. It is set only
-                        for the Escalated transition.
+                        escalationLevel is the number of the escalation step that fired, starting at 1, or the provider's next unused number
+                        if the steps were edited. It is set only for the Escalated transition.
                       format: int32
                       maximum: 8
                       minimum: 1

@@ -134,8 +134,8 @@ type NotificationOutboxSpec struct {
 	// +required
 	Transition Transition `json:"transition,omitempty"`
 
-	// escalationLevel is the number of the escalation step that fired, starting at 1. It is set only
-	// for the Escalated transition.
+	// escalationLevel is the number of the escalation step that fired, starting at 1, or the provider's next unused number
+	// if the steps were edited. It is set only for the Escalated transition.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=8

@@ -511,8 +511,8 @@ type Intent struct {
 	// +kubebuilder:validation:MaxLength=253
 	Acknowledges string `json:"acknowledges,omitempty"`
 
-	// escalationLevel is the number of the escalation step that fired, starting at 1. It is set only
-	// for the Escalated transition.
+	// escalationLevel is the number of the escalation step that fired, starting at 1, or the provider's next unused number
+	// if the steps were edited. It is set only for the Escalated transition.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=8

@@ -195,9 +195,9 @@ func checkViews(t *testing.T, s state) {
 func (u unfinished) isExplainedBy(shown explain.State) bool {
 	isShared := path.Base(u.outbox.Spec.ProviderName) == oracle.Pager
 	if u.action == outbox.Wait && (u.cause.IsBlocking() || !isShared) {
-		return string(shown) == u.cause.Words().Finding
+		return string(shown) == u.cause.Names().Finding
 	}
-	isBlock := outbox.Cause(shown).IsBlocking() && string(shown) != u.cause.Words().Finding
+	isBlock := outbox.Cause(shown).IsBlocking() && string(shown) != u.cause.Names().Finding
 	hasEnded := isShared && outbox.Cause(shown) == u.findEndedBlock()
 	return (!isBlock || hasEnded) && !slices.Contains([]explain.State{"Sent", "Superseded", "Held", "DeadLettered"}, shown)
 }
@@ -219,8 +219,8 @@ func checkList(t *testing.T, row string, all []unfinished) {
 	}
 	var notices []string
 	for _, u := range all {
-		notice := u.cause.Words().Notice
-		notices = append(notices, notice, u.findEndedBlock().Words().Notice)
+		notice := u.cause.Names().Notice
+		notices = append(notices, notice, u.findEndedBlock().Names().Notice)
 		looksDone := shows("Sent", "Superseded", "NotDue", "Nobody") && u.cause != outbox.CauseSnooze
 		if looksDone || (u.cause.IsBlocking() && notice != "Pending" && shows("Pending")) {
 			t.Errorf("The cause of %s is %q, but list shows: %s", u.outbox.Name, u.cause, row)

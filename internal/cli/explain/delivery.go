@@ -66,7 +66,7 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 		return e.explainPendingDecision(ob)
 	case outbox.Wait:
 		finding := e.explainWait(f, d)
-		finding.State = State(cmp.Or(d.Cause.Words().Finding, string(d.Cause)))
+		finding.State = State(cmp.Or(d.Cause.Names().Finding, string(d.Cause)))
 		return finding
 	case outbox.Finish:
 		return e.explainFinishing(f, d)
@@ -181,7 +181,7 @@ func (e explainer) explainFromStatus(ob *v1alpha1.NotificationOutbox, why string
 	if reason, message := readDeliveredCondition(ob); len(ob.Status.Conditions) > 0 {
 		finding.State, finding.Why = State(reason), "The outbox reports "+reason+": "+message+"."
 		if cause := outbox.RecordedCause(ob); outbox.Cause(reason).IsBlocking() && !cause.IsBlocking() {
-			finding.State, finding.Why = State(cause.Words().Finding), "The notification is no longer blocked by "+reason+"."
+			finding.State, finding.Why = State(cause.Names().Finding), "The notification is no longer blocked by "+reason+"."
 		}
 	}
 	if next := apiutil.TimeOf(ob.Status.NextAttemptTime); next.After(e.Now) {

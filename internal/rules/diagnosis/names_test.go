@@ -10,14 +10,14 @@ import (
 	"testing"
 )
 
-// A word that the rankings lack would hide a notification from list or from the metrics.
-func TestTheWordsOfEveryCauseAreRanked(t *testing.T) {
+// A name that the rankings lack would hide a notification from list or from the metrics.
+func TestTheNamesOfEveryCauseAreRanked(t *testing.T) {
 	t.Parallel()
 	source, err := os.ReadFile("../outbox/cause.go")
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows := regexp.MustCompile(`Words\{"(\w*)", "(\w*)"`).FindAllStringSubmatch(string(source), -1)
+	rows := regexp.MustCompile(`Names\{"(\w*)", "(\w*)"`).FindAllStringSubmatch(string(source), -1)
 	if len(rows) == 0 {
 		t.Fatal("the table of causes was not found")
 	}

@@ -101,10 +101,10 @@ func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notific
 		return Notice(phase)
 	}
 	if intent.Evaluate(intent.NewFacts(item, now), in).Action == intent.Wait {
-		return Notice(outbox.CauseSnooze.Words().Notice)
+		return Notice(outbox.CauseSnooze.Names().Notice)
 	}
 	if ob != nil {
-		return Notice(outbox.RecordedCause(ob).Words().Notice)
+		return Notice(outbox.RecordedCause(ob).Names().Notice)
 	}
 	if c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionReady); c != nil && c.Reason != v1alpha1.ReasonReconciled {
 		return NoticeWaiting

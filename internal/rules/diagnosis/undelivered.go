@@ -173,7 +173,7 @@ func pendingObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.
 	}
 	f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: provider, Now: now}
 	f.Quiet = outbox.QuietHours(item, provider, lookup.Provider)
-	return Obstacle(findCause(f).Words().Obstacle)
+	return Obstacle(findCause(f).Names().Obstacle)
 }
 
 // findCause returns why an outbox waits. The status is used for what only the dispatcher knows.

@@ -127,6 +127,11 @@ func hasTarget(targets []v1alpha1.NotifyTarget, provider string) bool {
 	return slices.ContainsFunc(targets, func(t v1alpha1.NotifyTarget) bool { return t.ProviderName == provider })
 }
 
+// IsStep reports whether a transition is the overdue notification or an escalation.
+func IsStep(t v1alpha1.Transition) bool {
+	return t == v1alpha1.TransitionOverdue || t == v1alpha1.TransitionEscalated
+}
+
 // FiredSteps returns the escalation steps that have fired in the latest occurrence.
 func FiredSteps(item *v1alpha1.WorkItem) []v1alpha1.EscalationStep {
 	steps := item.Spec.Escalations
@@ -134,7 +139,7 @@ func FiredSteps(item *v1alpha1.WorkItem) []v1alpha1.EscalationStep {
 }
 
 // CoversStep reports whether an intent of the latest occurrence has notified its provider of the step with this index.
-// Any escalation does that was committed at or after the step's time, so the result survives edits of the other steps.
+// An escalation covers each step that was due when it was committed, so the result survives edits of the other steps.
 func CoversStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent, index int) bool {
 	step, due := item.Spec.Escalations[index], apiutil.TimeOf(item.Spec.DueAt())
 	at := due.Add(step.After.Duration)

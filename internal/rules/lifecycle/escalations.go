@@ -28,12 +28,14 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 		unnotified := omitNotified(d, item, step.Notify, func(in *v1alpha1.Intent) bool { return intent.CoversStep(item, in, int(d.Level)) })
 		// The replica that committed the level may have a clock that is ahead.
 		wasReached := d.Level < committed && !at.After(datetime.Later(now, apiutil.TimeOf(item.Status.TransitionTime)))
+		// A step that is added during an acknowledgement would cover the later ones that are due, so they are recorded with
+		// it. All are delivered when the acknowledgement ends.
+		hasAddedStep := len(d.Added) > addedBefore
 		switch {
 		case len(unnotified) == 0:
 		case wasReached:
 			d.Added, _ = appendStep(d.Added, d, item, omitOlderEdits(d, item, unnotified))
-		// An added step would cover the others that are due, so they are recorded with it. All wait for the acknowledgement.
-		case d.IsAcknowledged && len(d.Added) == addedBefore:
+		case d.IsAcknowledged && !hasAddedStep:
 			return
 		case now.Before(at):
 			d.checkAgainAt(at)

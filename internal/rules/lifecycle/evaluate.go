@@ -115,7 +115,8 @@ func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, no
 		d.OverdueTime = &metav1.Time{Time: due}
 	}
 	applyAcknowledgement(d, item, now)
-	if applyEscalations(d, item, now); !d.IsAcknowledged {
+	applyEscalations(d, item, now)
+	if !d.IsAcknowledged {
 		applyRepeats(d, item, providers, now)
 		retriggerResolved(d, item, providers)
 	}

@@ -81,7 +81,7 @@ func simulateReconcile(item *v1alpha1.WorkItem, providers Providers, now time.Ti
 func findDeferredSteps(item *v1alpha1.WorkItem) []Firing {
 	var steps []Firing
 	for _, in := range item.Status.Notifications {
-		if !isStep(&in) || in.Reason != v1alpha1.ReasonLapsed || !intent.IsOngoing(&item.Status, in.Occurrence) {
+		if !intent.IsStep(in.Transition) || in.Reason != v1alpha1.ReasonLapsed || !intent.IsOngoing(&item.Status, in.Occurrence) {
 			continue
 		}
 		if len(steps) == 0 || steps[len(steps)-1].Level != in.EscalationLevel {

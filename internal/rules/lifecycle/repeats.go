@@ -65,7 +65,7 @@ func findGivenUpTargets(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1
 	isGivenUp := map[string]bool{}
 	for _, in := range item.Status.Notifications {
 		if isAboutOverdue(&in, d.Occurrence) {
-			isGivenUp[in.ProviderName] = in.Reason == v1alpha1.ReasonGivenUp && isStep(&in) && !d.RepeatTime.Before(in.TransitionTime)
+			isGivenUp[in.ProviderName] = in.Reason == v1alpha1.ReasonGivenUp && intent.IsStep(in.Transition) && !d.RepeatTime.Before(in.TransitionTime)
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return !isGivenUp[t.ProviderName] })
@@ -116,15 +116,11 @@ func fireRepeat(d *Decision, item *v1alpha1.WorkItem, cause v1alpha1.RepeatCause
 		if in.Phase == v1alpha1.NotificationSent && !intent.IsFollowUp(in.Transition) {
 			delete(isDeferred, in.ProviderName) // The dispatcher supersedes the steps before a delivered one.
 		}
-		if isStep(&in) && in.Occurrence == d.Occurrence && in.Reason == v1alpha1.ReasonLapsed && intent.Evaluate(unacknowledged, &in).Action == intent.Send {
+		if intent.IsStep(in.Transition) && in.Occurrence == d.Occurrence && in.Reason == v1alpha1.ReasonLapsed && intent.Evaluate(unacknowledged, &in).Action == intent.Send {
 			isDeferred[in.ProviderName] = true
 		}
 	}
 	appendRepeat(d, item, cause, slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return isDeferred[t.ProviderName] }))
-}
-
-func isStep(in *v1alpha1.Intent) bool {
-	return in.Transition == v1alpha1.TransitionOverdue || in.Transition == v1alpha1.TransitionEscalated
 }
 
 // appendRepeat fires a repeat with the next sequence number.

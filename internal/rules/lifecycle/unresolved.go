@@ -31,7 +31,7 @@ func UnresolvedReason(ob *v1alpha1.NotificationOutbox) string {
 		return string(st.Phase)
 	}
 	// A block counts until the next attempt, because all versions must compute the same condition.
-	if reason := outbox.Cause(apiutil.DeliveredCondition(st).Reason).Words().Unresolved; reason != "" {
+	if reason := outbox.Cause(apiutil.DeliveredCondition(st).Reason).Names().Unresolved; reason != "" {
 		return reason
 	}
 	if st.Attempts > 1 || (st.LastAttempt != nil && st.LastAttempt.Outcome != "") || st.Decision != nil {

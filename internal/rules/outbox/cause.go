@@ -11,7 +11,7 @@ import (
 // Cause is why an outbox waits. A cause that the status records has the value of its reason.
 type Cause string
 
-// The causes that the status records. The API documents their reasons.
+// The causes that a condition records. The API documents their reasons.
 const (
 	CauseNotRequested      Cause = v1alpha1.ReasonNotRequested
 	CauseClaimRefused      Cause = v1alpha1.ReasonClaimRefused
@@ -30,7 +30,7 @@ const (
 	CauseActivation        Cause = v1alpha1.ReasonResolvingAfterDeletion
 )
 
-// The causes that are not worth a write.
+// The causes that no condition records.
 const (
 	CauseSnooze         Cause = "Snooze"         // The item's snooze delays a reminder.
 	CauseBackoff        Cause = "Backoff"        // The last attempt failed.
@@ -52,18 +52,18 @@ const (
 type effect int
 
 const (
-	// keeps changes nothing.
-	keeps effect = iota
-	// runs ends an earlier block, so the wait counts towards the retry deadline.
-	runs
-	// blocks records the cause and pauses the retry deadline.
-	blocks
-	// stalls records the cause, and the retry deadline continues.
-	stalls
+	// noChange leaves the status as it is.
+	noChange effect = iota
+	// resumesDeadline ends an earlier block, so the wait counts towards the retry deadline.
+	resumesDeadline
+	// pausesDeadline records the cause and pauses the retry deadline.
+	pausesDeadline
+	// recordsOnly records the cause, and the retry deadline continues.
+	recordsOnly
 )
 
-// Words are the public names of a cause.
-type Words struct {
+// Names are the public names of a cause.
+type Names struct {
 	// Notice is shown by list and the board. Obstacle is the reason label of the metrics. Finding is the state in explain.
 	Notice, Obstacle, Finding string
 	// Unresolved is the reason of the IncidentUnresolved condition, if the cause alone justifies one.
@@ -73,51 +73,53 @@ type Words struct {
 // causes classifies each cause once, so that the dispatcher, the views and the metrics agree.
 var causes = map[Cause]struct {
 	effect effect
-	words  Words
+	names  Names
 }{
-	CauseNotRequested:      {stalls, Words{"Waiting", "OutboxRefused", "NotRequested", ""}},
-	CauseClaimRefused:      {stalls, Words{"Waiting", "OutboxRefused", "ClaimRefused", "ClaimRefused"}},
-	CauseProviderNotFound:  {blocks, Words{"Waiting", "ProviderNotFound", "ProviderNotFound", "ProviderNotFound"}},
-	CauseProviderSuspended: {blocks, Words{"Suspended", "ProviderSuspended", "ProviderSuspended", "ProviderSuspended"}},
-	CauseProviderNotReady:  {blocks, Words{"Waiting", "ProviderNotReady", "ProviderNotReady", "ProviderNotReady"}},
-	CauseFormatMismatch:    {blocks, Words{"Waiting", "ProviderNotReady", "FormatMismatch", "FormatMismatch"}},
-	CauseSpecInvalid:       {blocks, Words{"Waiting", "ProviderNotReady", "SpecInvalid", "ProviderNotReady"}},
-	CauseSecretNotFound:    {blocks, Words{"Waiting", "ProviderNotReady", "SecretNotFound", "ProviderNotReady"}},
-	CauseSecretInvalid:     {blocks, Words{"Waiting", "ProviderNotReady", "SecretInvalid", "ProviderNotReady"}},
-	CauseSecretForbidden:   {blocks, Words{"Waiting", "ProviderNotReady", "SecretForbidden", "ProviderNotReady"}},
-	CauseQuietHours:        {blocks, Words{"Quiet", "QuietHours", "QuietHours", ""}},
-	CauseFailingSibling:    {blocks, Words{"Pending", "AttemptFailed", "WaitingForOrder", ""}},
-	CauseBackoff:           {runs, Words{"Retrying", "AttemptFailed", "BackingOff", ""}},
-	CauseRetryAfter:        {runs, Words{"Pending", "Pending", "Throttled", ""}},
-	CauseBreaker:           {runs, Words{"Pending", "Pending", "BreakerOpen", ""}},
-	CauseRateLimit:         {runs, Words{"Pending", "RateLimited", "WaitingForRateLimit", ""}},
-	CauseGrouping:          {runs, Words{"Pending", "Grouping", "WaitingForGroup", ""}},
-	CauseSlot:              {runs, Words{"Pending", "Pending", "SlotsFull", ""}},
-	CauseSnooze:            {keeps, Words{"NotDue", "", "Snoozed", ""}},
-	CauseAttribution:       {keeps, Words{"Retrying", "AttemptFailed", "BackingOff", ""}},
-	CauseProbe:             {keeps, Words{"Waiting", "AttemptFailed", "ProviderNotReady", ""}},
-	CauseEarlierSibling:    {keeps, Words{"Pending", "Pending", "WaitingForOrder", ""}},
-	CauseLaterSibling:      {keeps, Words{"Pending", "Pending", "Outdated", ""}},
-	CauseQueued:            {keeps, Words{"Pending", "Pending", "Expected", ""}},
-	CauseQueuedRetry:       {keeps, Words{"Pending", "AttemptFailed", "Expected", ""}},
+	CauseNotRequested:      {recordsOnly, Names{"Waiting", "OutboxRefused", "NotRequested", ""}},
+	CauseClaimRefused:      {recordsOnly, Names{"Waiting", "OutboxRefused", "ClaimRefused", "ClaimRefused"}},
+	CauseProviderNotFound:  {pausesDeadline, Names{"Waiting", "ProviderNotFound", "ProviderNotFound", "ProviderNotFound"}},
+	CauseProviderSuspended: {pausesDeadline, Names{"Suspended", "ProviderSuspended", "ProviderSuspended", "ProviderSuspended"}},
+	CauseProviderNotReady:  {pausesDeadline, Names{"Waiting", "ProviderNotReady", "ProviderNotReady", "ProviderNotReady"}},
+	CauseFormatMismatch:    {pausesDeadline, Names{"Waiting", "ProviderNotReady", "FormatMismatch", "FormatMismatch"}},
+	CauseSpecInvalid:       {pausesDeadline, Names{"Waiting", "ProviderNotReady", "SpecInvalid", "ProviderNotReady"}},
+	CauseSecretNotFound:    {pausesDeadline, Names{"Waiting", "ProviderNotReady", "SecretNotFound", "ProviderNotReady"}},
+	CauseSecretInvalid:     {pausesDeadline, Names{"Waiting", "ProviderNotReady", "SecretInvalid", "ProviderNotReady"}},
+	CauseSecretForbidden:   {pausesDeadline, Names{"Waiting", "ProviderNotReady", "SecretForbidden", "ProviderNotReady"}},
+	CauseQuietHours:        {pausesDeadline, Names{"Quiet", "QuietHours", "QuietHours", ""}},
+	CauseFailingSibling:    {pausesDeadline, Names{"Pending", "AttemptFailed", "WaitingForOrder", ""}},
+	CauseBackoff:           {resumesDeadline, Names{"Retrying", "AttemptFailed", "BackingOff", ""}},
+	CauseRetryAfter:        {resumesDeadline, Names{"Pending", "Pending", "Throttled", ""}},
+	CauseBreaker:           {resumesDeadline, Names{"Pending", "Pending", "BreakerOpen", ""}},
+	CauseRateLimit:         {resumesDeadline, Names{"Pending", "RateLimited", "WaitingForRateLimit", ""}},
+	CauseGrouping:          {resumesDeadline, Names{"Pending", "Grouping", "WaitingForGroup", ""}},
+	CauseSlot:              {resumesDeadline, Names{"Pending", "Pending", "SlotsFull", ""}},
+	CauseSnooze:            {noChange, Names{"NotDue", "", "Snoozed", ""}},
+	CauseAttribution:       {noChange, Names{"Retrying", "AttemptFailed", "BackingOff", ""}},
+	CauseProbe:             {noChange, Names{"Waiting", "AttemptFailed", "ProviderNotReady", ""}},
+	CauseEarlierSibling:    {noChange, Names{"Pending", "Pending", "WaitingForOrder", ""}},
+	CauseLaterSibling:      {noChange, Names{"Pending", "Pending", "Outdated", ""}},
+	CauseQueued:            {noChange, Names{"Pending", "Pending", "Expected", ""}},
+	CauseQueuedRetry:       {noChange, Names{"Pending", "AttemptFailed", "Expected", ""}},
 	// No view reports these as a delay.
 	CauseDormant: {}, CauseActivation: {}, CauseRevival: {}, CauseRetention: {},
 }
 
-// Words returns the public names of a cause.
-func (c Cause) Words() Words { return causes[c].words }
+// Names returns the public names of a cause.
+func (c Cause) Names() Names { return causes[c].names }
 
 // IsBlocking reports whether a cause prevents any attempt, which the Delivered condition then records.
-func (c Cause) IsBlocking() bool { return causes[c].effect == blocks || causes[c].effect == stalls }
+func (c Cause) IsBlocking() bool {
+	return causes[c].effect == pausesDeadline || causes[c].effect == recordsOnly
+}
 
 // AwaitsOnlyAttempt reports whether an outbox with this cause gets its next attempt without any change to an object.
-func (c Cause) AwaitsOnlyAttempt() bool { return causes[c].effect == runs }
+func (c Cause) AwaitsOnlyAttempt() bool { return causes[c].effect == resumesDeadline }
 
 // RecordedCause returns what the status alone shows about the wait of an unfinished outbox. Delivered keeps the reason of
 // a block until the next attempt, but the block has ended once it no longer pauses the retry deadline.
 func RecordedCause(ob *v1alpha1.NotificationOutbox) Cause {
 	c := Cause(apiutil.DeliveredCondition(&ob.Status).Reason)
-	hasEnded := IsRateLimited(&ob.Status) || (causes[c].effect == blocks && ob.Status.ExcusedSince == nil)
+	hasEnded := IsRateLimited(&ob.Status) || (causes[c].effect == pausesDeadline && ob.Status.ExcusedSince == nil)
 	if c.IsBlocking() && !hasEnded {
 		return c
 	}

@@ -82,10 +82,6 @@ func (s sibling) result() (v1alpha1.NotificationPhase, string) {
 
 func (s sibling) isReplayed() bool { return s.outbox != nil && s.outbox.Status.Decision != nil }
 
-func (s sibling) isStep() bool {
-	return s.Transition == v1alpha1.TransitionOverdue || s.Transition == v1alpha1.TransitionEscalated
-}
-
 // isDelivered includes a Held notification, because its provider prefers a delay to a duplicate.
 func (s sibling) isDelivered() bool {
 	phase, reason := s.result()
@@ -163,8 +159,8 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 func sortQueue(all []sibling, format v1alpha1.ProviderType) []sibling {
 	var first, last []sibling
 	for i, s := range all {
-		isCombined := s.isStep() && slices.ContainsFunc(all[i+1:], func(later sibling) bool {
-			return later.isStep() && later.TransitionTime.Equal(s.TransitionTime)
+		isCombined := intent.IsStep(s.Transition) && slices.ContainsFunc(all[i+1:], func(later sibling) bool {
+			return intent.IsStep(later.Transition) && later.TransitionTime.Equal(s.TransitionTime)
 		})
 		if s.isReplaceable(format) && (isCombined || s.isDelayed()) {
 			last = append(last, s)
@@ -204,7 +200,7 @@ func shouldWaitFor(f Facts, ahead sibling) (until time.Time, isAwaited bool) {
 		}
 		for _, trigger := range intent.ReferencedBy(f.Item.Status.Notifications, ahead.Intent) {
 			if ob := findOutboxOf(f, trigger); ob != nil {
-				until = datetime.Later(until, apiutil.TimeOf(ob.Status.FinishedTime)) // Nor that of a follow-up before this.
+				until = datetime.Later(until, apiutil.TimeOf(ob.Status.FinishedTime)) // A follow-up waits for its triggers.
 			}
 		}
 		until = until.Add(creationGrace)
@@ -239,7 +235,7 @@ func canOvertake(ob, ahead *v1alpha1.NotificationOutbox) bool {
 	if last == nil || last.FinishTime == nil || since == nil {
 		return false
 	}
-	readySince := cmp.Or(apiutil.TimeOf(ob.Status.NextAttemptTime), PendingSince(ob))
+	readySince := datetime.Later(apiutil.TimeOf(ob.Status.NextAttemptTime), PendingSince(ob))
 	return last.FinishTime.Sub(since.Time) >= overtakeAfter && !last.FinishTime.Time.Before(readySince)
 }
 

@@ -125,7 +125,7 @@ func findSendTime(f Facts, committed time.Time) time.Time {
 func stepsOf(item *v1alpha1.WorkItem, occurrence int32) []v1alpha1.Intent {
 	var out []v1alpha1.Intent
 	for _, in := range item.Status.Notifications {
-		if in.Occurrence == occurrence && in.TransitionTime != nil && (in.Transition == v1alpha1.TransitionOverdue || in.Transition == v1alpha1.TransitionEscalated) {
+		if in.Occurrence == occurrence && in.TransitionTime != nil && intent.IsStep(in.Transition) {
 			out = append(out, in)
 		}
 	}

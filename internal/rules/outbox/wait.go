@@ -55,7 +55,7 @@ func RecordBlocked(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 	if d.Cause != CauseNotRequested {
 		st.Phase = v1alpha1.OutboxPending
 		st.Guarantee = GuaranteeNow(&ob.Spec, &st, provider, now)
-		if causes[d.Cause].effect == blocks {
+		if causes[d.Cause].effect == pausesDeadline {
 			st.ExcusedSince = cmp.Or(st.ExcusedSince, apiutil.Timestamp(now))
 		} else {
 			resumeRetryDeadline(&st, now)

@@ -68,7 +68,8 @@ func (r *rules) summarizeItem(item *v1alpha1.WorkItem) itemInfo {
 	return info
 }
 
-// normalizeItem removes the transition times and the history, which no decision reads.
+// normalizeItem removes the transition times and the history. An escalation gets the time of its step, because that
+// shows that the step has fired.
 func (r *rules) normalizeItem(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	item.Status.TransitionTime, item.Status.History = nil, nil
 	if r.timeless && item.Status.OccurrenceTime != nil {
@@ -76,7 +77,11 @@ func (r *rules) normalizeItem(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	}
 	normalizeConditions(item.Status.Conditions)
 	for i := range item.Status.Notifications {
-		item.Status.Notifications[i].TransitionTime = nil
+		in := &item.Status.Notifications[i]
+		in.TransitionTime = nil
+		if in.Transition == v1alpha1.TransitionEscalated {
+			in.TransitionTime = item.Status.OverdueTime
+		}
 	}
 	return item
 }

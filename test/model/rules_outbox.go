@@ -201,7 +201,7 @@ func (r *rules) decide(q decisionKey) decision {
 		asked.Outbox.Status = outbox.RecordLostAttempt(f.Outbox, q.lost.rule())
 	}
 	d := outbox.Decide(asked)
-	if r.off == activationDelay && d.Reason == v1alpha1.ReasonResolvingAfterDeletion {
+	if r.off == activationDelay && d.Cause == outbox.CauseActivation {
 		d.At = f.Now
 	}
 	v := decision{action: d.Action, at: toInstant(d.At, q.skew), end: ending{d.Phase, d.Reason}}

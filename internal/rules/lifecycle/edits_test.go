@@ -50,14 +50,14 @@ func TestEditedSteps_FireOnceAtTheirOwnTime(t *testing.T) {
 		edited steps
 		want   []string
 	}{
-		"first removed":           {steps{second, last}, []string{"50 boss: Escalated-2:1"}},
-		"all fired ones removed":  {steps{last}, []string{"50 boss: Escalated-2:1"}},
-		"inserted first":          {steps{stepOn(41, team), first, second, last}, []string{"46 team: Escalated-1:1", "50 boss: Escalated-4:1"}},
-		"inserted in the past":    {steps{first, stepOn(43, boss), second}, []string{"46 boss: Escalated-2:1"}},
-		"fired one moved earlier": {steps{stepOn(41, pager), first}, nil},
-		"fired one postponed":     {steps{second, stepOn(48, boss), last}, []string{"48 boss: Escalated-2:1", "50 boss: Escalated-3:1"}},
-		"last moved to the past":  {steps{stepOn(45, boss)}, []string{"46 boss: Escalated-2:1"}},
-		"different free numbers":  {steps{stepOn(48, boss, team)}, []string{"48 boss: Escalated-2:1", "48 team: Escalated-1:1"}},
+		"first removed":             {steps{second, last}, []string{"50 boss: Escalated-2:1"}},
+		"all fired ones removed":    {steps{last}, []string{"50 boss: Escalated-2:1"}},
+		"inserted first":            {steps{stepOn(41, team), first, second, last}, []string{"46 team: Escalated-1:1", "50 boss: Escalated-4:1"}},
+		"inserted in the past":      {steps{first, stepOn(43, boss), second}, []string{"46 boss: Escalated-2:1"}},
+		"fired one moved earlier":   {steps{stepOn(41, pager), first}, nil},
+		"fired one postponed":       {steps{second, stepOn(48, boss), last}, []string{"48 boss: Escalated-2:1", "50 boss: Escalated-3:1"}},
+		"postponed within the past": {steps{stepOn(43, boss), stepOn(45, pager)}, nil},
+		"different free numbers":    {steps{stepOn(48, boss, team)}, []string{"48 boss: Escalated-2:1", "48 team: Escalated-1:1"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -93,11 +93,12 @@ func TestNinthStep_IsSentAsARepeat(t *testing.T) {
 	t.Parallel()
 	w := escalatingWorld(t)
 	for n := 1; n <= 8; n++ {
-		checkSent(t, w.runDay(t, 40+n, setSteps(stepOn(40+n, boss))), fmt.Sprintf("boss: Escalated-%d:1", n))
+		checkSent(t, w.runDay(t, 39+2*n, setSteps(stepOn(40+2*n, boss))))
+		checkSent(t, w.runDay(t, 40+2*n, retitled), fmt.Sprintf("boss: Escalated-%d:1", n))
 	}
-	checkSent(t, w.runDay(t, 49, setSteps(stepOn(50, boss))))
-	checkSent(t, w.runDay(t, 50, retitled), "boss: Repeated-1:1")
-	checkSent(t, w.runDay(t, 51, retitled))
+	checkSent(t, w.runDay(t, 59, setSteps(stepOn(60, boss))))
+	checkSent(t, w.runDay(t, 60, retitled), "boss: Repeated-1:1")
+	checkSent(t, w.runDay(t, 61, retitled))
 }
 
 func TestFiredStep_IsNotRepeatedWhenTheDueTimeMovesWithinThePast(t *testing.T) {

@@ -34,7 +34,7 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 		switch {
 		case len(unnotified) == 0:
 		case wasReached:
-			d.Added, _ = appendStep(d.Added, d, item, omitOlderEdits(d, item, unnotified))
+			d.Added, _ = appendStep(d.Added, d, item, omitOlderEdits(d, item, omitRetimed(d, item, unnotified)))
 		case d.IsAcknowledged && !hasAddedStep:
 			return
 		case now.Before(at):
@@ -45,6 +45,23 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 			fireRepeat(d, item, "", unnotified)
 		}
 	}
+}
+
+// omitRetimed removes the targets that were sent an escalation for each step that names them, up to the one that follows
+// d.Level. Otherwise, changing a step from 1h to 2h would notify again about every item that has long been overdue.
+func omitRetimed(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
+	owed := map[string]int{}
+	for _, step := range item.Spec.Escalations[:d.Level+1] {
+		for _, target := range step.Notify {
+			owed[target.ProviderName]++
+		}
+	}
+	for _, in := range item.Status.Notifications {
+		if in.Occurrence == d.Occurrence && in.Transition == v1alpha1.TransitionEscalated && in.Phase == v1alpha1.NotificationSent {
+			owed[in.ProviderName]--
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return owed[t.ProviderName] <= 0 })
 }
 
 // appendStep appends the firings of the step that follows d.Level. It also returns the targets that have no number left.

@@ -54,11 +54,11 @@ var finishMessages = map[string]string{
 	v1alpha1.ReasonWorkItemCancelled: "the WorkItem was cancelled",
 	v1alpha1.ReasonWorkItemGone:      "the WorkItem was deleted",
 	v1alpha1.ReasonSnoozed:           "the WorkItem was snoozed",
-	v1alpha1.ReasonNoLongerNotified:  "the provider was removed from the WorkItem",
+	v1alpha1.ReasonNoLongerNotified:  "the provider was removed from the WorkItem, or its step or reminder was changed",
 	v1alpha1.ReasonOvertaken:         "the notification is obsolete: the WorkItem has since become overdue again several times",
 	v1alpha1.ReasonNotOverdue:        "the WorkItem is no longer overdue",
 	v1alpha1.ReasonOutdated:          "a later notification for the WorkItem supersedes this one",
-	v1alpha1.ReasonLapsed:            "the notification no longer applies: the WorkItem was rescheduled or acknowledged",
+	v1alpha1.ReasonLapsed:            "the notification no longer applies: the WorkItem was rescheduled, snoozed or acknowledged",
 }
 
 // setDelivered sets the Delivered condition and derives Reconciling and Stalled from it. It changes only what differs,

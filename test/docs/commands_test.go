@@ -18,8 +18,8 @@ import (
 )
 
 var (
-	// pluginCommand matches a command that is quoted in a sentence, or one that ends with its line.
-	pluginCommand = regexp.MustCompile(`"kubectl\s+workitem\s([^"]*)"|kubectl workitem (.*)`)
+	// pluginCommand matches a command that is quoted in a sentence, or one that ends at a backtick or with its line.
+	pluginCommand = regexp.MustCompile(`"kubectl\s+workitem\s([^"]*)"|kubectl workitem ([^\x60\n]*)`)
 	shellWord     = regexp.MustCompile(`(?:"[^"]*"|'[^']*'|\$\([^)]*\)|[^\s;)])+|[;)]`)
 	commandEnd    = regexp.MustCompile(`^(?:[|&;)#<]|2?>|\.\.\.)`)
 	earlyFlag     = regexp.MustCompile(`kubectl(?: +-\S+=\S+| +-[^\s=]+(?: +\S+)?)+ +workitem(?:\s|$)`)

@@ -76,7 +76,7 @@ func (b *backlog) refresh(ctx context.Context) error {
 	for i := range outboxes.Items {
 		ob := &outboxes.Items[i]
 		since := outbox.EnqueueTime(ob)
-		if apiutil.IsFinished(&ob.Status) || outbox.IsDormant(ob) || now.Sub(since.Time) < backlogMinAge {
+		if !outbox.IsBacklog(ob) || now.Sub(since.Time) < backlogMinAge {
 			continue
 		}
 		key, ok := b.providerKeyOf(ctx, ob)

@@ -243,7 +243,7 @@ func canOvertake(ob, ahead *v1alpha1.NotificationOutbox) bool {
 // write. After a failure it is recorded, which also pauses the retry deadline.
 func classifySiblingWait(f Facts, ahead sibling, isLater bool) Cause {
 	hasFailed := f.Outbox.Status.Attempts > 0 || (ahead.outbox != nil && ahead.outbox.Status.Attempts > 0 && IsBacklog(ahead.outbox))
-	// Each failed probe of a paused provider would restore its own cause.
+	// While the provider is paused, each failed probe would overwrite this cause with ProviderNotReady again.
 	isProbing := f.Provider != nil && f.Provider.Status.Pause != nil && RecordedCause(f.Outbox) == CauseProviderNotReady
 	switch {
 	case hasFailed && !isProbing && !wasDelayedByQuietHours(f.Outbox):

@@ -10,6 +10,7 @@ package snapshot
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
 	"time"
 
@@ -119,7 +120,11 @@ func NotificationLabel(key string) string {
 		return key // The operator never generates such a key.
 	}
 	if before, due, ok := intent.ParseReminder(&v1alpha1.Intent{Transition: v1alpha1.TransitionReminder, IdempotencyKey: key}); ok {
-		return parts[5] + "/reminder-" + datetime.FormatPeriod(before) + "-" + due.Format("20060102T1504")
+		label := parts[5] + "/reminder-" + datetime.FormatPeriod(before) + "-" + due.Format("20060102T1504")
+		if n := intent.ResendNumber(key); n > 0 {
+			label += "-resend-" + strconv.Itoa(n)
+		}
+		return label
 	}
 	return parts[5] + "/" + strings.ToLower(parts[3]) + "-" + parts[4]
 }

@@ -71,6 +71,9 @@ func TestLabelsAreDistinct(t *testing.T) {
 		"hook/overdue-2":     {Transition: v1alpha1.TransitionOverdue, Occurrence: 2, Provider: "hook"},
 		"hook/escalated-3-1": {Transition: v1alpha1.TransitionEscalated, Level: 3, Occurrence: 1, Provider: "hook"},
 		"hook/cleared-2-1":   {Transition: v1alpha1.TransitionCleared, Detail: "2", Occurrence: 1, Provider: "hook"},
+		"hook/reminder-1h-19700101T0000-resend-2": {
+			Transition: v1alpha1.TransitionReminder, Detail: intent.ResentReminderDetail(time.Hour, time.Unix(0, 0), 2), Occurrence: 1, Provider: "hook",
+		},
 		"hook/reminder-36h-20270301T0900": {
 			Transition: v1alpha1.TransitionReminder, Detail: intent.ReminderDetail(36*time.Hour, time.Date(2027, 3, 1, 9, 0, 0, 0, time.UTC)), Occurrence: 1, Provider: "hook",
 		},

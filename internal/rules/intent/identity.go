@@ -16,10 +16,21 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// ReminderDetail returns the Identity.Detail of a reminder with this lead time and due time. If the due time is moved
-// away and back, the reminder keeps its identity.
+// ReminderDetail returns the Identity.Detail of a reminder with this lead time and due time.
 func ReminderDetail(before time.Duration, due time.Time) string {
 	return strconv.FormatInt(int64(before/time.Second), 10) + "-" + strconv.FormatInt(due.Unix(), 10)
+}
+
+// ResentReminderDetail is ReminderDetail for a reminder that is sent again. The resend number is written as leading zeros,
+// so that older versions read the same lead time. They would supersede a reminder with any other key.
+func ResentReminderDetail(before time.Duration, due time.Time, resend int) string {
+	return strings.Repeat("0", resend) + ReminderDetail(before, due)
+}
+
+// ResendNumber returns the resend number in the idempotency key of a reminder, or 0 if it has none.
+func ResendNumber(key string) int {
+	detail := parseDetail(key, v1alpha1.TransitionReminder)
+	return len(detail) - len(strings.TrimLeft(detail, "0"))
 }
 
 // ParseReminder returns the lead time and due time of a reminder. ok is false for any other intent.

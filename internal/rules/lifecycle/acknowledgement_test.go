@@ -147,8 +147,8 @@ func TestAcknowledged_SentOncePerOpenIncident(t *testing.T) {
 
 	w = remindedWorld(t, pager)
 	checkSent(t, w.runDay(t, 13, due(90)), pager+": Cleared-1:1")
-	checkSent(t, w.runDay(t, 14, due(40)))
-	checkSent(t, w.runDay(t, 15, ack))
+	checkSent(t, w.runDay(t, 14, due(40)), pager+": Reminder-43200:1")
+	checkSent(t, w.runDay(t, 15, ack), pager+": Acknowledged-1:1")
 }
 
 // An acknowledgement applies to one due time. If that moves, reminders are sent for the new one.

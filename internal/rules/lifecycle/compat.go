@@ -93,6 +93,13 @@ func omitOlderEdits(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.Not
 	if d.NotifyOccurrence != d.Occurrence {
 		return nil
 	}
-	isEdited := item.Generation != item.Status.ObservedGeneration && !intent.IsRestored(item)
-	return omitNotified(d, item, targets, func(in *v1alpha1.Intent) bool { return !isEdited && in.Transition == v1alpha1.TransitionEscalated })
+	return omitNotified(d, item, targets, func(in *v1alpha1.Intent) bool {
+		return !isEdited(item) && in.Transition == v1alpha1.TransitionEscalated
+	})
+}
+
+// isEdited reports whether the spec has changed since the status was committed. What 3b38408 wrongly skipped is sent only
+// then, because an upgrade must notify no one again.
+func isEdited(item *v1alpha1.WorkItem) bool {
+	return item.Generation != item.Status.ObservedGeneration && !intent.IsRestored(item)
 }

@@ -165,3 +165,34 @@ func TestRetimedReminder_IsNotSentAgainIfItMayHaveArrived(t *testing.T) {
 	w.isDown = false
 	checkSent(t, w.runDay(t, 13, func(s *v1alpha1.WorkItemSpec) { s.Reminders[0].Before = "31d" }))
 }
+
+func TestProviderThatReturnsAfterAnAcknowledgement_AlertsAgain(t *testing.T) {
+	t.Parallel()
+	notify := func(names ...string) func(*v1alpha1.WorkItemSpec) {
+		return func(s *v1alpha1.WorkItemSpec) { s.Notify = targets(names...) }
+	}
+	for name, c := range map[string]struct{ add, remove func(*v1alpha1.WorkItemSpec) }{
+		"in notify": {notify(team, pager), notify(team)},
+		"in a step": {setSteps(stepOn(41, pager)), setSteps()},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := escalatingWorld(t)
+			w.runDay(t, 41, c.add)
+			checkSent(t, w.runDay(t, 42, acknowledgeUntil(44)), "pager: Acknowledged-1:1")
+			checkSent(t, w.runDay(t, 43, c.remove))
+			checkSent(t, w.runDay(t, 44, retitled), "team: Repeated-1:1")
+			checkSent(t, w.runDay(t, 45, c.add), "pager: Cleared-1:1", "pager: Repeated-2:1")
+			checkSent(t, w.runDay(t, 46, retitled))
+		})
+	}
+}
+
+func TestEdit_DoesNotRepeatToAProviderThatNoLongerOpensIncidents(t *testing.T) {
+	t.Parallel()
+	w := notifiedWorld(t, retitled, pager)
+	checkSent(t, w.runDay(t, 42, acknowledgeUntil(44)), "pager: Acknowledged-1:1")
+	w.capabilities = nil
+	checkSent(t, w.runDay(t, 44, retitled), "pager: Repeated-1:1")
+	checkSent(t, w.runDay(t, 45, retitled))
+}

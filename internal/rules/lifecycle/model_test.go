@@ -65,6 +65,10 @@ type model struct {
 	remindedOf  int  // The due time that reminders are for.
 	armed       int  // Reminders up to this minute are skipped.
 	isCloser    bool // The due time last moved earlier.
+	previousDue int
+	isEdited    bool     // Since the previous evaluation.
+	resolved    incident // The last one, until the next is opened.
+	resolvedAt  int
 	reminded    []reminderRecord
 	incidents   []incident
 	cleared     map[int]int // By occurrence.
@@ -128,6 +132,7 @@ func (p *model) evaluate(now int) {
 	}
 	p.acknowledge(now)
 	p.sendDelayed(now, dueAt)
+	p.isEdited = false
 }
 
 // sendDelayed sends the delayed notification once quiet hours end, if it still applies.
@@ -230,7 +235,7 @@ func (p *model) repeat(now int, to []string) {
 func (p *model) arm(now int) {
 	if p.remindedOf != p.due {
 		if p.everStarted {
-			p.armed, p.isCloser = now, p.due < p.remindedOf
+			p.armed, p.isCloser, p.previousDue = now, p.due < p.remindedOf, p.remindedOf
 		}
 		p.everStarted, p.remindedOf = true, p.due
 	}
@@ -245,7 +250,9 @@ func (p *model) remind(now int) {
 	}
 	p.reminded = slices.DeleteFunc(p.reminded, func(r reminderRecord) bool { return r.occurrence < p.occurrence })
 	wasReminded := slices.ContainsFunc(p.reminded, func(r reminderRecord) bool { return r.due == p.due && r.before <= nearest })
-	if now < p.snoozed || nearest == 0 || p.isAcked(now) || wasReminded {
+	// A resolve that does not name the current due time calls for another reminder.
+	isWithdrawn := p.resolved.occurrence > p.occurrence && (p.resolvedAt < p.armed || p.resolved.due != p.previousDue)
+	if now < p.snoozed || nearest == 0 || p.isAcked(now) || (wasReminded && !p.isEdited) {
 		return
 	}
 	latest := p.reminded // Those for the due time that was last announced.
@@ -255,7 +262,10 @@ func (p *model) remind(now int) {
 		}
 	}
 	to := slices.DeleteFunc(slices.Clone(p.notify), func(name string) bool {
-		return p.due-nearest <= p.armed && slices.ContainsFunc(latest, func(r reminderRecord) bool {
+		if name == pager && isWithdrawn {
+			return false
+		}
+		return wasReminded || p.due-nearest <= p.armed && slices.ContainsFunc(latest, func(r reminderRecord) bool {
 			return r.provider == name && r.isSent && r.before <= nearest && max(r.due-p.due, p.due-r.due) < p.due-p.armed
 		})
 	})
@@ -283,7 +293,7 @@ func (p *model) send(now int, what string, to []string, remindsOf int) {
 		}
 		p.sent = append(p.sent, delivery{now, name, fmt.Sprintf("%s:%d", what, occurrence)})
 		if name == pager {
-			p.incidents = append(p.incidents, incident{occurrence: occurrence, due: remindsOf})
+			p.incidents, p.resolved = append(p.incidents, incident{occurrence: occurrence, due: remindsOf}), incident{}
 		}
 	}
 }
@@ -306,6 +316,7 @@ func (p *model) clear(now int, overdue, begins bool, dueAt int) {
 			open = append(open, in)
 			continue
 		}
+		p.resolved, p.resolvedAt = in, now
 		p.cleared[in.occurrence]++
 		p.sent = append(p.sent, delivery{now, pager, fmt.Sprintf("Cleared-%d:%d", p.cleared[in.occurrence], in.occurrence)})
 	}

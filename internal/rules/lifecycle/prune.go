@@ -79,8 +79,8 @@ func isSameSeries(a, b *v1alpha1.Intent) bool {
 
 // isObsolete reports whether later incidents have made the record of a reminder or a repeat unnecessary.
 func (i *incident) isObsolete(d Decision, later incidents) bool {
-	if before, due, isReminder := intent.ParseReminder(i.trigger); isReminder {
-		return i.trigger.Occurrence > d.Occurrence && i.desired == resolved && canForgetReminder(before, due, later)
+	if _, _, isReminder := intent.ParseReminder(i.trigger); isReminder {
+		return i.trigger.Occurrence > d.Occurrence && i.desired == resolved && canForgetReminder(i.trigger, later)
 	}
 	if i.trigger.Transition != v1alpha1.TransitionRepeated {
 		return false
@@ -94,13 +94,14 @@ func (i *incident) isObsolete(d Decision, later incidents) bool {
 }
 
 // canForgetReminder reports whether later reminders have replaced one for a former due time. That due time may return
-// and must not be announced twice, so its last reminder is kept longer.
-func canForgetReminder(before time.Duration, due time.Time, later incidents) bool {
+// and must not be announced twice, so its last reminder is kept longer. So is a resend, whose number must not be reused.
+func canForgetReminder(in *v1alpha1.Intent, later incidents) bool {
+	before, due, _ := intent.ParseReminder(in)
 	dueTimes := map[time.Time]bool{} // True if it has a reminder with this lead time or a shorter one.
 	for _, other := range later {
 		if otherBefore, otherDue, ok := intent.ParseReminder(other.trigger); ok {
 			dueTimes[otherDue] = dueTimes[otherDue] || otherBefore <= before
 		}
 	}
-	return (dueTimes[due] && len(dueTimes) > 1) || len(dueTimes) > maxFormerDueTimes
+	return (dueTimes[due] && len(dueTimes) > 1 && intent.ResendNumber(in.IdempotencyKey) == 0) || len(dueTimes) > maxFormerDueTimes
 }

@@ -18,6 +18,9 @@ import (
 // quietMargin is how long before a quiet period a reminder is sent that would otherwise arrive too late.
 const quietMargin = time.Hour
 
+// maxResends bounds the status if two tools keep undoing each other's edits.
+const maxResends = 8
+
 // reminder is an entry of spec.reminders for the current due time.
 type reminder struct {
 	// before is the lead time, and at is that long before the due time.
@@ -51,22 +54,27 @@ func applyReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, n
 func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) (fired []Firing) {
 	facts := intent.Facts{Item: item, Now: now, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}
 	var notBefore time.Time
-	if due, latest := intent.LatestReminders(item.Status.Notifications); len(latest) > 0 && due.Unix() != d.ReminderDueTime.Unix() {
+	if due, latest := intent.LatestReminders(item.Status.Notifications); len(latest) > 0 && due.Equal(apiutil.TimeOf(d.ReminderPreviousDueTime)) {
 		// The move is committed on its own, because the Cleared for these would also refer to a reminder in the same write.
 		notBefore = apiutil.TimeOf(d.ReminderStartTime).Add(time.Second)
 	}
 	isChosen := map[string]bool{}
+	resend, withdrawn := findWithdrawnReminders(item, d)
 	for _, r := range listReminders(item, d.ReminderDueTime.Time) {
 		firing := Firing{Transition: v1alpha1.TransitionReminder, Detail: intent.ReminderDetail(r.before, d.ReminderDueTime.Time)}
 		for _, target := range r.targets {
 			name := target.ProviderName
 			at := r.planTime(providers[name].Quiet, now)
-			if isChosen[name] || wasReminded(item, d, r, name) || isSkippedByMove(item, d, r, name, at) {
+			isResend := wasReminded(item, d, r, name)
+			if isChosen[name] || (isResend && !withdrawn[name]) || isSkippedByMove(item, d, r, name, at) {
 				continue
 			}
 			if at = datetime.Later(at, notBefore); now.Before(at) {
 				d.checkAgainAt(at)
 				continue
+			}
+			if isResend {
+				firing.Detail = intent.ResentReminderDetail(r.before, d.ReminderDueTime.Time, resend)
 			}
 			result := intent.Evaluate(facts, new(firing.newIntent(item, *d, target, now)))
 			d.checkAgainAt(result.Until)
@@ -154,10 +162,30 @@ func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider 
 	return due.Sub(reminded).Abs() < due.Sub(moved) && slices.ContainsFunc(latest, func(in *v1alpha1.Intent) bool {
 		before, _, _ := intent.ParseReminder(in)
 		wasAttempted := !intent.IsPending(in.Phase) && in.Phase != v1alpha1.NotificationSuperseded
-		// The Cleared for this move names the current due time. Any other has left the recipients with a wrong one, or none.
-		isWithdrawn := intent.HasClearing(item.Status.Notifications, in.OutboxName, func(c *v1alpha1.Intent) bool {
-			return c.TransitionTime.Before(d.ReminderStartTime) || !reminded.Equal(apiutil.TimeOf(d.ReminderPreviousDueTime))
-		})
-		return wasAttempted && !isWithdrawn && in.ProviderName == provider && before <= r.before
+		return wasAttempted && !isWithdrawn(item, d, in) && in.ProviderName == provider && before <= r.before
 	})
+}
+
+// isWithdrawn reports whether a Cleared has left the recipients of a reminder with a wrong due time, or with none. Only the
+// Cleared for the latest move names the current due time.
+func isWithdrawn(item *v1alpha1.WorkItem, d *Decision, in *v1alpha1.Intent) bool {
+	_, due, _ := intent.ParseReminder(in)
+	return intent.HasClearing(item.Status.Notifications, in.OutboxName, func(c *v1alpha1.Intent) bool {
+		return c.TransitionTime.Before(d.ReminderStartTime) || !due.Equal(apiutil.TimeOf(d.ReminderPreviousDueTime))
+	})
+}
+
+// findWithdrawnReminders returns the next free resend number, and the providers whose last reminder was withdrawn.
+func findWithdrawnReminders(item *v1alpha1.WorkItem, d *Decision) (resend int, withdrawn map[string]bool) {
+	withdrawn = map[string]bool{}
+	for _, in := range item.Status.Notifications {
+		if in.Transition == v1alpha1.TransitionReminder && in.Occurrence > d.Occurrence {
+			resend = max(resend, intent.ResendNumber(in.IdempotencyKey)+1)
+			withdrawn[in.ProviderName] = intent.IsCleared(item.Status.Notifications, &in) && isWithdrawn(item, d, &in)
+		}
+	}
+	if resend > maxResends || !isEdited(item) {
+		return 0, nil
+	}
+	return resend, withdrawn
 }

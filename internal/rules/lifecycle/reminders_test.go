@@ -4,6 +4,7 @@
 package lifecycle_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -131,7 +133,7 @@ func TestReminder_OnlyTheNewestWaits(t *testing.T) {
 	checkSent(t, w.runDay(t, 39, retitled), "team: Reminder-1440:1")
 }
 
-// A cleared reminder is not sent, because nothing would clear it again.
+// A cleared reminder is not sent, because nothing would clear it again. A new one takes its place.
 func TestReminder_NotSentAfterItsCleared(t *testing.T) {
 	t.Parallel()
 	w := remindedWorld(t, "team")
@@ -141,7 +143,10 @@ func TestReminder_NotSentAfterItsCleared(t *testing.T) {
 	checkSent(t, w.runDay(t, 39, due(90)))
 	w.isDown = false
 	checkSent(t, w.runDay(t, 39, retitled), "team: Cleared-1:1")
-	checkSent(t, w.runDay(t, 39, due(40)))
+	checkSent(t, w.runDay(t, 39, due(40)), "team: Reminder-1440:1")
+	if cleared := &w.item.Status.Notifications[1]; intent.Evaluate(intent.NewFacts(w.item, w.now), cleared).Reason != v1alpha1.ReasonLapsed {
+		t.Errorf("the cleared reminder has not lapsed: %v", describeIntents(w.item.Status))
+	}
 }
 
 func TestReminder_SentOnceWhenDueTimeMovesEarlier(t *testing.T) {
@@ -228,4 +233,54 @@ func TestReminder_SentAgainIfTheLastMessageNamedAnotherDueTime(t *testing.T) {
 	checkSent(t, w.runDay(t, 1, due(375)), "team: Cleared-1:1")
 	checkSent(t, w.runDay(t, 1, due(21)), "team: Reminder-43200:1")
 	checkSent(t, w.runDay(t, 2, due(20)), "team: Cleared-2:1") // This one names the current due time.
+}
+
+func TestReminder_SentAgainWhenTheCauseOfItsClearedIsUndone(t *testing.T) {
+	t.Parallel()
+	snooze := func(s *v1alpha1.WorkItemSpec) { s.SnoozedUntil = metaTime(minute(50 * day)) }
+	for name, c := range map[string]struct{ change, undo func(*v1alpha1.WorkItemSpec) }{
+		"postponed": {due(405), due(40)},
+		"completed": {state(v1alpha1.StateCompleted), state(v1alpha1.StateActive)},
+		"snoozed":   {snooze, func(s *v1alpha1.WorkItemSpec) { s.SnoozedUntil = nil }},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := upcomingWorld(team)
+			w.providers[boss], w.providers[pager], w.capabilities[team] = true, true, chatCapabilities
+			w.item.Spec.Notify = targets(team, boss, pager)
+			checkSent(t, w.runDay(t, 12, due(40)), "boss: Reminder-43200:1", "pager: Reminder-43200:1", "team: Reminder-43200:1")
+			for n := 1; n <= 8; n++ {
+				checkSent(t, w.runDay(t, 12+2*n, c.change), fmt.Sprintf("pager: Cleared-%d:1", n), fmt.Sprintf("team: Cleared-%d:1", n))
+				checkSent(t, w.runDay(t, 13+2*n, c.undo), "pager: Reminder-43200:1", "team: Reminder-43200:1")
+				checkSent(t, w.runDay(t, 13+2*n, retitled))
+			}
+			w.runDay(t, 30, c.change)
+			checkSent(t, w.runDay(t, 31, c.undo)) // Two tools that keep undoing each other must not fill the status.
+			checkSent(t, w.runDay(t, 39, retitled), "boss: Reminder-1440:1", "pager: Reminder-1440:1", "team: Reminder-1440:1")
+		})
+	}
+}
+
+func TestReminder_NotSentAgainForAnUndoBeforeTheUpgrade(t *testing.T) {
+	t.Parallel()
+	w := remindedWorld(t, pager)
+	checkSent(t, w.runDay(t, 13, state(v1alpha1.StateCancelled)), "pager: Cleared-1:1")
+	w.item.Spec.State, w.item.Status.Phase = v1alpha1.StateActive, v1alpha1.PhaseOpen
+	if d := w.decide(); len(d.Fired) > 0 {
+		t.Errorf("fired %+v", d.Fired)
+	}
+}
+
+func TestReminder_ResendNumberIsNotReused(t *testing.T) {
+	t.Parallel()
+	w := remindedWorld(t, pager)
+	w.runDay(t, 13, due(90))
+	checkSent(t, w.runDay(t, 14, due(40)), "pager: Reminder-43200:1")
+	resent := w.item.Status.Notifications[len(w.item.Status.Notifications)-1]
+	w.runDay(t, 39, retitled)
+	w.runDay(t, 39, due(90))
+	checkSent(t, w.runDay(t, 60, retitled), "pager: Reminder-43200:1")
+	if w.item.Status.Notification(resent.OutboxName) == nil {
+		t.Errorf("%s was pruned", resent.OutboxName)
+	}
 }

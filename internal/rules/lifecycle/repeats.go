@@ -37,6 +37,10 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 	case d.RepeatTime != nil:
 		fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, findGivenUpTargets(d, item, targets))
 	}
+	// An edit can bring back a provider that the item did not name when the acknowledgement ended.
+	if isEdited(item) && !isFromOlderVersion(&item.Status) {
+		fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, addSilencedTargets(d, item, providers, nil))
+	}
 	// The recipients of a missing provider are unknown, so the dispatcher decides when it is back. This comes last, so
 	// that it does not displace a repeat that is certainly needed.
 	fireRepeat(d, item, v1alpha1.RepeatReassigned, unknown)
@@ -45,11 +49,15 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 // addSilencedTargets adds the providers whose incidents the operator has acknowledged, which would not alert again.
 func addSilencedTargets(d *Decision, item *v1alpha1.WorkItem, providers Providers, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
 	view := newIncidents(Facts{Item: item, Providers: providers}, *d, item.Status.Notifications)
+	named := item.Spec.Notify
+	for _, step := range item.Spec.Escalations[:d.Level] {
+		named = slices.Concat(named, step.Notify)
+	}
 	for _, i := range view {
 		target := v1alpha1.NotifyTarget{ProviderName: i.trigger.ProviderName}
 		isSilenced := i.provider.OpensIncidents && isAboutOverdue(i.trigger, d.Occurrence) && i.mayBeAcknowledged()
-		repeat := &v1alpha1.Intent{Transition: v1alpha1.TransitionRepeated, ProviderName: target.ProviderName}
-		if isSilenced && intent.IsTargeted(item, repeat) && !slices.Contains(targets, target) {
+		isStillSilent := providers[target.ProviderName].OpensIncidents && view.findAlerting(d.Occurrence, target.ProviderName) == nil
+		if isSilenced && (hasAcknowledgementEnded(d, item) || isStillSilent) && slices.Contains(named, target) && !slices.Contains(targets, target) {
 			targets = append(slices.Clip(targets), target)
 		}
 	}

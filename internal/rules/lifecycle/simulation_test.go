@@ -91,6 +91,7 @@ func simulateYear(t *testing.T, rnd *rand.Rand) (want, got []delivery, history [
 		if hasActed {
 			actionTimes = actionTimes[1:]
 			applyRandomAction(rnd, p, now, usual)
+			p.isEdited = true
 		}
 		if now == 0 || hasActed {
 			applySpec(w.item, &p.modelSpec)

@@ -40,9 +40,7 @@ func (j *judge) expectReminders(t *term) {
 				since = t.from // A reminder stands in for those with longer lead times.
 			}
 			matches := func(m *message) bool {
-				// Reopening an item does not bring back a reminder that a follow-up has cleared, even an unsent one.
-				isClearing := m.kind == cleared && !t.item.specAt(m.committed).isActive()
-				return (m.kind == reminder || isClearing) && m.due.Equal(t.deadline) && !m.committed.Before(since)
+				return m.kind == reminder && m.due.Equal(t.deadline) && !m.committed.Before(since)
 			}
 			needed := j.findNeed(t, p, later(at, t.specs[0].snoozed)).within(span{e.from, earlier(e.to, t.deadline)})
 			j.expect(ReminderNotified, t, needed, []string{p}, matches)
@@ -103,7 +101,10 @@ func (j *judge) isReminderDue(t *term, m *message, before []*message) bool {
 		}
 		return latest
 	}
+	isCleared := func(o *message) bool {
+		return m.Provider != Hook && !j.settings[m.Provider].ignoresEnd && o.committed.Before(t.activeAt(m.committed).from)
+	}
 	own := findLatest(m)
 	return m.committed.Before(t.deadline) && slices.Contains(t.policy.Notify, m.Provider) && !own.IsZero() &&
-		!slices.ContainsFunc(before, func(o *message) bool { return !findLatest(o).Before(own) })
+		!slices.ContainsFunc(before, func(o *message) bool { return !findLatest(o).Before(own) && !isCleared(o) })
 }

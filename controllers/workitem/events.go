@@ -162,6 +162,17 @@ func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkIte
 		from, current.UTC().Format(time.RFC3339), after.Status.Phase)
 }
 
+// recordSnoozedDueTimeEvent warns that the snooze of an earlier due time silences a new one.
+func (p *reconciliation) recordSnoozedDueTimeEvent(before, after *v1alpha1.WorkItem) {
+	due, until, history := after.Spec.DueTime, after.Spec.SnoozedUntil, before.Status.History
+	if history == nil || due.Equal(history.Observed.DueTime) || !lifecycle.IsActive(after) || !due.Before(until) || !until.After(p.now) {
+		return
+	}
+	p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
+		"dueTime changed to %s, but the item is snoozed and sends no notifications until %s. To end the snooze and any acknowledgement, run `%s`",
+		due.UTC().Format(time.RFC3339), until.UTC().Format(time.RFC3339), apiutil.PluginCommand(after.Namespace, "reopen "+after.Name))
+}
+
 // recordRestoredEvent reports that the controller has adopted a status from a backup.
 func (p *reconciliation) recordRestoredEvent(before, after *v1alpha1.WorkItem) {
 	switch {

@@ -12,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -81,5 +82,21 @@ func TestCompletion_ThatSilencesAnotherDueTimeCausesAWarning(t *testing.T) {
 		if event.Type != corev1.EventTypeWarning || !strings.Contains(event.Note, "to "+due) {
 			t.Errorf("the Event of %s is %s: %s", name, event.Type, event.Note)
 		}
+	}
+}
+
+func TestSnooze_ThatOutlastsANewDueTimeCausesAWarning(t *testing.T) {
+	t.Parallel()
+	env := framework.New(t)
+	env.StartManager()
+	until := apiutil.Timestamp(time.Now().Add(7 * 24 * time.Hour))
+	env.Item("renew", wrappers.DueIn(time.Hour), func(it *v1alpha1.WorkItem) { it.Spec.SnoozedUntil = until })
+	awaitIntents(env, "renew")
+
+	env.ChangeItem("renew", wrappers.DueIn(48*time.Hour))
+	due := env.GetItem("renew").Spec.DueTime.UTC().Format(time.RFC3339)
+	event := env.EventuallyEvent(v1alpha1.KindWorkItem, "renew", "DueTimeMoved")
+	if event.Type != corev1.EventTypeWarning || !strings.Contains(event.Note, "to "+due) || !strings.Contains(event.Note, "reopen renew") {
+		t.Errorf("the Event is %s: %s", event.Type, event.Note)
 	}
 }

@@ -15,7 +15,9 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -45,7 +47,7 @@ func renderViews(t *testing.T, s state) views {
 			all = append(all, copyObject(obj))
 		}
 	}
-	sh := clitest.NewShell(t, interceptor.Funcs{List: listWithoutFieldSelector}, all...)
+	sh := clitest.NewShell(t, interceptor.Funcs{Get: s.get, List: s.list}, all...)
 	sh.Clock.SetTime(s.now)
 	run := func(command string) string {
 		out, errOut, code := sh.Run(command + " -n " + itemNamespace)
@@ -69,11 +71,33 @@ func renderViews(t *testing.T, s state) views {
 	return v
 }
 
-// listWithoutFieldSelector drops the selectors that the fake client lacks. They only reduce the size of a response.
-func listWithoutFieldSelector(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+func (s state) get(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, _ ...client.GetOption) error {
+	if err := c.Get(ctx, key, obj); err != nil {
+		return err
+	}
+	return s.restoreManagedFields(obj)
+}
+
+// restoreManagedFields adds what the fake client omits from its responses.
+func (s state) restoreManagedFields(read runtime.Object) error {
+	obj, err := meta.Accessor(read)
+	if err != nil {
+		return err
+	}
+	if stored := s.objects[kindOf(obj)][client.ObjectKey{Namespace: obj.GetNamespace(), Name: obj.GetName()}]; stored != nil {
+		obj.SetManagedFields(stored.GetManagedFields())
+	}
+	return nil
+}
+
+// list drops the selectors that the fake client lacks. They only reduce the size of a response.
+func (s state) list(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
 	o := (&client.ListOptions{}).ApplyOptions(options)
 	o.FieldSelector = nil
-	return c.List(ctx, list, o)
+	if err := c.List(ctx, list, o); err != nil {
+		return err
+	}
+	return meta.EachListItem(list, s.restoreManagedFields)
 }
 
 // renderItemPage runs the board for one request.

@@ -105,6 +105,10 @@ func (s *store) update(obj client.Object, isStatus bool) error {
 	}
 	if !isStatus && !reflect.DeepEqual(fieldOf(before, "Spec").Interface(), fieldOf(after, "Spec").Interface()) {
 		after.SetGeneration(before.GetGeneration() + 1)
+		after.SetManagedFields([]metav1.ManagedFieldsEntry{{ // The views read the time of the last edit from it.
+			Manager: "user", Operation: metav1.ManagedFieldsOperationUpdate, APIVersion: v1alpha1.GroupVersion.String(),
+			Time: new(metav1.Now()), FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{}}`),
+		}})
 	}
 	s.commit(before, after)
 	obj.SetResourceVersion(after.GetResourceVersion())

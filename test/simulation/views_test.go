@@ -199,7 +199,7 @@ func (u unfinished) isExplainedBy(shown explain.State) bool {
 	}
 	isBlock := outbox.Cause(shown).IsBlocking() && string(shown) != u.cause.Names().Finding
 	hasEnded := isShared && outbox.Cause(shown) == u.findEndedBlock()
-	return (!isBlock || hasEnded) && !slices.Contains([]explain.State{"Sent", "Superseded", "Held", "DeadLettered"}, shown)
+	return (!isBlock || hasEnded) && !slices.Contains([]explain.State{"Sent", "Superseded", "Held", "DeadLettered", explain.NotWatched}, shown)
 }
 
 // findEndedBlock returns the block that the status still shows, or "". The dispatcher makes no write while an outbox only
@@ -220,7 +220,10 @@ func checkList(t *testing.T, row string, all []unfinished) {
 	var notices []string
 	for _, u := range all {
 		notice := u.cause.Names().Notice
-		notices = append(notices, notice, u.findEndedBlock().Names().Notice)
+		notices = append(notices, notice)
+		if u.action != outbox.Wait && u.action != outbox.Attempt { // It is about to finish, and may still be blocked.
+			notices = append(notices, outbox.RecordedCause(u.outbox).Names().Notice)
+		}
 		looksDone := shows("Sent", "Superseded", "NotDue", "Nobody") && u.cause != outbox.CauseSnooze
 		if looksDone || (u.cause.IsBlocking() && notice != "Pending" && shows("Pending")) {
 			t.Errorf("The cause of %s is %q, but list shows: %s", u.outbox.Name, u.cause, row)

@@ -12,10 +12,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // explainOutbox returns the finding for a notification that has an outbox.
@@ -28,11 +28,7 @@ func (e explainer) explainOutbox(ob *v1alpha1.NotificationOutbox) Finding {
 
 // explainNextAction returns the finding for what the dispatcher would do with the outbox now.
 func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
-	f := outbox.Facts{Outbox: ob, Item: e.Item, IsItemLive: true, Provider: e.Provider(ob.Spec.ProviderName), Now: e.Now}
-	f.Quiet, f.FindOutbox = outbox.QuietHours(e.Item, f.Provider, e.Provider), e.Outbox
-	if p := f.Provider; p != nil && providerhealth.IsPauseInForce(p.Status.Pause, p, e.Now) {
-		f.Pause = p.Status.Pause
-	}
+	f := diagnosis.NewFacts(e.Item, ob, diagnosis.Lookup{Outbox: e.Outbox, Provider: e.Provider}, e.Now)
 	if ob.Annotations[v1alpha1.AnnotationDecision] == "" && apiutil.IsFinished(&ob.Status) {
 		return e.explainFinished(f)
 	}

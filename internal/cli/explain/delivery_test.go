@@ -76,7 +76,7 @@ func TestRateLimitIsExplainedWithAndWithoutQuietHours(t *testing.T) {
 		if got := fmt.Sprint(timeline.Build(&s.Snapshot)); !strings.Contains(got, v1alpha1.ReasonWaitingForRateLimit) {
 			t.Errorf("%s: unexpected timeline: %s", reason, got)
 		}
-		if got := diagnosis.Notified(s.Item, s.Outbox, s.Now); got != diagnosis.NoticePending {
+		if got := diagnosis.Notified(s.Item, diagnosis.Lookup{Outbox: s.Outbox, Provider: s.Provider}, s.Now); got != diagnosis.NoticePending {
 			t.Errorf("%s: the list shows %s", reason, got)
 		}
 	}

@@ -673,7 +673,7 @@ func TestNotifiedSummarizesDeliveryState(t *testing.T) {
 		diagnosis.NoticeSuperseded: newOverdueStage(makeWebhookProvider().Suspend().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).
 			Dispatch("hook").Reconcile(),
 	} {
-		if got := diagnosis.Notified(s.Item, s.Outbox, s.Now); got != want {
+		if got := diagnosis.Notified(s.Item, diagnosis.Lookup{Outbox: s.Outbox, Provider: s.Provider}, s.Now); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

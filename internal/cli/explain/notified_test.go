@@ -42,7 +42,7 @@ func TestListAndConditionAgree(t *testing.T) {
 		"all providers removed":       {newOverdueStage(makeWebhookProvider().Suspend().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }).Dispatch("hook").Reconcile(), diagnosis.NoticeNobody},
 	} {
 		want := cmp.Or(status[tc.want], metav1.ConditionFalse)
-		got := diagnosis.Notified(tc.stage.Item, tc.stage.Outbox, tc.stage.Now)
+		got := diagnosis.Notified(tc.stage.Item, diagnosis.Lookup{Outbox: tc.stage.Outbox, Provider: tc.stage.Provider}, tc.stage.Now)
 		if c := meta.FindStatusCondition(tc.stage.Item.Status.Conditions, v1alpha1.ConditionNotified); got != tc.want || c == nil || c.Status != want {
 			t.Errorf("%s: got summary %s and condition %+v; want %s and %s", name, got, c, tc.want, want)
 		}
@@ -54,7 +54,7 @@ func TestRevivedNotificationIsListedAsPending(t *testing.T) {
 	s := newOverdueStage(makeWebhookProvider().Obj())
 	ob := s.LastOutboxFor("hook")
 	ob.Status = outbox.RecordRevival(ob, s.Now)
-	if got := diagnosis.Notified(s.Item, s.Outbox, s.Now); got != diagnosis.NoticePending {
+	if got := diagnosis.Notified(s.Item, diagnosis.Lookup{Outbox: s.Outbox, Provider: s.Provider}, s.Now); got != diagnosis.NoticePending {
 		t.Errorf("the list shows %s, although nothing has to be fixed", got)
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
@@ -102,8 +103,16 @@ func (e explainer) readySince(f outbox.Facts) time.Time {
 	}
 	advanceTo(snapshot.LastSpecWriteTime(e.Item))
 	advanceTo(apiutil.TimeOf(f.Outbox.Status.NextAttemptTime))
+	advanceTo(apiutil.TimeOf(e.Item.Spec.SnoozedUntil))
+	advanceTo(diagnosis.FindQuietHoursEnd(f, reconcileGracePeriod))
 	if p := f.Provider; p != nil {
 		advanceTo(snapshot.LastSpecWriteTime(p))
+		for _, c := range slices.Concat(p.Status.Conditions, e.Item.Status.Conditions) { // Such as a Secret that was fixed.
+			advanceTo(c.LastTransitionTime.Time)
+		}
+		for _, ahead := range e.listProviderOutboxes(p) {
+			advanceTo(apiutil.TimeOf(ahead.Status.FinishedTime))
+		}
 		if pause := p.Status.Pause; pause != nil && pause.Until != nil {
 			advanceTo(pause.Until.Time)
 		}

@@ -39,7 +39,7 @@ func TestSnoozedReminderWaitsForTheSnoozeWhateverItsProviderDoes(t *testing.T) {
 		if got := explain.Build(&s.Snapshot).Findings[1]; got.State != explain.Snoozed || !got.Time.Time.Equal(until) || got.NeedsUserAction() {
 			t.Errorf("unexpected finding: %+v", got)
 		}
-		if got := diagnosis.Notified(s.Item, s.Outbox, s.Now); got != diagnosis.NoticeNotDue {
+		if got := diagnosis.Notified(s.Item, diagnosis.Lookup{Outbox: s.Outbox, Provider: s.Provider}, s.Now); got != diagnosis.NoticeNotDue {
 			t.Errorf("the notice is %s", got)
 		}
 	}
@@ -51,7 +51,7 @@ func TestResumedProviderIsNotReportedAsSuspended(t *testing.T) {
 	for _, want := range []diagnosis.Notice{diagnosis.NoticeSuspended, diagnosis.NoticeRetrying} {
 		s.Providers[0].Spec.Suspend = want == diagnosis.NoticeSuspended
 		s.Dispatch("hook")
-		if got := diagnosis.Notified(s.Item, s.Outbox, s.Now); got != want {
+		if got := diagnosis.Notified(s.Item, diagnosis.Lookup{Outbox: s.Outbox, Provider: s.Provider}, s.Now); got != want {
 			t.Errorf("the notice is %s, want %s", got, want)
 		}
 	}

@@ -38,7 +38,7 @@ func TestWithdrawnAndRestoredItemIsExplained(t *testing.T) {
 	if got := fmt.Sprint(explain.Build(&s.Snapshot)); !strings.Contains(got, "sent when the acknowledgement ends") {
 		t.Errorf("restored: %s", got)
 	}
-	if got := diagnosis.Notified(s.Item, s.Outbox, s.Now); got != diagnosis.NoticeSuperseded {
+	if got := diagnosis.Notified(s.Item, diagnosis.Lookup{Outbox: s.Outbox, Provider: s.Provider}, s.Now); got != diagnosis.NoticeSuperseded {
 		t.Errorf("NOTIFIED is %s", got)
 	}
 	if next := lifecycle.NextNotification(s.Item, nil, s.Now); next.Transition != v1alpha1.TransitionOverdue || !next.At.Equal(until) {

@@ -5,6 +5,7 @@ package resource
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -13,40 +14,58 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// providerTTL is how long a watch or the board caches a provider.
-const providerTTL = time.Minute
+// How long a watch or the board caches a provider.
+const (
+	providerTTL         = time.Minute
+	blockingProviderTTL = time.Second // An older copy would suggest that a new block has ended.
+)
 
-// Forecaster computes the next notification of items. It reads providers only for reminders, because no other
-// notification depends on them. The zero value is ready to use; it is not safe for concurrent use.
+// Forecaster computes the next notification and the delivery state of items. It reads providers only for reminders and
+// blocked notifications. The zero value is ready to use; it is not safe for concurrent use.
 type Forecaster struct {
 	providers map[types.NamespacedName]cachedProvider
 }
 
 type cachedProvider struct {
 	provider *v1alpha1.NotificationProvider
-	expires  time.Time
+	readTime time.Time
 }
 
-// Load reads the providers that the next notification of an item depends on. A provider that the user cannot read
-// is assumed to have no quiet hours.
-func (f *Forecaster) Load(ctx context.Context, c client.Reader, item *v1alpha1.WorkItem, now time.Time) error {
+// Load reads the providers that an item's results depend on. find returns the item's outboxes. A provider that the user
+// cannot read is assumed to have no quiet hours.
+func (f *Forecaster) Load(ctx context.Context, c client.Reader, item *v1alpha1.WorkItem, find func(string) *v1alpha1.NotificationOutbox, now time.Time) error {
 	if f.providers == nil {
 		f.providers = map[types.NamespacedName]cachedProvider{}
 	}
-	for _, target := range listReminderTargets(item, now) {
+	targets, ttl := listReminderTargets(item, now), providerTTL
+	if slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
+		ob := find(in.OutboxName)
+		return ob != nil && outbox.RecordedCause(ob).IsBlocking()
+	}) {
+		ttl = blockingProviderTTL
+		for _, in := range item.Status.Notifications {
+			targets = append(targets, v1alpha1.NotifyTarget{ProviderName: in.ProviderName})
+		}
+	}
+	for _, target := range targets {
 		key := apiutil.ProviderKey(item.Namespace, target.ProviderName)
-		if now.Before(f.providers[key].expires) {
+		if now.Sub(f.providers[key].readTime) < ttl {
 			continue
 		}
 		p := &v1alpha1.NotificationProvider{}
-		if err := c.Get(ctx, key, p); err != nil && !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err) {
+		if err := c.Get(ctx, key, p); apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
+			p = nil
+		} else if err != nil {
+			delete(f.providers, key)
 			return err
 		}
-		f.providers[key] = cachedProvider{p, now.Add(providerTTL)}
+		f.providers[key] = cachedProvider{p, now}
 	}
 	return nil
 }
@@ -63,8 +82,16 @@ func listReminderTargets(item *v1alpha1.WorkItem, now time.Time) (targets []v1al
 
 // Next returns the next notification of an item that was loaded.
 func (f *Forecaster) Next(item *v1alpha1.WorkItem, now time.Time) lifecycle.Upcoming {
-	providers := lifecycle.NewProviders(lifecycle.ProviderNames(item), func(name string) *v1alpha1.NotificationProvider {
+	return lifecycle.NextNotification(item, lifecycle.NewProviders(lifecycle.ProviderNames(item), f.forItem(item)), now)
+}
+
+// Notified returns the delivery state of an item that was loaded.
+func (f *Forecaster) Notified(item *v1alpha1.WorkItem, find func(string) *v1alpha1.NotificationOutbox, now time.Time) diagnosis.Notice {
+	return diagnosis.Notified(item, diagnosis.Lookup{Outbox: find, Provider: f.forItem(item)}, now)
+}
+
+func (f *Forecaster) forItem(item *v1alpha1.WorkItem) func(name string) *v1alpha1.NotificationProvider {
+	return func(name string) *v1alpha1.NotificationProvider {
 		return f.providers[apiutil.ProviderKey(item.Namespace, name)].provider
-	})
-	return lifecycle.NextNotification(item, providers, now)
+	}
 }

@@ -61,8 +61,9 @@ func (w *PendingOutboxes) Load(ctx context.Context, c client.WithWatch, objects 
 	}
 	return ForEachPage(ctx, SelectorFallbackClient{c}, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
 		for i := range l.Items {
-			ob := &l.Items[i]
-			w.byName[client.ObjectKeyFromObject(ob)] = &v1alpha1.NotificationOutbox{ObjectMeta: ob.ObjectMeta, Status: ob.Status}
+			ob := new(l.Items[i])
+			ob.Spec.Payload = v1alpha1.Payload{Format: ob.Spec.Payload.Format}
+			w.byName[client.ObjectKeyFromObject(ob)] = ob
 		}
 	}, options...)
 }

@@ -68,13 +68,12 @@ var noticesBySeverity = []Notice{
 }
 
 // Notified returns the most severe notice among an item's notifications, or "" if the item has not been reconciled yet.
-// If nothing is wrong, it agrees with the Notified condition. find returns an outbox, which has more detail than its
-// intent, or nil if it is unknown.
-func Notified(item *v1alpha1.WorkItem, find func(name string) *v1alpha1.NotificationOutbox, now time.Time) Notice {
+// If nothing is wrong, it agrees with the Notified condition. lookup may also return nil for an object that is unknown.
+func Notified(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Notice {
 	worst := len(noticesBySeverity)
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
-		notice := noticeOf(item, in, find(in.OutboxName), now)
+		notice := noticeOf(item, in, lookup, now)
 		if isDone := notice == NoticeSent || notice == NoticeSuperseded; isDone && (item.Status.Phase == v1alpha1.PhaseOpen || !lifecycle.CountsAsNotified(&item.Status, in)) {
 			continue
 		}
@@ -92,7 +91,8 @@ func Notified(item *v1alpha1.WorkItem, find func(name string) *v1alpha1.Notifica
 }
 
 // noticeOf returns the notice for one notification.
-func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, now time.Time) Notice {
+func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, lookup Lookup, now time.Time) Notice {
+	ob := lookup.Outbox(in.OutboxName)
 	// The notices of finished notifications are named after their phases. The item's status can lag behind the outbox.
 	if !intent.IsPending(in.Phase) {
 		return Notice(in.Phase)
@@ -104,7 +104,16 @@ func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notific
 		return Notice(outbox.CauseSnooze.Names().Notice)
 	}
 	if ob != nil {
-		return Notice(outbox.RecordedCause(ob).Names().Notice)
+		cause := outbox.RecordedCause(ob)
+		// The quiet hours of an earlier step's provider can extend the delay.
+		isUnknown := func(other v1alpha1.Intent) bool {
+			mayExtend := cause == outbox.CauseQuietHours && intent.IsStep(other.Transition)
+			return (other.ProviderName == in.ProviderName || mayExtend) && lookup.Provider(other.ProviderName) == nil
+		}
+		if cause.IsBlocking() && !slices.ContainsFunc(item.Status.Notifications, isUnknown) {
+			cause = outbox.CurrentCause(NewFacts(item, ob, lookup, now))
+		}
+		return Notice(cause.Names().Notice)
 	}
 	if c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionReady); c != nil && c.Reason != v1alpha1.ReasonReconciled {
 		return NoticeWaiting

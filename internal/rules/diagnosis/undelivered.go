@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // Obstacle is the reason why a notification is undelivered. It is a metric label, so the set of values is fixed.
@@ -171,21 +172,23 @@ func pendingObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.
 	case ob == nil:
 		return ObstaclePending
 	}
-	f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: provider, Now: now}
-	f.Quiet = outbox.QuietHours(item, provider, lookup.Provider)
-	return Obstacle(findCause(f).Names().Obstacle)
+	return Obstacle(findCause(NewFacts(item, ob, lookup, now)).Names().Obstacle)
 }
 
-// findCause returns why an outbox waits. The status is used for what only the dispatcher knows.
+// NewFacts returns the dispatcher's facts about an outbox, as far as the stored objects show them.
+func NewFacts(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox, lookup Lookup, now time.Time) outbox.Facts {
+	p := lookup.Provider(ob.Spec.ProviderName)
+	f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: p, Now: now}
+	f.Quiet, f.FindOutbox = outbox.QuietHours(item, p, lookup.Provider), lookup.Outbox
+	if p != nil && providerhealth.IsPauseInForce(p.Status.Pause, p, now) {
+		f.Pause = p.Status.Pause
+	}
+	return f
+}
+
+// findCause returns why an outbox waits.
 func findCause(f outbox.Facts) outbox.Cause {
-	recorded := outbox.RecordedCause(f.Outbox)
-	if recorded == outbox.CauseProviderNotFound || recorded == outbox.CauseClaimRefused || recorded == outbox.CauseFailingSibling {
-		return recorded
-	}
-	if d := outbox.Decide(f); d.Cause.IsBlocking() {
-		return d.Cause
-	}
-	cause := outbox.UnblockedCause(f.Outbox)
+	cause := outbox.CurrentCause(f)
 	if cause == outbox.CauseQueued && isWaitingForGroup(f) {
 		return outbox.CauseGrouping
 	}

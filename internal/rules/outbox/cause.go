@@ -4,6 +4,8 @@
 package outbox
 
 import (
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
@@ -123,11 +125,30 @@ func RecordedCause(ob *v1alpha1.NotificationOutbox) Cause {
 	if c.IsBlocking() && !hasEnded {
 		return c
 	}
-	return UnblockedCause(ob)
+	return unblockedCause(ob)
 }
 
-// UnblockedCause is RecordedCause for an outbox that is known not to be blocked.
-func UnblockedCause(ob *v1alpha1.NotificationOutbox) Cause {
+// CurrentCause is RecordedCause for a caller that knows the provider. The status still shows a block that has ended while
+// the outbox waits for a slot, a claim or a sibling. It needs no payload body.
+func CurrentCause(f Facts) Cause {
+	recorded := RecordedCause(f.Outbox)
+	mayBeUnshared := recorded == CauseProviderNotFound && apiutil.IsCrossNamespace(f.Outbox.Namespace, f.Outbox.Spec.ProviderName)
+	// The dispatcher can find a missing Secret before the provider's status reports it.
+	ready := meta.FindStatusCondition(f.Provider.Status.Conditions, v1alpha1.ConditionReady)
+	isUnfixed := isConfigurationProblem(string(recorded)) && (ready == nil || ready.LastTransitionTime.Before(f.Outbox.Status.ExcusedSince))
+	if mayBeUnshared || isUnfixed || recorded == CauseFailingSibling || causes[recorded].effect == recordsOnly {
+		return recorded
+	}
+	for _, check := range []func(Facts) (Decision, bool){checkProvider, checkQuietHours} {
+		if d, isDecided := check(f); isDecided {
+			return d.Cause
+		}
+	}
+	return unblockedCause(f.Outbox)
+}
+
+// unblockedCause is RecordedCause for an outbox that is known not to be blocked.
+func unblockedCause(ob *v1alpha1.NotificationOutbox) Cause {
 	switch state := StateOf(ob); {
 	case state == StateAwaitingFix:
 		return CauseProbe

@@ -81,7 +81,7 @@ func MarkRateLimited(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.No
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonWaitingForRateLimit, message, ob.Generation, now)
 	// The result of an attempt or of a user's decision says more than this wait.
 	before := apiutil.DeliveredCondition(&ob.Status)
-	isResult := (st.Attempts > 0 || st.Decision != nil) && before.Reason != "" && !Cause(before.Reason).IsBlocking()
+	isResult := before.Reason == v1alpha1.ReasonReplayed || (before.Reason != "" && before.Reason == apiutil.LastAttemptReason(&st))
 	if isResult || wasDelayedByQuietHours(ob) {
 		meta.SetStatusCondition(&st.Conditions, before)
 	}

@@ -7,10 +7,13 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
@@ -141,5 +144,28 @@ func TestEndedBlockIsVisibleAndStillExtendsTheDeadline(t *testing.T) {
 	f.Outbox.Status = outbox.RecordLostAttempt(f.Outbox, &outbox.LostAttempt{Holder: "a", Since: metaTime(noon)})
 	if d := outbox.Decide(f); d.Action != outbox.Attempt {
 		t.Errorf("got %+v, want a retry", d)
+	}
+}
+
+func TestCurrentCause_KeepsAMissingSecretUntilTheProviderRecovers(t *testing.T) {
+	t.Parallel()
+	f := outbox.Facts{Outbox: &v1alpha1.NotificationOutbox{}, Provider: &v1alpha1.NotificationProvider{}, Now: time.Unix(1e9, 0)}
+	f.Outbox.Status, _ = outbox.RecordWait(f, outbox.WaitFor(outbox.CauseSecretNotFound, time.Time{}))
+	for readySince, want := range map[time.Duration]outbox.Cause{-time.Hour: outbox.CauseSecretNotFound, time.Hour: outbox.CauseQueued} {
+		f.Provider.Status.Conditions = []metav1.Condition{
+			{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(f.Now.Add(readySince))},
+		}
+		if got := outbox.CurrentCause(f); got != want {
+			t.Errorf("with a provider that is Ready since %s, the cause is %s, want %s", readySince, got, want)
+		}
+	}
+}
+
+func TestRateLimit_ReplacesTheReasonOfALostAttempt(t *testing.T) {
+	t.Parallel()
+	ob, now := &v1alpha1.NotificationOutbox{}, time.Unix(1e9, 0)
+	ob.Status, _ = outbox.BeginAttempt(ob, &v1alpha1.NotificationProvider{}, nil, "crashed", now)
+	if got := apiutil.DeliveredCondition(new(outbox.MarkRateLimited(ob, now))).Reason; got != v1alpha1.ReasonWaitingForRateLimit {
+		t.Errorf("the reason is %s", got)
 	}
 }

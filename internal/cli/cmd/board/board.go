@@ -109,7 +109,7 @@ func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) 
 	}
 	if b.outboxes, err = resource.NewMirror(outboxes, &v1alpha1.NotificationOutbox{}, b.Clock, func(obj any) (any, error) {
 		if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok {
-			ob.ManagedFields, ob.Spec = nil, v1alpha1.NotificationOutboxSpec{}
+			ob.ManagedFields, ob.Spec.Payload = nil, v1alpha1.Payload{Format: ob.Spec.Payload.Format}
 		}
 		return obj, nil
 	}); err != nil {

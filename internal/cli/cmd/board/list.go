@@ -113,11 +113,14 @@ func (b *server) buildRow(ctx context.Context, entry itemquery.Entry, now time.T
 	if entry.IsAcknowledged {
 		out.AcknowledgedBy = itemcmd.AcknowledgedBy(item, now)
 	}
-	b.Warn("the next reminder may ignore quiet hours", b.forecaster.Load(ctx, b.client, item, now))
+	findOutbox := func(name string) *v1alpha1.NotificationOutbox {
+		return resource.Lookup[*v1alpha1.NotificationOutbox](b.outboxes, client.ObjectKey{Namespace: item.Namespace, Name: name})
+	}
+	b.Warn("the next reminder may ignore quiet hours", b.forecaster.Load(ctx, b.client, item, findOutbox, now))
 	if next := b.forecaster.Next(item, now); itemcmd.TransitionLabels[next.Transition] != "" {
 		out.Next = "Next " + itemcmd.TransitionLabels[next.Transition] + " " + printers.RelativeTime(&metav1.Time{Time: next.At}, now)
 	}
-	out.DeliveryStatus, out.HasProblem = b.describeDelivery(item)
+	out.DeliveryStatus, out.HasProblem = describeDelivery(item, b.forecaster.Notified(item, findOutbox, b.Clock.Now()))
 	return out
 }
 
@@ -127,10 +130,7 @@ var problemNotices = []diagnosis.Notice{
 }
 
 // describeDelivery summarizes the notifications of an item.
-func (b *server) describeDelivery(item *v1alpha1.WorkItem) (status string, hasProblem bool) {
-	notice := diagnosis.Notified(item, func(name string) *v1alpha1.NotificationOutbox {
-		return resource.Lookup[*v1alpha1.NotificationOutbox](b.outboxes, client.ObjectKey{Namespace: item.Namespace, Name: name})
-	}, b.Clock.Now())
+func describeDelivery(item *v1alpha1.WorkItem, notice diagnosis.Notice) (status string, hasProblem bool) {
 	for _, n := range diagnosis.Notices {
 		if n.Notice == notice && notice != diagnosis.NoticeNotDue {
 			status = apiutil.Capitalize(n.Means)

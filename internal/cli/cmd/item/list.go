@@ -72,7 +72,7 @@ func NewListCommand(f *cmdutil.Factory) *cobra.Command {
 		f.Warn(resource.IncompleteStatusWarning, pending.Load(ctx, c, objects))
 		for _, obj := range objects {
 			if item, ok := obj.(*v1alpha1.WorkItem); ok {
-				f.Warn("NEXT may ignore quiet hours", forecaster.Load(ctx, c, item, f.Clock.Now()))
+				f.Warn("NEXT may ignore quiet hours", forecaster.Load(ctx, c, item, pending.ForItem(item), f.Clock.Now()))
 			}
 		}
 	}
@@ -162,7 +162,7 @@ func itemTable(f *cmdutil.Factory, pending *resource.PendingOutboxes, forecaster
 		Cells: printers.CellsOf(func(item *v1alpha1.WorkItem) []any {
 			return []any{
 				item.Name, formatPhase(item, f.Clock.Now()), printers.OrNone(item.Spec.Priority), FormatDue(item, f.Clock.Now()), formatNext(forecaster.Next(item, f.Clock.Now()), f.Clock.Now()),
-				printers.OrNone(item.Spec.Assignee), AcknowledgedBy(item, f.Clock.Now()), printers.OrNone(diagnosis.Notified(item, pending.ForItem(item), f.Clock.Now())), printers.Age(item.CreationTimestamp, f.Clock.Now()),
+				printers.OrNone(item.Spec.Assignee), AcknowledgedBy(item, f.Clock.Now()), printers.OrNone(forecaster.Notified(item, pending.ForItem(item), f.Clock.Now())), printers.Age(item.CreationTimestamp, f.Clock.Now()),
 				printers.Timestamp(item.Spec.DueTime), printers.Timestamp(item.Spec.SnoozedUntil), fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Spec.Escalations)), item.Spec.Title,
 				formatAcknowledgementExpiry(item, f.Clock.Now()),
 			}

@@ -72,7 +72,7 @@ const (
 	TransitionRepeated Transition = "Repeated"
 	// TransitionAcknowledged means that a user acknowledged the item. It is sent only to providers with spec.onAcknowledge: Notify.
 	TransitionAcknowledged Transition = "Acknowledged"
-	// TransitionCleared means that the item is no longer overdue, or that an incident was replaced. It is sent only to providers that
+	// TransitionCleared means that the item is no longer overdue or an incident was replaced. It is sent only to providers that
 	// were notified of the same occurrence and have spec.onEnd: Tell.
 	TransitionCleared Transition = "Cleared"
 )

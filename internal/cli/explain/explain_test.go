@@ -129,7 +129,7 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 		"snoozed": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).UpdateSpec(snoozeItem).Reconcile(),
-			want:  explain.Snoozed, at: time.Hour, contains: "snoozed until 2026-12-01T13:00:00Z, in 60m; its due time is 2026-12-01T12:00:00Z.",
+			want:  explain.Snoozed, at: time.Hour, contains: "due time is 2026-12-01T12:00:00Z. The item is snoozed until 2026-12-01T13:00:00Z, in 60m.",
 		},
 		"snoozed before the outbox was created": {
 			stage: newOverdueStage().UpdateSpec(snoozeItem), notification: firstNotification, want: explain.State(v1alpha1.NotificationSuperseded), at: -1, contains: "The item was snoozed",

@@ -118,7 +118,7 @@ func (e explainer) explainOpen(isAcknowledged bool) Finding {
 		describeEscalations(e.Item.Spec.Escalations)
 	switch {
 	case due != e.Item.Spec.DueTime:
-		finding.State, finding.Why = Snoozed, "The item is snoozed until "+e.formatTime(due.Time)+"; its due time is "+e.Item.Spec.DueTime.UTC().Format(time.RFC3339)+"."
+		finding.State, finding.Why = Snoozed, "The due time is "+e.Item.Spec.DueTime.UTC().Format(time.RFC3339)+". The item is snoozed until "+e.formatTime(due.Time)+"."
 		finding.Do = "Complete the item when the work is done, or reopen it to end the snooze."
 	case e.isSnoozedByDueTime():
 		finding.State, finding.Why = Snoozed, "The item was postponed: its due time was moved to "+e.formatTime(due.Time)+"."

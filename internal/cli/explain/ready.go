@@ -75,7 +75,7 @@ func (e explainer) explainConcurrencyLimit(p *v1alpha1.NotificationProvider) (Fi
 	if replica, n := e.findBusiestReplica(p); n >= admission.Concurrency && p.Spec.Grouping == nil {
 		return Finding{
 			State: SlotsFull,
-			Why:   replica + " has " + strconv.Itoa(n) + " requests to " + p.Name + " in flight, which is the limit (maxInFlight).",
+			Why:   replica + " has " + apiutil.Pluralize(n, "request", "requests") + " to " + p.Name + " in flight, which is the limit (maxInFlight).",
 			Next:  "The notification is sent when one of those requests finishes, or by another replica.",
 			Do:    "Wait, or raise the provider's maxInFlight.", Command: e.describeProviderCommand(p.Name),
 		}, true

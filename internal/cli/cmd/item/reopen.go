@@ -29,7 +29,7 @@ func NewReopenCommand(f *cmdutil.Factory) *cobra.Command {
 
 If the due time has passed, the item becomes overdue again immediately. The operator notifies its providers,
 including those of every escalation step whose delay has elapsed. To avoid this, use --for or --until to snooze
-the item as you reopen it.`,
+the item as you reopen it. Before the due time, a reminder that an onEnd follow-up has cleared is sent again.`,
 		Example: `  # Reopen an item
   kubectl workitem reopen renew-ingress-certificate
 

@@ -38,6 +38,7 @@ type process struct {
 
 	world     *world
 	identity  string
+	startTime time.Time
 	cache     *laggingCache
 	queues    []*queue
 	writes    []*pendingWrite
@@ -54,7 +55,7 @@ type process struct {
 // startProcess starts a manager and waits until its watches are set up.
 func (w *world) startProcess(ctx context.Context) error {
 	w.starts++
-	p := &process{world: w, cache: newCache(w), identity: fmt.Sprintf("manager-%d", w.starts)}
+	p := &process{world: w, cache: newCache(w), identity: fmt.Sprintf("manager-%d", w.starts), startTime: time.Now()}
 	ctx, p.cancel = context.WithCancel(ctx)
 	w.processes = append(w.processes, p)
 	p.recordChange(oracle.Start, oracle.StartPeer)

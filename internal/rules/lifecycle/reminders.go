@@ -59,23 +59,21 @@ func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers,
 		notBefore = apiutil.TimeOf(d.ReminderStartTime).Add(time.Second)
 	}
 	isChosen := map[string]bool{}
-	resend, withdrawn := findWithdrawnReminders(item, d)
 	for _, r := range listReminders(item, d.ReminderDueTime.Time) {
-		firing := Firing{Transition: v1alpha1.TransitionReminder, Detail: intent.ReminderDetail(r.before, d.ReminderDueTime.Time)}
+		firing, resend := Firing{Transition: v1alpha1.TransitionReminder}, 0
 		for _, target := range r.targets {
 			name := target.ProviderName
 			at := r.planTime(providers[name].Quiet, now)
-			isResend := wasReminded(item, d, r, name)
-			if isChosen[name] || (isResend && !withdrawn[name]) || isSkippedByMove(item, d, r, name, at) {
+			number, isNeeded := findResendNumber(item, d, r, name)
+			if isChosen[name] || !isNeeded || isSkippedByMove(item, d, r, name, at) {
 				continue
 			}
 			if at = datetime.Later(at, notBefore); now.Before(at) {
 				d.checkAgainAt(at)
 				continue
 			}
-			if isResend {
-				firing.Detail = intent.ResentReminderDetail(r.before, d.ReminderDueTime.Time, resend)
-			}
+			resend = max(resend, number)
+			firing.Detail = intent.ResentReminderDetail(r.before, d.ReminderDueTime.Time, resend)
 			result := intent.Evaluate(facts, new(firing.newIntent(item, *d, target, now)))
 			d.checkAgainAt(result.Until)
 			if isChosen[name] = true; result.Action == intent.Send {
@@ -175,17 +173,18 @@ func isWithdrawn(item *v1alpha1.WorkItem, d *Decision, in *v1alpha1.Intent) bool
 	})
 }
 
-// findWithdrawnReminders returns the next free resend number, and the providers whose last reminder was withdrawn.
-func findWithdrawnReminders(item *v1alpha1.WorkItem, d *Decision) (resend int, withdrawn map[string]bool) {
-	withdrawn = map[string]bool{}
+// findResendNumber reports whether a provider needs a reminder: because it has not had it, in which case the number is 0,
+// or because its last one was withdrawn.
+func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) (number int, isNeeded bool) {
+	if !wasReminded(item, d, r, provider) {
+		return 0, true
+	}
+	withdrawn := map[string]bool{}
 	for _, in := range item.Status.Notifications {
 		if in.Transition == v1alpha1.TransitionReminder && in.Occurrence > d.Occurrence {
-			resend = max(resend, intent.ResendNumber(in.IdempotencyKey)+1)
+			number = max(number, intent.ResendNumber(in.IdempotencyKey)+1)
 			withdrawn[in.ProviderName] = intent.IsCleared(item.Status.Notifications, &in) && isWithdrawn(item, d, &in)
 		}
 	}
-	if resend > maxResends || !isEdited(item) {
-		return 0, nil
-	}
-	return resend, withdrawn
+	return number, withdrawn[provider] && number <= maxResends && isEdited(item)
 }

@@ -177,7 +177,8 @@ func (w *World) identifyNotifications(req *http.Request, body []byte) (point str
 		return point, arrivals
 	}
 	if keyOf(req.Header) == "" {
-		if ob := w.notificationOf(req.Context(), body); ob != nil {
+		// The request has arrived, even if a crash at another point disconnects its sender during the lookup.
+		if ob := w.notificationOf(context.WithoutCancel(req.Context()), body); ob != nil {
 			req.Header.Set("Webhook-Id", ob.Spec.IdempotencyKey)
 			body = []byte(ob.Spec.Payload.Body)
 		}

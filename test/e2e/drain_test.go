@@ -19,7 +19,7 @@ import (
 // TestNodeDrained drains a node that runs manager pods. On a single-node cluster, the PodDisruptionBudget allows one eviction,
 // and the rest once the node is uncordoned.
 func TestNodeDrained(t *testing.T) {
-	w := newWorld(t, 3, 0, withLongLease)
+	w := newWorld(t, 3, 0)
 	stop := w.startLoad(loadRate())
 	w.endpoint.await(loadRate())
 	before, err := listManagerPods(t)

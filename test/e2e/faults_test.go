@@ -16,10 +16,11 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 func TestManyItemsDueAtOnce(t *testing.T) {
-	w := newWorld(t, 3, 50*time.Millisecond)
+	w := newWorld(t, 3, 50*time.Millisecond, withLongLease)
 	w.createItems(200, time.Now().Add(10*time.Second))
 	r := w.finish("200 items due at once, 3 replicas")
 	if r.calls != r.items {
@@ -36,16 +37,16 @@ func TestManyItemsDueAtOnce(t *testing.T) {
 }
 
 // startHeldDeliveries creates 12 items whose requests the receiver holds open, and returns the pod that sent the first.
-func startHeldDeliveries(t *testing.T) (w *world, victim string) {
+func startHeldDeliveries(t *testing.T, lease wrappers.ProviderChange) (w *world, victim string) {
 	t.Helper()
-	w = newWorld(t, 3, 0)
+	w = newWorld(t, 3, 0, lease)
 	w.endpoint.hold()
 	w.createItems(12, time.Now())
 	return w, cluster.fleet.caller(w.endpoint.await(12).Calls[0])
 }
 
 func TestPodDeletedDuringDelivery(t *testing.T) {
-	w, victim := startHeldDeliveries(t)
+	w, victim := startHeldDeliveries(t, withLongLease)
 	kubectl(t, "", "--namespace", system, "delete", "pod", victim, "--wait=false")
 	w.awaitLog(victim, "Stopping and waiting")
 	w.endpoint.release()
@@ -55,7 +56,7 @@ func TestPodDeletedDuringDelivery(t *testing.T) {
 }
 
 func TestPodForceDeletedDuringDelivery(t *testing.T) {
-	w, victim := startHeldDeliveries(t)
+	w, victim := startHeldDeliveries(t, withShortLease)
 	cluster.fleet.recordIncident(forced, victim)
 	kubectl(t, "", "--namespace", system, "delete", "pod", victim, "--grace-period=0", "--force")
 	w.awaitRequestsClosed(victim)
@@ -65,7 +66,7 @@ func TestPodForceDeletedDuringDelivery(t *testing.T) {
 
 func TestKillDuringDelivery(t *testing.T) {
 	requireNode(t)
-	w, victim := startHeldDeliveries(t)
+	w, victim := startHeldDeliveries(t, withShortLease)
 	cluster.fleet.recordIncident(killed, victim)
 	runClusterScript(t, "", "enter", "bash", "-c", "kill -KILL "+w.managerPID(victim))
 	w.awaitRequestsClosed(victim)

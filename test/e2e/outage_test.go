@@ -14,7 +14,6 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -27,13 +26,8 @@ func loadRate() int {
 	return 10
 }
 
-// withLongLease makes claims outlast a short API server slowdown or outage.
-func withLongLease(p *v1alpha1.NotificationProvider) {
-	p.Spec.LeaseDuration.Duration = 20 * time.Second
-}
-
 func TestRollingUpdate(t *testing.T) {
-	w := newWorld(t, 3, 50*time.Millisecond, withLongLease)
+	w := newWorld(t, 3, 50*time.Millisecond)
 	stop := w.startLoad(loadRate())
 	w.endpoint.await(loadRate())
 	kubectl(t, "", "--namespace", system, "rollout", "restart", "deployment/"+manager)
@@ -45,7 +39,7 @@ func TestRollingUpdate(t *testing.T) {
 func TestAPIServerRestart(t *testing.T) {
 	framework.SkipUnlessFullRun(t, fullTarget)
 	requireNode(t)
-	w := newWorld(t, 3, 50*time.Millisecond, withLongLease)
+	w := newWorld(t, 3, 50*time.Millisecond)
 	// Two cores cannot start the API server and work off the backlog at the full rate.
 	rate := loadRate() / 2
 	stop := w.startLoad(rate)
@@ -65,9 +59,7 @@ const freezeScript = `pid=$(cat /run/kube-apiserver.pid) && kill -STOP "$pid" &&
 func TestAPIServerFrozen(t *testing.T) {
 	framework.SkipUnlessFullRun(t, fullTarget)
 	requireNode(t)
-	w := newWorld(t, 3, 10*time.Second, wrappers.HoldAmbiguous, func(p *v1alpha1.NotificationProvider) {
-		p.Spec.LeaseDuration.Duration = 2 * time.Minute
-	})
+	w := newWorld(t, 3, 10*time.Second, wrappers.HoldAmbiguous, withLongLease)
 	restarts := w.countRestarts()
 	w.createItems(12, time.Now())
 	w.endpoint.await(12)
@@ -100,7 +92,7 @@ func (w *world) countRestarts() (sum int32) {
 
 // TestPartitionFromAPIServer partitions one replica from the API server during delivery.
 func TestPartitionFromAPIServer(t *testing.T) {
-	w, victim := startHeldDeliveries(t)
+	w, victim := startHeldDeliveries(t, withShortLease)
 	endIncident := cluster.fleet.recordIncident(serverPartition, victim)
 	heal := w.partition(w.podIP(system, victim), "", 6443)
 	w.awaitRequestsClosed(victim)
@@ -115,7 +107,7 @@ func TestPartitionFromAPIServer(t *testing.T) {
 // TestPartitionFromReceiver partitions all replicas from the receiver while it responds and while another item becomes due.
 func TestPartitionFromReceiver(t *testing.T) {
 	framework.SkipUnlessFullRun(t, fullTarget)
-	w := newWorld(t, 3, 0, wrappers.Timeout(2*time.Second))
+	w := newWorld(t, 3, 0, withShortLease, wrappers.Timeout(2*time.Second))
 	w.endpoint.hold()
 	w.createItems(12, time.Now())
 	w.endpoint.await(12)

@@ -28,7 +28,7 @@ func TestUpgrade(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := newWorld(t, 2, 50*time.Millisecond, withLongLease)
+	w := newWorld(t, 2, 50*time.Millisecond)
 	deployPrevious := func() {
 		t.Helper()
 		// Skip the CRDs, because older schemas would prune newer fields.

@@ -29,6 +29,16 @@ import (
 // provider is the name of each world's only provider.
 const provider = "ops"
 
+// On a busy machine the API server stalls for seconds, and a request is repeated if its claim cannot be renewed.
+var (
+	// withShortLease is for tests that wait for a takeover, and allow repeated requests.
+	withShortLease = wrappers.LeaseDuration(framework.MinLease)
+	// withDefaultLease outlasts a short stall.
+	withDefaultLease = wrappers.LeaseDuration(20 * time.Second)
+	// withLongLease is for tests that allow no repeated request.
+	withLongLease = wrappers.LeaseDuration(2 * time.Minute)
+)
+
 // world is a test namespace with one provider, whose endpoint deduplicates by idempotency key.
 type world struct {
 	*framework.Env
@@ -81,7 +91,7 @@ func newWorldWithoutDeploy(t *testing.T, delay time.Duration, options ...wrapper
 func (w *world) createProvider(delay time.Duration, options ...wrappers.ProviderChange) {
 	w.T.Helper()
 	w.endpoint = openEndpoint(w.Env, w.Namespace, deliverytest.IETF, delay)
-	p := w.NewProvider(provider, append([]wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF)}, options...)...)
+	p := w.NewProvider(provider, append([]wrappers.ProviderChange{withDefaultLease, wrappers.KeyedIdempotency(v1alpha1.DialectIETF)}, options...)...)
 	p.Spec.Webhook.URL = w.endpoint.url()
 	w.Create(p)
 }

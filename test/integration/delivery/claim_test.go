@@ -24,6 +24,9 @@ func selectDuration(short, full time.Duration) time.Duration {
 	return short
 }
 
+// pairLease is short enough to outlast several times, and long enough to be renewed on a busy machine.
+const pairLease = 3 * framework.MinLease
+
 // pair is two managers and one item whose request is blocked at the receiver.
 type pair struct {
 	env            *framework.Env
@@ -40,7 +43,7 @@ func startBlockedDelivery(t *testing.T, otherOptions ...framework.ManagerOption)
 	t.Helper()
 	p := &pair{env: framework.New(t), gate: wire.NewGate()}
 	t.Cleanup(p.gate.Open)
-	p.provider = p.env.Provider("ops", holdResponses(p.gate))
+	p.provider = p.env.Provider("ops", holdResponses(p.gate), wrappers.LeaseDuration(pairLease), wrappers.Timeout(5*time.Minute))
 	p.holder = p.env.StartManager()
 	p.env.Item("report", wrappers.Notify("ops"))
 	p.firstCallBegan = p.env.AwaitCalls(p.provider, 1)[0].Time
@@ -52,7 +55,7 @@ func startBlockedDelivery(t *testing.T, otherOptions ...framework.ManagerOption)
 // awaitRenewals waits until the claim has been renewed n times.
 func (p *pair) awaitRenewals(n int) {
 	p.env.T.Helper()
-	p.env.Await("renewals", p.holder.Wire.WaitFor(p.env.Within(time.Duration(n)*framework.MinLease+framework.Soon), n, succeeded(updateLease)))
+	p.env.Await("renewals", p.holder.Wire.WaitFor(p.env.Within(time.Duration(n)*pairLease+framework.Soon), n, succeeded(updateLease)))
 }
 
 // renewalsIn returns the number of renewals in the given number of lease durations.
@@ -85,7 +88,7 @@ func TestAConflictingSendWaitsWhileTheClaimIsRenewed(t *testing.T) {
 	p := startBlockedDelivery(t)
 	first := p.env.GetLease(p.outbox.Name).Spec.RenewTime.Time
 	p.awaitRenewals(renewalsIn(2))
-	if last := p.env.GetLease(p.outbox.Name).Spec.RenewTime.Time; !last.After(first.Add(framework.MinLease)) {
+	if last := p.env.GetLease(p.outbox.Name).Spec.RenewTime.Time; !last.After(first.Add(pairLease)) {
 		t.Errorf("renewTime went from %s to %s", first, last)
 	}
 	wantCalls(t, p.provider, 1, 0)

@@ -6,6 +6,7 @@ package workitem
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -30,10 +31,11 @@ const (
 
 // Event reasons that do not correspond to a condition.
 const (
-	reasonAdded    = "ProviderAdded"
-	reasonDueMoved = "DueTimeMoved"
-	reasonReleased = "AcknowledgementEnded"
-	reasonRestored = "Restored"
+	reasonAdded     = "ProviderAdded"
+	reasonDueMoved  = "DueTimeMoved"
+	reasonReleased  = "AcknowledgementEnded"
+	reasonStepMoved = "EscalationRescheduled"
+	reasonRestored  = "Restored"
 )
 
 // recordTransitionEvents emits Events for the committed transitions. All escalation steps share one Event, because only
@@ -171,6 +173,24 @@ func (p *reconciliation) recordSnoozedDueTimeEvent(before, after *v1alpha1.WorkI
 	p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
 		"dueTime changed to %s, but the item is snoozed and sends no notifications until %s. To end the snooze and any acknowledgement, run `%s`",
 		due.UTC().Format(time.RFC3339), until.UTC().Format(time.RFC3339), apiutil.PluginCommand(after.Namespace, "reopen "+after.Name))
+}
+
+// recordStepMovedEvent warns that an edit of the steps makes the next one notify a provider again.
+func (p *reconciliation) recordStepMovedEvent(before, after *v1alpha1.WorkItem) {
+	st, level := &after.Status, after.Status.EscalationLevel
+	if st.Phase != v1alpha1.PhaseOverdue || level >= before.Status.EscalationLevel || int(level) >= len(after.Spec.Escalations) {
+		return
+	}
+	step := after.Spec.Escalations[level]
+	for _, in := range before.Status.Notifications {
+		isEscalation := in.Occurrence == st.Occurrence && in.Transition == v1alpha1.TransitionEscalated
+		if isEscalation && slices.Contains(step.Notify, v1alpha1.NotifyTarget{ProviderName: in.ProviderName}) {
+			p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonStepMoved, actionTransition,
+				"After an edit, step %d is due at %s and notifies %s again. To prevent that, acknowledge the item or remove the step",
+				level+1, after.Spec.DueAt().Add(step.After.Duration).UTC().Format(time.RFC3339), in.ProviderName)
+			return
+		}
+	}
 }
 
 // recordRestoredEvent reports that the controller has adopted a status from a backup.

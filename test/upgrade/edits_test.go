@@ -6,6 +6,7 @@ package upgrade
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -53,6 +54,9 @@ func TestEditedItemsAlongsideTheReleasedManager(t *testing.T) {
 				hasPending := slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool { return intent.IsPending(in.Phase) })
 				return !hasPending && (it.Name != "removed" || it.Status.EscalationLevel == 0)
 			})
+			if event := env.EventuallyEvent(v1alpha1.KindWorkItem, "ahead", "EscalationRescheduled"); !strings.Contains(event.Note, "mail") {
+				t.Errorf("the Event does not name the provider: %s", event.Note)
+			}
 			checkNoSpuriousWrites(t, env, proxies[first], proxies[second])
 			for _, was := range before {
 				for _, in := range env.GetItem(was.Name).Status.Notifications {
@@ -83,11 +87,12 @@ func awaitEditedItems(env *framework.Env, matches func(*v1alpha1.WorkItem) bool)
 func createEditedSteps(env *framework.Env) {
 	env.T.Helper()
 	env.Provider("mail", nil)
-	for _, name := range []string{"removed", "inserted", "postponed"} {
+	for _, name := range []string{"removed", "inserted", "postponed", "ahead"} {
 		env.Item(name, wrappers.DueIn(-time.Hour), wrappers.Notify("mail"), wrappers.Escalate(time.Minute, "mail"), wrappers.Escalate(24*time.Hour, "mail"))
 		env.AwaitReported(name, v1alpha1.NotificationSent, 2)
 	}
 	editAndAwait(env, "removed", removeFirstStep)
+	editAndAwait(env, "ahead", func(it *v1alpha1.WorkItem) { it.Spec.Escalations[0].After.Duration = 12 * time.Hour })
 	editAndAwait(env, "inserted", func(it *v1alpha1.WorkItem) {
 		it.Spec.Escalations = slices.Insert(it.Spec.Escalations, 0, v1alpha1.EscalationStep{Notify: wrappers.Targets([]string{"accepting"})})
 	})

@@ -41,7 +41,7 @@ type views struct {
 // renderViews fails the test if a view reports an error.
 func renderViews(t *testing.T, s state) views {
 	t.Helper()
-	all := []client.Object{&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: itemNamespace}}}
+	all := []client.Object{&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: itemNamespace, Labels: map[string]string{"paged": "true"}}}}
 	for _, kind := range watchedKinds {
 		for _, obj := range s.objects.list(kind) {
 			all = append(all, copyObject(obj))

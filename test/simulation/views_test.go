@@ -31,8 +31,6 @@ type state struct {
 	item    *v1alpha1.WorkItem
 	// isSettled is true if a manager is running and has had time to record everything.
 	isSettled bool
-	// isStarting is true while a new replica may be waiting for an old claim to expire (I7), which no object shows.
-	isStarting bool
 }
 
 // unfinished is an outbox of the item that has no result yet, with the dispatcher's next step.
@@ -116,9 +114,6 @@ func sampleStates(t *testing.T, seed uint64, isSeen map[string]bool) (out []stat
 	t.Helper()
 	inspectPlan(t, generatePlan(seed), func(w *world) {
 		s := state{objects: w.store.objects, now: time.Now().Add(-time.Nanosecond)}
-		s.isStarting = slices.ContainsFunc(w.processes, func(p *process) bool {
-			return time.Since(p.startTime) < w.providers[oracle.Hook].Spec.LeaseDuration.Duration+oracle.Lag
-		})
 		for _, obj := range w.store.objects.list(v1alpha1.KindWorkItem) {
 			s.item, _ = obj.(*v1alpha1.WorkItem)
 			s.isSettled = len(w.processes) > 0 && time.Since(w.lastChange) > 3*time.Second && s.hasStableCauses()
@@ -179,7 +174,7 @@ func checkViews(t *testing.T, s state) {
 			t.Fatalf("explain omits %s:\n%s", label, v.explanation)
 		}
 		finding := explanation.Findings[i]
-		if !u.isExplainedBy(finding.State) || (finding.State == explain.NotWatched && !s.isStarting) {
+		if !u.isExplainedBy(finding.State) || finding.State == explain.NotWatched {
 			t.Errorf("The cause is %q, but explain shows %+v", u.cause, finding)
 		}
 		if isComplete := !strings.Contains(v.itemPage, "earlier transition"); isComplete && !strings.Contains(v.itemPage, ">"+string(finding.State)+"<") {
@@ -203,17 +198,7 @@ func (u unfinished) isExplainedBy(shown explain.State) bool {
 		return string(shown) == u.cause.Names().Finding
 	}
 	isBlock := outbox.Cause(shown).IsBlocking() && string(shown) != u.cause.Names().Finding
-	hasEnded := isShared && outbox.Cause(shown) == u.findEndedBlock()
-	return (!isBlock || hasEnded) && !slices.Contains([]explain.State{"Sent", "Superseded", "Held", "DeadLettered"}, shown)
-}
-
-// findEndedBlock returns the block that the status still shows, or "". The dispatcher makes no write while an outbox only
-// waits for a sibling, a slot or a claim.
-func (u unfinished) findEndedBlock() outbox.Cause {
-	if recorded := outbox.RecordedCause(u.outbox); recorded.IsBlocking() && !u.cause.IsBlocking() && !u.cause.AwaitsOnlyAttempt() {
-		return recorded
-	}
-	return ""
+	return !isBlock && !slices.Contains([]explain.State{"Sent", "Superseded", "Held", "DeadLettered"}, shown)
 }
 
 // checkList checks the item's row, whose one notice stands for all notifications.

@@ -11,9 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
@@ -28,24 +26,25 @@ func (e explainer) explainOutbox(ob *v1alpha1.NotificationOutbox) Finding {
 
 // explainNextAction returns the finding for what the dispatcher would do with the outbox now.
 func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
-	f := diagnosis.NewFacts(e.Item, ob, diagnosis.Lookup{Outbox: e.Outbox, Provider: e.Provider}, e.Now)
+	f := diagnosis.NewFacts(e.Item, ob, diagnosis.Lookup{Outbox: e.Outbox, Provider: e.findUsableProvider}, e.Now)
 	if ob.Annotations[v1alpha1.AnnotationDecision] == "" && apiutil.IsFinished(&ob.Status) {
 		return e.explainFinished(f)
 	}
 	d := outbox.Decide(f)
+	cause, _ := e.checkRecordedCause(f, d)
 	switch why := e.UnreadCause(v1alpha1.KindNotificationProvider); {
 	case d.Cause == outbox.CauseSnooze: // It depends on neither the provider nor the claim.
 	case outbox.RecordedCause(ob) == outbox.CauseClaimRefused: // Sending, superseding and applying a decision all need the claim.
 		return e.explainDeniedClaim(ob, apiutil.DeliveredCondition(&ob.Status).Message)
-	case e.isCrossNamespace(ob.Spec.ProviderName) && e.Claim(ob) != nil && outbox.MayBeInFlight(ob) && !outbox.RecordedCause(ob).IsBlocking():
+	case e.isCrossNamespace(ob.Spec.ProviderName) && e.Claim(ob) != nil && outbox.MayBeInFlight(ob) && !cause.IsBlocking():
 		return e.explainInFlight(f, e.Claim(ob))
 	case e.isCrossNamespace(ob.Spec.ProviderName):
-		return e.explainCrossNamespace(ob)
+		return e.explainCrossNamespace(f, d)
 	case f.Provider == nil && why != "":
-		return e.explainFromStatus(ob, ", which could not be read: "+why)
-	case d.Action == outbox.Attempt && outbox.RecordedCause(ob) == outbox.CauseQuietHours && slices.ContainsFunc(lifecycle.ProviderNames(e.Item), e.isCrossNamespace):
+		return e.explainFromStatus(f, d, ", which could not be read: "+why)
+	case d.Action == outbox.Attempt && cause == outbox.CauseQuietHours:
 		// A step keeps its interval to one that the quiet hours of a shared provider have delayed.
-		finding := e.explainFromStatus(ob, " and on the quiet hours of the item's shared providers")
+		finding := e.explainFromStatus(f, d, " and on the quiet hours of the item's shared providers")
 		finding.Do = ""
 		return finding
 	}
@@ -86,14 +85,11 @@ func (e explainer) explainFinishing(f outbox.Facts, d outbox.Decision) Finding {
 		finding.Next = end + "when the current attempt ends, unless the receiver accepts it."
 		return finding
 	}
-	if lease != nil {
-		if s := e.evaluateClaim(lease, f.Outbox); s.Action == claim.Wait {
-			finding := e.explainIdleClaim(f.Outbox, lease, e.Now.Add(s.After))
-			finding.Next = end + "without another attempt, at the latest when the claim expires."
-			return finding
-		}
+	finding := e.explainAwaitingClaim(f, "The notification has been waiting to be marked "+string(d.Phase)+" ("+d.Reason+")")
+	if finding.State == Claimed {
+		finding.Next = end + "without another attempt, at the latest when the claim expires."
 	}
-	return e.explainAwaitingOperator("The notification has been waiting to be marked "+string(d.Phase)+" ("+d.Reason+")", e.readySince(f))
+	return finding
 }
 
 // explainFinished returns the finding for a finished outbox.
@@ -166,9 +162,24 @@ func readDeliveredCondition(ob *v1alpha1.NotificationOutbox) (reason, message st
 	return cmp.Or(c.Reason, "unknown"), cmp.Or(c.Message, c.Reason, "no reason is recorded")
 }
 
-// explainFromStatus returns a finding based only on the outbox status, for when the provider cannot be read. why is a
-// clause that gives the cause.
-func (e explainer) explainFromStatus(ob *v1alpha1.NotificationOutbox, why string) Finding {
+// checkRecordedCause returns the cause that the status records, unless the providers show that this block has ended.
+// isChecked is false if one that matters could not be read.
+func (e explainer) checkRecordedCause(f outbox.Facts, d outbox.Decision) (cause outbox.Cause, isChecked bool) {
+	cause = outbox.RecordedCause(f.Outbox)
+	isUnread := func(name string) bool { return e.findUsableProvider(name) == nil && !e.isProviderMissing(name) }
+	if isUnread(f.Outbox.Spec.ProviderName) || (cause == outbox.CauseQuietHours && slices.ContainsFunc(e.ListNotifiedProviders(), isUnread)) {
+		return cause, false
+	}
+	if cause.IsBlocking() && !d.Cause.IsBlocking() {
+		cause = cmp.Or(d.Cause, outbox.CauseQueued)
+	}
+	return cause, true
+}
+
+// explainFromStatus returns a finding based on the outbox status, for a provider that is shared or cannot be read. why is a
+// clause that says which.
+func (e explainer) explainFromStatus(f outbox.Facts, d outbox.Decision, why string) Finding {
+	ob := f.Outbox
 	finding := Finding{
 		State: Unknown,
 		Next:  "The next step depends on NotificationProvider " + ob.Spec.ProviderName + why + ".",
@@ -176,8 +187,11 @@ func (e explainer) explainFromStatus(ob *v1alpha1.NotificationOutbox, why string
 	}
 	if reason, message := readDeliveredCondition(ob); len(ob.Status.Conditions) > 0 {
 		finding.State, finding.Why = State(reason), "The outbox reports "+reason+": "+message+"."
-		if cause := outbox.RecordedCause(ob); outbox.Cause(reason).IsBlocking() && !cause.IsBlocking() {
+		switch cause, isChecked := e.checkRecordedCause(f, d); {
+		case outbox.Cause(reason).IsBlocking() && cause.Names().Finding != reason:
 			finding.State, finding.Why = State(cause.Names().Finding), "The notification is no longer blocked by "+reason+"."
+		case cause.IsBlocking() && !isChecked:
+			finding.Why += " That may be out of date, because the outbox keeps the reason until its next attempt."
 		}
 	}
 	if next := apiutil.TimeOf(ob.Status.NextAttemptTime); next.After(e.Now) {

@@ -157,7 +157,7 @@ func Build(d *snapshot.Snapshot) Explanation {
 // NeedsOtherOutboxes reports whether the explanation could be more specific if the snapshot included the outboxes of other
 // items.
 func (x *Explanation) NeedsOtherOutboxes() bool {
-	states := []State{Expected, NotWatched, WaitingForGroup, State(v1alpha1.OutboxDeadLettered)}
+	states := []State{Expected, NotWatched, ClaimLeft, WaitingForGroup, State(v1alpha1.OutboxDeadLettered)}
 	for _, finding := range x.Findings {
 		if finding.Notification != "" && slices.Contains(states, finding.State) {
 			return true

@@ -39,12 +39,7 @@ func (e explainer) explainReady(f outbox.Facts) Finding {
 	if finding, isWaiting := e.explainGroupWait(f); isWaiting {
 		return finding
 	}
-	if lease != nil {
-		if d := e.evaluateClaim(lease, f.Outbox); d.Action == claim.Wait {
-			return e.explainIdleClaim(f.Outbox, lease, e.Now.Add(d.After))
-		}
-	}
-	return e.explainAwaitingOperator("The notification has been ready to be sent", e.readySince(f))
+	return e.explainAwaitingClaim(f, "The notification has been ready to be sent")
 }
 
 func (e explainer) explainRateLimit(f outbox.Facts) Finding {
@@ -160,14 +155,25 @@ func (e explainer) explainInFlight(f outbox.Facts, lease *coordinationv1.Lease) 
 	}
 }
 
-// explainIdleClaim returns the finding for a claim that a replica holds between two attempts.
-func (e explainer) explainIdleClaim(ob *v1alpha1.NotificationOutbox, lease *coordinationv1.Lease, end time.Time) Finding {
-	replica := snapshot.ShortReplicaName(claim.Holder(lease))
-	return Finding{
-		State: Claimed, Why: replica + " has held the claim since attempt " + strconv.Itoa(int(ob.Status.Attempts)) + ".",
-		Next:    "That replica makes the next attempt. If it stops, another replica takes over no earlier than " + e.formatTime(end) + ".",
-		Command: e.kubectlCommand("get lease " + lease.Name),
-	}.withTime(end)
+// explainAwaitingClaim returns the finding for a notification that only needs a replica to claim it. what describes the wait.
+func (e explainer) explainAwaitingClaim(f outbox.Facts, what string) Finding {
+	finding, lease := e.explainAwaitingOperator(what, e.readySince(f)), e.Claim(f.Outbox)
+	if lease == nil {
+		return finding
+	}
+	holder := snapshot.ShortReplicaName(claim.Holder(lease)) + " has held the claim since attempt " + strconv.Itoa(int(f.Outbox.Status.Attempts))
+	if d := e.evaluateClaim(lease, f.Outbox); d.Action == claim.Wait {
+		end := e.Now.Add(d.After)
+		return Finding{
+			State: Claimed, Why: holder + ".", Command: e.kubectlCommand("get lease " + lease.Name),
+			Next: "That replica makes the next attempt. If it stops, another replica takes over no earlier than " + e.formatTime(end) + ".",
+		}.withTime(end)
+	}
+	if finding.State == NotWatched { // A new replica waits for the whole duration, however old the claim is (I7).
+		finding.State, finding.Why = ClaimLeft, what+" since "+e.formatTime(e.readySince(f))+". "+holder+", but no longer renews it."
+		finding.Next = "A replica takes over the claim after running for " + claim.DurationOf(lease, time.Minute).String() + "."
+	}
+	return finding
 }
 
 // listProviderOutboxes returns the provider's outboxes in the snapshot, including those of other items.

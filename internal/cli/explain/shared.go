@@ -10,8 +10,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// isCrossNamespace reports whether a provider is in another namespace. Such a provider is never read, even if the user
-// has permission: only the operator knows whether it is shared, so all users see what the operator recorded.
+// isCrossNamespace reports whether a provider is in another namespace.
 func (e explainer) isCrossNamespace(name string) bool {
 	return apiutil.IsCrossNamespace(e.Item.Namespace, name)
 }
@@ -22,6 +21,14 @@ func (e explainer) isProviderMissing(name string) bool {
 		return e.Provider(name) == nil && e.UnreadCause(v1alpha1.KindNotificationProvider) == ""
 	}
 	return conditions.NamesMissingProvider(e.Item, name)
+}
+
+// findUsableProvider is Provider, but includes a shared one unless the operator reports that it is not shared.
+func (e explainer) findUsableProvider(name string) *v1alpha1.NotificationProvider {
+	if p := e.SharedProviders[name]; p != nil && !e.isProviderMissing(name) {
+		return p
+	}
+	return e.Provider(name)
 }
 
 // explainNotShared returns the finding for a provider in another namespace that is not shared with the item's. The
@@ -40,9 +47,9 @@ func (e explainer) explainNotShared(name string) Finding {
 
 // explainCrossNamespace returns the finding for a notification whose provider is in another namespace. It relies on the
 // outbox status.
-func (e explainer) explainCrossNamespace(ob *v1alpha1.NotificationOutbox) Finding {
-	name := ob.Spec.ProviderName
-	finding := e.explainFromStatus(ob, ", which is shared from another namespace")
+func (e explainer) explainCrossNamespace(f outbox.Facts, d outbox.Decision) Finding {
+	ob, name := f.Outbox, f.Outbox.Spec.ProviderName
+	finding := e.explainFromStatus(f, d, ", which is shared from another namespace")
 	if finding.State == State(v1alpha1.ReasonProviderNotFound) {
 		return e.explainNotShared(name)
 	}

@@ -17,8 +17,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// The finding for a provider in another namespace uses only what the operator recorded, even if the user can read the
-// provider.
 func TestSharedProviderIsExplained(t *testing.T) {
 	t.Parallel()
 	const name, notification = "platform/pager", "platform/pager/overdue-1"
@@ -90,6 +88,28 @@ func TestRepeatsToSharedPagerDutyAreExplained(t *testing.T) {
 		}
 		if tc.at == 0 != (got.Time == nil) || (got.Time != nil && !got.Time.Time.Equal(noon.Add(tc.at))) {
 			t.Errorf("%s: got time %v, want %s after noon", name, got.Time, tc.at)
+		}
+	}
+}
+
+// The outbox keeps the reason of a block until its next attempt has ended.
+func TestEndedBlockOfASharedProvider(t *testing.T) {
+	t.Parallel()
+	const name = "platform/pager"
+	suspended := wrappers.MakeProvider("pager", "platform").With(wrappers.Suspended).Obj()
+	for what, tc := range map[string]struct {
+		provider *v1alpha1.NotificationProvider
+		want     explain.State
+		contains string
+	}{
+		"resumed":    {wrappers.MakeProvider("pager", "platform").Obj(), explain.Expected, "no longer blocked by ProviderSuspended"},
+		"suspended":  {suspended, v1alpha1.ReasonProviderSuspended, "is suspended"},
+		"unreadable": {nil, v1alpha1.ReasonProviderSuspended, "may be out of date"},
+	} {
+		s := stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify(name).Obj(), suspended).Reconcile().Dispatch(name)
+		s.Providers, s.SharedProviders = nil, map[string]*v1alpha1.NotificationProvider{name: tc.provider}
+		if got := getFinding(t, explain.Build(&s.Snapshot), name+"/overdue-1"); got.State != tc.want || !strings.Contains(got.Why, tc.contains) {
+			t.Errorf("%s: %+v, want %s and %q", what, got, tc.want, tc.contains)
 		}
 	}
 }

@@ -64,3 +64,20 @@ func TestReplayIsNotSuggestedIfItWouldBeSuperseded(t *testing.T) {
 		t.Errorf("unexpected finding: %+v", got)
 	}
 }
+
+// A replica that has just started waits for the whole lease duration, however old the claim is.
+func TestAbandonedClaimDoesNotImplyAStoppedOperator(t *testing.T) {
+	t.Parallel()
+	for _, state := range []v1alpha1.WorkItemState{v1alpha1.StateActive, v1alpha1.StateCompleted} {
+		s := newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", unavailableResult(0), 0).
+			UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = state }).AdvanceTime(10 * time.Minute)
+		explanation := explain.Build(&s.Snapshot)
+		got := getFinding(t, explanation, firstNotification)
+		if got.State != explain.ClaimLeft || !strings.Contains(got.Next, "1m0s") || !strings.Contains(got.Do, "operator is running") {
+			t.Errorf("%s: unexpected finding: %+v", state, got)
+		}
+		if !explanation.NeedsOtherOutboxes() {
+			t.Errorf("%s: a busy provider is not considered", state)
+		}
+	}
+}

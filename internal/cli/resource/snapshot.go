@@ -18,6 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
@@ -136,6 +137,27 @@ func (l *SnapshotLoader) loadOtherOutboxes(ctx context.Context) error {
 	return err
 }
 
+// loadSharedProviders loads the providers that show whether a recorded block has ended. Most tenants cannot read them,
+// so errors are ignored, and the explanation says what is uncertain.
+func (l *SnapshotLoader) loadSharedProviders(ctx context.Context) {
+	d := l.Snapshot
+	if !slices.ContainsFunc(d.Outboxes, func(ob v1alpha1.NotificationOutbox) bool { return outbox.RecordedCause(&ob).IsBlocking() }) {
+		return
+	}
+	d.SharedProviders = map[string]*v1alpha1.NotificationProvider{}
+	for _, name := range d.ListNotifiedProviders() {
+		p, key := &v1alpha1.NotificationProvider{}, apiutil.ProviderKey(d.Item.Namespace, name)
+		if key.Namespace == d.Item.Namespace || l.client.Get(ctx, key, p) != nil {
+			continue
+		}
+		var own corev1.Namespace
+		if l.client.Get(ctx, client.ObjectKey{Name: d.Item.Namespace}, &own) == nil && apiutil.IsSharedWith(p, own.Labels) {
+			provider.ApplyDefaults(p)
+			d.SharedProviders[name] = p
+		}
+	}
+}
+
 // listInNamespace lists objects in the item's namespace.
 func listInNamespace[L client.ObjectList](ctx context.Context, loader *SnapshotLoader, page L, visit func(L), options ...client.ListOption) error {
 	return ForEachPage(ctx, loader.client, page, visit, append(options, client.InNamespace(loader.Snapshot.Item.Namespace))...)
@@ -143,6 +165,7 @@ func listInNamespace[L client.ObjectList](ctx context.Context, loader *SnapshotL
 
 // Explain explains the snapshot. It loads the outboxes of other items only if the explanation depends on them.
 func (l *SnapshotLoader) Explain(ctx context.Context) explain.Explanation {
+	l.loadSharedProviders(ctx)
 	found := explain.Build(l.Snapshot)
 	if found.NeedsOtherOutboxes() && l.loadOtherOutboxes(ctx) == nil {
 		found = explain.Build(l.Snapshot)

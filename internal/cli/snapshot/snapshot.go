@@ -10,6 +10,7 @@ package snapshot
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -38,6 +39,9 @@ type Snapshot struct {
 	Leases []coordinationv1.Lease
 	// Providers are the NotificationProviders in the item's namespace.
 	Providers []v1alpha1.NotificationProvider
+	// SharedProviders are the providers that other namespaces are known to share with this one, by the name that the item
+	// uses. They are read only if an outbox is blocked.
+	SharedProviders map[string]*v1alpha1.NotificationProvider
 	// Events are the unexpired Events of the item and its outboxes.
 	Events []corev1.Event
 	// Unread lists the kinds that could not be read.
@@ -90,6 +94,15 @@ func (d *Snapshot) Provider(name string) *v1alpha1.NotificationProvider {
 		}
 	}
 	return nil
+}
+
+// ListNotifiedProviders returns the distinct provider names of the item's notifications.
+func (d *Snapshot) ListNotifiedProviders() (names []string) {
+	for _, in := range d.Item.Status.Notifications {
+		names = append(names, in.ProviderName)
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
 // Claim returns the Lease that claims an outbox, or nil if it does not exist or could not be read.

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 // monitor prints events as they happen and detects when the demo is idle.
@@ -149,11 +150,8 @@ func (f *monitor) waitForIdle(ctx context.Context, d time.Duration) error {
 	since := time.Now()
 	for {
 		f.mu.Lock()
-		last := f.last
+		last := datetime.Later(f.last, since)
 		f.mu.Unlock()
-		if last.Before(since) {
-			last = since
-		}
 		left := d - time.Since(last)
 		if left <= 0 {
 			return nil

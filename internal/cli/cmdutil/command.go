@@ -46,3 +46,18 @@ func AddFlagCheck(cmd *cobra.Command, check func() error) {
 		return cmp.Or(previous(cmd, args), check())
 	}
 }
+
+// CompleteChoices makes the shell complete a flag with fixed values.
+func CompleteChoices[T ~string](cmd *cobra.Command, flag string, choices ...T) {
+	// This fails only if the flag does not exist.
+	_ = cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(ToStrings(choices), cobra.ShellCompDirectiveNoFileComp))
+}
+
+// ToStrings converts values of a named string type.
+func ToStrings[T ~string](values []T) []string {
+	texts := make([]string, len(values))
+	for i, value := range values {
+		texts[i] = string(value)
+	}
+	return texts
+}

@@ -17,8 +17,7 @@ func AddDryRunFlag(cmd *cobra.Command) *DryRun {
 	cmd.Flags().StringVar(&d.value, "dry-run", "none",
 		"none, client (print the object without sending it; use with -o yaml) or server (validate it without saving it)")
 	cmd.Flags().Lookup("dry-run").NoOptDefVal = "client"
-	// This fails only if the flag does not exist.
-	_ = cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions([]string{"none", "client", "server"}, cobra.ShellCompDirectiveNoFileComp))
+	CompleteChoices(cmd, "dry-run", "none", "client", "server")
 	AddFlagCheck(cmd, d.validate)
 	return d
 }

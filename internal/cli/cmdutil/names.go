@@ -21,12 +21,17 @@ import (
 // completionTimeout limits the list request for shell completion.
 const completionTimeout = 3 * time.Second
 
-// kindAliases are the plural and short names of each kind.
-var kindAliases = map[string][]string{
-	v1alpha1.KindWorkItem:             {"workitems", "wi"},
-	v1alpha1.KindNotificationOutbox:   {"notificationoutboxes", "nob"},
-	v1alpha1.KindNotificationProvider: {"notificationproviders", "np"},
-	v1alpha1.KindWorkItemSchedule:     {"workitemschedules", "wis", "schedule", "schedules"},
+// kinds describes the kinds whose objects are named in arguments.
+var kinds = map[string]struct {
+	// displayName and listCommand are shown in usage errors.
+	displayName, listCommand string
+	// aliases are the plural and short names.
+	aliases []string
+}{
+	v1alpha1.KindWorkItem:             {"work item", "list", []string{"workitems", "wi"}},
+	v1alpha1.KindNotificationOutbox:   {"notification", "outbox list", []string{"notificationoutboxes", "nob"}},
+	v1alpha1.KindNotificationProvider: {"notification provider", "provider list", []string{"notificationproviders", "np"}},
+	v1alpha1.KindWorkItemSchedule:     {"schedule", "schedule list", []string{"workitemschedules", "wis", "schedule", "schedules"}},
 }
 
 // IsKind reports whether word, such as workitems.workitem.dev, refers to kind.
@@ -35,7 +40,7 @@ func IsKind(word, kind string) bool {
 	if qualified && group != v1alpha1.GroupName && group != v1alpha1.GroupVersion.Version+"."+v1alpha1.GroupName {
 		return false
 	}
-	return word == strings.ToLower(kind) || slices.Contains(kindAliases[kind], word)
+	return word == strings.ToLower(kind) || slices.Contains(kinds[kind].aliases, word)
 }
 
 // TrimKind removes a leading kind argument, as in "complete workitem x". An object whose name is also a kind name can
@@ -47,27 +52,11 @@ func TrimKind(kind string, args []string) []string {
 	return args
 }
 
-// kindDisplayNames are the names of the kinds in messages.
-var kindDisplayNames = map[string]string{
-	v1alpha1.KindWorkItem:             "work item",
-	v1alpha1.KindNotificationOutbox:   "notification",
-	v1alpha1.KindNotificationProvider: "notification provider",
-	v1alpha1.KindWorkItemSchedule:     "schedule",
-}
-
-// listCommands are the commands that list the objects of each kind.
-var listCommands = map[string]string{
-	v1alpha1.KindWorkItem:             "kubectl workitem list",
-	v1alpha1.KindNotificationOutbox:   "kubectl workitem outbox list",
-	v1alpha1.KindNotificationProvider: "kubectl workitem provider list",
-	v1alpha1.KindWorkItemSchedule:     "kubectl workitem schedule list",
-}
-
 // RequireNames returns a validator that requires at least one name.
 func RequireNames(kind string) cobra.PositionalArgs {
 	return func(_ *cobra.Command, args []string) error {
 		if len(args) == 0 {
-			return fmt.Errorf("specify a %s name (see %q)", kindDisplayNames[kind], listCommands[kind])
+			return fmt.Errorf("specify a %s name (see %q)", kinds[kind].displayName, "kubectl workitem "+kinds[kind].listCommand)
 		}
 		return nil
 	}
@@ -77,7 +66,7 @@ func RequireNames(kind string) cobra.PositionalArgs {
 func RequireOneName(kind string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if n := len(TrimKind(kind, args)); n > 1 {
-			return fmt.Errorf("expected one %s name, got %d", kindDisplayNames[kind], n)
+			return fmt.Errorf("expected one %s name, got %d", kinds[kind].displayName, n)
 		}
 		return RequireNames(kind)(cmd, args)
 	}
@@ -121,9 +110,7 @@ func ForEachName(kind string, args []string, do func(name string) error) error {
 	}
 	var errs []error
 	for _, name := range names {
-		if err := do(name); err != nil {
-			errs = append(errs, err)
-		}
+		errs = append(errs, do(name))
 	}
 	return utilerrors.NewAggregate(errs)
 }

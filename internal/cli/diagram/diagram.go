@@ -127,7 +127,7 @@ func (s *strip) addFact(f *timeline.Fact) {
 		}
 		if f.Attempt != nil {
 			s.attempts = append(s.attempts, f)
-			s.end = cmp.Or(finishTime(f), at)
+			s.end = cmp.Or(apiutil.TimeOf(f.Attempt.FinishTime), at)
 		} else if f.Detail != "" && f.What != timeline.TakenOver {
 			s.notes = append(s.notes, apiutil.Capitalize(f.Detail)+".")
 		}
@@ -141,14 +141,6 @@ func (s *strip) addFact(f *timeline.Fact) {
 			s.result = f.What
 		}
 	}
-}
-
-// finishTime returns when an attempt finished, or zero if that is not recorded.
-func finishTime(f *timeline.Fact) time.Time {
-	if f.Attempt.FinishTime == nil {
-		return time.Time{}
-	}
-	return f.Attempt.FinishTime.Time
 }
 
 // ensureProcess returns the legend entry for a holder, assigning a letter and color on first use.
@@ -248,14 +240,12 @@ func (m *builder) buildStrip(s *strip, scale scale) ui.Timeline {
 
 // summarizeStrip returns a one-line summary of a strip's attempts and holders.
 func (m *builder) summarizeStrip(s *strip) string {
-	text := strconv.Itoa(len(s.attempts)) + " attempts"
+	text := apiutil.Pluralize(len(s.attempts), "attempt", "attempts")
 	switch {
 	case len(s.claims) == 0:
 		return "no attempts"
 	case len(s.attempts) == 0:
 		return m.ensureProcess(s.claims[len(s.claims)-1].holder).Letter + " holds the claim; no attempt is recorded yet"
-	case len(s.attempts) == 1:
-		text = "1 attempt"
 	}
 	for i, h := range s.claims {
 		if i == 0 {

@@ -9,9 +9,9 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
@@ -71,7 +71,7 @@ func newDateCell(cell spreadsheet.Cell) dateCell {
 		return d
 	}
 	parts, isShortYear := []string{m[2], m[4], m[5]}, len(m[5]) == 2
-	hasMonthName := parseDigits(m[2]) < 0 || parseDigits(m[4]) < 0
+	hasMonthName := strings.ContainsFunc(m[2]+m[4], unicode.IsLetter)
 	if hasMonthName && !isShortYear {
 		return d
 	}
@@ -106,15 +106,6 @@ func formatDay(year, month, day string) (text string, ok bool) {
 		}
 	}
 	return "", false
-}
-
-// parseDigits returns -1 if text is not a number.
-func parseDigits(text string) int {
-	n, err := strconv.Atoi(text)
-	if err != nil {
-		return -1
-	}
-	return n
 }
 
 // dateColumn decides the order of the dates in a column.

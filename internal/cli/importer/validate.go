@@ -4,6 +4,7 @@
 package importer
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -63,8 +64,5 @@ func (p *parser) validateRow(row spreadsheet.Row, item *v1alpha1.WorkItem) {
 
 // describeViolation omits the value, which can be long and can contain control characters.
 func describeViolation(err *field.Error) string {
-	if err.Detail == "" {
-		return err.Type.String()
-	}
-	return err.Detail
+	return cmp.Or(err.Detail, err.Type.String())
 }

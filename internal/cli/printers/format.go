@@ -4,6 +4,7 @@
 package printers
 
 import (
+	"cmp"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -42,10 +43,7 @@ const None = "<none>"
 
 // OrNone returns value, or None if it is empty.
 func OrNone[T ~string](value T) string {
-	if value == "" {
-		return None
-	}
-	return string(value)
+	return cmp.Or(string(value), None)
 }
 
 // Timestamp formats t as RFC 3339 in UTC. It returns None for a nil or zero time.

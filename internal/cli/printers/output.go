@@ -42,7 +42,7 @@ func AddObjectOutput(cmd *cobra.Command, t *Table) *ObjectOutput {
 		cmd.Flags().Lookup(rare).Hidden = true
 	}
 	o.formats = formats
-	registerFormatCompletion(cmd, formats)
+	cmdutil.CompleteChoices(cmd, "output", formats...)
 	cmdutil.AddFlagCheck(cmd, o.validate)
 	return o
 }
@@ -125,7 +125,7 @@ type ValueOutput struct{ format string }
 func AddValueOutput(cmd *cobra.Command) *ValueOutput {
 	o, formats := &ValueOutput{}, []string{"json", "yaml"}
 	cmd.Flags().StringVarP(&o.format, "output", "o", "", "output `format`: one of "+strings.Join(formats, ", "))
-	registerFormatCompletion(cmd, formats)
+	cmdutil.CompleteChoices(cmd, "output", formats...)
 	cmdutil.AddFlagCheck(cmd, o.validate)
 	return o
 }
@@ -155,9 +155,4 @@ func (o *ValueOutput) Print(w io.Writer, value any, text func(io.Writer) error) 
 	}
 	_, err = w.Write(raw)
 	return err
-}
-
-func registerFormatCompletion(cmd *cobra.Command, formats []string) {
-	// This fails only if the flag does not exist.
-	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(formats, cobra.ShellCompDirectiveNoFileComp))
 }

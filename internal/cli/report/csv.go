@@ -31,20 +31,15 @@ func (r *Report) WriteCSV(w io.Writer, separator rune) error {
 	}
 	out := csv.NewWriter(w)
 	out.Comma, out.UseCRLF = separator, true
-	if err := out.Write(csvHeader); err != nil {
-		return err
-	}
+	records := [][]string{csvHeader}
 	for _, row := range r.listRows() {
 		cells := r.formatCells(row)
 		for i, cell := range cells {
 			cells[i] = escapeFormulas(cell, separator)
 		}
-		if err := out.Write(cells); err != nil {
-			return err
-		}
+		records = append(records, cells)
 	}
-	out.Flush()
-	return out.Error()
+	return out.WriteAll(records)
 }
 
 func (r *Report) formatCells(row row) []string {

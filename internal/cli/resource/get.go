@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"context"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
@@ -24,11 +23,10 @@ func ForEachPage[L client.ObjectList](ctx context.Context, c client.Client, page
 			return err
 		}
 		visit(page)
-		m, err := meta.ListAccessor(page)
-		if err != nil || m.GetContinue() == "" {
-			return err
+		if page.GetContinue() == "" {
+			return nil
 		}
-		options = append(options, client.Continue(m.GetContinue()))
+		options = append(options, client.Continue(page.GetContinue()))
 	}
 }
 

@@ -35,8 +35,9 @@ type Mirror struct {
 	cause error
 }
 
-// NewMirror returns a Mirror of the objects that c selects. transform removes unneeded fields before caching.
-func NewMirror(c *ListWatcher, example client.Object, clk clock.PassiveClock, transform cache.TransformFunc) (*Mirror, error) {
+// NewMirror returns a Mirror of the objects that c selects. Managed fields are not cached, and trim removes other
+// unneeded fields.
+func NewMirror[T client.Object](c *ListWatcher, example T, clk clock.PassiveClock, trim func(T)) *Mirror {
 	m := &Mirror{clock: clk, firstList: make(chan error, 1)}
 	var once sync.Once
 	m.ListWatch = &cache.ListWatch{
@@ -62,10 +63,16 @@ func NewMirror(c *ListWatcher, example client.Object, clk clock.PassiveClock, tr
 	}
 	m.informer = cache.NewSharedIndexInformer(m, example, 0, cache.Indexers{})
 	// The default handler logs the error, but commands have no log.
-	if err := m.informer.SetWatchErrorHandlerWithContext(func(context.Context, *cache.Reflector, error) {}); err != nil {
-		return nil, err
-	}
-	return m, m.informer.SetTransform(transform)
+	// Both setters fail only after the informer has started.
+	_ = m.informer.SetWatchErrorHandlerWithContext(func(context.Context, *cache.Reflector, error) {})
+	_ = m.informer.SetTransform(func(obj any) (any, error) {
+		if typed, ok := obj.(T); ok {
+			typed.SetManagedFields(nil)
+			trim(typed)
+		}
+		return obj, nil
+	})
+	return m
 }
 
 // Start runs the mirror until ctx ends. It returns once the mirror is filled or the first list has

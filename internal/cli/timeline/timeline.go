@@ -145,10 +145,7 @@ func (t *builder) applyCausalOrder() {
 }
 
 func compareFacts(a, b Fact) int {
-	if c := a.sortTime.Compare(b.sortTime); c != 0 {
-		return c
-	}
-	return cmp.Compare(tieBreakRank(a.What), tieBreakRank(b.What))
+	return cmp.Or(a.sortTime.Compare(b.sortTime), cmp.Compare(tieBreakRank(a.What), tieBreakRank(b.What)))
 }
 
 func tieBreakRank(w FactType) int {
@@ -169,6 +166,5 @@ func rangeEnd(from, until time.Time) *metav1.Time {
 	if !until.After(from) {
 		return nil
 	}
-	m := toFactTime(until)
-	return &m
+	return new(toFactTime(until))
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -28,9 +29,7 @@ func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.It
 	if state.phase == v1alpha1.PhaseOverdue {
 		p.State, p.IsOverdue = "Overdue", true
 	}
-	if spec.DueTime != nil {
-		p.Due = spec.DueTime.Local()
-	}
+	p.Due = apiutil.TimeOf(spec.DueTime).Local()
 	if isSnoozed(item, now) {
 		p.State, p.SnoozedUntil = "Snoozed", spec.SnoozedUntil.Local()
 	}
@@ -49,12 +48,8 @@ func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.It
 	}
 	if ack := spec.Acknowledgement; state.isAcknowledged {
 		p.Acknowledgement = &ui.Acknowledgement{By: describeActor(ack.By), Note: ack.Note}
-		if ack.Time != nil {
-			p.Acknowledgement.Since = ack.Time.Local()
-		}
-		if ack.Until != nil {
-			p.Acknowledgement.Until = ack.Until.Local()
-		}
+		p.Acknowledgement.Since = apiutil.TimeOf(ack.Time).Local()
+		p.Acknowledgement.Until = apiutil.TimeOf(ack.Until).Local()
 	}
 	return p
 }

@@ -18,7 +18,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -92,37 +91,23 @@ it.`,
 // startMirrors starts caching the items, their unfinished outboxes and the schedules. Only failing to list the items
 // is an error.
 func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) error {
-	var err error
 	items := &resource.ListWatcher{Client: b.client, List: &v1alpha1.WorkItemList{}, Options: options}
-	if b.items, err = resource.NewMirror(items, &v1alpha1.WorkItem{}, b.Clock, func(obj any) (any, error) {
-		if item, ok := obj.(*v1alpha1.WorkItem); ok {
-			item.ManagedFields, item.Status.History = nil, nil // An item's page reads the whole item.
-		}
-		return obj, nil
-	}); err != nil {
-		return err
-	}
+	b.items = resource.NewMirror(items, &v1alpha1.WorkItem{}, b.Clock, func(item *v1alpha1.WorkItem) {
+		item.Status.History = nil // An item's page reads the whole item.
+	})
 	outboxes := &resource.ListWatcher{
 		Client:  resource.SelectorFallbackClient{WithWatch: b.client},
 		List:    &v1alpha1.NotificationOutboxList{},
 		Options: &client.ListOptions{Namespace: options.Namespace, FieldSelector: resource.UnfinishedOutboxes},
 	}
-	if b.outboxes, err = resource.NewMirror(outboxes, &v1alpha1.NotificationOutbox{}, b.Clock, func(obj any) (any, error) {
-		if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok {
-			ob.ManagedFields, ob.Spec.Payload = nil, v1alpha1.Payload{Format: ob.Spec.Payload.Format}
-		}
-		return obj, nil
-	}); err != nil {
-		return err
-	}
+	b.outboxes = resource.NewMirror(outboxes, &v1alpha1.NotificationOutbox{}, b.Clock, func(ob *v1alpha1.NotificationOutbox) {
+		ob.Spec.Payload = v1alpha1.Payload{Format: ob.Spec.Payload.Format}
+	})
 	b.selector = options.LabelSelector
 	schedules := &resource.ListWatcher{
 		Client: b.client, List: &v1alpha1.WorkItemScheduleList{}, Options: &client.ListOptions{Namespace: options.Namespace},
 	}
-	b.schedules, err = resource.NewMirror(schedules, &v1alpha1.WorkItemSchedule{}, b.Clock, cache.TransformStripManagedFields())
-	if err != nil {
-		return err
-	}
+	b.schedules = resource.NewMirror(schedules, &v1alpha1.WorkItemSchedule{}, b.Clock, func(*v1alpha1.WorkItemSchedule) {})
 	if err := b.items.Start(ctx); err != nil {
 		return err
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/report"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // NewCommand returns the "export" command.
@@ -122,14 +123,10 @@ func addSchedules(ctx context.Context, f *cmdutil.Factory, c client.Client, r *r
 }
 
 func describeContent(r *report.Report, format string) string {
-	count, noun := r.Summary.Deadlines, "deadline"
 	if format == "ics" {
-		count, noun = r.CountEvents(), "event"
+		return apiutil.Pluralize(r.CountEvents(), "event", "events")
 	}
-	if count != 1 {
-		noun += "s"
-	}
-	return fmt.Sprint(count, " ", noun)
+	return apiutil.Pluralize(r.Summary.Deadlines, "deadline", "deadlines")
 }
 
 // replaceFile writes a file atomically, so that a failure leaves the previous export intact and a web server never

@@ -19,8 +19,7 @@ import (
 
 // NewAckCommand returns the "ack" command.
 func NewAckCommand(f *cmdutil.Factory) *cobra.Command {
-	var note string
-	var takeOver bool
+	a := &ackOptions{Factory: f, seen: map[types.UID]lifecycle.Period{}}
 	cmd := &cobra.Command{
 		Use:        "ack NAME... [--for DURATION | --until TIME]",
 		Aliases:    []string{"acknowledge"},
@@ -43,28 +42,22 @@ To remove an acknowledgement, use "reopen".`,
 		DisableFlagsInUseLine: true,
 		ValidArgsFunction:     cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
-	cmd.Flags().StringVar(&note, "note", "", "note to record with the acknowledgement")
-	cmd.Flags().BoolVar(&takeOver, "take-over", false, "replace another user's acknowledgement")
+	cmd.Flags().StringVar(&a.note, "note", "", "note to record with the acknowledgement")
+	cmd.Flags().BoolVar(&a.takeOver, "take-over", false, "replace another user's acknowledgement")
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil)}
 	timeFlags := cmdutil.AddTimeFlags(cmd)
 	deadline := addDeadlineFlag(cmd, "acknowledge")
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		if err := deadline.parse(f.Clock.Now()); err != nil {
 			return err
 		}
 		args = timeFlags.ConsumeArgs(args, f.Clock.Now())
-		until, err := timeFlags.Resolve(f.Clock.Now())
-		if err != nil {
+		if a.until, err = timeFlags.Resolve(f.Clock.Now()); err != nil {
 			return err
 		}
-		c, err := f.Client()
-		if err != nil {
+		if a.by, err = lookUpUser(cmd.Context(), f); err != nil {
 			return err
 		}
-		// The user name is optional: failing to look it up does not block the acknowledgement.
-		by, err := cmdutil.CurrentUser(cmd.Context(), c)
-		f.Warn("could not record your user name", err)
-		a := ackOptions{Factory: f, by: by, note: note, until: until, takeOver: takeOver, seen: map[types.UID]lifecycle.Period{}}
 		return resource.ChangeItems(f, cmd, args, flags, deadline.guardTemporary(a.acknowledge))
 	}
 	return cmd

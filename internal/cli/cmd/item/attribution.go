@@ -4,6 +4,7 @@
 package item
 
 import (
+	"context"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -31,13 +32,10 @@ func addNoteFlag(cmd *cobra.Command, actionType v1alpha1.ActionType) *attributio
 func (a *attribution) changeItems(
 	f *cmdutil.Factory, cmd *cobra.Command, args []string, flags resource.ChangeFlags, change resource.ChangeFunc,
 ) error {
-	c, err := f.Client()
+	by, err := lookUpUser(cmd.Context(), f)
 	if err != nil {
 		return err
 	}
-	// The user name is optional: failing to look it up does not block the action.
-	by, err := cmdutil.CurrentUser(cmd.Context(), c)
-	f.Warn("could not record your user name", err)
 	return resource.ChangeItems(f, cmd, args, flags, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
 		before := item.Spec.DeepCopy()
 		result, err := change(item)
@@ -49,4 +47,15 @@ func (a *attribution) changeItems(
 		}
 		return result, err
 	})
+}
+
+// lookUpUser returns the user name to record. It is optional: a failed request only causes a warning.
+func lookUpUser(ctx context.Context, f *cmdutil.Factory) (string, error) {
+	c, err := f.Client()
+	if err != nil {
+		return "", err
+	}
+	by, err := cmdutil.CurrentUser(ctx, c)
+	f.Warn("could not record your user name", err)
+	return by, nil
 }

@@ -19,8 +19,7 @@ import (
 
 // NewCompleteCommand returns the "complete" command.
 func NewCompleteCommand(f *cmdutil.Factory) *cobra.Command {
-	var note string
-	var takeOver bool
+	o := &completeOptions{Factory: f}
 	cmd := &cobra.Command{
 		Use:        "complete NAME...",
 		SuggestFor: []string{"done", "finish", "close", "resolve"},
@@ -46,23 +45,18 @@ To undo a completion, use "reopen".`,
 		Args:              cmdutil.RequireNames(v1alpha1.KindWorkItem),
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
-	cmd.Flags().StringVar(&note, "note", "", "note to record with the completion")
-	cmd.Flags().BoolVar(&takeOver, "take-over", false, "replace another user's completion record")
+	cmd.Flags().StringVar(&o.note, "note", "", "note to record with the completion")
+	cmd.Flags().BoolVar(&o.takeOver, "take-over", false, "replace another user's completion record")
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil), Wait: resource.AddWaitFlags(cmd)}
-	deadline := addDeadlineFlag(cmd, "complete")
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if err := deadline.parse(f.Clock.Now()); err != nil {
+	o.deadline = addDeadlineFlag(cmd, "complete")
+	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
+		if err := o.deadline.parse(f.Clock.Now()); err != nil {
 			return err
 		}
-		c, err := f.Client()
-		if err != nil {
+		if o.by, err = lookUpUser(cmd.Context(), f); err != nil {
 			return err
 		}
-		// The user name is optional: failing to look it up does not block the completion.
-		by, err := cmdutil.CurrentUser(cmd.Context(), c)
-		f.Warn("could not record your user name", err)
-		options := completeOptions{Factory: f, by: by, note: note, takeOver: takeOver, deadline: deadline}
-		return resource.ChangeItems(f, cmd, args, flags, options.complete)
+		return resource.ChangeItems(f, cmd, args, flags, o.complete)
 	}
 	return cmd
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
@@ -97,9 +98,7 @@ func createItem(ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem
 	}
 	if dry.IsClient() {
 		// The manifest has a namespace only if -n was given.
-		if f.ConfigFlags.Namespace != nil {
-			item.Namespace = *f.ConfigFlags.Namespace
-		}
+		item.Namespace = ptr.Deref(f.ConfigFlags.Namespace, "")
 		return output.Print(f, operation, item)
 	}
 	c, namespace, err := f.ClientAndNamespace()

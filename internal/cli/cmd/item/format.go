@@ -4,6 +4,7 @@
 package item
 
 import (
+	"cmp"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -26,10 +27,7 @@ func formatTimeAndNote(at *metav1.Time, note string, now time.Time) string {
 }
 
 func displayName(name string) string {
-	if name == "" {
-		return "an unknown user"
-	}
-	return term.Sanitize(name)
+	return term.Sanitize(cmp.Or(name, "an unknown user"))
 }
 
 // describeCompletion describes who completed an item, and when.

@@ -39,8 +39,8 @@ func (o *itemFlags) addFlags(f *cmdutil.Factory, cmd *cobra.Command) {
 	flags.StringSliceVar(&o.escalate, "escalate", nil, "escalation `steps` as DELAY=PROVIDER, counted from the due time, such as 1h=pager")
 	flags.StringVar(&o.repeat, "repeat", "", "repeat the notification at this `interval` while the item is overdue, such as 4h or 1d")
 	flags.StringSliceVar(&o.labels, "label", nil, "comma-separated `labels` as KEY=VALUE, such as team=sre")
-	// These fail only if the flag does not exist.
-	_ = cmd.RegisterFlagCompletionFunc("priority", cobra.FixedCompletions(priorities, cobra.ShellCompDirectiveNoFileComp))
+	cmdutil.CompleteChoices(cmd, "priority", priorities...)
+	// This fails only if the flag does not exist.
 	_ = cmd.RegisterFlagCompletionFunc("notify", cmdutil.CompleteNames(f, v1alpha1.KindNotificationProvider, 0))
 }
 

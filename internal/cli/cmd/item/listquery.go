@@ -42,19 +42,10 @@ func addQueryFlags(cmd *cobra.Command) *listQuery {
 	flags.String(itemquery.ParamDueTo, "", "list items due at or before this `time`, such as 2027-03-31 or 30d; a date includes the whole day")
 	flags.String(itemquery.ParamSortBy, "", "sort by `key`: "+itemquery.FormatChoices(itemquery.SortKeys)+"; a leading - reverses the order")
 	flags.UintVar(&q.limit, "limit", 0, "list at most this `number` of items, after sorting; 0 lists all")
-	completeChoices(cmd, itemquery.ParamPhase, itemquery.ItemPhases)
-	completeChoices(cmd, itemquery.ParamPriority, itemquery.Priorities)
-	completeChoices(cmd, itemquery.ParamSortBy, itemquery.SortKeys)
+	cmdutil.CompleteChoices(cmd, itemquery.ParamPhase, itemquery.ItemPhases...)
+	cmdutil.CompleteChoices(cmd, itemquery.ParamPriority, itemquery.Priorities...)
+	cmdutil.CompleteChoices(cmd, itemquery.ParamSortBy, itemquery.SortKeys...)
 	return q
-}
-
-func completeChoices[T ~string](cmd *cobra.Command, flag string, choices []T) {
-	names := make([]string, len(choices))
-	for i, choice := range choices {
-		names[i] = string(choice)
-	}
-	// This fails only if the flag does not exist.
-	_ = cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(names, cobra.ShellCompDirectiveNoFileComp))
 }
 
 // parseFlags builds the query, or returns a usage error.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	utilerrors "k8s.io/apimachinery/pkg/util/errors"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -188,12 +189,9 @@ func (d *decisionOptions) submit(ctx context.Context, key client.ObjectKey) (*pe
 			return nil, fmt.Errorf("%s already submitted a decision for %s (%s) that the operator has not applied yet", other.By, key.Name,
 				other.Action)
 		}
-		if ob.Annotations == nil {
-			ob.Annotations = map[string]string{}
-		}
-		ob.Annotations[v1alpha1.AnnotationDecision] = string(d.action)
-		ob.Annotations[v1alpha1.AnnotationDecisionReason] = d.reason
-		ob.Annotations[v1alpha1.AnnotationDecisionBy] = d.by
+		metav1.SetMetaDataAnnotation(&ob.ObjectMeta, v1alpha1.AnnotationDecision, string(d.action))
+		metav1.SetMetaDataAnnotation(&ob.ObjectMeta, v1alpha1.AnnotationDecisionReason, d.reason)
+		metav1.SetMetaDataAnnotation(&ob.ObjectMeta, v1alpha1.AnnotationDecisionBy, d.by)
 		requested := outbox.ReadDecision(ob)
 		switch validity, _ := outbox.ValidateDecision(ob, requested); validity {
 		case outbox.DecisionInvalid:

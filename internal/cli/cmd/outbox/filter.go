@@ -28,24 +28,15 @@ func (s *filter) addFlags(cmd *cobra.Command, reason string) {
 	flags.StringSliceVar(&s.providers, "provider", nil, "filter by provider `name` (can be repeated)")
 	flags.StringSliceVar(&s.phases, "phase", s.phases, "filter by `phase`: "+phaseList())
 	flags.StringSliceVar(&s.reasons, reason, nil, "filter by `reason`, as shown by \"outbox list\"")
-	// This fails only if the flag does not exist.
-	_ = cmd.RegisterFlagCompletionFunc("phase", cobra.FixedCompletions(phaseNames(), cobra.ShellCompDirectiveNoFileComp))
+	cmdutil.CompleteChoices(cmd, "phase", phaseOrder...)
 }
 
-func phaseNames() []string {
-	names := make([]string, 0, len(phaseOrder))
-	for _, phase := range phaseOrder {
-		names = append(names, string(phase))
-	}
-	return names
-}
-
-func phaseList() string { return strings.Join(phaseNames(), ", ") }
+func phaseList() string { return strings.Join(cmdutil.ToStrings(phaseOrder), ", ") }
 
 // validate rejects unknown phases, which would silently match nothing.
 func (s *filter) validate() error {
 	for _, phase := range s.phases {
-		if !containsFold(phaseNames(), phase) {
+		if !containsFold(cmdutil.ToStrings(phaseOrder), phase) {
 			return cmdutil.UsageErrorf("invalid phase %q: must be one of %s", phase, phaseList())
 		}
 	}

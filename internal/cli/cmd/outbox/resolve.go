@@ -50,7 +50,7 @@ recorded.`,
 	for _, name := range []string{"mark", "reason"} {
 		_ = cmd.MarkFlagRequired(name) // This fails only if the flag does not exist.
 	}
-	_ = cmd.RegisterFlagCompletionFunc("mark", cobra.FixedCompletions([]string{"sent", "abandoned"}, cobra.ShellCompDirectiveNoFileComp))
+	cmdutil.CompleteChoices(cmd, "mark", "sent", "abandoned")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		result, ok := resolutions[mark]
 		if !ok {

@@ -26,10 +26,8 @@ type providerType struct {
 	use, target, example string
 	// settings are the values needed besides the credential, in prompt order.
 	settings []setting
-	// credentialPrompt returns the prompt for the credential, or "" if these settings need none.
-	credentialPrompt func(values map[string]string) string
-	// credentialKinds returns the credential kinds that are valid for these settings; nil accepts any.
-	credentialKinds func(values map[string]string) []credentialKind
+	// credential returns the prompt for the credential, or "" if these settings need none, and the valid kinds; nil accepts any.
+	credential func(values map[string]string) (prompt string, kinds []credentialKind)
 	// secretKey is the credential's key in the Secret.
 	secretKey string
 	// spec builds the provider's spec. secret refers to the credential, and is nil if there is none.
@@ -97,11 +95,7 @@ func newCreateTypeCommand(f *cmdutil.Factory, s providerType) *cobra.Command {
 
 // getSlackChannel returns the Slack channel of a provider, or "" if it has none or does not exist.
 func getSlackChannel(ctx context.Context, f *cmdutil.Factory, name string) (string, error) {
-	namespace, err := f.Namespace()
-	if err != nil {
-		return "", err
-	}
-	c, err := f.Client()
+	c, namespace, err := f.ClientAndNamespace()
 	if err != nil {
 		return "", err
 	}
@@ -145,11 +139,11 @@ func (s providerType) buildObjects(ctx context.Context, f *cmdutil.Factory, name
 	var objects []client.Object
 	var source *v1alpha1.SecretSource
 	var value string
-	if prompt := s.credentialPrompt(values); prompt != "" {
+	if prompt, kinds := s.credential(values); prompt != "" {
 		if value, err = cmdutil.PromptSecret(ctx, f, prompt); err != nil {
 			return nil, err
 		}
-		if err := checkCredential(value, prompt, name, s.credentialKinds(values)); err != nil {
+		if err := checkCredential(value, prompt, name, kinds); err != nil {
 			return nil, err
 		}
 		objects = append(objects, &corev1.Secret{ObjectMeta: meta, StringData: map[string]string{s.secretKey: value}})

@@ -4,6 +4,7 @@
 package provider
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -62,13 +63,10 @@ func mergeSpec(spec *v1alpha1.NotificationProviderSpec, wanted v1alpha1.Notifica
 	if old.Type != wanted.Type {
 		return nil
 	}
-	var before, after map[string]any
-	for from, to := range map[*v1alpha1.NotificationProviderSpec]*map[string]any{&old: &before, &wanted: &after} {
-		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(from)
-		if err != nil {
-			return fmt.Errorf("converting the provider spec: %w", err)
-		}
-		*to = content
+	before, oldErr := runtime.DefaultUnstructuredConverter.ToUnstructured(&old)
+	after, wantedErr := runtime.DefaultUnstructuredConverter.ToUnstructured(&wanted)
+	if err := cmp.Or(oldErr, wantedErr); err != nil {
+		return fmt.Errorf("converting the provider spec: %w", err)
 	}
 	for member, fields := range after {
 		current, isMember := before[member].(map[string]any)

@@ -5,7 +5,6 @@ package provider
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"time"
 
@@ -34,10 +33,7 @@ func requestRetry(ctx context.Context, f *cmdutil.Factory, provider *v1alpha1.No
 		return nil
 	}
 	at := f.Clock.Now().UTC().Format(time.RFC3339)
-	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"annotations": map[string]string{v1alpha1.AnnotationRetryNow: at}}})
-	if err != nil {
-		return fmt.Errorf("requesting an immediate retry: %w", err)
-	}
+	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, v1alpha1.AnnotationRetryNow, at)
 	what := "the pending notifications for " + provider.Name
 	if pending > 0 {
 		what += fmt.Sprintf(" (%d)", pending)

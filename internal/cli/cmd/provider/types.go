@@ -13,14 +13,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// constantPrompt returns a credentialPrompt function that ignores the settings.
-func constantPrompt(prompt string) func(map[string]string) string {
-	return func(map[string]string) string { return prompt }
-}
-
-// constantKinds returns a credentialKinds function that ignores the settings. Without arguments, any kind is accepted.
-func constantKinds(kinds ...credentialKind) func(map[string]string) []credentialKind {
-	return func(map[string]string) []credentialKind { return kinds }
+// constantCredential returns a credential function that ignores the settings.
+func constantCredential(prompt string, kinds ...credentialKind) func(map[string]string) (string, []credentialKind) {
+	return func(map[string]string) (string, []credentialKind) { return prompt, kinds }
 }
 
 // checkMailHost rejects values that are clearly not a host name, such as an e-mail address.
@@ -53,17 +48,11 @@ var providerTypes = []providerType{
   # Use a bot (prompts for the token)
   kubectl workitem provider create slack team-chat --channel C0123`,
 		settings: []setting{{flag: "channel", usage: "channel `ID` or name for a bot to post to; omit it to use an incoming webhook"}},
-		credentialPrompt: func(values map[string]string) string {
+		credential: func(values map[string]string) (string, []credentialKind) {
 			if values["channel"] != "" {
-				return "Bot token (xoxb-…)"
+				return "Bot token (xoxb-…)", []credentialKind{kindSlackBot}
 			}
-			return "Incoming webhook URL"
-		},
-		credentialKinds: func(values map[string]string) []credentialKind {
-			if values["channel"] != "" {
-				return []credentialKind{kindSlackBot}
-			}
-			return []credentialKind{kindSlackWebhook, kindWebhook}
+			return "Incoming webhook URL", []credentialKind{kindSlackWebhook, kindWebhook}
 		},
 		secretKey: "credential",
 		spec: func(values map[string]string, secret *v1alpha1.SecretSource) v1alpha1.NotificationProviderSpec {
@@ -78,7 +67,7 @@ var providerTypes = []providerType{
 		use: "teams", target: "a Microsoft Teams channel or chat",
 		example: `  # Create a provider (prompts for the workflow URL)
   kubectl workitem provider create teams team-chat`,
-		credentialPrompt: constantPrompt("Workflow URL"), credentialKinds: constantKinds(kindTeams, kindWebhook), secretKey: "url",
+		credential: constantCredential("Workflow URL", kindTeams, kindWebhook), secretKey: "url",
 		spec: func(_ map[string]string, secret *v1alpha1.SecretSource) v1alpha1.NotificationProviderSpec {
 			return v1alpha1.NotificationProviderSpec{
 				Type: v1alpha1.ProviderMicrosoftTeams, MicrosoftTeams: &v1alpha1.MicrosoftTeamsProvider{URLFrom: *secret},
@@ -89,9 +78,9 @@ var providerTypes = []providerType{
 		use: "pagerduty", target: "a PagerDuty service",
 		example: `  # Create a provider for an EU account (prompts for the integration key)
   kubectl workitem provider create pagerduty pager --region EU`,
-		settings:         []setting{{flag: "region", usage: "PagerDuty service `region`: US (default) or EU"}},
-		credentialPrompt: constantPrompt("Integration key (Events API v2)"), credentialKinds: constantKinds(kindPagerDuty),
-		secretKey: "routing-key",
+		settings:   []setting{{flag: "region", usage: "PagerDuty service `region`: US (default) or EU"}},
+		credential: constantCredential("Integration key (Events API v2)", kindPagerDuty),
+		secretKey:  "routing-key",
 		spec: func(values map[string]string, secret *v1alpha1.SecretSource) v1alpha1.NotificationProviderSpec {
 			return v1alpha1.NotificationProviderSpec{Type: v1alpha1.ProviderPagerDuty, PagerDuty: &v1alpha1.PagerDutyProvider{
 				RoutingKeyFrom: *secret, Region: v1alpha1.PagerDutyRegion(strings.ToUpper(values["region"])),
@@ -118,13 +107,13 @@ var providerTypes = []providerType{
 			{flag: "tls", usage: "TLS `mode`: StartTLS (default), Implicit or None", validate: checkTLSMode},
 			{flag: "assignee-domains", usage: "comma-separated `domains`; an assignee with an address in one is notified instead of --to"},
 		},
-		credentialPrompt: func(values map[string]string) string {
+		credential: func(values map[string]string) (string, []credentialKind) {
 			if values["user"] == "" {
-				return ""
+				return "", nil
 			}
-			return "Password for " + values["user"]
+			return "Password for " + values["user"], nil
 		},
-		credentialKinds: constantKinds(), secretKey: "password",
+		secretKey: "password",
 		spec: func(values map[string]string, secret *v1alpha1.SecretSource) v1alpha1.NotificationProviderSpec {
 			email := &v1alpha1.EmailProvider{
 				Host: values["host"], From: values["from"], To: apiutil.SplitList[v1alpha1.EmailAddress](values["to"]),
@@ -153,14 +142,13 @@ var providerTypes = []providerType{
   # Store the URL in a Secret (prompts for the URL)
   kubectl workitem provider create webhook ops-webhook`,
 		settings: []setting{{flag: "url", usage: "webhook `URL`; omit it to store the URL in a Secret"}},
-		credentialPrompt: func(values map[string]string) string {
+		credential: func(values map[string]string) (string, []credentialKind) {
 			if values["url"] != "" {
-				return ""
+				return "", nil
 			}
-			return "Webhook URL"
+			return "Webhook URL", []credentialKind{kindWebhook, kindSlackWebhook, kindTeams}
 		},
-		credentialKinds: constantKinds(kindWebhook, kindSlackWebhook, kindTeams),
-		secretKey:       "url",
+		secretKey: "url",
 		spec: func(values map[string]string, secret *v1alpha1.SecretSource) v1alpha1.NotificationProviderSpec {
 			return v1alpha1.NotificationProviderSpec{
 				Type: v1alpha1.ProviderWebhook, Webhook: &v1alpha1.WebhookProvider{URL: values["url"], URLFrom: secret},

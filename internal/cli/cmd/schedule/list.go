@@ -88,11 +88,7 @@ func describeRule(spec *v1alpha1.WorkItemScheduleSpec) (rule, start, exclude str
 	if len(r.Exclude) > 0 {
 		rule += " with exclusions"
 	}
-	dates := make([]string, len(r.Exclude))
-	for i, date := range r.Exclude {
-		dates[i] = string(date)
-	}
-	return rule, r.Start, strings.Join(dates, ",")
+	return rule, r.Start, strings.Join(cmdutil.ToStrings(r.Exclude), ",")
 }
 
 // describeState returns the STATE and MESSAGE cells of a schedule. The message gives the reason why no items are

@@ -6,7 +6,6 @@ package workitem
 import (
 	"cmp"
 	"context"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -175,22 +174,38 @@ func (p *reconciliation) recordSnoozedDueTimeEvent(before, after *v1alpha1.WorkI
 		due.UTC().Format(time.RFC3339), until.UTC().Format(time.RFC3339), apiutil.PluginCommand(after.Namespace, "reopen "+after.Name))
 }
 
-// recordStepMovedEvent warns that an edit of the steps makes the next one notify a provider again.
+// recordStepMovedEvent warns about the steps that an edit repeats. If an older version saw the edit, only the level changes.
 func (p *reconciliation) recordStepMovedEvent(before, after *v1alpha1.WorkItem) {
-	st, level := &after.Status, after.Status.EscalationLevel
-	if st.Phase != v1alpha1.PhaseOverdue || level >= before.Status.EscalationLevel || int(level) >= len(after.Spec.Escalations) {
-		return
+	hasChanged := before.Status.ObservedGeneration != after.Generation || after.Status.EscalationLevel < before.Status.EscalationLevel
+	if repeats := listRepeatedSteps(after); hasChanged && len(repeats) > 0 {
+		p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonStepMoved, actionTransition,
+			"A step was postponed or removed after it fired. Unless the item is acknowledged then, these providers are notified again: %s",
+			strings.Join(repeats, ", "))
 	}
-	step := after.Spec.Escalations[level]
-	for _, in := range before.Status.Notifications {
-		isEscalation := in.Occurrence == st.Occurrence && in.Transition == v1alpha1.TransitionEscalated
-		if isEscalation && slices.Contains(step.Notify, v1alpha1.NotifyTarget{ProviderName: in.ProviderName}) {
-			p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonStepMoved, actionTransition,
-				"After an edit, step %d is due at %s and notifies %s again. To prevent that, acknowledge the item or remove the step",
-				level+1, after.Spec.DueAt().Add(step.After.Duration).UTC().Format(time.RFC3339), in.ProviderName)
-			return
+}
+
+// listRepeatedSteps describes the next step of each provider that was sent more escalations than its fired steps account for.
+func listRepeatedSteps(item *v1alpha1.WorkItem) (repeats []string) {
+	st, sent := &item.Status, map[string]int{}
+	if st.Phase != v1alpha1.PhaseOverdue {
+		return nil
+	}
+	for _, in := range st.Notifications {
+		if in.Occurrence == st.Occurrence && in.Transition == v1alpha1.TransitionEscalated && in.Phase == v1alpha1.NotificationSent {
+			sent[in.ProviderName]++
 		}
 	}
+	for i, step := range item.Spec.Escalations {
+		for _, target := range step.Notify {
+			if name := target.ProviderName; i < int(st.EscalationLevel) {
+				sent[name]--
+			} else if sent[name] > 0 {
+				delete(sent, name)
+				repeats = append(repeats, name+" at "+apiutil.TimeOf(item.Spec.DueAt()).Add(step.After.Duration).UTC().Format(time.RFC3339))
+			}
+		}
+	}
+	return repeats
 }
 
 // recordRestoredEvent reports that the controller has adopted a status from a backup.

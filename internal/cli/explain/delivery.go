@@ -162,18 +162,20 @@ func readDeliveredCondition(ob *v1alpha1.NotificationOutbox) (reason, message st
 	return cmp.Or(c.Reason, "unknown"), cmp.Or(c.Message, c.Reason, "no reason is recorded")
 }
 
+const staleBlockNote = " That may be out of date, because the outbox keeps the reason until its next attempt has ended."
+
 // checkRecordedCause returns the cause that the status records, unless the providers show that this block has ended.
-// isChecked is false if one that matters could not be read.
+// isChecked is false if they neither confirm nor rule out the block.
 func (e explainer) checkRecordedCause(f outbox.Facts, d outbox.Decision) (cause outbox.Cause, isChecked bool) {
 	cause = outbox.RecordedCause(f.Outbox)
 	isUnread := func(name string) bool { return e.findUsableProvider(name) == nil && !e.isProviderMissing(name) }
-	if isUnread(f.Outbox.Spec.ProviderName) || (cause == outbox.CauseQuietHours && slices.ContainsFunc(e.ListNotifiedProviders(), isUnread)) {
+	if f.Provider == nil || (cause == outbox.CauseQuietHours && slices.ContainsFunc(e.ListNotifiedProviders(), isUnread)) {
 		return cause, false
 	}
 	if cause.IsBlocking() && !d.Cause.IsBlocking() {
-		cause = cmp.Or(d.Cause, outbox.CauseQueued)
+		return cmp.Or(d.Cause, outbox.CauseQueued), true
 	}
-	return cause, true
+	return cause, cause == d.Cause
 }
 
 // explainFromStatus returns a finding based on the outbox status, for a provider that is shared or cannot be read. why is a
@@ -191,7 +193,7 @@ func (e explainer) explainFromStatus(f outbox.Facts, d outbox.Decision, why stri
 		case outbox.Cause(reason).IsBlocking() && cause.Names().Finding != reason:
 			finding.State, finding.Why = State(cause.Names().Finding), "The notification is no longer blocked by "+reason+"."
 		case cause.IsBlocking() && !isChecked:
-			finding.Why += " That may be out of date, because the outbox keeps the reason until its next attempt."
+			finding.Why += staleBlockNote
 		}
 	}
 	if next := apiutil.TimeOf(ob.Status.NextAttemptTime); next.After(e.Now) {

@@ -51,7 +51,11 @@ func (e explainer) explainCrossNamespace(f outbox.Facts, d outbox.Decision) Find
 	ob, name := f.Outbox, f.Outbox.Spec.ProviderName
 	finding := e.explainFromStatus(f, d, ", which is shared from another namespace")
 	if finding.State == State(v1alpha1.ReasonProviderNotFound) {
-		return e.explainNotShared(name)
+		finding = e.explainNotShared(name)
+		if !e.isProviderMissing(name) {
+			finding.Why += staleBlockNote
+		}
+		return finding
 	}
 	if outbox.IsRateLimited(&ob.Status) {
 		finding.State, finding.Why = State(v1alpha1.ReasonWaitingForRateLimit), "The rate limit of "+name+" delays the next attempt."
@@ -59,6 +63,6 @@ func (e explainer) explainCrossNamespace(f outbox.Facts, d outbox.Decision) Find
 	if ob.Spec.Payload.Entry != nil && !wasGroupRefused(ob) {
 		finding.Next += " If it has spec.grouping, the notification waits up to 10 minutes for others to share its message."
 	}
-	finding.Do = "If the delay persists, contact the owners of namespace " + apiutil.ProviderKey(ob.Namespace, name).Namespace + "."
+	finding.Do = "If the delay persists, check that the operator is running, or contact the owners of namespace " + apiutil.ProviderKey(ob.Namespace, name).Namespace + "."
 	return finding
 }

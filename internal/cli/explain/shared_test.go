@@ -113,3 +113,26 @@ func TestEndedBlockOfASharedProvider(t *testing.T) {
 		}
 	}
 }
+
+func TestUnconfirmedBlockIsNotShownAsCertain(t *testing.T) {
+	t.Parallel()
+	const name = "platform/pager"
+	newStage := func() *stage.Stage {
+		item := wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify(name).Obj()
+		s := stage.New(noon, item, wrappers.MakeProvider("pager", "platform").With(wrappers.Suspended).Obj()).Reconcile().Dispatch(name)
+		s.Providers = nil
+		return s
+	}
+	recreated := newStage()
+	recorded := recreated.LastOutboxFor(name).Status.Conditions
+	for i := range recorded {
+		recorded[i].Reason = v1alpha1.ReasonProviderNotFound
+	}
+	deleted := newStage()
+	deleted.Item.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionProviderMissing, Message: name}}
+	for what, s := range map[string]*stage.Stage{"recreated": recreated, "deleted": deleted} {
+		if got := getFinding(t, explain.Build(&s.Snapshot), name+"/overdue-1"); !strings.Contains(got.Why, "may be out of date") {
+			t.Errorf("%s: unexpected finding: %+v", what, got)
+		}
+	}
+}

@@ -186,7 +186,7 @@ func (p *reconciliation) reportCommit(ctx context.Context, before *v1alpha1.Work
 	p.recordProviderAddedEvent(after, d.Added)
 	p.recordDueTimeMovedEvent(before, after)
 	p.recordSnoozedDueTimeEvent(before, after)
-	p.recordStepMovedEvent(before, after)
+	p.recordStepRescheduledEvent(before, after)
 	p.recordRestoredEvent(before, after)
 	p.events.WarnIfNotRestored(after, before.Status.ObservedGeneration)
 }

@@ -30,11 +30,11 @@ const (
 
 // Event reasons that do not correspond to a condition.
 const (
-	reasonAdded     = "ProviderAdded"
-	reasonDueMoved  = "DueTimeMoved"
-	reasonReleased  = "AcknowledgementEnded"
-	reasonStepMoved = "EscalationRescheduled"
-	reasonRestored  = "Restored"
+	reasonAdded           = "ProviderAdded"
+	reasonDueMoved        = "DueTimeMoved"
+	reasonReleased        = "AcknowledgementEnded"
+	reasonStepRescheduled = "EscalationRescheduled"
+	reasonRestored        = "Restored"
 )
 
 // recordTransitionEvents emits Events for the committed transitions. All escalation steps share one Event, because only
@@ -174,12 +174,13 @@ func (p *reconciliation) recordSnoozedDueTimeEvent(before, after *v1alpha1.WorkI
 		due.UTC().Format(time.RFC3339), until.UTC().Format(time.RFC3339), apiutil.PluginCommand(after.Namespace, "reopen "+after.Name))
 }
 
-// recordStepMovedEvent warns about the steps that an edit repeats. If an older version saw the edit, only the level changes.
-func (p *reconciliation) recordStepMovedEvent(before, after *v1alpha1.WorkItem) {
+// recordStepRescheduledEvent warns about the steps that an edit repeats.
+func (p *reconciliation) recordStepRescheduledEvent(before, after *v1alpha1.WorkItem) {
+	// After an upgrade, the lower level is the only sign of an edit that the old version observed.
 	hasChanged := before.Status.ObservedGeneration != after.Generation || after.Status.EscalationLevel < before.Status.EscalationLevel
-	if repeats := listRepeatedSteps(after); hasChanged && len(repeats) > 0 {
-		p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonStepMoved, actionTransition,
-			"A step was postponed or removed after it fired. Unless the item is acknowledged then, these providers are notified again: %s",
+	if repeats := listRepeatedSteps(after); hasChanged && len(repeats) > 0 && !intent.IsAcknowledged(after) {
+		p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonStepRescheduled, actionTransition,
+			"A step was postponed or removed after it fired. These providers will be notified again unless the item is acknowledged: %s",
 			strings.Join(repeats, ", "))
 	}
 }

@@ -33,8 +33,8 @@ const provider = "ops"
 var (
 	// withShortLease is for tests that wait for a takeover, and allow repeated requests.
 	withShortLease = wrappers.LeaseDuration(framework.MinLease)
-	// withDefaultLease outlasts a short stall.
-	withDefaultLease = wrappers.LeaseDuration(20 * time.Second)
+	// withMediumLease outlasts a short stall.
+	withMediumLease = wrappers.LeaseDuration(20 * time.Second)
 	// withLongLease is for tests that allow no repeated request.
 	withLongLease = wrappers.LeaseDuration(2 * time.Minute)
 )
@@ -91,7 +91,7 @@ func newWorldWithoutDeploy(t *testing.T, delay time.Duration, options ...wrapper
 func (w *world) createProvider(delay time.Duration, options ...wrappers.ProviderChange) {
 	w.T.Helper()
 	w.endpoint = openEndpoint(w.Env, w.Namespace, deliverytest.IETF, delay)
-	p := w.NewProvider(provider, append([]wrappers.ProviderChange{withDefaultLease, wrappers.KeyedIdempotency(v1alpha1.DialectIETF)}, options...)...)
+	p := w.NewProvider(provider, append([]wrappers.ProviderChange{withMediumLease, wrappers.KeyedIdempotency(v1alpha1.DialectIETF)}, options...)...)
 	p.Spec.Webhook.URL = w.endpoint.url()
 	w.Create(p)
 }

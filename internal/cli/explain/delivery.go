@@ -38,7 +38,7 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 		return e.explainDeniedClaim(ob, apiutil.DeliveredCondition(&ob.Status).Message)
 	case e.isCrossNamespace(ob.Spec.ProviderName) && e.Claim(ob) != nil && outbox.MayBeInFlight(ob) && !cause.IsBlocking():
 		return e.explainInFlight(f, e.Claim(ob))
-	case e.isCrossNamespace(ob.Spec.ProviderName):
+	case e.isCrossNamespace(ob.Spec.ProviderName) && (f.Provider == nil || d.Action != outbox.Finish):
 		return e.explainCrossNamespace(f, d)
 	case f.Provider == nil && why != "":
 		return e.explainFromStatus(f, d, ", which could not be read: "+why)
@@ -165,14 +165,16 @@ func readDeliveredCondition(ob *v1alpha1.NotificationOutbox) (reason, message st
 const staleBlockNote = " That may be out of date, because the outbox keeps the reason until its next attempt has ended."
 
 // checkRecordedCause returns the cause that the status records, unless the providers show that this block has ended.
-// isChecked is false if they neither confirm nor rule out the block.
-func (e explainer) checkRecordedCause(f outbox.Facts, d outbox.Decision) (cause outbox.Cause, isChecked bool) {
+// isConfirmed is false if they neither confirm nor rule out the block.
+func (e explainer) checkRecordedCause(f outbox.Facts, d outbox.Decision) (cause outbox.Cause, isConfirmed bool) {
 	cause = outbox.RecordedCause(f.Outbox)
 	isUnread := func(name string) bool { return e.findUsableProvider(name) == nil && !e.isProviderMissing(name) }
-	if f.Provider == nil || (cause == outbox.CauseQuietHours && slices.ContainsFunc(e.ListNotifiedProviders(), isUnread)) {
+	if f.Provider == nil || (cause == outbox.CauseQuietHours && slices.ContainsFunc(e.ListProviderNames(), isUnread)) {
 		return cause, false
 	}
-	if cause.IsBlocking() && !d.Cause.IsBlocking() {
+	// CurrentCause knows neither the sharing nor the siblings, which d has considered.
+	mayHaveEnded := cause == outbox.CauseProviderNotFound || cause == outbox.CauseFailingSibling || outbox.CurrentCause(f) != cause
+	if cause.IsBlocking() && !d.Cause.IsBlocking() && mayHaveEnded {
 		return cmp.Or(d.Cause, outbox.CauseQueued), true
 	}
 	return cause, cause == d.Cause
@@ -189,10 +191,10 @@ func (e explainer) explainFromStatus(f outbox.Facts, d outbox.Decision, why stri
 	}
 	if reason, message := readDeliveredCondition(ob); len(ob.Status.Conditions) > 0 {
 		finding.State, finding.Why = State(reason), "The outbox reports "+reason+": "+message+"."
-		switch cause, isChecked := e.checkRecordedCause(f, d); {
+		switch cause, isConfirmed := e.checkRecordedCause(f, d); {
 		case outbox.Cause(reason).IsBlocking() && cause.Names().Finding != reason:
 			finding.State, finding.Why = State(cause.Names().Finding), "The notification is no longer blocked by "+reason+"."
-		case cause.IsBlocking() && !isChecked:
+		case cause.IsBlocking() && !isConfirmed:
 			finding.Why += staleBlockNote
 		}
 	}

@@ -171,7 +171,8 @@ func (e explainer) explainAwaitingClaim(f outbox.Facts, what string) Finding {
 	}
 	if finding.State == NotWatched { // A new replica waits for the whole duration, however old the claim is (I7).
 		finding.State, finding.Why = ClaimLeft, what+" since "+e.formatTime(e.readySince(f))+". "+holder+", but no longer renews it."
-		finding.Next = "A replica takes over the claim after running for " + claim.DurationOf(lease, time.Minute).String() + ". If one has just started, wait."
+		finding.Next = "A replica takes over the claim after running for " + claim.DurationOf(lease, time.Minute).String() +
+			". If none does, the operator is not running or does not watch this namespace."
 	}
 	return finding
 }

@@ -25,7 +25,7 @@ func (e explainer) isProviderMissing(name string) bool {
 
 // findUsableProvider is Provider, but includes a shared one unless the operator reports that it is not shared.
 func (e explainer) findUsableProvider(name string) *v1alpha1.NotificationProvider {
-	if p := e.SharedProviders[name]; p != nil && !e.isProviderMissing(name) {
+	if p := e.SharedProviders[name]; p != nil && p.DeletionTimestamp == nil && !e.isProviderMissing(name) {
 		return p
 	}
 	return e.Provider(name)

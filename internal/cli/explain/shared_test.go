@@ -123,14 +123,20 @@ func TestUnconfirmedBlockIsNotShownAsCertain(t *testing.T) {
 		s.Providers = nil
 		return s
 	}
-	recreated := newStage()
-	recorded := recreated.LastOutboxFor(name).Status.Conditions
-	for i := range recorded {
-		recorded[i].Reason = v1alpha1.ReasonProviderNotFound
+	setReason := func(s *stage.Stage, reason string) {
+		recorded := s.LastOutboxFor(name).Status.Conditions
+		for i := range recorded {
+			recorded[i].Reason = reason
+		}
 	}
+	recreated := newStage()
+	setReason(recreated, v1alpha1.ReasonProviderNotFound)
 	deleted := newStage()
 	deleted.Item.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionProviderMissing, Message: name}}
-	for what, s := range map[string]*stage.Stage{"recreated": recreated, "deleted": deleted} {
+	unreported := newStage() // The dispatcher finds a missing Secret before the provider's status reports it.
+	unreported.SharedProviders = map[string]*v1alpha1.NotificationProvider{name: wrappers.MakeProvider("pager", "platform").Obj()}
+	setReason(unreported, v1alpha1.ReasonSecretNotFound)
+	for what, s := range map[string]*stage.Stage{"recreated": recreated, "deleted": deleted, "unreported": unreported} {
 		if got := getFinding(t, explain.Build(&s.Snapshot), name+"/overdue-1"); !strings.Contains(got.Why, "may be out of date") {
 			t.Errorf("%s: unexpected finding: %+v", what, got)
 		}

@@ -145,7 +145,7 @@ func (l *SnapshotLoader) loadSharedProviders(ctx context.Context) {
 		return
 	}
 	d.SharedProviders = map[string]*v1alpha1.NotificationProvider{}
-	for _, name := range d.ListNotifiedProviders() {
+	for _, name := range d.ListProviderNames() {
 		p, key := &v1alpha1.NotificationProvider{}, apiutil.ProviderKey(d.Item.Namespace, name)
 		if key.Namespace == d.Item.Namespace || l.client.Get(ctx, key, p) != nil {
 			continue

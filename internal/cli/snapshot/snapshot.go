@@ -96,8 +96,8 @@ func (d *Snapshot) Provider(name string) *v1alpha1.NotificationProvider {
 	return nil
 }
 
-// ListNotifiedProviders returns the distinct provider names of the item's notifications.
-func (d *Snapshot) ListNotifiedProviders() (names []string) {
+// ListProviderNames returns the distinct provider names of the item's notifications.
+func (d *Snapshot) ListProviderNames() (names []string) {
 	for _, in := range d.Item.Status.Notifications {
 		names = append(names, in.ProviderName)
 	}

@@ -24,7 +24,7 @@ func selectDuration(short, full time.Duration) time.Duration {
 	return short
 }
 
-// pairLease is short enough to outlast several times, and long enough to be renewed on a busy machine.
+// pairLease is short enough for a test to outlast several times, and long enough to be renewed on a busy machine.
 const pairLease = 3 * framework.MinLease
 
 // pair is two managers and one item whose request is blocked at the receiver.

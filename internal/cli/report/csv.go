@@ -31,15 +31,20 @@ func (r *Report) WriteCSV(w io.Writer, separator rune) error {
 	}
 	out := csv.NewWriter(w)
 	out.Comma, out.UseCRLF = separator, true
-	records := [][]string{csvHeader}
+	if err := out.Write(csvHeader); err != nil {
+		return err
+	}
 	for _, row := range r.listRows() {
 		cells := r.formatCells(row)
 		for i, cell := range cells {
 			cells[i] = escapeFormulas(cell, separator)
 		}
-		records = append(records, cells)
+		if err := out.Write(cells); err != nil {
+			return err
+		}
 	}
-	return out.WriteAll(records)
+	out.Flush()
+	return out.Error()
 }
 
 func (r *Report) formatCells(row row) []string {

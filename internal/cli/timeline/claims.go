@@ -8,7 +8,6 @@ import (
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
-	"k8s.io/utils/ptr"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
@@ -33,7 +32,7 @@ func (t *builder) addClaims(ob *v1alpha1.NotificationOutbox, label string) {
 	first := Fact{Time: lease.CreationTimestamp, What: Claimed, Notification: label, Source: source, By: claim.Holder(lease)}
 	first.Source.Field = "metadata.creationTimestamp"
 	all := listAttempts(ob)
-	switch takeovers := ptr.Deref(lease.Spec.LeaseTransitions, 0); {
+	switch takeovers := leaseTransitions(lease); {
 	case takeovers > 0 && len(all) > 0 && all[0].Number == 1:
 		first.By = all[0].Holder
 	case takeovers > 0:
@@ -74,11 +73,19 @@ func (t *builder) addTakeovers(ob *v1alpha1.NotificationOutbox, label string, le
 			since = a.FinishTime.Time
 		}
 	}
-	if ptr.Deref(lease.Spec.LeaseTransitions, 0) > 0 && current != holder {
+	if leaseTransitions(lease) > 0 && current != holder {
 		renewed := acquired
 		if lease.Spec.RenewTime != nil {
 			renewed = lease.Spec.RenewTime.Time
 		}
 		add(current, renewed)
 	}
+}
+
+// leaseTransitions returns the number of holder changes.
+func leaseTransitions(lease *coordinationv1.Lease) int32 {
+	if n := lease.Spec.LeaseTransitions; n != nil {
+		return *n
+	}
+	return 0
 }

@@ -4,12 +4,12 @@
 package timeline
 
 import (
+	"cmp"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
-	"k8s.io/utils/ptr"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
@@ -25,7 +25,7 @@ func outboxSource(ob *v1alpha1.NotificationOutbox, field string) Source {
 // addIntent adds the creation of an intent. If its outbox is gone, it also adds the result that the item's status
 // records.
 func (t *builder) addIntent(in *v1alpha1.Intent) {
-	at := ptr.Deref(in.TransitionTime, t.Item.CreationTimestamp)
+	at := *cmp.Or(in.TransitionTime, &t.Item.CreationTimestamp)
 	f := Fact{
 		Time: at, What: Intent, Notification: snapshot.NotificationLabel(in.IdempotencyKey), Source: t.itemSource("status.notifications"),
 		Detail: "recorded with the transition; key " + in.IdempotencyKey,
@@ -93,7 +93,7 @@ func (t *builder) addDecisions(ob *v1alpha1.NotificationOutbox, label string) {
 		})
 	}
 	if d := ob.Status.Decision; d != nil {
-		at := ptr.Deref(d.Time, ob.CreationTimestamp)
+		at := *cmp.Or(d.Time, &ob.CreationTimestamp)
 		t.addFact(Fact{Time: at, What: FactType(d.Action), Notification: label, By: d.By, Detail: d.Reason, Source: outboxSource(ob, "status.decision")})
 	}
 }

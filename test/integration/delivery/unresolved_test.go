@@ -139,10 +139,11 @@ func TestUnresolved_WaitingResolveIsVisibleUntilItIsAbandoned(t *testing.T) {
 	deleteProvider(env, m, "pager")
 	env.ChangeItem("renew", completeItem)
 	resolve := awaitResolve(env, v1alpha1.OutboxPending)
-	item := awaitUnresolved(env, m, v1alpha1.ReasonProviderNotFound)
-	if framework.Condition(item, v1alpha1.ConditionReady).Status != metav1.ConditionTrue {
-		t.Errorf("the item is not Ready: %+v", item.Status.Conditions)
-	}
+	// The item is not Ready from the commit of the resolve until the controller has seen its outbox.
+	env.EventuallyItem("renew", "is Ready", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+		return framework.Condition(it, v1alpha1.ConditionReady).Status == metav1.ConditionTrue
+	})
+	awaitUnresolved(env, m, v1alpha1.ReasonProviderNotFound)
 
 	env.Provider("pager", ok, wrappers.Suspended)
 	awaitUnresolved(env, m, v1alpha1.ReasonProviderSuspended)

@@ -75,7 +75,7 @@ func (e explainer) explainWait(f outbox.Facts, d outbox.Decision) Finding {
 			Command: e.pluginCommand("reopen " + e.Item.Name),
 		}.withTime(d.At)
 	case outbox.CauseNotRequested:
-		finding.Next, finding.Do, finding.reassurance, finding.Command = "", "Nothing. This outbox is never sent.", "Delete the outbox.",
+		finding.Next, finding.Do, finding.Command = "Nothing. This outbox is never sent.", "Delete the outbox.",
 			e.kubectlCommand("delete "+outboxesResource+" "+f.Outbox.Name)
 	case outbox.CauseClaimRefused, outbox.CauseRateLimit, outbox.CauseBreaker, outbox.CauseGrouping, outbox.CauseSlot, outbox.CauseQueued,
 		outbox.CauseQueuedRetry, outbox.CauseDormant, outbox.CauseActivation, outbox.CauseRevival, outbox.CauseRetention:

@@ -81,3 +81,13 @@ func TestRateLimitIsExplainedWithAndWithoutQuietHours(t *testing.T) {
 		}
 	}
 }
+
+func TestOutboxWithoutAnIntentShouldBeDeleted(t *testing.T) {
+	t.Parallel()
+	s := newOverdueStage(makeWebhookProvider().Obj())
+	s.Item.Status.Notifications = nil
+	got := getFinding(t, explain.Build(&s.Snapshot), firstNotification)
+	if got.State != v1alpha1.ReasonNotRequested || got.Do != "Delete the outbox." || !strings.Contains(got.Command, " delete ") {
+		t.Errorf("got %+v", got)
+	}
+}

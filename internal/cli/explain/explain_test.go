@@ -558,6 +558,9 @@ func TestQuietHoursDelayUpcomingNotifications(t *testing.T) {
 func getFinding(t *testing.T, x explain.Explanation, notification string) explain.Finding {
 	t.Helper()
 	for _, a := range x.Findings {
+		if a.Next == "" || a.Do != strings.TrimSpace(a.Do) || strings.HasPrefix(a.Do, "Nothing") == a.NeedsUserAction() {
+			t.Errorf("incomplete or contradictory advice: %+v", a)
+		}
 		if a.Notification == notification {
 			return a
 		}

@@ -51,7 +51,7 @@ func (e explainer) explainRateLimit(f outbox.Facts) Finding {
 		reassurance: "Nothing. If the receiver allows more requests, you can raise spec.rateLimit.", Command: e.describeProviderCommand(p.Name),
 	}
 	if apiutil.TraitsOf(p.Spec.Type).CanGroup && p.Spec.Grouping == nil {
-		finding.Do += " To send fewer messages, set spec.grouping."
+		finding.reassurance += " To send fewer messages, set spec.grouping."
 	}
 	if last := f.Outbox.Status.LastAttempt; last != nil && last.Outcome != "" {
 		finding.Why += " The last attempt ended with " + last.Reason + "."

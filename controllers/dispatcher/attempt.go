@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/klog/v2"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -20,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/notify/flowcontrol"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -243,10 +243,7 @@ func (r *Reconciler) findUnsentAttempt(ob *v1alpha1.NotificationOutbox, lost *ou
 		return start, outbox.StateOf(ob) == outbox.StateNew && lost == nil
 	}
 	last := ob.Status.LastAttempt
-	start.Number = last.Number
-	if last.StartTime != nil {
-		start.At = last.StartTime.Time
-	}
+	start.Number, start.At = last.Number, apiutil.TimeOf(last.StartTime)
 	return start, true
 }
 
@@ -270,7 +267,7 @@ func (r *Reconciler) newJob(f outbox.Facts, held *heldClaim, start outbox.Runnin
 		message: delivery.Message{
 			Key: f.Outbox.Spec.IdempotencyKey, Body: r.signBody(f.Outbox), IsFollowUp: intent.IsFollowUp(f.Outbox.Spec.Transition),
 			ContentType: f.Outbox.Spec.Payload.ContentType, Recipient: string(start.Recipient), Time: f.Now,
-			FirstAttemptTime: ptr.Deref(f.Outbox.Status.FirstAttemptTime, metav1.Time{}).Time, Progress: outbox.ReadProgress(&f.Outbox.Status),
+			FirstAttemptTime: apiutil.TimeOf(f.Outbox.Status.FirstAttemptTime), Progress: outbox.ReadProgress(&f.Outbox.Status),
 		},
 	}
 }

@@ -4,6 +4,7 @@
 package dispatcher
 
 import (
+	"cmp"
 	"context"
 
 	corev1 "k8s.io/api/core/v1"
@@ -150,10 +151,7 @@ func Outboxes(reader client.Reader) metrics.OutboxCollector {
 			if outbox.IsDormant(ob) {
 				continue
 			}
-			phase := ob.Status.Phase
-			if !apiutil.IsFinished(&ob.Status) {
-				phase = v1alpha1.OutboxPending
-			}
+			phase := cmp.Or(ob.Status.Phase, v1alpha1.OutboxPending)
 			counts[metrics.OutboxLabels{Namespace: ob.Namespace, Provider: ob.Spec.ProviderName, Phase: string(phase)}]++
 		}
 		return counts

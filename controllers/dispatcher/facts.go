@@ -48,20 +48,11 @@ func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationO
 	health := r.health.Health(provider)
 	f.Pause = r.limiter.ObservePause(provider, health.Admission(provider, f.Now).Pause)
 	f.RejectsAll = health.RejectsAll()
-	f.Quiet = outbox.QuietHours(item, provider, r.newProviderLookup(ctx, ob.Namespace))
+	f.Quiet = outbox.QuietHours(item, provider, func(name string) *v1alpha1.NotificationProvider {
+		other, _ := r.Providers.Find(ctx, ob.Namespace, name) // A provider that cannot be found has no quiet hours.
+		return other
+	})
 	return f, nil
-}
-
-// newProviderLookup returns a function that finds a namespace's providers in the cache. A provider that cannot be
-// found has no quiet hours.
-func (r *Reconciler) newProviderLookup(ctx context.Context, namespace string) func(name string) *v1alpha1.NotificationProvider {
-	return func(name string) *v1alpha1.NotificationProvider {
-		provider, err := r.Providers.Find(ctx, namespace, name)
-		if err != nil {
-			return nil
-		}
-		return provider
-	}
 }
 
 // getItem returns the WorkItem of an outbox; nil if there is none with that name and UID. A deletion resolve accepts

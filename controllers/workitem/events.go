@@ -154,13 +154,9 @@ func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkIte
 	if !hasMoved || (current.Before(previous) && !current.After(p.now)) {
 		return
 	}
-	from := "none"
-	if previous != nil {
-		from = previous.UTC().Format(time.RFC3339)
-	}
 	p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
 		"dueTime changed from %s to %s, but the item is %s, so no notifications will be sent. To reopen it, set spec.state to Active",
-		from, current.UTC().Format(time.RFC3339), after.Status.Phase)
+		cmp.Or(apiutil.FormatTimestamp(previous), "none"), apiutil.FormatTimestamp(current), after.Status.Phase)
 }
 
 // recordSnoozedDueTimeEvent warns that the snooze of an earlier due time silences a new one.
@@ -187,21 +183,15 @@ func (p *reconciliation) recordStepRescheduledEvent(before, after *v1alpha1.Work
 
 // listRepeatedSteps describes the next step of each provider that was sent more escalations than its fired steps account for.
 func listRepeatedSteps(item *v1alpha1.WorkItem) (repeats []string) {
-	st, sent := &item.Status, map[string]int{}
-	if st.Phase != v1alpha1.PhaseOverdue {
+	if item.Status.Phase != v1alpha1.PhaseOverdue {
 		return nil
 	}
-	for _, in := range st.Notifications {
-		if in.Occurrence == st.Occurrence && in.Transition == v1alpha1.TransitionEscalated && in.Phase == v1alpha1.NotificationSent {
-			sent[in.ProviderName]++
-		}
-	}
-	for i, step := range item.Spec.Escalations {
+	fired := intent.FiredSteps(item)
+	surplus := lifecycle.CountSurplusEscalations(item, item.Status.Occurrence, fired)
+	for _, step := range item.Spec.Escalations[len(fired):] {
 		for _, target := range step.Notify {
-			if name := target.ProviderName; i < int(st.EscalationLevel) {
-				sent[name]--
-			} else if sent[name] > 0 {
-				delete(sent, name)
+			if name := target.ProviderName; surplus[name] > 0 {
+				delete(surplus, name)
 				repeats = append(repeats, name+" at "+apiutil.TimeOf(item.Spec.DueAt()).Add(step.After.Duration).UTC().Format(time.RFC3339))
 			}
 		}

@@ -81,15 +81,11 @@ func (p *reconciliation) observeOutbox(ctx context.Context, reader client.Reader
 		return fmt.Errorf("getting outbox %s: %w", key.Name, err)
 	}
 	p.created.Delete(key)
-	p.classifyOutbox(ob, in)
-	return nil
-}
-
-// classifyOutbox records ob either as the intent's outbox or as an unrelated object with a conflicting name (I3).
-func (p *reconciliation) classifyOutbox(ob *v1alpha1.NotificationOutbox, in *v1alpha1.Intent) {
+	// An unrelated object may have the name (I3).
 	if outbox.MatchesIntent(ob, p.item, in) {
 		p.facts.Outboxes[in.OutboxName] = ob
-		return
+	} else {
+		p.facts.NameConflicts[in.OutboxName] = intent.IsPending(in.Phase)
 	}
-	p.facts.NameConflicts[in.OutboxName] = intent.IsPending(in.Phase)
+	return nil
 }

@@ -4,6 +4,7 @@
 package workitem
 
 import (
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -13,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // missingGracePeriod is how long a provider may be missing before the status reports it. An item and its provider are
@@ -46,8 +48,8 @@ func (a *missingProviders) update(item types.NamespacedName, missing []string, i
 		since[name] = at
 		if deadline := at.Add(missingGracePeriod); !now.Before(deadline) {
 			expired = append(expired, name)
-		} else if next.IsZero() || deadline.Before(next) {
-			next = deadline
+		} else {
+			next = apiutil.Earlier(next, deadline)
 		}
 	}
 	if a.since == nil {
@@ -62,10 +64,7 @@ func (a *missingProviders) forget(item types.NamespacedName) { a.update(item, ni
 
 // reportMissingProviders selects the missing providers to report in the status, and requeues the item for the others.
 func (p *reconciliation) reportMissingProviders() {
-	var missing []string
-	for name := range p.facts.MissingProviders {
-		missing = append(missing, name)
-	}
+	missing := slices.Collect(maps.Keys(p.facts.MissingProviders))
 	c := meta.FindStatusCondition(p.item.Status.Conditions, v1alpha1.ConditionProviderMissing)
 	isReported := c != nil && c.ObservedGeneration == p.item.Generation
 	var next time.Time

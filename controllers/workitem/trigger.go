@@ -146,7 +146,7 @@ func (r *Reconciler) processDueItem(ctx context.Context, key types.NamespacedNam
 	}
 	for attempt := 1; ; attempt++ {
 		now := r.clock.Now()
-		if item.DeletionTimestamp != nil || len(lifecycle.Evaluate(item, nil, now).Fired) == 0 {
+		if !isDue(item, now) {
 			return nil, nil
 		}
 		p := &reconciliation{Reconciler: r, item: item, now: now}
@@ -190,16 +190,13 @@ func (r *Reconciler) AwaitEnds(ctx context.Context, committed []Committed) []typ
 	pending := slices.Clone(committed)
 	var failed []types.NamespacedName
 	for {
-		var stillPending []Committed
-		for _, c := range pending {
-			switch finished, sent := r.checkFinished(ctx, c); {
-			case !finished:
-				stillPending = append(stillPending, c)
-			case !sent:
+		pending = slices.DeleteFunc(pending, func(c Committed) bool {
+			finished, sent := r.checkFinished(ctx, c)
+			if finished && !sent {
 				failed = append(failed, c.Key)
 			}
-		}
-		pending = stillPending
+			return finished
+		})
 		if len(pending) == 0 || !kube.Sleep(r.clock, awaitPollInterval, ctx.Done()) {
 			break
 		}

@@ -186,7 +186,7 @@ func (r *rules) plan(q planKey) plan {
 	return p
 }
 
-// classifyOutbox mirrors classifyOutbox (controllers/workitem/facts.go).
+// classifyOutbox mirrors the end of observeOutbox (controllers/workitem/facts.go).
 func (r *rules) classifyOutbox(f *lifecycle.Facts, in *v1alpha1.Intent, box id) {
 	if box == 0 {
 		return

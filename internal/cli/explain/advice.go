@@ -5,6 +5,7 @@ package explain
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -112,18 +113,9 @@ func adviseLongerTimeout(p *v1alpha1.NotificationProvider) string {
 // hasCachedFailure reports whether the receiver appears to return a cached failure for the idempotency key, as some
 // receivers that store keys do. Retries cannot succeed in that case.
 func hasCachedFailure(ob *v1alpha1.NotificationOutbox, p *v1alpha1.NotificationProvider) bool {
-	if p == nil || p.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
-		return false
-	}
 	const minFailures = 3
-	failures := 0
-	for _, a := range ob.Status.History {
-		if a.HTTPStatus != statusInternalServerError {
-			return false
-		}
-		failures++
-	}
-	return failures >= minFailures
+	return p != nil && p.Spec.Idempotency.Mode == v1alpha1.IdempotencyKeyed && len(ob.Status.History) >= minFailures &&
+		!slices.ContainsFunc(ob.Status.History, func(a v1alpha1.Attempt) bool { return a.HTTPStatus != statusInternalServerError })
 }
 
 // adviseOnCachedFailure returns advice for an outbox that hasCachedFailure matches.
@@ -168,12 +160,7 @@ func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, comm
 
 // hasAcceptedAny reports whether a provider is known to have accepted any notification.
 func (e explainer) hasAcceptedAny(provider string) bool {
-	for _, all := range [][]v1alpha1.NotificationOutbox{e.Outboxes, e.Others} {
-		for i := range all {
-			if all[i].Spec.ProviderName == provider && all[i].Status.SentTime != nil && all[i].Status.Attempts > 0 {
-				return true
-			}
-		}
-	}
-	return false
+	return slices.ContainsFunc(e.listProviderOutboxes(provider), func(ob *v1alpha1.NotificationOutbox) bool {
+		return ob.Status.SentTime != nil && ob.Status.Attempts > 0
+	})
 }

@@ -207,11 +207,10 @@ func (e explainer) explainFromStatus(f outbox.Facts, d outbox.Decision, why stri
 
 func (e explainer) explainPendingDecision(ob *v1alpha1.NotificationOutbox) Finding {
 	decision := outbox.ReadDecision(ob)
-	finding := Finding{
+	return Finding{
 		State: Deciding, Why: decision.By + " submitted the decision " + string(decision.Action) +
 			", which the operator has not applied yet.",
 		Next: "As soon as a replica holds the claim, it applies the decision or rejects it with an Event that gives the reason.",
 		Do:   "If this state persists, check that the operator is running.", Command: operatorPodsCommand,
 	}
-	return finding
 }

@@ -141,7 +141,7 @@ func Build(d *snapshot.Snapshot) Explanation {
 			findings = append(findings, e.addUnresolvedIncident(e.explainOutbox(ob), lifecycle.UnresolvedIncident{
 				OutboxName: ob.Name, Provider: ob.Spec.ProviderName, Key: apiutil.ReadDedupKey(ob), Reason: reason,
 			}))
-		case isPendingOrHeld(ob):
+		case !apiutil.IsFinished(&ob.Status) || ob.Status.Phase == v1alpha1.OutboxHeld:
 			findings = append(findings, e.explainOutbox(ob))
 		}
 	}
@@ -158,12 +158,7 @@ func Build(d *snapshot.Snapshot) Explanation {
 // items.
 func (x *Explanation) NeedsOtherOutboxes() bool {
 	states := []State{Expected, NotWatched, ClaimLeft, WaitingForGroup, State(v1alpha1.OutboxDeadLettered)}
-	for _, finding := range x.Findings {
-		if finding.Notification != "" && slices.Contains(states, finding.State) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(x.Findings, func(f Finding) bool { return f.Notification != "" && slices.Contains(states, f.State) })
 }
 
 // formatTime formats t as a timestamp followed by its distance from now.
@@ -204,8 +199,4 @@ func (e explainer) explainAwaitingOperator(what string, since time.Time) Finding
 		Do:      "Check that the operator is running, that its log shows no errors, and that --watch-namespaces, if set, includes this namespace.",
 		Command: operatorPodsCommand,
 	}
-}
-
-func isPendingOrHeld(ob *v1alpha1.NotificationOutbox) bool {
-	return ob.Status.Phase == "" || ob.Status.Phase == v1alpha1.OutboxPending || ob.Status.Phase == v1alpha1.OutboxHeld
 }

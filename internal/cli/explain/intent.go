@@ -4,6 +4,7 @@
 package explain
 
 import (
+	"cmp"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -82,10 +83,7 @@ func (e explainer) explainMissingOutbox(in *v1alpha1.Intent, conflicting *v1alph
 			Command: e.kubectlCommand("get resourcequota"),
 		}
 	}
-	since := e.Item.CreationTimestamp.Time
-	if in.TransitionTime != nil {
-		since = in.TransitionTime.Time
-	}
+	since := cmp.Or(in.TransitionTime, &e.Item.CreationTimestamp).Time
 	if p := e.Provider(in.ProviderName); p != nil && p.CreationTimestamp.After(since) {
 		since = p.CreationTimestamp.Time
 	}

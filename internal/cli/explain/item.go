@@ -306,24 +306,12 @@ func (e explainer) describeQuietHoursDelay(name string, at time.Time) string {
 }
 
 func formatOrdinal(n int32) string {
-	switch n {
-	case 1:
-		return "first"
-	case 2:
-		return "second"
-	case 3:
-		return "third"
+	if word, ok := map[int32]string{1: "first", 2: "second", 3: "third"}[n]; ok {
+		return word
 	}
-	suffix := "th"
-	if isTeen := n%100/10 == 1; !isTeen {
-		switch n % 10 {
-		case 1:
-			suffix = "st"
-		case 2:
-			suffix = "nd"
-		case 3:
-			suffix = "rd"
-		}
+	suffix := map[int32]string{1: "st", 2: "nd", 3: "rd"}[n%10]
+	if isTeen := n%100/10 == 1; isTeen || suffix == "" {
+		suffix = "th"
 	}
 	return strconv.Itoa(int(n)) + suffix
 }

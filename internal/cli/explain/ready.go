@@ -105,7 +105,7 @@ func (e explainer) readySince(f outbox.Facts) time.Time {
 		for _, c := range slices.Concat(p.Status.Conditions, e.Item.Status.Conditions) { // Such as a Secret that was fixed.
 			advanceTo(c.LastTransitionTime.Time)
 		}
-		for _, ahead := range e.listProviderOutboxes(p) {
+		for _, ahead := range e.listProviderOutboxes(p.Name) {
 			advanceTo(apiutil.TimeOf(ahead.Status.FinishedTime))
 		}
 		if pause := p.Status.Pause; pause != nil && pause.Until != nil {
@@ -178,11 +178,11 @@ func (e explainer) explainAwaitingClaim(f outbox.Facts, what string) Finding {
 }
 
 // listProviderOutboxes returns the provider's outboxes in the snapshot, including those of other items.
-func (e explainer) listProviderOutboxes(p *v1alpha1.NotificationProvider) []*v1alpha1.NotificationOutbox {
+func (e explainer) listProviderOutboxes(provider string) []*v1alpha1.NotificationOutbox {
 	var out []*v1alpha1.NotificationOutbox
 	for _, all := range [][]v1alpha1.NotificationOutbox{e.Outboxes, e.Others} {
 		for i := range all {
-			if all[i].Spec.ProviderName == p.Name {
+			if all[i].Spec.ProviderName == provider {
 				out = append(out, &all[i])
 			}
 		}
@@ -193,7 +193,7 @@ func (e explainer) listProviderOutboxes(p *v1alpha1.NotificationProvider) []*v1a
 // findBusiestReplica returns the replica with the most in-flight requests to a provider, and their number.
 func (e explainer) findBusiestReplica(p *v1alpha1.NotificationProvider) (replica string, inFlight int) {
 	count := map[string]int{}
-	for _, ob := range e.listProviderOutboxes(p) {
+	for _, ob := range e.listProviderOutboxes(p.Name) {
 		lease := e.Claim(ob)
 		if lease == nil || !outbox.MayBeInFlight(ob) || e.evaluateClaim(lease, ob).Action != claim.Wait {
 			continue
@@ -211,7 +211,7 @@ func (e explainer) findBusiestReplica(p *v1alpha1.NotificationProvider) (replica
 // circuit breaker allows the next request, and the number of failures.
 func (e explainer) findFailingReplica(p *v1alpha1.NotificationProvider) (replica string, until time.Time, failures int) {
 	var all []v1alpha1.Attempt
-	for _, ob := range e.listProviderOutboxes(p) {
+	for _, ob := range e.listProviderOutboxes(p.Name) {
 		all = append(all, ob.Status.History...)
 	}
 	since := snapshot.LastSpecWriteTime(p) // A spec change closes the circuit breaker.

@@ -106,7 +106,7 @@ func Diagnose(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Report {
 		if !since.IsZero() {
 			out.Waits = append(out.Waits, Wait{Provider: in.ProviderName, Obstacle: obstacle, Since: since})
 		}
-		if in.Occurrence == item.Status.Occurrence && in.Transition != v1alpha1.TransitionReminder && !intent.IsFollowUp(in.Transition) {
+		if intent.IsAboutOverdue(in, item.Status.Occurrence) {
 			last[in.ProviderName] = obstacle
 		}
 	}
@@ -172,7 +172,12 @@ func pendingObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.
 	case ob == nil:
 		return ObstaclePending
 	}
-	return Obstacle(findCause(NewFacts(item, ob, lookup, now)).Names().Obstacle)
+	f := NewFacts(item, ob, lookup, now)
+	cause := outbox.CurrentCause(f)
+	if cause == outbox.CauseQueued && isWaitingForGroup(f) {
+		cause = outbox.CauseGrouping
+	}
+	return Obstacle(cause.Names().Obstacle)
 }
 
 // NewFacts returns the dispatcher's facts about an outbox, as far as the stored objects show them.
@@ -184,15 +189,6 @@ func NewFacts(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox, lookup L
 		f.Pause = p.Status.Pause
 	}
 	return f
-}
-
-// findCause returns why an outbox waits.
-func findCause(f outbox.Facts) outbox.Cause {
-	cause := outbox.CurrentCause(f)
-	if cause == outbox.CauseQueued && isWaitingForGroup(f) {
-		return outbox.CauseGrouping
-	}
-	return cause
 }
 
 // hasReason reports whether the condition of this type has this reason.

@@ -132,6 +132,11 @@ func IsStep(t v1alpha1.Transition) bool {
 	return t == v1alpha1.TransitionOverdue || t == v1alpha1.TransitionEscalated
 }
 
+// IsAboutOverdue reports whether an intent is the overdue notification, an escalation or a repeat of an occurrence.
+func IsAboutOverdue(in *v1alpha1.Intent, occurrence int32) bool {
+	return in.Occurrence == occurrence && in.Transition != v1alpha1.TransitionReminder && !IsFollowUp(in.Transition)
+}
+
 // FiredSteps returns the escalation steps that have fired in the latest occurrence.
 func FiredSteps(item *v1alpha1.WorkItem) []v1alpha1.EscalationStep {
 	steps := item.Spec.Escalations

@@ -158,7 +158,7 @@ func formatTime(t *metav1.Time) string { return t.UTC().Format(time.RFC3339) }
 func CountsAsNotified(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
 	isUnnecessary := in.Phase == v1alpha1.NotificationSuperseded && !intent.IsDeferredByAcknowledgement(st, in) &&
 		(in.Reason == v1alpha1.ReasonNoLongerNotified || in.Reason == v1alpha1.ReasonOutdated || in.Reason == v1alpha1.ReasonLapsed)
-	return in.Occurrence == st.Occurrence && in.Transition != v1alpha1.TransitionReminder && !intent.IsFollowUp(in.Transition) && !isUnnecessary
+	return intent.IsAboutOverdue(in, st.Occurrence) && !isUnnecessary
 }
 
 // notifiedCondition summarizes the notifications of the latest occurrence.

@@ -50,18 +50,24 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 // omitRetimed removes the targets that were sent an escalation for each step that names them, up to the one that follows
 // d.Level. Otherwise, changing a step from 1h to 2h would notify again about every item that has long been overdue.
 func omitRetimed(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
-	owed := map[string]int{}
-	for _, step := range item.Spec.Escalations[:d.Level+1] {
-		for _, target := range step.Notify {
-			owed[target.ProviderName]++
-		}
-	}
+	surplus := CountSurplusEscalations(item, d.Occurrence, item.Spec.Escalations[:d.Level+1])
+	return slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return surplus[t.ProviderName] >= 0 })
+}
+
+// CountSurplusEscalations returns, by provider, how many more escalations were sent in an occurrence than steps name it.
+func CountSurplusEscalations(item *v1alpha1.WorkItem, occurrence int32, steps []v1alpha1.EscalationStep) map[string]int {
+	surplus := map[string]int{}
 	for _, in := range item.Status.Notifications {
-		if in.Occurrence == d.Occurrence && in.Transition == v1alpha1.TransitionEscalated && in.Phase == v1alpha1.NotificationSent {
-			owed[in.ProviderName]--
+		if in.Occurrence == occurrence && in.Transition == v1alpha1.TransitionEscalated && in.Phase == v1alpha1.NotificationSent {
+			surplus[in.ProviderName]++
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return owed[t.ProviderName] <= 0 })
+	for _, step := range steps {
+		for _, target := range step.Notify {
+			surplus[target.ProviderName]--
+		}
+	}
+	return surplus
 }
 
 // appendStep appends the firings of the step that follows d.Level. It also returns the targets that have no number left.

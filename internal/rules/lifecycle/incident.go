@@ -203,7 +203,7 @@ func (v incidents) sumDeliveries() (mayHaveArrived, isFinished bool) {
 // acknowledged. Triggering an acknowledged incident again would alert no one.
 func (v incidents) findAlerting(occurrence int32, provider string) *incident {
 	for _, i := range slices.Backward(v) {
-		if i.trigger.ProviderName != provider || !isAboutOverdue(i.trigger, occurrence) || i.observed() == notTriggered {
+		if i.trigger.ProviderName != provider || !intent.IsAboutOverdue(i.trigger, occurrence) || i.observed() == notTriggered {
 			continue
 		}
 		if i.provider.OpensIncidents && !i.mayBeAcknowledged() {

@@ -42,7 +42,7 @@ func findReassignedTargets(d *Decision, item *v1alpha1.WorkItem, providers Provi
 	}
 	isSeen := map[string]bool{}
 	for _, in := range item.Status.Notifications {
-		if isSeen[in.ProviderName] || !isAboutOverdue(&in, d.Occurrence) || !intent.IsTargeted(item, &in) {
+		if isSeen[in.ProviderName] || !intent.IsAboutOverdue(&in, d.Occurrence) || !intent.IsTargeted(item, &in) {
 			continue
 		}
 		isSeen[in.ProviderName] = true
@@ -62,6 +62,6 @@ func findReassignedTargets(d *Decision, item *v1alpha1.WorkItem, providers Provi
 
 func hasPendingNotification(item *v1alpha1.WorkItem, occurrence int32, provider string) bool {
 	return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
-		return in.ProviderName == provider && isAboutOverdue(&in, occurrence) && intent.IsPending(in.Phase)
+		return in.ProviderName == provider && intent.IsAboutOverdue(&in, occurrence) && intent.IsPending(in.Phase)
 	})
 }

@@ -55,7 +55,7 @@ func addSilencedTargets(d *Decision, item *v1alpha1.WorkItem, providers Provider
 	}
 	for _, i := range view {
 		target := v1alpha1.NotifyTarget{ProviderName: i.trigger.ProviderName}
-		isSilenced := i.provider.OpensIncidents && isAboutOverdue(i.trigger, d.Occurrence) && i.mayBeAcknowledged()
+		isSilenced := i.provider.OpensIncidents && intent.IsAboutOverdue(i.trigger, d.Occurrence) && i.mayBeAcknowledged()
 		isStillSilent := providers[target.ProviderName].OpensIncidents && view.findAlerting(d.Occurrence, target.ProviderName) == nil
 		if isSilenced && (hasAcknowledgementEnded(d, item) || isStillSilent) && slices.Contains(named, target) && !slices.Contains(targets, target) {
 			targets = append(slices.Clip(targets), target)
@@ -72,7 +72,7 @@ func findGivenUpTargets(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1
 	}
 	isGivenUp := map[string]bool{}
 	for _, in := range item.Status.Notifications {
-		if isAboutOverdue(&in, d.Occurrence) {
+		if intent.IsAboutOverdue(&in, d.Occurrence) {
 			isGivenUp[in.ProviderName] = in.Reason == v1alpha1.ReasonGivenUp && intent.IsStep(in.Transition) && !d.RepeatTime.Before(in.TransitionTime)
 		}
 	}
@@ -93,7 +93,7 @@ func scheduleRepeat(d *Decision, item *v1alpha1.WorkItem, now time.Time) (isDue 
 	d.checkAgainAt(nextMultiple(due, every, now))
 	since := datetime.Later(apiutil.TimeOf(item.Status.OccurrenceTime), apiutil.TimeOf(d.RepeatTime))
 	for _, in := range item.Status.Notifications {
-		if isAboutOverdue(&in, d.Occurrence) {
+		if intent.IsAboutOverdue(&in, d.Occurrence) {
 			since = datetime.Later(since, apiutil.TimeOf(in.TransitionTime))
 		}
 	}
@@ -106,11 +106,6 @@ func nextMultiple(start time.Time, every time.Duration, t time.Time) time.Time {
 		return start.Add(every)
 	}
 	return t.Add(every - t.Sub(start)%every)
-}
-
-// isAboutOverdue reports whether an intent is the overdue notification, an escalation or a repeat of an occurrence.
-func isAboutOverdue(in *v1alpha1.Intent, occurrence int32) bool {
-	return in.Occurrence == occurrence && in.Transition != v1alpha1.TransitionReminder && !intent.IsFollowUp(in.Transition)
 }
 
 // fireRepeat fires a repeat to the targets that are not about to be notified anyway: by a transition of this decision,

@@ -70,7 +70,7 @@ func retriggerResolved(d *Decision, item *v1alpha1.WorkItem, providers Providers
 	var targets []v1alpha1.NotifyTarget
 	for _, in := range item.Status.Notifications {
 		target := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}
-		if providers[in.ProviderName].WasResolvedByDeletion && isAboutOverdue(&in, d.Occurrence) && !slices.Contains(targets, target) {
+		if providers[in.ProviderName].WasResolvedByDeletion && intent.IsAboutOverdue(&in, d.Occurrence) && !slices.Contains(targets, target) {
 			targets = append(targets, target)
 		}
 	}

@@ -50,9 +50,7 @@ type LostAttempt struct {
 // had a holder that the status does not show.
 func BeginAttempt(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, holder string, now time.Time) (v1alpha1.NotificationOutboxStatus, RunningAttempt) {
 	st := RecordLostAttempt(ob, lost)
-	if st.FirstAttemptTime == nil {
-		st.FirstAttemptTime = apiutil.Timestamp(now)
-	}
+	st.FirstAttemptTime = cmp.Or(st.FirstAttemptTime, apiutil.Timestamp(now))
 	runRetryDeadline(&st, now)
 	start := RunningAttempt{Number: min(st.Attempts, math.MaxInt32-1) + 1, Holder: holder, At: now}
 	st.Attempts = start.Number
@@ -112,9 +110,7 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 	}
 	res = stopIfProgressIsLost(&st, res)
 	recordProgress(&st, res, isCrossNamespace)
-	if st.FirstAttemptTime == nil {
-		st.FirstAttemptTime = apiutil.Timestamp(start.At)
-	}
+	st.FirstAttemptTime = cmp.Or(st.FirstAttemptTime, apiutil.Timestamp(start.At))
 	if st.RetryStartTime == nil {
 		runRetryDeadline(&st, start.At)
 	}

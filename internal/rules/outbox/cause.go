@@ -4,6 +4,8 @@
 package outbox
 
 import (
+	"cmp"
+
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -139,12 +141,7 @@ func CurrentCause(f Facts) Cause {
 	if mayBeUnshared || isUnfixed || recorded == CauseFailingSibling || causes[recorded].effect == recordsOnly {
 		return recorded
 	}
-	for _, check := range []func(Facts) (Decision, bool){checkProvider, checkQuietHours} {
-		if d, isDecided := check(f); isDecided {
-			return d.Cause
-		}
-	}
-	return unblockedCause(f.Outbox)
+	return cmp.Or(runChecks(f, checkProvider, checkQuietHours).Cause, unblockedCause(f.Outbox))
 }
 
 // unblockedCause is RecordedCause for an outbox that is known not to be blocked.

@@ -105,10 +105,7 @@ func decideCollection(f Facts) Decision {
 		// A provider change does not enqueue finished outboxes, so check the TTL hourly.
 		return WaitFor(CauseRetention, apiutil.Earlier(at, f.Now.Add(time.Hour)))
 	}
-	if !f.IsItemLive {
-		return Decision{Action: Confirm}
-	}
-	return Decision{Action: Collect, At: at}
+	return requireLiveItem(f, Decision{Action: Collect, At: at})
 }
 
 // DefaultTTL is how long a finished outbox is kept if its provider does not exist.

@@ -116,9 +116,12 @@ func decideIgnoringOrder(f Facts) Decision {
 	case apiutil.IsFinished(&f.Outbox.Status):
 		return decideCollection(f)
 	}
-	for _, check := range []func(Facts) (Decision, bool){
-		checkIntent, checkReplaced, checkSuppression, checkProvider, checkRestored, checkDeadline, checkQuietHours, checkBackoff,
-	} {
+	return runChecks(f, checkIntent, checkReplaced, checkSuppression, checkProvider, checkRestored, checkDeadline, checkQuietHours, checkBackoff)
+}
+
+// runChecks returns the decision of the first check that has one, and otherwise Attempt.
+func runChecks(f Facts, checks ...func(Facts) (Decision, bool)) Decision {
+	for _, check := range checks {
 		if d, isDecided := check(f); isDecided {
 			return d
 		}
@@ -133,10 +136,7 @@ func checkIntent(f Facts) (Decision, bool) {
 		return blockWith(CauseNotRequested, conditions.NotRequested), true
 	}
 	if f.Item == nil {
-		if !f.IsItemLive {
-			return Decision{Action: Confirm}, true
-		}
-		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonWorkItemGone), true
+		return requireLiveItem(f, finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonWorkItemGone)), true
 	}
 	if hasCountedAttempt(&f.Outbox.Status) || f.Outbox.Status.Decision != nil {
 		return Decision{}, false
@@ -277,6 +277,14 @@ func NextAttempt(f Facts) time.Time {
 		at = p.Until.Time
 	}
 	return at
+}
+
+// requireLiveItem returns d unless it rests on a cached item.
+func requireLiveItem(f Facts, d Decision) Decision {
+	if !f.IsItemLive {
+		return Decision{Action: Confirm}
+	}
+	return d
 }
 
 // finishAs returns the decision to finish an outbox without an attempt.

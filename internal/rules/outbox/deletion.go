@@ -101,20 +101,7 @@ func decideAfterDeletion(f Facts) Decision {
 	case IsDormant(f.Outbox):
 		return requireLiveItem(f, WaitFor(CauseActivation, activationEnd(f)))
 	}
-	for _, check := range []func(Facts) (Decision, bool){checkProvider, checkDeadline, checkBackoff} {
-		if d, isDecided := check(f); isDecided {
-			return d
-		}
-	}
-	return Decision{Action: Attempt}
-}
-
-// requireLiveItem returns d unless it rests on a cached item.
-func requireLiveItem(f Facts, d Decision) Decision {
-	if !f.IsItemLive {
-		return Decision{Action: Confirm}
-	}
-	return d
+	return runChecks(f, checkProvider, checkDeadline, checkBackoff)
 }
 
 // activationEnd returns when every request about a deleted item has ended. Their Leases cannot show that, because they

@@ -13,7 +13,6 @@ import (
 
 // New returns the outbox for an intent. The payload is rendered once, so every attempt sends the same body (I4).
 func New(item *v1alpha1.WorkItem, in *v1alpha1.Intent, payload v1alpha1.Payload) *v1alpha1.NotificationOutbox {
-	yes := true
 	return &v1alpha1.NotificationOutbox{
 		ObjectMeta: metav1.ObjectMeta{
 			Name:      in.OutboxName,
@@ -27,7 +26,7 @@ func New(item *v1alpha1.WorkItem, in *v1alpha1.Intent, payload v1alpha1.Payload)
 				Kind:       v1alpha1.KindWorkItem,
 				Name:       item.Name,
 				UID:        item.UID,
-				Controller: &yes,
+				Controller: new(true),
 			}},
 		},
 		Spec: v1alpha1.NotificationOutboxSpec{

@@ -34,7 +34,6 @@ func NewScheme() *runtime.Scheme {
 
 // ManagerOptions returns the options of the manager that runs the controllers.
 func ManagerOptions(o options.Options) ctrl.Options {
-	stopTimeout := StopTimeout(o)
 	var namespaces map[string]cache.Config
 	for _, ns := range o.WatchNamespaces {
 		if namespaces == nil {
@@ -73,7 +72,7 @@ func ManagerOptions(o options.Options) ctrl.Options {
 		PprofBindAddress:       o.ProfileAddress,
 		// The built-in leader election stays disabled because it exits the process when leadership is lost. See
 		// addElection.
-		GracefulShutdownTimeout: &stopTimeout,
+		GracefulShutdownTimeout: new(StopTimeout(o)),
 	}
 }
 

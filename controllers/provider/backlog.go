@@ -79,10 +79,10 @@ func (b *backlog) refresh(ctx context.Context) error {
 		if !outbox.IsBacklog(ob) || now.Sub(since.Time) < backlogMinAge {
 			continue
 		}
-		key, ok := b.providerKeyOf(ctx, ob)
-		if !ok {
+		if !b.canUseProvider(ctx, ob) {
 			continue
 		}
+		key := apiutil.ProviderKey(ob.Namespace, ob.Spec.ProviderName)
 		if counts[key] == nil {
 			counts[key] = &v1alpha1.ProviderWaiting{Since: &since}
 		}
@@ -115,16 +115,13 @@ func (b *backlog) refresh(ctx context.Context) error {
 	return nil
 }
 
-// providerKeyOf returns the key of an outbox's provider. ok is false if the provider is in another namespace and is not
-// known to be shared with the outbox's namespace.
-func (b *backlog) providerKeyOf(ctx context.Context, ob *v1alpha1.NotificationOutbox) (key types.NamespacedName, ok bool) {
-	if apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) {
-		p, err := b.providers.Find(ctx, ob.Namespace, ob.Spec.ProviderName)
-		ok = err == nil && p != nil
-	} else {
-		ok = true
+// canUseProvider reports whether an outbox's provider is in its namespace, or is known to be shared with that namespace.
+func (b *backlog) canUseProvider(ctx context.Context, ob *v1alpha1.NotificationOutbox) bool {
+	if !apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) {
+		return true
 	}
-	return apiutil.ProviderKey(ob.Namespace, ob.Spec.ProviderName), ok
+	p, err := b.providers.Find(ctx, ob.Namespace, ob.Spec.ProviderName)
+	return err == nil && p != nil
 }
 
 // takeWaitingStatus returns the value for status.waiting and clears the provider's needsUpdate flag.

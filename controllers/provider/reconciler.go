@@ -189,12 +189,10 @@ func (r *Reconciler) requeueResult(provider *v1alpha1.NotificationProvider, fact
 func (r *Reconciler) nextSecretPoll(uid types.UID, now time.Time) time.Duration {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	since, ok := r.pollingSince[uid]
-	if !ok {
+	if _, ok := r.pollingSince[uid]; !ok {
 		r.pollingSince[uid] = now
-		return secretPollInterval
 	}
-	if now.Sub(since) >= slowSecretPollAfter {
+	if now.Sub(r.pollingSince[uid]) >= slowSecretPollAfter {
 		return slowSecretPollInterval
 	}
 	return secretPollInterval

@@ -117,23 +117,12 @@ func (p *reconciliation) requeueBy(t time.Time) {
 }
 
 func (p *reconciliation) run(ctx context.Context) error {
-	if err := p.decideDueTimes(ctx); err != nil {
-		return err
-	}
-	if err := p.listItems(ctx); err != nil {
-		return err
-	}
-	if err := p.createDueItems(ctx); err != nil {
-		return err
-	}
-	if err := p.finishDigests(ctx); err != nil {
-		return err
-	}
-	if err := p.protectItems(ctx); err != nil {
-		return err
-	}
-	if err := p.deleteExpired(ctx); err != nil {
-		return err
+	for _, step := range []func(context.Context) error{
+		p.decideDueTimes, p.listItems, p.createDueItems, p.finishDigests, p.protectItems, p.deleteExpired,
+	} {
+		if err := step(ctx); err != nil {
+			return err
+		}
 	}
 	return p.commitStatus(ctx)
 }

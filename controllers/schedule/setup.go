@@ -13,7 +13,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
-	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -67,7 +66,7 @@ func (r *Reconciler) enqueueScheduleOf(ctx context.Context, item client.Object, 
 	if label == "" {
 		return
 	}
-	for _, req := range r.listRequests(ctx, client.InNamespace(item.GetNamespace())) {
+	for _, req := range kube.ListRequests(ctx, r.client, &v1alpha1.WorkItemScheduleList{}, client.InNamespace(item.GetNamespace())) {
 		if recurrence.LabelValue(req.Name) == label {
 			q.AddAfter(req, debounceDelay)
 		}
@@ -75,18 +74,6 @@ func (r *Reconciler) enqueueScheduleOf(ctx context.Context, item client.Object, 
 }
 
 // listAllRequests returns a request for every cached schedule.
-func (r *Reconciler) listAllRequests(ctx context.Context) []ctrl.Request { return r.listRequests(ctx) }
-
-func (r *Reconciler) listRequests(ctx context.Context, options ...client.ListOption) []ctrl.Request {
-	var list v1alpha1.WorkItemScheduleList
-	if err := r.client.List(ctx, &list, append(options, client.UnsafeDisableDeepCopy)...); err != nil {
-		// Not expected: a started cache serves lists from memory.
-		logf.FromContext(ctx).Error(err, "Failed to list WorkItemSchedules")
-		return nil
-	}
-	out := make([]ctrl.Request, 0, len(list.Items))
-	for i := range list.Items {
-		out = append(out, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
-	}
-	return out
+func (r *Reconciler) listAllRequests(ctx context.Context) []ctrl.Request {
+	return kube.ListRequests(ctx, r.client, &v1alpha1.WorkItemScheduleList{})
 }

@@ -5,6 +5,7 @@ package kube
 
 import (
 	"errors"
+	"maps"
 	"net/http"
 	"strings"
 	"sync"
@@ -53,11 +54,9 @@ func (r *Rejections) Record(key types.NamespacedName, err error, until time.Time
 	if r.byKey == nil {
 		r.byKey = map[types.NamespacedName]Rejection{}
 	}
-	for other, known := range r.byKey {
-		if until.Sub(known.Until) > time.Hour { // Never retried, so the object has been deleted.
-			delete(r.byKey, other)
-		}
-	}
+	maps.DeleteFunc(r.byKey, func(_ types.NamespacedName, known Rejection) bool {
+		return until.Sub(known.Until) > time.Hour // Never retried, so the object has been deleted.
+	})
 	rejection := NewRejection(err, until)
 	r.byKey[key] = rejection
 	return rejection.Message

@@ -9,6 +9,7 @@
 package kube
 
 import (
+	"maps"
 	"sync"
 	"time"
 
@@ -102,11 +103,9 @@ func (v *Versions) update(uid types.UID, change func(*Version)) {
 const minSweepSize = 4096
 
 func (v *Versions) sweep(now time.Time) {
-	for uid, known := range v.byUID {
-		if now.Sub(datetime.Later(known.writtenAt, known.conflictedAt)) > WriteTTL {
-			delete(v.byUID, uid)
-		}
-	}
+	maps.DeleteFunc(v.byUID, func(_ types.UID, known Version) bool {
+		return now.Sub(datetime.Later(known.writtenAt, known.conflictedAt)) > WriteTTL
+	})
 }
 
 // IsStale is Version.IsStale for the object.

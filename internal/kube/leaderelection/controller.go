@@ -49,8 +49,7 @@ func (e *Election) ResyncSource(listRequests func(ctx context.Context) []reconci
 // reconciled first.
 func enqueueLowPriority(queue workqueue.TypedRateLimitingInterface[reconcile.Request], requests []reconcile.Request) {
 	if pq, ok := queue.(priorityqueue.PriorityQueue[reconcile.Request]); ok {
-		priority := handler.LowPriority
-		pq.AddWithOpts(priorityqueue.AddOpts{Priority: &priority}, requests...)
+		pq.AddWithOpts(priorityqueue.AddOpts{Priority: new(handler.LowPriority)}, requests...)
 		return
 	}
 	for _, req := range requests {

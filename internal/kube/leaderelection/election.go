@@ -95,27 +95,18 @@ func (e *Election) beginTerm(term context.Context) bool {
 
 // IsLeader reports whether this replica is the leader.
 func (e *Election) IsLeader() bool {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	return e.isLeaderLocked()
-}
-
-// isLeaderLocked is IsLeader for callers that hold e.mu.
-func (e *Election) isLeaderLocked() bool {
-	if e.term == nil {
-		return false
-	}
-	select {
-	case <-e.term:
-		return false
-	default:
-		return true
-	}
+	isLeader, _ := e.leaderState()
+	return isLeader
 }
 
 // leaderState returns whether this replica is the leader, and a channel that is closed when its next term begins.
 func (e *Election) leaderState() (isLeader bool, nextTerm <-chan struct{}) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	return e.isLeaderLocked(), e.nextTerm
+	select {
+	case <-e.term:
+		return false, e.nextTerm
+	default:
+		return e.term != nil, e.nextTerm
+	}
 }

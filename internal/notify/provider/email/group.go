@@ -47,7 +47,7 @@ func renderGroup(group message.Group) (body string, fits bool) {
 		page.Rows = append(page.Rows, row)
 	}
 	c.Text, c.HTML = renderGroupText(page), executeTemplate(groupTemplate, page)
-	body = c.encode()
+	body = message.MustJSON(c)
 	return body, len(body) <= maxGroupBody
 }
 

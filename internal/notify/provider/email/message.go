@@ -39,14 +39,10 @@ func encodePayload(event message.Event) string {
 	if isUrgent(event.Data.Priority) && !event.IsFollowUp() {
 		c.Importance = "high"
 	}
-	return c.encode()
+	return message.MustJSON(c)
 }
 
 func isUrgent(priority string) bool { return priority == "High" || priority == "Critical" }
-
-func (c content) encode() string {
-	return message.MustJSON(c)
-}
 
 func renderText(notice message.Notice) string {
 	var b strings.Builder

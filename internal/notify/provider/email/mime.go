@@ -114,10 +114,6 @@ func chooseEncoding(text string) gomail.PartOption {
 
 // isValidKey reports whether an idempotency key can be used in a Message-ID.
 func isValidKey(key string) bool {
-	for _, c := range []byte(key) {
-		if c <= ' ' || c > '~' || strings.IndexByte(`()<>[]\,;@"`, c) >= 0 {
-			return false
-		}
-	}
-	return key != ""
+	isInvalid := func(c rune) bool { return c <= ' ' || c > '~' || strings.ContainsRune(`()<>[]\,;@"`, c) }
+	return key != "" && !strings.ContainsFunc(key, isInvalid)
 }

@@ -25,16 +25,11 @@ func PrependMembers(object []byte, members ...Member) ([]byte, error) {
 	}
 	out := []byte("{")
 	for _, member := range members {
-		name, err := message.JSON(member.Name)
-		if err != nil {
-			return nil, err
-		}
 		value, err := message.JSON(member.Value)
 		if err != nil {
 			return nil, err
 		}
-		out = append(append(append(out, name...), ':'), value...)
-		out = append(out, ',')
+		out = append(out, message.MustJSON(member.Name)+":"+value+","...)
 	}
 	if bytes.HasPrefix(bytes.TrimLeft(rest, " \t\r\n"), []byte("}")) {
 		out = bytes.TrimSuffix(out, []byte(","))

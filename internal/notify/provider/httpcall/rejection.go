@@ -50,10 +50,8 @@ var unprocessedStreamPrefixes = []string{
 // isStreamUnprocessed reports whether an HTTP/2 error proves that the server did not process the request.
 func isStreamUnprocessed(err error) bool {
 	text := err.Error()
-	for _, known := range unprocessedStreamPrefixes {
-		if strings.HasPrefix(text, known) {
-			return true
-		}
+	if slices.ContainsFunc(unprocessedStreamPrefixes, func(known string) bool { return strings.HasPrefix(text, known) }) {
+		return true
 	}
 	rest, retriable := strings.CutPrefix(text, "http2: Transport: cannot retry err [stream error: stream ID ")
 	_, code, _ := strings.Cut(rest, "; ")

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"net/http"
 	"strconv"
+	"strings"
 
 	"github.com/dunglas/httpsfv"
 	"golang.org/x/net/http/httpguts"
@@ -142,10 +143,5 @@ func (s *Sender) buildRequest(msg delivery.Message) (httpcall.Request, error) {
 // isValidKey reports whether a key can be sent in every dialect. RFC 9651 strings are limited to ASCII, and a raw key
 // would lose leading and trailing spaces.
 func isValidKey(key string) bool {
-	for _, c := range []byte(key) {
-		if c <= ' ' || c > '~' {
-			return false
-		}
-	}
-	return key != ""
+	return key != "" && !strings.ContainsFunc(key, func(c rune) bool { return c <= ' ' || c > '~' })
 }

@@ -6,6 +6,7 @@ package datesource
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -68,14 +69,8 @@ func compileExpression(source string, want resultType) (*expression, error) {
 	if t.TypeName() == types.OptionalType.TypeName() {
 		t = t.Parameters()[0]
 	}
-	switch t.Kind() { //nolint:exhaustive // All other kinds are rejected.
-	case types.DynKind, types.StringKind, types.NullTypeKind:
-	case types.TimestampKind:
-		if want == resultDate {
-			break
-		}
-		return nil, newTypeError(want, cel.FormatCELType(t))
-	default:
+	isDate := want == resultDate && t.Kind() == types.TimestampKind
+	if !isDate && !slices.Contains([]types.Kind{types.DynKind, types.StringKind, types.NullTypeKind}, t.Kind()) {
 		return nil, newTypeError(want, cel.FormatCELType(t))
 	}
 	// The checked AST is only good for validation. The checker gives an index into a dyn value a free type

@@ -7,9 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
-	"strconv"
 	"strings"
 	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 const (
@@ -33,14 +34,7 @@ func ParsePeriod(text string) (time.Duration, error) {
 	}
 	var length time.Duration
 	for i, unit := range periodUnits {
-		if parts[i+1] == "" {
-			continue
-		}
-		count, err := strconv.Atoi(parts[i+1])
-		if err != nil {
-			return 0, fmt.Errorf("parsing a number: %w", err) // Unreachable: periodPattern limits the digits.
-		}
-		length += time.Duration(count) * unit
+		length += time.Duration(parseNumber(parts[i+1])) * unit
 	}
 	if length < shortestPeriod {
 		return 0, errors.New("the minimum period is 1m")
@@ -100,8 +94,5 @@ func DescribePeriod(d time.Duration) string {
 	case d%time.Minute == 0:
 		unit, name = time.Minute, "minute"
 	}
-	if d/unit == 1 {
-		return "1 " + name
-	}
-	return fmt.Sprintf("%d %ss", d/unit, name)
+	return apiutil.Pluralize(int(d/unit), name, name+"s")
 }

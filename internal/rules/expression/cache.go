@@ -11,7 +11,7 @@ const maxCacheEntries = 256
 
 // programCache holds recent compilation results, including errors. A provider evaluates the same expression for
 // thousands of events.
-var programCache cache
+var programCache = cache{entries: map[cacheKey]cacheEntry{}}
 
 type cache struct {
 	mu      sync.Mutex
@@ -44,9 +44,6 @@ func (c *cache) get(source string, want Result) (*Program, error) {
 			break
 		}
 		delete(c.entries, other)
-	}
-	if c.entries == nil {
-		c.entries = map[cacheKey]cacheEntry{}
 	}
 	c.entries[key] = entry
 	return entry.program, entry.err

@@ -4,9 +4,8 @@
 package message
 
 import (
-	"fmt"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -38,10 +37,7 @@ func (g Group) Headline() string {
 	for _, entry := range g.Entries {
 		items[entry.Item] = true
 	}
-	if len(items) == 1 {
-		return "1 work item is " + g.describeState()
-	}
-	return fmt.Sprintf("%d work items are %s", len(items), g.describeState())
+	return apiutil.Pluralize(len(items), "work item is", "work items are") + " " + g.describeState()
 }
 
 func (g Group) describeState() string {

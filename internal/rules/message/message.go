@@ -134,6 +134,7 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 		Source:          "/namespaces/" + item.Namespace + "/workitems/" + item.Name,
 		Type:            TypeOverdue,
 		Subject:         item.Name,
+		Time:            apiutil.FormatTimestamp(in.TransitionTime),
 		DataContentType: "application/json",
 		IsAcknowledged:  intent.IsAcknowledged(item),
 		IncidentKey:     findIncidentKey(item, in),
@@ -158,9 +159,6 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 	applyTransition(&ev, item, in)
 	if since := item.Status.OccurrenceTime; since != nil && !since.Before(item.Spec.DueTime) {
 		ev.correctedDueTime = apiutil.FormatTimestamp(item.Spec.DueTime)
-	}
-	if in.TransitionTime != nil {
-		ev.Time = in.TransitionTime.UTC().Format(time.RFC3339)
 	}
 	return ev
 }

@@ -10,6 +10,7 @@ package quiethours
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"sort" //nolint:depguard // Package slices cannot search a range of numbers.
 	"strconv"
 	"strings"
@@ -92,10 +93,7 @@ func parseWindow(w v1alpha1.QuietTime) (window, error) {
 	}
 	parsed := window{from: from, length: to - from}
 	for d := range parsed.weekdays {
-		parsed.weekdays[d] = len(w.Weekdays) == 0
-		for _, name := range w.Weekdays {
-			parsed.weekdays[d] = parsed.weekdays[d] || string(name) == time.Weekday(d).String()
-		}
+		parsed.weekdays[d] = len(w.Weekdays) == 0 || slices.Contains(w.Weekdays, v1alpha1.Weekday(time.Weekday(d).String()))
 	}
 	return parsed, nil
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
 )
@@ -48,10 +49,8 @@ type Plan struct {
 // Decide computes which items a schedule needs at now. The error is meant for the schedule's author. The plan is
 // valid even with an error: an invalid schedule is treated as suspended.
 func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Plan, error) {
-	idle := Plan{ObservedSchedule: s.Status.ObservedSchedule, ObservedRecurrence: s.Status.ObservedRecurrence}
-	if s.Status.LastDueTime != nil {
-		idle.Last, idle.base = s.Status.LastDueTime.Time, s.Status.LastDueTime.Time
-	}
+	last := apiutil.TimeOf(s.Status.LastDueTime)
+	idle := Plan{ObservedSchedule: s.Status.ObservedSchedule, ObservedRecurrence: s.Status.ObservedRecurrence, Last: last, base: last}
 	rule, err := ParseSpec(&s.Spec)
 	if err != nil {
 		return idle, err

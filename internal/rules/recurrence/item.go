@@ -147,9 +147,5 @@ func ExpiryTime(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time
 		!isTerminal || !lifecycle.IsFullyDelivered(&item.Status) {
 		return time.Time{}
 	}
-	finished := item.CreationTimestamp.Time
-	if item.Status.TransitionTime != nil {
-		finished = item.Status.TransitionTime.Time
-	}
-	return finished.Add(keep)
+	return cmp.Or(item.Status.TransitionTime, &item.CreationTimestamp).Add(keep)
 }

@@ -33,16 +33,12 @@ func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.It
 	if isSnoozed(item, now) {
 		p.State, p.SnoozedUntil = "Snoozed", spec.SnoozedUntil.Local()
 	}
-	for _, fact := range []ui.Fact{
+	p.Facts = slices.DeleteFunc([]ui.Fact{
 		{Name: "Entry", Value: item.Labels[v1alpha1.LabelEntry]},
 		{Name: "Assignee", Value: spec.Assignee},
 		{Name: "Priority", Value: string(spec.Priority)},
 		{Name: "Cluster", Value: cluster},
-	} {
-		if fact.Value != "" {
-			p.Facts = append(p.Facts, fact)
-		}
-	}
+	}, func(fact ui.Fact) bool { return fact.Value == "" })
 	for _, l := range spec.Links {
 		p.Links = append(p.Links, ui.Link{Title: cmp.Or(strings.TrimSpace(l.Title), l.URL), URL: l.URL})
 	}
@@ -87,7 +83,7 @@ func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 			out = append(out, describeUpcoming(next.At, next.Transition, next.Notify))
 		}
 	}
-	if every, err := datetime.ParsePeriod(item.Spec.RepeatEvery); err == nil && every > 0 && len(out) > 0 {
+	if every, err := datetime.ParsePeriod(item.Spec.RepeatEvery); err == nil && len(out) > 0 {
 		out = append(out, ui.Event{Description: "The latest notification repeats every " + strings.TrimPrefix(datetime.DescribePeriod(every), "1 ") + "."})
 	}
 	return out

@@ -192,8 +192,6 @@ type problem struct {
 	Detail string `json:"detail"`
 }
 
-func (p *problem) Error() string { return p.Detail }
-
 func newProblem(status int, detail string) *problem {
 	return &problem{Type: "about:blank", Title: http.StatusText(status), Status: status, Detail: detail}
 }

@@ -16,8 +16,10 @@ import (
 	"go.opentelemetry.io/otel/codes"
 	"go.opentelemetry.io/otel/propagation"
 	"go.opentelemetry.io/otel/trace"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
@@ -102,10 +104,7 @@ func StartOutbox(ctx context.Context, ob *v1alpha1.NotificationOutbox, committed
 	ctx, span := startSpan(ctx, ob.Spec.IdempotencyKey, "outbox", time.Time{}, trace.WithAttributes(outboxAttributes(ob)...))
 	carrier := propagation.MapCarrier{}
 	propagation.TraceContext{}.Inject(ctx, carrier)
-	if ob.Annotations == nil {
-		ob.Annotations = map[string]string{}
-	}
-	ob.Annotations[v1alpha1.AnnotationTraceParent] = carrier[traceParentHeader]
+	metav1.SetMetaDataAnnotation(&ob.ObjectMeta, v1alpha1.AnnotationTraceParent, carrier[traceParentHeader])
 	return func() { span.End() }
 }
 
@@ -169,10 +168,7 @@ func RecordAbandonedAttempt(observed, updated *v1alpha1.NotificationOutbox) {
 	if hadOutcome := observed.Status.LastAttempt != nil && observed.Status.LastAttempt.Outcome != ""; hadOutcome {
 		return
 	}
-	var at time.Time
-	if last.StartTime != nil {
-		at = last.StartTime.Time
-	}
+	at := apiutil.TimeOf(last.StartTime)
 	_, _, a := startAttemptSpans(context.Background(), updated, last.Number, at, at)
 	a.setOutcome(string(last.Outcome), last.Reason)
 	a.call.End()

@@ -7,27 +7,40 @@ import (
 	"cmp"
 	"context"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
 // pageSize is the maximum number of objects per list request.
 const pageSize = 500
 
-// ForEachPage lists objects with pagination and calls visit for each page.
-func ForEachPage[L client.ObjectList](ctx context.Context, c client.Client, page L, visit func(L), options ...client.ListOption) error {
+// ForEach lists objects with pagination and calls visit for each, which may keep it. list is an empty list of T.
+func ForEach[T runtime.Object](ctx context.Context, c client.Client, list client.ObjectList, visit func(T), options ...client.ListOption) error {
 	options = append(options, client.Limit(pageSize))
 	for {
+		page := list.DeepCopyObject().(client.ObjectList)
 		if err := c.List(ctx, page, options...); err != nil {
 			return err
 		}
-		visit(page)
-		if page.GetContinue() == "" {
-			return nil
+		objects, err := meta.ExtractListWithAlloc(page) // An object that is kept must not keep its whole page in memory.
+		for _, obj := range objects {
+			visit(obj.(T))
+		}
+		if err != nil || page.GetContinue() == "" {
+			return err
 		}
 		options = append(options, client.Continue(page.GetContinue()))
 	}
+}
+
+// ListItems returns all work items that options select.
+func ListItems(ctx context.Context, c client.Client, options ...client.ListOption) (items []v1alpha1.WorkItem, err error) {
+	err = ForEach(ctx, c, &v1alpha1.WorkItemList{}, func(item *v1alpha1.WorkItem) { items = append(items, *item) }, options...)
+	return items, err
 }
 
 // Get reads the object named in args into obj, and returns the client that it used.

@@ -59,11 +59,8 @@ func (w *PendingOutboxes) Load(ctx context.Context, c client.WithWatch, objects 
 	if len(namespaces) == 1 {
 		options = append(options, client.InNamespace(pendingItems[0].Namespace))
 	}
-	return ForEachPage(ctx, SelectorFallbackClient{c}, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
-		for i := range l.Items {
-			ob := new(l.Items[i])
-			ob.Spec.Payload = v1alpha1.Payload{Format: ob.Spec.Payload.Format}
-			w.byName[client.ObjectKeyFromObject(ob)] = ob
-		}
+	return ForEach(ctx, SelectorFallbackClient{c}, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
+		ob.Spec.Payload = v1alpha1.Payload{Format: ob.Spec.Payload.Format}
+		w.byName[client.ObjectKeyFromObject(ob)] = ob
 	}, options...)
 }

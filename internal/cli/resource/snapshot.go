@@ -56,15 +56,13 @@ func (l *SnapshotLoader) load(ctx context.Context) error {
 	ownedByItem := client.MatchingLabels{v1alpha1.LabelWorkItemUID: string(d.Item.UID)}
 	claims := client.MatchingLabels{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue}
 	l.recordError(v1alpha1.KindNotificationOutbox, l.loadOutboxes(ctx, ownedByItem))
-	l.recordError(snapshot.KindLease, listInNamespace(ctx, l, &coordinationv1.LeaseList{}, func(page *coordinationv1.LeaseList) {
-		d.Leases = append(d.Leases, page.Items...)
-	}, claims))
-	l.recordError(v1alpha1.KindNotificationProvider, listInNamespace(ctx, l, &v1alpha1.NotificationProviderList{}, func(page *v1alpha1.NotificationProviderList) {
-		for i := range page.Items {
-			provider.ApplyDefaults(&page.Items[i])
-		}
-		d.Providers = append(d.Providers, page.Items...)
-	}))
+	l.recordError(snapshot.KindLease, ForEach(ctx, l.client, &coordinationv1.LeaseList{}, func(lease *coordinationv1.Lease) {
+		d.Leases = append(d.Leases, *lease)
+	}, l.inNamespace(), claims))
+	l.recordError(v1alpha1.KindNotificationProvider, ForEach(ctx, l.client, &v1alpha1.NotificationProviderList{}, func(p *v1alpha1.NotificationProvider) {
+		provider.ApplyDefaults(p)
+		d.Providers = append(d.Providers, *p)
+	}, l.inNamespace()))
 	l.recordError(snapshot.KindEvent, l.loadEvents(ctx))
 	return ctx.Err()
 }
@@ -85,9 +83,9 @@ func (l *SnapshotLoader) recordError(kind string, err error) {
 // pending notifications.
 func (l *SnapshotLoader) loadOutboxes(ctx context.Context, ownedByItem client.MatchingLabels) error {
 	d := l.Snapshot
-	if err := listInNamespace(ctx, l, &v1alpha1.NotificationOutboxList{}, func(page *v1alpha1.NotificationOutboxList) {
-		d.Outboxes = append(d.Outboxes, page.Items...)
-	}, ownedByItem); err != nil {
+	if err := ForEach(ctx, l.client, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
+		d.Outboxes = append(d.Outboxes, *ob)
+	}, l.inNamespace(), ownedByItem); err != nil {
 		return err
 	}
 	for _, in := range d.Item.Status.Notifications {
@@ -109,13 +107,12 @@ func (l *SnapshotLoader) loadOutboxes(ctx context.Context, ownedByItem client.Ma
 func (l *SnapshotLoader) loadEvents(ctx context.Context) error {
 	d := l.Snapshot
 	for _, kind := range []string{v1alpha1.KindWorkItem, v1alpha1.KindNotificationOutbox} {
-		err := listInNamespace(ctx, l, &corev1.EventList{}, func(page *corev1.EventList) {
-			d.Events = append(d.Events, slices.DeleteFunc(page.Items, func(ev corev1.Event) bool {
-				about := ev.InvolvedObject
-				ob := d.Outbox(about.Name)
-				return about.UID != d.Item.UID && (ob == nil || ob.UID != about.UID)
-			})...)
-		}, client.MatchingFields{"involvedObject.kind": kind})
+		err := ForEach(ctx, l.client, &corev1.EventList{}, func(ev *corev1.Event) {
+			about := ev.InvolvedObject
+			if ob := d.Outbox(about.Name); about.UID == d.Item.UID || (ob != nil && ob.UID == about.UID) {
+				d.Events = append(d.Events, *ev)
+			}
+		}, l.inNamespace(), client.MatchingFields{"involvedObject.kind": kind})
 		if err != nil {
 			return err
 		}
@@ -125,14 +122,12 @@ func (l *SnapshotLoader) loadEvents(ctx context.Context) error {
 
 // loadOtherOutboxes loads the outboxes of other items, which indicate a provider's load and health.
 func (l *SnapshotLoader) loadOtherOutboxes(ctx context.Context) error {
-	err := listInNamespace(ctx, l, &v1alpha1.NotificationOutboxList{}, func(page *v1alpha1.NotificationOutboxList) {
-		for i := range page.Items {
-			if page.Items[i].Spec.WorkItemRef.UID != l.Snapshot.Item.UID && !outbox.IsDormant(&page.Items[i]) {
-				page.Items[i].Spec.Payload = v1alpha1.Payload{} // Not needed, and up to 20 kB each.
-				l.Snapshot.Others = append(l.Snapshot.Others, page.Items[i])
-			}
+	err := ForEach(ctx, l.client, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
+		if ob.Spec.WorkItemRef.UID != l.Snapshot.Item.UID && !outbox.IsDormant(ob) {
+			ob.Spec.Payload = v1alpha1.Payload{} // Not needed, and up to 20 kB each.
+			l.Snapshot.Others = append(l.Snapshot.Others, *ob)
 		}
-	})
+	}, l.inNamespace())
 	l.warn("could not read the notifications of other items", err)
 	return err
 }
@@ -158,9 +153,8 @@ func (l *SnapshotLoader) loadSharedProviders(ctx context.Context) {
 	}
 }
 
-// listInNamespace lists objects in the item's namespace.
-func listInNamespace[L client.ObjectList](ctx context.Context, loader *SnapshotLoader, page L, visit func(L), options ...client.ListOption) error {
-	return ForEachPage(ctx, loader.client, page, visit, append(options, client.InNamespace(loader.Snapshot.Item.Namespace))...)
+func (l *SnapshotLoader) inNamespace() client.InNamespace {
+	return client.InNamespace(l.Snapshot.Item.Namespace)
 }
 
 // Explain explains the snapshot. It loads the outboxes of other items only if the explanation depends on them.

@@ -76,11 +76,8 @@ func runExport(ctx context.Context, f *cmdutil.Factory, o *options) error {
 		return err
 	}
 	r := report.New(selection)
-	if err := resource.ForEachPage(ctx, c, &v1alpha1.WorkItemList{}, func(page *v1alpha1.WorkItemList) {
-		for i := range page.Items {
-			r.AddItem(&page.Items[i])
-		}
-	}, client.InNamespace(selection.Namespace), client.MatchingLabelsSelector{Selector: selection.Selector}); err != nil {
+	if err := resource.ForEach(ctx, c, &v1alpha1.WorkItemList{}, r.AddItem,
+		client.InNamespace(selection.Namespace), client.MatchingLabelsSelector{Selector: selection.Selector}); err != nil {
 		return err
 	}
 	if o.format == "ics" {
@@ -115,10 +112,8 @@ func addSchedules(ctx context.Context, f *cmdutil.Factory, c client.Client, r *r
 			r.MarkUpcomingIncomplete()
 		}
 	}
-	warn(resource.ForEachPage(ctx, c, &v1alpha1.WorkItemScheduleList{}, func(page *v1alpha1.WorkItemScheduleList) {
-		for i := range page.Items {
-			warn(r.AddSchedule(&page.Items[i]))
-		}
+	warn(resource.ForEach(ctx, c, &v1alpha1.WorkItemScheduleList{}, func(s *v1alpha1.WorkItemSchedule) {
+		warn(r.AddSchedule(s))
 	}, client.InNamespace(r.Namespace)))
 }
 

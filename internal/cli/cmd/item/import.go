@@ -196,11 +196,7 @@ func (o *importOptions) listItems(ctx context.Context) (items []v1alpha1.WorkIte
 	if o.client, o.namespace, err = o.ClientAndNamespace(); err != nil {
 		return nil, err
 	}
-	err = resource.ForEachPage(ctx, o.client, &v1alpha1.WorkItemList{}, func(page *v1alpha1.WorkItemList) {
-		items = append(items, page.Items...)
-		page.Items = nil // The next page must not be decoded into these items.
-	}, client.InNamespace(o.namespace))
-	return items, err
+	return resource.ListItems(ctx, o.client, client.InNamespace(o.namespace))
 }
 
 // newInputError reports the errors in a file, one per line.

@@ -28,12 +28,9 @@ func listActiveNames(ctx context.Context, f *cmdutil.Factory, labelSelector stri
 		return nil, err
 	}
 	var names []string
-	err = resource.ForEachPage(ctx, c, &v1alpha1.WorkItemList{}, func(l *v1alpha1.WorkItemList) {
-		for i := range l.Items {
-			item := &l.Items[i]
-			if hasPhase := !isOverdueOnly || displayPhase(item) == v1alpha1.PhaseOverdue; hasPhase && lifecycle.IsActive(item) {
-				names = append(names, item.Name)
-			}
+	err = resource.ForEach(ctx, c, &v1alpha1.WorkItemList{}, func(item *v1alpha1.WorkItem) {
+		if hasPhase := !isOverdueOnly || displayPhase(item) == v1alpha1.PhaseOverdue; hasPhase && lifecycle.IsActive(item) {
+			names = append(names, item.Name)
 		}
 	}, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector})
 	switch {

@@ -85,12 +85,10 @@ func (s *filter) resolveNames(cmd *cobra.Command, f *cmdutil.Factory, args []str
 		return nil, true, err
 	}
 	var found []v1alpha1.NotificationOutbox
-	err = resource.ForEachPage(cmd.Context(), c, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
-		for i := range l.Items {
-			if ob := &l.Items[i]; s.matches(ob) {
-				ob.Spec.Payload = v1alpha1.Payload{} // Not needed, and up to 20 kB each.
-				found = append(found, *ob)
-			}
+	err = resource.ForEach(cmd.Context(), c, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
+		if s.matches(ob) {
+			ob.Spec.Payload = v1alpha1.Payload{} // Not needed, and up to 20 kB each.
+			found = append(found, *ob)
 		}
 	}, client.InNamespace(namespace))
 	if err != nil {
@@ -135,11 +133,9 @@ func (s *filter) describeCount(n int) string {
 func CountPending(ctx context.Context, c client.Client, provider *v1alpha1.NotificationProvider) (int, error) {
 	wanted := filter{providers: []string{provider.Name}, phases: []string{string(v1alpha1.OutboxPending)}}
 	pending := 0
-	err := resource.ForEachPage(ctx, c, &v1alpha1.NotificationOutboxList{}, func(l *v1alpha1.NotificationOutboxList) {
-		for i := range l.Items {
-			if wanted.matches(&l.Items[i]) {
-				pending++
-			}
+	err := resource.ForEach(ctx, c, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
+		if wanted.matches(ob) {
+			pending++
 		}
 	}, client.InNamespace(provider.Namespace))
 	return pending, err

@@ -29,10 +29,8 @@ func listDigestItems(ctx context.Context, f *cmdutil.Factory, c client.Client, o
 		return listItems(ctx, c, own, q)
 	}
 	var namespaces []string
-	err := resource.ForEachPage(ctx, c, &corev1.NamespaceList{}, func(page *corev1.NamespaceList) {
-		for i := range page.Items {
-			namespaces = append(namespaces, page.Items[i].Name)
-		}
+	err := resource.ForEach(ctx, c, &corev1.NamespaceList{}, func(ns *corev1.Namespace) {
+		namespaces = append(namespaces, ns.Name)
 	}, client.MatchingLabelsSelector{Selector: q.NamespaceSelector})
 	if apierrors.IsForbidden(err) {
 		f.Notef("the preview evaluates digest.namespaceSelector with your permissions; the operator uses its own to send the digest")
@@ -73,9 +71,6 @@ func listPermittedItems(
 	return all, nil
 }
 
-func listItems(ctx context.Context, c client.Client, namespace string, q *digest.Query) (items []v1alpha1.WorkItem, err error) {
-	err = resource.ForEachPage(ctx, c, &v1alpha1.WorkItemList{}, func(page *v1alpha1.WorkItemList) {
-		items = append(items, page.DeepCopy().Items...) // The next page is decoded into the same memory.
-	}, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: q.Selector})
-	return items, err
+func listItems(ctx context.Context, c client.Client, namespace string, q *digest.Query) ([]v1alpha1.WorkItem, error) {
+	return resource.ListItems(ctx, c, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: q.Selector})
 }

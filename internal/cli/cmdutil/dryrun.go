@@ -25,16 +25,15 @@ func AddDryRunFlag(cmd *cobra.Command) *DryRun {
 func (d *DryRun) validate() error {
 	switch d.value {
 	case "none", "client", "server":
-		return nil
 	// true and false are accepted for backward compatibility.
 	case "true":
 		d.value = "client"
-		return nil
 	case "false":
 		d.value = "none"
-		return nil
+	default:
+		return UsageErrorf("invalid --dry-run value %q: must be client, server or none", d.value)
 	}
-	return UsageErrorf("invalid --dry-run value %q: must be client, server or none", d.value)
+	return nil
 }
 
 // IsEnabled reports whether this is a client or server dry run.

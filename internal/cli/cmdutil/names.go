@@ -6,6 +6,7 @@ package cmdutil
 import (
 	"cmp"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -126,7 +127,7 @@ func CompleteNames(f *Factory, kind string, limit int) cobra.CompletionFunc {
 			return nil, cobra.ShellCompDirectiveNoFileComp
 		}
 		owner, _, shared := strings.Cut(toComplete, "/")
-		if shared = shared && kind == v1alpha1.KindNotificationProvider && !IsKind(owner, kind); !shared {
+		if !shared || kind != v1alpha1.KindNotificationProvider || IsKind(owner, kind) {
 			owner = ""
 		}
 		names, err := listNames(f, cmd, kind, owner)
@@ -134,18 +135,13 @@ func CompleteNames(f *Factory, kind string, limit int) cobra.CompletionFunc {
 			cobra.CompErrorln(err.Error())
 			return nil, cobra.ShellCompDirectiveError
 		}
-		for i := range names {
-			if shared {
-				names[i] = owner + "/" + names[i]
-			}
-		}
 		return slices.DeleteFunc(names, func(name string) bool {
 			return !strings.HasPrefix(name, toComplete) || slices.Contains(args, name)
 		}), cobra.ShellCompDirectiveNoFileComp
 	}
 }
 
-// listNames lists the object names of a kind in the namespace owner, or in the current namespace if owner is empty.
+// listNames lists the objects of a kind as OWNER/NAME, or the names in the current namespace if owner is empty.
 func listNames(f *Factory, cmd *cobra.Command, kind, owner string) ([]string, error) {
 	c, namespace, err := f.ClientAndNamespace()
 	if err != nil {
@@ -160,7 +156,7 @@ func listNames(f *Factory, cmd *cobra.Command, kind, owner string) ([]string, er
 	}
 	names := make([]string, 0, len(list.Items))
 	for i := range list.Items {
-		names = append(names, list.Items[i].Name)
+		names = append(names, path.Join(owner, list.Items[i].Name))
 	}
 	return names, nil
 }

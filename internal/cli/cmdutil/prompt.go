@@ -46,25 +46,28 @@ func PromptSecret(ctx context.Context, f *Factory, prompt string) (string, error
 // promptUntilEntered repeats a prompt until the input is not empty, reading fails, or ctx is done. If optional is set,
 // empty input is accepted.
 func promptUntilEntered(ctx context.Context, f *Factory, prompt string, optional bool, read func() (string, error)) (string, error) {
-	type line struct {
-		text string
-		err  error
-	}
 	for {
 		fmt.Fprint(f.MessageWriter(), prompt+": ")
-		got := make(chan line, 1)
-		go func() { // The read cannot be cancelled.
-			text, err := read()
-			got <- line{text, err}
-		}()
-		select {
-		case <-ctx.Done():
-			return "", ctx.Err()
-		case input := <-got:
-			if input.text != "" || input.err != nil || optional {
-				return input.text, input.err
-			}
+		if text, err := waitForInput(ctx, read); text != "" || err != nil || optional {
+			return text, err
 		}
+	}
+}
+
+// waitForInput returns the result of read, unless ctx is done first. The read itself cannot be cancelled.
+func waitForInput[T any](ctx context.Context, read func() (T, error)) (T, error) {
+	var value, zero T
+	done := make(chan error, 1)
+	go func() {
+		var err error
+		value, err = read()
+		done <- err
+	}()
+	select {
+	case <-ctx.Done():
+		return zero, ctx.Err()
+	case err := <-done:
+		return value, err
 	}
 }
 
@@ -103,17 +106,11 @@ func Confirm(ctx context.Context, f *Factory, question string, yes bool) error {
 	if !f.IsInteractive() {
 		return UsageErrorf("cannot prompt for confirmation without a terminal; use --yes")
 	}
-	confirmed := make(chan bool, 1)
-	go func() { confirmed <- askYesNo(f, question) }() // The read cannot be cancelled.
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case agreed := <-confirmed:
-		if !agreed {
-			return errDeclined
-		}
-		return nil
+	isConfirmed, err := waitForInput(ctx, func() (bool, error) { return askYesNo(f, question), nil })
+	if err == nil && !isConfirmed {
+		return errDeclined
 	}
+	return err
 }
 
 // askYesNo prompts with question and reports whether the user entered yes.

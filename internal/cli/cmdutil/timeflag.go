@@ -50,7 +50,7 @@ func (m *TimeFlags) Resolve(now time.Time) (*metav1.Time, error) {
 		if err := CheckNotEmpty(m.flags, "for", "until"); err != nil {
 			return nil, err
 		}
-		return ParseTimeFlag("until", m.until, now)
+		return m.parseUntil(now)
 	}
 	span, err := model.ParseDuration(m.duration)
 	if err != nil || span <= 0 {
@@ -69,17 +69,17 @@ func CheckNotEmpty(flags *pflag.FlagSet, names ...string) error {
 	return nil
 }
 
-// ParseTimeFlag parses a flag value that must be a future time. It returns nil if text is empty.
-func ParseTimeFlag(flag, text string, now time.Time) (*metav1.Time, error) {
-	at, err := ParseDueFlag(flag, text, now)
+// parseUntil parses --until, which must be a future time. It returns nil if the flag is not set.
+func (m *TimeFlags) parseUntil(now time.Time) (*metav1.Time, error) {
+	at, err := ParseDueFlag("until", m.until, now)
 	if at != nil && !at.After(now) {
-		return nil, UsageErrorf("invalid --%s value %q: %s is in the past", flag, strings.TrimSpace(text),
+		return nil, UsageErrorf("invalid --until value %q: %s is in the past", strings.TrimSpace(m.until),
 			at.In(now.Location()).Format(time.RFC3339))
 	}
 	return at, err
 }
 
-// ParseDueFlag is like ParseTimeFlag, but also accepts "now" and times in the past.
+// ParseDueFlag parses a time, which may be "now" or in the past. It returns nil if text is empty.
 func ParseDueFlag(flag, text string, now time.Time) (*metav1.Time, error) {
 	text = strings.TrimSpace(text)
 	if text == "" {

@@ -240,15 +240,13 @@ func (m *builder) buildStrip(s *strip, scale scale) ui.Timeline {
 
 // summarizeStrip returns a one-line summary of a strip's attempts and holders.
 func (m *builder) summarizeStrip(s *strip) string {
-	text := strconv.Itoa(len(s.attempts)) + " attempts"
 	switch {
 	case len(s.claims) == 0:
 		return "no attempts"
 	case len(s.attempts) == 0:
 		return m.ensureProcess(s.claims[len(s.claims)-1].holder).Letter + " holds the claim; no attempt is recorded yet"
-	case len(s.attempts) == 1:
-		text = "1 attempt"
 	}
+	text := apiutil.Pluralize(len(s.attempts), "attempt", "attempts")
 	for i, h := range s.claims {
 		if i == 0 {
 			text += ", first by " + m.ensureProcess(h.holder).Letter

@@ -48,10 +48,11 @@ func (t *Table) newPrinter(f *cmdutil.Factory, wide bool) func(runtime.Object) e
 	w := printers.GetNewTabWriter(out)
 	var visible []int // Indexes of the printed columns, chosen on the first call.
 	return func(obj runtime.Object) error {
-		rows, err := t.buildRows(obj)
+		objects, err := ExtractObjects(obj)
 		if err != nil {
 			return err
 		}
+		rows := t.buildRows(objects)
 		if visible == nil {
 			visible = t.selectColumns(rows, wide, f.Width())
 		}
@@ -133,17 +134,18 @@ func pickCells(rows []metav1.TableRow, indexes []int) []metav1.TableRow {
 	return rows
 }
 
-func (t *Table) buildRows(obj runtime.Object) ([]metav1.TableRow, error) {
-	objects := []runtime.Object{obj}
+// ExtractObjects returns the items of a list, or obj itself if it is not a list.
+func ExtractObjects(obj runtime.Object) ([]runtime.Object, error) {
 	if meta.IsListType(obj) {
-		var err error
-		if objects, err = meta.ExtractList(obj); err != nil {
-			return nil, err
-		}
+		return meta.ExtractList(obj)
 	}
+	return []runtime.Object{obj}, nil
+}
+
+func (t *Table) buildRows(objects []runtime.Object) []metav1.TableRow {
 	rows := make([]metav1.TableRow, 0, len(objects))
 	for _, o := range objects {
 		rows = append(rows, metav1.TableRow{Cells: t.Cells(o), Object: runtime.RawExtension{Object: o}})
 	}
-	return rows, nil
+	return rows
 }

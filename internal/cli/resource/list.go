@@ -30,7 +30,7 @@ type Listing struct {
 	// ByName is set if objects were requested by name. It suppresses the message for an empty list, because the caller
 	// reports missing objects.
 	ByName bool
-	// Filter selects the objects to print; nil selects all.
+	// Filter selects the objects to print. By default, it selects all.
 	Filter func(client.Object) bool
 	// Prefetch, if set, loads additional data for the table before objects are printed.
 	Prefetch func(context.Context, client.WithWatch, []runtime.Object)
@@ -38,7 +38,7 @@ type Listing struct {
 
 // NewListing adds the list flags to cmd and returns a Listing that prints with t.
 func NewListing(f *cmdutil.Factory, cmd *cobra.Command, t *printers.Table) *Listing {
-	l := &Listing{factory: f, table: t}
+	l := &Listing{factory: f, table: t, Filter: func(client.Object) bool { return true }}
 	cmd.Flags().BoolVarP(&l.AllNamespaces, "all-namespaces", "A", false, "list objects in all namespaces")
 	cmd.Flags().StringVarP(&l.Selector, "selector", "l", "", "filter by label `selector`, such as team=sre")
 	cmd.Flags().BoolVarP(&l.watch, "watch", "w", false, "after listing, watch for changes")
@@ -97,7 +97,7 @@ func (l *Listing) Print(ctx context.Context, list client.ObjectList, sortItems f
 		return nil
 	}
 	return watchChanges(ctx, f, &ListWatcher{c, list, options}, func(obj runtime.Object) error {
-		if o, ok := obj.(client.Object); ok && l.Filter != nil && !l.Filter(o) {
+		if o, ok := obj.(client.Object); ok && !l.Filter(o) {
 			return nil
 		}
 		return show(obj)
@@ -106,9 +106,6 @@ func (l *Listing) Print(ctx context.Context, list client.ObjectList, sortItems f
 
 // applyFilter removes the objects that Filter rejects.
 func (l *Listing) applyFilter(list client.ObjectList) error {
-	if l.Filter == nil {
-		return nil
-	}
 	objects, err := meta.ExtractList(list)
 	if err != nil {
 		return err
@@ -125,12 +122,9 @@ func (l *Listing) withPrefetch(ctx context.Context, c client.WithWatch, show fun
 		return show
 	}
 	return func(obj runtime.Object) error {
-		objects := []runtime.Object{obj}
-		if meta.IsListType(obj) {
-			var err error
-			if objects, err = meta.ExtractList(obj); err != nil {
-				return err
-			}
+		objects, err := printers.ExtractObjects(obj)
+		if err != nil {
+			return err
 		}
 		l.Prefetch(ctx, c, objects)
 		return show(obj)

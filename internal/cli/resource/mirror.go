@@ -5,7 +5,6 @@ package resource
 
 import (
 	"context"
-	"fmt"
 	"sync"
 	"time"
 
@@ -42,10 +41,7 @@ func NewMirror[T client.Object](c *ListWatcher, example T, clk clock.PassiveCloc
 	var once sync.Once
 	m.ListWatch = &cache.ListWatch{
 		ListWithContextFunc: func(ctx context.Context, raw metav1.ListOptions) (runtime.Object, error) {
-			page, ok := c.List.DeepCopyObject().(client.ObjectList)
-			if !ok {
-				return nil, fmt.Errorf("%T is not a list", c.List)
-			}
+			page := c.List.DeepCopyObject().(client.ObjectList)
 			options := *c.Options
 			options.Raw, options.Limit, options.Continue = &raw, raw.Limit, raw.Continue
 			err := c.Client.List(ctx, page, &options)

@@ -10,6 +10,9 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 // Write describes the last write of a field, according to metadata.managedFields.
@@ -25,10 +28,7 @@ type Write struct {
 // LastWrite returns the last write of the field at path, such as "spec", "dueTime". ok is false if no manager owns it.
 func LastWrite(obj metav1.Object, path ...string) (write Write, ok bool) {
 	for _, m := range obj.GetManagedFields() {
-		var at time.Time
-		if m.Time != nil {
-			at = m.Time.Time
-		}
+		at := apiutil.TimeOf(m.Time)
 		if others, owned := findOwnedField(m.FieldsV1, path); owned && (!ok || at.After(write.Time)) {
 			write, ok = Write{Manager: m.Manager, Time: at, OtherFields: others}, true
 		}
@@ -57,11 +57,8 @@ func IsManifestManager(manager string) bool {
 
 // LastSpecWriteTime returns the time of the last known write to an object's spec, but no earlier than its creation.
 func LastSpecWriteTime(obj metav1.Object) time.Time {
-	at := obj.GetCreationTimestamp().Time
-	if w, ok := LastWrite(obj, "spec"); ok && w.Time.After(at) {
-		at = w.Time
-	}
-	return at
+	w, _ := LastWrite(obj, "spec")
+	return datetime.Later(obj.GetCreationTimestamp().Time, w.Time)
 }
 
 // findOwnedField reports whether a field set contains path, and returns the other fields found along that path.

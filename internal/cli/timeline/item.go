@@ -215,10 +215,9 @@ func (t *builder) addTransitions() {
 	}
 	for i := range st.Notifications {
 		in := &st.Notifications[i]
-		if !isOverdueOrEscalated(in.Transition) {
-			continue
+		if isOverdueOrEscalated(in.Transition) {
+			add(step{in.Occurrence, in.EscalationLevel}, in.TransitionTime, t.itemSource("status.notifications"))
 		}
-		add(step{in.Occurrence, in.EscalationLevel}, in.TransitionTime, t.itemSource("status.notifications"))
 	}
 	for i := range t.Outboxes {
 		ob := &t.Outboxes[i]

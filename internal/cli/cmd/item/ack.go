@@ -46,11 +46,8 @@ To remove an acknowledgement, use "reopen".`,
 	cmd.Flags().BoolVar(&a.takeOver, "take-over", false, "replace another user's acknowledgement")
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil)}
 	timeFlags := cmdutil.AddTimeFlags(cmd)
-	deadline := addDeadlineFlag(cmd, "acknowledge")
+	deadline := addDeadlineFlag(f, cmd, "acknowledge")
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
-		if err := deadline.parse(f.Clock.Now()); err != nil {
-			return err
-		}
 		args = timeFlags.ConsumeArgs(args, f.Clock.Now())
 		if a.until, err = timeFlags.Resolve(f.Clock.Now()); err != nil {
 			return err

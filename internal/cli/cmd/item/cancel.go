@@ -37,11 +37,8 @@ those notifications, for example before you delete the item.`,
 	}
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil), Wait: resource.AddWaitFlags(cmd)}
 	yes := cmdutil.AddYesFlag(cmd)
-	deadline, action := addDeadlineFlag(cmd, "cancel"), addNoteFlag(cmd, v1alpha1.ActionCancelled)
+	deadline, action := addDeadlineFlag(f, cmd, "cancel"), addNoteFlag(cmd, v1alpha1.ActionCancelled)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if err := deadline.parse(f.Clock.Now()); err != nil {
-			return err
-		}
 		namespace, err := f.Namespace()
 		if err != nil {
 			return err

@@ -48,11 +48,8 @@ To undo a completion, use "reopen".`,
 	cmd.Flags().StringVar(&o.note, "note", "", "note to record with the completion")
 	cmd.Flags().BoolVar(&o.takeOver, "take-over", false, "replace another user's completion record")
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil), Wait: resource.AddWaitFlags(cmd)}
-	o.deadline = addDeadlineFlag(cmd, "complete")
+	o.deadline = addDeadlineFlag(f, cmd, "complete")
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
-		if err := o.deadline.parse(f.Clock.Now()); err != nil {
-			return err
-		}
 		if o.by, err = lookUpUser(cmd.Context(), f); err != nil {
 			return err
 		}

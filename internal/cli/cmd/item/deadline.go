@@ -30,14 +30,14 @@ type deadlineFlag struct {
 	seen *metav1.Time
 }
 
-func addDeadlineFlag(cmd *cobra.Command, verb string) *deadlineFlag {
+func addDeadlineFlag(f *cmdutil.Factory, cmd *cobra.Command, verb string) *deadlineFlag {
 	d := &deadlineFlag{flags: cmd.Flags(), verb: verb}
 	cmd.Flags().StringVar(&d.text, "due", "", "due `time` to "+verb+", such as 2026-12-01T09:00:00Z; "+
 		"if the item has been rescheduled, its new due time stays active")
+	cmdutil.AddFlagCheck(cmd, func() error { return d.parse(f.Clock.Now()) })
 	return d
 }
 
-// parse validates the flag. Call it before any other method.
 func (d *deadlineFlag) parse(now time.Time) error {
 	if d.text = strings.TrimSpace(d.text); d.text == "" {
 		return cmdutil.CheckNotEmpty(d.flags, "due")

@@ -54,12 +54,10 @@ the output names the missing permission.`,
 
 func printExplanation(w io.Writer, explanation explain.Explanation, width int) {
 	for i, finding := range explanation.Findings {
-		subject := finding.Notification
 		if i > 0 {
 			fmt.Fprintln(w)
 		}
-		subject = cmp.Or(subject, explanation.Name)
-		fmt.Fprintf(w, "%s: %s\n", subject, finding.State)
+		fmt.Fprintf(w, "%s: %s\n", cmp.Or(finding.Notification, explanation.Name), finding.State)
 		const indent = "         "
 		for _, part := range []struct{ head, text string }{{"  Why:   ", finding.Why}, {"  Next:  ", finding.Next}, {"  Do:    ", finding.Do}} {
 			fmt.Fprintln(w, part.head+term.Wrap(term.Sanitize(part.text), width, indent))

@@ -107,13 +107,12 @@ func formatCounts[K ~string](counts map[K]int) string {
 }
 
 func listProviderNames(plan *importer.Plan) []string {
-	names := map[string]bool{}
+	var names []string
 	for i := range plan.Changes {
-		for _, name := range lifecycle.ProviderNames(plan.Changes[i].After) {
-			names[name] = true
-		}
+		names = append(names, lifecycle.ProviderNames(plan.Changes[i].After)...)
 	}
-	return slices.Sorted(maps.Keys(names))
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
 // listPlanNotes describes renewed and finished rows, and where the cluster continues to differ from the file.

@@ -48,11 +48,8 @@ To end a snooze early, use "reopen".`,
 	overdue := &overdueSelector{}
 	cmd.Flags().BoolVar(&overdue.all, "overdue", false, "snooze all overdue items in the namespace")
 	cmd.Flags().StringVarP(&overdue.selector, "selector", "l", "", "filter --overdue by label `selector`, such as team=sre")
-	deadline, action := addDeadlineFlag(cmd, "snooze"), addNoteFlag(cmd, v1alpha1.ActionSnoozed)
+	deadline, action := addDeadlineFlag(f, cmd, "snooze"), addNoteFlag(cmd, v1alpha1.ActionSnoozed)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if err := deadline.parse(f.Clock.Now()); err != nil {
-			return err
-		}
 		args, err := overdue.consumeArgs(timeFlags, args, f.Clock.Now())
 		if err != nil {
 			return err

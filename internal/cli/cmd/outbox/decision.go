@@ -33,6 +33,7 @@ const pollInterval = 200 * time.Millisecond
 type decisionOptions struct {
 	factory *cmdutil.Factory
 	client  client.Client
+	output  *printers.ObjectOutput
 	action  v1alpha1.DecisionAction
 	reason  string
 	// operation is the past participle for the output, such as "replayed".
@@ -57,7 +58,7 @@ func addTimeoutFlag(cmd *cobra.Command, d *decisionOptions) {
 }
 
 // run submits the decision for each named outbox and prints the results.
-func (d *decisionOptions) run(ctx context.Context, args []string, output *printers.ObjectOutput) error {
+func (d *decisionOptions) run(ctx context.Context, args []string) error {
 	c, namespace, err := d.factory.ClientAndNamespace()
 	if err != nil {
 		return err
@@ -66,9 +67,6 @@ func (d *decisionOptions) run(ctx context.Context, args []string, output *printe
 	if d.by, err = cmdutil.CurrentUser(ctx, c); err != nil {
 		return err
 	}
-	show := func(ob *v1alpha1.NotificationOutbox, operation string) error {
-		return output.Print(d.factory, operation, ob)
-	}
 	var pending []*pendingDecision
 	err = cmdutil.ForEachName(v1alpha1.KindNotificationOutbox, args, func(name string) error {
 		p, err := d.submit(ctx, client.ObjectKey{Namespace: namespace, Name: name})
@@ -76,18 +74,18 @@ func (d *decisionOptions) run(ctx context.Context, args []string, output *printe
 		case err != nil:
 			return err
 		case p.requested.Action == "":
-			return show(p.before, "unchanged")
+			return d.output.Print(d.factory, "unchanged", p.before)
 		case d.timeout <= 0:
-			return show(p.before, "will be "+d.operation)
+			return d.output.Print(d.factory, "will be "+d.operation, p.before)
 		}
 		pending = append(pending, p)
 		return nil
 	})
-	return utilerrors.NewAggregate([]error{err, d.waitForResults(ctx, pending, show)})
+	return utilerrors.NewAggregate([]error{err, d.waitForResults(ctx, pending)})
 }
 
 // waitForResults polls until each decision has a final result or the timeout expires, and prints the results.
-func (d *decisionOptions) waitForResults(ctx context.Context, pending []*pendingDecision, show func(*v1alpha1.NotificationOutbox, string) error) error {
+func (d *decisionOptions) waitForResults(ctx context.Context, pending []*pendingDecision) error {
 	if len(pending) == 0 {
 		return nil
 	}
@@ -95,7 +93,7 @@ func (d *decisionOptions) waitForResults(ctx context.Context, pending []*pending
 	var errs []error
 	report := func(p *pendingDecision, result string, err error) {
 		if err == nil {
-			err = show(p.latest, result)
+			err = d.output.Print(d.factory, result, p.latest)
 		}
 		errs = append(errs, err)
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
@@ -106,12 +107,9 @@ func (s *filter) resolveNames(cmd *cobra.Command, f *cmdutil.Factory, args []str
 
 // describeCount describes n matching outboxes, for example "3 notifications to ops-webhook that are DeadLettered".
 func (s *filter) describeCount(n int) string {
-	text := fmt.Sprintf("%d notifications", n)
-	switch n {
-	case 0:
+	text := apiutil.Pluralize(n, "notification", "notifications")
+	if n == 0 {
 		text = "no notification"
-	case 1:
-		text = "1 notification"
 	}
 	if len(s.providers) > 0 {
 		text += " to " + strings.Join(s.providers, " or ")

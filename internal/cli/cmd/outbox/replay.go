@@ -46,7 +46,7 @@ the replay.`,
 		DisableFlagsInUseLine: true,
 		ValidArgsFunction:     cmdutil.CompleteNames(f, v1alpha1.KindNotificationOutbox, 0),
 	}
-	output := printers.AddObjectOutput(cmd, nil)
+	d.output = printers.AddObjectOutput(cmd, nil)
 	cmd.Flags().StringVar(&d.reason, "reason", defaultReplayReason, "reason to record with your user name")
 	s.addFlags(cmd, "cause")
 	addTimeoutFlag(cmd, d)
@@ -64,7 +64,7 @@ the replay.`,
 		if err != nil {
 			return err
 		}
-		return d.run(cmd.Context(), args, output)
+		return d.run(cmd.Context(), args)
 	}
 	return cmd
 }

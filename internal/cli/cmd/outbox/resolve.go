@@ -41,7 +41,7 @@ recorded.`,
     --mark abandoned --reason "receiver retired"`,
 		DisableFlagsInUseLine: true, ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindNotificationOutbox, 0),
 	}
-	output := printers.AddObjectOutput(cmd, nil)
+	d.output = printers.AddObjectOutput(cmd, nil)
 	cmd.Flags().StringVar(&mark, "mark", "", "`result` to record: sent or abandoned (required)")
 	cmd.Flags().StringVar(&d.reason, "reason", "", "reason to record with your user name (required)")
 	s.addFlags(cmd, "cause")
@@ -72,7 +72,7 @@ recorded.`,
 			return err
 		}
 		d.action, d.operation = result.action, result.operation
-		return d.run(cmd.Context(), args, output)
+		return d.run(cmd.Context(), args)
 	}
 	return cmd
 }

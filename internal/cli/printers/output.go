@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
+	"k8s.io/cli-runtime/pkg/printers"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -26,6 +27,8 @@ type ObjectOutput struct {
 	formats []string
 	// table is used without -o and with -o wide. If it is nil, each object is printed as its name and the operation.
 	table *Table
+	// fromFile is the printer for a template file. It is kept, because the file may be a pipe that can be read only once.
+	fromFile printers.ResourcePrinter
 }
 
 // AddObjectOutput adds kubectl's print flags, such as -o and --template. t is nil if the command prints no table.
@@ -48,7 +51,10 @@ func AddObjectOutput(cmd *cobra.Command, t *Table) *ObjectOutput {
 }
 
 func (o *ObjectOutput) validate() error {
-	_, err := o.flags.ToPrinter()
+	p, err := o.flags.ToPrinter()
+	if name, _, _ := strings.Cut(o.Format(), "="); strings.HasSuffix(name, "file") {
+		o.fromFile = p
+	}
 	switch {
 	case err == nil || o.isTable():
 		return nil
@@ -68,6 +74,9 @@ func (o *ObjectOutput) Printer(f *cmdutil.Factory, operation string) (func(runti
 	format := o.Format()
 	if o.isTable() {
 		return o.table.newPrinter(f, format == "wide"), nil
+	}
+	if o.fromFile != nil {
+		return func(obj runtime.Object) error { return o.fromFile.PrintObj(obj, f.Out) }, nil
 	}
 	o.flags.NamePrintFlags.Operation = operation
 	p, err := o.flags.ToPrinter()

@@ -4,6 +4,9 @@
 package item_test
 
 import (
+	"fmt"
+	"os"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -145,5 +148,24 @@ func TestList_ShowsRepeatsToPagerDuty(t *testing.T) {
 	out, errOut, code := clitest.NewShellFromStage(t, stage.New(clitest.Now, item, pager.Obj()).Reconcile(), interceptor.Funcs{}).Run("list")
 	if code != cmdutil.ExitOK || errOut != "" || !strings.Contains(out, "repeat 60m") {
 		t.Errorf("exit code %d\n%s%s", code, errOut, out)
+	}
+}
+
+// A shell passes a pipe for -o jsonpath-file=<(...), and it can be read only once.
+func TestList_ReadsATemplateFromAPipe(t *testing.T) {
+	t.Parallel()
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows has no /dev/fd")
+	}
+	r, w, err := os.Pipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = r.Close() })
+	fmt.Fprint(w, "{.items[0].metadata.name}")
+	_ = w.Close()
+	s := clitest.NewShell(t, interceptor.Funcs{}, clitest.SampleItems()...)
+	if out, errOut, code := s.Run(fmt.Sprintf("list -o jsonpath-file=/dev/fd/%d", r.Fd())); out != "d-very-late" || code != cmdutil.ExitOK {
+		t.Errorf("got %q, %q and exit code %d", out, errOut, code)
 	}
 }

@@ -246,15 +246,12 @@ func (m *builder) summarizeStrip(s *strip) string {
 	case len(s.attempts) == 0:
 		return m.ensureProcess(s.claims[len(s.claims)-1].holder).Letter + " holds the claim; no attempt is recorded yet"
 	}
-	text := apiutil.Pluralize(len(s.attempts), "attempt", "attempts")
-	for i, h := range s.claims {
-		if i == 0 {
-			text += ", first by " + m.ensureProcess(h.holder).Letter
-		} else {
-			text += ", taken over by " + m.ensureProcess(h.holder).Letter + " after " + duration.HumanDuration(h.from.Sub(s.claims[0].from))
-		}
+	first := s.claims[0]
+	parts := []string{apiutil.Pluralize(len(s.attempts), "attempt", "attempts"), "first by " + m.ensureProcess(first.holder).Letter}
+	for _, h := range s.claims[1:] {
+		parts = append(parts, "taken over by "+m.ensureProcess(h.holder).Letter+" after "+duration.HumanDuration(h.from.Sub(first.from)))
 	}
-	return text
+	return strings.Join(parts, ", ")
 }
 
 // NewAdvice converts a finding of package explain to its view model.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -154,15 +155,20 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 }
 
 // sortQueue returns siblings in the order of delivery, which is oldest first. The exception is a replaceable sibling
-// that is delayed, or is a step that was committed together with a later one. These come last and newest first, so each
+// that is delayed, or is a step that became ready together with a later one. These come last and newest first, so each
 // is sent only if no later one is delivered.
-func sortQueue(all []sibling, format v1alpha1.ProviderType) []sibling {
+func sortQueue(f Facts, all []sibling) []sibling {
 	var first, last []sibling
 	for i, s := range all {
+		// If the provider was created last, everything that was committed before then has waited for it.
+		var providerCreated *metav1.Time
+		if f.Provider != nil && s.outbox != nil && !s.outbox.CreationTimestamp.Before(&f.Provider.CreationTimestamp) {
+			providerCreated = &f.Provider.CreationTimestamp
+		}
 		isCombined := intent.IsStep(s.Transition) && slices.ContainsFunc(all[i+1:], func(later sibling) bool {
-			return intent.IsStep(later.Transition) && later.TransitionTime.Equal(s.TransitionTime)
+			return intent.IsStep(later.Transition) && (later.TransitionTime.Equal(s.TransitionTime) || later.TransitionTime.Before(providerCreated))
 		})
-		if s.isReplaceable(format) && (isCombined || s.isDelayed()) {
+		if s.isReplaceable(f.Outbox.Spec.Payload.Format) && (isCombined || s.isDelayed()) {
 			last = append(last, s)
 		} else {
 			first = append(first, s)
@@ -178,7 +184,7 @@ func checkOrder(f Facts) (Decision, bool) {
 	if own < 0 || f.FindOutbox == nil {
 		return Decision{}, false
 	}
-	for _, ahead := range sortQueue(all, f.Outbox.Spec.Payload.Format) {
+	for _, ahead := range sortQueue(f, all) {
 		if ahead.OutboxName == f.Outbox.Name {
 			break
 		}

@@ -122,6 +122,26 @@ func TestOrder(t *testing.T) {
 		"two steps keep failing":         {arrange: together, failing: map[int]int{0: 500, 1: 500}, chat: "2", webhook: "2"},
 		"an earlier one is backing off":  {arrange: failed, chat: "1", webhook: "0 1"},
 		"an earlier one may be underway": {arrange: func(s *siblings) { s.add(overdue); s.addLater(escalated) }, chat: "0 1", webhook: "0 1"},
+		"the provider was created last": {
+			arrange: func(s *siblings) {
+				s.add(overdue)
+				s.addLater(escalated)
+				s.now = s.now.Add(time.Hour)
+				s.provider.CreationTimestamp.Time = s.now
+				for _, ob := range s.outboxes {
+					ob.CreationTimestamp.Time = s.now
+				}
+			},
+			chat: "1", webhook: "0 1",
+		},
+		"the provider was recreated": {
+			arrange: func(s *siblings) {
+				s.add(overdue)
+				s.addLater(escalated)
+				s.provider.CreationTimestamp.Time = s.now.Add(time.Second)
+			},
+			chat: "0 1", webhook: "0 1",
+		},
 		"an earlier one is Held": {
 			arrange: afterOverdue(func(_ *siblings, ob *v1alpha1.NotificationOutbox) { ob.Status.Phase = v1alpha1.OutboxHeld }),
 			chat:    "1", webhook: "1",

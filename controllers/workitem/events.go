@@ -148,6 +148,9 @@ func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkIte
 	if before.Status.Phase != after.Status.Phase && after.Status.Phase == v1alpha1.PhaseCompleted {
 		previous = cmp.Or(previous, lifecycle.FindUncompletedDueTime(after))
 	}
+	if history := before.Status.History; history != nil {
+		previous = cmp.Or(previous, history.Observed.DueTime) // Both edits may have been made while no controller was running.
+	}
 	// Older versions recorded neither field.
 	isEdited := before.Status.UID != "" && before.Status.ObservedGeneration != after.Generation && before.Status.Phase == after.Status.Phase
 	hasMoved := current != nil && !current.Equal(previous) && (previous != nil || isEdited)

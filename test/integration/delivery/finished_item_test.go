@@ -71,6 +71,10 @@ func TestCompletion_ThatSilencesAnotherDueTimeCausesAWarning(t *testing.T) {
 	for name, changes := range map[string][]wrappers.ItemChange{
 		"moved-earlier": {complete, wrappers.DueIn(time.Hour)},
 		"moved-first":   {wrappers.DueIn(365 * 24 * time.Hour), complete},
+		// The controller sees this if both edits are made while it is down.
+		"cancelled-and-moved": {func(it *v1alpha1.WorkItem) {
+			it.Spec.State, it.Spec.DueTime = v1alpha1.StateCancelled, wrappers.DueTime(time.Now().Add(48*time.Hour))
+		}},
 	} {
 		env.Item(name, wrappers.DueIn(24*time.Hour))
 		for _, change := range changes {

@@ -41,9 +41,13 @@ func hasSMTPPassword(p *v1alpha1.NotificationProvider) bool {
 	return apiutil.TraitsOf(p.Spec.Type).UsesSMTP && settings != nil && settings.Auth != nil && settings.Auth.OAuth2 == nil
 }
 
-// adviseWhereToLook returns advice on how to check whether a notification arrived.
+// adviseWhereToLook returns advice on how to check whether a notification arrived. Before a restore, it had another key.
 func adviseWhereToLook(ob *v1alpha1.NotificationOutbox) string {
-	return cmp.Or(apiutil.TraitsOf(ob.Spec.Payload.Format).WhereToLook, "search the receiver for the idempotency key "+ob.Spec.IdempotencyKey)
+	keys := cmp.Or(ob.Spec.PreviousKey, ob.Spec.IdempotencyKey)
+	if ob.Spec.PreviousKey != "" && ob.Status.Attempts > 0 {
+		keys += " or " + ob.Spec.IdempotencyKey
+	}
+	return cmp.Or(apiutil.TraitsOf(ob.Spec.Payload.Format).WhereToLook, "search the receiver for the idempotency key "+keys)
 }
 
 // locateServiceCredential describes where the credential of a non-webhook provider is configured. That is also its

@@ -12,6 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
@@ -134,6 +135,10 @@ func (e explainer) explainFinished(f outbox.Facts) Finding {
 		}
 	case v1alpha1.OutboxSuperseded:
 		finding.Why = "The notification was superseded (" + reason + ") " + message + "."
+		if in := e.Item.Status.Notification(ob.Name); in != nil && in.Reason == v1alpha1.ReasonGivenUp && intent.CanRevive(e.Item, in) {
+			finding.Why += " It applies again, but is not sent, because an earlier attempt may or may not have arrived."
+			finding.Do = "To find out whether it arrived, " + adviseWhereToLook(ob) + "."
+		}
 	case v1alpha1.OutboxPending:
 	}
 	if st.Phase == v1alpha1.OutboxHeld || st.Phase == v1alpha1.OutboxDeadLettered {

@@ -91,3 +91,40 @@ func TestOutboxWithoutAnIntentShouldBeDeleted(t *testing.T) {
 		t.Errorf("got %+v", got)
 	}
 }
+
+func TestRestoredNotificationIsSearchedByItsFormerKey(t *testing.T) {
+	t.Parallel()
+	provider := makeWebhookProvider().Obj()
+	provider.Spec.OnAmbiguous = v1alpha1.AmbiguousHold
+	s := newOverdueStage(provider)
+	ob := s.LastOutboxFor("hook")
+	ob.Spec.PreviousKey = "former-key"
+	got := getFinding(t, explain.Build(&s.Dispatch("hook").Snapshot), firstNotification)
+	if got.State != explain.State(v1alpha1.OutboxHeld) || !strings.Contains(got.Do, "former-key") || strings.Contains(got.Do, ob.Spec.IdempotencyKey) {
+		t.Errorf("got %+v", got)
+	}
+}
+
+func TestSupersededNotificationMayHaveArrived(t *testing.T) {
+	t.Parallel()
+	s := newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(500), 0).
+		UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }).Reconcile().Dispatch("hook").Reconcile().
+		UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Notify = makeItem().Obj().Spec.Notify }).Reconcile()
+	got := getFinding(t, explain.Build(&s.Snapshot), firstNotification)
+	if !strings.Contains(got.Why, "may or may not") || !strings.Contains(got.Do, "search the receiver") {
+		t.Errorf("got %+v", got)
+	}
+}
+
+func TestRecipientOfALostAttemptIsUnknownAfterAReassignment(t *testing.T) {
+	t.Parallel()
+	s := newOverdueStage(makeWebhookProvider().Obj())
+	lost := &v1alpha1.Attempt{Number: 1, Recipient: "#ada", Reason: v1alpha1.ReasonHolderLost, StartTime: apiutil.Timestamp(s.Now)}
+	if got := s.DescribeRecipient("hook", lost); got != "#ada" {
+		t.Errorf("got %q before the reassignment", got)
+	}
+	s.AdvanceTime(time.Minute).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Assignee = "bob" }).Reconcile()
+	if lost.Recipient = "#bob"; strings.Contains(s.DescribeRecipient("hook", lost), "bob") {
+		t.Errorf("got %q after the reassignment", s.DescribeRecipient("hook", lost))
+	}
+}

@@ -147,12 +147,21 @@ func NotificationLabel(key string) string {
 func (d *Snapshot) DescribeRecipient(provider string, a *v1alpha1.Attempt) string {
 	p := d.Provider(provider)
 	switch {
+	case a.Number == 1 && a.Reason == v1alpha1.ReasonHolderLost && d.wasAssignedSince(a.StartTime):
+		return "" // Only the Lease recorded the attempt, so its recipient was inferred from the later assignee.
 	case a.Recipient != "" && p != nil && apiutil.RoutingOf(p).FindEntry(d.Item.Spec.Assignee) == a.Recipient:
 		return d.Item.Spec.Assignee + " (" + string(a.Recipient) + ")"
 	case a.Recipient == "" && p != nil && apiutil.RoutingOf(p).IsEnabled():
 		return "the default recipient"
 	}
 	return string(a.Recipient)
+}
+
+func (d *Snapshot) wasAssignedSince(at *metav1.Time) bool {
+	history := d.Item.Status.History
+	return history != nil && slices.ContainsFunc(history.Actions, func(a v1alpha1.ActionRecord) bool {
+		return a.Type == v1alpha1.ActionAssigned && !a.Time.Before(at)
+	})
 }
 
 // EventTime returns when an Event first occurred.

@@ -628,6 +628,16 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:Maximum=8
 	EscalationLevel int32 `json:"escalationLevel,omitempty"`
 
+	// observedEscalations lists the after value of each step in spec.escalations, as the operator last
+	// observed it. It distinguishes a step that has not fired yet from one that was retimed. It is
+	// omitted unless the item is overdue, and by older operator versions.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=32
+	ObservedEscalations []string `json:"observedEscalations,omitempty"`
+
 	// notifyOccurrence is the latest occurrence to which changes of spec.notify and spec.escalations
 	// apply. During that occurrence, added providers are notified and removed providers are not. Such
 	// changes do not apply to an occurrence that an older operator version started.

@@ -1822,6 +1822,11 @@ func (in *WorkItemStatus) DeepCopyInto(out *WorkItemStatus) {
 		in, out := &in.RepeatTime, &out.RepeatTime
 		*out = (*in).DeepCopy()
 	}
+	if in.ObservedEscalations != nil {
+		in, out := &in.ObservedEscalations, &out.ObservedEscalations
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.CompletedDueTime != nil {
 		in, out := &in.CompletedDueTime, &out.CompletedDueTime
 		*out = (*in).DeepCopy()

@@ -3801,6 +3801,18 @@ spec:
                 maximum: 2147483647
                 minimum: 0
                 type: integer
+              observedEscalations:
+                description: |-
+                  observedEscalations lists the after value of each step in spec.escalations, as the operator last
+                  observed it. It distinguishes a step that has not fired yet from one that was retimed. It is
+                  omitted unless the item is overdue, and by older operator versions.
+                items:
+                  maxLength: 32
+                  minLength: 1
+                  type: string
+                maxItems: 8
+                type: array
+                x-kubernetes-list-type: atomic
               observedGeneration:
                 description: |-
                   observedGeneration is the last metadata.generation that the operator reconciled. It is -1 before

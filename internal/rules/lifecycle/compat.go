@@ -78,6 +78,9 @@ func omitSkippedRepeats(d *Decision, item *v1alpha1.WorkItem, providers Provider
 // omitNewFields leaves the fields that older versions lack out of the desired status of an item that does not need them
 // yet, so that an upgrade does not rewrite every idle item. The item's next write adds them.
 func omitNewFields(desired *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
+	if item.Status.ObservedEscalations == nil { // 3b38408 does not store it.
+		desired.ObservedEscalations = nil
+	}
 	needsThem := desired.Phase == v1alpha1.PhaseOverdue || intent.IsAcknowledged(item) || intent.IsRestored(item)
 	if isFromOlderVersion(&item.Status) && !needsThem {
 		desired.UID, desired.Assignee = "", ""

@@ -57,6 +57,7 @@ func TestEditedSteps_FireOnceAtTheirOwnTime(t *testing.T) {
 		"fired one moved earlier":   {steps{stepOn(41, pager), first}, nil},
 		"fired one postponed":       {steps{second, stepOn(48, boss), last}, []string{"48 boss: Escalated-2:1", "50 boss: Escalated-3:1"}},
 		"postponed within the past": {steps{stepOn(43, boss), stepOn(45, pager)}, nil},
+		"retimed behind a new one":  {steps{stepOn(41, team), first, stepOn(45, pager)}, []string{"46 team: Escalated-1:1"}},
 		"different free numbers":    {steps{stepOn(48, boss, team)}, []string{"48 boss: Escalated-2:1", "48 team: Escalated-1:1"}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -85,6 +86,40 @@ func TestRemovedStep_IsNotRevivedByTheNextStep(t *testing.T) {
 	checkSent(t, w.runDay(t, 43, retitled))
 	if next := lifecycle.NextNotification(w.item, nil, w.now); !next.At.Equal(minute(50 * day)) {
 		t.Errorf("the forecast is %+v, want the step on day 50", next)
+	}
+	checkSent(t, w.runDay(t, 50, retitled), "boss: Escalated-2:1")
+}
+
+func TestStepThatBecomesDueDuringAnOutage_FiresAlthoughAnEarlierOneWasRemoved(t *testing.T) {
+	t.Parallel()
+	w := escalatingWorld(t, stepOn(41, boss), stepOn(50, boss))
+	checkSent(t, w.runDay(t, 41, retitled), "boss: Escalated-1:1")
+	checkSent(t, w.runDay(t, 51, setSteps(stepOn(50, boss))), "boss: Escalated-2:1")
+	checkSent(t, w.runDay(t, 52, retitled))
+}
+
+func TestUnconfirmedStep_IsNotRepeatedWhenItIsRetimedWithinThePast(t *testing.T) {
+	t.Parallel()
+	for phase, want := range map[v1alpha1.OutboxPhase][]string{v1alpha1.OutboxHeld: nil, v1alpha1.OutboxPending: {"boss: Escalated-1:1"}} {
+		w := escalatingWorld(t, stepOn(41, boss))
+		w.isDown = true
+		checkSent(t, w.runDay(t, 41, retitled))
+		if phase == v1alpha1.OutboxHeld {
+			w.finishAll(phase)
+		}
+		checkSent(t, w.runDay(t, 42, retitled))
+		w.isDown = false
+		checkSent(t, w.runDay(t, 44, setSteps(stepOn(43, boss))), want...)
+	}
+}
+
+func TestStatusWithoutObservedEscalations_IsNotRewritten(t *testing.T) {
+	t.Parallel()
+	w := escalatingWorld(t, stepOn(41, boss), stepOn(50, boss))
+	checkSent(t, w.runDay(t, 41, retitled), "boss: Escalated-1:1")
+	w.item.Status.ObservedEscalations = nil
+	if d := w.decide(); lifecycle.NextStatus(w.facts(d), d).ShouldWrite {
+		t.Error("the status is written only to add the field")
 	}
 	checkSent(t, w.runDay(t, 50, retitled), "boss: Escalated-2:1")
 }
@@ -136,6 +171,14 @@ func TestWaitingReminder_SurvivesAnEdit(t *testing.T) {
 		checkSent(t, w.runDay(t, 13, func(s *v1alpha1.WorkItemSpec) { s.Notify = targets(team, boss) }), "boss: Reminder-43200:1")
 		checkSent(t, w.runDay(t, 14, retitled))
 	})
+	t.Run("provider name corrected after a restore", func(t *testing.T) {
+		t.Parallel()
+		w := upcomingWorld(team)
+		w.item.Spec.Notify = targets("taem")
+		checkSent(t, w.runDay(t, 12, due(40)))
+		w.restore(t, "restored")
+		checkSent(t, w.runDay(t, 13, func(s *v1alpha1.WorkItemSpec) { s.Notify = targets(team) }), "team: Reminder-43200:1")
+	})
 	t.Run("longer lead time", func(t *testing.T) {
 		t.Parallel()
 		w := upcomingWorld(team)
@@ -186,6 +229,16 @@ func TestProviderThatReturnsAfterAnAcknowledgement_AlertsAgain(t *testing.T) {
 			checkSent(t, w.runDay(t, 46, retitled))
 		})
 	}
+}
+
+func TestProviderThatReturnsAfterAReassignment_NotifiesTheNewAssignee(t *testing.T) {
+	t.Parallel()
+	w := notifiedWorld(t, assignTo("ada"), team)
+	w.capabilities[team] = routingCapabilities
+	checkSent(t, w.runDay(t, 41, func(s *v1alpha1.WorkItemSpec) { s.Notify = targets("taem") }))
+	checkSent(t, w.runDay(t, 42, assignTo("bob")))
+	checkSent(t, w.runDay(t, 43, func(s *v1alpha1.WorkItemSpec) { s.Notify = targets(team) }), "team: Repeated-1:1")
+	checkSent(t, w.runDay(t, 44, retitled))
 }
 
 func TestEdit_DoesNotRepeatToAProviderThatNoLongerOpensIncidents(t *testing.T) {

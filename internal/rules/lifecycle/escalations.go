@@ -27,14 +27,17 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 		at := item.Spec.DueAt().Add(step.After.Duration)
 		unnotified := omitNotified(d, item, step.Notify, func(in *v1alpha1.Intent) bool { return intent.CoversStep(item, in, int(d.Level)) })
 		// The replica that committed the level may have a clock that is ahead.
-		wasReached := d.Level < committed && !at.After(datetime.Later(now, apiutil.TimeOf(item.Status.TransitionTime)))
+		isInPast := !at.After(datetime.Later(now, apiutil.TimeOf(item.Status.TransitionTime))) && !wasAwaited(item, committed, step)
+		if isInPast {
+			unnotified = omitRetimed(d, item, unnotified)
+		}
 		// A step that is added during an acknowledgement would cover the later ones that are due, so they are recorded with
 		// it. All are delivered when the acknowledgement ends.
 		hasAddedStep := len(d.Added) > addedBefore
 		switch {
 		case len(unnotified) == 0:
-		case wasReached:
-			d.Added, _ = appendStep(d.Added, d, item, omitOlderEdits(d, item, omitRetimed(d, item, unnotified)))
+		case isInPast && d.Level < committed:
+			d.Added, _ = appendStep(d.Added, d, item, omitOlderEdits(d, item, unnotified))
 		case d.IsAcknowledged && !hasAddedStep:
 			return
 		case now.Before(at):
@@ -47,18 +50,38 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	}
 }
 
-// omitRetimed removes the targets that were sent an escalation for each step that names them, up to the one that follows
+// wasAwaited reports whether a step was still to fire when the status was committed with this level. If an older version
+// committed it, the steps are assumed to be unchanged.
+func wasAwaited(item *v1alpha1.WorkItem, level int32, step v1alpha1.EscalationStep) bool {
+	observed := item.Status.ObservedEscalations
+	if observed == nil {
+		observed = listStepDelays(item)
+	}
+	return slices.Contains(observed[min(int(level), len(observed)):], step.After.Duration.String())
+}
+
+// listStepDelays returns the value for status.observedEscalations.
+func listStepDelays(item *v1alpha1.WorkItem) (delays []string) {
+	for _, step := range item.Spec.Escalations {
+		delays = append(delays, step.After.Duration.String())
+	}
+	return delays
+}
+
+// omitRetimed removes the targets that have an escalation for each step that names them, up to the one that follows
 // d.Level. Otherwise, changing a step from 1h to 2h would notify again about every item that has long been overdue.
 func omitRetimed(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
 	surplus := CountSurplusEscalations(item, d.Occurrence, item.Spec.Escalations[:d.Level+1])
 	return slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return surplus[t.ProviderName] >= 0 })
 }
 
-// CountSurplusEscalations returns, by provider, how many more escalations were sent in an occurrence than steps name it.
+// CountSurplusEscalations returns, by provider, how many more escalations it has in an occurrence than steps name it.
+// Those count that were sent, may have been, or are about to be.
 func CountSurplusEscalations(item *v1alpha1.WorkItem, occurrence int32, steps []v1alpha1.EscalationStep) map[string]int {
 	surplus := map[string]int{}
 	for _, in := range item.Status.Notifications {
-		if in.Occurrence == occurrence && in.Transition == v1alpha1.TransitionEscalated && in.Phase == v1alpha1.NotificationSent {
+		counts := in.Phase == v1alpha1.NotificationSent || in.Phase == v1alpha1.NotificationHeld || (intent.IsPending(in.Phase) && in.Reason == "")
+		if counts && in.Occurrence == occurrence && in.Transition == v1alpha1.TransitionEscalated {
 			surplus[in.ProviderName]++
 		}
 	}

@@ -178,7 +178,7 @@ func (w *world) replaceDroppedReminders(t fataler, before v1alpha1.WorkItemStatu
 	t.Helper()
 	hasDropped := slices.ContainsFunc(w.item.Status.Notifications, func(in v1alpha1.Intent) bool {
 		was := before.Notification(in.OutboxName)
-		return in.Transition == v1alpha1.TransitionReminder && intent.WasNeverSent(&in) && was != nil && !intent.WasNeverSent(was)
+		return in.Transition == v1alpha1.TransitionReminder && in.Phase == v1alpha1.NotificationSuperseded && was != nil && was.Phase != in.Phase
 	})
 	if d := w.decide(); hasDropped && d.Phase == v1alpha1.PhaseOpen && len(d.Fired) > 0 {
 		w.commit(t, lifecycle.NextStatus(w.facts(d), d).Status, d)

@@ -42,7 +42,9 @@ func findReassignedTargets(d *Decision, item *v1alpha1.WorkItem, providers Provi
 	}
 	isSeen := map[string]bool{}
 	for _, in := range item.Status.Notifications {
-		if isSeen[in.ProviderName] || !intent.IsAboutOverdue(&in, d.Occurrence) || !intent.IsTargeted(item, &in) {
+		// The repeat to a provider that was removed is suppressed, and is revived if the provider is added again.
+		mayReturn := d.NotifyOccurrence == d.Occurrence && !intent.WasNeverSent(&in)
+		if isSeen[in.ProviderName] || !intent.IsAboutOverdue(&in, d.Occurrence) || (!intent.IsTargeted(item, &in) && !mayReturn) {
 			continue
 		}
 		isSeen[in.ProviderName] = true

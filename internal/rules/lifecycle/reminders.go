@@ -133,7 +133,7 @@ func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider stri
 		in := &item.Status.Notifications[i]
 		switch before, due, ok := intent.ParseReminder(in); {
 		case !ok || due.Unix() != d.ReminderDueTime.Unix() || before > r.before:
-		case intent.WasNeverSent(in) && !intent.IsTargeted(item, in) && slices.Contains(latest, in):
+		case isPresumedUnsent(in) && !intent.IsTargeted(item, in) && slices.Contains(latest, in):
 			wasDropped = true
 		case in.ProviderName == provider:
 			return true
@@ -142,6 +142,14 @@ func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider stri
 		}
 	}
 	return hasFired && !wasDropped
+}
+
+// isPresumedUnsent is intent.WasNeverSent, but includes a notification that was unfinished in a backup and has got no outbox since.
+// It is unlikely to have been sent in between, and a second reminder does less harm than none.
+func isPresumedUnsent(in *v1alpha1.Intent) bool {
+	unrestored := *in
+	unrestored.PreviousKey = ""
+	return intent.WasNeverSent(&unrestored)
 }
 
 // isSkippedByMove reports whether a reminder is skipped because its planned time had passed when the due time moved.

@@ -134,12 +134,14 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	st.ReminderDueTime, st.ReminderStartTime, st.ReminderPreviousDueTime = d.ReminderDueTime, d.ReminderStartTime, d.ReminderPreviousDueTime
 	st.AcknowledgedPhase, st.AcknowledgementDigest = d.AcknowledgedPhase, d.AcknowledgementDigest
 	st.EndedAcknowledgementDigest, st.RepeatTime = d.EndedAcknowledgementDigest, d.RepeatTime
-	switch st.CompletedDueTime, st.CancelledDueTime = nil, nil; d.Phase {
+	switch st.CompletedDueTime, st.CancelledDueTime, st.ObservedEscalations = nil, nil, nil; d.Phase {
 	case v1alpha1.PhaseCompleted:
 		st.CompletedDueTime = f.Item.Spec.DueTime
 	case v1alpha1.PhaseCancelled:
 		st.CancelledDueTime = f.Item.Spec.DueTime
-	case v1alpha1.PhaseOpen, v1alpha1.PhaseOverdue:
+	case v1alpha1.PhaseOverdue:
+		st.ObservedEscalations = listStepDelays(f.Item)
+	case v1alpha1.PhaseOpen:
 	}
 	if d.HasChanged {
 		st.TransitionTime = apiutil.Timestamp(f.Now)

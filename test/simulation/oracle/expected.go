@@ -90,7 +90,7 @@ func (j *judge) expectSteps(t *term) {
 	isEdited := j.hasOccurred(span{t.deadline, t.to}, t.item.name, EditSteps)
 	for _, p := range Providers {
 		for _, e := range t.traceEntries(func(policy Policy) []time.Time { return t.listStepTimes(policy, p) }) {
-			at, isAlert, needed := e.at, isAlertSince(t, e.at), j.findNeed(t, p, e.at).within(e.span).within(span{to: j.findRetiming(t, p, e.at)})
+			at, isAlert, needed := e.at, isAlertSince(t, e.at), j.findNeed(t, p, e.at).within(e.span).within(span{to: j.findRetiming(t, p, e)})
 			level := 1 + slices.IndexFunc(t.item.specAt(later(at, e.from)).policy.Escalations, func(s Escalation) bool { return t.deadline.Add(s.After).Equal(at) })
 			j.expect(StepNotified, t, needed, []string{p}, func(m *message) bool {
 				isOwnEvent := m.kind == escalated && (isEdited || m.level == level)
@@ -101,18 +101,22 @@ func (j *judge) expectSteps(t *term) {
 }
 
 // findRetiming returns the time of the first edit after which a step that is already due looks like a retimed one: its
-// provider has received as many escalations as steps up to that one name it.
-func (j *judge) findRetiming(t *term, provider string, at time.Time) time.Time {
+// provider has as many earlier escalations as steps up to that one name it. A step that the manager has seen waiting for its
+// time never does.
+func (j *judge) findRetiming(t *term, provider string, e entry) time.Time {
+	if j.wasObserved(e.from, e.at) {
+		return never
+	}
 	for _, s := range t.specs {
 		seen := j.findObservation(s.from)
-		if s.cause.Kind != EditSteps || at.After(seen) {
+		if s.cause.Kind != EditSteps || e.at.After(seen) {
 			continue
 		}
-		steps := slices.DeleteFunc(t.listStepTimes(s.policy, provider), at.Before)
-		received := slices.DeleteFunc(slices.Clone(t.triggers), func(m *message) bool {
-			return m.Provider != provider || m.kind != escalated || m.At.After(seen)
+		steps := slices.DeleteFunc(t.listStepTimes(s.policy, provider), e.at.Before)
+		committed := slices.DeleteFunc(slices.Clone(t.triggers), func(m *message) bool {
+			return m.Provider != provider || m.kind != escalated || m.committed.After(seen)
 		})
-		if len(steps) > 0 && len(received) >= len(steps) {
+		if len(steps) > 0 && len(committed) >= len(steps) {
 			return s.from
 		}
 	}

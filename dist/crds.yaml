@@ -3805,7 +3805,7 @@ spec:
                 description: |-
                   observedEscalations lists the after value of each step in spec.escalations, as the operator last
                   observed it. It distinguishes a step that has not fired yet from one that was retimed. It is
-                  omitted unless the item is overdue, and by older operator versions.
+                  omitted unless the item is overdue. Older operator versions omit it.
                 items:
                   maxLength: 32
                   minLength: 1

@@ -6,6 +6,7 @@ package workitem
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -190,7 +191,8 @@ func listRepeatedSteps(item *v1alpha1.WorkItem) (repeats []string) {
 		return nil
 	}
 	fired := intent.FiredSteps(item)
-	surplus := lifecycle.CountSurplusEscalations(item, item.Status.Occurrence, fired)
+	finished := slices.DeleteFunc(slices.Clone(item.Status.Notifications), func(in v1alpha1.Intent) bool { return intent.IsPending(in.Phase) })
+	surplus := lifecycle.CountSurplusEscalations(finished, item.Status.Occurrence, fired)
 	for _, step := range item.Spec.Escalations[len(fired):] {
 		for _, target := range step.Notify {
 			if name := target.ProviderName; surplus[name] > 0 {

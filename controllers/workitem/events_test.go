@@ -14,6 +14,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
+func TestListRepeatedSteps_OmitsAStepThatIsStillPending(t *testing.T) {
+	t.Parallel()
+	due := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
+	item := wrappers.MakeWorkItem("renew", "ops").Due(due).Escalate(time.Minute, "a").Obj()
+	item = stage.New(due.Add(time.Minute), item, wrappers.MakeProvider("a", "ops").Obj()).Reconcile().Item
+	item.Spec.Escalations[0].After.Duration, item.Status.EscalationLevel = time.Hour, 0
+	if got := listRepeatedSteps(item); len(got) > 0 {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestListRepeatedSteps(t *testing.T) {
 	t.Parallel()
 	type steps = []wrappers.ItemChange

@@ -52,10 +52,6 @@ func (p *reconciliation) gatherFacts(ctx context.Context) error {
 	return nil
 }
 
-func (p *reconciliation) evaluate() {
-	p.decision = lifecycle.Evaluate(p.item, p.facts.Providers, p.now)
-}
-
 // observeIntent reads an intent's outbox from the cache. A cached outbox may predate the result in the item's status.
 // It must not reopen the intent, or the outbox would be recreated and sent again after its deletion (I9, I10).
 func (p *reconciliation) observeIntent(ctx context.Context, in *v1alpha1.Intent) error {

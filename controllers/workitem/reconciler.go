@@ -162,6 +162,11 @@ func (p *reconciliation) run(ctx context.Context) (ctrl.Result, error) {
 	return p.requeueResult(plan), nil
 }
 
+// evaluate decides which transitions fire. gatherFacts calls it, and so does each status write.
+func (p *reconciliation) evaluate() {
+	p.decision = lifecycle.Evaluate(p.item, p.facts.Providers, p.now)
+}
+
 // commitOrDefer commits a plan. If the plan only reports notification results and the report limiter is full, it
 // requeues the item instead.
 func (p *reconciliation) commitOrDefer(ctx context.Context, plan lifecycle.Plan) error {

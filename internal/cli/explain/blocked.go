@@ -68,6 +68,11 @@ func (e explainer) explainWait(f outbox.Facts, d outbox.Decision) Finding {
 		return e.explainOrder(f.Outbox, d)
 	case outbox.CauseBackoff, outbox.CauseRetryAfter, outbox.CauseAttribution:
 		return e.explainRetry(f, d)
+	case outbox.CauseItemStatus:
+		return Finding{
+			Why:  "The item was edited, and the operator has not reconciled it yet.",
+			Next: "The notification is then sent, or superseded if no step that has fired lists " + name + ".",
+		}
 	case outbox.CauseSnooze:
 		return Finding{
 			Why:  "The item is snoozed until " + e.formatTime(d.At) + ".",

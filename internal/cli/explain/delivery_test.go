@@ -118,7 +118,8 @@ func TestSupersededNotificationMayHaveArrived(t *testing.T) {
 
 func TestRecipientOfALostAttemptIsUnknownAfterAReassignment(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(makeWebhookProvider().Obj())
+	s := newOverdueStage(makeWebhookProvider().Obj()).
+		UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Assignee = "ada" }).Reconcile().AdvanceTime(time.Minute)
 	lost := &v1alpha1.Attempt{Number: 1, Recipient: "#ada", Reason: v1alpha1.ReasonHolderLost, StartTime: apiutil.Timestamp(s.Now)}
 	if got := s.DescribeRecipient("hook", lost); got != "#ada" {
 		t.Errorf("got %q before the reassignment", got)

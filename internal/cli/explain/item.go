@@ -306,12 +306,12 @@ func (e explainer) describeQuietHoursDelay(name string, at time.Time) string {
 }
 
 func formatOrdinal(n int32) string {
-	if word, ok := map[int32]string{1: "first", 2: "second", 3: "third"}[n]; ok {
-		return word
+	if words := []string{"first", "second", "third"}; n >= 1 && n <= 3 {
+		return words[n-1]
 	}
-	suffix := map[int32]string{1: "st", 2: "nd", 3: "rd"}[n%10]
-	if isTeen := n%100/10 == 1; isTeen || suffix == "" {
-		suffix = "th"
+	suffix := "th"
+	if last, isTeen := n%10, n%100/10 == 1; last >= 1 && last <= 3 && !isTeen {
+		suffix = []string{"st", "nd", "rd"}[last-1]
 	}
 	return strconv.Itoa(int(n)) + suffix
 }

@@ -9,6 +9,7 @@
 package snapshot
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -143,7 +144,8 @@ func NotificationLabel(key string) string {
 }
 
 // DescribeRecipient describes the recipient of an attempt for display, including the assignee's name if the recipient is
-// currently mapped to the assignee. It returns "" if the provider has only its default recipient.
+// currently mapped to the assignee. It returns "" if the provider has only its default recipient, or if the recipient is
+// unknown.
 func (d *Snapshot) DescribeRecipient(provider string, a *v1alpha1.Attempt) string {
 	p := d.Provider(provider)
 	switch {
@@ -160,7 +162,7 @@ func (d *Snapshot) DescribeRecipient(provider string, a *v1alpha1.Attempt) strin
 func (d *Snapshot) wasAssignedSince(at *metav1.Time) bool {
 	history := d.Item.Status.History
 	return history != nil && slices.ContainsFunc(history.Actions, func(a v1alpha1.ActionRecord) bool {
-		return a.Type == v1alpha1.ActionAssigned && !a.Time.Before(at)
+		return a.Type == v1alpha1.ActionAssigned && !cmp.Or(a.Time, a.RecordedTime).Before(at)
 	})
 }
 

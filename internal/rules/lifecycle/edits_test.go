@@ -5,6 +5,7 @@ package lifecycle_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -111,6 +112,15 @@ func TestUnconfirmedStep_IsNotRepeatedWhenItIsRetimedWithinThePast(t *testing.T)
 		w.isDown = false
 		checkSent(t, w.runDay(t, 44, setSteps(stepOn(43, boss))), want...)
 	}
+}
+
+func TestStepThatReplacedAnEarlierOne_IsNotRepeatedWhenItIsRetimedWithinThePast(t *testing.T) {
+	t.Parallel()
+	w := escalatingWorld(t, stepOn(41, boss), stepOn(42, boss))
+	w.runDay(t, 43, retitled)
+	first := &w.item.Status.Notifications[slices.IndexFunc(w.item.Status.Notifications, func(in v1alpha1.Intent) bool { return in.EscalationLevel == 1 })]
+	first.Phase, first.Reason = v1alpha1.NotificationSuperseded, v1alpha1.ReasonOutdated
+	checkSent(t, w.runDay(t, 45, setSteps(stepOn(41, boss), stepOn(44, boss))))
 }
 
 func TestStatusWithoutObservedEscalations_IsNotRewritten(t *testing.T) {
@@ -239,6 +249,16 @@ func TestProviderThatReturnsAfterAReassignment_NotifiesTheNewAssignee(t *testing
 	checkSent(t, w.runDay(t, 42, assignTo("bob")))
 	checkSent(t, w.runDay(t, 43, func(s *v1alpha1.WorkItemSpec) { s.Notify = targets(team) }), "team: Repeated-1:1")
 	checkSent(t, w.runDay(t, 44, retitled))
+}
+
+func TestProviderThatMovesToNotifyAfterAReassignment_SendsOneMessage(t *testing.T) {
+	t.Parallel()
+	w := escalatingWorld(t, stepOn(41, boss))
+	w.capabilities[boss] = routingCapabilities
+	checkSent(t, w.runDay(t, 41, retitled), "boss: Escalated-1:1")
+	checkSent(t, w.runDay(t, 42, setSteps()))
+	checkSent(t, w.runDay(t, 43, assignTo("bob")))
+	checkSent(t, w.runDay(t, 44, func(s *v1alpha1.WorkItemSpec) { s.Notify = targets(team, boss) }), "boss: Overdue:1")
 }
 
 func TestEdit_DoesNotRepeatToAProviderThatNoLongerOpensIncidents(t *testing.T) {

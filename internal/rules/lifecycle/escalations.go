@@ -19,7 +19,8 @@ const maxEscalationNumber = 8
 // applyEscalations sets d.Level to the number of steps that have fired, and notifies their providers. After an operator
 // outage several steps fire at once, so that no provider is skipped.
 //
-// An edit renumbers the steps, so the committed level does not show which of them have fired. The intents' times do.
+// An edit renumbers the steps, so the committed level does not show which of them have fired. The intents' times and
+// status.observedEscalations do.
 func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	committed, addedBefore := d.Level, len(d.Added)
 	for d.Level = 0; int(d.Level) < len(item.Spec.Escalations); d.Level++ {
@@ -27,8 +28,8 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 		at := item.Spec.DueAt().Add(step.After.Duration)
 		unnotified := omitNotified(d, item, step.Notify, func(in *v1alpha1.Intent) bool { return intent.CoversStep(item, in, int(d.Level)) })
 		// The replica that committed the level may have a clock that is ahead.
-		isInPast := !at.After(datetime.Later(now, apiutil.TimeOf(item.Status.TransitionTime))) && !wasAwaited(item, committed, step)
-		if isInPast {
+		mayBeRetimed := !at.After(datetime.Later(now, apiutil.TimeOf(item.Status.TransitionTime))) && !wasScheduled(item, committed, step)
+		if mayBeRetimed {
 			unnotified = omitRetimed(d, item, unnotified)
 		}
 		// A step that is added during an acknowledgement would cover the later ones that are due, so they are recorded with
@@ -36,7 +37,7 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 		hasAddedStep := len(d.Added) > addedBefore
 		switch {
 		case len(unnotified) == 0:
-		case isInPast && d.Level < committed:
+		case mayBeRetimed && d.Level < committed:
 			d.Added, _ = appendStep(d.Added, d, item, omitOlderEdits(d, item, unnotified))
 		case d.IsAcknowledged && !hasAddedStep:
 			return
@@ -50,9 +51,9 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	}
 }
 
-// wasAwaited reports whether a step was still to fire when the status was committed with this level. If an older version
-// committed it, the steps are assumed to be unchanged.
-func wasAwaited(item *v1alpha1.WorkItem, level int32, step v1alpha1.EscalationStep) bool {
+// wasScheduled reports whether a step was still to fire when the status was committed with this level. If the status lists
+// no steps, as that of an older version does, they are assumed to be unchanged.
+func wasScheduled(item *v1alpha1.WorkItem, level int32, step v1alpha1.EscalationStep) bool {
 	observed := item.Status.ObservedEscalations
 	if observed == nil {
 		observed = listStepDelays(item)
@@ -71,17 +72,18 @@ func listStepDelays(item *v1alpha1.WorkItem) (delays []string) {
 // omitRetimed removes the targets that have an escalation for each step that names them, up to the one that follows
 // d.Level. Otherwise, changing a step from 1h to 2h would notify again about every item that has long been overdue.
 func omitRetimed(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
-	surplus := CountSurplusEscalations(item, d.Occurrence, item.Spec.Escalations[:d.Level+1])
+	surplus := CountSurplusEscalations(item.Status.Notifications, d.Occurrence, item.Spec.Escalations[:d.Level+1])
 	return slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return surplus[t.ProviderName] >= 0 })
 }
 
-// CountSurplusEscalations returns, by provider, how many more escalations it has in an occurrence than steps name it.
-// Those count that were sent, may have been, or are about to be.
-func CountSurplusEscalations(item *v1alpha1.WorkItem, occurrence int32, steps []v1alpha1.EscalationStep) map[string]int {
+// CountSurplusEscalations returns, by provider, how many more escalations it has in an occurrence than steps name it. It
+// counts those that are Sent, Held, replaced by a later notification, or pending and not suppressed.
+func CountSurplusEscalations(intents []v1alpha1.Intent, occurrence int32, steps []v1alpha1.EscalationStep) map[string]int {
 	surplus := map[string]int{}
-	for _, in := range item.Status.Notifications {
-		counts := in.Phase == v1alpha1.NotificationSent || in.Phase == v1alpha1.NotificationHeld || (intent.IsPending(in.Phase) && in.Reason == "")
-		if counts && in.Occurrence == occurrence && in.Transition == v1alpha1.TransitionEscalated {
+	for _, in := range intents {
+		isDelivered := in.Phase == v1alpha1.NotificationSent || in.Phase == v1alpha1.NotificationHeld || in.Reason == v1alpha1.ReasonOutdated
+		isQueued := intent.IsPending(in.Phase) && in.Reason == ""
+		if (isDelivered || isQueued) && in.Occurrence == occurrence && in.Transition == v1alpha1.TransitionEscalated {
 			surplus[in.ProviderName]++
 		}
 	}

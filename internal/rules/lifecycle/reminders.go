@@ -144,8 +144,8 @@ func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider stri
 	return hasFired && !wasDropped
 }
 
-// isPresumedUnsent is intent.WasNeverSent, but includes a notification that was unfinished in a backup and has got no outbox since.
-// It is unlikely to have been sent in between, and a second reminder does less harm than none.
+// isPresumedUnsent is intent.WasNeverSent, but ignores that a notification may have been sent after a backup: a second
+// reminder does less harm than none. One that has had an outbox since the restore is GivenUp, and so still counts as sent.
 func isPresumedUnsent(in *v1alpha1.Intent) bool {
 	unrestored := *in
 	unrestored.PreviousKey = ""

@@ -178,7 +178,10 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 				in.Reason = v1alpha1.ReasonGivenUp
 			}
 		}
-		applySuppression(in, f.Item, d, f.AbsentOutboxes[in.OutboxName])
+		// A notification of this write may replace one that could otherwise be revived.
+		if intent.IsPending(in.Phase) || !intent.IsReplaced(out, in) {
+			applySuppression(in, f.Item, d, f.AbsentOutboxes[in.OutboxName])
+		}
 	}
 	markReplaced(out)
 	out = reconcileFollowUps(f, d, out)

@@ -37,6 +37,7 @@ const (
 // The causes that no condition records.
 const (
 	CauseSnooze         Cause = "Snooze"         // The item's snooze delays a reminder.
+	CauseItemStatus     Cause = "ItemStatus"     // The item's status does not show yet which of its edited steps have fired.
 	CauseBackoff        Cause = "Backoff"        // The last attempt failed.
 	CauseAttribution    Cause = "Attribution"    // See StateAwaitingAttribution.
 	CauseProbe          Cause = "Probe"          // The provider is paused until it accepts a request.
@@ -102,6 +103,7 @@ var causes = map[Cause]struct {
 	CauseProbe:             {noChange, Names{"Waiting", "AttemptFailed", "ProviderNotReady", ""}},
 	CauseEarlierSibling:    {noChange, Names{"Pending", "Pending", "WaitingForOrder", ""}},
 	CauseLaterSibling:      {noChange, Names{"Pending", "Pending", "Outdated", ""}},
+	CauseItemStatus:        {noChange, Names{"Pending", "Pending", "Expected", ""}},
 	CauseQueued:            {noChange, Names{"Pending", "Pending", "Expected", ""}},
 	CauseQueuedRetry:       {noChange, Names{"Pending", "AttemptFailed", "Expected", ""}},
 	// No view reports these as a delay.

@@ -175,6 +175,11 @@ func checkSuppression(f Facts) (Decision, bool) {
 	facts.MustBeCurrent = !isWantedAnyway || wasDelayedByQuietHours(f.Outbox)
 	switch result := intent.Evaluate(facts, in); result.Action {
 	case intent.Suppress:
+		// Inserting a step moves the others beyond status.escalationLevel until the controller has seen the edit.
+		isLevelStale := len(f.Item.Spec.Escalations) > 0 && f.Item.Status.ObservedGeneration != f.Item.Generation
+		if isLevelStale && result.Reason == v1alpha1.ReasonNoLongerNotified {
+			return WaitFor(CauseItemStatus, time.Time{}), true
+		}
 		return finishAs(v1alpha1.OutboxSuperseded, result.Reason), true
 	case intent.Wait:
 		return WaitFor(CauseSnooze, result.Until), true

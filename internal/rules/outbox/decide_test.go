@@ -394,3 +394,25 @@ func TestReplay_LeavesNoIncidentOpen(t *testing.T) {
 		t.Errorf("after the due time has moved: %+v", got)
 	}
 }
+
+// The stale level of the status would hide the step, and a superseded notification that may have arrived is not revived.
+func TestDecide_StepWaitsForTheStatusOfAnEdit(t *testing.T) {
+	t.Parallel()
+	s := newSiblings(v1alpha1.ProviderWebhook)
+	s.add(v1alpha1.TransitionOverdue).Status.Phase = v1alpha1.OutboxSent
+	ob := s.add(v1alpha1.TransitionEscalated)
+	wrappers.Escalate(0, "other")(s.item)
+	wrappers.Escalate(time.Second, "team")(s.item)
+	s.item.Generation = 2
+	for _, tc := range []struct {
+		observed int64
+		level    int32
+		want     outbox.Action
+	}{{1, 1, outbox.Wait}, {2, 2, outbox.Attempt}, {2, 1, outbox.Finish}} {
+		st := &s.item.Status
+		st.NotifyOccurrence, st.ObservedGeneration, st.EscalationLevel = st.Occurrence, tc.observed, tc.level
+		if got := outbox.Decide(s.facts(ob)); got.Action != tc.want {
+			t.Errorf("%+v: got %+v", tc, got)
+		}
+	}
+}

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -160,13 +159,8 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 func sortQueue(f Facts, all []sibling) []sibling {
 	var first, last []sibling
 	for i, s := range all {
-		// If the provider was created last, everything that was committed before then has waited for it.
-		var providerCreated *metav1.Time
-		if f.Provider != nil && s.outbox != nil && !s.outbox.CreationTimestamp.Before(&f.Provider.CreationTimestamp) {
-			providerCreated = &f.Provider.CreationTimestamp
-		}
 		isCombined := intent.IsStep(s.Transition) && slices.ContainsFunc(all[i+1:], func(later sibling) bool {
-			return intent.IsStep(later.Transition) && (later.TransitionTime.Equal(s.TransitionTime) || later.TransitionTime.Before(providerCreated))
+			return intent.IsStep(later.Transition) && (later.TransitionTime.Equal(s.TransitionTime) || haveAwaitedProvider(f.Provider, s, later))
 		})
 		if s.isReplaceable(f.Outbox.Spec.Payload.Format) && (isCombined || s.isDelayed()) {
 			last = append(last, s)
@@ -176,6 +170,12 @@ func sortQueue(f Facts, all []sibling) []sibling {
 	}
 	slices.Reverse(last)
 	return append(first, last...)
+}
+
+// haveAwaitedProvider reports whether two siblings were both waiting for their provider when it was created.
+func haveAwaitedProvider(p *v1alpha1.NotificationProvider, earlier, later sibling) bool {
+	return p != nil && earlier.outbox != nil &&
+		!earlier.outbox.CreationTimestamp.Before(&p.CreationTimestamp) && later.TransitionTime.Before(&p.CreationTimestamp)
 }
 
 // checkOrder delays a notification while a sibling is ahead of it. A change of that sibling's outbox enqueues this one.
@@ -219,7 +219,8 @@ func shouldWaitFor(f Facts, ahead sibling) (until time.Time, isAwaited bool) {
 	d := decideIgnoringOrder(f)
 	// A notification that is about to be superseded may still have a request in flight.
 	mayBeInFlight := d.Action == Finish && !ahead.isDelayed()
-	return time.Time{}, d.Action == Attempt || d.Action == Revive || d.Cause == CauseRevival || d.Cause.AwaitsOnlyAttempt() || mayBeInFlight
+	isAboutToChange := d.Action == Revive || d.Cause == CauseRevival || d.Cause == CauseItemStatus
+	return time.Time{}, d.Action == Attempt || d.Cause.AwaitsOnlyAttempt() || isAboutToChange || mayBeInFlight
 }
 
 // isOutboxExpected reports whether the controller is about to create the outbox of a sibling.

@@ -138,10 +138,7 @@ func isLeaseShortened(before, after client.Object) bool {
 }
 
 func indexByItem(obj client.Object) []string {
-	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok {
-		return []string{ob.Spec.WorkItemRef.Name}
-	}
-	return nil
+	return []string{obj.(*v1alpha1.NotificationOutbox).Spec.WorkItemRef.Name}
 }
 
 func indexUnfinishedByProvider(obj client.Object) []string {

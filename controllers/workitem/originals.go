@@ -30,12 +30,8 @@ const (
 )
 
 func incidentUIDs(obj client.Object) []string {
-	item, ok := obj.(*v1alpha1.WorkItem)
-	if !ok {
-		return nil
-	}
 	var values []string
-	for _, uid := range lifecycle.NewLineage(item).IncidentUIDs {
+	for _, uid := range lifecycle.NewLineage(obj.(*v1alpha1.WorkItem)).IncidentUIDs {
 		values = append(values, string(uid))
 	}
 	return values

@@ -130,22 +130,15 @@ var outboxPhaseChanged = predicate.Funcs{
 }
 
 func outboxNames(obj client.Object) []string {
-	item, ok := obj.(*v1alpha1.WorkItem)
-	if !ok {
-		return nil
-	}
 	var names []string
-	for _, in := range item.Status.Notifications {
+	for _, in := range obj.(*v1alpha1.WorkItem).Status.Notifications {
 		names = append(names, in.OutboxName)
 	}
 	return names
 }
 
 func providerNames(obj client.Object) []string {
-	item, ok := obj.(*v1alpha1.WorkItem)
-	if !ok {
-		return nil
-	}
+	item := obj.(*v1alpha1.WorkItem)
 	names := lifecycle.ProviderNames(item)
 	for _, in := range item.Status.Notifications {
 		if intent.IsPending(in.Phase) && !slices.Contains(names, in.ProviderName) {

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
@@ -57,46 +58,35 @@ func (r *Reconciler) ProcessDue(ctx context.Context, namespace string) (Pass, er
 	var (
 		out   Pass
 		mu    sync.Mutex
-		group sync.WaitGroup
+		group errgroup.Group
 	)
-	next := make(chan types.NamespacedName)
-	for range min(workers, len(due)) {
-		group.Go(func() {
-			for key := range next {
-				committed, err := r.processDueItem(ctx, key)
-				mu.Lock()
-				switch {
-				case err != nil:
-					logf.FromContext(ctx).V(1).Info("Triggered reconcile of WorkItem failed", "workItem", key.String(), "cause", err.Error())
-					out.Failed = append(out.Failed, key)
-				case committed != nil:
-					out.Committed = append(out.Committed, *committed)
-				}
-				mu.Unlock()
+	group.SetLimit(workers)
+	for _, key := range due {
+		if ctx.Err() != nil {
+			break
+		}
+		group.Go(func() error {
+			committed, err := r.processDueItem(ctx, key)
+			mu.Lock()
+			defer mu.Unlock()
+			switch {
+			case err != nil:
+				logf.FromContext(ctx).V(1).Info("Triggered reconcile of WorkItem failed", "workItem", key.String(), "cause", err.Error())
+				out.Failed = append(out.Failed, key)
+			case committed != nil:
+				out.Committed = append(out.Committed, *committed)
 			}
+			return nil
 		})
 	}
-	err = sendKeys(ctx, next, due)
-	group.Wait()
+	err = context.Cause(ctx)
+	_ = group.Wait() // The failures are in out.
 	if err == nil && len(out.Failed) > 0 {
 		err = context.Cause(ctx) // The failures may be due to cancellation.
 	}
 	slices.SortFunc(out.Committed, func(a, b Committed) int { return cmp.Compare(a.Key.String(), b.Key.String()) })
 	slices.SortFunc(out.Failed, func(a, b types.NamespacedName) int { return cmp.Compare(a.String(), b.String()) })
 	return out, err
-}
-
-// sendKeys sends keys to next until ctx is done, and then closes next.
-func sendKeys(ctx context.Context, next chan<- types.NamespacedName, keys []types.NamespacedName) error {
-	defer close(next)
-	for _, key := range keys {
-		select {
-		case next <- key:
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		}
-	}
-	return ctx.Err()
 }
 
 // listDueItems returns the items that have a transition to commit, the longest overdue first.

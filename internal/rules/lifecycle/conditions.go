@@ -6,7 +6,6 @@ package lifecycle
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -126,7 +125,7 @@ func describeMissing(message conditions.Message, f Facts, providers []string) co
 func overdueCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) condition {
 	switch due := item.Spec.DueTime; {
 	case st.Phase == v1alpha1.PhaseOverdue:
-		return trueCondition(v1alpha1.ReasonDuePassed, conditions.DueAt.With(formatTime(st.OverdueTime)))
+		return trueCondition(v1alpha1.ReasonDuePassed, conditions.DueAt.With(apiutil.FormatTimestamp(st.OverdueTime)))
 	case st.Phase == v1alpha1.PhaseCompleted:
 		return falseCondition(v1alpha1.ReasonCompleted, conditions.Completed)
 	case st.Phase == v1alpha1.PhaseCancelled:
@@ -134,9 +133,9 @@ func overdueCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) cond
 	case due == nil:
 		return falseCondition(v1alpha1.ReasonNoDueTime, conditions.NoDueTime)
 	case due.Equal(item.Spec.DueAt()):
-		return falseCondition(v1alpha1.ReasonNotDue, conditions.DueAt.With(formatTime(due)))
+		return falseCondition(v1alpha1.ReasonNotDue, conditions.DueAt.With(apiutil.FormatTimestamp(due)))
 	default:
-		return falseCondition(v1alpha1.ReasonNotDue, conditions.SnoozedUntil.With(formatTime(due), formatTime(item.Spec.DueAt())))
+		return falseCondition(v1alpha1.ReasonNotDue, conditions.SnoozedUntil.With(apiutil.FormatTimestamp(due), apiutil.FormatTimestamp(item.Spec.DueAt())))
 	}
 }
 
@@ -146,12 +145,10 @@ func acknowledgedCondition(ack *v1alpha1.Acknowledgement) condition {
 		message = conditions.AcknowledgedBy.With(ack.By)
 	}
 	if ack.Until != nil {
-		message = message.Append(conditions.AcknowledgedUntil.With(formatTime(ack.Until)))
+		message = message.Append(conditions.AcknowledgedUntil.With(apiutil.FormatTimestamp(ack.Until)))
 	}
 	return trueCondition(v1alpha1.ReasonTaken, message)
 }
-
-func formatTime(t *metav1.Time) string { return t.UTC().Format(time.RFC3339) }
 
 // CountsAsNotified reports whether an intent contributes to the Notified condition. Earlier occurrences, reminders,
 // follow-ups and notifications that became unnecessary do not.

@@ -3807,6 +3807,8 @@ spec:
                   observed it. It distinguishes a step that has not fired yet from one that was retimed. It is
                   omitted unless the item is overdue. Older operator versions omit it.
                 items:
+                  description: StepDelay is the after value of an escalation step,
+                    such as 1h30m0s.
                   maxLength: 32
                   minLength: 1
                   type: string

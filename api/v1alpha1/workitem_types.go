@@ -549,6 +549,11 @@ type Intent struct {
 	Reason string `json:"reason,omitempty"`
 }
 
+// StepDelay is the after value of an escalation step, such as 1h30m0s.
+// +kubebuilder:validation:MinLength=1
+// +kubebuilder:validation:MaxLength=32
+type StepDelay string
+
 // WorkItemStatus is the observed state of a WorkItem. Only the WorkItem controller writes it.
 type WorkItemStatus struct {
 	// conditions contains the Ready, Overdue and Notified conditions. Acknowledged, Reconciling,
@@ -634,9 +639,7 @@ type WorkItemStatus struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
-	// +kubebuilder:validation:items:MinLength=1
-	// +kubebuilder:validation:items:MaxLength=32
-	ObservedEscalations []string `json:"observedEscalations,omitempty"`
+	ObservedEscalations []StepDelay `json:"observedEscalations,omitempty"`
 
 	// notifyOccurrence is the latest occurrence to which changes of spec.notify and spec.escalations
 	// apply. During that occurrence, added providers are notified and removed providers are not. Such

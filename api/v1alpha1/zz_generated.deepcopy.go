@@ -1824,7 +1824,7 @@ func (in *WorkItemStatus) DeepCopyInto(out *WorkItemStatus) {
 	}
 	if in.ObservedEscalations != nil {
 		in, out := &in.ObservedEscalations, &out.ObservedEscalations
-		*out = make([]string, len(*in))
+		*out = make([]StepDelay, len(*in))
 		copy(*out, *in)
 	}
 	if in.CompletedDueTime != nil {

@@ -58,13 +58,13 @@ func wasScheduled(item *v1alpha1.WorkItem, level int32, step v1alpha1.Escalation
 	if observed == nil {
 		observed = listStepDelays(item)
 	}
-	return slices.Contains(observed[min(int(level), len(observed)):], step.After.Duration.String())
+	return slices.Contains(observed[min(int(level), len(observed)):], v1alpha1.StepDelay(step.After.Duration.String()))
 }
 
 // listStepDelays returns the value for status.observedEscalations.
-func listStepDelays(item *v1alpha1.WorkItem) (delays []string) {
+func listStepDelays(item *v1alpha1.WorkItem) (delays []v1alpha1.StepDelay) {
 	for _, step := range item.Spec.Escalations {
-		delays = append(delays, step.After.Duration.String())
+		delays = append(delays, v1alpha1.StepDelay(step.After.Duration.String()))
 	}
 	return delays
 }

@@ -160,6 +160,7 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 		"workitems.spec.reminders":                                                  "atomic",
 		"workitems.spec.reminders[].notify":                                         "providerName",
 		"workitems.status.notifications":                                            "outboxName",
+		"workitems.status.observedEscalations":                                      "atomic",
 		"workitems.status.previousUIDs":                                             "atomic",
 		"workitems.status.history.actions":                                          "atomic",
 		"workitems.status.history.deliveries":                                       "atomic",

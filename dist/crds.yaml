@@ -4946,10 +4946,26 @@ spec:
               certificates:
                 description: |-
                   certificates makes the source read the certificates in Secrets or ConfigMaps and discard all
-                  other data, such as private keys. dueTimeExpression must then call certificateExpiry. For
-                  Secrets, the source reads only those of type kubernetes.io/tls, and the planner needs the flag
-                  --read-tls-secrets. If omitted, a source reads only the metadata of Secrets.
+                  other data, such as private keys. dueTimeExpression must then call certificateExpiries or
+                  certificateExpiry. For Secrets, the planner needs the flag --read-tls-secrets. If omitted, a
+                  source reads only the metadata of Secrets.
                 properties:
+                  keys:
+                    description: |-
+                      keys lists up to 16 keys of each Secret whose certificates expressions can read. Defaults to
+                      tls.crt and ca.crt.
+                    items:
+                      description: SourceSecretKey is a key in the data of a Secret.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    maxItems: 16
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: set
+                    x-kubernetes-validations:
+                    - message: keys must be keys of a Secret's data, for example server.pem
+                      rule: self.all(k, k.matches('^[-._a-zA-Z0-9]+$'))
                   namespaces:
                     description: |-
                       namespaces lists the namespaces to read, so that the operator needs permission only there.
@@ -4967,6 +4983,16 @@ spec:
                     - message: namespaces must be valid namespace names, for example
                         platform
                       rule: self.all(n, n.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'))
+                  secretType:
+                    description: |-
+                      secretType is the type of the Secrets to read, for example Opaque. Defaults to kubernetes.io/tls.
+                      The planner receives all Secrets of this type in the namespaces.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: secretType is case-sensitive; use Opaque
+                      rule: self == 'Opaque' || self.lowerAscii() != 'opaque'
                 type: object
               descriptionExpression:
                 description: |-
@@ -4993,7 +5019,8 @@ spec:
                   dueTimeExpression is a CEL expression that returns the date of an object, for example
                   `object.status.notAfter`. It can use the variables object, namespace, item and otherSources. The result is a
                   timestamp, a string such as 2027-03-01T09:00:00Z or 2027-03-01, or null. If the result is null
-                  or a referenced field is missing, the object has no date.
+                  or a referenced field is missing, the object has no date. The result of certificateExpiries gives
+                  one item for each expiry, which the other expressions can name with the variable certificate.
                 maxLength: 4096
                 minLength: 1
                 type: string
@@ -5495,6 +5522,10 @@ spec:
             - message: resource must be secrets or configmaps if certificates is set
               rule: '!has(self.certificates) || ((!has(self.resource.group) || self.resource.group.size()
                 == 0) && self.resource.resource in [''secrets'', ''configmaps''])'
+            - message: resource must be secrets if certificates.secretType or certificates.keys
+                is set
+              rule: '!has(self.certificates) || self.resource.resource == ''secrets''
+                || (!has(self.certificates.secretType) && !has(self.certificates.keys))'
           status:
             default:
               observedGeneration: -1

@@ -64,6 +64,8 @@ const (
 	AnnotationPreviousDate = GroupName + "/previous-object-date"
 	// AnnotationWithdrawnDate replaces AnnotationObjectDate while the date is missing.
 	AnnotationWithdrawnDate = GroupName + "/withdrawn-object-date"
+	// AnnotationCertificate names the certificate that an item tracks, if its object can have several.
+	AnnotationCertificate = GroupName + "/certificate"
 	// AnnotationLastApplied contains digests of what the source last wrote, to recognize fields that a user changed.
 	AnnotationLastApplied = GroupName + "/last-applied"
 	// AnnotationReapplyTemplate, set by a user, makes the source reapply its template without waiting for the

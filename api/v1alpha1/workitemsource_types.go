@@ -36,6 +36,11 @@ type SourceResource struct {
 // +kubebuilder:validation:MaxLength=63
 type NamespaceName string
 
+// SourceSecretKey is a key in the data of a Secret.
+// +kubebuilder:validation:MinLength=1
+// +kubebuilder:validation:MaxLength=253
+type SourceSecretKey string
+
 // SourceCertificates configures how a source reads certificates from Secrets or ConfigMaps.
 type SourceCertificates struct {
 	// namespaces lists the namespaces to read, so that the operator needs permission only there.
@@ -46,10 +51,28 @@ type SourceCertificates struct {
 	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:XValidation:rule=`self.all(n, n.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'))`,message="namespaces must be valid namespace names, for example platform"
 	Namespaces []NamespaceName `json:"namespaces,omitempty"`
+
+	// secretType is the type of the Secrets to read, for example Opaque. Defaults to kubernetes.io/tls.
+	// The planner receives all Secrets of this type in the namespaces.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:XValidation:rule="self == 'Opaque' || self.lowerAscii() != 'opaque'",message="secretType is case-sensitive; use Opaque"
+	SecretType string `json:"secretType,omitempty"`
+
+	// keys lists up to 16 keys of each Secret whose certificates expressions can read. Defaults to
+	// tls.crt and ca.crt.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:XValidation:rule=`self.all(k, k.matches('^[-._a-zA-Z0-9]+$'))`,message="keys must be keys of a Secret's data, for example server.pem"
+	Keys []SourceSecretKey `json:"keys,omitempty"`
 }
 
 // WorkItemSourceSpec defines the objects to watch and how to derive WorkItems from them.
 // +kubebuilder:validation:XValidation:rule="!has(self.certificates) || ((!has(self.resource.group) || self.resource.group.size() == 0) && self.resource.resource in ['secrets', 'configmaps'])",message="resource must be secrets or configmaps if certificates is set"
+// +kubebuilder:validation:XValidation:rule="!has(self.certificates) || self.resource.resource == 'secrets' || (!has(self.certificates.secretType) && !has(self.certificates.keys))",message="resource must be secrets if certificates.secretType or certificates.keys is set"
 type WorkItemSourceSpec struct {
 	// resource identifies the resource to watch. Its CRD does not need to be installed yet. The
 	// operator needs RBAC permission to read it; see docs/guides/sources.md.
@@ -57,9 +80,9 @@ type WorkItemSourceSpec struct {
 	Resource SourceResource `json:"resource,omitzero"`
 
 	// certificates makes the source read the certificates in Secrets or ConfigMaps and discard all
-	// other data, such as private keys. dueTimeExpression must then call certificateExpiry. For
-	// Secrets, the source reads only those of type kubernetes.io/tls, and the planner needs the flag
-	// --read-tls-secrets. If omitted, a source reads only the metadata of Secrets.
+	// other data, such as private keys. dueTimeExpression must then call certificateExpiries or
+	// certificateExpiry. For Secrets, the planner needs the flag --read-tls-secrets. If omitted, a
+	// source reads only the metadata of Secrets.
 	// +optional
 	Certificates *SourceCertificates `json:"certificates,omitempty"`
 
@@ -75,7 +98,8 @@ type WorkItemSourceSpec struct {
 	// dueTimeExpression is a CEL expression that returns the date of an object, for example
 	// `object.status.notAfter`. It can use the variables object, namespace, item and otherSources. The result is a
 	// timestamp, a string such as 2027-03-01T09:00:00Z or 2027-03-01, or null. If the result is null
-	// or a referenced field is missing, the object has no date.
+	// or a referenced field is missing, the object has no date. The result of certificateExpiries gives
+	// one item for each expiry, which the other expressions can name with the variable certificate.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096

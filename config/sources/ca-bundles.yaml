@@ -1,7 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Creates a WorkItem for each ConfigMap whose label names the key of a CA bundle, due when the first CA expires:
+# Creates a WorkItem for each expired certificate of a CA bundle, and for the next ten to expire. A label on the
+# ConfigMap names the key of the bundle:
 #
 #   kubectl label configmap trusted-cas workitem.dev/ca-bundle=ca.crt
 #
@@ -31,8 +32,8 @@ spec:
     - {key: workitem.dev/ca-bundle, operator: Exists}
   dueTimeExpression: |-
     cel.bind(key, object.metadata.labels['workitem.dev/ca-bundle'],
-      certificateExpiry(object.?data[?key].or(object.?binaryData[?key])))
-  titleExpression: "'A certificate in the CA bundle ' + object.metadata.name + ' expires'"
+      certificateExpiries(object.?data[?key].or(object.?binaryData[?key])))
+  titleExpression: "'The ' + certificate + ' in the CA bundle ' + object.metadata.name + ' expires'"
   assigneeExpression: object.metadata.?annotations[?'workitem.dev/owner']
   template:
     spec:

@@ -1,8 +1,9 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Creates a WorkItem for each TLS Secret, due when the certificates in tls.crt expire. It skips the Secrets of
-# cert-manager, which certificates.yaml covers. The planner needs the flag --read-tls-secrets.
+# Creates a WorkItem for each TLS Secret, due when its certificate expires, and one for each CA in tls.crt or ca.crt
+# that expires earlier. It skips the Secrets of cert-manager, which certificates.yaml covers. The planner needs the
+# flag --read-tls-secrets.
 #
 # Kubernetes RBAC cannot restrict access to one type of Secret, so this ClusterRole lets the ServiceAccount
 # workitem-operator-planner read every Secret in the cluster. The planner requests only TLS Secrets, and discards
@@ -27,8 +28,8 @@ spec:
   certificates: {}
   dueTimeExpression: |-
     object.metadata.?annotations[?'cert-manager.io/certificate-name'].hasValue() ? null :
-    certificateExpiry(object.data['tls.crt'])
-  titleExpression: "'The certificate in the Secret ' + object.metadata.name + ' expires'"
+    certificateExpiries(object.data['tls.crt'], object.data[?'ca.crt'])
+  titleExpression: "'The ' + certificate + ' in the Secret ' + object.metadata.name + ' expires'"
   assigneeExpression: object.metadata.?annotations[?'workitem.dev/owner']
   template:
     spec:

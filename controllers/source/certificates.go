@@ -4,16 +4,19 @@
 package source
 
 import (
+	"bytes"
 	"context"
 	"encoding/base64"
 	"errors"
 	"fmt"
 	"net/url"
+	"slices"
+	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/dynamic"
@@ -22,18 +25,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 )
 
-// SetReadTLSSecrets allows sources to read the certificates in TLS Secrets. Call it before the manager starts.
+// SetReadTLSSecrets allows sources to read the certificates in Secrets. Call it before the manager starts.
 func (r *Reconciler) SetReadTLSSecrets(isAllowed bool) { r.canReadTLSSecrets = isAllowed }
 
 // certificateClient reads Secrets or ConfigMaps. Nothing that it returns, errors included, can contain a private key.
 type certificateClient struct {
-	resource  dynamic.ResourceInterface
-	isSecrets bool
+	feedKey
+	resource dynamic.ResourceInterface
 }
 
 func (c certificateClient) restrictOptions(o metav1.ListOptions) metav1.ListOptions {
-	if c.isSecrets {
-		o.FieldSelector = "type=" + string(corev1.SecretTypeTLS)
+	if c.isSecrets() {
+		o.FieldSelector = fields.OneTermEqualSelector("type", c.secretType).String()
 	}
 	return o
 }
@@ -91,8 +94,8 @@ func (c certificateClient) filterObject(object *unstructured.Unstructured) *unst
 		values, _ := object.Object[field].(map[string]any)
 		filtered := map[string]any{}
 		for key, value := range values {
-			if !c.isSecrets || key == corev1.TLSCertKey || key == corev1.ServiceAccountRootCAKey {
-				filtered[key] = filterValue(value, c.isSecrets || field == "binaryData")
+			if !c.isSecrets() || slices.Contains(strings.Fields(c.secretKeys), key) {
+				filtered[key] = filterValue(value, c.isSecrets() || field == "binaryData")
 			}
 		}
 		if len(filtered) > 0 {
@@ -102,14 +105,23 @@ func (c certificateClient) filterObject(object *unstructured.Unstructured) *unst
 	return out
 }
 
-// filterValue keeps the encoding of a value. It returns "" for a value without certificates, which certificateExpiry reports as an error.
+// filterValue keeps the encoding of a value.
 func filterValue(value any, isBase64 bool) string {
 	text, _ := value.(string)
 	if !isBase64 {
-		return string(certificate.Filter([]byte(text)))
+		return string(filterData([]byte(text)))
 	}
 	data, _ := base64.StdEncoding.DecodeString(text) // The API server encoded it.
-	return base64.StdEncoding.EncodeToString(certificate.Filter(data))
+	return base64.StdEncoding.EncodeToString(filterData(data))
+}
+
+// filterData replaces data without certificates by a marker, because an unreadable ca.crt is an error and an empty one is not.
+func filterData(data []byte) []byte {
+	filtered := certificate.Filter(data)
+	if len(filtered) == 0 && len(bytes.TrimSpace(data)) > 0 {
+		return []byte("?")
+	}
+	return filtered
 }
 
 // redactError removes the response from an error. client-go quotes a response that it cannot decode, or that has an unexpected status.

@@ -110,12 +110,12 @@ func TestCacheHasOnlyCertificates(t *testing.T) {
 		secrets: {&corev1.Secret{
 			TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"}, ObjectMeta: newMetadataWithKey(key), Type: corev1.SecretTypeTLS,
 			Data: map[string][]byte{"tls.crt": []byte(key + leaf), "ca.crt": []byte(key), "tls.key": []byte(key), "other": []byte(leaf)},
-		}, fmt.Sprintf(`[{"apiVersion":"v1","data":{"ca.crt":"","tls.crt":%q},"kind":"Secret",%s,"type":"kubernetes.io/tls"}]`,
+		}, fmt.Sprintf(`[{"apiVersion":"v1","data":{"ca.crt":"Pw==","tls.crt":%q},"kind":"Secret",%s,"type":"kubernetes.io/tls"}]`,
 			pemtest.EncodeBase64(leaf), safeMetadata)},
 		configMaps: {&corev1.ConfigMap{
 			TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"}, ObjectMeta: newMetadataWithKey(key),
 			Data: map[string]string{"bundle": leaf + key, "key": key}, BinaryData: map[string][]byte{"binary": []byte(key + leaf)},
-		}, fmt.Sprintf(`[{"apiVersion":"v1","binaryData":{"binary":%q},"data":{"bundle":%q,"key":""},"kind":"ConfigMap",%s}]`,
+		}, fmt.Sprintf(`[{"apiVersion":"v1","binaryData":{"binary":%q},"data":{"bundle":%q,"key":"?"},"kind":"ConfigMap",%s}]`,
 			pemtest.EncodeBase64(leaf), leaf, safeMetadata)},
 	} {
 		object := encodeJSON(t, tc.object)
@@ -123,7 +123,7 @@ func TestCacheHasOnlyCertificates(t *testing.T) {
 			"list":  {http.StatusOK, formatList(object), ""},
 			"watch": {http.StatusOK, formatList(""), `{"type":"ADDED","object":` + object + `}`},
 		} {
-			cached, reported := observeFeed(t, feedKey{kind: kind, readsCertificates: true}, server)
+			cached, reported := observeFeed(t, feedKey{kind: kind, readsCertificates: true, secretKeys: "tls.crt ca.crt"}, server)
 			if cached != tc.want || pemtest.HasKey(reported, key) {
 				t.Errorf("%s %s: cached\n%s\nwant\n%s\nreported:\n%s", path, kind.Resource, cached, tc.want, reported)
 			}

@@ -16,11 +16,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// createItem creates the item, unless the API server already has one that is not in the cache.
-func (s *objectSync) createItem(ctx context.Context) error {
+// createItem creates the item of a task, unless the API server already has one that is not in the cache.
+func (s *objectSync) createItem(ctx context.Context, task *datesource.Task) error {
 	if isStale, err := s.hasUncachedItem(ctx); isStale || err != nil {
 		return cmp.Or(err, errStaleCache)
 	}
@@ -29,7 +30,7 @@ func (s *objectSync) createItem(ctx context.Context) error {
 		taken[item.Name] = true
 	}
 	for {
-		item := s.state.rules.NewItem(s.object, s.task, s.namespace, func(name string) bool { return taken[name] })
+		item := s.state.rules.NewItem(s.object, task, s.namespace, func(name string) bool { return taken[name] })
 		if fits, err := s.reserveCapacity(ctx, item); !fits {
 			return cmp.Or(err, errLimitReached)
 		}

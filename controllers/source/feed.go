@@ -42,6 +42,8 @@ type feedKey struct {
 	namespace string
 	// readsCertificates is set if the feed has the certificates in the objects, and no other data.
 	readsCertificates bool
+	// secretType and secretKeys select the certificates in Secrets. The keys are separated by spaces.
+	secretType, secretKeys string
 }
 
 func (k feedKey) isMetadataOnly() bool {

@@ -116,7 +116,7 @@ func (lw *listWatcher) startWatch(ctx context.Context, o metav1.ListOptions) (wa
 }
 
 func (lw *listWatcher) newCertificateClient() certificateClient {
-	return certificateClient{resource: lw.feeds.dynamic.Resource(lw.resource).Namespace(lw.feed.namespace), isSecrets: lw.feed.isSecrets()}
+	return certificateClient{feedKey: lw.feed.feedKey, resource: lw.feeds.dynamic.Resource(lw.resource).Namespace(lw.feed.namespace)}
 }
 
 func (lw *listWatcher) watchObjects(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {

@@ -128,13 +128,13 @@ func (s *objectSync) syncItems(ctx context.Context) error {
 			return s.classifyError(change.From, err)
 		}
 		s.versions.Observe(change.To, s.clock.Now())
-		if lifecycle.IsActive(change.From) && s.task == nil {
+		if lifecycle.IsActive(change.From) && !lifecycle.IsActive(change.To) {
 			s.events.Eventf(change.To, nil, corev1.EventTypeNormal, reasonDateGone, actionCancel,
-				"Cancelled because %s was deleted, is no longer selected or has no date", s.object.Name)
+				"Cancelled because %s was deleted, is no longer selected or no longer has this date", s.object.Name)
 		}
 	}
-	if steps.Create {
-		if err := s.createItem(ctx); err != nil {
+	for _, task := range steps.Create {
+		if err := s.createItem(ctx, task); err != nil {
 			return err
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -144,6 +145,10 @@ func (r *Reconciler) newState(src *v1alpha1.WorkItemSource) *sourceState {
 	}
 	if state.isSecretDataDenied = key.readsCertificates && key.isSecrets() && !r.canReadTLSSecrets; state.isSecretDataDenied {
 		return state
+	}
+	if key.readsCertificates && key.isSecrets() {
+		key.secretType = cmp.Or(src.Spec.Certificates.SecretType, string(corev1.SecretTypeTLS))
+		key.secretKeys = strings.Join(datesource.ListKeptKeys(src.Spec.Certificates), " ")
 	}
 	scopes := []v1alpha1.NamespaceName{metav1.NamespaceAll}
 	if key.readsCertificates && len(src.Spec.Certificates.Namespaces) > 0 {

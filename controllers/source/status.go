@@ -139,6 +139,8 @@ func (st *sourceState) computeReadiness(sum *summary, failure watchFailure) read
 	case sum.countFailures() > 0:
 		// One tenant's bad object must not fail the health check of a cluster-wide source.
 		return readiness{"", v1alpha1.ReasonReconciled, fmt.Sprintf("%d of %d objects failed; see the other conditions", sum.countFailures(), sum.objects)}
+	case sum.objects == 0 && st.objects[0].secretType != "":
+		return readiness{"", v1alpha1.ReasonReconciled, "no Secrets of the type " + st.objects[0].secretType + " are selected"}
 	case sum.objects == 0:
 		return readiness{"", v1alpha1.ReasonReconciled, "no objects are selected"}
 	case sum.withItem == 0:

@@ -112,8 +112,8 @@ func (o *Options) Bind(fs *flag.FlagSet) {
 		"Comma-separated list of namespaces whose WorkItemSchedules may set spec.digest.namespaceSelector. Users who can write schedules "+
 			"there can read the titles of all WorkItems, including those outside --watch-namespaces.", setNamespaces(&o.DigestNamespaces))
 	fs.BoolVar(&o.ReadTLSSecrets, "read-tls-secrets", false,
-		"Allow WorkItemSources with spec.certificates to read Secrets of type kubernetes.io/tls. The process then receives their private "+
-			"keys, and discards them.")
+		"Allow WorkItemSources with spec.certificates to read Secrets of type kubernetes.io/tls, or of their secretType. The process then "+
+			"receives their private keys and other data, and discards all but the certificates.")
 	fs.Func("allow-provider-cidr",
 		"Allow provider requests to a CIDR range that is blocked by default, such as 127.0.0.0/8. Can be repeated.", o.addCIDR)
 	o.Proxy.bind(fs)

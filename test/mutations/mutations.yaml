@@ -1210,7 +1210,7 @@ mutations:
     mechanism: only certificates reach the cache of a source with spec.certificates
     change: tls.crt is cached as it is, with a key that it contains
     file: controllers/source/certificates.go
-    old: EncodeToString(certificate.Filter(data))
+    old: EncodeToString(filterData(data))
     new: EncodeToString(data)
     package: ./controllers/source
     tests: ^TestCacheHasOnlyCertificates$

@@ -56,7 +56,7 @@ func (e explainer) explainItem() Finding {
 		return Finding{
 			State: State(item.Status.Phase),
 			Why: "The item's source withdrew it because " + item.Annotations[v1alpha1.AnnotationObject] +
-				" was deleted, is no longer selected or has no date.",
+				" was deleted, is no longer selected or no longer has this date.",
 			Next:    "The item reopens if the date returns. Otherwise it is deleted within 24 hours.",
 			Do:      "If this is unexpected, check the object and the WorkItemSource.",
 			Command: "kubectl workitem source list -o wide",

@@ -13,8 +13,6 @@ import (
 	"encoding/pem"
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"time"
 )
 
@@ -24,7 +22,7 @@ const (
 	endLine   = "-----END " + blockType + "-----"
 )
 
-// certificate is an X.509 certificate as defined in RFC 5280, section 4.1, up to its public key. crypto/x509 would reject
+// certificate is an X.509 certificate as defined in RFC 5280, section 4.1. crypto/x509 would reject
 // certificates that are in use and whose expiry is clear, such as those with a negative serial number.
 type certificate struct {
 	Raw  asn1.RawContent
@@ -36,35 +34,29 @@ type certificate struct {
 		Validity     struct{ NotBefore, NotAfter time.Time }
 		Subject      asn1.RawValue
 		PublicKey    asn1.RawValue
+		IssuerID     asn1.RawValue `asn1:"optional,tag:1"`
+		SubjectID    asn1.RawValue `asn1:"optional,tag:2"`
+		Extensions   asn1.RawValue `asn1:"optional,tag:3"`
 	}
 	Algorithm pkix.AlgorithmIdentifier
 	Signature asn1.BitString
 }
 
-// FindExpiry returns when PEM data needs to be renewed: the earliest expiry among its subjects. The expiry of a subject is that of its
-// latest certificate, because a bundle keeps the old certificate of a CA during a rotation.
-//
-// One corrupt certificate is an error, because it may be the one that expires first.
-func FindExpiry(data []byte) (time.Time, error) {
+// readBundle returns the certificates in PEM data up to the first corrupt one. That is an error, because it may be the one that
+// expires first.
+func readBundle(data []byte) (summaries []*summary, err error) {
 	certificates, isIntact := parseBundle(data)
-	if !isIntact {
-		return time.Time{}, fmt.Errorf("certificate %d in the data is corrupt; replace or remove it", len(certificates)+1)
+	for i := range certificates {
+		summaries = append(summaries, summarize(&certificates[i]))
 	}
-	if len(certificates) == 0 {
-		return time.Time{}, errors.New("the data has no certificate; provide one in PEM format, starting with " + beginLine +
+	switch {
+	case !isIntact:
+		err = fmt.Errorf("certificate %d in the data is corrupt; replace or remove it", len(certificates)+1)
+	case len(certificates) == 0:
+		err = errors.New("the data has no certificate; provide one in PEM format, starting with " + beginLine +
 			", or convert DER with: openssl x509 -inform der -in FILE")
 	}
-	bySubject := map[string]time.Time{}
-	for _, c := range certificates {
-		subject := string(c.Body.Subject.FullBytes)
-		if len(c.Body.Subject.Bytes) == 0 {
-			subject = string(c.Raw) // Certificates that have only alternative names do not replace each other.
-		}
-		if latest, isKnown := bySubject[subject]; !isKnown || c.Body.Validity.NotAfter.After(latest) {
-			bySubject[subject] = c.Body.Validity.NotAfter
-		}
-	}
-	return slices.MinFunc(slices.Collect(maps.Values(bySubject)), time.Time.Compare).UTC(), nil
+	return summaries, err
 }
 
 // Filter returns the certificates in PEM data, encoded anew, without keys, headers or other text. It ends with an empty block in place of

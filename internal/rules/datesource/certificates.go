@@ -6,6 +6,7 @@ package datesource
 import (
 	"encoding/base64"
 	"errors"
+	"reflect"
 
 	"cel.dev/cel-go/cel"
 	celast "cel.dev/cel-go/common/ast"
@@ -17,7 +18,7 @@ import (
 )
 
 const (
-	expiryFunction = "certificateExpiry"
+	expiryFunction, expiriesFunction = "certificateExpiry", "certificateExpiries"
 	// maxBundleBytes is enough for the largest Secret or ConfigMap in base64, and within the cost limit of one evaluation.
 	maxBundleBytes = 2 << 20
 	// bytesPerCostUnit is what CEL charges for its own functions that read a string.
@@ -31,7 +32,38 @@ func declareExpiryFunction() cel.EnvOption {
 			cel.UnaryBinding(evaluateExpiry)))
 }
 
-// unwrapText returns the argument of certificateExpiry. ok is false for an empty optional.
+func declareExpiriesFunction() cel.EnvOption {
+	// The result is dyn, so that a conditional can return null instead.
+	return cel.Function(expiriesFunction,
+		cel.Overload("certificate_expiries_bundle", []*cel.Type{cel.DynType}, cel.DynType, cel.FunctionBinding(evaluateExpiries)),
+		cel.Overload("certificate_expiries_chain", []*cel.Type{cel.DynType, cel.DynType}, cel.DynType, cel.FunctionBinding(evaluateExpiries)))
+}
+
+// expiries is the result of certificateExpiries. It is opaque: an expression can only return it.
+type expiries struct {
+	list []certificate.Expiry
+	// err is set if some certificates are missing from the list.
+	err error
+}
+
+var expiriesType = cel.OpaqueType("expiries")
+
+// ConvertToNative implements ref.Val.
+func (e *expiries) ConvertToNative(reflect.Type) (any, error) { return nil, errors.ErrUnsupported }
+
+// ConvertToType implements ref.Val.
+func (e *expiries) ConvertToType(ref.Type) ref.Val { return types.NoSuchOverloadErr() }
+
+// Equal implements ref.Val.
+func (e *expiries) Equal(other ref.Val) ref.Val { return types.Bool(other == e) }
+
+// Type implements ref.Val.
+func (e *expiries) Type() ref.Type { return expiriesType }
+
+// Value implements ref.Val. CEL measures the result, so it must not be a ref.Val again.
+func (e *expiries) Value() any { return e.list }
+
+// unwrapText returns an argument of these functions. ok is false for an empty optional.
 func unwrapText(value ref.Val) (text string, ok bool) {
 	if optional, isOptional := value.(*types.Optional); isOptional {
 		value = optional.GetValue()
@@ -40,19 +72,28 @@ func unwrapText(value ref.Val) (text string, ok bool) {
 	return text, ok
 }
 
-// evaluateExpiry accepts PEM text and its base64 encoding. They cannot be confused, because base64 has no hyphens.
-func evaluateExpiry(value ref.Val) ref.Val {
+// decodeBundle accepts PEM text and its base64 encoding. They cannot be confused, because base64 has no hyphens.
+func decodeBundle(value ref.Val) ([]byte, error) {
 	text, ok := unwrapText(value)
 	if !ok {
-		return types.NewErr("the key is missing from the data; add it or fix its name, " +
-			"which the ca-bundles preset takes from the value of the label workitem.dev/ca-bundle")
+		return nil, errMissingKey
 	}
 	if len(text) > maxBundleBytes {
-		return types.NewErr("the certificate data is larger than 2 MiB; split it")
+		return nil, errors.New("the certificate data is larger than 2 MiB; split it")
 	}
-	data, err := base64.StdEncoding.DecodeString(text)
+	if data, err := base64.StdEncoding.DecodeString(text); err == nil {
+		return data, nil
+	}
+	return []byte(text), nil
+}
+
+var errMissingKey = errors.New("the key is missing from the data; add it or fix its name, " +
+	"which the ca-bundles preset takes from the value of the label workitem.dev/ca-bundle")
+
+func evaluateExpiry(value ref.Val) ref.Val {
+	data, err := decodeBundle(value)
 	if err != nil {
-		data = []byte(text)
+		return types.WrapErr(err)
 	}
 	expiry, err := certificate.FindExpiry(data)
 	if err != nil {
@@ -61,16 +102,39 @@ func evaluateExpiry(value ref.Val) ref.Val {
 	return types.Timestamp{Time: expiry}
 }
 
-// expiryCost charges certificateExpiry by the size of its argument, so that a loop cannot parse a large bundle thousands of times.
+func evaluateExpiries(args ...ref.Val) ref.Val {
+	data, err := decodeBundle(args[0])
+	if err != nil {
+		return types.WrapErr(err)
+	}
+	var result expiries
+	if len(args) == 1 {
+		result.list, result.err = certificate.ListExpiries(data)
+	} else if cas, err := decodeBundle(args[1]); err == nil || errors.Is(err, errMissingKey) {
+		result.list, result.err = certificate.ListChainExpiries(data, cas)
+	} else {
+		return types.WrapErr(err)
+	}
+	if len(result.list) == 0 {
+		return types.WrapErr(result.err)
+	}
+	return &result
+}
+
+// expiryCost charges the functions by the size of their arguments, so that a loop cannot parse a large bundle thousands of times.
 type expiryCost struct{}
 
 // CallCost implements cost.ActualCostEstimator.
 func (expiryCost) CallCost(function, _ string, args []ref.Val, _ ref.Val) *uint64 {
-	if function != expiryFunction || len(args) != 1 {
+	if function != expiryFunction && function != expiriesFunction {
 		return nil
 	}
-	text, _ := unwrapText(args[0])
-	return new(1 + uint64(min(len(text), maxBundleBytes))/bytesPerCostUnit)
+	cost := uint64(1)
+	for _, arg := range args {
+		text, _ := unwrapText(arg)
+		cost += uint64(min(len(text), maxBundleBytes)) / bytesPerCostUnit
+	}
+	return &cost
 }
 
 // checkCertificates rejects a source that would find no data in its Secrets and therefore withdraw its items. That happens if
@@ -79,12 +143,18 @@ func checkCertificates(spec *v1alpha1.WorkItemSourceSpec, date *expression) erro
 	if date == nil || date.ast.NativeRep().Expr().Kind() == celast.LiteralKind {
 		return nil // A constant needs no data, and null is how users withdraw all items.
 	}
-	callsFunction := len(celast.MatchDescendants(celast.NavigateAST(date.ast.NativeRep()), celast.FunctionMatcher(expiryFunction))) > 0
-	switch {
-	case spec.Certificates != nil && !callsFunction:
-		return errors.New("spec.certificates: dueTimeExpression does not call certificateExpiry; call it or remove the field")
-	case spec.Certificates == nil && hasSecrets(spec) && callsFunction:
-		return errors.New("spec.dueTimeExpression: certificateExpiry cannot read the data of Secrets; add certificates: {} to the spec")
+	calls := func(name string) bool {
+		return len(celast.MatchDescendants(celast.NavigateAST(date.ast.NativeRep()), celast.FunctionMatcher(name))) > 0
+	}
+	switch c, callsEither := spec.Certificates, calls(expiryFunction) || calls(expiriesFunction); {
+	case c != nil && !callsEither:
+		return errors.New("spec.certificates: dueTimeExpression does not call certificateExpiry or certificateExpiries; " +
+			"call one or remove the field")
+	case c != nil && (c.SecretType != "" || len(c.Keys) > 0) && !calls(expiriesFunction):
+		return errors.New("spec.certificates: secretType and keys need certificateExpiries in place of certificateExpiry, " +
+			"so that an older planner stalls instead of reading other Secrets")
+	case c == nil && hasSecrets(spec) && callsEither:
+		return errors.New("spec.dueTimeExpression: the expression cannot read the data of Secrets; add certificates: {} to the spec")
 	}
 	return nil
 }

@@ -31,8 +31,8 @@ func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.W
 			continue
 		}
 		o.SetItems([]*v1alpha1.WorkItem{item}, nil, item.CreationTimestamp.Time) // Any time shows whether a field is missing.
-		switch _, err := s.date.evaluateDate(o, s.zone); {
-		case err == nil:
+		switch tasks, err := s.date.evaluateDates(o, s.zone); {
+		case len(tasks) > 0:
 			return nil
 		case errors.Is(err, ErrMissingField):
 			missing = cmp.Or(missing, err)

@@ -23,7 +23,7 @@ const (
 	maxRange = 10_000
 )
 
-// environment has the language features and CEL extensions that Kubernetes enables, plus cel.bind and certificateExpiry.
+// environment has the language features and CEL extensions that Kubernetes enables, plus cel.bind and the certificate functions.
 //
 // The Kubernetes CEL libraries are built on another module path of cel-go and cannot be loaded here. The four of their functions that
 // help to extract a date are declared below.
@@ -32,7 +32,8 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 	return celrules.NewEnvironment(
 		cel.Variable("object", cel.DynType), cel.Variable(namespaceVariable, cel.DynType),
 		cel.Variable("item", cel.DynType), cel.Variable("otherSources", cel.ListType(cel.StringType)),
-		ext.Bindings(), ext.Lists(ext.ListsMaxRangeSize(maxRange)), ext.Sets(), ext.TwoVarComprehensions(), declareExpiryFunction(),
+		cel.Variable("certificate", cel.StringType), declareExpiryFunction(), declareExpiriesFunction(),
+		ext.Bindings(), ext.Lists(ext.ListsMaxRangeSize(maxRange)), ext.Sets(), ext.TwoVarComprehensions(),
 		cel.Function("min", cel.MemberOverload("list_min", list, cel.DynType, bindExtremum(types.IntNegOne))),
 		cel.Function("max", cel.MemberOverload("list_max", list, cel.DynType, bindExtremum(types.IntOne))),
 		cel.Function("find", cel.MemberOverload("string_find", twoStrings, cel.StringType,

@@ -50,7 +50,7 @@ func rewriteNamespaceVariable(source string) string {
 }
 
 var compileHints = []celrules.Hint{
-	{Substring: "undeclared reference", Suggestion: "the variables are object and namespace, plus item and otherSources, and " +
+	{Substring: "undeclared reference", Suggestion: "the variables are object and namespace, plus item, otherSources and certificate, and " +
 		"strings must be quoted, as in 'Renew ' + object.metadata.name"},
 	{Substring: "token recognition error", Suggestion: "strings must be quoted and end on the same line"},
 	{Substring: "Syntax error", Suggestion: "strings must be quoted, as in 'Renew ' + object.metadata.name"},
@@ -93,9 +93,13 @@ func newTypeError(want resultType, actual string) error {
 }
 
 // evaluate evaluates the expression for an object. It returns ErrMissingField if a field does not exist.
-func (e *expression) evaluate(o *Object) (ref.Val, error) {
+func (e *expression) evaluate(o *Object, certificate string) (ref.Val, error) {
+	var name ref.Val = types.String(certificate)
+	if certificate == "" {
+		name = types.NewErr("the variable certificate is set only if dueTimeExpression returns the result of certificateExpiries")
+	}
 	out, _, err := e.program.Eval(map[string]any{
-		"object": o.Content, namespaceVariable: o.Namespace, "item": o.item, "otherSources": o.otherSources,
+		"object": o.Content, namespaceVariable: o.Namespace, "item": o.item, "otherSources": o.otherSources, "certificate": name,
 	})
 	if err != nil {
 		if strings.HasPrefix(err.Error(), "no such key") {
@@ -112,26 +116,36 @@ func (e *expression) evaluate(o *Object) (ref.Val, error) {
 	return out, nil
 }
 
-// evaluateDate returns the date of an object, or ErrNoDate.
-func (e *expression) evaluateDate(o *Object, zone *time.Location) (Date, error) {
-	out, err := e.evaluate(o)
+// evaluateDates returns a task with only its date for each date of an object, or ErrNoDate. An error together with tasks means
+// that some dates are missing.
+func (e *expression) evaluateDates(o *Object, zone *time.Location) (tasks []*Task, err error) {
+	out, err := e.evaluate(o, "")
 	if err != nil {
-		return Date{}, err
+		return nil, err
 	}
 	switch value := out.(type) {
 	case types.Null:
-		return Date{}, ErrNoDate
+		return nil, ErrNoDate
 	case types.Timestamp:
-		return newInstantDate(value.Time), nil
+		return []*Task{{Date: newInstantDate(value.Time)}}, nil
 	case types.String:
-		return parseDate(string(value), zone)
+		date, err := parseDate(string(value), zone)
+		if err != nil {
+			return nil, err
+		}
+		return []*Task{{Date: date}}, nil
+	case *expiries:
+		for _, expiry := range value.list {
+			tasks = append(tasks, &Task{Date: newInstantDate(expiry.Time), certificate: sanitizeText(expiry.Name, maxTitle, false)})
+		}
+		return tasks, value.err
 	}
-	return Date{}, newTypeError(resultDate, out.Type().TypeName())
+	return nil, newTypeError(resultDate, out.Type().TypeName())
 }
 
 // evaluateText returns the string result for an object, or "" if the result is null.
-func (e *expression) evaluateText(o *Object) (string, error) {
-	out, err := e.evaluate(o)
+func (e *expression) evaluateText(o *Object, certificate string) (string, error) {
+	out, err := e.evaluate(o, certificate)
 	if err != nil {
 		return "", err
 	}

@@ -29,6 +29,7 @@ func (s *Source) NewItem(o *Object, t *Task, namespace string, isTaken func(name
 	}
 	item.Labels[v1alpha1.LabelSource], item.Labels[v1alpha1.LabelObjectUID] = s.name, o.UID
 	item.Annotations[v1alpha1.AnnotationObject], item.Annotations[v1alpha1.AnnotationObjectDate] = o.Name, t.Date.String()
+	setCertificate(item, t)
 	item.Spec.DueTime = &metav1.Time{Time: t.Due}
 	s.mergeFields(item, t, true)
 	return apiutil.ProtectFromPruning(item)

@@ -28,6 +28,18 @@ func ListKeptMetadata() [][]string {
 	return paths
 }
 
+// ListKeptKeys returns the keys of a Secret whose certificates the planner keeps.
+func ListKeptKeys(spec *v1alpha1.SourceCertificates) []string {
+	if len(spec.Keys) == 0 {
+		return []string{"tls.crt", "ca.crt"}
+	}
+	keys := make([]string, len(spec.Keys))
+	for i, key := range spec.Keys {
+		keys[i] = string(key)
+	}
+	return keys
+}
+
 // checkKeptFields rejects an expression that reads a field which the planner discards. That field would seem to be missing from every
 // object, which is not an error.
 func checkKeptFields(spec *v1alpha1.WorkItemSourceSpec, e *expression) error {
@@ -36,7 +48,10 @@ func checkKeptFields(spec *v1alpha1.WorkItemSourceSpec, e *expression) error {
 	}
 	kept := [][]string{{"data"}, {"binaryData"}}
 	if hasSecrets(spec) {
-		kept = [][]string{{"data", "tls.crt"}, {"data", "ca.crt"}}
+		kept = nil
+		for _, key := range ListKeptKeys(spec.Certificates) {
+			kept = append(kept, []string{"data", key})
+		}
 	}
 	kept = append(kept, ListKeptMetadata()...)
 	for _, node := range celast.MatchDescendants(celast.NavigateAST(e.ast.NativeRep()), celast.AllMatcher()) {
@@ -50,7 +65,8 @@ func checkKeptFields(spec *v1alpha1.WorkItemSourceSpec, e *expression) error {
 			for _, other := range kept {
 				names = append(names, strings.Join(other, "."))
 			}
-			return fmt.Errorf("object.%s is never present, because spec.certificates discards it; use one of %s",
+			return fmt.Errorf("object.%s is never present, because spec.certificates discards it; add a key of a Secret to spec.certificates.keys, "+
+				"or use one of %s",
 				strings.Join(path, "."), strings.Join(names, ", "))
 		}
 	}

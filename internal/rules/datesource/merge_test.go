@@ -26,7 +26,7 @@ func reconcileItem(t *testing.T, s *datesource.Source, date string, item *v1alph
 		task = taskFor(t, s, date)
 	}
 	steps := s.PlanSteps(newCertificate(), task, []*v1alpha1.WorkItem{item}, time.Now())
-	if steps.Create {
+	if len(steps.Create) > 0 {
 		t.Fatal("a second item is created")
 	}
 	if len(steps.Change) == 0 {

@@ -25,13 +25,13 @@ type Change struct {
 
 // Steps lists the writes needed for the items of one object.
 type Steps struct {
-	// Create is set if the object's date has no item yet.
-	Create bool
+	// Create has the tasks whose date has no item yet.
+	Create []*Task
 	// Change lists the items to update.
 	Change []Change
 	// Delete has the withdrawn items whose retention has expired.
 	Delete []*v1alpha1.WorkItem
-	// RequeueAfter is the time until the next retention expires; zero if there is none.
+	// RequeueAfter is the time until the next retention expires or a further date needs an item; zero if there is none.
 	RequeueAfter time.Duration
 	// IsOutdated reports that the open item keeps values from an earlier template.
 	IsOutdated bool
@@ -47,10 +47,27 @@ func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, no
 		return Steps{Change: []Change{{From: items[i], To: restorePreviousDate(items[i])}}}
 	}
 	var steps Steps
+	var tasks []*Task
+	if task != nil {
+		tasks, steps.RequeueAfter = selectTasks(append([]*Task{task}, task.others...), items, now)
+	}
+	byTask := assignItems(tasks, items)
+	for _, t := range tasks {
+		s.planTask(&steps, o, t, byTask[t], now)
+	}
+	if task == nil || !task.isIncomplete {
+		s.planTask(&steps, o, nil, byTask[nil], now)
+	}
+	return steps
+}
+
+// planTask adds the steps for the items of one task, which is nil if they have none.
+func (s *Source) planTask(steps *Steps, o *Object, task *Task, items []*v1alpha1.WorkItem, now time.Time) {
 	var current *v1alpha1.WorkItem
 	if task != nil {
-		current = findCurrentItem(task, items)
-		steps.Create = current == nil
+		if current = findCurrentItem(task, items); current == nil {
+			steps.Create = append(steps.Create, task)
+		}
 	}
 	for _, item := range items {
 		to := item
@@ -58,9 +75,11 @@ func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, no
 		isEarlier := current != nil && isDueLater(current, item)
 		switch {
 		case item == current:
-			to, steps.IsOutdated = s.updateItem(item, o, task)
+			var isOutdated bool
+			to, isOutdated = s.updateItem(item, o, task)
+			steps.IsOutdated = steps.IsOutdated || isOutdated
 		case isWithdrawn(item):
-			s.planDeletion(&steps, item, o, now)
+			s.planDeletion(steps, item, o, now)
 		case wasWithdrawn(item):
 			to = releaseToUser(item)
 		case lifecycle.IsActive(item) && !isEarlier:
@@ -70,7 +89,6 @@ func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, no
 			steps.Change = append(steps.Change, Change{From: item, To: to})
 		}
 	}
-	return steps
 }
 
 func (s *Source) planDeletion(steps *Steps, item *v1alpha1.WorkItem, o *Object, now time.Time) {
@@ -84,9 +102,8 @@ func (s *Source) planDeletion(steps *Steps, item *v1alpha1.WorkItem, o *Object, 
 
 // findCurrentItem returns the item for a task's date, or else the one that moves to that date; nil if there is none.
 func findCurrentItem(task *Task, items []*v1alpha1.WorkItem) *v1alpha1.WorkItem {
-	hasSameDate := func(item *v1alpha1.WorkItem) bool { return getItemDate(item) == task.Date.String() }
-	isExact := func(item *v1alpha1.WorkItem) bool { return hasSameDate(item) && !isWithdrawn(item) }
-	for _, isCandidate := range []func(*v1alpha1.WorkItem) bool{isExact, lifecycle.IsActive, hasSameDate, isWithdrawn} {
+	isExact := func(item *v1alpha1.WorkItem) bool { return task.hasDateOf(item) && !isWithdrawn(item) }
+	for _, isCandidate := range []func(*v1alpha1.WorkItem) bool{isExact, lifecycle.IsActive, task.hasDateOf, isWithdrawn} {
 		var latest *v1alpha1.WorkItem
 		for _, item := range items {
 			if isCandidate(item) && (latest == nil || isDueLater(item, latest)) {
@@ -105,6 +122,7 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, t *Task) (to *v1
 	to = item.DeepCopy()
 	to.Labels[v1alpha1.LabelObjectUID] = o.UID // A restored object has a new UID.
 	setDate(to, t.Date.String())
+	setCertificate(to, t)
 	if !lifecycle.IsActive(item) && !isWithdrawn(item) {
 		return to, false
 	}
@@ -158,6 +176,13 @@ func getItemDate(item *v1alpha1.WorkItem) string {
 func setDate(item *v1alpha1.WorkItem, date string) {
 	item.Annotations[v1alpha1.AnnotationObjectDate] = date
 	delete(item.Annotations, v1alpha1.AnnotationWithdrawnDate)
+}
+
+func setCertificate(item *v1alpha1.WorkItem, t *Task) {
+	delete(item.Annotations, v1alpha1.AnnotationCertificate)
+	if t.certificate != "" {
+		item.Annotations[v1alpha1.AnnotationCertificate] = t.certificate
+	}
 }
 
 func isDueLater(a, b *v1alpha1.WorkItem) bool {

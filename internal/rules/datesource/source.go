@@ -118,6 +118,11 @@ type Task struct {
 
 	// texts has the outcome of each text expression, by field: nil, ErrMissingField or another error.
 	texts map[string]error
+	// certificate names what expires at Date, if that comes from certificateExpiries. others has the tasks of its other dates.
+	certificate string
+	others      []*Task
+	// isIncomplete is set if an error hides some of the dates, whose items must then stay as they are.
+	isIncomplete bool
 }
 
 // ErrNoDate means that an object has no date.
@@ -128,25 +133,39 @@ var ErrNoDate = errors.New("no date")
 var ErrMissingField = fmt.Errorf("%w because of a missing field", ErrNoDate)
 
 // Evaluate evaluates the source's expressions for an object. If the task is nil, the error is ErrNoDate or the failure of
-// dueTimeExpression. A task may be returned together with an error: then a text expression failed, and the template's
-// value is used instead.
+// dueTimeExpression. A task may be returned together with an error: then a certificate is corrupt, or a text expression
+// failed and the template's value is used instead.
 func (s *Source) Evaluate(o *Object) (*Task, error) {
-	date, err := s.date.evaluateDate(o, s.zone)
+	dated, err := s.date.evaluateDates(o, s.zone)
 	if err != nil {
-		return nil, fieldError("dueTimeExpression", err)
+		err = fieldError("dueTimeExpression", err)
 	}
-	due := date.dueTime(s.spec.DueAt, s.zone)
-	if due.Year() < 1970 || due.Year() > 9999 {
-		return nil, fmt.Errorf("dueTimeExpression: the date %s is not between 1970 and 9999", date)
+	isIncomplete := err != nil
+	var tasks []*Task
+	for _, t := range dated {
+		if t.Due = t.Date.dueTime(s.spec.DueAt, s.zone); t.Due.Year() < 1970 || t.Due.Year() > 9999 {
+			err = fmt.Errorf("dueTimeExpression: the date %s is not between 1970 and 9999", t.Date)
+			continue
+		}
+		tasks, err = append(tasks, t), cmp.Or(s.evaluateTexts(o, t), err)
 	}
+	if len(tasks) == 0 {
+		return nil, err
+	}
+	tasks[0].others, tasks[0].isIncomplete = tasks[1:], isIncomplete
+	return tasks[0], err
+}
+
+// evaluateTexts sets the title, description and assignee of a task.
+func (s *Source) evaluateTexts(o *Object, t *Task) error {
 	template := &s.spec.Template.Spec
-	t := &Task{Date: date, Due: due, texts: map[string]error{}}
+	t.texts = map[string]error{}
 	var failed []error
 	evaluateField := func(field string, from *expression, fallback string, limit int, isMultiline bool) string {
 		if from == nil {
 			return fallback
 		}
-		found, err := from.evaluateText(o)
+		found, err := from.evaluateText(o, t.certificate)
 		if t.texts[field] = err; isFailure(err) {
 			failed = append(failed, fieldError(strings.TrimPrefix(field, "spec/")+"Expression", err))
 		}
@@ -157,9 +176,9 @@ func (s *Source) Evaluate(o *Object) (*Task, error) {
 	t.Assignee = evaluateField(fieldAssignee, s.assignee, template.Assignee, maxAssignee, false)
 	if strings.TrimSpace(t.Title) == "" {
 		kind, _ := o.Content["kind"].(string)
-		t.Title = sanitizeText(strings.TrimSpace(kind+" "+o.Name), maxTitle, true)
+		t.Title = sanitizeText(strings.TrimSuffix(kind+" "+o.Name+": "+t.certificate, ": "), maxTitle, true)
 	}
-	return t, errors.Join(failed...)
+	return errors.Join(failed...)
 }
 
 func isFailure(err error) bool { return err != nil && !errors.Is(err, ErrMissingField) }

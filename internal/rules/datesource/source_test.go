@@ -102,8 +102,8 @@ func TestCompileRejectsInvalidSpec(t *testing.T) {
 	t.Parallel()
 	for want, change := range map[string]func(*v1alpha1.WorkItemSourceSpec){
 		"spec.dueTimeExpression: the expression returns int, but must return a timestamp": func(s *v1alpha1.WorkItemSourceSpec) { s.DueTimeExpression = "1" },
-		"spec.dueTimeExpression: line 1, column 1: undeclared reference to 'certificate' (did you mean 'certificateExpiry'?); the variables are object and namespace": func(s *v1alpha1.WorkItemSourceSpec) {
-			s.DueTimeExpression = "certificate.notAfter"
+		"spec.dueTimeExpression: line 1, column 1: undeclared reference to 'resource'; the variables are object and namespace": func(s *v1alpha1.WorkItemSourceSpec) {
+			s.DueTimeExpression = "resource.notAfter"
 		},
 		"spec.assigneeExpression: the expression returns timestamp, but must return a string": func(s *v1alpha1.WorkItemSourceSpec) { s.AssigneeExpression = "timestamp('2027-03-01T00:00:00Z')" },
 		"spec.titleExpression: line 1, column 1: ":                                            func(s *v1alpha1.WorkItemSourceSpec) { s.TitleExpression = "'Renew" },
@@ -327,7 +327,7 @@ func TestPlanSteps(t *testing.T) {
 				}
 				got = append(got, result)
 			}
-			if steps.Create {
+			if len(steps.Create) > 0 {
 				got = append(got, "new")
 			}
 			if !slices.Equal(got, tc.want) {

@@ -100,10 +100,10 @@ func (r *renewalReplay) syncItems(name string) (hasWritten bool) {
 	for _, change := range steps.Change {
 		*change.From = *change.To
 	}
-	if steps.Create {
+	if len(steps.Create) > 0 {
 		r.items[name] = append(own, source.NewItem(object, task, "shop", func(string) bool { return false }))
 	}
-	return steps.Create || len(steps.Change) > 0
+	return len(steps.Create) > 0 || len(steps.Change) > 0
 }
 
 func (r *renewalReplay) wait(d time.Duration) {

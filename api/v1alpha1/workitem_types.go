@@ -235,11 +235,12 @@ type Completion struct {
 // Reminder sends a notification before an item is due.
 type Reminder struct {
 	// before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
-	// example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w.
+	// example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w. It can also be
+	// calendar months (1mo to 99mo) or years (1y to 9y), which are counted in UTC.
 	// +required
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=16
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$') && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 <= 314496000`,message="before must be a period such as 30d, 2w, 36h or 1d12h, between 1m and 520w"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([1-9][0-9]?mo|[1-9]y)$') || self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$') && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 <= 314496000`,message="before must be a period such as 30d, 2w, 36h or 1d12h, between 1m and 520w, or months or years such as 3mo or 1y"
 	Before string `json:"before,omitempty"`
 
 	// notify lists up to 16 providers that receive the reminder. Defaults to the providers in
@@ -420,7 +421,7 @@ type WorkItemSpec struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
-	// +kubebuilder:validation:XValidation:rule="[self.map(r, int('0'+r.before.find('[0-9]+w').replace('w',''))*604800+int('0'+r.before.find('[0-9]+d').replace('d',''))*86400+int('0'+r.before.find('[0-9]+h').replace('h',''))*3600+int('0'+r.before.find('[0-9]+m').replace('m',''))*60)].all(all, all.all(s, all.exists_one(o, o == s)))",message="each reminder must have a different before value; 1d and 24h count as the same value"
+	// +kubebuilder:validation:XValidation:rule="[self.map(r, r.before.endsWith('mo') ? -int('0'+r.before.find('[0-9]+')) : r.before.endsWith('y') ? -12*int('0'+r.before.find('[0-9]+')) : int('0'+r.before.find('[0-9]+w').replace('w',''))*604800+int('0'+r.before.find('[0-9]+d').replace('d',''))*86400+int('0'+r.before.find('[0-9]+h').replace('h',''))*3600+int('0'+r.before.find('[0-9]+m').replace('m',''))*60)].all(all, all.all(s, all.exists_one(o, o == s)))",message="each reminder must have a different before value; 1d and 24h count as the same value, as do 1y and 12mo"
 	Reminders []Reminder `json:"reminders,omitempty"`
 
 	// repeatEvery is the interval for re-notifying the most recently notified providers while the item

@@ -7,7 +7,7 @@ package v1alpha1
 // absent otherwise. Schedules also have the common Ready and Stalled conditions.
 const ConditionMissedTimes = "MissedTimes"
 
-// ConditionMisleading is True if a valid setting of a WorkItemSchedule probably does not mean what its author intended. It is
+// ConditionMisleading is True if a valid setting of a WorkItem or WorkItemSchedule probably does not mean what its author intended. It is
 // absent otherwise, and does not affect Ready.
 const ConditionMisleading = "Misleading"
 

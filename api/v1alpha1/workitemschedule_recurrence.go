@@ -4,15 +4,30 @@
 package v1alpha1
 
 // ExcludedDate is a day such as 2027-03-26, a day of every year such as 12-25 (month, then day), or an
-// inclusive range of either, such as 2027-08-02/2027-08-20 or 12-24/01-01.
-// +kubebuilder:validation:MinLength=5
+// inclusive range of either, such as 2027-08-02/2027-08-20 or 12-24/01-01. It can also be a day of the
+// week such as SUN, or a range such as SAT-SUN.
+// +kubebuilder:validation:MinLength=3
 // +kubebuilder:validation:MaxLength=21
-// +kubebuilder:validation:XValidation:rule="self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$') && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))",message="exclude must contain days between 2000 and 2099 such as 2027-03-26, yearly days such as 12-25, or ranges such as 2027-08-02/2027-08-20 and 12-24/01-01"
+// +kubebuilder:validation:XValidation:rule="self.matches('^(?i)(MON|TUE|WED|THU|FRI|SAT|SUN)(-(MON|TUE|WED|THU|FRI|SAT|SUN))?$') || self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$') && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))",message="exclude must contain days between 2000 and 2099 such as 2027-03-26, yearly days such as 12-25, or ranges such as 2027-08-02/2027-08-20 and 12-24/01-01, or days of the week such as SAT-SUN"
 type ExcludedDate string
+
+// ExclusionPolicy is what happens to a due time on an excluded day.
+// +kubebuilder:validation:Enum=Skip;NextWorkingDay;PreviousWorkingDay
+type ExclusionPolicy string
+
+const (
+	// ExclusionSkip creates no item for the due time.
+	ExclusionSkip ExclusionPolicy = "Skip"
+	// ExclusionNextWorkingDay moves the due time to the next day that is not excluded.
+	ExclusionNextWorkingDay ExclusionPolicy = "NextWorkingDay"
+	// ExclusionPreviousWorkingDay moves the due time to the previous day that is not excluded.
+	ExclusionPreviousWorkingDay ExclusionPolicy = "PreviousWorkingDay"
+)
 
 // Recurrence defines due times by a cron expression or a fixed interval, with optional excluded dates.
 // +kubebuilder:validation:XValidation:rule="has(self.cron) != has(self.every)",message="exactly one of cron and every must be set"
 // +kubebuilder:validation:XValidation:rule="has(self.every) == has(self.start)",message="every and start must be set together, for example every: 2w and start: 2027-01-04T09:00"
+// +kubebuilder:validation:XValidation:rule="!has(self.onExcluded) || self.onExcluded == 'Skip' || (has(self.exclude) && self.exclude.exists(e, e.matches('^[A-Za-z]')))",message="onExcluded requires a day of the week in exclude; add an entry such as SAT-SUN"
 type Recurrence struct {
 	// cron is a cron expression with the same syntax as spec.schedule.
 	// +optional
@@ -39,10 +54,16 @@ type Recurrence struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9]T([01][0-9]|2[0-3]):[0-5][0-9]$')",message="start must be a local date and time between 1970 and 2099, without seconds or a time zone, for example 2027-01-04T09:00"
 	Start string `json:"start,omitempty"`
 
-	// exclude lists up to 100 days or ranges of days in the schedule's time zone. A due time on such a
-	// day is skipped, not moved. Items that already exist are not affected.
+	// exclude lists up to 100 days or ranges of days in the schedule's time zone. Items that already
+	// exist are not affected.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	Exclude []ExcludedDate `json:"exclude,omitempty"`
+
+	// onExcluded is Skip, NextWorkingDay or PreviousWorkingDay. It applies to a due time on an excluded
+	// day, which is skipped by default. A working day is any day that is not excluded, so moving
+	// requires an entry for the weekend, such as SAT-SUN. Due times that move to the same time get one item.
+	// +optional
+	OnExcluded ExclusionPolicy `json:"onExcluded,omitempty"`
 }

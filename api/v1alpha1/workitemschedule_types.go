@@ -69,7 +69,7 @@ type WorkItemTemplateSpec struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
-	// +kubebuilder:validation:XValidation:rule="[self.map(r, int('0'+r.before.find('[0-9]+w').replace('w',''))*604800+int('0'+r.before.find('[0-9]+d').replace('d',''))*86400+int('0'+r.before.find('[0-9]+h').replace('h',''))*3600+int('0'+r.before.find('[0-9]+m').replace('m',''))*60)].all(all, all.all(s, all.exists_one(o, o == s)))",message="each reminder must have a different before value; 1d and 24h count as the same value"
+	// +kubebuilder:validation:XValidation:rule="[self.map(r, r.before.endsWith('mo') ? -int('0'+r.before.find('[0-9]+')) : r.before.endsWith('y') ? -12*int('0'+r.before.find('[0-9]+')) : int('0'+r.before.find('[0-9]+w').replace('w',''))*604800+int('0'+r.before.find('[0-9]+d').replace('d',''))*86400+int('0'+r.before.find('[0-9]+h').replace('h',''))*3600+int('0'+r.before.find('[0-9]+m').replace('m',''))*60)].all(all, all.all(s, all.exists_one(o, o == s)))",message="each reminder must have a different before value; 1d and 24h count as the same value, as do 1y and 12mo"
 	Reminders []Reminder `json:"reminders,omitempty"`
 
 	// repeatEvery is the interval for re-notifying the most recently notified providers while an item
@@ -127,9 +127,10 @@ type ScheduledFor struct {
 type WorkItemScheduleSpec struct {
 	// schedule is a cron expression for the due times, with the five fields minute, hour, day of
 	// month, month and day of week. For example, `0 9 15 1,4,7,10 *` is 09:00 on the 15th of January,
-	// April, July and October. The day of month can be L (last day) or LW (last weekday), and the day
-	// of week can be MON#1 (first Monday) or FRI#L (last Friday). Each item is created at the time of
-	// its first reminder, or at its due time if it has no reminders. Set either schedule or recurrence.
+	// April, July and October. The day of month can be L (last day), LW (last weekday) or 15W (weekday
+	// nearest to the 15th), and the day of week can be MON#1 (first Monday) or FRI#L (last Friday).
+	// Each item is created by the time of its first reminder, or at its due time if it has no
+	// reminders. Set either schedule or recurrence.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=128

@@ -26,10 +26,12 @@ const maxStarted = 100
 
 // Event reasons and actions. A Warning Event about a condition uses that condition's reason.
 const (
-	reasonItemsCreated   = "ItemsMade"
-	reasonDigestReplaced = "DigestReplaced"
-	actionCreateItems    = "MakeItems"
-	actionFollow         = "FollowSchedule"
+	reasonItemsCreated     = "ItemsMade"
+	reasonDigestReplaced   = "DigestReplaced"
+	reasonAssigneesOmitted = "AssigneesOmitted"
+	reasonDueTimesChanged  = "DueTimesChanged"
+	actionCreateItems      = "MakeItems"
+	actionFollow           = "FollowSchedule"
 )
 
 // commitStatus writes the status if it has changed, and emits a Warning for each new or changed problem.
@@ -49,6 +51,9 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 	}
 	p.messages.RecordWrite(after.UID, before.Status.Conditions, after.Status.Conditions)
 	p.versions.Observe(after, p.clock.Now())
+	if before.Status.ObservedSchedule != after.Status.ObservedSchedule {
+		p.warnAboutOutdatedItems(after)
+	}
 	p.events.WarnIfNotRestored(after, before.Status.ObservedGeneration)
 	logf.FromContext(ctx).V(1).Info("Updated status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.plan.Next)
 	for _, kind := range []string{v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes, v1alpha1.ConditionMisleading} {
@@ -58,6 +63,16 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// warnAboutOutdatedItems names the items that an edit leaves next to those of the new due times. They are not cancelled, because a user
+// may be working on them.
+func (p *reconciliation) warnAboutOutdatedItems(s *v1alpha1.WorkItemSchedule) {
+	if names := recurrence.ListOutdatedItems(s, p.items, p.now); len(names) > 0 {
+		p.events.Eventf(s, p.items[names[0]], corev1.EventTypeWarning, reasonDueTimesChanged, actionFollow,
+			"The schedule is no longer due at the time of %s, such as %s, and the new due times get their own items; cancel those that are not needed",
+			apiutil.Pluralize(len(names), "existing item", "existing items"), names[0])
+	}
 }
 
 // computeStatus returns the status that results from this reconcile.
@@ -121,7 +136,7 @@ func (p *reconciliation) setConditions(st *v1alpha1.WorkItemScheduleStatus) {
 	} else if len(p.plan.Due) > 0 {
 		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionMissedTimes)
 	}
-	if warnings := recurrence.ListWarnings(&p.schedule.Spec); len(warnings) > 0 {
+	if warnings := recurrence.ListAllWarnings(&p.schedule.Spec, p.now); len(warnings) > 0 {
 		set(v1alpha1.ConditionMisleading, metav1.ConditionTrue, v1alpha1.ConditionMisleading, strings.Join(warnings, ". "))
 	} else {
 		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionMisleading)

@@ -118,12 +118,13 @@ func (p *reconciliation) recordMissingProviderEvent(ctx context.Context, before,
 	p.events.Eventf(after, nil, eventType, current.Reason, actionRecord, "%s", current.Message)
 }
 
-// recordUnresolvedEvent emits a warning when the IncidentUnresolved condition appears or changes.
-func (p *reconciliation) recordUnresolvedEvent(before, after *v1alpha1.WorkItem) {
-	current := meta.FindStatusCondition(after.Status.Conditions, v1alpha1.ConditionIncidentUnresolved)
-	previous := meta.FindStatusCondition(before.Status.Conditions, v1alpha1.ConditionIncidentUnresolved)
-	if current != nil && (previous == nil || previous.Message != current.Message) {
-		p.events.Eventf(after, nil, corev1.EventTypeWarning, current.Type, actionRecord, "%s", current.Message)
+// recordWarningEvents emits a warning when one of these conditions appears or changes.
+func (p *reconciliation) recordWarningEvents(before, after *v1alpha1.WorkItem, conditionTypes ...string) {
+	for _, kind := range conditionTypes {
+		current, previous := meta.FindStatusCondition(after.Status.Conditions, kind), meta.FindStatusCondition(before.Status.Conditions, kind)
+		if current != nil && (previous == nil || previous.Message != current.Message) {
+			p.events.Eventf(after, nil, corev1.EventTypeWarning, current.Type, actionRecord, "%s", current.Message)
+		}
 	}
 }
 

@@ -532,14 +532,15 @@ spec:
                     before:
                       description: |-
                         before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
-                        example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w.
+                        example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w. It can also be
+                        calendar months (1mo to 99mo) or years (1y to 9y), which are counted in UTC.
                       maxLength: 16
                       minLength: 2
                       type: string
                       x-kubernetes-validations:
                       - message: before must be a period such as 30d, 2w, 36h or 1d12h,
-                          between 1m and 520w
-                        rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
+                          between 1m and 520w, or months or years such as 3mo or 1y
+                        rule: self.matches('^([1-9][0-9]?mo|[1-9]y)$') || self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
                           && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                           >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                           <= 314496000
@@ -581,8 +582,10 @@ spec:
                 x-kubernetes-list-type: atomic
                 x-kubernetes-validations:
                 - message: each reminder must have a different before value; 1d and
-                    24h count as the same value
-                  rule: '[self.map(r, int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
+                    24h count as the same value, as do 1y and 12mo
+                  rule: '[self.map(r, r.before.endsWith(''mo'') ? -int(''0''+r.before.find(''[0-9]+''))
+                    : r.before.endsWith(''y'') ? -12*int(''0''+r.before.find(''[0-9]+''))
+                    : int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
                     all.all(s, all.exists_one(o, o == s)))'
               repeatEvery:
                 description: |-

@@ -3115,14 +3115,15 @@ spec:
                     before:
                       description: |-
                         before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
-                        example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w.
+                        example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w. It can also be
+                        calendar months (1mo to 99mo) or years (1y to 9y), which are counted in UTC.
                       maxLength: 16
                       minLength: 2
                       type: string
                       x-kubernetes-validations:
                       - message: before must be a period such as 30d, 2w, 36h or 1d12h,
-                          between 1m and 520w
-                        rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
+                          between 1m and 520w, or months or years such as 3mo or 1y
+                        rule: self.matches('^([1-9][0-9]?mo|[1-9]y)$') || self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
                           && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                           >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                           <= 314496000
@@ -3164,8 +3165,10 @@ spec:
                 x-kubernetes-list-type: atomic
                 x-kubernetes-validations:
                 - message: each reminder must have a different before value; 1d and
-                    24h count as the same value
-                  rule: '[self.map(r, int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
+                    24h count as the same value, as do 1y and 12mo
+                  rule: '[self.map(r, r.before.endsWith(''mo'') ? -int(''0''+r.before.find(''[0-9]+''))
+                    : r.before.endsWith(''y'') ? -12*int(''0''+r.before.find(''[0-9]+''))
+                    : int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
                     all.all(s, all.exists_one(o, o == s)))'
               repeatEvery:
                 description: |-
@@ -4231,24 +4234,37 @@ spec:
                       rule: self.matches('^[1-9][0-9]{0,2}(d|w|mo|y)$')
                   exclude:
                     description: |-
-                      exclude lists up to 100 days or ranges of days in the schedule's time zone. A due time on such a
-                      day is skipped, not moved. Items that already exist are not affected.
+                      exclude lists up to 100 days or ranges of days in the schedule's time zone. Items that already
+                      exist are not affected.
                     items:
                       description: |-
                         ExcludedDate is a day such as 2027-03-26, a day of every year such as 12-25 (month, then day), or an
-                        inclusive range of either, such as 2027-08-02/2027-08-20 or 12-24/01-01.
+                        inclusive range of either, such as 2027-08-02/2027-08-20 or 12-24/01-01. It can also be a day of the
+                        week such as SUN, or a range such as SAT-SUN.
                       maxLength: 21
-                      minLength: 5
+                      minLength: 3
                       type: string
                       x-kubernetes-validations:
                       - message: exclude must contain days between 2000 and 2099 such
                           as 2027-03-26, yearly days such as 12-25, or ranges such
-                          as 2027-08-02/2027-08-20 and 12-24/01-01
-                        rule: self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
+                          as 2027-08-02/2027-08-20 and 12-24/01-01, or days of the
+                          week such as SAT-SUN
+                        rule: self.matches('^(?i)(MON|TUE|WED|THU|FRI|SAT|SUN)(-(MON|TUE|WED|THU|FRI|SAT|SUN))?$')
+                          || self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
                           && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))
                     maxItems: 100
                     type: array
                     x-kubernetes-list-type: atomic
+                  onExcluded:
+                    description: |-
+                      onExcluded is Skip, NextWorkingDay or PreviousWorkingDay. It applies to a due time on an excluded
+                      day, which is skipped by default. A working day is any day that is not excluded, so moving
+                      requires an entry for the weekend, such as SAT-SUN. Due times that move to the same time get one item.
+                    enum:
+                    - Skip
+                    - NextWorkingDay
+                    - PreviousWorkingDay
+                    type: string
                   start:
                     description: |-
                       start is the first due time of the interval, as a date and time in the schedule's time zone, for
@@ -4268,13 +4284,18 @@ spec:
                 - message: 'every and start must be set together, for example every:
                     2w and start: 2027-01-04T09:00'
                   rule: has(self.every) == has(self.start)
+                - message: onExcluded requires a day of the week in exclude; add an
+                    entry such as SAT-SUN
+                  rule: '!has(self.onExcluded) || self.onExcluded == ''Skip'' || (has(self.exclude)
+                    && self.exclude.exists(e, e.matches(''^[A-Za-z]'')))'
               schedule:
                 description: |-
                   schedule is a cron expression for the due times, with the five fields minute, hour, day of
                   month, month and day of week. For example, `0 9 15 1,4,7,10 *` is 09:00 on the 15th of January,
-                  April, July and October. The day of month can be L (last day) or LW (last weekday), and the day
-                  of week can be MON#1 (first Monday) or FRI#L (last Friday). Each item is created at the time of
-                  its first reminder, or at its due time if it has no reminders. Set either schedule or recurrence.
+                  April, July and October. The day of month can be L (last day), LW (last weekday) or 15W (weekday
+                  nearest to the 15th), and the day of week can be MON#1 (first Monday) or FRI#L (last Friday).
+                  Each item is created by the time of its first reminder, or at its due time if it has no
+                  reminders. Set either schedule or recurrence.
                 maxLength: 128
                 minLength: 1
                 type: string
@@ -4517,14 +4538,17 @@ spec:
                             before:
                               description: |-
                                 before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
-                                example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w.
+                                example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w. It can also be
+                                calendar months (1mo to 99mo) or years (1y to 9y), which are counted in UTC.
                               maxLength: 16
                               minLength: 2
                               type: string
                               x-kubernetes-validations:
                               - message: before must be a period such as 30d, 2w,
-                                  36h or 1d12h, between 1m and 520w
-                                rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
+                                  36h or 1d12h, between 1m and 520w, or months or
+                                  years such as 3mo or 1y
+                                rule: self.matches('^([1-9][0-9]?mo|[1-9]y)$') ||
+                                  self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
                                   && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                                   >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                                   <= 314496000
@@ -4567,8 +4591,10 @@ spec:
                         x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
                         - message: each reminder must have a different before value;
-                            1d and 24h count as the same value
-                          rule: '[self.map(r, int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
+                            1d and 24h count as the same value, as do 1y and 12mo
+                          rule: '[self.map(r, r.before.endsWith(''mo'') ? -int(''0''+r.before.find(''[0-9]+''))
+                            : r.before.endsWith(''y'') ? -12*int(''0''+r.before.find(''[0-9]+''))
+                            : int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
                             all.all(s, all.exists_one(o, o == s)))'
                       repeatEvery:
                         description: |-
@@ -4750,24 +4776,37 @@ spec:
                       rule: self.matches('^[1-9][0-9]{0,2}(d|w|mo|y)$')
                   exclude:
                     description: |-
-                      exclude lists up to 100 days or ranges of days in the schedule's time zone. A due time on such a
-                      day is skipped, not moved. Items that already exist are not affected.
+                      exclude lists up to 100 days or ranges of days in the schedule's time zone. Items that already
+                      exist are not affected.
                     items:
                       description: |-
                         ExcludedDate is a day such as 2027-03-26, a day of every year such as 12-25 (month, then day), or an
-                        inclusive range of either, such as 2027-08-02/2027-08-20 or 12-24/01-01.
+                        inclusive range of either, such as 2027-08-02/2027-08-20 or 12-24/01-01. It can also be a day of the
+                        week such as SUN, or a range such as SAT-SUN.
                       maxLength: 21
-                      minLength: 5
+                      minLength: 3
                       type: string
                       x-kubernetes-validations:
                       - message: exclude must contain days between 2000 and 2099 such
                           as 2027-03-26, yearly days such as 12-25, or ranges such
-                          as 2027-08-02/2027-08-20 and 12-24/01-01
-                        rule: self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
+                          as 2027-08-02/2027-08-20 and 12-24/01-01, or days of the
+                          week such as SAT-SUN
+                        rule: self.matches('^(?i)(MON|TUE|WED|THU|FRI|SAT|SUN)(-(MON|TUE|WED|THU|FRI|SAT|SUN))?$')
+                          || self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
                           && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))
                     maxItems: 100
                     type: array
                     x-kubernetes-list-type: atomic
+                  onExcluded:
+                    description: |-
+                      onExcluded is Skip, NextWorkingDay or PreviousWorkingDay. It applies to a due time on an excluded
+                      day, which is skipped by default. A working day is any day that is not excluded, so moving
+                      requires an entry for the weekend, such as SAT-SUN. Due times that move to the same time get one item.
+                    enum:
+                    - Skip
+                    - NextWorkingDay
+                    - PreviousWorkingDay
+                    type: string
                   start:
                     description: |-
                       start is the first due time of the interval, as a date and time in the schedule's time zone, for
@@ -4787,6 +4826,10 @@ spec:
                 - message: 'every and start must be set together, for example every:
                     2w and start: 2027-01-04T09:00'
                   rule: has(self.every) == has(self.start)
+                - message: onExcluded requires a day of the week in exclude; add an
+                    entry such as SAT-SUN
+                  rule: '!has(self.onExcluded) || self.onExcluded == ''Skip'' || (has(self.exclude)
+                    && self.exclude.exists(e, e.matches(''^[A-Za-z]'')))'
               observedSchedule:
                 description: |-
                   observedSchedule is the cron expression or a summary of the recurrence in effect, followed by
@@ -5414,14 +5457,17 @@ spec:
                             before:
                               description: |-
                                 before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
-                                example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w.
+                                example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w. It can also be
+                                calendar months (1mo to 99mo) or years (1y to 9y), which are counted in UTC.
                               maxLength: 16
                               minLength: 2
                               type: string
                               x-kubernetes-validations:
                               - message: before must be a period such as 30d, 2w,
-                                  36h or 1d12h, between 1m and 520w
-                                rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
+                                  36h or 1d12h, between 1m and 520w, or months or
+                                  years such as 3mo or 1y
+                                rule: self.matches('^([1-9][0-9]?mo|[1-9]y)$') ||
+                                  self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
                                   && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                                   >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                                   <= 314496000
@@ -5464,8 +5510,10 @@ spec:
                         x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
                         - message: each reminder must have a different before value;
-                            1d and 24h count as the same value
-                          rule: '[self.map(r, int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
+                            1d and 24h count as the same value, as do 1y and 12mo
+                          rule: '[self.map(r, r.before.endsWith(''mo'') ? -int(''0''+r.before.find(''[0-9]+''))
+                            : r.before.endsWith(''y'') ? -12*int(''0''+r.before.find(''[0-9]+''))
+                            : int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
                             all.all(s, all.exists_one(o, o == s)))'
                       repeatEvery:
                         description: |-

@@ -47,6 +47,9 @@ var DeletionResolveMissing = Message{
 	"deleting the item would leave an incident open, so complete or cancel it first; failed to create the outbox that resolves it: $1",
 }
 
+// ReminderInMinutes is the Misleading condition of a WorkItem. The argument is a period such as 3m.
+var ReminderInMinutes = Message{"the reminder $1 is in minutes, not months; write $1o for months, or 0h$1 to confirm minutes"}
+
 // The Overdue and Acknowledged conditions of a WorkItem. Arguments are times, except the user of AcknowledgedBy.
 var (
 	DueAt             = Message{"due at $1"}

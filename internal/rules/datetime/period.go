@@ -63,6 +63,8 @@ func explainPeriodSyntax(text string) string {
 		return "a period cannot be negative: remove the minus sign"
 	case unitlessPattern.MatchString(text):
 		return fmt.Sprintf("the unit is missing: use %[1]sm, %[1]sh, %[1]sd or %[1]sw", text)
+	case calendarUnitPattern.MatchString(text):
+		return "months and years are not supported here: use weeks (w), days (d) or a smaller unit, such as 90d"
 	case decimalPattern.MatchString(text):
 		return "use whole numbers, such as 1d12h for one and a half days"
 	case overflowPattern.MatchString(text):

@@ -84,10 +84,10 @@ func isReminderOfDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 
 // isReminderTarget reports whether the spec still has a reminder with the intent's lead time and provider.
 func isReminderTarget(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
-	before, _, _ := ParseReminder(in)
+	before, due, _ := ParseReminder(in)
 	return slices.ContainsFunc(item.Spec.Reminders, func(r v1alpha1.Reminder) bool {
-		leadTime, err := datetime.ParsePeriod(r.Before)
-		return err == nil && leadTime == before && hasTarget(ReminderTargets(item, &r), in.ProviderName)
+		leadTime, err := datetime.ParseLeadTime(r.Before)
+		return err == nil && leadTime.Before(due) == before && hasTarget(ReminderTargets(item, &r), in.ProviderName)
 	})
 }
 

@@ -66,6 +66,7 @@ func setConditions(st *v1alpha1.WorkItemStatus, f Facts, isAcknowledged bool) {
 	set(v1alpha1.ConditionProviderMissing, providerMissingCondition(st, f))
 	set(v1alpha1.ConditionIncidentUnresolved, incidentUnresolvedCondition(st, f))
 	set(v1alpha1.ConditionDeletionResolveMissing, deletionResolveCondition(f))
+	set(v1alpha1.ConditionMisleading, misleadingCondition(f.Item))
 	set(v1alpha1.ConditionOverdue, overdueCondition(st, f.Item))
 	set(v1alpha1.ConditionAcknowledged, acknowledgement)
 	set(v1alpha1.ConditionNotified, notifiedCondition(st, f.Item))

@@ -23,7 +23,8 @@ const maxResends = 8
 
 // reminder is an entry of spec.reminders for the current due time.
 type reminder struct {
-	// before is the lead time, and at is that long before the due time.
+	lead datetime.LeadTime
+	// before is the length of lead for this due time, and at is that long before it.
 	before  time.Duration
 	at      time.Time
 	targets []v1alpha1.NotifyTarget
@@ -96,8 +97,16 @@ func listReminders(item *v1alpha1.WorkItem, due time.Time) []reminder {
 	var out []reminder
 	for i := range item.Spec.Reminders {
 		spec := &item.Spec.Reminders[i]
-		if before, err := datetime.ParsePeriod(spec.Before); err == nil { // Validation rejects any other period.
-			out = append(out, reminder{before: before, at: due.Add(-before), targets: intent.ReminderTargets(item, spec)})
+		lead, err := datetime.ParseLeadTime(spec.Before)
+		if err != nil { // Validation rejects such a period.
+			continue
+		}
+		r := reminder{lead: lead, before: lead.Before(due), at: due.Add(-lead.Before(due)), targets: intent.ReminderTargets(item, spec)}
+		// In some months, 1mo and 30d are the same reminder.
+		if same := slices.IndexFunc(out, func(other reminder) bool { return other.before == r.before }); same >= 0 {
+			out[same].targets = slices.Concat(out[same].targets, r.targets)
+		} else {
+			out = append(out, r)
 		}
 	}
 	slices.SortStableFunc(out, func(a, b reminder) int { return cmp.Compare(a.before, b.before) })
@@ -168,7 +177,7 @@ func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider 
 	return due.Sub(reminded).Abs() < due.Sub(moved) && slices.ContainsFunc(latest, func(in *v1alpha1.Intent) bool {
 		before, _, _ := intent.ParseReminder(in)
 		wasAttempted := !intent.IsPending(in.Phase) && in.Phase != v1alpha1.NotificationSuperseded
-		return wasAttempted && !isWithdrawn(item, d, in) && in.ProviderName == provider && before <= r.before
+		return wasAttempted && !isWithdrawn(item, d, in) && in.ProviderName == provider && before <= r.lead.Before(reminded)
 	})
 }
 

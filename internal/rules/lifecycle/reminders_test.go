@@ -284,3 +284,15 @@ func TestReminder_ResendNumberIsNotReused(t *testing.T) {
 		t.Errorf("%s was pruned", resent.OutboxName)
 	}
 }
+
+func TestReminder_InMonthsFiresWithAnEqualOneInDays(t *testing.T) {
+	t.Parallel()
+	w := newWorld(wrappers.MakeWorkItem("renew", "ops").UID("5d0c3a52").Notify(pager).Obj(), pager, "mail")
+	dueAt := minute(100 * day)
+	days := int(dueAt.Sub(dueAt.AddDate(0, -1, 0)).Hours() / 24)
+	w.item.Spec.Reminders = []v1alpha1.Reminder{{Before: fmt.Sprint(days, "d")}, {Before: "1mo", Notify: wrappers.Targets([]string{"mail"})}}
+	checkSent(t, w.runDay(t, 99-days, due(100)))
+	sent := fmt.Sprintf(": Reminder-%d:1", days*day)
+	checkSent(t, w.runDay(t, 100-days, retitled), "mail"+sent, pager+sent)
+	checkSent(t, w.runDay(t, 101-days, retitled))
+}

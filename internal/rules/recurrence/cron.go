@@ -34,7 +34,7 @@ type cronField struct {
 var cronFields = [...]cronField{
 	minuteField: {name: "minute", allowed: "0 to 59", size: 60},
 	hourField:   {name: "hour", allowed: "0 to 23", size: 24},
-	dayField:    {name: "day of the month", allowed: "1 to 31, L (last day) or LW (last weekday)", first: 1, size: 31},
+	dayField:    {name: "day of the month", allowed: "1 to 31, L (last day), LW (last weekday) or 15W (weekday nearest to the 15th)", first: 1, size: 31},
 	monthField: {
 		name: "month", allowed: "1 to 12, or JAN to DEC", first: 1, size: 12,
 		names: strings.Fields("jan feb mar apr may jun jul aug sep oct nov dec"),
@@ -108,7 +108,11 @@ func parseCronFields(path, text string) (cronExpression, error) {
 	for i, field := range e.fields {
 		checked[i] = field
 		if i == weekdayField {
-			checked[i] = lastOccurrence.ReplaceAllString(field, "$1#L")
+			checked[i] = lastOccurrence.ReplaceAllString(e.expandWrappedWeekdays(), "$1#L")
+		}
+		if wrapped := slices.IndexFunc(e.listTerms(i), cronTerm.isWrapped); wrapped >= 0 && i != weekdayField {
+			return e, fmt.Errorf("%s has the invalid value %q for the %s: the range %s ends before it starts; split it in two, "+
+				"as in 22-23,0-2 or NOV-DEC,JAN-FEB", path, field, cronFields[i].name, e.listTerms(i)[wrapped].text)
 		}
 		e.SpecSchedule = compileCron(strings.Join(checked, " "))
 		if e.SpecSchedule == nil || e.hasUnsupportedSyntax(i) {
@@ -116,8 +120,8 @@ func parseCronFields(path, text string) (cronExpression, error) {
 				"1-5 is a range and */2 is a step", path, field, cronFields[i].name, cronFields[i].allowed)
 		}
 	}
-	hasSundayAsSeven := slices.ContainsFunc(e.listTerms(weekdayField), func(t cronTerm) bool { return t.high == 7 })
-	e.isExtended = hasSundayAsSeven || len(e.DomConstraints) > 0 || len(e.DowConstraints) > 0
+	passesSaturday := slices.ContainsFunc(e.listTerms(weekdayField), func(t cronTerm) bool { return t.high == 7 || t.isWrapped() })
+	e.isExtended = passesSaturday || len(e.DomConstraints) > 0 || len(e.DowConstraints) > 0
 	return e, nil
 }
 
@@ -130,12 +134,23 @@ func compileCron(text string) *cron.SpecSchedule {
 	return nil
 }
 
-// hasUnsupportedSyntax reports whether a field uses one of the parser's features that are not part of the API: L-3, 15W
-// and ranges that wrap around. Once accepted, they would have to keep their meaning with any future parser.
+// hasUnsupportedSyntax reports whether a field uses one of the parser's features that are not part of the API: L-3, and a step in a
+// range that wraps around. Once accepted, they would have to keep their meaning with any future parser.
 func (e cronExpression) hasUnsupportedSyntax(field int) bool {
-	isUnsupported := func(c cron.DomConstraint) bool { return c.Type != cron.DomLast && c.Type != cron.DomLastWeekday }
-	return slices.ContainsFunc(e.DomConstraints, isUnsupported) ||
-		slices.ContainsFunc(e.listTerms(field), func(t cronTerm) bool { return t.low > t.high })
+	return slices.ContainsFunc(e.DomConstraints, func(c cron.DomConstraint) bool { return c.Type == cron.DomLastOffset }) ||
+		slices.ContainsFunc(e.listTerms(field), func(t cronTerm) bool { return t.isWrapped() && t.step > 0 })
+}
+
+// expandWrappedWeekdays returns the weekday field with each range such as SAT-SUN or FRI-MON split in two.
+func (e cronExpression) expandWrappedWeekdays() string {
+	var texts []string
+	for _, t := range e.listTerms(weekdayField) {
+		if low, high, _ := strings.Cut(t.text, "-"); t.isWrapped() {
+			t.text = low + "-7,0-" + high
+		}
+		texts = append(texts, t.text)
+	}
+	return strings.Join(texts, ",")
 }
 
 // cronTerm is an element of a field's list, such as 5, 1-7 or */2.
@@ -148,7 +163,9 @@ type cronTerm struct {
 	step int
 }
 
-// listTerms splits a field that the parser has accepted.
+func (t cronTerm) isWrapped() bool { return t.low > t.high }
+
+// listTerms splits a field.
 func (e cronExpression) listTerms(field int) []cronTerm {
 	var terms []cronTerm
 	for text := range strings.SplitSeq(e.fields[field], ",") {
@@ -165,11 +182,11 @@ func (e cronExpression) listTerms(field int) []cronTerm {
 	return terms
 }
 
-// lookUpValue returns the value of a number or a name, and zero for anything else.
+// lookUpValue returns the value of a number, a name or a day such as 15W, and zero for anything else.
 func (f cronField) lookUpValue(text string) int {
 	if i := slices.Index(f.names, strings.ToLower(text)); i >= 0 {
 		return f.first + i
 	}
-	value, _ := strconv.Atoi(text)
+	value, _ := strconv.Atoi(strings.TrimRight(text, "Ww"))
 	return value
 }

@@ -69,6 +69,9 @@ func TestParse_AgreesWithRobfigOnStandardSyntax(t *testing.T) {
 		old, oldErr := robfig.ParseStandard(schedule)
 		at := time.Date(2026, 1, 1, 0, random.IntN(4*365*24*60), 0, 0, time.UTC)
 		isValid := oldErr == nil && hasTimeOfDay(old) && !old.Next(at).IsZero()
+		if oldErr != nil && rule.IsExtended() {
+			continue // 15W, or days of the week that wrap around.
+		}
 		if isValid != (err == nil) || rule.IsExtended() {
 			t.Fatalf("%q: got %v and extended %t; robfig/cron: valid %t, %v", schedule, err, rule.IsExtended(), isValid, oldErr)
 		}
@@ -109,9 +112,9 @@ func TestParse_ExtensionsAreRejectedByRobfig(t *testing.T) {
 			continue
 		}
 		day := pick(random, "0", "1", "5", "7", "SUN", "fri")
-		field, term := 4, pick(random, "7", "07", "5-7", "0-7", "1-7/2", "5L", "0l", "7L", day+"#L", day+"#"+pick(random, "1", "2", "5"))
+		field, term := 4, pick(random, "7", "07", "5-7", "0-7", "1-7/2", "SAT-SUN", "5-1", "5L", "0l", "7L", day+"#L", day+"#"+pick(random, "1", "2", "5"))
 		if random.IntN(3) == 0 {
-			field, term = 2, pick(random, "L", "LW", "l", "lw")
+			field, term = 2, pick(random, "L", "LW", "l", "lw", "15W")
 		}
 		fields[field] = pick(random, term, term+","+fields[field], fields[field]+","+term)
 		fields[2] += pick(random, ",1", ",28") // The original day may exist only in combination with the original weekday.
@@ -153,15 +156,20 @@ func TestNext_ExtensionsMatchTheCalendar(t *testing.T) {
 	}
 	isLastDay := func(day time.Time) bool { return day.AddDate(0, 0, 1).Day() == 1 }
 	cases := map[string]predicate{
-		"0 0 L * *":     isLastDay,
-		"0 0 15,L * *":  func(day time.Time) bool { return day.Day() == 15 || isLastDay(day) },
-		"0 0 L * MON":   func(day time.Time) bool { return day.Weekday() == time.Monday || isLastDay(day) },
-		"0 0 LW * *":    isLast(func(day time.Time) bool { return day.Weekday() != time.Saturday && day.Weekday() != time.Sunday }),
-		"0 0 * * 5L":    isLast(isOn(time.Friday)),
-		"0 0 ? * FRI#L": isLast(isOn(time.Friday)),
-		"0 0 * * 7L":    isLast(isOn(time.Sunday)),
-		"0 0 * * 7":     isOn(time.Sunday),
-		"0 0 * * 5-7":   func(day time.Time) bool { return day.Weekday() >= time.Friday || day.Weekday() == time.Sunday },
+		"0 0 L * *":         isLastDay,
+		"0 0 15,L * *":      func(day time.Time) bool { return day.Day() == 15 || isLastDay(day) },
+		"0 0 L * MON":       func(day time.Time) bool { return day.Weekday() == time.Monday || isLastDay(day) },
+		"0 0 LW * *":        isLast(func(day time.Time) bool { return day.Weekday() != time.Saturday && day.Weekday() != time.Sunday }),
+		"0 0 * * 5L":        isLast(isOn(time.Friday)),
+		"0 0 ? * FRI#L":     isLast(isOn(time.Friday)),
+		"0 0 * * 7L":        isLast(isOn(time.Sunday)),
+		"0 0 * * 7":         isOn(time.Sunday),
+		"0 0 * * 5-7":       func(day time.Time) bool { return day.Weekday() >= time.Friday || day.Weekday() == time.Sunday },
+		"0 0 * * SAT-SUN":   func(day time.Time) bool { return day.Weekday()%6 == 0 },
+		"0 0 * * 3,FRI-MON": func(day time.Time) bool { return day.Weekday() != time.Tuesday && day.Weekday() != time.Thursday },
+		"0 0 15W * *": func(day time.Time) bool {
+			return day.Weekday()%6 != 0 && (day.Day() == 15 || (day.Day() == 14 && isOn(time.Friday)(day)) || (day.Day() == 16 && isOn(time.Monday)(day)))
+		},
 		"0 0 * * SUN#1": isNth(1, time.Sunday),
 		"0 0 * 2 MON#5": func(day time.Time) bool { return day.Month() == time.February && isNth(5, time.Monday)(day) },
 		"0 0 29 2 *":    func(day time.Time) bool { return day.Month() == time.February && day.Day() == 29 },

@@ -89,15 +89,15 @@ func (p Plan) LastDueTimeAfter(count int) (last time.Time, ok bool) {
 	return p.Due[count-1], true
 }
 
-// LeadTime returns how long before its due time an item is created, which is the longest reminder period.
+// LeadTime returns how long before its due time an item is created, which is the longest that a reminder period can be.
 func LeadTime(template *v1alpha1.WorkItemTemplateSpec) (time.Duration, error) {
 	var lead time.Duration
 	for _, reminder := range template.Reminders {
-		before, err := datetime.ParsePeriod(reminder.Before)
+		before, err := datetime.ParseLeadTime(reminder.Before)
 		if err != nil {
 			return 0, fmt.Errorf("template.spec.reminders has an invalid before value %q: %w", reminder.Before, err)
 		}
-		lead = max(lead, before)
+		lead = max(lead, before.Longest())
 	}
 	return lead, nil
 }
@@ -123,12 +123,16 @@ type planBuilder struct {
 
 // newPlanBuilder determines when the current rule took effect. After a change of the rule or a suspension, that is
 // now, so that past due times are not backfilled. An outstanding due time of the previous rule is added first, unless
-// its day is now excluded.
+// its day is now skipped.
 func newPlanBuilder(s *v1alpha1.WorkItemSchedule, rule Rule, base Plan, now time.Time) *planBuilder {
 	p := &planBuilder{Plan: base}
 	p.ObservedSchedule, p.ObservedRecurrence, p.IsExtended = formatObservedSchedule(&s.Spec), s.Spec.Recurrence, rule.IsExtended()
 	if s.Status.ObservedGeneration <= 0 { // The schedule has never been reconciled.
 		p.Start = s.CreationTimestamp.Time
+		// The next deadline may have moved to before the creation. That matters only if it has no successor soon.
+		if unmoved := (Rule{pattern: rule.pattern, zone: rule.zone}); rule.move < 0 && rule.Next(p.Start).Sub(p.Start) >= minMonthlyGap {
+			p.addMovedToPast(rule, unmoved, p.Start)
+		}
 		return p
 	}
 	start := findStartTime(&s.Status)
@@ -137,12 +141,23 @@ func newPlanBuilder(s *v1alpha1.WorkItemSchedule, rule Rule, base Plan, now time
 		return p
 	}
 	p.Start, p.isRestarted, p.previous = now, base.ObservedSchedule != "", parseObservedRule(&s.Status)
-	if !start.IsZero() {
-		outstanding := p.previous
-		outstanding.exclusions = slices.Concat(outstanding.exclusions, rule.exclusions)
-		p.catchUp(outstanding, datetime.Later(start, p.Last), now)
+	if start.IsZero() {
+		return p
 	}
+	outstanding := p.previous
+	if outstanding.move == 0 && rule.move == 0 {
+		outstanding.exclusions = slices.Concat(outstanding.exclusions, rule.exclusions)
+	}
+	p.catchUp(outstanding, datetime.Later(start, p.Last), now)
+	p.addMovedToPast(rule, p.previous, now)
 	return p
+}
+
+// addMovedToPast adds the next deadline if a holiday at short notice has moved it into the past, where it must not be lost.
+func (p *planBuilder) addMovedToPast(rule, previous Rule, now time.Time) {
+	if moved := rule.findMovedToPast(previous, now); moved.After(p.Last) {
+		p.Due, p.Last = append(p.Due, moved), moved
+	}
 }
 
 // catchUp handles the due times in (since, now]: the latest gets its items, and the others are missed.

@@ -4,7 +4,9 @@
 package recurrence
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -13,17 +15,40 @@ import (
 
 const yearlyLayout = "01-02"
 
-// exclusion is an entry of recurrence.exclude: an inclusive range of days, as midnight UTC.
+// exclusion is an entry of recurrence.exclude: an inclusive range of days, as midnight UTC, or days of the week.
 type exclusion struct {
 	text v1alpha1.ExcludedDate
 	// first and last are in the year 0 if isYearly is set. That is a leap year, so it contains every possible day.
 	first, last time.Time
 	isYearly    bool
+	// weekdays has a bit for each time.Weekday. If it is set, the other fields are not.
+	weekdays uint8
+}
+
+// isRecurring reports whether the exclusion never ends.
+func (e exclusion) isRecurring() bool { return e.isYearly || e.weekdays != 0 }
+
+// parseWeekdays returns the bits of a day such as SUN or a range such as FRI-SUN, or 0 for any other text.
+func parseWeekdays(text string) (weekdays uint8) {
+	names := cronFields[weekdayField].names
+	from, to, _ := strings.Cut(strings.ToLower(text), "-")
+	first, last := slices.Index(names, from), slices.Index(names, cmp.Or(to, from))
+	if first < 0 || last < 0 {
+		return 0
+	}
+	for day := first; weekdays&(1<<last) == 0; day = (day + 1) % len(names) {
+		weekdays |= 1 << day
+	}
+	return weekdays
 }
 
 func parseExclusions(entries []v1alpha1.ExcludedDate) ([]exclusion, error) {
 	exclusions := make([]exclusion, 0, len(entries))
 	for _, entry := range entries {
+		if weekdays := parseWeekdays(string(entry)); weekdays != 0 {
+			exclusions = append(exclusions, exclusion{text: entry, weekdays: weekdays})
+			continue
+		}
 		from, to, isRange := strings.Cut(string(entry), "/")
 		if !isRange {
 			to = from
@@ -48,7 +73,7 @@ func findExclusion(exclusions []exclusion, wall time.Time) (found exclusion, ok 
 	year, month, day := wall.Date()
 	date, yearlyDate := time.Date(year, month, day, 0, 0, 0, 0, time.UTC), time.Date(0, month, day, 0, 0, 0, 0, time.UTC)
 	for _, e := range exclusions {
-		if (e.isYearly && e.contains(yearlyDate)) || (!e.isYearly && e.contains(date)) {
+		if e.weekdays&(1<<wall.Weekday()) != 0 || (e.isYearly && e.contains(yearlyDate)) || (!e.isRecurring() && e.contains(date)) {
 			return e, true
 		}
 	}

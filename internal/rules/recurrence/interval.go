@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"strconv"
 	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 const startLayout = "2006-01-02T15:04"
@@ -54,9 +56,5 @@ func (i interval) Next(after time.Time) time.Time {
 
 // computeOccurrence always counts from start, so that a short month does not move the later occurrences.
 func (i interval) computeOccurrence(n int) time.Time {
-	at := i.start.AddDate(0, n*i.months, n*i.days)
-	if i.months > 0 && at.Day() != i.start.Day() { // AddDate overflowed into the following month.
-		return at.AddDate(0, 0, -at.Day())
-	}
-	return at
+	return datetime.AddMonths(i.start, n*i.months).AddDate(0, 0, n*i.days)
 }

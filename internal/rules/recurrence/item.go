@@ -138,6 +138,19 @@ func BelongsToSchedule(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) bo
 	return name == shortenName(s.Name, maxNameLength-len("-"+nameTimeLayout)) || strings.HasPrefix(name, s.Name+"-") || hasTruncatedPrefix
 }
 
+// ListOutdatedItems returns the sorted names of a schedule's items that were created for a future time at which it is no longer due.
+func ListOutdatedItems(s *v1alpha1.WorkItemSchedule, items map[string]*v1alpha1.WorkItem, now time.Time) (names []string) {
+	rule, err := ParseSpec(&s.Spec)
+	for name, item := range items {
+		due, _ := time.Parse(nameTimeLayout, name[len(name)-len(nameTimeLayout):]) // BelongsToSchedule has checked it.
+		if err == nil && due.After(now) && !rule.isDueTime(due) && item.Spec.State != v1alpha1.StateCancelled {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
 // ExpiryTime returns when a schedule's item may be deleted, or zero if it must be kept. An item expires only after it is
 // finished and its notifications are delivered.
 func ExpiryTime(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time {

@@ -22,6 +22,9 @@ func formatObservedSchedule(spec *v1alpha1.WorkItemScheduleSpec) string {
 			sum := sha256.Sum256(fmt.Append(nil, r.Exclude))
 			text += fmt.Sprintf(" with exclusions %x", sum[:8])
 		}
+		if moves[r.OnExcluded] != 0 {
+			text += " moved to " + string(r.OnExcluded)
+		}
 	}
 	return strings.Join(strings.Fields(text), " ") + " " + cmp.Or(spec.TimeZone, "UTC")
 }

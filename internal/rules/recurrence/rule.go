@@ -38,6 +38,8 @@ type Rule struct {
 	exclusions []exclusion
 	zone       *time.Location
 	isExtended bool
+	// move is the step by which a due time on an excluded day moves: a day forward or back, or zero if it is skipped.
+	move time.Duration
 }
 
 // ParseSpec returns the rule for a schedule's due times. Errors suggest a fix.
@@ -84,10 +86,15 @@ func parseRecurrence(spec *v1alpha1.Recurrence, timeZone string) (Rule, error) {
 	if r.exclusions, err = parseExclusions(spec.Exclude); err != nil {
 		return Rule{}, err
 	}
-	yearly := r // The other exclusions end, so they cannot exclude everything.
-	yearly.exclusions = slices.DeleteFunc(slices.Clone(r.exclusions), func(e exclusion) bool { return !e.isYearly })
-	if yearly.Next(searchStart).IsZero() {
-		return Rule{}, errors.New("recurrence.exclude excludes every due time: remove a yearly entry, or set suspend to stop the schedule")
+	recurring := r // The other exclusions end, so they cannot exclude everything.
+	recurring.exclusions = slices.DeleteFunc(slices.Clone(r.exclusions), func(e exclusion) bool { return !e.isRecurring() })
+	if r.move = moves[spec.OnExcluded]; r.move != 0 {
+		err = r.checkWorkingDays()
+	} else if recurring.Next(searchStart).IsZero() {
+		err = errors.New("recurrence.exclude excludes every due time: remove a yearly or weekly entry, or set suspend to stop the schedule")
+	}
+	if err != nil {
+		return Rule{}, err
 	}
 	return r, nil
 }
@@ -108,15 +115,19 @@ func (r Rule) IsExtended() bool { return r.isExtended }
 
 // Next returns the first due time after the given time, or zero if there is none.
 func (r Rule) Next(after time.Time) time.Time {
+	if r.move != 0 {
+		at, _ := r.findNextMoved(after)
+		return at
+	}
 	return r.findNext(after, func(time.Time, exclusion) {})
 }
 
-// findNext implements Next, and calls skip once for each excluded day on the way.
+// findNext implements Next for a rule that skips excluded days, and calls skip once for each excluded day on the way.
 func (r Rule) findNext(after time.Time, skip func(time.Time, exclusion)) time.Time {
 	if r.pattern == nil {
 		return time.Time{}
 	}
-	var limit time.Time // Set while yearly exclusions, which never end, skip one day after another.
+	var limit time.Time // Set while recurring exclusions skip one day after another.
 	wall := after.UTC().Add(datetime.Offset(r.zone, after))
 	for {
 		if wall = r.pattern.Next(wall); wall.IsZero() || (!limit.IsZero() && wall.After(limit)) {
@@ -130,7 +141,7 @@ func (r Rule) findNext(after time.Time, skip func(time.Time, exclusion)) time.Ti
 		switch {
 		case !isExcluded:
 			return at
-		case !by.isYearly:
+		case !by.isRecurring():
 			limit = time.Time{}
 		case limit.IsZero():
 			limit = wall.AddDate(searchYears, 0, 0)

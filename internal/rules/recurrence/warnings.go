@@ -17,10 +17,7 @@ import (
 // ListWarnings describes the valid settings of a schedule that probably do not mean what their author intended. Each
 // warning starts with the path of its field and names an alternative.
 func ListWarnings(spec *v1alpha1.WorkItemScheduleSpec) []string {
-	path, text := "spec.schedule", spec.Schedule
-	if spec.Recurrence != nil {
-		path, text = "spec.recurrence.cron", spec.Recurrence.Cron
-	}
+	path, text := findCronField(spec)
 	var warnings []string
 	if e, err := parseCron(path, text); err == nil && len(e.fields) > 0 {
 		for _, warning := range slices.Concat(listDayFieldWarnings(e), listStepWarnings(e), listShortMonthWarnings(e)) {
@@ -28,6 +25,13 @@ func ListWarnings(spec *v1alpha1.WorkItemScheduleSpec) []string {
 		}
 	}
 	return append(warnings, listRetentionWarnings(spec.KeepFinished)...)
+}
+
+func findCronField(spec *v1alpha1.WorkItemScheduleSpec) (path, text string) {
+	if spec.Recurrence != nil {
+		return "spec.recurrence.cron", spec.Recurrence.Cron
+	}
+	return "spec.schedule", spec.Schedule
 }
 
 // listDayFieldWarnings reports two restricted day fields, which users expect to narrow each other.
@@ -79,7 +83,7 @@ func suggestInterval(field, step int) string {
 
 // listShortMonthWarnings reports a day that some of the selected months do not have.
 func listShortMonthWarnings(e cronExpression) []string {
-	if len(e.DomConstraints) > 0 { // L and LW cover the short months.
+	if strings.ContainsAny(e.fields[dayField], "Ll") { // L and LW cover the short months.
 		return nil
 	}
 	const commonYear, leapDay = 2001, 29

@@ -39,6 +39,7 @@ func TestListWarnings_NamesTheIntendedCronForm(t *testing.T) {
 		"0 */5 * * *":     "a step that divides 24",
 		"*/90 * * * *":    "a step that divides 60",
 		"0 9 31 * *":      "skips February, April, June, September, November",
+		"0 9 30W * *":     "skips February",
 		"0 9 15,30 * *":   "use L",
 		"0 9 29 2 *":      "February (except in leap years)",
 

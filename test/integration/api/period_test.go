@@ -22,27 +22,28 @@ const (
 )
 
 var badReminders = map[string]invalidCase{
-	"reminders are a list":             {`spec: {reminders: 30d}`, "spec.reminders", "must be of type array"},
-	"a reminder is not a string":       {`spec: {reminders: [30d]}`, "spec.reminders[0]", "must be of type object"},
-	"a reminder requires before":       {`spec: {reminders: [{notify: [{providerName: a}]}]}`, "spec.reminders[0].before", "Required value"},
-	"there are at most 8 reminders":    {`spec: {reminders: ` + flowList(9, `{before: %dm}`) + `}`, "spec.reminders", "must have at most 8 items"},
-	"a reminder is not zero":           badReminder("0d"),
-	"a reminder has no seconds":        badReminder("90s"),
-	"a reminder is not a decimal":      badReminder("1.5d"),
-	"a reminder's units are in order":  badReminder("12h1d"),
-	"a reminder has no sign":           badReminder("-1d"),
-	"a reminder is within 520 weeks":   badReminder("520w1m"),
-	"a reminder is not a number":       {`spec: {reminders: [{before: 30}]}`, "spec.reminders[0].before", "must be of type string"},
-	"reminders are unique":             {`spec: {reminders: [{before: 1d}, {before: 1d}]}`, "spec.reminders", duplicateReminder},
-	"a day and 24 hours are the same":  {`spec: {reminders: [{before: 1w}, {before: 1d}, {before: 24h}]}`, "spec.reminders", duplicateReminder},
-	"reminder providers are unique":    {`spec: {reminders: [{before: 1d, notify: [{providerName: a}, {providerName: a}]}]}`, "spec.reminders[0].notify", "Duplicate value"},
-	"at most 16 reminder providers":    {`spec: {reminders: [{before: 1d, notify: ` + flowList(17, `{providerName: p%d}`) + `}]}`, "spec.reminders[0].notify", "must have at most 16 items"},
-	"a reminder's provider has a name": {`spec: {reminders: [{before: 1d, notify: [{providerName: a.b}]}]}`, "spec.reminders[0].notify[0].providerName", dnsLabel},
-	"repeatEvery has a unit":           badRepeatEvery("30"),
-	"repeatEvery is not empty":         {`spec: {repeatEvery: ""}`, "spec.repeatEvery", "at least 2 chars"},
-	"repeatEvery is at least 5m":       badRepeatEvery("4m"),
-	"repeatEvery is within 520 weeks":  badRepeatEvery("3641d"),
-	"repeatEvery is a period":          badRepeatEvery("daily"),
+	"reminders are a list":              {`spec: {reminders: 30d}`, "spec.reminders", "must be of type array"},
+	"a reminder is not a string":        {`spec: {reminders: [30d]}`, "spec.reminders[0]", "must be of type object"},
+	"a reminder requires before":        {`spec: {reminders: [{notify: [{providerName: a}]}]}`, "spec.reminders[0].before", "Required value"},
+	"there are at most 8 reminders":     {`spec: {reminders: ` + flowList(9, `{before: %dm}`) + `}`, "spec.reminders", "must have at most 8 items"},
+	"a reminder is not zero":            badReminder("0d"),
+	"a reminder has no seconds":         badReminder("90s"),
+	"a reminder is not a decimal":       badReminder("1.5d"),
+	"a reminder's units are in order":   badReminder("12h1d"),
+	"a reminder has no sign":            badReminder("-1d"),
+	"a reminder is within 520 weeks":    badReminder("520w1m"),
+	"a reminder is not a number":        {`spec: {reminders: [{before: 30}]}`, "spec.reminders[0].before", "must be of type string"},
+	"reminders are unique":              {`spec: {reminders: [{before: 1d}, {before: 1d}]}`, "spec.reminders", duplicateReminder},
+	"a day and 24 hours are the same":   {`spec: {reminders: [{before: 1w}, {before: 1d}, {before: 24h}]}`, "spec.reminders", duplicateReminder},
+	"a year and 12 months are the same": {`spec: {reminders: [{before: 1y}, {before: 12mo}]}`, "spec.reminders", duplicateReminder},
+	"reminder providers are unique":     {`spec: {reminders: [{before: 1d, notify: [{providerName: a}, {providerName: a}]}]}`, "spec.reminders[0].notify", "Duplicate value"},
+	"at most 16 reminder providers":     {`spec: {reminders: [{before: 1d, notify: ` + flowList(17, `{providerName: p%d}`) + `}]}`, "spec.reminders[0].notify", "must have at most 16 items"},
+	"a reminder's provider has a name":  {`spec: {reminders: [{before: 1d, notify: [{providerName: a.b}]}]}`, "spec.reminders[0].notify[0].providerName", dnsLabel},
+	"repeatEvery has a unit":            badRepeatEvery("30"),
+	"repeatEvery is not empty":          {`spec: {repeatEvery: ""}`, "spec.repeatEvery", "at least 2 chars"},
+	"repeatEvery is at least 5m":        badRepeatEvery("4m"),
+	"repeatEvery is within 520 weeks":   badRepeatEvery("3641d"),
+	"repeatEvery is a period":           badRepeatEvery("daily"),
 }
 
 func badReminder(before string) invalidCase {
@@ -71,7 +72,7 @@ func TestAPIServerAndOperatorAcceptTheSamePeriods(t *testing.T) {
 	periods := []string{
 		"1m", "0m", "59m", "90m", "5241600m", "5241601m", "05241600m", "1h", "87360h", "87361h", "087360h", "1d", "3640d", "3641d", "9999d", "1w", "520w", "521w",
 		"519w6d24h", "519w7d1m", "520w0m", "0w0d0h1m", "0w0d0h0m", "1d12h", "1w1d1h1m", "1h1d", "1d1d", "1D", "1M", "1y", "1s", "1d ", " 1d", "1 d", "1d\n", "d", "30",
-		"+1d", "-1d", "1.5d", "1,5d", "１d", "P1D", "999w9999d99999h",
+		"+1d", "-1d", "1.5d", "1,5d", "１d", "P1D", "999w9999d99999h", "1mo", "99mo", "100mo", "0mo", "01mo", "9y", "10y", "1y1mo", "1mo1d", "mo",
 	}
 	random := rand.New(rand.NewPCG(5, 6)) // A fixed seed keeps the test deterministic.
 	for range 40 {
@@ -81,8 +82,9 @@ func TestAPIServerAndOperatorAcceptTheSamePeriods(t *testing.T) {
 	accepted := 0
 	for _, text := range periods {
 		length, err := datetime.ParsePeriod(text)
+		_, leadErr := datetime.ParseLeadTime(text)
 		for patch, readable := range map[string]bool{
-			`spec: {reminders: [{before: %q}]}`: err == nil,
+			`spec: {reminders: [{before: %q}]}`: leadErr == nil,
 			`spec: {repeatEvery: %q}`:           err == nil && length >= 5*time.Minute,
 		} {
 			_, createErr := workItem.create(t, encode(t, workItem.withPatch(t, fmt.Sprintf(patch, text))), dryRun)
@@ -104,6 +106,7 @@ func TestRemindersAndActionsAreAccepted(t *testing.T) {
 	for _, patch := range []string{
 		`spec: {reminders: [], repeatEvery: 5m}`,
 		`spec: {reminders: ` + flowList(8, `{before: 1%dd, notify: [{providerName: a}]}`) + `}`,
+		`spec: {reminders: [{before: 3mo}, {before: 3m}, {before: 3y}, {before: 1y}, {before: 2y}]}`,
 		`spec: {acknowledgement: {occurrence: 1}}`,
 		`spec: {acknowledgement: {occurrence: 2, phase: Overdue, by: ada@example.com, time: "2026-12-01T09:00:00Z", until: "2026-12-01T10:00:00+01:00", note: "a\nb", uid: 5d0c, dueTime: "2026-12-01T09:00:00Z"}}`,
 	} {

@@ -85,6 +85,9 @@ must name a provider.`,
 		if due := item.Spec.DueTime; due != nil && due.Before(apiutil.Timestamp(now)) {
 			f.Notef("%s is in the past, so %s is overdue immediately", printers.LocalTime(due, now), name)
 		}
+		if warning := lifecycle.CheckItemReminders(item, now); warning != nil {
+			fmt.Fprintln(f.MessageWriter(), "Warning: "+warning.String())
+		}
 		return createItem(cmd.Context(), f, item, dry, output)
 	}
 	return cmd

@@ -35,7 +35,7 @@ func (o *itemFlags) addFlags(f *cmdutil.Factory, cmd *cobra.Command) {
 	flags.StringVar(&o.priority, "priority", "", "priority of the item: "+strings.Join(priorities, ", "))
 	flags.StringArrayVar(&o.links, "link", nil, "related link, as `URL` or TITLE=URL (can be repeated)")
 	flags.StringSliceVar(&o.notify, "notify", nil, "comma-separated `providers` to notify when the item becomes overdue")
-	flags.StringSliceVar(&o.remind, "remind", nil, "send reminders at these `periods` before the due time, such as 30d,7d,1d")
+	flags.StringSliceVar(&o.remind, "remind", nil, "send reminders at these `periods` before the due time, such as 3mo,30d,1d; m means minutes")
 	flags.StringSliceVar(&o.escalate, "escalate", nil, "escalation `steps` as DELAY=PROVIDER, counted from the due time, such as 1h=pager")
 	flags.StringVar(&o.repeat, "repeat", "", "repeat the notification at this `interval` while the item is overdue, such as 4h or 1d")
 	flags.StringSliceVar(&o.labels, "label", nil, "comma-separated `labels` as KEY=VALUE, such as team=sre")
@@ -112,10 +112,10 @@ func addTarget(targets []v1alpha1.NotifyTarget, provider string) []v1alpha1.Noti
 // merged into one reminder.
 func parseReminders(texts []string) ([]v1alpha1.Reminder, error) {
 	var all []v1alpha1.Reminder
-	lengths := map[time.Duration]int{}
+	lengths := map[datetime.LeadTime]int{}
 	for _, text := range texts {
 		before, provider, named := strings.Cut(strings.TrimSpace(text), "=")
-		length, err := datetime.ParsePeriod(before)
+		length, err := datetime.ParseLeadTime(before)
 		if err != nil {
 			return nil, cmdutil.UsageErrorf("invalid --remind value %q: %w", text, err)
 		}

@@ -37,7 +37,7 @@ func newPreviewCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "preview (NAME | -f FILE)",
 		Short: "Show a schedule's next due times and its digest",
-		Long: `Show a schedule's next due times and the days that its exclusions skip, and warn about misleading settings.
+		Long: `Show a schedule's next due times and the days that its exclusions skip or move, and warn about misleading settings.
 Nothing is created or sent.
 
 For a schedule with spec.digest, the command first shows the title and the list that the digest would have now,
@@ -168,13 +168,17 @@ func printDueTimes(f *cmdutil.Factory, s *v1alpha1.WorkItemSchedule, rule recurr
 			fmt.Fprintf(f.Out, "  ... and %d more skipped\n", skipped-maxSkippedRows)
 		}
 		skipped = 0
-		fmt.Fprintf(f.Out, "  %s\n", entry.Time.Format(dueTimeLayout))
+		moved := ""
+		if !entry.MovedFrom.IsZero() {
+			moved = "  moved from " + entry.MovedFrom.Format("Mon 2006-01-02")
+		}
+		fmt.Fprintf(f.Out, "  %s%s\n", entry.Time.Format(dueTimeLayout), moved)
 	}
 }
 
 // printSpecWarnings reports the settings of a schedule that probably do not mean what their author intended.
 func printSpecWarnings(f *cmdutil.Factory, s *v1alpha1.WorkItemSchedule) {
-	for _, warning := range recurrence.ListWarnings(&s.Spec) {
+	for _, warning := range recurrence.ListAllWarnings(&s.Spec, f.Clock.Now()) {
 		fmt.Fprintln(f.MessageWriter(), "Warning: "+term.Sanitize(warning))
 	}
 }

@@ -1,0 +1,61 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package datetime
+
+import (
+	"errors"
+	"regexp"
+	"time"
+)
+
+// LeadTime is how long before a due time a reminder is sent: a fixed length, or a number of calendar months.
+type LeadTime struct {
+	length time.Duration
+	months int
+}
+
+const monthsPerYear = 12
+
+var (
+	// monthsPattern keeps a lead time within longestPeriod. The API server validates the same syntax.
+	monthsPattern = regexp.MustCompile(`^(?:([1-9][0-9]?)mo|([1-9])y)$`)
+	// calendarUnitPattern matches an attempt to write months or years.
+	calendarUnitPattern = regexp.MustCompile(`[0-9] ?(?:M$|(?i:mo|y))`)
+)
+
+// ParseLeadTime parses a period, or months or years such as 3mo or 1y. Like ParsePeriod, it does not quote the input.
+func ParseLeadTime(text string) (LeadTime, error) {
+	if m := monthsPattern.FindStringSubmatch(text); m != nil {
+		return LeadTime{months: int(parseNumber(m[1]) + monthsPerYear*parseNumber(m[2]))}, nil
+	}
+	if calendarUnitPattern.MatchString(text) {
+		return LeadTime{}, errors.New("write months as 1mo to 99mo and years as 1y to 9y, without another unit")
+	}
+	length, err := ParsePeriod(text)
+	return LeadTime{length: length}, err
+}
+
+// Before returns the length of the lead time before a due time. Months are counted in UTC, so that every replica gets the same
+// result. If the month is too short for the day, its last day is used.
+func (l LeadTime) Before(due time.Time) time.Duration {
+	if l.months == 0 {
+		return l.length
+	}
+	return due.Sub(AddMonths(due.UTC(), -l.months))
+}
+
+// Longest returns an upper bound of Before.
+func (l LeadTime) Longest() time.Duration {
+	const longestYear, longestMonth = 366, 31
+	return l.length + time.Duration(l.months/monthsPerYear*longestYear+l.months%monthsPerYear*longestMonth)*dayLength
+}
+
+// AddMonths is like AddDate, but uses the last day of a month that is too short instead of overflowing into the next.
+func AddMonths(t time.Time, months int) time.Time {
+	at := t.AddDate(0, months, 0)
+	if at.Day() != t.Day() {
+		return at.AddDate(0, 0, -at.Day())
+	}
+	return at
+}

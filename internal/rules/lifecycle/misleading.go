@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle
+
+import (
+	"slices"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
+)
+
+// monthLike are the periods in minutes that are more usual as months. Multiples of five are usual as minutes.
+var monthLike = []string{"1m", "2m", "3m", "4m", "6m", "7m", "8m", "9m", "11m", "12m", "13m", "18m", "24m", "36m"}
+
+// CheckReminderUnits returns a warning about the first reminder in minutes that was probably meant as months, or nil. notice is how
+// far ahead the due time is known. A few minutes are plausible for a task of the same week.
+func CheckReminderUnits(reminders []v1alpha1.Reminder, notice time.Duration) conditions.Message {
+	const week = 7 * 24 * time.Hour
+	i := slices.IndexFunc(reminders, func(r v1alpha1.Reminder) bool { return slices.Contains(monthLike, r.Before) })
+	if i < 0 || notice < week {
+		return nil
+	}
+	return conditions.ReminderInMinutes.With(reminders[i].Before)
+}
+
+// CheckItemReminders is CheckReminderUnits for an active item that was created at the given time.
+func CheckItemReminders(item *v1alpha1.WorkItem, created time.Time) conditions.Message {
+	if !IsActive(item) {
+		return nil
+	}
+	return CheckReminderUnits(item.Spec.Reminders, apiutil.TimeOf(item.Spec.DueTime).Sub(created))
+}
+
+func misleadingCondition(item *v1alpha1.WorkItem) condition {
+	if warning := CheckItemReminders(item, item.CreationTimestamp.Time); warning != nil {
+		return trueCondition(v1alpha1.ConditionMisleading, warning)
+	}
+	return condition{}
+}

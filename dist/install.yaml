@@ -3438,6 +3438,13 @@ spec:
                           maxLength: 1024
                           minLength: 1
                           type: string
+                        previousAssignee:
+                          description: |-
+                            previousAssignee is the assignee before an Assigned action. It is empty if there was none, and
+                            omitted if it is unknown.
+                          maxLength: 253
+                          minLength: 0
+                          type: string
                         recordedTime:
                           description: recordedTime is when the operator recorded
                             the action.
@@ -4182,7 +4189,7 @@ spec:
                     name:
                       description: |-
                         name identifies the entry and becomes part of the item's name. It must be a DNS label of at most
-                        40 characters.
+                        40 characters. In a digest, * stands for every assignee who has items and no other entry.
                       maxLength: 40
                       minLength: 1
                       type: string
@@ -4190,10 +4197,14 @@ spec:
                       - message: name must be a DNS label (lowercase letters, digits
                           and '-', starting and ending with a letter or digit), for
                           example billing
-                        rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                        rule: self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?|[*])$')
                   required:
                   - name
                   type: object
+                  x-kubernetes-validations:
+                  - message: the entry * stands for every assignee, so it must not
+                      have one
+                    rule: self.name != '*' || !has(self.assignee)
                 maxItems: 200
                 type: array
                 x-kubernetes-list-map-keys:
@@ -4659,6 +4670,10 @@ spec:
                 || (!has(self.template.spec.repeatEvery) && (!has(self.template.spec.reminders)
                 || self.template.spec.reminders.size() == 0) && (!has(self.template.spec.escalations)
                 || self.template.spec.escalations.size() == 0))'
+            - message: the entry * in each requires digest; list the entries by name
+                instead
+              rule: has(self.digest) || !has(self.each) || self.each.all(e, e.name
+                != '*')
           status:
             default:
               observedGeneration: -1

@@ -132,6 +132,13 @@ type ActionRecord struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Assignee string `json:"assignee,omitempty"`
+
+	// previousAssignee is the assignee before an Assigned action. It is empty if there was none, and
+	// omitted if it is unknown.
+	// +optional
+	// +kubebuilder:validation:MinLength=0
+	// +kubebuilder:validation:MaxLength=253
+	PreviousAssignee *string `json:"previousAssignee,omitempty"`
 }
 
 // DeliveryRecord is the result of a notification in the history of an item.

@@ -100,15 +100,19 @@ type WorkItemTemplate struct {
 	Spec WorkItemTemplateSpec `json:"spec,omitempty,omitzero"`
 }
 
+// EntryWildcard is the name of the entry of a digest that stands for every assignee who has items and no other entry.
+const EntryWildcard = "*"
+
 // ScheduledFor is an entry, such as a team, for which a schedule creates a separate item at each
 // due time.
+// +kubebuilder:validation:XValidation:rule="self.name != '*' || !has(self.assignee)",message="the entry * stands for every assignee, so it must not have one"
 type ScheduledFor struct {
 	// name identifies the entry and becomes part of the item's name. It must be a DNS label of at most
-	// 40 characters.
+	// 40 characters. In a digest, * stands for every assignee who has items and no other entry.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=40
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')`,message="name must be a DNS label (lowercase letters, digits and '-', starting and ending with a letter or digit), for example billing"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?|[*])$')`,message="name must be a DNS label (lowercase letters, digits and '-', starting and ending with a letter or digit), for example billing"
 	Name string `json:"name,omitempty"`
 
 	// assignee overrides the template's assignee for this entry. The maximum length is 253 characters.
@@ -124,6 +128,7 @@ type ScheduledFor struct {
 // +kubebuilder:validation:XValidation:rule="has(self.schedule) != has(self.recurrence)",message="exactly one of schedule and recurrence must be set; to exclude dates from a cron expression, move it to recurrence.cron"
 // +kubebuilder:validation:XValidation:rule="has(self.template) && has(self.template.spec) && has(self.template.spec.title) && self.template.spec.title.size() > 0",message="template.spec.title must be set"
 // +kubebuilder:validation:XValidation:rule="!has(self.digest) || !has(self.template) || !has(self.template.spec) || (!has(self.template.spec.repeatEvery) && (!has(self.template.spec.reminders) || self.template.spec.reminders.size() == 0) && (!has(self.template.spec.escalations) || self.template.spec.escalations.size() == 0))",message="template.spec must not have reminders, escalations or repeatEvery when digest is set, because a digest is sent once; remove them"
+// +kubebuilder:validation:XValidation:rule="has(self.digest) || !has(self.each) || self.each.all(e, e.name != '*')",message="the entry * in each requires digest; list the entries by name instead"
 type WorkItemScheduleSpec struct {
 	// schedule is a cron expression for the due times, with the five fields minute, hour, day of
 	// month, month and day of week. For example, `0 9 15 1,4,7,10 *` is 09:00 on the 15th of January,

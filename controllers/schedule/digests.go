@@ -5,7 +5,9 @@ package schedule
 
 import (
 	"context"
+	"fmt"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/klog/v2"
@@ -18,6 +20,33 @@ import (
 )
 
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitems,verbs=patch
+
+// expandEntry returns the entries that an element of spec.each stands for. ok is false if they cannot be determined now.
+func (p *reconciliation) expandEntry(ctx context.Context, entry v1alpha1.ScheduledFor, due time.Time) (entries []v1alpha1.ScheduledFor, ok bool) {
+	if entry.Name != v1alpha1.EntryWildcard || p.schedule.Spec.Digest == nil {
+		return []v1alpha1.ScheduledFor{entry}, true
+	}
+	placeholder := recurrence.NewItem(p.schedule, entry, due)
+	if !p.prepareCreation(ctx, placeholder) {
+		return nil, false
+	}
+	const maxAssignees = 1000
+	if entries = p.snapshot.query.ListOtherAssignees(p.snapshot.work, p.now); len(entries) > maxAssignees {
+		p.recordRejection(placeholder, "be created", fmt.Errorf("more than %d assignees have items; divide them with digest.selector", maxAssignees))
+		return nil, false
+	}
+	return entries, true
+}
+
+// warnIfUncovered emits an Event if the new digests leave out some assignees. It is not a condition, because that may be intended.
+func (p *reconciliation) warnIfUncovered() {
+	if p.snapshot == nil {
+		return
+	}
+	if warning := p.snapshot.query.CheckCoverage(p.snapshot.work, p.now); warning != "" {
+		p.events.Eventf(p.schedule, nil, corev1.EventTypeWarning, reasonAssigneesOmitted, actionCreateItems, "%s", apiutil.Capitalize(warning))
+	}
+}
 
 // finishDigests completes the digests that were sent, and cancels unsent ones that a later digest has replaced.
 func (p *reconciliation) finishDigests(ctx context.Context) error {

@@ -4,6 +4,7 @@
 package schedule
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -55,6 +56,7 @@ func (p *reconciliation) createDueItems(ctx context.Context) error {
 		}
 		if len(created) > 0 {
 			p.events.Eventf(p.schedule, created[0], corev1.EventTypeNormal, reasonItemsCreated, actionCreateItems, "%s", formatCreatedMessage(created, due))
+			p.warnIfUncovered()
 		}
 		if err != nil {
 			return err
@@ -65,32 +67,44 @@ func (p *reconciliation) createDueItems(ctx context.Context) error {
 
 // createItemsForDueTime creates the missing items of one due time. missing lists the entries whose items were rejected.
 func (p *reconciliation) createItemsForDueTime(ctx context.Context, due time.Time) (created []*v1alpha1.WorkItem, missing []v1alpha1.EntryName, err error) {
-	for _, entry := range recurrence.PendingEntries(p.schedule, due) {
-		names := recurrence.NewItemNames(p.schedule.Name, entry.Name, due)
-		p.uncommitted[names.Usual], p.uncommitted[names.Fallback] = true, true
-		if p.hasItem(names) {
-			continue
+	for _, pending := range recurrence.PendingEntries(p.schedule, due) {
+		entries, isComplete := p.expandEntry(ctx, pending, due)
+		for _, entry := range entries {
+			item, isNew, err := p.ensureItem(ctx, entry, due)
+			if err != nil {
+				return created, missing, err
+			}
+			isComplete = isComplete && item != nil
+			if isNew {
+				created = append(created, item)
+			}
 		}
-		item := recurrence.NewItem(p.schedule, entry, due)
-		isNew, err := p.createItem(ctx, item, entry)
-		if errors.Is(err, errNameTaken) {
-			item = recurrence.NewItem(p.schedule, entry, due)
-			item.Name = names.Fallback
-			isNew, err = p.createItem(ctx, item, entry)
-		}
-		if errors.Is(err, errNameTaken) {
-			p.recordRejection(item, "be created", err)
-		} else if err != nil {
-			return created, missing, err
-		}
-		if isNew {
-			created = append(created, item)
-		}
-		if p.items[item.Name] == nil {
-			missing = append(missing, v1alpha1.EntryName(entry.Name))
+		if !isComplete {
+			missing = append(missing, v1alpha1.EntryName(pending.Name))
 		}
 	}
 	return created, missing, nil
+}
+
+// ensureItem returns the item of an entry and a due time, which it creates if necessary. The item is nil if it was rejected.
+func (p *reconciliation) ensureItem(ctx context.Context, entry v1alpha1.ScheduledFor, due time.Time) (item *v1alpha1.WorkItem, isNew bool, err error) {
+	names := recurrence.NewItemNames(p.schedule.Name, entry.Name, due)
+	p.uncommitted[names.Usual], p.uncommitted[names.Fallback] = true, true
+	if p.hasItem(names) {
+		return cmp.Or(p.items[names.Usual], p.items[names.Fallback]), false, nil
+	}
+	item = recurrence.NewItem(p.schedule, entry, due)
+	isNew, err = p.createItem(ctx, item, entry)
+	if errors.Is(err, errNameTaken) {
+		item = recurrence.NewItem(p.schedule, entry, due)
+		item.Name = names.Fallback
+		isNew, err = p.createItem(ctx, item, entry)
+	}
+	if errors.Is(err, errNameTaken) {
+		p.recordRejection(item, "be created", err)
+		return nil, false, nil
+	}
+	return p.items[item.Name], isNew, err
 }
 
 func (p *reconciliation) hasItem(names recurrence.ItemNames) bool {
@@ -106,15 +120,11 @@ func formatCreatedMessage(created []*v1alpha1.WorkItem, due time.Time) string {
 
 // createItem creates an item and adds it to p.items, unless it is rejected.
 func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem, entry v1alpha1.ScheduledFor) (created bool, err error) {
-	if p.isDigestDenied() || p.isBackingOff(item) {
+	if !p.prepareCreation(ctx, item) {
 		return false, nil
 	}
-	if p.schedule.Spec.Digest != nil {
-		// Even a transient error is reported: a list that always times out would otherwise leave the schedule Ready.
-		if err := p.fillDigest(ctx, item, entry); err != nil {
-			p.recordRejection(item, "be created", err)
-			return false, nil
-		}
+	if p.snapshot != nil {
+		recurrence.FillDigest(item, p.snapshot.query.Summarize(entry, p.snapshot.work, p.now), p.now)
 	}
 	switch err = p.client.Create(ctx, item); {
 	case err == nil:
@@ -128,6 +138,22 @@ func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem
 		return false, nil
 	}
 	return false, fmt.Errorf("creating WorkItem %s: %w", item.Name, err)
+}
+
+// prepareCreation reports whether an item can be created now. For a digest, it loads the snapshot.
+func (p *reconciliation) prepareCreation(ctx context.Context, item *v1alpha1.WorkItem) bool {
+	if p.isDigestDenied() || p.isBackingOff(item) {
+		return false
+	}
+	if p.schedule.Spec.Digest == nil {
+		return true
+	}
+	// Even a transient error is reported: a list that always times out would otherwise leave the schedule Ready.
+	err := p.loadSnapshot(ctx)
+	if err != nil {
+		p.recordRejection(item, "be created", err)
+	}
+	return err == nil
 }
 
 // resolveNameConflict handles AlreadyExists: it accepts the existing item if it belongs to the schedule, returns

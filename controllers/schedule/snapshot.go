@@ -32,7 +32,7 @@ const (
 // snapshot holds the items that the digests of one reconcile list, or the error that prevented reading them.
 type snapshot struct {
 	query *digest.Query
-	items []v1alpha1.WorkItem
+	work  digest.Work
 	err   error
 }
 
@@ -47,49 +47,52 @@ func (p *reconciliation) isDigestDenied() bool {
 	return spec != nil && spec.NamespaceSelector != nil && !slices.Contains(p.digestNamespaces, p.schedule.Namespace)
 }
 
-// fillDigest turns an entry's new item into its digest. All entries share one snapshot.
-func (p *reconciliation) fillDigest(ctx context.Context, item *v1alpha1.WorkItem, entry v1alpha1.ScheduledFor) error {
+// loadSnapshot reads the work for the digests, once for all entries.
+func (p *reconciliation) loadSnapshot(ctx context.Context) error {
 	if p.snapshot == nil {
 		s := &snapshot{}
 		if s.query, s.err = digest.NewQuery(p.schedule); s.err == nil {
-			s.items, s.err = p.listMatchingItems(ctx, s.query)
+			s.work, s.err = p.listMatchingWork(ctx, s.query)
 		}
 		p.snapshot = s
 	}
-	if p.snapshot.err != nil {
-		return p.snapshot.err
-	}
-	recurrence.FillDigest(item, p.snapshot.query.Summarize(entry, p.snapshot.items, p.now), p.now)
-	return nil
+	return p.snapshot.err
 }
 
-// listMatchingItems reads from the API server. A cache may be stale, or empty for a namespace that it could not list, and
+// listMatchingWork reads from the API server. A cache may be stale, or empty for a namespace that it could not list, and
 // the digest would then report that nothing is due.
-func (p *reconciliation) listMatchingItems(ctx context.Context, q *digest.Query) ([]v1alpha1.WorkItem, error) {
+func (p *reconciliation) listMatchingWork(ctx context.Context, q *digest.Query) (work digest.Work, err error) {
 	ctx, stop := context.WithTimeout(ctx, listTimeout)
 	defer stop()
 	scope, namespaces := p.schedule.Namespace, sets.New(p.schedule.Namespace)
 	if q.NamespaceSelector != nil {
-		selected, err := p.listNamespaces(ctx, q.NamespaceSelector)
-		if err != nil {
-			return nil, err
+		if namespaces, err = p.listNamespaces(ctx, q.NamespaceSelector); err != nil {
+			return work, err
 		}
-		scope, namespaces = metav1.NamespaceAll, selected
+		scope = metav1.NamespaceAll
 	}
-	var items []v1alpha1.WorkItem
+	var schedules v1alpha1.WorkItemScheduleList
+	if err := p.api.List(ctx, &schedules, client.InNamespace(scope)); err != nil {
+		return work, fmt.Errorf("listing WorkItemSchedules for the digest: %w", err)
+	}
+	schedules.Items = slices.DeleteFunc(schedules.Items, func(s v1alpha1.WorkItemSchedule) bool { return !namespaces.Has(s.Namespace) })
+	existing := recurrence.ItemIndex{}
 	for token := ""; ; {
 		var page v1alpha1.WorkItemList
 		options := &client.ListOptions{Namespace: scope, LabelSelector: q.Selector, Limit: pageSize, Continue: token}
 		if err := p.api.List(ctx, &page, options); err != nil {
-			return nil, fmt.Errorf("listing WorkItems for the digest: %w", err)
+			return work, fmt.Errorf("listing WorkItems for the digest: %w", err)
 		}
 		for i := range page.Items {
-			if item := &page.Items[i]; namespaces.Has(item.Namespace) && q.Matches(item, p.now) {
-				items = append(items, trimForDigest(item))
+			item := &page.Items[i]
+			existing.Add(item)
+			if namespaces.Has(item.Namespace) && q.Matches(item, p.now) {
+				work.Items = append(work.Items, trimForDigest(item))
 			}
 		}
 		if token = page.Continue; token == "" {
-			return items, nil
+			recurrence.AddScheduledWork(&work, q, schedules.Items, existing, p.now)
+			return work, nil
 		}
 	}
 }

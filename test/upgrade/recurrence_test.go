@@ -21,7 +21,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
-// startReleasedPlanner starts the schedule controller of a release that lacks spec.recurrence and the cron extensions.
+// startReleasedPlanner starts the schedule controller of a release.
 func startReleasedPlanner(env *framework.Env, binary string) *framework.Process {
 	env.T.Helper()
 	return env.StartProcessWith(launch.Options{
@@ -84,6 +84,52 @@ func TestExtendedSchedulesStallOnTheReleasedManager(t *testing.T) {
 		if s.Status.OpenItems == 0 {
 			t.Errorf("%s has no items after the upgrade", s.Name)
 		}
+	}
+}
+
+func TestWorkingDaysAndMonthsStallOnTheThirdRelease(t *testing.T) {
+	t.Parallel()
+	binary := buildManager(t, thirdRelease)
+	env := framework.New(t)
+	createSchedules(env, map[string]v1alpha1.WorkItemScheduleSpec{
+		"weekend": {Schedule: "0 9 * 2 SAT-SUN"},
+		"nearest": {Schedule: "0 9 15W 2 *"},
+		"moved": {Recurrence: &v1alpha1.Recurrence{
+			Cron: "0 9 1 1,7 *", Exclude: []v1alpha1.ExcludedDate{"01-01", "SAT-SUN"}, OnExcluded: v1alpha1.ExclusionNextWorkingDay,
+		}},
+	}, v1alpha1.Reminder{Before: "54w"})
+	createSchedules(env, map[string]v1alpha1.WorkItemScheduleSpec{"months": {Schedule: "@yearly"}}, v1alpha1.Reminder{Before: "13mo"})
+	released := startReleasedPlanner(env, binary)
+	awaitScheduleConditions(env, v1alpha1.ConditionStalled, v1alpha1.ReasonScheduleInvalid)
+	released.Kill()
+	if items := env.Items(); len(items) > 0 {
+		t.Fatalf("the released manager created %s", items[0].Name)
+	}
+
+	env.StartManager(framework.Run(options.Schedule))
+	for _, s := range awaitScheduleConditions(env, v1alpha1.ConditionReady, v1alpha1.ReasonReconciled) {
+		if s.Status.OpenItems == 0 {
+			t.Errorf("%s has no items after the upgrade", s.Name)
+		}
+	}
+}
+
+func TestDigestOfEveryAssigneeStallsOnTheThirdRelease(t *testing.T) {
+	t.Parallel()
+	binary := buildManager(t, thirdRelease)
+	env := framework.New(t)
+	createSchedules(env, map[string]v1alpha1.WorkItemScheduleSpec{
+		"personal": {Schedule: "* * * * *", Digest: &v1alpha1.Digest{}, Each: []v1alpha1.ScheduledFor{{Name: v1alpha1.EntryWildcard}}},
+	})
+	framework.ChangeStatus(env, &v1alpha1.WorkItemSchedule{}, "personal", func(s *v1alpha1.WorkItemSchedule) {
+		s.Status = v1alpha1.WorkItemScheduleStatus{
+			ObservedGeneration: 1, ObservedSchedule: "* * * * * UTC", StartTime: &metav1.Time{Time: time.Now().Add(-time.Hour)},
+		}
+	})
+	startReleasedPlanner(env, binary)
+	awaitScheduleConditions(env, v1alpha1.ConditionStalled, v1alpha1.ReasonItemRefused)
+	if items := env.Items(); len(items) > 0 {
+		t.Errorf("the released manager created %s", items[0].Name)
 	}
 }
 

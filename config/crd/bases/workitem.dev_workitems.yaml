@@ -845,6 +845,13 @@ spec:
                           maxLength: 1024
                           minLength: 1
                           type: string
+                        previousAssignee:
+                          description: |-
+                            previousAssignee is the assignee before an Assigned action. It is empty if there was none, and
+                            omitted if it is unknown.
+                          maxLength: 253
+                          minLength: 0
+                          type: string
                         recordedTime:
                           description: recordedTime is when the operator recorded
                             the action.

@@ -234,7 +234,7 @@ spec:
                     name:
                       description: |-
                         name identifies the entry and becomes part of the item's name. It must be a DNS label of at most
-                        40 characters.
+                        40 characters. In a digest, * stands for every assignee who has items and no other entry.
                       maxLength: 40
                       minLength: 1
                       type: string
@@ -242,10 +242,14 @@ spec:
                       - message: name must be a DNS label (lowercase letters, digits
                           and '-', starting and ending with a letter or digit), for
                           example billing
-                        rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                        rule: self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?|[*])$')
                   required:
                   - name
                   type: object
+                  x-kubernetes-validations:
+                  - message: the entry * stands for every assignee, so it must not
+                      have one
+                    rule: self.name != '*' || !has(self.assignee)
                 maxItems: 200
                 type: array
                 x-kubernetes-list-map-keys:
@@ -711,6 +715,10 @@ spec:
                 || (!has(self.template.spec.repeatEvery) && (!has(self.template.spec.reminders)
                 || self.template.spec.reminders.size() == 0) && (!has(self.template.spec.escalations)
                 || self.template.spec.escalations.size() == 0))'
+            - message: the entry * in each requires digest; list the entries by name
+                instead
+              rule: has(self.digest) || !has(self.each) || self.each.all(e, e.name
+                != '*')
           status:
             default:
               observedGeneration: -1

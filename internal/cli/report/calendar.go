@@ -28,7 +28,7 @@ func (r *Report) WriteCalendar(w io.Writer) error {
 	calendar := ics.NewCalendar()
 	calendar.SetProductId("-//workitem.dev//kubectl workitem//EN")
 	calendar.SetName("Work items: " + r.describeScope())
-	description := r.Notice
+	description := r.describeLimits()
 	if r.lacksUpcoming {
 		description += " Upcoming due times of one or more schedules are missing."
 	}

@@ -20,7 +20,7 @@ import (
 // csvHeader names the columns. Scripts depend on them, so new ones go at the end.
 var csvHeader = []string{
 	"Namespace", "Name", "Title", "Assignee", "Priority", "Due", "Outcome", "Outcome time", "By", "Note", "Days overdue", "New due",
-	"Notified", "Actions", "Notifications", "Description", "Labels", "Time zone", "History gaps", "Notice",
+	"Notified", "Actions", "Notifications", "Description", "Labels", "Time zone", "History gaps", "Notice", "Current assignee",
 }
 
 // WriteCSV writes one row per deadline.
@@ -56,10 +56,10 @@ func (r *Report) formatCells(row row) []string {
 		daysOverdue = strconv.FormatInt((d.OverdueSeconds+secondsPerDay-1)/secondsPerDay, 10)
 	}
 	return []string{
-		item.Namespace, item.Name, item.Title, item.Assignee, string(item.Priority), format(d.DueTime), d.Outcome.Label(),
+		item.Namespace, item.Name, item.Title, d.DescribeAssignee(), string(item.Priority), format(d.DueTime), d.Outcome.Label(),
 		format(d.OutcomeTime), apiutil.DescribeActor(d.By), d.Note, daysOverdue, format(d.NewDueTime), strings.Join(d.listNotified(), ", "),
 		strings.Join(r.describeActions(d), "\n"), strings.Join(r.describeNotifications(d), "\n"), item.Description,
-		labels.Set(item.Labels).String(), r.TimeZone, r.describeGaps(item), r.Notice,
+		labels.Set(item.Labels).String(), r.TimeZone, r.describeGaps(item), r.describeLimits(), item.Assignee,
 	}
 }
 

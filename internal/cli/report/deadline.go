@@ -9,7 +9,10 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
@@ -37,6 +40,9 @@ func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) 
 	for i := 1; i < len(deadlines); i++ {
 		deadlines[i].decideEarlier(toUTC(h.StartTime))
 	}
+	for i := range deadlines {
+		deadlines[i].decideAssignee(item, actions)
+	}
 	slices.SortFunc(deadlines, func(a, b Deadline) int { return datetime.CompareZeroLast(a.DueTime, b.DueTime) })
 	return deadlines
 }
@@ -53,7 +59,7 @@ func NewNotification(n *v1alpha1.DeliveryRecord) Notification {
 func NewAction(a *v1alpha1.ActionRecord) Action {
 	return Action{
 		Type: a.Type, By: a.By, Note: a.Note, Time: toUTC(a.Time), Until: toUTC(a.Until), Assignee: a.Assignee,
-		NewDueTime: toUTC(a.NewDueTime), dueTime: toUTC(a.DueTime),
+		NewDueTime: toUTC(a.NewDueTime), dueTime: toUTC(a.DueTime), previousAssignee: a.PreviousAssignee,
 	}
 }
 
@@ -162,12 +168,36 @@ func (d *Deadline) closeWith(a Action) {
 		d.OverdueSeconds = max(0, d.OutcomeTime.Unix()-d.DueTime.Unix())
 	}
 	switch {
+	case a.Note == apiutil.ImportedCompletionNote && a.Time.IsZero():
+		// The time of the import shows only that the work was done by then.
+		if d.Outcome = OutcomeCompleted; hasTimes && d.OverdueSeconds == 0 {
+			d.Outcome = OutcomeCompletedOnTime
+		}
+		d.OutcomeTime, d.OverdueSeconds = time.Time{}, 0
 	case a.Type != v1alpha1.ActionCompleted || !hasTimes:
 		d.Outcome = Outcome(a.Type)
 	case d.OverdueSeconds > 0:
 		d.Outcome = OutcomeCompletedLate
 	default:
 		d.Outcome = OutcomeCompletedOnTime
+	}
+}
+
+// decideAssignee finds who was responsible when the deadline passed or was closed, whichever came first.
+func (d *Deadline) decideAssignee(item *v1alpha1.WorkItem, actions []Action) {
+	d.Assignee = item.Spec.Assignee
+	at := apiutil.Earlier(d.DueTime, d.OutcomeTime)
+	var before *string
+	for _, a := range actions {
+		switch {
+		case a.Type != v1alpha1.ActionAssigned || at.IsZero() || d.Outcome == OutcomeOpen:
+		case !a.findTime().IsZero() && !a.findTime().After(at):
+			before = &a.Assignee
+		default:
+			known := cmp.Or(a.previousAssignee, before) // 3b38408 does not record the previous one.
+			d.Assignee, d.IsAssigneeUnknown = ptr.Deref(known, ""), known == nil
+			return
+		}
 	}
 }
 

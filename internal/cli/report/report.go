@@ -12,12 +12,12 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
 // Notice states the limits of the history. Every format includes it.
@@ -42,7 +42,7 @@ func New(o Options) *Report {
 	r := &Report{
 		FormatVersion: 1, ExportTime: o.Now.UTC().Truncate(time.Second), TimeZone: o.TimeZone, From: o.Period.From.UTC(), To: o.Period.To.UTC(),
 		Namespace: o.Namespace, Selector: o.Selector.String(), Notice: Notice, Summary: Summary{Outcomes: map[Outcome]int{}}, Items: []Item{},
-		options: o, existing: map[types.NamespacedName]string{},
+		options: o, existing: recurrence.ItemIndex{},
 	}
 	for _, outcome := range outcomes {
 		r.Summary.Outcomes[outcome] = 0
@@ -52,7 +52,7 @@ func New(o Options) *Report {
 
 // AddItem adds an item with those of its deadlines that belong to the period, if there are any.
 func (r *Report) AddItem(source *v1alpha1.WorkItem) {
-	r.existing[types.NamespacedName{Namespace: source.Namespace, Name: source.Name}] = source.Labels[v1alpha1.LabelSchedule]
+	r.existing.Add(source)
 	if apiutil.IsDigest(source) {
 		return
 	}

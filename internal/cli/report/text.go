@@ -154,6 +154,19 @@ func (n Notification) describeRecipient() string {
 	return n.Provider + " (" + n.Recipient + ")"
 }
 
+// DescribeAssignee returns the assignee of the deadline, or "" if it had none.
+func (d *Deadline) DescribeAssignee() string {
+	if d.IsAssigneeUnknown {
+		return "(unknown)"
+	}
+	return d.Assignee
+}
+
+// describeLimits returns the notice and the warnings.
+func (r *Report) describeLimits() string {
+	return strings.Join(append([]string{r.Notice}, r.Warnings...), " ")
+}
+
 // listNotified returns the distinct recipients of the notifications that were sent.
 func (d *Deadline) listNotified() []string {
 	var names []string

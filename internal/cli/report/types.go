@@ -6,9 +6,8 @@ package report
 import (
 	"time"
 
-	"k8s.io/apimachinery/pkg/types"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
 // Report is the content of an export. Its JSON form is a public interface, which docs/reference/import-and-export.md
@@ -22,12 +21,14 @@ type Report struct {
 	Namespace     string    `json:"namespace,omitempty"`
 	Selector      string    `json:"selector,omitempty"`
 	Notice        string    `json:"notice"`
-	Summary       Summary   `json:"summary"`
-	Items         []Item    `json:"items"`
+	// Warnings names the reasons why whole items may be missing.
+	Warnings []string `json:"warnings,omitempty"`
+	Summary  Summary  `json:"summary"`
+	Items    []Item   `json:"items"`
 
 	options Options
-	// existing has the schedule label of every item that was added, including upcoming ones and those outside the period.
-	existing map[types.NamespacedName]string
+	// existing includes the upcoming items and those outside the period.
+	existing recurrence.ItemIndex
 	// upcoming has the items that schedules will create.
 	upcoming      []Item
 	lacksUpcoming bool
@@ -75,6 +76,9 @@ type Coverage struct {
 type Deadline struct {
 	DueTime time.Time `json:"dueTime,omitzero"`
 	Outcome Outcome   `json:"outcome"`
+	// Assignee is the one at the due time, or at an earlier outcome. It is empty if there was none, or if it is unknown.
+	Assignee          string `json:"assignee,omitempty"`
+	IsAssigneeUnknown bool   `json:"assigneeUnknown,omitempty"`
 	// OutcomeTime, By, Note and NewDueTime come from the action that completed, cancelled or rescheduled the deadline.
 	OutcomeTime    time.Time      `json:"outcomeTime,omitzero"`
 	By             string         `json:"by,omitempty"`
@@ -96,7 +100,8 @@ type Action struct {
 	Assignee     string              `json:"assignee,omitempty"`
 	NewDueTime   time.Time           `json:"newDueTime,omitzero"`
 
-	dueTime time.Time
+	dueTime          time.Time
+	previousAssignee *string
 }
 
 // Notification is the result of a notification, or of Count repeats.

@@ -43,6 +43,12 @@ func ListItems(ctx context.Context, c client.Client, options ...client.ListOptio
 	return items, err
 }
 
+// ListSchedules returns the schedules of a namespace, or of all if it is empty.
+func ListSchedules(ctx context.Context, c client.Client, namespace string) (all []v1alpha1.WorkItemSchedule, err error) {
+	err = ForEach(ctx, c, &v1alpha1.WorkItemScheduleList{}, func(s *v1alpha1.WorkItemSchedule) { all = append(all, *s) }, client.InNamespace(namespace))
+	return all, err
+}
+
 // Get reads the object named in args into obj, and returns the client that it used.
 func Get(ctx context.Context, f *cmdutil.Factory, kind string, args []string, obj client.Object) (client.WithWatch, error) {
 	arg := cmdutil.TrimKind(kind, args)[0]

@@ -88,7 +88,7 @@ func TestFullDigestIsNotTruncated(t *testing.T) {
 	}
 	for _, title := range []string{"x", strings.Repeat("я", 80), strings.Repeat("証", 80), strings.Repeat("😀", 80), `Rotate <b>"A" & 'B'</b>`} {
 		items := slices.Repeat([]v1alpha1.WorkItem{*wrappers.MakeWorkItem("renew", "ops").Title(title).Due(now).Obj()}, 200)
-		summary := query.Summarize(v1alpha1.ScheduledFor{}, items, now)
+		summary := query.Summarize(v1alpha1.ScheduledFor{}, digest.Work{Items: items}, now)
 		event, _ := newDigestEvent("x")
 		event.Data.Title, event.Data.Description = summary.Title, summary.Description
 		for _, kind := range humanTypes {

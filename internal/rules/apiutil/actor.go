@@ -16,3 +16,6 @@ func DescribeActor(by string) string {
 	}
 	return by
 }
+
+// ImportedCompletionNote marks the completions that an imported file caused. It is stored in items, so it must not change.
+const ImportedCompletionNote = "Marked as done in the imported file"

@@ -72,13 +72,10 @@ func parseSelector(field string, from *v1alpha1.Selector) (labels.Selector, erro
 // spec.dueTime rather than the effective due time, so that a long snooze does not hide an item.
 func (q *Query) Matches(item *v1alpha1.WorkItem, now time.Time) bool {
 	isInScope := q.NamespaceSelector != nil || item.Namespace == q.schedule.Namespace
-	isDue := item.Spec.DueTime != nil && !item.Spec.DueTime.After(now.Add(q.within))
+	isDue := item.Spec.DueTime != nil && !item.Spec.DueTime.After(q.Horizon(now))
 	isOpenTask := lifecycle.IsActive(item) && item.DeletionTimestamp == nil && !apiutil.IsDigest(item)
 	return isInScope && isDue && isOpenTask && q.Selector.Matches(labels.Set(item.Labels))
 }
 
-// assigneeFilter returns the assignee whose items an entry's digest lists; "" stands for unassigned items. ok is false
-// for a schedule without spec.each, whose template's assignee only routes the notification.
-func (q *Query) assigneeFilter(entry v1alpha1.ScheduledFor) (assignee string, ok bool) {
-	return cmp.Or(entry.Assignee, q.schedule.Spec.Template.Spec.Assignee), entry.Name != ""
-}
+// Horizon returns the latest due time that a digest at now lists.
+func (q *Query) Horizon(now time.Time) time.Time { return now.Add(q.within) }

@@ -6,7 +6,6 @@ package digest
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -17,6 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
@@ -28,6 +28,7 @@ const (
 	maxAssignee  = 40
 	// maxIntroduction leaves room for the list, whatever the length of the template's description.
 	maxIntroduction = 600
+	maxOmission     = 160
 )
 
 // Summary is the content of one digest.
@@ -38,21 +39,22 @@ type Summary struct {
 	Overdue, Upcoming, Snoozed int
 }
 
-// section is a part of the list.
-type section struct {
-	heading string
-	items   []*v1alpha1.WorkItem
+// Work is what a digest chooses from.
+type Work struct {
+	// Items includes those with the phase Scheduled. If the query has a NamespaceSelector, they must be in the selected namespaces.
+	Items []v1alpha1.WorkItem
+	// Omissions explains why scheduled work is missing.
+	Omissions []error
 }
 
-// Summarize returns an entry's digest at now. If the query has a NamespaceSelector, items must contain only items of the
-// selected namespaces. All other criteria are applied here.
-func (q *Query) Summarize(entry v1alpha1.ScheduledFor, items []v1alpha1.WorkItem, now time.Time) Summary {
+// Summarize returns an entry's digest at now.
+func (q *Query) Summarize(entry v1alpha1.ScheduledFor, work Work, now time.Time) Summary {
 	var overdue, upcoming, snoozed []*v1alpha1.WorkItem
 	assignee, isFiltered := q.assigneeFilter(entry)
-	for i := range items {
-		switch item := &items[i]; {
+	for i := range work.Items {
+		switch item := &work.Items[i]; {
 		case isFiltered && !apiutil.IsSameAssignee(assignee, item.Spec.Assignee), !q.Matches(item, now):
-		case !item.Spec.DueAt().After(now):
+		case isOverdue(item, now):
 			overdue = append(overdue, item)
 		case isSnoozed(item, now):
 			snoozed = append(snoozed, item)
@@ -62,10 +64,20 @@ func (q *Query) Summarize(entry v1alpha1.ScheduledFor, items []v1alpha1.WorkItem
 	}
 	summary := Summary{Overdue: len(overdue), Upcoming: len(upcoming), Snoozed: len(snoozed)}
 	summary.Title = q.formatTitle(entry, summary)
-	sections := []section{{"Overdue", overdue}, {"Due within " + datetime.DescribePeriod(q.within), upcoming}, {"Snoozed", snoozed}}
-	summary.Description = q.formatDescription(sections, !isFiltered, now)
+	sections := arrangeSections([]section{
+		{heading: "Overdue", items: overdue},
+		{heading: "Due within " + datetime.DescribePeriod(q.within), items: upcoming},
+		{heading: "Snoozed", items: snoozed},
+	})
+	text, footer := q.formatIntroduction(), q.formatFooter(work.Omissions, now)
+	list := formatSections(sections, maxWeightedLength-weightedLength(text+footer), func(item *v1alpha1.WorkItem, s *section) string {
+		return q.formatLine(item, s, !isFiltered, now)
+	})
+	summary.Description = text + cmp.Or(list, "No items are overdue or due within "+datetime.DescribePeriod(q.within)+".\n\n") + footer
 	return summary
 }
+
+func isOverdue(item *v1alpha1.WorkItem, now time.Time) bool { return !item.Spec.DueAt().After(now) }
 
 func isSnoozed(item *v1alpha1.WorkItem, now time.Time) bool {
 	due := item.Spec.DueAt()
@@ -85,58 +97,39 @@ func (q *Query) formatTitle(entry v1alpha1.ScheduledFor, s Summary) string {
 	return cmp.Or(toLine(q.schedule.Spec.Template.Spec.Title, limit), "Digest") + suffix
 }
 
-// formatDescription returns the template's description, as many lines as fit, the remainder and the time of the snapshot.
-func (q *Query) formatDescription(sections []section, showAssignee bool, now time.Time) string {
-	text := ""
-	if introduction := apiutil.Shorten(strings.TrimSpace(q.schedule.Spec.Template.Spec.Description), maxIntroduction); introduction != "" {
-		text = introduction + "\n\n"
-	}
-	footer := "As of " + now.In(q.zone).Format("Mon 2 Jan 2006 15:04") + " (" + q.zone.String() + ")."
-	total := 0
-	for _, s := range sections {
-		total += len(s.items)
-	}
-	if total == 0 {
-		return text + "No items are overdue or due within " + datetime.DescribePeriod(q.within) + ".\n\n" + footer
-	}
-	list, listed := q.formatList(sections, showAssignee, now, maxWeightedLength-weightedLength(text+formatRemainder(total)+footer))
-	if text += list; listed < total {
-		text += formatRemainder(total - listed)
-	}
-	return text + footer
-}
-
-func formatRemainder(count int) string { return fmt.Sprintf("… and %d more.\n\n", count) }
-
-// formatList renders the sections in order, and stops at the first line that would exceed the weight limit.
-func (q *Query) formatList(sections []section, showAssignee bool, now time.Time, limit int) (list string, listed int) {
-	var out strings.Builder
-	limit-- // The list ends with an empty line.
-	for _, s := range sections {
-		slices.SortFunc(s.items, func(a, b *v1alpha1.WorkItem) int {
-			return cmp.Or(a.Spec.DueTime.Compare(b.Spec.DueTime.Time), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
-		})
-		for i, item := range s.items {
-			line := q.formatLine(item, showAssignee, now) + "\n"
-			if i == 0 {
-				line = fmt.Sprintf("\n%s (%d)\n%s", s.heading, len(s.items), line)
-			}
-			if limit -= weightedLength(line); limit < 0 {
-				break // The limit stays negative, so later sections are left out too.
-			}
-			out.WriteString(line)
-			listed++
+func (q *Query) formatIntroduction() string {
+	if text := apiutil.Shorten(strings.TrimSpace(q.schedule.Spec.Template.Spec.Description), maxIntroduction); text != "" {
+		if weightedLength(text) > maxWeightedLength/2 {
+			text = apiutil.Shorten(text, maxIntroduction/2)
 		}
+		return text + "\n\n"
 	}
-	return strings.TrimPrefix(out.String()+"\n", "\n"), listed
+	return ""
 }
 
-func (q *Query) formatLine(item *v1alpha1.WorkItem, showAssignee bool, now time.Time) string {
-	name := item.Name // Commands need it, and the items of one schedule have the same title.
-	if q.NamespaceSelector != nil {
-		name = item.Namespace + "/" + name
+// formatFooter returns what the digest lacks, and the time of the snapshot.
+func (q *Query) formatFooter(omissions []error, now time.Time) string {
+	footer := "As of " + now.In(q.zone).Format("Mon 2 Jan 2006 15:04") + " (" + q.zone.String() + ")."
+	if len(omissions) == 0 {
+		return footer
 	}
-	details := []string{name, "due " + q.formatTime(item.Spec.DueTime.Time, now)}
+	return fmt.Sprintf("Some work of %s is missing (%s).\n\n%s", apiutil.Pluralize(len(omissions), "schedule", "schedules"),
+		toLine(omissions[0].Error(), maxOmission), footer)
+}
+
+func (q *Query) formatLine(item *v1alpha1.WorkItem, s *section, showAssignee bool, now time.Time) string {
+	var details []string
+	if priority := item.Spec.Priority; !s.isCritical && (priority == v1alpha1.PriorityCritical || priority == v1alpha1.PriorityHigh) {
+		details = append(details, string(priority))
+	}
+	if name := q.formatName(item); name != "" {
+		details = append(details, name)
+	}
+	due := "due "
+	if s.isCritical && isOverdue(item, now) {
+		due = "overdue since "
+	}
+	details = append(details, due+q.formatTime(item.Spec.DueTime.Time, now))
 	if assignee := toLine(item.Spec.Assignee, maxAssignee); showAssignee && assignee != "" {
 		details = append(details, assignee)
 	}
@@ -146,8 +139,25 @@ func (q *Query) formatLine(item *v1alpha1.WorkItem, showAssignee bool, now time.
 	if intent.IsAcknowledged(item) {
 		details = append(details, "acknowledged")
 	}
+	if item.Status.Phase == itemquery.PhaseScheduled {
+		details = append(details, "scheduled")
+	}
 	title := cmp.Or(toLine(item.Spec.Title, maxItemTitle), "Untitled")
 	return message.Bullet + title + " (" + strings.Join(details, ", ") + ")"
+}
+
+// formatName returns the name that a user gave to an item, which commands need. A generated name means nothing to a reader, so only
+// the entry is left of it, which distinguishes the items of one schedule.
+func (q *Query) formatName(item *v1alpha1.WorkItem) string {
+	name := item.Name
+	generator := cmp.Or(item.GenerateName, item.Labels[v1alpha1.LabelSchedule], item.Labels[v1alpha1.LabelSource], item.Labels[v1alpha1.LabelImport])
+	if generator != "" && item.Spec.Title != "" {
+		name = item.Labels[v1alpha1.LabelEntry]
+	}
+	if q.NamespaceSelector != nil {
+		name = strings.TrimSuffix(item.Namespace+"/"+name, "/")
+	}
+	return name
 }
 
 // formatTime formats a time in the schedule's time zone. It omits the current year.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -53,7 +54,7 @@ func summarize(t *testing.T, s *v1alpha1.WorkItemSchedule, entry v1alpha1.Schedu
 	if err != nil {
 		t.Fatal(err)
 	}
-	return q.Summarize(entry, items, now)
+	return q.Summarize(entry, digest.Work{Items: items}, now)
 }
 
 func TestSummaryListsOverdueItemsFirst(t *testing.T) {
@@ -162,9 +163,13 @@ func TestSummaryIsValidAndAccountsForEveryItem(t *testing.T) {
 			if isTooLong || forbidden.MatchString(got.Title+got.Description) {
 				t.Errorf("%q: admission would reject %+v", unit, got)
 			}
-			remainder := fmt.Sprintf("… and %d more.", total-strings.Count(got.Description, " (shop/item, due "))
-			if !strings.HasSuffix(got.Title, ": 6 overdue, 294 due within 30 days") || !strings.Contains(got.Description, remainder) {
-				t.Errorf("%q: want the counts and %q in %+v", unit, remainder, got)
+			count := strings.Count(got.Description, " (shop/item, due ")
+			for _, match := range regexp.MustCompile(`… and (\d+) more`).FindAllStringSubmatch(got.Description, -1) {
+				more, _ := strconv.Atoi(match[1])
+				count += more
+			}
+			if !strings.HasSuffix(got.Title, ": 6 overdue, 294 due within 30 days") || count != total {
+				t.Errorf("%q: want the counts and %d items, got %d in %+v", unit, total, count, got)
 			}
 		}
 	}
@@ -181,5 +186,27 @@ func TestInvalidDigestNamesTheField(t *testing.T) {
 		if _, err := digest.NewQuery(s); err == nil || !strings.HasPrefix(err.Error(), field) {
 			t.Errorf("%s: got error %v", field, err)
 		}
+	}
+}
+
+func TestLongSummaryStartsWithCriticalItemsAndHasEverySection(t *testing.T) {
+	t.Parallel()
+	prioritize := func(priority v1alpha1.WorkItemPriority) func(*v1alpha1.WorkItem) {
+		return func(item *v1alpha1.WorkItem) { item.Spec.Priority = priority }
+	}
+	generated := func(item *v1alpha1.WorkItem) {
+		item.Name, item.Labels = "web-2030-01-08-4f2a9c01", map[string]string{v1alpha1.LabelSource: "tls"}
+	}
+	items := []v1alpha1.WorkItem{
+		newItem("Domain", 20*day, prioritize(v1alpha1.PriorityCritical), generated), newItem("Key", -day, prioritize(v1alpha1.PriorityCritical)),
+		newItem("Audit", -time.Hour, prioritize(v1alpha1.PriorityHigh)), newItem("Parked", -day, snoozeFor(day), prioritize(v1alpha1.PriorityLow)),
+	}
+	for i := range 98 {
+		items = append(items, newItem(fmt.Sprint("Late ", i), -100*day), newItem(fmt.Sprint("Soon ", i), day, prioritize(v1alpha1.PriorityLow)))
+	}
+	got := summarize(t, newSchedule(), v1alpha1.ScheduledFor{}, items...).Description
+	const start = "Critical (2)\n• Key (item, overdue since Sun 6 Jan 09:00)\n• Domain (due Sun 27 Jan 09:00)\n\nOverdue (99)\n• Audit (High, item, due"
+	if !strings.HasPrefix(got, start) || !strings.Contains(got, "Due within 30 days (98)\n• Soon") || !strings.Contains(got, "Snoozed (1)\n• Parked") {
+		t.Errorf("got\n%s", got)
 	}
 }

@@ -46,6 +46,9 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 	}
 	for i := range added {
 		added[i].RecordedTime, added[i].Note = apiutil.Timestamp(now), apiutil.ShortenBytes(added[i].Note, maxNoteBytes)
+		if added[i].Type == v1alpha1.ActionAssigned && item.Status.UID != "" {
+			added[i].PreviousAssignee = new(item.Status.Assignee)
+		}
 	}
 	slices.SortStableFunc(added, func(a, b v1alpha1.ActionRecord) int { return TimeOf(&a).Compare(TimeOf(&b).Time) })
 	h.Actions, h.Observed = keepLatest(append(h.Actions, added...), MaxActions, &h.DroppedActions), observed

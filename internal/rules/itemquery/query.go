@@ -42,6 +42,9 @@ func NewEntry(item *v1alpha1.WorkItem, now time.Time) Entry {
 	if d.Phase == v1alpha1.PhaseOverdue && apiutil.IsDigest(item) {
 		d.Phase = v1alpha1.PhaseOpen
 	}
+	if item.Status.Phase == PhaseScheduled {
+		d.Phase = PhaseScheduled
+	}
 	return Entry{Item: item, Phase: d.Phase, Due: apiutil.TimeOf(item.Spec.DueAt()), IsAcknowledged: d.IsAcknowledged}
 }
 

@@ -5,7 +5,6 @@ package recurrence
 
 import (
 	"fmt"
-	"iter"
 	"slices"
 	"time"
 
@@ -210,23 +209,4 @@ func UpcomingDueTime(s *v1alpha1.WorkItemSchedule, now time.Time) (time.Time, er
 		return p.Due[0], err
 	}
 	return p.Next, err
-}
-
-// ListUpcoming yields the due times that need items, in order: those of a plan, and then the later ones of its rule.
-// It starts at from.
-func ListUpcoming(p Plan, rule Rule, from time.Time) iter.Seq[time.Time] {
-	return func(yield func(time.Time) bool) {
-		for _, due := range p.Due {
-			if !due.Before(from) && !yield(due) {
-				return
-			}
-		}
-		due := p.Next
-		if !due.IsZero() && due.Before(from) {
-			due = rule.Next(from.Add(-time.Nanosecond))
-		}
-		for !due.IsZero() && yield(due) {
-			due = rule.Next(due)
-		}
-	}
 }

@@ -21,6 +21,26 @@ func FillDigest(item *v1alpha1.WorkItem, summary digest.Summary, now time.Time) 
 	item.Spec.Title, item.Spec.Description = summary.Title, summary.Description
 }
 
+const (
+	// maxScheduleItems limits the items of one schedule that a digest counts. Three months of a daily schedule fit.
+	maxScheduleItems = 100
+	// maxScheduledItems limits those of all schedules, so that one namespace cannot exhaust the planner's memory.
+	maxScheduledItems = 10_000
+)
+
+// AddScheduledWork adds the items that schedules will create within a digest's period.
+func AddScheduledWork(work *digest.Work, q *digest.Query, schedules []v1alpha1.WorkItemSchedule, existing ItemIndex, now time.Time) {
+	limit := len(work.Items) + maxScheduledItems
+	for i := range schedules {
+		window := Window{Selector: q.Selector, To: q.Horizon(now), Limit: min(maxScheduleItems, limit-len(work.Items))}
+		items, err := existing.ListScheduledItems(&schedules[i], window, now)
+		work.Items = append(work.Items, items...)
+		if err != nil {
+			work.Omissions = append(work.Omissions, err)
+		}
+	}
+}
+
 // DigestState is the state of a digest that is neither completed nor cancelled.
 type DigestState int
 

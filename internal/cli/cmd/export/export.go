@@ -76,13 +76,12 @@ func runExport(ctx context.Context, f *cmdutil.Factory, o *options) error {
 		return err
 	}
 	r := report.New(selection)
+	schedules, schedulesErr := resource.ListSchedules(ctx, c, selection.Namespace)
 	if err := resource.ForEach(ctx, c, &v1alpha1.WorkItemList{}, r.AddItem,
 		client.InNamespace(selection.Namespace), client.MatchingLabelsSelector{Selector: selection.Selector}); err != nil {
 		return err
 	}
-	if o.format == "ics" {
-		addSchedules(ctx, f, c, r)
-	}
+	applySchedules(f, r, o.format, schedules, schedulesErr)
 	if err := ctx.Err(); err != nil { // An interrupt must not replace the file with a calendar that lacks the schedules.
 		return err
 	}
@@ -104,17 +103,29 @@ func runExport(ctx context.Context, f *cmdutil.Factory, o *options) error {
 	return nil
 }
 
-// addSchedules adds upcoming due times. A failure is only a warning, because a user may be allowed to read only items.
-func addSchedules(ctx context.Context, f *cmdutil.Factory, c client.Client, r *report.Report) {
+// applySchedules warns about deleted items, and adds upcoming due times to a calendar. listErr is only a warning, because a user may
+// be allowed to read only items.
+func applySchedules(f *cmdutil.Factory, r *report.Report, format string, schedules []v1alpha1.WorkItemSchedule, listErr error) {
+	for i := range schedules {
+		r.CheckRetention(&schedules[i])
+	}
+	for _, warning := range r.Warnings {
+		fmt.Fprintln(f.MessageWriter(), "Warning: "+warning)
+	}
+	if format != "ics" {
+		f.Warn("cannot check whether schedules have deleted items of this period", listErr)
+		return
+	}
 	warn := func(err error) {
 		if err != nil {
 			f.Warn("the calendar lacks upcoming due times", err)
 			r.MarkUpcomingIncomplete()
 		}
 	}
-	warn(resource.ForEach(ctx, c, &v1alpha1.WorkItemScheduleList{}, func(s *v1alpha1.WorkItemSchedule) {
-		warn(r.AddSchedule(s))
-	}, client.InNamespace(r.Namespace)))
+	warn(listErr)
+	for i := range schedules {
+		warn(r.AddSchedule(&schedules[i]))
+	}
 }
 
 func describeContent(r *report.Report, format string) string {

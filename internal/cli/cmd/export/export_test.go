@@ -139,7 +139,10 @@ func TestEveryPageIsExported(t *testing.T) {
 		if o.Limit == 0 {
 			return errors.New("the request has no limit")
 		}
-		page := list.(*v1alpha1.WorkItemList)
+		page, isItems := list.(*v1alpha1.WorkItemList)
+		if !isItems {
+			return nil
+		}
 		page.Items = []v1alpha1.WorkItem{*wrappers.MakeWorkItem("item-"+o.Continue, "ops").Obj()}
 		page.Continue = map[string]string{"": "b", "b": "c"}[o.Continue]
 		return nil
@@ -147,5 +150,21 @@ func TestEveryPageIsExported(t *testing.T) {
 	out, errOut, _ := clitest.NewShell(t, funcs).Run("export")
 	if strings.Count(out, "\r\nops,item-") != 3 || !strings.Contains(out, "item-c") {
 		t.Errorf("want the items of three pages, got:\n%s%s", out, errOut)
+	}
+}
+
+func TestAShortRetentionIsReportedInEveryFormat(t *testing.T) {
+	t.Parallel()
+	s := &v1alpha1.WorkItemSchedule{}
+	s.Namespace, s.Name, s.Spec.Schedule, s.Spec.KeepFinished = "ops", "review", "0 9 1 * *", "30d"
+	sh := clitest.NewShell(t, interceptor.Funcs{}, append(newItems(), s)...)
+	for flags, want := range map[string]bool{
+		"--period this-quarter -o csv": true, "-o json": true, "-o html": true, "-o ics": true, "--period this-month": false, "-l team=sre": false,
+	} {
+		out, errOut, code := sh.Run("export " + flags)
+		const warning = "keepFinished is 30d"
+		if code != 0 || strings.Contains(errOut, warning) != want || strings.Contains(strings.ReplaceAll(out, "\r\n ", ""), warning) != want {
+			t.Errorf("%s: want a warning: %t, got exit code %d and\n%s%s", flags, want, code, errOut, out)
+		}
 	}
 }

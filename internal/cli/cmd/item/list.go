@@ -25,6 +25,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -35,6 +36,7 @@ An item must match every filter. --phase Overdue includes items whose due time h
 not recorded that yet. With --watch, the change after which an item no longer matches is also printed.
 
 PHASE shows Digest instead of Overdue for a schedule's digest that is being sent. It is listed with the open items.
+With --scheduled, it shows Scheduled for an item that does not exist yet.
 
 NEXT shows the next scheduled notification (reminder, due, escalation step or repeat) and the time remaining.
 
@@ -86,8 +88,14 @@ func NewListCommand(f *cmdutil.Factory) *cobra.Command {
 		if err != nil {
 			return err
 		}
+		if err := query.loadSchedules(cmd.Context(), f, l); err != nil {
+			return err
+		}
 		items := &v1alpha1.WorkItemList{}
-		if err := l.Print(cmd.Context(), items, func() { query.sortAndLimit(f, items) }); err != nil {
+		if err := l.Print(cmd.Context(), items, func() {
+			query.addScheduledItems(f, l, items)
+			query.sortAndLimit(f, items)
+		}); err != nil {
 			return err
 		}
 		return missing()
@@ -160,9 +168,13 @@ func itemTable(f *cmdutil.Factory, pending *resource.PendingOutboxes, forecaster
 		},
 		Droppable: []string{"Age", "Priority", "Assignee", "Next", "Has it", "Ack expires"},
 		Cells: printers.CellsOf(func(item *v1alpha1.WorkItem) []any {
+			notified := diagnosis.NoticeNotDue
+			if item.Status.Phase != itemquery.PhaseScheduled {
+				notified = forecaster.Notified(item, pending.ForItem(item), f.Clock.Now())
+			}
 			return []any{
 				item.Name, formatPhase(item, f.Clock.Now()), printers.OrNone(item.Spec.Priority), FormatDue(item, f.Clock.Now()), formatNext(forecaster.Next(item, f.Clock.Now()), f.Clock.Now()),
-				printers.OrNone(item.Spec.Assignee), AcknowledgedBy(item, f.Clock.Now()), printers.OrNone(forecaster.Notified(item, pending.ForItem(item), f.Clock.Now())), printers.Age(item.CreationTimestamp, f.Clock.Now()),
+				printers.OrNone(item.Spec.Assignee), AcknowledgedBy(item, f.Clock.Now()), printers.OrNone(notified), printers.Age(item.CreationTimestamp, f.Clock.Now()),
 				printers.Timestamp(item.Spec.DueTime), printers.Timestamp(item.Spec.SnoozedUntil), fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Spec.Escalations)), item.Spec.Title,
 				formatAcknowledgementExpiry(item, f.Clock.Now()),
 			}

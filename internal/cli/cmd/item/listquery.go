@@ -18,6 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
 // listQuery applies the filter, sort and limit flags of "list".
@@ -29,10 +30,14 @@ type listQuery struct {
 	matched map[client.ObjectKey]bool
 	// isAssigneeKnown is set once an item has passed the assignee filter.
 	isAssigneeKnown bool
+	// hasScheduled is the value of --scheduled.
+	hasScheduled bool
+	schedules    []v1alpha1.WorkItemSchedule
+	existing     recurrence.ItemIndex
 }
 
 func addQueryFlags(cmd *cobra.Command) *listQuery {
-	q, flags := &listQuery{matched: map[client.ObjectKey]bool{}}, cmd.Flags()
+	q, flags := &listQuery{matched: map[client.ObjectKey]bool{}, existing: recurrence.ItemIndex{}}, cmd.Flags()
 	flags.String(itemquery.ParamSearch, "", "filter by `words` that must all occur in the name, title, description or assignee")
 	flags.StringSlice(itemquery.ParamPhase, nil, "filter by `phases`: "+itemquery.FormatChoices(itemquery.ItemPhases))
 	flags.StringSlice(itemquery.ParamPriority, nil, "filter by `priorities`: "+itemquery.FormatChoices(itemquery.Priorities))
@@ -41,6 +46,7 @@ func addQueryFlags(cmd *cobra.Command) *listQuery {
 	flags.String(itemquery.ParamDueFrom, "", "list items due at or after this `time`, such as 2027-03-01, today, now or -7d")
 	flags.String(itemquery.ParamDueTo, "", "list items due at or before this `time`, such as 2027-03-31 or 30d; a date includes the whole day")
 	flags.String(itemquery.ParamSortBy, "", "sort by `key`: "+itemquery.FormatChoices(itemquery.SortKeys)+"; a leading - reverses the order")
+	flags.BoolVar(&q.hasScheduled, "scheduled", false, "also list the items that schedules will create: the next ones, or all up to --due-to")
 	flags.UintVar(&q.limit, "limit", 0, "list at most this `number` of items, after sorting; 0 lists all")
 	cmdutil.CompleteChoices(cmd, itemquery.ParamPhase, itemquery.ItemPhases...)
 	cmdutil.CompleteChoices(cmd, itemquery.ParamPriority, itemquery.Priorities...)
@@ -50,7 +56,11 @@ func addQueryFlags(cmd *cobra.Command) *listQuery {
 
 // parseFlags builds the query, or returns a usage error.
 func (q *listQuery) parseFlags(flags *pflag.FlagSet, clk clock.PassiveClock) error {
-	if isWatching, _ := flags.GetBool("watch"); isWatching && q.limit > 0 {
+	isWatching, _ := flags.GetBool("watch")
+	if isWatching && q.hasScheduled {
+		return cmdutil.UsageErrorf("--scheduled cannot be combined with --watch; use the board instead")
+	}
+	if isWatching && q.limit > 0 {
 		return cmdutil.UsageErrorf("--limit cannot be combined with --watch, which prints every change; use a filter instead")
 	}
 	params := map[string][]string{}
@@ -69,7 +79,11 @@ func (q *listQuery) parseFlags(flags *pflag.FlagSet, clk clock.PassiveClock) err
 	}
 	var err error
 	q.clock = clk
-	q.query, err = itemquery.Parse(params, itemquery.ItemPhases, clk.Now())
+	phases := itemquery.ItemPhases
+	if q.hasScheduled {
+		phases = append(slices.Clone(phases), itemquery.PhaseScheduled)
+	}
+	q.query, err = itemquery.Parse(params, phases, clk.Now())
 	if invalid, ok := errors.AsType[*itemquery.ValueError](err); ok {
 		return cmdutil.UsageErrorf("invalid --%s value %q: %s", invalid.Param, invalid.Value, invalid.Remedy)
 	}
@@ -83,6 +97,7 @@ func (q *listQuery) shouldPrint(obj client.Object) bool {
 	if !ok {
 		return false
 	}
+	q.existing.Add(item)
 	key, entry := client.ObjectKeyFromObject(item), itemquery.NewEntry(item, q.clock.Now())
 	q.isAssigneeKnown = q.isAssigneeKnown || q.query.HasAssignee(entry)
 	if q.query.IsMatch(entry) {

@@ -18,47 +18,43 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
 // maxNamedNamespaces limits how many namespaces a warning names.
 const maxNamedNamespaces = 5
 
-// listDigestItems returns the items that a digest in a namespace chooses from, as far as the user may list them.
-func listDigestItems(ctx context.Context, f *cmdutil.Factory, c client.Client, own string, q *digest.Query) ([]v1alpha1.WorkItem, error) {
+// listDigestWork returns the work that a digest in a namespace chooses from, as far as the user may list it.
+func listDigestWork(ctx context.Context, f *cmdutil.Factory, c client.Client, own string, q *digest.Query) (work digest.Work, err error) {
 	if q.NamespaceSelector == nil {
-		return listItems(ctx, c, own, q)
+		err = addWork(ctx, f, c, &work, q, own, []string{own})
+		return work, err
 	}
 	var namespaces []string
-	err := resource.ForEach(ctx, c, &corev1.NamespaceList{}, func(ns *corev1.Namespace) {
+	err = resource.ForEach(ctx, c, &corev1.NamespaceList{}, func(ns *corev1.Namespace) {
 		namespaces = append(namespaces, ns.Name)
 	}, client.MatchingLabelsSelector{Selector: q.NamespaceSelector})
 	if apierrors.IsForbidden(err) {
 		f.Notef("the preview evaluates digest.namespaceSelector with your permissions; the operator uses its own to send the digest")
 	}
 	if err != nil {
-		return nil, err
+		return work, err
 	}
-	items, err := listItems(ctx, c, metav1.NamespaceAll, q)
-	if apierrors.IsForbidden(err) {
-		return listPermittedItems(ctx, f, c, namespaces, q)
+	if err = addWork(ctx, f, c, &work, q, metav1.NamespaceAll, namespaces); apierrors.IsForbidden(err) {
+		err = addPermittedWork(ctx, f, c, &work, q, namespaces)
 	}
-	return slices.DeleteFunc(items, func(item v1alpha1.WorkItem) bool { return !slices.Contains(namespaces, item.Namespace) }), err
+	return work, err
 }
 
-// listPermittedItems lists each namespace separately, and warns about those that the user may not list.
-func listPermittedItems(
-	ctx context.Context, f *cmdutil.Factory, c client.Client, namespaces []string, q *digest.Query,
-) ([]v1alpha1.WorkItem, error) {
-	var all []v1alpha1.WorkItem
+// addPermittedWork lists each namespace separately, and warns about those that the user may not list.
+func addPermittedWork(ctx context.Context, f *cmdutil.Factory, c client.Client, work *digest.Work, q *digest.Query, namespaces []string) error {
 	var denied []string
 	for _, namespace := range namespaces {
-		items, err := listItems(ctx, c, namespace, q)
-		if apierrors.IsForbidden(err) {
+		if err := addWork(ctx, f, c, work, q, namespace, namespaces); apierrors.IsForbidden(err) {
 			denied = append(denied, namespace)
 		} else if err != nil {
-			return nil, err
+			return err
 		}
-		all = append(all, items...)
 	}
 	if len(denied) > 0 {
 		names := strings.Join(denied[:min(len(denied), maxNamedNamespaces)], ", ")
@@ -68,9 +64,25 @@ func listPermittedItems(
 		f.Warn("the preview and its counts are incomplete",
 			fmt.Errorf("you lack permission to list work items in %d of %d selected namespaces: %s", len(denied), len(namespaces), names))
 	}
-	return all, nil
+	return nil
 }
 
-func listItems(ctx context.Context, c client.Client, namespace string, q *digest.Query) ([]v1alpha1.WorkItem, error) {
-	return resource.ListItems(ctx, c, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: q.Selector})
+// addWork lists the items and schedules of a scope, and adds the work of those in the selected namespaces.
+func addWork(ctx context.Context, f *cmdutil.Factory, c client.Client, work *digest.Work, q *digest.Query, scope string, selected []string) error {
+	schedules, schedulesErr := resource.ListSchedules(ctx, c, scope)
+	items, err := resource.ListItems(ctx, c, client.InNamespace(scope), client.MatchingLabelsSelector{Selector: q.Selector})
+	if err != nil {
+		return err
+	}
+	f.Warn("the preview lacks the items that schedules will create", schedulesErr)
+	existing := recurrence.ItemIndex{}
+	for i := range items {
+		existing.Add(&items[i])
+		if slices.Contains(selected, items[i].Namespace) {
+			work.Items = append(work.Items, items[i])
+		}
+	}
+	schedules = slices.DeleteFunc(schedules, func(s v1alpha1.WorkItemSchedule) bool { return !slices.Contains(selected, s.Namespace) })
+	recurrence.AddScheduledWork(work, q, schedules, existing, f.Clock.Now())
+	return nil
 }

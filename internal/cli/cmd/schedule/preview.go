@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -41,8 +42,8 @@ func newPreviewCommand(f *cmdutil.Factory) *cobra.Command {
 Nothing is created or sent.
 
 For a schedule with spec.digest, the command first shows the title and the list that the digest would have now,
-once for each entry of spec.each. It uses your own permissions. You need to list work items and, if the digest
-has a namespaceSelector, namespaces. A warning names the selected namespaces whose items you cannot list.`,
+once for each entry of spec.each. It uses your own permissions. You need to list work items, schedules and, if the
+digest has a namespaceSelector, namespaces. A warning names the selected namespaces whose items you cannot list.`,
 		Example: `  # Show the next 12 due times
   kubectl workitem schedule preview access-review --count 12
 
@@ -117,12 +118,22 @@ func printDigest(ctx context.Context, f *cmdutil.Factory, c client.Client, s *v1
 		f.Notef("digest.namespaceSelector works only if the manager flag --digest-namespaces names the schedule's namespace")
 	}
 	now := f.Clock.Now()
-	items, err := listDigestItems(ctx, f, c, s.Namespace, query)
+	work, err := listDigestWork(ctx, f, c, s.Namespace, query)
 	if err != nil {
 		return err
 	}
-	for i, entry := range recurrence.Entries(s) {
-		summary := query.Summarize(entry, items, now)
+	if warning := query.CheckCoverage(work, now); warning != "" {
+		fmt.Fprintln(f.MessageWriter(), "Warning: "+term.Sanitize(warning))
+	}
+	entries := recurrence.Entries(s)
+	if i := slices.IndexFunc(entries, func(e v1alpha1.ScheduledFor) bool { return e.Name == v1alpha1.EntryWildcard }); i >= 0 {
+		entries = slices.Concat(entries[:i], query.ListOtherAssignees(work, now), entries[i+1:])
+	}
+	if len(entries) == 0 {
+		f.Notef("no assignee has items that are overdue or due soon, so no digest would be sent now")
+	}
+	for i, entry := range entries {
+		summary := query.Summarize(entry, work, now)
 		text := summary.Title + "\n\n" + summary.Description
 		if entry.Name != "" {
 			text = "--- Entry " + entry.Name + " ---\n" + text

@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package report
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
+)
+
+// maxUpcoming limits the due times of one schedule. A year of a daily schedule fits.
+const maxUpcoming = 400
+
+// AddSchedule adds the items that a schedule has yet to create to the calendar. A period without an end lasts a year. Call it after
+// all calls of AddItem. The error explains why some or all of them are missing.
+func (r *Report) AddSchedule(s *v1alpha1.WorkItemSchedule) error {
+	period := r.options.Period
+	if period.To.IsZero() {
+		period.To = datetime.Later(period.From, r.ExportTime).AddDate(1, 0, 0)
+	}
+	items, err := r.existing.ListScheduledItems(s, recurrence.Window{
+		Selector: r.options.Selector, From: period.From, To: period.To.Add(-time.Nanosecond), Limit: maxUpcoming * len(recurrence.Entries(s)),
+	}, r.ExportTime)
+	for i := range items {
+		item := newItem(&items[i])
+		item.schedule = s.Name
+		r.upcoming = append(r.upcoming, item)
+	}
+	return err
+}
+
+// MarkUpcomingIncomplete adds a warning to the calendar's description, for readers who do not see the command's output.
+func (r *Report) MarkUpcomingIncomplete() { r.lacksUpcoming = true }
+
+// CheckRetention adds a warning if a schedule may have deleted items of the period. The schedule's age proves nothing, because a
+// restore resets it.
+func (r *Report) CheckRetention(s *v1alpha1.WorkItemSchedule) {
+	keep, err := datetime.ParsePeriod(s.Spec.KeepFinished)
+	cutoff := r.ExportTime.Add(-keep)
+	if err == nil && recurrence.HasSelectedWork(s, r.options.Selector) && r.options.Period.From.Before(cutoff) {
+		r.Warnings = append(r.Warnings, fmt.Sprintf("Items of the schedule %s/%s that were finished before %s may be missing, because "+
+			"keepFinished is %s; increase it, or export more often.", s.Namespace, s.Name, r.formatTime(cutoff, minuteLayout), s.Spec.KeepFinished))
+	}
+}

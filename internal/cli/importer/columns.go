@@ -4,6 +4,7 @@
 package importer
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -27,28 +28,43 @@ const (
 	FieldDescription Field = "description"
 	FieldLink        Field = "link"
 	FieldStatus      Field = "status"
+	FieldCompletedAt Field = "completed-at"
 )
 
 // Fields lists the fields in the order in which they are shown.
-var Fields = []Field{FieldID, FieldName, FieldTitle, FieldDue, FieldAssignee, FieldPriority, FieldDescription, FieldLink, FieldStatus}
+var Fields = []Field{
+	FieldID, FieldName, FieldTitle, FieldDue, FieldAssignee, FieldPriority, FieldDescription, FieldLink, FieldStatus, FieldCompletedAt,
+}
 
 // knownHeaders has the normalized headers of each field. Those of a later group apply only if the table has none of an
 // earlier one.
 var knownHeaders = map[Field][]string{
-	FieldID:    {"id"},
+	FieldID:    {"id", "issuekey", "taskid", "cardid"},
 	FieldName:  {"name"},
 	FieldTitle: {"title", "task taskname summary subject item itemname workitem what"},
-	FieldDue: {"due duedate duetime dueon dueby dueat deadline expires expireson expiresat expiry expirydate expiration " +
-		"expirationdate expiredate validuntil validto notafter renewby renewaldate", "enddate"},
+	FieldDue: {
+		"due duedate duetime dueon dueby dueat deadline expires expireson expiresat expiry expirydate expiration " +
+			"expirationdate expiredate validuntil validto notafter renewby renewaldate", "enddate",
+		"enddatetime secretenddate certificateenddate passwordnextrotation eol endoflife",
+	},
 	FieldAssignee:    {"assignee assignedto", "owner responsible"},
 	FieldPriority:    {"priority prio"},
-	FieldDescription: {"description", "notes note", "comments comment details remarks"},
-	FieldLink:        {"link links", "runbook"},
-	FieldStatus:      {"status state", "done completed"},
+	FieldDescription: {"description", "notes note", "comments comment details remarks", "carddescription"},
+	FieldLink:        {"link links", "runbook", "cardurl"},
+	FieldStatus:      {"status state", "done completed", "duecomplete", "complete", "isdone", "iscompleted", "resolution"},
+	FieldCompletedAt: strings.Fields("completedat completedon completeddate completedtime completeddatetime datecompleted completiondate doneat doneon donedate datedone " +
+		"closedat closedon closeddate dateclosed resolvedat resolvedon resolveddate resolutiondate finishedat finishedon resolved closed finished"),
+}
+
+// lastResortHeaders apply after knownHeaders, unless a name column is the title, or the user has chosen or ignored the status column.
+var lastResortHeaders = map[Field][]string{
+	FieldTitle:       {"cardname", "applicationname", "displayname", "user", "cycle"},
+	FieldDue:         {strings.ReplaceAll(strings.Join(knownHeaders[FieldDue], " ")+" ", " ", "utc ")},
+	FieldCompletedAt: {"completed", "done"},
 }
 
 // headerRemark matches a hint in a header, as in "Due (dd/mm/yyyy)".
-var headerRemark = regexp.MustCompile(`\(.*\)|\[.*\]`)
+var headerRemark = regexp.MustCompile(`\(.*\)|\[.*\]|（.*）`)
 
 // extractHeaderName returns a normalized header without its remark.
 func extractHeaderName(text string) string {
@@ -107,18 +123,28 @@ func (m Mapping) findCandidates(header spreadsheet.Row) map[Field][]int {
 		if _, isChosen := m[field]; isChosen {
 			continue
 		}
-		if matches := findKnownColumns(field, known); len(matches) > 0 {
+		if matches := findKnownColumns(m.listHeaders(field, found[FieldName] != nil), known); matches != nil {
 			found[field] = matches
 		}
 	}
 	return found
 }
 
-// findKnownColumns returns the columns that have one of a field's preferred headers.
-func findKnownColumns(field Field, byHeader map[string][]int) (matches []int) {
-	for _, group := range knownHeaders[field] {
+// listHeaders returns the groups of headers that a field has in a table.
+func (m Mapping) listHeaders(field Field, hasName bool) []string {
+	_, isStatusChosen := m[FieldStatus]
+	if (field == FieldTitle && hasName) || (field == FieldCompletedAt && isStatusChosen) {
+		return knownHeaders[field]
+	}
+	return slices.Concat(knownHeaders[field], lastResortHeaders[field])
+}
+
+// findKnownColumns returns the columns of the first group of headers that has any, and removes them from byHeader.
+func findKnownColumns(groups []string, byHeader map[string][]int) (matches []int) {
+	for _, group := range groups {
 		for name := range strings.FieldsSeq(group) {
 			matches = append(matches, byHeader[name]...)
+			delete(byHeader, name)
 		}
 		if len(matches) > 0 {
 			break
@@ -131,13 +157,28 @@ func findKnownColumns(field Field, byHeader map[string][]int) (matches []int) {
 type columns struct {
 	header spreadsheet.Row
 	index  map[Field]int
+	// parts has the columns of a field that the user chose as A+B. index has the first.
+	parts map[Field][]int
 }
 
 // mapColumns assigns the columns of a header to fields.
-func (m Mapping) mapColumns(header spreadsheet.Row) (columns, error) {
-	c, candidates := columns{header: header, index: map[Field]int{}}, m.findCandidates(header)
+func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
+	header := table.Header
+	c, candidates := columns{header: header, index: map[Field]int{}, parts: map[Field][]int{}}, m.findCandidates(header)
+	for _, field := range []Field{FieldID, FieldDue} {
+		if parts := findParts(m[field], header); candidates[field] == nil && parts != nil {
+			c.parts[field], candidates[field] = parts, parts[:1]
+		}
+	}
 	for _, field := range Fields {
-		switch found := slices.Sorted(slices.Values(candidates[field])); {
+		found := slices.Sorted(slices.Values(candidates[field]))
+		if visible := slices.DeleteFunc(slices.Clone(found), func(i int) bool { return table.IsHidden[i] }); len(visible) > 0 {
+			found = visible
+		}
+		switch {
+		case len(found) > 1 && field == FieldDue:
+			return c, fmt.Errorf("row %d: both %s and %s can be the due column; choose with --column due=HEADER, or use due=HEADER+HEADER if "+
+				"each row has only one of them", header.Number, c.describe(found[0]), c.describe(found[1]))
 		case len(found) > 1:
 			return c, fmt.Errorf("row %d: both %s and %s can be the %s column; rename one, or choose with --column %s=HEADER",
 				header.Number, c.describe(found[0]), c.describe(found[1]), field, field)
@@ -162,6 +203,18 @@ func (m Mapping) mapColumns(header spreadsheet.Row) (columns, error) {
 	return c, nil
 }
 
+// findParts returns the columns of headers that are joined by +, or nil unless each names exactly one column.
+func findParts(chosen string, header spreadsheet.Row) (parts []int) {
+	for name := range strings.SplitSeq(chosen, "+") {
+		found := Mapping{FieldID: strings.TrimSpace(name)}.findCandidates(header)[FieldID]
+		if len(found) != 1 {
+			return nil
+		}
+		parts = append(parts, found[0])
+	}
+	return parts
+}
+
 func (c columns) newMissingError(field Field) error {
 	return fmt.Errorf("row %d has no %s column; choose one of %s with --column %s=HEADER", c.header.Number, field, c.describeAll(), field)
 }
@@ -171,13 +224,39 @@ func (c columns) has(field Field) bool {
 	return ok
 }
 
+// canSet reports whether the table has a column that determines a field.
+func (c columns) canSet(field Field) bool {
+	return c.has(field) || (field == FieldStatus && c.has(FieldCompletedAt))
+}
+
 // readCell returns the cell of a field, which is empty if the table lacks the field.
 func (c columns) readCell(row spreadsheet.Row, field Field) spreadsheet.Cell {
 	if !c.has(field) {
 		return spreadsheet.Cell{}
 	}
-	return row.Cell(c.index[field])
+	cell := row.Cell(c.findColumn(row, field))
+	for _, column := range c.parts[field] {
+		switch other := row.Cell(column); {
+		case column == c.findColumn(row, field) || other.IsEmpty():
+		case field == FieldID || row.Number == c.header.Number:
+			cell = spreadsheet.Cell{Text: cell.Text + " " + other.Text, Problem: cmp.Or(cell.Problem, other.Problem)}
+		default:
+			cell.Problem = "the row also has a value in " + c.describe(column) + "; give each date its own row"
+		}
+	}
+	return cell
 }
+
+// findColumn returns the column of a field. Of several, it returns the first in which the row has a value.
+func (c columns) findColumn(row spreadsheet.Row, field Field) int {
+	if i := slices.IndexFunc(c.parts[field], func(column int) bool { return !row.Cell(column).IsEmpty() }); i >= 0 {
+		return c.parts[field][i]
+	}
+	return c.index[field]
+}
+
+// readHeader returns the header of a field, or "" if the table lacks the field.
+func (c columns) readHeader(field Field) string { return c.readCell(c.header, field).Text }
 
 // findKeyField returns the field that identifies the item of a row.
 func (c columns) findKeyField() Field {
@@ -193,6 +272,10 @@ func (c columns) findKeyField() Field {
 // listUsedFields returns the fields whose cells are read.
 func (c columns) listUsedFields() []Field {
 	return slices.DeleteFunc(slices.Clone(Fields), func(f Field) bool { return !c.has(f) || (f == FieldName && c.has(FieldID)) })
+}
+
+func (c columns) isUsed(column int) bool {
+	return slices.ContainsFunc(c.listUsedFields(), func(f Field) bool { return c.index[f] == column || slices.Contains(c.parts[f], column) })
 }
 
 // describe names a column by its header and its letter.
@@ -222,11 +305,10 @@ func (c columns) summarize(rows []spreadsheet.Row) (used, ignored []string) {
 		}
 	}
 	for _, field := range c.listUsedFields() {
-		used = append(used, string(field)+"="+spreadsheet.Quote(c.header.Cell(c.index[field]).Text))
-		isIgnored[c.index[field]] = false
+		used = append(used, string(field)+"="+spreadsheet.Quote(c.readHeader(field)))
 	}
 	for i := range isIgnored {
-		if isIgnored[i] {
+		if isIgnored[i] && !c.isUsed(i) {
 			ignored = append(ignored, c.describe(i))
 		}
 	}

@@ -43,10 +43,12 @@ var (
 	// shortDatePattern matches a date whose meaning can depend on the order: a weekday, three parts, and the time.
 	shortDatePattern = regexp.MustCompile(`(?i)^((?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\.?,? )?` +
 		`(\d\d?|[a-z]{3,9})([-/., ]+)(\d\d?|[a-z]{3,9})[-/., ]+(\d{4}|\d\d)\.?((?:[, ]|T\d).*)?$`)
-	midnightPattern = regexp.MustCompile(`(?i)[ T,]+(0?0:00(:00([.,]0+)?)?|12:00(:00)? ?AM)$`)
-	numberPattern   = regexp.MustCompile(`^\d{1,6}([.,]\d+)?$`)
+	midnightPattern    = regexp.MustCompile(`(?i)[ T,]+(0?0:00(:00([.,]0+)?)?|12:00(:00)? ?AM)$`)
+	plainNumberPattern = regexp.MustCompile(`^\d{5}([.,]\d+)?$`)
+	numberPattern      = regexp.MustCompile(`^\d{1,6}([.,]\d+)?$`)
 	// placeholderPattern matches what users write in place of a date that does not exist.
-	placeholderPattern = regexp.MustCompile(`(?i)^(\p{Pd}*|n/?a|none|never|null|tb[acd])$`)
+	placeholderPattern = regexp.MustCompile(`(?i)^(\p{Pd}*|n/?a|none|never|null|false|tb[acd]|perpetual|unlimited|` +
+		`no[ _](expiry|expiration|information)|not[ _](supported|applicable))$`)
 )
 
 // dateCell is the due date of a row.
@@ -57,6 +59,8 @@ type dateCell struct {
 	style string
 	// readings has text with the year first, for each order that gives a valid date.
 	readings map[DateOrder]string
+	// isMidnight is set if the cell shows the time 00:00, which text lacks.
+	isMidnight bool
 }
 
 func newDateCell(cell spreadsheet.Cell) dateCell {
@@ -65,7 +69,7 @@ func newDateCell(cell spreadsheet.Cell) dateCell {
 		return dateCell{}
 	}
 	// Spreadsheets store a day as its midnight, and many exports write it so.
-	d := dateCell{text: midnightPattern.ReplaceAllString(text, "")}
+	d := dateCell{text: midnightPattern.ReplaceAllString(text, ""), isMidnight: midnightPattern.MatchString(cell.Text)}
 	m := shortDatePattern.FindStringSubmatch(d.text)
 	if m == nil {
 		return d
@@ -75,7 +79,9 @@ func newDateCell(cell spreadsheet.Cell) dateCell {
 	if hasMonthName && !isShortYear {
 		return d
 	}
-	d.style, d.readings = fmt.Sprint(m[3], hasMonthName), map[DateOrder]string{}
+	if d.style, d.readings = "1"+m[3]+"1", map[DateOrder]string{}; hasMonthName {
+		d.style = "1" + m[3] + "Jan"
+	}
 	for _, order := range dateOrders {
 		pick := func(letter string) string { return parts[strings.Index(string(order), letter)] }
 		if day, ok := formatDay(pick("Y"), pick("M"), pick("D")); ok {
@@ -90,6 +96,30 @@ func isDate(cell spreadsheet.Cell) bool {
 	d := newDateCell(cell)
 	_, err := parseDue(d.text, time.UTC, 0)
 	return len(d.readings) > 0 || err == nil
+}
+
+// isPlainNumber reports whether a workbook's cell counts as a date although it has no date format.
+func isPlainNumber(cell spreadsheet.Cell) bool {
+	return cell.Date != "" && plainNumberPattern.MatchString(cell.Text)
+}
+
+// isUsable reports whether a cell is meant as a date, even if an ambiguous or impossible one.
+func (d dateCell) isUsable() bool {
+	_, err := parseDue(d.text, time.UTC, 0)
+	return d.style != "" || (d.text != "" && !errors.Is(err, errNumber) && !errors.Is(err, errNotADate))
+}
+
+// findOrders returns the orders in which a cell is on the day of a time that starts with 2006-01-02. It returns all of them for a cell
+// that has only this meaning.
+func (d dateCell) findOrders(local string) []DateOrder {
+	return slices.DeleteFunc(slices.Clone(dateOrders), func(order DateOrder) bool {
+		text := d.text
+		if d.style != "" {
+			text = d.readings[order]
+		}
+		at, err := parseDue(text, time.UTC, 0)
+		return err != nil || !strings.HasPrefix(local, at.UTC().Format(time.DateOnly))
+	})
 }
 
 // formatDay returns a date as 2006-01-02. A two-digit year is in this century.
@@ -110,8 +140,13 @@ func formatDay(year, month, day string) (text string, ok bool) {
 
 // dateColumn decides the order of the dates in a column.
 type dateColumn struct {
-	// chosen is the order that the user specified, or empty.
-	chosen DateOrder
+	// chosen is the order that the user specified, or empty. chosenBy names where, with the remedy for a date that does not fit.
+	chosen   DateOrder
+	chosenBy string
+	// earlier has the order of each style in earlier runs.
+	earlier map[string]DateOrder
+	// zone is the time zone in the header, or nil.
+	zone *time.Location
 	// orders has, for each style, the orders that fit all of its dates.
 	orders map[string][]DateOrder
 	// inferred lists the orders that other rows decided for an ambiguous date.
@@ -121,7 +156,7 @@ type dateColumn struct {
 func newDateColumn(cells []dateCell, chosen DateOrder, now time.Time) *dateColumn {
 	// A deadline that passed this long ago is implausible.
 	const staleYears = 5
-	c := &dateColumn{chosen: chosen, orders: map[string][]DateOrder{}}
+	c := &dateColumn{chosen: chosen, chosenBy: "--date-format " + string(chosen), orders: map[string][]DateOrder{}}
 	stale := map[string]map[DateOrder]bool{}
 	for _, cell := range cells {
 		if len(cell.readings) == 0 {
@@ -146,17 +181,21 @@ func newDateColumn(cells []dateCell, chosen DateOrder, now time.Time) *dateColum
 	return c
 }
 
-// resolve returns a date in a form that has one meaning.
-func (c *dateColumn) resolve(cell dateCell) (string, error) {
-	switch {
+// resolve returns a date in a form that has one meaning, and the order in which it was read if that is certain. own is the order in
+// which an earlier run read the cell's row, if any.
+func (c *dateColumn) resolve(cell dateCell, own DateOrder) (string, DateOrder, error) {
+	switch order := cmp.Or(c.chosen, own, c.earlier[cell.style]); {
 	case cell.style == "":
-		return cell.text, nil
+		return cell.text, "", nil
 	case len(cell.readings) == 0:
-		return "", errors.New("no such date exists; check the day and the month")
-	case c.chosen != "" && cell.readings[c.chosen] == "":
-		return "", fmt.Errorf("the date does not fit --date-format %s", c.chosen)
+		return "", "", errors.New("no such date exists; check the day and the month")
+	case cell.readings[order] != "":
+		return cell.readings[order], order, nil
 	case c.chosen != "":
-		return cell.readings[c.chosen], nil
+		return "", "", fmt.Errorf("the date does not fit %s", c.chosenBy)
+	case order != "":
+		return "", "", fmt.Errorf("the date does not fit %s, the order of an earlier run; fix the cell, or use --date-format if all dates "+
+			"have another order", order)
 	}
 	orders := c.orders[cell.style]
 	if len(orders) == 0 { // The rows contradict each other, so they prove nothing.
@@ -164,12 +203,15 @@ func (c *dateColumn) resolve(cell dateCell) (string, error) {
 	}
 	texts, choices := cell.listReadings(orders)
 	if len(texts) > 1 {
-		return "", fmt.Errorf("the date is ambiguous; use --date-format %s", strings.Join(choices, " or "))
+		return "", "", fmt.Errorf("the date is ambiguous; use --date-format %s", strings.Join(choices, " or "))
 	}
 	if all, _ := cell.listReadings(dateOrders); len(all) > 1 && !slices.Contains(c.inferred, orders[0]) {
 		c.inferred = append(c.inferred, orders[0])
 	}
-	return texts[0], nil
+	if len(orders) > 1 {
+		return texts[0], "", nil
+	}
+	return texts[0], orders[0], nil
 }
 
 // listReadings returns the distinct dates that orders give, and a description of each.
@@ -182,15 +224,20 @@ func (d dateCell) listReadings(orders []DateOrder) (texts, choices []string) {
 	return texts, choices
 }
 
+var (
+	errNumber   = errors.New("the value is a number; format the column as dates and save the file again")
+	errNotADate = errors.New("the value is not a date; use a date such as 2027-03-01 or 2027-03-01 09:00, or --skip-undated")
+)
+
 // parseDue parses a resolved date in a time zone. Unlike a flag, a cell cannot be relative, such as "monday" or 14d, because
 // each run would move it.
 func parseDue(text string, zone *time.Location, timeOfDay time.Duration) (time.Time, error) {
 	at, _, err := datetime.Parse(text, zone)
 	switch {
 	case numberPattern.MatchString(text):
-		return at, errors.New("the value is a number; format the column as dates and save the file again")
+		return at, errNumber
 	case errors.Is(err, datetime.ErrFormat):
-		return at, errors.New("the value is not a date; use a date such as 2027-03-01 or 2027-03-01 09:00")
+		return at, errNotADate
 	case err != nil:
 		return at, err
 	}

@@ -4,5 +4,5 @@
 // Package importer turns the rows of a table into WorkItems, and decides how they change the items of an earlier import.
 // It does not contact a cluster.
 //
-// Parse maps the columns, reads the dates and validates each row. NewPlan merges the result with the existing items.
+// Parse maps the columns, finds the item of each row, reads the dates and validates the rows. NewPlan merges the result with the items.
 package importer

@@ -5,6 +5,7 @@ package importer
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -63,9 +64,9 @@ var checks = []struct {
 	},
 	{
 		func(c *Change) bool {
-			return c.isMoved() && !lifecycle.IsActive(c.After) && lifecycle.IsActive(c.Entry.Item)
+			return (c.isMoved() || c.isRetitled()) && !lifecycle.IsActive(c.After) && lifecycle.IsActive(c.Entry.Item)
 		},
-		`the item stays completed or cancelled, so its new due time sends no notification; use "reopen" if it is still needed`,
+		`the item stays completed or cancelled, so the changed row sends no notification; use "reopen" if it is still needed`,
 	},
 	{
 		func(c *Change) bool {
@@ -81,6 +82,22 @@ var checks = []struct {
 		},
 		`the item is snoozed past its new due time, so its notifications wait until the snooze ends; use "reopen" to end it`,
 	},
+	{
+		func(c *Change) bool {
+			swapped := swapDayAndMonth(c.Entry.last.LocalDue)
+			return c.isMoved() && swapped != "" && strings.HasPrefix(c.Entry.localDue, swapped)
+		},
+		"day and month are swapped since the last import; check the cell, the header and --date-format",
+	},
+	{
+		func(c *Change) bool { return c.isMoved() && c.isRetitled() },
+		"both the title and the date change, so the item's previous deadline is no longer tracked; if this is another task, give it a new " +
+			"ID, or use --import-name for another list",
+	},
+}
+
+func (c *Change) isRetitled() bool {
+	return c.Before != nil && !strings.EqualFold(c.Before.Spec.Title, c.After.Spec.Title)
 }
 
 func (c *Change) isMoved() bool {
@@ -104,7 +121,13 @@ func isScheduled(item *v1alpha1.WorkItem) bool {
 
 // ListWarnings describes the rows whose notifications may differ from what the user expects.
 func (p *Plan) ListWarnings() []string {
-	var warnings []string
+	warnings := slices.Clone(p.renameWarnings)
+	for i := range p.Changes {
+		if warning := lifecycle.CheckItemReminders(p.Changes[i].After, p.Changes[i].now.Time); warning != nil {
+			warnings = append(warnings, warning.String())
+			break
+		}
+	}
 	for _, check := range checks {
 		if rows := p.FindRows(check.applies); len(rows) > 0 {
 			warnings = append(warnings, spreadsheet.FormatRows(rows)+": "+check.warning)
@@ -123,6 +146,9 @@ func (p *Plan) FindRows(matches func(*Change) bool) []int {
 	}
 	return rows
 }
+
+// CountWrites returns the number of items that the plan creates, updates or cancels.
+func (p *Plan) CountWrites() int { return len(p.Changes) - p.Count(Unchanged) + len(p.Cancellations) }
 
 // Count returns the number of changes with an operation.
 func (p *Plan) Count(operation Operation) int {

@@ -26,11 +26,11 @@ type itemField struct {
 	set func(to, from *v1alpha1.WorkItem)
 }
 
-const dueTimeName, stateName = "dueTime", "state"
+const titleName, dueTimeName, stateName = "title", "dueTime", "state"
 
 // specFields is applied in order. The state comes last, because it depends on the due time.
 var specFields = []itemField{
-	newTextField("title", FieldTitle, func(s *v1alpha1.WorkItemSpec) *string { return &s.Title }),
+	newTextField(titleName, FieldTitle, func(s *v1alpha1.WorkItemSpec) *string { return &s.Title }),
 	newSpecField(dueTimeName, FieldDue, func(s *v1alpha1.WorkItemSpec) **metav1.Time { return &s.DueTime }, apiutil.FormatTimestamp),
 	newTextField("assignee", FieldAssignee, func(s *v1alpha1.WorkItemSpec) *string { return &s.Assignee }),
 	newTextField("priority", FieldPriority, func(s *v1alpha1.WorkItemSpec) *v1alpha1.WorkItemPriority { return &s.Priority }),

@@ -25,6 +25,58 @@ type record struct {
 	LocalDone string `json:"localDone,omitempty"`
 	// TimeZone is the zone that a user chose for the import.
 	TimeZone string `json:"timeZone,omitempty"`
+	// HeaderZone is the zone that the header of the due column named.
+	HeaderZone string `json:"headerZone,omitempty"`
+	// DateStyle and DateOrder are how the due cell was written and read, if that matters and was certain.
+	DateStyle string    `json:"dateStyle,omitempty"`
+	DateOrder DateOrder `json:"dateOrder,omitempty"`
+	// Key is the key of the item's row, if it is not the item's name.
+	Key string `json:"key,omitempty"`
+	// IsMissing is set if the import cancelled the item because it had no row.
+	IsMissing bool `json:"missing,omitempty"`
+}
+
+// findOrder returns the order in which an earlier run read a due cell of this style, or "".
+func (r *record) findOrder(cell dateCell) DateOrder {
+	if r.DateStyle != cell.style {
+		return ""
+	}
+	return r.DateOrder
+}
+
+// inferOrder returns the only order in which an ambiguous cell has the recorded date, or "". 3b38408 does not record the order.
+func (r *record) inferOrder(cell dateCell) DateOrder {
+	if r.LocalDue == "" || len(cell.readings) < 2 {
+		return ""
+	}
+	if orders := cell.findOrders(r.LocalDue); len(orders) == 1 {
+		return orders[0]
+	}
+	return ""
+}
+
+func (r *record) isCancelledAsMissing(item *v1alpha1.WorkItem) bool {
+	return r.IsMissing && item.Spec.State == v1alpha1.StateCancelled
+}
+
+func (r *record) writeTo(item *v1alpha1.WorkItem) {
+	encoded, _ := json.Marshal(r) // This cannot fail for these types.
+	metav1.SetMetaDataAnnotation(&item.ObjectMeta, v1alpha1.AnnotationLastImported, string(encoded))
+}
+
+// updateFromEntry records how a row identifies its item, and how its date was read.
+func (r *record) updateFromEntry(e *Entry) {
+	r.Key, r.IsMissing = "", false
+	if e.key != e.Item.Name {
+		r.Key = e.key
+	}
+	if e.localDue == "" {
+		return
+	}
+	r.LocalDue, r.DateStyle, r.DateOrder = e.localDue, "", e.dateOrder
+	if e.dateOrder != "" {
+		r.DateStyle = e.date.style
+	}
 }
 
 func readRecord(item *v1alpha1.WorkItem) record {
@@ -45,13 +97,20 @@ func readRecord(item *v1alpha1.WorkItem) record {
 // the entry because they were edited in the cluster.
 func (im *Import) merge(item *v1alpha1.WorkItem, e *Entry) (kept []string) {
 	r := readRecord(item)
-	if item.Labels[v1alpha1.LabelImport] != im.Name {
+	if item.Labels[v1alpha1.LabelImport] == "" {
 		r = readRecord(&v1alpha1.WorkItem{})
+	}
+	if r.isCancelledAsMissing(item) {
+		item.Spec.State = v1alpha1.StateActive
 	}
 	wanted := e.Item.DeepCopy()
 	// In another time zone, the same cell gives another time. That is no reason to move a deadline unless the user asks for it,
 	// and never a reason to reopen an item.
-	isZoneApplied := im.IsZoneChosen && lifecycle.IsActive(item)
+	isZoneChosen := im.IsZoneChosen
+	if im.HeaderZone != "" {
+		isZoneChosen = im.HeaderZone != r.HeaderZone
+	}
+	isZoneApplied := isZoneChosen && lifecycle.IsActive(item)
 	isDueUnchanged := e.localDue == r.LocalDue && !isZoneApplied
 	r.mergeCompletion(item, e)
 	for _, f := range listFields(wanted) {
@@ -61,7 +120,7 @@ func (im *Import) merge(item *v1alpha1.WorkItem, e *Entry) (kept []string) {
 		switch {
 		case value == "":
 			// An emptied cell clears its field, except for the deadline. An omitted flag or column changes nothing.
-			if f.name == dueTimeName || !im.columns.has(f.column) || r.Cells[f.name] == "" {
+			if f.name == dueTimeName || !im.columns.canSet(f.column) || r.Cells[f.name] == "" {
 				continue
 			}
 			if delete(r.Cells, f.name); !isEdited {
@@ -74,12 +133,12 @@ func (im *Import) merge(item *v1alpha1.WorkItem, e *Entry) (kept []string) {
 			kept = append(kept, f.name)
 		}
 	}
-	r.LocalDue = cmp.Or(e.localDue, r.LocalDue)
+	r.updateFromEntry(e)
+	r.HeaderZone = im.HeaderZone
 	if im.Zone != time.Local {
 		r.TimeZone = im.Zone.String()
 	}
-	encoded, _ := json.Marshal(r) // This cannot fail, because a record contains only strings.
-	metav1.SetMetaDataAnnotation(&item.ObjectMeta, v1alpha1.AnnotationLastImported, string(encoded))
+	r.writeTo(item)
 	return kept
 }
 

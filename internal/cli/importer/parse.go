@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -35,7 +36,13 @@ type Options struct {
 	IsZoneChosen bool
 	// ShouldAdopt allows updating items that this import did not create.
 	ShouldAdopt bool
-	Now         time.Time
+	// ShouldSkipUndated omits the rows without a usable date, and ShouldCancelMissing cancels the items without a row.
+	ShouldSkipUndated, ShouldCancelMissing bool
+	// Renames has, by the name of an item, the key of the row that it belongs to from now on.
+	Renames map[string]string
+	// Existing has all items of the namespace.
+	Existing []v1alpha1.WorkItem
+	Now      time.Time
 }
 
 // Import is a table whose rows are all valid.
@@ -47,8 +54,12 @@ type Import struct {
 	Columns []string
 	// Notes reports what was assumed or left out, and Warnings what may cause missing or wrong notifications.
 	Notes, Warnings []string
+	// HeaderZone names the time zone in the header of the due column, which replaces Zone.
+	HeaderZone string
 
 	columns columns
+	// missing has the import's items that have no row, sorted by name.
+	missing []*v1alpha1.WorkItem
 }
 
 // Entry is the item that a row describes.
@@ -57,6 +68,13 @@ type Entry struct {
 	// Item has the values of the cells and the defaults.
 	Item *v1alpha1.WorkItem
 
+	cells spreadsheet.Row
+	// key is the name that the identifying cell gives, and last is the record of the row's item, if it has one.
+	key  string
+	last record
+	// date is the due cell, and dateOrder the order in which it was read, if that is certain.
+	date      dateCell
+	dateOrder DateOrder
 	// filled lists the fields whose cells have a value.
 	filled []Field
 	// localDue and localDone are the due time and the completion time as if the import's time zone were UTC. They are the same
@@ -68,55 +86,93 @@ type Entry struct {
 type parser struct {
 	*Import
 
-	// dates decides the order of due dates, and doneDates that of dates in the status column.
-	dates, doneDates *dateColumn
-	// rowOfName has the first row for each name.
-	rowOfName map[string]int
-	errs      []error
+	// dates decides the order of due dates, and doneDates that of the columns that can have a date of completion.
+	dates     *dateColumn
+	doneDates map[Field]*dateColumn
+	// rowOfKey has the first row for each key.
+	rowOfKey    map[string]int
+	rowWarnings []rowWarning
+	errs        []error
+}
+
+// rowWarning is a warning that applies to several rows. text has the example of the first.
+type rowWarning struct {
+	format, text string
+	rows         []int
 }
 
 // Parse converts the rows of a table to items. If any row is invalid, it returns only errors, which name the cells.
 func Parse(table *spreadsheet.Table, options Options) (*Import, []error) {
-	c, err := options.Mapping.mapColumns(table.Header)
+	c, err := options.Mapping.mapColumns(table)
 	if err != nil {
 		return nil, []error{err}
 	}
 	if errs := validateDefaults(options); len(errs) > 0 {
 		return nil, errs
 	}
-	p := parser{Import: &Import{Options: options, columns: c, Notes: slices.Clone(table.Notes)}, rowOfName: map[string]int{}}
-	dates, doneDates := make([]dateCell, len(table.Rows)), make([]dateCell, len(table.Rows))
-	for i, row := range table.Rows {
-		dates[i], doneDates[i] = newDateCell(c.readCell(row, FieldDue)), newDateCell(c.readCell(row, FieldStatus))
-	}
-	p.dates = newDateColumn(dates, options.DateOrder, options.Now)
-	p.doneDates = newDateColumn(slices.Concat(dates, doneDates), options.DateOrder, options.Now)
-	var skipped []int
-	for i, row := range table.Rows {
-		if len(p.errs) >= maxErrors {
-			return nil, append(p.errs, fmt.Errorf("too many errors; row %d and later rows were not checked", row.Number))
-		}
-		if slices.ContainsFunc(Fields, func(f Field) bool { return !c.readCell(row, f).IsEmpty() }) {
-			p.parseRow(row, dates[i])
-		} else {
-			skipped = append(skipped, row.Number)
-		}
-	}
+	p := parser{Import: &Import{Options: options, columns: c, Notes: slices.Clone(table.Notes)}, rowOfKey: map[string]int{}}
+	p.describeColumns(table.Rows)
+	skipped := p.selectRows(table.Rows)
 	switch {
-	case len(p.errs) > 0:
-		return nil, p.errs
+	case len(p.Entries) == 0 && len(skipped) > 0:
+		return nil, []error{errors.New("no row has a usable date; check the due column, or choose another with --column due=HEADER")}
 	case len(p.Entries) == 0:
 		return nil, []error{fmt.Errorf("the table has no data below the header in row %d", table.Header.Number)}
 	}
-	p.addNotes(table.Rows, skipped)
+	if err := cmp.Or(p.checkColumns(table), p.matchItems(skipped), p.prepareDates()); err != nil {
+		return nil, []error{err}
+	}
+	for i := range p.Entries {
+		if len(p.errs) >= maxErrors {
+			return nil, append(p.errs, fmt.Errorf("too many errors; row %d and later rows were not checked", p.Entries[i].Row))
+		}
+		p.parseRow(&p.Entries[i])
+	}
+	if len(p.errs) > 0 {
+		return nil, p.errs
+	}
+	for _, order := range p.dates.inferred {
+		p.Notes = append(p.Notes, fmt.Sprintf("read ambiguous dates as %s, which fits all rows; to change that, use --date-format", order))
+	}
+	for _, w := range p.rowWarnings {
+		p.Warnings = append(p.Warnings, spreadsheet.FormatRows(w.rows)+": "+w.text)
+	}
+	p.checkConvertedDates()
 	p.checkQuotes(table)
 	return p.Import, nil
 }
 
-func (p *parser) parseRow(row spreadsheet.Row, date dateCell) {
-	e := Entry{Row: row.Number, Item: p.Defaults.DeepCopy()}
+// selectRows adds an entry for each row that describes an item. It returns those that ShouldSkipUndated omits.
+func (p *parser) selectRows(rows []spreadsheet.Row) (skipped []Entry) {
+	var empty []int
+	for _, row := range rows {
+		e := Entry{
+			Row: row.Number, Item: p.Defaults.DeepCopy(), cells: row, date: newDateCell(p.columns.readCell(row, FieldDue)),
+			key: deriveName(p.columns.readCell(row, p.columns.findKeyField()).Text),
+		}
+		switch {
+		case !slices.ContainsFunc(Fields, func(f Field) bool { return !p.columns.readCell(row, f).IsEmpty() }):
+			empty = append(empty, row.Number)
+		case p.ShouldSkipUndated && !e.date.isUsable():
+			skipped = append(skipped, e)
+			if cell := p.columns.readCell(row, FieldDue); cell.Problem != "" || strings.ContainsFunc(e.date.text, unicode.IsDigit) {
+				p.warn(row.Number, "skipped, although a cell such as %s may be a mistyped date; check it", spreadsheet.Quote(cell.Text))
+			} else {
+				p.warn(row.Number, "skipped because the due cell has no date")
+			}
+		default:
+			p.Entries = append(p.Entries, e)
+		}
+	}
+	if len(empty) > 0 {
+		p.Notes = append(p.Notes, "skipped "+spreadsheet.FormatRows(empty)+", with values only in ignored columns")
+	}
+	return skipped
+}
+
+func (p *parser) parseRow(e *Entry) {
 	metav1.SetMetaDataLabel(&e.Item.ObjectMeta, v1alpha1.LabelImport, p.Name)
-	key, errorsBefore := p.columns.findKeyField(), len(p.errs)
+	row, key, errorsBefore := e.cells, p.columns.findKeyField(), len(p.errs)
 	for _, field := range p.columns.listUsedFields() {
 		var err error
 		switch cell := p.columns.readCell(row, field); {
@@ -125,71 +181,23 @@ func (p *parser) parseRow(row spreadsheet.Row, date dateCell) {
 		case cell.Text == "" && (field == key || field == FieldTitle):
 			err = fmt.Errorf("the cell is empty; enter the %s, or delete the row", field)
 		case field == FieldDue:
-			err = p.setDue(&e, date)
-		case field == FieldStatus && cell.Text != "":
-			p.setStatus(&e, cell)
+			err = p.setDue(e, cell)
 		case cell.Text != "":
-			err = p.setField(&e, field, cell)
+			err = p.setField(e, field, cell)
 		}
 		if err != nil {
 			p.addError(row, field, err)
 		}
 	}
-	text := p.columns.readCell(row, key).Text
-	e.Item.Name = deriveName(text)
-	if first, isDuplicate := p.rowOfName[e.Item.Name]; isDuplicate && text != "" {
-		p.addError(row, key, fmt.Errorf("row %d gives the same item name, %s; change one of the cells, or identify rows by a column "+
-			"with unique values, with --column id=HEADER", first, e.Item.Name))
+	p.setStatus(e)
+	if first, isDuplicate := p.rowOfKey[e.key]; isDuplicate && p.columns.readCell(row, key).Text != "" {
+		p.addError(row, key, fmt.Errorf("row %d gives the same item name, %s; change one of the cells, or identify rows by columns "+
+			"with unique values, with --column id=HEADER or id=HEADER+HEADER", first, e.key))
 	} else {
-		p.rowOfName[e.Item.Name] = row.Number
+		p.rowOfKey[e.key] = row.Number
 	}
 	if len(p.errs) == errorsBefore {
 		p.validateRow(row, e.Item)
-	}
-	p.Entries = append(p.Entries, e)
-}
-
-func (p *parser) setDue(e *Entry, date dateCell) error {
-	if date.text == "" {
-		return nil
-	}
-	due, local, err := p.parseDate(p.dates, date)
-	if err != nil {
-		return err
-	}
-	e.Item.Spec.DueTime, e.localDue, e.filled = due, local, append(e.filled, FieldDue)
-	return nil
-}
-
-// parseDate returns the time of a cell, and a text for it that does not depend on the import's time zone.
-func (p *parser) parseDate(column *dateColumn, date dateCell) (*metav1.Time, string, error) {
-	text, err := column.resolve(date)
-	if err != nil {
-		return nil, "", err
-	}
-	at, err := parseDue(text, p.Zone, p.TimeOfDay)
-	if err != nil {
-		return nil, "", err
-	}
-	// This fails for an abbreviation that only the import's zone defines, and the text then identifies the time.
-	if local, err := parseDue(text, time.UTC, p.TimeOfDay); err == nil {
-		text = local.UTC().Format(time.DateTime)
-	}
-	return &metav1.Time{Time: at.UTC()}, text, nil
-}
-
-func (p *parser) setStatus(e *Entry, cell spreadsheet.Cell) {
-	spec := &e.Item.Spec
-	e.filled = append(e.filled, FieldStatus)
-	if spec.State, _ = parseStatus(cell.Text, p.columns.readCell(p.columns.header, FieldStatus).Text); spec.State != v1alpha1.StateCompleted {
-		return
-	}
-	spec.Completion = &v1alpha1.Completion{Note: completionNote, DueTime: spec.DueTime}
-	// The time only affects reports, so a date that is ambiguous or impossible leaves it unknown.
-	if at, local, err := p.parseDate(p.doneDates, newDateCell(cell)); err == nil {
-		if e.localDone = local; at.Unix() >= 0 && !at.After(p.Now) {
-			spec.Completion.Time = at
-		}
 	}
 }
 
@@ -207,14 +215,18 @@ func (p *parser) setField(e *Entry, field Field, cell spreadsheet.Cell) (err err
 		spec.Priority, err = parsePriority(text)
 	case FieldLink:
 		spec.Links = parseLinks(cell)
-	case FieldID, FieldName, FieldDue, FieldStatus:
+	case FieldID:
+		if spreadsheet.IsScientific(text) {
+			p.warn(e.Row, "an ID such as %s has lost digits, so a later file may give other items; format the column as text", text)
+		}
+	case FieldName, FieldDue, FieldStatus, FieldCompletedAt:
 	}
 	return err
 }
 
 // addError records an error about a cell.
 func (p *parser) addError(row spreadsheet.Row, field Field, err error) {
-	column := p.columns.index[field]
+	column := p.columns.findColumn(row, field)
 	where := fmt.Sprintf("%s (%s)", spreadsheet.Position(row.Number, column), spreadsheet.Quote(p.columns.header.Cell(column).Text))
 	if cell := row.Cell(column); cell.Text != "" {
 		where += ": " + spreadsheet.Quote(cell.Text)
@@ -225,45 +237,18 @@ func (p *parser) addError(row spreadsheet.Row, field Field, err error) {
 	}
 }
 
-func (p *parser) addNotes(rows []spreadsheet.Row, skipped []int) {
+// warn records a warning about a row. Rows with the same format share one warning.
+func (p *parser) warn(row int, format string, examples ...any) {
+	i := slices.IndexFunc(p.rowWarnings, func(w rowWarning) bool { return w.format == format })
+	if i < 0 {
+		i, p.rowWarnings = len(p.rowWarnings), append(p.rowWarnings, rowWarning{format: format, text: fmt.Sprintf(format, examples...)})
+	}
+	p.rowWarnings[i].rows = append(p.rowWarnings[i].rows, row)
+}
+
+func (p *parser) describeColumns(rows []spreadsheet.Row) {
 	var ignored []string
 	if p.Columns, ignored = p.columns.summarize(rows); len(ignored) > 0 {
 		p.Notes = append(p.Notes, "ignored "+strings.Join(ignored, ", ")+"; to import a column, use --column FIELD=HEADER")
-	}
-	if len(skipped) > 0 {
-		p.Notes = append(p.Notes, "skipped "+spreadsheet.FormatRows(skipped)+", with values only in ignored columns")
-	}
-	for _, order := range p.dates.inferred {
-		p.Notes = append(p.Notes, fmt.Sprintf("read ambiguous dates as %s, which fits all rows; to change that, use --date-format", order))
-	}
-	var unknown []int
-	example, header := "", p.columns.readCell(p.columns.header, FieldStatus).Text
-	for _, row := range rows {
-		text := p.columns.readCell(row, FieldStatus).Text
-		if _, isKnown := parseStatus(text, header); !isKnown {
-			unknown, example = append(unknown, row.Number), cmp.Or(example, text)
-		}
-	}
-	if len(unknown) > 0 {
-		p.Warnings = append(p.Warnings, fmt.Sprintf(`%s: a status such as %s counts as not finished; write "done" or "cancelled" `+
-			"for work that needs no notifications", spreadsheet.FormatRows(unknown), spreadsheet.Quote(example)))
-	}
-}
-
-// checkQuotes warns about cells that contain rows of the table. Two stray quotes are valid CSV, and make one cell of the lines
-// between them.
-func (p *parser) checkQuotes(table *spreadsheet.Table) {
-	if !p.columns.has(FieldDue) {
-		return
-	}
-	var rows []int
-	for _, row := range table.Rows {
-		if slices.ContainsFunc(table.ListEnclosedCells(row, p.columns.index[FieldDue]), isDate) {
-			rows = append(rows, row.Number)
-		}
-	}
-	if len(rows) > 0 {
-		p.Warnings = append(p.Warnings, spreadsheet.FormatRows(rows)+": a quoted cell contains lines that look like rows, and they are "+
-			"not imported; if they are rows, remove the quote at the start of the cell")
 	}
 }

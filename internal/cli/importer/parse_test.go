@@ -144,7 +144,7 @@ func FuzzParseCell(f *testing.F) {
 			t.Fatalf("invalid name %q", name)
 		}
 		cell := newDateCell(spreadsheet.Cell{Text: text})
-		resolved, err := newDateColumn([]dateCell{cell}, "", makeOptions().Now).resolve(cell)
+		resolved, _, err := newDateColumn([]dateCell{cell}, "", makeOptions().Now).resolve(cell, "")
 		if err != nil {
 			return
 		}
@@ -164,7 +164,7 @@ func BenchmarkImport(b *testing.B) {
 					if err != nil {
 						b.Fatal(err)
 					}
-					plan, errs := im.NewPlan(nil)
+					plan, errs := im.NewPlan()
 					if len(errs) > 0 || len(plan.Changes) != rows {
 						b.Fatal(errs)
 					}

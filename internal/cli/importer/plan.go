@@ -6,8 +6,6 @@ package importer
 import (
 	"cmp"
 	"fmt"
-	"maps"
-	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -24,10 +22,12 @@ const (
 	Created   Operation = "created"
 	Updated   Operation = "updated"
 	Unchanged Operation = "unchanged"
+	Cancelled Operation = "cancelled"
 )
 
-// Change is the effect of one row.
+// Change is the effect of one row, or of its absence.
 type Change struct {
+	// Entry is nil if the item is cancelled because it has no row.
 	Entry     *Entry
 	Operation Operation
 	// Before is nil if the item does not exist.
@@ -42,16 +42,19 @@ type Change struct {
 type Plan struct {
 	// Changes is in the order of the rows.
 	Changes []Change
-	// Missing has the names of the import's active items that have no row.
-	Missing []string
+	// The import's active items that have no row are in Cancellations if Options.ShouldCancelMissing is set, and else in Missing.
+	Cancellations []Change
+	Missing       []string
+
+	renameWarnings []string
 }
 
-// NewPlan compares an import with all items of a namespace. It returns only errors if a row names an item that the import
+// NewPlan compares an import with the existing items. It returns only errors if a row names an item that the import
 // may not update.
-func (im *Import) NewPlan(existing []v1alpha1.WorkItem) (*Plan, []error) {
-	byName := make(map[string]*v1alpha1.WorkItem, len(existing))
-	for i := range existing {
-		byName[existing[i].Name] = &existing[i]
+func (im *Import) NewPlan() (*Plan, []error) {
+	byName := make(map[string]*v1alpha1.WorkItem, len(im.Existing))
+	for i := range im.Existing {
+		byName[im.Existing[i].Name] = &im.Existing[i]
 	}
 	plan := &Plan{}
 	var errs []error
@@ -62,7 +65,6 @@ func (im *Import) NewPlan(existing []v1alpha1.WorkItem) (*Plan, []error) {
 			errs = append(errs, err)
 		}
 		plan.Changes = append(plan.Changes, change)
-		delete(byName, e.Item.Name)
 	}
 	if len(errs) > maxErrors {
 		errs = append(errs[:maxErrors], fmt.Errorf("%d more rows name items that this import did not create", len(errs)-maxErrors))
@@ -70,16 +72,35 @@ func (im *Import) NewPlan(existing []v1alpha1.WorkItem) (*Plan, []error) {
 	if len(errs) > 0 {
 		return nil, errs
 	}
-	for _, name := range slices.Sorted(maps.Keys(byName)) {
-		if item := byName[name]; item.Labels[v1alpha1.LabelImport] == im.Name && lifecycle.IsActive(item) {
-			plan.Missing = append(plan.Missing, name)
+	for _, item := range im.missing {
+		switch {
+		case !lifecycle.IsActive(item):
+		case im.ShouldCancelMissing:
+			plan.Cancellations = append(plan.Cancellations, im.planCancellation(item))
+		default:
+			plan.Missing = append(plan.Missing, item.Name)
 		}
 	}
+	plan.renameWarnings = im.listRenameWarnings(plan.Changes)
 	return plan, nil
 }
 
-// PlanChange returns the effect of an entry on an item, which is nil if it does not exist.
+// planCancellation cancels an item without a row, so that it becomes active again if the row returns.
+func (im *Import) planCancellation(item *v1alpha1.WorkItem) Change {
+	if !lifecycle.IsActive(item) || item.Labels[v1alpha1.LabelImport] != im.Name {
+		return Change{Operation: Unchanged, Before: item, After: item}
+	}
+	r, after := readRecord(item), item.DeepCopy()
+	r.IsMissing, after.Spec.State = true, v1alpha1.StateCancelled
+	r.writeTo(after)
+	return Change{Operation: Cancelled, Before: item, After: after}
+}
+
+// PlanChange returns the effect of an entry on an item. The item is nil if it does not exist, and the entry if the item has no row.
 func (im *Import) PlanChange(e *Entry, existing *v1alpha1.WorkItem) (Change, error) {
+	if e == nil {
+		return im.planCancellation(existing), nil
+	}
 	change := Change{Entry: e, Operation: Created, Before: existing, After: &v1alpha1.WorkItem{}, now: metav1.NewTime(im.Now)}
 	change.After.Name, change.After.Namespace = e.Item.Name, e.Item.Namespace
 	if existing != nil {
@@ -105,8 +126,8 @@ func (im *Import) checkOwner(item *v1alpha1.WorkItem) error {
 	case owner == im.Name || im.ShouldAdopt:
 		return nil
 	case owner != "":
-		return fmt.Errorf("belongs to the import %s; if this is the same list, use --import-name %s, and otherwise rename the row",
-			owner, owner)
+		return fmt.Errorf("belongs to the import %s; if this file replaces that list, use --import-name %[1]s, and otherwise give the row "+
+			"another title", owner)
 	}
 	return fmt.Errorf("exists and was not imported; rename the row, or use --adopt to add the item to the import %s", im.Name)
 }

@@ -5,15 +5,82 @@ package importer
 
 import (
 	"cmp"
+	"regexp"
+	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// completionNote marks the completions that a status column caused.
-const completionNote = "Marked as done in the imported file"
+const (
+	// maxZoneOffset is how far today can seem to be in the future.
+	maxZoneOffset  = 24 * time.Hour
+	completionNote = apiutil.ImportedCompletionNote
+	unknownStatus  = `a status such as %s counts as not finished; write "done" or "cancelled" for work that needs no notifications`
+)
+
+// setStatus sets the state of an entry from its status and its date of completion. In case of doubt, the item stays active.
+func (p *parser) setStatus(e *Entry) {
+	status, completedAt := p.columns.readCell(e.cells, FieldStatus), p.columns.readCell(e.cells, FieldCompletedAt)
+	state, isKnown := parseStatus(status, p.columns.readHeader(FieldStatus))
+	implied, isImpliedKnown := parseStatus(completedAt, "completed")
+	// The time only affects reports, so a date that is ambiguous or impossible leaves it unknown.
+	done, err := p.parseDate(p.doneDates[FieldCompletedAt], newDateCell(completedAt), "")
+	switch isPlanned := err == nil && done.at.After(p.Now.Add(maxZoneOffset)); {
+	case state != "":
+	case isPlanned:
+		p.warn(e.Row, "the date of completion is in the future, so the row counts as not finished")
+	case implied != "" && status.Text != "":
+		p.warn(e.Row, "has a date of completion, but a status such as %s, so it counts as not finished", spreadsheet.Quote(status.Text))
+	case implied != "" && p.isValidityRecord(e):
+		p.warn(e.Row, "has a date of completion, but has not expired yet, so it counts as not finished; if that date ends the task, "+
+			"use --column completed-at=HEADER")
+	case implied != "":
+		state = implied
+	case !isKnown:
+		p.warn(e.Row, unknownStatus, spreadsheet.Quote(status.Text))
+	case !isImpliedKnown:
+		p.warn(e.Row, unknownStatus, spreadsheet.Quote(completedAt.Text))
+	}
+	spec := &e.Item.Spec
+	if spec.State, e.filled = state, append(e.filled, FieldStatus); state != v1alpha1.StateCompleted {
+		return
+	}
+	if err != nil {
+		done, err = p.parseDate(p.doneDates[FieldStatus], newDateCell(status), "")
+	}
+	spec.Completion, e.localDone = &v1alpha1.Completion{Note: completionNote, DueTime: spec.DueTime}, done.local
+	if err == nil {
+		p.setCompletionTime(e, done)
+	}
+}
+
+func (p *parser) setCompletionTime(e *Entry, done parsedDate) {
+	at, due := done.at, e.Item.Spec.DueTime
+	day, _, _ := strings.Cut(done.local, " ")
+	if done.isDay && strings.HasPrefix(e.localDue, day) && isLater(at, due) { // The day does not show that the work was late.
+		at = due
+	}
+	switch {
+	case at.After(p.Now.Add(maxZoneOffset)):
+		p.warn(e.Row, "counts as done, although the date of completion is in the future; if the work is only planned, clear that cell")
+	case at.Unix() >= 0 && !at.After(p.Now):
+		e.Item.Spec.Completion.Time = at
+	}
+}
+
+var validityHeaderPattern = regexp.MustCompile(`expir|valid|notafter|renew`)
+
+// isValidityRecord reports whether a row's date of completion may start what its due date ends, as for a training that expires.
+func (p *parser) isValidityRecord(e *Entry) bool {
+	isExpiry := validityHeaderPattern.MatchString(normalizeHeader(p.columns.readHeader(FieldDue)))
+	return isExpiry && p.Mapping[FieldCompletedAt] == "" && apiutil.TimeOf(e.Item.Spec.DueTime).After(p.Now)
+}
 
 func formatState(item *v1alpha1.WorkItem) string {
 	if item.Spec.State == v1alpha1.StateActive {

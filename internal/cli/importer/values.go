@@ -14,12 +14,15 @@ import (
 )
 
 var priorities = map[string]v1alpha1.WorkItemPriority{
-	"low": v1alpha1.PriorityLow, "normal": v1alpha1.PriorityNormal, "medium": v1alpha1.PriorityNormal,
-	"high": v1alpha1.PriorityHigh, "critical": v1alpha1.PriorityCritical,
+	"low": v1alpha1.PriorityLow, "lowest": v1alpha1.PriorityLow, "minor": v1alpha1.PriorityLow, "trivial": v1alpha1.PriorityLow,
+	"normal": v1alpha1.PriorityNormal, "medium": v1alpha1.PriorityNormal, "none": v1alpha1.PriorityNormal, "no priority": v1alpha1.PriorityNormal,
+	"high": v1alpha1.PriorityHigh, "major": v1alpha1.PriorityHigh, "important": v1alpha1.PriorityHigh,
+	"critical": v1alpha1.PriorityCritical, "highest": v1alpha1.PriorityCritical, "blocker": v1alpha1.PriorityCritical,
+	"urgent": v1alpha1.PriorityCritical, "undefined": v1alpha1.PriorityNormal,
 }
 
 func parsePriority(text string) (v1alpha1.WorkItemPriority, error) {
-	priority, ok := priorities[strings.ToLower(text)]
+	priority, ok := priorities[strings.TrimLeft(strings.ToLower(text), "0123456789 -.")] // As in "1 - Critical".
 	if !ok {
 		return "", errors.New("the priority must be Low, Normal, Medium, High or Critical; to ignore the column, use --column priority=")
 	}
@@ -28,20 +31,25 @@ func parsePriority(text string) (v1alpha1.WorkItemPriority, error) {
 
 var (
 	completedWords = []string{"done", "complete", "completed", "closed", "finished", "resolved"}
-	cancelledWords = []string{"cancelled", "canceled"}
+	cancelledWords = []string{"cancelled", "canceled", "won't do", "wont do", "won't fix", "wont fix", "wontfix", "not planned", "duplicate"}
 	activeWords    = []string{
 		"", "open", "active", "new", "todo", "to do", "pending", "planned", "not started", "in progress", "blocked", "overdue",
-		"valid", "expiring", "expired", "no", "n", "false", "0", "-",
+		"valid", "expiring", "expired", "no", "n", "false", "0", "-", "n/a",
+		"backlog", "selected for development", "in review", "on hold", "waiting", "reopened", "unresolved",
 	}
-	// checkedPattern matches a check mark or a date. It means done only below a header such as "Done".
-	checkedPattern = regexp.MustCompile(`^(yes|y|x|true|1|100%|[✓✔✅☑]\x{fe0f}?|\d+[-/.]\w+[-/.]\d+.*)$`)
+	// checkedPattern matches a check mark or a date. It means done only below a header that matches doneHeaderPattern.
+	checkedPattern    = regexp.MustCompile(`^(yes|y|x|true|1|100%|[✓✔✅☑]\x{fe0f}?|\d+[-/.]\w+[-/.]\d+.*)$`)
+	doneHeaderPattern = regexp.MustCompile(`^(is|due|date)?(done|completed?|completion|closed|finished|resolved)(at|on|date)?(time)?$`)
 )
 
 // parseStatus returns the state for a status cell, or "" if the work is not finished. A word that it does not know, such as
 // "renewed", never finishes an item, because that would silence the deadline.
-func parseStatus(text, header string) (state v1alpha1.WorkItemState, isKnown bool) {
-	text = strings.ToLower(text)
-	isChecked := slices.Contains(completedWords, extractHeaderName(header)) && checkedPattern.MatchString(text)
+func parseStatus(cell spreadsheet.Cell, header string) (state v1alpha1.WorkItemState, isKnown bool) {
+	text := strings.ReplaceAll(strings.ToLower(cell.Text), "’", "'")
+	isChecked := text != "" && doneHeaderPattern.MatchString(extractHeaderName(header)) && (checkedPattern.MatchString(text) || isDate(cell))
+	if strings.Contains(header, "%") && text == "1" { // This may be one percent.
+		isChecked = false
+	}
 	switch {
 	case isChecked || slices.Contains(completedWords, text):
 		return v1alpha1.StateCompleted, true

@@ -24,8 +24,22 @@ const maxDepth = 64
 type layout struct {
 	merges []cellRange
 	links  []link
-	// problems has the values of Cell.Problem by row number and column.
-	problems map[int]map[int]string
+	// cells has the cells with a value that are not plain text or numbers.
+	cells map[position]cellInfo
+	// widths has the number of columns up to the last problem of a row, by row number.
+	widths   map[int]int
+	isHidden [MaxColumns]bool
+}
+
+// position is a row number and a column that is counted from 0.
+type position struct{ row, column int }
+
+type cellInfo struct {
+	// style is an index into the workbook's cell formats.
+	style int
+	// isISODate is set if the value is a date as text, not as a number of days.
+	isISODate bool
+	problem   string
 }
 
 // cellRange is a rectangle of cells. Columns are counted from 0.
@@ -48,16 +62,19 @@ func findRow(rows []Row, number int) (int, bool) {
 type layoutScanner struct {
 	layout
 
+	sharedStrings      int
 	depth, row, column int
 	// The remaining fields describe the current cell.
 	cellType               string
+	info                   cellInfo
 	hasFormula, hasValue   bool
 	isInFormula, isInValue bool
 }
 
-// scanLayout reads the layout of a sheet, and rejects a sheet that is malformed or too wide.
-func scanLayout(content []byte) (layout, error) {
-	s := layoutScanner{layout: layout{problems: map[int]map[int]string{}}}
+// scanLayout reads the layout of a sheet, and rejects a sheet that is malformed or too wide. sharedStrings is the number of
+// strings that cells can refer to.
+func scanLayout(content []byte, sharedStrings int) (layout, error) {
+	s := layoutScanner{layout: layout{cells: map[position]cellInfo{}, widths: map[int]int{}}, sharedStrings: sharedStrings}
 	for decoder := newDecoder(content); ; {
 		token, err := decoder.Token()
 		if errors.Is(err, io.EOF) {
@@ -92,13 +109,9 @@ func (s *layoutScanner) startElement(element xml.StartElement) error {
 		}
 		s.row, s.column = number, -1
 	case "c":
-		s.column++
-		s.cellType, s.hasFormula, s.hasValue = findAttribute(element, "t"), false, false
-		if name := findAttribute(element, "r"); name != "" {
-			column, _, err := excelize.CellNameToCoordinates(name)
-			s.column = column - 1
-			return err
-		}
+		return s.startCell(element)
+	case "col":
+		s.readColumns(element)
 	case "f":
 		s.hasFormula, s.isInFormula = true, true
 	case "v", "t":
@@ -116,8 +129,44 @@ func (s *layoutScanner) startElement(element xml.StartElement) error {
 	return nil
 }
 
+// startCell detects what makes excelize drop a cell or move it to another column without an error.
+func (s *layoutScanner) startCell(element xml.StartElement) error {
+	s.cellType, s.hasFormula, s.hasValue = findAttribute(element, "t"), false, false
+	style, err := strconv.Atoi(cmp.Or(findAttribute(element, "s"), "0"))
+	if s.info = (cellInfo{style: style, isISODate: s.cellType == "d"}); err != nil {
+		s.info.problem = damagedCell
+	}
+	s.column++
+	name := findAttribute(element, "r")
+	if name == "" {
+		return nil
+	}
+	column, _, err := excelize.CellNameToCoordinates(name)
+	if err == nil && column-1 < s.column {
+		err = fmt.Errorf("the cell %s is out of order", name)
+	}
+	s.column = column - 1
+	return err
+}
+
+const damagedCell = "the cell is damaged; open the workbook in a spreadsheet program, check the cell and save it"
+
+func (s *layoutScanner) readColumns(element xml.StartElement) {
+	first, _ := strconv.Atoi(findAttribute(element, "min"))
+	last, _ := strconv.Atoi(findAttribute(element, "max"))
+	isHidden, _ := strconv.ParseBool(findAttribute(element, "hidden"))
+	for column := max(first, 1); column <= min(last, MaxColumns); column++ {
+		s.isHidden[column-1] = isHidden || findAttribute(element, "width") == "0"
+	}
+}
+
 func (s *layoutScanner) readText(text xml.CharData) {
 	s.hasValue = s.hasValue || s.isInValue
+	if s.isInValue && s.cellType == "s" {
+		if index, err := strconv.Atoi(strings.TrimSpace(string(text))); err != nil || index < 0 || index >= s.sharedStrings {
+			s.info.problem = damagedCell
+		}
+	}
 	if !s.isInFormula {
 		return
 	}
@@ -133,21 +182,21 @@ func (s *layoutScanner) endElement(element xml.EndElement) error {
 	case len(s.links) > maxLinks:
 		return fmt.Errorf("the sheet has more than the limit of %d links; save it as CSV", maxLinks)
 	case element.Name.Local != "c" || (!s.hasValue && !s.hasFormula):
+		return nil
 	case s.column >= MaxColumns:
 		return newColumnLimitError(s.row, s.column)
 	case s.cellType == "e":
-		s.addProblem("the cell has a formula error; fix the formula")
+		s.info.problem = "the cell has a formula error; fix the formula"
 	case !s.hasValue && s.cellType != "str":
-		s.addProblem("the formula has no stored result; open the workbook in a spreadsheet program and save it")
+		s.info.problem = "the formula has no stored result; open the workbook in a spreadsheet program and save it"
+	}
+	if s.info.problem != "" {
+		s.widths[s.row] = s.column + 1
+	}
+	if s.info != (cellInfo{}) {
+		s.cells[position{s.row, s.column}] = s.info
 	}
 	return nil
-}
-
-func (s *layoutScanner) addProblem(problem string) {
-	if s.problems[s.row] == nil {
-		s.problems[s.row] = map[int]string{}
-	}
-	s.problems[s.row][s.column] = problem
 }
 
 func findAttribute(element xml.StartElement, name string) string {

@@ -16,9 +16,11 @@ import (
 type Cell struct {
 	// Text is the value as a spreadsheet program shows it, without surrounding whitespace.
 	Text string
-	// Date is the value as "2006-01-02 15:04:05" if a workbook stores a number that can be a date. Unlike Text, it does not
-	// depend on the cell's format.
+	// Date is the value in ISO 8601 order if a workbook stores a date, or a plain number that can be one. Unlike Text, it has all
+	// parts of the date.
 	Date string
+	// Rounded is what a spreadsheet program shows for a long number, such as 1.209E+15. Text then has all stored digits.
+	Rounded string
 	// Link is the target of the cell's hyperlink, if a workbook has one.
 	Link string
 	// Problem is the reason why the cell has no usable value, such as a formula error.

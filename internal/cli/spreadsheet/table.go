@@ -19,6 +19,8 @@ type Table struct {
 	Rows   []Row
 	// Notes reports what was assumed or left out. Each non-empty row of the sheet is in Header, Rows or a note.
 	Notes []string
+	// IsHidden marks the hidden columns.
+	IsHidden [MaxColumns]bool
 
 	// separator is empty for a workbook.
 	separator string

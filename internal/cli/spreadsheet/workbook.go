@@ -8,9 +8,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"math"
+	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -23,6 +22,9 @@ type workbook struct {
 	parts archive
 	// epoch is the day from which the workbook counts dates.
 	epoch time.Time
+	// formats has the kind of each cell format.
+	formats       []formatKind
+	sharedStrings int
 }
 
 // sheet identifies a sheet of a workbook.
@@ -53,7 +55,23 @@ func readWorkbook(data []byte, options Options) (t *Table, err error) {
 	if properties := w.file.WorkBook.WorkbookPr; properties != nil && properties.Date1904 {
 		w.epoch = time.Date(1904, time.January, 1, 0, 0, 0, 0, time.UTC)
 	}
+	w.formats, w.sharedStrings = w.classifyFormats(), len(sharedString.FindAllIndex(w.parts["xl/sharedstrings.xml"], -1))
+	w.removeEmptyStyles()
 	return w.readTable(options)
+}
+
+var sharedString = regexp.MustCompile(`<(?:\w+:)?si[\s/>]`)
+
+// emptyStyle matches an attribute that some exporters write, and for which excelize drops the cell.
+var emptyStyle = regexp.MustCompile(`(<(?:\w+:)?c\s[^<>]*?)\bs=(?:""|'')`)
+
+func (w *workbook) removeEmptyStyles() {
+	w.file.Pkg.Range(func(name, value any) bool {
+		if content, ok := value.([]byte); ok && (bytes.Contains(content, []byte(` s=""`)) || bytes.Contains(content, []byte(` s=''`))) {
+			w.file.Pkg.Store(name, emptyStyle.ReplaceAll(content, []byte("$1")))
+		}
+		return true
+	})
 }
 
 func (w *workbook) readTable(options Options) (*Table, error) {
@@ -65,7 +83,7 @@ func (w *workbook) readTable(options Options) (*Table, error) {
 	if err != nil {
 		return nil, err
 	}
-	rows, err := w.readSheet(chosen, excelize.TotalRows)
+	rows, l, err := w.readSheet(chosen, excelize.TotalRows)
 	var t *Table
 	if err == nil {
 		t, err = newTable(rows, options.ScoreHeader)
@@ -73,7 +91,7 @@ func (w *workbook) readTable(options Options) (*Table, error) {
 	if err != nil {
 		return nil, fmt.Errorf("sheet %s: %w", Quote(chosen.name), err)
 	}
-	t.Sheet = chosen.name
+	t.Sheet, t.IsHidden = chosen.name, l.isHidden
 	if others := slices.DeleteFunc(sheets, func(s sheet) bool { return s == chosen }); len(others) > 0 && options.Sheet == "" {
 		t.Notes = append(t.Notes, "skipped the other sheets: "+quoteNames(others))
 	}
@@ -123,7 +141,7 @@ func (w *workbook) rankSheet(s sheet, scoreHeader func(Row) int) int {
 		return 0
 	}
 	const several = 2
-	rows, err := w.readSheet(s, maxHeaderRows)
+	rows, _, err := w.readSheet(s, maxHeaderRows)
 	if err != nil {
 		return 1 + several // The sheet may have the table. The error is reported if it is chosen.
 	}
@@ -140,30 +158,25 @@ func quoteNames(sheets []sheet) string {
 }
 
 // readSheet returns up to limit non-empty rows.
-func (w *workbook) readSheet(s sheet, limit int) ([]Row, error) {
+func (w *workbook) readSheet(s sheet, limit int) (rows []Row, l layout, err error) {
 	name, err := w.parts.findSheet(s.id)
 	if err != nil {
-		return nil, err
+		return nil, l, err
 	}
-	l, err := scanLayout(w.parts[name])
-	if err != nil {
-		return nil, err
+	if l, err = scanLayout(w.parts[name], w.sharedStrings); err != nil {
+		return nil, l, err
 	}
-	rows, err := w.readRows(s, l, limit)
-	if err != nil {
-		return nil, err
+	if rows, err = w.readRows(s, &l, limit); err != nil {
+		return nil, l, err
 	}
 	// Missing or damaged relationships matter only to a link column, whose cells then report their own errors.
 	targets, _ := w.parts.readRelationships(name)
-	if err := l.applyLinks(rows, targets); err != nil {
-		return nil, err
-	}
-	return rows, l.applyMerges(rows)
+	return rows, l, cmp.Or(l.applyLinks(rows, targets), l.applyMerges(rows))
 }
 
 // readRows reads a sheet both with and without number formats, because text is needed as users see it, and a formatted date
 // can be ambiguous or lack its year.
-func (w *workbook) readRows(s sheet, l layout, limit int) ([]Row, error) {
+func (w *workbook) readRows(s sheet, l *layout, limit int) ([]Row, error) {
 	shown, shownErr := w.file.Rows(s.name)
 	stored, storedErr := w.file.Rows(s.name)
 	if err := cmp.Or(shownErr, storedErr); err != nil {
@@ -177,34 +190,15 @@ func (w *workbook) readRows(s sheet, l layout, limit int) ([]Row, error) {
 		if err := cmp.Or(shownErr, storedErr); err != nil {
 			return nil, newDamagedError(err)
 		}
-		row.Cells = make([]Cell, max(len(texts), len(values)))
+		width := max(len(texts), len(values), l.widths[number])
+		row.Cells = make([]Cell, width)
+		texts, values = append(texts, make([]string, width-len(texts))...), append(values, make([]string, width-len(values))...)
 		for i := range row.Cells {
-			row.Cells[i].Problem = l.problems[number][i]
-		}
-		for i, text := range texts {
-			row.Cells[i].Text = text
-		}
-		for i, value := range values {
-			row.Cells[i].Date = w.formatDate(value, row.Cells[i].Text)
+			row.Cells[i] = w.newCell(texts[i], values[i], l.cells[position{number, i}])
 		}
 		if err := c.add(row); err != nil {
 			return nil, err
 		}
 	}
 	return c.rows, nil
-}
-
-// formatDate returns the value of Cell.Date for a stored value. Numbers before 1970 are years or counts, not dates.
-// A number after the year 2099 is a date only if the cell has a format, because a user may have typed digits such as 270301.
-func (w *workbook) formatDate(value, shown string) string {
-	const maxDays, secondsPerDay = 3_000_000, 24 * 60 * 60
-	days, err := strconv.ParseFloat(value, 64)
-	if isInRange := days > 0 && days < maxDays; err != nil || !isInRange {
-		return ""
-	}
-	at := time.Unix(w.epoch.Unix()+int64(math.Round(days*secondsPerDay)), 0).UTC()
-	if isTyped := at.Year() >= 2100 && shown == value; isTyped || at.Year() < 1970 || at.Year() > 9999 {
-		return ""
-	}
-	return at.Format(time.DateTime)
 }

@@ -31,6 +31,15 @@ func isZone(word string) bool {
 	return !isLookalike && (offsetPattern.MatchString(word) || zoneNamePattern.MatchString(word))
 }
 
+// ParseZone returns the zone that a word names for dates throughout a year. An abbreviation that local uses in summer or in winter
+// means that zone.
+func ParseZone(word string, local *time.Location, year int) (*time.Location, error) {
+	if zone, _ := parseZone([]string{word}, time.Date(year, time.July, 1, 0, 0, 0, 0, time.UTC), local); zone == local {
+		return local, nil
+	}
+	return parseZone([]string{word}, time.Date(year, time.January, 1, 0, 0, 0, 0, time.UTC), local)
+}
+
 // parseZone returns the zone that words name for the local time wall, or fallback if there are no words.
 func parseZone(words []string, wall time.Time, fallback *time.Location) (*time.Location, error) {
 	if i := slices.IndexFunc(words, offsetPattern.MatchString); i >= 0 {

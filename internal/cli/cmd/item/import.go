@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	utilerrors "k8s.io/apimachinery/pkg/util/errors"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/utils/ptr"
@@ -31,12 +32,12 @@ type importOptions struct {
 	*cmdutil.Factory
 	itemFlags
 
-	name, sheet, encoding, dateFormat, timeZone string
-	columns                                     []string
-	shouldAdopt                                 bool
-	yes                                         *bool
-	dry                                         *cmdutil.DryRun
-	output                                      *printers.ObjectOutput
+	name, sheet, encoding, dateFormat, timeZone         string
+	columns, renames                                    []string
+	shouldAdopt, shouldSkipUndated, shouldCancelMissing bool
+	yes                                                 *bool
+	dry                                                 *cmdutil.DryRun
+	output                                              *printers.ObjectOutput
 	// client is nil in a client dry run.
 	client    client.Client
 	namespace string
@@ -56,7 +57,7 @@ apply to every row, and --assignee, --priority and --link to rows that have no v
 
 The command validates all rows, shows a preview and asks for confirmation. Run it again after the file changes:
 it applies the cells and flags that changed, keeps what users did in the cluster, and deletes nothing. An item
-is identified by the id column, or else by its name or title.
+is identified by the id column, or else by its name or title. If that cell changes, use --rename to keep the item.
 
 A date without a time means 09:00. --dry-run=client does not contact the cluster and shows every row as new;
 use --dry-run=server to preview an update.`,
@@ -66,6 +67,9 @@ use --dry-run=server to preview an update.`,
   # Name the columns, the order of dates and their time zone
   kubectl workitem import fristen.csv --column title=Was --column due=Ablauf \
     --date-format DMY --time-zone Europe/Berlin --notify team-chat
+
+  # Follow a list that is regenerated, in which two columns identify a key
+  kubectl workitem import keys.csv --column id=App+KeyId --cancel-missing
 
   # Write manifests without a cluster
   kubectl workitem import expiries.csv --dry-run=client -o yaml > items.yaml`,
@@ -82,19 +86,26 @@ use --dry-run=server to preview an update.`,
 			return o.run(cmd.Context(), args[0])
 		},
 	}
-	flags := cmd.Flags()
-	flags.StringArrayVar(&o.columns, "column", nil, "column for a field, as `FIELD=HEADER`, or FIELD= to ignore it; FIELD is id, name, "+
-		"title, due, assignee, priority, description, link or status (can be repeated)")
-	flags.StringVar(&o.sheet, "sheet", "", "`name` of the sheet to read, if a workbook has several")
-	flags.StringVar(&o.encoding, "encoding", "", "`encoding` of a text file that is not UTF-8, UTF-16 or Windows-1252, such as windows-1250")
-	flags.StringVar(&o.dateFormat, "date-format", "", "`order` of day, month and year in dates such as 01/02/27: DMY, MDY or YMD")
-	flags.StringVar(&o.timeZone, "time-zone", "", "time `zone` of the dates, such as Europe/Berlin; defaults to the one given in an "+
-		"earlier run, or the local one")
-	flags.StringVar(&o.name, "import-name", "", "`name` that identifies the items of this list; defaults to the name of the file")
-	flags.BoolVar(&o.shouldAdopt, "adopt", false, "update existing items of the same name that this import did not create")
+	o.addImportFlags(cmd.Flags())
 	o.addFlags(f, cmd)
 	o.yes, o.dry, o.output = cmdutil.AddYesFlag(cmd), cmdutil.AddDryRunFlag(cmd), printers.AddObjectOutput(cmd, nil)
 	return cmd
+}
+
+func (o *importOptions) addImportFlags(flags *pflag.FlagSet) {
+	flags.StringArrayVar(&o.columns, "column", nil, "column for a field, as `FIELD=HEADER`, or FIELD= to ignore it; FIELD is id, name, "+
+		"title, due, assignee, priority, description, link, status or completed-at; id and due can join headers with + (can be repeated)")
+	flags.StringVar(&o.sheet, "sheet", "", "`name` of the sheet to read, if a workbook has several")
+	flags.StringVar(&o.encoding, "encoding", "", "`encoding` of a text file that is not UTF-8, UTF-16 or Windows-1252, such as windows-1250")
+	flags.StringVar(&o.dateFormat, "date-format", "", "`order` of day, month and year in dates such as 01/02/27: DMY, MDY or YMD; "+
+		"defaults to the one in the header or of an earlier run")
+	flags.StringVar(&o.timeZone, "time-zone", "", "time `zone` of the dates, such as Europe/Berlin, unless the header names one; defaults to "+
+		"the one given in an earlier run, or the local one")
+	flags.StringVar(&o.name, "import-name", "", "`name` that identifies the items of this list; defaults to the name of the file")
+	flags.BoolVar(&o.shouldAdopt, "adopt", false, "update existing items of the same name that this import did not create")
+	flags.StringArrayVar(&o.renames, "rename", nil, "keep an item for a row whose title or ID has changed, as `ITEM=NEW` (can be repeated)")
+	flags.BoolVar(&o.shouldSkipUndated, "skip-undated", false, "skip the rows whose due cell is empty or is not a date")
+	flags.BoolVar(&o.shouldCancelMissing, "cancel-missing", false, "cancel the active items of this import that no longer have a row")
 }
 
 func (o *importOptions) run(ctx context.Context, path string) error {
@@ -110,7 +121,7 @@ func (o *importOptions) run(ctx context.Context, path string) error {
 	if err != nil {
 		return err
 	}
-	options.Defaults.Namespace = o.namespace
+	options.Defaults.Namespace, options.Existing = o.namespace, existing
 	if zone, ok := datetime.LoadZone(importer.FindTimeZone(options.Name, existing)); ok && !options.IsZoneChosen {
 		options.Zone = zone
 	}
@@ -118,12 +129,12 @@ func (o *importOptions) run(ctx context.Context, path string) error {
 	if len(errs) > 0 {
 		return newInputError(errs)
 	}
-	plan, errs := im.NewPlan(existing)
+	plan, errs := im.NewPlan()
 	if len(errs) > 0 {
 		return utilerrors.NewAggregate(errs)
 	}
 	o.printPreview(ctx, table, im, plan)
-	if count := len(plan.Changes) - plan.Count(importer.Unchanged); count > 0 && !o.dry.IsEnabled() {
+	if count := plan.CountWrites(); count > 0 && !o.dry.IsEnabled() {
 		if err := cmdutil.Confirm(ctx, o.Factory, fmt.Sprintf("Write %d work item(s)?", count), *o.yes); err != nil {
 			return err
 		}
@@ -133,6 +144,9 @@ func (o *importOptions) run(ctx context.Context, path string) error {
 
 // parseFlags validates the flags before the file is read.
 func (o *importOptions) parseFlags(path string) (importer.Options, error) {
+	if o.dry.IsClient() && (o.shouldCancelMissing || len(o.renames) > 0) {
+		return importer.Options{}, cmdutil.UsageErrorf("--cancel-missing and --rename need the existing items; use --dry-run=server")
+	}
 	if path == "-" {
 		// With a shared default name, one list could update the items of another.
 		if o.name == "" && !o.dry.IsClient() {
@@ -143,6 +157,7 @@ func (o *importOptions) parseFlags(path string) (importer.Options, error) {
 	options := importer.Options{
 		Name: cmp.Or(o.name, importer.DeriveImportName(path, o.sheet)), Defaults: &v1alpha1.WorkItem{}, ShouldAdopt: o.shouldAdopt,
 		Now: o.Clock.Now(), TimeOfDay: cmdutil.DefaultTimeOfDay, IsZoneChosen: o.timeZone != "", Zone: time.Local,
+		ShouldSkipUndated: o.shouldSkipUndated, ShouldCancelMissing: o.shouldCancelMissing,
 	}
 	if err := o.applyTo(options.Defaults); err != nil {
 		return options, err
@@ -156,10 +171,11 @@ func (o *importOptions) parseFlags(path string) (importer.Options, error) {
 			return options, cmdutil.UsageErrorf("invalid --time-zone value %q: use %s", o.timeZone, datetime.SuggestZone(o.timeZone))
 		}
 	}
-	var mappingErr, orderErr error
+	var mappingErr, orderErr, renameErr error
+	options.Renames, renameErr = importer.ParseRenames(o.renames)
 	options.Mapping, mappingErr = importer.ParseMapping(o.columns)
 	options.DateOrder, orderErr = importer.ParseDateOrder(o.dateFormat)
-	if err := cmp.Or(mappingErr, orderErr); err != nil {
+	if err := cmp.Or(mappingErr, orderErr, renameErr); err != nil {
 		return options, cmdutil.UsageErrorf("%w", err)
 	}
 	return options, nil

@@ -12,7 +12,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/importer"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
@@ -35,6 +34,7 @@ func (o *importOptions) printPreview(ctx context.Context, table *spreadsheet.Tab
 	fmt.Fprintf(out, "Items: %d to create, %d to update, %d unchanged\n", plan.Count(importer.Created), plan.Count(importer.Updated),
 		plan.Count(importer.Unchanged))
 	printUpdates(out, plan)
+	printCancellations(out, plan)
 	var providers lifecycle.Providers
 	var missing, warnings []string
 	if o.client != nil {
@@ -51,6 +51,10 @@ func (o *importOptions) printPreview(ctx context.Context, table *spreadsheet.Tab
 
 func describeZone(im *importer.Import) string {
 	switch {
+	case im.HeaderZone != "" && im.IsZoneChosen:
+		return im.HeaderZone + ", from the header, which takes precedence over --time-zone"
+	case im.HeaderZone != "":
+		return im.HeaderZone + ", from the header"
 	case im.IsZoneChosen:
 		return im.Zone.String()
 	case im.Zone != time.Local:
@@ -76,7 +80,7 @@ func printUpdates(out io.Writer, plan *importer.Plan) {
 			}
 		}
 		if len(texts) == 0 {
-			texts = []string{"annotation " + v1alpha1.AnnotationLastImported}
+			texts = []string{"no field changes, only how the row is identified or read"}
 		}
 		if count <= maxPreviewItems {
 			fmt.Fprintf(out, "  %s (row %d): %s\n", change.After.Name, change.Entry.Row, strings.Join(texts, ", "))
@@ -84,6 +88,17 @@ func printUpdates(out io.Writer, plan *importer.Plan) {
 	}
 	if count > maxPreviewItems {
 		fmt.Fprintf(out, "  %d more item(s), with changed fields: %s\n", count-maxPreviewItems, formatCounts(others))
+	}
+}
+
+// printCancellations names every item, because each is a deadline that is no longer tracked.
+func printCancellations(out io.Writer, plan *importer.Plan) {
+	if len(plan.Cancellations) > 0 {
+		fmt.Fprintf(out, "No longer in the file: %d to cancel\n", len(plan.Cancellations))
+	}
+	for _, change := range plan.Cancellations {
+		spec := &change.After.Spec
+		fmt.Fprintf(out, "  %s: %s, due %s\n", change.After.Name, quoteValue(spec.Title), printers.Timestamp(spec.DueTime))
 	}
 }
 
@@ -134,7 +149,7 @@ func listPlanNotes(plan *importer.Plan) (notes []string) {
 		notes = append(notes, "kept the changes that were made in the cluster to "+joinFirst(kept))
 	}
 	if len(plan.Missing) > 0 {
-		notes = append(notes, "no longer in the file, but still active: "+joinFirst(plan.Missing)+`; use "cancel" if they are not needed`)
+		notes = append(notes, "no longer in the file, but still active: "+joinFirst(plan.Missing)+"; to cancel them, add --cancel-missing")
 	}
 	return notes
 }

@@ -27,24 +27,39 @@ const maxConcurrentWrites = 8
 // because most causes apply to every row.
 func (o *importOptions) applyPlan(ctx context.Context, im *importer.Import, plan *importer.Plan) error {
 	var written atomic.Int64
-	total := len(plan.Changes) - plan.Count(importer.Unchanged)
+	total := plan.CountWrites()
 	stopProgress := cmdutil.ShowProgressFunc(ctx, o.Factory, func() string {
 		return fmt.Sprintf("importing: %d of %d written", written.Load(), total)
 	})
-	isDone := make([]bool, len(plan.Changes))
+	done, err := o.writeChanges(ctx, im, plan.Changes, &written)
+	if err == nil { // An old key must stay tracked until its successor is.
+		var cancelled []importer.Change
+		cancelled, err = o.writeChanges(ctx, im, plan.Cancellations, &written)
+		done = append(done, cancelled...)
+	}
+	stopProgress()
+	err = errors.Join(err, o.printItems(done))
+	if err != nil && written.Load() > 0 && !o.dry.IsEnabled() {
+		o.Notef("wrote %d of %d work item(s); fix the error and run the command again to continue", written.Load(), total)
+	}
+	return err
+}
+
+// writeChanges returns the changes that were written or need no write, in their order.
+func (o *importOptions) writeChanges(ctx context.Context, im *importer.Import, changes []importer.Change, written *atomic.Int64) ([]importer.Change, error) {
+	isDone := make([]bool, len(changes))
 	// The writes use ctx, so that those in flight finish after another one fails and their results are known.
 	group, failed := errgroup.WithContext(ctx)
 	group.SetLimit(maxConcurrentWrites)
-	for i := range plan.Changes {
-		change := &plan.Changes[i]
-		if isDone[i] = change.Operation == importer.Unchanged || o.dry.IsClient(); isDone[i] {
+	for i := range changes {
+		if isDone[i] = changes[i].Operation == importer.Unchanged || o.dry.IsClient(); isDone[i] {
 			continue
 		}
 		group.Go(func() error {
 			if failed.Err() != nil {
 				return ctx.Err()
 			}
-			if err := o.writeChange(ctx, im, change); err != nil {
+			if err := o.writeChange(ctx, im, &changes[i]); err != nil {
 				return err
 			}
 			isDone[i] = true
@@ -53,24 +68,29 @@ func (o *importOptions) applyPlan(ctx context.Context, im *importer.Import, plan
 		})
 	}
 	err := group.Wait()
-	stopProgress()
-	err = errors.Join(err, o.printItems(plan, isDone))
-	if err != nil && written.Load() > 0 && !o.dry.IsEnabled() {
-		o.Notef("wrote %d of %d work item(s); fix the error and run the command again to continue", written.Load(), total)
+	var done []importer.Change
+	for i := range changes {
+		if isDone[i] {
+			done = append(done, changes[i])
+		}
 	}
-	return err
+	return done, err
 }
 
 // writeChange creates or patches one item. If the item changed after the preview, it merges the row with the new version, so
 // that a user's action in between is kept.
 func (o *importOptions) writeChange(ctx context.Context, im *importer.Import, change *importer.Change) error {
 	c, e := o.dry.WrapClient(o.client), change.Entry
+	where := "cancelling " + change.After.Name
+	if e != nil {
+		where = fmt.Sprintf("row %d", e.Row)
+	}
 	var err error
 	for range resource.MaxWriteAttempts {
 		switch change.Operation {
 		case importer.Created:
 			err = c.Create(ctx, change.After)
-		case importer.Updated:
+		case importer.Updated, importer.Cancelled:
 			err = c.Patch(ctx, change.After, client.MergeFromWithOptions(change.Before, client.MergeFromWithOptimisticLock{}))
 		case importer.Unchanged:
 			return nil
@@ -79,8 +99,8 @@ func (o *importOptions) writeChange(ctx context.Context, im *importer.Import, ch
 			break
 		}
 		current := &v1alpha1.WorkItem{}
-		if err := c.Get(ctx, client.ObjectKeyFromObject(e.Item), current); err != nil {
-			return fmt.Errorf("row %d: %w", e.Row, err)
+		if err := c.Get(ctx, client.ObjectKeyFromObject(change.After), current); err != nil {
+			return fmt.Errorf("%s: %w", where, err)
 		}
 		next, err := im.PlanChange(e, current)
 		if err != nil {
@@ -92,7 +112,7 @@ func (o *importOptions) writeChange(ctx context.Context, im *importer.Import, ch
 	case isNamespaceMissing(err):
 		return fmt.Errorf("%w; choose another one with --namespace, or create it with: kubectl create namespace %s", err, o.namespace)
 	case err != nil:
-		return fmt.Errorf("row %d: %w", e.Row, err)
+		return fmt.Errorf("%s: %w", where, err)
 	}
 	return nil
 }
@@ -102,12 +122,9 @@ func isNamespaceMissing(err error) bool {
 	return ok && apierrors.IsNotFound(err) && status.ErrStatus.Details != nil && status.ErrStatus.Details.Kind == "namespaces"
 }
 
-func (o *importOptions) printItems(plan *importer.Plan, isDone []bool) (err error) {
+func (o *importOptions) printItems(changes []importer.Change) (err error) {
 	var show func(runtime.Object) error
-	for i, change := range plan.Changes {
-		if !isDone[i] {
-			continue
-		}
+	for _, change := range changes {
 		// YAML documents are separated only if one printer prints them all.
 		if show == nil || o.output.Format() == "" {
 			if show, err = o.output.Printer(o.Factory, o.dry.FormatOperation(string(change.Operation))); err != nil {

@@ -1,0 +1,189 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
+
+func TestImport_SeparatesListsWithTheSameIDs(t *testing.T) {
+	t.Parallel()
+	certificates := importRun{flags: "--import-name certs", file: "ID,Title,Due\n1,VPN,2027-03-01\n"}
+	licenses := importRun{flags: "--import-name licenses", file: "ID,Title,Due\n1,IDE,2027-09-01\n"}
+	again := importRun{licenses.flags, licenses.file, 0, "1 unchanged"}
+	const both = "1 2027-03-01, licenses-1 2027-09-01"
+	runImportCases(t, map[string]importCase{
+		"two lists":    {[]importRun{certificates, licenses, again, certificates}, both},
+		"renamed file": {[]importRun{certificates, licenses, {"--import-name copy", licenses.file, cmdutil.ExitFailed, "--import-name licenses"}}, both},
+		"adopted":      {[]importRun{certificates, licenses, {"--import-name copy --adopt", licenses.file, 0, "1 to update"}}, both},
+		"same name":    {[]importRun{certificates, {certificates.flags, licenses.file, 0, "row 2: both the title and the date change"}}, "1 2027-09-01"},
+	})
+}
+
+func TestImport_KeepsOrNamesTheItemOfARenamedRow(t *testing.T) {
+	t.Parallel()
+	first, complete := importRun{file: "Title,Due\nRenw VPN,2026-11-01\n"}, importRun{file: "complete renw-vpn"}
+	const corrected, done = "Title,Due\nRenew VPN,2026-11-01\n", "renw-vpn 2026-11-01 Completed 12-01"
+	const rename = "--rename renw-vpn=renew-vpn"
+	runImportCases(t, map[string]importCase{
+		"warning": {
+			[]importRun{first, complete, {file: corrected, output: `Warning: row 2 ("Renew VPN")|("Renw VPN", Completed)|` + rename}},
+			"renew-vpn 2026-11-01, " + done,
+		},
+		"flag": {[]importRun{first, complete, {rename, corrected, 0, "!gets a new item"}, {rename, corrected, 0, "1 unchanged"}, {file: corrected}}, done},
+		"flag after the duplicate": {
+			[]importRun{first, {file: corrected}, {rename, corrected, cmdutil.ExitUsage, "delete it"}}, "renew-vpn 2026-11-01, renw-vpn 2026-11-01",
+		},
+		"flag with typos": {[]importRun{
+			first, complete,
+			{"--rename renw=renew-vpn", corrected, cmdutil.ExitUsage, "has no item renw"},
+			{"--rename renw-vpn=renew", corrected, cmdutil.ExitUsage, "no row has the title renew"},
+			{"--rename x", corrected, cmdutil.ExitUsage, "ITEM=NEW"},
+		}, done},
+		"old title reused": {
+			[]importRun{first, complete, {rename, corrected, 0, ""}, {file: corrected + "Renw VPN,2027-01-01\n"}}, done + ", stdin-renw-vpn 2027-01-01",
+		},
+		"date corrected too": {
+			[]importRun{first, complete, {file: "Title,Due\nRenew VPN,2026-10-30\n", output: rename}}, "renew-vpn 2026-10-30, " + done,
+		},
+		"renamed twice": {[]importRun{
+			first, complete,
+			{rename, corrected, 0, ""},
+			{"--rename renew-vpn=vpn", "Title,Due\nVPN,2026-11-01\n", 0, ""},
+			{"--rename renew-vpn=vpn", "Title,Due\nVPN,2026-11-01\n", 0, "1 unchanged"},
+		}, done},
+		"ID added to a copy": {
+			[]importRun{first, complete, {"--import-name copy", "ID,Title,Due\n7,Renw VPN,2026-11-01\n", 0, "use --import-name stdin"}}, "7 2026-11-01, " + done,
+		},
+		"rotated key": {
+			[]importRun{{file: "Title,Due\nKey 1,2027-01-01\n"}, {file: "Title,Due\nKey 2,2027-04-01\n", output: `row 2 ("Key 2")|key-1 ("Key 1"`}},
+			"key-1 2027-01-01, key-2 2027-04-01",
+		},
+		"ID added": {[]importRun{
+			first, complete, {file: "ID,Title,Due\n7,Renw VPN,2026-11-01\n", output: "0 to create"}, {file: "ID,Title,Due\n7,Renew VPN,2026-11-01\n"},
+		}, done},
+		"ID added to equal titles": {
+			[]importRun{first, complete, {file: "ID,Title,Due\n6,Renw VPN,2027-11-01\n7,Renw VPN,2026-11-01\n"}}, "6 2027-11-01, " + done,
+		},
+		"ID of a finished item reused": {[]importRun{
+			{file: "ID,Title,Due\n1,A,2027-01-01\n"}, {file: "cancel 1 --yes"}, {file: "ID,Title,Due\n1,B,2027-01-01\n", output: "row 2: the item stays"},
+		}, "1 2027-01-01 Cancelled"},
+	})
+}
+
+func TestImport_CancelsMissingItemsOnRequest(t *testing.T) {
+	t.Parallel()
+	const flag, onlyA = "--cancel-missing", "Title,Due\nA,2027-01-01\n"
+	both, active := importRun{file: onlyA + "B,2027-02-01\n"}, "a 2027-01-01, b 2027-02-01"
+	runImportCases(t, map[string]importCase{
+		"cancelled":                 {[]importRun{both, {flag, onlyA, 0, `1 to cancel|b: "B", due 2027-02-01|/b cancelled`}, {flag, onlyA, 0, "!cancel"}}, active + " Cancelled"},
+		"not confirmed":             {[]importRun{both, {flag + " --yes=false", onlyA, cmdutil.ExitUsage, "1 to cancel|use --yes"}}, active},
+		"dry run":                   {[]importRun{both, {flag + " --dry-run=server", onlyA, 0, "b cancelled (server dry run)"}}, active},
+		"no cluster":                {[]importRun{both, {flag + " --dry-run=client", onlyA, cmdutil.ExitUsage, "--dry-run=server"}}, active},
+		"empty file":                {[]importRun{both, {flag, "Title,Due\n", cmdutil.ExitUsage, "no data"}, {flag, "\n", cmdutil.ExitUsage, "no rows"}}, active},
+		"skipped row":               {[]importRun{both, {flag + " --skip-undated", onlyA + "B,soon\n", 0, "!to cancel"}}, active},
+		"skipped row with a new ID": {[]importRun{both, {flag + " --skip-undated", "ID,Title,Due\n1,A,2027-01-01\n2,B,soon\n", 0, "!to cancel"}}, active},
+		"row returns":               {[]importRun{both, {flags: flag, file: onlyA}, both}, active},
+		"user cancels":              {[]importRun{both, {file: "cancel b --yes"}, {flags: flag, file: onlyA}, both}, active + " Cancelled"},
+		"another list":              {[]importRun{both, {flags: flag + " --import-name other", file: "Title,Due\nC,2027-03-01\n"}}, active + ", c 2027-03-01"},
+	})
+}
+
+// sheetRow is a task as its owner sees it, whatever its title is.
+type sheetRow struct {
+	id, title string
+	due       time.Time
+	// isUS is set if the cell is in the wrong order, and isFinished if a user has completed the task in the cluster.
+	isUS, isFinished bool
+}
+
+// editSheet adds, removes, sorts or renames rows.
+func editSheet(random *rand.Rand, rows []*sheetRow, serial int) []*sheetRow {
+	switch action := random.IntN(6); {
+	case action < 3 || len(rows) < 2:
+		// Few dates, so that rows share them. Most are ambiguous.
+		due := time.Date(2027, time.Month(1+random.IntN(3)), []int{4, 5, 20}[random.IntN(3)], 9, 0, 0, 0, time.UTC)
+		row := &sheetRow{id: fmt.Sprint(serial), title: fmt.Sprint("Task ", serial), due: due, isUS: due.Day() > 12 && random.IntN(3) == 0}
+		return append(rows, row)
+	case action == 3:
+		i := random.IntN(len(rows))
+		return slices.Delete(rows, i, i+1)
+	case action == 4:
+		random.Shuffle(len(rows), func(i, j int) { rows[i], rows[j] = rows[j], rows[i] })
+	default:
+		rows[random.IntN(len(rows))].title = fmt.Sprint("Renamed ", serial)
+	}
+	return rows
+}
+
+func formatSheet(rows []*sheetRow, hasID bool) string {
+	file := map[bool]string{false: "Ref", true: "ID"}[hasID] + ",Title,Due\n"
+	for _, row := range rows {
+		file += fmt.Sprintf("%s,%s,%s\n", row.id, row.title, row.due.Format(map[bool]string{false: "02/01/2006", true: "01/02/2006"}[row.isUS]))
+	}
+	return file
+}
+
+func TestImport_RandomEditsMoveSilenceAndRepeatNothing(t *testing.T) {
+	t.Parallel()
+	for seed := range uint64(25) {
+		random, s := rand.New(rand.NewPCG(seed, 1)), clitest.NewShell(t, interceptor.Funcs{})
+		rows := []*sheetRow{{id: "0", title: "Task 0", due: time.Date(2027, 2, 10, 9, 0, 0, 0, time.UTC)}}
+		runImport(t, s, importInZone+" --date-format DMY", formatSheet(rows, false), cmdutil.ExitOK)
+		firstWithID, flags := random.IntN(24), []string{"", " --cancel-missing"}[seed%2]
+		for step := range 16 {
+			for i := range 1 + random.IntN(3) {
+				rows = editSheet(random, rows, 1+3*step+i)
+			}
+			s.Input = formatSheet(rows, step >= firstWithID)
+			_, output, code := s.Run(importInZone + flags)
+			where := fmt.Sprintf("seed %d, step %d:\n%s%s", seed, step, s.Input, output)
+			if isRejected := slices.ContainsFunc(rows, func(r *sheetRow) bool { return r.isUS }); isRejected != (code != cmdutil.ExitOK) {
+				t.Fatalf("exit code %d at %s", code, where)
+			} else if isRejected {
+				for _, row := range rows {
+					row.isUS = false
+				}
+				continue
+			}
+			checkSheet(t, s, random, rows, output, where)
+		}
+	}
+}
+
+// checkSheet compares the items with the rows, and completes some of them.
+func checkSheet(t *testing.T, s *clitest.Shell, random *rand.Rand, rows []*sheetRow, output, where string) {
+	t.Helper()
+	var list v1alpha1.WorkItemList
+	if err := s.Client.List(t.Context(), &list); err != nil {
+		t.Fatal(err)
+	}
+	for i, row := range rows {
+		items := slices.DeleteFunc(slices.Clone(list.Items), func(item v1alpha1.WorkItem) bool { return item.Spec.Title != row.title })
+		if len(items) != 1 || !items[0].Spec.DueTime.Time.Equal(row.due) {
+			t.Fatalf("%s has the items %+v at %s", row.title, items, where)
+		}
+		switch isActive := items[0].Spec.Wanted() == v1alpha1.StateActive; {
+		case !isActive && !row.isFinished:
+			t.Fatalf("%s is silenced at %s", row.title, where)
+		case isActive && row.isFinished && !strings.Contains(output, fmt.Sprintf("Warning: row %d (", i+2)):
+			t.Fatalf("%s notifies again without a warning at %s", row.title, where)
+		case isActive:
+			if row.isFinished = random.IntN(4) == 0; row.isFinished {
+				editItem(t, s, items[0].Name, func(spec *v1alpha1.WorkItemSpec) { spec.State = v1alpha1.StateCompleted })
+			}
+		}
+	}
+}

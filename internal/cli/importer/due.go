@@ -1,0 +1,138 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+)
+
+const monthsPerYear = 12
+
+// parsedDate is the value of a date cell.
+type parsedDate struct {
+	at *metav1.Time
+	// local is the time as if its time zone were UTC, unless the cell has one. It is the same on every machine.
+	local string
+	// order is the order in which the cell was read, if it is certain.
+	order DateOrder
+	isDay bool
+}
+
+// prepareDates decides how the dates of each column are read.
+func (p *parser) prepareDates() (err error) {
+	var dates []dateCell
+	for i := range p.Entries {
+		dates = append(dates, p.Entries[i].date)
+	}
+	if p.dates, err = p.newDateColumn(FieldDue, dates); err != nil {
+		return err
+	}
+	p.dates.earlier, p.doneDates = p.findEarlierOrders(), map[Field]*dateColumn{}
+	for _, field := range []Field{FieldStatus, FieldCompletedAt} {
+		cells := slices.Clone(dates)
+		for i := range p.Entries {
+			cells = append(cells, newDateCell(p.columns.readCell(p.Entries[i].cells, field)))
+		}
+		c, _ := p.newDateColumn(field, cells) // Only the due column has errors.
+		c.chosen, c.earlier, c.zone = cmp.Or(c.chosen, p.dates.chosen), p.dates.earlier, cmp.Or(c.zone, p.dates.zone)
+		p.doneDates[field] = c
+	}
+	return nil
+}
+
+// findEarlierOrders returns the order in which most dates of each style were read before. The records of the rows' items decide, or
+// else those of the items without a row, or else the dates themselves.
+func (p *parser) findEarlierOrders() map[string]DateOrder {
+	recorded, removed, inferred := orderVotes{}, orderVotes{}, orderVotes{}
+	for i := range p.Entries {
+		e := &p.Entries[i]
+		recorded.add(e.last.DateStyle, e.last.DateOrder)
+		inferred.add(e.date.style, e.last.inferOrder(e.date))
+	}
+	for _, item := range p.missing {
+		last := readRecord(item)
+		removed.add(last.DateStyle, last.DateOrder)
+	}
+	orders := map[string]DateOrder{}
+	for _, votes := range []orderVotes{inferred, removed, recorded} {
+		for style, counts := range votes {
+			orders[style] = slices.MaxFunc(dateOrders, func(a, b DateOrder) int { return counts[a] - counts[b] })
+		}
+	}
+	return orders
+}
+
+// orderVotes counts the dates of each style and order.
+type orderVotes map[string]map[DateOrder]int
+
+func (v orderVotes) add(style string, order DateOrder) {
+	if order == "" {
+		return
+	}
+	if v[style] == nil {
+		v[style] = map[DateOrder]int{}
+	}
+	v[style][order]++
+}
+
+func (p *parser) setDue(e *Entry, cell spreadsheet.Cell) error {
+	if e.date.text == "" {
+		return nil
+	}
+	due, err := p.parseDate(p.dates, e.date, e.last.findOrder(e.date))
+	if err != nil {
+		return err
+	}
+	if isPlainNumber(cell) {
+		p.warn(e.Row, "a number without a date format counts as a date, such as %s for %s; if it is one, format the cell as a date",
+			due.local[:len(time.DateOnly)], cell.Text)
+	}
+	const maxYearsAgo, maxYearsAhead = 15, 50
+	if years := due.at.Year() - p.Now.Year(); years < -maxYearsAgo || years > maxYearsAhead {
+		p.warn(e.Row, "a date such as %s is decades away; check its year", due.at.Format(time.DateOnly))
+	}
+	e.Item.Spec.DueTime, e.localDue, e.dateOrder, e.filled = due.at, due.local, due.order, append(e.filled, FieldDue)
+	return nil
+}
+
+func (p *parser) parseDate(column *dateColumn, date dateCell, own DateOrder) (parsedDate, error) {
+	text, order, err := column.resolve(date, own)
+	if err != nil {
+		return parsedDate{}, err
+	}
+	timeOfDay := p.TimeOfDay
+	if column.zone != nil && date.isMidnight { // A column with a time zone has times, not days.
+		timeOfDay = 0
+	}
+	at, err := parseDue(text, cmp.Or(column.zone, p.Zone), timeOfDay)
+	if err != nil {
+		return parsedDate{}, err
+	}
+	if column.zone != nil && datetime.Offset(at.Location(), at) != datetime.Offset(column.zone, at) {
+		return parsedDate{}, errors.New("the time zone differs from the one in the header; fix the cell or the header")
+	}
+	// This fails for an abbreviation that only the import's zone defines, and the text then identifies the time.
+	if local, err := parseDue(text, time.UTC, timeOfDay); err == nil {
+		text = local.UTC().Format(time.DateTime)
+	}
+	return parsedDate{at: &metav1.Time{Time: at.UTC()}, local: text, order: order, isDay: !strings.Contains(date.text, ":")}, nil
+}
+
+// swapDayAndMonth returns the day of a local time with the day as the month, or "" if that gives the same or an invalid date.
+func swapDayAndMonth(local string) string {
+	at, err := time.Parse(time.DateTime, local)
+	if err != nil || at.Day() == int(at.Month()) || at.Day() > monthsPerYear {
+		return ""
+	}
+	return time.Date(at.Year(), time.Month(at.Day()), int(at.Month()), 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
+}

@@ -1,0 +1,168 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+)
+
+// ParseRenames parses values such as old-name=new-name. The second part can also be the text of the identifying cell.
+func ParseRenames(texts []string) (map[string]string, error) {
+	renames := map[string]string{}
+	for _, text := range texts {
+		item, row, _ := strings.Cut(text, "=")
+		if item, row = strings.TrimSpace(item), strings.TrimSpace(row); item == "" || row == "" {
+			return nil, fmt.Errorf("invalid --rename value %q: use ITEM=NEW, with the name of the item and the new title or ID of its row", text)
+		}
+		renames[deriveName(item)] = deriveName(row)
+	}
+	return renames, nil
+}
+
+// matcher finds the item of each row. A row has a key, which is the name that its identifying cell gives. An item has the key of its
+// row, which differs from its name only if that was taken or the cell has changed.
+type matcher struct {
+	*parser
+
+	byName map[string]*v1alpha1.WorkItem
+	// unclaimed has the import's items that have no row yet, and foreign those of other imports, by key.
+	unclaimed map[string]*v1alpha1.WorkItem
+	foreign   map[string][]*v1alpha1.WorkItem
+	rowKeys   map[string]bool
+}
+
+// matchItems names the items of the entries, and finds those without a row. skipped has the rows that are not imported, whose
+// items stay as they are.
+func (p *parser) matchItems(skipped []Entry) error {
+	m := matcher{
+		parser: p, byName: map[string]*v1alpha1.WorkItem{}, unclaimed: map[string]*v1alpha1.WorkItem{},
+		foreign: map[string][]*v1alpha1.WorkItem{}, rowKeys: map[string]bool{},
+	}
+	for i := range p.Existing {
+		item := &p.Existing[i]
+		switch m.byName[item.Name] = item; item.Labels[v1alpha1.LabelImport] {
+		case "":
+		case p.Name:
+			m.unclaimed[findKey(item)] = item
+		default:
+			m.foreign[findKey(item)] = append(m.foreign[findKey(item)], item)
+		}
+	}
+	for i := range p.Entries {
+		m.rowKeys[p.Entries[i].key] = true
+	}
+	for _, name := range slices.Sorted(maps.Keys(p.Renames)) {
+		if err := m.applyRename(name, p.Renames[name]); err != nil {
+			return fmt.Errorf("--rename %s=%s: %w", name, p.Renames[name], err)
+		}
+	}
+	for i := range p.Entries {
+		m.claim(&p.Entries[i], p.Entries[i].key)
+	}
+	for i := range skipped {
+		m.claim(&skipped[i], skipped[i].key)
+	}
+	m.carryOver(p.Entries)
+	m.carryOver(skipped)
+	for i := range p.Entries {
+		if e := &p.Entries[i]; e.Item.Name == "" {
+			m.nameItem(e)
+		}
+	}
+	p.missing = slices.SortedFunc(maps.Values(m.unclaimed), func(a, b *v1alpha1.WorkItem) int { return cmp.Compare(a.Name, b.Name) })
+	return nil
+}
+
+func findKey(item *v1alpha1.WorkItem) string { return cmp.Or(readRecord(item).Key, item.Name) }
+
+func (m *matcher) claim(e *Entry, key string) {
+	if item := m.unclaimed[key]; item != nil {
+		e.Item.Name, e.last = item.Name, readRecord(item)
+		delete(m.unclaimed, key)
+	}
+}
+
+func (m *matcher) applyRename(name, key string) error {
+	item := cmp.Or(m.unclaimed[name], m.byName[name]) // After an earlier rename, the title no longer gives the name.
+	heir := m.unclaimed[key]
+	switch {
+	case heir != nil && (item == heir || (item == nil && heir.Name != key)):
+		return nil // An earlier run has applied it.
+	case item == nil || item.Labels[v1alpha1.LabelImport] != m.Name:
+		return fmt.Errorf("the import %s has no item %s; check the name", m.Name, name)
+	case !m.rowKeys[key]:
+		return fmt.Errorf("no row has the %s %s; check the spelling", m.columns.findKeyField(), key)
+	case m.rowKeys[findKey(item)]:
+		return fmt.Errorf("the item %s still has its row; delete that row, or omit the flag", name)
+	case heir != nil:
+		return fmt.Errorf("the row already has the item %s; if it is a duplicate, delete it and run the command again", heir.Name)
+	}
+	delete(m.unclaimed, findKey(item))
+	m.unclaimed[key] = item
+	return nil
+}
+
+// carryOver gives a row with an ID the item that it had before: when its title identified it, or when a long ID was rounded. Of
+// several rows with that title, only the date can identify it.
+func (m *matcher) carryOver(entries []Entry) {
+	if !m.columns.has(FieldID) {
+		return
+	}
+	heirs := map[string][]*Entry{}
+	for i := range entries {
+		e := &entries[i]
+		read := func(field Field) spreadsheet.Cell { return m.columns.readCell(e.cells, field) }
+		for _, text := range []string{read(FieldID).Rounded, read(FieldName).Text, read(FieldTitle).Text} {
+			if key := deriveName(text); e.Item.Name == "" && text != "" && m.unclaimed[key] != nil {
+				heirs[key] = append(heirs[key], e)
+				break
+			}
+		}
+	}
+	for key, rows := range heirs {
+		if local := readRecord(m.unclaimed[key]).LocalDue; len(rows) > 1 {
+			rows = slices.DeleteFunc(rows, func(e *Entry) bool { return len(e.date.findOrders(local)) == 0 })
+		}
+		if len(rows) == 1 {
+			m.claim(rows[0], key)
+		}
+	}
+}
+
+func (m *matcher) nameItem(e *Entry) {
+	e.Item.Name = m.chooseName(e)
+	if adopted := m.byName[e.Item.Name]; adopted != nil {
+		e.last = readRecord(adopted)
+	}
+}
+
+// chooseName returns the name for a row that has no item of this import. It is that of another's item if both seem to be the same
+// task, which NewPlan then rejects or adopts. An ID such as 1 is no evidence of that, because every list has it.
+func (m *matcher) chooseName(e *Entry) string {
+	title := strings.Join(strings.Fields(m.columns.readCell(e.cells, FieldTitle).Text), " ")
+	hasTitle := func(item *v1alpha1.WorkItem) bool {
+		return item.Spec.Title == title || readRecord(item).Cells[titleName] == hashText(title)
+	}
+	if i := slices.IndexFunc(m.foreign[e.key], hasTitle); i >= 0 {
+		return m.foreign[e.key][i].Name
+	}
+	taken := m.byName[e.key]
+	if taken == nil || (taken.Labels[v1alpha1.LabelImport] != m.Name && (!m.columns.has(FieldID) || m.ShouldAdopt || hasTitle(taken))) {
+		return e.key
+	}
+	name := makeSlug(m.Name + " " + e.key)
+	for n := 2; m.byName[name] != nil || m.rowKeys[name]; n++ {
+		name = makeSlug(m.Name + " " + e.key + " " + strconv.Itoa(n))
+	}
+	m.rowKeys[name] = true
+	return name
+}

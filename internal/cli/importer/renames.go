@@ -1,0 +1,123 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// maxCandidates limits the titles that are compared with one row.
+const maxCandidates = 200
+
+// lookalikes indexes the items that a new row may duplicate.
+type lookalikes struct {
+	// byDate, byTitle, active and finished have the import's items without a row.
+	byDate, byTitle  map[string][]*v1alpha1.WorkItem
+	active, finished []*v1alpha1.WorkItem
+	// foreign has the items of other imports, by date and title.
+	foreign map[[2]string]*v1alpha1.WorkItem
+}
+
+func (im *Import) indexLookalikes() *lookalikes {
+	l := &lookalikes{byDate: map[string][]*v1alpha1.WorkItem{}, byTitle: map[string][]*v1alpha1.WorkItem{}, foreign: map[[2]string]*v1alpha1.WorkItem{}}
+	for _, item := range im.missing {
+		r, title := readRecord(item), strings.ToLower(item.Spec.Title)
+		if r.isCancelledAsMissing(item) {
+			continue
+		}
+		l.byDate[r.LocalDue], l.byTitle[title] = append(l.byDate[r.LocalDue], item), append(l.byTitle[title], item)
+		if lifecycle.IsActive(item) {
+			l.active = append(l.active, item)
+		} else {
+			l.finished = append(l.finished, item)
+		}
+	}
+	delete(l.byDate, "")
+	// Finished items accumulate, and only the recent ones can have lost their row just now.
+	slices.SortStableFunc(l.finished, func(a, b *v1alpha1.WorkItem) int {
+		return apiutil.TimeOf(b.Spec.DueTime).Compare(apiutil.TimeOf(a.Spec.DueTime))
+	})
+	for i := range im.Existing {
+		if item := &im.Existing[i]; item.Labels[v1alpha1.LabelImport] != im.Name {
+			l.foreign[[2]string{readRecord(item).LocalDue, item.Spec.Title}] = item
+		}
+	}
+	return l
+}
+
+// findPredecessor returns the item without a row that most likely belongs to an entry, or nil.
+func (l *lookalikes) findPredecessor(e *Entry) *v1alpha1.WorkItem {
+	title := e.Item.Spec.Title
+	if item := findClosest(title, l.byDate[e.localDue], l.byTitle[strings.ToLower(title)]); item != nil {
+		return item
+	}
+	// A much later date would reopen a finished item anyway.
+	earliest := apiutil.TimeOf(e.Item.Spec.DueTime).AddDate(0, -1, 0)
+	similar := slices.DeleteFunc(slices.Clone(l.finished[:min(len(l.finished), maxCandidates)]), func(item *v1alpha1.WorkItem) bool {
+		return apiutil.TimeOf(item.Spec.DueTime).Before(earliest) || 2*countCommon(title, item.Spec.Title) < len(title)
+	})
+	return findClosest(title, l.active, similar)
+}
+
+// listRenameWarnings names the new rows that may already have an item. They are not matched without --rename, because a rotated key
+// also looks like a rename, and it needs its own notifications.
+func (im *Import) listRenameWarnings(changes []Change) (warnings []string) {
+	l := im.indexLookalikes()
+	var others []int
+	for i := range changes {
+		e := changes[i].Entry
+		if changes[i].Operation != Created {
+			continue
+		}
+		start := fmt.Sprintf("row %d (%s) gets a new item, ", e.Row, spreadsheet.Quote(e.Item.Spec.Title))
+		switch item, twin := l.findPredecessor(e), l.foreign[[2]string{e.localDue, e.Item.Spec.Title}]; {
+		case item == nil && (twin == nil || e.localDue == ""):
+		case len(warnings) == maxErrors:
+			others = append(others, e.Row)
+		case item != nil:
+			warnings = append(warnings, start+fmt.Sprintf("and the item %s (%s, %s) has no row; if they are the same task, add --rename %[1]s=%[4]s",
+				item.Name, spreadsheet.Quote(item.Spec.Title), item.Spec.Wanted(), e.key))
+		default:
+			warnings = append(warnings, start+fmt.Sprintf("although %s has the same title and date; if this file replaces that item's list, "+
+				"use --import-name %s", twin.Name, twin.Labels[v1alpha1.LabelImport]))
+		}
+	}
+	if len(others) > 0 {
+		warnings = append(warnings, spreadsheet.FormatRows(others)+": existing items may belong to these too; if so, use the same remedy")
+	}
+	return warnings
+}
+
+// findClosest returns the item whose title is most like a title, or nil if there are no items.
+func findClosest(title string, lists ...[]*v1alpha1.WorkItem) *v1alpha1.WorkItem {
+	var items []*v1alpha1.WorkItem
+	for _, list := range lists {
+		items = append(items, list[:min(len(list), maxCandidates)]...)
+	}
+	if len(items) == 0 {
+		return nil
+	}
+	return slices.MaxFunc(items, func(a, b *v1alpha1.WorkItem) int {
+		return countCommon(title, a.Spec.Title) - countCommon(title, b.Spec.Title)
+	})
+}
+
+// countCommon returns the number of bytes that two texts share at their beginning and their end.
+func countCommon(a, b string) int {
+	limit, start, end := min(len(a), len(b)), 0, 0
+	for start < limit && a[start] == b[start] {
+		start++
+	}
+	for start+end < limit && a[len(a)-1-end] == b[len(b)-1-end] {
+		end++
+	}
+	return start + end
+}

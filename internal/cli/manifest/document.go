@@ -20,14 +20,35 @@ type Document struct {
 	// Object is empty if Err is set or the document is not a mapping.
 	Object unstructured.Unstructured
 	Err    error
+	// SkipReason is set if Err does not mean that the document is invalid, as for a template.
+	SkipReason string
 
 	node       *yaml.Node
 	lineOffset int
 }
 
+// yieldPart yields the objects of a part of a file. parent has the file's name, and the type of the list if the part is an item.
+// It returns false if yield does.
+func yieldPart(p part, parent *Document, yield func(*Document) bool) bool {
+	if isTooLarge(p.text) {
+		return yield(newTooLargeError(p, parent.File))
+	}
+	d := parseDocument(p)
+	if d == nil {
+		return true
+	}
+	d.File = parent.File
+	if d.Err == nil {
+		d.inheritType(parent)
+	} else if isTemplate(d.File, p.text) {
+		d.SkipReason = "it is a template; to check it, validate the rendered output"
+	}
+	return d.yieldObjects(yield)
+}
+
 // yieldObjects yields d, or its items if it is a List. It returns false if yield does.
 func (d *Document) yieldObjects(yield func(*Document) bool) bool {
-	itemKind, hasListKind := strings.CutSuffix(d.Object.GetKind(), "List")
+	hasListKind := strings.HasSuffix(d.Object.GetKind(), "List")
 	items, hasItems := d.Object.Object["items"].([]any)
 	// kubectl applies the items even if the kind is misspelled.
 	if isList := hasItems && (hasListKind || d.Object.Object["spec"] == nil); !isList {
@@ -41,15 +62,20 @@ func (d *Document) yieldObjects(yield func(*Document) bool) bool {
 		}
 		item.Line = d.lineOffset + item.node.Line
 		item.Object.Object, _ = value.(map[string]any)
-		if hasListKind && item.Object.GetKind() == "" && item.Object.GetAPIVersion() == "" {
-			item.Object.SetKind(itemKind)
-			item.Object.SetAPIVersion(d.Object.GetAPIVersion())
-		}
+		item.inheritType(d)
 		if !item.yieldObjects(yield) {
 			return false
 		}
 	}
 	return true
+}
+
+// inheritType completes an item of a list such as a WorkItemList, whose items need no type.
+func (d *Document) inheritType(list *Document) {
+	if kind, ok := strings.CutSuffix(list.Object.GetKind(), "List"); ok && d.Object.GetKind() == "" && d.Object.GetAPIVersion() == "" {
+		d.Object.SetKind(kind)
+		d.Object.SetAPIVersion(list.Object.GetAPIVersion())
+	}
 }
 
 var bracketRemover = strings.NewReplacer("[", ".", "]", "")

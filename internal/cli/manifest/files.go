@@ -13,6 +13,7 @@ import (
 	"io/fs"
 	"iter"
 	"os"
+	gopath "path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -26,11 +27,19 @@ const MaxFileMiB = 16
 
 const maxFileBytes = MaxFileMiB << 20
 
+// Options select what Read reads.
+type Options struct {
+	IsRecursive bool
+	// Exclude has patterns of path.Match. A file or directory is skipped if one matches the last elements of its path.
+	Exclude []string
+	Stdin   io.Reader
+}
+
 // Read yields the documents of files and directories in order, and the items of a List as separate documents. The path
 // "-" is stdin. A file or document that cannot be read yields a Document with Err, and reading continues.
-func Read(paths []string, isRecursive bool, stdin io.Reader) iter.Seq[*Document] {
+func Read(paths []string, options Options) iter.Seq[*Document] {
 	return func(yield func(*Document) bool) {
-		r := reader{isRecursive: isRecursive, stdin: stdin, isRead: map[string]bool{}, yield: yield}
+		r := reader{Options: options, isRead: map[string]bool{}, yield: yield}
 		for _, path := range paths {
 			if !r.readPath(path) {
 				return
@@ -41,8 +50,7 @@ func Read(paths []string, isRecursive bool, stdin io.Reader) iter.Seq[*Document]
 
 // reader holds the state of Read. Its methods return false when the caller has stopped the iteration.
 type reader struct {
-	isRecursive bool
-	stdin       io.Reader
+	Options
 	// isRead keeps overlapping paths from yielding an object twice.
 	isRead map[string]bool
 	yield  func(*Document) bool
@@ -50,15 +58,13 @@ type reader struct {
 
 func (r *reader) readPath(path string) bool {
 	if path == "-" {
-		return r.readStream("<stdin>", r.stdin)
+		return r.readStream("<stdin>", r.Stdin)
 	}
 	absolute, err := filepath.Abs(path)
 	if err != nil {
 		return r.reportError(path, err)
 	}
-	// A kustomization needs no apiVersion and kind, so only its name identifies it.
-	isKustomization := slices.Contains([]string{"kustomization.yaml", "kustomization.yml", "Kustomization"}, filepath.Base(path))
-	if r.isRead[absolute] || isKustomization {
+	if r.isRead[absolute] || isToolConfiguration(path) || r.isExcluded(absolute) {
 		return true
 	}
 	r.isRead[absolute] = true
@@ -73,6 +79,27 @@ func (r *reader) readPath(path string) bool {
 	return r.readStream(path, file)
 }
 
+// isToolConfiguration reports whether a file configures Kustomize, Helm or SOPS. It needs no apiVersion and kind, so only its name
+// identifies it.
+func isToolConfiguration(file string) bool {
+	name := filepath.Base(file)
+	if strings.HasPrefix(name, "values") && filepath.Ext(name) != "" {
+		_, err := os.Stat(filepath.Join(filepath.Dir(file), "Chart.yaml"))
+		return err == nil
+	}
+	return slices.Contains([]string{"kustomization.yaml", "kustomization.yml", "Kustomization", "Chart.yaml", ".sops.yaml"}, name)
+}
+
+func (r *reader) isExcluded(absolute string) bool {
+	elements := strings.Split(filepath.ToSlash(absolute), "/")
+	return slices.ContainsFunc(r.Exclude, func(pattern string) bool {
+		pattern = strings.TrimPrefix(gopath.Clean(filepath.ToSlash(pattern)), "**/")
+		first := max(0, len(elements)-1-strings.Count(pattern, "/"))
+		isMatch, _ := gopath.Match(pattern, strings.Join(elements[first:], "/")) // The command validates the pattern.
+		return isMatch
+	})
+}
+
 func (r *reader) readDirectory(path string) bool {
 	entries, err := os.ReadDir(path)
 	if err != nil {
@@ -80,7 +107,7 @@ func (r *reader) readDirectory(path string) bool {
 	}
 	for _, entry := range entries {
 		isManifest := !entry.IsDir() && slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(entry.Name()))
-		isSearched := entry.IsDir() && r.isRecursive && !strings.HasPrefix(entry.Name(), ".")
+		isSearched := entry.IsDir() && r.IsRecursive && !strings.HasPrefix(entry.Name(), ".")
 		if (isManifest || isSearched) && !r.readPath(filepath.Join(path, entry.Name())) {
 			return false
 		}
@@ -98,12 +125,11 @@ func (r *reader) readStream(name string, stream io.Reader) bool {
 		return r.reportError(name, fmt.Errorf("it is larger than %d MiB; split it into several files", MaxFileMiB))
 	}
 	for part := range splitDocuments(text) {
-		d := parseDocument(part)
-		if d == nil {
-			continue
-		}
-		d.File = name
-		if !d.yieldObjects(r.yield) {
+		if isTooLarge(part.text) {
+			if !yieldLargeList(part, name, r.yield) {
+				return false
+			}
+		} else if !yieldPart(part, &Document{File: name}, r.yield) {
 			return false
 		}
 	}

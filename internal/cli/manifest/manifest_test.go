@@ -17,7 +17,7 @@ import (
 )
 
 func readText(text string) []*Document {
-	return slices.Collect(Read([]string{"-"}, false, strings.NewReader(text)))
+	return slices.Collect(Read([]string{"-"}, Options{Stdin: strings.NewReader(text)}))
 }
 
 func TestRead_SplitsDocumentsAndContinuesAfterErrors(t *testing.T) {
@@ -95,7 +95,7 @@ func TestRead_LimitsTheSize(t *testing.T) {
 	t.Parallel()
 	aliases := "a: &a " + strings.Repeat("x", 1<<10) + "\nb: &b [" + strings.Repeat("*a,", 200) + "]\nc: [" + strings.Repeat("*b,", 200) + "]"
 	for _, input := range []io.Reader{endlessInput{}, strings.NewReader(aliases)} {
-		found := slices.Collect(Read([]string{"-"}, false, input))
+		found := slices.Collect(Read([]string{"-"}, Options{Stdin: input}))
 		if len(found) != 1 || !strings.Contains(fmt.Sprint(found[0].Err), "than 16 MiB") {
 			t.Errorf("%T: got %d documents, the first with the error %v", input, len(found), found[0].Err)
 		}
@@ -116,7 +116,7 @@ func TestRead_SelectsTheFilesOfADirectory(t *testing.T) {
 	}
 	for isRecursive, want := range map[bool][]string{false: {"a.yaml", "b.json", "c.txt"}, true: {"a.yaml", "b.json", "d.yml", "c.txt"}} {
 		var got []string
-		for d := range Read([]string{dir, filepath.Join(dir, "a.yaml"), filepath.Join(dir, "c.txt")}, isRecursive, nil) {
+		for d := range Read([]string{dir, filepath.Join(dir, "a.yaml"), filepath.Join(dir, "c.txt")}, Options{IsRecursive: isRecursive}) {
 			got = append(got, filepath.Base(d.File))
 		}
 		if diff := cmp.Diff(want, got); diff != "" {

@@ -198,7 +198,7 @@ func printSpecWarnings(f *cmdutil.Factory, s *v1alpha1.WorkItemSchedule) {
 // schedule may be a draft that the API server would reject, such as one without a name.
 func readManifest(f *cmdutil.Factory, filename string) (*v1alpha1.WorkItemSchedule, error) {
 	s, count := &v1alpha1.WorkItemSchedule{}, 0
-	for d := range manifest.Read([]string{filename}, false, f.In) {
+	for d := range manifest.Read([]string{filename}, manifest.Options{Stdin: f.In}) {
 		err := d.Err
 		if d.Object.GetKind() == v1alpha1.KindWorkItemSchedule {
 			count++

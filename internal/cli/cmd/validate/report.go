@@ -19,6 +19,7 @@ import (
 const (
 	severityError   = "error"
 	severityWarning = "warning"
+	severityNote    = "note"
 )
 
 // The values of finding.Check.
@@ -28,6 +29,8 @@ const (
 	checkSettings  = "settings"
 	checkReference = "reference"
 	checkDuplicate = "duplicate"
+	// checkAdvisory marks the warnings that --strict ignores, because an earlier release accepted the setting.
+	checkAdvisory = "advisory"
 )
 
 // report is the result of the command, in the format of -o json.
@@ -40,6 +43,9 @@ type report struct {
 	Warnings int       `json:"warnings"`
 	Findings []finding `json:"findings"`
 	Preview  *preview  `json:"preview,omitempty"`
+
+	// advisories is the number of Warnings with checkAdvisory.
+	advisories int
 }
 
 // objectID identifies an object. Namespace is empty if neither the manifest nor -n sets it.
@@ -78,12 +84,31 @@ type finding struct {
 
 func (r *report) addError(check string, at location, message string) {
 	r.Errors++
-	r.Findings = append(r.Findings, finding{severityError, check, at, message})
+	r.addFinding(finding{severityError, check, at, message})
 }
 
 func (r *report) addWarning(check string, at location, message string) {
 	r.Warnings++
-	r.Findings = append(r.Findings, finding{severityWarning, check, at, message})
+	r.addFinding(finding{severityWarning, check, at, message})
+}
+
+func (r *report) addAdvisory(at location, message string) {
+	r.advisories++
+	r.addWarning(checkAdvisory, at, message)
+}
+
+func (r *report) addNote(check string, at location, message string) {
+	r.addFinding(finding{severityNote, check, at, message})
+}
+
+// maxFindings bounds the memory that a file of many small documents takes. The counts include the omitted findings.
+const maxFindings = 10_000
+
+func (r *report) addFinding(f finding) {
+	// Warnings and notes leave room for the errors.
+	if len(r.Findings) < maxFindings || (f.Severity == severityError && r.Errors <= maxFindings) {
+		r.Findings = append(r.Findings, f)
+	}
 }
 
 // sortFindings also makes the order reproducible, which that of the schema's errors is not.
@@ -104,7 +129,11 @@ func (r *report) printText(f *cmdutil.Factory) error {
 	if r.Skipped > 0 {
 		summary += " and skipped " + apiutil.Pluralize(r.Skipped, "other document", "other documents")
 	}
-	fmt.Fprintf(out, "%s: %s, %s\n", summary, apiutil.Pluralize(r.Errors, "error", "errors"), apiutil.Pluralize(r.Warnings, "warning", "warnings"))
+	summary += ": " + apiutil.Pluralize(r.Errors, "error", "errors") + ", " + apiutil.Pluralize(r.Warnings, "warning", "warnings")
+	if r.advisories > 0 {
+		summary += fmt.Sprintf(" (%d advisory)", r.advisories)
+	}
+	fmt.Fprintln(out, summary)
 	if r.Preview == nil {
 		return nil
 	}

@@ -6,6 +6,7 @@ package validate
 import (
 	"errors"
 	"fmt"
+	"math"
 	"regexp"
 	"strings"
 
@@ -17,6 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
@@ -58,13 +60,22 @@ func (v *validator) checkItem(o object, item *v1alpha1.WorkItem) {
 		return
 	}
 	item.Name = o.id.Name // The stored copy can have a random, generated name.
-	v.items = append(v.items, item)
+	if v.shouldKeepObjects {
+		v.items = append(v.items, item)
+	}
+	v.checkReminderUnits(o, "spec", lifecycle.CheckItemReminders(item, v.now))
 	v.collectReferences(o, "spec", &item.Spec)
 	switch {
 	case item.Spec.DueAt() != nil:
 		v.checkTargets(o, "spec", item)
 	case len(lifecycle.ProviderNames(item))+len(item.Spec.Reminders) > 0:
 		v.addWarning(checkSettings, o.locate("spec.dueTime"), "the item has no due time, so it sends no notifications; set dueTime")
+	}
+}
+
+func (v *validator) checkReminderUnits(o object, path string, warning conditions.Message) {
+	if warning != nil {
+		v.addAdvisory(o.locate(path+".reminders"), warning.String())
 	}
 }
 
@@ -96,12 +107,15 @@ func (v *validator) checkSchedule(o object, s *v1alpha1.WorkItemSchedule) {
 		at, message := locateMessage(o, warning)
 		v.addWarning(checkSettings, at, message)
 	}
+	for _, warning := range recurrence.ListAdvisories(&s.Spec, v.now) {
+		v.addAdvisory(locateMessage(o, warning))
+	}
 	switch next, err := recurrence.UpcomingDueTime(s, v.now); {
 	case err != nil:
 		v.addRuleError(o, err)
 	case next.IsZero():
 		v.addWarning(checkSettings, o.locate("spec"), "the schedule has no future due time, so it creates no items")
-	case v.Errors == before && !s.Spec.Suspend:
+	case v.Errors == before && !s.Spec.Suspend && v.shouldKeepObjects:
 		v.schedules = append(v.schedules, s)
 	}
 }
@@ -109,6 +123,8 @@ func (v *validator) checkSchedule(o object, s *v1alpha1.WorkItemSchedule) {
 func (v *validator) checkSource(o object, src *v1alpha1.WorkItemSource) {
 	v.checkTimeZone(o, "spec.timeZone", &src.Spec.TimeZone)
 	v.checkTemplate(o, &src.Spec.Template.Spec)
+	// The dates of a source can be any time ahead.
+	v.checkReminderUnits(o, "spec.template.spec", lifecycle.CheckReminderUnits(src.Spec.Template.Spec.Reminders, math.MaxInt64))
 	if _, err := datesource.Compile(src); err != nil {
 		v.addRuleError(o, err)
 	}
@@ -164,14 +180,14 @@ func (v *validator) checkTimeZone(o object, path string, name *string) bool {
 	if _, isKnown := datetime.LoadZone(*name); isKnown || *name == "" {
 		return true
 	}
-	v.addError(checkSettings, o.locate(path), fmt.Sprintf("unknown time zone %q; use %s", *name, datetime.SuggestZone(*name)))
+	v.addFieldError(o, checkSettings, o.locate(path), fmt.Sprintf("unknown time zone %q; use %s", *name, datetime.SuggestZone(*name)))
 	*name = ""
 	return false
 }
 
 func (v *validator) addRuleError(o object, err error) {
 	at, message := locateMessage(o, err.Error())
-	v.addError(checkSettings, at, message)
+	v.addFieldError(o, checkSettings, at, message)
 }
 
 var leadingField = regexp.MustCompile(`^(?:spec\.)?([\w.\[\]]+):? `)

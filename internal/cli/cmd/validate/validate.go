@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"path"
 	"slices"
 	"strings"
 
@@ -22,7 +23,7 @@ import (
 const maxPreviewDueTimes = 50
 
 type options struct {
-	paths, knownProviders                []string
+	paths, exclude, knownProviders       []string
 	isRecursive, isStrict, shouldPreview bool
 	previewLimit, previewDueTimes        int
 	output                               *printers.ValueOutput
@@ -40,7 +41,11 @@ The command applies the schema and validation rules of this version's CRDs. It a
 accepts but the operator cannot use, such as unknown time zones, invalid cron expressions and CEL expressions, and
 references to missing providers. Objects of other API groups are skipped. A file can have up to %d MiB.
 
-The exit code is 1 if there is an error or nothing to validate. Warnings fail only with --strict.`, manifest.MaxFileMiB),
+Helm templates, documents that SOPS has encrypted and values with a variable such as ${DUE} are skipped with a note.
+To check them, validate the rendered output.
+
+The exit code is 1 if there is an error or nothing to validate. Warnings fail only with --strict, except
+for advisory ones about settings that may be intended.`, manifest.MaxFileMiB),
 		Example: `  # Check a directory and its subdirectories
   kubectl workitem validate -R -f deadlines/
 
@@ -54,7 +59,9 @@ The exit code is 1 if there is an error or nothing to validate. Warnings fail on
 	flags := cmd.Flags()
 	flags.StringArrayVarP(&o.paths, "filename", "f", nil, "`path` of a file or directory, or - for standard input; can be repeated")
 	flags.BoolVarP(&o.isRecursive, "recursive", "R", false, "also read subdirectories, except hidden ones")
-	flags.BoolVar(&o.isStrict, "strict", false, "fail if there are warnings")
+	flags.StringSliceVar(&o.exclude, "exclude", nil,
+		"skip the files and directories whose path ends with this `pattern`, such as charts or '*.enc.yaml'; can be repeated")
+	flags.BoolVar(&o.isStrict, "strict", false, "fail if there are warnings other than advisory ones")
 	flags.StringSliceVar(&o.knownProviders, "known-provider", nil,
 		"`names` of the providers that exist outside the manifests, as NAME or NAMESPACE/NAME; any other missing provider is then an error")
 	flags.BoolVar(&o.shouldPreview, "preview", false, "list the notifications that items and schedules will send if no user responds")
@@ -82,6 +89,11 @@ func (o *options) checkFlags() error {
 	case o.previewDueTimes < 1 || o.previewDueTimes > maxPreviewDueTimes:
 		return cmdutil.UsageErrorf("--preview-due-times must be between 1 and %d", maxPreviewDueTimes)
 	}
+	for _, pattern := range o.exclude {
+		if _, err := path.Match(pattern, ""); err != nil {
+			return cmdutil.UsageErrorf("invalid --exclude %q: use a name or a pattern such as '*.enc.yaml'", pattern)
+		}
+	}
 	for _, name := range o.knownProviders {
 		if len(validation.IsDNS1123Subdomain(strings.Replace(name, "/", ".", 1))) > 0 {
 			return cmdutil.UsageErrorf("invalid --known-provider %q: use NAME or NAMESPACE/NAME", name)
@@ -93,7 +105,8 @@ func (o *options) checkFlags() error {
 func (o *options) run(f *cmdutil.Factory) error {
 	// The kubeconfig's namespace is not used, so that the result is the same on a workstation and in CI.
 	v := newValidator(*f.ConfigFlags.Namespace, o.knownProviders, f.Clock.Now())
-	for d := range manifest.Read(o.paths, o.isRecursive, f.In) {
+	v.shouldKeepObjects = o.shouldPreview
+	for d := range manifest.Read(o.paths, manifest.Options{IsRecursive: o.isRecursive, Exclude: o.exclude, Stdin: f.In}) {
 		v.checkDocument(d)
 	}
 	v.checkReferences()
@@ -108,8 +121,11 @@ func (o *options) run(f *cmdutil.Factory) error {
 		failure = errors.New("validation failed")
 	case r.Objects == 0:
 		failure = errors.New("found no workitem.dev objects to validate; check the path, or add -R to read subdirectories")
-	case r.Warnings > 0 && o.isStrict:
+	case r.Warnings > r.advisories && o.isStrict:
 		failure = errors.New("validation failed because --strict does not allow warnings")
+	}
+	if failure != nil && o.isRecursive && r.Objects > 0 {
+		failure = fmt.Errorf("%w; to skip files that are not complete manifests, such as patches, use --exclude", failure)
 	}
 	r.IsValid = failure == nil
 	if err := o.output.Print(f.Out, r, func(io.Writer) error { return r.printText(f) }); err != nil {

@@ -40,8 +40,10 @@ type validator struct {
 	// isProviderListComplete is true if the user has named the providers that exist outside the manifests.
 	isProviderListComplete bool
 	references             []reference
-	items                  []*v1alpha1.WorkItem
-	schedules              []*v1alpha1.WorkItemSchedule
+	// items and schedules are for the preview, so they stay empty unless shouldKeepObjects is set.
+	shouldKeepObjects bool
+	items             []*v1alpha1.WorkItem
+	schedules         []*v1alpha1.WorkItemSchedule
 }
 
 func newValidator(namespace string, knownProviders []string, now time.Time) *validator {
@@ -69,7 +71,7 @@ func (o object) locate(path string) location {
 
 func (v *validator) checkDocument(d *manifest.Document) {
 	if d.Err != nil {
-		v.addError(checkSyntax, location{File: d.File, Line: d.Line}, d.Err.Error())
+		v.reportUnreadable(d)
 		return
 	}
 	o := object{d, objectID{Kind: d.Object.GetKind(), Namespace: cmp.Or(d.Object.GetNamespace(), v.namespace), Name: d.Object.GetName()}}
@@ -87,19 +89,49 @@ func (v *validator) checkDocument(d *manifest.Document) {
 		v.skipObject(o)
 		return
 	}
+	if _, isEncrypted := d.Object.Object["sops"].(map[string]any); isEncrypted {
+		v.Skipped++
+		v.addNote(checkSchema, o.locate("sops"), "skipped because SOPS has encrypted it; to check it, validate the output of sops --decrypt")
+		v.defineProvider(o)
+		return
+	}
 	v.Objects++
 	if !v.checkType(o) {
 		return
 	}
 	v.checkUniqueName(o)
 	stored, isValid := v.checkSchema(o)
-	if o.id.Kind == v1alpha1.KindNotificationProvider {
-		// An invalid provider is still defined, so references to it are not reported too.
-		v.providers.add(types.NamespacedName{Namespace: o.id.Namespace, Name: o.id.Name}, nil)
-	}
+	v.defineProvider(o)
 	if isValid { // The operator's rules rely on the schema.
 		stored.SetNamespace(o.id.Namespace)
 		v.checkSettings(o, stored)
+	}
+}
+
+func (v *validator) reportUnreadable(d *manifest.Document) {
+	at := location{File: d.File, Line: d.Line}
+	if d.SkipReason == "" {
+		v.addError(checkSyntax, at, d.Err.Error())
+		return
+	}
+	v.Skipped++
+	v.addNote(checkSyntax, at, "skipped because "+d.SkipReason)
+}
+
+// defineProvider records a provider even if it is invalid or skipped, so that references to it are not reported too.
+func (v *validator) defineProvider(o object) {
+	if o.id.Kind == v1alpha1.KindNotificationProvider {
+		v.providers.add(types.NamespacedName{Namespace: o.id.Namespace, Name: o.id.Name}, nil)
+	}
+}
+
+// addFieldError reports an error, or only a note if the field's value is replaced before the manifest is applied. An error about the
+// whole spec cannot be attributed to one value.
+func (v *validator) addFieldError(o object, check string, at location, message string) {
+	if strings.Contains(at.Field, ".") && o.HasPlaceholder(at.Field) {
+		v.addNote(check, at, "skipped because the value has a variable; to check the object completely, validate the rendered output")
+	} else {
+		v.addError(check, at, message)
 	}
 }
 
@@ -131,7 +163,7 @@ func (v *validator) checkUniqueName(o object) {
 	}
 	message := "also defined at " + manifest.FormatPosition(first.File, first.Line) + ", and applying both keeps only one; rename one of them"
 	if filepath.Dir(first.File) == filepath.Dir(o.File) {
-		v.addError(checkDuplicate, at, message)
+		v.addFieldError(o, checkDuplicate, at, message)
 	} else {
 		v.addWarning(checkDuplicate, at, message)
 	}
@@ -146,8 +178,12 @@ func (v *validator) checkSchema(o object) (stored *unstructured.Unstructured, is
 		errs = errs[:maxSchemaErrors]
 	}
 	for _, err := range errs {
+		if err.Detail == schema.UnknownField { // No variable can fix that.
+			v.addError(checkSchema, o.locate(err.Field), describeFieldError(*err, o.id.Kind))
+			continue
+		}
 		path := strings.TrimPrefix(err.Field, "<nil>") // That is the path of the whole object.
-		v.addError(checkSchema, o.locate(path), describeFieldError(*err, o.id.Kind))
+		v.addFieldError(o, checkSchema, o.locate(path), describeFieldError(*err, o.id.Kind))
 	}
 	return stored, isValid
 }

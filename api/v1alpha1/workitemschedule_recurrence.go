@@ -27,7 +27,7 @@ const (
 // Recurrence defines due times by a cron expression or a fixed interval, with optional excluded dates.
 // +kubebuilder:validation:XValidation:rule="has(self.cron) != has(self.every)",message="exactly one of cron and every must be set"
 // +kubebuilder:validation:XValidation:rule="has(self.every) == has(self.start)",message="every and start must be set together, for example every: 2w and start: 2027-01-04T09:00"
-// +kubebuilder:validation:XValidation:rule="!has(self.onExcluded) || self.onExcluded == 'Skip' || (has(self.exclude) && self.exclude.exists(e, e.matches('^[A-Za-z]')))",message="onExcluded requires a day of the week in exclude; add an entry such as SAT-SUN"
+// +kubebuilder:validation:XValidation:rule="!has(self.onExcluded) || self.onExcluded == 'Skip' || (has(self.exclude) && self.exclude.exists(e, e.matches('^[A-Za-z]')))",message="exclude must contain a day of the week if onExcluded is set; add an entry such as SAT-SUN"
 type Recurrence struct {
 	// cron is a cron expression with the same syntax as spec.schedule.
 	// +optional

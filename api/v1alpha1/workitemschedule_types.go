@@ -128,7 +128,7 @@ type ScheduledFor struct {
 // +kubebuilder:validation:XValidation:rule="has(self.schedule) != has(self.recurrence)",message="exactly one of schedule and recurrence must be set; to exclude dates from a cron expression, move it to recurrence.cron"
 // +kubebuilder:validation:XValidation:rule="has(self.template) && has(self.template.spec) && has(self.template.spec.title) && self.template.spec.title.size() > 0",message="template.spec.title must be set"
 // +kubebuilder:validation:XValidation:rule="!has(self.digest) || !has(self.template) || !has(self.template.spec) || (!has(self.template.spec.repeatEvery) && (!has(self.template.spec.reminders) || self.template.spec.reminders.size() == 0) && (!has(self.template.spec.escalations) || self.template.spec.escalations.size() == 0))",message="template.spec must not have reminders, escalations or repeatEvery when digest is set, because a digest is sent once; remove them"
-// +kubebuilder:validation:XValidation:rule="has(self.digest) || !has(self.each) || self.each.all(e, e.name != '*')",message="the entry * in each requires digest; list the entries by name instead"
+// +kubebuilder:validation:XValidation:rule="has(self.digest) || !has(self.each) || self.each.all(e, e.name != '*')",message="digest must be set if each has the entry *; otherwise, list the entries by name"
 type WorkItemScheduleSpec struct {
 	// schedule is a cron expression for the due times, with the five fields minute, hour, day of
 	// month, month and day of week. For example, `0 9 15 1,4,7,10 *` is 09:00 on the 15th of January,

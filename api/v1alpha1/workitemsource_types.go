@@ -57,7 +57,7 @@ type SourceCertificates struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule="self == 'Opaque' || self.lowerAscii() != 'opaque'",message="secretType is case-sensitive; use Opaque"
+	// +kubebuilder:validation:XValidation:rule="self == 'Opaque' || self.lowerAscii() != 'opaque'",message="secretType must be written as Opaque; it is case-sensitive"
 	SecretType string `json:"secretType,omitempty"`
 
 	// keys lists up to 16 keys of each Secret whose certificates expressions can read. Defaults to

@@ -350,8 +350,8 @@ spec:
                 - message: 'every and start must be set together, for example every:
                     2w and start: 2027-01-04T09:00'
                   rule: has(self.every) == has(self.start)
-                - message: onExcluded requires a day of the week in exclude; add an
-                    entry such as SAT-SUN
+                - message: exclude must contain a day of the week if onExcluded is
+                    set; add an entry such as SAT-SUN
                   rule: '!has(self.onExcluded) || self.onExcluded == ''Skip'' || (has(self.exclude)
                     && self.exclude.exists(e, e.matches(''^[A-Za-z]'')))'
               schedule:
@@ -715,8 +715,8 @@ spec:
                 || (!has(self.template.spec.repeatEvery) && (!has(self.template.spec.reminders)
                 || self.template.spec.reminders.size() == 0) && (!has(self.template.spec.escalations)
                 || self.template.spec.escalations.size() == 0))'
-            - message: the entry * in each requires digest; list the entries by name
-                instead
+            - message: digest must be set if each has the entry *; otherwise, list
+                the entries by name
               rule: has(self.digest) || !has(self.each) || self.each.all(e, e.name
                 != '*')
           status:
@@ -896,8 +896,8 @@ spec:
                 - message: 'every and start must be set together, for example every:
                     2w and start: 2027-01-04T09:00'
                   rule: has(self.every) == has(self.start)
-                - message: onExcluded requires a day of the week in exclude; add an
-                    entry such as SAT-SUN
+                - message: exclude must contain a day of the week if onExcluded is
+                    set; add an entry such as SAT-SUN
                   rule: '!has(self.onExcluded) || self.onExcluded == ''Skip'' || (has(self.exclude)
                     && self.exclude.exists(e, e.matches(''^[A-Za-z]'')))'
               observedSchedule:

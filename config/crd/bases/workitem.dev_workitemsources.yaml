@@ -124,7 +124,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: secretType is case-sensitive; use Opaque
+                    - message: secretType must be written as Opaque; it is case-sensitive
                       rule: self == 'Opaque' || self.lowerAscii() != 'opaque'
                 type: object
               descriptionExpression:

@@ -29,7 +29,7 @@ var moves = map[v1alpha1.ExclusionPolicy]time.Duration{
 func (r Rule) checkWorkingDays() error {
 	// 3b38408 ignores onExcluded and would skip the due time, but it stalls on a day of the week.
 	if !slices.ContainsFunc(r.exclusions, func(e exclusion) bool { return e.weekdays != 0 }) {
-		return errors.New("recurrence.onExcluded requires a day of the week in exclude: add an entry such as SAT-SUN")
+		return errors.New("recurrence.exclude must contain a day of the week if onExcluded is set: add an entry such as SAT-SUN")
 	}
 	// Dates can be excluded only in this century, which also has every combination of yearly days and weekdays.
 	for day := searchStart; day.Year() <= searchStart.Year()+100; day = day.Add(maxMoveDays * dayLength) {

@@ -188,6 +188,7 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 		"workitemschedules.status.startedDueTimes":                                  "atomic",
 		"workitemschedules.status.startedDueTimes[].missing":                        "atomic",
 		"workitemschedules.status.conditions":                                       "type",
+		"workitemsources.spec.certificates.keys":                                    "set",
 		"workitemsources.spec.certificates.namespaces":                              "set",
 		"workitemsources.status.conditions":                                         "type",
 	}

@@ -160,8 +160,8 @@ func TestExamplesInTheSourceDocsWork(t *testing.T) {
 		t.Fatal(err)
 	}
 	examples := yamlBlock.FindAllStringSubmatch(string(text), -1)
-	if len(examples) != 3 {
-		t.Fatalf("got %d examples, want 3", len(examples))
+	if len(examples) != 4 {
+		t.Fatalf("got %d examples, want 4", len(examples))
 	}
 	for _, found := range examples {
 		apply(env, found[1])

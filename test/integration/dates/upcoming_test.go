@@ -61,7 +61,7 @@ func TestDigest_WildcardCoversEveryAssignee(t *testing.T) {
 	}
 	if err := env.Client.Create(t.Context(), newSchedule(env, "tasks", "@daily", func(s *v1alpha1.WorkItemScheduleSpec) {
 		s.Each = []v1alpha1.ScheduledFor{{Name: "*"}}
-	})); err == nil || !strings.Contains(err.Error(), "requires digest") {
+	})); err == nil || !strings.Contains(err.Error(), "digest must be set") {
 		t.Errorf("a schedule of tasks with the wildcard: got %v", err)
 	}
 }

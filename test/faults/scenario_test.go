@@ -45,7 +45,7 @@ type scenario struct {
 	// includesStartup makes the lists and watches at startup points, too.
 	includesStartup bool
 	// afterCrash optionally runs after the manager has crashed.
-	afterCrash func(w *world, point string)
+	afterCrash func(w *world)
 	// leaderElection makes the manager commit transitions only while it is the leader. The only fault is then an outage
 	// in which it loses leadership, because the other faults do not depend on leader election.
 	leaderElection bool

@@ -6,7 +6,6 @@ package faults
 import (
 	"errors"
 	"net/http"
-	"strings"
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
@@ -115,9 +114,10 @@ func slow() *scenario {
 				return nil
 			},
 		}},
-		// The process that would have renewed the claim has crashed. Respond to its call before the next one arrives.
-		afterCrash: func(w *world, point string) {
-			if strings.HasPrefix(point, "update.leases.") {
+		// No process renews the claim of a crashed one. Respond to its call before the next one arrives. A crash at any
+		// point can follow that call, because Events and the provider's status are written concurrently.
+		afterCrash: func(w *world) {
+			if len(w.endpoints["ops"].Calls()) > 0 {
 				w.gate.Open()
 			}
 		},

@@ -187,7 +187,7 @@ func (w *world) runScenario(trap *points.Trap) (*points.Manager, error) {
 		if trap.Fault.IsCrash() {
 			w.crashed[subject.Identity] = true
 			if w.scenario.afterCrash != nil {
-				w.scenario.afterCrash(w, trap.Point)
+				w.scenario.afterCrash(w)
 			}
 			last = w.StartTracedManager(nil)
 		}

@@ -20,7 +20,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/kube/auth"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/options"
 )
 
@@ -49,20 +48,16 @@ func ManagerOptions(o options.Options) ctrl.Options {
 		Scheme:         NewScheme(),
 		MapperProvider: kube.NewMapper,
 		NewCache:       kube.NewCache,
+		NewClient:      kube.NewClient,
 		Cache: cache.Options{
 			DefaultNamespaces: namespaces,
 			NewInformer:       newInformer,
+			DefaultTransform:  transformForCache,
+			// kube.NewCache would ignore a selector for WorkItems or outboxes.
 			ByObject: map[client.Object]cache.ByObject{
 				// Without the selector, this process would watch every node's Lease, each of which changes every ten
 				// seconds.
-				&coordinationv1.Lease{}: {
-					Label:     labels.SelectorFromSet(labels.Set{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue}),
-					Transform: cache.TransformStripManagedFields(),
-				},
-				&v1alpha1.NotificationProvider{}: {Transform: defaultProviderTransform},
-				// kube.NewCache would ignore a selector for these two kinds.
-				&v1alpha1.WorkItem{}:           {Transform: cache.TransformStripManagedFields()},
-				&v1alpha1.NotificationOutbox{}: {Transform: cache.TransformStripManagedFields()},
+				&coordinationv1.Lease{}: {Label: labels.SelectorFromSet(labels.Set{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue})},
 			},
 		},
 		// Secrets must not be cached, which would require permission to list and watch them.
@@ -86,13 +81,4 @@ func metricsOptions(o options.Options) metricsserver.Options {
 		}}
 	}
 	return opts
-}
-
-// defaultProviderTransform is a cache transform that applies the defaults of a provider's type, which override the
-// user's values, and strips managed fields.
-func defaultProviderTransform(obj any) (any, error) {
-	if p, ok := obj.(*v1alpha1.NotificationProvider); ok {
-		provider.ApplyDefaults(p)
-	}
-	return cache.TransformStripManagedFields()(obj)
 }

@@ -5963,6 +5963,7 @@ rules:
   - notificationoutboxes/status
   - notificationproviders/status
   verbs:
+  - patch
   - update
 - apiGroups:
   - workitem.dev
@@ -6034,6 +6035,7 @@ rules:
   - workitemschedules/status
   - workitemsources/status
   verbs:
+  - patch
   - update
 ---
 aggregationRule:
@@ -6104,6 +6106,7 @@ rules:
   resources:
   - workitems/status
   verbs:
+  - patch
   - update
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -44,6 +44,10 @@ func (r *Reconciler) actWithoutAttempt(ctx context.Context, f outbox.Facts, d ou
 // wait requeues an outbox that is not due or is blocked, and writes its status if that changes. Every replica makes
 // these writes without a claim.
 func (r *Reconciler) wait(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
+	if d.Cause == outbox.CauseRetention && f.Outbox.Status.Phase == v1alpha1.OutboxSent {
+		r.tracker.release(f.Outbox)
+		return requeueAt(d.At, f.Now)
+	}
 	st, next := outbox.RecordWait(f, d)
 	if equality.Semantic.DeepEqual(st, f.Outbox.Status) {
 		return requeueAt(next, f.Now)

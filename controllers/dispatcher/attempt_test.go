@@ -203,7 +203,7 @@ func TestI5_LeaseSeenBeforeItsOutboxMustExpire(t *testing.T) {
 		if err := w.Delete(t.Context(), ob); err != nil {
 			t.Fatal(err)
 		}
-		r.observeLease(claim.New(ob, "first", time.Minute, time.Now()), true, nil)
+		r.observeLease(t.Context(), claim.New(ob, "first", time.Minute, time.Now()), true, nil)
 		result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: w.key})
 		if err != nil || result.RequeueAfter == 0 {
 			t.Errorf("without the outbox: %+v, %v; the Lease would be tracked forever", result, err)

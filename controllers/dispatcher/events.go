@@ -13,6 +13,7 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
@@ -141,13 +142,12 @@ func Outboxes(reader client.Reader) metrics.OutboxCollector {
 	return metrics.OutboxCollector{Count: func() map[metrics.OutboxLabels]int {
 		ctx, cancel := context.WithTimeout(context.Background(), metrics.ScrapeTimeout)
 		defer cancel()
-		list := &v1alpha1.NotificationOutboxList{}
-		if err := reader.List(ctx, list, client.UnsafeDisableDeepCopy); err != nil {
+		outboxes, err := kube.ListOutboxes(ctx, reader)
+		if err != nil {
 			return nil
 		}
 		counts := map[metrics.OutboxLabels]int{}
-		for i := range list.Items {
-			ob := &list.Items[i]
+		for _, ob := range outboxes {
 			if outbox.IsDormant(ob) {
 				continue
 			}

@@ -56,10 +56,10 @@ func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationO
 }
 
 // getItem returns the WorkItem of an outbox; nil if there is none with that name and UID. A deletion resolve accepts
-// any UID, because a restored item keeps its incidents.
+// any UID, because a restored item keeps its incidents. The caller must not modify the item.
 func (r *Reconciler) getItem(ctx context.Context, reader client.Reader, ob *v1alpha1.NotificationOutbox) (*v1alpha1.WorkItem, error) {
 	item := &v1alpha1.WorkItem{}
-	err := reader.Get(ctx, client.ObjectKey{Namespace: ob.Namespace, Name: ob.Spec.WorkItemRef.Name}, item)
+	err := reader.Get(ctx, client.ObjectKey{Namespace: ob.Namespace, Name: ob.Spec.WorkItemRef.Name}, item, client.UnsafeDisableDeepCopy)
 	isOtherItem := err == nil && item.UID != ob.Spec.WorkItemRef.UID && !outbox.IsDeletionResolve(ob)
 	if isObjectNotFound(err, ob.Spec.WorkItemRef.Name) || isOtherItem {
 		return nil, nil

@@ -269,14 +269,14 @@ func (r *Reconciler) handOver(ctx context.Context) {
 	ctx, stop := context.WithTimeout(ctx, handOverGrace)
 	defer stop()
 	log := logf.Log.WithName("dispatcher")
-	var outboxes v1alpha1.NotificationOutboxList
-	if err := r.Client.List(ctx, &outboxes, client.UnsafeDisableDeepCopy); err != nil {
+	outboxes, err := kube.ListOutboxes(ctx, r.Client)
+	if err != nil {
 		log.V(1).Info("Failed to hand over claims", "cause", err.Error())
 		return
 	}
 	handed := 0
-	for i := range outboxes.Items {
-		if ob := &outboxes.Items[i]; r.canHandOver(ob) && r.handOverOne(ctx, ob) {
+	for _, ob := range outboxes {
+		if r.canHandOver(ob) && r.handOverOne(ctx, ob) {
 			handed++
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -29,7 +30,7 @@ import (
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitems,verbs=get;list;watch
 // +kubebuilder:rbac:groups=workitem.dev,resources=notificationproviders,verbs=list;watch
 // +kubebuilder:rbac:groups=workitem.dev,resources=notificationoutboxes,verbs=get;list;watch;patch;delete
-// +kubebuilder:rbac:groups=workitem.dev,resources=notificationoutboxes/status,verbs=update
+// +kubebuilder:rbac:groups=workitem.dev,resources=notificationoutboxes/status,verbs=update;patch
 // +kubebuilder:rbac:groups=coordination.k8s.io,resources=leases,verbs=get;list;watch;create;update
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 
@@ -151,6 +152,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	after, err := r.toRequeueDelay(ctx, ob, r.deliver(ctx, facts))
 	if err != nil {
 		return ctrl.Result{}, fmt.Errorf("reconciling NotificationOutbox: %w", err)
+	}
+	if ob.Status.Phase == v1alpha1.OutboxSent {
+		// All retained outboxes are checked at about the same time each hour, which must not delay a delivery.
+		return ctrl.Result{RequeueAfter: after, Priority: new(handler.LowPriority)}, nil
 	}
 	return withPriority(ctrl.Result{RequeueAfter: after}, facts.Item), nil
 }

@@ -54,17 +54,27 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 	}
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("dispatcher").
-		For(&v1alpha1.NotificationOutbox{}, builder.WithPredicates(r.trackCacheEvents())).
-		Watches(&v1alpha1.NotificationOutbox{}, r.enqueueByUrgency()).
-		Watches(&v1alpha1.NotificationOutbox{}, r.logLostResolves(mgr.GetLogger().WithName("dispatcher"))).
-		Watches(&v1alpha1.NotificationOutbox{}, r.enqueueSiblings()).
+		For(&v1alpha1.NotificationOutbox{}, builder.WithPredicates(r.trackCacheEvents(), skipRelistedSent)).
+		// One handler, because each watch keeps a buffer as long as the initial list.
+		Watches(&v1alpha1.NotificationOutbox{}, handler.Funcs{
+			CreateFunc: r.enqueueByUrgency,
+			UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requests) {
+				if e.ObjectOld.GetResourceVersion() != e.ObjectNew.GetResourceVersion() {
+					r.enqueueSiblings(ctx, e.ObjectNew, q)
+				}
+			},
+			DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requests) {
+				r.logLostResolve(ctx, mgr.GetLogger().WithName("dispatcher"), e.Object)
+				r.enqueueSiblings(ctx, e.Object, q)
+			},
+		}).
 		Watches(&coordinationv1.Lease{}, handler.Funcs{
-			CreateFunc: func(_ context.Context, e event.CreateEvent, q requests) {
-				r.observeLease(e.Object, !e.IsInInitialList, q)
+			CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) {
+				r.observeLease(ctx, e.Object, !e.IsInInitialList, q)
 				r.limiter.ObserveReservation(readReservation(e.Object), e.IsInInitialList)
 			},
-			UpdateFunc: func(_ context.Context, e event.UpdateEvent, q requests) {
-				r.observeLease(e.ObjectNew, false, q)
+			UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requests) {
+				r.observeLease(ctx, e.ObjectNew, false, q)
 				if id := readReservation(e.ObjectNew); id != readReservation(e.ObjectOld) {
 					r.limiter.ObserveReservation(id, false)
 				}
@@ -101,33 +111,47 @@ func (r *Reconciler) trackCacheEvents() predicate.Predicate {
 	return all
 }
 
+// skipRelistedSent drops the events that a relist causes for unchanged Sent outboxes, which wait for a timer or for
+// their item. Reconciling them all would allocate much memory just when the relist leaves the least.
+var skipRelistedSent = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+	ob, ok := e.ObjectNew.(*v1alpha1.NotificationOutbox)
+	return !ok || ob.Status.Phase != v1alpha1.OutboxSent || ob.ResourceVersion != e.ObjectOld.GetResourceVersion()
+}}
+
 // enqueueByUrgency gives the first reconcile of an outbox the urgency of its WorkItem. After a restart this applies to
 // the whole backlog, so it does not queue behind new outboxes, and the most urgent ones get their provider's slots
 // first.
-func (r *Reconciler) enqueueByUrgency() handler.EventHandler {
-	return handler.Funcs{CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) {
-		if ob, ok := e.Object.(*v1alpha1.NotificationOutbox); ok && outbox.IsBacklog(ob) {
-			item, _ := r.getItem(ctx, r.Client, ob) // The reconcile reports the error.
-			kube.EnqueueWithPriority(q, ob, urgencyOf(item))
-		}
-	}}
+func (r *Reconciler) enqueueByUrgency(ctx context.Context, e event.CreateEvent, q requests) {
+	if ob, ok := e.Object.(*v1alpha1.NotificationOutbox); ok && outbox.IsBacklog(ob) {
+		item, _ := r.getItem(ctx, r.Client, ob) // The reconcile reports the error.
+		kube.EnqueueWithPriority(q, ob, urgencyOf(item))
+	}
 }
 
 // observeLease records a Lease, and its holder if the Lease is new. A renewal triggers no reconcile: an outbox that
 // waits for the claim has a timer. One that waits in a group leaves it and needs that timer instead.
-func (r *Reconciler) observeLease(obj client.Object, isNew bool, q requests) {
+func (r *Reconciler) observeLease(ctx context.Context, obj client.Object, isNew bool, q requests) {
 	lease, ok := obj.(*coordinationv1.Lease)
 	if !ok {
 		return
 	}
 	now := r.Clock.Now()
-	r.tracker.observeLease(lease, now)
 	if isNew {
 		r.peers.observeClaim(claim.Holder(lease), now)
+	} else if r.isOutboxSent(ctx, lease) {
+		return // A list would otherwise create a record for every retained outbox.
 	}
+	r.tracker.observeLease(lease, now)
 	if key := client.ObjectKeyFromObject(lease); claim.Holder(lease) != r.Identity && r.groups.Concede(key, now) {
 		q.Add(reconcile.Request{NamespacedName: key})
 	}
+}
+
+// isOutboxSent reports whether the cache shows the outbox of a Lease as Sent.
+func (r *Reconciler) isOutboxSent(ctx context.Context, lease *coordinationv1.Lease) bool {
+	var ob v1alpha1.NotificationOutbox
+	err := r.Client.Get(ctx, client.ObjectKeyFromObject(lease), &ob, client.UnsafeDisableDeepCopy)
+	return err == nil && ob.UID == ownerOf(lease) && ob.Status.Phase == v1alpha1.OutboxSent
 }
 
 // isLeaseShortened reports whether the duration of a Lease has decreased, which means that its holder handed it over.
@@ -152,51 +176,39 @@ func newOutboxes() client.ObjectList { return &v1alpha1.NotificationOutboxList{}
 
 // enqueueSiblings enqueues the unfinished outboxes that may be waiting for one that has changed: those of the same item
 // and provider. The item's status shows the change only later, or not at all.
-func (r *Reconciler) enqueueSiblings() handler.EventHandler {
-	enqueue := func(ctx context.Context, obj client.Object, q requests) {
-		changed, ok := obj.(*v1alpha1.NotificationOutbox)
-		if !ok {
-			return
-		}
-		list := &v1alpha1.NotificationOutboxList{}
-		ofItem := client.MatchingFields{indexItem: changed.Spec.WorkItemRef.Name}
-		if err := r.Client.List(ctx, list, client.InNamespace(changed.Namespace), ofItem, client.UnsafeDisableDeepCopy); err != nil {
-			logf.FromContext(ctx).Error(err, "Failed to list the NotificationOutboxes of a WorkItem")
-			return
-		}
-		for i := range list.Items {
-			ob := &list.Items[i]
-			if ob.Name != changed.Name && ob.Spec.ProviderName == changed.Spec.ProviderName && !apiutil.IsFinished(&ob.Status) {
-				item, _ := r.getItem(ctx, r.Client, ob) // The reconcile reports the error.
-				kube.EnqueueWithPriority(q, ob, urgencyOf(item))
-			}
-		}
+func (r *Reconciler) enqueueSiblings(ctx context.Context, obj client.Object, q requests) {
+	changed, ok := obj.(*v1alpha1.NotificationOutbox)
+	if !ok {
+		return
 	}
-	return handler.Funcs{
-		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requests) {
-			if e.ObjectOld.GetResourceVersion() != e.ObjectNew.GetResourceVersion() {
-				enqueue(ctx, e.ObjectNew, q)
-			}
-		},
-		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requests) { enqueue(ctx, e.Object, q) },
+	list := &v1alpha1.NotificationOutboxList{}
+	ofItem := client.MatchingFields{indexItem: changed.Spec.WorkItemRef.Name}
+	if err := r.Client.List(ctx, list, client.InNamespace(changed.Namespace), ofItem, client.UnsafeDisableDeepCopy); err != nil {
+		logf.FromContext(ctx).Error(err, "Failed to list the NotificationOutboxes of a WorkItem")
+		return
+	}
+	for i := range list.Items {
+		ob := &list.Items[i]
+		if ob.Name != changed.Name && ob.Spec.ProviderName == changed.Spec.ProviderName && !apiutil.IsFinished(&ob.Status) {
+			item, _ := r.getItem(ctx, r.Client, ob) // The reconcile reports the error.
+			kube.EnqueueWithPriority(q, ob, urgencyOf(item))
+		}
 	}
 }
 
-// logLostResolves logs the incident of each deletion resolve that is deleted while it is still needed. If its
-// namespace is being deleted, no object is left to report that on.
-func (r *Reconciler) logLostResolves(log klog.Logger) handler.EventHandler {
-	return handler.Funcs{DeleteFunc: func(ctx context.Context, e event.DeleteEvent, _ requests) {
-		ob, ok := e.Object.(*v1alpha1.NotificationOutbox)
-		if !ok || !outbox.IsDeletionResolve(ob) || ob.Status.Phase == v1alpha1.OutboxSent || ob.Status.Phase == v1alpha1.OutboxSuperseded {
-			return
-		}
-		f, err := r.gatherFacts(ctx, ob)
-		f.IsItemLive = true // The cache is good enough to recognize an outbox that a replica has discarded.
-		if err == nil && outbox.Decide(f).Action == outbox.Collect {
-			return
-		}
-		log.Info("NotificationOutbox was deleted before it resolved its incident; if the WorkItem is deleted too, resolve it manually",
-			"notificationOutbox", klog.KObj(ob), "workItem", ob.Spec.WorkItemRef.Name, "provider", ob.Spec.ProviderName,
-			"incidentKey", f.ResolvedIncident)
-	}}
+// logLostResolve logs the incident of a deletion resolve that was deleted while it was still needed. If its namespace is
+// being deleted, no object is left to report that on.
+func (r *Reconciler) logLostResolve(ctx context.Context, log klog.Logger, deleted client.Object) {
+	ob, ok := deleted.(*v1alpha1.NotificationOutbox)
+	if !ok || !outbox.IsDeletionResolve(ob) || ob.Status.Phase == v1alpha1.OutboxSent || ob.Status.Phase == v1alpha1.OutboxSuperseded {
+		return
+	}
+	f, err := r.gatherFacts(ctx, ob)
+	f.IsItemLive = true // The cache is good enough to recognize an outbox that a replica has discarded.
+	if err == nil && outbox.Decide(f).Action == outbox.Collect {
+		return
+	}
+	log.Info("NotificationOutbox was deleted before it resolved its incident; if the WorkItem is deleted too, resolve it manually",
+		"notificationOutbox", klog.KObj(ob), "workItem", ob.Spec.WorkItemRef.Name, "provider", ob.Spec.ProviderName,
+		"incidentKey", f.ResolvedIncident)
 }

@@ -102,6 +102,13 @@ func (t *tracker) forget(key types.NamespacedName, now time.Time) (left time.Dur
 	return left
 }
 
+// release drops the record of an outbox that will never be claimed again.
+func (t *tracker) release(ob *v1alpha1.NotificationOutbox) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	delete(t.records, client.ObjectKeyFromObject(ob))
+}
+
 // get returns a copy of the record of an outbox.
 func (t *tracker) get(ob *v1alpha1.NotificationOutbox) record {
 	t.mu.Lock()

@@ -16,6 +16,7 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -68,13 +69,12 @@ func (*backlog) NeedLeaderElection() bool { return false }
 
 // refresh recounts the waiting notifications and enqueues the providers whose status is out of date.
 func (b *backlog) refresh(ctx context.Context) error {
-	var outboxes v1alpha1.NotificationOutboxList
-	if err := b.reader.List(ctx, &outboxes, client.UnsafeDisableDeepCopy); err != nil {
+	outboxes, err := kube.ListOutboxes(ctx, b.reader)
+	if err != nil {
 		return err
 	}
 	counts, now := map[types.NamespacedName]*v1alpha1.ProviderWaiting{}, b.clock.Now()
-	for i := range outboxes.Items {
-		ob := &outboxes.Items[i]
+	for _, ob := range outboxes {
 		since := outbox.EnqueueTime(ob)
 		if !outbox.IsBacklog(ob) || now.Sub(since.Time) < backlogMinAge {
 			continue

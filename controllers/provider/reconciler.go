@@ -36,7 +36,7 @@ import (
 )
 
 // +kubebuilder:rbac:groups=workitem.dev,resources=notificationproviders,verbs=list;watch
-// +kubebuilder:rbac:groups=workitem.dev,resources=notificationproviders/status,verbs=update
+// +kubebuilder:rbac:groups=workitem.dev,resources=notificationproviders/status,verbs=update;patch
 // +kubebuilder:rbac:groups="",resources=secrets,verbs=get
 
 const (

@@ -22,7 +22,7 @@ import (
 )
 
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitemschedules,verbs=get;list;watch
-// +kubebuilder:rbac:groups=workitem.dev,resources=workitemschedules/status,verbs=update
+// +kubebuilder:rbac:groups=workitem.dev,resources=workitemschedules/status,verbs=update;patch
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitems,verbs=get;list;watch;create;delete
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create
 

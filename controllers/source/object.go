@@ -118,10 +118,10 @@ func (s *objectSync) evaluateObject() (shouldSync bool) {
 }
 
 func (s *objectSync) syncItems(ctx context.Context) error {
-	if err := s.loadManagedFields(ctx); err != nil {
+	steps, err := s.planSteps(ctx)
+	if err != nil {
 		return err
 	}
-	steps := s.state.rules.PlanSteps(s.object, s.task, s.items, s.clock.Now())
 	for _, change := range steps.Change {
 		patch := client.MergeFromWithOptions(change.From, client.MergeFromWithOptimisticLock{})
 		if err := s.client.Patch(ctx, change.To, patch); err != nil {
@@ -183,10 +183,27 @@ func (s *objectSync) listItemsOfOtherSources(ctx context.Context) ([]*v1alpha1.W
 	return all, nil
 }
 
-// loadManagedFields replaces the cached items whose managedFields are needed with complete ones.
-func (s *objectSync) loadManagedFields(ctx context.Context) error {
+// planSteps plans with the cached items, unless the plan may depend on what the cache has dropped: managed fields, or a
+// user's annotation that the template now sets too.
+func (s *objectSync) planSteps(ctx context.Context) (datesource.Steps, error) {
+	steps := s.state.rules.PlanSteps(s.object, s.task, s.items, s.clock.Now())
+	mayDiffer := steps.IsOutdated || len(steps.Change) > 0
+	needsStored := func(item *v1alpha1.WorkItem) bool {
+		return s.task != nil && (datesource.NeedsManagedFields(item) || (mayDiffer && kube.IsTrimmed(item)))
+	}
+	if !slices.ContainsFunc(s.items, needsStored) {
+		return steps, nil
+	}
+	if err := s.loadStored(ctx, needsStored); err != nil {
+		return steps, err
+	}
+	return s.state.rules.PlanSteps(s.object, s.task, s.items, s.clock.Now()), nil
+}
+
+// loadStored replaces the selected items with those from the API server.
+func (s *objectSync) loadStored(ctx context.Context, isSelected func(*v1alpha1.WorkItem) bool) error {
 	for i, item := range s.items {
-		if s.task == nil || !datesource.NeedsManagedFields(item) {
+		if !isSelected(item) {
 			continue
 		}
 		s.items[i] = &v1alpha1.WorkItem{}

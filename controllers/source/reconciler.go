@@ -32,7 +32,7 @@ import (
 // needs update on items as well as patch, because a subject with only patch is limited to user actions such as
 // acknowledging.
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitemsources,verbs=get;list;watch
-// +kubebuilder:rbac:groups=workitem.dev,resources=workitemsources/status,verbs=update
+// +kubebuilder:rbac:groups=workitem.dev,resources=workitemsources/status,verbs=update;patch
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitems,verbs=get;list;watch;create;update;patch;delete
 // +kubebuilder:rbac:groups="",resources=namespaces,verbs=list;watch
 // +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions,verbs=list;watch

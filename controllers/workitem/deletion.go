@@ -13,7 +13,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/klog/v2"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -144,12 +143,4 @@ func (p *reconciliation) recordDeletionResolveEvent(before, after *v1alpha1.Work
 	if c := meta.FindStatusCondition(after.Status.Conditions, kind); c != nil && !meta.IsStatusConditionTrue(before.Status.Conditions, kind) {
 		p.events.Eventf(after, nil, corev1.EventTypeWarning, kind, actionRecord, "%s", c.Message)
 	}
-}
-
-// mapDeletionResolveToItem maps a deletion resolve to the item with its name, which has no intent for it.
-func mapDeletionResolveToItem(_ context.Context, obj client.Object) []ctrl.Request {
-	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && outbox.IsDeletionResolve(ob) {
-		return []ctrl.Request{{NamespacedName: client.ObjectKey{Namespace: ob.Namespace, Name: ob.Spec.WorkItemRef.Name}}}
-	}
-	return nil
 }

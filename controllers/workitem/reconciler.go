@@ -22,7 +22,7 @@ import (
 )
 
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitems,verbs=get;list;watch
-// +kubebuilder:rbac:groups=workitem.dev,resources=workitems/status,verbs=update
+// +kubebuilder:rbac:groups=workitem.dev,resources=workitems/status,verbs=update;patch
 // +kubebuilder:rbac:groups=workitem.dev,resources=notificationoutboxes,verbs=get;list;watch;create
 // +kubebuilder:rbac:groups=workitem.dev,resources=notificationproviders,verbs=list;watch
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create

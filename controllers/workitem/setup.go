@@ -31,8 +31,8 @@ import (
 )
 
 const (
-	// indexOutboxName indexes items by the outbox names of their intents, regardless of who created an object with that
-	// name.
+	// indexOutboxName indexes items by the outbox names of their pending intents, regardless of who created an object with
+	// that name.
 	indexOutboxName = "status.notifications.outboxName"
 	// indexProviderName indexes items by the providers that they reference or have a pending intent for.
 	indexProviderName = "status.notifications.providerName"
@@ -58,10 +58,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 		For(&v1alpha1.WorkItem{}).
 		Watches(&v1alpha1.WorkItem{}, handler.Funcs{CreateFunc: r.enqueueDueAtStartup}).
 		// Reporting a notification's result is less urgent than reconciling a due item.
-		Watches(&v1alpha1.NotificationOutbox{},
-			kube.WithLowestPriority(handler.EnqueueRequestsFromMapFunc(kube.MapByIndex(r.client, newItemList, indexOutboxName))),
-			builder.WithPredicates(kube.SkipInitialList, outboxPhaseChanged)).
-		Watches(&v1alpha1.NotificationOutbox{}, kube.WithLowestPriority(handler.EnqueueRequestsFromMapFunc(mapDeletionResolveToItem)),
+		Watches(&v1alpha1.NotificationOutbox{}, kube.WithLowestPriority(handler.EnqueueRequestsFromMapFunc(r.mapOutboxToItems)),
 			builder.WithPredicates(kube.SkipInitialList, outboxPhaseChanged)).
 		Watches(&v1alpha1.NotificationProvider{}, handler.EnqueueRequestsFromMapFunc(r.providers.MapToReferrers(newItemList, indexProviderName)),
 			builder.WithPredicates(kube.SkipInitialList, providerAvailabilityChanged)).
@@ -129,10 +126,21 @@ var outboxPhaseChanged = predicate.Funcs{
 	},
 }
 
+// mapOutboxToItems maps an outbox to the item that it names, and to those with a pending intent for its name.
+func (r *Reconciler) mapOutboxToItems(ctx context.Context, obj client.Object) []ctrl.Request {
+	items := kube.MapByIndex(r.client, newItemList, indexOutboxName)(ctx, obj)
+	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok {
+		items = append(items, ctrl.Request{NamespacedName: client.ObjectKey{Namespace: ob.Namespace, Name: ob.Spec.WorkItemRef.Name}})
+	}
+	return items
+}
+
 func outboxNames(obj client.Object) []string {
 	var names []string
 	for _, in := range obj.(*v1alpha1.WorkItem).Status.Notifications {
-		names = append(names, in.OutboxName)
+		if intent.IsPending(in.Phase) {
+			names = append(names, in.OutboxName)
+		}
 	}
 	return names
 }

@@ -4,6 +4,7 @@
 package workitem
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -55,11 +56,10 @@ func Untold(reader client.Reader, clk clock.PassiveClock) metrics.UndeliveredCol
 	}}
 }
 
-// relatedObjects holds the outboxes and providers of all namespaces. They are listed on first use.
+// relatedObjects reads the outboxes and providers of all namespaces. The providers are listed on first use.
 type relatedObjects struct {
 	reader    client.Reader
 	err       error
-	outboxes  map[types.NamespacedName]*v1alpha1.NotificationOutbox
 	providers map[types.NamespacedName]*v1alpha1.NotificationProvider
 }
 
@@ -68,11 +68,14 @@ type relatedObjects struct {
 func (s *relatedObjects) lookupFor(ctx context.Context, item *v1alpha1.WorkItem) diagnosis.Lookup {
 	return diagnosis.Lookup{
 		Outbox: func(name string) *v1alpha1.NotificationOutbox {
-			s.load(ctx)
-			return s.outboxes[types.NamespacedName{Namespace: item.Namespace, Name: name}]
+			ob := &v1alpha1.NotificationOutbox{}
+			if s.reader.Get(ctx, client.ObjectKey{Namespace: item.Namespace, Name: name}, ob, client.UnsafeDisableDeepCopy) != nil {
+				return nil // countUnresolved notices a cache that has not synced.
+			}
+			return ob
 		},
 		Provider: func(name string) *v1alpha1.NotificationProvider {
-			s.load(ctx)
+			s.loadProviders(ctx)
 			provider := s.providers[apiutil.ProviderKey(item.Namespace, name)]
 			if provider == nil || !apiutil.IsCrossNamespace(item.Namespace, name) {
 				return provider
@@ -87,13 +90,14 @@ func (s *relatedObjects) lookupFor(ctx context.Context, item *v1alpha1.WorkItem)
 
 // countUnresolved counts the incidents whose resolve failed or is blocked.
 func (s *relatedObjects) countUnresolved(ctx context.Context, items []*v1alpha1.WorkItem) map[metrics.WaitingLabels]int {
-	s.load(ctx)
+	outboxes, err := kube.ListOutboxes(ctx, s.reader)
+	s.err = cmp.Or(s.err, err)
 	hasItem := make(map[types.UID]bool, len(items))
 	for i := range items {
 		hasItem[items[i].UID] = true
 	}
 	counts := map[metrics.WaitingLabels]int{}
-	for _, ob := range s.outboxes {
+	for _, ob := range outboxes {
 		if reason := diagnosis.DiagnoseResolve(ob, hasItem[ob.Spec.WorkItemRef.UID]); reason != "" {
 			counts[metrics.WaitingLabels{Namespace: ob.Namespace, Provider: ob.Spec.ProviderName, Reason: reason}]++
 		}
@@ -101,24 +105,13 @@ func (s *relatedObjects) countUnresolved(ctx context.Context, items []*v1alpha1.
 	return counts
 }
 
-func (s *relatedObjects) load(ctx context.Context) {
-	if s.outboxes != nil {
+func (s *relatedObjects) loadProviders(ctx context.Context) {
+	if s.providers != nil {
 		return
 	}
-	s.outboxes, s.providers = map[types.NamespacedName]*v1alpha1.NotificationOutbox{}, map[types.NamespacedName]*v1alpha1.NotificationProvider{}
-	var (
-		outboxes  v1alpha1.NotificationOutboxList
-		providers v1alpha1.NotificationProviderList
-	)
-	if s.err = s.reader.List(ctx, &outboxes, client.UnsafeDisableDeepCopy); s.err != nil {
-		return
-	}
-	if s.err = s.reader.List(ctx, &providers, client.UnsafeDisableDeepCopy); s.err != nil {
-		return
-	}
-	for i := range outboxes.Items {
-		s.outboxes[client.ObjectKeyFromObject(&outboxes.Items[i])] = &outboxes.Items[i]
-	}
+	s.providers = map[types.NamespacedName]*v1alpha1.NotificationProvider{}
+	var providers v1alpha1.NotificationProviderList
+	s.err = s.reader.List(ctx, &providers, client.UnsafeDisableDeepCopy)
 	for i := range providers.Items {
 		s.providers[client.ObjectKeyFromObject(&providers.Items[i])] = &providers.Items[i]
 	}

@@ -19,7 +19,6 @@ func TestSharedProviderIsMissingOnlyIfTheConditionNamesIt(t *testing.T) {
 	pager := wrappers.MakeProvider("pager", "platform").Obj()
 	pager.Spec.SharedWith = &v1alpha1.Sharing{}
 	related := relatedObjects{
-		outboxes:  map[types.NamespacedName]*v1alpha1.NotificationOutbox{},
 		providers: map[types.NamespacedName]*v1alpha1.NotificationProvider{{Namespace: "platform", Name: "pager"}: pager},
 	}
 	for names, wantMissing := range map[string]bool{

@@ -5,113 +5,114 @@ package kube
 
 import (
 	"context"
-	"errors"
-	"fmt"
-	"io"
-	"net/http"
-	"net/url"
+	"reflect"
+	"slices"
+	"sync"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/serializer"
-	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/cache"
-	"k8s.io/klog/v2"
 	crcache "sigs.k8s.io/controller-runtime/pkg/cache"
-	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// newDecodingCache returns a controller-runtime cache that decodes WorkItems and outboxes as they arrive. client-go scans each
-// watch event ten times, and starts to decode a list only after the API server has encoded all of it.
-//
-// o must have a Scheme, an HTTPClient and a NewInformer, and no selector or namespace that applies to only these kinds.
-// With several namespaces, the cache decodes as usual, because controller-runtime does not reveal which namespace an
-// informer is for.
-func newDecodingCache(cfg *rest.Config, o crcache.Options) (crcache.Cache, error) {
-	if len(o.DefaultNamespaces) > 1 || o.DefaultLabelSelector != nil || o.DefaultFieldSelector != nil {
-		return crcache.New(cfg, o)
+// maxConcurrentPages bounds the memory for pages that are not trimmed yet. Each watched namespace has its own informers,
+// which all list at the same time.
+const maxConcurrentPages = 3
+
+// storeCache is a cache that keeps the stores of its informers, of which it has one per type and watched namespace.
+type storeCache struct {
+	crcache.Cache
+
+	mu     sync.Mutex
+	stores map[reflect.Type][]cache.Store
+}
+
+// NewCache returns the manager's cache; see newDecodingCache, ListItems and ListOutboxes.
+func NewCache(cfg *rest.Config, o crcache.Options) (_ crcache.Cache, err error) {
+	c, newInformer := &storeCache{stores: map[reflect.Type][]cache.Store{}}, o.NewInformer
+	slots := make(chan struct{}, maxConcurrentPages)
+	o.NewInformer = func(lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers) cache.SharedIndexInformer {
+		informer := newInformer(limitLists(lw, slots), example, resync, indexers)
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		c.stores[reflect.TypeOf(example)] = append(c.stores[reflect.TypeOf(example)], informer.GetStore())
+		return informer
 	}
-	namespace := metav1.NamespaceAll
-	for name := range o.DefaultNamespaces {
-		namespace = name
-	}
-	gvk := v1alpha1.GroupVersion.WithKind(v1alpha1.KindWorkItem)
-	client, err := apiutil.RESTClientForGVK(gvk, true, false, cfg, serializer.NewCodecFactory(o.Scheme), o.HTTPClient)
-	if err != nil {
-		return nil, fmt.Errorf("creating the client of the cache: %w", err)
-	}
-	newInformer := o.NewInformer
-	o.NewInformer = func(
-		lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers,
-	) cache.SharedIndexInformer {
-		direct := directListWatch{client: client, namespace: namespace, standard: cache.ToListerWatcherWithContext(lw)}
-		switch example.(type) {
-		case *v1alpha1.WorkItem:
-			direct.resource, direct.newObject = "workitems", func() runtime.Object { return &v1alpha1.WorkItem{} }
-		case *v1alpha1.NotificationOutbox:
-			direct.resource, direct.newObject = "notificationoutboxes", func() runtime.Object { return &v1alpha1.NotificationOutbox{} }
-		default:
-			return newInformer(lw, example, resync, indexers)
+	c.Cache, err = newDecodingCache(cfg, o)
+	return c, err
+}
+
+// limitLists makes each list request of lw hold one of the slots.
+func limitLists(lw cache.ListerWatcher, slots chan struct{}) cache.ListerWatcher {
+	from := cache.ToListerWatcherWithContext(lw)
+	list := func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
+		select {
+		case slots <- struct{}{}:
+			defer func() { <-slots }()
+			return from.ListWithContext(ctx, o)
+		case <-ctx.Done():
+			return nil, context.Cause(ctx)
 		}
-		return newInformer(&cache.ListWatch{ListWithContextFunc: direct.list, WatchFuncWithContext: direct.watch}, example, resync, indexers)
 	}
-	return crcache.New(cfg, o)
+	return &cache.ListWatch{ListWithContextFunc: list, WatchFuncWithContext: from.WatchWithContext}
 }
 
-// directListWatch lists and watches a custom resource, and decodes the responses directly into its type.
-type directListWatch struct {
-	client              rest.Interface
-	namespace, resource string
-	newObject           func() runtime.Object
-	// standard repeats a request that got no response. It retries transient connection errors, after which the informer
-	// would otherwise list all objects again.
-	standard cache.ListerWatcherWithContext
+// ListItems returns all WorkItems, which the caller must not modify. If reader is from NewCache or NewClient, they are not
+// copied. Even with UnsafeDisableDeepCopy, List copies each struct, which adds a third to the memory of the cache.
+func ListItems(ctx context.Context, reader client.Reader) ([]*v1alpha1.WorkItem, error) {
+	var list v1alpha1.WorkItemList
+	return listShared(ctx, reader, &list, &list.Items)
 }
 
-func (d directListWatch) list(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
-	body, err := d.openStream(ctx, o)
-	if isConnectionError(err) {
-		return d.standard.ListWithContext(ctx, o)
+// ListOutboxes is like ListItems, for NotificationOutboxes.
+func ListOutboxes(ctx context.Context, reader client.Reader) ([]*v1alpha1.NotificationOutbox, error) {
+	var list v1alpha1.NotificationOutboxList
+	return listShared(ctx, reader, &list, &list.Items)
+}
+
+// listShared returns all objects of a type. items points to the items of list.
+func listShared[T any, P interface {
+	*T
+	client.Object
+}](ctx context.Context, reader client.Reader, list client.ObjectList, items *[]T) (all []P, err error) {
+	if c, ok := reader.(*trimAwareClient); ok {
+		reader = c.cache
 	}
+	c, ok := reader.(*storeCache)
+	if !ok {
+		err = reader.List(ctx, list, client.UnsafeDisableDeepCopy)
+		for i := range *items {
+			all = append(all, &(*items)[i])
+		}
+		return all, err
+	}
+	stores, err := c.getSyncedStores(ctx, P(new(T)))
+	for _, store := range stores {
+		objects := store.List()
+		all = slices.Grow(all, len(objects))
+		for _, obj := range objects {
+			if typed, ok := obj.(P); ok {
+				all = append(all, typed)
+			}
+		}
+	}
+	return all, err
+}
+
+func (c *storeCache) getSyncedStores(ctx context.Context, example client.Object) ([]cache.Store, error) {
+	informer, err := c.GetInformer(ctx, example) // It waits for the sync only if the cache has started.
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = body.Close() }()
-	list, err := newStreamDecoder(body, d.newObject).decodeList()
-	if err != nil {
-		return nil, fmt.Errorf("decoding the list of %s: %w", d.resource, err)
+	if !informer.HasSynced() {
+		return nil, &crcache.ErrCacheNotStarted{}
 	}
-	// Closing the body before its end would cancel the request.
-	_, _ = io.Copy(io.Discard, body)
-	return list, nil
-}
-
-func (d directListWatch) watch(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
-	o.Watch = true
-	body, err := d.openStream(ctx, o)
-	if isConnectionError(err) {
-		return d.standard.WatchWithContext(ctx, o)
-	}
-	if err != nil {
-		return nil, err
-	}
-	reporter := apierrors.NewClientErrorReporter(http.StatusInternalServerError, http.MethodGet, "ClientWatchDecoding")
-	return watch.NewStreamWatcherWithLogger(klog.FromContext(ctx), newStreamDecoder(body, d.newObject), reporter), nil
-}
-
-func (d directListWatch) openStream(ctx context.Context, o metav1.ListOptions) (io.ReadCloser, error) {
-	return d.client.Get().Namespace(d.namespace).Resource(d.resource).
-		SpecificallyVersionedParams(&o, metav1.ParameterCodec, metav1.SchemeGroupVersion).
-		SetHeader("Accept", runtime.ContentTypeJSON).
-		Stream(ctx)
-}
-
-func isConnectionError(err error) bool {
-	_, ok := errors.AsType[*url.Error](err)
-	return ok
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.stores[reflect.TypeOf(example)], nil
 }

@@ -18,6 +18,8 @@ const (
 	maxRetryDelay = 10 * time.Second
 	// ReconcileTimeout limits one reconcile, so that an unresponsive API server cannot block the workers.
 	ReconcileTimeout = 30 * time.Second
+	// cacheSyncTimeout replaces the default of 2 minutes, after which a manager would exit and start the same slow list again.
+	cacheSyncTimeout = 10 * time.Minute
 )
 
 // ControllerOptions returns the options shared by all controllers.
@@ -25,6 +27,7 @@ func ControllerOptions(workers int) controller.Options {
 	return controller.Options{
 		MaxConcurrentReconciles: workers,
 		RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay),
+		CacheSyncTimeout:        cacheSyncTimeout,
 		ReconciliationTimeout:   ReconcileTimeout,
 	}
 }

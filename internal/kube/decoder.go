@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/client-go/tools/cache"
 	kjson "sigs.k8s.io/json"
 )
 
@@ -31,19 +32,24 @@ func newStreamDecoder(body io.ReadCloser, newObject func() runtime.Object) strea
 	return streamDecoder{body: body, json: kjson.NewDecoderCaseSensitivePreserveInts(body), newObject: newObject}
 }
 
-// decodeList decodes one item at a time, while the API server is still encoding the next ones.
-func (d streamDecoder) decodeList() (*metainternalversion.List, error) {
+// decodeList decodes and transforms one item at a time, while the API server is still sending the next ones.
+func (d streamDecoder) decodeList(transform cache.TransformFunc) (*metainternalversion.List, error) {
 	list := &metainternalversion.List{}
 	decodeItem := func() error {
 		obj := d.newObject()
+		if err := decodeWithoutKind(obj, d.json.Decode); err != nil {
+			return err
+		}
+		obj, err := applyTransform(transform, obj)
 		list.Items = append(list.Items, obj)
-		return decodeWithoutKind(obj, d.json.Decode)
+		return err
 	}
 	err := d.decodeFields(func(name string) error {
 		switch name {
 		case "metadata":
 			return d.json.Decode(&list.ListMeta)
 		case "items":
+			list.Items = nil // The last of several fields wins, as in encoding/json.
 			return d.decodeElements('[', decodeItem)
 		}
 		return d.json.Decode(&json.RawMessage{})

@@ -4,8 +4,11 @@
 package kube
 
 import (
+	"bytes"
+	"encoding/json"
 	"errors"
 	"io"
+	"slices"
 	"strings"
 	"testing"
 	"testing/iotest"
@@ -37,13 +40,13 @@ func TestDecodeList(t *testing.T) {
 		"[" + itemJSON + "," + itemJSON + "]": {newDecodedItem(), newDecodedItem()},
 	} {
 		text := `{"items":` + items + `,"kind":"WorkItemList","metadata":{"continue":"next","resourceVersion":"7"}}`
-		list, err := newItemDecoder(strings.NewReader(text)).decodeList()
+		list, err := newItemDecoder(strings.NewReader(text)).decodeList(nil)
 		if err != nil || list.Continue != "next" || list.ResourceVersion != "7" || !cmp.Equal(list.Items, want) {
 			t.Errorf("decoded %s as %+v (%v)", text, list, err)
 		}
 		// An informer would treat the items that are missing from a truncated list as deleted.
 		for n := range len(text) {
-			if _, err := newItemDecoder(strings.NewReader(text[:n])).decodeList(); err == nil {
+			if _, err := newItemDecoder(strings.NewReader(text[:n])).decodeList(nil); err == nil {
 				t.Errorf("accepted the truncated list %s", text[:n])
 			}
 		}
@@ -53,7 +56,7 @@ func TestDecodeList(t *testing.T) {
 func TestDecodeListRejectsOtherResponses(t *testing.T) {
 	t.Parallel()
 	for _, text := range []string{"null", "{}", "[]", "<html>", `{"items":{}}`, `{"items":[{"spec":1}]}`} {
-		if _, err := newItemDecoder(strings.NewReader(text)).decodeList(); err == nil {
+		if _, err := newItemDecoder(strings.NewReader(text)).decodeList(nil); err == nil {
 			t.Errorf("accepted %s", text)
 		}
 	}
@@ -103,4 +106,45 @@ func TestDecodeRejectsInvalidWatchEvents(t *testing.T) {
 			t.Errorf("accepted %s", text)
 		}
 	}
+}
+
+// FuzzDecodeList compares the decoder with encoding/json. It compares the text of each item, because decoding
+// that is left to a library.
+func FuzzDecodeList(f *testing.F) {
+	for _, items := range []string{"null", "[]", "[" + itemJSON + "," + itemJSON + "]", `[null,{"a":"\ud83d\u0000"}]`, `[{}],"items":[]`} {
+		f.Add(`{"items":` + items + `,"kind":"WorkItemList","metadata":{"continue":"next","resourceVersion":"7"}}`)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		got, err := newStreamDecoder(io.NopCloser(strings.NewReader(text)), func() runtime.Object { return &rawObject{} }).decodeList(nil)
+		var (
+			fields   map[string]json.RawMessage
+			items    []json.RawMessage
+			metadata map[string]any
+		)
+		wantErr := json.NewDecoder(strings.NewReader(text)).Decode(&fields)
+		if wantErr == nil && fields["items"] != nil {
+			wantErr = json.Unmarshal(fields["items"], &items)
+		}
+		if wantErr != nil || err != nil {
+			if err == nil {
+				t.Fatalf("accepted a list that encoding/json rejects: %v", wantErr)
+			}
+			isPlain := json.Unmarshal(fields["metadata"], &metadata) == nil && cmp.Equal(metadata, map[string]any{"continue": "next", "resourceVersion": "7"})
+			if canonical, _ := json.Marshal(fields); wantErr == nil && isPlain && string(canonical) == text {
+				t.Fatalf("rejected a valid list: %v", err)
+			}
+			return
+		}
+		if !slices.EqualFunc(got.Items, items, func(obj runtime.Object, want json.RawMessage) bool {
+			return bytes.Equal(obj.(*rawObject).RawMessage, want)
+		}) {
+			t.Fatalf("decoded %d items that differ from %s", len(got.Items), items)
+		}
+	})
+}
+
+// rawObject keeps the JSON that it was decoded from.
+type rawObject struct {
+	metav1.Status
+	json.RawMessage
 }

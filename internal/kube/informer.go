@@ -10,6 +10,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metainternalversion "k8s.io/apimachinery/pkg/apis/meta/internalversion"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/wait"
@@ -19,21 +20,24 @@ import (
 )
 
 const (
-	// pageSize is the number of objects per list page.
-	pageSize = 1000
+	// pageSize is the number of objects per list page. A page is decoded before it is trimmed, and each object may have
+	// 256 KiB of annotations.
+	pageSize = 250
 	// forbiddenRetryInterval is how often a forbidden list is retried.
 	forbiddenRetryInterval = 5 * time.Second
 )
 
-// NewInformer returns an informer that fills its cache with a paginated list. By default, client-go streams one watch
-// event per existing object. For custom resources that takes 1.5 times as long, because both sides process the events
-// sequentially.
+// NewInformer returns an informer whose lists need little more memory than its cache. It transforms each page as it
+// arrives, and keeps the cached objects that have not changed. The default transform strips managed fields.
+//
+// By default, client-go streams one watch event per existing object instead. For custom resources that takes 1.5 times as
+// long, because both sides process the events sequentially.
 func NewInformer(lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers) cache.SharedIndexInformer {
 	from := cache.ToListerWatcherWithContext(lw)
-	return cache.NewSharedIndexInformer(pagedListWatch{&cache.ListWatch{
-		ListWithContextFunc:  paginateList(from.ListWithContext),
-		WatchFuncWithContext: from.WatchWithContext,
-	}}, example, resync, indexers)
+	i := &pagedInformer{listPage: from.ListWithContext, transform: crcache.TransformStripManagedFields()}
+	i.SharedIndexInformer = cache.NewSharedIndexInformer(
+		pagedListWatch{&cache.ListWatch{ListWithContextFunc: i.list, WatchFuncWithContext: from.WatchWithContext}}, example, resync, indexers)
+	return i
 }
 
 // pagedListWatch is a ListWatch that opts out of streaming lists.
@@ -42,25 +46,78 @@ type pagedListWatch struct{ *cache.ListWatch }
 // IsWatchListSemanticsUnSupported makes client-go use a list.
 func (pagedListWatch) IsWatchListSemanticsUnSupported() bool { return true }
 
-// paginateList makes list use pagination. The first request from client-go accepts any resourceVersion, for which the
-// API server ignores the limit, so the resourceVersion is cleared. If the continue token expires, client-go retries
-// without a limit and must then get the full list.
-func paginateList(list cache.ListWithContextFunc) cache.ListWithContextFunc {
-	strip := crcache.TransformStripManagedFields()
-	return func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
-		if o.Limit > 0 {
-			o.Limit, o.ResourceVersion = pageSize, ""
+type pagedInformer struct {
+	cache.SharedIndexInformer
+
+	listPage  cache.ListWithContextFunc
+	transform cache.TransformFunc
+}
+
+// SetTransform implements cache.SharedInformer. The transform must be idempotent.
+func (i *pagedInformer) SetTransform(transform cache.TransformFunc) error {
+	if transform == nil {
+		return nil
+	}
+	i.transform = transform
+	return i.SharedIndexInformer.SetTransform(func(obj any) (any, error) {
+		if cached, _, _ := i.GetStore().Get(obj); cached == obj {
+			return obj, nil // Other goroutines are reading it.
 		}
-		page, err := list(ctx, o)
+		return transform(obj)
+	})
+}
+
+// list returns all objects. It does not leave pagination to client-go, which lists everything in one response if the
+// first list had only one page, or if a continue token has expired.
+func (i *pagedInformer) list(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
+	all := &metainternalversion.List{}
+	// The API server ignores the limit if the request accepts any resourceVersion.
+	o.Limit, o.ResourceVersion, o.ResourceVersionMatch = pageSize, "", ""
+	for {
+		page, err := i.listPage(ctx, o)
 		if err != nil {
 			return nil, err
 		}
-		// The informer strips managed fields only after the last page, which is too late to save memory.
-		return page, meta.EachListItem(page, func(obj runtime.Object) error {
-			_, err := strip(obj)
+		// Without a copy, one cached object would keep its whole page in memory.
+		if err := meta.EachListItemWithAlloc(page, func(listed runtime.Object) error {
+			obj, err := i.reuseOrTransform(listed)
+			all.Items = append(all.Items, obj)
 			return err
-		})
+		}); err != nil {
+			return nil, err
+		}
+		position, err := meta.ListAccessor(page)
+		if err != nil {
+			return nil, err
+		}
+		if o.Continue, all.ResourceVersion = position.GetContinue(), position.GetResourceVersion(); o.Continue == "" {
+			return all, nil
+		}
 	}
+}
+
+func (i *pagedInformer) reuseOrTransform(listed runtime.Object) (runtime.Object, error) {
+	stored, _, _ := i.GetStore().Get(listed)
+	if cached, ok := stored.(runtime.Object); ok && isSameVersion(cached, listed) {
+		return cached, nil
+	}
+	return applyTransform(i.transform, listed)
+}
+
+// applyTransform returns obj itself if transform is nil.
+func applyTransform(transform cache.TransformFunc, obj runtime.Object) (runtime.Object, error) {
+	if transform == nil {
+		return obj, nil
+	}
+	transformed, err := transform(obj)
+	result, _ := transformed.(runtime.Object)
+	return result, err
+}
+
+func isSameVersion(a, b any) bool {
+	one, ok := a.(metav1.Object)
+	other, also := b.(metav1.Object)
+	return ok && also && one.GetUID() == other.GetUID() && one.GetResourceVersion() == other.GetResourceVersion()
 }
 
 // NewTolerantInformer is like NewInformer, for use when several namespaces are watched. Controllers wait for every

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"sync/atomic"
 	"testing"
@@ -21,7 +22,7 @@ import (
 )
 
 // fakeLister lists like an API server: everything at once for resourceVersion "0", and otherwise in pages, whose
-// continue tokens may have expired.
+// first continue token may have expired.
 type fakeLister struct {
 	objects  int
 	expired  bool
@@ -30,9 +31,13 @@ type fakeLister struct {
 
 func (s *fakeLister) list(_ context.Context, o metav1.ListOptions) (runtime.Object, error) {
 	s.requests = append(s.requests, o)
+	if o.Limit == 0 {
+		return nil, errors.New("the response would not fit into memory")
+	}
 	from, to := 0, s.objects
 	if o.Continue != "" {
 		if s.expired {
+			s.expired = false
 			return nil, apierrors.NewResourceExpired("continue token expired")
 		}
 		from, _ = strconv.Atoi(o.Continue)
@@ -58,7 +63,7 @@ func TestInformerPaginatesInitialList(t *testing.T) {
 	}{
 		"empty list":             {fakeLister{}, []int64{pageSize}},
 		"several pages":          {fakeLister{objects: 2*pageSize + 1}, []int64{pageSize, pageSize, pageSize}},
-		"expired continue token": {fakeLister{objects: 2*pageSize + 1, expired: true}, []int64{pageSize, pageSize, 0}},
+		"expired continue token": {fakeLister{objects: 2*pageSize + 1, expired: true}, slices.Repeat([]int64{pageSize}, 5)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -87,6 +92,43 @@ func TestInformerPaginatesInitialList(t *testing.T) {
 				t.Errorf("requested page sizes %v, want %v", limits, tc.limits)
 			}
 		})
+	}
+}
+
+// client-go would not paginate this relist, because the first list had only one page.
+func TestRelistIsPaginatedAndKeepsUnchangedObjects(t *testing.T) {
+	t.Parallel()
+	lister, watches := &fakeLister{objects: 1}, make(chan *watch.FakeWatcher)
+	informer := NewInformer(&cache.ListWatch{
+		ListWithContextFunc: lister.list,
+		WatchFuncWithContext: func(context.Context, metav1.ListOptions) (watch.Interface, error) {
+			w := watch.NewFake()
+			watches <- w
+			return w, nil
+		},
+	}, &corev1.ConfigMap{}, 0, cache.Indexers{})
+	var transformsOfFirst atomic.Int32
+	if err := informer.SetTransform(func(obj any) (any, error) {
+		if obj.(*corev1.ConfigMap).Name == "0" {
+			transformsOfFirst.Add(1)
+		}
+		return obj, nil
+	}); err != nil {
+		t.Fatal(err)
+	}
+	updated := make(chan [2]any, 1)
+	if _, err := informer.AddEventHandler(cache.ResourceEventHandlerFuncs{UpdateFunc: func(old, obj any) { updated <- [2]any{old, obj} }}); err != nil {
+		t.Fatal(err)
+	}
+	go informer.RunWithContext(t.Context())
+	first := <-watches
+	cache.WaitForCacheSync(t.Context().Done(), informer.HasSynced)
+	before := transformsOfFirst.Load()
+	lister.objects = pageSize + 1
+	first.Error(&apierrors.NewResourceExpired("too old").ErrStatus)
+	<-watches
+	if versions := <-updated; versions[0] != versions[1] || transformsOfFirst.Load() != before || len(lister.requests) != 3 {
+		t.Errorf("got the objects %p and %p, %d more transforms and %d requests", versions[0], versions[1], transformsOfFirst.Load()-before, len(lister.requests))
 	}
 }
 
@@ -133,11 +175,11 @@ func TestInformerKeepsObjectsAfterPermissionIsRevoked(t *testing.T) {
 	l := &restrictedLister{fakeLister: fakeLister{objects: 1}}
 	p := &tolerantListWatch{ListerWatcherWithContext: cache.ToListerWatcherWithContext(&cache.ListWatch{ListWithContextFunc: l.list})}
 	l.allowed.Store(true)
-	if _, err := p.ListWithContext(t.Context(), metav1.ListOptions{}); err != nil {
+	if _, err := p.ListWithContext(t.Context(), metav1.ListOptions{Limit: 1}); err != nil {
 		t.Fatal(err)
 	}
 	l.allowed.Store(false)
-	if list, err := p.ListWithContext(t.Context(), metav1.ListOptions{}); !apierrors.IsForbidden(err) {
+	if list, err := p.ListWithContext(t.Context(), metav1.ListOptions{Limit: 1}); !apierrors.IsForbidden(err) {
 		t.Errorf("got list %v (%v), want Forbidden", list, err)
 	}
 }

@@ -11,7 +11,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/controllers"
+	"github.com/workitem-operator/workitem-operator/internal/options"
 )
 
 // watchedKinds are the kinds that a process caches.
@@ -37,21 +38,21 @@ func newCache(w *world) *laggingCache {
 	}
 	for _, kind := range watchedKinds {
 		for _, obj := range w.store.objects[kind] {
-			c.objects.put(applyDefaults(obj))
+			c.objects.put(transform(obj))
 		}
 	}
 	return c
 }
 
-// applyDefaults is the manager's cache transform.
-func applyDefaults(obj client.Object) client.Object {
-	p, ok := obj.(*v1alpha1.NotificationProvider)
-	if !ok {
-		return obj
+var managerTransform = controllers.ManagerOptions(options.Options{}).Cache.DefaultTransform
+
+// transform returns a stored object as the manager caches it. obj may be nil.
+func transform(obj client.Object) client.Object {
+	if obj == nil {
+		return nil
 	}
-	p = p.DeepCopy()
-	provider.ApplyDefaults(p)
-	return p
+	cached, _ := managerTransform(copyObject(obj))
+	return cached.(client.Object)
 }
 
 // announceInitialList passes the cached objects to the handlers, once all are registered.
@@ -70,7 +71,7 @@ func (c *laggingCache) applyNextEvent(kind string) {
 	c.world.mu.Lock()
 	next := c.pending[kind][0]
 	c.pending[kind] = c.pending[kind][1:]
-	before, after := applyDefaults(next.before), applyDefaults(next.after)
+	before, after := transform(next.before), transform(next.after)
 	if after == nil {
 		delete(c.objects[kind], client.ObjectKeyFromObject(before))
 	} else {

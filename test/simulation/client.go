@@ -108,10 +108,19 @@ func (c apiClient) Patch(_ context.Context, obj client.Object, patch client.Patc
 	if err = cmp.Or(err, json.Unmarshal(data, &decoded)); err != nil {
 		return err
 	}
-	for name := range decoded.Annotations {
-		delete(obj.GetAnnotations(), name)
-	}
-	return c.cached.process.write(obj, func(s *store) error { return s.update(obj, false) })
+	return c.cached.process.write(obj, func(s *store) error {
+		stored, err := s.findVersion(obj, obj.GetUID(), obj.GetResourceVersion())
+		if err != nil {
+			return err
+		}
+		patched := copyObject(stored)
+		for name := range decoded.Annotations {
+			delete(patched.GetAnnotations(), name)
+		}
+		err = s.update(patched, false)
+		obj.SetResourceVersion(patched.GetResourceVersion())
+		return err
+	})
 }
 
 // Delete implements client.Client.

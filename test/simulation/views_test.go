@@ -45,7 +45,7 @@ func (s state) findProvider(name string) *v1alpha1.NotificationProvider {
 	if key.Name == oracle.Pager {
 		key.Namespace = sharedNamespace
 	}
-	p, ok := applyDefaults(s.objects[v1alpha1.KindNotificationProvider][key]).(*v1alpha1.NotificationProvider)
+	p, ok := transform(s.objects[v1alpha1.KindNotificationProvider][key]).(*v1alpha1.NotificationProvider)
 	if !ok || (key.Namespace == sharedNamespace && p.Spec.SharedWith == nil) {
 		return nil
 	}

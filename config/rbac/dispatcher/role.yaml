@@ -43,6 +43,7 @@ rules:
   - notificationoutboxes/status
   - notificationproviders/status
   verbs:
+  - patch
   - update
 - apiGroups:
   - workitem.dev

@@ -61,9 +61,10 @@ func (r Permission) String() string {
 }
 
 // isEssential reports whether delivery depends on the permission. Without permission to create Events, only the Events
-// are lost, and access to Secrets may be restricted to those that providers use.
+// are lost, and access to Secrets may be restricted to those that providers use. A status that cannot be patched is updated.
 func (r Permission) isEssential() bool {
-	return r.Group == v1alpha1.GroupName || r.Group == "coordination.k8s.io"
+	isStatusPatch := r.Verb == "patch" && strings.HasSuffix(r.Resource, "/status")
+	return (r.Group == v1alpha1.GroupName && !isStatusPatch) || r.Group == "coordination.k8s.io"
 }
 
 // isGrantedBy reports whether rule grants the permission.

@@ -19,6 +19,11 @@ const (
 	argoCompareOptions = "argocd.argoproj.io/compare-options"
 )
 
+// ListPruningAnnotations returns the annotations that ProtectFromPruning reads.
+func ListPruningAnnotations() []string {
+	return []string{argoTrackingID, argoSyncOptions, argoCompareOptions}
+}
+
 // ProtectFromPruning returns a generated item with the annotations that keep Argo CD from deleting it and from reporting
 // its application as OutOfSync. It returns item itself if nothing is missing, and a copy otherwise.
 //

@@ -33,6 +33,17 @@ func readLastApplied(item *v1alpha1.WorkItem) (applied lastApplied, ok bool) {
 	return applied, err == nil && applied.Fields != nil
 }
 
+// ListAppliedAnnotations returns the annotations that a source's template has set on an item.
+func ListAppliedAnnotations(item *v1alpha1.WorkItem) (keys []string) {
+	applied, _ := readLastApplied(item)
+	for name := range applied.Fields {
+		if key, ok := strings.CutPrefix(name, "annotations/"); ok {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}
+
 // mergeFields updates the fields of an item that no user has changed: those from expressions when a result has
 // changed, and all of them if reapply is set. It reports whether any such field is still out of date.
 func (s *Source) mergeFields(item *v1alpha1.WorkItem, t *Task, reapply bool) (isOutdated bool) {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -24,10 +25,17 @@ func isNotWatch(r *wire.Request) bool { return r.Verb != "watch" && r.Verb != "d
 
 func TestBudget_FourWritesToSentAndOneToReportIt(t *testing.T) {
 	t.Parallel()
-	for name, secret := range map[string]bool{"plain": false, "signed": true} {
+	for _, name := range []string{"plain", "signed", "applied"} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
+			secret, writeItem, annotate := name == "signed", "update workitems/status", func(*v1alpha1.WorkItem) {}
+			if name == "applied" {
+				writeItem = "patch workitems/status"
+				annotate = func(it *v1alpha1.WorkItem) {
+					it.Annotations = map[string]string{corev1.LastAppliedConfigAnnotation: "{}"}
+				}
+			}
 			var options []wrappers.ProviderChange
 			if secret {
 				env.Create(signingSecret(env, keyA))
@@ -41,7 +49,7 @@ func TestBudget_FourWritesToSentAndOneToReportIt(t *testing.T) {
 				}
 				return nil
 			})
-			env.Item("report", wrappers.DueIn(3*time.Second), wrappers.Notify("ops"))
+			env.Item("report", wrappers.DueIn(3*time.Second), wrappers.Notify("ops"), annotate)
 			env.EventuallyItem("report", "Open", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == v1alpha1.PhaseOpen })
 			mark := m.Wire.Mark()
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
@@ -64,10 +72,7 @@ func TestBudget_FourWritesToSentAndOneToReportIt(t *testing.T) {
 					reads++
 				}
 			}
-			want := []string{
-				"update workitems/status", "create notificationoutboxes", "create leases",
-				"update notificationoutboxes/status", "update workitems/status",
-			}
+			want := []string{writeItem, "create notificationoutboxes", "create leases", "update notificationoutboxes/status", writeItem}
 			if diff := cmp.Diff(want, got); diff != "" {
 				t.Errorf("the writes of a delivery (-want +got):\n%s", diff)
 			}

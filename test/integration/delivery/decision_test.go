@@ -233,7 +233,8 @@ func TestDecision_IsAppliedOnceDespiteALostResponse(t *testing.T) {
 	m := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	ob := env.GetOutbox(env.AwaitReported("report", v1alpha1.NotificationDeadLettered, 1).Status.Notifications[0].OutboxName)
-	lost := m.Wire.Inject(recordOutbox.And(wire.BodyHas(`"reason":"Replayed"`)), 1, wire.DropResponse())
+	// The cached outbox is trimmed, so its status is patched.
+	lost := m.Wire.Inject(wire.Is("patch", "notificationoutboxes/status").And(wire.BodyHas(`"reason":"Replayed"`)), 1, wire.DropResponse())
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "repaired", "jo")
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	awaitDecisionHandled(env, ob.Name)

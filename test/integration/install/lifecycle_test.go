@@ -125,6 +125,7 @@ func (i *installation) exercisePermissions() {
 	worker, sender = i.exerciseTakeover(worker, sender)
 	old := i.exerciseRetry()
 	i.exerciseEventSeries(sender)
+	i.exerciseStatusPatches()
 	i.exerciseForeignLease()
 	i.exerciseDroppedIntent(worker)
 	i.exerciseEndpoints(worker, sender)
@@ -215,6 +216,23 @@ func (i *installation) exerciseEventSeries(sender *instance) {
 	i.EventuallyOutbox(sent.Name, "the decision is removed", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
 		return ob.Annotations[v1alpha1.AnnotationDecision] == ""
 	})
+}
+
+// exerciseStatusPatches changes the status of objects that the cache has trimmed: a provider and an item with another tool's
+// annotation, and a finished outbox.
+func (i *installation) exerciseStatusPatches() {
+	i.T.Helper()
+	note := map[string]string{framework.ForeignAnnotation: "foreign"}
+	i.Provider("annotated", deliverytest.AlwaysStatus(http.StatusBadRequest), func(p *v1alpha1.NotificationProvider) { p.Annotations = note })
+	i.Item("annotated", wrappers.Notify("annotated"), func(it *v1alpha1.WorkItem) { it.Annotations = note })
+	failed := i.GetOutbox(i.AwaitReported("annotated", v1alpha1.NotificationDeadLettered, 1).Status.Notifications[0].OutboxName)
+	failed.Annotations = map[string]string{
+		v1alpha1.AnnotationDecision: string(v1alpha1.DecisionMarkSent), v1alpha1.AnnotationDecisionReason: "it arrived", v1alpha1.AnnotationDecisionBy: "anna",
+	}
+	if err := i.As("anna", "system:masters").Update(i.T.Context(), failed); err != nil {
+		i.T.Fatal("deciding on an outbox:", err)
+	}
+	i.AwaitReported("annotated", v1alpha1.NotificationSent, 1)
 }
 
 // exerciseForeignLease creates an unrelated Lease with the name of an outbox. The manager reads it, and the admission

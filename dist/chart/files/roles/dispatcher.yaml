@@ -44,6 +44,7 @@ rules:
   - notificationoutboxes/status
   - notificationproviders/status
   verbs:
+  - patch
   - update
 - apiGroups:
   - workitem.dev

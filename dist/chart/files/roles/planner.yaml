@@ -52,4 +52,5 @@ rules:
   - workitemschedules/status
   - workitemsources/status
   verbs:
+  - patch
   - update

@@ -40,4 +40,5 @@ rules:
   resources:
   - workitems/status
   verbs:
+  - patch
   - update

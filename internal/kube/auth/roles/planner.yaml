@@ -51,4 +51,5 @@ rules:
   - workitemschedules/status
   - workitemsources/status
   verbs:
+  - patch
   - update

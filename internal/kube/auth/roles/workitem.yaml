@@ -39,4 +39,5 @@ rules:
   resources:
   - workitems/status
   verbs:
+  - patch
   - update

@@ -1,0 +1,142 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package controllers
+
+import (
+	"maps"
+	"slices"
+	"unique"
+
+	coordinationv1 "k8s.io/api/coordination/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+)
+
+// cachedAnnotations are the operator's own annotations that a controller reads.
+var cachedAnnotations = []string{
+	v1alpha1.AnnotationCertificate, v1alpha1.AnnotationDecision, v1alpha1.AnnotationDecisionBy, v1alpha1.AnnotationDecisionReason,
+	v1alpha1.AnnotationDigestTime, v1alpha1.AnnotationLastApplied, v1alpha1.AnnotationObject, v1alpha1.AnnotationObjectDate,
+	v1alpha1.AnnotationOptionalResource, v1alpha1.AnnotationPreviousDate, v1alpha1.AnnotationReapplyTemplate,
+	v1alpha1.AnnotationReservation, v1alpha1.AnnotationResumedOccurrences, v1alpha1.AnnotationRetryNow,
+	v1alpha1.AnnotationTraceParent, v1alpha1.AnnotationWithdrawnDate,
+}
+
+// claimLabels is shared by the cached Leases that have exactly these labels.
+var claimLabels = map[string]string{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue, v1alpha1.LabelNoBackup: v1alpha1.LabelNoBackupValue}
+
+// transformForCache reduces an object to what decisions need. It is idempotent.
+func transformForCache(in any) (any, error) {
+	obj, ok := in.(client.Object)
+	if !ok {
+		return in, nil
+	}
+	obj.SetManagedFields(nil)
+	kube.TrimAnnotations(obj, listCachedAnnotations(obj))
+	switch typed := obj.(type) {
+	case *v1alpha1.NotificationProvider:
+		provider.ApplyDefaults(typed) // The defaults of its type override the user's values.
+	case *v1alpha1.WorkItem:
+		compactItem(typed)
+	case *v1alpha1.NotificationOutbox:
+		if outbox.Trim(typed) {
+			kube.MarkTrimmed(typed)
+		}
+		compactOutbox(typed)
+	case *coordinationv1.Lease:
+		compactLease(typed)
+	}
+	return obj, nil
+}
+
+// listCachedAnnotations adds the annotations that a schedule or a source maintains on its items.
+func listCachedAnnotations(obj client.Object) []string {
+	item, ok := obj.(*v1alpha1.WorkItem)
+	if !ok || (item.Labels[v1alpha1.LabelSchedule] == "" && item.Labels[v1alpha1.LabelSource] == "") {
+		return cachedAnnotations
+	}
+	return slices.Concat(cachedAnnotations, apiutil.ListPruningAnnotations(), datesource.ListAppliedAnnotations(item))
+}
+
+// The compact functions change no value. They share the memory of values that many objects have.
+
+func compactItem(item *v1alpha1.WorkItem) {
+	item.Status.Conditions, item.Status.Notifications = shrink(item.Status.Conditions), shrink(item.Status.Notifications)
+	item.Spec.Escalations = shrink(item.Spec.Escalations)
+	compactMetadata(item, &item.ObjectMeta)
+	compactConditions(item.Status.Conditions)
+	for i := range item.Status.Notifications {
+		in := &item.Status.Notifications[i]
+		in.Transition, in.ProviderName, in.Phase = intern(in.Transition), intern(in.ProviderName), intern(in.Phase)
+	}
+	if history := item.Status.History; history != nil {
+		history.Actions, history.Deliveries = shrink(history.Actions), shrink(history.Deliveries)
+		for i := range history.Deliveries {
+			d := &history.Deliveries[i]
+			d.Transition, d.ProviderName, d.Result = intern(d.Transition), intern(d.ProviderName), intern(d.Result)
+		}
+	}
+}
+
+func compactOutbox(ob *v1alpha1.NotificationOutbox) {
+	compactMetadata(ob, &ob.ObjectMeta)
+	compactConditions(ob.Status.Conditions)
+	spec := &ob.Spec
+	spec.Transition, spec.ProviderName, spec.Payload.Format = intern(spec.Transition), intern(spec.ProviderName), intern(spec.Payload.Format)
+	ob.Status.Phase = intern(ob.Status.Phase)
+	if ob.Status.SentTime.Equal(ob.Status.FinishedTime) {
+		ob.Status.SentTime = ob.Status.FinishedTime
+	}
+	spec.WorkItemRef.Name, spec.WorkItemRef.UID = intern(spec.WorkItemRef.Name), intern(spec.WorkItemRef.UID)
+	if owner := metav1.GetControllerOfNoCopy(ob); owner != nil {
+		owner.Name, owner.UID = intern(owner.Name), intern(owner.UID)
+	}
+}
+
+func compactLease(lease *coordinationv1.Lease) {
+	compactMetadata(lease, &lease.ObjectMeta)
+	if maps.Equal(lease.Labels, claimLabels) {
+		lease.Labels = claimLabels
+	}
+	if holder := lease.Spec.HolderIdentity; holder != nil {
+		*holder = intern(*holder)
+	}
+}
+
+func compactMetadata(obj client.Object, m *metav1.ObjectMeta) {
+	obj.GetObjectKind().SetGroupVersionKind(schema.GroupVersionKind{})
+	m.Namespace = intern(m.Namespace)
+	for i := range m.OwnerReferences {
+		owner := &m.OwnerReferences[i]
+		owner.APIVersion, owner.Kind = intern(owner.APIVersion), intern(owner.Kind)
+		if owner.Name == m.Name { // A Lease has the name of its outbox.
+			owner.Name = m.Name
+		}
+	}
+}
+
+func compactConditions(conditions []metav1.Condition) {
+	for i := range conditions {
+		c := &conditions[i]
+		c.Type, c.Status, c.Reason = intern(c.Type), intern(c.Status), intern(c.Reason)
+	}
+}
+
+// intern returns the copy of s that is shared until the next garbage collection.
+func intern[S ~string](s S) S { return S(unique.Make(string(s)).Value()) }
+
+// shrink drops the spare capacity that decoding leaves in a slice.
+func shrink[T any](s []T) []T {
+	if cap(s) == len(s) {
+		return s
+	}
+	return append(make([]T, 0, len(s)), s...)
+}

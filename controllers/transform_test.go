@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package controllers
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+	coordinationv1 "k8s.io/api/coordination/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/randfill"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
+)
+
+func transform(t *testing.T, obj client.Object) client.Object {
+	t.Helper()
+	cached, err := transformForCache(obj.DeepCopyObject())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return cached.(client.Object)
+}
+
+// An object that is not marked as trimmed is written back as it is.
+func TestTransformChangesNoValueOfAnUntrimmedObject(t *testing.T) {
+	t.Parallel()
+	for seed := range int64(200) {
+		for _, obj := range []client.Object{&v1alpha1.WorkItem{}, &v1alpha1.NotificationOutbox{}, &coordinationv1.Lease{}} {
+			randfill.NewWithSeed(seed).NumElements(0, 2).Fill(obj)
+			if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok {
+				ob.Status.Phase = v1alpha1.OutboxPending
+			}
+			obj.SetManagedFields(nil)
+			obj.SetAnnotations(map[string]string{v1alpha1.AnnotationDecision: "Replay"})
+			if diff := cmp.Diff(obj, transform(t, obj), cmpopts.IgnoreTypes(metav1.TypeMeta{})); diff != "" {
+				t.Fatalf("seed %d (-stored +cached):\n%s", seed, diff)
+			}
+		}
+	}
+}
+
+func TestTransformDropsAnnotationsThatNoControllerReads(t *testing.T) {
+	t.Parallel()
+	for _, obj := range []client.Object{
+		&v1alpha1.WorkItem{}, &v1alpha1.NotificationOutbox{}, &v1alpha1.NotificationProvider{}, &v1alpha1.WorkItemSchedule{},
+		&v1alpha1.WorkItemSource{}, &coordinationv1.Lease{},
+	} {
+		obj.SetAnnotations(map[string]string{"example.com/note": "large", "workitem.dev/typo": "large", v1alpha1.AnnotationRetryNow: "1"})
+		cached := transform(t, obj)
+		if got := cached.GetAnnotations(); !kube.IsTrimmed(cached) || len(got) != 2 || got[v1alpha1.AnnotationRetryNow] != "1" {
+			t.Errorf("the cached %T has the annotations %v", obj, got)
+		}
+		if diff := cmp.Diff(cached, transform(t, cached)); diff != "" {
+			t.Errorf("a second transform changes the %T:\n%s", obj, diff)
+		}
+	}
+}
+
+// A controller would never see a new annotation that is missing from cachedAnnotations.
+func TestEachAnnotationOfTheAPIIsCached(t *testing.T) {
+	t.Parallel()
+	files, _ := filepath.Glob("../api/v1alpha1/*.go")
+	var suffixes []string
+	for _, path := range files {
+		file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for node := range ast.Preorder(file) {
+			if spec, ok := node.(*ast.ValueSpec); ok && strings.HasPrefix(spec.Names[0].Name, "Annotation") {
+				suffixes = append(suffixes, strings.Trim(spec.Values[0].(*ast.BinaryExpr).Y.(*ast.BasicLit).Value, `"`))
+			}
+		}
+	}
+	onlyForThePlugin := []string{v1alpha1.AnnotationLastImported}
+	var known []string
+	for _, key := range slices.Concat(cachedAnnotations, onlyForThePlugin) {
+		known = append(known, strings.TrimPrefix(key, v1alpha1.GroupName))
+	}
+	if diff := cmp.Diff(suffixes, known, cmpopts.SortSlices(strings.Compare)); diff != "" {
+		t.Errorf("(-API +known):\n%s", diff)
+	}
+}

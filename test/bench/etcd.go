@@ -7,7 +7,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -35,45 +34,64 @@ type keyValue struct {
 	Value []byte `json:"value,omitempty"`
 }
 
+// The prefixes of etcd keys, which continue with the namespace and the name.
+const (
+	itemPrefix   = "/registry/workitem.dev/workitems/"
+	outboxPrefix = "/registry/workitem.dev/notificationoutboxes/"
+	leasePrefix  = "/registry/leases/"
+)
+
 // cloneItem writes copies of an item with the given keys and new UIDs directly to etcd. It copies the stored value, so the result
 // matches what the API server would have written.
 func (f *fixture) cloneItem(ctx context.Context, model *v1alpha1.WorkItem, keys []client.ObjectKey, txnSize int) error {
-	const prefix = "/registry/workitem.dev/workitems/"
 	last := client.ObjectKeyFromObject(model)
-	var found struct {
-		Kvs []keyValue `json:"kvs"`
-	}
-	if err := f.postToEtcd(ctx, "range", keyValue{Key: []byte(prefix + last.String())}, &found); err != nil {
+	stored, err := f.readFromEtcd(ctx, itemPrefix+last.String())
+	if err != nil {
 		return err
 	}
-	if len(found.Kvs) != 1 {
-		return errors.New("the item to copy was not found in etcd")
-	}
-	text := string(found.Kvs[0].Value)
 	for chunk := range slices.Chunk(keys, txnSize) {
-		type put struct {
-			Put keyValue `json:"requestPut"`
-		}
-		var puts []put
+		var copies []keyValue
 		for _, last = range chunk {
-			value := strings.ReplaceAll(text, model.Name, last.Name)
+			value := strings.ReplaceAll(string(stored.Value), model.Name, last.Name)
 			value = strings.ReplaceAll(value, strconv.Quote(model.Namespace), strconv.Quote(last.Namespace))
 			value = strings.ReplaceAll(value, string(model.UID), uuid.NewString())
-			puts = append(puts, put{keyValue{Key: []byte(prefix + last.String()), Value: []byte(value)}})
+			copies = append(copies, keyValue{Key: []byte(itemPrefix + last.String()), Value: []byte(value)})
 		}
-		if err := f.postToEtcd(ctx, "txn", map[string]any{"success": puts}, nil); err != nil {
+		if err := f.writeToEtcd(ctx, copies); err != nil {
 			return err
 		}
 	}
-	return f.awaitWatchCache(ctx, last)
+	return f.awaitWatchCache(ctx, last, &v1alpha1.WorkItem{})
 }
 
-// awaitWatchCache waits until an item is in the API server's watch cache, so that the time to catch up with direct etcd writes
+func (f *fixture) readFromEtcd(ctx context.Context, key string) (keyValue, error) {
+	var found struct {
+		Kvs []keyValue `json:"kvs"`
+	}
+	if err := f.postToEtcd(ctx, "range", keyValue{Key: []byte(key)}, &found); err != nil {
+		return keyValue{}, err
+	}
+	if len(found.Kvs) != 1 {
+		return keyValue{}, fmt.Errorf("etcd has no key %s", key)
+	}
+	return found.Kvs[0], nil
+}
+
+// writeToEtcd writes values in one transaction.
+func (f *fixture) writeToEtcd(ctx context.Context, values []keyValue) error {
+	var puts []map[string]keyValue
+	for _, value := range values {
+		puts = append(puts, map[string]keyValue{"requestPut": value})
+	}
+	return f.postToEtcd(ctx, "txn", map[string]any{"success": puts}, nil)
+}
+
+// awaitWatchCache waits until an object is in the API server's watch cache, so that the time to catch up with direct etcd writes
 // is not attributed to the manager.
-func (f *fixture) awaitWatchCache(ctx context.Context, key client.ObjectKey) error {
+func (f *fixture) awaitWatchCache(ctx context.Context, key client.ObjectKey, obj client.Object) error {
 	fromCache := &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: "0"}}
-	return await(ctx, "the API server to see the items", func() (bool, error) {
-		err := f.client.Get(ctx, key, &v1alpha1.WorkItem{}, fromCache)
+	return await(ctx, "the API server to see the objects", func() (bool, error) {
+		err := f.client.Get(ctx, key, obj, fromCache)
 		return err == nil, client.IgnoreNotFound(err)
 	})
 }

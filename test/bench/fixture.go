@@ -123,3 +123,8 @@ func (f *fixture) countUnreported(ctx context.Context, items []*v1alpha1.WorkIte
 	}
 	return missing, nil
 }
+
+// createDueItem creates one item for the provider "prompt".
+func (f *fixture) createDueItem(ctx context.Context) ([]*v1alpha1.WorkItem, error) {
+	return f.createItems(ctx, batch{name: fmt.Sprint("due-", time.Now().UnixMilli()), n: 1, due: time.Now(), provider: "prompt"})
+}

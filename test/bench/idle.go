@@ -16,6 +16,8 @@ const (
 	idleWindow = 20 * time.Second
 	// maxStartups limits the starts of which the median is reported.
 	maxStartups = 5
+	// minComparedItems is the size from which decoding is a measurable part of a start.
+	minComparedItems = 100000
 	// itemsPerPollSecond spaces the scrapes of a starting manager, because each one copies its list of items.
 	itemsPerPollSecond = 20000
 )
@@ -57,6 +59,12 @@ func benchIdle(ctx context.Context, l *lab, s sizes, r *report) error {
 			return err
 		}
 		if err := m.Stop(); err != nil {
+			return err
+		}
+		if n < minComparedItems {
+			continue
+		}
+		if err := f.compareDecoders(ctx, fmt.Sprintf("idle, %d items", n), "", min(s.pairs, maxComparisons), r); err != nil {
 			return err
 		}
 	}

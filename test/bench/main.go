@@ -64,8 +64,8 @@ func parseFlags(args []string, stderr io.Writer) (flags, error) {
 	everything := set.Bool("full", false, "run with more items and for longer")
 	set.BoolVar(&f.strict, "gate", false, "run a short benchmark and fail if a hardware-independent target is missed")
 	set.StringVar(&f.json, "json", "", "write the results as JSON to this `file`")
-	set.StringVar(&f.profile, "profile", "", "write CPU profiles of the bursts to this `directory`")
-	set.Func("other", "also run the burst with this manager `binary` (repeatable)", func(path string) error {
+	set.StringVar(&f.profile, "profile", "", "write CPU profiles of the bursts and heap profiles of the used case to this `directory`")
+	set.Func("other", "also run the burst, neighbour and used cases with this manager `binary` (repeatable)", func(path string) error {
 		f.others = append(f.others, path)
 		return nil
 	})
@@ -103,12 +103,16 @@ func addSizeFlags(set *flag.FlagSet) func(*sizes) {
 	set.IntVar(&given.pairs, "pairs", 0, "number of `runs` that compare the operator with the floor (the API writes alone)")
 	set.IntVar(&given.grouping, "grouping", 0, "number of `items` in the grouping case")
 	set.Func("idle", "comma-separated `numbers` of idle items", parseCounts(&given.idle))
+	set.Func("used", "comma-separated `numbers` of used items, each with ten retained notifications", parseCounts(&given.used))
 	set.Func("storm", "comma-separated `numbers` of items to group with a raised rate limit", parseCounts(&given.storms))
 	return func(s *sizes) {
 		s.burst, s.sources = cmp.Or(max(given.burst, 0), s.burst), cmp.Or(max(given.sources, 0), s.sources)
 		s.pairs, s.grouping = cmp.Or(max(given.pairs, 0), s.pairs), cmp.Or(max(given.grouping, 0), s.grouping)
 		if given.idle != nil {
 			s.idle = given.idle
+		}
+		if given.used != nil {
+			s.used = given.used
 		}
 		if given.storms != nil {
 			s.storms = given.storms

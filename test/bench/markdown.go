@@ -15,7 +15,8 @@ import (
 // publishedPrefixes selects the figures without a target that the documentation shows, by the start of "case: name".
 var publishedPrefixes = []string{
 	"burst: floor", "burst: delivered", "burst: Events", "burst: manager CPU", "burst: API server CPU", "burst: allocated",
-	"burst: object size", "steady: latency", "idle: resident memory", "sources: startup", "sources: additional memory",
+	"burst: object size", "steady: latency", "idle: resident memory", "sources: startup", "sources: additional memory", "used",
+	"idle, ",
 }
 
 // isPublished reports whether the documentation has a row for the figure.

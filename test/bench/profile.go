@@ -47,3 +47,18 @@ func (p *profiler) begin(ctx context.Context, f *fixture, managers []*manager, a
 		write("server", text, err)
 	}()
 }
+
+// writeHeap writes a heap profile of a manager.
+func (p *profiler) writeHeap(ctx context.Context, f *fixture, m *manager) {
+	if p == nil {
+		return
+	}
+	p.runs++
+	text, err := get(ctx, "http://"+m.profile+"/debug/pprof/heap")
+	if err == nil {
+		err = os.WriteFile(filepath.Join(p.dir, fmt.Sprintf("manager-heap-%d.pprof", p.runs)), text, 0o600)
+	}
+	if err != nil {
+		f.logf("Failed to profile the manager: %v", err)
+	}
+}

@@ -43,6 +43,8 @@ type Options struct {
 	LogFile string
 	// OnLine, if set, is called for each line of an in-memory log.
 	OnLine func(line string)
+	// MemoryLimit, if set, limits the manager's memory to this many bytes; see HasCgroup.
+	MemoryLimit int64
 	// OwnProcessGroup runs the manager in its own process group, so that Ctrl-C does not reach it and this process can stop it.
 	OwnProcessGroup bool
 }
@@ -55,6 +57,8 @@ type Manager struct {
 	output processLog
 	done   chan struct{}
 	err    error
+	// cgroup is the directory of the manager's own cgroup, if it has one.
+	cgroup string
 }
 
 // Start starts a manager that may deliver to loopback receivers, without waiting for it to be ready. On Linux, the
@@ -84,12 +88,18 @@ func Start(o Options) (*Manager, error) {
 		output = file
 	}
 	m.cmd.Stdout, m.cmd.Stderr = output, output
+	if o.MemoryLimit > 0 {
+		m.cgroup = limitMemory(m.cmd, o.MemoryLimit)
+	}
 	if err := m.cmd.Start(); err != nil {
 		return nil, fmt.Errorf("starting %s: %w", o.Name, err)
 	}
 	go func() {
 		defer close(m.done)
 		m.err = m.cmd.Wait()
+		if m.HasCgroup() {
+			_ = os.Remove(m.cgroup) // An empty cgroup does no harm.
+		}
 	}()
 	return m, nil
 }
@@ -121,6 +131,20 @@ func (m *Manager) Ended() <-chan struct{} { return m.done }
 
 // Err returns the error from exec.Cmd.Wait. It is valid once Ended is closed.
 func (m *Manager) Err() error { return m.err }
+
+// HasCgroup reports whether the kernel enforces Options.MemoryLimit.
+func (m *Manager) HasCgroup() bool { return m.cgroup != "" }
+
+// WasKilled reports whether the manager has ended with SIGKILL, as it does at its memory limit.
+func (m *Manager) WasKilled() bool {
+	select {
+	case <-m.done:
+		status, ok := m.cmd.ProcessState.Sys().(syscall.WaitStatus)
+		return ok && status.Signaled() && status.Signal() == syscall.SIGKILL
+	default:
+		return false
+	}
+}
 
 // Signal sends the manager a signal. It returns an error if the manager has exited.
 func (m *Manager) Signal(sig os.Signal) error {

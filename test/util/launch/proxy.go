@@ -125,6 +125,25 @@ func (p *Proxy) clearTarget() {
 	}
 }
 
+// ExpireWatches ends all watches, and makes the process list the given resources again, as after an outage that outlasts the
+// API server's history. It returns when the process watches them again.
+func (p *Proxy) ExpireWatches(ctx context.Context, resources ...string) error {
+	started := map[string]int{}
+	for _, resource := range resources {
+		started[resource] = len(p.Wire.Requests(wire.Is("watch", resource).And(func(r *wire.Request) bool { return r.Code != 0 })))
+		p.Wire.Inject(wire.Is("watch", resource), 1, wire.FailWith(http.StatusGone))
+	}
+	next := *p.target.Load()
+	next.ctx, next.cancel = context.WithCancel(context.Background())
+	p.target.Swap(&next).cancel()
+	for resource, n := range started {
+		if err := p.Wire.WaitFor(ctx, n+1, wire.Is("watch", resource)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // Config returns a client configuration that uses the proxy.
 func (p *Proxy) Config() *rest.Config { return &rest.Config{Host: p.URL, QPS: -1} }
 

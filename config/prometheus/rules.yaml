@@ -180,6 +180,20 @@ spec:
         summary: A reconciliation is stuck
         description: A worker of the {{ $labels.controller }} controller has been reconciling one object for {{ $value | humanizeDuration }}.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemworkerstuck
+    - alert: WorkItemMemoryHigh
+      # The manager sets the Go limit to 90% of the container's. Resident memory would include garbage, and a relist needs
+      # the remaining room.
+      expr: |-
+        max by (job, namespace, pod) (
+          go_gc_heap_live_bytes / go_gc_gomemlimit_bytes and on (job, instance, pod) workitem_controller_info
+        ) > 0.6
+      for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: The operator is running out of memory
+        description: The live heap of pod {{ $labels.pod }} is at {{ $value | humanizePercentage }} of its limit. Reduce ttlAfterFinished of the busiest providers, or raise the container's memory limit.
+        runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemmemoryhigh
     - alert: WorkItemRightsMissing
       expr: |-
         max by (namespace) (workitem_missing_rights) > 0

@@ -282,6 +282,14 @@ func TestAlerts(t *testing.T) {
 			},
 			firing: []string{`WorkItemWorkerStuck", controller="workitemschedule", pod="p", ` + critical},
 		},
+		"a cache has grown": {
+			change: map[string]string{
+				`go_gc_heap_live_bytes{pod="a"}`: "300x120", `go_gc_gomemlimit_bytes{pod="a"}`: "460x120",
+				`go_gc_heap_live_bytes{pod="b"}`: "200x50 400x5 200x60", `go_gc_gomemlimit_bytes{pod="b"}`: "460x120",
+				`go_gc_heap_live_bytes{pod="another-operator"}`: "450x120", `go_gc_gomemlimit_bytes{pod="another-operator"}`: "460x120",
+			},
+			firing: []string{`WorkItemMemoryHigh", pod="a", severity="warning"`},
+		},
 		"a permission is missing": {
 			change: map[string]string{`workitem_missing_rights{namespace="ops",pod="a"}`: "2x120"},
 			firing: []string{`WorkItemRightsMissing", namespace="ops", severity="warning"`},

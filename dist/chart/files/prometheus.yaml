@@ -184,6 +184,20 @@ spec:
       for: 2m
       labels:
         severity: critical
+    - alert: WorkItemMemoryHigh
+      annotations:
+        description: The live heap of pod {{ $labels.pod }} is at {{ $value | humanizePercentage
+          }} of its limit. Reduce ttlAfterFinished of the busiest providers, or raise
+          the container's memory limit.
+        runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemmemoryhigh
+        summary: The operator is running out of memory
+      expr: |-
+        max by (job, namespace, pod) (
+          go_gc_heap_live_bytes / go_gc_gomemlimit_bytes and on (job, instance, pod) workitem_controller_info
+        ) > 0.6
+      for: 15m
+      labels:
+        severity: warning
     - alert: WorkItemRightsMissing
       annotations:
         description: A replica is missing {{ $value }} required permissions{{ with

@@ -64,7 +64,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 				}
 			},
 			DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requests) {
-				r.logLostResolve(ctx, mgr.GetLogger().WithName("dispatcher"), e.Object)
+				r.logLostResolve(logf.IntoContext(ctx, mgr.GetLogger().WithName("dispatcher")), e.Object)
 				r.enqueueSiblings(ctx, e.Object, q)
 			},
 		}).
@@ -198,7 +198,7 @@ func (r *Reconciler) enqueueSiblings(ctx context.Context, obj client.Object, q r
 
 // logLostResolve logs the incident of a deletion resolve that was deleted while it was still needed. If its namespace is
 // being deleted, no object is left to report that on.
-func (r *Reconciler) logLostResolve(ctx context.Context, log klog.Logger, deleted client.Object) {
+func (r *Reconciler) logLostResolve(ctx context.Context, deleted client.Object) {
 	ob, ok := deleted.(*v1alpha1.NotificationOutbox)
 	if !ok || !outbox.IsDeletionResolve(ob) || ob.Status.Phase == v1alpha1.OutboxSent || ob.Status.Phase == v1alpha1.OutboxSuperseded {
 		return
@@ -208,7 +208,7 @@ func (r *Reconciler) logLostResolve(ctx context.Context, log klog.Logger, delete
 	if err == nil && outbox.Decide(f).Action == outbox.Collect {
 		return
 	}
-	log.Info("NotificationOutbox was deleted before it resolved its incident; if the WorkItem is deleted too, resolve it manually",
+	logf.FromContext(ctx).Info("NotificationOutbox was deleted before it resolved its incident; if the WorkItem is deleted too, resolve it manually",
 		"notificationOutbox", klog.KObj(ob), "workItem", ob.Spec.WorkItemRef.Name, "provider", ob.Spec.ProviderName,
 		"incidentKey", f.ResolvedIncident)
 }

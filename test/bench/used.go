@@ -144,7 +144,7 @@ func (c *usedCase) measureListFloor(ctx context.Context) error {
 
 // measureRelist makes a manager list all objects again, after which it must still deliver.
 func (c *usedCase) measureRelist(ctx context.Context, name, binary string) (err error) {
-	proxy, err := c.plane.Proxy(filepath.Base(binary), func(string, ...any) {})
+	proxy, err := c.plane.Proxy(filepath.Base(binary), func(string, ...any) {}) //nolint:contextcheck // The proxy runs until Close.
 	if err != nil {
 		return err
 	}

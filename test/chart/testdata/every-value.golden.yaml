@@ -166,6 +166,7 @@ rules:
   resources:
   - workitems/status
   verbs:
+  - patch
   - update
 ---
 # Source: workitem-operator/templates/roles.yaml
@@ -216,6 +217,7 @@ rules:
   - notificationoutboxes/status
   - notificationproviders/status
   verbs:
+  - patch
   - update
 - apiGroups:
   - workitem.dev
@@ -294,6 +296,7 @@ rules:
   resources:
   - workitems/status
   verbs:
+  - patch
   - update
 ---
 # Source: workitem-operator/templates/roles.yaml
@@ -344,6 +347,7 @@ rules:
   - notificationoutboxes/status
   - notificationproviders/status
   verbs:
+  - patch
   - update
 - apiGroups:
   - workitem.dev

@@ -4,6 +4,7 @@
 package points
 
 import (
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"regexp"
@@ -91,7 +92,12 @@ func classifyLeaseUpdate(r *wire.Request) string {
 
 func describeOutboxStatus(r *wire.Request) string {
 	ob := &v1alpha1.NotificationOutbox{}
-	if r.Decode(ob) != nil {
+	var patch []struct{ Value json.RawMessage }
+	err := r.Decode(ob)
+	if r.Decode(&patch) == nil && len(patch) > 0 { // The last operation replaces the status of a trimmed outbox.
+		err = json.Unmarshal(patch[len(patch)-1].Value, &ob.Status)
+	}
+	if err != nil {
 		return "unreadable"
 	}
 	return fmt.Sprintf("%s-%s-%d", ob.Status.Phase, framework.DeliveredReason(ob), ob.Status.Attempts)

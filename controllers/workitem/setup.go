@@ -5,6 +5,7 @@ package workitem
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -80,21 +81,18 @@ func (r *Reconciler) enqueueDueAtStartup(_ context.Context, e event.CreateEvent,
 
 // listAllRequests returns a request for every cached item. Items that became due while there was no leader come first.
 func (r *Reconciler) listAllRequests(ctx context.Context) []ctrl.Request {
-	var list v1alpha1.WorkItemList
-	due, err := r.listDueItems(ctx, metav1.NamespaceAll)
-	if err == nil {
-		err = r.client.List(ctx, &list, client.UnsafeDisableDeepCopy)
-	}
-	if err != nil { // Not expected: a started cache makes no API requests.
+	due, dueErr := r.listDueItems(ctx, metav1.NamespaceAll)
+	items, err := kube.ListItems(ctx, r.client)
+	if err = errors.Join(dueErr, err); err != nil { // Not expected: a started cache makes no API requests.
 		logf.FromContext(ctx).Error(err, "Failed to list WorkItems after becoming leader")
 		return nil
 	}
-	out := make([]ctrl.Request, 0, len(due)+len(list.Items))
+	out := make([]ctrl.Request, 0, len(due)+len(items))
 	for _, key := range due {
 		out = append(out, ctrl.Request{NamespacedName: key})
 	}
-	for i := range list.Items {
-		out = append(out, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
+	for _, item := range items {
+		out = append(out, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(item)})
 	}
 	return out
 }

@@ -801,6 +801,14 @@ spec:
           spec:
             description: spec defines where and how notifications are sent.
             properties:
+              commands:
+                description: |-
+                  commands is Include or Omit. With Omit, messages have no kubectl commands, for recipients who use
+                  only the answer link. Defaults to Include.
+                enum:
+                - Include
+                - Omit
+                type: string
               email:
                 description: email configures the SMTP server, sender and recipients.
                   It is required if type is Email.
@@ -2633,6 +2641,10 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - description: The due time that applies instead of Due after a renewal or rescheduling
+      jsonPath: .status.rescheduledDueTime
+      name: Rescheduled
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -2678,7 +2690,7 @@ spec:
                       rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
                   dueTime:
                     description: |-
-                      dueTime is the value of spec.dueTime when the item was acknowledged, in RFC 3339 format with
+                      dueTime is the item's due time when the item was acknowledged, in RFC 3339 format with
                       whole seconds. An acknowledgement given before the item is due applies only to this due time, so
                       reminders resume if the item is rescheduled.
                     maxLength: 64
@@ -2690,6 +2702,24 @@ spec:
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  linkUser:
+                    description: linkUser describes the user of an answer link. Only
+                      the answer page sets it.
+                    minProperties: 1
+                    properties:
+                      name:
+                        description: name is the name that the user entered. The maximum
+                          length is 100 characters.
+                        maxLength: 100
+                        minLength: 1
+                        type: string
+                      recipient:
+                        description: recipient is the address or channel to which
+                          the link was sent, if the history has it.
+                        maxLength: 320
+                        minLength: 1
+                        type: string
+                    type: object
                   note:
                     description: note is a free-form comment. The maximum length is
                       4096 characters.
@@ -2764,7 +2794,7 @@ spec:
                 description: |-
                   assignee is the user or team responsible for the item. Notifications include it, and Slack and
                   Email providers can route by it with spec.recipients. Changing it ends the acknowledgement and,
-                  if the item is overdue, notifies the new recipient. The maximum length is 253 characters.
+                  after a reminder or while the item is overdue, notifies the new recipient. The maximum length is 253 characters.
                 maxLength: 253
                 minLength: 0
                 type: string
@@ -2793,8 +2823,8 @@ spec:
                       rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
                   dueTime:
                     description: |-
-                      dueTime is the value of spec.dueTime when the item was completed, in RFC 3339 format with whole
-                      seconds. If spec.dueTime moves past this time, the item becomes active again even though
+                      dueTime is the item's due time when the item was completed, in RFC 3339 format with whole
+                      seconds. If the due time moves past this time, the item becomes active again even though
                       spec.state is Completed.
                     maxLength: 64
                     type: string
@@ -2805,6 +2835,24 @@ spec:
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  linkUser:
+                    description: linkUser describes the user of an answer link. Only
+                      the answer page sets it.
+                    minProperties: 1
+                    properties:
+                      name:
+                        description: name is the name that the user entered. The maximum
+                          length is 100 characters.
+                        maxLength: 100
+                        minLength: 1
+                        type: string
+                      recipient:
+                        description: recipient is the address or channel to which
+                          the link was sent, if the history has it.
+                        maxLength: 320
+                        minLength: 1
+                        type: string
+                    type: object
                   note:
                     description: |-
                       note is a free-form comment, for example a certificate serial number. The maximum length is 4096
@@ -2952,7 +3000,7 @@ spec:
                     duration(o.after) == duration(e.after))))
               lastAction:
                 description: |-
-                  lastAction records who last cancelled, snoozed, reopened or assigned the item, for its history.
+                  lastAction records who last cancelled, snoozed, reopened, assigned or rescheduled the item.
                   Set it together with the change that it describes. Omit it from manifests in Git.
                 properties:
                   assignee:
@@ -2972,9 +3020,8 @@ spec:
                     - message: by must not contain control characters; remove them
                       rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
                   dueTime:
-                    description: |-
-                      dueTime is the value of spec.dueTime at the time of the action, in RFC 3339 format with whole
-                      seconds.
+                    description: dueTime is the item's due time after the action,
+                      in RFC 3339 format with whole seconds.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
@@ -2984,6 +3031,24 @@ spec:
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  linkUser:
+                    description: linkUser describes the user of an answer link. Only
+                      the answer page sets it.
+                    minProperties: 1
+                    properties:
+                      name:
+                        description: name is the name that the user entered. The maximum
+                          length is 100 characters.
+                        maxLength: 100
+                        minLength: 1
+                        type: string
+                      recipient:
+                        description: recipient is the address or channel to which
+                          the link was sent, if the history has it.
+                        maxLength: 320
+                        minLength: 1
+                        type: string
+                    type: object
                   note:
                     description: note is a free-form comment, for example a reason.
                       The maximum length is 4096 characters.
@@ -3007,7 +3072,8 @@ spec:
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
                   type:
-                    description: type is Cancelled, Snoozed, Reopened or Assigned.
+                    description: type is Cancelled, Snoozed, Reopened, Assigned or
+                      Rescheduled.
                     enum:
                     - Acknowledged
                     - Completed
@@ -3018,9 +3084,11 @@ spec:
                     - Rescheduled
                     type: string
                     x-kubernetes-validations:
-                    - message: type must be Cancelled, Snoozed, Reopened or Assigned;
-                        use spec.completion or spec.acknowledgement for other actions
-                      rule: self in ['Cancelled', 'Snoozed', 'Reopened', 'Assigned']
+                    - message: type must be Cancelled, Snoozed, Reopened, Assigned
+                        or Rescheduled; use spec.completion or spec.acknowledgement
+                        for other actions
+                      rule: self in ['Cancelled', 'Snoozed', 'Reopened', 'Assigned',
+                        'Rescheduled']
                   until:
                     description: |-
                       until is the value of spec.snoozedUntil after a Snoozed or Reopened action, in RFC 3339 format
@@ -3180,6 +3248,31 @@ spec:
                     : r.before.endsWith(''y'') ? -12*int(''0''+r.before.find(''[0-9]+''))
                     : int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
                     all.all(s, all.exists_one(o, o == s)))'
+              renewal:
+                description: |-
+                  renewal supplies the next due time when a user completes the item with the kubectl plugin or on
+                  the answer page. The operator does not renew an item by itself.
+                properties:
+                  every:
+                    description: every is the interval in years, months, weeks or
+                      days, for example 1y, 3mo, 2w or 90d.
+                    maxLength: 16
+                    minLength: 2
+                    type: string
+                    x-kubernetes-validations:
+                    - message: every must be a number with one of the units y, mo,
+                        w and d, such as 1y, 3mo or 90d
+                      rule: self.matches('^([1-9][0-9]?y|[1-9][0-9]{0,2}(mo|w)|[1-9][0-9]{0,3}d)$')
+                  from:
+                    description: from is DueTime or Completion. Defaults to DueTime.
+                    enum:
+                    - DueTime
+                    - Completion
+                    type: string
+                required:
+                - every
+                type: object
+                x-kubernetes-map-type: atomic
               repeatEvery:
                 description: |-
                   repeatEvery is the interval for re-notifying the most recently notified providers while the item
@@ -3196,6 +3289,52 @@ spec:
                     && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                     >= 300 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                     <= 314496000
+              rescheduled:
+                description: |-
+                  rescheduled replaces dueTime after a user has renewed or rescheduled the item. It stops applying
+                  when dueTime changes, unless that changes to a time that was already completed. Omit it from
+                  manifests in Git so that reapplying them does not overwrite it.
+                properties:
+                  dueTime:
+                    description: dueTime is the new due time, in RFC 3339 format with
+                      whole seconds.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  replaces:
+                    description: replaces is the value of spec.dueTime when the new
+                      due time was set. Omit it if there was none.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: replaces must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  time:
+                    description: time is when the new due time was set. A completion
+                      with a later time is not part of a renewal.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                required:
+                - dueTime
+                type: object
+                x-kubernetes-map-type: atomic
               snoozedUntil:
                 description: |-
                   snoozedUntil snoozes the item until the given time, in RFC 3339 format with whole seconds. The
@@ -3292,7 +3431,7 @@ spec:
                 type: string
               cancelledDueTime:
                 description: |-
-                  cancelledDueTime is the value of spec.dueTime when the operator last observed the item as
+                  cancelledDueTime is the item's due time when the operator last observed the item as
                   cancelled. It is omitted unless the item is cancelled.
                 format: date-time
                 type: string
@@ -3301,7 +3440,7 @@ spec:
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               completedDueTime:
                 description: |-
-                  completedDueTime is the value of spec.dueTime when the operator last observed the item as
+                  completedDueTime is the item's due time when the operator last observed the item as
                   completed. It is omitted unless the item is completed.
                 format: date-time
                 type: string
@@ -3423,6 +3562,24 @@ spec:
                           - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                             rule: self.getFullYear() >= 1970 && self.getFullYear()
                               <= 9999
+                        linkUser:
+                          description: linkUser describes the user of an answer link.
+                            Only the answer page sets it.
+                          minProperties: 1
+                          properties:
+                            name:
+                              description: name is the name that the user entered.
+                                The maximum length is 100 characters.
+                              maxLength: 100
+                              minLength: 1
+                              type: string
+                            recipient:
+                              description: recipient is the address or channel to
+                                which the link was sent, if the history has it.
+                              maxLength: 320
+                              minLength: 1
+                              type: string
+                          type: object
                         newDueTime:
                           description: newDueTime is the deadline after a Rescheduled
                             action. It is omitted if the deadline was removed.
@@ -3598,7 +3755,7 @@ spec:
                     description: observed is the operator's state for detecting actions.
                     properties:
                       dueTime:
-                        description: dueTime is the last observed value of spec.dueTime.
+                        description: dueTime is the last observed due time.
                         format: date-time
                         type: string
                         x-kubernetes-validations:
@@ -3863,6 +4020,50 @@ spec:
                 x-kubernetes-validations:
                 - message: overdueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              overriddenReschedule:
+                description: |-
+                  overriddenReschedule is a copy of spec.rescheduled after a change of spec.dueTime has overridden
+                  it. It keeps a revert of that change from applying it again.
+                properties:
+                  dueTime:
+                    description: dueTime is the new due time, in RFC 3339 format with
+                      whole seconds.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  replaces:
+                    description: replaces is the value of spec.dueTime when the new
+                      due time was set. Omit it if there was none.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: replaces must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  time:
+                    description: time is when the new due time was set. A completion
+                      with a later time is not part of a renewal.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                required:
+                - dueTime
+                type: object
               phase:
                 description: 'phase is the observed phase: Open, Overdue, Completed
                   or Cancelled.'
@@ -3906,6 +4107,15 @@ spec:
                 - message: reminderPreviousDueTime must be an RFC 3339 time such as
                     2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              reminderResumeTime:
+                description: |-
+                  reminderResumeTime is the end of a snooze before the due time, at which the latest reminder is
+                  sent again. It is omitted once that has happened.
+                format: date-time
+                type: string
+                x-kubernetes-validations:
+                - message: reminderResumeTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                  rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               reminderStartTime:
                 description: |-
                   reminderStartTime is when the operator observed that the due time moved to reminderDueTime.
@@ -3923,6 +4133,14 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: repeatTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                  rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              rescheduledDueTime:
+                description: rescheduledDueTime is spec.rescheduled.dueTime. It is
+                  omitted unless that applies.
+                format: date-time
+                type: string
+                x-kubernetes-validations:
+                - message: rescheduledDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               transitionTime:
                 description: |-
@@ -6606,9 +6824,14 @@ spec:
   - expression: variables.spec.all(field, field in variables.answers || (field in
       variables.oldSpec && variables.spec[field] == variables.oldSpec[field])) &&
       variables.oldSpec.all(field, field in variables.answers || field in variables.spec)
-    message: you can only change state, completion, acknowledgement, snoozedUntil
-      and lastAction on this WorkItem; changing other fields requires the workitem-editor
-      role
+    message: you can only change state, completion, acknowledgement, snoozedUntil,
+      rescheduled and lastAction on this WorkItem; changing other fields requires
+      the workitem-editor role
+  - expression: object.spec.?rescheduled == oldObject.spec.?rescheduled || !has(object.spec.rescheduled)
+      || !['workitem.dev/schedule', 'workitem.dev/source'].exists(label, label in
+      object.metadata.?labels.orValue({}))
+    message: this WorkItem gets its due time from its schedule or source; snooze it
+      instead
   - expression: object.metadata.?labels.orValue({}) == oldObject.metadata.?labels.orValue({})
       && object.metadata.?annotations.orValue({}) == oldObject.metadata.?annotations.orValue({})
       && object.metadata.?ownerReferences.orValue([]) == oldObject.metadata.?ownerReferences.orValue([])
@@ -6616,8 +6839,8 @@ spec:
     message: changing the labels, annotations, owner references or finalizers of this
       WorkItem requires the workitem-editor role
   variables:
-  - expression: '[''acknowledgement'', ''completion'', ''lastAction'', ''snoozedUntil'',
-      ''state'']'
+  - expression: '[''acknowledgement'', ''completion'', ''lastAction'', ''rescheduled'',
+      ''snoozedUntil'', ''state'']'
     name: answers
   - expression: dyn(object.spec)
     name: spec
@@ -6655,14 +6878,15 @@ spec:
       == request.userInfo.username'
     message: spec.lastAction.by must be your own user name
     messageExpression: '"spec.lastAction.by must be your own user name, " + request.userInfo.username'
-  - expression: '!variables.page || ((!variables.completed || (object.spec.?completion.?by.orValue('''').startsWith(''link:'')
-      && (oldObject.spec.?state.orValue('''') != ''Completed'' || oldObject.spec.?completion.?dueTime
-      != oldObject.spec.?dueTime))) && (!variables.acknowledged || object.spec.?acknowledgement.?by.orValue('''').startsWith(''link:''))
+  - expression: '!variables.page || ((!variables.completed || variables.completes
+      || variables.undoesCompletion) && (!variables.rescheduled || variables.renews
+      || variables.undoesCompletion) && (!variables.acknowledged || object.spec.?acknowledgement.?by.orValue('''').startsWith(''link:''))
       && (!variables.attributed || (object.spec.?lastAction.?by.orValue('''').startsWith(''link:'')
-      && object.spec.lastAction.type == ''Snoozed'')) && (object.spec.?state == oldObject.spec.?state
+      && (variables.action == ''Snoozed'' || variables.undoesSnooze || variables.undoesCompletion)))
+      && (object.spec.?state == oldObject.spec.?state || variables.undoesCompletion
       || (object.spec.?state.orValue('''') == ''Completed'' && variables.completed)))'
     message: 'the answer page can only acknowledge, complete and snooze a WorkItem,
-      and the by field must start with link:'
+      renew it, and undo the action of a link; the by field must start with link:'
   variables:
   - expression: request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-answers[^:]*$')
       && (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:')
@@ -6674,6 +6898,33 @@ spec:
     name: acknowledged
   - expression: object.spec.?lastAction != oldObject.spec.?lastAction
     name: attributed
+  - expression: object.spec.?rescheduled != oldObject.spec.?rescheduled
+    name: rescheduled
+  - expression: 'variables.attributed ? object.spec.?lastAction.?type.orValue('''')
+      : '''''
+    name: action
+  - expression: '[oldObject.spec.?dueTime, oldObject.spec.?rescheduled.?dueTime].filter(t,
+      t.hasValue()).map(t, timestamp(t.value()))'
+    name: oldDueTimes
+  - expression: variables.completed && object.spec.?completion.?by.orValue('').startsWith('link:')
+      && (oldObject.spec.?state.orValue('') != 'Completed' || (oldObject.?status.?observedGeneration.orValue(0)
+      != oldObject.metadata.generation || oldObject.?status.?phase.orValue('') !=
+      'Completed') && oldObject.spec.?completion.?dueTime.hasValue() && variables.oldDueTimes.exists(t,
+      t > timestamp(oldObject.spec.completion.dueTime)))
+    name: completes
+  - expression: variables.completes && object.spec.state == 'Completed' && has(object.spec.completion.dueTime)
+      && timestamp(object.spec.completion.dueTime) in variables.oldDueTimes && (!has(object.spec.rescheduled)
+      || timestamp(object.spec.rescheduled.dueTime) >= timestamp(object.spec.completion.dueTime))
+    name: renews
+  - expression: 'variables.action == ''Reopened'' && oldObject.spec.?completion.?by.orValue('''').startsWith(''link:'')
+      && oldObject.spec.state == ''Completed'' && object.spec.state == ''Active''
+      && !has(object.spec.completion) && (!variables.rescheduled || (has(oldObject.spec.completion.dueTime)
+      && timestamp(oldObject.spec.completion.dueTime) == timestamp(has(object.spec.rescheduled)
+      ? object.spec.rescheduled.dueTime : object.spec.dueTime)))'
+    name: undoesCompletion
+  - expression: variables.action == 'Reopened' && oldObject.spec.?lastAction.?by.orValue('').startsWith('link:')
+      && has(oldObject.spec.snoozedUntil) && !has(object.spec.snoozedUntil)
+    name: undoesSnooze
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -6745,8 +6996,9 @@ spec:
       - workitems
   validations:
   - expression: object.spec.?state == oldObject.spec.?state && object.spec.?snoozedUntil
-      == oldObject.spec.?snoozedUntil && object.spec.?completion == oldObject.spec.?completion
-      && object.spec.?acknowledgement == oldObject.spec.?acknowledgement
+      == oldObject.spec.?snoozedUntil && object.spec.?rescheduled == oldObject.spec.?rescheduled
+      && object.spec.?completion == oldObject.spec.?completion && object.spec.?acknowledgement
+      == oldObject.spec.?acknowledgement
     message: if Flux manages this WorkItem, it will revert this change; use kubectl
       workitem, or add --field-manager=workitem-cli
 ---

@@ -109,6 +109,18 @@ type QuietTime struct {
 // +kubebuilder:validation:XValidation:rule="self.matches('^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])(/[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01]))?$') && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))",message="dates must contain days such as 2026-12-25, or ranges such as 2026-12-24/2027-01-01"
 type QuietDate string
 
+// CommandsPolicy specifies whether messages include kubectl commands.
+// +kubebuilder:validation:Enum=Include;Omit
+type CommandsPolicy string
+
+// The values of CommandsPolicy.
+const (
+	// CommandsInclude adds the commands that acknowledge, snooze and complete the item.
+	CommandsInclude CommandsPolicy = "Include"
+	// CommandsOmit adds no commands.
+	CommandsOmit CommandsPolicy = "Omit"
+)
+
 // QuietHours defines when a provider is not notified. Notifications are delayed until the quiet
 // hours end.
 //
@@ -324,6 +336,11 @@ type NotificationProviderSpec struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
 	Headline string `json:"headline,omitempty"`
+
+	// commands is Include or Omit. With Omit, messages have no kubectl commands, for recipients who use
+	// only the answer link. Defaults to Include.
+	// +optional
+	Commands CommandsPolicy `json:"commands,omitempty"`
 
 	// timeZone is the IANA time zone in which messages show times, such as Europe/Berlin. Defaults to
 	// quiet.timeZone, or to UTC if there are no quiet hours.

@@ -35,6 +35,12 @@ const (
 const (
 	// ReasonReconciled means that the object is up to date.
 	ReasonReconciled = "Reconciled"
+	// ReasonNotRenewed means that an item with spec.renewal was completed without a next due time.
+	ReasonNotRenewed = "NotRenewed"
+	// ReasonDueTimeCompleted means that spec.dueTime changed to a time that was already completed, so spec.rescheduled still applies.
+	ReasonDueTimeCompleted = "DueTimeCompleted"
+	// ReasonCompletionOutdated means that a rescheduled item was completed for an earlier due time, so it is still active.
+	ReasonCompletionOutdated = "CompletionOutdated"
 	// ReasonProviderNotFound means that a notification waits for its NotificationProvider to be
 	// created.
 	ReasonProviderNotFound = "ProviderNotFound"

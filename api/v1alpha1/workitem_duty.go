@@ -5,24 +5,50 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// DueAt returns the effective due time: the later of dueTime and snoozedUntil. It returns nil if dueTime is unset, regardless of
-// snoozedUntil. Escalations are relative to it.
-func (s *WorkItemSpec) DueAt() *metav1.Time {
-	if s.DueTime != nil && s.SnoozedUntil != nil && s.SnoozedUntil.After(s.DueTime.Time) {
-		return s.SnoozedUntil
+// IsRescheduled reports whether spec.rescheduled applies. A change of spec.dueTime overrides it, even if that is reverted
+// later. The exception is a change to a due time that was already completed, which would silence the next one.
+func (w *WorkItem) IsRescheduled() bool {
+	r, due := w.Spec.Rescheduled, w.Spec.DueTime
+	if r.Follows(w.Spec.Completion) && due != nil && !w.Spec.Completion.DueTime.Before(due) {
+		return true
 	}
-	return s.DueTime
+	return r != nil && r.Replaces.Equal(due) && !r.Equal(w.Status.OverriddenReschedule)
 }
 
-// Wanted returns the effective desired state. This is spec.state, except that an item that was completed for an earlier dueTime than the
-// current one is Active again.
-func (s *WorkItemSpec) Wanted() WorkItemState {
-	switch {
-	case s.State == "":
-		return StateActive
-	case s.State == StateCompleted && s.Completion != nil && s.Completion.DueTime != nil && s.DueTime != nil &&
-		s.DueTime.After(s.Completion.DueTime.Time):
+// CurrentDueTime returns the item's deadline: spec.rescheduled.dueTime if that applies, and otherwise spec.dueTime.
+func (w *WorkItem) CurrentDueTime() *metav1.Time {
+	if w.IsRescheduled() {
+		return w.Spec.Rescheduled.DueTime
+	}
+	return w.Spec.DueTime
+}
+
+// DueAt returns when the item becomes overdue: the later of CurrentDueTime and snoozedUntil. It returns nil if there is no due
+// time, regardless of snoozedUntil. Escalations are relative to it.
+func (w *WorkItem) DueAt() *metav1.Time {
+	due := w.CurrentDueTime()
+	if due.Before(w.Spec.SnoozedUntil) {
+		return w.Spec.SnoozedUntil
+	}
+	return due
+}
+
+// Wanted returns the effective desired state. This is spec.state, except that an item that was completed for an earlier due time
+// than the current one is Active again.
+func (w *WorkItem) Wanted() WorkItemState {
+	s := &w.Spec
+	if s.State == "" || (s.State == StateCompleted && s.Completion != nil && s.Completion.DueTime.Before(w.CurrentDueTime())) {
 		return StateActive
 	}
 	return s.State
 }
+
+// DueAt is WorkItem.DueAt for an item without a status.
+//
+// Deprecated: Use WorkItem.DueAt, which knows whether spec.rescheduled was overridden.
+func (s *WorkItemSpec) DueAt() *metav1.Time { return (&WorkItem{Spec: *s}).DueAt() }
+
+// Wanted is WorkItem.Wanted for an item without a status.
+//
+// Deprecated: Use WorkItem.Wanted, which knows whether spec.rescheduled was overridden.
+func (s *WorkItemSpec) Wanted() WorkItemState { return (&WorkItem{Spec: *s}).Wanted() }

@@ -27,12 +27,27 @@ const (
 	ActionRescheduled ActionType = "Rescheduled"
 )
 
-// LastAction records who last cancelled, snoozed, reopened or assigned an item. It affects only the
-// item's history. Server-side apply replaces it as a whole.
+// LinkUser describes who used an answer link. It is not verified: anyone can enter any name, and a
+// link can be forwarded.
+// +kubebuilder:validation:MinProperties=1
+type LinkUser struct {
+	// name is the name that the user entered. The maximum length is 100 characters.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=100
+	Name string `json:"name,omitempty"`
+
+	// recipient is the address or channel to which the link was sent, if the history has it.
+	// +optional
+	Recipient Recipient `json:"recipient,omitempty"`
+}
+
+// LastAction records who last cancelled, snoozed, reopened, assigned or rescheduled an item, for its
+// history. Server-side apply replaces it as a whole.
 type LastAction struct {
-	// type is Cancelled, Snoozed, Reopened or Assigned.
+	// type is Cancelled, Snoozed, Reopened, Assigned or Rescheduled.
 	// +required
-	// +kubebuilder:validation:XValidation:rule="self in ['Cancelled', 'Snoozed', 'Reopened', 'Assigned']",message="type must be Cancelled, Snoozed, Reopened or Assigned; use spec.completion or spec.acknowledgement for other actions"
+	// +kubebuilder:validation:XValidation:rule="self in ['Cancelled', 'Snoozed', 'Reopened', 'Assigned', 'Rescheduled']",message="type must be Cancelled, Snoozed, Reopened, Assigned or Rescheduled; use spec.completion or spec.acknowledgement for other actions"
 	Type ActionType `json:"type,omitempty"`
 
 	// by is the user who took the action. The maximum length is 253 characters.
@@ -41,6 +56,10 @@ type LastAction struct {
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x1f\\x7f-\\x{9f}]')`,message="by must not contain control characters; remove them"
 	By string `json:"by,omitempty"`
+
+	// linkUser describes the user of an answer link. Only the answer page sets it.
+	// +optional
+	LinkUser *LinkUser `json:"linkUser,omitempty"`
 
 	// time is when the user took the action, in RFC 3339 format with whole seconds.
 	// +optional
@@ -57,8 +76,7 @@ type LastAction struct {
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]')`,message="note must not contain control characters other than tab, newline and carriage return; remove them"
 	Note string `json:"note,omitempty"`
 
-	// dueTime is the value of spec.dueTime at the time of the action, in RFC 3339 format with whole
-	// seconds.
+	// dueTime is the item's due time after the action, in RFC 3339 format with whole seconds.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
@@ -95,6 +113,10 @@ type ActionRecord struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	By string `json:"by,omitempty"`
+
+	// linkUser describes the user of an answer link. Only the answer page sets it.
+	// +optional
+	LinkUser *LinkUser `json:"linkUser,omitempty"`
 
 	// note is the user's comment, truncated to 1024 bytes.
 	// +optional
@@ -199,7 +221,7 @@ type ActionDigest string
 // ObservedSpec is the part of an item's spec that the operator last compared with the history. It is
 // used to detect actions, and its format can change.
 type ObservedSpec struct {
-	// dueTime is the last observed value of spec.dueTime.
+	// dueTime is the last observed due time.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	DueTime *metav1.Time `json:"dueTime,omitempty"`

@@ -204,6 +204,10 @@ type Completion struct {
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x1f\\x7f-\\x{9f}]')`,message="by must not contain control characters; remove them"
 	By string `json:"by,omitempty"`
 
+	// linkUser describes the user of an answer link. Only the answer page sets it.
+	// +optional
+	LinkUser *LinkUser `json:"linkUser,omitempty"`
+
 	// time is when the item was completed, in RFC 3339 format with whole seconds. It is informational
 	// and does not affect the item's phase.
 	// +optional
@@ -221,8 +225,8 @@ type Completion struct {
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]')`,message="note must not contain control characters other than tab, newline and carriage return; remove them"
 	Note string `json:"note,omitempty"`
 
-	// dueTime is the value of spec.dueTime when the item was completed, in RFC 3339 format with whole
-	// seconds. If spec.dueTime moves past this time, the item becomes active again even though
+	// dueTime is the item's due time when the item was completed, in RFC 3339 format with whole
+	// seconds. If the due time moves past this time, the item becomes active again even though
 	// spec.state is Completed.
 	// +optional
 	// +kubebuilder:validation:Type=string
@@ -262,6 +266,10 @@ type Acknowledgement struct {
 	// +kubebuilder:validation:XValidation:rule=`!self.matches('[\\x00-\\x1f\\x7f-\\x{9f}]')`,message="by must not contain control characters; remove them"
 	By string `json:"by,omitempty"`
 
+	// linkUser describes the user of an answer link. Only the answer page sets it.
+	// +optional
+	LinkUser *LinkUser `json:"linkUser,omitempty"`
+
 	// time is when the item was acknowledged, in RFC 3339 format with whole seconds. It is
 	// informational and does not affect how long the acknowledgement applies.
 	// +optional
@@ -280,7 +288,7 @@ type Acknowledgement struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z')`,message="until must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999"
 	Until *metav1.Time `json:"until,omitempty"`
 
-	// dueTime is the value of spec.dueTime when the item was acknowledged, in RFC 3339 format with
+	// dueTime is the item's due time when the item was acknowledged, in RFC 3339 format with
 	// whole seconds. An acknowledgement given before the item is due applies only to this due time, so
 	// reminders resume if the item is rescheduled.
 	// +optional
@@ -356,9 +364,22 @@ type WorkItemSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z') && self.matches('T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]') && self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))`,message="dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999",messageExpression=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}$') ? 'dueTime is missing the time of day; use ' + self + 'T09:00:00Z' : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2} ') ? 'dueTime has a space between the date and the time; use T as the separator, as in 2026-12-01T09:00:00Z' : self.matches('T[0-9:.]+[+-][0-9]{4}$') ? 'dueTime is missing the colon in its UTC offset; use ' + self.substring(0, self.size() - 2) + ':' + self.substring(self.size() - 2) : self.matches('T[0-9:.]+$') ? 'dueTime is missing the time zone; add Z for UTC, or an offset such as +01:00' : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T') && !(self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))) ? 'dueTime is not a valid calendar date: ' + self.substring(0, 10) : 'dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999'`
 	DueTime *metav1.Time `json:"dueTime,omitempty"`
 
+	// renewal supplies the next due time when a user completes the item with the kubectl plugin or on
+	// the answer page. The operator does not renew an item by itself.
+	// +optional
+	// +structType=atomic
+	Renewal *Renewal `json:"renewal,omitempty"`
+
+	// rescheduled replaces dueTime after a user has renewed or rescheduled the item. It stops applying
+	// when dueTime changes, unless that changes to a time that was already completed. Omit it from
+	// manifests in Git so that reapplying them does not overwrite it.
+	// +optional
+	// +structType=atomic
+	Rescheduled *Rescheduled `json:"rescheduled,omitempty"`
+
 	// assignee is the user or team responsible for the item. Notifications include it, and Slack and
 	// Email providers can route by it with spec.recipients. Changing it ends the acknowledgement and,
-	// if the item is overdue, notifies the new recipient. The maximum length is 253 characters.
+	// after a reminder or while the item is overdue, notifies the new recipient. The maximum length is 253 characters.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=253
@@ -410,7 +431,7 @@ type WorkItemSpec struct {
 	// +structType=atomic
 	Acknowledgement *Acknowledgement `json:"acknowledgement,omitempty"`
 
-	// lastAction records who last cancelled, snoozed, reopened or assigned the item, for its history.
+	// lastAction records who last cancelled, snoozed, reopened, assigned or rescheduled the item.
 	// Set it together with the change that it describes. Omit it from manifests in Git.
 	// +optional
 	// +structType=atomic
@@ -650,13 +671,23 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:Maximum=2147483647
 	NotifyOccurrence int32 `json:"notifyOccurrence,omitempty"`
 
-	// completedDueTime is the value of spec.dueTime when the operator last observed the item as
+	// rescheduledDueTime is spec.rescheduled.dueTime. It is omitted unless that applies.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="rescheduledDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	RescheduledDueTime *metav1.Time `json:"rescheduledDueTime,omitempty"`
+
+	// overriddenReschedule is a copy of spec.rescheduled after a change of spec.dueTime has overridden
+	// it. It keeps a revert of that change from applying it again.
+	// +optional
+	OverriddenReschedule *Rescheduled `json:"overriddenReschedule,omitempty"`
+
+	// completedDueTime is the item's due time when the operator last observed the item as
 	// completed. It is omitted unless the item is completed.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="completedDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	CompletedDueTime *metav1.Time `json:"completedDueTime,omitempty"`
 
-	// cancelledDueTime is the value of spec.dueTime when the operator last observed the item as
+	// cancelledDueTime is the item's due time when the operator last observed the item as
 	// cancelled. It is omitted unless the item is cancelled.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="cancelledDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
@@ -680,6 +711,12 @@ type WorkItemStatus struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="reminderPreviousDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	ReminderPreviousDueTime *metav1.Time `json:"reminderPreviousDueTime,omitempty"`
+
+	// reminderResumeTime is the end of a snooze before the due time, at which the latest reminder is
+	// sent again. It is omitted once that has happened.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="reminderResumeTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	ReminderResumeTime *metav1.Time `json:"reminderResumeTime,omitempty"`
 
 	// acknowledgedPhase is the phase in which the operator first observed an acknowledgement that does
 	// not specify a phase.
@@ -728,6 +765,7 @@ type WorkItemStatus struct {
 // +kubebuilder:printcolumn:name="Assignee",type=string,JSONPath=`.spec.assignee`
 // +kubebuilder:printcolumn:name="Notified",type=string,JSONPath=`.status.conditions[?(@.type=="Notified")].status`,description="Whether all notifications of the latest occurrence were sent"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name="Rescheduled",type=string,JSONPath=`.status.rescheduledDueTime`,description="The due time that applies instead of Due after a renewal or rescheduling"
 type WorkItem struct {
 	metav1.TypeMeta `json:",inline"`
 

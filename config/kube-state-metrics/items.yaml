@@ -34,11 +34,17 @@ spec:
           path: [status, phase]
           list: [Open, Overdue, Completed, Cancelled]
     - name: item_due_timestamp_seconds
-      help: Due time of the WorkItem as a Unix timestamp, ignoring any snooze.
+      help: Due time of the WorkItem as a Unix timestamp, ignoring any snooze or rescheduling.
       each:
         type: Gauge
         gauge:
           path: [spec, dueTime]
+    - name: item_rescheduled_due_timestamp_seconds
+      help: Due time that applies after a renewal or rescheduling, as a Unix timestamp.
+      each:
+        type: Gauge
+        gauge:
+          path: [status, rescheduledDueTime]
     - name: item_snoozed_until_timestamp_seconds
       help: End of the WorkItem's snooze as a Unix timestamp.
       each:

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Restricts users who can patch but not update a WorkItem to completing, cancelling, reopening, snoozing and
-# acknowledging it. RBAC alone cannot restrict individual fields.
+# Restricts users who can patch but not update a WorkItem to completing, cancelling, reopening, snoozing,
+# acknowledging, renewing and rescheduling it. RBAC alone cannot restrict individual fields.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -27,7 +27,7 @@ spec:
       !authorizer.group('workitem.dev').resource('workitems').namespace(request.namespace).name(request.name).check('update').allowed()
   variables:
   - name: answers
-    expression: "['acknowledgement', 'completion', 'lastAction', 'snoozedUntil', 'state']"
+    expression: "['acknowledgement', 'completion', 'lastAction', 'rescheduled', 'snoozedUntil', 'state']"
   - name: spec
     expression: dyn(object.spec)
   - name: oldSpec
@@ -38,8 +38,12 @@ spec:
       (field in variables.oldSpec && variables.spec[field] == variables.oldSpec[field])) &&
       variables.oldSpec.all(field, field in variables.answers || field in variables.spec)
     message: >-
-      you can only change state, completion, acknowledgement, snoozedUntil and lastAction on this WorkItem; changing
-      other fields requires the workitem-editor role
+      you can only change state, completion, acknowledgement, snoozedUntil, rescheduled and lastAction on this WorkItem;
+      changing other fields requires the workitem-editor role
+  - expression: >-
+      object.spec.?rescheduled == oldObject.spec.?rescheduled || !has(object.spec.rescheduled) ||
+      !['workitem.dev/schedule', 'workitem.dev/source'].exists(label, label in object.metadata.?labels.orValue({}))
+    message: this WorkItem gets its due time from its schedule or source; snooze it instead
   - expression: >-
       object.metadata.?labels.orValue({}) == oldObject.metadata.?labels.orValue({}) &&
       object.metadata.?annotations.orValue({}) == oldObject.metadata.?annotations.orValue({}) &&
@@ -62,8 +66,8 @@ spec:
 # completion.by, acknowledgement.by and lastAction.by must match the authenticated user. Only updates are checked,
 # because a restored backup contains the names of other users.
 #
-# The answer page sets by to "link:" followed by the provider that sent the link. It can only acknowledge, complete and
-# snooze items; it cannot cancel or reopen them. It is identified like the operator in leases.yaml.
+# The answer page sets by to "link:" followed by the provider that sent the link. It can acknowledge, snooze, complete
+# and renew items, and undo what a link did. It is identified like the operator in leases.yaml.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -94,6 +98,35 @@ spec:
     expression: object.spec.?acknowledgement != oldObject.spec.?acknowledgement
   - name: attributed
     expression: object.spec.?lastAction != oldObject.spec.?lastAction
+  - name: rescheduled
+    expression: object.spec.?rescheduled != oldObject.spec.?rescheduled
+  - name: action
+    expression: "variables.attributed ? object.spec.?lastAction.?type.orValue('') : ''"
+  - name: oldDueTimes
+    expression: >-
+      [oldObject.spec.?dueTime, oldObject.spec.?rescheduled.?dueTime].filter(t, t.hasValue()).map(t, timestamp(t.value()))
+  - name: completes
+    expression: >-
+      variables.completed && object.spec.?completion.?by.orValue('').startsWith('link:') &&
+      (oldObject.spec.?state.orValue('') != 'Completed' ||
+      (oldObject.?status.?observedGeneration.orValue(0) != oldObject.metadata.generation ||
+      oldObject.?status.?phase.orValue('') != 'Completed') && oldObject.spec.?completion.?dueTime.hasValue() &&
+      variables.oldDueTimes.exists(t, t > timestamp(oldObject.spec.completion.dueTime)))
+  - name: renews
+    expression: >-
+      variables.completes && object.spec.state == 'Completed' && has(object.spec.completion.dueTime) &&
+      timestamp(object.spec.completion.dueTime) in variables.oldDueTimes && (!has(object.spec.rescheduled) ||
+      timestamp(object.spec.rescheduled.dueTime) >= timestamp(object.spec.completion.dueTime))
+  - name: undoesCompletion
+    expression: >-
+      variables.action == 'Reopened' && oldObject.spec.?completion.?by.orValue('').startsWith('link:') &&
+      oldObject.spec.state == 'Completed' && object.spec.state == 'Active' && !has(object.spec.completion) &&
+      (!variables.rescheduled || (has(oldObject.spec.completion.dueTime) && timestamp(oldObject.spec.completion.dueTime) ==
+      timestamp(has(object.spec.rescheduled) ? object.spec.rescheduled.dueTime : object.spec.dueTime)))
+  - name: undoesSnooze
+    expression: >-
+      variables.action == 'Reopened' && oldObject.spec.?lastAction.?by.orValue('').startsWith('link:') &&
+      has(oldObject.spec.snoozedUntil) && !has(object.spec.snoozedUntil)
   validations:
   - expression: >-
       !variables.completed || variables.page ||
@@ -115,14 +148,16 @@ spec:
       "spec.lastAction.by must be your own user name, " + request.userInfo.username
   - expression: >-
       !variables.page ||
-      ((!variables.completed || (object.spec.?completion.?by.orValue('').startsWith('link:') &&
-      (oldObject.spec.?state.orValue('') != 'Completed' || oldObject.spec.?completion.?dueTime != oldObject.spec.?dueTime))) &&
+      ((!variables.completed || variables.completes || variables.undoesCompletion) &&
+      (!variables.rescheduled || variables.renews || variables.undoesCompletion) &&
       (!variables.acknowledged || object.spec.?acknowledgement.?by.orValue('').startsWith('link:')) &&
       (!variables.attributed || (object.spec.?lastAction.?by.orValue('').startsWith('link:') &&
-      object.spec.lastAction.type == 'Snoozed')) &&
-      (object.spec.?state == oldObject.spec.?state || (object.spec.?state.orValue('') == 'Completed' && variables.completed)))
+      (variables.action == 'Snoozed' || variables.undoesSnooze || variables.undoesCompletion))) &&
+      (object.spec.?state == oldObject.spec.?state || variables.undoesCompletion ||
+      (object.spec.?state.orValue('') == 'Completed' && variables.completed)))
     message: >-
-      the answer page can only acknowledge, complete and snooze a WorkItem, and the by field must start with link:
+      the answer page can only acknowledge, complete and snooze a WorkItem, renew it, and undo the action of a link; the by
+      field must start with link:
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -164,6 +199,7 @@ spec:
   - expression: >-
       object.spec.?state == oldObject.spec.?state &&
       object.spec.?snoozedUntil == oldObject.spec.?snoozedUntil &&
+      object.spec.?rescheduled == oldObject.spec.?rescheduled &&
       object.spec.?completion == oldObject.spec.?completion &&
       object.spec.?acknowledgement == oldObject.spec.?acknowledgement
     message: >-

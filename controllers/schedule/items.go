@@ -128,7 +128,7 @@ func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem
 	}
 	switch err = p.client.Create(ctx, item); {
 	case err == nil:
-		logf.FromContext(ctx).Info("Created WorkItem", "workItem", klog.KObj(item), "dueTime", item.Spec.DueTime.Time)
+		logf.FromContext(ctx).Info("Created WorkItem", "workItem", klog.KObj(item), "dueTime", item.CurrentDueTime().Time)
 		p.items[item.Name] = item
 		return true, nil
 	case apierrors.IsAlreadyExists(err):

@@ -95,7 +95,7 @@ func (p *reconciliation) computeStatus() v1alpha1.WorkItemScheduleStatus {
 			continue
 		}
 		st.OpenItems++
-		due := item.Spec.DueTime
+		due := item.CurrentDueTime()
 		if isFuture := due != nil && due.After(p.now); isFuture && (st.UpcomingDueTime == nil || due.Before(st.UpcomingDueTime)) {
 			st.UpcomingDueTime = toAPITime(due.Time)
 		}

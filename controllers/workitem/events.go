@@ -71,7 +71,7 @@ var repeatPrefixes = map[v1alpha1.RepeatCause]string{
 }
 
 func (p *reconciliation) recordReminderOrRepeatEvent(item *v1alpha1.WorkItem, f lifecycle.Firing) {
-	prefix, due := "Reminder: due at", item.Spec.DueTime
+	prefix, due := "Reminder: due at", item.CurrentDueTime()
 	if f.Transition == v1alpha1.TransitionRepeated {
 		prefix, due = repeatPrefixes[f.Cause]+": due at", item.Status.OverdueTime
 	}
@@ -166,7 +166,7 @@ func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkIte
 
 // recordSnoozedDueTimeEvent warns that the snooze of an earlier due time silences a new one.
 func (p *reconciliation) recordSnoozedDueTimeEvent(before, after *v1alpha1.WorkItem) {
-	due, until, history := after.Spec.DueTime, after.Spec.SnoozedUntil, before.Status.History
+	due, until, history := after.CurrentDueTime(), after.Spec.SnoozedUntil, before.Status.History
 	if history == nil || due.Equal(history.Observed.DueTime) || !lifecycle.IsActive(after) || !due.Before(until) || !until.After(p.now) {
 		return
 	}
@@ -198,7 +198,7 @@ func listRepeatedSteps(item *v1alpha1.WorkItem) (repeats []string) {
 		for _, target := range step.Notify {
 			if name := target.ProviderName; surplus[name] > 0 {
 				delete(surplus, name)
-				repeats = append(repeats, name+" at "+apiutil.TimeOf(item.Spec.DueAt()).Add(step.After.Duration).UTC().Format(time.RFC3339))
+				repeats = append(repeats, name+" at "+apiutil.TimeOf(item.DueAt()).Add(step.After.Duration).UTC().Format(time.RFC3339))
 			}
 		}
 	}

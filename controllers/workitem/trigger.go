@@ -103,7 +103,7 @@ func (r *Reconciler) listDueItems(ctx context.Context, namespace string) ([]type
 			due = append(due, item)
 		}
 	}
-	slices.SortStableFunc(due, func(a, b *v1alpha1.WorkItem) int { return a.Spec.DueAt().Compare(b.Spec.DueAt().Time) })
+	slices.SortStableFunc(due, func(a, b *v1alpha1.WorkItem) int { return a.DueAt().Compare(b.DueAt().Time) })
 	var keys []types.NamespacedName
 	for _, item := range due {
 		keys = append(keys, client.ObjectKeyFromObject(item))

@@ -86,6 +86,7 @@ The plugin uses your kubeconfig and accepts kubectl's global flags, such as --na
 		item.NewCancelCommand(f),
 		item.NewReopenCommand(f),
 		item.NewSnoozeCommand(f),
+		item.NewRescheduleCommand(f),
 		item.NewAssignCommand(f),
 		export.NewCommand(f),
 		board.NewCommand(f),

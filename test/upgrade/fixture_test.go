@@ -126,7 +126,7 @@ func restoreFixture(env *framework.Env, commit string, services *services) clock
 	}
 	var info recording
 	readYAML(env.T, filepath.Join(fixtureDir(commit), recordingFile), &info)
-	return offsetClock{offset: time.Until(info.Time.Time)}
+	return framework.OffsetClock{Offset: time.Until(info.Time.Time)}
 }
 
 // checkFieldsKept fails the test unless every field of a decoded object has the same value in a later version of it.
@@ -155,18 +155,6 @@ func checkFieldsKept(t *testing.T, field string, was, is any) {
 		}
 	}
 }
-
-// offsetClock runs at the speed of the real clock from another starting point.
-type offsetClock struct {
-	clock.RealClock
-	offset time.Duration
-}
-
-// Now implements clock.Clock.
-func (c offsetClock) Now() time.Time { return time.Now().Add(c.offset) }
-
-// Since implements clock.Clock.
-func (c offsetClock) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
 
 // putInEtcd writes an object to etcd, and returns it as the API server serves it.
 func putInEtcd(env *framework.Env, key string, obj *unstructured.Unstructured) *unstructured.Unstructured {

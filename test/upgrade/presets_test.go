@@ -193,7 +193,7 @@ func describeDeadlines(env *framework.Env) map[string]string {
 	env.T.Helper()
 	items := map[string]string{}
 	for _, item := range env.Items() {
-		items[item.Name] = fmt.Sprint(item.UID, " ", item.Spec.Wanted(), " ", item.Spec.DueTime.UTC(), " ", item.Status.Occurrence)
+		items[item.Name] = fmt.Sprint(item.UID, " ", item.Wanted(), " ", item.Spec.DueTime.UTC(), " ", item.Status.Occurrence)
 	}
 	return items
 }

@@ -152,7 +152,7 @@ func TestExtendedSchedulesCatchUpAfterARollback(t *testing.T) {
 	awaitScheduleConditions(env, v1alpha1.ConditionStalled, v1alpha1.ReasonScheduleInvalid)
 
 	// Three days later both versions run, so Ready depends on which of them wrote last.
-	later := framework.WithClock(offsetClock{offset: 3 * day})
+	later := framework.WithClock(framework.OffsetClock{Offset: 3 * day})
 	current = env.StartManager(framework.Run(options.Schedule), later)
 	var want []string
 	for _, s := range awaitScheduleConditions(env, v1alpha1.ConditionMissedTimes, v1alpha1.ConditionMissedTimes) {

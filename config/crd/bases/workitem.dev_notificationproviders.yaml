@@ -64,6 +64,14 @@ spec:
           spec:
             description: spec defines where and how notifications are sent.
             properties:
+              commands:
+                description: |-
+                  commands is Include or Omit. With Omit, messages have no kubectl commands, for recipients who use
+                  only the answer link. Defaults to Include.
+                enum:
+                - Include
+                - Omit
+                type: string
               email:
                 description: email configures the SMTP server, sender and recipients.
                   It is required if type is Email.

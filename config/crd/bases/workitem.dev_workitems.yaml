@@ -40,6 +40,10 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - description: The due time that applies instead of Due after a renewal or rescheduling
+      jsonPath: .status.rescheduledDueTime
+      name: Rescheduled
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -85,7 +89,7 @@ spec:
                       rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
                   dueTime:
                     description: |-
-                      dueTime is the value of spec.dueTime when the item was acknowledged, in RFC 3339 format with
+                      dueTime is the item's due time when the item was acknowledged, in RFC 3339 format with
                       whole seconds. An acknowledgement given before the item is due applies only to this due time, so
                       reminders resume if the item is rescheduled.
                     maxLength: 64
@@ -97,6 +101,24 @@ spec:
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  linkUser:
+                    description: linkUser describes the user of an answer link. Only
+                      the answer page sets it.
+                    minProperties: 1
+                    properties:
+                      name:
+                        description: name is the name that the user entered. The maximum
+                          length is 100 characters.
+                        maxLength: 100
+                        minLength: 1
+                        type: string
+                      recipient:
+                        description: recipient is the address or channel to which
+                          the link was sent, if the history has it.
+                        maxLength: 320
+                        minLength: 1
+                        type: string
+                    type: object
                   note:
                     description: note is a free-form comment. The maximum length is
                       4096 characters.
@@ -171,7 +193,7 @@ spec:
                 description: |-
                   assignee is the user or team responsible for the item. Notifications include it, and Slack and
                   Email providers can route by it with spec.recipients. Changing it ends the acknowledgement and,
-                  if the item is overdue, notifies the new recipient. The maximum length is 253 characters.
+                  after a reminder or while the item is overdue, notifies the new recipient. The maximum length is 253 characters.
                 maxLength: 253
                 minLength: 0
                 type: string
@@ -200,8 +222,8 @@ spec:
                       rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
                   dueTime:
                     description: |-
-                      dueTime is the value of spec.dueTime when the item was completed, in RFC 3339 format with whole
-                      seconds. If spec.dueTime moves past this time, the item becomes active again even though
+                      dueTime is the item's due time when the item was completed, in RFC 3339 format with whole
+                      seconds. If the due time moves past this time, the item becomes active again even though
                       spec.state is Completed.
                     maxLength: 64
                     type: string
@@ -212,6 +234,24 @@ spec:
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  linkUser:
+                    description: linkUser describes the user of an answer link. Only
+                      the answer page sets it.
+                    minProperties: 1
+                    properties:
+                      name:
+                        description: name is the name that the user entered. The maximum
+                          length is 100 characters.
+                        maxLength: 100
+                        minLength: 1
+                        type: string
+                      recipient:
+                        description: recipient is the address or channel to which
+                          the link was sent, if the history has it.
+                        maxLength: 320
+                        minLength: 1
+                        type: string
+                    type: object
                   note:
                     description: |-
                       note is a free-form comment, for example a certificate serial number. The maximum length is 4096
@@ -359,7 +399,7 @@ spec:
                     duration(o.after) == duration(e.after))))
               lastAction:
                 description: |-
-                  lastAction records who last cancelled, snoozed, reopened or assigned the item, for its history.
+                  lastAction records who last cancelled, snoozed, reopened, assigned or rescheduled the item.
                   Set it together with the change that it describes. Omit it from manifests in Git.
                 properties:
                   assignee:
@@ -379,9 +419,8 @@ spec:
                     - message: by must not contain control characters; remove them
                       rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
                   dueTime:
-                    description: |-
-                      dueTime is the value of spec.dueTime at the time of the action, in RFC 3339 format with whole
-                      seconds.
+                    description: dueTime is the item's due time after the action,
+                      in RFC 3339 format with whole seconds.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
@@ -391,6 +430,24 @@ spec:
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  linkUser:
+                    description: linkUser describes the user of an answer link. Only
+                      the answer page sets it.
+                    minProperties: 1
+                    properties:
+                      name:
+                        description: name is the name that the user entered. The maximum
+                          length is 100 characters.
+                        maxLength: 100
+                        minLength: 1
+                        type: string
+                      recipient:
+                        description: recipient is the address or channel to which
+                          the link was sent, if the history has it.
+                        maxLength: 320
+                        minLength: 1
+                        type: string
+                    type: object
                   note:
                     description: note is a free-form comment, for example a reason.
                       The maximum length is 4096 characters.
@@ -414,7 +471,8 @@ spec:
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
                   type:
-                    description: type is Cancelled, Snoozed, Reopened or Assigned.
+                    description: type is Cancelled, Snoozed, Reopened, Assigned or
+                      Rescheduled.
                     enum:
                     - Acknowledged
                     - Completed
@@ -425,9 +483,11 @@ spec:
                     - Rescheduled
                     type: string
                     x-kubernetes-validations:
-                    - message: type must be Cancelled, Snoozed, Reopened or Assigned;
-                        use spec.completion or spec.acknowledgement for other actions
-                      rule: self in ['Cancelled', 'Snoozed', 'Reopened', 'Assigned']
+                    - message: type must be Cancelled, Snoozed, Reopened, Assigned
+                        or Rescheduled; use spec.completion or spec.acknowledgement
+                        for other actions
+                      rule: self in ['Cancelled', 'Snoozed', 'Reopened', 'Assigned',
+                        'Rescheduled']
                   until:
                     description: |-
                       until is the value of spec.snoozedUntil after a Snoozed or Reopened action, in RFC 3339 format
@@ -587,6 +647,31 @@ spec:
                     : r.before.endsWith(''y'') ? -12*int(''0''+r.before.find(''[0-9]+''))
                     : int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
                     all.all(s, all.exists_one(o, o == s)))'
+              renewal:
+                description: |-
+                  renewal supplies the next due time when a user completes the item with the kubectl plugin or on
+                  the answer page. The operator does not renew an item by itself.
+                properties:
+                  every:
+                    description: every is the interval in years, months, weeks or
+                      days, for example 1y, 3mo, 2w or 90d.
+                    maxLength: 16
+                    minLength: 2
+                    type: string
+                    x-kubernetes-validations:
+                    - message: every must be a number with one of the units y, mo,
+                        w and d, such as 1y, 3mo or 90d
+                      rule: self.matches('^([1-9][0-9]?y|[1-9][0-9]{0,2}(mo|w)|[1-9][0-9]{0,3}d)$')
+                  from:
+                    description: from is DueTime or Completion. Defaults to DueTime.
+                    enum:
+                    - DueTime
+                    - Completion
+                    type: string
+                required:
+                - every
+                type: object
+                x-kubernetes-map-type: atomic
               repeatEvery:
                 description: |-
                   repeatEvery is the interval for re-notifying the most recently notified providers while the item
@@ -603,6 +688,52 @@ spec:
                     && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                     >= 300 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
                     <= 314496000
+              rescheduled:
+                description: |-
+                  rescheduled replaces dueTime after a user has renewed or rescheduled the item. It stops applying
+                  when dueTime changes, unless that changes to a time that was already completed. Omit it from
+                  manifests in Git so that reapplying them does not overwrite it.
+                properties:
+                  dueTime:
+                    description: dueTime is the new due time, in RFC 3339 format with
+                      whole seconds.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  replaces:
+                    description: replaces is the value of spec.dueTime when the new
+                      due time was set. Omit it if there was none.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: replaces must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  time:
+                    description: time is when the new due time was set. A completion
+                      with a later time is not part of a renewal.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                required:
+                - dueTime
+                type: object
+                x-kubernetes-map-type: atomic
               snoozedUntil:
                 description: |-
                   snoozedUntil snoozes the item until the given time, in RFC 3339 format with whole seconds. The
@@ -699,7 +830,7 @@ spec:
                 type: string
               cancelledDueTime:
                 description: |-
-                  cancelledDueTime is the value of spec.dueTime when the operator last observed the item as
+                  cancelledDueTime is the item's due time when the operator last observed the item as
                   cancelled. It is omitted unless the item is cancelled.
                 format: date-time
                 type: string
@@ -708,7 +839,7 @@ spec:
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               completedDueTime:
                 description: |-
-                  completedDueTime is the value of spec.dueTime when the operator last observed the item as
+                  completedDueTime is the item's due time when the operator last observed the item as
                   completed. It is omitted unless the item is completed.
                 format: date-time
                 type: string
@@ -830,6 +961,24 @@ spec:
                           - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                             rule: self.getFullYear() >= 1970 && self.getFullYear()
                               <= 9999
+                        linkUser:
+                          description: linkUser describes the user of an answer link.
+                            Only the answer page sets it.
+                          minProperties: 1
+                          properties:
+                            name:
+                              description: name is the name that the user entered.
+                                The maximum length is 100 characters.
+                              maxLength: 100
+                              minLength: 1
+                              type: string
+                            recipient:
+                              description: recipient is the address or channel to
+                                which the link was sent, if the history has it.
+                              maxLength: 320
+                              minLength: 1
+                              type: string
+                          type: object
                         newDueTime:
                           description: newDueTime is the deadline after a Rescheduled
                             action. It is omitted if the deadline was removed.
@@ -1005,7 +1154,7 @@ spec:
                     description: observed is the operator's state for detecting actions.
                     properties:
                       dueTime:
-                        description: dueTime is the last observed value of spec.dueTime.
+                        description: dueTime is the last observed due time.
                         format: date-time
                         type: string
                         x-kubernetes-validations:
@@ -1270,6 +1419,50 @@ spec:
                 x-kubernetes-validations:
                 - message: overdueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              overriddenReschedule:
+                description: |-
+                  overriddenReschedule is a copy of spec.rescheduled after a change of spec.dueTime has overridden
+                  it. It keeps a revert of that change from applying it again.
+                properties:
+                  dueTime:
+                    description: dueTime is the new due time, in RFC 3339 format with
+                      whole seconds.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  replaces:
+                    description: replaces is the value of spec.dueTime when the new
+                      due time was set. Omit it if there was none.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: replaces must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  time:
+                    description: time is when the new due time was set. A completion
+                      with a later time is not part of a renewal.
+                    maxLength: 64
+                    type: string
+                    x-kubernetes-validations:
+                    - message: time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
+                        a time zone and a year from 1970 to 9999
+                      rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
+                        && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
+                        timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                required:
+                - dueTime
+                type: object
               phase:
                 description: 'phase is the observed phase: Open, Overdue, Completed
                   or Cancelled.'
@@ -1313,6 +1506,15 @@ spec:
                 - message: reminderPreviousDueTime must be an RFC 3339 time such as
                     2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              reminderResumeTime:
+                description: |-
+                  reminderResumeTime is the end of a snooze before the due time, at which the latest reminder is
+                  sent again. It is omitted once that has happened.
+                format: date-time
+                type: string
+                x-kubernetes-validations:
+                - message: reminderResumeTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                  rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               reminderStartTime:
                 description: |-
                   reminderStartTime is when the operator observed that the due time moved to reminderDueTime.
@@ -1330,6 +1532,14 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: repeatTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                  rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              rescheduledDueTime:
+                description: rescheduledDueTime is spec.rescheduled.dueTime. It is
+                  omitted unless that applies.
+                format: date-time
+                type: string
+                x-kubernetes-validations:
+                - message: rescheduledDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               transitionTime:
                 description: |-

@@ -23,9 +23,14 @@ spec:
   - expression: variables.spec.all(field, field in variables.answers || (field in
       variables.oldSpec && variables.spec[field] == variables.oldSpec[field])) &&
       variables.oldSpec.all(field, field in variables.answers || field in variables.spec)
-    message: you can only change state, completion, acknowledgement, snoozedUntil
-      and lastAction on this WorkItem; changing other fields requires the workitem-editor
-      role
+    message: you can only change state, completion, acknowledgement, snoozedUntil,
+      rescheduled and lastAction on this WorkItem; changing other fields requires
+      the workitem-editor role
+  - expression: object.spec.?rescheduled == oldObject.spec.?rescheduled || !has(object.spec.rescheduled)
+      || !['workitem.dev/schedule', 'workitem.dev/source'].exists(label, label in
+      object.metadata.?labels.orValue({}))
+    message: this WorkItem gets its due time from its schedule or source; snooze it
+      instead
   - expression: object.metadata.?labels.orValue({}) == oldObject.metadata.?labels.orValue({})
       && object.metadata.?annotations.orValue({}) == oldObject.metadata.?annotations.orValue({})
       && object.metadata.?ownerReferences.orValue([]) == oldObject.metadata.?ownerReferences.orValue([])
@@ -33,8 +38,8 @@ spec:
     message: changing the labels, annotations, owner references or finalizers of this
       WorkItem requires the workitem-editor role
   variables:
-  - expression: '[''acknowledgement'', ''completion'', ''lastAction'', ''snoozedUntil'',
-      ''state'']'
+  - expression: '[''acknowledgement'', ''completion'', ''lastAction'', ''rescheduled'',
+      ''snoozedUntil'', ''state'']'
     name: answers
   - expression: dyn(object.spec)
     name: spec
@@ -72,14 +77,15 @@ spec:
       == request.userInfo.username'
     message: spec.lastAction.by must be your own user name
     messageExpression: '"spec.lastAction.by must be your own user name, " + request.userInfo.username'
-  - expression: '!variables.page || ((!variables.completed || (object.spec.?completion.?by.orValue('''').startsWith(''link:'')
-      && (oldObject.spec.?state.orValue('''') != ''Completed'' || oldObject.spec.?completion.?dueTime
-      != oldObject.spec.?dueTime))) && (!variables.acknowledged || object.spec.?acknowledgement.?by.orValue('''').startsWith(''link:''))
+  - expression: '!variables.page || ((!variables.completed || variables.completes
+      || variables.undoesCompletion) && (!variables.rescheduled || variables.renews
+      || variables.undoesCompletion) && (!variables.acknowledged || object.spec.?acknowledgement.?by.orValue('''').startsWith(''link:''))
       && (!variables.attributed || (object.spec.?lastAction.?by.orValue('''').startsWith(''link:'')
-      && object.spec.lastAction.type == ''Snoozed'')) && (object.spec.?state == oldObject.spec.?state
+      && (variables.action == ''Snoozed'' || variables.undoesSnooze || variables.undoesCompletion)))
+      && (object.spec.?state == oldObject.spec.?state || variables.undoesCompletion
       || (object.spec.?state.orValue('''') == ''Completed'' && variables.completed)))'
     message: 'the answer page can only acknowledge, complete and snooze a WorkItem,
-      and the by field must start with link:'
+      renew it, and undo the action of a link; the by field must start with link:'
   variables:
   - expression: request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-answers[^:]*$')
       && (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:')
@@ -91,6 +97,33 @@ spec:
     name: acknowledged
   - expression: object.spec.?lastAction != oldObject.spec.?lastAction
     name: attributed
+  - expression: object.spec.?rescheduled != oldObject.spec.?rescheduled
+    name: rescheduled
+  - expression: 'variables.attributed ? object.spec.?lastAction.?type.orValue('''')
+      : '''''
+    name: action
+  - expression: '[oldObject.spec.?dueTime, oldObject.spec.?rescheduled.?dueTime].filter(t,
+      t.hasValue()).map(t, timestamp(t.value()))'
+    name: oldDueTimes
+  - expression: variables.completed && object.spec.?completion.?by.orValue('').startsWith('link:')
+      && (oldObject.spec.?state.orValue('') != 'Completed' || (oldObject.?status.?observedGeneration.orValue(0)
+      != oldObject.metadata.generation || oldObject.?status.?phase.orValue('') !=
+      'Completed') && oldObject.spec.?completion.?dueTime.hasValue() && variables.oldDueTimes.exists(t,
+      t > timestamp(oldObject.spec.completion.dueTime)))
+    name: completes
+  - expression: variables.completes && object.spec.state == 'Completed' && has(object.spec.completion.dueTime)
+      && timestamp(object.spec.completion.dueTime) in variables.oldDueTimes && (!has(object.spec.rescheduled)
+      || timestamp(object.spec.rescheduled.dueTime) >= timestamp(object.spec.completion.dueTime))
+    name: renews
+  - expression: 'variables.action == ''Reopened'' && oldObject.spec.?completion.?by.orValue('''').startsWith(''link:'')
+      && oldObject.spec.state == ''Completed'' && object.spec.state == ''Active''
+      && !has(object.spec.completion) && (!variables.rescheduled || (has(oldObject.spec.completion.dueTime)
+      && timestamp(oldObject.spec.completion.dueTime) == timestamp(has(object.spec.rescheduled)
+      ? object.spec.rescheduled.dueTime : object.spec.dueTime)))'
+    name: undoesCompletion
+  - expression: variables.action == 'Reopened' && oldObject.spec.?lastAction.?by.orValue('').startsWith('link:')
+      && has(oldObject.spec.snoozedUntil) && !has(object.spec.snoozedUntil)
+    name: undoesSnooze
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -162,8 +195,9 @@ spec:
       - workitems
   validations:
   - expression: object.spec.?state == oldObject.spec.?state && object.spec.?snoozedUntil
-      == oldObject.spec.?snoozedUntil && object.spec.?completion == oldObject.spec.?completion
-      && object.spec.?acknowledgement == oldObject.spec.?acknowledgement
+      == oldObject.spec.?snoozedUntil && object.spec.?rescheduled == oldObject.spec.?rescheduled
+      && object.spec.?completion == oldObject.spec.?completion && object.spec.?acknowledgement
+      == oldObject.spec.?acknowledgement
     message: if Flux manages this WorkItem, it will revert this change; use kubectl
       workitem, or add --field-manager=workitem-cli
 ---

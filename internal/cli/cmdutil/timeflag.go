@@ -50,7 +50,7 @@ func (m *TimeFlags) Resolve(now time.Time) (*metav1.Time, error) {
 		if err := CheckNotEmpty(m.flags, "for", "until"); err != nil {
 			return nil, err
 		}
-		return m.parseUntil(now)
+		return ParseFutureFlag("until", m.until, now)
 	}
 	span, err := model.ParseDuration(m.duration)
 	if err != nil || span <= 0 {
@@ -69,11 +69,11 @@ func CheckNotEmpty(flags *pflag.FlagSet, names ...string) error {
 	return nil
 }
 
-// parseUntil parses --until, which must be a future time. It returns nil if the flag is not set.
-func (m *TimeFlags) parseUntil(now time.Time) (*metav1.Time, error) {
-	at, err := ParseDueFlag("until", m.until, now)
+// ParseFutureFlag parses a time that must be in the future. It returns nil if text is empty.
+func ParseFutureFlag(flag, text string, now time.Time) (*metav1.Time, error) {
+	at, err := ParseDueFlag(flag, text, now)
 	if at != nil && !at.After(now) {
-		return nil, UsageErrorf("invalid --until value %q: %s is in the past", strings.TrimSpace(m.until),
+		return nil, UsageErrorf("invalid --%s value %q: %s is in the past", flag, strings.TrimSpace(text),
 			at.In(now.Location()).Format(time.RFC3339))
 	}
 	return at, err

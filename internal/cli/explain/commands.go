@@ -33,7 +33,7 @@ func (e explainer) kubectlCommand(args string) string {
 // to the next one.
 func (e explainer) actionCommand(verb string) string {
 	args := verb + " " + e.Item.Name
-	if due := e.Item.Spec.DueTime; due != nil {
+	if due := e.Item.CurrentDueTime(); due != nil {
 		args += " --due " + due.UTC().Format(time.RFC3339)
 	}
 	return e.pluginCommand(args)

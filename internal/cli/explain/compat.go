@@ -16,7 +16,7 @@ import (
 // Remove it when items snoozed by fcd4b56 are no longer supported.
 func (e explainer) isSnoozedByDueTime() bool {
 	if missed := e.Item.Status.OverdueTime; missed != nil {
-		return e.Item.Spec.DueTime.After(missed.Time)
+		return e.Item.CurrentDueTime().After(missed.Time)
 	}
 	moved, ok := snapshot.LastWrite(e.Item, "spec", "dueTime")
 	return ok && moved.Manager == "kubectl-workitem"

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -64,9 +66,17 @@ func (e explainer) explainItem() Finding {
 	}
 	return Finding{
 		State: State(item.Status.Phase),
-		Why:   "The item is " + strings.ToLower(string(item.Status.Phase)) + ", so no more overdue notifications are sent.",
+		Why:   "The item is " + strings.ToLower(string(item.Status.Phase)) + ", so no more overdue notifications are sent." + e.describeMisleadingSetting(),
 		Next:  "Nothing.", Do: "If this was a mistake, reopen the item and snooze it for a day.", Command: e.reopenCommand(),
 	}
+}
+
+// describeMisleadingSetting returns the item's Misleading condition as a further sentence, or "".
+func (e explainer) describeMisleadingSetting() string {
+	if c := meta.FindStatusCondition(e.Item.Status.Conditions, v1alpha1.ConditionMisleading); c != nil {
+		return " Warning: " + c.Message + "."
+	}
+	return ""
 }
 
 // explainUnreconciled returns the finding for an item that is waiting to be reconciled. It already reports misspelled
@@ -96,7 +106,7 @@ func (e explainer) unreconciledSince() time.Time {
 
 // explainOpen returns the finding for an item that is not yet due.
 func (e explainer) explainOpen(isAcknowledged bool) Finding {
-	due := e.Item.Spec.DueAt()
+	due := e.Item.DueAt()
 	if due == nil {
 		finding := Finding{State: NoDueTime, Why: "The item has no due time, so it never becomes overdue.", Next: "Nothing."}
 		finding = e.addMissingProviderHints(finding, e.Item.Spec.Notify, e.Item.Spec.Escalations)
@@ -117,8 +127,8 @@ func (e explainer) explainOpen(isAcknowledged bool) Finding {
 	finding.Next += "The item becomes overdue " + when + "; " + e.describeTargets(e.Item.Spec.Notify, due.Time) + "." +
 		describeEscalations(e.Item.Spec.Escalations)
 	switch {
-	case due != e.Item.Spec.DueTime:
-		finding.State, finding.Why = Snoozed, "The due time is "+e.Item.Spec.DueTime.UTC().Format(time.RFC3339)+". The item is snoozed until "+e.formatTime(due.Time)+"."
+	case due != e.Item.CurrentDueTime(), apiutil.IsSnoozedAt(e.Item, e.Now):
+		finding.State, finding.Why = Snoozed, "The due time is "+e.Item.CurrentDueTime().UTC().Format(time.RFC3339)+". The item is snoozed until "+e.formatTime(e.Item.Spec.SnoozedUntil.Time)+"."
 		finding.Do = "Complete the item when the work is done, or reopen it to end the snooze."
 	case e.isSnoozedByDueTime():
 		finding.State, finding.Why = Snoozed, "The item was postponed: its due time was moved to "+e.formatTime(due.Time)+"."
@@ -127,6 +137,7 @@ func (e explainer) explainOpen(isAcknowledged bool) Finding {
 		finding.State = State(v1alpha1.ConditionAcknowledged)
 		finding.Why += " " + e.describeAcknowledgement() + ", so reminders are paused."
 	}
+	finding.Why += e.describeMisleadingSetting()
 	targets := slices.Clone(e.Item.Spec.Notify)
 	for _, reminder := range e.Item.Spec.Reminders {
 		targets = append(targets, reminder.Notify...)

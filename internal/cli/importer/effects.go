@@ -44,11 +44,11 @@ var checks = []struct {
 	warning string
 }{
 	{
-		func(c *Change) bool { return lifecycle.IsActive(c.After) && c.After.Spec.DueTime == nil },
+		func(c *Change) bool { return lifecycle.IsActive(c.After) && c.After.CurrentDueTime() == nil },
 		"no due date, so no notification is sent",
 	},
 	{
-		func(c *Change) bool { return isScheduled(c.After) && c.Entry.Item.Spec.DueTime == nil },
+		func(c *Change) bool { return isScheduled(c.After) && c.Entry.Item.CurrentDueTime() == nil },
 		"no due date in the file, so the item keeps its due time; cancel the item if it is no longer needed",
 	},
 	{
@@ -71,14 +71,20 @@ var checks = []struct {
 	{
 		func(c *Change) bool {
 			isDone := c.Entry.Item.Spec.State == v1alpha1.StateCompleted && !lifecycle.IsActive(c.After)
-			return isDone && (c.IsFinishing() || c.isMoved()) && isLater(c.After.Spec.DueTime, &c.now)
+			return isDone && (c.IsFinishing() || c.isMoved()) && isLater(c.After.CurrentDueTime(), &c.now)
 		},
 		`done, but not due yet, so no notification is sent for that date; if it is the next deadline, clear the status or use "reopen"`,
 	},
 	{
 		func(c *Change) bool {
+			return c.IsFinishing() && c.After.Wanted() == v1alpha1.StateCompleted && lifecycle.HasRenewalInterval(c.After)
+		},
+		"done, so the item is not renewed although it has a renewal interval; enter its next due date in the file",
+	},
+	{
+		func(c *Change) bool {
 			until := c.After.Spec.SnoozedUntil
-			return c.isMoved() && lifecycle.IsActive(c.After) && isLater(until, c.After.Spec.DueTime) && isLater(until, &c.now)
+			return c.isMoved() && lifecycle.IsActive(c.After) && isLater(until, c.After.CurrentDueTime()) && isLater(until, &c.now)
 		},
 		`the item is snoozed past its new due time, so its notifications wait until the snooze ends; use "reopen" to end it`,
 	},
@@ -101,7 +107,7 @@ func (c *Change) isRetitled() bool {
 }
 
 func (c *Change) isMoved() bool {
-	return c.Before != nil && !c.Before.Spec.DueTime.Equal(c.After.Spec.DueTime)
+	return c.Before != nil && !c.Before.CurrentDueTime().Equal(c.After.CurrentDueTime())
 }
 
 // IsFinishing reports whether a change completes or cancels an item, or creates one in such a state.
@@ -112,11 +118,11 @@ func (c *Change) IsFinishing() bool {
 // IsRenewal reports whether a row is done, but its item is active because the change moves it to a later due time.
 func (c *Change) IsRenewal() bool {
 	isDone := c.Entry.Item.Spec.State == v1alpha1.StateCompleted
-	return isDone && c.Before != nil && isLater(c.After.Spec.DueTime, c.Before.Spec.DueTime) && lifecycle.IsActive(c.After)
+	return isDone && c.Before != nil && isLater(c.After.CurrentDueTime(), c.Before.CurrentDueTime()) && lifecycle.IsActive(c.After)
 }
 
 func isScheduled(item *v1alpha1.WorkItem) bool {
-	return lifecycle.IsActive(item) && item.Spec.DueTime != nil
+	return lifecycle.IsActive(item) && item.CurrentDueTime() != nil
 }
 
 // ListWarnings describes the rows whose notifications may differ from what the user expects.

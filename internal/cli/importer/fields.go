@@ -40,6 +40,7 @@ var specFields = []itemField{
 	newSpecField("reminders", "", func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.Reminder { return &s.Reminders }, formatReminders),
 	newTextField("repeatEvery", "", func(s *v1alpha1.WorkItemSpec) *string { return &s.RepeatEvery }),
 	newSpecField("escalations", "", func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.EscalationStep { return &s.Escalations }, formatEscalations),
+	newSpecField("renewal", "", func(s *v1alpha1.WorkItemSpec) **v1alpha1.Renewal { return &s.Renewal }, formatRenewal),
 	{name: stateName, column: FieldStatus, format: formatState, set: setState},
 }
 
@@ -97,4 +98,11 @@ func formatEscalations(steps []v1alpha1.EscalationStep) string {
 	return formatEach(steps, func(s v1alpha1.EscalationStep) string {
 		return s.After.Duration.String() + "=" + formatTargets(s.Notify)
 	})
+}
+
+func formatRenewal(r *v1alpha1.Renewal) string {
+	if r == nil {
+		return ""
+	}
+	return r.Every + " from " + string(cmp.Or(r.From, v1alpha1.RenewFromDueTime))
 }

@@ -105,12 +105,12 @@ func (im *Import) merge(item *v1alpha1.WorkItem, e *Entry) (kept []string) {
 	}
 	wanted := e.Item.DeepCopy()
 	// In another time zone, the same cell gives another time. That is no reason to move a deadline unless the user asks for it,
-	// and never a reason to reopen an item.
+	// and never a reason to reopen an item or to override a renewal.
 	isZoneChosen := im.IsZoneChosen
 	if im.HeaderZone != "" {
 		isZoneChosen = im.HeaderZone != r.HeaderZone
 	}
-	isZoneApplied := isZoneChosen && lifecycle.IsActive(item)
+	isZoneApplied := isZoneChosen && lifecycle.IsActive(item) && !item.IsRescheduled()
 	isDueUnchanged := e.localDue == r.LocalDue && !isZoneApplied
 	r.mergeCompletion(item, e)
 	for _, f := range listFields(wanted) {

@@ -141,7 +141,7 @@ func (c *Change) ListDifferences() []Difference {
 	for _, f := range listFields(c.After) {
 		before, after := f.format(c.Before), f.format(c.After)
 		if f.column == FieldStatus { // A later due time also reopens an item.
-			before, after = string(c.Before.Spec.Wanted()), string(c.After.Spec.Wanted())
+			before, after = string(c.Before.Wanted()), string(c.After.Wanted())
 		}
 		if f.column == FieldPriority {
 			before, after = cmp.Or(before, string(v1alpha1.PriorityNormal)), cmp.Or(after, string(v1alpha1.PriorityNormal))

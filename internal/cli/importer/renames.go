@@ -43,7 +43,7 @@ func (im *Import) indexLookalikes() *lookalikes {
 	delete(l.byDate, "")
 	// Finished items accumulate, and only the recent ones can have lost their row just now.
 	slices.SortStableFunc(l.finished, func(a, b *v1alpha1.WorkItem) int {
-		return apiutil.TimeOf(b.Spec.DueTime).Compare(apiutil.TimeOf(a.Spec.DueTime))
+		return apiutil.TimeOf(b.CurrentDueTime()).Compare(apiutil.TimeOf(a.CurrentDueTime()))
 	})
 	for i := range im.Existing {
 		if item := &im.Existing[i]; item.Labels[v1alpha1.LabelImport] != im.Name {
@@ -60,9 +60,9 @@ func (l *lookalikes) findPredecessor(e *Entry) *v1alpha1.WorkItem {
 		return item
 	}
 	// A much later date would reopen a finished item anyway.
-	earliest := apiutil.TimeOf(e.Item.Spec.DueTime).AddDate(0, -1, 0)
+	earliest := apiutil.TimeOf(e.Item.CurrentDueTime()).AddDate(0, -1, 0)
 	similar := slices.DeleteFunc(slices.Clone(l.finished[:min(len(l.finished), maxCandidates)]), func(item *v1alpha1.WorkItem) bool {
-		return apiutil.TimeOf(item.Spec.DueTime).Before(earliest) || 2*countCommon(title, item.Spec.Title) < len(title)
+		return apiutil.TimeOf(item.CurrentDueTime()).Before(earliest) || 2*countCommon(title, item.Spec.Title) < len(title)
 	})
 	return findClosest(title, l.active, similar)
 }
@@ -84,7 +84,7 @@ func (im *Import) listRenameWarnings(changes []Change) (warnings []string) {
 			others = append(others, e.Row)
 		case item != nil:
 			warnings = append(warnings, start+fmt.Sprintf("and the item %s (%s, %s) has no row; if they are the same task, add --rename %[1]s=%[4]s",
-				item.Name, spreadsheet.Quote(item.Spec.Title), item.Spec.Wanted(), e.key))
+				item.Name, spreadsheet.Quote(item.Spec.Title), item.Wanted(), e.key))
 		default:
 			warnings = append(warnings, start+fmt.Sprintf("although %s has the same title and date; if this file replaces that item's list, "+
 				"use --import-name %s", twin.Name, twin.Labels[v1alpha1.LabelImport]))

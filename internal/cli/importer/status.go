@@ -61,7 +61,7 @@ func (p *parser) setStatus(e *Entry) {
 }
 
 func (p *parser) setCompletionTime(e *Entry, done parsedDate) {
-	at, due := done.at, e.Item.Spec.DueTime
+	at, due := done.at, e.Item.CurrentDueTime()
 	day, _, _ := strings.Cut(done.local, " ")
 	if done.isDay && strings.HasPrefix(e.localDue, day) && isLater(at, due) { // The day does not show that the work was late.
 		at = due
@@ -79,7 +79,7 @@ var validityHeaderPattern = regexp.MustCompile(`expir|valid|notafter|renew`)
 // isValidityRecord reports whether a row's date of completion may start what its due date ends, as for a training that expires.
 func (p *parser) isValidityRecord(e *Entry) bool {
 	isExpiry := validityHeaderPattern.MatchString(normalizeHeader(p.columns.readHeader(FieldDue)))
-	return isExpiry && p.Mapping[FieldCompletedAt] == "" && apiutil.TimeOf(e.Item.Spec.DueTime).After(p.Now)
+	return isExpiry && p.Mapping[FieldCompletedAt] == "" && apiutil.TimeOf(e.Item.CurrentDueTime()).After(p.Now)
 }
 
 func formatState(item *v1alpha1.WorkItem) string {
@@ -95,6 +95,7 @@ func setState(to, from *v1alpha1.WorkItem) {
 	switch {
 	case from.Spec.State == "" && !isCompletedByUser:
 		to.Spec.State, to.Spec.Completion = v1alpha1.StateActive, nil
+	case from.Spec.State == v1alpha1.StateCompleted && precedesRenewal(from.Spec.DueTime, to):
 	case from.Spec.State == v1alpha1.StateCompleted && lifecycle.IsActive(to):
 		// The file does not record who did the work, and may not record when.
 		lifecycle.Action{Note: completionNote}.Complete(to)
@@ -117,16 +118,21 @@ func (r *record) mergeCompletion(item *v1alpha1.WorkItem, e *Entry) {
 	if c := item.Spec.Completion; isDateNew && !lifecycle.IsActive(item) && c != nil && c.Note == completionNote {
 		c.Time = e.Item.Spec.Completion.Time
 	}
-	isItemMoved := e.localDue != r.LocalDue && isLater(e.Item.Spec.DueTime, item.Spec.DueTime)
+	isItemMoved := e.localDue != r.LocalDue && isLater(e.Item.CurrentDueTime(), item.CurrentDueTime())
 	isCellMoved := r.LocalDue != "" && e.localDue > r.LocalDue // A user may have moved the item already.
 	if !isItemMoved && !isCellMoved {
 		return
 	}
 	done := hashText(formatState(e.Item))
-	if isStatusNew := isDateNew || r.Cells[stateName] != done; isItemMoved && isStatusNew {
+	if isStatusNew := isDateNew || r.Cells[stateName] != done; isItemMoved && isStatusNew && !precedesRenewal(item.Spec.DueTime, item) {
 		setState(item, e.Item)
 	}
 	r.remember(stateName, done, true)
+}
+
+// precedesRenewal reports whether a row's due time is one that a user has completed and renewed in the cluster.
+func precedesRenewal(due *metav1.Time, item *v1alpha1.WorkItem) bool {
+	return item.IsRescheduled() && item.Spec.Completion != nil && !isLater(due, item.Spec.Completion.DueTime)
 }
 
 // isLater reports whether both times are set, and a is after b.

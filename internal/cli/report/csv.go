@@ -21,6 +21,7 @@ import (
 var csvHeader = []string{
 	"Namespace", "Name", "Title", "Assignee", "Priority", "Due", "Outcome", "Outcome time", "By", "Note", "Days overdue", "New due",
 	"Notified", "Actions", "Notifications", "Description", "Labels", "Time zone", "History gaps", "Notice", "Current assignee",
+	"Snoozed until",
 }
 
 // WriteCSV writes one row per deadline.
@@ -57,9 +58,9 @@ func (r *Report) formatCells(row row) []string {
 	}
 	return []string{
 		item.Namespace, item.Name, item.Title, d.DescribeAssignee(), string(item.Priority), format(d.DueTime), d.Outcome.Label(),
-		format(d.OutcomeTime), apiutil.DescribeActor(d.By), d.Note, daysOverdue, format(d.NewDueTime), strings.Join(d.listNotified(), ", "),
+		format(d.OutcomeTime), apiutil.DescribeUser(d.By, d.LinkUser), d.Note, daysOverdue, format(d.NewDueTime), strings.Join(d.listNotified(), ", "),
 		strings.Join(r.describeActions(d), "\n"), strings.Join(r.describeNotifications(d), "\n"), item.Description,
-		labels.Set(item.Labels).String(), r.TimeZone, r.describeGaps(item), r.describeLimits(), item.Assignee,
+		labels.Set(item.Labels).String(), r.TimeZone, r.describeGaps(item), r.describeLimits(), item.Assignee, format(d.SnoozedUntil),
 	}
 }
 

@@ -18,7 +18,7 @@ import (
 
 // listDeadlines divides an item's history by the due time that each entry refers to, and decides the outcome of each.
 func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) []Deadline {
-	current, actions := toUTC(item.Spec.DueTime), listActions(item, h)
+	current, actions := toUTC(item.CurrentDueTime()), listActions(item, h)
 	var deadlines []Deadline
 	find := func(due time.Time) *Deadline {
 		i := slices.IndexFunc(deadlines, func(d Deadline) bool { return d.DueTime.Equal(due) })
@@ -58,7 +58,7 @@ func NewNotification(n *v1alpha1.DeliveryRecord) Notification {
 // NewAction converts a record of an item's history, without its recorded time.
 func NewAction(a *v1alpha1.ActionRecord) Action {
 	return Action{
-		Type: a.Type, By: a.By, Note: a.Note, Time: toUTC(a.Time), Until: toUTC(a.Until), Assignee: a.Assignee,
+		Type: a.Type, By: a.By, LinkUser: a.LinkUser, Note: apiutil.OmitLinkName(a.Note, a.LinkUser), Time: toUTC(a.Time), Until: toUTC(a.Until), Assignee: a.Assignee,
 		NewDueTime: toUTC(a.NewDueTime), dueTime: toUTC(a.DueTime), previousAssignee: a.PreviousAssignee,
 	}
 }
@@ -113,11 +113,14 @@ func findDueTimeAt(actions []Action, at, current time.Time) time.Time {
 
 // decideCurrent takes the outcome from the spec, which is right even if the history has gaps.
 func (d *Deadline) decideCurrent(item *v1alpha1.WorkItem, actions []Action, now time.Time) {
-	state := item.Spec.Wanted()
+	state := item.Wanted()
 	if state == v1alpha1.StateActive {
 		d.Outcome = OutcomeOpen
 		if !d.DueTime.IsZero() && !now.Before(d.DueTime) {
 			d.Outcome, d.OverdueSeconds = OutcomeOverdue, now.Unix()-d.DueTime.Unix()
+		}
+		if apiutil.IsSnoozedAt(item, now) {
+			d.SnoozedUntil = toUTC(item.Spec.SnoozedUntil)
 		}
 		return
 	}
@@ -162,7 +165,7 @@ func (d *Deadline) decideEarlier(historyStart time.Time) {
 
 // closeWith sets the outcome from a completion, a cancellation or a change of the due time.
 func (d *Deadline) closeWith(a Action) {
-	d.OutcomeTime, d.By, d.Note, d.NewDueTime = a.findTime(), a.By, a.Note, a.NewDueTime
+	d.OutcomeTime, d.By, d.LinkUser, d.Note, d.NewDueTime = a.findTime(), a.By, a.LinkUser, a.Note, a.NewDueTime
 	hasTimes := !d.DueTime.IsZero() && !d.OutcomeTime.IsZero()
 	if hasTimes {
 		d.OverdueSeconds = max(0, d.OutcomeTime.Unix()-d.DueTime.Unix())

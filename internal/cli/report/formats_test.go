@@ -96,7 +96,7 @@ func TestCSVHasOneRowPerDeadline(t *testing.T) {
 		"Notifications": "2026-12-10 10:00 Overdue notification sent to mail (ada@example.com)\n" +
 			"2026-12-12 10:00 Last of 2 repeats sent to mail (ada@example.com)",
 		"Description": "", "Labels": "team=sre", "Time zone": "Europe/Berlin", "History gaps": "", "Notice": report.Notice,
-		"Current assignee": "Zoë",
+		"Current assignee": "Zoë", "Snoozed until": "",
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
@@ -162,6 +162,17 @@ func TestHTMLListsTheHistoryInChronologicalOrder(t *testing.T) {
 	page := render(t, newReport(t, "", s).WriteHTML)
 	if !regexp.MustCompile(`Rescheduled to .*Overdue notification sent .*Completed by ada`).MatchString(page) {
 		t.Errorf("the notification is not between the actions:\n%s", page)
+	}
+}
+
+func TestSnoozedItemIsShownAsSnoozedAndKeepsItsOutcome(t *testing.T) {
+	t.Parallel()
+	r := newReport(t, "", newStory("x", "2026-03-01").edit("2026-03-02", func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = metaAt("2099-01-01") }))
+	if page := render(t, r.WriteHTML); !strings.Contains(page, `<strong class="snoozed">Snoozed</strong>`) || !strings.Contains(page, "past due") {
+		t.Errorf("the page does not show the item as snoozed and late:\n%s", page)
+	}
+	if out := render(t, r.WriteJSON); !strings.Contains(out, `"outcome": "Overdue"`) || !strings.Contains(out, `"snoozedUntil": "2099-01-01T`) {
+		t.Errorf("the JSON lacks the outcome or the end of the snooze:\n%s", out)
 	}
 }
 

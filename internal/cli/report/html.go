@@ -26,7 +26,8 @@ func (r *Report) WriteHTML(w io.Writer) error {
 		"formatTime":    func(at time.Time) string { return r.formatTime(at, minuteLayout) },
 		"formatDueTime": r.formatDueTime,
 		"formatSeconds": func(seconds int64) string { return duration.HumanDuration(time.Duration(seconds) * time.Second) },
-		"describeActor": apiutil.DescribeActor,
+		"describeUser":  apiutil.DescribeUser,
+		"findStatus":    findStatus,
 		"listEntries":   r.listEntries,
 		"describeGaps":  r.describeGaps,
 		"lower":         func(o Outcome) string { return strings.ToLower(string(o)) },
@@ -34,9 +35,24 @@ func (r *Report) WriteHTML(w io.Writer) error {
 	if err != nil {
 		return err
 	}
+	rows, counts := r.listRows(), map[Outcome]int{}
+	for _, row := range rows {
+		counts[findStatus(row.Deadline)]++
+	}
 	return page.Execute(w, map[string]any{
-		"Report": r, "Scope": r.describeScope(), "Period": r.describePeriod(), "Outcomes": outcomes, "Rows": r.listRows(),
+		"Report": r, "Scope": r.describeScope(), "Period": r.describePeriod(), "Rows": rows,
+		"Statuses": append(slices.Clone(outcomes), statusSnoozed), "Counts": counts,
 	})
+}
+
+// statusSnoozed is what the board and the answer page show too. CSV and JSON keep the outcome, on which scripts depend.
+const statusSnoozed Outcome = "Snoozed"
+
+func findStatus(d *Deadline) Outcome {
+	if d.SnoozedUntil.IsZero() {
+		return d.Outcome
+	}
+	return statusSnoozed
 }
 
 // entry is a line in the history of a deadline.

@@ -78,8 +78,8 @@ func newItem(source *v1alpha1.WorkItem) Item {
 	spec := &source.Spec
 	return Item{
 		Namespace: source.Namespace, Name: source.Name, Title: spec.Title, Description: spec.Description, Assignee: spec.Assignee,
-		Priority: cmp.Or(spec.Priority, v1alpha1.PriorityNormal), Labels: source.Labels, Links: spec.Links, State: spec.Wanted(),
-		DueTime: toUTC(spec.DueTime), generation: source.Generation,
+		Priority: cmp.Or(spec.Priority, v1alpha1.PriorityNormal), Labels: source.Labels, Links: spec.Links, State: source.Wanted(),
+		DueTime: toUTC(source.CurrentDueTime()), generation: source.Generation,
 	}
 }
 

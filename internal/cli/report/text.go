@@ -125,7 +125,7 @@ func (a Action) Summarize(formatTime func(time.Time) string) string {
 	if !a.Until.IsZero() {
 		text += " until " + formatTime(a.Until)
 	}
-	return text + prefixIfSet(" by ", apiutil.DescribeActor(a.By))
+	return text + prefixIfSet(" by ", apiutil.DescribeUser(a.By, a.LinkUser))
 }
 
 // Summarize returns a text such as "Reminder sent to mail (ada@example.com)". It omits the time.

@@ -80,19 +80,23 @@ type Deadline struct {
 	Assignee          string `json:"assignee,omitempty"`
 	IsAssigneeUnknown bool   `json:"assigneeUnknown,omitempty"`
 	// OutcomeTime, By, Note and NewDueTime come from the action that completed, cancelled or rescheduled the deadline.
-	OutcomeTime    time.Time      `json:"outcomeTime,omitzero"`
-	By             string         `json:"by,omitempty"`
-	Note           string         `json:"note,omitempty"`
-	NewDueTime     time.Time      `json:"newDueTime,omitzero"`
-	OverdueSeconds int64          `json:"overdueSeconds,omitempty"`
-	Actions        []Action       `json:"actions"`
-	Notifications  []Notification `json:"notifications"`
+	OutcomeTime    time.Time          `json:"outcomeTime,omitzero"`
+	By             string             `json:"by,omitempty"`
+	LinkUser       *v1alpha1.LinkUser `json:"unverifiedUser,omitempty"`
+	Note           string             `json:"note,omitempty"`
+	NewDueTime     time.Time          `json:"newDueTime,omitzero"`
+	OverdueSeconds int64              `json:"overdueSeconds,omitempty"`
+	// SnoozedUntil is the end of a snooze that is in effect. It does not change the outcome.
+	SnoozedUntil  time.Time      `json:"snoozedUntil,omitzero"`
+	Actions       []Action       `json:"actions"`
+	Notifications []Notification `json:"notifications"`
 }
 
 // Action is a user action. It repeats the fields of the API, so that a change there does not change the export.
 type Action struct {
 	Type         v1alpha1.ActionType `json:"type"`
 	By           string              `json:"by,omitempty"`
+	LinkUser     *v1alpha1.LinkUser  `json:"unverifiedUser,omitempty"`
 	Note         string              `json:"note,omitempty"`
 	Time         time.Time           `json:"time,omitzero"`
 	RecordedTime time.Time           `json:"recordedTime,omitzero"`

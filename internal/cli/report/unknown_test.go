@@ -4,6 +4,7 @@
 package report_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -44,7 +45,7 @@ func TestADeadlineHasTheAssigneeOfItsTime(t *testing.T) {
 		_, rows := renderCSV(t, newReport(t, "", s), ',')
 		got := ""
 		for _, row := range rows[1:] {
-			got += row[3] + "/" + row[len(row)-1] + " "
+			got += row[3] + "/" + row[slices.Index(rows[0], "Current assignee")] + " "
 		}
 		if got != want {
 			t.Errorf("got %q, want %q", got, want)

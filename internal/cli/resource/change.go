@@ -48,6 +48,8 @@ type ChangeFlags struct {
 	Output *printers.ObjectOutput
 	DryRun *cmdutil.DryRun
 	Wait   *WaitFlags
+	// Namespace, if set, replaces the current namespace.
+	Namespace string
 }
 
 // ChangeItems applies change to each item named in args, and prints the item.
@@ -59,7 +61,7 @@ func ChangeItems(f *cmdutil.Factory, cmd *cobra.Command, args []string, flags Ch
 	dryRun := ptr.Deref(flags.DryRun, cmdutil.DryRun{}) // The zero value is no dry run.
 	var items []*v1alpha1.WorkItem
 	err = flags.Output.ForEach(f, v1alpha1.KindWorkItem, args, func(name string) (client.Object, string, error) {
-		item, result, err := changeItem(cmd.Context(), c, client.ObjectKey{Namespace: namespace, Name: name}, dryRun, change)
+		item, result, err := changeItem(cmd.Context(), c, client.ObjectKey{Namespace: cmp.Or(flags.Namespace, namespace), Name: name}, dryRun, change)
 		if err != nil {
 			return nil, "", err
 		}

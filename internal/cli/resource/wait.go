@@ -118,8 +118,8 @@ func checkFinished(ctx context.Context, c client.Reader, written *v1alpha1.WorkI
 	switch {
 	case item.UID != written.UID:
 		return "", errors.New("it was replaced by another item with the same name")
-	case lifecycle.IsActive(item):
-		return "", fmt.Errorf("it is still active, with the due time %s", printers.Timestamp(item.Spec.DueTime))
+	case lifecycle.IsActive(item) && !apiutil.IsRenewed(item):
+		return "", fmt.Errorf("it is still active, with the due time %s", printers.Timestamp(item.CurrentDueTime()))
 	case item.Status.ObservedGeneration < item.Generation:
 		return "the operator has not observed the change; check that it is running", nil
 	}

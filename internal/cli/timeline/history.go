@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
 
@@ -24,12 +25,17 @@ func (t *builder) listDatedActions() []v1alpha1.ActionRecord {
 // addHistory adds the user actions that the spec no longer shows, or shows without a user.
 func (t *builder) addHistory() {
 	for _, a := range t.listDatedActions() {
-		f := Fact{Time: *a.Time, What: FactType(a.Type), Source: t.itemSource("status.history"), By: a.By, Detail: a.Note}
+		f := Fact{Time: *a.Time, What: FactType(a.Type), Source: t.itemSource("status.history"), By: a.By, Detail: describeNote(a.By, a.LinkUser, a.Note)}
 		if a.Type == v1alpha1.ActionCompleted {
-			f.What = Done
+			if f.What = Done; a.DueTime.Before(t.Item.CurrentDueTime()) {
+				f.Detail = joinDetails("for the due time "+formatTime(a.DueTime.Time), f.Detail)
+			}
 		}
 		if a.Until != nil {
 			f.Detail = joinDetails("until "+formatTime(a.Until.Time), f.Detail)
+		}
+		if a.NewDueTime != nil {
+			f.Detail = joinDetails("to "+formatTime(a.NewDueTime.Time), f.Detail)
 		}
 		if a.Assignee != "" {
 			f.Detail = joinDetails("to "+a.Assignee, f.Detail)
@@ -43,4 +49,12 @@ func (t *builder) isSnoozeInHistory() bool {
 	return slices.ContainsFunc(t.listDatedActions(), func(a v1alpha1.ActionRecord) bool {
 		return a.Type == v1alpha1.ActionSnoozed && a.Until.Equal(t.Item.Spec.SnoozedUntil)
 	})
+}
+
+// describeNote adds the user of an answer link to the note of an action.
+func describeNote(by string, user *v1alpha1.LinkUser, note string) string {
+	if user == nil {
+		return note
+	}
+	return joinDetails("by "+apiutil.DescribeUser(by, user), apiutil.OmitLinkName(note, user))
 }

@@ -43,7 +43,7 @@ func (t *builder) addItemLifecycle() {
 		created.Detail = "restored from a backup"
 	}
 	t.addFact(created)
-	if missed := item.Status.OverdueTime; missed != nil && !missed.Equal(item.Spec.DueTime) {
+	if missed := item.Status.OverdueTime; missed != nil && !missed.Equal(item.CurrentDueTime()) {
 		f := Fact{Time: *missed, What: Due, Source: t.itemSource("status.overdueTime"), Detail: "an earlier due time, or the end of an earlier snooze"}
 		if missed.Equal(item.Spec.SnoozedUntil) {
 			f.Source, f.Detail = t.itemSource("spec.snoozedUntil"), "the snooze ended"
@@ -59,7 +59,7 @@ func (t *builder) addItemLifecycle() {
 // addDueTime adds the past or future due time. If a snooze extends beyond a future due time, only the end of the snooze
 // is added.
 func (t *builder) addDueTime() {
-	due, end := t.Item.Spec.DueTime, t.Item.Spec.DueAt()
+	due, end := t.Item.CurrentDueTime(), t.Item.DueAt()
 	if isSnoozed := end != due && end.After(t.Now) && lifecycle.IsActive(t.Item); isSnoozed {
 		f := Fact{Time: *end, What: Due, Source: t.itemSource("spec.snoozedUntil"), Detail: "upcoming: the snooze ends"}
 		if _, known := t.findSnoozeWrite(); !known && !t.isSnoozeInHistory() {
@@ -75,7 +75,11 @@ func (t *builder) addDueTime() {
 		if due.After(t.Now) {
 			f.Detail = "upcoming"
 		}
-		f.Detail = joinDetails(f.Detail, t.describeSpecChange("dueTime"))
+		if t.Item.IsRescheduled() {
+			f.Source = t.itemSource("spec.rescheduled")
+		} else {
+			f.Detail = joinDetails(f.Detail, t.describeSpecChange("dueTime"))
+		}
 		t.addFact(f)
 	}
 }
@@ -100,7 +104,7 @@ func (t *builder) addUserActions() {
 		})
 	}
 	if done := spec.Completion; done != nil && done.Time != nil {
-		t.addFact(Fact{Time: *done.Time, What: Done, Source: t.itemSource("spec.completion"), By: done.By, Detail: done.Note})
+		t.addFact(Fact{Time: *done.Time, What: Done, Source: t.itemSource("spec.completion"), By: done.By, Detail: describeNote(done.By, done.LinkUser, done.Note)})
 	}
 }
 
@@ -125,7 +129,7 @@ func (t *builder) findSnoozeWrite() (w snapshot.Write, ok bool) {
 
 // wasReopenedBySnooze reports whether a snooze returned the item to Open after its due time had passed.
 func (t *builder) wasReopenedBySnooze() bool {
-	st, due := &t.Item.Status, t.Item.Spec.DueTime
+	st, due := &t.Item.Status, t.Item.CurrentDueTime()
 	return st.Phase == v1alpha1.PhaseOpen && st.Occurrence > 0 && st.TransitionTime != nil && due != nil && !due.After(st.TransitionTime.Time)
 }
 

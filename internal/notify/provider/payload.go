@@ -101,6 +101,7 @@ func RenderPayload(p *v1alpha1.NotificationProvider, event message.Event) (v1alp
 	}
 	zone, _ := TimeZone(p) // The provider's status reports an unknown time zone.
 	event = event.In(zone)
+	event.OmitsCommands = p.Spec.Commands == v1alpha1.CommandsOmit
 	payload := v1alpha1.Payload{Format: p.Spec.Type}
 	if c.field != "" {
 		text, contentType, err := c.render(event)

@@ -3,7 +3,12 @@
 
 package apiutil
 
-import "strings"
+import (
+	"cmp"
+	"strings"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
 
 // LinkActorPrefix starts the actor name of a user who acts through an answer link. Such a user is identified only by
 // the provider that delivered the link. The admission policy for the page requires this prefix.
@@ -17,5 +22,26 @@ func DescribeActor(by string) string {
 	return by
 }
 
+// DescribeUser is DescribeActor for a record. It adds what is known about the user of an answer link, which may be nil.
+func DescribeUser(by string, user *v1alpha1.LinkUser) string {
+	provider, isLink := strings.CutPrefix(by, LinkActorPrefix)
+	if !isLink || user == nil {
+		return DescribeActor(by)
+	}
+	link := "via " + provider + " link"
+	if user.Recipient != "" {
+		link += " sent to " + string(user.Recipient)
+	}
+	return strings.Join(strings.Fields(cmp.Or(user.Name, "a recipient")+" (unverified, "+link+")"), " ")
+}
+
 // ImportedCompletionNote marks the completions that an imported file caused. It is stored in items, so it must not change.
 const ImportedCompletionNote = "Marked as done in the imported file"
+
+// OmitLinkName returns a note without the name that the answer page puts before it, for views that use DescribeUser.
+func OmitLinkName(note string, user *v1alpha1.LinkUser) string {
+	if user == nil || user.Name == "" {
+		return note
+	}
+	return strings.TrimPrefix(strings.TrimPrefix(note, user.Name), ": ")
+}

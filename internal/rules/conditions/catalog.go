@@ -47,8 +47,14 @@ var DeletionResolveMissing = Message{
 	"deleting the item would leave an incident open, so complete or cancel it first; failed to create the outbox that resolves it: $1",
 }
 
-// ReminderInMinutes is the Misleading condition of a WorkItem. The argument is a period such as 3m.
-var ReminderInMinutes = Message{"the reminder $1 is in minutes, not months; write $1o for months, or 0h$1 to confirm minutes"}
+// The Misleading condition of a WorkItem. Arguments are times, except a period such as 3m for ReminderInMinutes and commands
+// in backquotes.
+var (
+	ReminderInMinutes  = Message{"the reminder $1 is in minutes, not months; write $1o for months, or 0h$1 to confirm minutes"}
+	NotRenewed         = Message{"the item has spec.renewal, but was completed without a next due time; run `$1`, or remove spec.renewal"}
+	CompletionOutdated = Message{"the item was completed for $1, but stays active because it was rescheduled to $2; to complete that due time, upgrade the kubectl plugin and run `$3`"}
+	DueTimeCompleted   = Message{"spec.dueTime $1 is not after the last completed due time, so the item stays due at $2; update its manifest or spreadsheet"}
+)
 
 // The Overdue and Acknowledged conditions of a WorkItem. Arguments are times, except the user of AcknowledgedBy.
 var (

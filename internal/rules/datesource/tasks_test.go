@@ -28,7 +28,7 @@ func syncCertificates(t *testing.T, items []*v1alpha1.WorkItem, expression strin
 		items = append(items, s.NewItem(o, task, "shop", func(string) bool { return false }))
 	}
 	for _, item := range items {
-		if item.Spec.Wanted() == v1alpha1.StateActive {
+		if item.Wanted() == v1alpha1.StateActive {
 			years += item.Spec.DueTime.Format(" 06")
 		}
 	}

@@ -55,7 +55,7 @@ func hasDate(item *v1alpha1.WorkItem) bool {
 // The status is exact here, because the write has a resourceVersion precondition.
 func carryAcknowledgement(item *v1alpha1.WorkItem, hasDateReturned bool) {
 	st, ack := &item.Status, item.Spec.Acknowledgement
-	isSameDeadline := st.OccurrenceTime != nil && !st.OccurrenceTime.Before(item.Spec.DueAt())
+	isSameDeadline := st.OccurrenceTime != nil && !st.OccurrenceTime.Before(item.DueAt())
 	wasInterrupted := hasDateReturned && st.Phase == v1alpha1.PhaseCancelled
 	wasAcknowledged := ack != nil && intent.IsSameOverduePeriod(item, ack.Occurrence, st.Occurrence)
 	switch {

@@ -69,10 +69,10 @@ func parseSelector(field string, from *v1alpha1.Selector) (labels.Selector, erro
 }
 
 // Matches reports whether the digest of some entry lists an item. It does not apply NamespaceSelector. It compares
-// spec.dueTime rather than the effective due time, so that a long snooze does not hide an item.
+// the due time rather than the end of a snooze, so that a long snooze does not hide an item.
 func (q *Query) Matches(item *v1alpha1.WorkItem, now time.Time) bool {
 	isInScope := q.NamespaceSelector != nil || item.Namespace == q.schedule.Namespace
-	isDue := item.Spec.DueTime != nil && !item.Spec.DueTime.After(q.Horizon(now))
+	isDue := item.CurrentDueTime() != nil && !item.CurrentDueTime().After(q.Horizon(now))
 	isOpenTask := lifecycle.IsActive(item) && item.DeletionTimestamp == nil && !apiutil.IsDigest(item)
 	return isInScope && isDue && isOpenTask && q.Selector.Matches(labels.Set(item.Labels))
 }

@@ -48,7 +48,7 @@ func arrangeSections(sections []section) []section {
 	sections = slices.DeleteFunc(slices.Insert(sections, 0, critical), func(s section) bool { return len(s.items) == 0 })
 	for _, s := range sections {
 		slices.SortFunc(s.items, func(a, b *v1alpha1.WorkItem) int {
-			return cmp.Or(rankPriority(a)-rankPriority(b), a.Spec.DueTime.Compare(b.Spec.DueTime.Time),
+			return cmp.Or(rankPriority(a)-rankPriority(b), a.CurrentDueTime().Compare(b.CurrentDueTime().Time),
 				cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 		})
 	}

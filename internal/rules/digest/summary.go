@@ -77,11 +77,11 @@ func (q *Query) Summarize(entry v1alpha1.ScheduledFor, work Work, now time.Time)
 	return summary
 }
 
-func isOverdue(item *v1alpha1.WorkItem, now time.Time) bool { return !item.Spec.DueAt().After(now) }
+func isOverdue(item *v1alpha1.WorkItem, now time.Time) bool { return !item.DueAt().After(now) }
 
 func isSnoozed(item *v1alpha1.WorkItem, now time.Time) bool {
-	due := item.Spec.DueAt()
-	return due.After(item.Spec.DueTime.Time) && due.After(now)
+	due := item.DueAt()
+	return due.After(item.CurrentDueTime().Time) && due.After(now)
 }
 
 // formatTitle appends the counts to the template's title, which is truncated if both do not fit.
@@ -129,7 +129,7 @@ func (q *Query) formatLine(item *v1alpha1.WorkItem, s *section, showAssignee boo
 	if s.isCritical && isOverdue(item, now) {
 		due = "overdue since "
 	}
-	details = append(details, due+q.formatTime(item.Spec.DueTime.Time, now))
+	details = append(details, due+q.formatTime(item.CurrentDueTime().Time, now))
 	if assignee := toLine(item.Spec.Assignee, maxAssignee); showAssignee && assignee != "" {
 		details = append(details, assignee)
 	}

@@ -31,9 +31,9 @@ type declaration struct {
 // recordActions appends the actions since the last status write. A change that no new declaration describes, such as
 // one from a manifest, is recorded without a user.
 func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) {
-	observed := v1alpha1.ObservedSpec{DueTime: item.Spec.DueTime, SnoozedUntil: item.Spec.SnoozedUntil}
+	observed := v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime(), SnoozedUntil: item.Spec.SnoozedUntil}
 	var added []v1alpha1.ActionRecord
-	for _, d := range listDeclarations(item) {
+	for _, d := range listDeclarations(item, &h.Observed) {
 		observed.Recorded = append(observed.Recorded, d.id)
 		if d.isApplied && !slices.Contains(h.Observed.Recorded, d.id) && !updateAcknowledgementEnd(h, &d.action) {
 			added = append(added, d.action)
@@ -72,42 +72,48 @@ func describes(declared, change *v1alpha1.ActionRecord) bool {
 	return declared.Type == change.Type || (declared.Type == v1alpha1.ActionReopened && change.Type == v1alpha1.ActionSnoozed)
 }
 
-func listDeclarations(item *v1alpha1.WorkItem) []declaration {
-	spec := &item.Spec
+func listDeclarations(item *v1alpha1.WorkItem, before *v1alpha1.ObservedSpec) []declaration {
+	spec, due := &item.Spec, item.CurrentDueTime()
 	var all []declaration
 	if a := spec.Acknowledgement; a != nil {
 		isCopied := a.UID != "" && !intent.HasUID(item, a.UID)
 		all = append(all, declaration{id: identify(a), isApplied: !isCopied, action: v1alpha1.ActionRecord{
-			Type: v1alpha1.ActionAcknowledged, By: a.By, Note: a.Note, Time: a.Time, DueTime: cmp.Or(a.DueTime, spec.DueTime), Until: a.Until,
+			Type: v1alpha1.ActionAcknowledged, By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: a.Time, DueTime: cmp.Or(a.DueTime, due), Until: a.Until,
 		}})
 	}
 	if c := spec.Completion; c != nil {
-		isApplied := spec.State == v1alpha1.StateCompleted || c.DueTime.Before(spec.DueTime)
+		isApplied := spec.State == v1alpha1.StateCompleted || c.DueTime.Before(due)
 		all = append(all, declaration{id: identify(c), isApplied: isApplied, action: v1alpha1.ActionRecord{
-			Type: v1alpha1.ActionCompleted, By: c.By, Note: c.Note, Time: c.Time, DueTime: cmp.Or(c.DueTime, spec.DueTime),
+			Type: v1alpha1.ActionCompleted, By: c.By, LinkUser: c.LinkUser, Note: c.Note, Time: c.Time, DueTime: cmp.Or(c.DueTime, due),
 		}})
 	}
-	if a := spec.LastAction; a != nil {
-		all = append(all, declareLastAction(a, spec))
+	if spec.LastAction != nil {
+		all = append(all, declareLastAction(item, before))
 	}
 	return all
 }
 
-func declareLastAction(a *v1alpha1.LastAction, spec *v1alpha1.WorkItemSpec) declaration {
+func declareLastAction(item *v1alpha1.WorkItem, before *v1alpha1.ObservedSpec) declaration {
+	spec, a, due := &item.Spec, item.Spec.LastAction, item.CurrentDueTime()
 	isApplied := map[v1alpha1.ActionType]bool{
-		v1alpha1.ActionCancelled: spec.State == v1alpha1.StateCancelled,
-		v1alpha1.ActionSnoozed:   a.Until != nil && a.Until.Equal(spec.SnoozedUntil),
-		v1alpha1.ActionReopened:  spec.Wanted() == v1alpha1.StateActive && a.Until.Equal(spec.SnoozedUntil),
-		v1alpha1.ActionAssigned:  a.Assignee == spec.Assignee,
+		v1alpha1.ActionCancelled:   spec.State == v1alpha1.StateCancelled,
+		v1alpha1.ActionSnoozed:     a.Until != nil && a.Until.Equal(spec.SnoozedUntil),
+		v1alpha1.ActionReopened:    item.Wanted() == v1alpha1.StateActive && a.Until.Equal(spec.SnoozedUntil),
+		v1alpha1.ActionAssigned:    a.Assignee == spec.Assignee,
+		v1alpha1.ActionRescheduled: a.DueTime.Equal(due) && !due.Equal(before.DueTime),
 	}[a.Type]
-	return declaration{id: identify(a), isApplied: isApplied, action: v1alpha1.ActionRecord{
-		Type: a.Type, By: a.By, Note: a.Note, Time: a.Time, DueTime: cmp.Or(a.DueTime, spec.DueTime), Until: a.Until, Assignee: a.Assignee,
-	}}
+	record := v1alpha1.ActionRecord{
+		Type: a.Type, By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: a.Time, DueTime: cmp.Or(a.DueTime, due), Until: a.Until, Assignee: a.Assignee,
+	}
+	if a.Type == v1alpha1.ActionRescheduled {
+		record.DueTime, record.NewDueTime = before.DueTime, due
+	}
+	return declaration{id: identify(a), isApplied: isApplied, action: record}
 }
 
 // listChanges returns the differences between the spec and what the operator last observed.
 func listChanges(item *v1alpha1.WorkItem, before *v1alpha1.ObservedSpec, now time.Time) []v1alpha1.ActionRecord {
-	spec, due := &item.Spec, item.Spec.DueTime
+	spec, due := &item.Spec, item.CurrentDueTime()
 	var all []v1alpha1.ActionRecord
 	if !due.Equal(before.DueTime) {
 		all = append(all, v1alpha1.ActionRecord{Type: v1alpha1.ActionRescheduled, DueTime: before.DueTime, NewDueTime: due})
@@ -129,7 +135,7 @@ func listChanges(item *v1alpha1.WorkItem, before *v1alpha1.ObservedSpec, now tim
 func findStateChange(item *v1alpha1.WorkItem, wasSnoozedUntil *metav1.Time, now time.Time) v1alpha1.ActionType {
 	wasCompleted, wasCancelled := item.Status.Phase == v1alpha1.PhaseCompleted, item.Status.Phase == v1alpha1.PhaseCancelled
 	isSnoozeRemoved := item.Spec.SnoozedUntil == nil && apiutil.TimeOf(wasSnoozedUntil).After(now)
-	switch state := item.Spec.Wanted(); {
+	switch state := item.Wanted(); {
 	case state == v1alpha1.StateCompleted && !wasCompleted:
 		return v1alpha1.ActionCompleted
 	case state == v1alpha1.StateCancelled && !wasCancelled:

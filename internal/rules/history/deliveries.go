@@ -91,14 +91,14 @@ func appendDelivery(records []v1alpha1.DeliveryRecord, added v1alpha1.DeliveryRe
 	return append(records, added)
 }
 
-// findDeadline returns the spec.dueTime that an item had when it committed an intent.
+// findDeadline returns the due time that an item had when it committed an intent.
 func findDeadline(item *v1alpha1.WorkItem, in *v1alpha1.Intent) *metav1.Time {
 	if _, due, isReminder := intent.ParseReminder(in); isReminder {
 		return apiutil.Timestamp(due)
 	}
 	stored := item.Status.History
 	if stored == nil {
-		return item.Spec.DueTime
+		return item.CurrentDueTime()
 	}
 	for _, a := range stored.Actions {
 		if a.Type == v1alpha1.ActionRescheduled && in.TransitionTime.Before(a.RecordedTime) {

@@ -30,7 +30,7 @@ const (
 func Of(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.History {
 	h := item.Status.History.DeepCopy()
 	if h == nil {
-		h = &v1alpha1.History{StartTime: apiutil.Timestamp(now), Observed: v1alpha1.ObservedSpec{DueTime: item.Spec.DueTime}}
+		h = &v1alpha1.History{StartTime: apiutil.Timestamp(now), Observed: v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime()}}
 		if until := item.Spec.SnoozedUntil; apiutil.TimeOf(until).Before(now) { // An expired snooze did not happen now.
 			h.Observed.SnoozedUntil = until
 		}

@@ -122,7 +122,7 @@ func IsSuppressed(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 }
 
 func checkActive(f Facts, _ *v1alpha1.Intent) string {
-	switch f.Item.Spec.Wanted() {
+	switch f.Item.Wanted() {
 	case v1alpha1.StateCompleted:
 		return v1alpha1.ReasonWorkItemCompleted
 	case v1alpha1.StateCancelled:

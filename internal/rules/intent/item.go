@@ -18,8 +18,8 @@ import (
 // ReminderDueTime returns the due time that reminders refer to, or nil if there is none. An item that is snoozed past
 // its dueTime gets no reminders: users know about it and are notified when the snooze ends.
 func ReminderDueTime(item *v1alpha1.WorkItem) *metav1.Time {
-	due := item.Spec.DueTime
-	if due == nil || !due.Equal(item.Spec.DueAt()) {
+	due := item.CurrentDueTime()
+	if due == nil || !due.Equal(item.DueAt()) {
 		return nil
 	}
 	return due
@@ -146,7 +146,7 @@ func FiredSteps(item *v1alpha1.WorkItem) []v1alpha1.EscalationStep {
 // CoversStep reports whether an intent of the latest occurrence has notified its provider of the step with this index.
 // An escalation covers each step that was due when it was committed, so the result survives edits of the other steps.
 func CoversStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent, index int) bool {
-	step, due := item.Spec.Escalations[index], apiutil.TimeOf(item.Spec.DueAt())
+	step, due := item.Spec.Escalations[index], apiutil.TimeOf(item.DueAt())
 	at := due.Add(step.After.Duration)
 	if int(in.EscalationLevel) == index+1 {
 		// The step's own intent records whole seconds, and the due time may since have moved within the past.

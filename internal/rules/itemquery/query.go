@@ -45,7 +45,7 @@ func NewEntry(item *v1alpha1.WorkItem, now time.Time) Entry {
 	if item.Status.Phase == PhaseScheduled {
 		d.Phase = PhaseScheduled
 	}
-	return Entry{Item: item, Phase: d.Phase, Due: apiutil.TimeOf(item.Spec.DueAt()), IsAcknowledged: d.IsAcknowledged}
+	return Entry{Item: item, Phase: d.Phase, Due: apiutil.TimeOf(item.DueAt()), IsAcknowledged: d.IsAcknowledged}
 }
 
 // Priority returns the item's priority, or the default for an item that the API server has not defaulted.

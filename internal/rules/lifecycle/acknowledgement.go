@@ -24,7 +24,7 @@ func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	if isEnded && d.EndedAcknowledgementDigest == item.Status.EndedAcknowledgementDigest {
 		return
 	}
-	if d.Phase == v1alpha1.PhaseOpen && ack.DueTime != nil && !ack.DueTime.Equal(item.Spec.DueTime) {
+	if d.Phase == v1alpha1.PhaseOpen && ack.DueTime != nil && !ack.DueTime.Equal(item.CurrentDueTime()) {
 		return
 	}
 	if ack.Phase == "" && d.AcknowledgedPhase == "" {

@@ -4,6 +4,7 @@
 package lifecycle
 
 import (
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -30,25 +31,35 @@ func PeriodOf(phase v1alpha1.WorkItemPhase, occurrence int32) Period {
 // answer page alike.
 type Action struct {
 	By, Note string
+	// LinkUser is set only by the answer page.
+	LinkUser *v1alpha1.LinkUser
 	Time     time.Time
 }
 
 // Acknowledge acknowledges an item for the period that the user saw. until may be nil.
 func (a Action) Acknowledge(item *v1alpha1.WorkItem, seen Period, until *metav1.Time) {
 	item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{
-		By: a.By, Note: a.Note, Time: apiutil.Timestamp(a.Time), Until: until,
-		UID: item.UID, Occurrence: seen.Occurrence, Phase: seen.Phase, DueTime: item.Spec.DueTime,
+		By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: apiutil.Timestamp(a.Time), Until: until,
+		UID: item.UID, Occurrence: seen.Occurrence, Phase: seen.Phase, DueTime: item.CurrentDueTime(),
 	}
 }
 
 // Complete completes an item for its current due time.
-func (a Action) Complete(item *v1alpha1.WorkItem) { a.CompleteFor(item, item.Spec.DueTime) }
+func (a Action) Complete(item *v1alpha1.WorkItem) { a.CompleteFor(item, item.CurrentDueTime()) }
 
 // CompleteFor completes an item for a due time. If the item has moved to a later one, it stays active. Its snooze
 // ends, because it would silence the next due time (I13), unless a user has snoozed that due time.
 func (a Action) CompleteFor(item *v1alpha1.WorkItem, due *metav1.Time) {
+	switch {
+	case !item.IsRescheduled():
+		item.Spec.Rescheduled = nil
+	case due.Before(item.CurrentDueTime()): // This amounts to a renewal.
+		item.Spec.Rescheduled.Time = apiutil.Timestamp(a.Time)
+	case isOverridden(item): // Only the completion that is replaced here made it apply.
+		a.moveTo(item, item.CurrentDueTime())
+	}
 	item.Spec.State = v1alpha1.StateCompleted
-	item.Spec.Completion = &v1alpha1.Completion{By: a.By, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: due}
+	item.Spec.Completion = &v1alpha1.Completion{By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: due}
 	last := item.Spec.LastAction
 	isSnoozeForLater := last != nil && last.Until.Equal(item.Spec.SnoozedUntil) && due.Before(last.DueTime)
 	if !IsActive(item) || !isSnoozeForLater {
@@ -56,9 +67,9 @@ func (a Action) CompleteFor(item *v1alpha1.WorkItem, due *metav1.Time) {
 	}
 }
 
-// Attribute records who cancelled, snoozed, reopened or assigned an item. Call it after making that change.
+// Attribute records who cancelled, snoozed, reopened, assigned or rescheduled an item. Call it after making that change.
 func (a Action) Attribute(item *v1alpha1.WorkItem, actionType v1alpha1.ActionType) {
-	last := &v1alpha1.LastAction{Type: actionType, By: a.By, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: item.Spec.DueTime}
+	last := &v1alpha1.LastAction{Type: actionType, By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: item.CurrentDueTime()}
 	if actionType == v1alpha1.ActionSnoozed || actionType == v1alpha1.ActionReopened {
 		last.Until = item.Spec.SnoozedUntil
 	}
@@ -68,9 +79,22 @@ func (a Action) Attribute(item *v1alpha1.WorkItem, actionType v1alpha1.ActionTyp
 	item.Spec.LastAction = last
 }
 
-// CanSnooze reports whether a snooze has an effect. It cannot bring the due time forward.
-func CanSnooze(item *v1alpha1.WorkItem, until time.Time) bool {
-	return item.Spec.DueTime != nil && until.After(item.Spec.DueTime.Time)
+// CanSnooze reports whether a snooze has an effect: it postpones the due time, or a reminder is sent when it ends.
+func CanSnooze(item *v1alpha1.WorkItem, until, now time.Time) bool {
+	due := item.CurrentDueTime()
+	if due == nil || until.After(due.Time) {
+		return due != nil
+	}
+	reminded, _ := listResendable(item)
+	return until.After(now) && (len(reminded) > 0 || slices.ContainsFunc(listReminders(item, due.Time), func(r reminder) bool {
+		return r.at.After(now) && !r.at.After(until)
+	}))
+}
+
+// PostponesDueTime reports whether a snooze would silence a due time that has not come yet.
+func PostponesDueTime(item *v1alpha1.WorkItem, until, now time.Time) bool {
+	due := apiutil.TimeOf(item.CurrentDueTime())
+	return due.After(now) && until.After(due)
 }
 
 // Snooze snoozes an item for which CanSnooze is true, as the answer page does. It leaves dueTime alone, which a manifest

@@ -124,7 +124,7 @@ func describeMissing(message conditions.Message, f Facts, providers []string) co
 }
 
 func overdueCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) condition {
-	switch due := item.Spec.DueTime; {
+	switch due := item.CurrentDueTime(); {
 	case st.Phase == v1alpha1.PhaseOverdue:
 		return trueCondition(v1alpha1.ReasonDuePassed, conditions.DueAt.With(apiutil.FormatTimestamp(st.OverdueTime)))
 	case st.Phase == v1alpha1.PhaseCompleted:
@@ -133,10 +133,10 @@ func overdueCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) cond
 		return falseCondition(v1alpha1.ReasonCancelled, conditions.Cancelled)
 	case due == nil:
 		return falseCondition(v1alpha1.ReasonNoDueTime, conditions.NoDueTime)
-	case due.Equal(item.Spec.DueAt()):
+	case due.Equal(item.DueAt()):
 		return falseCondition(v1alpha1.ReasonNotDue, conditions.DueAt.With(apiutil.FormatTimestamp(due)))
 	default:
-		return falseCondition(v1alpha1.ReasonNotDue, conditions.SnoozedUntil.With(apiutil.FormatTimestamp(due), apiutil.FormatTimestamp(item.Spec.DueAt())))
+		return falseCondition(v1alpha1.ReasonNotDue, conditions.SnoozedUntil.With(apiutil.FormatTimestamp(due), apiutil.FormatTimestamp(item.DueAt())))
 	}
 }
 

@@ -16,25 +16,25 @@ import (
 // IsCurrentDeadline reports whether a due time that a user saw is still the item's deadline. Changing the due time of an
 // overdue item to another past time keeps the deadline, because the occurrence continues.
 func IsCurrentDeadline(item *v1alpha1.WorkItem, seen *metav1.Time) bool {
-	return seen.Equal(item.Spec.DueTime) || (seen.Equal(item.Status.OverdueTime) && hasBeenOverdue(item))
+	return seen.Equal(item.CurrentDueTime()) || (seen.Equal(item.Status.OverdueTime) && hasBeenOverdue(item))
 }
 
 // HasMovedSinceNotification reports whether an item has notifications, but none for its current due time.
 func HasMovedSinceNotification(item *v1alpha1.WorkItem) bool {
-	return len(item.Status.Notifications) > 0 && hasUnnotifiedDueTime(item)
+	return len(item.Status.Notifications) > 0 && HasUnnotifiedDueTime(item)
 }
 
 // HasUnnotifiedSourceDate reports whether a source has moved an item to a date that no notification has named yet. An
 // action that names no due time then refers to the previous date: a user typically renews a certificate first and acts
 // on the item afterwards.
 func HasUnnotifiedSourceDate(item *v1alpha1.WorkItem) bool {
-	return item.Annotations[v1alpha1.AnnotationPreviousDate] != "" && hasUnnotifiedDueTime(item)
+	return item.Annotations[v1alpha1.AnnotationPreviousDate] != "" && HasUnnotifiedDueTime(item)
 }
 
 // FindUncompletedDueTime returns the due time from which an item was postponed without a completion, or nil. Until a
 // notification names the new due time, a user who completes the item may mean that one. A source handles this itself.
 func FindUncompletedDueTime(item *v1alpha1.WorkItem) (previous *metav1.Time) {
-	if item.Status.History == nil || !hasUnnotifiedDueTime(item) || HasUnnotifiedSourceDate(item) {
+	if item.Status.History == nil || !HasUnnotifiedDueTime(item) || HasUnnotifiedSourceDate(item) {
 		return nil
 	}
 	var completed []*metav1.Time
@@ -46,19 +46,20 @@ func FindUncompletedDueTime(item *v1alpha1.WorkItem) (previous *metav1.Time) {
 			completed = append(completed, a.DueTime)
 		}
 	}
-	if !previous.Before(item.Spec.DueTime) || slices.ContainsFunc(completed, previous.Equal) {
+	if !previous.Before(item.CurrentDueTime()) || slices.ContainsFunc(completed, previous.Equal) {
 		return nil
 	}
 	return previous
 }
 
-func hasUnnotifiedDueTime(item *v1alpha1.WorkItem) bool {
-	if item.Spec.DueTime == nil || hasBeenOverdue(item) {
+// HasUnnotifiedDueTime reports whether an item has a due time that no notification has named.
+func HasUnnotifiedDueTime(item *v1alpha1.WorkItem) bool {
+	if item.CurrentDueTime() == nil || hasBeenOverdue(item) {
 		return false
 	}
 	return !slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
 		_, due, isReminder := intent.ParseReminder(&in)
-		return isReminder && due.Equal(item.Spec.DueTime.Time)
+		return isReminder && due.Equal(item.CurrentDueTime().Time)
 	})
 }
 
@@ -66,5 +67,5 @@ func hasUnnotifiedDueTime(item *v1alpha1.WorkItem) bool {
 func hasBeenOverdue(item *v1alpha1.WorkItem) bool {
 	// Older versions do not record occurrenceTime.
 	since := cmp.Or(item.Status.OccurrenceTime, item.Status.OverdueTime)
-	return since != nil && item.Spec.DueTime != nil && !since.Before(item.Spec.DueTime)
+	return since != nil && item.CurrentDueTime() != nil && !since.Before(item.CurrentDueTime())
 }

@@ -25,7 +25,7 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	committed, addedBefore := d.Level, len(d.Added)
 	for d.Level = 0; int(d.Level) < len(item.Spec.Escalations); d.Level++ {
 		step := item.Spec.Escalations[d.Level]
-		at := item.Spec.DueAt().Add(step.After.Duration)
+		at := item.DueAt().Add(step.After.Duration)
 		unnotified := omitNotified(d, item, step.Notify, func(in *v1alpha1.Intent) bool { return intent.CoversStep(item, in, int(d.Level)) })
 		// The replica that committed the level may have a clock that is ahead.
 		mayBeRetimed := !at.After(datetime.Later(now, apiutil.TimeOf(item.Status.TransitionTime))) && !wasScheduled(item, committed, step)

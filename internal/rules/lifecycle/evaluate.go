@@ -43,7 +43,7 @@ type Decision struct {
 	AcknowledgedPhase                                 v1alpha1.WorkItemPhase
 	AcknowledgementDigest, EndedAcknowledgementDigest string
 	ReminderDueTime, ReminderStartTime, RepeatTime    *metav1.Time
-	ReminderPreviousDueTime                           *metav1.Time
+	ReminderPreviousDueTime, ReminderResumeTime       *metav1.Time
 	// NotifyOccurrence is the latest occurrence to which changes of spec.notify and spec.escalations apply.
 	NotifyOccurrence int32
 	// Fired lists the transitions to commit, in order.
@@ -76,7 +76,7 @@ func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decis
 	d := Decision{Occurrence: st.Occurrence, Level: st.EscalationLevel, OverdueTime: st.OverdueTime, NotifyOccurrence: st.NotifyOccurrence}
 	d.RepeatTime, d.EndedAcknowledgementDigest = st.RepeatTime, findEndedAcknowledgement(item)
 	restoreAcknowledgedPhase(&d, item)
-	wanted, due := item.Spec.Wanted(), item.Spec.DueAt()
+	wanted, due := item.Wanted(), item.DueAt()
 	switch {
 	case wanted == v1alpha1.StateCompleted:
 		d.Phase = v1alpha1.PhaseCompleted
@@ -100,7 +100,7 @@ func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decis
 // becomeOverdue starts an occurrence unless one is ongoing. It then fires escalations and repeats, unless the item is
 // acknowledged.
 func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
-	due := item.Spec.DueAt().Time
+	due := item.DueAt().Time
 	d.Phase = v1alpha1.PhaseOverdue
 	if item.Status.Phase != v1alpha1.PhaseOverdue || item.Status.Occurrence < 1 || isOverdueAgain(item) {
 		d.Occurrence = min(d.Occurrence, math.MaxInt32-1) + 1
@@ -125,25 +125,25 @@ func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, no
 // isOverdueCommitted reports whether the status already records the current due time as passed. This keeps a replica
 // whose clock is behind from reopening the item.
 func isOverdueCommitted(item *v1alpha1.WorkItem) bool {
-	return item.Status.Phase == v1alpha1.PhaseOverdue && item.Status.OverdueTime.Equal(item.Spec.DueAt())
+	return item.Status.Phase == v1alpha1.PhaseOverdue && item.Status.OverdueTime.Equal(item.DueAt())
 }
 
 // isOverdueAgain reports whether an item whose due time has passed was rescheduled to after the start of its
 // occurrence. The item was then open in between, even if no reconcile observed that.
 func isOverdueAgain(item *v1alpha1.WorkItem) bool {
 	since := item.Status.OccurrenceTime
-	return since != nil && item.Spec.DueAt().After(since.Time)
+	return since != nil && item.DueAt().After(since.Time)
 }
 
 // IsActive reports whether an item is neither completed nor cancelled.
 func IsActive(item *v1alpha1.WorkItem) bool {
-	return item.Spec.Wanted() == v1alpha1.StateActive
+	return item.Wanted() == v1alpha1.StateActive
 }
 
 // UnrecordedSince reports whether an item is overdue without its status showing that, and since when. An item that was
 // created after its due time counts from its creation.
 func UnrecordedSince(item *v1alpha1.WorkItem, now time.Time) (since time.Time, late bool) {
-	due := item.Spec.DueAt()
+	due := item.DueAt()
 	if due == nil || now.Before(due.Time) || !IsActive(item) || (item.Status.Phase == v1alpha1.PhaseOverdue && !isOverdueAgain(item)) {
 		return time.Time{}, false
 	}

@@ -121,11 +121,11 @@ func newFollowUp(f Facts, d Decision, transition v1alpha1.Transition, i *inciden
 // clearReason returns why an item is no longer overdue.
 func clearReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
 	switch {
-	case d.Phase == v1alpha1.PhaseCompleted:
+	case d.Phase == v1alpha1.PhaseCompleted, isNewlyRenewed(item):
 		return v1alpha1.ClearCompleted
 	case d.Phase == v1alpha1.PhaseCancelled:
 		return v1alpha1.ClearCancelled
-	case intent.IsSnoozed(item), item.Spec.SnoozedUntil != nil && item.Spec.SnoozedUntil.Equal(item.Spec.DueAt()):
+	case intent.IsSnoozed(item) && item.Status.Phase == v1alpha1.PhaseOverdue, item.Spec.SnoozedUntil != nil && item.Spec.SnoozedUntil.Equal(item.DueAt()):
 		return v1alpha1.ClearSnoozed
 	}
 	return v1alpha1.ClearRescheduled

@@ -191,7 +191,7 @@ func (w *world) checkOccurrence(t fataler, before, after v1alpha1.WorkItemStatus
 	t.Helper()
 	want := before.Occurrence
 	if after.Phase == v1alpha1.PhaseOverdue {
-		missedAgain := before.OccurrenceTime != nil && w.item.Spec.DueAt().After(before.OccurrenceTime.Time)
+		missedAgain := before.OccurrenceTime != nil && w.item.DueAt().After(before.OccurrenceTime.Time)
 		if before.Phase != v1alpha1.PhaseOverdue || missedAgain {
 			want++
 		}

@@ -31,11 +31,21 @@ func CheckItemReminders(item *v1alpha1.WorkItem, created time.Time) conditions.M
 	if !IsActive(item) {
 		return nil
 	}
-	return CheckReminderUnits(item.Spec.Reminders, apiutil.TimeOf(item.Spec.DueTime).Sub(created))
+	return CheckReminderUnits(item.Spec.Reminders, apiutil.TimeOf(item.CurrentDueTime()).Sub(created))
 }
 
 func misleadingCondition(item *v1alpha1.WorkItem) condition {
-	if warning := CheckItemReminders(item, item.CreationTimestamp.Time); warning != nil {
+	spec, due := &item.Spec, apiutil.FormatTimestamp(item.CurrentDueTime())
+	isRescheduled := item.IsRescheduled() && IsActive(item)
+	switch warning := CheckItemReminders(item, item.CreationTimestamp.Time); {
+	case item.Wanted() == v1alpha1.StateCompleted && HasRenewalInterval(item):
+		return trueCondition(v1alpha1.ReasonNotRenewed, conditions.NotRenewed.With(apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next TIME")))
+	case isRescheduled && spec.State == v1alpha1.StateCompleted && !apiutil.IsRenewed(item):
+		return trueCondition(v1alpha1.ReasonCompletionOutdated, conditions.CompletionOutdated.With(apiutil.FormatTimestamp(spec.Completion.DueTime), due,
+			apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --due "+due)))
+	case isRescheduled && isOverridden(item):
+		return trueCondition(v1alpha1.ReasonDueTimeCompleted, conditions.DueTimeCompleted.With(apiutil.FormatTimestamp(spec.DueTime), due))
+	case warning != nil:
 		return trueCondition(v1alpha1.ConditionMisleading, warning)
 	}
 	return condition{}

@@ -47,6 +47,7 @@ func applyReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, n
 	}
 	if d.ReminderDueTime = due; d.Phase == v1alpha1.PhaseOpen {
 		d.Fired = append(d.Fired, findDueReminders(d, item, providers, now)...)
+		resendReminders(d, item, providers, now)
 	}
 }
 
@@ -111,6 +112,12 @@ func listReminders(item *v1alpha1.WorkItem, due time.Time) []reminder {
 	}
 	slices.SortStableFunc(out, func(a, b reminder) int { return cmp.Compare(a.before, b.before) })
 	return out
+}
+
+// HasOnlyPassedReminders reports whether an item has reminders, and all their times have passed.
+func HasOnlyPassedReminders(item *v1alpha1.WorkItem, now time.Time) bool {
+	all := listReminders(item, apiutil.TimeOf(item.CurrentDueTime()))
+	return len(all) > 0 && !all[0].at.After(now)
 }
 
 // planTime returns when a reminder fires for a provider. If quiet hours would delay it until the due time or later, that

@@ -89,7 +89,7 @@ func scheduleRepeat(d *Decision, item *v1alpha1.WorkItem, now time.Time) (isDue 
 	if err != nil {
 		return false // Validation rejects such a period.
 	}
-	due := item.Spec.DueAt().Time
+	due := item.DueAt().Time
 	d.checkAgainAt(nextMultiple(due, every, now))
 	since := datetime.Later(apiutil.TimeOf(item.Status.OccurrenceTime), apiutil.TimeOf(d.RepeatTime))
 	for _, in := range item.Status.Notifications {

@@ -132,13 +132,15 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	st.Phase, st.Occurrence, st.EscalationLevel, st.OverdueTime = d.Phase, d.Occurrence, d.Level, d.OverdueTime
 	st.NotifyOccurrence = d.NotifyOccurrence
 	st.ReminderDueTime, st.ReminderStartTime, st.ReminderPreviousDueTime = d.ReminderDueTime, d.ReminderStartTime, d.ReminderPreviousDueTime
+	st.ReminderResumeTime = d.ReminderResumeTime
+	recordReschedule(&st, f.Item)
 	st.AcknowledgedPhase, st.AcknowledgementDigest = d.AcknowledgedPhase, d.AcknowledgementDigest
 	st.EndedAcknowledgementDigest, st.RepeatTime = d.EndedAcknowledgementDigest, d.RepeatTime
 	switch st.CompletedDueTime, st.CancelledDueTime, st.ObservedEscalations = nil, nil, nil; d.Phase {
 	case v1alpha1.PhaseCompleted:
-		st.CompletedDueTime = f.Item.Spec.DueTime
+		st.CompletedDueTime = f.Item.CurrentDueTime()
 	case v1alpha1.PhaseCancelled:
-		st.CancelledDueTime = f.Item.Spec.DueTime
+		st.CancelledDueTime = f.Item.CurrentDueTime()
 	case v1alpha1.PhaseOverdue:
 		st.ObservedEscalations = listStepDelays(f.Item)
 	case v1alpha1.PhaseOpen:

@@ -56,6 +56,8 @@ type Event struct {
 	Text string `json:"-"`
 	// IsAcknowledged is true if the item is already acknowledged, so the message does not offer that action.
 	IsAcknowledged bool `json:"-"`
+	// OmitsCommands is true if the message has no kubectl commands.
+	OmitsCommands bool `json:"-"`
 	// IncidentKey identifies the incident that the event triggers, acknowledges or resolves. It is empty in a test event.
 	IncidentKey string `json:"-"`
 
@@ -64,6 +66,8 @@ type Event struct {
 	// correctedDueTime is spec.dueTime if that belongs to the latest occurrence. Data.DueTime keeps the value that
 	// started the occurrence, even if a user has since changed it to another past time.
 	correctedDueTime string
+	// isRenewed is true if Data.DueTime is the next due time after a completion.
+	isRenewed bool
 }
 
 // Data describes the work item of an Event.
@@ -157,8 +161,8 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 		},
 	}
 	applyTransition(&ev, item, in)
-	if since := item.Status.OccurrenceTime; since != nil && !since.Before(item.Spec.DueTime) {
-		ev.correctedDueTime = apiutil.FormatTimestamp(item.Spec.DueTime)
+	if since := item.Status.OccurrenceTime; since != nil && !since.Before(item.CurrentDueTime()) {
+		ev.correctedDueTime = apiutil.FormatTimestamp(item.CurrentDueTime())
 	}
 	return ev
 }
@@ -184,6 +188,7 @@ func applyTransition(e *Event, item *v1alpha1.WorkItem, in *v1alpha1.Intent) {
 		}
 		if c := item.Spec.Completion; e.Data.Reason == string(v1alpha1.ClearCompleted) && isCurrentCompletion(item) {
 			e.Data.CompletedBy, e.Data.CompletionNote = toValidUTF8(c.By), toValidUTF8(c.Note)
+			e.isRenewed = apiutil.IsRenewed(item)
 		}
 	case v1alpha1.TransitionOverdue:
 	}
@@ -204,7 +209,7 @@ func findIncidentKey(item *v1alpha1.WorkItem, in *v1alpha1.Intent) string {
 // before the item was reopened.
 func isCurrentCompletion(item *v1alpha1.WorkItem) bool {
 	c := item.Spec.Completion
-	return c != nil && !c.DueTime.Before(item.Spec.DueTime) && !c.Time.Before(item.Status.OccurrenceTime)
+	return c != nil && (!c.DueTime.Before(item.CurrentDueTime()) || apiutil.IsRenewed(item)) && !c.Time.Before(item.Status.OccurrenceTime)
 }
 
 // IsFollowUp reports whether the event only updates earlier ones and needs no action.
@@ -249,7 +254,7 @@ func convertLinks(item *v1alpha1.WorkItem) []Link {
 // missedDueTime returns the missed due time and the end of the snooze that delayed it; either may be nil. For the
 // current occurrence it relies on the status, because the user may have changed dueTime since.
 func missedDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (due, snoozed *metav1.Time) {
-	due = item.Spec.DueTime
+	due = item.CurrentDueTime()
 	overdueTime := item.Status.OverdueTime
 	switch {
 	case in.Transition == v1alpha1.TransitionReminder:

@@ -82,7 +82,11 @@ func (e Event) Notice() Notice {
 			snooze.Value = formatTime(e.parseTime(e.Data.SnoozedUntil))
 		}
 		completer := Fact{"Completed by", apiutil.DescribeActor(collapseSpace(e.Data.CompletedBy))}
-		n.Facts = dropEmpty(snooze, completer, cluster, Fact{"Work item", object})
+		next := Fact{Name: "Next due"}
+		if e.isRenewed {
+			next.Value = formatTime(e.parseTime(e.Data.DueTime))
+		}
+		n.Facts = dropEmpty(snooze, next, completer, cluster, Fact{"Work item", object})
 	default:
 		n.Due, n.Description = e.parseTime(e.Data.DueTime), e.Data.Description
 		n.Facts = dropEmpty(Fact{"Assignee", collapseSpace(e.Data.Assignee)}, Fact{"Priority", e.Data.Priority}, cluster, Fact{"Work item", object})
@@ -107,6 +111,9 @@ func (e Event) WithBody() Event {
 // listActions returns commands that name the deadline, because a user may run them after the item has moved to the
 // next one.
 func (e Event) listActions() []Action {
+	if e.OmitsCommands {
+		return nil
+	}
 	item := " " + e.Data.Name + " -n " + e.Data.Namespace
 	if due := cmp.Or(e.correctedDueTime, e.Data.DueTime); due != "" {
 		item += " --due " + due
@@ -115,7 +122,7 @@ func (e Event) listActions() []Action {
 	if !e.IsAcknowledged {
 		actions = append(actions, Action{"Acknowledge", "kubectl workitem ack" + item + " --for 24h"})
 	}
-	if e.Type != TypeReminder { // A snooze that ends before the due time does not postpone it.
+	if e.Type != TypeReminder { // A snooze of two hours could pass the due time.
 		actions = append(actions, Action{"Snooze", "kubectl workitem snooze" + item + " --for 2h"})
 	}
 	return append(actions, Action{"Mark as done", "kubectl workitem complete" + item})

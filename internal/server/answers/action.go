@@ -4,17 +4,15 @@
 package answers
 
 import (
-	"strings"
 	"time"
-	"unicode"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
-	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
 // Values of the form field "answer". The snooze values are in snoozeOptions.
@@ -22,41 +20,22 @@ const (
 	actionAcknowledge = "have"
 	actionRelease     = "release"
 	actionComplete    = "done"
+	actionUndo        = "undo"
 )
 
 // maxClockSkew is how far a release is backdated, so that it applies at once on a controller whose clock is behind.
 const maxClockSkew = time.Minute
 
-// snoozeOption is a snooze duration that the form offers.
-type snoozeOption struct {
-	value, label string
-	// hasTimeOfDay is true if the label contains a time of day and therefore needs a time zone.
-	hasTimeOfDay bool
-	// until returns the end of a snooze that starts at now, which is in the user's time zone.
-	until func(now time.Time) time.Time
-}
-
-var snoozeOptions = []snoozeOption{
-	{"hour", "1 hour", false, func(now time.Time) time.Time { return now.Add(time.Hour) }},
-	{"tomorrow", "Tomorrow, 09:00", true, func(now time.Time) time.Time {
-		return time.Date(now.Year(), now.Month(), now.Day()+1, 9, 0, 0, 0, now.Location())
-	}},
-	{"week", "1 week", false, func(now time.Time) time.Time { return now.AddDate(0, 0, 7) }},
-}
-
-// endTime returns the end of a snooze that starts at now, truncated to the minute.
-func (s snoozeOption) endTime(now time.Time, zone *time.Location) time.Time {
-	return s.until(now.In(zone)).UTC().Truncate(time.Minute)
-}
-
-// action is an acknowledgement, release, completion or snooze that a user submitted through the form.
+// action is an acknowledgement, release, completion, snooze or undo that a user submitted through the form.
 type action struct {
 	grant signedlink.Grant
-	// kind is actionAcknowledge, actionRelease, actionComplete or the value of a snoozeOption.
+	// kind is one of the action constants or the value of a snoozeOption.
 	kind string
-	// note starts with the name that the user entered, which is not verified.
-	note string
-	zone *time.Location
+	// name is what the user entered, which is not verified. note starts with it.
+	name, note string
+	// nextDate is the text of the field for the next due date, or nil if the form has none.
+	nextDate *string
+	zone     *time.Location
 	// pageState is the state that the page showed when it was rendered at openedAt.
 	pageState itemState
 	openedAt  time.Time
@@ -64,8 +43,8 @@ type action struct {
 	receivedAt time.Time
 	// acknowledgeFor is how long an acknowledgement lasts.
 	acknowledgeFor time.Duration
-	// shouldConfirm is true if the user has to confirm a completion before the due time. The page requests that with a
-	// hidden field, so a script that posts only the seal and the action is not asked.
+	// shouldConfirm is true if the user has to confirm an action that silences a due time. The page requests that with
+	// a hidden field, so a script that posts only the seal and the action is not asked.
 	shouldConfirm bool
 }
 
@@ -84,7 +63,7 @@ func (a action) findSnoozeOption() (s snoozeOption, ok bool) {
 // isSupported reports whether the page knows the kind of the action.
 func (a action) isSupported() bool {
 	_, isSnooze := a.findSnoozeOption()
-	return isSnooze || a.kind == actionAcknowledge || a.kind == actionRelease || a.kind == actionComplete
+	return isSnooze || a.kind == actionAcknowledge || a.kind == actionRelease || a.kind == actionComplete || a.kind == actionUndo
 }
 
 // checkPreconditions returns the result of an action that needs no write, because it is already applied, no longer
@@ -95,34 +74,66 @@ func (a action) checkPreconditions(item *v1alpha1.WorkItem) result {
 		return resultLinkExpired
 	case isLinkedItem(item, a.grant) && a.isApplied(item):
 		return resultWritten
-	case s == scopeObsolete, s == scopeComplete && a.kind != actionComplete:
+	case a.kind == actionUndo && canUndoCompletion(item, a.grant, a.receivedAt) && item.Generation == a.pageState.generation:
+		return 0
+	case s == scopeObsolete, s == scopeComplete && a.kind != actionComplete && a.kind != actionUndo:
 		return resultLinkObsolete
 	}
 	current := observeState(item, a.receivedAt)
-	snooze, isSnooze := a.findSnoozeOption()
+	until, isSnooze := a.findSnoozeEnd(item)
 	switch {
 	case current.generation != a.pageState.generation,
 		a.kind == actionAcknowledge && current.phase != a.pageState.phase,
 		a.kind == actionRelease && !canRelease(item, a.receivedAt),
-		isSnooze && !lifecycle.CanSnooze(item, snooze.endTime(a.receivedAt, a.zone)):
+		a.kind == actionUndo && !canUndoSnooze(item, a.grant, a.receivedAt),
+		isSnooze && !lifecycle.CanSnooze(item, until, a.receivedAt):
 		return resultItemChanged
-	case a.kind == actionComplete && a.shouldConfirm && item.Spec.DueTime.After(a.receivedAt):
+	case isSnooze && a.shouldConfirm && lifecycle.PostponesDueTime(item, until, a.receivedAt):
+		return resultUnconfirmed
+	case a.kind == actionComplete:
+		return a.checkCompletion(item)
+	}
+	return 0
+}
+
+func (a action) checkCompletion(item *v1alpha1.WorkItem) result {
+	switch next, err := a.findNextDueTime(item); {
+	case err != nil:
+		return resultInvalidDate
+	case next == nil && a.shouldConfirm && (item.CurrentDueTime().After(a.receivedAt) || item.Spec.Renewal != nil):
 		return resultUnconfirmed
 	}
 	return 0
+}
+
+// findSnoozeEnd returns the end of the selected snooze. ok is false if the action is not a snooze.
+func (a action) findSnoozeEnd(item *v1alpha1.WorkItem) (until time.Time, ok bool) {
+	s, ok := a.findSnoozeOption()
+	if !ok {
+		return time.Time{}, false
+	}
+	return s.endTime(item, a.receivedAt, a.zone), true
 }
 
 // applyTo applies the action to an item.
 func (a action) applyTo(item *v1alpha1.WorkItem) {
 	change, current := lifecycle.Action{By: a.actor(), Note: a.note, Time: a.receivedAt}, observeState(item, a.receivedAt)
 	period := lifecycle.Period{Phase: current.phase, Occurrence: current.occurrence}
-	switch s, isSnooze := a.findSnoozeOption(); {
+	if user := (v1alpha1.LinkUser{Name: a.name, Recipient: findRecipient(item, a.grant)}); user != (v1alpha1.LinkUser{}) {
+		change.LinkUser = &user
+	}
+	next, _ := a.findNextDueTime(item) // checkPreconditions has checked it.
+	switch until, isSnooze := a.findSnoozeEnd(item); {
 	case isSnooze:
-		change.Snooze(item, period, &metav1.Time{Time: s.endTime(a.receivedAt, a.zone)})
+		change.Snooze(item, period, &metav1.Time{Time: until})
+	case a.kind == actionComplete && next != nil:
+		change.Renew(item, next)
 	case a.kind == actionComplete:
 		change.Complete(item)
-	case a.kind == actionRelease: // The admission policy does not let the page remove an acknowledgement.
-		item.Spec.Acknowledgement.Until = apiutil.Timestamp(a.receivedAt.Add(-maxClockSkew))
+	case a.kind == actionUndo:
+		undo(item, change)
+	case a.kind == actionRelease:
+		release(item, a.receivedAt)
 	default:
 		change.Acknowledge(item, period, apiutil.Timestamp(a.receivedAt.Add(a.acknowledgeFor)))
 	}
@@ -136,84 +147,22 @@ func (a action) isApplied(item *v1alpha1.WorkItem) bool {
 	isSinceOpened := func(t *metav1.Time) bool { return t != nil && !t.Time.Before(a.openedAt.Truncate(time.Second)) }
 	if a.kind == actionComplete {
 		completion := item.Spec.Completion
-		return item.Spec.State == v1alpha1.StateCompleted && completion != nil && completion.By == a.actor() && completion.Note == a.note && isSinceOpened(completion.Time)
+		return item.Spec.State == v1alpha1.StateCompleted && completion != nil && completion.By == a.actor() && completion.Note == a.note &&
+			isSinceOpened(completion.Time) && a.matchesNextDate(item)
+	}
+	if last := item.Spec.LastAction; a.kind == actionUndo {
+		return last != nil && last.Type == v1alpha1.ActionReopened && last.By == a.actor() && isSinceOpened(last.Time) &&
+			!isSinceOpened(ptr.Deref(item.Spec.Completion, v1alpha1.Completion{}).Time)
 	}
 	if s, ok := a.findSnoozeOption(); ok {
 		until, ack := item.Spec.SnoozedUntil, item.Spec.Acknowledgement
 		hasNote := a.note == "" || (ack != nil && ack.By == a.actor() && ack.Note == a.note)
 		return hasNote && until != nil &&
-			!until.Time.Before(s.endTime(a.openedAt, a.zone)) && !until.After(s.endTime(a.receivedAt, a.zone))
+			!until.Time.Before(s.endTime(item, a.openedAt, a.zone)) && !until.After(s.endTime(item, a.receivedAt, a.zone))
 	}
 	t := item.Spec.Acknowledgement
 	if a.kind == actionRelease {
 		return hasLinkAcknowledgement(item) && t.Until != nil && !t.Until.After(a.receivedAt)
 	}
 	return t != nil && t.By == a.actor() && t.Note == a.note && t.Occurrence == a.grant.Occurrence && t.Phase == a.pageState.phase && isSinceOpened(t.Time)
-}
-
-// describeSuccess returns the confirmation for an action that was written. If the form was resubmitted and the action
-// no longer has an effect, it describes the current state.
-func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
-	_, isSnooze := a.findSnoozeOption()
-	switch {
-	case a.kind == actionComplete && !lifecycle.IsActive(item):
-		return ui.Sentence{Before: "Marked as done. Reminders and escalation have stopped."}
-	case isSnooze && lifecycle.IsActive(item):
-		return ui.Sentence{Before: "Snoozed until", At: item.Spec.SnoozedUntil.Time, After: ". " + adviceNotifiedWhenDue}
-	case findScope(item, a.grant, a.receivedAt) != scopeAll:
-		return explainObsoleteLink(item, a.grant, a.receivedAt).Message
-	case a.kind == actionRelease:
-		return ui.Sentence{Before: "Acknowledgement released. Notifications resume."}
-	case !observeState(item, a.receivedAt).isAcknowledged:
-		return ui.Sentence{Before: "Your acknowledgement was saved, but it has since ended."}
-	case a.pageState.phase == v1alpha1.PhaseOpen:
-		return ui.Sentence{
-			Before: "Acknowledged. If the item is not done by", At: item.Spec.DueAt().Time, After: ", overdue notifications are still sent.",
-		}
-	}
-	return ui.Sentence{Before: "Acknowledged. Escalation is paused. Mark the item as done when you finish."}
-}
-
-// describeConflict explains why an action does not apply to the current state of the item.
-func (a action) describeConflict(item *v1alpha1.WorkItem) ui.Sentence {
-	const notSaved = "Your action was not saved: "
-	switch s, isSnooze := a.findSnoozeOption(); {
-	case isSnooze && !lifecycle.CanSnooze(item, s.endTime(a.receivedAt, a.zone)):
-		return ui.Sentence{Before: notSaved + "the item is not due until", At: item.Spec.DueTime.Time, After: ". Choose a longer snooze."}
-	case a.kind == actionRelease && !canRelease(item, a.receivedAt):
-		return ui.Sentence{Before: notSaved + "the item has no acknowledgement that this link can release."}
-	case observeState(item, a.receivedAt).isAcknowledged:
-		return ui.Sentence{Before: notSaved + "the item has changed and is already acknowledged. Review it and try again if needed."}
-	}
-	return ui.Sentence{Before: notSaved + "the item has changed since you opened the page. Review it and try again."}
-}
-
-const (
-	maxNameLength = 100
-	maxNoteLength = 2000
-)
-
-// buildNote joins the name and the note from the form and removes characters that the API rejects. ok is false if
-// either is too long.
-func buildNote(name, note string) (joined string, ok bool) {
-	name = strings.Join(strings.Fields(sanitizeText(name)), " ")
-	note = strings.TrimSpace(sanitizeText(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(note)))
-	joined = name
-	switch {
-	case name == "":
-		joined = note
-	case note != "":
-		joined += ": " + note
-	}
-	return joined, len([]rune(name)) <= maxNameLength && len([]rune(note)) <= maxNoteLength
-}
-
-// sanitizeText replaces invalid UTF-8 and removes control characters other than newline and tab.
-func sanitizeText(text string) string {
-	return strings.Map(func(c rune) rune {
-		if unicode.IsControl(c) && c != '\n' && c != '\t' {
-			return -1
-		}
-		return c
-	}, strings.ToValidUTF8(text, "\uFFFD"))
 }

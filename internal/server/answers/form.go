@@ -13,7 +13,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
@@ -73,7 +72,7 @@ func parseTimeZone(name string) *time.Location {
 // buildForm returns the form for an item, with the actions that the link currently permits.
 func (h *handler) buildForm(item *v1alpha1.WorkItem, now time.Time, g signedlink.Grant, keys signedlink.Keys) *ui.Form {
 	state := observeState(item, now)
-	f := &ui.Form{Seal: sealState(state, now, g, keys)}
+	f := &ui.Form{Seal: sealState(state, now, g, keys), NextDate: buildNextDateField(item, now), CanUndoSnooze: canUndoSnooze(item, g, now)}
 	if findScope(item, g, now) != scopeAll {
 		return f
 	}
@@ -81,16 +80,6 @@ func (h *handler) buildForm(item *v1alpha1.WorkItem, now time.Time, g signedlink
 	if h.acknowledgeFor == 24*time.Hour {
 		f.AcknowledgeFor = "24 hours" // "1 day" could mean until midnight.
 	}
-	for _, s := range snoozeOptions {
-		until := s.endTime(now, time.Local)
-		if !lifecycle.CanSnooze(item, until) {
-			continue
-		}
-		button := ui.Snooze{Value: s.value, Label: s.label}
-		if s.hasTimeOfDay {
-			button.Zone, _ = until.Local().Zone()
-		}
-		f.Snoozes = append(f.Snoozes, button)
-	}
+	f.Snoozes, f.LateSnoozes = listSnoozes(item, now)
 	return f
 }

@@ -166,7 +166,7 @@ func (h *handler) handleGet(ctx context.Context, g signedlink.Grant, keys signed
 	case scopeExpired:
 		return expiredResponse()
 	case scopeObsolete:
-		return response{http.StatusGone, explainObsoleteLink(item, g, now)}
+		return response{http.StatusGone, buildObsoletePage(item, g, keys, now)}
 	case scopeComplete, scopeAll:
 	}
 	return response{http.StatusOK, h.buildActionPage(item, g, keys, now)}
@@ -175,8 +175,17 @@ func (h *handler) handleGet(ctx context.Context, g signedlink.Grant, keys signed
 // buildActionPage returns the page for an item, including the form.
 func (h *handler) buildActionPage(item *v1alpha1.WorkItem, g signedlink.Grant, keys signedlink.Keys, now time.Time) ui.Item {
 	p := buildItemPage(item, h.clusterName, now)
-	p.Form = h.buildForm(item, now, g, keys)
+	p.Form, p.Handover = h.buildForm(item, now, g, keys), describeHandover(item, g, now)
 	return p
+}
+
+// buildObsoletePage returns the page for a link that permits no action, except perhaps an undo.
+func buildObsoletePage(item *v1alpha1.WorkItem, g signedlink.Grant, keys signedlink.Keys, now time.Time) ui.Notice {
+	notice := explainObsoleteLink(item, g, now)
+	if canUndoCompletion(item, g, now) {
+		notice.UndoCommand, notice.UndoSeal = "", sealState(observeState(item, now), now, g, keys)
+	}
+	return notice
 }
 
 // handlePost validates a submitted form and writes its action. parseErr is the error from parsing the form, if any.
@@ -191,7 +200,10 @@ func (h *handler) handlePost(req *http.Request, parseErr error, g signedlink.Gra
 	form := req.PostForm
 	a := action{
 		grant: g, kind: form.Get("answer"), zone: parseTimeZone(form.Get("zone")), receivedAt: h.clock.Now(),
-		acknowledgeFor: h.acknowledgeFor, shouldConfirm: form.Has("ask"),
+		acknowledgeFor: h.acknowledgeFor, shouldConfirm: form.Has("ask"), name: sanitizeName(form.Get("name")),
+	}
+	if form.Has("next") {
+		a.nextDate = new(form.Get("next"))
 	}
 	var ok bool
 	if a.pageState, a.openedAt, ok = unsealState(form.Get("seal"), g, keys); !ok {
@@ -212,8 +224,11 @@ func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res res
 	switch res {
 	case resultWritten:
 		if findScope(item, a.grant, a.receivedAt) == scopeObsolete {
-			notice := explainObsoleteLink(item, a.grant, a.receivedAt)
-			notice.Message, notice.Advice, notice.IsSuccess = a.describeSuccess(item), "", true
+			notice := buildObsoletePage(item, a.grant, keys, a.receivedAt)
+			notice.Message, notice.Detail, notice.Advice, notice.IsSuccess = a.describeSuccess(item), nil, "", true
+			if notice.Name = name; a.kind == actionUndo {
+				notice.Advice = "The item is overdue, so it sends a new notification. " + adviceUseLatestLink
+			}
 			return response{http.StatusOK, notice}
 		}
 		p := h.buildActionPage(item, a.grant, keys, a.receivedAt)
@@ -222,18 +237,19 @@ func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res res
 	case resultLinkExpired:
 		return expiredResponse()
 	case resultLinkObsolete:
-		notice := explainObsoleteLink(item, a.grant, a.receivedAt)
+		notice := buildObsoletePage(item, a.grant, keys, a.receivedAt)
 		notice.Advice, notice.IsNeutral = "Your action was not saved. "+notice.Advice, false
 		return response{http.StatusConflict, notice}
 	case resultUnconfirmed:
-		return response{http.StatusPreconditionRequired, ui.Confirmation{
-			Title: item.Spec.Title, Due: item.Spec.DueTime.Local(), Name: name, Note: note,
-			Seal: sealState(a.pageState, a.openedAt, a.grant, keys),
-		}}
+		c := a.buildConfirmation(item)
+		c.Seal, c.Name, c.Note = sealState(a.pageState, a.openedAt, a.grant, keys), name, note
+		return response{http.StatusPreconditionRequired, c}
+	case resultInvalidDate:
+		_, err := a.findNextDueTime(item)
+		message := ui.Sentence{Before: "Nothing was saved. Check the next due date: " + err.Error() + "."}
+		return response{http.StatusUnprocessableEntity, h.buildRetryPage(a, item, message, name, note, keys)}
 	case resultItemChanged:
-		p := h.buildActionPage(item, a.grant, keys, a.receivedAt)
-		p.Result, p.Form.Name, p.Form.Note = &ui.ActionResult{Message: a.describeConflict(item)}, name, note
-		return response{http.StatusConflict, p}
+		return response{http.StatusConflict, h.buildRetryPage(a, item, a.describeConflict(item), name, note, keys)}
 	case resultRejected:
 		return noticeResponse(http.StatusForbidden, titleNotSaved, "The cluster rejected the change.",
 			"Nothing was changed. Ask your cluster administrator to check the logs of the answer page.")
@@ -247,4 +263,14 @@ func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res res
 	}
 	return noticeResponse(http.StatusServiceUnavailable, "Action may not have been saved", "The cluster stopped responding.",
 		"Reload this page in a minute and let the browser resubmit the form. The action is applied only once.")
+}
+
+// buildRetryPage returns the page for an item with an error message and the values that the user entered.
+func (h *handler) buildRetryPage(a action, item *v1alpha1.WorkItem, message ui.Sentence, name, note string, keys signedlink.Keys) ui.Item {
+	p := h.buildActionPage(item, a.grant, keys, a.receivedAt)
+	p.Result, p.Form.Name, p.Form.Note = &ui.ActionResult{Message: message}, name, note
+	if p.Form.NextDate != nil && a.nextDate != nil {
+		p.Form.NextDate = &ui.NextDate{Value: *a.nextDate}
+	}
+	return p
 }

@@ -263,8 +263,8 @@ func TestSnoozeViaLink(t *testing.T) {
 				}
 				status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
 				s.expectPage(status, page, http.StatusOK, "Snoozed until")
-				if got := listButtons(page); got != "done" {
-					s.Errorf("the page offers %q, want only done", got)
+				if got := listButtons(page); got != "done undo" {
+					s.Errorf("the page offers %q, want only done and undo", got)
 				}
 			})
 		})
@@ -400,7 +400,7 @@ func TestActionIsRejectedAfterItemChanged(t *testing.T) {
 		},
 		"rescheduled": {
 			func(i *v1alpha1.WorkItem) { i.Spec.DueTime = &metav1.Time{Time: time.Now().Add(time.Hour)} },
-			"This work item was rescheduled to Saturday, 1 January 2000, 01:00 UTC.", "Your action was not saved. Notifications resume at that time",
+			"This work item was rescheduled to Saturday, 1 January 2000, 01:00 UTC.", "Your action was not saved. Notifications continue for that due time",
 		},
 		"overdue again":                {func(i *v1alpha1.WorkItem) { i.Status.Occurrence = 2 }, "This link is from an earlier notification", "Open the link in the latest notification"},
 		"recreated with the same name": {func(i *v1alpha1.WorkItem) { i.UID = "another" }, "This work item was deleted.", "This work item was deleted."},

@@ -79,7 +79,7 @@ func TestReminderLinkNeverAppliesToALaterDueTime(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			runWithFixture(t, func(s *fixture) {
 				s.reconcileAfter(0)
-				s.expectButtons("have done")
+				s.expectButtons("have done hour tomorrow week")
 				s.changeItem(func(spec *v1alpha1.WorkItemSpec) {
 					spec.DueTime = timeIn(100 * day)
 					change(spec)

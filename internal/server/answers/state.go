@@ -36,10 +36,6 @@ func observeState(item *v1alpha1.WorkItem, now time.Time) itemState {
 	}
 }
 
-func isSnoozed(item *v1alpha1.WorkItem, now time.Time) bool {
-	return item.Spec.SnoozedUntil != nil && item.Spec.SnoozedUntil.After(now)
-}
-
 // hasLinkAcknowledgement reports whether spec.acknowledgement was written through an answer link.
 func hasLinkAcknowledgement(item *v1alpha1.WorkItem) bool {
 	return item.Spec.Acknowledgement != nil && strings.HasPrefix(item.Spec.Acknowledgement.By, apiutil.LinkActorPrefix)
@@ -48,7 +44,7 @@ func hasLinkAcknowledgement(item *v1alpha1.WorkItem) bool {
 // canRelease reports whether a link can end the item's acknowledgement. The page cannot write in the name of an
 // authenticated user, and the acknowledgement of a snoozed item only holds the note.
 func canRelease(item *v1alpha1.WorkItem, now time.Time) bool {
-	return hasLinkAcknowledgement(item) && observeState(item, now).isAcknowledged && !isSnoozed(item, now)
+	return hasLinkAcknowledgement(item) && observeState(item, now).isAcknowledged && !apiutil.IsSnoozedAt(item, now)
 }
 
 // explainObsoleteLink returns a notice that explains why the link no longer permits an action. item is nil if it does
@@ -58,10 +54,13 @@ func explainObsoleteLink(item *v1alpha1.WorkItem, g signedlink.Grant, now time.T
 		return ui.Notice{Title: "Work item not found", Message: ui.Sentence{Before: "This work item was deleted."}, IsNeutral: true}
 	}
 	n := ui.Notice{Title: item.Spec.Title, Advice: "No further action is needed.", IsNeutral: true}
-	switch wanted, due := item.Spec.Wanted(), item.Spec.DueAt(); {
+	switch wanted, due := item.Wanted(), item.DueAt(); {
 	case wanted == v1alpha1.StateCompleted:
 		n.IsSuccess, n.Message = true, describeCompletion(item.Spec.Completion)
 		n.UndoCommand = "kubectl workitem reopen " + item.Name + " -n " + item.Namespace
+	case isLinkedRenewal(item, g):
+		n.IsSuccess, n.Message = true, describeCompletion(item.Spec.Completion)
+		n.Detail, n.Advice = &ui.Sentence{Before: "The item is next due on", At: item.CurrentDueTime().Time, After: "."}, ""
 	case wanted == v1alpha1.StateCancelled:
 		n.Message.Before = "This work item was cancelled."
 	case due == nil:
@@ -69,10 +68,10 @@ func explainObsoleteLink(item *v1alpha1.WorkItem, g signedlink.Grant, now time.T
 	case observeState(item, now).phase == v1alpha1.PhaseOverdue:
 		n.Message.Before = "This link is from an earlier notification and no longer applies. The item is overdue."
 		n.Advice = adviceUseLatestLink
-	case due != item.Spec.DueTime:
+	case due != item.CurrentDueTime():
 		n.Message, n.Advice = ui.Sentence{Before: "This work item is snoozed until", At: due.Time, After: "."}, adviceNotifiedWhenDue
 	default:
-		n.Message, n.Advice = ui.Sentence{Before: "This work item was rescheduled to", At: due.Time, After: "."}, adviceNotifiedWhenDue
+		n.Message, n.Advice = ui.Sentence{Before: "This work item was rescheduled to", At: due.Time, After: "."}, "Notifications continue for that due time."
 	}
 	return n
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
@@ -29,8 +30,8 @@ func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.It
 	if state.phase == v1alpha1.PhaseOverdue {
 		p.State, p.IsOverdue = "Overdue", true
 	}
-	p.Due = apiutil.TimeOf(spec.DueTime).Local()
-	if isSnoozed(item, now) {
+	p.Due = apiutil.TimeOf(item.CurrentDueTime()).Local()
+	if apiutil.IsSnoozedAt(item, now) {
 		p.State, p.SnoozedUntil = "Snoozed", spec.SnoozedUntil.Local()
 	}
 	p.Facts = slices.DeleteFunc([]ui.Fact{
@@ -85,6 +86,16 @@ func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 	}
 	if every, err := datetime.ParsePeriod(item.Spec.RepeatEvery); err == nil && len(out) > 0 {
 		out = append(out, ui.Event{Description: "The latest notification repeats every " + strings.TrimPrefix(datetime.DescribePeriod(every), "1 ") + "."})
+	}
+	return out
+}
+
+// listSteps lists the overdue notification and the escalations that follow if no user acts.
+func listSteps(item *v1alpha1.WorkItem, now time.Time) (out []ui.Event) {
+	for next := range lifecycle.Forecast(item, nil, now) {
+		if intent.IsStep(next.Transition) {
+			out = append(out, describeUpcoming(next.At, next.Transition, next.Notify))
+		}
 	}
 	return out
 }

@@ -42,6 +42,8 @@ const (
 	resultLinkExpired
 	// resultUnconfirmed means that the user has to confirm the action. Nothing was written.
 	resultUnconfirmed
+	// resultInvalidDate means that the next due date cannot be used. Nothing was written.
+	resultInvalidDate
 	// resultLinkObsolete means that the link no longer applies to the item.
 	resultLinkObsolete
 	// resultItemChanged means that the item no longer matches what the page showed. Nothing was written.

@@ -41,7 +41,8 @@ func TestPagesAreAccessible(t *testing.T) {
 		pages[fmt.Sprintf("notice, success: %t", success)] = ui.Notice{Title: "Completed", Message: ui.Sentence{Before: "Completed on", At: noon}, Advice: "Nothing", IsSuccess: success}
 	}
 	pages["undo"] = ui.Notice{Title: "Completed", Message: ui.Sentence{Before: "Done."}, UndoCommand: "kubectl workitem reopen renew -n ops"}
-	pages["confirmation"] = ui.Confirmation{Title: "Renew the certificate", Due: noon}
+	pages["undo button"] = ui.Notice{Title: "Completed", Message: ui.Sentence{Before: "Done."}, UndoSeal: "1.Open"}
+	pages["confirmation"] = fullConfirmation("Renew the certificate")
 	for name, page := range pages {
 		address, _ := servePage(t, page)
 		browser.Do(tab, t, browser.SetView(browser.View{Width: 1280, Scale: 1, Zone: "Asia/Kolkata"}), chromedp.Navigate(address))
@@ -111,4 +112,11 @@ func TestBoardRefreshesInPlace(t *testing.T) {
 	browser.Evaluate[chromedp.Void](tab, t, "scrollTo(0, document.body.scrollHeight)")
 	replace(nil)
 	waitFor(`(box => box.height > 0 && box.top >= 0 && box.bottom <= innerHeight)(document.getElementById("ended").getBoundingClientRect())`)
+}
+
+func fullConfirmation(text string) ui.Confirmation {
+	return ui.Confirmation{
+		Title: text, Label: "snooze", Problem: ui.Sentence{Before: "Due", At: noon}, Consequence: ui.Sentence{Before: "Postponed:"},
+		Postponed: []ui.Event{{At: noon, Recipient: "pager", Description: "Overdue notification"}},
+	}
 }

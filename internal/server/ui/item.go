@@ -12,6 +12,8 @@ import (
 type Item struct {
 	// Result is the result of the submitted action, or nil if there was none.
 	Result *ActionResult
+	// Handover is set if the item has a new assignee.
+	Handover *Sentence
 	// State is a short label such as Overdue. IsOverdue is true once the due time has passed.
 	State     string
 	IsOverdue bool
@@ -66,8 +68,21 @@ type Form struct {
 	AcknowledgeFor string
 	// CanRelease is true if the user can end the current acknowledgement.
 	CanRelease bool
-	// Snoozes are the snooze options.
-	Snoozes []Snooze
+	// CanUndoSnooze is true if the user can end the current snooze.
+	CanUndoSnooze bool
+	// NextDate is nil if the item cannot be renewed.
+	NextDate *NextDate
+	// Snoozes are the snooze options, except for LateSnoozes, which pass an upcoming due time.
+	Snoozes, LateSnoozes []Snooze
+}
+
+// NextDate is the field for the due date that follows a completion.
+type NextDate struct {
+	// Value is a date such as 2027-03-01, or empty.
+	Value string
+	// Default is the time that Value suggests, and Due is the current due time, both in RFC 3339. They are empty if the user
+	// entered Value. The page's script shows Default with the UTC offset of Due, whose time of day it keeps.
+	Default, Due string
 }
 
 // Snooze is one snooze option.
@@ -91,12 +106,16 @@ type Event struct {
 // Write renders the page to w.
 func (i Item) Write(w io.Writer) error { return render(w, itemTemplate, i) }
 
-// Confirmation asks whether to complete an item that is not due yet.
+// Confirmation asks whether to take an action that silences a due time.
 type Confirmation struct {
 	Title string
-	Due   time.Time
-	// Seal, Name and Note are the values that the user submitted with the Form.
-	Seal, Name, Note string
+	// Label is the action in lower case, such as "snooze".
+	Label                string
+	Problem, Consequence Sentence
+	// Postponed lists the notifications that the action delays.
+	Postponed []Event
+	// Action, Seal, Zone, Name and Note are the values that the user submitted with the Form.
+	Action, Seal, Zone, Name, Note string
 }
 
 // Write renders the page to w.

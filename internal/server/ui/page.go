@@ -50,7 +50,7 @@ func cspHash(text string) string {
 }
 
 // NewTemplate combines the layout with page, which must define the templates "title" and "main". Templates cannot call
-// methods. They can use the templates "sentence", "facts" and "description", and these functions:
+// methods. They can use the templates "sentence", "facts", "events" and "description", and these functions:
 //
 //   - time, when, day and clock format a time in full, in short, with its weekday and year, and with seconds.
 //   - dated formats the timestamps within a sentence.
@@ -112,10 +112,16 @@ type Notice struct {
 	// Title is the heading above Message.
 	Title   string
 	Message Sentence
+	// Detail is an optional second sentence.
+	Detail *Sentence
 	// Advice is an optional suggestion for the user.
 	Advice string
 	// UndoCommand is an optional command that reopens the item.
 	UndoCommand string
+	// UndoSeal is set if the page can reopen the item. See Form.Seal.
+	UndoSeal string
+	// Name is the name that the user has entered, if any.
+	Name string
 	// IsSuccess styles the message as a success, and IsNeutral as neutral. With neither, it is styled as an error.
 	IsSuccess, IsNeutral bool
 	// BoardURL is the URL of the overview page, if there is one.

@@ -25,9 +25,11 @@ func fullItem(text string) ui.Item {
 		Facts: []ui.Fact{{Name: "Assignee", Value: text}}, Description: text + "\n" + text, Links: []ui.Link{{Title: text, URL: "https://wiki.example.com/?a=1&b=" + "2"}},
 		Acknowledgement: &ui.Acknowledgement{By: text, Since: noon, Until: noon, Note: text},
 		Form: &ui.Form{
-			Seal: "1.Open", Name: text, Note: text, AcknowledgeFor: "24 hours", CanRelease: true,
-			Snoozes: []ui.Snooze{{Value: "tomorrow", Label: "Until tomorrow, 09:00", Zone: "UTC"}},
+			Seal: "1.Open", Name: text, Note: text, AcknowledgeFor: "24 hours", CanRelease: true, CanUndoSnooze: true,
+			Snoozes:     []ui.Snooze{{Value: "tomorrow", Label: "Tomorrow, 09:00", Zone: "UTC"}},
+			LateSnoozes: []ui.Snooze{{Value: "week", Label: "1 week"}}, NextDate: &ui.NextDate{Value: text},
 		},
+		Handover: &ui.Sentence{Before: text},
 		Upcoming: []ui.Event{{Description: text}}, Name: "ops/" + text,
 		History: []ui.Event{{At: noon, Recipient: text, Description: text, Problem: text}},
 	}

@@ -13,6 +13,10 @@ const localizeTimes = (() => {
     }
     if (!timeZone) return;
     for (const field of page.querySelectorAll("input[name=zone]")) field.value = timeZone;
+    for (const field of page.querySelectorAll("input[data-default]")) {
+      const offset = new Date(field.dataset.due).getTimezoneOffset() * 60000;
+      field.defaultValue = new Date(Date.parse(field.dataset.default) - offset).toISOString().slice(0, 10);
+    }
     for (const label of page.querySelectorAll(".zone")) label.remove();
   };
 })();

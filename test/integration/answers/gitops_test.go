@@ -14,8 +14,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/flux"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // manifest is an item as a team keeps it in Git. It contains no user action.
@@ -148,6 +150,18 @@ var actionCases = []actionCase{
 		},
 		calls: map[string]int{"a": 1},
 	},
+	{
+		name: "renewed",
+		patch: func(due time.Time) map[string]any {
+			item := wrappers.MakeWorkItem("renewed", "").Due(due).Obj()
+			lifecycle.Action{By: "ada", Time: time.Now()}.Renew(item, wrappers.DueTime(due.AddDate(1, 0, 0)))
+			return map[string]any{"state": item.Spec.State, "completion": item.Spec.Completion, "rescheduled": item.Spec.Rescheduled}
+		},
+		isIntact: func(it *v1alpha1.WorkItem) bool {
+			return it.Status.Phase == v1alpha1.PhaseOpen && it.Status.RescheduledDueTime != nil
+		},
+		calls: map[string]int{"a": 1},
+	},
 }
 
 // countNotifications counts an item's notifications for a provider, and fails the test if one is not Sent.
@@ -216,6 +230,7 @@ func TestASnoozeOutlivesEveryDeployment(t *testing.T)           { testTools(t, a
 func TestACompletionOutlivesEveryDeployment(t *testing.T)       { testTools(t, actionCases[0]) }
 func TestAnAcknowledgementOutlivesEveryDeployment(t *testing.T) { testTools(t, actionCases[2]) }
 func TestANewAssigneeOutlivesEveryDeployment(t *testing.T)      { testTools(t, actionCases[3]) }
+func TestARenewalOutlivesEveryDeployment(t *testing.T)          { testTools(t, actionCases[4]) }
 
 // The deployment methods that the docs warn about must really undo an action.
 func TestDeploymentMethodsThatUndoAnAction(t *testing.T) {

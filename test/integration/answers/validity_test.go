@@ -28,7 +28,7 @@ func TestLinkCompletesASnoozedItemOnlyForItsDueTime(t *testing.T) {
 		return v
 	}
 
-	v, undo := snooze("approve"), "kubectl workitem reopen approve -n "+env.Namespace
+	v, undo := snooze("approve"), `value="undo"`
 	v.press("done", http.StatusOK, undo)
 	env.EventuallyItem("approve", "is completed", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		return it.Status.Phase == v1alpha1.PhaseCompleted

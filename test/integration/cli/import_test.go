@@ -35,8 +35,8 @@ func TestImportAgainKeepsUserActions(t *testing.T) {
 	if spec := term.GetItem("vpn-certificate").Spec; spec.Assignee != "eve" || spec.DueTime.Year() != 2091 || len(spec.Reminders) != 2 {
 		t.Errorf("want the new date with the user's assignee and the reminders, got %+v", spec)
 	}
-	if spec := term.GetItem("support-contract").Spec; spec.Wanted() != v1alpha1.StateCompleted {
-		t.Errorf("the completion was lost: %+v", spec)
+	if item := term.GetItem("support-contract"); item.Wanted() != v1alpha1.StateCompleted {
+		t.Errorf("the completion was lost: %+v", item.Spec)
 	}
 	term.expect("TZ=America/New_York kubectl workitem import expiries.csv", 0, "0 to update, 3 unchanged")
 	term.expect(`printf 'Name,Expires,Status\nVPN certificate,2091-03-01,done\n' | kubectl workitem import - --import-name expiries --yes`, 0,

@@ -131,7 +131,7 @@ func expectStates(env *framework.Env, want ...string) {
 	env.T.Helper()
 	var states []string
 	for _, item := range env.Items() {
-		states = append(states, string(item.Spec.Wanted()))
+		states = append(states, string(item.Wanted()))
 	}
 	if !slices.Equal(states, want) {
 		env.T.Fatalf("the items %v are %q, want %q", itemNames(env), states, want)

@@ -135,7 +135,7 @@ func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.Ob
 	entry.hasPending = slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return intent.IsPending(in.Phase) })
 	explanation := loader.Explain(ctx)
 	p := ui.Delivery{
-		BoardURL: overviewLink, State: cmp.Or(string(item.Status.Phase), "Not reconciled yet"),
+		BoardURL: overviewLink, State: cmp.Or(describeState(item, item.Status.Phase, b.Clock.Now()), "Not reconciled yet"),
 		IsOverdue: item.Status.Phase == v1alpha1.PhaseOverdue,
 		Title:     item.Spec.Title, Name: key.String(), Facts: b.buildFacts(item), Advice: *diagram.NewAdvice(&explanation.Findings[0]),
 	}
@@ -143,7 +143,7 @@ func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.Ob
 	for _, link := range item.Spec.Links {
 		p.Links = append(p.Links, ui.Link{Title: cmp.Or(strings.TrimSpace(link.Title), link.URL), URL: link.URL})
 	}
-	if at := item.Spec.DueAt(); !at.IsZero() {
+	if at := item.DueAt(); !at.IsZero() {
 		p.Due, p.RelativeDue = at.Local(), printers.RelativeTime(at, b.Clock.Now())
 	}
 	for _, unread := range loader.Snapshot.Unread {

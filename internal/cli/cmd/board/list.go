@@ -93,7 +93,7 @@ func listColumns(v *view) []ui.Column {
 func (b *server) buildRow(ctx context.Context, entry itemquery.Entry, now time.Time) ui.Row {
 	item := entry.Item
 	out := ui.Row{
-		Title: item.Spec.Title, Phase: string(entry.Phase), IsOverdue: isOverdue(entry), DueTime: entry.Due.Local(),
+		Title: item.Spec.Title, Phase: describeState(item, entry.Phase, now), IsOverdue: isOverdue(entry), DueTime: entry.Due.Local(),
 		Priority: string(entry.Priority()), IsImportant: isImportant(entry), Assignee: item.Spec.Assignee,
 	}
 	if isScheduled(entry) {

@@ -211,3 +211,10 @@ func TestBoard_ShowsScheduledWorkWhoseNameAnotherScheduleUses(t *testing.T) {
 	b := newBoard(t, interceptor.Funcs{}, s, other)
 	assertPage(t, b, findLink(t, assertPage(t, b, "months", 15), "December 2026"), 2)
 }
+
+func TestBoard_ShowsASnoozedItemAsSnoozed(t *testing.T) {
+	t.Parallel()
+	item := clitest.MakeOverdueItem("late").Obj()
+	item.Spec.SnoozedUntil = clitest.MetaTime(clitest.Now.Add(time.Hour))
+	assertPage(t, newBoard(t, interceptor.Funcs{}, item), "", 1, "Snoozed")
+}

@@ -8,6 +8,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -27,4 +28,12 @@ func (b *server) formatName(namespace, name string) string {
 		return namespace + "/" + name
 	}
 	return name
+}
+
+// describeState returns the status of an item as the answer page and the report show it.
+func describeState(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase, now time.Time) string {
+	if apiutil.IsSnoozedAt(item, now) {
+		return "Snoozed"
+	}
+	return string(phase)
 }

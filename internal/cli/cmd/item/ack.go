@@ -92,7 +92,7 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult
 	}
 	lifecycle.Action{By: a.by, Note: a.note, Time: a.Clock.Now()}.Acknowledge(item, observed, a.until)
 	end, result := a.until, resource.ChangeResult{Operation: "acknowledged"}
-	switch due := item.Spec.DueAt(); {
+	switch due := item.DueAt(); {
 	case observed.Phase == v1alpha1.PhaseOverdue || due == nil:
 	case !due.After(a.Clock.Now()): // The operator's clock decides when the item is overdue, not ours.
 		result.Note = "was due " + printers.RelativeTime(due, a.Clock.Now()) + " but is not marked Overdue yet; acknowledge it again once it is"

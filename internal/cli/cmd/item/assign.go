@@ -5,9 +5,12 @@ package item
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
+	utilerrors "k8s.io/apimachinery/pkg/util/errors"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
@@ -23,11 +26,12 @@ import (
 func NewAssignCommand(f *cmdutil.Factory) *cobra.Command {
 	o := &assignOptions{Factory: f}
 	cmd := &cobra.Command{
-		Use:        "assign (NAME... | -l SELECTOR) (--to ASSIGNEE | --unassign)",
+		Use:        "assign (NAME... | --from USER | -l SELECTOR)\n    (--to USER | --unassign)",
 		SuggestFor: []string{"reassign", "unassign", "handover"},
 		Short:      "Change the assignee of work items",
-		Long: `Change the assignee of work items. If an item is overdue, providers that route by assignee notify the new
-recipient. An acknowledgement is removed unless the new assignee gave it.
+		Long: `Change the assignee of work items. If an item is overdue or has had a reminder, providers that route by
+assignee notify the new recipient. An acknowledgement is removed unless the new assignee gave it, and a snooze
+that only pauses reminders ends.
 
 If a manifest sets the assignee, change it there too, or applying the manifest reverts the change. This command
 requires the workitem-editor role; workitem-responder is not sufficient.`,
@@ -37,6 +41,9 @@ requires the workitem-editor role; workitem-responder is not sufficient.`,
   # Assign all of a team's active items
   kubectl workitem assign -l team=sre --to sre-oncall
 
+  # Hand over all of a user's active items, in all namespaces
+  kubectl workitem assign --from ada --to bob -A
+
   # Remove the assignee
   kubectl workitem assign renew-ingress-certificate --unassign`,
 		DisableFlagsInUseLine: true,
@@ -45,17 +52,24 @@ requires the workitem-editor role; workitem-responder is not sufficient.`,
 	cmd.Flags().StringVar(&o.assignee, "to", "", "the new `assignee`, a user or team")
 	cmd.Flags().BoolVar(&o.shouldUnassign, "unassign", false, "remove the assignee")
 	cmd.Flags().StringVarP(&o.selector, "selector", "l", "", "assign the active items that match a label `selector`, such as team=sre")
+	cmd.Flags().StringVar(&o.from, "from", "", "assign the active items of this `assignee`")
+	cmd.Flags().BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "select items in all namespaces with --from or --selector")
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil), DryRun: cmdutil.AddDryRunFlag(cmd)}
 	action := addNoteFlag(cmd, v1alpha1.ActionAssigned)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		err := o.validate(cmd, args)
-		if err == nil && o.selector != "" {
-			args, err = listActiveNames(cmd.Context(), f, o.selector, false)
-		}
-		if err != nil {
+		if err := o.validate(cmd, args); err != nil {
 			return err
 		}
-		return action.changeItems(f, cmd, args, flags, o.assign)
+		if len(args) > 0 {
+			return action.changeItems(f, cmd, args, flags, o.assign)
+		}
+		names, err := listActiveNames(cmd.Context(), f, itemSelector{labels: o.selector, assignee: o.from, allNamespaces: o.allNamespaces})
+		errs := []error{err}
+		for _, namespace := range slices.Sorted(maps.Keys(names)) {
+			flags.Namespace = namespace
+			errs = append(errs, action.changeItems(f, cmd, names[namespace], flags, o.assign))
+		}
+		return utilerrors.Reduce(utilerrors.Flatten(utilerrors.NewAggregate(errs)))
 	}
 	return cmd
 }
@@ -64,20 +78,22 @@ requires the workitem-editor role; workitem-responder is not sufficient.`,
 type assignOptions struct {
 	*cmdutil.Factory
 
-	assignee, selector string
-	shouldUnassign     bool
+	assignee, from, selector      string
+	shouldUnassign, allNamespaces bool
 }
 
 func (o *assignOptions) validate(cmd *cobra.Command, args []string) error {
-	if err := cmdutil.CheckNotEmpty(cmd.Flags(), "to", "selector"); err != nil {
+	if err := cmdutil.CheckNotEmpty(cmd.Flags(), "to", "from", "selector"); err != nil {
 		return err
 	}
 	o.assignee = strings.TrimSpace(o.assignee)
 	switch {
 	case o.shouldUnassign == (o.assignee != ""):
 		return cmdutil.UsageErrorf("specify either --to ASSIGNEE or --unassign")
-	case (o.selector != "") == (len(args) > 0):
-		return cmdutil.UsageErrorf("specify either item names or --selector")
+	case (o.selector != "" || o.from != "") == (len(args) > 0):
+		return cmdutil.UsageErrorf("specify either item names, or --from or --selector")
+	case o.allNamespaces && len(args) > 0:
+		return cmdutil.UsageErrorf("--all-namespaces requires --from or --selector")
 	}
 	return nil
 }
@@ -90,6 +106,9 @@ func (o *assignOptions) assign(item *v1alpha1.WorkItem) (resource.ChangeResult, 
 	if o.shouldUnassign {
 		result.Operation = "unassigned"
 	}
+	if o.allNamespaces {
+		result.Operation += " in namespace " + item.Namespace
+	}
 	ack, now := item.Spec.Acknowledgement, o.Clock.Now()
 	if lifecycle.Evaluate(item, nil, now).IsAcknowledged && !apiutil.IsSameAssignee(item.Spec.Assignee, o.assignee) {
 		if isFromNewAssignee := !o.shouldUnassign && apiutil.IsSameAssignee(ack.By, o.assignee); !isFromNewAssignee {
@@ -97,6 +116,11 @@ func (o *assignOptions) assign(item *v1alpha1.WorkItem) (resource.ChangeResult, 
 			result.Note = "was acknowledged by " + displayName(ack.By) + formatTimeAndNote(ack.Time, ack.Note, now) +
 				"; reassigning removes the acknowledgement"
 		}
+	}
+	pausesReminders := apiutil.IsSnoozedAt(item, now) && item.DueAt().Equal(item.CurrentDueTime())
+	if pausesReminders && !o.shouldUnassign && !apiutil.IsSameAssignee(item.Spec.Assignee, o.assignee) {
+		item.Spec.SnoozedUntil = nil
+		result.Note = "was snoozed; reassigning ends the snooze, so that the new assignee is reminded"
 	}
 	item.Spec.Assignee = o.assignee
 	return result, nil

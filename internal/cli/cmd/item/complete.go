@@ -22,7 +22,7 @@ func NewCompleteCommand(f *cmdutil.Factory) *cobra.Command {
 	o := &completeOptions{Factory: f}
 	cmd := &cobra.Command{
 		Use:        "complete NAME...",
-		SuggestFor: []string{"done", "finish", "close", "resolve"},
+		SuggestFor: []string{"done", "finish", "close", "resolve", "renew"},
 		Short:      "Mark work items as completed",
 		Long: `Mark work items as completed. The operator stops sending notifications for them. Providers with "onEnd: Tell",
 such as PagerDuty, are notified of the completion. Use --wait to wait for those notifications, for example
@@ -32,9 +32,16 @@ The item records who completed it first, the time and the note. The completion a
 so setting a later due time reopens the item. With --due, it applies to that due time, and an item that has
 already moved to a later one stays active.
 
-To undo a completion, use "reopen".`,
+With --next, or if the item has spec.renewal, the item is renewed: it stays active for the next due time.
+Applying its manifest or importing its row again does not revert that. A date keeps the item's time of day, and
+a duration counts from now.
+
+To undo a completion or a renewal, use "reopen".`,
 		Example: `  # Complete an item and leave a note
   kubectl workitem complete renew-ingress-certificate --note "serial 4711"
+
+  # Complete this year's deadline and track the next one
+  kubectl workitem complete renew-contract --next 2028-01-10
 
   # Complete an item, wait until its incidents are resolved, and delete it
   kubectl workitem complete renew --wait &&
@@ -47,13 +54,23 @@ To undo a completion, use "reopen".`,
 	}
 	cmd.Flags().StringVar(&o.note, "note", "", "note to record with the completion")
 	cmd.Flags().BoolVar(&o.takeOver, "take-over", false, "replace another user's completion record")
+	cmd.Flags().StringVar(&o.nextText, "next", "", "next due `time`, such as 2028-01-10, or "+noNextDueTime+" to ignore spec.renewal")
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil), Wait: resource.AddWaitFlags(cmd)}
 	o.deadline = addDeadlineFlag(f, cmd, "complete")
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
+		if err := cmdutil.CheckNotEmpty(cmd.Flags(), "next"); err != nil {
+			return err
+		}
+		if o.nextText != "" {
+			args = cmdutil.RejoinTimeArg(&o.nextText, args)
+		}
+		if err := o.parseNext(); err != nil {
+			return err
+		}
 		if o.by, err = lookUpUser(cmd.Context(), f); err != nil {
 			return err
 		}
-		return resource.ChangeItems(f, cmd, args, flags, o.complete)
+		return resource.ChangeItems(f, cmd, args, flags, o.completeOrRenew)
 	}
 	return cmd
 }
@@ -65,12 +82,16 @@ type completeOptions struct {
 	by, note string
 	takeOver bool
 	deadline *deadlineFlag
+	// next and isFinal are the parsed nextText.
+	nextText string
+	next     *metav1.Time
+	isFinal  bool
 }
 
 // complete completes an item for the due time that --due names, or else for its current one. The result is the same as
 // if the user had completed the item before it was rescheduled.
 func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
-	seen, due := o.deadline.seen, item.Spec.DueTime
+	seen, due := o.deadline.seen, item.CurrentDueTime()
 	switch {
 	case seen == nil || seen.Equal(due):
 	case seen.Before(due):
@@ -79,7 +100,7 @@ func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResu
 	case !lifecycle.IsActive(item), item.Labels[v1alpha1.LabelSource] != "":
 		return o.deadline.skipOutdated(item), nil
 	}
-	result, err := o.record(item, cmp.Or(due, seen), item.Spec.Wanted() == v1alpha1.StateCompleted)
+	result, err := o.record(item, cmp.Or(due, seen), item.Wanted() == v1alpha1.StateCompleted)
 	result.Warning = o.deadline.describeMove(item)
 	switch {
 	case seen != nil && due == nil:
@@ -100,7 +121,7 @@ func (o *completeOptions) completeEarlier(item *v1alpha1.WorkItem) (resource.Cha
 	}
 	result, err := o.record(item, seen, item.Spec.State == v1alpha1.StateCompleted && seen.Equal(old.DueTime))
 	result.Operation += " for " + printers.Timestamp(seen)
-	result.Note = "is due " + printers.Timestamp(item.Spec.DueTime) + o.deadline.suggestCurrent(item)
+	result.Note = "is due " + printers.Timestamp(item.CurrentDueTime()) + o.deadline.suggestCurrent(item)
 	result.SkipReason = "is already completed for " + printers.Timestamp(seen) + " and " + result.Note
 	return result, err
 }

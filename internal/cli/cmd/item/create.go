@@ -135,8 +135,8 @@ func (o *createOptions) fillItem(item *v1alpha1.WorkItem, now time.Time) (err er
 	if spec.DueTime, err = cmdutil.ParseDueFlag("due", o.due, now); err != nil {
 		return err
 	}
-	if spec.DueTime == nil && (len(o.remind) > 0 || len(o.escalate) > 0 || o.repeat != "") {
-		return cmdutil.UsageErrorf("--remind, --escalate and --repeat require a due time, such as --due tomorrow")
+	if spec.DueTime == nil && (len(o.remind) > 0 || len(o.escalate) > 0 || o.repeat != "" || o.renew != "") {
+		return cmdutil.UsageErrorf("--remind, --escalate, --repeat and --renew require a due time, such as --due tomorrow")
 	}
 	spec.Title, spec.Description = cmp.Or(o.title, titleFromName(item.Name)), o.description
 	return o.applyTo(item)

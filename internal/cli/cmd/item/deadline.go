@@ -4,6 +4,7 @@
 package item
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -56,7 +57,7 @@ func (d *deadlineFlag) parse(now time.Time) error {
 func (d *deadlineFlag) guardTemporary(change resource.ChangeFunc) resource.ChangeFunc {
 	return func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
 		if d.seen == nil && lifecycle.IsActive(item) && lifecycle.HasUnnotifiedSourceDate(item) {
-			return resource.ChangeResult{SkipReason: "was moved to " + printers.Timestamp(item.Spec.DueTime) + " by its source, and " +
+			return resource.ChangeResult{SkipReason: "was moved to " + printers.Timestamp(item.CurrentDueTime()) + " by its source, and " +
 				"no notification has named that due time yet" + d.suggestCurrent(item)}, nil
 		}
 		return d.guard(change)(item)
@@ -69,10 +70,10 @@ func (d *deadlineFlag) guard(change resource.ChangeFunc) resource.ChangeFunc {
 		if d.seen != nil && !lifecycle.IsCurrentDeadline(item, d.seen) {
 			return d.skipOutdated(item), nil
 		}
-		hadDueTime := item.Spec.DueTime != nil // A snooze sets a missing one.
+		hadDueTime := item.CurrentDueTime() != nil // A snooze sets a missing one.
 		result, err := change(item)
 		if hadDueTime {
-			result.Warning = d.describeMove(item)
+			result.Warning = cmp.Or(d.describeMove(item), result.Warning)
 		}
 		return result, err
 	}
@@ -82,29 +83,29 @@ func (d *deadlineFlag) guard(change resource.ChangeFunc) resource.ChangeFunc {
 func (d *deadlineFlag) skipOutdated(item *v1alpha1.WorkItem) resource.ChangeResult {
 	reason := "is not due " + printers.Timestamp(d.seen)
 	switch {
-	case item.Spec.DueTime == nil:
+	case item.CurrentDueTime() == nil:
 		reason += "; it has no due time"
 	case lifecycle.IsActive(item):
-		reason += " but " + printers.Timestamp(item.Spec.DueTime) + d.suggestCurrent(item)
+		reason += " but " + printers.Timestamp(item.CurrentDueTime()) + d.suggestCurrent(item)
 	default:
-		reason += " but " + printers.Timestamp(item.Spec.DueTime) + ", and is " + string(item.Spec.State) + " for that due time"
+		reason += " but " + printers.Timestamp(item.CurrentDueTime()) + ", and is " + string(item.Spec.State) + " for that due time"
 	}
 	return resource.ChangeResult{SkipReason: reason}
 }
 
 // suggestCurrent returns the end of a message about an action that left the item's current due time active.
 func (d *deadlineFlag) suggestCurrent(item *v1alpha1.WorkItem) string {
-	return "; it stays active for that due time. To " + d.verb + " it, use --due " + printers.Timestamp(item.Spec.DueTime)
+	return "; it stays active for that due time. To " + d.verb + " it, use --due " + printers.Timestamp(item.CurrentDueTime())
 }
 
 // describeMove returns a warning if an action that was just applied to item may affect another deadline than the user
 // expects, and "" otherwise.
 func (d *deadlineFlag) describeMove(item *v1alpha1.WorkItem) string {
-	due := printers.Timestamp(item.Spec.DueTime)
+	due := printers.Timestamp(item.CurrentDueTime())
 	hasMoved := lifecycle.HasMovedSinceNotification(item)
 	undo := ", and this action applies to the new due time. To undo it, run: " + apiutil.PluginCommand(item.Namespace, "reopen "+item.Name)
 	// A source keeps the cancellation of an item that never had a notification.
-	isFinished := item.Spec.Wanted() == v1alpha1.StateCompleted || (item.Spec.State == v1alpha1.StateCancelled && hasMoved)
+	isFinished := item.Wanted() == v1alpha1.StateCompleted || (item.Spec.State == v1alpha1.StateCancelled && hasMoved)
 	switch {
 	case isFinished && lifecycle.HasUnnotifiedSourceDate(item):
 		return "was moved to " + due + " by its source, which applies this action to the previous date and creates a new item " +

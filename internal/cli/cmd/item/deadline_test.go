@@ -184,12 +184,12 @@ func TestComplete_LeavesNothingThatSilencesTheNextDeadline(t *testing.T) {
 		change(item)
 		s := clitest.NewShell(t, clitest.FakeOperator(nil), item)
 		s.Run("complete x" + notifiedDue)
-		spec := s.GetItem("x").Spec
-		if spec.Wanted() != v1alpha1.StateCompleted {
+		got := s.GetItem("x")
+		if got.Wanted() != v1alpha1.StateCompleted {
 			t.Errorf("%s: the item is not completed", name)
 		}
-		if spec.DueTime = next; spec.Wanted() != v1alpha1.StateActive || !spec.DueAt().Equal(next) {
-			t.Errorf("%s: with the next due time, the item is %s and due %s", name, spec.Wanted(), spec.DueAt())
+		if got.Spec.DueTime = next; got.Wanted() != v1alpha1.StateActive || !got.DueAt().Equal(next) {
+			t.Errorf("%s: with the next due time, the item is %s and due %s", name, got.Wanted(), got.DueAt())
 		}
 	}
 }

@@ -36,14 +36,15 @@ func describeItems(t *testing.T, s *clitest.Shell) string {
 	t.Helper()
 	var texts []string
 	for name := range listItemVersions(t, s) {
-		spec := s.GetItem(name).Spec
+		item := s.GetItem(name)
+		spec := item.Spec
 		if spec.DueTime != nil {
 			name += " " + strings.TrimSuffix(spec.DueTime.UTC().Format("2006-01-02 15:04"), " 09:00")
 		}
-		if spec.Wanted() != v1alpha1.StateActive {
-			name += " " + string(spec.Wanted())
+		if item.Wanted() != v1alpha1.StateActive {
+			name += " " + string(item.Wanted())
 		}
-		if spec.Wanted() == v1alpha1.StateCompleted && spec.Completion.Time != nil {
+		if item.Wanted() == v1alpha1.StateCompleted && spec.Completion.Time != nil {
 			name += spec.Completion.Time.UTC().Format(" 01-02")
 		}
 		texts = append(texts, name)

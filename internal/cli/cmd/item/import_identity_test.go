@@ -175,7 +175,7 @@ func checkSheet(t *testing.T, s *clitest.Shell, random *rand.Rand, rows []*sheet
 		if len(items) != 1 || !items[0].Spec.DueTime.Time.Equal(row.due) {
 			t.Fatalf("%s has the items %+v at %s", row.title, items, where)
 		}
-		switch isActive := items[0].Spec.Wanted() == v1alpha1.StateActive; {
+		switch isActive := items[0].Wanted() == v1alpha1.StateActive; {
 		case !isActive && !row.isFinished:
 			t.Fatalf("%s is silenced at %s", row.title, where)
 		case isActive && row.isFinished && !strings.Contains(output, fmt.Sprintf("Warning: row %d (", i+2)):

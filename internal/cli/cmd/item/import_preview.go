@@ -139,11 +139,17 @@ func listPlanNotes(plan *importer.Plan) (notes []string) {
 	if finished := plan.FindRows((*importer.Change).IsFinishing); len(finished) > 0 {
 		notes = append(notes, spreadsheet.FormatRows(finished)+": completed or cancelled in the file, so no notification is sent")
 	}
-	var kept []string
+	var kept, behind []string
 	for i := range plan.Changes {
+		if item := plan.Changes[i].After; item.IsRescheduled() && lifecycle.IsActive(item) {
+			behind = append(behind, fmt.Sprintf("%s (due %s)", item.Name, printers.Timestamp(item.CurrentDueTime())))
+		}
 		if c := &plan.Changes[i]; len(c.Kept) > 0 {
 			kept = append(kept, fmt.Sprintf("%s (%s)", c.After.Name, strings.Join(c.Kept, ", ")))
 		}
+	}
+	if len(behind) > 0 {
+		notes = append(notes, "the file is behind for items that were renewed or rescheduled, which keep their dates: "+joinFirst(behind))
 	}
 	if len(kept) > 0 {
 		notes = append(notes, "kept the changes that were made in the cluster to "+joinFirst(kept))

@@ -67,8 +67,9 @@ func TestImport_DoneRefersToThePreviousDeadlineOfARenewal(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			spec := runSteps(t, "Completed", tt.steps, tt.output).GetItem("a").Spec
-			got := string(spec.Wanted()) + " " + spec.Completion.DueTime.UTC().Format(time.DateOnly)
+			item := runSteps(t, "Completed", tt.steps, tt.output).GetItem("a")
+			spec := item.Spec
+			got := string(item.Wanted()) + " " + spec.Completion.DueTime.UTC().Format(time.DateOnly)
 			if at := spec.Completion.Time; at != nil {
 				got += " " + at.UTC().Format(time.DateOnly)
 			}

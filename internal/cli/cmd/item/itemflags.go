@@ -25,8 +25,8 @@ var priorities = []string{
 
 // itemFlags holds the flags that "create" and "import" share.
 type itemFlags struct {
-	assignee, priority, repeat              string
-	notify, remind, escalate, links, labels []string
+	assignee, priority, repeat, renew, renewFrom string
+	notify, remind, escalate, links, labels      []string
 }
 
 func (o *itemFlags) addFlags(f *cmdutil.Factory, cmd *cobra.Command) {
@@ -38,6 +38,9 @@ func (o *itemFlags) addFlags(f *cmdutil.Factory, cmd *cobra.Command) {
 	flags.StringSliceVar(&o.remind, "remind", nil, "send reminders at these `periods` before the due time, such as 3mo,30d,1d; m means minutes")
 	flags.StringSliceVar(&o.escalate, "escalate", nil, "escalation `steps` as DELAY=PROVIDER, counted from the due time, such as 1h=pager")
 	flags.StringVar(&o.repeat, "repeat", "", "repeat the notification at this `interval` while the item is overdue, such as 4h or 1d")
+	flags.StringVar(&o.renew, "renew", "", "`interval` that gives the next due time when a user completes the item, such as 1y, 3mo or 90d")
+	flags.StringVar(&o.renewFrom, "renew-from", "", "`base` of the --renew interval: DueTime (the default) or Completion")
+	cmdutil.CompleteChoices(cmd, "renew-from", string(v1alpha1.RenewFromDueTime), string(v1alpha1.RenewFromCompletion))
 	flags.StringSliceVar(&o.labels, "label", nil, "comma-separated `labels` as KEY=VALUE, such as team=sre")
 	cmdutil.CompleteChoices(cmd, "priority", priorities...)
 	// This fails only if the flag does not exist.
@@ -74,11 +77,33 @@ func (o *itemFlags) applyTo(item *v1alpha1.WorkItem) (err error) {
 		}
 		spec.RepeatEvery = o.repeat
 	}
+	if spec.Renewal, err = parseRenewal(o.renew, o.renewFrom); err != nil {
+		return err
+	}
 	if spec.Reminders, err = parseReminders(o.remind); err != nil {
 		return err
 	}
 	spec.Escalations, err = parseEscalations(o.escalate)
 	return err
+}
+
+// parseRenewal returns nil if both flags are empty.
+func parseRenewal(every, from string) (*v1alpha1.Renewal, error) {
+	if every == "" && from == "" {
+		return nil, nil
+	}
+	if every == "" {
+		return nil, cmdutil.UsageErrorf("--renew-from requires --renew")
+	}
+	if _, err := datetime.ParseInterval(every); err != nil {
+		return nil, cmdutil.UsageErrorf("invalid --renew value %q: %w", every, err)
+	}
+	for _, base := range []v1alpha1.RenewalBase{"", v1alpha1.RenewFromDueTime, v1alpha1.RenewFromCompletion} {
+		if strings.EqualFold(from, string(base)) {
+			return &v1alpha1.Renewal{Every: every, From: base}, nil
+		}
+	}
+	return nil, cmdutil.UsageErrorf("invalid --renew-from value %q: must be DueTime or Completion", from)
 }
 
 // parseLabels parses values such as team=sre.

@@ -175,7 +175,7 @@ func itemTable(f *cmdutil.Factory, pending *resource.PendingOutboxes, forecaster
 			return []any{
 				item.Name, formatPhase(item, f.Clock.Now()), printers.OrNone(item.Spec.Priority), FormatDue(item, f.Clock.Now()), formatNext(forecaster.Next(item, f.Clock.Now()), f.Clock.Now()),
 				printers.OrNone(item.Spec.Assignee), AcknowledgedBy(item, f.Clock.Now()), printers.OrNone(notified), printers.Age(item.CreationTimestamp, f.Clock.Now()),
-				printers.Timestamp(item.Spec.DueTime), printers.Timestamp(item.Spec.SnoozedUntil), fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Spec.Escalations)), item.Spec.Title,
+				printers.Timestamp(item.CurrentDueTime()), printers.Timestamp(item.Spec.SnoozedUntil), fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Spec.Escalations)), item.Spec.Title,
 				formatAcknowledgementExpiry(item, f.Clock.Now()),
 			}
 		}),
@@ -204,8 +204,8 @@ func FormatDue(item *v1alpha1.WorkItem, now time.Time) string {
 	if !lifecycle.IsActive(item) {
 		return printers.None
 	}
-	at := item.Spec.DueAt()
-	if at != item.Spec.DueTime && at.After(now) {
+	at := item.DueAt()
+	if at != nil && apiutil.IsSnoozedAt(item, now) {
 		return printers.RelativeTime(at, now) + ", snoozed"
 	}
 	return printers.RelativeTime(at, now)
@@ -243,7 +243,7 @@ func formatAcknowledgementExpiry(item *v1alpha1.WorkItem, now time.Time) string 
 		return printers.None
 	}
 	end := item.Spec.Acknowledgement.Until
-	if due := item.Spec.DueAt(); d.Phase == v1alpha1.PhaseOpen && (end == nil || due.Before(end)) {
+	if due := item.DueAt(); d.Phase == v1alpha1.PhaseOpen && (end == nil || due.Before(end)) {
 		end = due
 	}
 	if end == nil {

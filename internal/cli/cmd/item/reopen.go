@@ -24,8 +24,9 @@ func NewReopenCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "reopen NAME...",
 		SuggestFor: []string{"open", "undo", "unsnooze"},
-		Short:      "Undo a completion, cancellation, snooze or acknowledgement",
-		Long: `Reopen work items that are completed, cancelled, snoozed or acknowledged.
+		Short:      "Undo a completion, renewal, cancellation, snooze or acknowledgement",
+		Long: `Reopen work items that are completed, cancelled, snoozed or acknowledged. A renewed item returns to the due
+time that was completed, unless the next one has passed or is snoozed or acknowledged.
 
 If the due time has passed, the item becomes overdue again immediately. The operator notifies its providers,
 including those of every escalation step whose delay has elapsed. To avoid this, use --for or --until to snooze
@@ -47,36 +48,49 @@ the item as you reopen it. Before the due time, a reminder that an onEnd follow-
 			return err
 		}
 		return action.changeItems(f, cmd, args, flags, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
-			now := f.Clock.Now()
-			item.Spec.Acknowledgement = nil
-			if over := item.Spec.SnoozedUntil; until == nil && item.Spec.State == v1alpha1.StateActive && (over.IsZero() || !over.After(now)) {
-				return resource.ChangeResult{Operation: "reopened"}, nil // Keep an expired snooze: escalations count from its end.
-			}
-			item.Spec.State, item.Spec.Completion, item.Spec.SnoozedUntil = v1alpha1.StateActive, nil, nil
-			if until != nil {
-				result := snooze(item, until, f.Clock.Now())
-				if result.SkipReason != "" {
-					return resource.ChangeResult{Operation: "reopened", Note: result.SkipReason}, nil
-				}
-				result.Operation = "reopened, " + result.Operation
-				return result, nil
-			}
-			result := resource.ChangeResult{Operation: "reopened"}
-			if at := item.Spec.DueTime; !at.IsZero() && !at.After(now) {
-				result.Note = "was due " + printers.RelativeTime(at, f.Clock.Now()) + ", so it becomes overdue again now" +
-					describeEscalation(item, f.Clock.Now())
-			}
-			return result, nil
+			return reopen(item, until, f.Clock.Now()), nil
 		})
 	}
 	return cmd
+}
+
+// reopen reopens an item, and snoozes it if until is set.
+func reopen(item *v1alpha1.WorkItem, until *metav1.Time, now time.Time) resource.ChangeResult {
+	wasRenewed, wasActive := lifecycle.CanUndoRenewal(item, now), lifecycle.IsActive(item)
+	hasNoCompletionToUndo := item.Spec.State == v1alpha1.StateActive || (apiutil.IsRenewed(item) && !wasRenewed)
+	if until == nil && hasNoCompletionToUndo && !apiutil.IsSnoozedAt(item, now) {
+		item.Spec.Acknowledgement = nil
+		return resource.ChangeResult{Operation: "reopened"} // Keep an expired snooze: escalations count from its end.
+	}
+	hasMovedOn := wasActive && !wasRenewed && !apiutil.IsSnoozedAt(item, now)
+	lifecycle.Action{Time: now}.Reopen(item)
+	item.Spec.Acknowledgement = nil
+	if until != nil {
+		result := snooze(item, until, now)
+		if result.SkipReason != "" {
+			return resource.ChangeResult{Operation: "reopened", Note: result.SkipReason}
+		}
+		result.Operation = "reopened, " + result.Operation
+		return result
+	}
+	result := resource.ChangeResult{Operation: "reopened"}
+	if wasRenewed {
+		result.Operation += ", due " + printers.LocalTime(item.CurrentDueTime(), now)
+	}
+	if at := item.CurrentDueTime(); !at.IsZero() && !at.After(now) {
+		result.Note = "was due " + printers.RelativeTime(at, now) + ", so it becomes overdue again now" +
+			describeEscalation(item, now)
+	} else if hasMovedOn {
+		result.Note = "stays due " + printers.LocalTime(at, now) + ", which spec.dueTime sets; change it there to return to an earlier deadline"
+	}
+	return result
 }
 
 // describeEscalation describes which providers are notified immediately when an overdue item is reopened, and which are
 // next. Escalation steps count from the due time, so steps whose time has passed fire immediately.
 func describeEscalation(item *v1alpha1.WorkItem, now time.Time) string {
 	fresh := item.DeepCopy()
-	fresh.Status = v1alpha1.WorkItemStatus{} // A new occurrence has no notifications yet.
+	fresh.Status = v1alpha1.WorkItemStatus{OverriddenReschedule: item.Status.OverriddenReschedule} // A new occurrence has no notifications yet.
 	fresh.Spec.RepeatEvery, fresh.Spec.Acknowledgement = "", nil
 	d := lifecycle.Evaluate(fresh, nil, now)
 	var names []string

@@ -13,13 +13,19 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// listActiveNames returns the names of the active items in the namespace that match a label selector and, if
-// isOverdueOnly is set, are overdue. It reports an empty result to the user.
-func listActiveNames(ctx context.Context, f *cmdutil.Factory, labelSelector string, isOverdueOnly bool) ([]string, error) {
-	selector, err := labels.Parse(labelSelector)
+// itemSelector selects active items. An empty field selects all.
+type itemSelector struct {
+	labels, assignee             string
+	isOverdueOnly, allNamespaces bool
+}
+
+// listActiveNames returns the names of the selected items by namespace. It reports an empty result to the user.
+func listActiveNames(ctx context.Context, f *cmdutil.Factory, s itemSelector) (map[string][]string, error) {
+	selector, err := labels.Parse(s.labels)
 	if err != nil {
 		return nil, cmdutil.UsageErrorf("invalid label selector: %w", err)
 	}
@@ -27,18 +33,27 @@ func listActiveNames(ctx context.Context, f *cmdutil.Factory, labelSelector stri
 	if err != nil {
 		return nil, err
 	}
-	var names []string
-	err = resource.ForEach(ctx, c, &v1alpha1.WorkItemList{}, func(item *v1alpha1.WorkItem) {
-		if hasPhase := !isOverdueOnly || displayPhase(item) == v1alpha1.PhaseOverdue; hasPhase && lifecycle.IsActive(item) {
-			names = append(names, item.Name)
-		}
-	}, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector})
-	switch {
-	case err != nil || len(names) > 0:
-	case isOverdueOnly:
-		fmt.Fprintf(f.MessageWriter(), "No overdue items in namespace %s.\n", namespace)
-	default:
-		fmt.Fprintf(f.MessageWriter(), "No active items match the selector in namespace %s.\n", namespace)
+	where := "namespace " + namespace
+	if s.allNamespaces {
+		namespace, where = "", "any namespace"
 	}
-	return names, err
+	names := map[string][]string{}
+	if err := resource.ForEach(ctx, c, &v1alpha1.WorkItemList{}, func(item *v1alpha1.WorkItem) {
+		hasAssignee := s.assignee == "" || apiutil.IsSameAssignee(item.Spec.Assignee, s.assignee)
+		if hasPhase := !s.isOverdueOnly || displayPhase(item) == v1alpha1.PhaseOverdue; hasPhase && hasAssignee && lifecycle.IsActive(item) {
+			names[item.Namespace] = append(names[item.Namespace], item.Name)
+		}
+	}, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
+		return nil, err
+	}
+	switch {
+	case len(names) > 0:
+	case s.isOverdueOnly:
+		fmt.Fprintf(f.MessageWriter(), "No overdue items in %s.\n", where)
+	case s.assignee != "":
+		fmt.Fprintf(f.MessageWriter(), "No active items are assigned to %q in %s.\n", s.assignee, where)
+	default:
+		fmt.Fprintf(f.MessageWriter(), "No active items match the selector in %s.\n", where)
+	}
+	return names, nil
 }

@@ -5,6 +5,8 @@ package item
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -27,8 +29,9 @@ func NewSnoozeCommand(f *cmdutil.Factory) *cobra.Command {
 the snooze ends, the item becomes overdue, its providers are notified, and escalation delays count from that
 time.
 
-Snoozing does not change the due time, and it has no effect on an item that is due after the snooze would end.
-An item without a due time gets the end of the snooze as its due time.
+A snooze that ends by the due time only silences reminders, and the latest one is sent when it ends. Snoozing
+does not change the due time; use "reschedule" for that. An item without a due time gets the end of the snooze
+as its due time.
 
 To end a snooze early, use "reopen".`,
 		Example: `  # Snooze an item for two hours
@@ -62,7 +65,8 @@ To end a snooze early, use "reopen".`,
 			return cmdutil.UsageErrorf("specify a duration (--for 2h) or an end time (--until 17:30)")
 		}
 		if overdue.all {
-			if args, err = listActiveNames(cmd.Context(), f, overdue.selector, true); err != nil || len(args) == 0 {
+			names, err := listActiveNames(cmd.Context(), f, itemSelector{labels: overdue.selector, isOverdueOnly: true})
+			if args = slices.Concat(slices.Collect(maps.Values(names))...); len(args) == 0 {
 				return err
 			}
 		}
@@ -108,14 +112,19 @@ func snoozeActive(until *metav1.Time, now time.Time) resource.ChangeFunc {
 // snooze sets spec.snoozedUntil. It does not change the due time, which is often owned by a manifest that is applied
 // repeatedly. Only an item without a due time is given one.
 func snooze(item *v1alpha1.WorkItem, until *metav1.Time, now time.Time) resource.ChangeResult {
-	switch due := item.Spec.DueTime; {
+	switch due := item.CurrentDueTime(); {
 	case due.IsZero():
 		item.Spec.DueTime = until
 		return resource.ChangeResult{Operation: "due " + printers.LocalTime(until, now), Note: "had no due time, so the end of " +
 			"the snooze is now its due time"}
-	case !lifecycle.CanSnooze(item, until.Time):
+	case !lifecycle.CanSnooze(item, until.Time, now):
 		return resource.ChangeResult{SkipReason: "is due " + printers.LocalTime(due, now) + "; a snooze that ends by then has no effect"}
 	}
+	result := resource.ChangeResult{Operation: "snoozed until " + printers.LocalTime(until, now)}
+	if lifecycle.PostponesDueTime(item, until.Time, now) {
+		result.Warning = "is due " + printers.LocalTime(item.CurrentDueTime(), now) + ", but its overdue notification and " +
+			`escalations now wait until the snooze ends; use "reopen" to undo it`
+	}
 	item.Spec.SnoozedUntil = until
-	return resource.ChangeResult{Operation: "snoozed until " + printers.LocalTime(until, now)}
+	return result
 }

@@ -76,7 +76,7 @@ func createNextItems(ctx context.Context, f *cmdutil.Factory, c client.Client, s
 		}
 		if err != nil {
 			errs = append(errs, err)
-		} else if state := item.Spec.Wanted(); state != v1alpha1.StateActive {
+		} else if state := item.Wanted(); state != v1alpha1.StateActive {
 			f.Notef("%[1]s already exists and is %[2]s; to use it again, run: kubectl workitem -n %[3]s reopen %[1]s", item.Name, state, item.Namespace)
 		}
 	}

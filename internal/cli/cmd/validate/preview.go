@@ -103,7 +103,7 @@ func (v *validator) forecastItem(item *v1alpha1.WorkItem, created time.Time) (ou
 		}
 		n := notification{
 			Time: at.In(v.now.Location()), Namespace: item.Namespace, Item: cmp.Or(item.Name, item.GenerateName),
-			DueTime: item.Spec.DueAt().In(v.now.Location()), Transition: in.Transition, EscalationLevel: in.EscalationLevel,
+			DueTime: item.DueAt().In(v.now.Location()), Transition: in.Transition, EscalationLevel: in.EscalationLevel,
 			Provider: in.ProviderName, IsDigest: apiutil.IsDigest(item),
 		}
 		if in.Transition == v1alpha1.TransitionRepeated {

@@ -66,7 +66,7 @@ func (v *validator) checkItem(o object, item *v1alpha1.WorkItem) {
 	v.checkReminderUnits(o, "spec", lifecycle.CheckItemReminders(item, v.now))
 	v.collectReferences(o, "spec", &item.Spec)
 	switch {
-	case item.Spec.DueAt() != nil:
+	case item.DueAt() != nil:
 		v.checkTargets(o, "spec", item)
 	case len(lifecycle.ProviderNames(item))+len(item.Spec.Reminders) > 0:
 		v.addWarning(checkSettings, o.locate("spec.dueTime"), "the item has no due time, so it sends no notifications; set dueTime")

@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package apiutil
+
+import (
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// IsRenewed reports whether an item is active because a user completed it with a next due time.
+func IsRenewed(item *v1alpha1.WorkItem) bool {
+	return item.Spec.State == v1alpha1.StateCompleted && item.IsRescheduled() && item.Spec.Rescheduled.Follows(item.Spec.Completion)
+}
+
+// IsSnoozedAt reports whether an item is active and has a snooze that has not ended.
+func IsSnoozedAt(item *v1alpha1.WorkItem, now time.Time) bool {
+	return TimeOf(item.Spec.SnoozedUntil).After(now) && item.Wanted() == v1alpha1.StateActive
+}

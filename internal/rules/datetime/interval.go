@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package datetime
+
+import (
+	"errors"
+	"regexp"
+	"time"
+)
+
+// Interval is the time between two due times of a deadline that returns. Only one field is set.
+type Interval struct{ months, days int }
+
+// intervalPattern has no minutes, which users would mistake for months. The API server validates the same syntax.
+var intervalPattern = regexp.MustCompile(`^(?:([1-9][0-9]?)y|([1-9][0-9]{0,2})mo|([1-9][0-9]{0,2})w|([1-9][0-9]{0,3})d)$`)
+
+// ParseInterval parses an interval such as 1y, 3mo or 90d. Like ParsePeriod, it does not quote the input.
+func ParseInterval(text string) (Interval, error) {
+	m := intervalPattern.FindStringSubmatch(text)
+	if m == nil {
+		return Interval{}, errors.New("use a number with one of the units y, mo, w and d, such as 1y, 3mo or 90d")
+	}
+	const daysPerWeek = 7
+	number := func(group int) int { return int(parseNumber(m[group])) }
+	return Interval{months: monthsPerYear*number(1) + number(2), days: daysPerWeek*number(3) + number(4)}, nil
+}
+
+// After returns the time n intervals after start. It keeps the time of day in the zone of start.
+func (i Interval) After(start time.Time, n int) time.Time {
+	return AddMonths(start, n*i.months).AddDate(0, 0, n*i.days)
+}
+
+// AtTimeOfDay returns the calendar day of day, with the time of day and the zone of clock.
+func AtTimeOfDay(day, clock time.Time) time.Time {
+	return time.Date(day.Year(), day.Month(), day.Day(), clock.Hour(), clock.Minute(), clock.Second(), 0, clock.Location())
+}

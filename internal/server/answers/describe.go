@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package answers
+
+import (
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+// describeSuccess returns the confirmation for an action that was written. If the form was resubmitted and the action
+// no longer has an effect, it describes the current state.
+func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
+	_, isSnooze := a.findSnoozeOption()
+	switch {
+	case a.kind == actionComplete && !lifecycle.IsActive(item):
+		return ui.Sentence{Before: "Marked as done. Reminders and escalation have stopped."}
+	case a.kind == actionComplete && isLinkedRenewal(item, a.grant):
+		return ui.Sentence{Before: "Marked as done. The item is next due on", At: item.CurrentDueTime().Time, After: "."}
+	case a.kind == actionUndo && lifecycle.IsActive(item):
+		return ui.Sentence{Before: "Undone. Notifications resume for the due time", At: apiutil.TimeOf(item.CurrentDueTime()), After: "."}
+	case isSnooze && lifecycle.IsActive(item):
+		return ui.Sentence{Before: "Snoozed until", At: item.Spec.SnoozedUntil.Time, After: ". " + adviceNotifiedWhenDue}
+	case findScope(item, a.grant, a.receivedAt) != scopeAll:
+		return explainObsoleteLink(item, a.grant, a.receivedAt).Message
+	case a.kind == actionRelease:
+		return ui.Sentence{Before: "Acknowledgement released. Notifications resume."}
+	case !observeState(item, a.receivedAt).isAcknowledged:
+		return ui.Sentence{Before: "Your acknowledgement was saved, but it has since ended."}
+	case a.pageState.phase == v1alpha1.PhaseOpen:
+		return ui.Sentence{
+			Before: "Acknowledged. If the item is not done by", At: item.DueAt().Time, After: ", overdue notifications are still sent.",
+		}
+	}
+	return ui.Sentence{Before: "Acknowledged. Escalation is paused. Mark the item as done when you finish."}
+}
+
+// describeConflict explains why an action does not apply to the current state of the item.
+func (a action) describeConflict(item *v1alpha1.WorkItem) ui.Sentence {
+	const notSaved = "Your action was not saved: "
+	switch until, isSnooze := a.findSnoozeEnd(item); {
+	case isSnooze && !lifecycle.CanSnooze(item, until, a.receivedAt) && item.CurrentDueTime().After(a.receivedAt):
+		return ui.Sentence{Before: notSaved + "the item is not due until", At: item.CurrentDueTime().Time, After: ". Choose a longer snooze."}
+	case a.kind == actionRelease && !canRelease(item, a.receivedAt):
+		return ui.Sentence{Before: notSaved + "the item has no acknowledgement that this link can release."}
+	case observeState(item, a.receivedAt).isAcknowledged:
+		return ui.Sentence{Before: notSaved + "the item has changed and is already acknowledged. Review it and try again if needed."}
+	}
+	return ui.Sentence{Before: notSaved + "the item has changed since you opened the page. Review it and try again."}
+}
+
+// buildConfirmation asks whether to silence a due time with a snooze or a completion.
+func (a action) buildConfirmation(item *v1alpha1.WorkItem) ui.Confirmation {
+	due := item.CurrentDueTime().Local()
+	c := ui.Confirmation{
+		Title: item.Spec.Title, Action: a.kind, Label: "mark as done", Zone: a.zone.String(),
+		Problem:     ui.Sentence{Before: "This work item is not due until", At: due, After: "."},
+		Consequence: ui.Sentence{Before: "If you mark it as done now, no more reminders or notifications are sent for this due time."},
+	}
+	switch until, isSnooze := a.findSnoozeEnd(item); {
+	case isSnooze:
+		c.Label, c.Problem.Before = "snooze", "This snooze passes the due time,"
+		c.Consequence = ui.Sentence{Before: "No notification is sent until", At: until.Local(), After: ". These are postponed:"}
+		c.Postponed = listSteps(item, a.receivedAt)
+	case item.Spec.Renewal != nil:
+		c.Problem = ui.Sentence{Before: "This work item is renewed regularly, but you entered no next due date."}
+		c.Consequence.Before = "If you mark it as done without one, no more reminders or notifications are ever sent for it."
+	}
+	return c
+}

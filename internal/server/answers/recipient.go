@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package answers
+
+import (
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+// findRecipient returns to whom a link was sent, or "" if the history does not show that. The token cannot contain it, because
+// the recipient is selected after the message is rendered.
+func findRecipient(item *v1alpha1.WorkItem, g signedlink.Grant) v1alpha1.Recipient {
+	h := item.Status.History
+	if h == nil {
+		return ""
+	}
+	for i, d := range h.Deliveries {
+		switch {
+		case apiutil.TimeOf(d.Time).Before(g.Since):
+		case i == 0 && h.DroppedDeliveries > 0:
+			return ""
+		case d.ProviderName == g.Provider && d.Result == v1alpha1.NotificationSent:
+			return d.Recipient
+		}
+	}
+	return ""
+}
+
+// describeHandover returns a notice if an item has another assignee than when a link was sent, and nil otherwise.
+func describeHandover(item *v1alpha1.WorkItem, g signedlink.Grant, now time.Time) *ui.Sentence {
+	for _, a := range history.Of(item, now).Actions {
+		if a.Type != v1alpha1.ActionAssigned || !a.RecordedTime.After(g.Since) {
+			continue
+		}
+		if a.PreviousAssignee != nil && apiutil.IsSameAssignee(*a.PreviousAssignee, item.Spec.Assignee) {
+			break
+		}
+		if item.Spec.Assignee == "" {
+			return &ui.Sentence{Before: "This item was unassigned after your notification."}
+		}
+		return &ui.Sentence{Before: "This item has a new owner since your notification: " + item.Spec.Assignee + "."}
+	}
+	return nil
+}

@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package answers
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+// buildNextDateField returns the field for the next due date, or nil if the item cannot be renewed.
+func buildNextDateField(item *v1alpha1.WorkItem, now time.Time) *ui.NextDate {
+	if !lifecycle.CanReschedule(item) {
+		return nil
+	}
+	due, field := item.CurrentDueTime(), &ui.NextDate{}
+	if next := lifecycle.DefaultNextDueTime(item, now.Local()); due.Before(next) {
+		// In the browser's time zone, the day may be another one.
+		field.Value, field.Due, field.Default = next.Local().Format(time.DateOnly), apiutil.FormatTimestamp(due), apiutil.FormatTimestamp(next)
+	}
+	return field
+}
+
+// findNextDueTime returns the due time that follows a completion, or nil if there is none. A date keeps the item's time of day.
+func (a action) findNextDueTime(item *v1alpha1.WorkItem) (*metav1.Time, error) {
+	due := item.CurrentDueTime()
+	if a.nextDate == nil { // A script, or a page of an older version.
+		if next := lifecycle.DefaultNextDueTime(item, a.receivedAt.In(a.zone)); due.Before(next) {
+			return next, nil
+		}
+	}
+	if a.nextDate == nil || strings.TrimSpace(*a.nextDate) == "" {
+		return nil, nil
+	}
+	next, isDay, err := datetime.Parse(*a.nextDate, a.zone)
+	if isDay {
+		next = datetime.AtTimeOfDay(next, due.In(a.zone))
+	}
+	const layout = "2 January 2006"
+	switch day := next.In(a.zone).Format(layout); {
+	case !lifecycle.CanReschedule(item):
+		return nil, errors.New("this item gets its dates from a schedule or a source")
+	case errors.Is(err, datetime.ErrFormat):
+		return nil, errors.New("write the date with the year first, such as 2027-03-01")
+	case err != nil:
+		return nil, err
+	case !next.After(a.receivedAt):
+		return nil, fmt.Errorf("%s is in the past", day)
+	case !next.After(due.Time):
+		return nil, fmt.Errorf("%s is not after the current due date, %s", day, due.In(a.zone).Format(layout))
+	}
+	return apiutil.Timestamp(next), nil
+}
+
+// matchesNextDate reports whether an item that a link has completed has the next date that the user entered, if any.
+func (a action) matchesNextDate(item *v1alpha1.WorkItem) bool {
+	if a.nextDate == nil || strings.TrimSpace(*a.nextDate) == "" {
+		return true
+	}
+	next, _, err := datetime.Parse(*a.nextDate, a.zone)
+	formatDay := func(at time.Time) string { return at.In(a.zone).Format(time.DateOnly) }
+	return err == nil && lifecycle.IsActive(item) && formatDay(next) == formatDay(apiutil.TimeOf(item.CurrentDueTime()))
+}

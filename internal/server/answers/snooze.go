@@ -1,0 +1,61 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package answers
+
+import (
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+// snoozeUntilDue is the option that silences the remaining reminders.
+const snoozeUntilDue = "due"
+
+// snoozeOption is a snooze duration that the form offers.
+type snoozeOption struct {
+	value, label string
+	// hasTimeOfDay is true if the label contains a time of day and therefore needs a time zone.
+	hasTimeOfDay bool
+	// until returns the end of a snooze that starts at now, which is in the user's time zone. It is nil for snoozeUntilDue.
+	until func(now time.Time) time.Time
+}
+
+var snoozeOptions = []snoozeOption{
+	{"hour", "1 hour", false, func(now time.Time) time.Time { return now.Add(time.Hour) }},
+	{"tomorrow", "Tomorrow, 09:00", true, func(now time.Time) time.Time {
+		return time.Date(now.Year(), now.Month(), now.Day()+1, 9, 0, 0, 0, now.Location())
+	}},
+	{"week", "1 week", false, func(now time.Time) time.Time { return now.AddDate(0, 0, 7) }},
+	{snoozeUntilDue, "Until it is due", false, nil},
+}
+
+// endTime returns the end of a snooze that starts at now.
+func (s snoozeOption) endTime(item *v1alpha1.WorkItem, now time.Time, zone *time.Location) time.Time {
+	if s.value == snoozeUntilDue {
+		return apiutil.TimeOf(item.CurrentDueTime())
+	}
+	return s.until(now.In(zone)).UTC().Truncate(time.Minute)
+}
+
+// listSnoozes returns the options that have an effect. Those that pass the due time come separately.
+func listSnoozes(item *v1alpha1.WorkItem, now time.Time) (ordinary, late []ui.Snooze) {
+	for _, s := range snoozeOptions {
+		until := s.endTime(item, now, time.Local)
+		button := ui.Snooze{Value: s.value, Label: s.label}
+		if s.hasTimeOfDay {
+			button.Zone, _ = until.Local().Zone()
+		}
+		switch {
+		case !lifecycle.CanSnooze(item, until, now), s.value == snoozeUntilDue && len(late) == 0:
+		case lifecycle.PostponesDueTime(item, until, now):
+			late = append(late, button)
+		default:
+			ordinary = append(ordinary, button)
+		}
+	}
+	return ordinary, late
+}

@@ -1,0 +1,95 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package install
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
+	env := framework.New(t)
+	apply(env, readInstallManifest(t))
+	apply(env, build(t, "config/answers/rbac"))
+	env.Bind("workitem-responder", rbacv1.Subject{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: "responder"})
+	page, responder := env.As("system:serviceaccount:"+system+":workitem-operator-answers"), env.As("responder")
+	item := env.Item("contract", wrappers.DueIn(time.Hour))
+	env.Item("generated", func(it *v1alpha1.WorkItem) { it.Labels = map[string]string{v1alpha1.LabelSchedule: "audit"} })
+	const actionsOnly, linkOnly, generated = "requires the workitem-editor role", "must start with link:", "from its schedule or source"
+	env.Eventually("the policies are enforced", framework.Soon, func() error {
+		for change, wantError := range map[string]string{`{"title":"x"}`: actionsOnly, `{"state":"Cancelled"}`: linkOnly} {
+			raw := client.RawPatch(types.MergePatchType, []byte(`{"spec":`+change+`}`))
+			if err := page.Patch(t.Context(), item.DeepCopy(), raw, client.DryRunAll); err == nil || !strings.Contains(err.Error(), wantError) {
+				return fmt.Errorf("%s: %w", change, err)
+			}
+		}
+		return responder.Get(t.Context(), client.ObjectKeyFromObject(item), item)
+	})
+
+	now := time.Now()
+	inYears := func(n int) *metav1.Time { return wrappers.DueTime(now.AddDate(n, 0, 0)) }
+	// act writes a change as the plugin and the page do.
+	act := func(name, by string, change func(lifecycle.Action, *v1alpha1.WorkItem)) func(context.Context, client.Client) error {
+		return func(ctx context.Context, c client.Client) error {
+			stored := &v1alpha1.WorkItem{}
+			if err := c.Get(ctx, client.ObjectKey{Namespace: env.Namespace, Name: name}, stored); err != nil {
+				return err
+			}
+			changed := stored.DeepCopy()
+			now = now.Add(time.Second)
+			change(lifecycle.Action{By: by, Time: now}, changed)
+			return c.Patch(ctx, changed, client.MergeFromWithOptions(stored, client.MergeFromWithOptimisticLock{}))
+		}
+	}
+	renew := func(years int) func(lifecycle.Action, *v1alpha1.WorkItem) {
+		return func(a lifecycle.Action, it *v1alpha1.WorkItem) { a.Renew(it, inYears(years)) }
+	}
+	move := func(a lifecycle.Action, it *v1alpha1.WorkItem) { a.Reschedule(it, inYears(9)) }
+	undo := func(a lifecycle.Action, it *v1alpha1.WorkItem) {
+		a.Reopen(it)
+		a.Attribute(it, v1alpha1.ActionReopened)
+	}
+	snooze := func(a lifecycle.Action, it *v1alpha1.WorkItem) { a.Snooze(it, lifecycle.Period{}, inYears(20)) }
+	const link = "link:mail"
+	runAttempts(t, []attempt{
+		{"the page reschedules", page, act("contract", link, move), linkOnly},
+		{"the page renews to the past", page, act("contract", link, renew(-1)), linkOnly},
+		{"the page completes an invented due time", page, act("contract", link, func(a lifecycle.Action, it *v1alpha1.WorkItem) {
+			a.Renew(it, inYears(-1))
+			it.Spec.Completion.DueTime = inYears(-2)
+		}), linkOnly},
+		{"the page renews as a user", page, act("contract", "ada", renew(1)), linkOnly},
+		{"the page renews", page, act("contract", link, renew(1)), ""},
+		{"the page renews again", page, act("contract", link, renew(2)), ""},
+		{"the page undoes to another date", page, act("contract", link, func(a lifecycle.Action, it *v1alpha1.WorkItem) {
+			undo(a, it)
+			it.Spec.Rescheduled.DueTime = inYears(9)
+		}), linkOnly},
+		{"the page undoes the second renewal", page, act("contract", link, undo), ""},
+		{"the page snoozes", page, act("contract", link, snooze), ""},
+		{"the page undoes the snooze", page, act("contract", link, undo), ""},
+		{"the page completes", page, act("contract", link, lifecycle.Action.Complete), ""},
+		{"the page undoes the completion", page, act("contract", link, undo), ""},
+		{"the page changes the interval", page, patch(item, `{"spec":{"renewal":{"every":"9y"}}}`), actionsOnly},
+		{"the page renews a generated item", page, act("generated", link, renew(1)), generated},
+		{"a responder renews", responder, act("contract", "responder", renew(3)), ""},
+		{"the page undoes a user's renewal", page, act("contract", link, undo), linkOnly},
+		{"a responder reschedules", responder, act("contract", "responder", move), ""},
+		{"a responder changes the interval", responder, patch(item, `{"spec":{"renewal":{"every":"9y"}}}`), actionsOnly},
+		{"a responder reschedules a generated item", responder, act("generated", "responder", move), generated},
+	})
+}

@@ -6,12 +6,12 @@ package simulation
 import (
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
@@ -78,10 +78,8 @@ func (w *world) editItem(item *v1alpha1.WorkItem, s step, a *oracle.Action) bool
 	spec, at, isActive := &item.Spec, time.Now().Add(s.offset), lifecycle.IsActive(item)
 	user, seen := lifecycle.Action{By: "user", Time: time.Now()}, lifecycle.PeriodOf(item.Status.Phase, item.Status.Occurrence)
 	switch s.kind { //nolint:exhaustive // The caller handles the other actions.
-	case oracle.Reschedule:
-		a.Time, spec.DueTime = at, toTimestamp(at)
-		// The oracle identifies a deadline by its time.
-		return !slices.ContainsFunc(w.history.Actions, func(o oracle.Action) bool { return o.Subject == item.Name && o.Time.Equal(at) })
+	case oracle.Reschedule, syncRenewed, revertManifest, oracle.Reapply, oracle.Move, oracle.Renew, oracle.UndoRenewal:
+		return w.editDueTime(item, s, a)
 	case oracle.Acknowledge:
 		if !s.isVariant {
 			a.Time = at
@@ -98,16 +96,16 @@ func (w *world) editItem(item *v1alpha1.WorkItem, s step, a *oracle.Action) bool
 		isActive, spec.Acknowledgement = isActive && spec.Acknowledgement != nil, nil
 	case oracle.Snooze:
 		// Shortening a snooze could bring back an earlier deadline.
-		a.Time, isActive = at, isActive && at.After(spec.DueAt().Time)
+		a.Time, isActive = at, isActive && at.After(apiutil.TimeOf(spec.SnoozedUntil)) && lifecycle.CanSnooze(item, at, time.Now())
 		user.Snooze(item, seen, toTimestamp(at))
 	case oracle.Complete:
 		snoozed := spec.SnoozedUntil
 		user.Complete(item)
 		spec.SnoozedUntil = snoozed // The oracle assumes that no action moves a deadline into the past.
 	case oracle.CompletePrevious:
-		a.Time = w.findPreviousDueTime(item)
+		a.Time = w.findDueTime(item, func(o oracle.Action) bool { return o.Time.Before(item.CurrentDueTime().Time) })
 		hasLaterCompletion := spec.Completion != nil && !spec.Completion.DueTime.Time.Before(a.Time)
-		isActive = isActive && !a.Time.IsZero() && !hasLaterCompletion && spec.DueTime.After(time.Now())
+		isActive = isActive && !a.Time.IsZero() && !hasLaterCompletion && item.CurrentDueTime().After(time.Now())
 		user.CompleteFor(item, toTimestamp(a.Time))
 	case oracle.Prioritize:
 		a.IsCritical = spec.Priority != v1alpha1.PriorityCritical
@@ -120,21 +118,13 @@ func (w *world) editItem(item *v1alpha1.WorkItem, s step, a *oracle.Action) bool
 	case oracle.Cancel:
 		spec.State = v1alpha1.StateCancelled
 	case oracle.Reopen:
-		spec.State, spec.Completion, spec.Acknowledgement = v1alpha1.StateActive, nil, nil
+		snoozed := spec.SnoozedUntil
+		user.Reopen(item)
+		spec.SnoozedUntil, spec.Acknowledgement = snoozed, nil
 		return !isActive
 	case oracle.Reassign:
 		a.Assignee, spec.Assignee = s.assignee, s.assignee
 		return true
 	}
 	return isActive
-}
-
-// findPreviousDueTime returns the most recent due time of an item that is before its current one, or zero.
-func (w *world) findPreviousDueTime(item *v1alpha1.WorkItem) time.Time {
-	for _, a := range slices.Backward(w.history.Actions) {
-		if a.Subject == item.Name && (a.Kind == oracle.Create || a.Kind == oracle.Reschedule) && a.Time.Before(item.Spec.DueTime.Time) {
-			return a.Time
-		}
-	}
-	return time.Time{}
 }

@@ -23,6 +23,10 @@ const (
 	migrate oracle.Kind = "migrate"
 	// restoreCopy restores an item under another name, and then cancels and deletes that copy. No receiver may notice.
 	restoreCopy oracle.Kind = "restore a copy"
+	// syncRenewed syncs a manifest that has caught up with the item's due time or, as a variant, is one renewal behind.
+	syncRenewed oracle.Kind = "sync renewed manifest"
+	// revertManifest syncs the previous manifest.
+	revertManifest oracle.Kind = "revert manifest"
 )
 
 // pace is how a run continues after an action.
@@ -70,6 +74,8 @@ var themes = [][]oracle.Kind{
 	{oracle.Complete, oracle.Complete, oracle.Cancel, oracle.Delete, oracle.ResolveByHand},
 	{oracle.EditSteps, oracle.EditSteps, oracle.EditSteps, oracle.EditSteps, oracle.Prioritize},
 	{oracle.EditReminders, oracle.EditReminders, oracle.Reschedule, oracle.Reschedule, oracle.Reschedule},
+	{oracle.Renew, oracle.Renew, oracle.Renew, oracle.Move, oracle.UndoRenewal, oracle.Reapply, oracle.Reschedule, syncRenewed, syncRenewed, revertManifest},
+	{oracle.Move, oracle.Move, oracle.Renew, oracle.Snooze, oracle.Snooze, oracle.Reassign, oracle.Reassign},
 	{oracle.Rename, oracle.Unshare, oracle.Disconnect, oracle.RejectResolves, oracle.Replay},
 	deliveryFaults,
 	{oracle.Stop, oracle.Stop, oracle.Crash, crashLater, crashLater},
@@ -127,7 +133,7 @@ func generatePlan(seed uint64) []step {
 		kinds = append(kinds, themes[i]...)
 	}
 	create := g.generateStep(oracle.Create)
-	if create.items = g.items; (slices.Contains(kinds, oracle.EditReminders) || has(oracle.SetQuietHours)) && g.isOneIn(2) {
+	if create.items = g.items; (slices.Contains(kinds, oracle.EditReminders) || slices.Contains(kinds, oracle.Move) || has(oracle.SetQuietHours)) && g.isOneIn(2) {
 		// Most items are overdue too soon for their reminders to matter.
 		create.isVariant, create.offset, create.policy.Reminders = false, 8*time.Minute, []time.Duration{10 * time.Minute, 3 * time.Minute}
 	}

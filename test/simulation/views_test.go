@@ -97,7 +97,7 @@ func (s state) hasStableCauses() bool {
 
 // listSituations describes what may affect the views. Only a state with a new situation is worth rendering.
 func (s state) listSituations() []string {
-	out := []string{fmt.Sprintln(s.item.Status.Phase, s.item.Spec.Wanted(), s.item.Spec.Acknowledgement != nil)}
+	out := []string{fmt.Sprintln(s.item.Status.Phase, s.item.Wanted(), s.item.Spec.Acknowledgement != nil)}
 	for _, in := range s.item.Status.Notifications {
 		out = append(out, fmt.Sprintln(in.Phase, in.Reason, s.findOutbox(in.OutboxName) == nil, s.findProvider(in.ProviderName) == nil))
 	}

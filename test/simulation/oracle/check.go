@@ -20,6 +20,9 @@ const (
 	StepNotified        Check = "a due escalation step is notified"
 	RepeatNotified      Check = "a due repeat is notified"
 	ReminderNotified    Check = "a due reminder is notified"
+	EarlySnoozeEnds     Check = "a snooze before the due time ends with a reminder"
+	RecipientReminded   Check = "a new recipient gets the latest reminder"
+	RenewalNotified     Check = "a renewed or rescheduled item is notified for its new deadline"
 	RecipientNotified   Check = "a new recipient is notified"
 	EndNotified         Check = "a chat is notified of the end of a deadline"
 	RestoreLosesNothing Check = "a restore loses nothing"
@@ -63,7 +66,7 @@ var Checks = []Check{
 	RestoreLosesNothing, NoneWithoutCause, NoCopies, NoneWhileSilenced, InOrder, RestoreRepeatsNothing, ResolvedWhenFinished,
 	ResolvedWhenRescheduled, ResolvedWhenDeleted, ResolvedAfterOutage, ResolvedAfterRestore, ResolvedOnlyIfReplaced,
 	IncidentAcknowledged, AlertsAgain, TriggeredAgain, HeldUntilReplayed, NoneWhileBlocked, NoneInQuietHours, WithinRateLimit,
-	CriticalFirst, GroupedByKind,
+	CriticalFirst, GroupedByKind, EarlySnoozeEnds, RecipientReminded, RenewalNotified,
 }
 
 // Violation is a failed check.

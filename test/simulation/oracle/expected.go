@@ -12,6 +12,7 @@ import (
 // checkExpected checks that the notifications of a term have arrived.
 func (j *judge) checkExpected(t *term) {
 	j.expectReminders(t)
+	j.expectResentReminders(t)
 	j.expectOverdue(t)
 	j.expectSteps(t)
 	j.expectRepeats(t)
@@ -66,6 +67,8 @@ func (j *judge) expectOverdue(t *term) {
 	check := OverdueNotified
 	if t.specs[0].snoozed.Equal(t.deadline) {
 		check = SnoozeEnds
+	} else if t.specs[0].isMoved {
+		check = RenewalNotified
 	}
 	for _, p := range t.policy.Notify {
 		j.expect(check, t, t.unsilenced(t.deadline), []string{p}, isAlertSince(t, t.deadline))

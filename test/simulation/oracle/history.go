@@ -33,8 +33,16 @@ type Kind string
 
 // Actions on an item.
 const (
-	Create        Kind = "create"
-	Reschedule    Kind = "reschedule"
+	Create Kind = "create"
+	// Reschedule syncs a manifest with the due time Action.Time.
+	Reschedule Kind = "sync new manifest of"
+	// Reapply syncs the unchanged manifest, which has state: Active.
+	Reapply Kind = "sync old manifest of"
+	// Move sets the due time without the manifest, and Renew also completes the previous one. Both end a snooze.
+	Move  Kind = "reschedule"
+	Renew Kind = "renew"
+	// UndoRenewal returns to the due time that was completed, and removes the acknowledgement.
+	UndoRenewal   Kind = "undo renewal of"
 	Acknowledge   Kind = "acknowledge"
 	Unacknowledge Kind = "unacknowledge"
 	Snooze        Kind = "snooze"

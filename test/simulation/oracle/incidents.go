@@ -136,7 +136,7 @@ func (j *judge) expectResolve(in *incident) {
 	switch {
 	case t.item.wasDeleted(span{t.to, earlier(in.to, deadline)}) || t.endedBy == Delete:
 		checks[0] = ResolvedWhenDeleted
-	case t.endedBy == Complete || t.endedBy == Cancel:
+	case t.endedBy == Complete || t.endedBy == Renew || t.endedBy == Cancel:
 		checks[0] = ResolvedWhenFinished
 	}
 	if len(j.outages[Pager].within(span{needed.from, deadline})) > 0 {

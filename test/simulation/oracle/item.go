@@ -4,68 +4,9 @@
 package oracle
 
 import (
-	"cmp"
 	"slices"
-	"strings"
 	"time"
 )
-
-// spec is what users have asked for between two actions.
-type spec struct {
-	span
-
-	// cause is the action that starts the period.
-	cause                 Action
-	policy                Policy
-	exists, isCancelled   bool
-	created, due, snoozed time.Time
-	// completedFor is the due time for which the item was completed, or zero.
-	completedFor time.Time
-	// snoozedFor is the due time that the item had when it was snoozed.
-	snoozedFor time.Time
-	assignee   string
-	isCritical bool
-}
-
-func (s spec) deadline() time.Time { return later(s.due, s.snoozed) }
-
-// isActive reports whether the item has a deadline to meet. A completion does not apply to a later due time.
-func (s spec) isActive() bool { return s.exists && !s.isCancelled && s.due.After(s.completedFor) }
-
-func (s spec) channel() string { return cmp.Or(Channels[normalizeName(s.assignee)], DefaultChannel) }
-
-func normalizeName(assignee string) string { return strings.ToLower(strings.TrimSpace(assignee)) }
-
-func (s spec) apply(a Action) spec {
-	switch a.Kind { //nolint:exhaustive // The other actions change none of these fields.
-	case Create:
-		s = spec{policy: a.Policy, exists: true, created: a.At, due: a.Time, assignee: a.Assignee}
-	case Delete:
-		s.exists = false
-	case Reschedule:
-		s.due = a.Time
-	case Snooze:
-		s.snoozed, s.snoozedFor = a.Time, s.due
-	case CompletePrevious:
-		if s.completedFor = a.Time; !s.snoozedFor.After(a.Time) {
-			s.snoozed = time.Time{}
-		}
-	case EditSteps, EditReminders:
-		s.policy = a.Policy
-	case Prioritize:
-		s.isCritical = a.IsCritical
-	case Complete:
-		s.isCancelled, s.completedFor = false, s.due
-	case Cancel:
-		s.isCancelled = true
-	case Reopen:
-		s.isCancelled, s.completedFor = false, time.Time{}
-	case Reassign:
-		s.assignee = a.Assignee
-	}
-	s.cause, s.span = a, span{a.At, never}
-	return s
-}
 
 // term is a period in which an item has one deadline. It has gaps if the item was finished and reopened so quickly that
 // the manager may or may not have noticed.

@@ -42,7 +42,7 @@ func (j *judge) expectReminders(t *term) {
 			matches := func(m *message) bool {
 				return m.kind == reminder && m.due.Equal(t.deadline) && !m.committed.Before(since)
 			}
-			needed := j.findNeed(t, p, later(at, t.specs[0].snoozed)).within(span{e.from, earlier(e.to, t.deadline)})
+			needed := j.findNeed(t, p, later(at, t.specs[0].snoozed)).without(t.listSnoozes()...).within(span{e.from, earlier(e.to, t.deadline)})
 			j.expect(ReminderNotified, t, needed, []string{p}, matches)
 			j.expectBeforeQuietHours(t, needed, p, matches)
 		}
@@ -104,7 +104,8 @@ func (j *judge) isReminderDue(t *term, m *message, before []*message) bool {
 	isCleared := func(o *message) bool {
 		return m.Provider != Hook && !j.settings[m.Provider].ignoresEnd && o.committed.Before(t.activeAt(m.committed).from)
 	}
+	isResent := func(o *message) bool { return j.hasCauseToResend(t, m.Provider, o.committed, m.committed) }
 	own := findLatest(m)
 	return m.committed.Before(t.deadline) && slices.Contains(t.policy.Notify, m.Provider) && !own.IsZero() &&
-		!slices.ContainsFunc(before, func(o *message) bool { return !findLatest(o).Before(own) && !isCleared(o) })
+		!slices.ContainsFunc(before, func(o *message) bool { return !findLatest(o).Before(own) && !isCleared(o) && !isResent(o) })
 }

@@ -88,6 +88,10 @@ func (j *judge) checkOrder(m, previous *message) {
 	if mayBeOvertaken && (m.Provider == Hook || !m.isTrigger()) {
 		return
 	}
+	// A webhook gets every step, including a waiting one that a user has removed and added again.
+	if m.Provider == Hook && m.kind == escalated && j.hasOccurred(span{previous.At, m.At.Add(1)}, m.item, EditSteps) {
+		return
+	}
 	isEarlierStep := m.committed.Equal(previous.committed) && m.isAlert() && previous.isAlert() && m.level < previous.level &&
 		!j.hasOccurred(span{to: m.At.Add(1)}, m.item, EditSteps)
 	j.verify(InOrder, m.At, !m.committed.Before(previous.committed) && !isEarlierStep, "%s arrived after %s", m, previous)

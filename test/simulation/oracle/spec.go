@@ -1,0 +1,120 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package oracle
+
+import (
+	"cmp"
+	"strings"
+	"time"
+)
+
+// spec is what users have asked for between two actions.
+type spec struct {
+	span
+
+	// cause is the action that starts the period.
+	cause               Action
+	policy              Policy
+	exists, isCancelled bool
+	created, snoozed    time.Time
+	dueTimes
+	// completedFor is the due time for which the item was completed, or zero.
+	completedFor time.Time
+	// snoozedFor is the due time that the item had when it was snoozed.
+	snoozedFor time.Time
+	assignee   string
+	isCritical bool
+}
+
+// dueTimes decides between the due time in the manifest and the one that a user has set.
+type dueTimes struct {
+	due, manifest time.Time
+	// moved is the due time that a user has set, or zero. isMoved is false once a manifest has overridden it.
+	moved   time.Time
+	isMoved bool
+	// done is the due time of the recorded completion, or zero.
+	done time.Time
+}
+
+// isRenewal reports whether the user's due time follows a completed one.
+func (d *dueTimes) isRenewal() bool { return !d.done.IsZero() && d.moved.After(d.done) }
+
+// sync applies a manifest. A new due time wins, unless it was completed before a renewal.
+func (d *dueTimes) sync(due time.Time) {
+	if due.Equal(d.manifest) {
+		return
+	}
+	d.manifest, d.due = due, due
+	if d.isMoved = d.isRenewal() && !due.After(d.done); d.isMoved {
+		d.due = d.moved
+	}
+}
+
+func (d *dueTimes) move(due time.Time) {
+	if d.due, d.moved, d.isMoved = due, due, !due.Equal(d.manifest); !d.isMoved {
+		d.moved = time.Time{}
+	}
+}
+
+func (d *dueTimes) complete(due time.Time) {
+	if d.done = due; !d.isMoved {
+		d.moved = time.Time{}
+	}
+}
+
+func (s spec) deadline() time.Time { return later(s.due, s.snoozed) }
+
+// isActive reports whether the item has a deadline to meet. A completion does not apply to a later due time.
+func (s spec) isActive() bool { return s.exists && !s.isCancelled && s.due.After(s.completedFor) }
+
+func (s spec) channel() string { return cmp.Or(Channels[normalizeName(s.assignee)], DefaultChannel) }
+
+func normalizeName(assignee string) string { return strings.ToLower(strings.TrimSpace(assignee)) }
+
+func (s spec) apply(a Action) spec {
+	switch a.Kind { //nolint:exhaustive // The other actions change none of these fields.
+	case Create:
+		s = spec{policy: a.Policy, exists: true, created: a.At, dueTimes: dueTimes{due: a.Time, manifest: a.Time}, assignee: a.Assignee}
+	case Delete:
+		s.exists = false
+	case Reschedule:
+		s.sync(a.Time)
+	case Reapply:
+		s.completedFor = time.Time{}
+	case Move:
+		s.completedFor, s.snoozed = time.Time{}, time.Time{}
+		s.move(a.Time)
+	case Renew:
+		s.completedFor, s.snoozed = s.due, time.Time{}
+		s.complete(s.due)
+		s.move(a.Time)
+	case UndoRenewal:
+		s.move(s.done)
+		s.completedFor, s.done, s.snoozed = time.Time{}, time.Time{}, time.Time{}
+	case Snooze:
+		s.snoozed, s.snoozedFor = a.Time, s.due
+	case CompletePrevious:
+		s.complete(a.Time)
+		if s.completedFor = a.Time; !s.snoozedFor.After(a.Time) {
+			s.snoozed = time.Time{}
+		}
+	case EditSteps, EditReminders:
+		s.policy = a.Policy
+	case Prioritize:
+		s.isCritical = a.IsCritical
+	case Complete:
+		s.isCancelled, s.completedFor = false, s.due
+		s.complete(s.due)
+	case Cancel:
+		s.isCancelled = true
+	case Reopen:
+		if s.isCancelled, s.completedFor = false, (time.Time{}); !s.isMoved || !s.isRenewal() {
+			s.done = time.Time{}
+		}
+	case Reassign:
+		s.assignee = a.Assignee
+	}
+	s.cause, s.span = a, span{a.At, never}
+	return s
+}

@@ -161,7 +161,8 @@ func TestRevokedPermissionsAreDetected(t *testing.T) {
 		if err := own.Ready(); err == nil || !strings.Contains(err.Error(), "update workitems.workitem.dev/status") {
 			t.Errorf("Ready() = %v, want the revoked permission", err)
 		}
-		if n := time.Duration(reviews.calls - first); n > longest/missingRetryInterval {
+		// Depending on the jitter, up to two full checks add to the retries. Each reviews both verbs of the status.
+		if n := time.Duration(reviews.calls - first); n > longest/missingRetryInterval+2*2 {
 			t.Errorf("got %d requests for one missing permission", n)
 		}
 

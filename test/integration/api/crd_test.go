@@ -70,6 +70,7 @@ func TestCRDsHaveTheExpectedStructure(t *testing.T) {
 			{"Assignee", ".spec.assignee"},
 			{"Notified", `.status.conditions[?(@.type=="Notified")].status`},
 			age,
+			{"Rescheduled", ".status.rescheduledDueTime"},
 		}},
 		"notificationoutboxes": {"NotificationOutbox", "nob", apiextensionsv1.NamespaceScoped, []column{
 			{"Phase", ".status.phase"},
@@ -295,7 +296,7 @@ func TestAPIServerPrintsTheColumns(t *testing.T) {
 		kind kind
 		want string
 	}{
-		{workItem, "NAME PHASE PRIORITY DUE ASSIGNEE NOTIFIED AGE"},
+		{workItem, "NAME PHASE PRIORITY DUE ASSIGNEE NOTIFIED AGE RESCHEDULED"},
 		{outbox, "NAME PHASE TRANSITION PROVIDER ATTEMPTS GUARANTEE AGE DORMANT"},
 		{provider, "NAME TYPE READY REASON GUARANTEE SUSPEND AGE"},
 		{workSchedule, "NAME SCHEDULE TIME ZONE SUSPEND NEXT DUE OPEN READY AGE RECURRENCE"},

@@ -119,7 +119,11 @@ func (j *judge) findRetiming(t *term, provider string, e entry) time.Time {
 		committed := slices.DeleteFunc(slices.Clone(t.triggers), func(m *message) bool {
 			return m.Provider != provider || m.kind != escalated || m.committed.After(seen)
 		})
-		if len(steps) > 0 && len(committed) >= len(steps) {
+		// Except at a webhook, one message stands for all steps that were due together.
+		isCombined := provider != Hook && slices.ContainsFunc(committed, func(m *message) bool {
+			return len(slices.DeleteFunc(t.listStepTimes(t.item.specAt(m.committed).policy, provider), m.committed.Before)) >= len(steps)
+		})
+		if len(steps) > 0 && (len(committed) >= len(steps) || isCombined) {
 			return s.from
 		}
 	}
@@ -190,12 +194,22 @@ func (j *judge) expectRecipients(t *term) {
 				needed = needed.within(span{to: ack.possible.from})
 			}
 		}
-		if t.triggers[first].At.Before(s.from) {
+		if channel := t.findLastChannel(s.from); channel != "" && channel != s.channel() {
 			j.expect(RecipientNotified, t, needed, []string{Chat}, func(m *message) bool {
 				return isAlert(m) && m.channel == s.channel() && !m.At.Before(since)
 			})
 		}
 	}
+}
+
+// findLastChannel returns the channel that got a term's last alert before a time, or "". An assignee who acknowledges at once gets none.
+func (t *term) findLastChannel(before time.Time) (channel string) {
+	for _, m := range t.triggers {
+		if m.Provider == Chat && m.isAlert() && m.At.Before(before) {
+			channel = m.channel
+		}
+	}
+	return channel
 }
 
 // expectEnd requires the message of onEnd: Tell, or a trigger for a later deadline that replaces it. Unlike a resolve, it

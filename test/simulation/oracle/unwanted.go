@@ -192,7 +192,7 @@ func (j *judge) isRepeatDue(t *term, m *message, before []*message) bool {
 		if previous.kind == escalated && previous.committed.Equal(m.committed) && j.mayBeRetried(previous) {
 			return !s.from.After(m.committed) // The step that fired with the reassignment may not have arrived.
 		}
-		return isNew(s.from) && (previous.channel != m.channel || !j.wasObserved(s.from, j.findDecision(previous)))
+		return isNew(s.from) && (previous.channel != m.channel || j.mayBeRetried(previous) || !j.wasObserved(s.from, j.findDecision(previous)))
 	})
 	// The deletion has resolved the incidents that the backup records as open.
 	isUndeleted := m.Provider == Pager && slices.ContainsFunc(j.undeleted, func(a Action) bool { return a.Subject == m.item && isNew(a.At) })

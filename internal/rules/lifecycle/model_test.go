@@ -64,6 +64,7 @@ type model struct {
 	expired     int  // When the last acknowledgement expired.
 	remindedOf  int  // The due time that reminders are for.
 	armed       int  // Reminders up to this minute are skipped.
+	resumeAt    int  // The end of a snooze, at which the latest reminder is sent again.
 	isCloser    bool // The due time last moved earlier.
 	previousDue int
 	isEdited    bool     // Since the previous evaluation.
@@ -119,6 +120,8 @@ func (p *model) evaluate(now int) {
 	if !p.done && p.due != 0 && dueAt == p.due {
 		p.arm(now)
 	}
+	resumeAt := p.resumeAt
+	p.resumeAt = 0
 	switch {
 	case begins:
 		p.occurrence++
@@ -128,7 +131,10 @@ func (p *model) evaluate(now int) {
 	case overdue:
 		p.escalateAndRepeat(now, dueAt, false)
 	case !p.done && p.due != 0 && dueAt == p.due:
+		p.reminded = slices.DeleteFunc(p.reminded, func(r reminderRecord) bool { return r.occurrence < p.occurrence })
+		earlier := len(p.reminded)
 		p.remind(now)
+		p.resume(now, resumeAt, earlier)
 	}
 	p.acknowledge(now)
 	p.sendDelayed(now, dueAt)
@@ -248,7 +254,6 @@ func (p *model) remind(now int) {
 			nearest = before
 		}
 	}
-	p.reminded = slices.DeleteFunc(p.reminded, func(r reminderRecord) bool { return r.occurrence < p.occurrence })
 	wasReminded := slices.ContainsFunc(p.reminded, func(r reminderRecord) bool { return r.due == p.due && r.before <= nearest })
 	// A resolve that does not name the current due time calls for another reminder.
 	isWithdrawn := p.resolved.occurrence > p.occurrence && (p.resolvedAt < p.armed || p.resolved.due != p.previousDue)
@@ -273,6 +278,32 @@ func (p *model) remind(now int) {
 		p.reminded = append(p.reminded, reminderRecord{name, p.occurrence + 1, p.due, nearest, name != team || !p.quiet || !isNight(now)})
 	}
 	p.send(now, fmt.Sprintf("Reminder-%d", nearest), to, p.due)
+}
+
+// resume sends each provider its latest reminder again after a snooze. It omits those with a record from the index fresh on.
+func (p *model) resume(now, resumeAt, fresh int) {
+	isWanted := now < p.snoozed || (resumeAt != 0 && resumeAt == p.snoozed)
+	if !isWanted || now < p.snoozed || p.isAcked(now) {
+		if isWanted {
+			p.resumeAt = p.snoozed
+		}
+		return
+	}
+	for _, name := range p.notify {
+		latest := -1
+		for i, r := range p.reminded {
+			if r.provider == name && r.due == p.due && r.occurrence > p.occurrence {
+				latest = i
+			}
+		}
+		if latest < 0 || latest >= fresh || !p.reminded[latest].isSent {
+			continue
+		}
+		r := p.reminded[latest]
+		r.isSent = name != team || !p.quiet || !isNight(now)
+		p.reminded = append(p.reminded, r)
+		p.send(now, fmt.Sprintf("Reminder-%d", r.before), []string{name}, p.due)
+	}
 }
 
 func (p *model) send(now int, what string, to []string, remindsOf int) {

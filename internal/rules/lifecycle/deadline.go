@@ -21,20 +21,20 @@ func IsCurrentDeadline(item *v1alpha1.WorkItem, seen *metav1.Time) bool {
 
 // HasMovedSinceNotification reports whether an item has notifications, but none for its current due time.
 func HasMovedSinceNotification(item *v1alpha1.WorkItem) bool {
-	return len(item.Status.Notifications) > 0 && HasUnnotifiedDueTime(item)
+	return len(item.Status.Notifications) > 0 && hasUnnotifiedDueTime(item)
 }
 
 // HasUnnotifiedSourceDate reports whether a source has moved an item to a date that no notification has named yet. An
 // action that names no due time then refers to the previous date: a user typically renews a certificate first and acts
 // on the item afterwards.
 func HasUnnotifiedSourceDate(item *v1alpha1.WorkItem) bool {
-	return item.Annotations[v1alpha1.AnnotationPreviousDate] != "" && HasUnnotifiedDueTime(item)
+	return item.Annotations[v1alpha1.AnnotationPreviousDate] != "" && hasUnnotifiedDueTime(item)
 }
 
 // FindUncompletedDueTime returns the due time from which an item was postponed without a completion, or nil. Until a
 // notification names the new due time, a user who completes the item may mean that one. A source handles this itself.
 func FindUncompletedDueTime(item *v1alpha1.WorkItem) (previous *metav1.Time) {
-	if item.Status.History == nil || !HasUnnotifiedDueTime(item) || HasUnnotifiedSourceDate(item) {
+	if item.Status.History == nil || !hasUnnotifiedDueTime(item) || HasUnnotifiedSourceDate(item) {
 		return nil
 	}
 	var completed []*metav1.Time
@@ -52,8 +52,8 @@ func FindUncompletedDueTime(item *v1alpha1.WorkItem) (previous *metav1.Time) {
 	return previous
 }
 
-// HasUnnotifiedDueTime reports whether an item has a due time that no notification has named.
-func HasUnnotifiedDueTime(item *v1alpha1.WorkItem) bool {
+// hasUnnotifiedDueTime reports whether an item has a due time that no notification has named.
+func hasUnnotifiedDueTime(item *v1alpha1.WorkItem) bool {
 	if item.CurrentDueTime() == nil || hasBeenOverdue(item) {
 		return false
 	}

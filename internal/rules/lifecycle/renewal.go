@@ -106,11 +106,11 @@ func (a Action) moveTo(item *v1alpha1.WorkItem, due *metav1.Time) {
 	}
 }
 
-// WasJustRenewed reports whether completing an active item now probably repeats its last completion: that is closer than its
-// due time, which no notification has named yet.
+// WasJustRenewed reports whether completing an active item now probably repeats its last completion. That is assumed until a
+// notification names the next due time, or half of the time until then has passed.
 func WasJustRenewed(item *v1alpha1.WorkItem, now time.Time) bool {
 	c, due := item.Spec.Completion, item.CurrentDueTime()
-	return c != nil && c.Time != nil && c.DueTime.Before(due) && HasUnnotifiedDueTime(item) && now.Sub(c.Time.Time) < due.Sub(now)
+	return c != nil && c.Time != nil && c.DueTime.Before(due) && hasUnnotifiedDueTime(item) && now.Sub(c.Time.Time) < due.Sub(now)
 }
 
 // CanUndoRenewal reports whether reopening an item returns it to the due time that was completed. Once the next due time

@@ -31,6 +31,8 @@ func buildNextDateField(item *v1alpha1.WorkItem, now time.Time) *ui.NextDate {
 	return field
 }
 
+func (a action) hasNextDate() bool { return a.nextDate != nil && strings.TrimSpace(*a.nextDate) != "" }
+
 // findNextDueTime returns the due time that follows a completion, or nil if there is none. A date keeps the item's time of day.
 func (a action) findNextDueTime(item *v1alpha1.WorkItem) (*metav1.Time, error) {
 	due := item.CurrentDueTime()
@@ -39,7 +41,7 @@ func (a action) findNextDueTime(item *v1alpha1.WorkItem) (*metav1.Time, error) {
 			return next, nil
 		}
 	}
-	if a.nextDate == nil || strings.TrimSpace(*a.nextDate) == "" {
+	if !a.hasNextDate() {
 		return nil, nil
 	}
 	next, isDay, err := datetime.Parse(*a.nextDate, a.zone)
@@ -64,7 +66,7 @@ func (a action) findNextDueTime(item *v1alpha1.WorkItem) (*metav1.Time, error) {
 
 // matchesNextDate reports whether an item that a link has completed has the next date that the user entered, if any.
 func (a action) matchesNextDate(item *v1alpha1.WorkItem) bool {
-	if a.nextDate == nil || strings.TrimSpace(*a.nextDate) == "" {
+	if !a.hasNextDate() {
 		return true
 	}
 	next, _, err := datetime.Parse(*a.nextDate, a.zone)

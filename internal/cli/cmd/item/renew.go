@@ -56,10 +56,10 @@ func (o *completeOptions) completeOrRenew(item *v1alpha1.WorkItem) (resource.Cha
 		return resource.ChangeResult{}, fmt.Errorf(`is due %s, and its next due time %s is not after that; give a later time with --next, or `+
 			`use "reschedule" to bring the deadline forward`, printers.LocalTime(due, now), printers.LocalTime(next, now))
 	}
-	completed := item.DeepCopy()
-	completed.Spec.State, completed.Spec.Completion = v1alpha1.StateCompleted, nil
 	result := resource.ChangeResult{Operation: "completed, next due " + printers.LocalTime(next, now)}
-	if lifecycle.IsActive(item) {
+	if lifecycle.IsActive(item) { // The warning is about the completed due time, which a renewed item no longer has.
+		completed := item.DeepCopy()
+		completed.Spec.State, completed.Spec.Completion = v1alpha1.StateCompleted, nil
 		result.Warning = o.deadline.describeMove(completed)
 	}
 	lifecycle.Action{By: o.by, Note: o.note, Time: now}.Renew(item, next)

@@ -56,13 +56,13 @@ the item as you reopen it. Before the due time, a reminder that an onEnd follow-
 
 // reopen reopens an item, and snoozes it if until is set.
 func reopen(item *v1alpha1.WorkItem, until *metav1.Time, now time.Time) resource.ChangeResult {
-	wasRenewed, wasActive := lifecycle.CanUndoRenewal(item, now), lifecycle.IsActive(item)
-	hasNoCompletionToUndo := item.Spec.State == v1alpha1.StateActive || (apiutil.IsRenewed(item) && !wasRenewed)
+	canUndoRenewal, wasActive := lifecycle.CanUndoRenewal(item, now), lifecycle.IsActive(item)
+	hasNoCompletionToUndo := item.Spec.State == v1alpha1.StateActive || (apiutil.IsRenewed(item) && !canUndoRenewal)
 	if until == nil && hasNoCompletionToUndo && !apiutil.IsSnoozedAt(item, now) {
 		item.Spec.Acknowledgement = nil
 		return resource.ChangeResult{Operation: "reopened"} // Keep an expired snooze: escalations count from its end.
 	}
-	hasMovedOn := wasActive && !wasRenewed && !apiutil.IsSnoozedAt(item, now)
+	hasMovedOn := wasActive && !canUndoRenewal && !apiutil.IsSnoozedAt(item, now)
 	lifecycle.Action{Time: now}.Reopen(item)
 	item.Spec.Acknowledgement = nil
 	if until != nil {
@@ -74,7 +74,7 @@ func reopen(item *v1alpha1.WorkItem, until *metav1.Time, now time.Time) resource
 		return result
 	}
 	result := resource.ChangeResult{Operation: "reopened"}
-	if wasRenewed {
+	if canUndoRenewal {
 		result.Operation += ", due " + printers.LocalTime(item.CurrentDueTime(), now)
 	}
 	if at := item.CurrentDueTime(); !at.IsZero() && !at.After(now) {

@@ -28,8 +28,8 @@ func NewRescheduleCommand(f *cmdutil.Factory) *cobra.Command {
 		Use:        "reschedule NAME... --to TIME",
 		SuggestFor: []string{"move", "extend"},
 		Short:      "Move the due time of work items",
-		Long: `Move the due time of work items without completing them. A date keeps the item's time of day. This also
-ends a snooze.
+		Long: `Move the due time of work items without completing them, and end any snooze. If you give only a date, the
+item keeps its time of day.
 
 The new time is stored in spec.rescheduled, so applying the item's manifest or importing its row again does not
 revert it. If the due time in the manifest or the row changes, that one applies.

@@ -28,10 +28,11 @@ func (f *fixture) compareDecoders(ctx context.Context, name, target string, pair
 			if err != nil {
 				return err
 			}
-			seconds[variant] = took.Seconds()
-			f.logf("%s: first delivery after %.1f s", variant, took.Seconds())
+			seconds[variant] = took.sinceStart.Seconds()
+			f.logf("%s: first delivery after %.1f s", variant, took.sinceStart.Seconds())
 			run = append(run,
-				figure{name, "startup to first delivery, " + variant, took.Seconds(), "s", target},
+				figure{name, "startup to first delivery, " + variant, took.sinceStart.Seconds(), "s", target},
+				figure{name, "readiness to first delivery, " + variant, took.sinceReady.Seconds(), "s", target},
 				figure{name, "peak memory at startup, " + variant, readPeakMemory([]*manager{m}), "MiB", ""})
 			if err := m.Stop(); err != nil {
 				return err

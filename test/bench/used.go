@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"golang.org/x/sync/errgroup"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -151,8 +152,12 @@ func (c *usedCase) measureRelist(ctx context.Context, name, binary string) (err 
 	defer func() { err = errors.Join(err, proxy.Close()) }()
 	f := &fixture{lab: c.lab, namespace: c.namespace, binary: binary}
 	m, _, err := f.startLimited(ctx, launch.Options{Proxy: proxy})
+	var took time.Duration
 	if err == nil {
-		err = m.whileRunning(ctx, func(ctx context.Context) error { return f.relist(ctx, m, proxy) })
+		err = m.whileRunning(ctx, func(ctx context.Context) (err error) {
+			took, err = f.relist(ctx, m, proxy)
+			return err
+		})
 	}
 	if m != nil && (m.WasKilled() || errors.Is(err, context.DeadlineExceeded)) {
 		m.Kill()
@@ -162,43 +167,72 @@ func (c *usedCase) measureRelist(ctx context.Context, name, binary string) (err 
 	if err != nil {
 		return err
 	}
-	c.report.add(figure{name, figureKilled, 0, "", "<= 0"}, figure{name, "peak memory with a relist", readPeakMemory([]*manager{m}), "MiB", ""})
+	c.report.add(
+		figure{name, figureKilled, 0, "", "<= 0"},
+		figure{name, "start of a relist to the next delivery", took.Seconds(), "s", ""},
+		figure{name, "peak memory with a relist", readPeakMemory([]*manager{m}), "MiB", ""},
+	)
 	return m.Stop()
 }
 
-func (f *fixture) relist(ctx context.Context, m *manager, proxy *launch.Proxy) error {
+// relist returns the time from the end of the watches until an item that is created after the relist is delivered.
+func (f *fixture) relist(ctx context.Context, m *manager, proxy *launch.Proxy) (time.Duration, error) {
 	if _, err := m.settledHeap(ctx); err != nil {
-		return err
+		return 0, err
 	}
+	start := time.Now()
 	if err := proxy.ExpireWatches(ctx, "workitems", "notificationoutboxes", "leases"); err != nil {
-		return err
+		return 0, err
 	}
 	items, err := f.createDueItem(ctx)
 	if err != nil {
-		return err
+		return 0, err
 	}
 	if err := f.awaitDelivered(ctx, items); err != nil {
-		return err
+		return 0, err
 	}
+	took := time.Since(start)
 	_, err = m.settledHeap(ctx)
-	return err
+	return took, err
 }
 
-// startLimited starts a manager with memoryLimit and one due item, and returns the time until that is delivered.
-func (f *fixture) startLimited(ctx context.Context, o launch.Options) (m *manager, took time.Duration, err error) {
+// startup is the time until a manager delivers an item that is due.
+type startup struct{ sinceStart, sinceReady time.Duration }
+
+// startLimited starts a manager with memoryLimit and one due item, and waits until that is delivered.
+func (f *fixture) startLimited(ctx context.Context, o launch.Options) (m *manager, took startup, err error) {
 	items, err := f.createDueItem(ctx)
 	if err != nil {
-		return nil, 0, err
+		return nil, took, err
 	}
-	o.MemoryLimit = memoryLimit
+	probe, err := launch.FreeAddress(ctx)
+	if err != nil {
+		return nil, took, err
+	}
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	var readyAt time.Time
+	var probing errgroup.Group
+	probing.Go(func() error {
+		return await(ctx, "the readiness probe", func() (bool, error) {
+			_, err := get(ctx, "http://"+probe+"/readyz")
+			readyAt = time.Now()
+			return err == nil, nil
+		})
+	})
+	o.MemoryLimit, o.Flags = memoryLimit, append(o.Flags, "--health-probe-bind-address="+probe)
 	if m, err = f.launch(ctx, o); err != nil {
-		return m, 0, err
+		return m, took, err
 	}
 	if !m.HasCgroup() {
 		f.logf("No memory cgroup could be created, so only GOMEMLIMIT applies")
 	}
-	err = m.whileRunning(ctx, func(ctx context.Context) error { return f.awaitDelivered(ctx, items) })
-	return m, f.receiver.arrivals(keysOf(items))[keyOf(items[0])].Sub(m.started), err
+	if err := m.whileRunning(ctx, func(ctx context.Context) error { return f.awaitDelivered(ctx, items) }); err != nil {
+		return m, took, err
+	}
+	err = probing.Wait()
+	arrival := f.receiver.arrivals(keysOf(items))[keyOf(items[0])]
+	return m, startup{sinceStart: arrival.Sub(m.started), sinceReady: max(arrival.Sub(readyAt), 0)}, err
 }
 
 // whileRunning calls do with a context that ends if the manager exits.

@@ -49,6 +49,10 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 	if err := fields.IndexField(ctx, &v1alpha1.NotificationOutbox{}, indexRepeats, indexRepeatsByItemAndProvider); err != nil {
 		return fmt.Errorf("indexing repeats: %w", err)
 	}
+	// Like the indexes, this adds an informer before the manager starts, so that the readiness check waits for it.
+	if _, err := mgr.GetCache().GetInformer(ctx, &coordinationv1.Lease{}); err != nil {
+		return fmt.Errorf("caching Leases: %w", err)
+	}
 	if err := mgr.Add(r.workers); err != nil {
 		return fmt.Errorf("adding the worker pool: %w", err)
 	}

@@ -15,6 +15,9 @@ import (
 //
 // Remove it when items snoozed by fcd4b56 are no longer supported.
 func (e explainer) isSnoozedByDueTime() bool {
+	if spec := &e.Item.Spec; spec.State == v1alpha1.StateCompleted || !e.Item.CurrentDueTime().Equal(spec.DueTime) {
+		return false // The item was renewed or rescheduled.
+	}
 	if missed := e.Item.Status.OverdueTime; missed != nil {
 		return e.Item.CurrentDueTime().After(missed.Time)
 	}

@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
 	"github.com/workitem-operator/workitem-operator/controllers"
+	"github.com/workitem-operator/workitem-operator/internal/memory"
 	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/tracing"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/version"
@@ -61,7 +62,7 @@ func run() error {
 	if err := opts.Validate(); err != nil {
 		return err
 	}
-	limitMemory(logger, memlimit.FromCgroup)
+	memory.Limit(logger, memlimit.FromCgroup)
 	cfg, err := ctrl.GetConfig()
 	if err != nil {
 		return fmt.Errorf("loading the kubeconfig: %w", err)

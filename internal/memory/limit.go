@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package main
+// Package memory keeps a server within the memory limit of its container.
+package memory
 
 import (
 	"os"
@@ -11,10 +12,10 @@ import (
 	"github.com/go-logr/logr"
 )
 
-// limitMemory sets the Go runtime's soft memory limit to avoid OOM kills. It is 90% of the container's limit unless
+// Limit sets the Go runtime's soft memory limit to avoid OOM kills. It is 90% of the container's limit unless
 // AUTOMEMLIMIT or GOMEMLIMIT overrides it. A GOMEMLIMIT at or above the container's limit is ignored, because it leaves
 // no room for stacks and buffers.
-func limitMemory(logger logr.Logger, container memlimit.Provider) {
+func Limit(logger logr.Logger, container memlimit.Provider) {
 	limit, err := container()
 	if err != nil {
 		logger.V(1).Info("The container has no memory limit", "cause", err.Error())

@@ -67,6 +67,21 @@ func (a Action) CompleteFor(item *v1alpha1.WorkItem, due *metav1.Time) {
 	}
 }
 
+// Assign changes the assignee, which may be empty. So that the new one is notified, it removes another user's acknowledgement and
+// ends a snooze that only pauses reminders.
+func (a Action) Assign(item *v1alpha1.WorkItem, assignee string) {
+	spec := &item.Spec
+	if !apiutil.IsSameAssignee(spec.Assignee, assignee) {
+		if Evaluate(item, nil, a.Time).IsAcknowledged && (assignee == "" || !apiutil.IsSameAssignee(spec.Acknowledgement.By, assignee)) {
+			spec.Acknowledgement = nil
+		}
+		if assignee != "" && apiutil.IsSnoozedAt(item, a.Time) && item.DueAt().Equal(item.CurrentDueTime()) {
+			spec.SnoozedUntil = nil
+		}
+	}
+	spec.Assignee = assignee
+}
+
 // Attribute records who cancelled, snoozed, reopened, assigned or rescheduled an item. Call it after making that change.
 func (a Action) Attribute(item *v1alpha1.WorkItem, actionType v1alpha1.ActionType) {
 	last := &v1alpha1.LastAction{Type: actionType, By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: item.CurrentDueTime()}

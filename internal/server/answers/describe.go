@@ -4,6 +4,9 @@
 package answers
 
 import (
+	"cmp"
+	"fmt"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
@@ -17,18 +20,24 @@ func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
 	switch {
 	case a.kind == actionComplete && !lifecycle.IsActive(item):
 		return ui.Sentence{Before: "Marked as done. Reminders and escalation have stopped."}
-	case a.kind == actionComplete && isLinkedRenewal(item, a.grant):
+	case a.kind == actionAssign:
+		return ui.Sentence{Before: "Saved. The assignee is now " + cmp.Or(a.assignee, "unset") + "."}
+	case a.kind == actionComplete && (a.actor.user != nil || isLinkedRenewal(item, a.actor)):
 		return ui.Sentence{Before: "Marked as done. The item is next due on", At: item.CurrentDueTime().Time, After: "."}
+	case a.kind == actionUndo && item.CurrentDueTime() == nil:
+		return ui.Sentence{Before: "Undone."}
 	case a.kind == actionUndo && lifecycle.IsActive(item):
 		return ui.Sentence{Before: "Undone. Notifications resume for the due time", At: apiutil.TimeOf(item.CurrentDueTime()), After: "."}
 	case isSnooze && lifecycle.IsActive(item):
 		return ui.Sentence{Before: "Snoozed until", At: item.Spec.SnoozedUntil.Time, After: ". " + adviceNotifiedWhenDue}
-	case findScope(item, a.grant, a.receivedAt) != scopeAll:
-		return explainObsoleteLink(item, a.grant, a.receivedAt).Message
+	case findScope(item, a.actor, a.receivedAt) != scopeAll:
+		return explainObsoleteLink(item, a.actor, a.receivedAt).Message
 	case a.kind == actionRelease:
 		return ui.Sentence{Before: "Acknowledgement released. Notifications resume."}
 	case !observeState(item, a.receivedAt).isAcknowledged:
 		return ui.Sentence{Before: "Your acknowledgement was saved, but it has since ended."}
+	case item.DueAt() == nil:
+		return ui.Sentence{Before: "Acknowledged. Mark the item as done when you finish."}
 	case a.pageState.phase == v1alpha1.PhaseOpen:
 		return ui.Sentence{
 			Before: "Acknowledged. If the item is not done by", At: item.DueAt().Time, After: ", overdue notifications are still sent.",
@@ -41,10 +50,10 @@ func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
 func (a action) describeConflict(item *v1alpha1.WorkItem) ui.Sentence {
 	const notSaved = "Your action was not saved: "
 	switch until, isSnooze := a.findSnoozeEnd(item); {
-	case isSnooze && !lifecycle.CanSnooze(item, until, a.receivedAt) && item.CurrentDueTime().After(a.receivedAt):
+	case isSnooze && !lifecycle.CanSnooze(item, until, a.receivedAt) && apiutil.TimeOf(item.CurrentDueTime()).After(a.receivedAt):
 		return ui.Sentence{Before: notSaved + "the item is not due until", At: item.CurrentDueTime().Time, After: ". Choose a longer snooze."}
-	case a.kind == actionRelease && !canRelease(item, a.receivedAt):
-		return ui.Sentence{Before: notSaved + "the item has no acknowledgement that this link can release."}
+	case a.kind == actionRelease && !canRelease(item, a.actor, a.receivedAt):
+		return ui.Sentence{Before: notSaved + "the item has no acknowledgement that you can release."}
 	case observeState(item, a.receivedAt).isAcknowledged:
 		return ui.Sentence{Before: notSaved + "the item has changed and is already acknowledged. Review it and try again if needed."}
 	}
@@ -64,6 +73,11 @@ func (a action) buildConfirmation(item *v1alpha1.WorkItem) ui.Confirmation {
 		c.Label, c.Problem.Before = "snooze", "This snooze passes the due time,"
 		c.Consequence = ui.Sentence{Before: "No notification is sent until", At: until.Local(), After: ". These are postponed:"}
 		c.Postponed = listSteps(item, a.receivedAt)
+	case a.hasNextDate():
+		next, _ := a.findNextDueTime(item) // checkPreconditions has checked it.
+		c.Label, c.NextDate = "renew", *a.nextDate
+		c.Problem = ui.Sentence{Before: fmt.Sprintf("The next due date is more than %d years away.", maxUnconfirmedYears)}
+		c.Consequence = ui.Sentence{Before: "If you renew the item, it is next due on", At: next.Local(), After: "."}
 	case item.Spec.Renewal != nil:
 		c.Problem = ui.Sentence{Before: "This work item is renewed regularly, but you entered no next due date."}
 		c.Consequence.Before = "If you mark it as done without one, no more reminders or notifications are ever sent for it."

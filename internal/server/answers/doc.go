@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package answers serves the action page that the link in a notification opens. The page shows one WorkItem and lets
-// the user acknowledge, complete or snooze it, or release an acknowledgement.
+// the user acknowledge, complete or snooze it, or release an acknowledgement. The board serves the same page to
+// signed-in users; see UserPages.
 //
 // A request without a valid token never reaches the API server. Opening the page changes nothing, because programs open
 // links too; only submitting the form does. An action applies to the state that the page showed: it is written only if

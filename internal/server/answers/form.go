@@ -13,7 +13,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
-	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
@@ -36,15 +35,15 @@ func isCrossSite(req *http.Request) bool {
 }
 
 // sealState returns the signed value of the form field "seal", which records the state that the page showed and when.
-func sealState(state itemState, now time.Time, g signedlink.Grant, keys signedlink.Keys) string {
+func sealState(state itemState, now time.Time, who actor) string {
 	payload := strconv.FormatInt(state.generation, 10) + "." + string(state.phase) + "." + strconv.FormatInt(now.Unix(), 10)
-	return payload + "." + g.Seal(payload, keys)
+	return payload + "." + who.Seal(payload, who.keys)
 }
 
-// unsealState verifies and parses a seal. ok is false if the seal was not issued for this link.
-func unsealState(text string, g signedlink.Grant, keys signedlink.Keys) (state itemState, openedAt time.Time, ok bool) {
+// unsealState verifies and parses a seal. ok is false if the seal was not issued to this actor.
+func unsealState(text string, who actor) (state itemState, openedAt time.Time, ok bool) {
 	dot := strings.LastIndexByte(text, '.')
-	if dot < 0 || !hmac.Equal([]byte(text[dot+1:]), []byte(g.Seal(text[:dot], keys))) {
+	if dot < 0 || !hmac.Equal([]byte(text[dot+1:]), []byte(who.Seal(text[:dot], who.keys))) {
 		return itemState{}, time.Time{}, false
 	}
 	parts := strings.Split(text[:dot], ".")
@@ -53,7 +52,7 @@ func unsealState(text string, g signedlink.Grant, keys signedlink.Keys) (state i
 		return itemState{}, time.Time{}, false
 	}
 	seconds, err := strconv.ParseInt(parts[2], 10, 64)
-	return itemState{generation: generation, phase: v1alpha1.WorkItemPhase(parts[1]), occurrence: g.Occurrence}, time.Unix(seconds, 0), err == nil
+	return itemState{generation: generation, phase: v1alpha1.WorkItemPhase(parts[1]), occurrence: who.Occurrence}, time.Unix(seconds, 0), err == nil
 }
 
 // parseTimeZone returns the time zone that the browser sent, or the local time zone if the name is missing or invalid.
@@ -70,13 +69,13 @@ func parseTimeZone(name string) *time.Location {
 }
 
 // buildForm returns the form for an item, with the actions that the link currently permits.
-func (h *handler) buildForm(item *v1alpha1.WorkItem, now time.Time, g signedlink.Grant, keys signedlink.Keys) *ui.Form {
+func (h *handler) buildForm(item *v1alpha1.WorkItem, now time.Time, who actor) *ui.Form {
 	state := observeState(item, now)
-	f := &ui.Form{Seal: sealState(state, now, g, keys), NextDate: buildNextDateField(item, now), CanUndoSnooze: canUndoSnooze(item, g, now)}
-	if findScope(item, g, now) != scopeAll {
+	f := &ui.Form{Seal: sealState(state, now, who), NextDate: buildNextDateField(item, now), CanUndoSnooze: canUndoSnooze(item, who, now)}
+	if findScope(item, who, now) != scopeAll {
 		return f
 	}
-	f.AcknowledgeFor, f.CanRelease = datetime.DescribePeriod(h.acknowledgeFor), canRelease(item, now)
+	f.AcknowledgeFor, f.CanRelease = datetime.DescribePeriod(h.acknowledgeFor), canRelease(item, who, now)
 	if h.acknowledgeFor == 24*time.Hour {
 		f.AcknowledgeFor = "24 hours" // "1 day" could mean until midnight.
 	}

@@ -4,11 +4,8 @@
 package answers
 
 import (
-	"bytes"
 	"context"
-	"io"
 	"net/http"
-	"strconv"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -24,7 +21,6 @@ const (
 	titleUnavailable = "Temporarily unavailable"
 
 	adviceRetry           = "Nothing was changed. Try again in a minute."
-	adviceReopenLink      = "Open the link in your notification and try again."
 	adviceUseLatestLink   = "Open the link in the latest notification."
 	adviceNotifiedWhenDue = "Notifications resume at that time unless the item is done."
 )
@@ -33,20 +29,17 @@ const (
 type handler struct {
 	itemWriter
 
-	keys        func() (signedlink.Keys, error)
-	limiter     *limiter
-	clusterName string
+	keys                  func() (signedlink.Keys, error)
+	limiter               *limiter
+	clusterName, boardURL string
 	// acknowledgeFor is how long an acknowledgement lasts.
 	acknowledgeFor time.Duration
 }
 
-// renderer is a page that can write itself as HTML.
-type renderer interface{ Write(w io.Writer) error }
-
 // response is a page and its HTTP status code.
 type response struct {
 	status int
-	page   renderer
+	page   ui.Page
 }
 
 // noticeResponse returns a page with a single message and optional advice.
@@ -62,30 +55,11 @@ func expiredResponse() response {
 
 // ServeHTTP implements http.Handler.
 func (h *handler) ServeHTTP(w http.ResponseWriter, req *http.Request) {
-	header := w.Header()
-	header.Set("Content-Type", "text/html; charset=utf-8")
-	header.Set("Content-Security-Policy", ui.Policy)
-	header.Set("Referrer-Policy", "no-referrer")
-	header.Set("Cache-Control", "no-store")
-	header.Set("X-Robots-Tag", "noindex, nofollow")
-	header.Set("X-Content-Type-Options", "nosniff")
-	header.Set("X-Frame-Options", "DENY")
 	start := h.clock.Now()
 	r := h.handleRequest(w, req)
 	metrics.AnswerRequestObserver(classifyRequest(req.Method, r.status)).Observe(h.clock.Since(start).Seconds())
-	var body bytes.Buffer
-	if err := r.page.Write(&body); err != nil {
+	if err := ui.Respond(w, r.status, ui.Policy, r.page); err != nil {
 		h.log.Error(err, "Failed to render the answer page")
-		http.Error(w, "The page could not be rendered.", http.StatusInternalServerError)
-		return
-	}
-	if r.status == http.StatusTooManyRequests || r.status == http.StatusServiceUnavailable {
-		header.Set("Retry-After", "10")
-	}
-	header.Set("Content-Length", strconv.Itoa(body.Len()))
-	w.WriteHeader(r.status)
-	if req.Method != http.MethodHead {
-		_, _ = w.Write(body.Bytes()) // A write error means that the client is gone.
 	}
 }
 
@@ -138,60 +112,71 @@ func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) respon
 		return noticeResponse(http.StatusNotFound, "Invalid link", "The link is incomplete or no longer valid.",
 			"Open it from the notification again. If you copied it, make sure that you copied the whole link.")
 	}
+	return h.handleActor(w, req, actor{Grant: grant, keys: keys}, token)
+}
+
+// handleActor shows the page to an actor, or writes the submitted action. limiterKey identifies the actor.
+func (h *handler) handleActor(w http.ResponseWriter, req *http.Request, who actor, limiterKey string) response {
 	var parseErr error
 	if req.Method == http.MethodPost { // Read the body first, so that a slow client does not hold a limiter slot.
 		req.Body = http.MaxBytesReader(w, req.Body, maxFormBytes)
 		parseErr = req.ParseForm()
 	}
-	release, ok := h.limiter.tryAcquire(token)
+	release, ok := h.limiter.tryAcquire(limiterKey)
 	if !ok {
 		return noticeResponse(http.StatusTooManyRequests, "Too many requests", "The rate limit for this page was exceeded.", adviceRetry)
 	}
 	defer release()
 	if req.Method == http.MethodPost {
-		return h.handlePost(req, parseErr, grant, keys)
+		return h.handlePost(req, parseErr, who)
 	}
-	return h.handleGet(req.Context(), grant, keys)
+	return h.handleGet(req.Context(), who)
 }
 
 // handleGet returns the page for an item. It has no side effects.
-func (h *handler) handleGet(ctx context.Context, g signedlink.Grant, keys signedlink.Keys) response {
-	item, err := h.getItem(ctx, g)
+func (h *handler) handleGet(ctx context.Context, who actor) response {
+	item, err := h.getItem(ctx, who)
 	if err != nil {
 		h.log.V(1).Info("Failed to read WorkItem", "cause", err.Error())
 		return noticeResponse(http.StatusServiceUnavailable, titleUnavailable, "The cluster is not responding.", adviceRetry)
 	}
 	now := h.clock.Now()
-	switch findScope(item, g, now) {
+	switch findScope(item, who, now) {
 	case scopeExpired:
 		return expiredResponse()
 	case scopeObsolete:
-		return response{http.StatusGone, buildObsoletePage(item, g, keys, now)}
+		if !who.canView(item) {
+			return response{http.StatusGone, buildObsoletePage(item, who, now)}
+		}
 	case scopeComplete, scopeAll:
 	}
-	return response{http.StatusOK, h.buildActionPage(item, g, keys, now)}
+	return response{http.StatusOK, h.buildActionPage(item, who, now)}
 }
 
 // buildActionPage returns the page for an item, including the form.
-func (h *handler) buildActionPage(item *v1alpha1.WorkItem, g signedlink.Grant, keys signedlink.Keys, now time.Time) ui.Item {
+func (h *handler) buildActionPage(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Item {
 	p := buildItemPage(item, h.clusterName, now)
-	p.Form, p.Handover = h.buildForm(item, now, g, keys), describeHandover(item, g, now)
+	if p.Form = h.buildForm(item, now, who); who.user == nil {
+		p.Handover, p.BoardURL = describeHandover(item, who, now), h.boardURL
+	} else {
+		addUserControls(&p, item, who, now)
+	}
 	return p
 }
 
 // buildObsoletePage returns the page for a link that permits no action, except perhaps an undo.
-func buildObsoletePage(item *v1alpha1.WorkItem, g signedlink.Grant, keys signedlink.Keys, now time.Time) ui.Notice {
-	notice := explainObsoleteLink(item, g, now)
-	if canUndoCompletion(item, g, now) {
-		notice.UndoCommand, notice.UndoSeal = "", sealState(observeState(item, now), now, g, keys)
+func buildObsoletePage(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Notice {
+	notice := explainObsoleteLink(item, who, now)
+	if canUndoCompletion(item, who, now) {
+		notice.UndoCommand, notice.UndoSeal = "", sealState(observeState(item, now), now, who)
 	}
 	return notice
 }
 
 // handlePost validates a submitted form and writes its action. parseErr is the error from parsing the form, if any.
-func (h *handler) handlePost(req *http.Request, parseErr error, g signedlink.Grant, keys signedlink.Keys) response {
+func (h *handler) handlePost(req *http.Request, parseErr error, who actor) response {
 	if isCrossSite(req) {
-		return noticeResponse(http.StatusForbidden, titleNotSaved, "The form was submitted from another site.", adviceReopenLink)
+		return noticeResponse(http.StatusForbidden, titleNotSaved, "The form was submitted from another site.", who.describeRestart())
 	}
 	if parseErr != nil {
 		return noticeResponse(http.StatusBadRequest, titleNotSaved, "The request was too large or incomplete.",
@@ -199,60 +184,70 @@ func (h *handler) handlePost(req *http.Request, parseErr error, g signedlink.Gra
 	}
 	form := req.PostForm
 	a := action{
-		grant: g, kind: form.Get("answer"), zone: parseTimeZone(form.Get("zone")), receivedAt: h.clock.Now(),
+		actor: who, assignee: sanitizeName(form.Get("assignee")), kind: form.Get("answer"), zone: parseTimeZone(form.Get("zone")), receivedAt: h.clock.Now(),
 		acknowledgeFor: h.acknowledgeFor, shouldConfirm: form.Has("ask"), name: sanitizeName(form.Get("name")),
 	}
 	if form.Has("next") {
 		a.nextDate = new(form.Get("next"))
 	}
 	var ok bool
-	if a.pageState, a.openedAt, ok = unsealState(form.Get("seal"), g, keys); !ok {
-		return noticeResponse(http.StatusForbidden, titleNotSaved, "The form does not belong to this link.", adviceReopenLink)
+	if a.pageState, a.openedAt, ok = unsealState(form.Get("seal"), who); !ok {
+		return noticeResponse(http.StatusForbidden, titleNotSaved, who.describeForeignForm(), who.describeRestart())
 	}
 	if a.note, ok = buildNote(form.Get("name"), form.Get("note")); !ok {
 		return noticeResponse(http.StatusBadRequest, titleNotSaved, "The name or the note is too long.", "Go back and shorten it.")
 	}
+	if len([]rune(a.assignee)) > maxAssigneeLength {
+		return noticeResponse(http.StatusBadRequest, titleNotSaved, "The assignee is too long.", "Go back and shorten it.")
+	}
 	if !a.isSupported() {
-		return noticeResponse(http.StatusBadRequest, titleNotSaved, "The requested action is not supported.", adviceReopenLink)
+		return noticeResponse(http.StatusBadRequest, titleNotSaved, "The requested action is not supported.", who.describeRestart())
+	}
+	if who.user != nil && !who.user.isAllowed(a.kind) {
+		return noticeResponse(http.StatusForbidden, titleNotSaved, "Your roles do not permit this action.",
+			"Acting on an item requires the workitem-responder role, and reassigning it the workitem-editor role.")
 	}
 	item, res := h.writeAction(req.Context(), a)
-	return h.buildResultResponse(a, item, res, form.Get("name"), form.Get("note"), keys)
+	return h.buildResultResponse(a, item, res, form.Get("name"), form.Get("note"))
 }
 
 // buildResultResponse returns the page that reports the result of an action.
-func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res result, name, note string, keys signedlink.Keys) response {
+func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res result, name, note string) response {
 	switch res {
 	case resultWritten:
-		if findScope(item, a.grant, a.receivedAt) == scopeObsolete {
-			notice := buildObsoletePage(item, a.grant, keys, a.receivedAt)
+		if findScope(item, a.actor, a.receivedAt) == scopeObsolete && !a.actor.canView(item) {
+			notice := buildObsoletePage(item, a.actor, a.receivedAt)
 			notice.Message, notice.Detail, notice.Advice, notice.IsSuccess = a.describeSuccess(item), nil, "", true
 			if notice.Name = name; a.kind == actionUndo {
 				notice.Advice = "The item is overdue, so it sends a new notification. " + adviceUseLatestLink
 			}
 			return response{http.StatusOK, notice}
 		}
-		p := h.buildActionPage(item, a.grant, keys, a.receivedAt)
+		p := h.buildActionPage(item, a.actor, a.receivedAt)
 		p.Result = &ui.ActionResult{IsSuccess: true, Message: a.describeSuccess(item)}
 		return response{http.StatusOK, p}
 	case resultLinkExpired:
 		return expiredResponse()
 	case resultLinkObsolete:
-		notice := buildObsoletePage(item, a.grant, keys, a.receivedAt)
+		if a.actor.canView(item) {
+			return h.buildResultResponse(a, item, resultItemChanged, name, note)
+		}
+		notice := buildObsoletePage(item, a.actor, a.receivedAt)
 		notice.Advice, notice.IsNeutral = "Your action was not saved. "+notice.Advice, false
 		return response{http.StatusConflict, notice}
 	case resultUnconfirmed:
 		c := a.buildConfirmation(item)
-		c.Seal, c.Name, c.Note = sealState(a.pageState, a.openedAt, a.grant, keys), name, note
+		c.Seal, c.Name, c.Note = sealState(a.pageState, a.openedAt, a.actor), name, note
 		return response{http.StatusPreconditionRequired, c}
 	case resultInvalidDate:
 		_, err := a.findNextDueTime(item)
 		message := ui.Sentence{Before: "Nothing was saved. Check the next due date: " + err.Error() + "."}
-		return response{http.StatusUnprocessableEntity, h.buildRetryPage(a, item, message, name, note, keys)}
+		return response{http.StatusUnprocessableEntity, h.buildRetryPage(a, item, message, name, note)}
 	case resultItemChanged:
-		return response{http.StatusConflict, h.buildRetryPage(a, item, a.describeConflict(item), name, note, keys)}
+		return response{http.StatusConflict, h.buildRetryPage(a, item, a.describeConflict(item), name, note)}
 	case resultRejected:
 		return noticeResponse(http.StatusForbidden, titleNotSaved, "The cluster rejected the change.",
-			"Nothing was changed. Ask your cluster administrator to check the logs of the answer page.")
+			"Nothing was changed. Ask your cluster administrator to check the logs of this server.")
 	case resultOutdatedCRD:
 		return noticeResponse(http.StatusServiceUnavailable, titleNotSaved, "The CRD workitems.workitem.dev is outdated.",
 			"Nothing was changed. Ask your cluster administrator to upgrade the CRDs of the WorkItem operator.")
@@ -266,8 +261,8 @@ func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res res
 }
 
 // buildRetryPage returns the page for an item with an error message and the values that the user entered.
-func (h *handler) buildRetryPage(a action, item *v1alpha1.WorkItem, message ui.Sentence, name, note string, keys signedlink.Keys) ui.Item {
-	p := h.buildActionPage(item, a.grant, keys, a.receivedAt)
+func (h *handler) buildRetryPage(a action, item *v1alpha1.WorkItem, message ui.Sentence, name, note string) ui.Item {
+	p := h.buildActionPage(item, a.actor, a.receivedAt)
 	p.Result, p.Form.Name, p.Form.Note = &ui.ActionResult{Message: message}, name, note
 	if p.Form.NextDate != nil && a.nextDate != nil {
 		p.Form.NextDate = &ui.NextDate{Value: *a.nextDate}

@@ -9,8 +9,9 @@ import (
 )
 
 const (
-	maxNameLength = 100
-	maxNoteLength = 2000
+	maxNameLength     = 100
+	maxNoteLength     = 2000
+	maxAssigneeLength = 253
 )
 
 // buildNote joins the name and the note from the form and removes characters that the API rejects. ok is false if

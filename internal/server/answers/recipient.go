@@ -9,23 +9,22 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
-	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
 // findRecipient returns to whom a link was sent, or "" if the history does not show that. The token cannot contain it, because
 // the recipient is selected after the message is rendered.
-func findRecipient(item *v1alpha1.WorkItem, g signedlink.Grant) v1alpha1.Recipient {
+func findRecipient(item *v1alpha1.WorkItem, who actor) v1alpha1.Recipient {
 	h := item.Status.History
 	if h == nil {
 		return ""
 	}
 	for i, d := range h.Deliveries {
 		switch {
-		case apiutil.TimeOf(d.Time).Before(g.Since):
+		case apiutil.TimeOf(d.Time).Before(who.Since):
 		case i == 0 && h.DroppedDeliveries > 0:
 			return ""
-		case d.ProviderName == g.Provider && d.Result == v1alpha1.NotificationSent:
+		case d.ProviderName == who.Provider && d.Result == v1alpha1.NotificationSent:
 			return d.Recipient
 		}
 	}
@@ -33,9 +32,9 @@ func findRecipient(item *v1alpha1.WorkItem, g signedlink.Grant) v1alpha1.Recipie
 }
 
 // describeHandover returns a notice if an item has another assignee than when a link was sent, and nil otherwise.
-func describeHandover(item *v1alpha1.WorkItem, g signedlink.Grant, now time.Time) *ui.Sentence {
+func describeHandover(item *v1alpha1.WorkItem, who actor, now time.Time) *ui.Sentence {
 	for _, a := range history.Of(item, now).Actions {
-		if a.Type != v1alpha1.ActionAssigned || !a.RecordedTime.After(g.Since) {
+		if a.Type != v1alpha1.ActionAssigned || !a.RecordedTime.After(who.Since) {
 			continue
 		}
 		if a.PreviousAssignee != nil && apiutil.IsSameAssignee(*a.PreviousAssignee, item.Spec.Assignee) {

@@ -18,9 +18,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
+// maxUnconfirmedYears is how far ahead a next due date can be without a confirmation. A mistyped year would silence the item.
+const maxUnconfirmedYears = 10
+
 // buildNextDateField returns the field for the next due date, or nil if the item cannot be renewed.
 func buildNextDateField(item *v1alpha1.WorkItem, now time.Time) *ui.NextDate {
-	if !lifecycle.CanReschedule(item) {
+	if !lifecycle.CanReschedule(item) || item.CurrentDueTime() == nil {
 		return nil
 	}
 	due, field := item.CurrentDueTime(), &ui.NextDate{}
@@ -43,6 +46,9 @@ func (a action) findNextDueTime(item *v1alpha1.WorkItem) (*metav1.Time, error) {
 	}
 	if !a.hasNextDate() {
 		return nil, nil
+	}
+	if due == nil {
+		return nil, errors.New("this item has no due time to renew")
 	}
 	next, isDay, err := datetime.Parse(*a.nextDate, a.zone)
 	if isDay {

@@ -33,6 +33,21 @@ func TestInvalidNextDateChangesNothing(t *testing.T) {
 	}, withEarlyReminder)
 }
 
+func TestDistantNextDateNeedsConfirmation(t *testing.T) {
+	runWithFixture(t, func(s *fixture) {
+		s.reconcileAfter(0)
+		seal := s.openPage()
+		status, page := s.submitForm(seal, "done", "next", "2101-03-31", "ask", "true")
+		s.expectPage(status, page, http.StatusPreconditionRequired, "more than 10 years away")
+		s.expectPage(status, page, http.StatusPreconditionRequired, `name="next" value="2101-03-31"`)
+		if s.writes != 0 {
+			s.Errorf("got %d writes before the confirmation", s.writes)
+		}
+		status, page = s.submitForm(seal, "done", "next", "2101-03-31")
+		s.expectPage(status, page, http.StatusOK, "31 March 2101")
+	}, withEarlyReminder, renewYearly)
+}
+
 func TestRenewalIsWrittenOnceAndCanBeUndone(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		s.reconcileAfter(0)

@@ -14,7 +14,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
 
 // scope is what a link permits on its item.
@@ -31,24 +30,34 @@ const (
 	scopeAll
 )
 
-// findScope returns what a link permits now. item is nil if it does not exist.
-func findScope(item *v1alpha1.WorkItem, g signedlink.Grant, now time.Time) scope {
-	if !isLinkedItem(item, g) || !isLinkedDueTime(item, g, now) {
+// findScope returns what an actor may do now. item is nil if it does not exist.
+func findScope(item *v1alpha1.WorkItem, who actor, now time.Time) scope {
+	if who.user == nil {
+		return findLinkScope(item, who, now)
+	}
+	if isLinkedItem(item, who) && lifecycle.IsActive(item) { // A user acts on whatever the page showed.
+		return scopeAll
+	}
+	return scopeObsolete
+}
+
+func findLinkScope(item *v1alpha1.WorkItem, who actor, now time.Time) scope {
+	if !isLinkedItem(item, who) || !isLinkedDueTime(item, who, now) {
 		var due time.Time // A due time that the link is not about does not extend it.
-		if isLinkedItem(item, g) && isLinkedRenewal(item, g) {
+		if isLinkedItem(item, who) && isLinkedRenewal(item, who) {
 			due = item.Spec.Completion.DueTime.Time
 		}
-		if g.IsExpired(due, now) {
+		if who.IsExpired(due, now) {
 			return scopeExpired
 		}
 		return scopeObsolete
 	}
 	switch state := observeState(item, now); {
-	case g.IsExpired(item.CurrentDueTime().Time, now):
+	case who.IsExpired(item.CurrentDueTime().Time, now):
 		return scopeExpired
 	case !lifecycle.IsActive(item):
 		return scopeObsolete
-	case state.occurrence == g.Occurrence:
+	case state.occurrence == who.Occurrence:
 		return scopeAll
 	case state.phase == v1alpha1.PhaseOpen && apiutil.IsSnoozedAt(item, now):
 		return scopeComplete
@@ -57,52 +66,52 @@ func findScope(item *v1alpha1.WorkItem, g signedlink.Grant, now time.Time) scope
 }
 
 // isLinkedItem reports whether an item is the one that a link was issued for, or was restored from it.
-func isLinkedItem(item *v1alpha1.WorkItem, g signedlink.Grant) bool {
-	return item != nil && item.DeletionTimestamp == nil && intent.HasUID(item, types.UID(g.UID))
+func isLinkedItem(item *v1alpha1.WorkItem, who actor) bool {
+	return item != nil && item.DeletionTimestamp == nil && intent.HasUID(item, types.UID(who.UID))
 }
 
 // isLinkedDueTime reports whether the current due time is still the deadline that a link is about. The token has no due time,
 // so the status has to show that.
-func isLinkedDueTime(item *v1alpha1.WorkItem, g signedlink.Grant, now time.Time) bool {
+func isLinkedDueTime(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
 	st, due := &item.Status, item.CurrentDueTime()
-	if due == nil || g.Occurrence < st.Occurrence || g.Occurrence > st.Occurrence+1 {
+	if due == nil || who.Occurrence < st.Occurrence || who.Occurrence > st.Occurrence+1 {
 		return false
 	}
-	began := cmp.Or(st.OccurrenceTime, &metav1.Time{Time: g.Since})
-	if wasOverdue := g.Occurrence == st.Occurrence && !g.Since.Before(began.Time); wasOverdue {
+	began := cmp.Or(st.OccurrenceTime, &metav1.Time{Time: who.Since})
+	if wasOverdue := who.Occurrence == st.Occurrence && !who.Since.Before(began.Time); wasOverdue {
 		return !due.After(began.Time) // A later due time belongs to another occurrence.
 	}
-	if reminded, ok := findRemindedDueTime(item, g); ok {
+	if reminded, ok := findRemindedDueTime(item, who); ok {
 		return reminded.Equal(due.Time)
 	}
-	if movedAt := lifecycle.Evaluate(item, nil, now).ReminderStartTime; movedAt != nil && movedAt.After(g.Since) {
+	if movedAt := lifecycle.Evaluate(item, nil, now).ReminderStartTime; movedAt != nil && movedAt.After(who.Since) {
 		return false
 	}
 	// A restored status can be older than the link, so it does not rule out a later due time.
-	return types.UID(g.UID) == item.UID || !due.After(g.Since)
+	return types.UID(who.UID) == item.UID || !due.After(who.Since)
 }
 
 // isLinkedRenewal reports whether an item was completed for the deadline that a link is about, and has a later one.
-func isLinkedRenewal(item *v1alpha1.WorkItem, g signedlink.Grant) bool {
+func isLinkedRenewal(item *v1alpha1.WorkItem, who actor) bool {
 	if item.Spec.State != v1alpha1.StateCompleted || !lifecycle.IsActive(item) {
 		return false
 	}
 	completed, st := item.Spec.Completion.DueTime, &item.Status
-	reminded, _ := findRemindedDueTime(item, g)
-	wasOverdue := g.Occurrence == st.Occurrence && st.OccurrenceTime != nil && !completed.After(st.OccurrenceTime.Time)
+	reminded, _ := findRemindedDueTime(item, who)
+	wasOverdue := who.Occurrence == st.Occurrence && st.OccurrenceTime != nil && !completed.After(st.OccurrenceTime.Time)
 	return wasOverdue || reminded.Equal(completed.Time)
 }
 
 // findRemindedDueTime returns the due time in the last reminder up to a link's transition. It is zero if only newer
 // reminders remain, which means that the due time has moved. ok is false if the occurrence has no reminder.
-func findRemindedDueTime(item *v1alpha1.WorkItem, g signedlink.Grant) (reminded time.Time, ok bool) {
+func findRemindedDueTime(item *v1alpha1.WorkItem, who actor) (reminded time.Time, ok bool) {
 	for _, in := range item.Status.Notifications {
 		_, due, isReminder := intent.ParseReminder(&in)
-		if !isReminder || in.Occurrence != g.Occurrence {
+		if !isReminder || in.Occurrence != who.Occurrence {
 			continue
 		}
 		ok = true
-		if in.TransitionTime != nil && !in.TransitionTime.After(g.Since) {
+		if in.TransitionTime != nil && !in.TransitionTime.After(who.Since) {
 			reminded = due
 		}
 	}

@@ -35,6 +35,8 @@ type Options struct {
 	Address string
 	// ClusterName is shown on the page. It may be empty.
 	ClusterName string
+	// BoardURL is the external URL of the board. It may be empty.
+	BoardURL string
 	// AcknowledgeFor is how long an acknowledgement lasts. Zero selects 24 hours.
 	AcknowledgeFor time.Duration
 	// Keys reads the keys that sign links.
@@ -53,10 +55,12 @@ type Server struct{ Options }
 func (s *Server) NeedLeaderElection() bool { return false }
 
 // Handler returns the HTTP handler for the page, for use without Start.
-func (s *Server) Handler() http.Handler {
+func (s *Server) Handler() http.Handler { return newHandler(s.Options) }
+
+func newHandler(s Options) *handler {
 	return &handler{
 		itemWriter: itemWriter{reader: s.Reader, writer: s.Writer, clock: s.Clock, log: s.Log}, keys: s.Keys, limiter: newLimiter(s.Clock),
-		clusterName: s.ClusterName, acknowledgeFor: cmp.Or(s.AcknowledgeFor, defaultAcknowledgeFor),
+		clusterName: s.ClusterName, boardURL: s.BoardURL, acknowledgeFor: cmp.Or(s.AcknowledgeFor, defaultAcknowledgeFor),
 	}
 }
 
@@ -72,8 +76,14 @@ func (s *Server) Start(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("listening on the answer page address: %w", err)
 	}
+	s.Log.Info("Serving the answer page", "address", listener.Addr().String())
+	return Serve(ctx, listener, s.Handler())
+}
+
+// Serve serves a handler that writes actions until ctx is done, and then lets those in flight finish.
+func Serve(ctx context.Context, listener net.Listener, handler http.Handler) error {
 	server := &http.Server{
-		Handler:           s.Handler(),
+		Handler:           handler,
 		ReadHeaderTimeout: readTimeout, ReadTimeout: readTimeout, WriteTimeout: readTimeout + writeTimeout, IdleTimeout: idleTimeout,
 		MaxHeaderBytes: maxHeaderBytes,
 	}
@@ -85,9 +95,8 @@ func (s *Server) Start(ctx context.Context) error {
 		defer cancel()
 		_ = server.Shutdown(shutdownCtx)
 	}()
-	s.Log.Info("Serving the answer page", "address", listener.Addr().String())
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
-		return fmt.Errorf("serving the answer page: %w", err)
+		return fmt.Errorf("serving on %s: %w", listener.Addr(), err)
 	}
 	<-stopped
 	return nil

@@ -12,7 +12,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
@@ -36,21 +35,15 @@ func observeState(item *v1alpha1.WorkItem, now time.Time) itemState {
 	}
 }
 
-// hasLinkAcknowledgement reports whether spec.acknowledgement was written through an answer link.
-func hasLinkAcknowledgement(item *v1alpha1.WorkItem) bool {
-	return item.Spec.Acknowledgement != nil && strings.HasPrefix(item.Spec.Acknowledgement.By, apiutil.LinkActorPrefix)
-}
-
-// canRelease reports whether a link can end the item's acknowledgement. The page cannot write in the name of an
-// authenticated user, and the acknowledgement of a snoozed item only holds the note.
-func canRelease(item *v1alpha1.WorkItem, now time.Time) bool {
-	return hasLinkAcknowledgement(item) && observeState(item, now).isAcknowledged && !apiutil.IsSnoozedAt(item, now)
+// canRelease reports whether an actor can end the item's acknowledgement. That of a snoozed item only holds the note.
+func canRelease(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
+	return observeState(item, now).isAcknowledged && who.canUndo(item.Spec.Acknowledgement.By) && !apiutil.IsSnoozedAt(item, now)
 }
 
 // explainObsoleteLink returns a notice that explains why the link no longer permits an action. item is nil if it does
 // not exist.
-func explainObsoleteLink(item *v1alpha1.WorkItem, g signedlink.Grant, now time.Time) ui.Notice {
-	if !isLinkedItem(item, g) {
+func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Notice {
+	if !isLinkedItem(item, who) {
 		return ui.Notice{Title: "Work item not found", Message: ui.Sentence{Before: "This work item was deleted."}, IsNeutral: true}
 	}
 	n := ui.Notice{Title: item.Spec.Title, Advice: "No further action is needed.", IsNeutral: true}
@@ -58,7 +51,7 @@ func explainObsoleteLink(item *v1alpha1.WorkItem, g signedlink.Grant, now time.T
 	case wanted == v1alpha1.StateCompleted:
 		n.IsSuccess, n.Message = true, describeCompletion(item.Spec.Completion)
 		n.UndoCommand = "kubectl workitem reopen " + item.Name + " -n " + item.Namespace
-	case isLinkedRenewal(item, g):
+	case isLinkedRenewal(item, who):
 		n.IsSuccess, n.Message = true, describeCompletion(item.Spec.Completion)
 		n.Detail, n.Advice = &ui.Sentence{Before: "The item is next due on", At: item.CurrentDueTime().Time, After: "."}, ""
 	case wanted == v1alpha1.StateCancelled:

@@ -4,42 +4,42 @@
 package answers
 
 import (
-	"strings"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
-	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
 
-// The page undoes only what a link did. It cannot write in the name of an authenticated user.
-
-// canUndoCompletion reports whether a link that has not expired can reopen its item.
-func canUndoCompletion(item *v1alpha1.WorkItem, g signedlink.Grant, now time.Time) bool {
-	if !isLinkedItem(item, g) || item.Spec.Completion == nil || !strings.HasPrefix(item.Spec.Completion.By, apiutil.LinkActorPrefix) {
+// canUndoCompletion reports whether a user, or a link that has not expired, can reopen an item.
+func canUndoCompletion(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
+	switch {
+	case !isLinkedItem(item, who):
 		return false
-	}
-	if isLinkedRenewal(item, g) {
+	case who.user != nil:
+		return !lifecycle.IsActive(item) || lifecycle.CanUndoRenewal(item, now)
+	case item.Spec.Completion == nil || !who.canUndo(item.Spec.Completion.By):
+		return false
+	case isLinkedRenewal(item, who):
 		return lifecycle.CanUndoRenewal(item, now)
 	}
-	return item.Wanted() == v1alpha1.StateCompleted && isLinkedDueTime(item, g, now)
+	return item.Wanted() == v1alpha1.StateCompleted && isLinkedDueTime(item, who, now)
 }
 
-// canUndoSnooze reports whether a link can end the snooze of its item.
-func canUndoSnooze(item *v1alpha1.WorkItem, g signedlink.Grant, now time.Time) bool {
-	if findScope(item, g, now) < scopeComplete || !apiutil.IsSnoozedAt(item, now) {
+// canUndoSnooze reports whether an actor can end the snooze of an item.
+func canUndoSnooze(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
+	if findScope(item, who, now) < scopeComplete || !apiutil.IsSnoozedAt(item, now) {
 		return false
 	}
 	last := item.Spec.LastAction
-	return last != nil && strings.HasPrefix(last.By, apiutil.LinkActorPrefix) && last.Until.Equal(item.Spec.SnoozedUntil)
+	return who.user != nil || (last != nil && who.canUndo(last.By) && last.Until.Equal(item.Spec.SnoozedUntil))
 }
 
 // undo ends the snooze of an item, with the acknowledgement that holds its note, or else undoes the completion.
-func undo(item *v1alpha1.WorkItem, change lifecycle.Action) {
+func undo(item *v1alpha1.WorkItem, who actor, change lifecycle.Action) {
 	if apiutil.IsSnoozedAt(item, change.Time) {
-		if hasLinkAcknowledgement(item) && item.Spec.Acknowledgement.Until.Equal(item.Spec.SnoozedUntil) {
-			release(item, change.Time)
+		if ack := item.Spec.Acknowledgement; ack != nil && who.canUndo(ack.By) && ack.Until.Equal(item.Spec.SnoozedUntil) {
+			release(item, who, change)
 		}
 		item.Spec.SnoozedUntil = nil
 	} else {
@@ -48,7 +48,11 @@ func undo(item *v1alpha1.WorkItem, change lifecycle.Action) {
 	change.Attribute(item, v1alpha1.ActionReopened)
 }
 
-// release ends an acknowledgement. The admission policy does not let the page remove it.
-func release(item *v1alpha1.WorkItem, now time.Time) {
-	item.Spec.Acknowledgement.Until = apiutil.Timestamp(now.Add(-maxClockSkew))
+// release ends an acknowledgement. The admission policy lets a link only shorten it, and the board only remove it.
+func release(item *v1alpha1.WorkItem, who actor, change lifecycle.Action) {
+	if who.user == nil {
+		item.Spec.Acknowledgement.Until = apiutil.Timestamp(change.Time.Add(-maxClockSkew))
+		return
+	}
+	item.Spec.Acknowledgement = nil
 }

@@ -27,8 +27,14 @@ func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.It
 		Title: spec.Title, State: "Not due yet", Description: strings.TrimSpace(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(spec.Description)),
 		Name: item.Namespace + "/" + item.Name, Upcoming: listUpcoming(item, now), History: listHistory(item),
 	}
+	if item.DueAt() == nil {
+		p.State = "No due time"
+	}
 	if state.phase == v1alpha1.PhaseOverdue {
 		p.State, p.IsOverdue = "Overdue", true
+	}
+	if wanted := item.Wanted(); wanted != v1alpha1.StateActive {
+		p.State = string(wanted)
 	}
 	p.Due = apiutil.TimeOf(item.CurrentDueTime()).Local()
 	if apiutil.IsSnoozedAt(item, now) {

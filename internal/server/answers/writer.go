@@ -16,7 +16,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
 
 // FieldManager is the field manager for actions. It must not start with "kubectl", because Flux takes over the fields
@@ -67,11 +66,11 @@ type itemWriter struct {
 }
 
 // getItem returns the item that a grant refers to, or nil if it does not exist.
-func (w itemWriter) getItem(ctx context.Context, g signedlink.Grant) (*v1alpha1.WorkItem, error) {
+func (w itemWriter) getItem(ctx context.Context, who actor) (*v1alpha1.WorkItem, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	item := &v1alpha1.WorkItem{}
-	err := w.reader.Get(ctx, client.ObjectKey{Namespace: g.Namespace, Name: g.Name}, item)
+	err := w.reader.Get(ctx, client.ObjectKey{Namespace: who.Namespace, Name: who.Name}, item)
 	if err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}
@@ -85,7 +84,7 @@ func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkIt
 	defer cancel()
 	timeoutResult := resultReadFailed
 	for {
-		item, err := w.getItem(ctx, a.grant)
+		item, err := w.getItem(ctx, a.actor)
 		if err == nil {
 			if res := a.checkPreconditions(item); res != 0 {
 				return item, res
@@ -94,12 +93,12 @@ func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkIt
 		}
 		switch {
 		case err == nil:
-			w.log.Info("Applied action to WorkItem", "workItem", klog.KObj(item), "answer", a.kind, "by", a.actor())
+			w.log.Info("Applied action to WorkItem", "workItem", klog.KObj(item), "answer", a.kind, "by", a.actor.by())
 			return item, resultWritten
 		case apierrors.IsConflict(err), apierrors.IsNotFound(err):
 			continue
 		case kube.IsPermanentRejection(err):
-			w.log.Error(err, "API server rejected the action", "namespace", a.grant.Namespace, "name", a.grant.Name, "answer", a.kind)
+			w.log.Error(err, "API server rejected the action", "namespace", a.actor.Namespace, "name", a.actor.Name, "answer", a.kind)
 			return item, classifyRejection(err)
 		case item != nil:
 			timeoutResult = resultUnknown

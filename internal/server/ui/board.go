@@ -26,7 +26,7 @@ var (
 	// liveRefreshBlocks keeps a page up to date: in place with JavaScript, and otherwise by reloading it.
 	liveRefreshBlocks = `{{define "reload"}}<noscript><meta http-equiv="refresh" content="10"></noscript>{{end}}
 {{define "style"}}<style>` + boardStyle + `</style>{{end}}
-{{define "live"}}<p class="news bad" id="ended" role="alert" hidden>Live updates have stopped. Run "kubectl workitem board" again to resume them.</p>
+{{define "live"}}<p class="news bad" id="ended" role="alert" hidden>The board is not responding, so this page may be out of date. If you started it with kubectl, run that command again.</p>
 <script>` + boardScript + `</script>{{end}}`
 	// alwaysReloadBlock is for the pages without a form.
 	alwaysReloadBlock = `{{define "head"}}{{template "reload"}}{{template "style"}}{{end}}`
@@ -44,6 +44,10 @@ var LivePolicy = strings.NewReplacer(
 
 // Board is the overview page. It shows either a List or Months.
 type Board struct {
+	// User is the name of the signed-in user, if any.
+	User string
+	// Downloads link to exports of the results.
+	Downloads []Link
 	// Scope describes the scope of the list.
 	Scope string
 	// Summary is a short status summary, which the filters do not affect.

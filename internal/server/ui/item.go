@@ -34,6 +34,11 @@ type Item struct {
 	History []Event
 	// Name is the item's namespace and name.
 	Name string
+	// BoardURL is the external URL of the board, if there is one.
+	BoardURL string
+	// User is the name of the signed-in user. It is empty on the page of a link. Records replaces History for such a user.
+	User    string
+	Records *History
 }
 
 // ActionResult is the result of a submitted action.
@@ -70,10 +75,22 @@ type Form struct {
 	CanRelease bool
 	// CanUndoSnooze is true if the user can end the current snooze.
 	CanUndoSnooze bool
+	// CanUndoRenewal is true if the user can return to the completed due time.
+	CanUndoRenewal bool
+	// IsFinished is true if the only action is to reopen the item.
+	IsFinished bool
+	// Assignment is nil if the user cannot reassign the item.
+	Assignment *Assignment
 	// NextDate is nil if the item cannot be renewed.
 	NextDate *NextDate
 	// Snoozes are the snooze options, except for LateSnoozes, which pass an upcoming due time.
 	Snoozes, LateSnoozes []Snooze
+}
+
+// Assignment is the field that reassigns an item.
+type Assignment struct {
+	// Assignee is the current one. Warning is optional.
+	Assignee, Warning string
 }
 
 // NextDate is the field for the due date that follows a completion.
@@ -114,8 +131,8 @@ type Confirmation struct {
 	Problem, Consequence Sentence
 	// Postponed lists the notifications that the action delays.
 	Postponed []Event
-	// Action, Seal, Zone, Name and Note are the values that the user submitted with the Form.
-	Action, Seal, Zone, Name, Note string
+	// Action, Seal, Zone, Name, Note and NextDate are the values that the user submitted with the Form.
+	Action, Seal, Zone, Name, Note, NextDate string
 }
 
 // Write renders the page to w.

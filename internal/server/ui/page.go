@@ -126,6 +126,8 @@ type Notice struct {
 	IsSuccess, IsNeutral bool
 	// BoardURL is the URL of the overview page, if there is one.
 	BoardURL string
+	// Link is an optional next step. Its URL is relative.
+	Link *Link
 }
 
 // Write renders the page to w.

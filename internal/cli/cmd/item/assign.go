@@ -18,7 +18,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -109,20 +108,15 @@ func (o *assignOptions) assign(item *v1alpha1.WorkItem) (resource.ChangeResult, 
 	if o.allNamespaces {
 		result.Operation += " in namespace " + item.Namespace
 	}
-	ack, now := item.Spec.Acknowledgement, o.Clock.Now()
-	if lifecycle.Evaluate(item, nil, now).IsAcknowledged && !apiutil.IsSameAssignee(item.Spec.Assignee, o.assignee) {
-		if isFromNewAssignee := !o.shouldUnassign && apiutil.IsSameAssignee(ack.By, o.assignee); !isFromNewAssignee {
-			item.Spec.Acknowledgement = nil
-			result.Note = "was acknowledged by " + displayName(ack.By) + formatTimeAndNote(ack.Time, ack.Note, now) +
-				"; reassigning removes the acknowledgement"
-		}
-	}
-	pausesReminders := apiutil.IsSnoozedAt(item, now) && item.DueAt().Equal(item.CurrentDueTime())
-	if pausesReminders && !o.shouldUnassign && !apiutil.IsSameAssignee(item.Spec.Assignee, o.assignee) {
-		item.Spec.SnoozedUntil = nil
+	ack, snooze, now := item.Spec.Acknowledgement, item.Spec.SnoozedUntil, o.Clock.Now()
+	lifecycle.Action{Time: now}.Assign(item, o.assignee)
+	switch {
+	case snooze != item.Spec.SnoozedUntil:
 		result.Note = "was snoozed; reassigning ends the snooze, so that the new assignee is reminded"
+	case ack != item.Spec.Acknowledgement:
+		result.Note = "was acknowledged by " + displayName(ack.By) + formatTimeAndNote(ack.Time, ack.Note, now) +
+			"; reassigning removes the acknowledgement"
 	}
-	item.Spec.Assignee = o.assignee
 	return result, nil
 }
 

@@ -1,0 +1,40 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package ui
+
+import (
+	"bytes"
+	"io"
+	"net/http"
+	"strconv"
+)
+
+// Page is an HTML document.
+type Page interface{ Write(w io.Writer) error }
+
+// Respond sends a page with a Content-Security-Policy. If the page cannot be rendered, it sends an error response and returns
+// the cause.
+func Respond(w http.ResponseWriter, status int, policy string, page Page) error {
+	header := w.Header()
+	header.Set("Content-Type", "text/html; charset=utf-8")
+	header.Set("Content-Security-Policy", policy)
+	header.Set("Cross-Origin-Resource-Policy", "same-origin")
+	header.Set("Referrer-Policy", "no-referrer") // The URL may contain a token.
+	header.Set("Cache-Control", "no-store")
+	header.Set("X-Robots-Tag", "noindex, nofollow")
+	header.Set("X-Content-Type-Options", "nosniff")
+	header.Set("X-Frame-Options", "DENY")
+	var body bytes.Buffer
+	if err := page.Write(&body); err != nil {
+		http.Error(w, "The page could not be rendered.", http.StatusInternalServerError)
+		return err
+	}
+	if status == http.StatusTooManyRequests || status == http.StatusServiceUnavailable {
+		header.Set("Retry-After", "10")
+	}
+	header.Set("Content-Length", strconv.Itoa(body.Len()))
+	w.WriteHeader(status)
+	_, _ = w.Write(body.Bytes()) // An error means that the client has disconnected.
+	return nil
+}

@@ -22,7 +22,7 @@ func addAnswers(mgr ctrl.Manager, s Settings) error {
 	}
 	server := &answers.Server{Options: answers.Options{
 		Address: s.Options.AnswerAddress, Keys: newLinkKeyLoader(s.Options), Reader: mgr.GetAPIReader(), Writer: mgr.GetClient(),
-		ClusterName: s.Options.ClusterName, AcknowledgeFor: s.Options.AnswerAcknowledgeFor,
+		ClusterName: s.Options.ClusterName, BoardURL: s.Options.BoardURL, AcknowledgeFor: s.Options.AnswerAcknowledgeFor,
 		Clock: s.Clock, Log: mgr.GetLogger().WithName("answers"),
 	}}
 	if err := mgr.Add(server); err != nil {

@@ -74,6 +74,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	if s.Options.Runs(options.WorkItem) {
 		r := workitem.New(mgr.GetClient(), mgr.GetAPIReader(), s.Clock, kube.NewRecorder(mgr.GetEventRecorder("workitem-controller")), providers)
 		r.LinkTo(s.Options.AnswerURL)
+		r.SetBoardURL(s.Options.BoardURL)
 		r.SetClusterName(s.Options.ClusterName)
 		r.SetWatchNamespaces(s.Options.WatchNamespaces)
 		// Only processes that run this controller join the election. Any other leader would commit nothing.
@@ -107,7 +108,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	dispatcherOpts := dispatcher.Options{
 		Client: mgr.GetClient(), API: mgr.GetAPIReader(), Clock: s.Clock,
 		Events: kube.NewRecorder(mgr.GetEventRecorder("workitem-dispatcher")), Identity: s.Identity,
-		Resolver: resolver, Pauses: health, Providers: providers, Grace: s.Options.GracePeriod,
+		Resolver: resolver, Pauses: health, Providers: providers, Grace: s.Options.GracePeriod, BoardURL: s.Options.BoardURL,
 	}
 	if s.Options.AnswerKeyDir != "" {
 		dispatcherOpts.LinkKeys = newLinkKeyLoader(s.Options)

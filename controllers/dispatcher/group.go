@@ -214,7 +214,7 @@ func (r *Reconciler) chooseOtherMembers(ctx context.Context, name types.Namespac
 			}
 		}
 		if isComplete {
-			return members[1:countListable(members)]
+			return members[1:r.countListable(members)]
 		}
 	}
 }
@@ -268,7 +268,7 @@ func newEntry(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, to v1alp
 
 // countListable returns how many of the members, from the first, are sent in the next message. It is 1 for an ordinary
 // message.
-func countListable(members []outbox.Facts) int {
+func (r *Reconciler) countListable(members []outbox.Facts) int {
 	provider := members[0].Provider
 	grouper, _ := providertypes.GrouperOf(provider) // findGroup has checked the type.
 	entries := make([]message.Entry, min(len(members), outbox.MaxGroupSize))
@@ -276,7 +276,7 @@ func countListable(members []outbox.Facts) int {
 		entries[i] = newEntry(members[i].Outbox, members[i].Item, outbox.CurrentRecipient(members[i]))
 	}
 	for n := len(entries); n >= outbox.MinGroupSize; n-- {
-		if _, fits := grouper.RenderGroup(provider, message.Group{Transition: members[0].Outbox.Spec.Transition, Entries: entries[:n]}); fits {
+		if _, fits := grouper.RenderGroup(provider, message.Group{Transition: members[0].Outbox.Spec.Transition, Entries: entries[:n], BoardURL: r.BoardURL}); fits {
 			return n
 		}
 	}
@@ -303,7 +303,7 @@ func (r *Reconciler) composeGroup(provider *v1alpha1.NotificationProvider, jobs 
 		ContentType: first.ContentType, IsFollowUp: first.IsFollowUp, Thread: first.Thread, Recipient: grouper.Destination(first.Recipient),
 		Time: first.Time,
 	}
-	group, keys := message.Group{Transition: jobs[0].outbox.Spec.Transition}, make([]string, len(jobs))
+	group, keys := message.Group{Transition: jobs[0].outbox.Spec.Transition, BoardURL: r.BoardURL}, make([]string, len(jobs))
 	for i, j := range jobs {
 		entry := newEntry(j.outbox, j.item, j.start.Recipient)
 		entry.AnswerURL = string(r.signLink(j.outbox, []byte(entry.AnswerURL)))

@@ -67,6 +67,8 @@ type Options struct {
 	Providers *sharing.Providers
 	// Grace is how long requests in flight may continue after a graceful shutdown has begun.
 	Grace time.Duration
+	// BoardURL is the URL of the team board, to which grouped messages link. It may be empty.
+	BoardURL string
 	// LinkKeys reads the keys that sign links in messages; nil if these have none.
 	LinkKeys func() (signedlink.Keys, error)
 }

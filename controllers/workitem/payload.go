@@ -30,6 +30,9 @@ func (p *reconciliation) findRenderingProvider(ctx context.Context, in *v1alpha1
 func (p *reconciliation) renderPayload(item *v1alpha1.WorkItem, in *v1alpha1.Intent, target *v1alpha1.NotificationProvider) (v1alpha1.Payload, error) {
 	event := message.NewEvent(item, in)
 	event.Data.Cluster = p.clusterName
+	if event.Data.Digest && p.boardURL != "" {
+		event.Data.Links = append(event.Data.Links, message.Link{Title: message.BoardTitle, URL: p.boardURL})
+	}
 	earlier := p.findEarlierMessages(item, in)
 	switch in.Transition {
 	case v1alpha1.TransitionAcknowledged:

@@ -61,6 +61,8 @@ type Reconciler struct {
 	deletionFailures kube.Rejections
 	// answerURL is the URL of the action page. If it is empty, messages contain no answer link.
 	answerURL string
+	// boardURL is the URL of the team board, to which digests link. It may be empty.
+	boardURL string
 	// clusterName identifies the cluster in messages. It may be empty.
 	clusterName string
 	// watchNamespaces lists the namespaces in the cache. Empty means all.
@@ -75,6 +77,9 @@ func New(c client.Client, api client.Reader, clk clock.WithTicker, recorder kube
 
 // LinkTo sets the URL of the action page that messages link to. Call it before the first reconciliation.
 func (r *Reconciler) LinkTo(address string) { r.answerURL = address }
+
+// SetBoardURL makes digests link to the team board.
+func (r *Reconciler) SetBoardURL(address string) { r.boardURL = address }
 
 // SetClusterName sets the cluster name that messages show. Call it before the first reconciliation.
 func (r *Reconciler) SetClusterName(name string) { r.clusterName = name }

@@ -70,6 +70,8 @@ type Options struct {
 	ClusterName string
 	// AnswerURL is the external base URL of the action page. If it is empty, messages contain no answer links.
 	AnswerURL string
+	// BoardURL is the external URL of the team board. If it is empty, nothing links to it.
+	BoardURL string
 	// AnswerKeyDir holds the keys that sign answer links. It is re-read on every use.
 	AnswerKeyDir string
 	// AnswerAddress is the bind address of the action page.
@@ -120,6 +122,12 @@ func (o *Options) Bind(fs *flag.FlagSet) {
 	fs.Func("cluster-name", "The cluster name that notifications and the answer page show, such as prod-eu. At most 100 characters.", o.setClusterName)
 	fs.StringVar(&o.AnswerURL, "answer-url", "",
 		"The external URL of the answer page, such as https://workitems.example.com. If set, notifications include an answer link.")
+	fs.Func("board-url", "The external URL of the team board. If set, digests, grouped messages and the answer page link to it.", func(text string) error {
+		if o.BoardURL = text; text != "" && !isLinkURL(text) {
+			return errors.New("use a URL such as https://board.example.com")
+		}
+		return nil
+	})
 	fs.StringVar(&o.AnswerKeyDir, "answer-key-dir", "",
 		"The directory that contains the signing keys for answer links, usually a mounted Secret. The files are reloaded when they change.")
 	fs.StringVar(&o.AnswerAddress, "answer-bind-address", ":8082", "The address the answer page binds to.")
@@ -225,15 +233,19 @@ func (o *Options) validateAnswers() error {
 	if o.Runs(Dispatcher) && o.AnswerKeyDir == "" {
 		return errors.New("--answer-url requires --answer-key-dir to sign the links")
 	}
-	u, err := url.Parse(o.AnswerURL)
-	if err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Hostname() == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" ||
-		len(o.AnswerURL) > maxAnswerURLLength || strings.ContainsFunc(o.AnswerURL, needsEscaping) {
+	if !isLinkURL(o.AnswerURL) {
 		return fmt.Errorf("invalid --answer-url %q: use a URL such as https://workitems.example.com", o.AnswerURL)
 	}
 	return nil
 }
 
-const maxAnswerURLLength = 253
+// isLinkURL reports whether text can start a link in a message.
+func isLinkURL(text string) bool {
+	const maxLength = 253
+	u, err := url.Parse(text)
+	return err == nil && (u.Scheme == "https" || u.Scheme == "http") && u.Hostname() != "" && u.User == nil && u.RawQuery == "" && u.Fragment == "" &&
+		len(text) <= maxLength && !strings.ContainsFunc(text, needsEscaping)
+}
 
 // needsEscaping reports whether c would have to be escaped in a URL embedded in HTML or JSON.
 func needsEscaping(c rune) bool { return c <= ' ' || c > '~' || strings.ContainsRune(`"'<>&\`+"`", c) }

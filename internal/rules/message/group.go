@@ -14,7 +14,12 @@ type Group struct {
 	Transition v1alpha1.Transition
 	// Entries are in the order of display.
 	Entries []Entry
+	// BoardURL is the URL of the team board. It may be empty.
+	BoardURL string
 }
+
+// BoardTitle is the text of a link to the team board.
+const BoardTitle = "Open the board"
 
 // Entry is one notification in a Group. All fields are plain text, as in a Notice.
 type Entry struct {

@@ -80,6 +80,11 @@ func WithLeaderElection(e *Env) ManagerOption {
 	return func(c *managerConfig) { c.options.LeaderElect, c.options.LeaderElectionNamespace = true, e.Namespace }
 }
 
+// WithBoardURL makes messages and the answer page link to a team board.
+func WithBoardURL(address string) ManagerOption {
+	return func(c *managerConfig) { c.options.BoardURL = address }
+}
+
 // WithClusterName sets the cluster name that messages show.
 func WithClusterName(name string) ManagerOption {
 	return func(c *managerConfig) { c.options.ClusterName = name }

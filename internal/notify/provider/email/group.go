@@ -26,6 +26,7 @@ var groupTemplate = template.Must(template.Must(htmlTemplate.Clone()).Parse(grou
 // groupPage is the content of a grouped message.
 type groupPage struct {
 	Headline, AnswerTitle string
+	BoardTitle, BoardURL  string
 	Rows                  []groupRow
 }
 
@@ -37,7 +38,7 @@ type groupRow struct {
 
 // renderGroup renders a grouped message. The subject contains no user text.
 func renderGroup(group message.Group) (body string, fits bool) {
-	page := groupPage{Headline: group.Headline(), AnswerTitle: message.AnswerTitle}
+	page := groupPage{Headline: group.Headline(), AnswerTitle: message.AnswerTitle, BoardTitle: message.BoardTitle, BoardURL: group.BoardURL}
 	c := content{Subject: page.Headline}
 	for _, entry := range group.Entries {
 		row := groupRow{Entry: entry}
@@ -63,6 +64,9 @@ func renderGroupText(page groupPage) string {
 		if row.AnswerURL != "" {
 			fmt.Fprintf(&b, "  %s: %s\n", page.AnswerTitle, row.AnswerURL)
 		}
+	}
+	if page.BoardURL != "" {
+		fmt.Fprintf(&b, "\n%s: %s\n", page.BoardTitle, page.BoardURL)
 	}
 	return b.String()
 }

@@ -12,7 +12,7 @@ import (
 
 // NewSampleGroup returns a group of three overdue items for golden files. The last one has no answer link.
 func NewSampleGroup() message.Group {
-	return message.Group{Transition: "Overdue", Entries: []message.Entry{
+	return message.Group{Transition: "Overdue", BoardURL: "https://board.example.com", Entries: []message.Entry{
 		{Headline: "Overdue: Renew the certificate <ingress> & co.", Item: "ops/renew", AnswerURL: "https://workitems.example.com/a/first"},
 		{Headline: "3 days overdue: Review the access list", Item: "shop/review", AnswerURL: "https://workitems.example.com/a/second"},
 		{Headline: "Overdue: Rotate the database password", Item: "billing/rotate"},

@@ -22,6 +22,9 @@ func renderGroup(group message.Group, isQuiet bool) (body string, fits bool) {
 			elements = append(elements, text("  "), mention)
 		}
 	}
+	if group.BoardURL != "" {
+		elements = append(elements, text("\n"), part{Type: "link", Text: message.BoardTitle, URL: group.BoardURL})
+	}
 	body = message.MustJSON(payload{Text: headline, Blocks: []part{block(section(elements...))}})
 	return body, escapedLength(body) <= maxBody
 }

@@ -31,6 +31,9 @@ func renderGroup(group message.Group) (body string, fits bool) {
 			elements = append(elements, answerButton("Small", entry.AnswerURL))
 		}
 	}
+	if group.BoardURL != "" {
+		elements = append(elements, element{Type: "ActionSet", Actions: []action{{Type: "Action.OpenUrl", Title: message.BoardTitle, URL: group.BoardURL}}})
+	}
 	body = encodeCard(headline, elements, mentions)
 	return body, len(body) <= maxBody
 }

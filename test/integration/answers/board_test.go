@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package answers
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/options"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+func TestDigestsGroupsAndTheAnswerPageLinkToTheBoard(t *testing.T) {
+	t.Parallel()
+	const board = "https://board.example.com"
+	env := framework.New(t)
+	inbox := createMailProvider(env)
+	env.StartManager(framework.Run(options.WorkItem, options.Dispatcher, options.Answers), framework.WithActionPage(env.NewActionPage()),
+		framework.WithBoardURL(board))
+	// send releases the items together, so that they can be grouped, and reports whether a new message has the link.
+	send := func(names []string, changes ...wrappers.ItemChange) bool {
+		earlier := len(inbox.Mails())
+		env.ChangeProvider("mail", wrappers.Suspended)
+		for _, name := range names {
+			env.Item(name, append(changes, wrappers.Notify("mail"))...)
+			env.OutboxOf(name, "mail")
+		}
+		env.ChangeProvider("mail", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
+		env.AwaitAllSent(names, framework.Later)
+		return slices.ContainsFunc(inbox.Mails()[earlier:], func(mail []byte) bool { return strings.Contains(string(mail), "Open the board") })
+	}
+	if send([]string{"single"}) {
+		t.Error("an ordinary message links to the board")
+	}
+	if status, page := requestPage(t, extractLink(t, inbox.Mails()[0]), nil); status != http.StatusOK || !strings.Contains(page, `href="`+board+`"`) {
+		t.Errorf("the answer page has the status %d and no link:\n%s", status, page)
+	}
+	if !send([]string{"digest"}, wrappers.Digest) {
+		t.Error("the digest has no link")
+	}
+	env.ChangeProvider("mail", func(p *v1alpha1.NotificationProvider) {
+		p.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: 5 * time.Second}}
+	})
+	if !send([]string{"a", "b", "c", "d"}) {
+		t.Error("the grouped message has no link")
+	}
+}

@@ -2,6 +2,8 @@
 
 # The image's name and tag.
 IMG ?= ghcr.io/workitem-operator/manager:dev
+# The name and tag of the kubectl plugin's image, which also runs the board.
+PLUGIN_IMG ?= ghcr.io/workitem-operator/kubectl-workitem:dev
 # The version that the manager and the plugin report.
 VERSION ?= $$(git describe --tags --always --abbrev=12 --dirty)
 # Additional flags for hack/release/image.sh. See the script for the list.
@@ -12,7 +14,8 @@ SBOM ?= true
 IMAGE_LOAD ?= kind load image-archive
 # The node architecture for image-load.
 IMAGE_ARCH ?= $$(go env GOARCH)
-# A release pushes the image to REGISTRY/manager and the chart to REGISTRY/charts/workitem-operator.
+# A release pushes the images to REGISTRY/manager and REGISTRY/kubectl-workitem, and the chart to
+# REGISTRY/charts/workitem-operator.
 REGISTRY ?= ghcr.io/workitem-operator
 # The output directory for a release, and the target platforms of the image and the kubectl plugin.
 RELEASE ?= bin/release
@@ -50,18 +53,27 @@ image-load: ## Build the image for IMAGE_ARCH and load it into a cluster with IM
 image-push: image ## Build the image and push it to IMG, using the credentials from docker login.
 	bin/crane push bin/image/oci $(IMG)
 
+.PHONY: plugin-image
+plugin-image: ## Build the kubectl plugin's image in bin/plugin-image, and print its digest.
+	@$(MAKE) --no-print-directory image IMG="$(PLUGIN_IMG)" IMAGE_FLAGS="-package ./cmd/kubectl-workitem -out bin/plugin-image $(IMAGE_FLAGS)"
+
+.PHONY: plugin-image-push
+plugin-image-push: plugin-image ## Build the kubectl plugin's image and push it to PLUGIN_IMG.
+	bin/crane push bin/plugin-image/oci $(PLUGIN_IMG)
+
 .PHONY: release
 release: $(RELEASE_TOOLS) ## Build the artifacts for release VERSION, such as v1.2.3, in bin/release.
 	@$(require_version)$(BUILD_ENV) hack/release/release.sh "$(RELEASE)" "$(REGISTRY)/manager" "$(PLATFORMS)" "$(PLUGIN_PLATFORMS)"
 
 .PHONY: release-push
-release-push: bin/crane ## Push the image and chart in bin/release to REGISTRY, using the credentials from docker login.
+release-push: bin/crane ## Push the images and the chart in bin/release to REGISTRY, using the credentials from docker login.
 	@$(require_version)$(require_release)
 	bin/crane push "$(RELEASE)/oci" $(REGISTRY)/manager:$(VERSION)
+	bin/crane push "$(RELEASE)/oci-plugin" $(REGISTRY)/kubectl-workitem:$(VERSION)
 	bin/crane push "$(RELEASE)/oci-chart" $(REGISTRY)/charts/workitem-operator:$(VERSION:v%=%)
 
 .PHONY: release-sign
-release-sign: bin/cosign bin/crane ## Sign the pushed image, SBOMs and chart, and the checksums in bin/release.
+release-sign: bin/cosign bin/crane ## Sign the pushed images, SBOMs and chart, and the checksums in bin/release.
 	hack/release/sign.sh "$(RELEASE)" $(REGISTRY) $(COSIGN_FLAGS)
 
 .PHONY: release-page

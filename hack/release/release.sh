@@ -9,6 +9,7 @@
 #   workitem-operator-VERSION.tgz      the Helm chart
 #   oci-chart/                         the chart as an OCI layout
 #   kubectl-workitem_OS_ARCH.tar.gz    the kubectl plugin (.zip for Windows)
+#   oci-plugin/, plugin-*              the files of image.sh for the plugin's image
 #   krew.yaml                          the plugin's krew manifest
 #   notes.md                           the version's section of the changelog
 #   checksums.txt                      the SHA-256 of each file
@@ -32,7 +33,7 @@ package_chart() {
   local version=${VERSION#v}
   local archive=$out/workitem-operator-$version.tgz
   cp -R dist/chart "$work/chart"
-  replace '^annotations:$' "&\\"$'\n'"  workitem.dev/image-digest: $digest" dist/chart/Chart.yaml >"$work/chart/Chart.yaml"
+  replace '^annotations:$' "&\\"$'\n'"  workitem.dev/image-digest: $digest\\"$'\n'"  workitem.dev/plugin-image: $plugin_image" dist/chart/Chart.yaml >"$work/chart/Chart.yaml"
   replace "$default_repository" "$repository" dist/chart/values.yaml >"$work/chart/values.yaml"
   normalize_files "$work/chart"
   quietly helm package "$work/chart" --version "$version" --app-version "$VERSION" --destination "$out"
@@ -43,13 +44,24 @@ package_chart() {
   save_layout "$registry/workitem-operator:$version" manifest "$out/oci-chart" "$version"
 }
 
+# build_plugin_image sets $plugin_image to the image's name with its digest.
+build_plugin_image() {
+  local name=${repository%/*}/kubectl-workitem file
+  plugin_image=$name@$(hack/release/image.sh -out "$work/plugin" -name "$name:$VERSION" -platforms "$platforms" -package ./cmd/kubectl-workitem)
+  mv "$work/plugin/oci" "$out/oci-plugin"
+  for file in "$work"/plugin/*; do
+    mv "$file" "$out/plugin-${file##*/}"
+  done
+}
+
 notes=$(hack/release/notes.sh "$VERSION" CHANGELOG.md)
 digest=$(hack/release/image.sh -out "$out" -name "$repository:$VERSION" -platforms "$platforms")
+build_plugin_image
 hack/release/plugin.sh "$out" "$plugin_platforms" zip
 package_chart
 replace "$default_repository:dev" "$repository@$digest" dist/install.yaml >"$out/install.yaml"
 cp dist/crds.yaml dist/chart/files/{prometheus,grafana}.yaml "$out"
-printf '%s\n\n%s\n' "$notes" "The image is \`$repository@$digest\`." >"$out/notes.md"
+printf '%s\n\n%s\n' "$notes" "The image is \`$repository@$digest\`, and that of the plugin is \`$plugin_image\`." >"$out/notes.md"
 (cd "$out" && sha256sum -- *.*) >"$work/checksums.txt"
 mv "$work/checksums.txt" "$out"
 echo "$digest"

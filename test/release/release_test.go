@@ -68,6 +68,12 @@ func TestRelease(t *testing.T) {
 	if got := strings.TrimSpace(run(t, root, "bin/crane", "digest", image)); got != first.digest {
 		t.Errorf("the registry has the image %s, want %s", got, first.digest)
 	}
+	t.Run("plugin image", func(t *testing.T) {
+		digest := strings.TrimSpace(run(t, root, "bin/crane", "digest", registry+"/kubectl-workitem:"+version))
+		checkIndex(t, registry+"/kubectl-workitem:"+version)
+		chart := run(t, root, "bin/helm", "show", "chart", filepath.Join(first.dir, "workitem-operator-"+version[1:]+".tgz"))
+		expectContains(t, "the chart", chart, "example.com/kubectl-workitem@"+digest)
+	})
 	t.Run("index", func(t *testing.T) { checkIndex(t, image) })
 	for _, platform := range platforms {
 		t.Run(platform, func(t *testing.T) { first.checkImage(t, image, platform) })

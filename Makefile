@@ -34,7 +34,7 @@ GO_TEST = $(RECEIVER_ENV) GOGC=400 go test $(RACE_FLAG) -vet=off -shuffle=on -p 
 envtest = assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" $(GO_TEST) $(TEST_FLAGS)
 # go test starts packages in argument order. Each list has the slowest first, so that the others run alongside them.
 CORE_SUITES := $(addprefix test/integration/,delivery dates api cli)
-DEPLOYMENT_SUITES := $(addprefix test/integration/,install permissions answers story trigger health) test/upgrade test/controlplane
+DEPLOYMENT_SUITES := $(addprefix test/integration/,install board permissions answers story trigger health) test/upgrade test/controlplane
 SUITES_WITH_A_TARGET := $(addprefix test/,chaos chart compatibility failuremap faults model observability restore)
 # Every package that no list names, so that make test runs a new package by default.
 OTHER_PACKAGES = $$(go list -e -f '{{if or .TestGoFiles .XTestGoFiles .Error}}{{.ImportPath}}{{end}}' ./... \
@@ -79,6 +79,7 @@ manifests: ## Generate the CRDs and the RBAC role of each component.
 	$(call role,planner,paths=./controllers/schedule paths=./controllers/source)
 	$(call role,answers,paths=./internal/server/answers)
 	$(call role,callers,paths=./controllers)
+	$(CONTROLLER_GEN) rbac:roleName=workitem-operator-board paths=./internal/cli/cmd/board output:rbac:artifacts:config=config/rbac/board
 	$(CONTROLLER_GEN) rbac:roleName=workitem-operator-sharing paths=./internal/notify/sharing output:rbac:artifacts:config=config/rbac/sharing
 
 .PHONY: dist
@@ -94,6 +95,8 @@ dist: manifests ## Generate dist/install.yaml, dist/crds.yaml and the chart's fi
 	$(KUSTOMIZE) build config/planner/network >$(CHART)/files/planner-network.yaml
 	$(KUSTOMIZE) build config/planner/rbac >$(CHART)/files/planner-bindings.yaml
 	$(KUSTOMIZE) build config/answers/network >$(CHART)/files/answers-network.yaml
+	$(KUSTOMIZE) build config/board/network >$(CHART)/files/board-network.yaml
+	$(KUSTOMIZE) build config/board/rbac >$(CHART)/files/board-rbac.yaml
 	@for role in answers callers dispatcher election planner sharing users workitem; do \
 	  $(KUSTOMIZE) build config/rbac/$$role >$(CHART)/files/roles/$$role.yaml; \
 	done
@@ -184,7 +187,7 @@ test-integration: ## Run all envtest suites. ENVTEST_K8S_VERSION=1.30 selects th
 	@$(RECEIVER_ENV) hack/test-tools.sh
 
 .PHONY: test-tools
-test-tools: bin/mailpit ## Install Chromium, OpenSSL, Flask, Express, jq and ShellCheck. Some checks are skipped without them.
+test-tools: bin/mailpit ## Install Chromium, OpenSSL, Flask, Express, oidc-provider, jq and ShellCheck. Some checks are skipped without them.
 	@$(RECEIVER_ENV) hack/test-tools.sh install
 
 .PHONY: test-fuzz
@@ -298,7 +301,7 @@ plugin: ## Build the kubectl plugin as bin/kubectl-workitem, with its shell comp
 	cp cmd/kubectl-workitem/kubectl_complete-workitem bin/
 
 .PHONY: run
-run: ## Run the manager against a local control plane until interrupted.
+run: ## Run the manager and the board against a local control plane until interrupted.
 	@echo "Building. The first build takes about 2 minutes; later builds take seconds." >&2
 	@go build -ldflags=-w -o bin/demo ./cmd/demo && exec bin/demo run
 
@@ -312,7 +315,7 @@ pictures: ## Render the answer page, email and chat images, using the last demo'
 	@go run ./hack/pictures
 
 .PHONY: picture-board
-picture-board: ## Render the "kubectl workitem board" image of a delivery attempted by two replicas. Requires Chromium.
+picture-board: ## Render the images of the local board and the team board. Requires Chromium.
 	@go run ./hack/pictures board
 
 .PHONY: picture-outage

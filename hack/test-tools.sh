@@ -11,12 +11,14 @@ has_chromium() { command -v chromium >/dev/null; }
 has_openssl() { command -v openssl >/dev/null; }
 has_flask() { "$PYTHON" -c 'import flask' 2>/dev/null; }
 has_express() { node -e 'require("express")' 2>/dev/null; }
+has_oidc_provider() { node -e 'require.resolve("oidc-provider")' 2>/dev/null; }
 
 if [[ ${1:-} != install ]]; then
   has_chromium || echo 'Skipped the browser tests: chromium is missing. Run make test-tools.'
   has_openssl || echo 'Skipped the TLS Secret test: openssl is missing. Run make test-tools.'
   has_flask || echo 'Skipped the Python receiver test: Flask is missing. Run make test-tools.'
   has_express || echo 'Skipped the Node.js receiver test: Express is missing. Run make test-tools.'
+  has_oidc_provider || echo 'Skipped the single sign-on test: oidc-provider is missing. Run make test-tools.'
   [[ -x bin/mailpit ]] || echo 'Skipped the Mailpit test: bin/mailpit is missing. Run make test-tools.'
   [[ $(git rev-parse --is-shallow-repository 2>/dev/null) == false ]] ||
     echo 'Skipped the tests that build an earlier commit: the git history is incomplete. Run git fetch --unshallow.'
@@ -29,7 +31,7 @@ has_openssl || packages+=(openssl)
 has_flask || packages+=(python3-flask)
 command -v jq >/dev/null || packages+=(jq)
 command -v shellcheck >/dev/null || packages+=(shellcheck)
-has_express || command -v npm >/dev/null || packages+=(npm)
+{ has_express && has_oidc_provider; } || command -v npm >/dev/null || packages+=(npm)
 if ((${#packages[@]} > 0)); then
   if ((EUID != 0)) || ! command -v apt-get >/dev/null; then
     echo "Install these Debian packages or their equivalents, then run make test-tools again: ${packages[*]}" >&2
@@ -38,4 +40,6 @@ if ((${#packages[@]} > 0)); then
   apt-get update -qq
   DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends "${packages[@]}" >/dev/null
 fi
-has_express || npm install --prefix bin --no-save --no-audit --no-fund --ignore-scripts express@5.1.0
+# npm removes the packages that a command does not name.
+{ has_express && has_oidc_provider; } ||
+  npm install --prefix bin --no-save --no-audit --no-fund --ignore-scripts express@5.1.0 oidc-provider@8.8.1

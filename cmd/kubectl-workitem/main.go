@@ -12,6 +12,7 @@ import (
 	_ "time/tzdata" // Not every machine has time zones, which quiet hours need.
 
 	"github.com/go-logr/logr"
+	_ "golang.org/x/crypto/x509roots/fallback" // The image has no CA certificates.
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 

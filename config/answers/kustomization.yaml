@@ -24,7 +24,7 @@ patches:
         namespace: workitem-system
 - target:
     kind: Deployment
-    labelSelector: app.kubernetes.io/component notin (planner, answers)
+    labelSelector: app.kubernetes.io/component notin (planner, answers, board)
   patch: |-
     - op: add
       path: /spec/template/spec/containers/0/args/-
@@ -34,7 +34,7 @@ patches:
       value: --answer-key-dir=/etc/workitem/answers
 - target:
     kind: Deployment
-    labelSelector: app.kubernetes.io/component notin (planner, answers)
+    labelSelector: app.kubernetes.io/component notin (planner, answers, board)
   patch: |-
     apiVersion: apps/v1
     kind: Deployment

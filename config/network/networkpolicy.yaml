@@ -19,6 +19,7 @@ spec:
       values:
       - planner
       - answers
+      - board
   policyTypes:
   - Ingress
   - Egress

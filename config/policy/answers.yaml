@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Restricts users who can patch but not update a WorkItem to completing, cancelling, reopening, snoozing,
-# acknowledging, renewing and rescheduling it. RBAC alone cannot restrict individual fields.
+# acknowledging, renewing and rescheduling it. RBAC alone cannot restrict individual fields. The board can also
+# reassign, after it has checked that its user is an editor.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -26,8 +27,15 @@ spec:
     expression: >-
       !authorizer.group('workitem.dev').resource('workitems').namespace(request.namespace).name(request.name).check('update').allowed()
   variables:
+  - name: board
+    expression: >-
+      request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-board[^:]*$') &&
+      (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:') ||
+      authorizer.group('workitem.dev').resource('workitems').check('patch').allowed())
   - name: answers
-    expression: "['acknowledgement', 'completion', 'lastAction', 'rescheduled', 'snoozedUntil', 'state']"
+    expression: >-
+      ['acknowledgement', 'completion', 'lastAction', 'rescheduled', 'snoozedUntil', 'state'] +
+      (variables.board ? ['assignee'] : [])
   - name: spec
     expression: dyn(object.spec)
   - name: oldSpec
@@ -68,6 +76,8 @@ spec:
 #
 # The answer page sets by to "link:" followed by the provider that sent the link. It can acknowledge, snooze, complete
 # and renew items, and undo what a link did. It is identified like the operator in leases.yaml.
+#
+# The board sets by to the name of its signed-in user. userPrefix must equal its flag --oidc-prefix.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -92,6 +102,13 @@ spec:
       request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-answers[^:]*$') &&
       (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:') ||
       authorizer.group('workitem.dev').resource('workitems').check('patch').allowed())
+  - name: board
+    expression: >-
+      request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-board[^:]*$') &&
+      (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:') ||
+      authorizer.group('workitem.dev').resource('workitems').check('patch').allowed())
+  - name: userPrefix
+    expression: '"oidc:"'
   - name: completed
     expression: object.spec.?completion != oldObject.spec.?completion
   - name: acknowledged
@@ -130,18 +147,21 @@ spec:
   validations:
   - expression: >-
       !variables.completed || variables.page ||
+      (variables.board && object.spec.?completion.?by.orValue('').startsWith(variables.userPrefix)) ||
       object.spec.?completion.?by.orValue(request.userInfo.username) == request.userInfo.username
     message: spec.completion.by must be your own user name
     messageExpression: >-
       "spec.completion.by must be your own user name, " + request.userInfo.username
   - expression: >-
       !variables.acknowledged || variables.page ||
+      (variables.board && object.spec.?acknowledgement.?by.orValue('').startsWith(variables.userPrefix)) ||
       object.spec.?acknowledgement.?by.orValue(request.userInfo.username) == request.userInfo.username
     message: spec.acknowledgement.by must be your own user name
     messageExpression: >-
       "spec.acknowledgement.by must be your own user name, " + request.userInfo.username
   - expression: >-
       !variables.attributed || variables.page ||
+      (variables.board && object.spec.?lastAction.?by.orValue('').startsWith(variables.userPrefix)) ||
       object.spec.?lastAction.?by.orValue(request.userInfo.username) == request.userInfo.username
     message: spec.lastAction.by must be your own user name
     messageExpression: >-

@@ -72,6 +72,27 @@ answers:
   secretName: ""
   # Time zone that the answer page uses in browsers without JavaScript, such as `Europe/Berlin`. Defaults to UTC.
   timeZone: ""
+board:
+  # Deploy the team board, and link to it from messages. It cannot be combined with `watchNamespaces`.
+  enabled: false
+  # External URL of the board, such as `https://board.example.com`. Required if `board.enabled` is true.
+  url: ""
+  # Issuer URL of the OpenID Connect provider. Required if `board.enabled` is true.
+  issuer: ""
+  # Client ID of the board. Required if `board.enabled` is true.
+  clientID: ""
+  # Claim with the user's name.
+  usernameClaim: email
+  # Claim with the user's groups.
+  groupsClaim: groups
+  # Prefix of user and group names in role bindings.
+  prefix: "oidc:"
+  # Secret with `client-secret`, `session-key` and, optionally, `ca.crt`. Defaults to `<release>-operator-board`.
+  secretName: ""
+  # Time zone of the months and the downloads, such as `Europe/Berlin`. Defaults to UTC.
+  timeZone: ""
+  # Full name of the kubectl plugin's image. Defaults to the image of the chart's version.
+  image: ""
 crds:
   # Install and upgrade the CRDs. They are kept when the release is uninstalled.
   enabled: true

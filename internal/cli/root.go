@@ -90,6 +90,7 @@ The plugin uses your kubeconfig and accepts kubectl's global flags, such as --na
 		item.NewAssignCommand(f),
 		export.NewCommand(f),
 		board.NewCommand(f),
+		board.NewTeamCommand(f),
 		validate.NewCommand(f),
 	)
 	addGroup(root, "configuration", "Provider, Schedule and Source Commands:",

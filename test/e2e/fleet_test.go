@@ -67,7 +67,7 @@ type crash struct {
 }
 
 // selector matches the manager's pods, excluding the planner and the action page.
-const selector = "app.kubernetes.io/name=workitem-operator,app.kubernetes.io/component notin (planner, answers)"
+const selector = "app.kubernetes.io/name=workitem-operator,app.kubernetes.io/component notin (planner, answers, board)"
 
 // watchFleet starts watching the manager's pods.
 func watchFleet(ctx context.Context, kube kubernetes.Interface) (*fleet, error) {

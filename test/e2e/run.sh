@@ -49,6 +49,7 @@ if [[ -n ${WORKITEM_TEST_FULL:-} ]]; then
   git archive "$commit" | tar -x -C "$source"
   image e2e-previous -source "$source" -version previous -name ghcr.io/workitem-operator/manager:previous
 fi
+image e2e-plugin -package ./cmd/kubectl-workitem -name ghcr.io/workitem-operator/kubectl-workitem:dev
 image e2e-receiver -package ./test/e2e/receiver -name workitem.dev/receiver:e2e
 
 # Run in the package directory so that go test prints the results table even when the suite passes.

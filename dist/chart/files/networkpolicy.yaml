@@ -39,6 +39,7 @@ spec:
       values:
       - planner
       - answers
+      - board
     matchLabels:
       app.kubernetes.io/name: workitem-operator
   policyTypes:

@@ -38,8 +38,12 @@ spec:
     message: changing the labels, annotations, owner references or finalizers of this
       WorkItem requires the workitem-editor role
   variables:
+  - expression: request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-board[^:]*$')
+      && (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:')
+      || authorizer.group('workitem.dev').resource('workitems').check('patch').allowed())
+    name: board
   - expression: '[''acknowledgement'', ''completion'', ''lastAction'', ''rescheduled'',
-      ''snoozedUntil'', ''state'']'
+      ''snoozedUntil'', ''state''] + (variables.board ? [''assignee''] : [])'
     name: answers
   - expression: dyn(object.spec)
     name: spec
@@ -65,16 +69,17 @@ spec:
       resources:
       - workitems
   validations:
-  - expression: '!variables.completed || variables.page || object.spec.?completion.?by.orValue(request.userInfo.username)
-      == request.userInfo.username'
+  - expression: '!variables.completed || variables.page || (variables.board && object.spec.?completion.?by.orValue('''').startsWith(variables.userPrefix))
+      || object.spec.?completion.?by.orValue(request.userInfo.username) == request.userInfo.username'
     message: spec.completion.by must be your own user name
     messageExpression: '"spec.completion.by must be your own user name, " + request.userInfo.username'
-  - expression: '!variables.acknowledged || variables.page || object.spec.?acknowledgement.?by.orValue(request.userInfo.username)
-      == request.userInfo.username'
+  - expression: '!variables.acknowledged || variables.page || (variables.board &&
+      object.spec.?acknowledgement.?by.orValue('''').startsWith(variables.userPrefix))
+      || object.spec.?acknowledgement.?by.orValue(request.userInfo.username) == request.userInfo.username'
     message: spec.acknowledgement.by must be your own user name
     messageExpression: '"spec.acknowledgement.by must be your own user name, " + request.userInfo.username'
-  - expression: '!variables.attributed || variables.page || object.spec.?lastAction.?by.orValue(request.userInfo.username)
-      == request.userInfo.username'
+  - expression: '!variables.attributed || variables.page || (variables.board && object.spec.?lastAction.?by.orValue('''').startsWith(variables.userPrefix))
+      || object.spec.?lastAction.?by.orValue(request.userInfo.username) == request.userInfo.username'
     message: spec.lastAction.by must be your own user name
     messageExpression: '"spec.lastAction.by must be your own user name, " + request.userInfo.username'
   - expression: '!variables.page || ((!variables.completed || variables.completes
@@ -91,6 +96,12 @@ spec:
       && (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:')
       || authorizer.group('workitem.dev').resource('workitems').check('patch').allowed())
     name: page
+  - expression: request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-board[^:]*$')
+      && (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:')
+      || authorizer.group('workitem.dev').resource('workitems').check('patch').allowed())
+    name: board
+  - expression: '"oidc:"'
+    name: userPrefix
   - expression: object.spec.?completion != oldObject.spec.?completion
     name: completed
   - expression: object.spec.?acknowledgement != oldObject.spec.?acknowledgement

@@ -140,6 +140,16 @@ memory limit.
 {{- if (.Values.answers | default dict).enabled -}}true{{- end -}}
 {{- end -}}
 
+{{/* Reports whether the board is deployed. */}}
+{{- define "workitem.board" -}}
+{{- if (.Values.board | default dict).enabled -}}true{{- end -}}
+{{- end -}}
+
+{{/* The prefix of the board's users. */}}
+{{- define "workitem.userPrefix" -}}
+{{- (.Values.board | default dict).prefix | default "oidc:" -}}
+{{- end -}}
+
 {{/* The name of the Secret with the signing keys for answer links. */}}
 {{- define "workitem.answerKeys" -}}
 {{- include "workitem.text" (.Values.answers | default dict).secretName | default (printf "%s-answers" (include "workitem.fullname" .)) -}}
@@ -150,5 +160,59 @@ memory limit.
 app.kubernetes.io/name: workitem-operator
 {{- with . }}
 app.kubernetes.io/component: {{ . }}
+{{- end }}
+{{- end -}}
+
+{{/* The pod settings that all Deployments share. */}}
+{{- define "workitem.podSettings" -}}
+{{- $root := index . 0 }}
+{{- $component := index . 1 }}
+{{- $priority := $root.Values.priorityClass | default dict }}
+{{- with $root.Values.imagePullSecrets }}
+imagePullSecrets:
+{{- range . }}
+- name: {{ include "workitem.text" (kindIs "map" . | ternary . (dict "name" .)).name | quote }}
+{{- end }}
+{{- end }}
+{{- if $priority.create }}
+priorityClassName: {{ include "workitem.fullname" $root | quote }}
+{{- else if $priority.name }}
+priorityClassName: {{ include "workitem.text" $priority.name | quote }}
+{{- end }}
+securityContext:
+  runAsNonRoot: true
+  seccompProfile:
+    type: RuntimeDefault
+{{- with $root.Values.nodeSelector }}
+nodeSelector:
+  {{- include "workitem.strings" (list .) | nindent 2 }}
+{{- end }}
+{{- with $root.Values.tolerations }}
+tolerations:
+{{- toYaml . | nindent 0 }}
+{{- end }}
+affinity:
+  {{- if $root.Values.affinity }}
+  {{- toYaml $root.Values.affinity | nindent 2 }}
+  {{- else }}
+  podAntiAffinity:
+    preferredDuringSchedulingIgnoredDuringExecution:
+    - weight: 100
+      podAffinityTerm:
+        topologyKey: kubernetes.io/hostname
+        labelSelector:
+          matchLabels:
+            {{- include "workitem.labels" $component | nindent 12 }}
+  {{- end }}
+topologySpreadConstraints:
+{{- if $root.Values.topologySpreadConstraints }}
+{{- toYaml $root.Values.topologySpreadConstraints | nindent 0 }}
+{{- else }}
+- maxSkew: 1
+  topologyKey: topology.kubernetes.io/zone
+  whenUnsatisfiable: ScheduleAnyway
+  labelSelector:
+    matchLabels:
+      {{- include "workitem.labels" $component | nindent 6 }}
 {{- end }}
 {{- end -}}

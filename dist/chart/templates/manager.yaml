@@ -1,6 +1,5 @@
 {{- $fullname := include "workitem.fullname" . }}
 {{- $measures := include "workitem.on" (list . "metrics") }}
-{{- $priority := .Values.priorityClass | default dict }}
 {{- $watched := include "workitem.watchNamespaces" . | fromJsonArray }}
 {{- $digests := list }}
 {{- range (.Values.planner | default dict).digestNamespaces | default list }}
@@ -64,53 +63,7 @@ spec:
       enableServiceLinks: false
       {{- /* 5s for the preStop hook, the grace period for in-flight requests, 8s to record outcomes, 5s for cleanup, and a margin. */}}
       terminationGracePeriodSeconds: {{ add $grace 20 }}
-      {{- with $.Values.imagePullSecrets }}
-      imagePullSecrets:
-      {{- range . }}
-      - name: {{ include "workitem.text" (kindIs "map" . | ternary . (dict "name" .)).name | quote }}
-      {{- end }}
-      {{- end }}
-      {{- if $priority.create }}
-      priorityClassName: {{ quote $fullname }}
-      {{- else if $priority.name }}
-      priorityClassName: {{ include "workitem.text" $priority.name | quote }}
-      {{- end }}
-      securityContext:
-        runAsNonRoot: true
-        seccompProfile:
-          type: RuntimeDefault
-      {{- with $.Values.nodeSelector }}
-      nodeSelector:
-        {{- include "workitem.strings" (list .) | nindent 8 }}
-      {{- end }}
-      {{- with $.Values.tolerations }}
-      tolerations:
-      {{- toYaml . | nindent 6 }}
-      {{- end }}
-      affinity:
-        {{- if $.Values.affinity }}
-        {{- toYaml $.Values.affinity | nindent 8 }}
-        {{- else }}
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - weight: 100
-            podAffinityTerm:
-              topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  {{- include "workitem.labels" .component | nindent 18 }}
-        {{- end }}
-      topologySpreadConstraints:
-      {{- if $.Values.topologySpreadConstraints }}
-      {{- toYaml $.Values.topologySpreadConstraints | nindent 6 }}
-      {{- else }}
-      - maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
-        labelSelector:
-          matchLabels:
-            {{- include "workitem.labels" .component | nindent 12 }}
-      {{- end }}
+      {{- include "workitem.podSettings" (list $ .component) | trim | nindent 6 }}
       containers:
       - name: manager
         image: {{ include "workitem.image" $ }}
@@ -171,6 +124,9 @@ spec:
         - --answer-url={{ required "answers.url is required when answers.enabled is true; set it to the external URL of the answer page" $.Values.answers.url }}
         {{- end }}
         - --answer-key-dir=/etc/workitem/answers
+        {{- end }}
+        {{- if and (include "workitem.board" $) (not $plans) }}
+        - {{ print "--board-url=" $.Values.board.url | quote }}
         {{- end }}
         {{- range $.Values.extraArgs | default list }}
         - {{ quote . }}

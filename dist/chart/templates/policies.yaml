@@ -13,6 +13,12 @@
 {{- $isOperator := print "request.userInfo.username in " (toJson $operator) }}
 {{- $isPage := print "request.userInfo.username in " (toJson $page) }}
 {{- $identities := dict "is-operator" $isOperator "is-not-operator" (printf "!(%s)" $isOperator) "page" $isPage }}
+{{- $board := list }}
+{{- if include "workitem.board" . }}
+{{- $board = list (printf "system:serviceaccount:%s:%s-board" .Release.Namespace (include "workitem.fullname" .)) }}
+{{- end }}
+{{- $_ := print "request.userInfo.username in " (toJson $board) | set $identities "board" }}
+{{- $_ := include "workitem.userPrefix" . | toJson | set $identities "userPrefix" }}
 {{- $watched := include "workitem.watchNamespaces" . | fromJsonArray }}
 {{- range include "workitem.generated" (list . "files/policies.yaml") | splitList "\n---\n" }}
 {{- $object := fromYaml . }}

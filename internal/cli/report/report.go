@@ -35,6 +35,9 @@ type Options struct {
 	// Namespace and Selector are those of the list request. An empty Namespace means all.
 	Namespace string
 	Selector  labels.Selector
+	// Filter, if set, selects the items, and Scope then describes the selection.
+	Filter func(*v1alpha1.WorkItem) bool
+	Scope  string
 }
 
 // New returns a report without items.
@@ -53,7 +56,7 @@ func New(o Options) *Report {
 // AddItem adds an item with those of its deadlines that belong to the period, if there are any.
 func (r *Report) AddItem(source *v1alpha1.WorkItem) {
 	r.existing.Add(source)
-	if apiutil.IsDigest(source) {
+	if apiutil.IsDigest(source) || !r.isSelected(source) {
 		return
 	}
 	h := history.Of(source, r.ExportTime)
@@ -72,6 +75,10 @@ func (r *Report) AddItem(source *v1alpha1.WorkItem) {
 		r.Summary.Deadlines++
 		r.Summary.Outcomes[d.Outcome]++
 	}
+}
+
+func (r *Report) isSelected(item *v1alpha1.WorkItem) bool {
+	return r.options.Filter == nil || r.options.Filter(item)
 }
 
 func newItem(source *v1alpha1.WorkItem) Item {

@@ -26,6 +26,9 @@ func (r *Report) AddSchedule(s *v1alpha1.WorkItemSchedule) error {
 		Selector: r.options.Selector, From: period.From, To: period.To.Add(-time.Nanosecond), Limit: maxUpcoming * len(recurrence.Entries(s)),
 	}, r.ExportTime)
 	for i := range items {
+		if !r.isSelected(&items[i]) {
+			continue
+		}
 		item := newItem(&items[i])
 		item.schedule = s.Name
 		r.upcoming = append(r.upcoming, item)

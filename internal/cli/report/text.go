@@ -38,7 +38,7 @@ func (r *Report) formatDueTime(at time.Time) string {
 }
 
 func (r *Report) describeScope() string {
-	scope := "all namespaces"
+	scope := cmp.Or(r.options.Scope, "all namespaces")
 	if r.Namespace != "" {
 		scope = "namespace " + r.Namespace
 	}

@@ -9,6 +9,7 @@ import (
 	"io"
 	"net/http"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -114,4 +115,24 @@ func TestBoardSearchesItemsAndScheduledWork(t *testing.T) {
 	term.awaitPage(address+"?phase=Scheduled", "<caption>2 items", "From schedule access-review, for billing", "paused: no items are created")
 	term.awaitPage(address+"months?search=access", "<td>2</td><td>0</td><td>2</td>")
 	term.awaitPage(address+"items/"+term.Namespace+"/renew", "Ask the registrar")
+}
+
+// The suite in test/integration/board signs in. This test only records the output for the reference.
+func TestTeamBoardStartsWithoutItsIdentityProvider(t *testing.T) {
+	t.Parallel()
+	term := openTerminal(t)
+	term.expect("echo secret >client-secret && printf '%032d' 1 >session-key", 0)
+	const line = "kubectl workitem team-board --url https://board.example.com --oidc-issuer https://login.invalid --oidc-client-id board --secret-dir ."
+	cmd := term.command("exec " + line + " --bind-address 127.0.0.1:0")
+	output, err := cmd.StderrPipe()
+	if err == nil {
+		err = cmd.Start()
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = cmd.Wait() }) // The end of the test kills it.
+	first, _ := bufio.NewReader(output).ReadString('\n')
+	term.transcript.WriteString("$ " + line + "\n" + regexp.MustCompile(`"(ts|address)":"[^"]*"`).ReplaceAllString(first, `"$1":"..."`))
+	term.checkGolden("team-board")
 }

@@ -42,7 +42,7 @@ The command prints the URL of the board and runs until you interrupt it. It read
 credentials and updates the page automatically.
 
 The board listens on 127.0.0.1 only. Its URL contains a random token, so other users of this machine cannot open
-it.`,
+it. To give a whole team a board with single sign-on, deploy "team-board".`,
 		Example: `  # Serve the board for the current namespace
   kubectl workitem board
 
@@ -83,25 +83,18 @@ it.`,
 		if err := b.startMirrors(cmd.Context(), &client.ListOptions{Namespace: namespace, LabelSelector: labelSelector}); err != nil {
 			return err
 		}
+		b.startOutboxMirror(cmd.Context(), namespace)
 		return b.serve(cmd.Context(), port)
 	}
 	return cmd
 }
 
-// startMirrors starts caching the items, their unfinished outboxes and the schedules. Only failing to list the items
+// startMirrors starts caching the items and the schedules. Only failing to list the items
 // is an error.
 func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) error {
 	items := &resource.ListWatcher{Client: b.client, List: &v1alpha1.WorkItemList{}, Options: options}
 	b.items = resource.NewMirror(items, &v1alpha1.WorkItem{}, b.Clock, func(item *v1alpha1.WorkItem) {
 		item.Status.History = nil // An item's page reads the whole item.
-	})
-	outboxes := &resource.ListWatcher{
-		Client:  resource.SelectorFallbackClient{WithWatch: b.client},
-		List:    &v1alpha1.NotificationOutboxList{},
-		Options: &client.ListOptions{Namespace: options.Namespace, FieldSelector: resource.UnfinishedOutboxes},
-	}
-	b.outboxes = resource.NewMirror(outboxes, &v1alpha1.NotificationOutbox{}, b.Clock, func(ob *v1alpha1.NotificationOutbox) {
-		ob.Spec.Payload = v1alpha1.Payload{Format: ob.Spec.Payload.Format}
 	})
 	b.selector = options.LabelSelector
 	schedules := &resource.ListWatcher{
@@ -111,9 +104,21 @@ func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) 
 	if err := b.items.Start(ctx); err != nil {
 		return err
 	}
-	b.Warn(resource.IncompleteStatusWarning, b.outboxes.Start(ctx))
 	_ = b.schedules.Start(ctx) // The page reports the error for as long as it lasts.
 	return ctx.Err()
+}
+
+// startOutboxMirror starts caching the unfinished outboxes.
+func (b *server) startOutboxMirror(ctx context.Context, namespace string) {
+	outboxes := &resource.ListWatcher{
+		Client:  resource.SelectorFallbackClient{WithWatch: b.client},
+		List:    &v1alpha1.NotificationOutboxList{},
+		Options: &client.ListOptions{Namespace: namespace, FieldSelector: resource.UnfinishedOutboxes},
+	}
+	b.outboxes = resource.NewMirror(outboxes, &v1alpha1.NotificationOutbox{}, b.Clock, func(ob *v1alpha1.NotificationOutbox) {
+		ob.Spec.Payload = v1alpha1.Payload{Format: ob.Spec.Payload.Format}
+	})
+	b.Warn(resource.IncompleteStatusWarning, b.outboxes.Start(ctx))
 }
 
 // serve serves the board on the loopback interface until ctx is done.

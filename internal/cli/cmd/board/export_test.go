@@ -18,5 +18,6 @@ type Server = server
 // Open returns a server for the namespace ops whose URL token is TOKEN.
 func Open(ctx context.Context, f *cmdutil.Factory, c client.WithWatch, selector labels.Selector) (*Server, error) {
 	b := &server{Factory: f, client: c, scope: "Namespace ops", token: "TOKEN", itemPages: map[client.ObjectKey]*itemPage{}}
+	b.startOutboxMirror(ctx, "ops")
 	return b, b.startMirrors(ctx, &client.ListOptions{Namespace: "ops", LabelSelector: selector})
 }

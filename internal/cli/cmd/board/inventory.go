@@ -19,10 +19,8 @@ type inventory struct {
 	now time.Time
 	// entries are the items and the next work of each schedule, by urgency. later is the rest of the scheduled work.
 	entries, later []itemquery.Entry
-	// idleSchedules are the schedules that have no entries because they are not creating items.
-	idleSchedules []ui.IdleSchedule
-	// truncations report the schedules that have too much work to list all of it.
-	truncations []string
+	// schedules are sorted by name.
+	schedules []*forecast
 }
 
 // loadInventory returns the inventory, which is rebuilt at most once per minRefreshInterval.
@@ -44,6 +42,27 @@ func (b *server) loadInventory() *inventory {
 	slices.SortFunc(inv.entries, (&itemquery.Query{}).Compare)
 	b.inventory = inv
 	return inv
+}
+
+// filter returns the part of the inventory that a viewer gets. isListed selects the entries, and isScheduleListed the schedules.
+func (inv *inventory) filter(isListed func(itemquery.Entry) bool, isScheduleListed func(*forecast) bool) *inventory {
+	return &inventory{
+		now: inv.now, entries: keep(inv.entries, isListed), later: keep(inv.later, isListed), schedules: keep(inv.schedules, isScheduleListed),
+	}
+}
+
+func keep[T any](all []T, isKept func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(all), func(value T) bool { return !isKept(value) })
+}
+
+// listIdleSchedules returns the schedules that have no entries because they are not creating items.
+func (inv *inventory) listIdleSchedules() (idle []ui.IdleSchedule) {
+	for _, f := range inv.schedules {
+		if f.idle != nil {
+			idle = append(idle, *f.idle)
+		}
+	}
+	return idle
 }
 
 // listAll returns the items and all scheduled work.

@@ -56,7 +56,7 @@ const overviewLink = "../../"
 
 // serveItem returns the page of one item and refreshes it if it is stale. It also evicts cached pages that were not
 // refreshed in the last minute.
-func (b *server) serveItem(ctx context.Context, key client.ObjectKey) (int, page) {
+func (b *server) serveItem(ctx context.Context, key client.ObjectKey) (int, ui.Page) {
 	b.mu.Lock()
 	now := b.Clock.Now()
 	for other, entry := range b.itemPages {
@@ -87,7 +87,7 @@ func (b *server) serveItem(ctx context.Context, key client.ObjectKey) (int, page
 }
 
 // cachedResponse returns the last page that was read for an item, or an error page.
-func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, page) {
+func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, ui.Page) {
 	switch {
 	case entry.err == nil:
 		return http.StatusOK, entry.page
@@ -187,9 +187,10 @@ func buildHistory(item *v1alpha1.WorkItem, now time.Time) ui.History {
 	}
 	for i := range h.Actions {
 		a := &h.Actions[i]
-		summary := report.NewAction(a).Summarize(func(at time.Time) string { return at.Format(time.RFC3339) })
+		action := report.NewAction(a)
+		summary := action.Summarize(func(at time.Time) string { return at.Format(time.RFC3339) })
 		out.Records = append(out.Records, ui.Record{
-			At: apiutil.TimeOf(history.TimeOf(a)).Local(), Summary: summary, Note: a.Note, Due: apiutil.TimeOf(a.DueTime).Local(),
+			At: apiutil.TimeOf(history.TimeOf(a)).Local(), Summary: summary, Note: action.Note, Due: apiutil.TimeOf(a.DueTime).Local(),
 		})
 	}
 	slices.SortStableFunc(out.Records, func(a, b ui.Record) int { return a.At.Compare(b.At) })

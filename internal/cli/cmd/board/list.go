@@ -113,14 +113,20 @@ func (b *server) buildRow(ctx context.Context, entry itemquery.Entry, now time.T
 	if entry.IsAcknowledged {
 		out.AcknowledgedBy = itemcmd.AcknowledgedBy(item, now)
 	}
-	findOutbox := func(name string) *v1alpha1.NotificationOutbox {
-		return resource.Lookup[*v1alpha1.NotificationOutbox](b.outboxes, client.ObjectKey{Namespace: item.Namespace, Name: name})
+	findOutbox := func(string) *v1alpha1.NotificationOutbox { return nil }
+	if b.outboxes != nil {
+		findOutbox = func(name string) *v1alpha1.NotificationOutbox {
+			return resource.Lookup[*v1alpha1.NotificationOutbox](b.outboxes, client.ObjectKey{Namespace: item.Namespace, Name: name})
+		}
+		b.Warn("the next reminder may ignore quiet hours", b.forecaster.Load(ctx, b.client, item, findOutbox, now))
 	}
-	b.Warn("the next reminder may ignore quiet hours", b.forecaster.Load(ctx, b.client, item, findOutbox, now))
 	if next := b.forecaster.Next(item, now); itemcmd.TransitionLabels[next.Transition] != "" {
 		out.Next = "Next " + itemcmd.TransitionLabels[next.Transition] + " " + printers.RelativeTime(&metav1.Time{Time: next.At}, now)
 	}
-	out.DeliveryStatus, out.HasProblem = describeDelivery(item, b.forecaster.Notified(item, findOutbox, b.Clock.Now()))
+	notice := b.forecaster.Notified(item, findOutbox, b.Clock.Now())
+	if out.DeliveryStatus, out.HasProblem = describeDelivery(item, notice); notice == diagnosis.NoticePending && b.outboxes == nil {
+		out.DeliveryStatus = "Not delivered yet" // It may be blocked, which only its outbox shows.
+	}
 	return out
 }
 

@@ -47,7 +47,7 @@ func buildMonths(inv *inventory, v *view) *ui.Months {
 		}
 	}
 	out := &ui.Months{
-		Caption: "Unfinished work by month, in the time zone of the machine that serves the board (" + inv.now.Format("MST") + ")",
+		Caption: "Unfinished work by month, in the board's time zone (" + inv.now.Format("MST") + ")",
 		Periods: append([]ui.Period{overdue}, upcoming...),
 	}
 	for _, period := range out.Periods {

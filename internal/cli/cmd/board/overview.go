@@ -19,8 +19,7 @@ import (
 )
 
 // serveOverview returns the list or the months.
-func (b *server) serveOverview(ctx context.Context, path, rawQuery string) (int, page) {
-	inv := b.loadInventory()
+func (b *server) serveOverview(ctx context.Context, inv *inventory, path, rawQuery string) (int, ui.Board) {
 	v, err := parseView(path, rawQuery, inv.now)
 	out := ui.Board{
 		Scope: b.scope, Summary: inv.summarize(), Warning: b.describeMirrors(), Form: v.buildForm(err),
@@ -44,7 +43,7 @@ func (b *server) serveOverview(ctx context.Context, path, rawQuery string) (int,
 	} else {
 		out.List = b.buildList(ctx, inv, v)
 	}
-	out.Alerts, out.IdleSchedules = listAlerts(inv, v), inv.idleSchedules
+	out.Alerts, out.IdleSchedules = listAlerts(inv, v), inv.listIdleSchedules()
 	out.Notes = append(listUnlistedItems(inv, v), b.listScheduleNotes(inv, v)...)
 	return http.StatusOK, out
 }
@@ -53,6 +52,9 @@ func (b *server) serveOverview(ctx context.Context, path, rawQuery string) (int,
 func (b *server) describeMirrors() string {
 	if since, cause := b.items.StaleSince(); !since.IsZero() {
 		return b.describeStaleness(since, cause)
+	}
+	if b.outboxes == nil {
+		return ""
 	}
 	if _, cause := b.outboxes.StaleSince(); cause != nil {
 		message, _ := cmdutil.ClassifyError(cause, b.APIServer())
@@ -74,7 +76,7 @@ func listAlerts(inv *inventory, v *view) (alerts []ui.Note) {
 			ID: "assignee", Text: "No item is assigned to “" + *name + "”. Check the spelling, or search for part of a name.",
 		})
 	}
-	stalled := slices.DeleteFunc(slices.Clone(inv.idleSchedules), func(s ui.IdleSchedule) bool { return !s.HasProblem })
+	stalled := slices.DeleteFunc(inv.listIdleSchedules(), func(s ui.IdleSchedule) bool { return !s.HasProblem })
 	if len(stalled) > 0 {
 		alerts = append(alerts, ui.Note{
 			ID: "stalled", Text: apiutil.Pluralize(len(stalled), "schedule is not creating its items.", "schedules are not creating their items."),
@@ -127,8 +129,11 @@ func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 	notes = append(notes, ui.Note{
 		ID: "later", Text: "Scheduled work after " + lastMonth + " is omitted, unless it is the next of its schedule.",
 	})
-	for i, text := range inv.truncations {
-		notes = append(notes, ui.Note{ID: "truncated-" + strconv.Itoa(i), Text: text})
+	for i, f := range inv.schedules {
+		if !f.OmittedFrom.IsZero() {
+			notes = append(notes, ui.Note{ID: "truncated-" + strconv.Itoa(i), Text: "The schedule " + b.formatName(f.schedule.Namespace, f.schedule.Name) +
+				" has too many due times to show. Its work is omitted from " + f.OmittedFrom.UTC().Format(time.RFC3339) + "."})
+		}
 	}
 	return notes
 }

@@ -5,6 +5,7 @@ package board
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -54,18 +55,12 @@ func (b *server) addScheduledWork(inv *inventory) {
 		b.addForecast(inv, f)
 	}
 	b.forecasts = forecasts
-	slices.SortFunc(inv.idleSchedules, func(x, y ui.IdleSchedule) int { return cmp.Compare(x.Name, y.Name) })
-	slices.Sort(inv.truncations)
+	inv.schedules = slices.SortedFunc(maps.Values(forecasts), func(x, y *forecast) int {
+		return cmp.Or(cmp.Compare(x.schedule.Namespace, y.schedule.Namespace), cmp.Compare(x.schedule.Name, y.schedule.Name))
+	})
 }
 
 func (b *server) addForecast(inv *inventory, f *forecast) {
-	if f.idle != nil {
-		inv.idleSchedules = append(inv.idleSchedules, *f.idle)
-	}
-	if !f.OmittedFrom.IsZero() {
-		inv.truncations = append(inv.truncations, "The schedule "+b.formatName(f.schedule.Namespace, f.schedule.Name)+
-			" has too many due times to show. Its work is omitted from "+f.OmittedFrom.UTC().Format(time.RFC3339)+".")
-	}
 	labelOf := func(name string) string {
 		if item := resource.Lookup[*v1alpha1.WorkItem](b.items, client.ObjectKey{Namespace: f.schedule.Namespace, Name: name}); item != nil {
 			return item.Labels[v1alpha1.LabelSchedule]

@@ -4,9 +4,7 @@
 package board
 
 import (
-	"bytes"
 	"crypto/subtle"
-	"io"
 	"net"
 	"net/http"
 	"strings"
@@ -31,7 +29,8 @@ type server struct {
 	// token is part of every URL. It prevents other users of this machine from reading the pages.
 	token string
 	// selector is the label selector, which also applies to the items that schedules will create.
-	selector                   labels.Selector
+	selector labels.Selector
+	// outboxes is nil on the team board, which reads neither outboxes nor providers.
 	items, outboxes, schedules *resource.Mirror
 
 	mu         sync.Mutex
@@ -43,27 +42,11 @@ type server struct {
 
 // ServeHTTP implements http.Handler.
 func (b *server) ServeHTTP(w http.ResponseWriter, req *http.Request) {
-	header := w.Header()
-	header.Set("Content-Type", "text/html; charset=utf-8")
-	header.Set("Content-Security-Policy", ui.LivePolicy)
-	header.Set("Cross-Origin-Resource-Policy", "same-origin")
-	header.Set("Referrer-Policy", "no-referrer") // The URL contains the token.
-	header.Set("Cache-Control", "no-store")
-	header.Set("X-Content-Type-Options", "nosniff")
 	status, content := b.route(req)
-	var body bytes.Buffer
-	if err := content.Write(&body); err != nil {
-		http.Error(w, "The page could not be rendered.", http.StatusInternalServerError)
-		return
-	}
-	w.WriteHeader(status)
-	_, _ = w.Write(body.Bytes()) // An error means that the client has disconnected.
+	_ = ui.Respond(w, status, ui.LivePolicy, content) // The response reports the error.
 }
 
-// page is a renderable HTML page.
-type page interface{ Write(w io.Writer) error }
-
-func (b *server) route(req *http.Request) (int, page) {
+func (b *server) route(req *http.Request) (int, ui.Page) {
 	if !isLoopbackHost(req.Host) {
 		return http.StatusMisdirectedRequest, ui.Notice{
 			Title:   "Invalid host",
@@ -81,7 +64,7 @@ func (b *server) route(req *http.Request) (int, page) {
 		}
 	}
 	if path == listPath || path == monthsPath {
-		return b.serveOverview(req.Context(), path, req.URL.RawQuery)
+		return b.serveOverview(req.Context(), b.loadInventory(), path, req.URL.RawQuery)
 	}
 	if parts := strings.Split(path, "/"); len(parts) == 3 && parts[0] == "items" {
 		return b.serveItem(req.Context(), client.ObjectKey{Namespace: parts[1], Name: parts[2]})

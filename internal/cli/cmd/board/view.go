@@ -21,6 +21,8 @@ import (
 const (
 	listPath, monthsPath   = "", "months"
 	paramPage, paramReload = "page", "reload"
+	// paramMine selects the items of the signed-in user.
+	paramMine = "mine"
 )
 
 var (
@@ -110,6 +112,9 @@ func (v *view) buildForm(err error) ui.FilterForm {
 	}
 	if order := v.params.Get(itemquery.ParamSortBy); order != "" && v.query.SortBy != "" {
 		form.Fields = append(form.Fields, ui.Field{Name: itemquery.ParamSortBy, Type: "hidden", Value: order})
+	}
+	if v.params.Get(paramMine) == "true" {
+		form.Fields = append(form.Fields, ui.Field{Name: paramMine, Type: "hidden", Value: "true"})
 	}
 	if v.hasFilters() {
 		form.ResetURL = v.buildResetURL()

@@ -6,7 +6,6 @@ package export
 import (
 	"cmp"
 	"io"
-	"os"
 	"path/filepath"
 	"strings"
 	"time"
@@ -76,7 +75,7 @@ func (o *options) resolveSelection(f *cmdutil.Factory) (selection report.Options
 		}
 		selection.Now = selection.Now.In(zone)
 	}
-	selection.TimeZone = findZoneName(selection.Now)
+	selection.TimeZone = report.FindZoneName(selection.Now)
 	if selection.Period, err = o.resolvePeriod(selection.Now); err != nil {
 		return selection, err
 	}
@@ -112,16 +111,4 @@ func (o *options) resolvePeriod(now time.Time) (period report.Period, err error)
 		}
 	}
 	return period, nil
-}
-
-// findZoneName names the time zone of now. Go calls the host's zone "Local", which means nothing to a report's reader.
-func findZoneName(now time.Time) string {
-	if name := now.Location().String(); name != "Local" {
-		return name
-	}
-	target, _ := os.Readlink("/etc/localtime")
-	if _, name, ok := strings.Cut(target, "zoneinfo/"); ok {
-		return name
-	}
-	return "local (UTC" + now.Format("-07:00") + " at export)"
 }

@@ -1,0 +1,28 @@
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: workitem-operator-board
+rules:
+- apiGroups:
+  - authorization.k8s.io
+  resources:
+  - subjectaccessreviews
+  verbs:
+  - create
+- apiGroups:
+  - workitem.dev
+  resources:
+  - workitems
+  verbs:
+  - get
+  - list
+  - patch
+  - watch
+- apiGroups:
+  - workitem.dev
+  resources:
+  - workitemschedules
+  verbs:
+  - list
+  - watch

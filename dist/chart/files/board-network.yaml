@@ -1,0 +1,30 @@
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/name: workitem-operator
+  name: workitem-operator-board
+  namespace: workitem-system
+spec:
+  egress:
+  - ports:
+    - port: 53
+      protocol: UDP
+    - port: 53
+      protocol: TCP
+  - ports:
+    - port: 443
+    - port: 6443
+    - port: 8443
+  - ports:
+    - port: 443
+  ingress:
+  - ports:
+    - port: http
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: board
+      app.kubernetes.io/name: workitem-operator
+  policyTypes:
+  - Ingress
+  - Egress

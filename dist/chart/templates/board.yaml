@@ -1,0 +1,138 @@
+{{- if include "workitem.board" . }}
+{{- if .Values.watchNamespaces }}
+{{- fail "board.enabled cannot be combined with watchNamespaces, because the board reads all namespaces" }}
+{{- end }}
+{{- $board := .Values.board }}
+{{- $name := printf "%s-board" (include "workitem.fullname" .) }}
+{{- $labels := include "workitem.labels" "board" }}
+{{- $image := index .Chart.Annotations "workitem.dev/plugin-image" | default (print "ghcr.io/workitem-operator/kubectl-workitem:" .Chart.AppVersion) }}
+{{ include "workitem.generated" (list . "files/board-rbac.yaml") }}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: {{ quote $name }}
+  namespace: {{ quote .Release.Namespace }}
+  labels:
+    {{- $labels | nindent 4 }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ quote $name }}
+  namespace: {{ quote .Release.Namespace }}
+  labels:
+    {{- $labels | nindent 4 }}
+spec:
+  selector:
+    {{- $labels | nindent 4 }}
+  ports:
+  - name: http
+    port: 80
+    targetPort: http
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: {{ quote $name }}
+  namespace: {{ quote .Release.Namespace }}
+  labels:
+    {{- $labels | nindent 4 }}
+spec:
+  {{- if not (kindIs "invalid" .Values.replicas) }}
+  replicas: {{ int .Values.replicas }}
+  {{- end }}
+  selector:
+    matchLabels:
+      {{- $labels | nindent 6 }}
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+  template:
+    metadata:
+      labels:
+        {{- include "workitem.strings" (list (fromYaml $labels) .Values.podLabels) | nindent 8 }}
+      {{- with .Values.podAnnotations }}
+      annotations:
+        {{- include "workitem.strings" (list .) | nindent 8 }}
+      {{- end }}
+    spec:
+      serviceAccountName: {{ quote $name }}
+      enableServiceLinks: false
+      {{- include "workitem.podSettings" (list . "board") | trim | nindent 6 }}
+      containers:
+      - name: board
+        image: {{ $board.image | default $image | quote }}
+        {{- with (.Values.image | default dict).pullPolicy }}
+        imagePullPolicy: {{ . }}
+        {{- end }}
+        args:
+        - team-board
+        {{- range list (list "url" "url") (list "issuer" "oidc-issuer") (list "clientID" "oidc-client-id") }}
+        - {{ get $board (first .) | required (printf "board.%s is required when board.enabled is true" (first .)) | printf "--%s=%s" (last .) | quote }}
+        {{- end }}
+        - --secret-dir=/etc/workitem/board
+        - {{ $board.usernameClaim | default "email" | print "--oidc-username-claim=" | quote }}
+        - {{ $board.groupsClaim | default "groups" | print "--oidc-groups-claim=" | quote }}
+        - {{ include "workitem.userPrefix" . | print "--oidc-prefix=" | quote }}
+        {{- with include "workitem.text" .Values.clusterName }}
+        - {{ print "--cluster-name=" . | quote }}
+        {{- end }}
+        env:
+        {{- include "workitem.env" . | trim | nindent 8 }}
+        {{- with $board.timeZone }}
+        - name: TZ
+          value: {{ quote . }}
+        {{- end }}
+        ports:
+        - name: http
+          containerPort: 8080
+        lifecycle:
+          preStop:
+            sleep:
+              seconds: 5
+        readinessProbe:
+          httpGet:
+            path: /healthz
+            port: http
+          periodSeconds: 5
+          timeoutSeconds: 5
+        resources:
+          {{- toYaml (.Values.resources | default dict) | nindent 10 }}
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: secrets
+          mountPath: /etc/workitem/board
+          readOnly: true
+      volumes:
+      - name: secrets
+        secret:
+          secretName: {{ include "workitem.text" $board.secretName | default $name | quote }}
+{{- if include "workitem.on" (list . "podDisruptionBudget") }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ quote $name }}
+  namespace: {{ quote .Release.Namespace }}
+  labels:
+    {{- $labels | nindent 4 }}
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels:
+      {{- $labels | nindent 6 }}
+{{- end }}
+{{- if include "workitem.on" (list . "networkPolicy") }}
+---
+{{ include "workitem.networkPolicy" (list . "files/board-network.yaml") }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+	authenticationv1 "k8s.io/api/authentication/v1"
+	authorizationv1 "k8s.io/api/authorization/v1"
+	"k8s.io/apimachinery/pkg/util/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube/auth"
+	"github.com/workitem-operator/workitem-operator/internal/server/signin"
+)
+
+const (
+	itemsResource, schedulesResource = "workitems", "workitemschedules"
+	// accessTTL is how long a user can still read after losing a role. Permissions to write are never cached.
+	accessTTL = 30 * time.Second
+	// maxConcurrentReviews is the limit for one page.
+	maxConcurrentReviews = 16
+)
+
+// authorizer checks the permissions of users with SubjectAccessReviews.
+type authorizer struct {
+	reviewer *auth.Reviewer
+	// cache maps a listKey to whether listing is allowed.
+	cache *cache.Expiring
+}
+
+type listKey struct {
+	user                [sha256.Size]byte
+	resource, namespace string
+}
+
+// isAllowed reviews one request. An empty namespace in key means all namespaces.
+func (a *authorizer) isAllowed(ctx context.Context, user *signin.User, verb, resource string, key client.ObjectKey) (bool, error) {
+	err := a.reviewer.Authorize(ctx, authenticationv1.UserInfo{Username: user.Name, Groups: user.Groups}, auth.Attributes{
+		Resource: &authorizationv1.ResourceAttributes{
+			Group: v1alpha1.GroupVersion.Group, Resource: resource, Verb: verb, Namespace: key.Namespace, Name: key.Name,
+		},
+	})
+	if errors.Is(err, auth.ErrForbidden) {
+		return false, nil
+	}
+	return err == nil, err
+}
+
+// filterNamespaces returns the set of the given namespaces in which a user may list a resource.
+func (a *authorizer) filterNamespaces(ctx context.Context, user *signin.User, resource string, namespaces map[string]bool) (map[string]bool, error) {
+	identity := sha256.Sum256(fmt.Appendf(nil, "%q%q", user.Name, user.Groups))
+	canList := func(ctx context.Context, namespace string) (bool, error) {
+		key := listKey{identity, resource, namespace}
+		if cached, ok := a.cache.Get(key); ok {
+			return cached == true, nil
+		}
+		isAllowed, err := a.isAllowed(ctx, user, "list", resource, client.ObjectKey{Namespace: namespace})
+		if err == nil {
+			a.cache.Set(key, isAllowed, accessTTL)
+		}
+		return isAllowed, err
+	}
+	if canListAll, err := canList(ctx, ""); err != nil {
+		return nil, err
+	} else if canListAll {
+		return namespaces, nil
+	}
+	var mu sync.Mutex
+	allowed := map[string]bool{}
+	group, ctx := errgroup.WithContext(ctx)
+	group.SetLimit(maxConcurrentReviews)
+	for namespace := range namespaces {
+		group.Go(func() error {
+			isAllowed, err := canList(ctx, namespace)
+			if mu.Lock(); isAllowed {
+				allowed[namespace] = true
+			}
+			mu.Unlock()
+			return err
+		})
+	}
+	return allowed, group.Wait()
+}

@@ -1,0 +1,152 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"net/http"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/KimMachineGun/automemlimit/memlimit"
+	"github.com/go-logr/logr/funcr"
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/client-go/rest"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/kube/auth"
+	"github.com/workitem-operator/workitem-operator/internal/memory"
+	"github.com/workitem-operator/workitem-operator/internal/server/answers"
+	"github.com/workitem-operator/workitem-operator/internal/server/signin"
+)
+
+// serveOptions are the flags of "team-board".
+type serveOptions struct {
+	signin.Options
+	address, secretDir, clusterName string
+}
+
+// NewTeamCommand returns the "team-board" command.
+func NewTeamCommand(f *cmdutil.Factory) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "team-board",
+		Short: "Serve the board to a team, with single sign-on",
+		Long: `Serve the board of all namespaces to users who sign in with OpenID Connect. Kubernetes RBAC decides which
+items each user can see and act on.
+
+The board's Deployment runs this command. It serves plain HTTP, so put it behind an Ingress or Gateway with TLS.`,
+		Example: `  # Serve the board with the secrets in a directory
+  kubectl workitem team-board --url https://board.example.com \
+    --oidc-issuer https://login.example.com --oidc-client-id board \
+    --secret-dir /etc/workitem/board`,
+		Args: cobra.NoArgs,
+	}
+	o, flags := &serveOptions{}, cmd.Flags()
+	flags.StringVar(&o.URL, "url", "", "external `URL` of the board; the redirect URI is URL/callback")
+	flags.StringVar(&o.address, "bind-address", ":8080", "`address` to listen on")
+	flags.StringVar(&o.clusterName, "cluster-name", "", "cluster `name` that the pages show")
+	flags.StringVar(&o.Issuer, "oidc-issuer", "", "issuer `URL` of the identity provider")
+	flags.StringVar(&o.ClientID, "oidc-client-id", "", "client `ID` of the board")
+	flags.StringVar(&o.UsernameClaim, "oidc-username-claim", "email", "`claim` of the ID token with the user's name")
+	flags.StringVar(&o.GroupsClaim, "oidc-groups-claim", "groups", "`claim` of the ID token with the user's groups")
+	flags.StringVar(&o.Prefix, "oidc-prefix", "oidc:", "`prefix` of user and group names in role bindings")
+	flags.StringVar(&o.secretDir, "secret-dir", "", "`directory` with the files client-secret, session-key and, optionally, ca.crt")
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		if o.URL == "" || o.Issuer == "" || o.ClientID == "" || o.secretDir == "" {
+			return cmdutil.UsageErrorf("the board requires sign-in: specify --url, --oidc-issuer, --oidc-client-id and --secret-dir")
+		}
+		// Go silently uses UTC instead of an unknown time zone.
+		if zone := os.Getenv("TZ"); zone != "" && zone != "UTC" && time.Local.String() == "UTC" {
+			return cmdutil.UsageErrorf("unknown time zone %q in TZ: use a name such as Europe/Berlin", zone)
+		}
+		if err := o.readSecrets(); err != nil {
+			return err
+		}
+		return o.run(cmd.Context(), f)
+	}
+	return cmd
+}
+
+func (o *serveOptions) readSecrets() error {
+	read := func(name string) ([]byte, error) {
+		content, err := os.ReadFile(filepath.Join(o.secretDir, name)) //nolint:gosec // The user chose the directory.
+		return bytes.TrimSpace(bytes.TrimPrefix(content, []byte("\ufeff"))), err
+	}
+	secret, secretErr := read("client-secret")
+	if secretErr == nil && len(secret) == 0 {
+		secretErr = fmt.Errorf("the file client-secret in %s is empty", o.secretDir)
+	}
+	key, keyErr := read("session-key")
+	ca, caErr := read("ca.crt")
+	if errors.Is(caErr, fs.ErrNotExist) {
+		caErr = nil
+	}
+	o.ClientSecret, o.SessionKey, o.CA = string(secret), key, ca
+	return errors.Join(secretErr, keyErr, caErr)
+}
+
+func (o *serveOptions) run(ctx context.Context, f *cmdutil.Factory) error {
+	o.Clock, o.Log = f.Clock, funcr.NewJSON(func(line string) { fmt.Fprintln(f.ErrOut, line) }, funcr.Options{LogTimestamp: true})
+	sessions, err := signin.New(o.Options)
+	if err != nil {
+		return cmdutil.UsageErrorf("%w", err)
+	}
+	memory.Limit(o.Log, memlimit.FromCgroup)
+	t, err := o.newTeamBoard(ctx, f)
+	if err != nil {
+		return err
+	}
+	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", o.address)
+	if err != nil {
+		return fmt.Errorf("starting the board server: %w", err)
+	}
+	mux := http.NewServeMux()
+	mux.HandleFunc("/healthz", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "ok") })
+	mux.Handle("/", sessions.Protect(t.serveUser))
+	o.Log.Info("Serving the board", "address", listener.Addr().String())
+	return answers.Serve(ctx, listener, mux)
+}
+
+// newTeamBoard returns the board once it has listed the items.
+func (o *serveOptions) newTeamBoard(ctx context.Context, f *cmdutil.Factory) (*teamBoard, error) {
+	f.IsBulk = true // A user's first page can take an access review for each namespace.
+	config, err := f.RESTConfig()
+	if err != nil {
+		return nil, err
+	}
+	httpClient, err := rest.HTTPClientFor(config)
+	if err != nil {
+		return nil, fmt.Errorf("connecting to the API server: %w", err)
+	}
+	reviewer, err := auth.NewForConfig(config, httpClient)
+	if err != nil {
+		return nil, err
+	}
+	c, err := f.Client()
+	if err != nil {
+		return nil, err
+	}
+	t := &teamBoard{
+		server: &server{Factory: f, client: c, scope: "Work items", allNamespaces: true}, log: o.Log, exporting: make(chan struct{}, 1),
+		limiters: cache.NewExpiringWithClock(f.Clock),
+		access:   &authorizer{reviewer: reviewer, cache: cache.NewExpiringWithClock(f.Clock)},
+		pages: answers.NewUserPages(answers.Options{
+			Reader: c, Writer: c, ClusterName: o.clusterName, Clock: clock.RealClock{}, Log: o.Log,
+		}, o.SessionKey),
+	}
+	if o.clusterName != "" {
+		t.scope += " in " + o.clusterName
+	}
+	return t, t.startMirrors(ctx, &client.ListOptions{LabelSelector: labels.Everything()})
+}

@@ -1,0 +1,198 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/go-logr/logr"
+	"golang.org/x/time/rate"
+	"k8s.io/apimachinery/pkg/util/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/server/answers"
+	"github.com/workitem-operator/workitem-operator/internal/server/signin"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+// teamBoard is the board for signed-in users. It reads and writes with its own permissions, and checks the user's first.
+type teamBoard struct {
+	*server
+
+	access *authorizer
+	pages  *answers.UserPages
+	log    logr.Logger
+	// exporting lets one download at a time hold the histories of all items.
+	exporting chan struct{}
+	// limiters maps the name of each active user to a rate limiter.
+	limiters *cache.Expiring
+}
+
+// viewer is a user with the namespaces in which that user may list items and schedules.
+type viewer struct {
+	*signin.User
+	items, schedules map[string]bool
+	// isMineOnly selects the user's own items.
+	isMineOnly bool
+}
+
+func (v *viewer) isListed(e itemquery.Entry) bool {
+	if !v.items[e.Item.Namespace] || (isScheduled(e) && !v.schedules[e.Item.Namespace]) {
+		return false
+	}
+	isAssignee := func(name string) bool { return apiutil.IsSameAssignee(name, e.Item.Spec.Assignee) }
+	return !v.isMineOnly || isAssignee(v.Name) || slices.ContainsFunc(v.Aliases, isAssignee)
+}
+
+func (t *teamBoard) serveUser(w http.ResponseWriter, req *http.Request, user *signin.User) {
+	status, page, err := t.routeUser(w, req, user)
+	if err != nil {
+		t.log.Info("Failed to serve a page", "path", req.URL.Path, "cause", err.Error())
+		status, page = http.StatusServiceUnavailable, ui.Notice{
+			Title: "Temporarily unavailable", Message: ui.Sentence{Before: "The cluster is not responding."},
+			Advice: "Nothing was changed. Try again in a minute.", Link: &ui.Link{Title: "Try again", URL: "?" + req.URL.Query().Encode()},
+		}
+	}
+	if page == nil {
+		return
+	}
+	if err := ui.Respond(w, status, ui.LivePolicy, page); err != nil {
+		t.log.Error(err, "Failed to render a page", "path", req.URL.Path)
+	}
+}
+
+// isWithinRateLimit keeps a user, who needs no role to sign in, from flooding the API server with access reviews.
+func (t *teamBoard) isWithinRateLimit(user *signin.User) bool {
+	const perSecond, burst = 5, 100
+	cached, _ := t.limiters.Get(user.Name)
+	limiter, ok := cached.(*rate.Limiter)
+	if !ok {
+		limiter = rate.NewLimiter(perSecond, burst)
+	}
+	t.limiters.Set(user.Name, limiter, time.Minute)
+	return limiter.AllowN(t.Clock.Now(), 1)
+}
+
+// routeUser returns no page if it has sent a file.
+func (t *teamBoard) routeUser(w http.ResponseWriter, req *http.Request, user *signin.User) (int, ui.Page, error) {
+	if !t.isWithinRateLimit(user) {
+		return http.StatusTooManyRequests, ui.Notice{
+			Title: "Too many requests", Message: ui.Sentence{Before: "Nothing was changed. Try again in a minute."}, BoardURL: "/",
+		}, nil
+	}
+	path := strings.TrimPrefix(req.URL.Path, "/")
+	if parts := strings.Split(path, "/"); len(parts) == 3 && parts[0] == "items" {
+		return t.serveUserItem(w, req, user, client.ObjectKey{Namespace: parts[1], Name: parts[2]})
+	}
+	download := slices.IndexFunc(downloads, func(d download) bool { return d.path == path })
+	if path != listPath && path != monthsPath && download < 0 {
+		return http.StatusNotFound, ui.Notice{Title: "Page not found", Message: ui.Sentence{Before: "The board has no page at this URL."}, BoardURL: "/"}, nil
+	}
+	inv := t.loadInventory()
+	v, err := t.authorize(req.Context(), user, inv)
+	if err != nil {
+		return 0, nil, err
+	}
+	v.isMineOnly = req.URL.Query().Get(paramMine) == "true"
+	inv = inv.filter(v.isListed, func(f *forecast) bool { return v.schedules[f.schedule.Namespace] })
+	if download >= 0 {
+		if view, err := parseView(listPath, req.URL.RawQuery, inv.now); err == nil {
+			return 0, nil, t.sendDownload(req.Context(), w, downloads[download], inv, v, view)
+		}
+		path = listPath // Its page explains the error.
+	}
+	status, page := t.serveOverview(req.Context(), inv, path, req.URL.RawQuery)
+	view, _ := parseView(path, req.URL.RawQuery, inv.now)
+	addUserLinks(&page, v, view)
+	return status, page, nil
+}
+
+// authorize finds the namespaces of the inventory that a user may see.
+func (t *teamBoard) authorize(ctx context.Context, user *signin.User, inv *inventory) (v *viewer, err error) {
+	v = &viewer{User: user, items: map[string]bool{}, schedules: map[string]bool{}}
+	for _, entry := range inv.entries {
+		v.items[entry.Item.Namespace] = true
+	}
+	for _, f := range inv.schedules {
+		v.schedules[f.schedule.Namespace] = true
+	}
+	if v.items, err = t.access.filterNamespaces(ctx, user, itemsResource, v.items); err != nil {
+		return nil, err
+	}
+	v.schedules, err = t.access.filterNamespaces(ctx, user, schedulesResource, v.schedules)
+	return v, err
+}
+
+func addUserLinks(page *ui.Board, v *viewer, view *view) {
+	link := func(label, path, mine string) ui.Choice {
+		isSelected := path == view.path && v.isMineOnly == (mine != "")
+		return ui.Choice{Label: label, Value: view.buildURL(path, map[string]string{paramMine: mine}), IsSelected: isSelected}
+	}
+	page.User = v.Name
+	page.Views = []ui.Choice{link("My items", listPath, "true"), link("Team's items", listPath, ""), link("Months", monthsPath, "")}
+	if page.List != nil && len(page.List.Rows) > 0 {
+		for _, d := range downloads {
+			page.Downloads = append(page.Downloads, ui.Link{Title: d.label, URL: view.buildURL(d.path, nil)})
+		}
+		if len(v.schedules) > 0 {
+			page.Notes = append(page.Notes, ui.Note{ID: "downloads", Text: "Of the downloads, only the calendar includes scheduled work."})
+		}
+	}
+	switch {
+	case len(v.items) == 0:
+		page.Notes = append(page.Notes, ui.Note{ID: "access", Text: "If you expect items here, ask your cluster administrator to grant " +
+			v.Name + " the role workitem-viewer or workitem-responder in your team's namespace."})
+	case v.isMineOnly:
+		page.Scope += ", assigned to you"
+		page.Alerts = slices.DeleteFunc(page.Alerts, func(alert ui.Note) bool { return alert.ID == "assignee" })
+		page.Notes = append(page.Notes, ui.Note{ID: "mine", Text: "Your items are those assigned to " + strings.Join(v.Aliases, " or ") + "."})
+	}
+}
+
+// serveUserItem returns the page of an item, and writes the action of a POST request.
+func (t *teamBoard) serveUserItem(w http.ResponseWriter, req *http.Request, user *signin.User, key client.ObjectKey) (int, ui.Page, error) {
+	ctx := req.Context()
+	readable, err := t.access.filterNamespaces(ctx, user, itemsResource, map[string]bool{key.Namespace: true})
+	if err != nil {
+		return 0, nil, err
+	}
+	item := resource.Lookup[*v1alpha1.WorkItem](t.items, key)
+	if item == nil || !readable[key.Namespace] {
+		return http.StatusNotFound, ui.Notice{
+			Title: "Work item not found", Message: ui.Sentence{Before: "This work item does not exist, or your roles do not let you see it."},
+			Advice: "Nothing was changed.", BoardURL: "/",
+		}, nil
+	}
+	permitted := &answers.User{Name: user.Name, Decorate: t.decorateItem}
+	if permitted.CanAct, err = t.access.isAllowed(ctx, user, "patch", itemsResource, key); err != nil {
+		return 0, nil, err
+	}
+	if permitted.CanAssign, err = t.access.isAllowed(ctx, user, "update", itemsResource, key); err != nil {
+		return 0, nil, err
+	}
+	status, page := t.pages.Handle(w, req, item, permitted)
+	return status, page, nil
+}
+
+func (t *teamBoard) decorateItem(item *v1alpha1.WorkItem, page *ui.Item) {
+	page.Records = new(buildHistory(item, t.Clock.Now()))
+	if page.Form == nil || page.Form.Assignment == nil {
+		return
+	}
+	if write, _ := snapshot.LastWrite(item, "spec", "assignee"); snapshot.IsManifestManager(write.Manager) {
+		page.Form.Assignment.Warning = "set by a manifest, whose next sync reverts a change here"
+	} else if !lifecycle.CanReschedule(item) {
+		page.Form.Assignment.Warning = "for this item only, not for later ones of its schedule or source"
+	}
+}

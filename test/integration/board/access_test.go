@@ -1,0 +1,225 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"fmt"
+	"net/http"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/idp"
+	"github.com/workitem-operator/workitem-operator/test/util/wire"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+var overviews = []string{"/", "/?phase=all&due-to=365d", "/?mine=true", "/months", "/report.html", "/report.csv", "/calendar.ics"}
+
+func (s *site) createSchedule(name string, isSuspended bool) {
+	s.T.Helper()
+	manifest := fmt.Sprintf(`{apiVersion: workitem.dev/v1alpha1, kind: WorkItemSchedule, metadata: {name: %s, namespace: %s},
+spec: {schedule: "0 9 1 * *", timeZone: UTC, suspend: %t, template: {spec: {title: Secret %[1]s}}}}`, name, s.Namespace, isSuspended)
+	if out, err := s.Kubectl(manifest, "create", "-f", "-"); err != nil {
+		s.T.Fatalf("%v: %s", err, out)
+	}
+	ready := `{"status":{"conditions":[{"type":"Ready","status":"True","reason":"Reconciled","message":"","lastTransitionTime":"2026-01-01T00:00:00Z"}]}}`
+	schedule := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: name}}
+	planner := s.As("system:serviceaccount:"+system+":workitem-operator-planner", "system:masters")
+	if err := planner.Status().Patch(s.T.Context(), schedule, client.RawPatch(types.MergePatchType, []byte(ready))); err != nil {
+		s.T.Fatal(err)
+	}
+}
+
+func TestOutsiderSeesNoTitleCountOrSchedule(t *testing.T) {
+	s := newSite(t)
+	s.Item("renew", func(item *v1alpha1.WorkItem) {
+		item.Spec.Title, item.Spec.Assignee = "Secret item", s.email("outsider")
+	})
+	s.createSchedule("audit", false)
+	s.createSchedule("paused", true)
+	s.start(map[string]idp.Account{})
+	outsider, viewer := s.signIn("outsider"), s.signIn("viewer")
+	for _, path := range overviews {
+		page := strings.ReplaceAll(outsider.expect(s.url+path, nil, http.StatusOK, ""), s.email("outsider"), "")
+		if leak := regexp.MustCompile(`Secret|audit|paused|` + s.Namespace + `|\d (overdue|item|schedule)|<(td|dd)[^>]*>[1-9]`).FindString(page); leak != "" {
+			t.Errorf("%s shows %q:\n%s", path, leak, page)
+		}
+	}
+	missing := outsider.expect(s.itemURL("missing"), nil, http.StatusNotFound, "")
+	if outsider.expect(s.itemURL("renew"), nil, http.StatusNotFound, "") != missing {
+		t.Error("the outsider can tell that the item exists")
+	}
+	for _, want := range []string{"1 overdue", "Secret item", "Secret audit", "Secret paused"} {
+		viewer.expect(s.url, nil, http.StatusOK, want)
+	}
+}
+
+func TestDownloadsFollowTheFilter(t *testing.T) {
+	s := newSite(t)
+	s.Item("own", func(item *v1alpha1.WorkItem) { item.Spec.Title, item.Spec.Assignee = "Own contract", s.email("viewer") })
+	s.Item("other", func(item *v1alpha1.WorkItem) { item.Spec.Title = "Other licence" })
+	s.createSchedule("audit", false)
+	s.start(map[string]idp.Account{})
+	v := s.signIn("viewer")
+	v.expect(s.url+"/?mine=true", nil, http.StatusOK, `href="./calendar.ics?mine=true"`)
+	v.expect(s.url+"/report.html?search=own", nil, http.StatusOK, "status unfinished, search own")
+	v.expect(s.url+"/calendar.ics", nil, http.StatusOK, "Secret audit")
+	v.expect(s.url+"/report.csv?priority=Urgent", nil, http.StatusBadRequest, "Urgent")
+	for _, path := range []string{"/?mine=true", "/report.html?mine=true", "/report.csv?search=contract", "/calendar.ics?mine=true"} {
+		if page := v.expect(s.url+path, nil, http.StatusOK, "Own contract"); strings.Contains(page, "Other licence") || strings.Contains(page, "Secret audit") {
+			t.Errorf("%s has other work:\n%s", path, page)
+		}
+	}
+}
+
+func TestRejectedActionsChangeNothing(t *testing.T) {
+	s := newSite(t)
+	s.Item("renew")
+	s.Item("other")
+	s.start(map[string]idp.Account{})
+	page, responder, editor := s.itemURL("renew"), s.signIn("responder"), s.signIn("editor")
+	form := responder.fillForm(page, "done")
+
+	responder.expect(page, form, http.StatusForbidden, "from another site", "Sec-Fetch-Site", "cross-site")
+	responder.expect(page, form, http.StatusForbidden, "from another site", "Origin", "https://other.example.com")
+	editor.expect(page, form, http.StatusForbidden, "another user or for another item")
+	responder.expect(s.itemURL("other"), form, http.StatusForbidden, "another user or for another item")
+	responder.expect(page, responder.fillForm(page, "assign", "assignee", "bob"), http.StatusForbidden, "workitem-editor")
+	responder.expect(page, responder.fillForm(page, "done", "next", "2020-01-01"), http.StatusUnprocessableEntity, "is in the past")
+
+	outage := s.api.Wire.Inject(func(r *wire.Request) bool { return r.Verb != "watch" }, 1000, wire.Unreachable())
+	responder.expect(page, form, http.StatusServiceUnavailable, "The cluster is not responding")
+	s.newVisitor("viewer").expect(s.url+"/login", nil, http.StatusServiceUnavailable, "The cluster is not responding")
+	outage.Remove()
+
+	// The user keeps the right to read, so only an uncached check can reject the action.
+	s.bind("viewer", rbacv1.UserKind, s.email("responder"))
+	s.remove(&rbacv1.RoleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: "workitem-responder-oidc:" + s.email("responder")}})
+	s.Eventually("the role is revoked", framework.Soon, func() error {
+		if out, _ := s.Kubectl("", "auth", "can-i", "patch", "workitems.workitem.dev", "-n", s.Namespace, "--as", "oidc:"+s.email("responder")); !strings.HasPrefix(out, "no") {
+			return fmt.Errorf("got %s", out)
+		}
+		return nil
+	})
+	responder.expect(page, form, http.StatusForbidden, "Your roles do not permit this action")
+	s.expectUnchanged("renew")
+	s.expectUnchanged("other")
+}
+
+func TestEveryActionWorksOnEveryKindOfItem(t *testing.T) {
+	s := newSite(t)
+	s.Item("undated", func(item *v1alpha1.WorkItem) { item.Spec.DueTime = nil })
+	s.Item("cancelled", func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCancelled })
+	s.Item("taken", func(item *v1alpha1.WorkItem) {
+		item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "kubectl-user", Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
+	})
+	s.Item("late")
+	s.start(map[string]idp.Account{})
+	v := s.signIn("editor")
+	for _, step := range [][]string{
+		{"undated", "Acknowledged.", "have"},
+		{"undated", "Marked as done.", "done"},
+		{"undated", "Undone.", "undo"},
+		{"cancelled", "Undone.", "undo"},
+		{"taken", "Acknowledgement released.", "release"},
+		{"late", "Snoozed until", "week", "note", "Waiting"},
+		{"late", "Undone.", "undo"},
+		{"late", "The assignee is now bob", "assign", "assignee", "bob"},
+		{"late", "is now unset", "assign", "assignee", ""},
+		{"late", "next due on", "done", "next", "2090-01-01"},
+		{"late", "next due on", "done", "next", "2091-01-01"},
+		{"late", "2090", "undo"},
+	} {
+		page := s.itemURL(step[0])
+		before := s.GetItem(step[0]).Generation
+		v.expect(page, v.fillForm(page, step[2], step[3:]...), http.StatusOK, step[1])
+		if s.GetItem(step[0]).Generation != before+1 {
+			t.Errorf("%v was not written", step)
+		}
+	}
+	v.expect(s.itemURL("undated"), v.fillForm(s.itemURL("undated"), "week"), http.StatusConflict, "not saved")
+	v.expect(s.itemURL("undated"), v.fillForm(s.itemURL("undated"), "done", "next", "2090-01-01"), http.StatusUnprocessableEntity, "no due time")
+}
+
+func TestOnlyTheBoardMayWriteItsUsersNames(t *testing.T) {
+	s := newSite(t)
+	if out, err := s.Kubectl("", "apply", "--server-side", "-k", root+"/config/answers/rbac"); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	item := s.Item("renew")
+	const prefix = "system:serviceaccount:" + system + ":workitem-operator-"
+	for _, tc := range []struct{ account, change, want string }{
+		{"board", `{"state":"Completed","completion":{"by":"oidc:ada"}}`, ""},
+		{"board", `{"assignee":"bob","lastAction":{"type":"Assigned","by":"oidc:ada"}}`, ""},
+		{"board", `{"state":"Completed","completion":{"by":"ada"}}`, "your own user name"},
+		{"board", `{"acknowledgement":{"by":"link:mail","occurrence":1}}`, "your own user name"},
+		{"board", `{"dueTime":null}`, "workitem-editor"},
+		{"answers", `{"state":"Completed","completion":{"by":"oidc:ada"}}`, "must start with link:"},
+		{"answers", `{"assignee":"bob"}`, "workitem-editor"},
+	} {
+		s.Eventually(tc.account+" writes "+tc.change, framework.Soon, func() error {
+			err := s.As(prefix+tc.account).Patch(t.Context(), item.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(`{"spec":`+tc.change+`}`)), client.DryRunAll)
+			if (err == nil) != (tc.want == "") || (err != nil && !strings.Contains(err.Error(), tc.want)) {
+				return fmt.Errorf("got %w, want %q", err, tc.want)
+			}
+			return nil
+		})
+	}
+}
+
+// The full run has 10,000 items in 200 namespaces, and logs the figures of the guide.
+func TestPageMakesNoRequestPerItem(t *testing.T) {
+	s, namespaces, each := newSite(t), 3, 10
+	if framework.IsFullRun() {
+		namespaces, each = 200, 50
+	}
+	var group errgroup.Group
+	group.SetLimit(16)
+	for n := range namespaces {
+		namespace := fmt.Sprintf("team-%d", n)
+		s.Create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+		s.Create(&rbacv1.RoleBinding{
+			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "viewer"}, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: "workitem-viewer"},
+			Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "oidc:" + s.email("viewer")}},
+		})
+		for i := range each {
+			group.Go(func() error {
+				return s.Client.Create(t.Context(), wrappers.DraftWorkItem(fmt.Sprintf("item-%d", i), namespace, wrappers.Notify("chat"), func(item *v1alpha1.WorkItem) {
+					item.Spec.DueTime, item.Spec.Reminders = wrappers.DueTime(time.Now().AddDate(0, 0, i+1)), []v1alpha1.Reminder{{Before: "1h"}}
+				}))
+			})
+		}
+	}
+	if err := group.Wait(); err != nil {
+		t.Fatal(err)
+	}
+	_, board := s.start(map[string]idp.Account{})
+	v := s.newVisitor("viewer")
+	v.expect(s.url+"/login?next=/missing", nil, http.StatusNotFound, "")
+	for _, path := range []string{"/", "/", "/months", "/?search=item-7", "/report.csv"} {
+		mark, start := s.api.Wire.Mark(), time.Now()
+		v.expect(s.url+path, nil, http.StatusOK, "")
+		took, reads := time.Since(start), s.api.Wire.Since(mark, wire.AnyRead)
+		t.Logf("%s: %s, %d reads, %d access reviews", path, took.Round(time.Millisecond), len(reads), len(s.api.Wire.Since(mark, wire.Is("create", "subjectaccessreviews"))))
+		if len(reads) > 0 && path != "/report.csv" {
+			t.Errorf("%s read from the API server: %v", path, reads[0].String())
+		}
+	}
+	v.expect(s.url, nil, http.StatusOK, fmt.Sprintf("%d items", namespaces*each))
+	if status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", board.Process.Pid)); err == nil {
+		t.Logf("%s", regexp.MustCompile(`VmHWM:.*`).Find(status))
+	}
+}

@@ -1,0 +1,166 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"net"
+	"os/exec"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	rbacv1 "k8s.io/api/rbac/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/test/util/browser"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/idp"
+	"github.com/workitem-operator/workitem-operator/test/util/launch"
+	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
+)
+
+// startOIDCProvider starts npm's oidc-provider. Its host name differs from the board's, so its redirects are cross-site.
+func (s *site) startOIDCProvider() {
+	s.T.Helper()
+	if err := exec.CommandContext(s.T.Context(), "node", "-e", `require.resolve("oidc-provider")`).Run(); err != nil {
+		prerequisite.SkipOrFailf(s.T, "oidc-provider is missing: run make test-tools")
+	}
+	_, port, _ := net.SplitHostPort(s.FreeAddress())
+	cmd := exec.CommandContext(s.T.Context(), "node", "testdata/provider.cjs", port, s.url+"/callback", idp.ClientID, idp.ClientSecret)
+	output, err := cmd.StdoutPipe()
+	if cmd.Stderr = s.T.Output(); err == nil {
+		err = cmd.Start()
+	}
+	if err != nil {
+		s.T.Fatal(err)
+	}
+	s.T.Cleanup(func() { _ = cmd.Wait() }) // The end of the test kills it.
+	for lines := bufio.NewScanner(output); lines.Scan(); {
+		if lines.Text() == "listening" {
+			s.issuer = "http://localhost:" + port
+			return
+		}
+	}
+	s.T.Fatal("oidc-provider did not start")
+}
+
+// keyboard uses a page without a mouse.
+type keyboard struct {
+	tab context.Context //nolint:containedctx // chromedp identifies a tab by a context.
+	t   *testing.T
+}
+
+// focus presses Tab until an element with a label that starts with text has the focus.
+func (k keyboard) focus(text string) {
+	k.t.Helper()
+	for range 60 {
+		browser.Do(k.tab, k.t, chromedp.KeyEvent(kb.Tab))
+		label := browser.Evaluate[string](k.tab, k.t, `(e => e === document.body ? "" : (e.labels?.[0] ?? e).innerText || e.name || "")(document.activeElement)`)
+		if strings.HasPrefix(label, text) {
+			return
+		}
+	}
+	k.t.Fatalf("Tab does not reach %q:\n%s", text, k.read())
+}
+
+func (k keyboard) press(text string) {
+	k.t.Helper()
+	k.focus(text)
+	browser.Submit(k.tab, k.t)
+}
+
+func (k keyboard) fill(label, text string) {
+	k.t.Helper()
+	k.focus(label)
+	browser.Do(k.tab, k.t, chromedp.KeyEvent(text))
+}
+
+func (k keyboard) read() string {
+	return browser.Evaluate[string](k.tab, k.t, "document.body.innerText")
+}
+
+// expect checks that the page fits its window and has each text, or lacks it if it starts with "!".
+func (k keyboard) expect(texts ...string) {
+	k.t.Helper()
+	page := k.read()
+	for _, text := range texts {
+		if text, isAbsent := strings.CutPrefix(text, "!"); strings.Contains(page, text) == isAbsent {
+			k.t.Fatalf("%q is absent: %t, want %t:\n%s", text, !isAbsent, isAbsent, page)
+		}
+	}
+	if browser.Evaluate[bool](k.tab, k.t, "document.documentElement.scrollWidth > document.documentElement.clientWidth") {
+		k.t.Errorf("the page scrolls sideways:\n%s", page)
+	}
+}
+
+func (s *site) openBrowser(name string, width int64) keyboard {
+	s.T.Helper()
+	k := keyboard{browser.StartForTest(s.T), s.T}
+	browser.Do(k.tab, s.T, browser.SetView(browser.View{Width: width, Scale: 1, Zone: "Europe/Berlin"}), chromedp.Navigate(s.url))
+	k.press("Sign in")
+	k.fill("email", s.email(name))
+	browser.Submit(k.tab, s.T)
+	k.expect("Signed in as oidc:" + s.email(name))
+	return k
+}
+
+func TestTeamUsesTheBoardWithAnIndependentProvider(t *testing.T) {
+	s, otherTeam := newSite(t), framework.New(t)
+	s.startOIDCProvider()
+	manager := s.Proxy("manager")
+	if err := manager.SetTarget(s.Account(system, "workitem-operator")); err != nil {
+		t.Fatal(err)
+	}
+	s.StartProcessWith(launch.Options{Name: "manager", Proxy: manager})
+	s.Item("contract", func(item *v1alpha1.WorkItem) {
+		item.Spec.Title, item.Spec.Assignee, item.Spec.Renewal = "Support contract", s.email("ada"), &v1alpha1.Renewal{Every: "1y"}
+	})
+	s.Item("key", func(item *v1alpha1.WorkItem) { item.Spec.Title = "Signing key" })
+	otherTeam.Item("merger", func(item *v1alpha1.WorkItem) { item.Spec.Title = "Merger" })
+	for name, role := range map[string]string{"ada": "responder", "bob": "editor", "cy": "viewer"} {
+		s.bind(role, rbacv1.UserKind, s.email(name))
+	}
+	s.startReplica(s.url)
+	awaitReconciled := func() {
+		s.EventuallyItem("contract", "is reconciled", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.ObservedGeneration == it.Generation })
+	}
+
+	ada := s.openBrowser("ada", 390)
+	ada.expect("2 overdue", "Support contract", "Signing key", "!Merger")
+	ada.press("Months")
+	ada.expect("Unfinished work by month")
+	ada.press("My items")
+	ada.expect("1 overdue", "!Signing key")
+	ada.press("Support contract")
+	ada.expect("!Reassign", "!Your name")
+	ada.fill("Note", "Asked for a quote")
+	for _, step := range [][2]string{
+		{"Acknowledge", "Acknowledged."}, {"1 week", "Snoozed until"}, {"Undo snooze", "Undone."}, {"Mark as done", "The item is next due on"},
+	} {
+		awaitReconciled()
+		ada.press(step[0])
+		ada.expect(step[1])
+	}
+	ada.expect("Completed by oidc:"+s.email("ada"), "by oidc:"+s.email("ada")+": Asked for a quote", "!unverified")
+	browser.Do(ada.tab, t, chromedp.Navigate(fmt.Sprintf("%s/items/%s/merger", s.url, otherTeam.Namespace)))
+	ada.expect("Work item not found", "!Merger")
+
+	bob := s.openBrowser("bob", 1280)
+	bob.press("Signing key")
+	bob.fill("Assignee", "cy")
+	bob.press("Reassign")
+	bob.expect("Assigned to cy by oidc:" + s.email("bob"))
+	bob.press("Sign out")
+	bob.expect("Sign in to see")
+
+	cy := s.openBrowser("cy", 1280)
+	cy.press("Support contract")
+	cy.expect("You can view this item", "Completed by oidc:"+s.email("ada"), "!Mark as done")
+
+	s.openBrowser("eve", 390).expect("No work items", "ask your cluster administrator", "!contract", "!Merger")
+}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
 // serve runs everything until it is interrupted.
@@ -25,7 +26,11 @@ func serve(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := s.startManager(ctx, append(page, "--controllers=workitem,dispatcher,schedule,source,answers")...); err != nil {
+	board, err := launch.FreeAddress(ctx)
+	if err != nil {
+		return err
+	}
+	if err := s.startManager(ctx, append(page, "--board-url=http://"+board, "--controllers=workitem,dispatcher,schedule,source,answers")...); err != nil {
 		return err
 	}
 	mon := s.watch(ctx, newWebhookChannel(ops, "/ops"), newWebhookChannel(pager, "/pager"))
@@ -33,7 +38,13 @@ func serve(ctx context.Context) (err error) {
 	if err := s.kubectl(ctx, nil, "create", "namespace", namespace); err != nil {
 		return err
 	}
+	stopBoard, err := s.startBoard(ctx, board)
+	if err != nil {
+		return err
+	}
+	defer stopBoard()
 	s.printUsage()
+	s.out.printLine("To try the team board, open http://%s and sign in as a test user.\n", board)
 	select {
 	case <-ctx.Done():
 		s.out.printLine("\nStopping.")

@@ -46,8 +46,8 @@ type environment struct {
 	board *exec.Cmd
 }
 
-// drawBoard takes screenshots of "kubectl workitem board". One item is delivered by two managers, because the first
-// is killed during its request. The processes are real, so this takes a minute or two.
+// drawBoard takes screenshots of the local board and the team board. One item is delivered by two managers, because the
+// first is killed during its request. The processes are real, so this takes a minute or two.
 func drawBoard(tab context.Context) (err error) {
 	ctx, stop := context.WithTimeout(tab, boardTimeout)
 	defer stop()
@@ -74,7 +74,7 @@ func drawBoard(tab context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	return errors.Join(save(list["desktop-light"], "board.png"), save(item["desktop-light"], "delivery.png"))
+	return errors.Join(save(list["desktop-light"], "board.png"), save(item["desktop-light"], "delivery.png"), s.drawTeamBoard(ctx))
 }
 
 // start starts everything but the operator.

@@ -75,7 +75,8 @@ func (a action) checkPreconditions(item *v1alpha1.WorkItem) result {
 		return resultLinkExpired
 	case isLinkedItem(item, a.actor) && a.isApplied(item):
 		return resultWritten
-	case a.kind == actionUndo && canUndoCompletion(item, a.actor, a.receivedAt) && item.Generation == a.pageState.generation:
+	case a.kind == actionUndo && canUndoCompletion(item, a.actor, a.receivedAt) && item.Generation == a.pageState.generation &&
+		!apiutil.IsSnoozedAt(item, a.openedAt): // The page of a snoozed item offers to undo only the snooze.
 		return 0
 	case s == scopeObsolete, s == scopeComplete && a.kind != actionComplete && a.kind != actionUndo:
 		return resultLinkObsolete
@@ -103,7 +104,8 @@ func (a action) checkCompletion(item *v1alpha1.WorkItem) result {
 		return resultInvalidDate
 	case next == nil && a.shouldConfirm && (apiutil.TimeOf(item.CurrentDueTime()).After(a.receivedAt) || lifecycle.HasRenewalInterval(item)):
 		return resultUnconfirmed
-	case next != nil && a.shouldConfirm && next.After(a.receivedAt.AddDate(maxUnconfirmedYears, 0, 0)):
+	case a.hasNextDate() && a.shouldConfirm &&
+		(lifecycle.WasJustRenewed(item, a.receivedAt) || next.After(a.receivedAt.AddDate(maxUnconfirmedYears, 0, 0))):
 		return resultUnconfirmed
 	}
 	return 0
@@ -136,7 +138,8 @@ func (a action) applyTo(item *v1alpha1.WorkItem) {
 	case a.kind == actionUndo:
 		undo(item, a.actor, change)
 	case a.kind == actionRelease:
-		if release(item, a.actor, change); a.actor.user != nil {
+		release(item, a.actor, change)
+		if a.actor.user != nil {
 			change.Attribute(item, v1alpha1.ActionReopened)
 		}
 	case a.kind == actionAssign:

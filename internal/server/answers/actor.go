@@ -13,7 +13,7 @@ import (
 
 // actor is who uses the form: the recipient of a link, or a signed-in user.
 type actor struct {
-	// Grant is that of the link. For a user, it has only the item and the user's name, to which it binds the form's seal.
+	// Grant is the link's grant. For a user, it has only the item and the user's name, to which it binds the form's seal.
 	signedlink.Grant
 	keys signedlink.Keys
 	// user is nil for a link.

@@ -4,7 +4,6 @@
 package answers
 
 import (
-	"cmp"
 	"fmt"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -20,8 +19,10 @@ func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
 	switch {
 	case a.kind == actionComplete && !lifecycle.IsActive(item):
 		return ui.Sentence{Before: "Marked as done. Reminders and escalation have stopped."}
+	case a.kind == actionAssign && a.assignee == "":
+		return ui.Sentence{Before: "Saved. The item has no assignee."}
 	case a.kind == actionAssign:
-		return ui.Sentence{Before: "Saved. The assignee is now " + cmp.Or(a.assignee, "unset") + "."}
+		return ui.Sentence{Before: "Saved. The assignee is now " + a.assignee + "."}
 	case a.kind == actionComplete && (a.actor.user != nil || isLinkedRenewal(item, a.actor)):
 		return ui.Sentence{Before: "Marked as done. The item is next due on", At: item.CurrentDueTime().Time, After: "."}
 	case a.kind == actionUndo && item.CurrentDueTime() == nil:
@@ -77,6 +78,9 @@ func (a action) buildConfirmation(item *v1alpha1.WorkItem) ui.Confirmation {
 		next, _ := a.findNextDueTime(item) // checkPreconditions has checked it.
 		c.Label, c.NextDate = "renew", *a.nextDate
 		c.Problem = ui.Sentence{Before: fmt.Sprintf("The next due date is more than %d years away.", maxUnconfirmedYears)}
+		if lifecycle.WasJustRenewed(item, a.receivedAt) {
+			c.Problem = ui.Sentence{Before: "This work item was already renewed, and is not due until", At: due, After: "."}
+		}
 		c.Consequence = ui.Sentence{Before: "If you renew the item, it is next due on", At: next.Local(), After: "."}
 	case item.Spec.Renewal != nil:
 		c.Problem = ui.Sentence{Before: "This work item is renewed regularly, but you entered no next due date."}

@@ -156,7 +156,8 @@ func (h *handler) handleGet(ctx context.Context, who actor) response {
 // buildActionPage returns the page for an item, including the form.
 func (h *handler) buildActionPage(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Item {
 	p := buildItemPage(item, h.clusterName, now)
-	if p.Form = h.buildForm(item, now, who); who.user == nil {
+	p.Form = h.buildForm(item, now, who)
+	if who.user == nil {
 		p.Handover, p.BoardURL = describeHandover(item, who, now), h.boardURL
 	} else {
 		addUserControls(&p, item, who, now)

@@ -52,6 +52,9 @@ func addUserControls(p *ui.Item, item *v1alpha1.WorkItem, who actor, now time.Ti
 	p.Form.IsFinished, p.Form.CanUndoRenewal = !lifecycle.IsActive(item), lifecycle.CanUndoRenewal(item, now)
 	if who.user.CanAssign && !p.Form.IsFinished {
 		p.Form.Assignment = &ui.Assignment{Assignee: item.Spec.Assignee}
+		if p.Acknowledgement != nil {
+			p.Form.Assignment.Warning = "a change can end the acknowledgement"
+		}
 	}
 	if !who.user.CanAct {
 		p.Form = nil

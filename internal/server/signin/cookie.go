@@ -46,7 +46,8 @@ func (s *Server) setCookie(w http.ResponseWriter, name, text string, lifetime ti
 			Name: s.nameCookie(name, part), Value: text[:size], Path: "/", MaxAge: int(lifetime.Seconds()),
 			HttpOnly: true, Secure: s.isHTTPS(), SameSite: http.SameSiteLaxMode,
 		}
-		if text = text[size:]; size == 0 {
+		text = text[size:]
+		if size == 0 {
 			cookie.MaxAge = -1
 		}
 		http.SetCookie(w, cookie)

@@ -38,7 +38,7 @@ type Options struct {
 	// URL is the external URL of the site.
 	URL                            string
 	Issuer, ClientID, ClientSecret string
-	// CA has the PEM certificates that the identity provider's is verified with. If it is empty, public CAs are trusted.
+	// CA has the PEM certificates that verify the identity provider's certificate. If it is empty, public CAs are trusted.
 	CA                         []byte
 	UsernameClaim, GroupsClaim string
 	// Prefix starts every user and group name, so that none equals a name from another authenticator.

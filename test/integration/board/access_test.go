@@ -138,7 +138,7 @@ func TestEveryActionWorksOnEveryKindOfItem(t *testing.T) {
 		{"late", "Snoozed until", "week", "note", "Waiting"},
 		{"late", "Undone.", "undo"},
 		{"late", "The assignee is now bob", "assign", "assignee", "bob"},
-		{"late", "is now unset", "assign", "assignee", ""},
+		{"late", "has no assignee", "assign", "assignee", ""},
 		{"late", "next due on", "done", "next", "2090-01-01"},
 		{"late", "next due on", "done", "next", "2091-01-01"},
 		{"late", "2090", "undo"},

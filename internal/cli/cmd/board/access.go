@@ -81,10 +81,11 @@ func (a *authorizer) filterNamespaces(ctx context.Context, user *signin.User, re
 	for namespace := range namespaces {
 		group.Go(func() error {
 			isAllowed, err := canList(ctx, namespace)
-			if mu.Lock(); isAllowed {
+			if isAllowed {
+				mu.Lock()
+				defer mu.Unlock()
 				allowed[namespace] = true
 			}
-			mu.Unlock()
 			return err
 		})
 	}

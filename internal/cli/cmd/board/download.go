@@ -84,7 +84,8 @@ func (t *teamBoard) export(ctx context.Context, d download, inv *inventory, v *v
 		r.MarkUpcomingIncomplete()
 	}
 	for _, f := range inv.schedules {
-		if r.CheckRetention(f.schedule); d.path == calendarPath && r.AddSchedule(f.schedule) != nil {
+		r.CheckRetention(f.schedule)
+		if d.path == calendarPath && r.AddSchedule(f.schedule) != nil {
 			r.MarkUpcomingIncomplete()
 		}
 	}

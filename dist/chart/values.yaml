@@ -91,7 +91,7 @@ board:
   secretName: ""
   # Time zone of the months and the downloads, such as `Europe/Berlin`. Defaults to UTC.
   timeZone: ""
-  # Full name of the kubectl plugin's image. Defaults to the image of the chart's version.
+  # Full name of the kubectl plugin's image. Defaults to the image of the chart's version, regardless of `image.repository`.
   image: ""
 crds:
   # Install and upgrade the CRDs. They are kept when the release is uninstalled.

@@ -30,6 +30,6 @@ spec:
     - port: 443
     - port: 6443
     - port: 8443
-  # The identity provider. The chart replaces the ports of the rule above.
+  # The identity provider has its own rule, because the chart overwrites the API server's ports.
   - ports:
     - port: 443

@@ -11,16 +11,12 @@ import (
 	"io"
 	"net/http"
 	"net/url"
-	"os"
-	"path/filepath"
-	"strings"
 	"testing"
 
 	"k8s.io/client-go/rest"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
-	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 // actionPageName is the name shared by all of the action page's resources.
@@ -37,31 +33,7 @@ func withActionLinks(p *v1alpha1.NotificationProvider) {
 // deployWithActionPage deploys two manager replicas with the overlay from docs/guides/answer-links.md.
 func deployWithActionPage(t *testing.T) {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join(cluster.root, "docs", "guides", "answer-links.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, after, _ := strings.Cut(string(text), "```yaml")
-	more, _, found := strings.Cut(after, "```")
-	checkout, err := filepath.Rel(t.TempDir(), cluster.root)
-	if err != nil || !found {
-		t.Fatalf("docs/guides/answer-links.md has no overlay: %v", err)
-	}
-	t.Cleanup(func() {
-		ctx, stop := framework.CleanupContext()
-		defer stop()
-		for _, part := range []string{"deployment", "network", "rbac"} {
-			if _, err := runCommand(ctx, "", os.Getenv("KUBECTL"), "delete", "--ignore-not-found", "--wait=false", "-k", "config/answers/"+part); err != nil {
-				t.Error(err)
-			}
-		}
-	})
-	kubectl(t, "{apiVersion: v1, kind: Namespace, metadata: {name: "+system+"}}", "apply", "--server-side", "-f", "-")
-	createLinkKeys(t)
-	more = strings.NewReplacer("\n   ", "\n", "../workitem-operator", checkout).Replace(more)
-	apply(t, renderOverlay(t, readInstallManifest(t), "dev", 2, more))
-	awaitRollout(t, 2)
-	kubectl(t, "", "--namespace", system, "rollout", "status", "deployment/"+actionPageName, "--timeout=180s")
+	deployWithComponent(t, "answers", "answer-links.md", func() { createLinkKeys(t) })
 }
 
 // createLinkKeys creates the Secret that holds the link signing keys.

@@ -9,8 +9,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -27,7 +25,10 @@ const boardName, boardKey = "workitem-operator-board", "0123456789abcdef01234567
 
 // TestBoard deploys the overlay of docs/guides/team-board.md. The cluster has no identity provider, so the test creates the session.
 func TestBoard(t *testing.T) {
-	deployWithBoard(t)
+	deployWithComponent(t, "board", "team-board.md", func() {
+		apply(t, fmt.Sprintf("{apiVersion: v1, kind: Secret, metadata: {name: %s, namespace: %s}, stringData: {client-secret: unused, session-key: %s}}",
+			boardName, system, boardKey))
+	})
 	env := framework.In(t, cluster.config)
 	env.Bind("workitem-responder", rbacv1.Subject{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: "oidc:ada"})
 	env.Item("renew")
@@ -64,35 +65,6 @@ func TestBoard(t *testing.T) {
 		t.Errorf("without a session, the page is %s", page)
 	}
 	checkCronJobSamples(env)
-}
-
-func deployWithBoard(t *testing.T) {
-	t.Helper()
-	guide, err := os.ReadFile(filepath.Join(cluster.root, "docs", "guides", "team-board.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, overlay, _ := strings.Cut(string(guide), "```yaml")
-	overlay, _, _ = strings.Cut(overlay, "```")
-	checkout, err := filepath.Rel(t.TempDir(), cluster.root)
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		ctx, stop := framework.CleanupContext()
-		defer stop()
-		for _, part := range []string{"deployment", "network", "rbac"} {
-			if _, err := runCommand(ctx, "", os.Getenv("KUBECTL"), "delete", "--ignore-not-found", "--wait=false", "-k", "config/board/"+part); err != nil {
-				t.Error(err)
-			}
-		}
-	})
-	kubectl(t, "{apiVersion: v1, kind: Namespace, metadata: {name: "+system+"}}", "apply", "--server-side", "-f", "-")
-	apply(t, fmt.Sprintf("{apiVersion: v1, kind: Secret, metadata: {name: %s, namespace: %s}, stringData: {client-secret: unused, session-key: %s}}",
-		boardName, system, boardKey))
-	apply(t, renderOverlay(t, readInstallManifest(t), "dev", 2, strings.NewReplacer("\n   ", "\n", "../workitem-operator", checkout).Replace(overlay)))
-	awaitRollout(t, 2)
-	kubectl(t, "", "--namespace", system, "rollout", "status", "deployment/"+boardName, "--timeout=180s")
 }
 
 // checkCronJobSamples runs each sample once. The cluster has no volumes, so the report goes to an emptyDir.

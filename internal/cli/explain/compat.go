@@ -15,7 +15,7 @@ import (
 //
 // Remove it when items snoozed by fcd4b56 are no longer supported.
 func (e explainer) isSnoozedByDueTime() bool {
-	if spec := &e.Item.Spec; spec.State == v1alpha1.StateCompleted || !e.Item.CurrentDueTime().Equal(spec.DueTime) {
+	if e.Item.Spec.State == v1alpha1.StateCompleted || e.Item.IsRescheduled() {
 		return false // The item was renewed or rescheduled.
 	}
 	if missed := e.Item.Status.OverdueTime; missed != nil {

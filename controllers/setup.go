@@ -18,6 +18,7 @@ package controllers
 import (
 	"context"
 	"fmt"
+	"io"
 	"time"
 
 	"k8s.io/client-go/metadata"
@@ -61,6 +62,8 @@ type Settings struct {
 	Clock clock.WithTicker
 	// Lock overrides the leader election lock. If it is nil, the Lease that Options specifies is used.
 	Lock resourcelock.Interface
+	// AuditLog receives the audit log. It is nil if that is disabled.
+	AuditLog io.Writer
 	// Transport replaces the network between providers and their receivers in a simulation. It is nil otherwise.
 	Transport delivery.Transport
 }
@@ -77,6 +80,9 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 		r.SetBoardURL(s.Options.BoardURL)
 		r.SetClusterName(s.Options.ClusterName)
 		r.SetWatchNamespaces(s.Options.WatchNamespaces)
+		if s.AuditLog != nil {
+			r.EnableAuditLog(s.AuditLog)
+		}
 		// Only processes that run this controller join the election. Any other leader would commit nothing.
 		election, err := addElection(mgr, s)
 		if err != nil {

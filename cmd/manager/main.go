@@ -97,6 +97,9 @@ func serve(ctx context.Context, cfg *rest.Config, opts options.Options) error {
 	if opts.Runs(options.Dispatcher) || opts.Runs(options.WorkItem) { // Other controllers lack the RBAC for this.
 		settings.Guard = newGuard(ctx, cfg, opts)
 	}
+	if opts.AuditLog {
+		settings.AuditLog = os.Stdout
+	}
 	if err := controllers.Setup(ctx, mgr, settings); err != nil {
 		return err
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/audit"
 )
 
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitems,verbs=get;list;watch
@@ -65,6 +66,8 @@ type Reconciler struct {
 	boardURL string
 	// clusterName identifies the cluster in messages. It may be empty.
 	clusterName string
+	// audit is nil if the audit log is disabled.
+	audit *audit.Log
 	// watchNamespaces lists the namespaces in the cache. Empty means all.
 	watchNamespaces []string
 	live            liveIndex

@@ -57,7 +57,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitem").
 		For(&v1alpha1.WorkItem{}).
-		Watches(&v1alpha1.WorkItem{}, handler.Funcs{CreateFunc: r.enqueueDueAtStartup}).
+		Watches(&v1alpha1.WorkItem{}, handler.Funcs{CreateFunc: r.enqueueDueAtStartup, UpdateFunc: r.auditRecreation, DeleteFunc: r.auditDeletion}).
 		// Reporting a notification's result is less urgent than reconciling a due item.
 		Watches(&v1alpha1.NotificationOutbox{}, kube.WithLowestPriority(handler.EnqueueRequestsFromMapFunc(r.mapOutboxToItems)),
 			builder.WithPredicates(kube.SkipInitialList, outboxPhaseChanged)).

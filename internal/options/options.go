@@ -68,6 +68,8 @@ type Options struct {
 	Proxy Proxy
 	// ClusterName identifies the cluster in notifications and on the action page. It may be empty.
 	ClusterName string
+	// AuditLog writes the audit log to standard output.
+	AuditLog bool
 	// AnswerURL is the external base URL of the action page. If it is empty, messages contain no answer links.
 	AnswerURL string
 	// BoardURL is the external URL of the team board. If it is empty, nothing links to it.
@@ -120,6 +122,8 @@ func (o *Options) Bind(fs *flag.FlagSet) {
 		"Allow provider requests to a CIDR range that is blocked by default, such as 127.0.0.0/8. Can be repeated.", o.addCIDR)
 	o.Proxy.bind(fs)
 	fs.Func("cluster-name", "The cluster name that notifications and the answer page show, such as prod-eu. At most 100 characters.", o.setClusterName)
+	fs.BoolVar(&o.AuditLog, "audit-log", false,
+		"Write each history record and each deletion of a WorkItem to standard output as a JSON line. Only the workitem controller writes them.")
 	fs.StringVar(&o.AnswerURL, "answer-url", "",
 		"The external URL of the answer page, such as https://workitems.example.com. If set, notifications include an answer link.")
 	fs.Func("board-url", "The external URL of the team board. If set, digests, grouped messages and the answer page link to it.", func(text string) error {

@@ -14,6 +14,7 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"errors"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -113,6 +114,14 @@ func (g Grant) Redact(text string) string {
 		return c == '-' || c == '_' || ('0' <= c && c <= '9') || ('A' <= c && c <= 'Z') || ('a' <= c && c <= 'z')
 	})
 	return before + hidden + g.Redact(rest)
+}
+
+// tokenPattern matches the token of any link. Its UID and its signature alone take more than 60 characters.
+var tokenPattern = regexp.MustCompile(pathPrefix + `[-_a-zA-Z0-9]{60,}`)
+
+// RedactAll redacts the tokens of all links in a text.
+func RedactAll(text string) string {
+	return tokenPattern.ReplaceAllString(text, pathPrefix+"[REDACTED]")
 }
 
 // Verify verifies a token and returns its grant. The only possible error is ErrInvalid.

@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workitem
+
+import (
+	"context"
+	"io"
+
+	"k8s.io/client-go/util/workqueue"
+	"k8s.io/klog/v2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/audit"
+)
+
+// EnableAuditLog writes the audit log to out. Call it after SetClusterName and before SetupWithManager.
+func (r *Reconciler) EnableAuditLog(out io.Writer) { r.audit = audit.NewLog(out, r.clusterName) }
+
+// auditHistory logs the new records of a status that is about to be written.
+func (p *reconciliation) auditHistory(ctx context.Context, next *v1alpha1.History) {
+	if p.audit != nil {
+		reportAuditError(ctx, p.item, p.audit.RecordHistory(p.item, next, p.now))
+	}
+}
+
+// auditDeletion runs in every replica, so that a change of leader loses no line.
+func (r *Reconciler) auditDeletion(ctx context.Context, e event.DeleteEvent, _ workqueue.TypedRateLimitingInterface[ctrl.Request]) {
+	if item, ok := e.Object.(*v1alpha1.WorkItem); ok && r.audit != nil {
+		reportAuditError(ctx, item, r.audit.RecordDeletion(item, r.clock.Now()))
+	}
+}
+
+// auditRecreation handles an item that was deleted and created again between two lists, which a cache reports as an update.
+func (r *Reconciler) auditRecreation(ctx context.Context, e event.UpdateEvent, q workqueue.TypedRateLimitingInterface[ctrl.Request]) {
+	if e.ObjectOld.GetUID() != e.ObjectNew.GetUID() {
+		r.auditDeletion(ctx, event.DeleteEvent{Object: e.ObjectOld}, q)
+	}
+}
+
+// reportAuditError only logs the error, because a broken audit log must not stop notifications.
+func reportAuditError(ctx context.Context, item client.Object, err error) {
+	if err != nil {
+		logf.FromContext(ctx).Error(err, "Failed to write an audit log entry", "workItem", klog.KObj(item))
+	}
+}

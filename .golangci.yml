@@ -142,6 +142,7 @@ linters:
             - {pkg: github.com/workitem-operator/workitem-operator/internal/notify/provider/teams, desc: "ask internal/notify/provider, which knows all types"}
             - {pkg: github.com/workitem-operator/workitem-operator/internal/notify/provider/pagerduty, desc: "ask internal/notify/provider, which knows all types"}
             - {pkg: github.com/workitem-operator/workitem-operator/internal/notify/provider/email, desc: "ask internal/notify/provider, which knows all types"}
+            - {pkg: github.com/workitem-operator/workitem-operator/internal/notify/provider/ticket, desc: "ask internal/notify/provider, which knows all types"}
         envtest:
           list-mode: lax
           files: ["$all", "!$test", "!${base-path}/test/**"]

@@ -25,6 +25,10 @@ const (
 	ReasonQuietHoursInvalid = ConditionQuietHoursInvalid
 	// ReasonTimeZoneUnknown means that the provider is Ready but spec.timeZone is unknown, so messages use the default time zone.
 	ReasonTimeZoneUnknown = "TimeZoneUnknown"
+	// ReasonIdempotencyWindowTooShort means that the provider is Ready but spec.idempotency.window ends before a retry can start.
+	ReasonIdempotencyWindowTooShort = "IdempotencyWindowTooShort"
+	// ReasonURLHasBraces means that the provider is Ready but its URL seems to contain a placeholder, which is sent literally.
+	ReasonURLHasBraces = "URLHasBraces"
 	// ReasonEndpointGone means that the endpoint responded with 410. Nothing is sent until the provider's configuration changes.
 	ReasonEndpointGone = "EndpointGone"
 	// ReasonRefusesAll means that the provider rejected several consecutive, different notifications with the same error, or that

@@ -8,7 +8,7 @@ import (
 )
 
 // ProviderType is the type of service that a NotificationProvider sends to.
-// +kubebuilder:validation:Enum=Webhook;Slack;MicrosoftTeams;PagerDuty;Email
+// +kubebuilder:validation:Enum=Webhook;Slack;MicrosoftTeams;PagerDuty;Email;Ticket
 type ProviderType string
 
 // IdempotencyMode specifies whether a receiver deduplicates requests by idempotency key.
@@ -23,8 +23,8 @@ const (
 	IdempotencyNone IdempotencyMode = "None"
 )
 
-// IdempotencyDialect is the encoding of the key in the Idempotency-Key header.
-// +kubebuilder:validation:Enum=IETF;Raw
+// IdempotencyDialect is the encoding of the key in the Idempotency-Key header and in the URL.
+// +kubebuilder:validation:Enum=IETF;Raw;UUID
 type IdempotencyDialect string
 
 // The dialects.
@@ -34,6 +34,20 @@ const (
 	DialectIETF IdempotencyDialect = "IETF"
 	// DialectRaw sends the key without quotes.
 	DialectRaw IdempotencyDialect = "Raw"
+	// DialectUUID sends a version 5 UUID that is derived from the key, without quotes.
+	DialectUUID IdempotencyDialect = "UUID"
+)
+
+// PathSegmentPolicy specifies whether the idempotency key is appended to the path of the URL.
+// +kubebuilder:validation:Enum=Append;Omit
+type PathSegmentPolicy string
+
+// The values of PathSegmentPolicy.
+const (
+	// PathSegmentAppend sends the key as the last segment of the path.
+	PathSegmentAppend PathSegmentPolicy = "Append"
+	// PathSegmentOmit leaves the path unchanged.
+	PathSegmentOmit PathSegmentPolicy = "Omit"
 )
 
 // AmbiguousPolicy specifies what to do when it is unknown whether the receiver accepted a
@@ -196,11 +210,24 @@ type Idempotency struct {
 	// +kubebuilder:default=None
 	Mode IdempotencyMode `json:"mode,omitempty"`
 
-	// dialect is the encoding of the key in the Idempotency-Key header: IETF (in double quotes) or Raw
-	// (without quotes). Defaults to IETF.
+	// dialect is the encoding of the key: IETF (in double quotes), Raw (without quotes) or UUID (a UUID
+	// that is derived from the key). In the URL, the key never has quotes. Defaults to IETF.
 	// +optional
 	// +kubebuilder:default=IETF
 	Dialect IdempotencyDialect `json:"dialect,omitempty"`
+
+	// queryParameter is the name of a query parameter in which the key is also sent, for example
+	// requestId. It replaces a parameter with that name in the URL.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[-._a-zA-Z0-9]+$')`,message="queryParameter must be only the name of a parameter (letters, digits, '-', '_' and '.'), for example requestId"
+	QueryParameter string `json:"queryParameter,omitempty"`
+
+	// pathSegment is Append to also send the key as the last segment of the URL's path, or Omit.
+	// Defaults to Omit.
+	// +optional
+	PathSegment PathSegmentPolicy `json:"pathSegment,omitempty"`
 
 	// window is how long the receiver remembers a key, measured from the first delivery attempt.
 	// Defaults to 24h. It must be between 1s and 87600h.
@@ -282,6 +309,8 @@ type RateLimit struct {
 // +kubebuilder:validation:XValidation:rule="self.type != 'MicrosoftTeams' || has(self.microsoftTeams)",message="microsoftTeams must be set when type is MicrosoftTeams; specify microsoftTeams.urlFrom"
 // +kubebuilder:validation:XValidation:rule="self.type != 'PagerDuty' || has(self.pagerDuty)",message="pagerDuty must be set when type is PagerDuty; specify pagerDuty.routingKeyFrom"
 // +kubebuilder:validation:XValidation:rule="self.type != 'Email' || has(self.email)",message="email must be set when type is Email; specify email.host, email.from and email.to"
+// +kubebuilder:validation:XValidation:rule="self.type != 'Ticket' || has(self.ticket)",message="ticket must be set when type is Ticket; specify ticket.url or ticket.urlFrom, ticket.body and ticket.idField"
+// +kubebuilder:validation:XValidation:rule="self.type != 'Ticket' || !has(self.headline) && !has(self.text)",message="headline and text must not be set when type is Ticket; use ticket.body"
 // +kubebuilder:validation:XValidation:rule="!has(self.recipients) || self.type in ['Slack', 'MicrosoftTeams', 'Email']",message="recipients must only be set when type is Slack, MicrosoftTeams or Email; a webhook can route by data.assignee, and PagerDuty needs one provider per team",fieldPath=".recipients"
 // +kubebuilder:validation:XValidation:rule=`!has(self.recipients) || self.type != 'Slack' || self.recipients.all(a, self.recipients[a].matches('^(#[^#@\\s\\x00-\\x1f]{1,80}|[CDGSUW][A-Z0-9]{1,31}|@here|@channel)$'))`,message="recipients must be channels (#payments or C0123456789), member IDs (U0614TZR7), user group IDs (S0614TZR7), @here or @channel when type is Slack",fieldPath=".recipients"
 // +kubebuilder:validation:XValidation:rule=`!has(self.recipients) || self.type != 'Slack' || !has(self.slack) || !has(self.slack.webhookURLFrom) || self.recipients.all(a, self.recipients[a].matches('^[SUW@]'))`,message="recipients must not be channels when slack.webhookURLFrom is set, because an incoming webhook posts to one channel; use mentions, or use slack.tokenFrom",fieldPath=".recipients"
@@ -293,8 +322,8 @@ type RateLimit struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.grouping) || self.onAmbiguous != 'Hold'",message="grouping must not be set when onAmbiguous is Hold, because one ambiguous request would hold all notifications of the group; remove one of the two",fieldPath=".grouping"
 // +kubebuilder:validation:XValidation:rule="!has(self.grouping) || ![self.grouping.wait, self.retry.deadline].all(d, d.matches('^([0-9.]+(ms|s|m|h))+$')) || duration(self.grouping.wait) < duration(self.retry.deadline)",message="grouping.wait must be shorter than retry.deadline, because retries also wait for their group; set a shorter wait or a longer deadline",fieldPath=".grouping.wait"
 type NotificationProviderSpec struct {
-	// type is the type of service: Webhook, Slack, MicrosoftTeams, PagerDuty or Email. The matching
-	// field, such as webhook, must also be set.
+	// type is the type of service: Webhook, Slack, MicrosoftTeams, PagerDuty, Email or Ticket. The
+	// matching field, such as webhook, must also be set.
 	// +required
 	Type ProviderType `json:"type,omitempty"`
 
@@ -318,6 +347,10 @@ type NotificationProviderSpec struct {
 	// email configures the SMTP server, sender and recipients. It is required if type is Email.
 	// +optional
 	Email *EmailProvider `json:"email,omitempty"`
+
+	// ticket configures the issue tracker. It is required if type is Ticket.
+	// +optional
+	Ticket *TicketProvider `json:"ticket,omitempty"`
 
 	// text is a CEL expression over `event` that replaces the whole message. Its first line is the
 	// headline. For Email and PagerDuty, a result of one line replaces only the subject or summary.
@@ -368,21 +401,21 @@ type NotificationProviderSpec struct {
 
 	// onAmbiguous specifies what to do when it is unknown whether the receiver accepted a
 	// notification, for example after a timeout. Retry resends it with the same idempotency key. Hold
-	// waits for a manual decision. Defaults to Retry.
+	// waits for a manual decision. The update of a ticket is always retried. Defaults to Retry.
 	// +optional
 	// +kubebuilder:default=Retry
 	OnAmbiguous AmbiguousPolicy `json:"onAmbiguous,omitempty"`
 
 	// onEnd specifies whether the provider is notified when an overdue item is completed, cancelled,
 	// rescheduled or snoozed. Tell sends a follow-up after the earlier notifications and resolves
-	// incidents. Ignore sends no follow-up. Defaults to Tell for PagerDuty and to Ignore for other
-	// types.
+	// incidents. Ignore sends no follow-up. Defaults to Tell for PagerDuty and with
+	// `slack.followUps: Edit`, and to Ignore otherwise.
 	// +optional
 	OnEnd EndPolicy `json:"onEnd,omitempty"`
 
 	// onAcknowledge specifies whether the provider is notified when a user acknowledges an item. Notify
 	// sends a follow-up after the earlier notifications and acknowledges incidents. Ignore sends no
-	// follow-up. Defaults to Notify for PagerDuty and to Ignore for other types.
+	// follow-up. Defaults to Notify for PagerDuty and with `slack.followUps: Edit`, and to Ignore otherwise.
 	// +optional
 	OnAcknowledge AcknowledgePolicy `json:"onAcknowledge,omitempty"`
 
@@ -436,7 +469,7 @@ type NotificationProviderSpec struct {
 
 	// rateLimit limits delivery attempts across all replicas. The default depends on the type: 25 per
 	// 5m with a burst of 5 for MicrosoftTeams, 1 per second for Slack, 2 per second for PagerDuty, and
-	// no limit for Webhook and Email.
+	// no limit for the other types.
 	// +optional
 	RateLimit *RateLimit `json:"rateLimit,omitempty"`
 
@@ -594,7 +627,7 @@ type NotificationProviderStatus struct {
 }
 
 // NotificationProvider is a destination for notifications: a Slack channel, a Microsoft Teams
-// workflow, a PagerDuty service, email recipients or a webhook.
+// workflow, a PagerDuty service, email recipients, an issue tracker or a webhook.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status

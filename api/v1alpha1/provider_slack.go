@@ -7,7 +7,7 @@ package v1alpha1
 const ProviderSlack ProviderType = "Slack"
 
 // SlackFollowUps specifies how Slack shows that an item was acknowledged, completed, cancelled, rescheduled or snoozed.
-// +kubebuilder:validation:Enum=Broadcast;Quiet
+// +kubebuilder:validation:Enum=Broadcast;Quiet;Edit
 type SlackFollowUps string
 
 // Values of SlackFollowUps.
@@ -16,6 +16,8 @@ const (
 	SlackFollowUpsBroadcast SlackFollowUps = "Broadcast"
 	// SlackFollowUpsQuiet shows the reply only in its thread, without a mention.
 	SlackFollowUpsQuiet SlackFollowUps = "Quiet"
+	// SlackFollowUpsEdit replaces the latest message about the item. If that is not possible, it replies like Broadcast.
+	SlackFollowUpsEdit SlackFollowUps = "Edit"
 )
 
 // SlackProvider configures the channel and credentials of a Slack provider.
@@ -23,6 +25,7 @@ const (
 // +kubebuilder:validation:XValidation:rule="has(self.webhookURLFrom) != has(self.tokenFrom)",message="exactly one of webhookURLFrom and tokenFrom must be set; use webhookURLFrom for an incoming webhook or tokenFrom for a bot token"
 // +kubebuilder:validation:XValidation:rule="has(self.channel) == has(self.tokenFrom)",message="channel must be set with tokenFrom and omitted with webhookURLFrom, because an incoming webhook posts to a fixed channel"
 // +kubebuilder:validation:XValidation:rule="!has(self.apiURL) || has(self.tokenFrom)",message="apiURL must only be set together with tokenFrom"
+// +kubebuilder:validation:XValidation:rule="!has(self.followUps) || self.followUps != 'Edit' || has(self.tokenFrom)",message="followUps must not be Edit with webhookURLFrom, because an incoming webhook cannot edit messages; use tokenFrom and channel"
 type SlackProvider struct {
 	// webhookURLFrom reads the URL of an incoming webhook from a Secret. Each notification is posted
 	// as a separate message. Set either webhookURLFrom, or tokenFrom and channel.
@@ -45,7 +48,8 @@ type SlackProvider struct {
 
 	// followUps controls the messages that `onEnd: Tell` and `onAcknowledge: Notify` send.
 	// Broadcast (the default) shows them in the channel and mentions the recipient. Quiet keeps them in
-	// the thread and mentions no one. Reminders, escalations and repeats are always broadcast.
+	// the thread and mentions no one. Edit replaces the latest message about the item, and requires
+	// tokenFrom. Reminders, escalations and repeats are always broadcast.
 	// +optional
 	FollowUps SlackFollowUps `json:"followUps,omitempty"`
 

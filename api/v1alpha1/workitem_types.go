@@ -495,8 +495,8 @@ type Intent struct {
 	// +kubebuilder:validation:MaxLength=255
 	IncidentKey string `json:"incidentKey,omitempty"`
 
-	// receipt is the receipt of a notification that triggered an incident. It is needed to resolve the
-	// incident after a restore, when the NotificationOutbox no longer exists.
+	// receipt identifies the incident, ticket or editable message of the notification. It is needed to
+	// update that when the NotificationOutbox no longer exists, for example after a restore.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024

@@ -81,3 +81,15 @@ nameReference:
   - kind: NotificationProvider
     group: workitem.dev
     path: spec/webhook/oauth2/tls/caSecretRef/name
+  - kind: NotificationProvider
+    group: workitem.dev
+    path: spec/ticket/urlFrom/secretKeyRef/name
+  - kind: NotificationProvider
+    group: workitem.dev
+    path: spec/ticket/tls/caSecretRef/name
+  - kind: NotificationProvider
+    group: workitem.dev
+    path: spec/ticket/tls/clientCertSecretRef/name
+  - kind: NotificationProvider
+    group: workitem.dev
+    path: spec/ticket/headers/valueFrom/secretKeyRef/name

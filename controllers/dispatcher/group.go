@@ -301,7 +301,7 @@ func (r *Reconciler) composeGroup(provider *v1alpha1.NotificationProvider, jobs 
 	first := jobs[0].message
 	msg := delivery.Message{
 		ContentType: first.ContentType, IsFollowUp: first.IsFollowUp, Thread: first.Thread, Recipient: grouper.Destination(first.Recipient),
-		Time: first.Time,
+		Time: first.Time, IsGrouped: true,
 	}
 	group, keys := message.Group{Transition: jobs[0].outbox.Spec.Transition, BoardURL: r.BoardURL}, make([]string, len(jobs))
 	for i, j := range jobs {

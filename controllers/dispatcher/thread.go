@@ -21,6 +21,9 @@ func (r *Reconciler) findThread(ctx context.Context, f outbox.Facts, to v1alpha1
 	if outbox.IsDeletionResolve(f.Outbox) {
 		return f.Outbox.Status.Receipt // It was copied from the trigger while the outbox was dormant.
 	}
+	if outbox.HasTicket(f.Outbox) {
+		return outbox.FindTicket(f)
+	}
 	if replyTo := f.Outbox.Spec.Payload.ReplyTo; replyTo != "" || f.Item == nil {
 		return replyTo
 	}

@@ -119,7 +119,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	lastPause := r.health.Health(provider).Pause
 	facts := Facts{
 		Provider: provider, Now: now, Pause: lastPause, Secrets: ep.Secrets, Problem: problem, Remembered: r.skew.rememberCorrection(provider),
-		Failed: r.health.ExpressionFailure(provider), Waiting: r.backlog.takeWaitingStatus(provider, now),
+		Failed: r.health.ExpressionFailure(provider), Waiting: r.backlog.takeWaitingStatus(provider, now), Sender: ep.Sender,
 	}
 	status := Next(facts)
 	r.messages.KeepRewordings(provider.UID, provider.Status.Conditions, status.Conditions)

@@ -4,18 +4,17 @@
 package provider
 
 import (
-	"fmt"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
@@ -29,6 +28,8 @@ type Facts struct {
 	Now time.Time
 	// Pause is the last pause that this replica knows of; nil if there was none.
 	Pause *v1alpha1.ProviderPause
+	// Sender is the provider's sender; nil if it cannot be opened.
+	Sender delivery.Sender
 	// Secrets lists the versions of the provider's Secrets.
 	Secrets string
 	// Failed is an event for which the provider's expression failed; nil if none is known.
@@ -93,9 +94,8 @@ func computeReadiness(f Facts, pause *v1alpha1.ProviderPause) (ready metav1.Cond
 		return ready, v1alpha1.ConditionStalled
 	}
 	ready.Status, ready.Reason, ready.Message = metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the provider is ready to send notifications"
-	if zone, ok := provider.TimeZone(f.Provider); !ok {
-		ready.Reason, ready.Message = v1alpha1.ReasonTimeZoneUnknown, fmt.Sprintf(
-			"spec.timeZone %s is unknown, so messages show times in %s: use %s", f.Provider.Spec.TimeZone, zone, datetime.SuggestZone(f.Provider.Spec.TimeZone))
+	if warnings := provider.ListWarnings(f.Provider, f.Sender); len(warnings) > 0 {
+		ready.Reason, ready.Message = warnings[0].Reason, warnings[0].Message
 	}
 	if c, invalid := quietHoursCondition(f); invalid {
 		// The provider stays Ready because notifications are still sent. kubectl get shows the reason.

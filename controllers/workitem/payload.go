@@ -34,6 +34,13 @@ func (p *reconciliation) renderPayload(item *v1alpha1.WorkItem, in *v1alpha1.Int
 		event.Data.Links = append(event.Data.Links, message.Link{Title: message.BoardTitle, URL: p.boardURL})
 	}
 	earlier := p.findEarlierMessages(item, in)
+	replyTo, recipient := p.findThread(earlier, intent.CapabilitiesOf(target).UpdatesInPlace)
+	event.ReplacesMessage = event.IsFollowUp() && provider.CanEdit(target, replyTo)
+	// An edit removes the link that the user who acknowledged needs to complete the item.
+	needsLink := !event.IsFollowUp() || (event.ReplacesMessage && in.Transition == v1alpha1.TransitionAcknowledged)
+	if grant, ok := signedlink.GrantForIntent(item, in); ok && needsLink && p.answerURL != "" {
+		event.Data.AnswerURL = grant.UnsignedURL(p.answerURL)
+	}
 	switch in.Transition {
 	case v1alpha1.TransitionAcknowledged:
 		if len(earlier) > 0 {
@@ -47,12 +54,9 @@ func (p *reconciliation) renderPayload(item *v1alpha1.WorkItem, in *v1alpha1.Int
 			event.Data.Clears = append(event.Data.Clears, trigger.IdempotencyKey)
 		}
 	case v1alpha1.TransitionReminder, v1alpha1.TransitionOverdue, v1alpha1.TransitionEscalated, v1alpha1.TransitionRepeated:
-		if grant, ok := signedlink.GrantForIntent(item, in); ok && p.answerURL != "" {
-			event.Data.AnswerURL = grant.UnsignedURL(p.answerURL)
-		}
 	}
 	payload, err := provider.RenderPayload(target, event)
-	payload.ReplyTo, payload.Recipient = p.findThread(earlier)
+	payload.ReplyTo, payload.Recipient = replyTo, recipient
 	return payload, err
 }
 
@@ -67,9 +71,9 @@ func (p *reconciliation) findEarlierMessages(item *v1alpha1.WorkItem, in *v1alph
 	return out
 }
 
-// findThread returns the recipient of the most recent of some messages, and the provider's ID for the first of them
-// that went to that recipient.
-func (p *reconciliation) findThread(messages []*v1alpha1.Intent) (replyTo string, recipient v1alpha1.Recipient) {
+// findThread returns the recipient of the most recent of some messages, and the provider's ID for the first or the last
+// of them that went to that recipient.
+func (p *reconciliation) findThread(messages []*v1alpha1.Intent, wantsLast bool) (replyTo string, recipient v1alpha1.Recipient) {
 	for _, in := range messages {
 		receipt := in.Receipt
 		if ob := p.facts.Outboxes[in.OutboxName]; ob != nil {
@@ -78,7 +82,9 @@ func (p *reconciliation) findThread(messages []*v1alpha1.Intent) (replyTo string
 			}
 			receipt = ob.Status.Receipt
 		}
-		replyTo = cmp.Or(replyTo, receipt)
+		if replyTo == "" || wantsLast {
+			replyTo = cmp.Or(receipt, replyTo)
+		}
 	}
 	return replyTo, recipient
 }

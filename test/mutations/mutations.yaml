@@ -586,8 +586,8 @@ mutations:
     mechanism: with onAmbiguous set to Hold, an ambiguous outcome waits for a manual decision
     change: an ambiguous outcome is retried despite the Hold policy
     file: internal/rules/outbox/attempt.go
-    old: 'case res.Class == outcome.Ambiguous && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:'
-    new: 'case res.Class == outcome.Ambiguous && provider.Spec.OnAmbiguous == "":'
+    old: 'case mayBeDuplicated && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:'
+    new: 'case mayBeDuplicated && provider.Spec.OnAmbiguous == "":'
     package: ./internal/rules/outbox
     tests: ^TestRecordOutcome$
 

@@ -157,6 +157,7 @@ spec:
                     - MicrosoftTeams
                     - PagerDuty
                     - Email
+                    - Ticket
                     type: string
                   providerGeneration:
                     description: |-

@@ -1330,8 +1330,8 @@ spec:
                       type: string
                     receipt:
                       description: |-
-                        receipt is the receipt of a notification that triggered an incident. It is needed to resolve the
-                        incident after a restore, when the NotificationOutbox no longer exists.
+                        receipt identifies the incident, ticket or editable message of the notification. It is needed to
+                        update that when the NotificationOutbox no longer exists, for example after a restore.
                       maxLength: 1024
                       minLength: 1
                       type: string

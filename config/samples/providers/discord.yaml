@@ -6,7 +6,8 @@
 # even if it does not post the message.
 #
 # The expression escapes Markdown, and allowed_mentions disables mentions such as @everyone. It truncates the
-# description, because Discord allows 2,000 characters per message. A retry can post a duplicate message.
+# description, because Discord allows 2,000 characters per message. A retry can post a duplicate message;
+# discord-bot.yaml avoids that.
 apiVersion: v1
 kind: Secret
 metadata:

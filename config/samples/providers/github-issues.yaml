@@ -1,15 +1,14 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Creates issues in a GitHub repository. Create a fine-grained token with write access to the repository's
-# issues, and put the token and the repository into the Secret. Each notification creates an issue, so use
-# this provider in spec.notify and other providers for escalations. A repeat creates another issue, also when
-# it is sent because an acknowledgement has ended.
+# Keeps one GitHub issue for each deadline. Create a fine-grained token with write access to the repository's
+# issues, and put the token and the repository into the Secret. GitHub responds with 404 if the token cannot
+# access the repository.
 #
-# The expression formats the description as a code block, which disables Markdown and @mentions. GitHub
-# responds with 404 if the token cannot access the repository, and with 403 if issues are created too quickly.
-# Both responses pause the provider until GitHub accepts a later request. A retry can create a duplicate
-# issue. To decide manually instead, set onAmbiguous: Hold.
+# The first notification of an occurrence creates an issue. Later ones replace its title and description, and
+# reopen it. The operator closes it when the item is completed, cancelled, rescheduled or snoozed.
+#
+# The expression formats the description as a code block, which disables Markdown and @mentions.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -23,9 +22,12 @@ kind: NotificationProvider
 metadata:
   name: github-issues
 spec:
-  type: Webhook
-  onAcknowledge: Ignore # An acknowledgement would create another issue.
-  webhook:
+  type: Ticket
+  onEnd: Tell
+  onAcknowledge: Notify
+  onAmbiguous: Hold # A retry could create a second issue.
+  rateLimit: {requests: 1, period: 1s} # GitHub responds with 403 if issues are created too quickly.
+  ticket:
     urlFrom:
       secretKeyRef: {name: github-issues, key: url}
     headers:
@@ -34,12 +36,13 @@ spec:
         secretKeyRef: {name: github-issues, key: authorization}
     - {name: Accept, value: application/vnd.github+json}
     - {name: X-GitHub-Api-Version, value: "2022-11-28"}
-    format: Expression
+    idField: number
     body: |-
       {
-        'title': event.data.title + (has(event.data.entry) && event.data.title.size() <= 190 ? ' (' + event.data.entry + ')' : ''),
-        'body':
+        'title': event.data.headline.size() > 250 ? event.data.headline.substring(0, 250) + '…' : event.data.headline,
+        'state': event.data.transition == 'Cleared' ? 'closed' : 'open',
+        ?'body': event.data.transition in ['Acknowledged', 'Cleared'] ? optional.none() : optional.of(
           'Due ' + event.data.dueTime + '\n\n    '
           + (event.data.headline + '\n\n' + event.data.description).replace('\r\n', '\n').replace('\r', '\n').replace('\n', '\n    ')
-          + event.data.links.map(link, '\n\n' + link.url.replace('<', '%3C').replace('>', '%3E')).join()
+          + event.data.links.map(link, '\n\n' + link.url.replace('<', '%3C').replace('>', '%3E')).join())
       }

@@ -5,7 +5,10 @@
 # and copy its URL into the Secret.
 #
 # The expression sends a card, because Google Chat interprets *bold* and <users/all> in a text message. A card
-# interprets only HTML, which the expression escapes. A retry can post a duplicate message.
+# interprets only HTML, which the expression escapes.
+#
+# The Chat API discards a request whose requestId it knows. Google does not confirm that for webhooks, and
+# states no window, so the provider does not claim mode: Keyed.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -19,6 +22,7 @@ metadata:
   name: google-chat
 spec:
   type: Webhook
+  idempotency: {dialect: UUID, queryParameter: requestId}
   webhook:
     urlFrom:
       secretKeyRef: {name: google-chat, key: url}

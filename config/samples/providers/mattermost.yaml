@@ -5,7 +5,7 @@
 # Secret.
 #
 # The expression formats the title and description as a code block, which disables Markdown and mentions such
-# as @channel. A retry can post a duplicate message.
+# as @channel. A retry can post a duplicate message; mattermost-bot.yaml avoids that.
 #
 # Mattermost responds with 400 for a deleted webhook, and also for an invalid message. The provider therefore
 # becomes not Ready only after three different notifications are rejected.

@@ -1,18 +1,19 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Publishes to an ntfy topic, on ntfy.sh or your own server. Put the topic name into the URL in the Secret.
-# Anyone who knows the name can subscribe, so choose one that is hard to guess.
+# Publishes to an ntfy topic, on ntfy.sh or your own server. Create an access token with write access to the
+# topic and put it into the Secret. Set the topic in the expression, and restrict who can subscribe to it.
 #
-# The expression returns a string, which the operator sends as text/plain. It truncates the description,
-# because ntfy converts messages over 4,096 bytes to attachments. ntfy responds with 200 even if the topic has
-# no subscribers. A retry can post a duplicate message.
+# The item's priority becomes the message's priority, and follow-ups are silent. The expression truncates the
+# description, because ntfy converts messages over 4,096 bytes to attachments. ntfy responds with 200 even if
+# the topic has no subscribers. A retry can post a duplicate message.
 apiVersion: v1
 kind: Secret
 metadata:
   name: ntfy
 stringData:
-  url: https://ntfy.sh/TOPIC
+  url: https://ntfy.sh/
+  authorization: Bearer TOKEN
 ---
 apiVersion: workitem.dev/v1alpha1
 kind: NotificationProvider
@@ -24,9 +25,18 @@ spec:
     urlFrom:
       secretKeyRef: {name: ntfy, key: url}
     headers:
-    - {name: Title, value: Work items}
+    - name: Authorization
+      valueFrom:
+        secretKeyRef: {name: ntfy, key: authorization}
     format: Expression
     body: |-
-      event.data.headline + '\nDue ' + event.data.dueTime + '\n\n'
-      + (event.data.description.size() > 300 ? event.data.description.substring(0, 300) + '…' : event.data.description)
-      + (has(event.data.links) ? '\n\n' + event.data.links[0].url : '')
+      {
+        'topic': 'TOPIC',
+        'title': 'Work items',
+        'priority': event.data.transition in ['Acknowledged', 'Cleared']
+          ? 2 : {'Low': 2, 'Normal': 3, 'High': 4, 'Critical': 5}[event.data.priority],
+        'message':
+          event.data.headline + '\nDue ' + event.data.dueTime + '\n\n'
+          + (event.data.description.size() > 300 ? event.data.description.substring(0, 300) + '…' : event.data.description)
+          + (has(event.data.links) ? '\n\n' + event.data.links[0].url : '')
+      }

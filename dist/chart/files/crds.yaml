@@ -156,6 +156,7 @@ spec:
                     - MicrosoftTeams
                     - PagerDuty
                     - Email
+                    - Ticket
                     type: string
                   providerGeneration:
                     description: |-
@@ -769,7 +770,7 @@ spec:
       openAPIV3Schema:
         description: |-
           NotificationProvider is a destination for notifications: a Slack channel, a Microsoft Teams
-          workflow, a PagerDuty service, email recipients or a webhook.
+          workflow, a PagerDuty service, email recipients, an issue tracker or a webhook.
         properties:
           apiVersion:
             description: |-
@@ -1183,11 +1184,12 @@ spec:
                   dialect:
                     default: IETF
                     description: |-
-                      dialect is the encoding of the key in the Idempotency-Key header: IETF (in double quotes) or Raw
-                      (without quotes). Defaults to IETF.
+                      dialect is the encoding of the key: IETF (in double quotes), Raw (without quotes) or UUID (a UUID
+                      that is derived from the key). In the URL, the key never has quotes. Defaults to IETF.
                     enum:
                     - IETF
                     - Raw
+                    - UUID
                     type: string
                   mode:
                     default: None
@@ -1198,6 +1200,25 @@ spec:
                     - Keyed
                     - None
                     type: string
+                  pathSegment:
+                    description: |-
+                      pathSegment is Append to also send the key as the last segment of the URL's path, or Omit.
+                      Defaults to Omit.
+                    enum:
+                    - Append
+                    - Omit
+                    type: string
+                  queryParameter:
+                    description: |-
+                      queryParameter is the name of a query parameter in which the key is also sent, for example
+                      requestId. It replaces a parameter with that name in the URL.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: queryParameter must be only the name of a parameter
+                        (letters, digits, '-', '_' and '.'), for example requestId
+                      rule: self.matches('^[-._a-zA-Z0-9]+$')
                   window:
                     default: 24h
                     description: |-
@@ -1281,7 +1302,7 @@ spec:
                 description: |-
                   onAcknowledge specifies whether the provider is notified when a user acknowledges an item. Notify
                   sends a follow-up after the earlier notifications and acknowledges incidents. Ignore sends no
-                  follow-up. Defaults to Notify for PagerDuty and to Ignore for other types.
+                  follow-up. Defaults to Notify for PagerDuty and with `slack.followUps: Edit`, and to Ignore otherwise.
                 enum:
                 - Notify
                 - Ignore
@@ -1291,7 +1312,7 @@ spec:
                 description: |-
                   onAmbiguous specifies what to do when it is unknown whether the receiver accepted a
                   notification, for example after a timeout. Retry resends it with the same idempotency key. Hold
-                  waits for a manual decision. Defaults to Retry.
+                  waits for a manual decision. The update of a ticket is always retried. Defaults to Retry.
                 enum:
                 - Retry
                 - Hold
@@ -1300,8 +1321,8 @@ spec:
                 description: |-
                   onEnd specifies whether the provider is notified when an overdue item is completed, cancelled,
                   rescheduled or snoozed. Tell sends a follow-up after the earlier notifications and resolves
-                  incidents. Ignore sends no follow-up. Defaults to Tell for PagerDuty and to Ignore for other
-                  types.
+                  incidents. Ignore sends no follow-up. Defaults to Tell for PagerDuty and with
+                  `slack.followUps: Edit`, and to Ignore otherwise.
                 enum:
                 - Tell
                 - Ignore
@@ -1471,7 +1492,7 @@ spec:
                 description: |-
                   rateLimit limits delivery attempts across all replicas. The default depends on the type: 25 per
                   5m with a burst of 5 for MicrosoftTeams, 1 per second for Slack, 2 per second for PagerDuty, and
-                  no limit for Webhook and Email.
+                  no limit for the other types.
                 properties:
                   burst:
                     description: |-
@@ -1692,10 +1713,12 @@ spec:
                     description: |-
                       followUps controls the messages that `onEnd: Tell` and `onAcknowledge: Notify` send.
                       Broadcast (the default) shows them in the channel and mentions the recipient. Quiet keeps them in
-                      the thread and mentions no one. Reminders, escalations and repeats are always broadcast.
+                      the thread and mentions no one. Edit replaces the latest message about the item, and requires
+                      tokenFrom. Reminders, escalations and repeats are always broadcast.
                     enum:
                     - Broadcast
                     - Quiet
+                    - Edit
                     type: string
                   tokenFrom:
                     description: |-
@@ -1779,6 +1802,9 @@ spec:
                   rule: has(self.channel) == has(self.tokenFrom)
                 - message: apiURL must only be set together with tokenFrom
                   rule: '!has(self.apiURL) || has(self.tokenFrom)'
+                - message: followUps must not be Edit with webhookURLFrom, because
+                    an incoming webhook cannot edit messages; use tokenFrom and channel
+                  rule: '!has(self.followUps) || self.followUps != ''Edit'' || has(self.tokenFrom)'
               suspend:
                 description: |-
                   suspend stops all delivery to this provider. Notifications remain pending and their retry
@@ -1793,6 +1819,278 @@ spec:
                 maxLength: 4096
                 minLength: 1
                 type: string
+              ticket:
+                description: ticket configures the issue tracker. It is required if
+                  type is Ticket.
+                properties:
+                  body:
+                    description: |-
+                      body is a CEL expression over `event` that returns the JSON body of a request. Any reminder,
+                      overdue notification, escalation or repeat can be the one that creates the ticket. If evaluation
+                      fails, only the headline is sent, as the field title. The maximum length is 4096 characters.
+                    maxLength: 4096
+                    minLength: 1
+                    type: string
+                  headers:
+                    description: headers lists up to 32 additional headers for each
+                      request, such as Authorization.
+                    items:
+                      description: WebhookHeader is an additional HTTP header for
+                        webhook requests.
+                      properties:
+                        name:
+                          description: |-
+                            name is the header name. Headers that the operator or the HTTP transport sets are not allowed,
+                            such as Idempotency-Key, webhook-id, webhook-timestamp, webhook-signature, Content-Type and
+                            Host.
+                          maxLength: 128
+                          minLength: 1
+                          type: string
+                          x-kubernetes-validations:
+                          - message: name must be a valid HTTP header name, for example
+                              X-Team
+                            rule: self.matches("^[-!#$%&'*+.^_|~0-9a-zA-Z]+$")
+                          - message: name must not be a header that the operator or
+                              the HTTP transport sets, such as Idempotency-Key, webhook-id,
+                              webhook-timestamp, webhook-signature, Content-Type (see
+                              webhook.format), Host or Connection; choose a different
+                              name
+                            rule: '!(self.lowerAscii() in [''idempotency-key'', ''x-idempotency-key'',
+                              ''webhook-id'', ''webhook-timestamp'', ''webhook-signature'',
+                              ''content-type'', ''content-length'', ''content-encoding'',
+                              ''host'', ''connection'', ''keep-alive'', ''proxy-authorization'',
+                              ''proxy-connection'', ''te'', ''trailer'', ''transfer-encoding'',
+                              ''upgrade'', ''expect'', ''http2-settings''])'
+                        value:
+                          description: |-
+                            value is the header value. It is visible to any user who can read the provider, so use valueFrom
+                            for credentials.
+                          maxLength: 4096
+                          minLength: 1
+                          type: string
+                          x-kubernetes-validations:
+                          - message: value must consist of printable ASCII characters,
+                              without line breaks; encode other characters
+                            rule: self.matches('^[\\t\\x20-\\x7e]*$')
+                        valueFrom:
+                          description: valueFrom reads the header value from a Secret.
+                          properties:
+                            secretKeyRef:
+                              description: secretKeyRef references the Secret and
+                                key that contain the value.
+                              properties:
+                                key:
+                                  description: key is the key in the Secret's data.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                  x-kubernetes-validations:
+                                  - message: key must be a valid Secret key (letters,
+                                      digits, '-', '_' and '.'), for example whsec
+                                    rule: self.matches('^[-._a-zA-Z0-9]+$')
+                                name:
+                                  description: name is the name of the Secret. The
+                                    Secret does not need to exist yet.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                  x-kubernetes-validations:
+                                  - message: name must be a valid Secret name (lowercase
+                                      letters, digits, '-' and '.'), for example ops-webhook
+                                    rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                              required:
+                              - key
+                              - name
+                              type: object
+                          required:
+                          - secretKeyRef
+                          type: object
+                      required:
+                      - name
+                      type: object
+                      x-kubernetes-validations:
+                      - message: exactly one of value and valueFrom must be set; use
+                          valueFrom to read a credential from a Secret
+                        rule: has(self.value) != has(self.valueFrom)
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                    x-kubernetes-validations:
+                    - message: headers must have unique names (case-insensitive);
+                        remove the duplicate
+                      rule: self.all(h, self.exists_one(o, o.name.lowerAscii() ==
+                        h.name.lowerAscii()))
+                  idField:
+                    description: |-
+                      idField is the top-level field of the tracker's JSON response that identifies the new ticket in
+                      URLs: number for GitHub and Gitea, and iid for GitLab.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: idField must be the name of a top-level field (letters,
+                        digits, '-' and '_'), for example number
+                      rule: self.matches('^[-_a-zA-Z0-9]+$')
+                  proxy:
+                    description: |-
+                      proxy is Cluster to send requests through the HTTP proxy set by the --provider-proxy flag, or
+                      None to connect directly. Defaults to Cluster.
+                    enum:
+                    - Cluster
+                    - None
+                    type: string
+                  tls:
+                    description: |-
+                      tls configures a custom CA, a client certificate or a server name. If omitted, the operator
+                      trusts the system CAs and presents no client certificate.
+                    properties:
+                      caSecretRef:
+                        description: |-
+                          caSecretRef references a PEM-encoded CA bundle for verifying the receiver's certificate.
+                          Defaults to the system CAs.
+                        properties:
+                          key:
+                            description: key is the key in the Secret's data.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
+                              rule: self.matches('^[-._a-zA-Z0-9]+$')
+                          name:
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
+                              rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                        required:
+                        - key
+                        - name
+                        type: object
+                      clientCertSecretRef:
+                        description: |-
+                          clientCertSecretRef references a client certificate for mutual TLS. The value contains the
+                          PEM-encoded certificate, any intermediate certificates and the private key. If the key name ends
+                          in .crt, the private key can instead be stored under the matching .key name. For a Secret of
+                          type kubernetes.io/tls, use the key tls.crt.
+                        properties:
+                          key:
+                            description: key is the key in the Secret's data.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
+                              rule: self.matches('^[-._a-zA-Z0-9]+$')
+                          name:
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
+                              rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                        required:
+                        - key
+                        - name
+                        type: object
+                      serverName:
+                        description: |-
+                          serverName is sent in the TLS handshake (SNI), and the server's certificate is verified
+                          against it. Defaults to the host that the operator connects to.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: serverName must be a host name without a port,
+                            such as server.example.com
+                          rule: self.matches('^[-A-Za-z0-9_.]+$')
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .caSecretRef
+                      message: tls must have caSecretRef, clientCertSecretRef or serverName;
+                        omit tls to trust the system CAs
+                      reason: FieldValueRequired
+                      rule: has(self.caSecretRef) || has(self.clientCertSecretRef)
+                        || has(self.serverName)
+                  updateMethod:
+                    description: 'updateMethod is the HTTP method that updates a ticket:
+                      POST, PUT or PATCH. Defaults to PATCH.'
+                    enum:
+                    - POST
+                    - PUT
+                    - PATCH
+                    type: string
+                  url:
+                    description: |-
+                      url is the HTTP or HTTPS address at which tickets are created, for example
+                      https://api.github.com/repos/acme/ops/issues. Set either url or urlFrom. If its host or path
+                      changes, the existing tickets are no longer updated.
+                    maxLength: 2048
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: url must be an absolute http or https URL with a host
+                        and without spaces or non-ASCII characters, for example https://hooks.example.com/ops
+                      rule: self.matches('^[\\x21-\\x7e]+$') && isURL(self) && url(self).getScheme()
+                        in ['http', 'https'] && url(self).getHostname() != '' && (url(self).getPort()
+                        == '' || (int(url(self).getPort()) > 0 && int(url(self).getPort())
+                        < 65536))
+                    - message: url must not contain user information or a fragment;
+                        store credentials in a Secret and use urlFrom or headers[].valueFrom
+                      rule: '!self.matches(''^[^/?#]*//[^/?#]*@'') && !self.contains(''#'')'
+                  urlFrom:
+                    description: urlFrom reads the URL from a Secret. Use it if the
+                      URL contains a credential.
+                    properties:
+                      secretKeyRef:
+                        description: secretKeyRef references the Secret and key that
+                          contain the value.
+                        properties:
+                          key:
+                            description: key is the key in the Secret's data.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: key must be a valid Secret key (letters, digits,
+                                '-', '_' and '.'), for example whsec
+                              rule: self.matches('^[-._a-zA-Z0-9]+$')
+                          name:
+                            description: name is the name of the Secret. The Secret
+                              does not need to exist yet.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: name must be a valid Secret name (lowercase
+                                letters, digits, '-' and '.'), for example ops-webhook
+                              rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                        required:
+                        - key
+                        - name
+                        type: object
+                    required:
+                    - secretKeyRef
+                    type: object
+                required:
+                - body
+                - idField
+                type: object
+                x-kubernetes-validations:
+                - message: exactly one of url and urlFrom must be set; use urlFrom
+                    if the URL contains a credential
+                  rule: has(self.url) != has(self.urlFrom)
               timeZone:
                 description: |-
                   timeZone is the IANA time zone in which messages show times, such as Europe/Berlin. Defaults to
@@ -1830,14 +2128,15 @@ spec:
                     >= duration('10m') && duration(self) <= duration('87600h')
               type:
                 description: |-
-                  type is the type of service: Webhook, Slack, MicrosoftTeams, PagerDuty or Email. The matching
-                  field, such as webhook, must also be set.
+                  type is the type of service: Webhook, Slack, MicrosoftTeams, PagerDuty, Email or Ticket. The
+                  matching field, such as webhook, must also be set.
                 enum:
                 - Webhook
                 - Slack
                 - MicrosoftTeams
                 - PagerDuty
                 - Email
+                - Ticket
                 type: string
               webhook:
                 description: webhook configures the HTTP endpoint. It is required
@@ -2310,6 +2609,12 @@ spec:
             - message: email must be set when type is Email; specify email.host, email.from
                 and email.to
               rule: self.type != 'Email' || has(self.email)
+            - message: ticket must be set when type is Ticket; specify ticket.url
+                or ticket.urlFrom, ticket.body and ticket.idField
+              rule: self.type != 'Ticket' || has(self.ticket)
+            - message: headline and text must not be set when type is Ticket; use
+                ticket.body
+              rule: self.type != 'Ticket' || !has(self.headline) && !has(self.text)
             - fieldPath: .recipients
               message: recipients must only be set when type is Slack, MicrosoftTeams
                 or Email; a webhook can route by data.assignee, and PagerDuty needs
@@ -3921,8 +4226,8 @@ spec:
                       type: string
                     receipt:
                       description: |-
-                        receipt is the receipt of a notification that triggered an incident. It is needed to resolve the
-                        incident after a restore, when the NotificationOutbox no longer exists.
+                        receipt identifies the incident, ticket or editable message of the notification. It is needed to
+                        update that when the NotificationOutbox no longer exists, for example after a restore.
                       maxLength: 1024
                       minLength: 1
                       type: string

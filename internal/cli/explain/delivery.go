@@ -123,6 +123,10 @@ func (e explainer) explainFinished(f outbox.Facts) Finding {
 		finding.Do = "To find out whether it arrived, " + adviseWhereToLook(ob) + ". If it did not arrive, replay it. If it did, mark it as sent."
 		finding.Command = outbox.ReplayCommand(ob)
 		switch {
+		case outbox.HasTicket(ob):
+			finding.Why = name + " may have created a ticket, but its ID is unknown. The notification was held " + message + "."
+			finding.Do = "To find out, " + adviseWhereToLook(ob) + ". If the ticket exists, close it, because the operator cannot update it. " +
+				"Then replay the notification."
 		case reason == v1alpha1.ReasonDuplicateLimitReached:
 			finding.Why = name + " does not deduplicate requests, and the notification was held " + message + "."
 			finding.Command = outbox.MarkSentCommand(ob)

@@ -142,7 +142,7 @@ func (e explainer) explainInFlight(f outbox.Facts, lease *coordinationv1.Lease) 
 		}.withTime(end)
 	}
 	again := "retries with the same idempotency key"
-	if f.Provider != nil && f.Provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold {
+	if f.Provider != nil && outbox.HoldsAmbiguous(f) {
 		again = "holds the notification for manual action, because the provider's onAmbiguous policy is Hold"
 	}
 	return Finding{

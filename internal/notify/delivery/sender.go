@@ -23,6 +23,8 @@ type Message struct {
 	Thread string
 	// IsFollowUp is true if the message only updates an earlier one and needs no action.
 	IsFollowUp bool
+	// IsGrouped is true if the message lists several notifications.
+	IsGrouped bool
 	// Recipient, if set, overrides the provider's default recipient. Its format depends on the provider type.
 	Recipient string
 	// Time is the time of this attempt. It is sent in whole seconds.
@@ -49,6 +51,13 @@ type Previewer interface {
 	// Preview returns what Send would send for msg, as text with secrets redacted, without sending it. Errors are
 	// safe to print.
 	Preview(msg Message) (string, error)
+}
+
+// URLChecker is a Sender with a URL, which may come from a Secret.
+type URLChecker interface {
+	Sender
+	// HasBracesInURL reports whether the URL seems to contain a placeholder.
+	HasBracesInURL() bool
 }
 
 // StoppedBefore returns the result for a context that was done before writing the request started: Rejected and

@@ -34,7 +34,7 @@ func GrouperOf(p *v1alpha1.NotificationProvider) (g Grouper, ok bool) {
 // renderEntry returns the short form of an event, or nil if the event must be sent individually.
 func renderEntry(event message.Event) *v1alpha1.GroupEntry {
 	notice := event.Notice()
-	needsBody := event.Type == message.TypeTest || event.Data.Digest
+	needsBody := event.Type == message.TypeTest || event.Data.Digest || event.ReplacesMessage
 	if needsBody || notice.Headline == "" || len(notice.AnswerURL) > maxEntryURLLength {
 		return nil
 	}

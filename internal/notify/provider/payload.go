@@ -28,6 +28,8 @@ type CustomBodyType interface {
 	Type
 	// Body returns the body expression, or "" if the type renders the body.
 	Body(p *v1alpha1.NotificationProvider) string
+	// BodyField returns the path of that expression in the provider, for error messages.
+	BodyField() string
 	// ContentType returns the media type of that body, or "" to derive it from the expression's value.
 	ContentType(p *v1alpha1.NotificationProvider) string
 }
@@ -39,11 +41,10 @@ type AnswerURLFilter interface {
 	ShouldIncludeAnswerURL(p *v1alpha1.NotificationProvider) bool
 }
 
-// The spec fields that hold an expression.
+// The spec fields that hold an expression for the message text.
 const (
 	fieldHeadline = "spec.headline"
 	fieldText     = "spec.text"
-	fieldBody     = "spec.webhook.body"
 )
 
 // customization is a provider's compiled expression.
@@ -51,6 +52,8 @@ type customization struct {
 	// field is the field that holds the expression, or empty if the provider has none.
 	field   string
 	program *expression.Program
+	// isBody is true if the expression returns the whole request body.
+	isBody bool
 	// contentType is the configured media type of the body, if any.
 	contentType string
 }
@@ -62,7 +65,7 @@ func compileCustomization(t Type, p *v1alpha1.NotificationProvider) (customizati
 		c.field, source = fieldHeadline, p.Spec.Headline
 	}
 	if custom, ok := t.(CustomBodyType); ok {
-		c, source, resultType = customization{field: fieldBody, contentType: custom.ContentType(p)}, custom.Body(p), expression.Document
+		c, source, resultType = customization{field: custom.BodyField(), isBody: true, contentType: custom.ContentType(p)}, custom.Body(p), expression.Document
 	}
 	if source == "" {
 		return customization{}, nil
@@ -109,7 +112,7 @@ func RenderPayload(p *v1alpha1.NotificationProvider, event message.Event) (v1alp
 		case err != nil:
 			payload.ExpressionError = apiutil.Shorten(c.field+" failed: "+err.Error(), maxErrorLength)
 			payload.ProviderGeneration = p.Generation
-		case c.field == fieldBody:
+		case c.isBody:
 			payload.Body, payload.ContentType = text, contentType
 			return payload, nil
 		case event.Data.Digest:

@@ -65,6 +65,19 @@ type IncidentOpener interface {
 	RenderResolve(incidentKey string) (body, contentType string)
 }
 
+// Editor is a Type whose follow-ups can replace an earlier message.
+type Editor interface {
+	Type
+	// CanEdit reports whether a follow-up replaces the message with this receipt.
+	CanEdit(p *v1alpha1.NotificationProvider, receipt string) bool
+}
+
+// CanEdit reports whether a follow-up to the provider replaces the message with this receipt.
+func CanEdit(p *v1alpha1.NotificationProvider, receipt string) bool {
+	editor, ok := types[p.Spec.Type].(Editor)
+	return ok && editor.CanEdit(p, receipt)
+}
+
 // OpensIncidents reports whether the provider's service opens incidents.
 func OpensIncidents(p *v1alpha1.NotificationProvider) bool {
 	return apiutil.TraitsOf(p.Spec.Type).OpensIncidents

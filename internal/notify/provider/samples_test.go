@@ -108,6 +108,7 @@ func (s sample) listen(t *testing.T, server *deliverytest.Server, script deliver
 		t.Fatal(err)
 	}
 	server.Endpoint("/"+address.Host+address.Path, deliverytest.None, script)
+	server.Endpoint("/"+address.Host+address.Path+"/*", deliverytest.None, script)
 }
 
 // Each sample is tested against a fake that follows the service's documentation.
@@ -261,10 +262,10 @@ func TestAlertSamplesUseOneKeyPerOccurrenceAndResolveIt(t *testing.T) {
 	}
 }
 
-// These services cannot acknowledge an alert or an issue through the sample's URL, so the request would open one.
-func TestSamplesThatOpenAlertsOrIssuesIgnoreAcknowledgements(t *testing.T) {
+// These services cannot acknowledge an alert through the sample's URL, so the request would open one.
+func TestSamplesThatOpenAlertsIgnoreAcknowledgements(t *testing.T) {
 	t.Parallel()
-	for _, name := range []string{"github-issues", "goalert", "grafana-irm", "incident-io", "jira-service-management"} {
+	for _, name := range []string{"goalert", "grafana-irm", "incident-io", "jira-service-management"} {
 		if got := readSample(t, name).provider.Spec.OnAcknowledge; got != v1alpha1.AcknowledgeIgnore {
 			t.Errorf("%s: onAcknowledge is %q", name, got)
 		}
@@ -277,9 +278,28 @@ func TestTitlesAndLinksCannotInjectMarkupInSamples(t *testing.T) {
 	for name, title := range map[string]string{
 		"grafana-irm": "<!channel>", "jira-service-management": "<!channel>", "incident-io": "<!channel>",
 		"goalert": "Renew", "mattermost": "Renew", "github-issues": "Renew", "discord": "Renew",
+		"mattermost-bot": "Renew", "gitea-issues": "Renew", "gitlab-issues": "Renew", "discord-bot": "Renew",
 	} {
 		if body := fmt.Sprint(readSample(t, name).render(t, newEvent(message.TypeOverdue, title, "", link))); strings.Contains(body, "<!channel") {
 			t.Errorf("%s: markup in %s", name, body)
+		}
+	}
+}
+
+func TestTicketSamplesCloseOnlyWhenClearedAndKeepTheDescriptionInFollowUps(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct{ stateField, closed, descriptionField string }{
+		"github-issues": {"state", "closed", "body"},
+		"gitea-issues":  {"state", "closed", "body"},
+		"gitlab-issues": {"state_event", "close", "description"},
+	} {
+		for transition, isFollowUp := range map[string]bool{"Reminder": false, "Escalated": false, "Acknowledged": true, "Cleared": true} {
+			event := newEvent(message.TypeOverdue, "Renew", "")
+			event.Data.Transition = transition
+			body := readSample(t, name).render(t, event)
+			if (body[tc.stateField] == tc.closed) != (transition == "Cleared") || (body[tc.descriptionField] == nil) != isFollowUp {
+				t.Errorf("%s: %s has the body %v", name, transition, body)
+			}
 		}
 	}
 }

@@ -60,10 +60,7 @@ var services = map[string]service{
 		handler:          discord,
 		throttleResponse: withRetryAfter(newResponse(429, `{"message": "You are being rate limited.", "retry_after": 1.5, "global": false}`)),
 		throttleReason:   outcome.ReasonRateLimited,
-		visibleText: func(t *testing.T, body []byte) string {
-			t.Helper()
-			return unescapeMarkdown(t, decodeJSON[map[string]any](t, body)["content"].(string))
-		},
+		visibleText:      readDiscordContent,
 	},
 	"mattermost": {
 		values:           map[string]string{"KEY": "secret"},
@@ -83,12 +80,21 @@ var services = map[string]service{
 		throttleReason:   outcome.ReasonRateLimited,
 		visibleText:      readPlainField("text"),
 	},
-	"ntfy": {
-		values:           map[string]string{"TOPIC": "ops_x7Yq2"},
-		handler:          ntfy,
-		throttleResponse: newResponse(429, `{"code":42901,"http":429,"error":"limit reached: too many requests"}`),
+	"ntfy":           newTokenService("Bearer", ntfy, readPlainField("message")),
+	"resend":         newTokenService("Bearer", resend, readPlainField("text")),
+	"matrix":         newTokenService("Bearer", matrix, readPlainField("body")),
+	"discord-bot":    newTokenService("Bot", discordBot, readDiscordContent),
+	"mattermost-bot": newTokenService("Bearer", mattermostBot, readCodeBlock("message")),
+	"gitea-issues":   newTokenService("token", gitea, readCodeBlock("body", "title")),
+	"gitlab-issues":  newTokenService("Bearer", gitlab, readCodeBlock("description", "title")),
+	"alertmanager": {
+		handler:          alertmanager,
+		throttleResponse: newResponse(429, ""), // From a proxy.
 		throttleReason:   outcome.ReasonRateLimited,
-		visibleText:      func(_ *testing.T, body []byte) string { return string(body) },
+		visibleText: func(t *testing.T, body []byte) string {
+			t.Helper()
+			return readJoinedFields("summary", "description")(t, decodeJSON[[]struct{ Annotations json.RawMessage }](t, body)[0].Annotations)
+		},
 	},
 	"pushover": {
 		values:           map[string]string{"TOKEN": "app", "USER": "ada"},
@@ -203,7 +209,7 @@ type chatMessage struct {
 }
 
 func googleChat(call deliverytest.Call) deliverytest.Response {
-	if call.Query != "key=k&token=secret" {
+	if !strings.HasPrefix(call.Query, "key=k&token=secret&requestId=") {
 		return newResponse(401, `{"error": {"code": 401, "status": "UNAUTHENTICATED"}}`)
 	}
 	m, err := decodeStrict[chatMessage](call)
@@ -269,16 +275,6 @@ func telegram(call deliverytest.Call) deliverytest.Response {
 		return badRequest(`{"ok":false,"error_code":400,"description":"Bad Request: message is too long (%d), or %v"}`, utf16Length(m.Text), err)
 	}
 	return newResponse(200, `{"ok":true,"result":{"message_id":1}}`)
-}
-
-func ntfy(call deliverytest.Call) deliverytest.Response {
-	if !utf8.Valid(call.Body) || len(call.Body) > 4096 {
-		return badRequest(`{"code":40014,"http":400,"error":"invalid request: attachments not allowed"}`)
-	}
-	if call.Header.Get("Content-Type") != "text/plain; charset=utf-8" {
-		return badRequest("no text")
-	}
-	return newResponse(200, `{"id":"x","event":"message"}`)
 }
 
 func pushover(call deliverytest.Call) deliverytest.Response {
@@ -352,11 +348,16 @@ func github(call deliverytest.Call) deliverytest.Response {
 	if call.Header.Get("User-Agent") == "" {
 		return newResponse(403, "Request forbidden by administrative rules.")
 	}
-	m, err := decodeStrict[struct{ Title, Body string }](call)
+	m, err := decodeStrict[struct{ Title, Body, State string }](call)
 	if err != nil || strings.TrimSpace(m.Title) == "" || utf8.RuneCountInString(m.Title) > 256 || utf8.RuneCountInString(m.Body) > 65536 {
 		return newResponse(422, fmt.Sprintf(`{"message":"Validation Failed: %v"}`, err))
 	}
 	return newResponse(201, `{"number":1}`)
+}
+
+func readDiscordContent(t *testing.T, body []byte) string {
+	t.Helper()
+	return unescapeMarkdown(t, decodeJSON[map[string]any](t, body)["content"].(string))
 }
 
 // readPlainField reads a field that is displayed verbatim.

@@ -9,6 +9,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/pagerduty"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/slack"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/teams"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/ticket"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/webhook"
 )
 
@@ -19,4 +20,5 @@ var types = map[v1alpha1.ProviderType]Type{
 	v1alpha1.ProviderMicrosoftTeams: teams.Type{},
 	v1alpha1.ProviderPagerDuty:      pagerduty.Type{},
 	v1alpha1.ProviderEmail:          email.Type{},
+	v1alpha1.ProviderTicket:         ticket.Type{},
 }

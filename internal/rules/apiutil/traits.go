@@ -14,6 +14,8 @@ type Traits struct {
 	// OpensIncidents is true if each notification opens an incident, which stays open until it is resolved. The receiver
 	// deduplicates by the incident key.
 	OpensIncidents bool
+	// HasTickets is true if one notification of an occurrence creates a ticket, and the others update it.
+	HasTickets bool
 	// WantsEveryEvent is true if the receiver is a program, for which a later notification does not replace an earlier one.
 	WantsEveryEvent bool
 	// CanGroup is true if one message can list several notifications.
@@ -45,6 +47,7 @@ var traits = map[v1alpha1.ProviderType]Traits{
 	v1alpha1.ProviderMicrosoftTeams: {
 		CanGroup: true, readAccount: readTeams, WhereToLook: "check Teams and the workflow's run history (the workflow responds before it posts)",
 	},
+	v1alpha1.ProviderTicket: {HasTickets: true, readAccount: readTicket, WhereToLook: "search the issue tracker for the item's title"},
 	v1alpha1.ProviderEmail: {
 		CanGroup: true, UsesSMTP: true, readAccount: readEmail, WhereToLook: "check the spam folder or ask the mail server's administrator",
 	},
@@ -59,6 +62,20 @@ func AccountOf(p *v1alpha1.NotificationProvider) Account {
 		return read(&p.Spec)
 	}
 	return Account{}
+}
+
+// EditsMessages reports whether a provider's follow-ups replace earlier messages.
+func EditsMessages(p *v1alpha1.NotificationProvider) bool {
+	return p.Spec.Type == v1alpha1.ProviderSlack && p.Spec.Slack != nil && p.Spec.Slack.FollowUps == v1alpha1.SlackFollowUpsEdit
+}
+
+func readTicket(s *v1alpha1.NotificationProviderSpec) Account {
+	ticket := cmp.Or(s.Ticket, &v1alpha1.TicketProvider{})
+	a := Account{Credential: ticket.URLFrom, Field: "spec.ticket"}
+	for _, header := range ticket.Headers {
+		a.Credential = cmp.Or(header.ValueFrom, a.Credential)
+	}
+	return a
 }
 
 func readPagerDuty(s *v1alpha1.NotificationProviderSpec) Account {

@@ -100,6 +100,9 @@ var (
 // AwaitingOtherOutbox is the Delivered condition of a NotificationOutbox that waits for the named one.
 var AwaitingOtherOutbox = Message{"waiting for the NotificationOutbox $1, which is sent to the same provider first"}
 
+// AwaitingTicketDecision is the Delivered condition of a NotificationOutbox that could create a second ticket.
+var AwaitingTicketDecision = Message{"waiting for a decision on the held NotificationOutbox $1, which may have created the ticket"}
+
 // PauseNextSteps begins the general advice at the end of the message of a provider's pause.
 var PauseNextSteps = Message{". Pending notifications are sent when ", ". Waiting notifications are sent when "}
 

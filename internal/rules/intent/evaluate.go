@@ -20,6 +20,8 @@ const MaxOccurrencesBehind = 8
 type Capabilities struct {
 	// OpensIncidents is true if each notification opens an incident, which alerts until it is acknowledged.
 	OpensIncidents bool
+	// UpdatesInPlace is true if a notification can change the ticket or message of an earlier one, by its receipt.
+	UpdatesInPlace bool
 	// SendsResolved is true if the provider gets a Cleared notification when its notifications no longer apply.
 	SendsResolved bool
 	// SendsAcknowledged is true if the provider gets an Acknowledged notification when a user acknowledges the item.
@@ -34,13 +36,15 @@ type Capabilities struct {
 	HasUnknownRecipients bool
 }
 
-// CapabilitiesOf returns the capabilities of a provider. One that opens incidents gets follow-ups by default.
+// CapabilitiesOf returns the capabilities of a provider. One that opens incidents or edits messages gets follow-ups by
+// default.
 func CapabilitiesOf(p *v1alpha1.NotificationProvider) Capabilities {
-	opensIncidents := apiutil.TraitsOf(p.Spec.Type).OpensIncidents
+	traits, edits := apiutil.TraitsOf(p.Spec.Type), apiutil.EditsMessages(p)
+	followsUp := traits.OpensIncidents || edits
 	return Capabilities{
-		OpensIncidents: opensIncidents, Routing: apiutil.RoutingOf(p), Quiet: p.Spec.Quiet,
-		SendsResolved:     p.Spec.OnEnd == v1alpha1.EndTell || (p.Spec.OnEnd == "" && opensIncidents),
-		SendsAcknowledged: p.Spec.OnAcknowledge == v1alpha1.AcknowledgeNotify || (p.Spec.OnAcknowledge == "" && opensIncidents),
+		OpensIncidents: traits.OpensIncidents, UpdatesInPlace: traits.HasTickets || edits, Routing: apiutil.RoutingOf(p), Quiet: p.Spec.Quiet,
+		SendsResolved:     p.Spec.OnEnd == v1alpha1.EndTell || (p.Spec.OnEnd == "" && followsUp),
+		SendsAcknowledged: p.Spec.OnAcknowledge == v1alpha1.AcknowledgeNotify || (p.Spec.OnAcknowledge == "" && followsUp),
 	}
 }
 

@@ -33,7 +33,7 @@ func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 			failed++
 		}
 		hasUnreportedRetrigger := slices.ContainsFunc(i.retriggers, func(in *v1alpha1.Intent) bool { return !isReported(f, in) })
-		isCurrent := i.trigger.Occurrence >= d.Occurrence && !i.isObsolete(d, view[n+1:])
+		isCurrent := i.trigger.Occurrence >= d.Occurrence && (!i.isObsolete(d, view[n+1:]) || i.hasLastReceipt(view[n+1:]))
 		if !isCurrent && !awaitsClearing && !hasUnreportedRetrigger && isReported(f, i.trigger) {
 			continue
 		}
@@ -90,6 +90,14 @@ func (i *incident) isObsolete(d Decision, later incidents) bool {
 	}
 	return slices.ContainsFunc(later, func(other *incident) bool {
 		return isSameSeries(i.trigger, other.trigger) && (other.mayHaveArrived || !i.mayHaveArrived)
+	})
+}
+
+// hasLastReceipt reports whether a trigger is the last one to identify the ticket or message of its occurrence.
+func (i *incident) hasLastReceipt(later incidents) bool {
+	in := i.trigger
+	return in.Receipt != "" && !i.provider.OpensIncidents && !slices.ContainsFunc(later, func(other *incident) bool {
+		return other.trigger.Receipt != "" && other.trigger.ProviderName == in.ProviderName && other.trigger.Occurrence == in.Occurrence
 	})
 }
 

@@ -251,7 +251,7 @@ func applySuppression(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision, 
 	}
 }
 
-// syncWithOutbox copies the phase, the final reason and what is needed to resolve an incident
+// syncWithOutbox copies the phase, the final reason and what is needed to update an incident, a ticket or a message
 // from an outbox to its intent. An intent that stays pending keeps its reason, which applySuppression owns.
 func syncWithOutbox(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, provider intent.Capabilities) {
 	if provider.OpensIncidents && !intent.IsFollowUp(in.Transition) {
@@ -259,6 +259,9 @@ func syncWithOutbox(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, provid
 		if ob.Status.Phase == v1alpha1.OutboxSuperseded && apiutil.MayHaveArrived(ob) {
 			in.Outcome = v1alpha1.OutcomeAmbiguous
 		}
+	}
+	if provider.UpdatesInPlace && !intent.IsFollowUp(in.Transition) {
+		in.Receipt = ob.Status.Receipt
 	}
 	before := in.Phase
 	in.Phase = PhaseOf(in, ob)

@@ -9,6 +9,8 @@ package message
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"strings"
@@ -58,6 +60,8 @@ type Event struct {
 	IsAcknowledged bool `json:"-"`
 	// OmitsCommands is true if the message has no kubectl commands.
 	OmitsCommands bool `json:"-"`
+	// ReplacesMessage is true if a follow-up replaces an earlier message, so it must repeat the item's details.
+	ReplacesMessage bool `json:"-"`
 	// IncidentKey identifies the incident that the event triggers, acknowledges or resolves. It is empty in a test event.
 	IncidentKey string `json:"-"`
 
@@ -119,6 +123,8 @@ type Data struct {
 	AcknowledgedBy      string `json:"acknowledgedBy,omitempty"`
 	AcknowledgedUntil   string `json:"acknowledgedUntil,omitempty"`
 	AcknowledgementNote string `json:"acknowledgementNote,omitempty"`
+	// ShortID is derived from Event.ID, for receivers that limit the length of an idempotency key in the body.
+	ShortID string `json:"shortID,omitempty"`
 }
 
 // Link is a link to a page related to a work item.
@@ -158,6 +164,7 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 			Links:           convertLinks(item),
 			Entry:           item.Labels[v1alpha1.LabelEntry],
 			Digest:          apiutil.IsDigest(item),
+			ShortID:         ShortID(in.IdempotencyKey),
 		},
 	}
 	applyTransition(&ev, item, in)
@@ -165,6 +172,12 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 		ev.correctedDueTime = apiutil.FormatTimestamp(item.CurrentDueTime())
 	}
 	return ev
+}
+
+// ShortID returns 24 hexadecimal digits that identify an idempotency key. Discord allows 25 characters.
+func ShortID(key string) string {
+	sum := sha256.Sum256([]byte(key))
+	return hex.EncodeToString(sum[:12])
 }
 
 // applyTransition sets the event's type and the fields that only this type has.
@@ -238,7 +251,7 @@ func NewTestEvent(provider *v1alpha1.NotificationProvider, key string, now time.
 			Namespace: provider.Namespace, Name: provider.Name, UID: string(provider.UID),
 			Title:       "Notification from the provider " + provider.Name,
 			Description: "This is a test notification from the WorkItem operator. No action is needed.",
-			Priority:    string(v1alpha1.PriorityLow), DueTime: at, Transition: "Test",
+			Priority:    string(v1alpha1.PriorityLow), DueTime: at, Transition: "Test", ShortID: ShortID(key),
 		},
 	}
 }

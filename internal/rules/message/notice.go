@@ -70,23 +70,8 @@ func (e Event) Notice() Notice {
 		n.Description, n.Facts = e.Data.Description, dropEmpty(Fact{"Provider", object}, Fact{"Sent", formatTime(e.parseTime(e.Time))})
 	case e.isDigest():
 		n.Description, n.Facts, n.Links = e.Data.Description, dropEmpty(cluster), e.links()
-	case e.IsFollowUp(): // The recipients already have the details.
-		if e.Data.Reason == string(v1alpha1.ClearRescheduled) {
-			n.Due = e.parseTime(e.Data.DueTime)
-		}
-		if note := strings.TrimSpace(cmp.Or(e.Data.CompletionNote, e.Data.AcknowledgementNote)); note != "" {
-			n.Description = "Note: " + note
-		}
-		snooze := Fact{Name: "Snoozed until"}
-		if e.Data.Reason == string(v1alpha1.ClearSnoozed) { // In other events, the snooze has ended.
-			snooze.Value = formatTime(e.parseTime(e.Data.SnoozedUntil))
-		}
-		completer := Fact{"Completed by", apiutil.DescribeActor(collapseSpace(e.Data.CompletedBy))}
-		next := Fact{Name: "Next due"}
-		if e.isRenewed {
-			next.Value = formatTime(e.parseTime(e.Data.DueTime))
-		}
-		n.Facts = dropEmpty(snooze, next, completer, cluster, Fact{"Work item", object})
+	case e.IsFollowUp():
+		e.describeFollowUp(&n, cluster, Fact{"Work item", object})
 	default:
 		n.Due, n.Description = e.parseTime(e.Data.DueTime), e.Data.Description
 		n.Facts = dropEmpty(Fact{"Assignee", collapseSpace(e.Data.Assignee)}, Fact{"Priority", e.Data.Priority}, cluster, Fact{"Work item", object})
@@ -97,6 +82,33 @@ func (e Event) Notice() Notice {
 		n.Sections = splitSections(n.Description)
 	}
 	return n
+}
+
+// describeFollowUp omits the item's details, which the recipients already have, unless it replaces their message.
+func (e Event) describeFollowUp(n *Notice, origin ...Fact) {
+	if e.Data.Reason == string(v1alpha1.ClearRescheduled) || (e.ReplacesMessage && !e.isRenewed) {
+		n.Due = e.parseTime(e.Data.DueTime)
+	}
+	if note := strings.TrimSpace(cmp.Or(e.Data.CompletionNote, e.Data.AcknowledgementNote)); note != "" {
+		n.Description = "Note: " + note
+	}
+	snooze := Fact{Name: "Snoozed until"}
+	if e.Data.Reason == string(v1alpha1.ClearSnoozed) { // In other events, the snooze has ended.
+		snooze.Value = formatTime(e.parseTime(e.Data.SnoozedUntil))
+	}
+	completer := Fact{"Completed by", apiutil.DescribeActor(collapseSpace(e.Data.CompletedBy))}
+	next := Fact{Name: "Next due"}
+	if e.isRenewed {
+		next.Value = formatTime(e.parseTime(e.Data.DueTime))
+	}
+	n.Facts = dropEmpty(append([]Fact{snooze, next, completer}, origin...)...)
+	if !e.ReplacesMessage {
+		return
+	}
+	n.Description, n.Links, n.AnswerURL = n.Description+"\n\n"+e.Data.Description, e.links(), e.Data.AnswerURL
+	if e.Type == TypeAcknowledged {
+		n.Actions = e.listActions()
+	}
 }
 
 // WithBody returns an event whose notice has a body, for services that show the headline separately from it. A Text of

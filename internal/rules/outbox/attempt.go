@@ -123,6 +123,7 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 	appendHistory(&st, attemptOf(start, res, now))
 	phase, delivered := v1alpha1.OutboxPending, metav1.ConditionFalse
 	reason, message := res.Reason, apiutil.Truncate(res.Message, 1024)
+	mayBeDuplicated := res.Class == outcome.Ambiguous && !res.IsIdempotent
 	switch {
 	case res.IsComplete():
 		phase, delivered, reason = v1alpha1.OutboxSent, metav1.ConditionTrue, v1alpha1.ReasonSent
@@ -133,9 +134,9 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 		phase = v1alpha1.OutboxHeld
 	case res.Follow == outcome.FollowDeadLetter:
 		phase, message = v1alpha1.OutboxDeadLettered, message+rejectionAdvice(ob, res)
-	case res.Class == outcome.Ambiguous && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:
+	case mayBeDuplicated && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:
 		phase, reason = v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome
-	case hasReachedDuplicateLimit(&st, provider):
+	case mayBeDuplicated && hasReachedDuplicateLimit(&st, provider):
 		phase, reason, message = v1alpha1.OutboxHeld, v1alpha1.ReasonDuplicateLimitReached, duplicateLimitMessage+message
 	default:
 		// The members of a group get the same jitter, so that they are retried together.

@@ -246,8 +246,7 @@ func checkDeadline(f Facts) (Decision, bool) {
 				WithMessage(conditions.Message{apiutil.DeliveredCondition(st).Message}), true
 		}
 	}
-	if last := st.LastAttempt; last != nil && last.Outcome == v1alpha1.OutcomeAmbiguous &&
-		f.Provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold && StateOf(f.Outbox) != StateReplayed {
+	if last := st.LastAttempt; last != nil && last.Outcome == v1alpha1.OutcomeAmbiguous && HoldsAmbiguous(f) && StateOf(f.Outbox) != StateReplayed {
 		return finishAs(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome), true
 	}
 	if at, counting := RetryDeadline(st, f.Provider.Spec.Retry, f.Now); counting && !f.Now.Before(at) {

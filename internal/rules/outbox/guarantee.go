@@ -45,11 +45,16 @@ func HasChangedKey(spec *v1alpha1.NotificationOutboxSpec) bool {
 	return spec.PreviousKey != "" && !apiutil.TraitsOf(spec.Payload.Format).OpensIncidents
 }
 
+// HoldsAmbiguous reports whether onAmbiguous: Hold applies to an outbox. Repeating the update of a ticket is harmless.
+func HoldsAmbiguous(f Facts) bool {
+	return f.Provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold && FindTicket(f) == ""
+}
+
 // checkRestored applies onAmbiguous: Hold to a notification that was unfinished in a backup. It may have been delivered
 // after the backup was taken, which is an ambiguous outcome (I12).
 func checkRestored(f Facts) (Decision, bool) {
 	key := f.Outbox.Spec.PreviousKey
-	if key == "" || f.Provider.Spec.OnAmbiguous != v1alpha1.AmbiguousHold || f.Outbox.Status.Decision != nil {
+	if key == "" || !HoldsAmbiguous(f) || f.Outbox.Status.Decision != nil {
 		return Decision{}, false
 	}
 	return finishAs(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome).WithMessage(conditions.Message{

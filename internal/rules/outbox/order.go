@@ -46,7 +46,8 @@ func listSiblings(f Facts) (all []sibling, own int) {
 	hasIncidents := apiutil.HasIncident(f.Outbox)
 	for i := range f.Item.Status.Notifications {
 		s := sibling{Intent: &f.Item.Status.Notifications[i]}
-		if s.ProviderName != f.Outbox.Spec.ProviderName || (hasIncidents && intent.IsFollowUp(s.Transition)) {
+		isOtherTicket := HasTicket(f.Outbox) && s.Occurrence != f.Outbox.Spec.Occurrence
+		if s.ProviderName != f.Outbox.Spec.ProviderName || (hasIncidents && intent.IsFollowUp(s.Transition)) || isOtherTicket {
 			continue
 		}
 		if s.OutboxName == f.Outbox.Name {
@@ -180,6 +181,9 @@ func haveAwaitedProvider(p *v1alpha1.NotificationProvider, earlier, later siblin
 
 // checkOrder delays a notification while a sibling is ahead of it. A change of that sibling's outbox enqueues this one.
 func checkOrder(f Facts) (Decision, bool) {
+	if HasTicket(f.Outbox) && FindTicket(f) == "" {
+		return checkTicketCreation(f)
+	}
 	all, own := listSiblings(f)
 	if own < 0 || f.FindOutbox == nil {
 		return Decision{}, false

@@ -70,6 +70,8 @@ type Result struct {
 	// IsRecipientSpecific is true if the response concerns a recipient specific to this message, and shows nothing about the
 	// provider's default recipient.
 	IsRecipientSpecific bool
+	// IsIdempotent is true if repeating the request cannot cause a duplicate, even without an idempotency key.
+	IsIdempotent bool
 	// Receipt is the provider's identifier of the accepted message, which later messages refer to; empty if it
 	// returned none. It is printed and stored, and has at most 1,024 bytes.
 	Receipt string

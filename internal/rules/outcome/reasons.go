@@ -54,6 +54,8 @@ const (
 	// ReasonGroupRefused means that the provider permanently rejected a grouped message. Any member may be the cause, so
 	// each is retried individually.
 	ReasonGroupRefused = "GroupRefused"
+	// ReasonTicketNotFound means that the ticket to update was deleted or moved. Other tickets are not affected.
+	ReasonTicketNotFound = "TicketNotFound"
 )
 
 // Reasons for a request that got no response.

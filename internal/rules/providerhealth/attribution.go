@@ -45,6 +45,8 @@ func FailureSignature(res outcome.Result, attempt int32) string {
 		return res.Reason
 	case res.Class != outcome.Rejected || !res.HasResponse() || res.Reason == outcome.ReasonQuotaExceeded:
 		return ""
+	case res.Reason == outcome.ReasonTicketNotFound:
+		return "" // Users can delete any number of tickets.
 	case outcome.IsPartial(res.Reason):
 		return "" // The provider accepted the same message for other recipients.
 	case res.Reason == outcome.ReasonIdempotencyKeyConflict && attempt > 1:

@@ -23,6 +23,10 @@ func badEmail(fields, field, wantMessage string) invalidCase {
 	return invalidCase{nonWebhookSpec(`type: Email, email: {host: smtp.example.com, from: a@example.com, to: [b@example.com], ` + fields + `}`), field, wantMessage}
 }
 
+func badTicket(fields, field, wantMessage string) invalidCase {
+	return invalidCase{nonWebhookSpec(`type: Ticket, ticket: {url: "https://example.com/issues", body: "{}", ` + fields + `}`), field, wantMessage}
+}
+
 func badRecipients(fields, wantMessage string) invalidCase {
 	return invalidCase{nonWebhookSpec(`type: Slack, slack: {tokenFrom: ` + secretRef + `, channel: C1}, recipients: {` + fields + `}`), "spec.recipients", wantMessage}
 }
@@ -39,6 +43,12 @@ var badChannels = map[string]invalidCase{
 	"Teams without its member":          {`spec: {type: MicrosoftTeams}`, "microsoftTeams", "must be set when type is MicrosoftTeams; specify microsoftTeams.urlFrom"},
 	"PagerDuty without its member":      {`spec: {type: PagerDuty}`, "pagerDuty", "must be set when type is PagerDuty; specify pagerDuty.routingKeyFrom"},
 	"Email without its member":          {`spec: {type: Email}`, "email", "must be set when type is Email; specify email.host, email.from and email.to"},
+	"Ticket without its member":         {`spec: {type: Ticket}`, "ticket", "must be set when type is Ticket"},
+	"a ticket without an ID field":      badTicket(`updateMethod: PUT`, "ticket.idField", "Required value"),
+	"a nested ID field":                 badTicket(`idField: issue.id`, "ticket.idField", "must be the name of a top-level field"),
+	"a ticket with two URLs":            badTicket(`idField: id, urlFrom: `+secretRef, "ticket", "exactly one of url and urlFrom must be set"),
+	"a webhook that edits":              badSlack(`followUps: Edit, webhookURLFrom: `+secretRef, "slack", "an incoming webhook cannot edit messages"),
+	"a query parameter with a value":    {`spec: {idempotency: {queryParameter: "id={key}"}}`, "queryParameter", "must be only the name of a parameter"},
 	"a Slack without a credential":      badSlack(``, "slack", "exactly one of webhookURLFrom and tokenFrom must be set"),
 	"a Slack with two credentials":      badSlack(`webhookURLFrom: `+secretRef+`, tokenFrom: `+secretRef+`, channel: C0123456789`, "slack", "exactly one of webhookURLFrom and tokenFrom must be set"),
 	"a token without a channel":         badSlack(`tokenFrom: `+secretRef, "slack", "channel must be set with tokenFrom"),

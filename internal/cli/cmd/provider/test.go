@@ -184,6 +184,9 @@ func (t *testOptions) resolveEndpoint(ctx context.Context, args []string, guard 
 	case err != nil:
 		return nil, ep, fmt.Errorf("notification provider %s is not usable: %w", p.Name, err)
 	}
+	for _, warning := range provider.ListWarnings(p, ep.Sender) {
+		t.factory.Notef("%s.", warning.Message)
+	}
 	return p, ep, nil
 }
 

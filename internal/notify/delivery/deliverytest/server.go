@@ -14,6 +14,7 @@ import (
 	"log"
 	"net"
 	"net/http"
+	"path"
 	"slices"
 	"sync"
 	"testing"
@@ -156,21 +157,21 @@ func (s *Server) Connections() int {
 	return s.connections
 }
 
-// Endpoint registers an endpoint at path, which must start with a slash. The script handles every request that the
+// Endpoint registers an endpoint at a path, which must start with a slash. The script handles every request that the
 // dialect admits; a nil script responds with 200. An existing endpoint at that path is replaced, along with its
-// request log and keys.
-func (s *Server) Endpoint(path string, dialect Dialect, script Script) *Endpoint {
-	e := newEndpoint(s.base+path, dialect, script, s.now, s.done)
+// request log and keys. A final /* matches any one segment.
+func (s *Server) Endpoint(pattern string, dialect Dialect, script Script) *Endpoint {
+	e := newEndpoint(s.base+pattern, dialect, script, s.now, s.done)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.endpoints[path] = e
+	s.endpoints[pattern] = e
 	return e
 }
 
 // ServeHTTP implements http.Handler.
 func (s *Server) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	s.mu.Lock()
-	e := s.endpoints[req.URL.Path]
+	e := cmp.Or(s.endpoints[req.URL.Path], s.endpoints[path.Dir(req.URL.Path)+"/*"])
 	if e == nil {
 		s.unmatched = append(s.unmatched, req.Method+" "+req.URL.Path)
 	}

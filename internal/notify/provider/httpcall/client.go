@@ -14,6 +14,7 @@ import (
 	"net/http"
 	"net/http/httptrace"
 	"net/url"
+	"strings"
 	"time"
 
 	"go.opentelemetry.io/otel/propagation"
@@ -28,11 +29,13 @@ const bodyTimeout = time.Second
 // errBodyTimeout cancels a request whose response headers arrived but whose body stalls.
 var errBodyTimeout = errors.New("timed out reading the response body")
 
-// Client makes requests to one URL. It is safe for concurrent use.
+// Client makes requests to one URL, or to paths relative to it. It is safe for concurrent use.
 type Client struct {
 	url         *url.URL
 	urlIsSecret bool
+	hasBraces   bool
 	method      string
+	parameter   string
 	header      http.Header
 	redactor    *delivery.Redactor
 	guard       *delivery.Guard
@@ -48,6 +51,7 @@ func New(cfg Config) (*Client, error) {
 	if err != nil {
 		return nil, err
 	}
+	u.RawQuery = dropParameter(u.RawQuery, cfg.Parameter)
 	header, err := cfg.buildHeader(u)
 	if err != nil {
 		return nil, err
@@ -75,6 +79,7 @@ func New(cfg Config) (*Client, error) {
 	return &Client{
 		url: u, urlIsSecret: cfg.URLIsSecret, header: header, redactor: cfg.newRedactor(u, proxy),
 		method: cmp.Or(cfg.Method, http.MethodPost), guard: guard, proxy: proxy, transport: transport,
+		parameter: cfg.Parameter, hasBraces: strings.ContainsAny(cfg.URL, "{}"),
 	}, nil
 }
 
@@ -86,6 +91,12 @@ func (c *Client) Redactor() *delivery.Redactor { return c.redactor }
 
 // Request is the part of an HTTP request that varies between attempts.
 type Request struct {
+	// Method overrides the Client's method.
+	Method string
+	// Path is joined to the path of the Client's URL. It must be escaped.
+	Path string
+	// ParameterValue is the value of the query parameter Config.Parameter.
+	ParameterValue string
 	// Header is added to the headers that the Client sends with every request.
 	Header http.Header
 	// Body is sent byte for byte.
@@ -171,8 +182,8 @@ func (c *Client) newRequest(r Request) *http.Request {
 	header := c.header.Clone()
 	maps.Copy(header, r.Header)
 	return &http.Request{
-		Method: c.method,
-		URL:    c.url,
+		Method: cmp.Or(r.Method, c.method),
+		URL:    c.buildURL(r),
 		Header: header,
 		Host:   c.url.Host,
 		// To prevent automatic retries, Body must not be nil or http.NoBody, and GetBody must stay unset. See the

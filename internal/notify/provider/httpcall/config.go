@@ -29,6 +29,8 @@ type Config struct {
 	URLIsSecret bool
 	// Method is the HTTP method; POST if empty.
 	Method string
+	// Parameter is the name of a query parameter whose value each Request supplies. It replaces one in the URL.
+	Parameter string
 	// ServerName overrides the host name for SNI and certificate verification.
 	ServerName string
 	// Header is sent with every request. Names must be canonical and values valid.

@@ -5,6 +5,7 @@ package httpcall
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
@@ -35,4 +36,26 @@ func PrependMembers(object []byte, members ...Member) ([]byte, error) {
 		out = bytes.TrimSuffix(out, []byte(","))
 	}
 	return append(out, rest...), nil
+}
+
+// ParseMembers returns the complete members of a possibly truncated JSON object. Numbers have the type json.Number.
+func ParseMembers(object []byte) map[any]any {
+	members := map[any]any{}
+	decoder := json.NewDecoder(bytes.NewReader(object))
+	decoder.UseNumber()
+	if start, err := decoder.Token(); err != nil || start != json.Delim('{') {
+		return members
+	}
+	for decoder.More() {
+		name, err := decoder.Token()
+		var value any
+		if err != nil || decoder.Decode(&value) != nil {
+			break
+		}
+		if _, isNumber := value.(json.Number); isNumber && decoder.InputOffset() == int64(len(object)) {
+			break // It may have lost digits.
+		}
+		members[name] = value
+	}
+	return members
 }

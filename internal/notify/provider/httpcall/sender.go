@@ -52,9 +52,7 @@ func (s Sender) Preview(msg delivery.Message) (string, error) {
 func (c *Client) Preview(r Request) (string, error) {
 	req := c.newRequest(r)
 	// The URL's user and password are sent in the Authorization header.
-	plain := *c.url
-	plain.User = nil
-	req.URL = &plain
+	req.URL.User = nil
 	var wire bytes.Buffer
 	if err := req.WriteProxy(&wire); err != nil {
 		return "", errors.New(c.redactor.Error(err))

@@ -73,7 +73,7 @@ func preformatted(elements ...part) part {
 // padded with spaces to its escaped length.
 func renderPayload(event message.Event) string {
 	fitted := message.Fit(event, maxBody, func(e message.Event) string {
-		encoded := encodeNotice(e.Notice())
+		encoded := encodeNotice(e.Notice(), !e.IsFollowUp())
 		return encoded + strings.Repeat(" ", escapedLength(encoded)-len(encoded))
 	})
 	return strings.TrimRight(fitted, " ")
@@ -93,7 +93,7 @@ func escapedLength(encoded string) int {
 	return total
 }
 
-func encodeNotice(n message.Notice) string {
+func encodeNotice(n message.Notice, hasButton bool) string {
 	// Slack treats these three as control characters even when markup is disabled.
 	escaped := strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;").Replace(n.Headline)
 	out := payload{Text: escaped, Blocks: []part{block(renderSummary(n))}}
@@ -114,7 +114,7 @@ func encodeNotice(n message.Notice) string {
 		}
 		out.Blocks = append(out.Blocks, block(actions...))
 	}
-	if n.AnswerURL != "" {
+	if n.AnswerURL != "" && hasButton {
 		out.Attachments = []attachment{{
 			Fallback: message.AnswerTitle + ": " + n.AnswerURL,
 			Actions:  []button{{Type: "button", Text: message.AnswerTitle, URL: n.AnswerURL, Style: "primary"}},

@@ -4,8 +4,6 @@
 package slack
 
 import (
-	"bytes"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -35,7 +33,7 @@ func parseResponse(data []byte) responseBody {
 		return responseBody{err: word}
 	}
 	var r responseBody
-	members := parseMembers(data)
+	members := httpcall.ParseMembers(data)
 	r.ok, _ = members["ok"].(bool)
 	r.err, _ = members["error"].(string)
 	r.channel, _ = members["channel"].(string)
@@ -51,7 +49,7 @@ func isCompatibleSuccess(response httpcall.Response) bool {
 	if text == "" || text == "{}" || isSuccessValue(text) {
 		return response.IsComplete
 	}
-	members := parseMembers(response.Body)
+	members := httpcall.ParseMembers(response.Body)
 	if members["ok"] == false || members["success"] == false {
 		return false
 	}
@@ -62,24 +60,6 @@ func isCompatibleSuccess(response httpcall.Response) bool {
 
 func isSuccessValue(value string) bool {
 	return slices.Contains([]string{"ok", "success", "accepted", "true"}, strings.ToLower(value))
-}
-
-// parseMembers returns the complete members of a possibly truncated JSON object.
-func parseMembers(object []byte) map[any]any {
-	members := map[any]any{}
-	decoder := json.NewDecoder(bytes.NewReader(object))
-	if start, err := decoder.Token(); err != nil || start != json.Delim('{') {
-		return members
-	}
-	for decoder.More() {
-		name, err := decoder.Token()
-		var value any
-		if err != nil || decoder.Decode(&value) != nil {
-			break
-		}
-		members[name] = value
-	}
-	return members
 }
 
 // classifyResponse classifies a response. It has to inspect the body, because the Web API also reports errors with
@@ -148,6 +128,8 @@ var errorResults = expandCodes(map[string]outcome.Result{
 		outcome.ReasonRefused, "the message is invalid"),
 	"msg_blocks_too_long msg_too_long": rejectedResult(outcome.FollowDeadLetter, outcome.ReasonRefused,
 		"shorten the item's title or description, or remove links"),
+	"message_not_found cant_update_message edit_window_closed": rejectedResult(outcome.FollowDeadLetter, outcome.ReasonRefused,
+		"the earlier message cannot be edited"),
 	// Transient failures.
 	"ratelimited rate_limited message_limit_exceeded":          rejectedResult(outcome.FollowRetry, outcome.ReasonRateLimited, "the rate limit was exceeded"),
 	"service_unavailable org_login_required team_added_to_org": rejectedResult(outcome.FollowRetry, outcome.ReasonUnavailable, "the service is unavailable"),

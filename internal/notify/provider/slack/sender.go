@@ -31,6 +31,8 @@ type Config struct {
 	Channel string
 	// HasQuietFollowUps is true if follow-ups are neither broadcast from their thread nor mention the recipient.
 	HasQuietFollowUps bool
+	// EditsMessages is true if a follow-up replaces the message that it refers to.
+	EditsMessages bool
 }
 
 // Sender sends notifications to the configured channel, unless a message specifies another one. It is safe for
@@ -39,8 +41,10 @@ type Sender struct {
 	httpcall.Sender
 	channel           string
 	hasQuietFollowUps bool
-	// rejectedThreads holds the receipts of threads in which Slack rejected a message.
-	rejectedThreads sync.Map
+	editsMessages     bool
+	// rejectedThreads holds the receipts of threads in which Slack rejected a message, and rejectedEdits those of
+	// messages that it refused to edit.
+	rejectedThreads, rejectedEdits sync.Map
 }
 
 var _ delivery.Previewer = (*Sender)(nil)
@@ -58,7 +62,7 @@ func New(cfg Config) (*Sender, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Sender{channel: cfg.Channel, hasQuietFollowUps: cfg.HasQuietFollowUps}
+	s := &Sender{channel: cfg.Channel, hasQuietFollowUps: cfg.HasQuietFollowUps, editsMessages: cfg.EditsMessages}
 	s.Sender = httpcall.Sender{Client: client, Request: s.buildRequest, Classify: s.classifyResponse}
 	return s, nil
 }
@@ -66,18 +70,25 @@ func New(cfg Config) (*Sender, error) {
 // Send implements delivery.Sender. If Slack rejects a reply in a thread, the next attempt posts directly to the
 // channel, so that the recipients are still notified.
 func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
+	if s.shouldEdit(msg) {
+		return s.sendEdit(ctx, msg)
+	}
 	if _, rejected := s.rejectedThreads.Load(msg.Thread); rejected {
 		msg.Thread = ""
 	}
 	result := s.Sender.Send(ctx, msg)
 	channel, _ := s.resolveRecipient(msg)
 	_, threaded := parseThread(msg.Thread, channel)
+	_, ownTimestamp, _ := strings.Cut(result.Receipt, "/")
 	switch {
 	case result.Receipt == "":
 	case threaded:
-		result.Receipt = msg.Thread // A thread is identified by its first message.
+		result.Receipt, _, _ = strings.Cut(msg.Thread, "@") // A thread is identified by its first message.
 	case !strings.HasPrefix(result.Receipt, channel+"/"):
 		result.Receipt += "/" + channel
+	}
+	if result.Receipt != "" && s.editsMessages && !msg.IsGrouped { // An edit would remove the other items.
+		result.Receipt += "@" + ownTimestamp
 	}
 	result.IsRecipientSpecific = channel != s.channel && isChannelSpecific(result)
 	if threaded && shouldLeaveThread(result) {

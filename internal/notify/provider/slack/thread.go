@@ -10,12 +10,22 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// receiptPattern matches a receipt: the channel ID, the timestamp of the thread's first message and, unless it equals
-// the ID, the configured channel.
-var receiptPattern = regexp.MustCompile(`^([A-Z][A-Z0-9]{1,31})/([0-9]{1,20}\.[0-9]{1,10})(?:/(.+))?$`)
+// receiptPattern matches a receipt: the channel ID, the timestamp of the thread's first message, the configured channel
+// unless it equals the ID, and the message's own timestamp if it may be edited.
+var receiptPattern = regexp.MustCompile(`^([A-Z][A-Z0-9]{1,31})/([0-9]{1,20}\.[0-9]{1,10})(?:/([^@]+))?(?:@([0-9]{1,20}\.[0-9]{1,10}))?$`)
 
 // thread identifies a Slack thread by its channel ID and the timestamp of its first message.
 type thread struct{ channel, first string }
+
+// parseEditable returns the channel ID and the timestamp of the message that a receipt refers to. ok is false if that
+// message must not be edited.
+func parseEditable(receipt string) (channel, timestamp string, ok bool) {
+	found := receiptPattern.FindStringSubmatch(receipt)
+	if found == nil {
+		return "", "", false
+	}
+	return found[1], found[4], found[4] != ""
+}
 
 // formatReceipt builds a receipt from a channel ID and a message timestamp. It returns "" if Slack's response lacked
 // valid ones.

@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
@@ -53,6 +54,12 @@ func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body,
 	return renderPayload(event), mediaType
 }
 
+// CanEdit reports whether a follow-up replaces the message with this receipt.
+func (Type) CanEdit(p *v1alpha1.NotificationProvider, receipt string) bool {
+	_, _, isEditable := parseEditable(receipt)
+	return isEditable && apiutil.EditsMessages(p)
+}
+
 // Destination returns the recipient if it is a channel.
 func (Type) Destination(recipient string) string {
 	if mentionPattern.MatchString(recipient) {
@@ -87,6 +94,7 @@ func (t Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.Secret
 		cfg = Config{HTTP: httpcall.Config{URL: api + "/chat.postMessage", Network: network}, Token: value, Channel: slack.Channel}
 	}
 	cfg.HasQuietFollowUps = p.Spec.Slack.FollowUps == v1alpha1.SlackFollowUpsQuiet
+	cfg.EditsMessages = apiutil.EditsMessages(p)
 	sender, err := New(cfg)
 	if err != nil {
 		return nil, fmt.Errorf("spec.slack cannot be used with the key %s of the Secret %s: %w", refs[0].Key, refs[0].Name, err)

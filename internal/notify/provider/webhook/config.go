@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/oauth"
 )
 
-// Dialect is the format of the Idempotency-Key header.
+// Dialect is the format of the idempotency key.
 type Dialect string
 
 const (
@@ -24,6 +24,8 @@ const (
 	IETF Dialect = "IETF"
 	// Raw sends the key unquoted.
 	Raw Dialect = "Raw"
+	// UUID sends the version 5 UUID of the key in the URL namespace (RFC 9562), unquoted.
+	UUID Dialect = "UUID"
 )
 
 // cloudEventsMediaType is the media type of a CloudEvents 1.0 event in structured mode.
@@ -64,6 +66,10 @@ type Config struct {
 	Keyed bool
 	// Dialect is the format of the idempotency key. It defaults to IETF.
 	Dialect Dialect
+	// KeyParameter is the name of a query parameter that also carries the key, if any.
+	KeyParameter string
+	// HasKeyInPath appends the key to the path.
+	HasKeyInPath bool
 	// ContentType is the media type for messages that specify none. It defaults to the CloudEvents media type.
 	ContentType string
 	// Network holds the address guard, proxy and user agent.

@@ -9,10 +9,12 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/url"
 	"strconv"
 	"strings"
 
 	"github.com/dunglas/httpsfv"
+	"github.com/google/uuid"
 	"golang.org/x/net/http/httpguts"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
@@ -25,9 +27,10 @@ import (
 // previews.
 type Sender struct {
 	httpcall.Sender
-	contentType string
-	dialect     Dialect
-	signer      signer
+	contentType  string
+	dialect      Dialect
+	hasKeyInPath bool
+	signer       signer
 	// tokens is nil without OAuth2.
 	tokens *oauth.Source
 }
@@ -52,7 +55,7 @@ func (c Config) newSender() (*Sender, error) {
 		return nil, err
 	}
 	dialect := cmp.Or(c.Dialect, IETF)
-	if dialect != IETF && dialect != Raw {
+	if dialect != IETF && dialect != Raw && dialect != UUID {
 		return nil, fmt.Errorf("unknown dialect %q", string(dialect))
 	}
 	contentType := cmp.Or(c.ContentType, cloudEventsMediaType)
@@ -61,12 +64,12 @@ func (c Config) newSender() (*Sender, error) {
 	}
 	client, err := httpcall.New(httpcall.Config{
 		URL: c.URL, URLIsSecret: c.URLIsSecret, Header: header, Secrets: c.listSecrets(), Method: c.Method, ServerName: c.ServerName,
-		CABundle: c.CABundle, ClientCertificate: c.ClientCertificate, Network: c.Network,
+		CABundle: c.CABundle, ClientCertificate: c.ClientCertificate, Network: c.Network, Parameter: c.KeyParameter,
 	})
 	if err != nil {
 		return nil, err
 	}
-	sender := &Sender{contentType: contentType, dialect: dialect, signer: signer}
+	sender := &Sender{contentType: contentType, dialect: dialect, hasKeyInPath: c.HasKeyInPath, signer: signer}
 	sender.Sender = httpcall.Sender{Client: client, Request: sender.buildRequest, Classify: httpcall.ClassifyByStatus}
 	if c.Keyed {
 		sender.Classify = httpcall.ClassifyByKeyedStatus
@@ -114,6 +117,13 @@ func (s *Sender) buildRequest(msg delivery.Message) (httpcall.Request, error) {
 		return httpcall.Request{}, errors.New("the idempotency key must be non-empty printable ASCII without spaces")
 	}
 	key := msg.Key
+	if s.dialect == UUID {
+		key = uuid.NewSHA1(uuid.NameSpaceURL, []byte(key)).String()
+	}
+	req := httpcall.Request{ParameterValue: key, Header: http.Header{}, Body: msg.Body, Time: msg.Time}
+	if s.hasKeyInPath {
+		req.Path = url.PathEscape(key)
+	}
 	if s.dialect == IETF {
 		quoted, err := httpsfv.Marshal(httpsfv.NewItem(key))
 		if err != nil {
@@ -129,7 +139,7 @@ func (s *Sender) buildRequest(msg delivery.Message) (httpcall.Request, error) {
 	if !httpguts.ValidHeaderFieldValue(contentType) {
 		return httpcall.Request{}, errors.New("the content type is not a valid header value")
 	}
-	header := http.Header{}
+	header := req.Header
 	header.Set("Content-Type", contentType)
 	header.Set("Idempotency-Key", key)
 	header.Set("Webhook-Id", msg.Key)
@@ -137,7 +147,7 @@ func (s *Sender) buildRequest(msg delivery.Message) (httpcall.Request, error) {
 	if signature != "" {
 		header.Set("Webhook-Signature", signature)
 	}
-	return httpcall.Request{Header: header, Body: msg.Body, Time: msg.Time}, nil
+	return req, nil
 }
 
 // isValidKey reports whether a key can be sent in every dialect. RFC 9651 strings are limited to ASCII, and a raw key

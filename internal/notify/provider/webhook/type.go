@@ -79,6 +79,9 @@ func (Type) Body(p *v1alpha1.NotificationProvider) string {
 	return ""
 }
 
+// BodyField returns the path of the body expression.
+func (Type) BodyField() string { return "spec.webhook.body" }
+
 // ContentType returns the media type that the user configured for the body.
 func (Type) ContentType(p *v1alpha1.NotificationProvider) string {
 	if hook := p.Spec.Webhook; hook != nil {
@@ -95,12 +98,22 @@ func (Type) ShouldIncludeAnswerURL(p *v1alpha1.NotificationProvider) bool {
 
 // Open returns a Sender.
 func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error) {
+	sender, err := Open(p, secret, network)
+	if err != nil {
+		return nil, err // Avoid a non-nil interface that holds a nil *Sender.
+	}
+	return sender, nil
+}
+
+// Open is Type.Open for types that build on webhooks.
+func Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (*Sender, error) {
 	hook := p.Spec.Webhook
 	if hook == nil {
 		return nil, errors.New("spec.webhook is missing")
 	}
 	cfg := Config{URL: hook.URL, Dialect: Dialect(p.Spec.Idempotency.Dialect), ContentType: configuredMediaType(p), Network: network}
 	cfg.Method = string(hook.Method)
+	cfg.KeyParameter, cfg.HasKeyInPath = p.Spec.Idempotency.QueryParameter, p.Spec.Idempotency.PathSegment == v1alpha1.PathSegmentAppend
 	cfg.Keyed = p.Spec.Idempotency.Mode == v1alpha1.IdempotencyKeyed
 	if hook.Proxy == v1alpha1.ProxyNone {
 		cfg.Network.Proxy = nil
@@ -108,11 +121,7 @@ func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKe
 	if err := cfg.loadSecrets(hook, secret); err != nil {
 		return nil, err
 	}
-	sender, err := New(cfg)
-	if err != nil {
-		return nil, err // Avoid a non-nil interface that holds a nil *Sender.
-	}
-	return sender, nil
+	return New(cfg)
 }
 
 // loadSecrets resolves the webhook's Secret references and headers into c.

@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package httpcall
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"strings"
+)
+
+// buildURL returns a copy of the Client's URL with the path and the parameter of a request.
+func (c *Client) buildURL(r Request) *url.URL {
+	u := new(*c.url)
+	if r.Path != "" {
+		u.Path = cmp.Or(u.Path, "/") // JoinPath would keep an empty path relative.
+		u = u.JoinPath(r.Path)
+	}
+	if c.parameter != "" {
+		u.RawQuery = strings.TrimPrefix(u.RawQuery+"&"+c.parameter+"="+url.QueryEscape(r.ParameterValue), "&")
+	}
+	return u
+}
+
+// dropParameter removes a parameter from a query. It keeps the order and the encoding of the others, which may be signed.
+func dropParameter(query, name string) string {
+	return strings.Join(slices.DeleteFunc(strings.Split(query, "&"), func(pair string) bool {
+		pairName, _, _ := strings.Cut(pair, "=")
+		return name != "" && pairName == name
+	}), "&")
+}
+
+// HasBracesInURL implements delivery.URLChecker.
+func (s Sender) HasBracesInURL() bool { return s.Client.hasBraces }
+
+// Location returns the host and the path of the Client's URL. They may be secret.
+func (c *Client) Location() string { return c.url.Host + strings.TrimSuffix(c.url.Path, "/") }

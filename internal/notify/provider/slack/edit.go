@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package slack
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+)
+
+// shouldEdit reports whether a message replaces an earlier one. Only follow-ups do, because an edit notifies no one.
+func (s *Sender) shouldEdit(msg delivery.Message) bool {
+	_, _, isEditable := parseEditable(msg.Thread)
+	_, wasRejected := s.rejectedEdits.Load(msg.Thread)
+	return s.editsMessages && msg.IsFollowUp && !msg.IsGrouped && isEditable && !wasRejected
+}
+
+// sendEdit calls chat.update. If Slack rejects the edit, the next attempt replies instead.
+func (s *Sender) sendEdit(ctx context.Context, msg delivery.Message) outcome.Result {
+	editor := s.Sender
+	editor.Request = buildEdit
+	result := editor.Send(ctx, msg)
+	if result.Receipt != "" {
+		result.Receipt = msg.Thread
+	}
+	if shouldLeaveThread(result) {
+		s.rejectedEdits.Store(msg.Thread, true)
+		result.Follow, result.Reason = outcome.FollowRetry, outcome.ReasonNotProcessed
+		result.Message = s.Client.Redactor().Text("editing the message failed, so the next attempt replies to it: " + result.Message)
+	}
+	return result
+}
+
+func buildEdit(msg delivery.Message) (httpcall.Request, error) {
+	channel, timestamp, _ := parseEditable(msg.Thread)
+	// Slack keeps omitted attachments, which hold the button.
+	body, err := httpcall.PrependMembers(msg.Body,
+		httpcall.Member{Name: "channel", Value: channel}, httpcall.Member{Name: "ts", Value: timestamp},
+		httpcall.Member{Name: "attachments", Value: []attachment{}})
+	return httpcall.Request{Path: "../chat.update", Header: http.Header{"Content-Type": {mediaType}}, Body: body, Time: msg.Time}, err
+}

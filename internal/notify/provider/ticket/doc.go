@@ -1,0 +1,8 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package ticket creates and updates tickets through the REST API of an issue tracker.
+//
+// A message without the receipt of a ticket is posted to the URL, and one field of the response becomes its receipt. The
+// other messages are sent to URL/ID. The rules decide which notification of an occurrence goes first.
+package ticket

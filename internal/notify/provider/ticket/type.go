@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package ticket
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/webhook"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+)
+
+const (
+	mediaType = "application/json"
+	// maxTitleLength is the limit of GitLab and Gitea.
+	maxTitleLength = 255
+)
+
+// Type implements provider.Type for issue trackers.
+type Type struct{}
+
+func specOf(p *v1alpha1.NotificationProvider) *v1alpha1.TicketProvider {
+	return cmp.Or(p.Spec.Ticket, &v1alpha1.TicketProvider{})
+}
+
+// asWebhook returns a provider with the same connection settings.
+func asWebhook(p *v1alpha1.NotificationProvider) *v1alpha1.NotificationProvider {
+	spec := specOf(p)
+	return &v1alpha1.NotificationProvider{Spec: v1alpha1.NotificationProviderSpec{
+		Webhook: &v1alpha1.WebhookProvider{URL: spec.URL, URLFrom: spec.URLFrom, Headers: spec.Headers, TLS: spec.TLS, Proxy: spec.Proxy},
+	}}
+}
+
+// Secrets returns the Secret keys for the URL, TLS and headers.
+func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyReference {
+	return webhook.Type{}.Secrets(asWebhook(p))
+}
+
+// IdempotencyWindow returns 0 because issue trackers do not deduplicate requests.
+func (Type) IdempotencyWindow(*v1alpha1.NotificationProvider) time.Duration { return 0 }
+
+// Timeout returns spec.timeout.
+func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.Spec.Timeout.Duration }
+
+// Render returns the fallback for a failed body expression. Most trackers need only a title.
+func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
+	return message.MustJSON(map[string]string{"title": apiutil.Shorten(event.Notice().Headline, maxTitleLength)}), mediaType
+}
+
+// Body returns the user's body expression.
+func (Type) Body(p *v1alpha1.NotificationProvider) string { return specOf(p).Body }
+
+// BodyField returns the path of the body expression.
+func (Type) BodyField() string { return "spec.ticket.body" }
+
+// ContentType returns the media type of JSON.
+func (Type) ContentType(*v1alpha1.NotificationProvider) string { return mediaType }
+
+// ShouldIncludeAnswerURL returns false because a ticket may be public, and any reader could use the link.
+func (Type) ShouldIncludeAnswerURL(*v1alpha1.NotificationProvider) bool { return false }
+
+// Open returns a Sender.
+func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error) {
+	hook, err := webhook.Open(asWebhook(p), secret, network)
+	if err != nil {
+		return nil, err
+	}
+	return New(hook.Sender, specOf(p).IDField, string(specOf(p).UpdateMethod)), nil
+}

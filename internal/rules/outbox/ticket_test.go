@@ -1,0 +1,84 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+)
+
+func TestOneNotificationAtATimeMayCreateTheTicket(t *testing.T) {
+	t.Parallel()
+	type box = *v1alpha1.NotificationOutbox
+	replay := func(s *siblings, ob box) {
+		ob.Status = outbox.RecordDecision(ob, s.provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay}, s.now)
+	}
+	end := func(s *siblings, ob box, phase v1alpha1.OutboxPhase) {
+		s.attempt(ob, 400)
+		ob.Status.Phase = phase
+	}
+	for name, tc := range map[string]struct {
+		arrange func(s *siblings, first, second box)
+		// want has the positions of the outboxes that may be attempted.
+		want []int
+	}{
+		"committed together": {func(*siblings, box, box) {}, []int{0}},
+		"the first keeps failing": {func(s *siblings, first, _ box) {
+			for range 5 {
+				s.attempt(first, 429)
+				s.now = s.now.Add(2 * time.Minute)
+			}
+		}, []int{0}},
+		"the first is dead-lettered": {func(s *siblings, first, _ box) { end(s, first, v1alpha1.OutboxDeadLettered) }, []int{1}},
+		"the first is held":          {func(s *siblings, first, _ box) { end(s, first, v1alpha1.OutboxHeld) }, nil},
+		"the first is replayed while the second may be in flight": {func(s *siblings, first, _ box) {
+			end(s, first, v1alpha1.OutboxDeadLettered)
+			replay(s, first)
+		}, []int{1}},
+		"both are replayed": {func(s *siblings, first, second box) {
+			for _, ob := range []box{second, first} {
+				end(s, ob, v1alpha1.OutboxDeadLettered)
+				replay(s, ob)
+			}
+		}, []int{0}},
+		"one of two held ones is replayed": {func(s *siblings, first, second box) {
+			end(s, first, v1alpha1.OutboxHeld)
+			end(s, second, v1alpha1.OutboxHeld)
+			replay(s, second)
+		}, []int{1}},
+		"the second is in flight": {func(s *siblings, _, second box) {
+			second.Status, _ = outbox.BeginAttempt(second, s.provider, nil, "a", s.now)
+		}, []int{1}},
+	} {
+		s := newSiblings(v1alpha1.ProviderTicket)
+		tc.arrange(s, s.add(v1alpha1.TransitionOverdue), s.add(v1alpha1.TransitionEscalated))
+		var got []int
+		for i, ob := range s.outboxes {
+			if outbox.Decide(s.facts(ob)).Action == outbox.Attempt {
+				got = append(got, i)
+			}
+		}
+		if !slices.Equal(got, tc.want) {
+			t.Errorf("%s: %v may be attempted, want %v", name, got, tc.want)
+		}
+	}
+}
+
+func TestNextOccurrenceDoesNotReplaceTheClosingOfATicket(t *testing.T) {
+	t.Parallel()
+	s := newSiblings(v1alpha1.ProviderTicket)
+	cleared := s.add(v1alpha1.TransitionCleared)
+	cleared.Spec.Payload.ReplyTo = "17"
+	s.attempt(cleared, 500)
+	if got := outbox.FindTicket(s.facts(s.addLater(v1alpha1.TransitionOverdue))); got != "" {
+		t.Errorf("the next occurrence uses the ticket %s", got)
+	}
+	if got := s.run(5*time.Minute, func(int) int { return 200 }); got != "1 0" {
+		t.Errorf("%q were delivered, want both", got)
+	}
+}

@@ -23,12 +23,17 @@ func (w *world) apply(ctx context.Context, s step) (err error) {
 		return w.restoreCopy(ctx, s)
 	case disturb:
 		w.receivers[s.provider].mishaps = s.mishaps
+		if tracker := w.receivers[oracle.Tracker]; tracker != nil {
+			tracker.mishaps = s.mishaps
+		}
+	case oracle.AddTracker:
+		return w.addTracker()
 	case oracle.Replay:
 		w.replayHeld()
 	case addReplica:
 		w.replicas++
 		return w.startReplicas(ctx)
-	case oracle.SetHold, oracle.SetRateLimit, oracle.SetGrouping, oracle.SetQuietHours, oracle.SetIgnoreEnd:
+	case oracle.SetHold, oracle.SetRateLimit, oracle.SetGrouping, oracle.SetQuietHours, oracle.SetIgnoreEnd, oracle.SetEdit:
 		return w.configureProvider(s)
 	case oracle.Suspend, oracle.RemoveSecret, oracle.Rename, oracle.Unshare, oracle.Disconnect, oracle.RejectResolves, oracle.Repair:
 		return w.applyToProvider(s)
@@ -57,7 +62,7 @@ func (w *world) applyToItem(s step, name string) error {
 			a.Time = time.Now().Add(-s.offset)
 		}
 		w.record(a)
-		return w.store.create(newItem(a))
+		return w.store.create(w.withTracker(newItem(a)))
 	case s.kind == oracle.Delete:
 		w.record(a)
 		w.store.remove(item)
@@ -66,7 +71,7 @@ func (w *world) applyToItem(s step, name string) error {
 	default:
 		if item = item.DeepCopy(); w.editItem(item, s, &a) {
 			w.record(a)
-			return w.store.update(item, false)
+			return w.store.update(w.withTracker(item), false)
 		}
 	}
 	return nil

@@ -9,7 +9,7 @@
 //
 //   - store.go is the API server and the garbage collector.
 //   - cache.go, client.go, queue.go and process.go are one of up to two replicas. Its cache lags behind the store.
-//   - receivers.go is PagerDuty, Slack and a webhook.
+//   - receivers.go is PagerDuty, Slack and a webhook, and tracker.go is an issue tracker.
 //   - scheduler.go runs one step at a time: a watch event, a reconcile, a write, a request or a response. A seeded
 //     random generator picks the step, so a seed always gives the same run. Only watch events and the controllers' own
 //     timers cause reconciles.

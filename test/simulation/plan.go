@@ -117,7 +117,14 @@ func generatePlan(seed uint64) []step {
 	if g.isOneIn(3) {
 		g.waits = []time.Duration{2 * time.Second, 10 * time.Second, 10 * time.Second, 20 * time.Second, time.Minute, 3 * time.Minute}
 	}
-	plan := g.generateSetup()
+	var plan []step
+	switch seed % 8 {
+	case 1:
+		plan = append(plan, step{kind: oracle.AddTracker, wait: time.Second})
+	case 2:
+		plan = append(plan, step{kind: oracle.SetEdit, provider: oracle.Chat, wait: time.Second})
+	}
+	plan = append(plan, g.generateSetup()...)
 	has := func(kind oracle.Kind) bool {
 		return slices.ContainsFunc(plan, func(s step) bool { return s.kind == kind })
 	}

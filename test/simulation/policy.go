@@ -85,7 +85,9 @@ func toTargets(providers []string) []v1alpha1.NotifyTarget {
 func fromTargets(targets []v1alpha1.NotifyTarget) []string {
 	var out []string
 	for _, target := range targets {
-		out = append(out, path.Base(target.ProviderName))
+		if target.ProviderName != oracle.Tracker {
+			out = append(out, path.Base(target.ProviderName))
+		}
 	}
 	return out
 }

@@ -23,6 +23,8 @@ func (w *world) configureProvider(s step) error {
 		p.Spec.OnAmbiguous = v1alpha1.AmbiguousHold
 	case oracle.SetIgnoreEnd:
 		p.Spec.OnEnd = v1alpha1.EndIgnore
+	case oracle.SetEdit:
+		p.Spec.Slack.FollowUps, p.Spec.OnAcknowledge = v1alpha1.SlackFollowUpsEdit, v1alpha1.AcknowledgeIgnore
 	case oracle.SetRateLimit:
 		p.Spec.RateLimit = &v1alpha1.RateLimit{Requests: 1, Period: metav1.Duration{Duration: s.duration}}
 	case oracle.SetGrouping:
@@ -97,8 +99,10 @@ func (w *world) replay(stored client.Object) {
 	w.store.commit(stored, ob)
 }
 
-// isDeadLetter reports whether an object is a dead-lettered outbox that no user has replayed yet.
+// isDeadLetter reports whether an object is a dead-lettered outbox that no user has replayed yet. A replay cannot
+// close a ticket whose ID was lost.
 func isDeadLetter(obj client.Object) bool {
 	ob, ok := obj.(*v1alpha1.NotificationOutbox)
-	return ok && ob.Status.Phase == v1alpha1.OutboxDeadLettered && ob.Annotations[v1alpha1.AnnotationDecision] == ""
+	return ok && ob.Spec.ProviderName != oracle.Tracker && ob.Status.Phase == v1alpha1.OutboxDeadLettered &&
+		ob.Annotations[v1alpha1.AnnotationDecision] == ""
 }

@@ -41,11 +41,11 @@ type receiver struct {
 
 // exchange is a request in flight. Its arrival and its response are separate steps, so anything can happen in between.
 type exchange struct {
-	sender   *process
-	provider string
-	body     []byte
-	response *http.Response
-	done     chan struct{}
+	sender         *process
+	provider, path string
+	body           []byte
+	response       *http.Response
+	done           chan struct{}
 }
 
 // transport connects the senders of a process to the receivers.
@@ -59,7 +59,7 @@ func (t transport) RoundTrip(req *http.Request) (*http.Response, error) {
 	}
 	ctx, w := req.Context(), t.process.world
 	httptrace.ContextClientTrace(ctx).GotConn(httptrace.GotConnInfo{}) // From now on, a failure is ambiguous.
-	e := &exchange{sender: t.process, provider: strings.TrimSuffix(req.URL.Host, ".invalid"), body: body, done: make(chan struct{})}
+	e := &exchange{sender: t.process, provider: strings.TrimSuffix(req.URL.Host, ".invalid"), path: req.URL.Path, body: body, done: make(chan struct{})}
 	w.mu.Lock()
 	if !t.process.isDead {
 		w.inFlight = append(w.inFlight, e)
@@ -109,6 +109,9 @@ func (w *world) receive(e *exchange) *http.Response {
 	if next == crashSender && !e.sender.isDead && !e.sender.isStopping {
 		e.sender.crash()
 		w.restartAt = time.Now().Add(3 * time.Second)
+	}
+	if e.provider == oracle.Tracker {
+		return w.receiveTicket(e, next == failAfterProcessing)
 	}
 	w.history.Requests = append(w.history.Requests, oracle.Request{
 		At: time.Now(), Provider: e.provider, Body: e.body, IsUnconfirmed: next == failAfterProcessing || e.sender.isDead,

@@ -60,13 +60,22 @@ const (
 	TriggeredAgain          Check = "a repeat triggers an incident that was resolved by hand"
 )
 
+// What must happen to tickets.
+const (
+	OneTicket          Check = "an occurrence has one ticket, unless its receipt was lost"
+	OnlyTriggersCreate Check = "no follow-up creates a ticket"
+	OwnTicketUpdated   Check = "a notification updates only the ticket of its occurrence"
+	TicketClosed       Check = "the ticket of a past occurrence is closed"
+)
+
 // Checks lists all checks.
 var Checks = []Check{
 	OverdueNotified, SnoozeEnds, AcknowledgementEnds, StepNotified, RepeatNotified, ReminderNotified, RecipientNotified, EndNotified,
 	RestoreLosesNothing, NoneWithoutCause, NoCopies, NoneWhileSilenced, InOrder, RestoreRepeatsNothing, ResolvedWhenFinished,
 	ResolvedWhenRescheduled, ResolvedWhenDeleted, ResolvedAfterOutage, ResolvedAfterRestore, ResolvedOnlyIfReplaced,
 	IncidentAcknowledged, AlertsAgain, TriggeredAgain, HeldUntilReplayed, NoneWhileBlocked, NoneInQuietHours, WithinRateLimit,
-	CriticalFirst, GroupedByKind, EarlySnoozeEnds, RecipientReminded, RenewalNotified,
+	CriticalFirst, GroupedByKind, EarlySnoozeEnds, RecipientReminded, RenewalNotified, OneTicket, OnlyTriggersCreate, OwnTicketUpdated,
+	TicketClosed,
 }
 
 // Violation is a failed check.
@@ -99,6 +108,7 @@ func Judge(h History) (Report, error) {
 		j := &judge{timeline: t, availability: newAvailability(t), report: &report, items: map[string]*item{}}
 		j.run()
 	}
+	checkTickets(h, &report)
 	slices.SortStableFunc(report.Violations, func(a, b Violation) int { return a.At.Compare(b.At) })
 	return report, nil
 }

@@ -13,6 +13,8 @@ const (
 	Chat = "chat"
 	// Hook is a webhook provider with default settings.
 	Hook = "hook"
+	// Tracker is a Ticket provider with onEnd: Tell. It is not in Providers: it exists only after AddTracker.
+	Tracker = "tracker"
 )
 
 // Providers lists all providers.
@@ -83,6 +85,10 @@ const (
 const (
 	SetHold      Kind = "set onAmbiguous: Hold on"
 	SetIgnoreEnd Kind = "set onEnd: Ignore on"
+	// SetEdit makes Chat edit a message instead of replying to it.
+	SetEdit Kind = "set followUps: Edit on"
+	// AddTracker adds Tracker to every item and to every escalation step.
+	AddTracker Kind = "add a tracker"
 	// SetRateLimit allows one request per Action.Duration.
 	SetRateLimit Kind = "set rate limit on"
 	// SetGrouping collects notifications for Action.Duration.
@@ -153,9 +159,10 @@ type Request struct {
 	IsUnconfirmed bool
 }
 
-// History is a complete run. Both lists are in chronological order.
+// History is a complete run. All lists are in chronological order.
 type History struct {
 	Actions  []Action
 	Requests []Request
+	Tickets  []TicketRequest
 	End      time.Time
 }

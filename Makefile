@@ -34,7 +34,7 @@ GO_TEST = $(RECEIVER_ENV) GOGC=400 go test $(RACE_FLAG) -vet=off -shuffle=on -p 
 envtest = assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" $(GO_TEST) $(TEST_FLAGS)
 # go test starts packages in argument order. Each list has the slowest first, so that the others run alongside them.
 CORE_SUITES := $(addprefix test/integration/,delivery dates api cli)
-DEPLOYMENT_SUITES := $(addprefix test/integration/,install board permissions answers story trigger health) test/upgrade test/controlplane
+DEPLOYMENT_SUITES := $(addprefix test/integration/,install receivers board permissions answers story trigger health) test/upgrade test/controlplane
 SUITES_WITH_A_TARGET := $(addprefix test/,chaos chart compatibility failuremap faults model observability restore)
 # Every package that no list names, so that make test runs a new package by default.
 OTHER_PACKAGES = $$(go list -e -f '{{if or .TestGoFiles .XTestGoFiles .Error}}{{.ImportPath}}{{end}}' ./... \
@@ -178,7 +178,7 @@ test-race: ## Run the unit tests of the manager's concurrent code with the race 
 	@env -u KUBEBUILDER_ASSETS $(GO_TEST) -race $(TEST_FLAGS) ./controllers/... $(addprefix ./internal/,kube/... notify/... server/...)
 
 .PHONY: test-deployment
-test-deployment: ## Run the envtest suites for installation, permissions, GitOps, diagnosis, the HTTP endpoints and upgrades.
+test-deployment: ## Run the envtest suites for installation, permissions, GitOps, diagnosis, receivers, the HTTP endpoints and upgrades.
 	@$(envtest) $(addprefix ./,$(DEPLOYMENT_SUITES))
 
 .PHONY: test-integration
@@ -187,7 +187,7 @@ test-integration: ## Run all envtest suites. ENVTEST_K8S_VERSION=1.30 selects th
 	@$(RECEIVER_ENV) hack/test-tools.sh
 
 .PHONY: test-tools
-test-tools: bin/mailpit ## Install Chromium, OpenSSL, Flask, Express, oidc-provider, jq and ShellCheck. Some checks are skipped without them.
+test-tools: bin/mailpit ## Install Chromium, Alertmanager, Gitea, ntfy and the other tools of the tests. Some checks are skipped without them.
 	@$(RECEIVER_ENV) hack/test-tools.sh install
 
 .PHONY: test-fuzz

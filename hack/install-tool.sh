@@ -29,6 +29,9 @@ install_from_conda() {
 
 if install_from_conda; then
   origin='conda-forge'
+elif [[ $go_package == - ]]; then
+  echo "Cannot install $name $version from conda-forge. Install micromamba, or copy $name to bin/$name." >&2
+  exit 1
 else
   origin=source
   echo "Compiling $name $version, which can take several minutes." >&2

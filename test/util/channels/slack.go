@@ -20,8 +20,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 )
 
-// Workspace is a mock Slack workspace. It implements the documented behaviour of chat.postMessage, incoming webhooks
-// and rich text.
+// Workspace is a mock Slack workspace. It implements the documented behaviour of chat.postMessage, chat.update,
+// incoming webhooks and rich text.
 type Workspace struct {
 	// URL is the base URL. The Web API is at /api/, and the first channel's incoming webhook at /services/T0/B0/secret.
 	URL string
@@ -69,6 +69,7 @@ const Token = "xoxb-0123456789-abcdefghijkl"
 func NewWorkspace(server *deliverytest.Server, now func() time.Time, channels ...*Channel) (*Workspace, *deliverytest.Endpoint) {
 	w := &Workspace{URL: server.URL(), Channels: channels, Now: now}
 	server.Endpoint("/services/T0/B0/secret", deliverytest.None, w.webhook)
+	server.Endpoint("/api/chat.update", deliverytest.None, w.Update)
 	return w, server.Endpoint("/api/chat.postMessage", deliverytest.None, w.PostMessage)
 }
 
@@ -79,9 +80,10 @@ func (w *Workspace) Change(change func()) {
 	change()
 }
 
-// request holds the documented chat.postMessage arguments that the operator uses.
+// request holds the documented arguments that the operator uses.
 type request struct {
 	Channel        string `json:"channel"`
+	TS             string `json:"ts"`
 	ThreadTS       string `json:"thread_ts"`
 	ReplyBroadcast bool   `json:"reply_broadcast"`
 	Text           string `json:"text"`

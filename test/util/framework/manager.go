@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io"
 	"net/http"
 	"net/netip"
 	"sync"
@@ -61,6 +62,7 @@ type managerConfig struct {
 	prepare []func(*Manager)
 	adjust  []func(*ctrl.Options)
 	lock    resourcelock.Interface
+	audit   io.Writer
 	// setup registers custom reconcilers. If it is nil, the production controllers are registered.
 	setup func(mgr ctrl.Manager, identity string) error
 	// unattended makes the caller responsible for stopping the manager.
@@ -88,6 +90,27 @@ func WithBoardURL(address string) ManagerOption {
 // WithClusterName sets the cluster name that messages show.
 func WithClusterName(name string) ManagerOption {
 	return func(c *managerConfig) { c.options.ClusterName = name }
+}
+
+// WithAuditLog writes the audit log to out. A manager writes nothing after a simulated crash.
+func WithAuditLog(out io.Writer) ManagerOption {
+	return func(c *managerConfig) {
+		w := &untilCrash{out: out}
+		c.audit, c.prepare = w, append(c.prepare, func(m *Manager) { w.manager = m })
+	}
+}
+
+type untilCrash struct {
+	out     io.Writer
+	manager *Manager
+}
+
+// Write implements io.Writer.
+func (w *untilCrash) Write(p []byte) (int, error) {
+	if w.manager.Crashed() {
+		return len(p), nil
+	}
+	return w.out.Write(p)
 }
 
 // WithGracePeriod sets how long in-flight deliveries may continue during a graceful shutdown.
@@ -203,7 +226,7 @@ func (m *Manager) start(c managerConfig) error {
 	} else {
 		err = controllers.Setup(ctx, mgr, controllers.Settings{
 			Options: c.options, Identity: m.Identity, Guard: delivery.NewGuard(c.options.AllowProviderCIDRs, nil),
-			UserAgent: m.Identity, Clock: c.clock, Lock: c.lock,
+			UserAgent: m.Identity, Clock: c.clock, Lock: c.lock, AuditLog: c.audit,
 		})
 	}
 	if err != nil {

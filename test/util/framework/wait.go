@@ -226,6 +226,20 @@ func (e *Env) AwaitReported(item string, phase v1alpha1.NotificationPhase, n int
 	})
 }
 
+// AwaitIntent waits until an item reports a notification to a provider in a phase, and returns it. Pending includes
+// Recorded, because no status write records only that change.
+func (e *Env) AwaitIntent(item, provider string, transition v1alpha1.Transition, phase v1alpha1.NotificationPhase) (found v1alpha1.Intent) {
+	e.T.Helper()
+	e.EventuallyItem(item, fmt.Sprintf("reports %s to %s as %s", transition, provider, phase), Soon, func(it *v1alpha1.WorkItem) bool {
+		return slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool {
+			found = in
+			isInPhase := in.Phase == phase || (phase == v1alpha1.NotificationPending && in.Phase == v1alpha1.NotificationRecorded)
+			return in.ProviderName == provider && in.Transition == transition && isInPhase
+		})
+	})
+	return found
+}
+
 // AwaitAllSent waits until each item reports its single notification as sent. It returns the items that have not done so
 // within limit.
 func (e *Env) AwaitAllSent(items []string, limit time.Duration) []string {

@@ -1,0 +1,153 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package receivers
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// lifeAfterReminder is what happens to an item once its reminder has created the issue.
+var lifeAfterReminder = []struct {
+	change     wrappers.ItemChange
+	transition v1alpha1.Transition
+}{
+	{makeOverdue, v1alpha1.TransitionOverdue}, {escalate, v1alpha1.TransitionEscalated}, {complete, v1alpha1.TransitionCleared},
+}
+
+func TestTicketsInGitea(t *testing.T) {
+	t.Parallel()
+	g := startGitea(t)
+	for name, test := range map[string]func(*testing.T, *gitea){
+		"one closed issue":             testOneClosedIssue,
+		"restore before each step":     testRestoreBeforeEachStep,
+		"crash at each request":        testCrashAtEachRequest,
+		"an issue for each occurrence": testIssueForEachOccurrence,
+		"lost response to a creation":  testLostCreation,
+		"deleted issues":               testDeletedIssues,
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			test(t, g)
+		})
+	}
+}
+
+func testOneClosedIssue(t *testing.T, g *gitea) {
+	t.Helper()
+	r := g.newRepository(t, nil)
+	r.StartManager(framework.WithActionPage(r.NewActionPage()))
+	r.StartManager()
+	r.Item(itemName, remindAndEscalate(tracker), func(it *v1alpha1.WorkItem) { it.Spec.Description = "Ask @ada" })
+	awaitSent(r.Env, itemName, v1alpha1.TransitionReminder)
+	advance(r.Env, makeOverdue, v1alpha1.TransitionOverdue)
+	advance(r.Env, escalate, v1alpha1.TransitionEscalated)
+	advance(r.Env, acknowledge, v1alpha1.TransitionAcknowledged)
+	if got := r.wantIssues("open")[0]; !strings.HasPrefix(got.Title, "Acknowledged by Ada") || !strings.Contains(got.Body, "Escalation 1") {
+		t.Errorf("the acknowledged issue is %+v", got)
+	}
+	advance(r.Env, complete, v1alpha1.TransitionCleared)
+	if got := r.wantIssues("closed")[0]; !strings.HasPrefix(got.Title, "Completed") || !strings.Contains(got.Body, "\n    Ask @ada") {
+		t.Errorf("the closed issue is %+v", got)
+	}
+}
+
+// The backups are taken while a notification is pending, which onAmbiguous: Hold would otherwise hold.
+func testRestoreBeforeEachStep(t *testing.T, g *gitea) {
+	t.Helper()
+	r := g.newRepository(t, nil)
+	m := r.StartManager()
+	r.Item(itemName, remindAndEscalate(tracker))
+	awaitSent(r.Env, itemName, v1alpha1.TransitionReminder)
+	for _, step := range lifeAfterReminder {
+		m.Stop()
+		restore(r.Env)
+		m = r.StartManager(framework.Run("workitem"))
+		r.ChangeItem(itemName, step.change)
+		r.AwaitIntent(itemName, tracker, step.transition, v1alpha1.NotificationPending)
+		m.Stop()
+		restore(r.Env)
+		m = r.StartManager()
+		awaitSent(r.Env, itemName, step.transition)
+	}
+	r.wantIssues("closed")
+}
+
+func testIssueForEachOccurrence(t *testing.T, g *gitea) {
+	t.Helper()
+	r := g.newRepository(t, nil)
+	r.StartManager()
+	r.Item(itemName, remindAndEscalate(tracker))
+	awaitSent(r.Env, itemName, v1alpha1.TransitionReminder)
+	advance(r.Env, wrappers.DueIn(100*time.Hour), v1alpha1.TransitionCleared)
+	r.wantIssues("closed")
+	advance(r.Env, makeOverdue, v1alpha1.TransitionOverdue)
+	r.wantIssues("open")
+
+	// The end of the first occurrence is still pending when the second one begins.
+	r.ChangeProvider(tracker, wrappers.Suspended)
+	awaitReadyReason(r.Env, tracker, v1alpha1.ReasonSuspended)
+	r.ChangeItem(itemName, wrappers.DueIn(100*time.Hour))
+	r.EventuallyItem(itemName, "is open", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == v1alpha1.PhaseOpen })
+	r.ChangeItem(itemName, wrappers.DueIn(-2*time.Minute))
+	r.EventuallyItem(itemName, "is overdue again", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Occurrence == 2 })
+	r.ChangeProvider(tracker, func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
+	r.EventuallyItem(itemName, "has sent everything", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+		return !slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool { return in.Phase != v1alpha1.NotificationSent })
+	})
+	r.wantIssues("closed", "open")
+}
+
+func testLostCreation(t *testing.T, g *gitea) {
+	t.Helper()
+	r := g.newRepository(t, func(call deliverytest.Call, forward func() deliverytest.Response) deliverytest.Response {
+		response := forward()
+		response.Drop = call.Nth == 1 // The first update is lost too, but needs no decision.
+		return response
+	})
+	r.StartManager()
+	r.Item(itemName, wrappers.Notify(tracker), wrappers.Escalate(time.Hour, tracker))
+	held := r.AwaitReported(itemName, v1alpha1.NotificationHeld, 1).Status.Notifications[0].OutboxName
+	r.ChangeItem(itemName, escalate)
+	waiting := r.AwaitIntent(itemName, tracker, v1alpha1.TransitionEscalated, v1alpha1.NotificationPending)
+	r.EventuallyOutbox(waiting.OutboxName, "waits", framework.Soon, framework.HasReason(v1alpha1.ReasonWaitingForOrder))
+	r.wantIssues("open")
+
+	r.deleteIssue(1)
+	r.Decide(held, v1alpha1.DecisionReplay, "deleted the issue", "ada")
+	r.AwaitReported(itemName, v1alpha1.NotificationSent, 2)
+	advance(r.Env, complete, v1alpha1.TransitionCleared)
+	r.wantIssues("closed")
+}
+
+// Three rejections in a row would otherwise pause the provider.
+func testDeletedIssues(t *testing.T, g *gitea) {
+	t.Helper()
+	r := g.newRepository(t, nil)
+	r.StartManager()
+	names := []string{"a", "b", "c", "d"}
+	for i, name := range names {
+		r.Item(name, wrappers.Notify(tracker))
+		awaitSent(r.Env, name, v1alpha1.TransitionOverdue)
+		r.deleteIssue(i + 1)
+	}
+	for _, name := range names {
+		r.ChangeItem(name, complete)
+		cleared := r.AwaitIntent(name, tracker, v1alpha1.TransitionCleared, v1alpha1.NotificationDeadLettered)
+		if ob := r.GetOutbox(cleared.OutboxName); cleared.Reason != outcome.ReasonTicketNotFound || ob.Status.LastAttempt.HTTPStatus != http.StatusNotFound {
+			t.Errorf("%s: the outbox has the status %+v", name, ob.Status)
+		}
+	}
+	awaitReadyReason(r.Env, tracker, v1alpha1.ReasonReconciled)
+	r.wantIssues()
+}

@@ -41,23 +41,26 @@ func (p *reconciliation) renderPayload(item *v1alpha1.WorkItem, in *v1alpha1.Int
 	if grant, ok := signedlink.GrantForIntent(item, in); ok && needsLink && p.answerURL != "" {
 		event.Data.AnswerURL = grant.UnsignedURL(p.answerURL)
 	}
-	switch in.Transition {
-	case v1alpha1.TransitionAcknowledged:
-		if len(earlier) > 0 {
-			event.Data.Acknowledges = earlier[0].IdempotencyKey
-		}
-	case v1alpha1.TransitionCleared:
-		for _, trigger := range earlier {
-			if trigger.PreviousKey != "" {
-				event.Data.Clears = append(event.Data.Clears, trigger.PreviousKey)
-			}
-			event.Data.Clears = append(event.Data.Clears, trigger.IdempotencyKey)
-		}
-	case v1alpha1.TransitionReminder, v1alpha1.TransitionOverdue, v1alpha1.TransitionEscalated, v1alpha1.TransitionRepeated:
+	if in.Transition == v1alpha1.TransitionAcknowledged && len(earlier) > 0 {
+		event.Data.Acknowledges = earlier[0].IdempotencyKey
+	}
+	if in.Transition == v1alpha1.TransitionCleared {
+		event.Data.Clears = listKeys(earlier)
 	}
 	payload, err := provider.RenderPayload(target, event)
 	payload.ReplyTo, payload.Recipient = replyTo, recipient
 	return payload, err
+}
+
+// listKeys returns the idempotency keys with which some notifications may have arrived.
+func listKeys(notifications []*v1alpha1.Intent) (keys []string) {
+	for _, in := range notifications {
+		if in.PreviousKey != "" {
+			keys = append(keys, in.PreviousKey)
+		}
+		keys = append(keys, in.IdempotencyKey)
+	}
+	return keys
 }
 
 // findEarlierMessages returns the notifications that a follow-up or a retrigger refers to and that may have arrived.

@@ -82,6 +82,8 @@ func (w *world) provider(name string, script deliverytest.Script, options ...wra
 		p.Spec.Email.Host, p.Spec.Email.Port = w.MailServer(w.t, path)
 	case v1alpha1.ProviderWebhook:
 		p.Spec.Webhook.URL = url
+	case v1alpha1.ProviderTicket:
+		w.t.Fatal("the crash scenarios of tickets are in test/integration/receivers")
 	}
 	w.endpoints[name] = w.Endpoint(path, w.dialect, script)
 	switch w.dialect {

@@ -1224,3 +1224,35 @@ mutations:
     new: '&& false'
     package: ./controllers/source
     tests: ^TestSecretDataIsReadOnlyWithTheFlag$
+
+  # --- Tickets.
+
+  - name: ticket-creation-unordered
+    protects: [I12]
+    mechanism: one notification at a time may create the ticket of an occurrence
+    change: the ordinary order applies before the ticket exists
+    file: internal/rules/outbox/order.go
+    old: 'FindTicket(f) == "" {'
+    new: 'FindTicket(f) == "never" {'
+    package: ./internal/rules/outbox
+    tests: ^TestOneNotificationAtATimeMayCreateTheTicket$
+
+  - name: ticket-closing-superseded
+    protects: [I9]
+    mechanism: the notifications of different occurrences do not replace each other in a tracker
+    change: the next occurrence's ticket supersedes the closing of the last one
+    file: internal/rules/outbox/order.go
+    old: 'isOtherTicket := HasTicket(f.Outbox) &&'
+    new: 'isOtherTicket := !HasTicket(f.Outbox) &&'
+    package: ./internal/rules/outbox
+    tests: ^TestNextOccurrenceDoesNotReplaceTheClosingOfATicket$
+
+  - name: ticket-receipt-pruned
+    protects: [I15]
+    mechanism: pruning keeps the last intent that identifies a ticket
+    change: that intent is pruned like any other
+    file: internal/rules/lifecycle/prune.go
+    old: ' || i.hasLastReceipt(view[n+1:])'
+    new: ' || false'
+    package: ./internal/rules/lifecycle
+    tests: ^TestPruningKeepsTheLastReceiptOfATicket$

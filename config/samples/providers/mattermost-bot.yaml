@@ -4,9 +4,9 @@
 # Posts to a Mattermost channel as a bot. Under Integrations, add a bot account, add it to the channel, and put
 # its token into the Secret. Set the channel's ID in the expression.
 #
-# Unlike a webhook, the posts API remembers pending_post_id, but only for 30 seconds. The timeout and the lease
-# are short, so that the first retry arrives within that time. The expression formats the title and description
-# as a code block, which disables Markdown and mentions such as @channel.
+# Unlike a webhook, the posts API remembers pending_post_id, but only for 30 seconds. The timeout, the lease and
+# the backoff are short, so that the first retry arrives within that time. The expression formats the title and
+# description as a code block, which disables Markdown and mentions such as @channel.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -24,6 +24,7 @@ spec:
   idempotency: {mode: Keyed, window: 30s}
   timeout: 8s
   leaseDuration: 15s
+  retry: {maxBackoff: 15s}
   webhook:
     urlFrom:
       secretKeyRef: {name: mattermost-bot, key: url}

@@ -93,8 +93,12 @@ func locateCredentials(p *v1alpha1.NotificationProvider) string {
 
 // locateAddress describes where a provider's address is configured.
 func locateAddress(p *v1alpha1.NotificationProvider) string {
-	hook := p.Spec.Webhook
+	hook, account := p.Spec.Webhook, apiutil.AccountOf(p)
 	switch place := locateServiceCredential(p); {
+	case account.URLFrom != nil:
+		return describeSecretKey(account.URLFrom.SecretKeyRef)
+	case account.URLField != "":
+		return account.URLField
 	case place != "":
 		return place
 	case hook.URLFrom != nil:
@@ -139,6 +143,8 @@ func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, comm
 	case reason == outcome.ReasonPartiallyDelivered:
 		return "Fix or remove the failing addresses in spec.email.to of " + name +
 			", then replay. Recipients who already received the message are skipped.", outbox.ReplayCommand(ob)
+	case outbox.HasTicket(ob) && (reason == outcome.ReasonTicketNotFound || reason == outcome.ReasonInvalidMessage):
+		return adviseOnLostTicket(ob), outbox.MarkSentCommand(ob)
 	case reason == outcome.ReasonIdempotencyKeyConflict:
 		return "The receiver has already seen the idempotency key " + ob.Spec.IdempotencyKey +
 			" with a different payload. If it processed that request, mark this notification as sent.", outbox.MarkSentCommand(ob)

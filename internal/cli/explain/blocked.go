@@ -96,6 +96,10 @@ func (e explainer) explainOrder(ob *v1alpha1.NotificationOutbox, d outbox.Decisi
 		Next:        "It is sent or superseded when that notification finishes. If that one keeps failing, this one is tried too.",
 		reassurance: "Nothing. The timeline shows the other notification.", Command: e.timelineCommand(),
 	}
+	if outbox.HasTicket(ob) {
+		finding.Next = "It is sent or superseded when that notification has finished and is not held."
+		finding.reassurance = "Nothing, unless the other notification is held."
+	}
 	if d.Cause == outbox.CauseLaterSibling {
 		finding.Why = "The notification waits because a later notification to " + ob.Spec.ProviderName + " has newer information."
 		finding.Next = "It is superseded once the later notification is sent. If the later one fails, this one is sent instead."

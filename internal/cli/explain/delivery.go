@@ -125,8 +125,7 @@ func (e explainer) explainFinished(f outbox.Facts) Finding {
 		switch {
 		case outbox.HasTicket(ob):
 			finding.Why = name + " may have created a ticket, but its ID is unknown. The notification was held " + message + "."
-			finding.Do = "To find out, " + adviseWhereToLook(ob) + ". If the ticket exists, close it, because the operator cannot update it. " +
-				"Then replay the notification."
+			finding.Do = adviseOnHeldTicket(ob, reason)
 		case reason == v1alpha1.ReasonDuplicateLimitReached:
 			finding.Why = name + " does not deduplicate requests, and the notification was held " + message + "."
 			finding.Command = outbox.MarkSentCommand(ob)

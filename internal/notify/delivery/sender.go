@@ -23,6 +23,8 @@ type Message struct {
 	Thread string
 	// IsFollowUp is true if the message only updates an earlier one and needs no action.
 	IsFollowUp bool
+	// CanReplace is true if Thread identifies the message that this follow-up is about, and not just a related one.
+	CanReplace bool
 	// IsGrouped is true if the message lists several notifications.
 	IsGrouped bool
 	// Recipient, if set, overrides the provider's default recipient. Its format depends on the provider type.

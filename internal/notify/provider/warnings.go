@@ -32,7 +32,7 @@ func ListWarnings(p *v1alpha1.NotificationProvider, sender delivery.Sender) []Wa
 	if keys.Mode == v1alpha1.IdempotencyKeyed && keys.Window.Duration <= lease {
 		out = append(out, Warning{v1alpha1.ReasonIdempotencyWindowTooShort, fmt.Sprintf(
 			"a lost response causes a duplicate, because the retry waits for spec.leaseDuration (%s) and the receiver forgets the key after %s: "+
-				"set leaseDuration and timeout so that their sum is below that", lease, keys.Window.Duration)})
+				"set leaseDuration and retry.maxBackoff well below spec.idempotency.window", lease, keys.Window.Duration)})
 	}
 	if zone, ok := TimeZone(p); !ok {
 		out = append(out, Warning{v1alpha1.ReasonTimeZoneUnknown, fmt.Sprintf(

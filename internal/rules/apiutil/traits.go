@@ -35,6 +35,9 @@ type Account struct {
 	// Credential is nil if the service needs none. Field is the part of the spec that must match it, if any.
 	Credential *v1alpha1.SecretSource
 	Field      string
+	// URLFrom or else URLField has the address, if the credential does not determine it.
+	URLFrom  *v1alpha1.SecretSource
+	URLField string
 	// Defaults and Domains are as in Routing.
 	Defaults []string
 	Domains  []v1alpha1.EmailDomain
@@ -71,7 +74,7 @@ func EditsMessages(p *v1alpha1.NotificationProvider) bool {
 
 func readTicket(s *v1alpha1.NotificationProviderSpec) Account {
 	ticket := cmp.Or(s.Ticket, &v1alpha1.TicketProvider{})
-	a := Account{Credential: ticket.URLFrom, Field: "spec.ticket"}
+	a := Account{Credential: ticket.URLFrom, URLFrom: ticket.URLFrom, URLField: "spec.ticket.url"}
 	for _, header := range ticket.Headers {
 		a.Credential = cmp.Or(header.ValueFrom, a.Credential)
 	}

@@ -49,6 +49,9 @@ func decisionAdvice(ob *v1alpha1.NotificationOutbox, reason string) string {
 	case v1alpha1.ReasonDeadlineExceeded:
 		return replay
 	case v1alpha1.ReasonAmbiguousOutcome, v1alpha1.ReasonDuplicateLimitReached:
+		if HasTicket(ob) { // Marking it as sent would not reveal the ticket's ID.
+			return "; close the ticket if it exists, and run `" + ReplayCommand(ob) + "`"
+		}
 		return replay + "; if it has arrived, run `" + MarkSentCommand(ob) + "`"
 	}
 	return ""

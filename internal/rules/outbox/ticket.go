@@ -11,6 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
 // HasTicket reports whether an outbox creates or updates the ticket of its occurrence.
@@ -79,12 +80,14 @@ func checkTicketCreation(f Facts) (Decision, bool) {
 	return Decision{}, false
 }
 
-// rankCreator orders the outboxes that could create a ticket. One that is revived or replayed comes last, because a later
-// one may be in its first attempt, which no status shows.
+// rankCreator orders the outboxes that could create a ticket. One that is revived or replayed yields, because a later
+// one may be in its first attempt, which no status shows. A follow-up needs the ticket that they create.
 func rankCreator(ob *v1alpha1.NotificationOutbox) int {
 	switch state := StateOf(ob); {
 	case state == StateInFlight:
 		return 0
+	case intent.IsFollowUp(ob.Spec.Transition):
+		return 3
 	case slices.Contains([]State{StateRequeued, StateReplayed, StateFinished}, state):
 		return 2
 	}

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
@@ -51,6 +53,13 @@ func TestOneNotificationAtATimeMayCreateTheTicket(t *testing.T) {
 			end(s, second, v1alpha1.OutboxHeld)
 			replay(s, second)
 		}, []int{1}},
+		"the first is replayed while a follow-up waits": {func(s *siblings, first, second box) {
+			end(s, second, v1alpha1.OutboxDeadLettered)
+			end(s, first, v1alpha1.OutboxHeld)
+			s.item.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionAcknowledged, Status: metav1.ConditionTrue}}
+			s.add(v1alpha1.TransitionAcknowledged)
+			replay(s, first)
+		}, []int{0}},
 		"the second is in flight": {func(s *siblings, _, second box) {
 			second.Status, _ = outbox.BeginAttempt(second, s.provider, nil, "a", s.now)
 		}, []int{1}},

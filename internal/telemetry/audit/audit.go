@@ -71,7 +71,7 @@ func (l *Log) RecordHistory(item *v1alpha1.WorkItem, next *v1alpha1.History, now
 	actions, deliveries := history.Diff(stored, cmp.Or(next, stored))
 	var err error
 	for _, a := range actions {
-		// A retry has another recordedTime. The position in the history distinguishes actions that are otherwise equal.
+		// A retry has another recordedTime. The length of the stored history distinguishes equal actions.
 		content := a
 		content.RecordedTime = nil
 		err = errors.Join(err, l.write(item, line{Action: &a}, now, stored.StartTime, history.CountActions(stored), content))

@@ -36,7 +36,8 @@ func (c *crashPoint) arm(m *framework.Manager) {
 		m.CrashBefore(match)
 	}
 	// Until its receipt is recorded, a crash has the same effect as a lost response to the creation.
-	m.Wire.Inject(wire.Is("update", "notificationoutboxes/status"), 1, wire.Fault{After: func(*wire.Request) { c.manager.Store(m) }})
+	m.Wire.Inject(wire.Is("update", "notificationoutboxes/status").And(wire.BodyHas(`"receipt"`)), 1,
+		wire.Fault{After: func(*wire.Request) { c.manager.Store(m) }})
 }
 
 func (c *crashPoint) intercept(_ deliverytest.Call, forward func() deliverytest.Response) deliverytest.Response {

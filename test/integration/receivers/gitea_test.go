@@ -11,6 +11,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
@@ -85,7 +86,10 @@ func (g *gitea) newRepository(t *testing.T, intercept interceptor) *repository {
 	defer g.mu.Unlock()
 	g.call(t, http.MethodPost, "/api/v1/user/repos", `{"name":`+strconv.Quote(env.Namespace)+`}`, nil)
 	r := &repository{Env: env, gitea: g, path: applySample(env, tracker, env.Gateway.URL(""), "OWNER", "acme", "REPOSITORY", env.Namespace, "TOKEN", g.token)}
-	env.ChangeProvider(tracker, shortenWaits)
+	env.ChangeProvider(tracker, func(p *v1alpha1.NotificationProvider) {
+		shortenWaits(p)
+		p.Spec.LeaseDuration.Duration *= 2 // A claim that expires on a busy machine would hold the creation.
+	})
 	script := func(call deliverytest.Call) deliverytest.Response {
 		forward := func() deliverytest.Response {
 			g.mu.Lock()

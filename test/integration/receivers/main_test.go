@@ -81,16 +81,16 @@ func hasSent(transition v1alpha1.Transition) func(*v1alpha1.WorkItem) bool {
 	}
 }
 
-func awaitSent(env *framework.Env, name string, transition v1alpha1.Transition) *v1alpha1.WorkItem {
+func awaitSent(env *framework.Env, name string, transition v1alpha1.Transition) {
 	env.T.Helper()
-	return env.EventuallyItem(name, "has sent "+string(transition), framework.Soon, hasSent(transition))
+	env.EventuallyItem(name, "has sent "+string(transition), framework.Soon, hasSent(transition))
 }
 
 // advance changes the item and waits for the resulting notification.
-func advance(env *framework.Env, change wrappers.ItemChange, transition v1alpha1.Transition) *v1alpha1.WorkItem {
+func advance(env *framework.Env, change wrappers.ItemChange, transition v1alpha1.Transition) {
 	env.T.Helper()
 	env.ChangeItem(itemName, change)
-	return awaitSent(env, itemName, transition)
+	awaitSent(env, itemName, transition)
 }
 
 // restore recreates the item with a new UID and its status, but without its outboxes. No manager may be running.

@@ -99,6 +99,24 @@ func TestSlackRepliesIfTheMessageWasDeleted(t *testing.T) {
 	}
 }
 
+func TestSlackDoesNotEditAnotherMessageIfAReceiptIsMissing(t *testing.T) {
+	t.Parallel()
+	env := framework.New(t)
+	w := newEditingSlack(env, wrappers.HoldAmbiguous, wrappers.LeaseDuration(time.Minute))
+	env.Endpoint("api/chat.postMessage", deliverytest.None, func(call deliverytest.Call) deliverytest.Response {
+		response := w.PostMessage(call)
+		response.Drop = call.Nth == 2
+		return response
+	})
+	env.StartManager()
+	env.Item(itemName, remindAndEscalate("slack"))
+	awaitSent(env, itemName, v1alpha1.TransitionReminder)
+	env.ChangeItem(itemName, makeOverdue)
+	env.AwaitIntent(itemName, "slack", v1alpha1.TransitionOverdue, v1alpha1.NotificationHeld)
+	advance(env, acknowledge, v1alpha1.TransitionAcknowledged)
+	wantPosts(t, w, "Due ", "Overdue", "Acknowledged")
+}
+
 func TestSlackEditsNoGroupedMessageAndGroupsNoEdit(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)

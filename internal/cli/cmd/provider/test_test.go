@@ -119,7 +119,7 @@ func TestProviderTest_DryRunRedactsSecrets(t *testing.T) {
 	want := `POST https://hooks.example.com/ops HTTP/1.1
 Host: hooks.example.com
 User-Agent: …
-Content-Length: 606
+Content-Length: 643
 Authorization: [REDACTED]
 Content-Type: application/cloudevents+json; charset=utf-8
 Idempotency-Key: "provider-test:…"

@@ -16,7 +16,7 @@ import (
 func (s *Sender) shouldEdit(msg delivery.Message) bool {
 	_, _, isEditable := parseEditable(msg.Thread)
 	_, wasRejected := s.rejectedEdits.Load(msg.Thread)
-	return s.editsMessages && msg.IsFollowUp && !msg.IsGrouped && isEditable && !wasRejected
+	return s.editsMessages && msg.IsFollowUp && msg.CanReplace && isEditable && !wasRejected
 }
 
 // sendEdit calls chat.update. If Slack rejects the edit, the next attempt replies instead.

@@ -96,5 +96,8 @@ func (s *Sender) classifyUpdate(response httpcall.Response, id string) outcome.R
 		result.Message += " for the ticket " + id + ", which may have been deleted or moved; if it has not, " +
 			"check spec.ticket.idField, spec.ticket.updateMethod and the access of the token"
 	}
+	if response.Status == http.StatusMethodNotAllowed {
+		result.Message += "; check spec.ticket.updateMethod"
+	}
 	return result
 }

@@ -175,6 +175,7 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 		"notificationproviders.spec.email.assigneeDomains":                          "set",
 		"notificationproviders.spec.email.to":                                       "set",
 		"notificationproviders.spec.webhook.headers":                                "name",
+		"notificationproviders.spec.ticket.headers":                                 "name",
 		"notificationproviders.spec.quiet.weekly":                                   "atomic",
 		"notificationproviders.spec.quiet.weekly[].weekdays":                        "set",
 		"notificationproviders.spec.quiet.dates":                                    "atomic",

@@ -39,13 +39,17 @@ func badMailRecipient(address string) invalidCase {
 }
 
 var badChannels = map[string]invalidCase{
-	"Slack without its member":          {`spec: {type: Slack}`, "slack", "slack must be set when type is Slack; specify slack.webhookURLFrom"},
-	"Teams without its member":          {`spec: {type: MicrosoftTeams}`, "microsoftTeams", "must be set when type is MicrosoftTeams; specify microsoftTeams.urlFrom"},
-	"PagerDuty without its member":      {`spec: {type: PagerDuty}`, "pagerDuty", "must be set when type is PagerDuty; specify pagerDuty.routingKeyFrom"},
-	"Email without its member":          {`spec: {type: Email}`, "email", "must be set when type is Email; specify email.host, email.from and email.to"},
-	"Ticket without its member":         {`spec: {type: Ticket}`, "ticket", "must be set when type is Ticket"},
-	"a ticket without an ID field":      badTicket(`updateMethod: PUT`, "ticket.idField", "Required value"),
-	"a nested ID field":                 badTicket(`idField: issue.id`, "ticket.idField", "must be the name of a top-level field"),
+	"Slack without its member":     {`spec: {type: Slack}`, "slack", "slack must be set when type is Slack; specify slack.webhookURLFrom"},
+	"Teams without its member":     {`spec: {type: MicrosoftTeams}`, "microsoftTeams", "must be set when type is MicrosoftTeams; specify microsoftTeams.urlFrom"},
+	"PagerDuty without its member": {`spec: {type: PagerDuty}`, "pagerDuty", "must be set when type is PagerDuty; specify pagerDuty.routingKeyFrom"},
+	"Email without its member":     {`spec: {type: Email}`, "email", "must be set when type is Email; specify email.host, email.from and email.to"},
+	"Ticket without its member":    {`spec: {type: Ticket}`, "ticket", "must be set when type is Ticket"},
+	"a ticket without an ID field": badTicket(`updateMethod: PUT`, "ticket.idField", "Required value"),
+	"a nested ID field":            badTicket(`idField: issue.id`, "ticket.idField", "must be the name of a top-level field"),
+	"a ticket with a headline": {
+		nonWebhookSpec(`type: Ticket, headline: event.id, ticket: {urlFrom: ` + secretRef + `, body: "{}", idField: id}`),
+		"spec", "headline and text must not be set when type is Ticket",
+	},
 	"a ticket with two URLs":            badTicket(`idField: id, urlFrom: `+secretRef, "ticket", "exactly one of url and urlFrom must be set"),
 	"a webhook that edits":              badSlack(`followUps: Edit, webhookURLFrom: `+secretRef, "slack", "an incoming webhook cannot edit messages"),
 	"a query parameter with a value":    {`spec: {idempotency: {queryParameter: "id={key}"}}`, "queryParameter", "must be only the name of a parameter"},

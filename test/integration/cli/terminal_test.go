@@ -119,7 +119,7 @@ var volatilePatterns = []struct {
 	{regexp.MustCompile(`\b\d\d:\d\d:\d\d(\.\d+)?\b`), "CLOCK"},
 	{regexp.MustCompile(`[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}`), "UID"},
 	{regexp.MustCompile(`sha256:[0-9a-f]{16,64}`), "DIGEST"},
-	{regexp.MustCompile(`"shortID":"[0-9a-f]{24}"`), "SHORTID"},
+	{regexp.MustCompile(`shortID[\\":]+[0-9a-f]{24}`), "SHORTID"},
 	{regexp.MustCompile(`([-_])[0-9a-f]{8}\b`), "${1}HASH"},
 	{regexp.MustCompile(`(resourceVersion"?: ")\d+`), "${1}VERSION"},
 	{regexp.MustCompile(`v1,[A-Za-z0-9+/]{43}=`), "SIGNATURE"},

@@ -5,9 +5,11 @@ package failuremap
 
 import (
 	"crypto/tls"
+	"fmt"
 	"net/http"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -55,6 +57,25 @@ func openItem(env *framework.Env) {
 func setOverdue(env *framework.Env) {
 	env.T.Helper()
 	env.ChangeItem(report, func(item *v1alpha1.WorkItem) { item.Spec.DueTime = wrappers.DueTime(time.Now().Add(-time.Minute)) })
+	awaitWatchCache(env)
+}
+
+// awaitWatchCache waits until the API server's watch cache has the item's latest version, so that a process that starts
+// afterward gets one event for it. After a second event, a baseline would reconcile the item again, and repeat its
+// request if its cache does not show its own write yet. Only the window again-stale-item measures that.
+func awaitWatchCache(env *framework.Env) {
+	env.T.Helper()
+	env.Eventually("the watch cache has the item", framework.Soon, func() error {
+		latest := env.GetItem(report)
+		cached, anyVersion := &v1alpha1.WorkItem{}, &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: "0"}}
+		if err := env.Client.Get(env.T.Context(), client.ObjectKeyFromObject(latest), cached, anyVersion); err != nil {
+			return fmt.Errorf("reading it: %w", err)
+		}
+		if cached.ResourceVersion != latest.ResourceVersion {
+			return fmt.Errorf("it has version %s, want %s", cached.ResourceVersion, latest.ResourceVersion)
+		}
+		return nil
+	})
 }
 
 // createOverdueItem creates an Overdue item and its outbox with the operator's WorkItem controller, so that the
@@ -66,6 +87,7 @@ func createOverdueItem(env *framework.Env) *v1alpha1.NotificationOutbox {
 	if _, err := entrant.Reconcile(env.T.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(item)}); err != nil {
 		env.T.Fatal("recording the outbox:", err)
 	}
+	awaitWatchCache(env)
 	return env.OutboxOf(report, ops)
 }
 

@@ -66,7 +66,9 @@ serve kube-apiserver \
   --service-account-signing-key-file "$pki/service-accounts.key"
 until kubectl --kubeconfig "$pki/admin.kubeconfig" get --raw /readyz &>/dev/null; do sleep 0.2; done
 
+# At the default rate, the garbage collector needs minutes for the objects of a load test, which delays the next test.
 serve kube-controller-manager \
+  --kube-api-qps 100 --kube-api-burst 150 \
   --kubeconfig "$pki/kube-controller-manager.kubeconfig" \
   --leader-elect=false \
   --flex-volume-plugin-dir /var/lib/kubelet/volume-plugins \

@@ -30,7 +30,7 @@ func TestGarbageCollection(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, obj := range []client.Object{&v1alpha1.NotificationOutbox{}, &coordinationv1.Lease{}} {
-		w.awaitDeleted(obj, client.ObjectKey{Namespace: w.Namespace, Name: gone}, framework.Soon)
+		w.awaitDeleted(obj, client.ObjectKey{Namespace: w.Namespace, Name: gone}, framework.Later)
 	}
 	w.GetOutbox(kept)
 	w.GetLease(kept)

@@ -174,7 +174,7 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 	return ev
 }
 
-// ShortID returns 24 hexadecimal digits that identify an idempotency key. Discord allows 25 characters.
+// ShortID returns 24 hexadecimal digits that identify a key without revealing it. Discord allows 25 characters.
 func ShortID(key string) string {
 	sum := sha256.Sum256([]byte(key))
 	return hex.EncodeToString(sum[:12])

@@ -4,13 +4,12 @@
 package outbox
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
@@ -86,8 +85,7 @@ func mayDependOnContent(a *v1alpha1.Attempt) bool {
 // GroupID identifies a grouped message by the idempotency keys of its members, in any order. It reveals neither the
 // members nor their number.
 func GroupID(keys []string) string {
-	sum := sha256.Sum256([]byte(strings.Join(slices.Sorted(slices.Values(keys)), "\n")))
-	return hex.EncodeToString(sum[:12])
+	return message.ShortID(strings.Join(slices.Sorted(slices.Values(keys)), "\n"))
 }
 
 // GroupResult converts the result of a grouped request to one that may be recorded and logged. It drops the receiver's

@@ -29,8 +29,7 @@ func (s *Sender) sendEdit(ctx context.Context, msg delivery.Message) outcome.Res
 	}
 	if shouldLeaveThread(result) {
 		s.rejectedEdits.Store(msg.Thread, true)
-		result.Follow, result.Reason = outcome.FollowRetry, outcome.ReasonNotProcessed
-		result.Message = s.Client.Redactor().Text("editing the message failed, so the next attempt replies to it: " + result.Message)
+		return s.retryDifferently(result, "editing the message failed, so the next attempt replies to it")
 	}
 	return result
 }

@@ -93,10 +93,16 @@ func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result 
 	result.IsRecipientSpecific = channel != s.channel && isChannelSpecific(result)
 	if threaded && shouldLeaveThread(result) {
 		s.rejectedThreads.Store(msg.Thread, true)
-		// The thread may be the cause, so do not attribute the failure to the provider or the message yet.
-		result.Follow, result.Reason = outcome.FollowRetry, outcome.ReasonNotProcessed
-		result.Message = s.Client.Redactor().Text("replying in the thread failed, so the next attempt posts outside it: " + result.Message)
+		return s.retryDifferently(result, "replying in the thread failed, so the next attempt posts outside it")
 	}
+	return result
+}
+
+// retryDifferently turns a rejection into a retry. The earlier message may be the cause, so the failure is not attributed
+// to the provider or this message yet.
+func (s *Sender) retryDifferently(result outcome.Result, how string) outcome.Result {
+	result.Follow, result.Reason = outcome.FollowRetry, outcome.ReasonNotProcessed
+	result.Message = s.Client.Redactor().Text(how + ": " + result.Message)
 	return result
 }
 

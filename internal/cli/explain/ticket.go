@@ -11,17 +11,17 @@ import (
 
 // adviseOnHeldTicket returns advice for a notification that may have created a ticket.
 func adviseOnHeldTicket(ob *v1alpha1.NotificationOutbox, reason string) string {
-	advice := "To find out, " + adviseWhereToLook(ob) + ". If the ticket exists, close it, because the operator cannot update it. "
+	advice := "To find the ticket, " + adviseWhereToLook(ob) + ". If it exists, close it, because the operator cannot update it. "
 	if reason == outcome.ReasonUnclearAnswer {
 		advice += "Fix spec.ticket.idField, or the URL if the response is not from the tracker. "
 	}
 	return advice + "Then replay the notification."
 }
 
-// adviseOnLostTicket returns advice for a notification whose ticket the operator cannot reach.
+// adviseOnLostTicket returns advice for a notification whose ticket the operator cannot update.
 func adviseOnLostTicket(ob *v1alpha1.NotificationOutbox) string {
-	advice := "A replay uses the same ticket ID, so it helps only if the token, the URL or updateMethod was wrong. " +
-		"Otherwise update the ticket by hand if it exists, and mark the notification as sent."
+	advice := "Update the ticket by hand if it exists, and mark the notification as sent. " +
+		"A replay helps only after you correct the token, the URL or updateMethod."
 	if outbox.IsRenewedBySnooze(ob) {
 		advice += " To get a new ticket, snooze the item for a minute."
 	}

@@ -201,6 +201,7 @@ func (d *decisionOptions) submit(ctx context.Context, key client.ObjectKey) (*pe
 		err = d.client.Patch(ctx, ob, client.MergeFromWithOptions(p.before, client.MergeFromWithOptimisticLock{}))
 		if err == nil {
 			p.requested = requested
+			d.warnAboutTicket(p.before)
 			return p, nil
 		}
 		if !apierrors.IsConflict(err) {
@@ -208,6 +209,14 @@ func (d *decisionOptions) submit(ctx context.Context, key client.ObjectKey) (*pe
 		}
 	}
 	return nil, err
+}
+
+// warnAboutTicket warns about a held creation, because no decision tells the operator the ticket's ID.
+func (d *decisionOptions) warnAboutTicket(ob *v1alpha1.NotificationOutbox) {
+	if outbox.HasTicket(ob) && ob.Status.Phase == v1alpha1.OutboxHeld {
+		fmt.Fprintf(d.factory.MessageWriter(), "Warning: %s may have created a ticket whose ID is unknown. If it exists, close it "+
+			"by hand. A replay or the item's next notification creates another one.\n", ob.Name)
+	}
 }
 
 // rejectionError explains why a decision is rejected, using the operator's own validation.

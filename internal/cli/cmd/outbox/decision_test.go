@@ -48,6 +48,30 @@ func TestDecisions_AreAppliedByOperator(t *testing.T) {
 	}
 }
 
+func TestDecisions_WarnAboutUnknownTicket(t *testing.T) {
+	t.Parallel()
+	for command, wantsWarning := range map[string]bool{
+		"outbox resolve e-held --mark sent --reason x --yes":      true,
+		"outbox resolve e-held --mark abandoned --reason x --yes": true,
+		"outbox resolve c-dead --mark sent --reason x --yes":      false,
+		"outbox replay e-held":                                    true,
+	} {
+		t.Run(command, func(t *testing.T) {
+			t.Parallel()
+			objects := clitest.SampleOutboxes()
+			for _, obj := range objects {
+				if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok {
+					ob.Spec.Payload.Format = v1alpha1.ProviderTicket
+				}
+			}
+			_, errOut, code := clitest.NewShell(t, clitest.FakeOperator(nil), objects...).Run(command)
+			if strings.Contains(errOut, "Warning: e-held may have created a ticket") != wantsWarning || code != cmdutil.ExitOK {
+				t.Errorf("got %d %q", code, errOut)
+			}
+		})
+	}
+}
+
 func TestDecisions_ExplainRejection(t *testing.T) {
 	t.Parallel()
 	markSent := func(ob *v1alpha1.NotificationOutbox) { ob.Status.Phase = v1alpha1.OutboxSent }

@@ -1827,7 +1827,8 @@ spec:
                     description: |-
                       body is a CEL expression over `event` that returns the JSON body of a request. Any reminder,
                       overdue notification, escalation or repeat can be the one that creates the ticket. If evaluation
-                      fails, only the headline is sent, as the field title. The maximum length is 4096 characters.
+                      fails, only the headline is sent, as the field title, and an Acknowledged or Cleared notification
+                      is dead-lettered. The maximum length is 4096 characters.
                     maxLength: 4096
                     minLength: 1
                     type: string

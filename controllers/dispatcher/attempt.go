@@ -268,7 +268,7 @@ func (r *Reconciler) newJob(f outbox.Facts, held *heldClaim, start outbox.Runnin
 			Key: f.Outbox.Spec.IdempotencyKey, Body: r.signBody(f.Outbox), IsFollowUp: intent.IsFollowUp(f.Outbox.Spec.Transition),
 			ContentType: f.Outbox.Spec.Payload.ContentType, Recipient: string(start.Recipient), Time: f.Now,
 			FirstAttemptTime: apiutil.TimeOf(f.Outbox.Status.FirstAttemptTime), Progress: outbox.ReadProgress(&f.Outbox.Status),
-			CanReplace: f.Outbox.Spec.Payload.ReplyTo != "",
+			CanReplace: f.Outbox.Spec.Payload.ReplyTo != "", IsFallback: f.Outbox.Spec.Payload.ExpressionError != "",
 		},
 	}
 }

@@ -19,6 +19,8 @@ type Message struct {
 	Body []byte
 	// ContentType is the media type of Body. If empty, the sender determines it.
 	ContentType string
+	// IsFallback is true if the provider's expression failed, so Body is the type's default.
+	IsFallback bool
 	// Thread is the outcome.Result.Receipt of an earlier message that this one follows up on, if any.
 	Thread string
 	// IsFollowUp is true if the message only updates an earlier one and needs no action.

@@ -35,6 +35,7 @@ func TestTicketsInGitea(t *testing.T) {
 		"an issue for each occurrence": testIssueForEachOccurrence,
 		"lost response to a creation":  testLostCreation,
 		"deleted issues":               testDeletedIssues,
+		"body fails for the closing":   testFailedClosingBody,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -150,4 +151,20 @@ func testDeletedIssues(t *testing.T, g *gitea) {
 	}
 	awaitReadyReason(r.Env, tracker, v1alpha1.ReasonReconciled)
 	r.wantIssues()
+}
+
+// The fallback body has only a title, so the tracker would accept it and leave the issue open.
+func testFailedClosingBody(t *testing.T, g *gitea) {
+	t.Helper()
+	r := g.newRepository(t, nil)
+	r.ChangeProvider(tracker, func(p *v1alpha1.NotificationProvider) { p.Spec.Ticket.Body = "{'title': event.data.links[0].url}" })
+	r.StartManager()
+	r.Item(itemName, wrappers.Notify(tracker))
+	awaitSent(r.Env, itemName, v1alpha1.TransitionOverdue)
+	r.ChangeItem(itemName, complete)
+	cleared := r.AwaitIntent(itemName, tracker, v1alpha1.TransitionCleared, v1alpha1.NotificationDeadLettered)
+	if attempt := r.GetOutbox(cleared.OutboxName).Status.LastAttempt; !strings.Contains(attempt.Message, "spec.ticket.body") {
+		t.Errorf("the attempt is %+v", attempt)
+	}
+	r.wantIssues("open")
 }

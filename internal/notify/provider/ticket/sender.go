@@ -36,10 +36,13 @@ func New(base httpcall.Sender, idField, updateMethod string) *Sender {
 	s := &Sender{idField: idField, suffix: fmt.Sprintf("@%x", sum[:4])}
 	s.Sender = httpcall.Sender{Client: base.Client, Classify: s.classifyCreation, Request: func(msg delivery.Message) (httpcall.Request, error) {
 		req, err := base.Request(msg)
-		if id, ok := s.parseReceipt(msg.Thread); ok {
-			req.Method, req.Path = cmp.Or(updateMethod, http.MethodPatch), id
-		} else if msg.IsFollowUp {
+		switch id, isUpdate := s.parseReceipt(msg.Thread); {
+		case msg.IsFollowUp && !isUpdate:
 			err = errors.New("the ID of the ticket is unknown, or belongs to another URL; if the ticket exists, update it by hand")
+		case msg.IsFollowUp && msg.IsFallback: // The tracker would accept the title and leave the ticket open.
+			err = errors.New("spec.ticket.body failed for this notification; update the ticket " + id + " by hand")
+		case isUpdate:
+			req.Method, req.Path = cmp.Or(updateMethod, http.MethodPatch), id
 		}
 		return req, err
 	}}

@@ -68,8 +68,6 @@ type handler struct {
 	watched   []string
 	log       logr.Logger
 	clock     clock.PassiveClock
-	// writeTimeout is how long the client may take to receive a response.
-	writeTimeout time.Duration
 }
 
 // ServeHTTP implements http.Handler.
@@ -84,7 +82,7 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 		rc := http.NewResponseController(w)
 		_ = rc.SetWriteDeadline(time.Time{})
 		result, prob := h.process(w, req)
-		_ = rc.SetWriteDeadline(h.clock.Now().Add(h.writeTimeout))
+		_ = rc.SetWriteDeadline(h.clock.Now().Add(ioTimeout))
 		if prob != nil {
 			prob.write(w)
 			return

@@ -5,6 +5,7 @@ package trigger
 
 import (
 	"context"
+	"net"
 	"net/http"
 	"sync"
 	"testing"
@@ -28,7 +29,7 @@ func TestInFlightRequestCompletesDuringShutdown(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	server := &Server{Options: Options{Processor: stoppingProcessor{stop}, Reviewer: fakeReviewer{namespaces: []string{""}}}}
-	if status, body := postTrigger(t, startServerWithContext(ctx, t, server, ioTimeout), "good"); status != http.StatusOK {
+	if status, body := postTrigger(t, startServerWithContext(ctx, t, server, new(net.ListenConfig).Listen), "good"); status != http.StatusOK {
 		t.Errorf("got status %d: %s", status, body)
 	}
 }

@@ -70,15 +70,19 @@ func (s *Server) NeedLeaderElection() bool { return false }
 
 // Start serves until ctx ends. Requests that are still running drainTimeout later are cancelled
 // and get a 503 response.
-func (s *Server) Start(ctx context.Context) error { return s.serve(ctx, ioTimeout, drainTimeout) }
+func (s *Server) Start(ctx context.Context) error {
+	return s.serve(ctx, new(net.ListenConfig).Listen, drainTimeout)
+}
 
-// serve is Start with configurable I/O and drain timeouts.
-func (s *Server) serve(ctx context.Context, timeout, drain time.Duration) error {
+type listenFunc func(ctx context.Context, network, address string) (net.Listener, error)
+
+// serve is Start with a configurable listener and drain timeout.
+func (s *Server) serve(ctx context.Context, listen listenFunc, drain time.Duration) error {
 	config, err := s.loadTLSConfig(ctx)
 	if err != nil {
 		return err
 	}
-	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.Address)
+	listener, err := listen(ctx, "tcp", s.Address)
 	if err != nil {
 		return fmt.Errorf("listening on the trigger API address: %w", err)
 	}
@@ -87,10 +91,10 @@ func (s *Server) serve(ctx context.Context, timeout, drain time.Duration) error 
 	defer cancelRequests()
 	server := &http.Server{
 		Handler: &handler{
-			processor: s.Processor, reviewer: s.Reviewer, limiter: newLimiter(s.Clock), watched: s.Namespaces, log: s.Log, clock: s.Clock, writeTimeout: timeout,
+			processor: s.Processor, reviewer: s.Reviewer, limiter: newLimiter(s.Clock), watched: s.Namespaces, log: s.Log, clock: s.Clock,
 		},
 		BaseContext:       func(net.Listener) context.Context { return requests },
-		ReadHeaderTimeout: timeout, ReadTimeout: timeout, WriteTimeout: timeout, IdleTimeout: idleTimeout,
+		ReadHeaderTimeout: ioTimeout, ReadTimeout: ioTimeout, WriteTimeout: ioTimeout, IdleTimeout: idleTimeout,
 		MaxHeaderBytes: maxHeaderBytes,
 		TLSConfig:      config,
 	}

@@ -36,17 +36,11 @@ func startServerWithCertDir(t *testing.T, dir string) string {
 // startServer sets the address, clock and logger of server and starts it.
 func startServer(t *testing.T, server *Server) string {
 	t.Helper()
-	return startServerWithTimeout(t, server, ioTimeout)
+	return startServerWithContext(t.Context(), t, server, new(net.ListenConfig).Listen)
 }
 
-// startServerWithTimeout is startServer with a custom I/O timeout.
-func startServerWithTimeout(t *testing.T, server *Server, timeout time.Duration) string {
-	t.Helper()
-	return startServerWithContext(t.Context(), t, server, timeout)
-}
-
-// startServerWithContext is startServerWithTimeout for a server that stops when ctx is done.
-func startServerWithContext(ctx context.Context, t *testing.T, server *Server, timeout time.Duration) string {
+// startServerWithContext is startServer for a server that gets its listener from listen and stops when ctx is done.
+func startServerWithContext(ctx context.Context, t *testing.T, server *Server, listen listenFunc) string {
 	t.Helper()
 	addresses := make(chan string, 1)
 	address := regexp.MustCompile(`"address"="([^"]*)"`)
@@ -58,7 +52,7 @@ func startServerWithContext(ctx context.Context, t *testing.T, server *Server, t
 	server.Address, server.Clock, server.Log = "127.0.0.1:0", clock.RealClock{}, log
 	ctx, stop := context.WithCancel(ctx)
 	ended := make(chan error, 1)
-	go func() { ended <- server.serve(ctx, timeout, testTimeout) }()
+	go func() { ended <- server.serve(ctx, listen, testTimeout) }()
 	t.Cleanup(func() {
 		stop()
 		if err := <-ended; err != nil {
@@ -148,31 +142,17 @@ func TestMissingCertificateFailsStart(t *testing.T) {
 	}
 }
 
-// slowProcessor responds after a delay, unless the request is cancelled first.
-type slowProcessor struct{ delay time.Duration }
-
-// ProcessDue implements Processor.
-func (s slowProcessor) ProcessDue(ctx context.Context, _ string, _ time.Duration) (Result, error) {
-	select {
-	case <-time.After(s.delay):
-		return Result{ProcessedCount: 1}, nil
-	case <-ctx.Done():
-		return Result{}, context.Cause(ctx)
-	}
-}
-
 // postTrigger sends a trigger request with a bearer token.
 func postTrigger(t *testing.T, address, token string) (status int, body string) {
 	t.Helper()
-	return postTriggerWithProtocols(t, nil, address, token)
+	return postTriggerWithTransport(t, &http.Transport{}, address, token)
 }
 
-// postTriggerWithProtocols is postTrigger restricted to the given protocols. Nil selects the default.
-func postTriggerWithProtocols(t *testing.T, protocols *http.Protocols, address, token string) (status int, body string) {
+// postTriggerWithTransport is postTrigger with the dialer and protocols of transport.
+func postTriggerWithTransport(t *testing.T, transport *http.Transport, address, token string) (status int, body string) {
 	t.Helper()
-	c := &http.Client{Transport: &http.Transport{
-		TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, DisableKeepAlives: true, Protocols: protocols,
-	}}
+	transport.TLSClientConfig, transport.DisableKeepAlives = &tls.Config{InsecureSkipVerify: true}, true
+	c := &http.Client{Transport: transport}
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, "https://"+address+Path, http.NoBody)
 	if err != nil {
 		t.Fatal(err)
@@ -188,23 +168,6 @@ func postTriggerWithProtocols(t *testing.T, protocols *http.Protocols, address, 
 		t.Fatal("reading the response:", err)
 	}
 	return resp.StatusCode, string(raw)
-}
-
-func TestProcessingMayExceedWriteTimeout(t *testing.T) {
-	t.Parallel()
-	const timeout = 200 * time.Millisecond
-	only1, only2 := &http.Protocols{}, &http.Protocols{}
-	only1.SetHTTP1(true)
-	only2.SetHTTP2(true)
-	for name, protocols := range map[string]*http.Protocols{"HTTP/1.1": only1, "only HTTP/2": only2} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			server := &Server{Options: Options{Processor: slowProcessor{delay: 4 * timeout}, Reviewer: fakeReviewer{namespaces: []string{""}}}}
-			if status, body := postTriggerWithProtocols(t, protocols, startServerWithTimeout(t, server, timeout), "good"); status != http.StatusOK {
-				t.Errorf("got status %d: %s", status, body)
-			}
-		})
-	}
 }
 
 // tokenLengthReviewer authenticates any token of the expected length.

@@ -82,17 +82,26 @@ func fakeBuilder(t *testing.T, body string) (b builder, log *recorder) {
 }
 
 func TestBuild(t *testing.T) {
-	b, log := fakeBuilder(t, "sleep 0.1\n"+finish)
+	// The compiler finishes only after its progress has been reported.
+	reported := filepath.Join(t.TempDir(), "reported")
+	b, log := fakeBuilder(t, "until [ -e '"+reported+"' ]; do sleep 0.01; done\n"+finish)
+	b.logf = func(format string, args ...any) {
+		log.logf(format, args...)
+		if log.contains("1 of at most 2 packages compiled") {
+			if err := os.WriteFile(reported, nil, 0o600); err != nil {
+				t.Error(err)
+			}
+		}
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
 	root := t.TempDir()
 	dir := filepath.Join(root, "dir")
-	if err := b.build(t.Context(), dir); err != nil {
-		t.Fatal(err)
+	if err := b.build(ctx, dir); err != nil {
+		t.Fatalf("%v after %q", err, log.lines)
 	}
 	if missing := missingBinaries(dir); len(missing) > 0 {
 		t.Errorf("missing %v", missing)
-	}
-	if !log.contains("1 of at most 2 packages compiled") {
-		t.Errorf("no progress in %q", log.lines)
 	}
 	assertNoStaging(t, root)
 }

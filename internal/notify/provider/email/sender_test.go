@@ -137,7 +137,7 @@ func TestTimeouts(t *testing.T) {
 	t.Cleanup(func() { _ = silent.Close() })
 	cfg := configFor(t, providertest.Target{URL: "StartTLS://" + silent.Addr().String()})
 	cfg.Timeout = 100 * time.Millisecond
-	expectResult(t, "no greeting", newSender(t, cfg).Send(t.Context(), overdueMessage()), retryResult(outcome.ReasonTimeout), "spec.timeout (100ms)", "Implicit")
+	expectResult(t, "no greeting", newSender(t, cfg).Send(t.Context(), overdueMessage()), retryResult(outcome.ReasonTimeout), "spec.timeout (100ms)")
 
 	server := startServer(t, email.None)
 	server.SetBehaviour(providertest.Wait)

@@ -12,12 +12,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	providertypes "github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// gatherFacts reads everything that a decision depends on, from the cache.
+// gatherFacts reads everything that a decision depends on, from the cache. Only CanUpdate reads Secrets, when called.
 func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationOutbox) (outbox.Facts, error) {
 	f := outbox.Facts{Outbox: ob, Now: r.Clock.Now()}
 	f.FindOutbox = func(name string) *v1alpha1.NotificationOutbox {
@@ -52,7 +54,15 @@ func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationO
 		other, _ := r.Providers.Find(ctx, ob.Namespace, name) // A provider that cannot be found has no quiet hours.
 		return other
 	})
+	f.CanUpdate = func(receipt string) bool { return r.canUpdate(ctx, provider, receipt) }
 	return f, nil
+}
+
+// canUpdate asks the provider's current sender, so that it and the rules agree on whether a request creates a ticket.
+func (r *Reconciler) canUpdate(ctx context.Context, provider *v1alpha1.NotificationProvider, receipt string) bool {
+	ep, _ := r.Resolver.Resolve(ctx, provider, endpoint.Recent) // admitRequest reports the error, and sends nothing.
+	updater, ok := ep.Sender.(delivery.Updater)
+	return !ok || updater.CanUpdate(receipt)
 }
 
 // getItem returns the WorkItem of an outbox; nil if there is none with that name and UID. A deletion resolve accepts

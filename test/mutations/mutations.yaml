@@ -1237,6 +1237,16 @@ mutations:
     package: ./internal/rules/outbox
     tests: ^TestOneNotificationAtATimeMayCreateTheTicket$
 
+  - name: ticket-at-old-url
+    protects: [I12]
+    mechanism: a receipt counts only at the URL that issued it
+    change: the creation at a new URL is taken for an update
+    file: internal/rules/outbox/ticket.go
+    old: 'f.CanUpdate(receipt))'
+    new: 'true)'
+    package: ./internal/rules/outbox
+    tests: ^TestReceiptFromAnotherURLIsIgnored$
+
   - name: ticket-closing-superseded
     protects: [I9]
     mechanism: the notifications of different occurrences do not replace each other in a tracker

@@ -49,6 +49,13 @@ type Sender interface {
 	Close()
 }
 
+// Updater is a Sender whose receipts are valid only at the URL that issued them.
+type Updater interface {
+	Sender
+	// CanUpdate reports whether a message with this receipt as its Thread updates an existing ticket.
+	CanUpdate(receipt string) bool
+}
+
 // Previewer is a Sender that can also show what it would send.
 type Previewer interface {
 	Sender

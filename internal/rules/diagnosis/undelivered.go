@@ -188,6 +188,14 @@ func NewFacts(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox, lookup L
 	if p != nil && providerhealth.IsPauseInForce(p.Status.Pause, p, now) {
 		f.Pause = p.Status.Pause
 	}
+	// Views cannot read a tracker's URL. If a recorded wait makes sense only without a ticket, assume that the URL changed.
+	if outbox.HasTicket(ob) && outbox.RecordedCause(ob) == outbox.CauseFailingSibling && !outbox.IsWaitingForOrder(f) {
+		moved := f
+		moved.CanUpdate = func(string) bool { return false }
+		if outbox.IsWaitingForOrder(moved) {
+			return moved
+		}
+	}
 	return f
 }
 

@@ -66,6 +66,8 @@ type Facts struct {
 	FindOutbox func(name string) *v1alpha1.NotificationOutbox
 	// ListRepeats returns cached repeats with the outbox's item and provider. It may omit some, and it may be nil.
 	ListRepeats func() []v1alpha1.NotificationOutbox
+	// CanUpdate reports whether a receipt identifies a ticket at the provider's current URL. If it is nil, every receipt does.
+	CanUpdate func(receipt string) bool
 	// ResolvedIncident is the key of the incident that the payload of a deletion resolve resolves, or "" if it does anything
 	// else.
 	ResolvedIncident string

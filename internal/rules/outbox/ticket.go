@@ -24,14 +24,19 @@ func FindTicket(f Facts) string {
 	if !HasTicket(f.Outbox) {
 		return ""
 	}
-	receipt := ""
-	for _, s := range listTicketSiblings(f) {
+	receipts := []string{f.Outbox.Spec.Payload.ReplyTo}
+	for _, s := range slices.Backward(listTicketSiblings(f)) {
+		receipts = append(receipts, s.Receipt)
 		if s.outbox != nil {
-			receipt = cmp.Or(s.outbox.Status.Receipt, receipt)
+			receipts = append(receipts, s.outbox.Status.Receipt)
 		}
-		receipt = cmp.Or(s.Receipt, receipt)
 	}
-	return cmp.Or(f.Outbox.Spec.Payload.ReplyTo, receipt)
+	for _, receipt := range receipts {
+		if receipt != "" && (f.CanUpdate == nil || f.CanUpdate(receipt)) {
+			return receipt
+		}
+	}
+	return ""
 }
 
 // listTicketSiblings returns the notifications that share an outbox's ticket, oldest first. Unlike listSiblings, it also

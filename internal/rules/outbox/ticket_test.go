@@ -12,6 +12,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 func TestOneNotificationAtATimeMayCreateTheTicket(t *testing.T) {
@@ -89,5 +90,46 @@ func TestNextOccurrenceDoesNotReplaceTheClosingOfATicket(t *testing.T) {
 	}
 	if got := s.run(5*time.Minute, func(int) int { return 200 }); got != "1 0" {
 		t.Errorf("%q were delivered, want both", got)
+	}
+}
+
+func TestReceiptFromAnotherURLIsIgnored(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		// valid is the receipt of the current URL, and reason is that of the ambiguous attempt.
+		valid, reason string
+		isHeld        bool
+	}{
+		"crash at the same URL":       {"old", v1alpha1.ReasonHolderLost, false},
+		"crash at a new URL":          {"new", v1alpha1.ReasonHolderLost, true},
+		"lost update before the move": {"new", outcome.ReasonConnectionLost, false},
+	} {
+		s := newSiblings(v1alpha1.ProviderTicket)
+		s.provider.Spec.OnAmbiguous = v1alpha1.AmbiguousHold
+		first, second := s.add(v1alpha1.TransitionOverdue), s.add(v1alpha1.TransitionEscalated)
+		s.attempt(first, 200)
+		first.Status.Receipt = "old"
+		second.Status.Attempts = 1
+		second.Status.LastAttempt = &v1alpha1.Attempt{Number: 1, Outcome: v1alpha1.OutcomeAmbiguous, Reason: tc.reason}
+		f := s.facts(second)
+		f.CanUpdate = func(receipt string) bool { return receipt == tc.valid }
+		if d := outbox.Decide(f); (d.Phase == v1alpha1.OutboxHeld) != tc.isHeld || (d.Action == outbox.Attempt) == tc.isHeld {
+			t.Errorf("%s: got %+v, want held to be %t", name, d, tc.isHeld)
+		}
+	}
+}
+
+func TestFollowUpFindsTheTicketAtTheCurrentURL(t *testing.T) {
+	t.Parallel()
+	s := newSiblings(v1alpha1.ProviderTicket)
+	s.add(v1alpha1.TransitionOverdue).Status.Receipt = "first"
+	s.add(v1alpha1.TransitionEscalated).Status.Receipt = "second"
+	f := s.facts(s.add(v1alpha1.TransitionAcknowledged))
+	f.Outbox.Spec.Payload.ReplyTo = "second"
+	for valid, want := range map[string]string{"first": "first", "second": "second", "third": ""} {
+		f.CanUpdate = func(receipt string) bool { return receipt == valid }
+		if got := outbox.FindTicket(f); got != want {
+			t.Errorf("at the %s URL, the ticket is %q, want %q", valid, got, want)
+		}
 	}
 }

@@ -82,14 +82,21 @@ type interceptor func(call deliverytest.Call, forward func() deliverytest.Respon
 func (g *gitea) newRepository(t *testing.T, intercept interceptor) *repository {
 	t.Helper()
 	env := framework.New(t)
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	g.call(t, http.MethodPost, "/api/v1/user/repos", `{"name":`+strconv.Quote(env.Namespace)+`}`, nil)
-	r := &repository{Env: env, gitea: g, path: applySample(env, tracker, env.Gateway.URL(""), "OWNER", "acme", "REPOSITORY", env.Namespace, "TOKEN", g.token)}
+	applySample(env, tracker, env.Gateway.URL(""), "OWNER", "acme", "REPOSITORY", env.Namespace, "TOKEN", g.token)
 	env.ChangeProvider(tracker, func(p *v1alpha1.NotificationProvider) {
 		shortenWaits(p)
 		p.Spec.LeaseDuration.Duration *= 2 // A claim that expires on a busy machine would hold the creation.
 	})
+	return g.serveRepository(env, env.Namespace, intercept)
+}
+
+// serveRepository creates a repository and adds it to the test's gateway.
+func (g *gitea) serveRepository(env *framework.Env, name string, intercept interceptor) *repository {
+	env.T.Helper()
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.call(env.T, http.MethodPost, "/api/v1/user/repos", `{"name":`+strconv.Quote(name)+`}`, nil)
+	r := &repository{Env: env, gitea: g, path: "/api/v1/repos/acme/" + name + "/issues"}
 	script := func(call deliverytest.Call) deliverytest.Response {
 		forward := func() deliverytest.Response {
 			g.mu.Lock()

@@ -36,6 +36,9 @@ func TestTicketsInGitea(t *testing.T) {
 		"lost response to a creation":  testLostCreation,
 		"deleted issues":               testDeletedIssues,
 		"body fails for the closing":   testFailedClosingBody,
+		"new URL with a backlog":       testMoveWithBacklog,
+		"new URL and a crash":          testCrashAfterMove,
+		"new URL after a lost update":  testMoveAfterLostUpdate,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

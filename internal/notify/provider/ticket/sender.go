@@ -38,7 +38,8 @@ func New(base httpcall.Sender, idField, updateMethod string) *Sender {
 		req, err := base.Request(msg)
 		switch id, isUpdate := s.parseReceipt(msg.Thread); {
 		case msg.IsFollowUp && !isUpdate:
-			err = errors.New("the ID of the ticket is unknown, or belongs to another URL; if the ticket exists, update it by hand")
+			err = errors.New("no ticket is known at the provider's URL; if the URL changed by mistake, restore it and replay; " +
+				"otherwise update or close the ticket by hand")
 		case msg.IsFollowUp && msg.IsFallback: // The tracker would accept the title and leave the ticket open.
 			err = errors.New("spec.ticket.body failed for this notification; update the ticket " + id + " by hand")
 		case isUpdate:
@@ -52,6 +53,12 @@ func New(base httpcall.Sender, idField, updateMethod string) *Sender {
 func (s *Sender) parseReceipt(receipt string) (id string, ok bool) {
 	id, ok = strings.CutSuffix(receipt, s.suffix)
 	return id, ok && idPattern.MatchString(id)
+}
+
+// CanUpdate implements delivery.Updater.
+func (s *Sender) CanUpdate(receipt string) bool {
+	_, ok := s.parseReceipt(receipt)
+	return ok
 }
 
 // Send implements delivery.Sender.

@@ -147,7 +147,12 @@ func (e explainer) explainFinished(f outbox.Facts) Finding {
 	if st.Phase == v1alpha1.OutboxHeld || st.Phase == v1alpha1.OutboxDeadLettered {
 		f.Outbox = ob.DeepCopy()
 		f.Outbox.Status = outbox.RecordDecision(ob, f.Provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay}, e.Now)
-		if d := outbox.Decide(f); d.Phase == v1alpha1.OutboxSuperseded {
+		switch d := outbox.Decide(f); {
+		case d.Phase != v1alpha1.OutboxSuperseded:
+		case st.Phase == v1alpha1.OutboxHeld && outbox.HasTicket(ob): // The occurrence's other notifications wait for a decision.
+			finding.Do = adviseClosingTicket(ob) + "Then mark the notification as sent, because it no longer applies (" + d.Reason + ")."
+			finding.Command = outbox.MarkSentCommand(ob)
+		default:
 			finding.Do, finding.reassurance, finding.Command = "", "Nothing. The notification no longer applies ("+d.Reason+"), so a replay would not be sent.", e.timelineCommand()
 		}
 	}

@@ -11,17 +11,21 @@ import (
 
 // adviseOnHeldTicket returns advice for a notification that may have created a ticket.
 func adviseOnHeldTicket(ob *v1alpha1.NotificationOutbox, reason string) string {
-	advice := "To find the ticket, " + adviseWhereToLook(ob) + ". If it exists, close it, because the operator cannot update it. "
+	advice := adviseClosingTicket(ob)
 	if reason == outcome.ReasonUnclearAnswer {
 		advice += "Fix spec.ticket.idField, or the URL if the response is not from the tracker. "
 	}
 	return advice + "Then replay the notification."
 }
 
+func adviseClosingTicket(ob *v1alpha1.NotificationOutbox) string {
+	return "To find the ticket, " + adviseWhereToLook(ob) + ". If it exists, close it, because the operator cannot update it. "
+}
+
 // adviseOnLostTicket returns advice for a notification whose ticket the operator cannot update.
 func adviseOnLostTicket(ob *v1alpha1.NotificationOutbox) string {
-	advice := "Update the ticket by hand if it exists, and mark the notification as sent. " +
-		"A replay helps only after you correct the token, the URL or updateMethod."
+	advice := "If the provider's URL, token or updateMethod was wrong, correct it and replay the notification. " +
+		"Otherwise update or close the ticket by hand, and mark the notification as sent."
 	if outbox.IsRenewedBySnooze(ob) {
 		advice += " To get a new ticket, snooze the item for a minute."
 	}

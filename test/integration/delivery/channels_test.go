@@ -141,6 +141,10 @@ func TestChannels_BurstIsRateLimited(t *testing.T) {
 	}
 	calls, repeated := len(endpoints["slack"].Calls()), map[string]int{}
 	for _, ob := range env.Outboxes() {
+		// On a busy machine, aborted attempts can push an ambiguous one out of the history.
+		if n := int(ob.Status.Attempts-ob.Status.EarlierRejections) - len(ob.Status.History); n > 0 {
+			repeated["unknown"] += n
+		}
 		for _, a := range ob.Status.History {
 			if a.Outcome == v1alpha1.OutcomeAmbiguous {
 				repeated[a.Reason]++

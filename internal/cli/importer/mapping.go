@@ -1,0 +1,153 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+)
+
+// Field is the meaning of a column.
+type Field string
+
+// The fields that a column can have.
+const (
+	FieldID          Field = "id"
+	FieldName        Field = "name"
+	FieldTitle       Field = "title"
+	FieldDue         Field = "due"
+	FieldAssignee    Field = "assignee"
+	FieldPriority    Field = "priority"
+	FieldDescription Field = "description"
+	FieldLink        Field = "link"
+	FieldStatus      Field = "status"
+	FieldCompletedAt Field = "completed-at"
+)
+
+// Fields lists the fields in the order in which they are shown.
+var Fields = []Field{
+	FieldID, FieldName, FieldTitle, FieldDue, FieldAssignee, FieldPriority, FieldDescription, FieldLink, FieldStatus, FieldCompletedAt,
+}
+
+// knownHeaders has the normalized headers of each field. Those of a later group apply only if the table has none of an
+// earlier one.
+var knownHeaders = map[Field][]string{
+	FieldID:    {"id", "issuekey", "taskid", "cardid"},
+	FieldName:  {"name"},
+	FieldTitle: {"title", "task taskname summary subject item itemname workitem what"},
+	FieldDue: {
+		"due duedate duetime dueon dueby dueat deadline expires expireson expiresat expiry expirydate expiration " +
+			"expirationdate expiredate validuntil validto notafter renewby renewaldate", "enddate",
+		"enddatetime secretenddate certificateenddate passwordnextrotation eol endoflife",
+	},
+	FieldAssignee:    {"assignee assignedto", "owner responsible"},
+	FieldPriority:    {"priority prio"},
+	FieldDescription: {"description", "notes note", "comments comment details remarks", "carddescription"},
+	FieldLink:        {"link links", "runbook", "cardurl"},
+	FieldStatus:      {"status state", "done completed", "duecomplete", "complete", "isdone", "iscompleted", "resolution"},
+	FieldCompletedAt: strings.Fields("completedat completedon completeddate completedtime completeddatetime datecompleted completiondate doneat doneon donedate datedone " +
+		"closedat closedon closeddate dateclosed resolvedat resolvedon resolveddate resolutiondate finishedat finishedon resolved closed finished"),
+}
+
+// lastResortHeaders apply after knownHeaders, unless a name column is the title, or the user has chosen or ignored the status column.
+var lastResortHeaders = map[Field][]string{
+	FieldTitle:       {"cardname", "applicationname", "displayname", "user", "cycle"},
+	FieldDue:         {strings.ReplaceAll(strings.Join(knownHeaders[FieldDue], " ")+" ", " ", "utc ")},
+	FieldCompletedAt: {"completed", "done"},
+}
+
+// headerRemark matches a hint in a header, as in "Due (dd/mm/yyyy)".
+var headerRemark = regexp.MustCompile(`\(.*\)|\[.*\]|（.*）`)
+
+// extractHeaderName returns a normalized header without its remark.
+func extractHeaderName(text string) string {
+	return normalizeHeader(headerRemark.ReplaceAllString(text, ""))
+}
+
+// normalizeHeader removes the differences between spellings such as "Due date", due_date and "DUE DATE:".
+func normalizeHeader(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+			return unicode.ToLower(r)
+		}
+		return -1
+	}, text)
+}
+
+// Mapping has the headers that the user chose for fields. An empty header ignores the field.
+type Mapping map[Field]string
+
+// ParseMapping parses values such as due=Ablauf.
+func ParseMapping(texts []string) (Mapping, error) {
+	m := Mapping{}
+	for _, text := range texts {
+		name, header, hasHeader := strings.Cut(text, "=")
+		at := slices.IndexFunc(Fields, func(f Field) bool {
+			return slices.Contains(strings.Fields(strings.Join(knownHeaders[f], " ")), normalizeHeader(name))
+		})
+		if !hasHeader || at < 0 {
+			return nil, fmt.Errorf("invalid --column value %q: use FIELD=HEADER, where FIELD is one of %v", text, Fields)
+		}
+		m[Fields[at]] = strings.TrimSpace(header)
+	}
+	return m, nil
+}
+
+// ScoreHeader returns the number of fields that a row has headers for.
+func (m Mapping) ScoreHeader(row spreadsheet.Row) int { return len(m.findCandidates(row)) }
+
+// findCandidates returns the columns that match each field.
+func (m Mapping) findCandidates(header spreadsheet.Row) map[Field][]int {
+	found, known := map[Field][]int{}, map[string][]int{}
+	for i, cell := range header.Cells {
+		name, isChosen := normalizeHeader(cell.Text), false
+		for field, chosen := range m {
+			isSameName := name != "" && normalizeHeader(chosen) == name
+			if chosen != "" && (chosen == cell.Text || isSameName) {
+				found[field], isChosen = append(found[field], i), true
+			}
+		}
+		if !isChosen {
+			name = extractHeaderName(cell.Text)
+			known[name] = append(known[name], i)
+		}
+	}
+	for _, field := range Fields {
+		if _, isChosen := m[field]; isChosen {
+			continue
+		}
+		if matches := findKnownColumns(m.listHeaders(field, found[FieldName] != nil), known); matches != nil {
+			found[field] = matches
+		}
+	}
+	return found
+}
+
+// listHeaders returns the groups of headers that a field has in a table.
+func (m Mapping) listHeaders(field Field, hasName bool) []string {
+	_, isStatusChosen := m[FieldStatus]
+	if (field == FieldTitle && hasName) || (field == FieldCompletedAt && isStatusChosen) {
+		return knownHeaders[field]
+	}
+	return slices.Concat(knownHeaders[field], lastResortHeaders[field])
+}
+
+// findKnownColumns returns the columns of the first group of headers that has any, and removes them from byHeader.
+func findKnownColumns(groups []string, byHeader map[string][]int) (matches []int) {
+	for _, group := range groups {
+		for name := range strings.FieldsSeq(group) {
+			matches = append(matches, byHeader[name]...)
+			delete(byHeader, name)
+		}
+		if len(matches) > 0 {
+			break
+		}
+	}
+	return matches
+}

@@ -18,34 +18,23 @@ type columns struct {
 	index  map[Field]int
 	// parts has the columns of a field that the user chose as A+B. index has the first.
 	parts map[Field][]int
+	// isOptional marks the fields whose unusable cells are ignored.
+	isOptional map[Field]bool
 }
 
 // mapColumns assigns the columns of a header to fields.
 func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 	header := table.Header
-	c, candidates := columns{header: header, index: map[Field]int{}, parts: map[Field][]int{}}, m.findCandidates(header)
+	c := columns{header: header, index: map[Field]int{}, parts: map[Field][]int{}, isOptional: map[Field]bool{}}
+	candidates := m.findCandidates(header)
 	for _, field := range []Field{FieldID, FieldDue} {
 		if parts := findParts(m[field], header); candidates[field] == nil && parts != nil {
 			c.parts[field], candidates[field] = parts, parts[:1]
 		}
 	}
 	for _, field := range Fields {
-		found := slices.Sorted(slices.Values(candidates[field]))
-		if visible := slices.DeleteFunc(slices.Clone(found), func(i int) bool { return table.IsHidden[i] }); len(visible) > 0 {
-			found = visible
-		}
-		switch {
-		case len(found) > 1 && field == FieldDue:
-			return c, fmt.Errorf("row %d: both %s and %s can be the due column; choose with --column due=HEADER, or use due=HEADER+HEADER if "+
-				"each row has only one of them", header.Number, c.describe(found[0]), c.describe(found[1]))
-		case len(found) > 1:
-			return c, fmt.Errorf("row %d: both %s and %s can be the %s column; rename one, or choose with --column %s=HEADER",
-				header.Number, c.describe(found[0]), c.describe(found[1]), field, field)
-		case len(found) == 1:
-			c.index[field] = found[0]
-		case m[field] != "":
-			return c, fmt.Errorf("row %d has no column %s for --column %s; it has %s", header.Number, spreadsheet.Quote(m[field]), field,
-				c.describeAll())
+		if err := c.assign(field, preferVisible(table, candidates[field]), m); err != nil {
+			return c, err
 		}
 	}
 	if !c.has(FieldTitle) && c.has(FieldName) {
@@ -60,6 +49,43 @@ func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 		return c, c.newMissingError(FieldDue)
 	}
 	return c, nil
+}
+
+// preferVisible returns the visible columns among some in their order, or all of them if all are hidden.
+func preferVisible(table *spreadsheet.Table, candidates []int) []int {
+	all := slices.Sorted(slices.Values(candidates))
+	visible := slices.DeleteFunc(slices.Clone(all), func(column int) bool { return table.IsHidden[column] })
+	if len(visible) == 0 {
+		return all
+	}
+	return visible
+}
+
+// assign gives a field its column among those that were found for it.
+func (c columns) assign(field Field, found []int, m Mapping) error {
+	row := c.header.Number
+	if len(found) == 0 && m[field] != "" {
+		return fmt.Errorf("row %d has no column %s for --column %s; it has %s", row, spreadsheet.Quote(m[field]), field, c.describeAll())
+	}
+	if len(found) == 0 {
+		return nil
+	}
+	isOptional := m.isOptional(field, c.header.Cell(found[0]).Text)
+	// Ignoring a repeated ID column would separate the rows from the items that it has named.
+	if len(found) == 1 || (isOptional && field == FieldID) {
+		c.index[field] = found[0]
+		c.isOptional[field] = isOptional
+		return nil
+	}
+	if isOptional {
+		return nil // The preview lists both columns as ignored.
+	}
+	if field == FieldDue {
+		return fmt.Errorf("row %d: both %s and %s can be the due column; choose with --column due=HEADER, or use due=HEADER+HEADER if "+
+			"each row has only one of them", row, c.describe(found[0]), c.describe(found[1]))
+	}
+	return fmt.Errorf("row %d: both %s and %s can be the %s column; rename one, or choose with --column %s=HEADER",
+		row, c.describe(found[0]), c.describe(found[1]), field, field)
 }
 
 // findParts returns the columns of headers that are joined by +, or nil unless each names exactly one column.
@@ -106,6 +132,11 @@ func (c columns) readCell(row spreadsheet.Row, field Field) spreadsheet.Cell {
 	return cell
 }
 
+// isBlank reports whether a row has values only in columns that are ignored or optional.
+func (c columns) isBlank(row spreadsheet.Row) bool {
+	return !slices.ContainsFunc(Fields, func(f Field) bool { return !c.isOptional[f] && !c.readCell(row, f).IsEmpty() })
+}
+
 // findColumn returns the column of a field. Of several, it returns the first in which the row has a value.
 func (c columns) findColumn(row spreadsheet.Row, field Field) int {
 	if i := slices.IndexFunc(c.parts[field], func(column int) bool { return !row.Cell(column).IsEmpty() }); i >= 0 {
@@ -117,7 +148,7 @@ func (c columns) findColumn(row spreadsheet.Row, field Field) int {
 // readHeader returns the header of a field, or "" if the table lacks the field.
 func (c columns) readHeader(field Field) string { return c.readCell(c.header, field).Text }
 
-// findKeyField returns the field that identifies the item of a row.
+// findKeyField returns the field that identifies the items, unless a row's ID is unusable.
 func (c columns) findKeyField() Field {
 	switch {
 	case c.has(FieldID):

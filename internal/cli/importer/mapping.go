@@ -62,6 +62,20 @@ var lastResortHeaders = map[Field][]string{
 	FieldCompletedAt: {"completed", "done"},
 }
 
+// optionalHeaders are those that other tools export, and that a file may have for another purpose. Unless the user chooses such a
+// column, its content is never a reason to refuse the file. The same holds for all headers of FieldCompletedAt.
+var optionalHeaders = []string{
+	"issuekey", "taskid", "cardid", "carddescription", "cardurl", "duecomplete", "complete", "isdone", "iscompleted", "resolution",
+}
+
+// isOptional reports whether the column with a header is optional as a field.
+func (m Mapping) isOptional(field Field, header string) bool {
+	if _, isChosen := m[field]; isChosen {
+		return false
+	}
+	return field == FieldCompletedAt || slices.Contains(optionalHeaders, extractHeaderName(header))
+}
+
 // headerRemark matches a hint in a header, as in "Due (dd/mm/yyyy)".
 var headerRemark = regexp.MustCompile(`\(.*\)|\[.*\]|（.*）`)
 
@@ -100,7 +114,13 @@ func ParseMapping(texts []string) (Mapping, error) {
 }
 
 // ScoreHeader returns the number of fields that a row has headers for.
-func (m Mapping) ScoreHeader(row spreadsheet.Row) int { return len(m.findCandidates(row)) }
+func (m Mapping) ScoreHeader(row spreadsheet.Row) int {
+	found := m.findCandidates(row)
+	if len(found) > 1 && found[FieldDue] == nil && slices.ContainsFunc(row.Cells, isDate) {
+		return 1 // A row of data such as "2027-03-01, User, Closed" does not start a second table.
+	}
+	return len(found)
+}
 
 // findCandidates returns the columns that match each field.
 func (m Mapping) findCandidates(header spreadsheet.Row) map[Field][]int {

@@ -71,6 +71,8 @@ func (p *parser) matchItems(skipped []Entry) error {
 	for i := range skipped {
 		m.claim(&skipped[i], skipped[i].key)
 	}
+	m.claimByTitle(p.Entries)
+	m.claimByTitle(skipped)
 	m.carryOver(p.Entries)
 	m.carryOver(skipped)
 	for i := range p.Entries {
@@ -111,26 +113,75 @@ func (m *matcher) applyRename(name, key string) error {
 	return nil
 }
 
-// carryOver gives a row with an ID the item that it had before: when its title identified it, or when a long ID was rounded. Of
-// several rows with that title, only the date can identify it.
-func (m *matcher) carryOver(entries []Entry) {
-	if !m.columns.has(FieldID) {
-		return
+// claimByTitle gives a row whose ID has become unusable the item that it had under that ID.
+func (m *matcher) claimByTitle(entries []Entry) {
+	keysByTitle := map[string][]string{}
+	for key, item := range m.unclaimed {
+		title := readRecord(item).Cells[titleName]
+		keysByTitle[title] = append(keysByTitle[title], key)
 	}
+	for i := range entries {
+		e := &entries[i]
+		if !e.isIDReplaced || e.Item.Name != "" {
+			continue
+		}
+		keys := slices.Clone(keysByTitle[hashText(m.readTitle(e))])
+		keys = slices.DeleteFunc(keys, func(key string) bool { return m.unclaimed[key] == nil })
+		if slices.Contains(keys, e.id) {
+			m.claim(e, e.id)
+			continue
+		}
+		if len(keys) > 1 {
+			keys = slices.DeleteFunc(keys, func(key string) bool { return !m.hasDateOf(e, key) })
+		}
+		if len(keys) == 1 {
+			m.claim(e, keys[0])
+		}
+	}
+}
+
+// hasDateOf reports whether a row has the date with which an unclaimed item was last imported.
+func (m *matcher) hasDateOf(e *Entry, key string) bool {
+	return len(e.date.findOrders(readRecord(m.unclaimed[key]).LocalDue)) > 0
+}
+
+// listFormerKeys returns the keys that a row may have had before: its ID if that is now repeated, its title before it got an ID,
+// or a long ID as it was rounded.
+func (m *matcher) listFormerKeys(e *Entry) []string {
+	if e.isIDReplaced {
+		return []string{e.id}
+	}
+	if e.keyField != FieldID {
+		return nil
+	}
+	read := func(field Field) spreadsheet.Cell { return m.columns.readCell(e.cells, field) }
+	var keys []string
+	for _, text := range []string{read(FieldID).Rounded, read(FieldName).Text, read(FieldTitle).Text} {
+		if text != "" {
+			keys = append(keys, deriveName(text))
+		}
+	}
+	return keys
+}
+
+// carryOver gives a row the item that it had under a former key. Of several rows with that key, only the date can identify it.
+func (m *matcher) carryOver(entries []Entry) {
 	heirs := map[string][]*Entry{}
 	for i := range entries {
 		e := &entries[i]
-		read := func(field Field) spreadsheet.Cell { return m.columns.readCell(e.cells, field) }
-		for _, text := range []string{read(FieldID).Rounded, read(FieldName).Text, read(FieldTitle).Text} {
-			if key := deriveName(text); e.Item.Name == "" && text != "" && m.unclaimed[key] != nil {
+		if e.Item.Name != "" {
+			continue
+		}
+		for _, key := range m.listFormerKeys(e) {
+			if m.unclaimed[key] != nil {
 				heirs[key] = append(heirs[key], e)
 				break
 			}
 		}
 	}
 	for key, rows := range heirs {
-		if local := readRecord(m.unclaimed[key]).LocalDue; len(rows) > 1 {
-			rows = slices.DeleteFunc(rows, func(e *Entry) bool { return len(e.date.findOrders(local)) == 0 })
+		if len(rows) > 1 {
+			rows = slices.DeleteFunc(rows, func(e *Entry) bool { return !m.hasDateOf(e, key) })
 		}
 		if len(rows) == 1 {
 			m.claim(rows[0], key)
@@ -148,15 +199,16 @@ func (m *matcher) nameItem(e *Entry) {
 // chooseName returns the name for a row that has no item of this import. It is that of another's item if both seem to be the same
 // task, which NewPlan then rejects or adopts. An ID such as 1 is no evidence of that, because every list has it.
 func (m *matcher) chooseName(e *Entry) string {
-	title := strings.Join(strings.Fields(m.columns.readCell(e.cells, FieldTitle).Text), " ")
-	hasTitle := func(item *v1alpha1.WorkItem) bool {
-		return item.Spec.Title == title || readRecord(item).Cells[titleName] == hashText(title)
-	}
-	if i := slices.IndexFunc(m.foreign[e.key], hasTitle); i >= 0 {
+	hasRowTitle := func(item *v1alpha1.WorkItem) bool { return hasTitle(item, m.readTitle(e)) }
+	if i := slices.IndexFunc(m.foreign[e.key], hasRowTitle); i >= 0 {
 		return m.foreign[e.key][i].Name
 	}
 	taken := m.byName[e.key]
-	if taken == nil || (taken.Labels[v1alpha1.LabelImport] != m.Name && (!m.columns.has(FieldID) || m.ShouldAdopt || hasTitle(taken))) {
+	if taken == nil {
+		return e.key
+	}
+	isSameTask := e.keyField != FieldID || m.ShouldAdopt || hasRowTitle(taken)
+	if isSameTask && taken.Labels[v1alpha1.LabelImport] != m.Name {
 		return e.key
 	}
 	name := makeSlug(m.Name + " " + e.key)

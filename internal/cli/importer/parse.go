@@ -42,7 +42,9 @@ type Options struct {
 	Renames map[string]string
 	// Existing has all items of the namespace.
 	Existing []v1alpha1.WorkItem
-	Now      time.Time
+	// IsOffline is set if the existing items are unknown.
+	IsOffline bool
+	Now       time.Time
 }
 
 // Import is a table whose rows are all valid.
@@ -69,8 +71,13 @@ type Entry struct {
 	Item *v1alpha1.WorkItem
 
 	cells spreadsheet.Row
-	// key is the name that the identifying cell gives, and last is the record of the row's item, if it has one.
-	key  string
+	// key is the name that the cell of keyField gives.
+	key      string
+	keyField Field
+	// id is the key that the ID cell gives, or empty. isIDReplaced is set if the name or the title identifies the row instead.
+	id           string
+	isIDReplaced bool
+	// last is the record of the row's item, if it has one.
 	last record
 	// date is the due cell, and dateOrder the order in which it was read, if that is certain.
 	date      dateCell
@@ -90,15 +97,9 @@ type parser struct {
 	dates     *dateColumn
 	doneDates map[Field]*dateColumn
 	// rowOfKey has the first row for each key.
-	rowOfKey    map[string]int
-	rowWarnings []rowWarning
-	errs        []error
-}
-
-// rowWarning is a warning that applies to several rows. text has the example of the first.
-type rowWarning struct {
-	format, text string
-	rows         []int
+	rowOfKey              map[string]int
+	rowNotes, rowWarnings rowMessages
+	errs                  []error
 }
 
 // Parse converts the rows of a table to items. If any row is invalid, it returns only errors, which name the cells.
@@ -111,8 +112,9 @@ func Parse(table *spreadsheet.Table, options Options) (*Import, []error) {
 		return nil, errs
 	}
 	p := parser{Import: &Import{Options: options, columns: c, Notes: slices.Clone(table.Notes)}, rowOfKey: map[string]int{}}
-	p.describeColumns(table.Rows)
 	skipped := p.selectRows(table.Rows)
+	p.replaceUnusableIDs(skipped)
+	p.describeColumns(table.Rows)
 	switch {
 	case len(p.Entries) == 0 && len(skipped) > 0:
 		return nil, []error{errors.New("no row has a usable date; check the due column, or choose another with --column due=HEADER")}
@@ -134,9 +136,8 @@ func Parse(table *spreadsheet.Table, options Options) (*Import, []error) {
 	for _, order := range p.dates.inferred {
 		p.Notes = append(p.Notes, fmt.Sprintf("read ambiguous dates as %s, which fits all rows; to change that, use --date-format", order))
 	}
-	for _, w := range p.rowWarnings {
-		p.Warnings = append(p.Warnings, spreadsheet.FormatRows(w.rows)+": "+w.text)
-	}
+	p.Notes = append(p.Notes, p.rowNotes.list()...)
+	p.Warnings = append(p.Warnings, p.rowWarnings.list()...)
 	p.checkConvertedDates()
 	p.checkQuotes(table)
 	return p.Import, nil
@@ -146,12 +147,10 @@ func Parse(table *spreadsheet.Table, options Options) (*Import, []error) {
 func (p *parser) selectRows(rows []spreadsheet.Row) (skipped []Entry) {
 	var empty []int
 	for _, row := range rows {
-		e := Entry{
-			Row: row.Number, Item: p.Defaults.DeepCopy(), cells: row, date: newDateCell(p.columns.readCell(row, FieldDue)),
-			key: deriveName(p.columns.readCell(row, p.columns.findKeyField()).Text),
-		}
+		e := Entry{Row: row.Number, Item: p.Defaults.DeepCopy(), cells: row, date: newDateCell(p.columns.readCell(row, FieldDue))}
+		p.setKey(&e, p.columns.findKeyField())
 		switch {
-		case !slices.ContainsFunc(Fields, func(f Field) bool { return !p.columns.readCell(row, f).IsEmpty() }):
+		case p.columns.isBlank(row):
 			empty = append(empty, row.Number)
 		case p.ShouldSkipUndated && !e.date.isUsable():
 			skipped = append(skipped, e)
@@ -165,17 +164,21 @@ func (p *parser) selectRows(rows []spreadsheet.Row) (skipped []Entry) {
 		}
 	}
 	if len(empty) > 0 {
-		p.Notes = append(p.Notes, "skipped "+spreadsheet.FormatRows(empty)+", with values only in ignored columns")
+		p.Notes = append(p.Notes, "skipped "+spreadsheet.FormatRows(empty)+", with values only in ignored or optional columns")
 	}
 	return skipped
 }
 
 func (p *parser) parseRow(e *Entry) {
 	metav1.SetMetaDataLabel(&e.Item.ObjectMeta, v1alpha1.LabelImport, p.Name)
-	row, key, errorsBefore := e.cells, p.columns.findKeyField(), len(p.errs)
+	row := e.cells
+	key := e.keyField
+	errorsBefore := len(p.errs)
 	for _, field := range p.columns.listUsedFields() {
 		var err error
 		switch cell := p.columns.readCell(row, field); {
+		case cell.Problem != "" && p.columns.isOptional[field]:
+			p.ignoreCell(e.Row, field, cell.Problem)
 		case cell.Problem != "":
 			err = errors.New(cell.Problem)
 		case cell.Text == "" && (field == key || field == FieldTitle):
@@ -197,7 +200,7 @@ func (p *parser) parseRow(e *Entry) {
 		p.rowOfKey[e.key] = row.Number
 	}
 	if len(p.errs) == errorsBefore {
-		p.validateRow(row, e.Item)
+		p.validateRow(e)
 	}
 }
 
@@ -237,13 +240,13 @@ func (p *parser) addError(row spreadsheet.Row, field Field, err error) {
 	}
 }
 
-// warn records a warning about a row. Rows with the same format share one warning.
 func (p *parser) warn(row int, format string, examples ...any) {
-	i := slices.IndexFunc(p.rowWarnings, func(w rowWarning) bool { return w.format == format })
-	if i < 0 {
-		i, p.rowWarnings = len(p.rowWarnings), append(p.rowWarnings, rowWarning{format: format, text: fmt.Sprintf(format, examples...)})
-	}
-	p.rowWarnings[i].rows = append(p.rowWarnings[i].rows, row)
+	p.rowWarnings.add(row, format, examples...)
+}
+
+// ignoreCell reports an unusable cell of an optional column.
+func (p *parser) ignoreCell(row int, field Field, cause string) {
+	p.rowNotes.add(row, "ignored the cell in %s for the field "+string(field)+": %s", p.columns.describe(p.columns.index[field]), cause)
 }
 
 func (p *parser) describeColumns(rows []spreadsheet.Row) {

@@ -17,7 +17,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/schema"
-	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 )
 
 // validateItem returns the errors that the API server would report for a new item.
@@ -46,19 +45,26 @@ func validateDefaults(options Options) (errs []error) {
 	return errs
 }
 
-// validateRow records the schema errors of a row's item at the cells that caused them.
-func (p *parser) validateRow(row spreadsheet.Row, item *v1alpha1.WorkItem) {
-	for _, err := range validateItem(item) {
-		column := p.columns.findKeyField()
-		for _, f := range specFields {
-			if f.column != "" && strings.HasPrefix(err.Field, "spec."+f.name) {
-				column = f.column
-			}
+// validateRow records the schema errors of a row's item at the cells that caused them. It omits the cells of optional columns instead.
+func (p *parser) validateRow(e *Entry) {
+	for _, err := range validateItem(e.Item) {
+		if strings.HasPrefix(err.Field, "spec.completion") {
+			continue // A completion repeats the due time.
 		}
-		// A completion repeats the due time.
-		if !strings.HasPrefix(err.Field, "spec.completion") {
-			p.addError(row, column, errors.New(describeViolation(err)))
+		i := slices.IndexFunc(specFields, func(f itemField) bool { return f.column != "" && strings.HasPrefix(err.Field, "spec."+f.name) })
+		if i < 0 {
+			p.addError(e.cells, e.keyField, errors.New(describeViolation(err)))
+			continue
 		}
+		f := specFields[i]
+		if p.columns.isOptional[f.column] && slices.Contains(e.filled, f.column) {
+			p.ignoreCell(e.Row, f.column, describeViolation(err))
+			f.set(e.Item, p.Defaults.DeepCopy())
+			e.filled = slices.DeleteFunc(e.filled, func(filled Field) bool { return filled == f.column })
+			p.validateRow(e) // The first errors can hide those of the CEL rules.
+			return
+		}
+		p.addError(e.cells, f.column, errors.New(describeViolation(err)))
 	}
 }
 

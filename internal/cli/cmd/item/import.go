@@ -157,7 +157,7 @@ func (o *importOptions) parseFlags(path string) (importer.Options, error) {
 	options := importer.Options{
 		Name: cmp.Or(o.name, importer.DeriveImportName(path, o.sheet)), Defaults: &v1alpha1.WorkItem{}, ShouldAdopt: o.shouldAdopt,
 		Now: o.Clock.Now(), TimeOfDay: cmdutil.DefaultTimeOfDay, IsZoneChosen: o.timeZone != "", Zone: time.Local,
-		ShouldSkipUndated: o.shouldSkipUndated, ShouldCancelMissing: o.shouldCancelMissing,
+		ShouldSkipUndated: o.shouldSkipUndated, ShouldCancelMissing: o.shouldCancelMissing, IsOffline: o.dry.IsClient(),
 	}
 	if err := o.applyTo(options.Defaults); err != nil {
 		return options, err

@@ -1,0 +1,127 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+)
+
+// setKey identifies a row by its cell of a field.
+func (p *parser) setKey(e *Entry, field Field) {
+	cell := p.columns.readCell(e.cells, field)
+	e.keyField = field
+	e.key = deriveName(cell.Text)
+	if field == FieldID && hasText(cell) {
+		e.id = e.key
+	}
+}
+
+func hasText(cell spreadsheet.Cell) bool { return cell.Text != "" && cell.Problem == "" }
+
+// replaceUnusableIDs identifies rows by their name or title if an optional ID column has empty or repeated cells. Such a column is
+// probably a reference, like the ticket of a renewal, so it is ignored unless items or rows depend on it.
+func (p *parser) replaceUnusableIDs(skipped []Entry) {
+	if !p.columns.isOptional[FieldID] {
+		return
+	}
+	rows := p.findRowsWithUnusableIDs()
+	isColumnIgnored := len(rows) > 0 && p.hasUniqueTitles() && !p.hasItemsWithIDs()
+	for i := range p.Entries {
+		e := &p.Entries[i]
+		if _, isUnusable := slices.BinarySearch(rows, e.Row); isUnusable || isColumnIgnored {
+			p.replaceID(e)
+		}
+	}
+	for i := range skipped {
+		if e := &skipped[i]; e.id == "" || isColumnIgnored {
+			p.replaceID(e)
+		}
+	}
+	if len(rows) == 0 {
+		return
+	}
+
+	column := p.columns.describe(p.columns.index[FieldID])
+	affected := "these rows"
+	if isColumnIgnored {
+		affected = "all rows"
+		delete(p.columns.index, FieldID)
+	}
+	p.Notes = append(p.Notes, fmt.Sprintf("%s: %s is empty or repeated, so the name or title identifies %s",
+		spreadsheet.FormatRows(rows), column, affected))
+	if p.IsOffline {
+		p.Warnings = append(p.Warnings, fmt.Sprintf("the generated names change while %s is empty or repeated in any row, so applying "+
+			"the manifests can duplicate items; complete the column, or always ignore it with --column id=", column))
+	}
+}
+
+func (p *parser) replaceID(e *Entry) {
+	e.isIDReplaced = true
+	p.setKey(e, p.findTitleField(e))
+}
+
+// findTitleField returns the field that identifies a row without its ID.
+func (p *parser) findTitleField(e *Entry) Field {
+	if hasText(p.columns.readCell(e.cells, FieldName)) {
+		return FieldName
+	}
+	return FieldTitle
+}
+
+func (p *parser) findRowsWithUnusableIDs() []int {
+	counts := map[string]int{}
+	for i := range p.Entries {
+		counts[p.Entries[i].id]++
+	}
+	var rows []int
+	for i := range p.Entries {
+		if e := &p.Entries[i]; e.id == "" || counts[e.id] > 1 {
+			rows = append(rows, e.Row)
+		}
+	}
+	return rows
+}
+
+func (p *parser) hasUniqueTitles() bool {
+	keys := map[string]bool{}
+	for i := range p.Entries {
+		e := &p.Entries[i]
+		cell := p.columns.readCell(e.cells, p.findTitleField(e))
+		keys[deriveName(cell.Text)] = true
+	}
+	return len(keys) == len(p.Entries)
+}
+
+// hasItemsWithIDs reports whether the ID of any row identifies its item. That can be in another import, if the file was renamed.
+func (p *parser) hasItemsWithIDs() bool {
+	byID := map[string]*Entry{}
+	for i := range p.Entries {
+		byID[p.Entries[i].id] = &p.Entries[i]
+	}
+	for i := range p.Existing {
+		item := &p.Existing[i]
+		e := byID[findKey(item)]
+		if e == nil {
+			continue
+		}
+		if item.Labels[v1alpha1.LabelImport] == p.Name || hasTitle(item, p.readTitle(e)) {
+			return true
+		}
+	}
+	return false
+}
+
+func (p *parser) readTitle(e *Entry) string {
+	return strings.Join(strings.Fields(p.columns.readCell(e.cells, FieldTitle).Text), " ")
+}
+
+// hasTitle reports whether an item has a title, or had it in the file before a user edited it in the cluster.
+func hasTitle(item *v1alpha1.WorkItem, title string) bool {
+	return item.Spec.Title == title || readRecord(item).Cells[titleName] == hashText(title)
+}

@@ -1,0 +1,40 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+)
+
+// rowMessages collects notes or warnings about rows. Rows with the same format share one message.
+type rowMessages []rowMessage
+
+// rowMessage applies to several rows. text has the example of the first.
+type rowMessage struct {
+	format, text string
+	rows         []int
+}
+
+func (m *rowMessages) add(row int, format string, examples ...any) {
+	i := slices.IndexFunc(*m, func(message rowMessage) bool { return message.format == format })
+	if i < 0 {
+		*m = append(*m, rowMessage{format: format, text: fmt.Sprintf(format, examples...), rows: []int{row}})
+		return
+	}
+	message := &(*m)[i]
+	if message.rows[len(message.rows)-1] != row {
+		message.rows = append(message.rows, row)
+	}
+}
+
+func (m *rowMessages) list() []string {
+	var texts []string
+	for _, message := range *m {
+		texts = append(texts, spreadsheet.FormatRows(message.rows)+": "+message.text)
+	}
+	return texts
+}

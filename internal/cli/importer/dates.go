@@ -197,10 +197,7 @@ func (c *dateColumn) resolve(cell dateCell, own DateOrder) (string, DateOrder, e
 		return "", "", fmt.Errorf("the date does not fit %s, the order of an earlier run; fix the cell, or use --date-format if all dates "+
 			"have another order", order)
 	}
-	orders := c.orders[cell.style]
-	if len(orders) == 0 { // The rows contradict each other, so they prove nothing.
-		orders = dateOrders
-	}
+	orders := c.listPossibleOrders(cell.style)
 	texts, choices := cell.listReadings(orders)
 	if len(texts) > 1 {
 		return "", "", fmt.Errorf("the date is ambiguous; use --date-format %s", strings.Join(choices, " or "))
@@ -212,6 +209,14 @@ func (c *dateColumn) resolve(cell dateCell, own DateOrder) (string, DateOrder, e
 		return texts[0], "", nil
 	}
 	return texts[0], orders[0], nil
+}
+
+// listPossibleOrders returns the orders that the dates of a style have not ruled out.
+func (c *dateColumn) listPossibleOrders(style string) []DateOrder {
+	if len(c.orders[style]) == 0 {
+		return dateOrders // The rows contradict each other, so they prove nothing.
+	}
+	return c.orders[style]
 }
 
 // listReadings returns the distinct dates that orders give, and a description of each.

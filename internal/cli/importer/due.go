@@ -6,6 +6,7 @@ package importer
 import (
 	"cmp"
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -21,6 +22,8 @@ const monthsPerYear = 12
 // parsedDate is the value of a date cell.
 type parsedDate struct {
 	at *metav1.Time
+	// day is the start of the calendar day, in the cell's time zone.
+	day time.Time
 	// local is the time as if its time zone were UTC, unless the cell has one. It is the same on every machine.
 	local string
 	// order is the order in which the cell was read, if it is certain.
@@ -44,7 +47,11 @@ func (p *parser) prepareDates() (err error) {
 			cells = append(cells, newDateCell(p.columns.readCell(p.Entries[i].cells, field)))
 		}
 		c, _ := p.newDateColumn(field, cells) // Only the due column has errors.
-		c.chosen, c.earlier, c.zone = cmp.Or(c.chosen, p.dates.chosen), p.dates.earlier, cmp.Or(c.zone, p.dates.zone)
+		c.chosen = cmp.Or(c.chosen, p.dates.chosen)
+		c.zone = cmp.Or(c.zone, p.dates.zone)
+		// If this column contradicts the order of the due dates, the first run did not use that order for it either.
+		c.earlier = maps.Clone(p.dates.earlier)
+		maps.DeleteFunc(c.earlier, func(style string, order DateOrder) bool { return !slices.Contains(c.orders[style], order) })
 		p.doneDates[field] = c
 	}
 	return nil
@@ -125,7 +132,13 @@ func (p *parser) parseDate(column *dateColumn, date dateCell, own DateOrder) (pa
 	if local, err := parseDue(text, time.UTC, timeOfDay); err == nil {
 		text = local.UTC().Format(time.DateTime)
 	}
-	return parsedDate{at: &metav1.Time{Time: at.UTC()}, local: text, order: order, isDay: !strings.Contains(date.text, ":")}, nil
+	return parsedDate{
+		at:    &metav1.Time{Time: at.UTC()},
+		day:   datetime.StartOfDay(at, at.Location()),
+		local: text,
+		order: order,
+		isDay: !strings.Contains(date.text, ":"),
+	}, nil
 }
 
 // swapDayAndMonth returns the day of a local time with the day as the month, or "" if that gives the same or an invalid date.

@@ -76,6 +76,14 @@ var checks = []struct {
 		`done, but not due yet, so no notification is sent for that date; if it is the next deadline, clear the status or use "reopen"`,
 	},
 	{
+		func(c *Change) bool { return c.IsFinishing() && c.Entry.isStatusDoubtful },
+		"done, although the date in the status column may belong to an earlier deadline; if it does, ignore the column with --column status=",
+	},
+	{
+		func(c *Change) bool { return c.IsReopening() && c.Entry.isUncertain && !c.isMoved() },
+		"an earlier import completed the item, but its date of completion is uncertain, so it is active again",
+	},
+	{
 		func(c *Change) bool {
 			return c.IsFinishing() && c.After.Wanted() == v1alpha1.StateCompleted && lifecycle.HasRenewalInterval(c.After)
 		},
@@ -113,6 +121,11 @@ func (c *Change) isMoved() bool {
 // IsFinishing reports whether a change completes or cancels an item, or creates one in such a state.
 func (c *Change) IsFinishing() bool {
 	return !lifecycle.IsActive(c.After) && (c.Before == nil || lifecycle.IsActive(c.Before))
+}
+
+// IsReopening reports whether a change makes a completed or cancelled item active.
+func (c *Change) IsReopening() bool {
+	return c.Before != nil && !lifecycle.IsActive(c.Before) && lifecycle.IsActive(c.After)
 }
 
 // IsRenewal reports whether a row is done, but its item is active because the change moves it to a later due time.

@@ -23,6 +23,8 @@ type record struct {
 	// LocalDue and LocalDone are the latest values of Entry.localDue and Entry.localDone.
 	LocalDue  string `json:"localDue,omitempty"`
 	LocalDone string `json:"localDone,omitempty"`
+	// PlannedDone is the latest value of Entry.plannedDone.
+	PlannedDone []string `json:"plannedDone,omitempty"`
 	// TimeZone is the zone that a user chose for the import.
 	TimeZone string `json:"timeZone,omitempty"`
 	// HeaderZone is the zone that the header of the due column named.
@@ -113,6 +115,9 @@ func (im *Import) merge(item *v1alpha1.WorkItem, e *Entry) (kept []string) {
 	isZoneApplied := isZoneChosen && lifecycle.IsActive(item) && !item.IsRescheduled()
 	isDueUnchanged := e.localDue == r.LocalDue && !isZoneApplied
 	r.mergeCompletion(item, e)
+	if im.columns.has(FieldCompletedAt) {
+		r.PlannedDone = e.plannedDone
+	}
 	for _, f := range listFields(wanted) {
 		value, last := f.format(wanted), cmp.Or(r.Cells[f.name], r.Flags[f.name])
 		isEdited := hashText(f.format(item)) != last

@@ -87,6 +87,13 @@ type Entry struct {
 	// localDue and localDone are the due time and the completion time as if the import's time zone were UTC. They are the same
 	// on every machine.
 	localDue, localDone string
+	// isUncertain is set if the row has a date of completion that does not finish it. earlierDone is that date if it is only too
+	// early for the due date, and plannedDone has its local readings if it was entered in advance.
+	isUncertain bool
+	earlierDone *parsedDate
+	plannedDone []string
+	// isStatusDoubtful is set if the status is a date that may belong to an earlier deadline.
+	isStatusDoubtful bool
 }
 
 // parser holds the state of Parse.

@@ -5,7 +5,6 @@ package importer
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
 	"time"
 
@@ -26,38 +25,52 @@ const (
 
 // setStatus sets the state of an entry from its status and its date of completion. In case of doubt, the item stays active.
 func (p *parser) setStatus(e *Entry) {
-	status, completedAt := p.columns.readCell(e.cells, FieldStatus), p.columns.readCell(e.cells, FieldCompletedAt)
-	state, isKnown := parseStatus(status, p.columns.readHeader(FieldStatus))
-	implied, isImpliedKnown := parseStatus(completedAt, "completed")
-	// The time only affects reports, so a date that is ambiguous or impossible leaves it unknown.
-	done, err := p.parseDate(p.doneDates[FieldCompletedAt], newDateCell(completedAt), "")
-	switch isPlanned := err == nil && done.at.After(p.Now.Add(maxZoneOffset)); {
-	case state != "":
-	case isPlanned:
-		p.warn(e.Row, "the date of completion is in the future, so the row counts as not finished")
-	case implied != "" && status.Text != "":
-		p.warn(e.Row, "has a date of completion, but a status such as %s, so it counts as not finished", spreadsheet.Quote(status.Text))
-	case implied != "" && p.isValidityRecord(e):
-		p.warn(e.Row, "has a date of completion, but has not expired yet, so it counts as not finished; if that date ends the task, "+
-			"use --column completed-at=HEADER")
-	case implied != "":
-		state = implied
-	case !isKnown:
-		p.warn(e.Row, unknownStatus, spreadsheet.Quote(status.Text))
-	case !isImpliedKnown:
-		p.warn(e.Row, unknownStatus, spreadsheet.Quote(completedAt.Text))
-	}
-	spec := &e.Item.Spec
-	if spec.State, e.filled = state, append(e.filled, FieldStatus); state != v1alpha1.StateCompleted {
+	e.filled = append(e.filled, FieldStatus)
+	e.plannedDone = p.findPlannedDates(e)
+	e.Item.Spec.State = p.decideState(e)
+	if e.Item.Spec.State != v1alpha1.StateCompleted {
 		return
 	}
-	if err != nil {
-		done, err = p.parseDate(p.doneDates[FieldStatus], newDateCell(status), "")
+	e.Item.Spec.Completion = &v1alpha1.Completion{Note: completionNote, DueTime: e.Item.Spec.DueTime}
+	for _, field := range []Field{FieldCompletedAt, FieldStatus} {
+		// A date that is ambiguous or impossible leaves the time unknown.
+		if dates := p.listDoneDates(e, field); len(dates) == 1 {
+			e.localDone = dates[0].local
+			p.setCompletionTime(e, dates[0])
+			return
+		}
 	}
-	spec.Completion, e.localDone = &v1alpha1.Completion{Note: completionNote, DueTime: spec.DueTime}, done.local
-	if err == nil {
-		p.setCompletionTime(e, done)
+}
+
+// decideState returns the state of a row, or "" if its work is not known to be finished.
+func (p *parser) decideState(e *Entry) v1alpha1.WorkItemState {
+	status := p.columns.readCell(e.cells, FieldStatus)
+	state, isKnown := parseStatus(status, p.columns.readHeader(FieldStatus))
+	if state != "" {
+		e.isStatusDoubtful = p.isStatusDoubtful(e)
+		return state
 	}
+	if len(e.plannedDone) > 0 {
+		e.isUncertain = true
+		p.warn(e.Row, "the date of completion is in the future, or was when it was first imported, so the row counts as not finished; "+
+			`when the work is done, enter that day or use "complete"`)
+		return ""
+	}
+	completedAt := p.columns.readCell(e.cells, FieldCompletedAt)
+	implied, isImpliedKnown := parseStatus(completedAt, "completed")
+	if implied != "" && status.Text != "" {
+		p.warn(e.Row, "has a date of completion, but a status such as %s, so it counts as not finished", spreadsheet.Quote(status.Text))
+		return ""
+	}
+	if implied == v1alpha1.StateCompleted {
+		return p.judgeCompletion(e)
+	}
+	if !isKnown {
+		p.warn(e.Row, unknownStatus, spreadsheet.Quote(status.Text))
+	} else if !isImpliedKnown {
+		p.warn(e.Row, unknownStatus, spreadsheet.Quote(completedAt.Text))
+	}
+	return implied
 }
 
 func (p *parser) setCompletionTime(e *Entry, done parsedDate) {
@@ -74,14 +87,6 @@ func (p *parser) setCompletionTime(e *Entry, done parsedDate) {
 	}
 }
 
-var validityHeaderPattern = regexp.MustCompile(`expir|valid|notafter|renew`)
-
-// isValidityRecord reports whether a row's date of completion may start what its due date ends, as for a training that expires.
-func (p *parser) isValidityRecord(e *Entry) bool {
-	isExpiry := validityHeaderPattern.MatchString(normalizeHeader(p.columns.readHeader(FieldDue)))
-	return isExpiry && p.Mapping[FieldCompletedAt] == "" && apiutil.TimeOf(e.Item.CurrentDueTime()).After(p.Now)
-}
-
 func formatState(item *v1alpha1.WorkItem) string {
 	if item.Spec.State == v1alpha1.StateActive {
 		return ""
@@ -91,18 +96,28 @@ func formatState(item *v1alpha1.WorkItem) string {
 
 // setState finishes an active item for its current due time, or reopens one. It keeps a completion that a user recorded.
 func setState(to, from *v1alpha1.WorkItem) {
-	isCompletedByUser := to.Spec.Completion != nil && to.Spec.Completion.Note != completionNote
 	switch {
-	case from.Spec.State == "" && !isCompletedByUser:
+	case from.Spec.State == "" && !isCompletedByUser(to):
 		to.Spec.State, to.Spec.Completion = v1alpha1.StateActive, nil
 	case from.Spec.State == v1alpha1.StateCompleted && precedesRenewal(from.Spec.DueTime, to):
 	case from.Spec.State == v1alpha1.StateCompleted && lifecycle.IsActive(to):
-		// The file does not record who did the work, and may not record when.
-		lifecycle.Action{Note: completionNote}.Complete(to)
-		to.Spec.Completion.Time = from.Spec.Completion.Time
+		complete(to, from.Spec.Completion.Time)
 	case from.Spec.State == v1alpha1.StateCancelled && lifecycle.IsActive(to):
 		to.Spec.State = v1alpha1.StateCancelled
 	}
+}
+
+func isCompletedByUser(item *v1alpha1.WorkItem) bool {
+	if item.Spec.Completion == nil {
+		return item.Spec.State == v1alpha1.StateCompleted // An import always records a completion, but kubectl patch does not.
+	}
+	return item.Spec.Completion.Note != completionNote
+}
+
+// complete completes an item for its current due time. The file does not record who did the work, and may not record when.
+func complete(item *v1alpha1.WorkItem, at *metav1.Time) {
+	lifecycle.Action{Note: completionNote}.Complete(item)
+	item.Spec.Completion.Time = at
 }
 
 // mergeCompletion applies a row that is done to the deadline that the item has before the row's date is merged.
@@ -110,6 +125,10 @@ func setState(to, from *v1alpha1.WorkItem) {
 // If the date moves later, the row was renewed, and its status refers to the previous deadline: a needless reminder is better
 // than a silenced one. A status cell that is unchanged is left over from an earlier renewal, and completes nothing.
 func (r *record) mergeCompletion(item *v1alpha1.WorkItem, e *Entry) {
+	if e.isUncertain {
+		r.mergeUncertainCompletion(item, e)
+		return
+	}
 	if e.Item.Spec.State != v1alpha1.StateCompleted {
 		return
 	}
@@ -118,7 +137,7 @@ func (r *record) mergeCompletion(item *v1alpha1.WorkItem, e *Entry) {
 	if c := item.Spec.Completion; isDateNew && !lifecycle.IsActive(item) && c != nil && c.Note == completionNote {
 		c.Time = e.Item.Spec.Completion.Time
 	}
-	isItemMoved := e.localDue != r.LocalDue && isLater(e.Item.CurrentDueTime(), item.CurrentDueTime())
+	isItemMoved := r.isMovedLater(item, e)
 	isCellMoved := r.LocalDue != "" && e.localDue > r.LocalDue // A user may have moved the item already.
 	if !isItemMoved && !isCellMoved {
 		return
@@ -128,6 +147,34 @@ func (r *record) mergeCompletion(item *v1alpha1.WorkItem, e *Entry) {
 		setState(item, e.Item)
 	}
 	r.remember(stateName, done, true)
+}
+
+// mergeUncertainCompletion handles a yearly row, whose date of completion is too early for its next due date, but ends the previous one.
+func (r *record) mergeUncertainCompletion(item *v1alpha1.WorkItem, e *Entry) {
+	isMovedLater := r.isMovedLater(item, e)
+	if !isMovedLater && !lifecycle.IsActive(item) {
+		return // If an import has completed this deadline, merge reopens it.
+	}
+	// The item is active for its new date anyway, and reopening it would erase the completion of the previous one.
+	if r.Cells[stateName] == hashText(string(v1alpha1.StateCompleted)) {
+		delete(r.Cells, stateName)
+	}
+	done := e.earlierDone
+	if !isMovedLater || done == nil || done.local == r.LocalDone {
+		return
+	}
+	if done.isLongBefore(item.CurrentDueTime()) {
+		return
+	}
+	r.LocalDone = done.local
+	if lifecycle.IsActive(item) && !precedesRenewal(item.Spec.DueTime, item) {
+		complete(item, done.at)
+	}
+}
+
+// isMovedLater reports whether a row's changed date moves its item to a later due time.
+func (r *record) isMovedLater(item *v1alpha1.WorkItem, e *Entry) bool {
+	return e.localDue != r.LocalDue && isLater(e.Item.CurrentDueTime(), item.CurrentDueTime())
 }
 
 // precedesRenewal reports whether a row's due time is one that a user has completed and renewed in the cluster.

@@ -4,17 +4,8 @@
 package item_test
 
 import (
-	"fmt"
-	"math/rand/v2"
-	"slices"
-	"strings"
 	"testing"
-	"time"
 
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
-
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
@@ -99,91 +90,4 @@ func TestImport_CancelsMissingItemsOnRequest(t *testing.T) {
 		"user cancels":              {[]importRun{both, {file: "cancel b --yes"}, {flags: flag, file: onlyA}, both}, active + " Cancelled"},
 		"another list":              {[]importRun{both, {flags: flag + " --import-name other", file: "Title,Due\nC,2027-03-01\n"}}, active + ", c 2027-03-01"},
 	})
-}
-
-// sheetRow is a task as its owner sees it, whatever its title is.
-type sheetRow struct {
-	id, title string
-	due       time.Time
-	// isUS is set if the cell is in the wrong order, and isFinished if a user has completed the task in the cluster.
-	isUS, isFinished bool
-}
-
-// editSheet adds, removes, sorts or renames rows.
-func editSheet(random *rand.Rand, rows []*sheetRow, serial int) []*sheetRow {
-	switch action := random.IntN(6); {
-	case action < 3 || len(rows) < 2:
-		// Few dates, so that rows share them. Most are ambiguous.
-		due := time.Date(2027, time.Month(1+random.IntN(3)), []int{4, 5, 20}[random.IntN(3)], 9, 0, 0, 0, time.UTC)
-		row := &sheetRow{id: fmt.Sprint(serial), title: fmt.Sprint("Task ", serial), due: due, isUS: due.Day() > 12 && random.IntN(3) == 0}
-		return append(rows, row)
-	case action == 3:
-		i := random.IntN(len(rows))
-		return slices.Delete(rows, i, i+1)
-	case action == 4:
-		random.Shuffle(len(rows), func(i, j int) { rows[i], rows[j] = rows[j], rows[i] })
-	default:
-		rows[random.IntN(len(rows))].title = fmt.Sprint("Renamed ", serial)
-	}
-	return rows
-}
-
-func formatSheet(rows []*sheetRow, hasID bool) string {
-	file := map[bool]string{false: "Ref", true: "ID"}[hasID] + ",Title,Due\n"
-	for _, row := range rows {
-		file += fmt.Sprintf("%s,%s,%s\n", row.id, row.title, row.due.Format(map[bool]string{false: "02/01/2006", true: "01/02/2006"}[row.isUS]))
-	}
-	return file
-}
-
-func TestImport_RandomEditsMoveSilenceAndRepeatNothing(t *testing.T) {
-	t.Parallel()
-	for seed := range uint64(25) {
-		random, s := rand.New(rand.NewPCG(seed, 1)), clitest.NewShell(t, interceptor.Funcs{})
-		rows := []*sheetRow{{id: "0", title: "Task 0", due: time.Date(2027, 2, 10, 9, 0, 0, 0, time.UTC)}}
-		runImport(t, s, importInZone+" --date-format DMY", formatSheet(rows, false), cmdutil.ExitOK)
-		firstWithID, flags := random.IntN(24), []string{"", " --cancel-missing"}[seed%2]
-		for step := range 16 {
-			for i := range 1 + random.IntN(3) {
-				rows = editSheet(random, rows, 1+3*step+i)
-			}
-			s.Input = formatSheet(rows, step >= firstWithID)
-			_, output, code := s.Run(importInZone + flags)
-			where := fmt.Sprintf("seed %d, step %d:\n%s%s", seed, step, s.Input, output)
-			if isRejected := slices.ContainsFunc(rows, func(r *sheetRow) bool { return r.isUS }); isRejected != (code != cmdutil.ExitOK) {
-				t.Fatalf("exit code %d at %s", code, where)
-			} else if isRejected {
-				for _, row := range rows {
-					row.isUS = false
-				}
-				continue
-			}
-			checkSheet(t, s, random, rows, output, where)
-		}
-	}
-}
-
-// checkSheet compares the items with the rows, and completes some of them.
-func checkSheet(t *testing.T, s *clitest.Shell, random *rand.Rand, rows []*sheetRow, output, where string) {
-	t.Helper()
-	var list v1alpha1.WorkItemList
-	if err := s.Client.List(t.Context(), &list); err != nil {
-		t.Fatal(err)
-	}
-	for i, row := range rows {
-		items := slices.DeleteFunc(slices.Clone(list.Items), func(item v1alpha1.WorkItem) bool { return item.Spec.Title != row.title })
-		if len(items) != 1 || !items[0].Spec.DueTime.Time.Equal(row.due) {
-			t.Fatalf("%s has the items %+v at %s", row.title, items, where)
-		}
-		switch isActive := items[0].Wanted() == v1alpha1.StateActive; {
-		case !isActive && !row.isFinished:
-			t.Fatalf("%s is silenced at %s", row.title, where)
-		case isActive && row.isFinished && !strings.Contains(output, fmt.Sprintf("Warning: row %d (", i+2)):
-			t.Fatalf("%s notifies again without a warning at %s", row.title, where)
-		case isActive:
-			if row.isFinished = random.IntN(4) == 0; row.isFinished {
-				editItem(t, s, items[0].Name, func(spec *v1alpha1.WorkItemSpec) { spec.State = v1alpha1.StateCompleted })
-			}
-		}
-	}
 }

@@ -63,32 +63,41 @@ func describeZone(im *importer.Import) string {
 	return "local, now " + im.Now.In(im.Zone).Format("UTC-07:00") + "; use --time-zone to set one for this import"
 }
 
-// printUpdates prints the fields that change in the first items, and counts them for the others.
+// printUpdates prints the fields that change in the first items, and counts them for the others. It names every item that becomes
+// active again, because that can notify about work that was finished.
 func printUpdates(out io.Writer, plan *importer.Plan) {
-	count, others := 0, map[string]int{}
+	printed := 0
+	omitted := 0
+	omittedFields := map[string]int{}
 	for i := range plan.Changes {
 		change := &plan.Changes[i]
 		if change.Operation != importer.Updated {
 			continue
 		}
-		count++
-		var texts []string
+		if printed < maxPreviewItems || change.IsReopening() {
+			fmt.Fprintf(out, "  %s (row %d): %s\n", change.After.Name, change.Entry.Row, describeDifferences(change))
+			printed++
+			continue
+		}
+		omitted++
 		for _, d := range change.ListDifferences() {
-			texts = append(texts, fmt.Sprintf("%s %s -> %s", d.Field, quoteValue(d.Before), quoteValue(d.After)))
-			if count > maxPreviewItems {
-				others[d.Field]++
-			}
-		}
-		if len(texts) == 0 {
-			texts = []string{"no field changes, only how the row is identified or read"}
-		}
-		if count <= maxPreviewItems {
-			fmt.Fprintf(out, "  %s (row %d): %s\n", change.After.Name, change.Entry.Row, strings.Join(texts, ", "))
+			omittedFields[d.Field]++
 		}
 	}
-	if count > maxPreviewItems {
-		fmt.Fprintf(out, "  %d more item(s), with changed fields: %s\n", count-maxPreviewItems, formatCounts(others))
+	if omitted > 0 {
+		fmt.Fprintf(out, "  %d more item(s), with changed fields: %s\n", omitted, formatCounts(omittedFields))
 	}
+}
+
+func describeDifferences(change *importer.Change) string {
+	var texts []string
+	for _, d := range change.ListDifferences() {
+		texts = append(texts, fmt.Sprintf("%s %s -> %s", d.Field, quoteValue(d.Before), quoteValue(d.After)))
+	}
+	if len(texts) == 0 {
+		return "no field changes, only how the row is identified or read"
+	}
+	return strings.Join(texts, ", ")
 }
 
 // printCancellations names every item, because each is a deadline that is no longer tracked.

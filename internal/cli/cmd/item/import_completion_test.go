@@ -1,0 +1,135 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
+
+func TestImport_KeepsARowWithAnUncertainCompletionActive(t *testing.T) {
+	t.Parallel()
+	const expired, lastYears = "Name,Date completed,Expires\nA,2023-11-20,2026-11-20\n", "Title,Due,Date completed\nA,2026-11-20,2025-11-20\n"
+	const ambiguous = "Title,Due,Closed on\nA,2026-11-20,02/10/2026\n"
+	const mixed = "Title,Due,Closed on\nA,20/11/2026,02/10/2026\nB,20/11/2026,10/25/2026\n"
+	const active, advice = "a 2026-11-20", "Warning: row 2: |--column completed-at"
+	runImportCases(t, map[string]importCase{
+		"expired":             importOnce("", expired, advice, active),
+		"shortly before":      importOnce("", "Name,Date completed,Valid until\nA,2026-11-19,2026-11-20\n", advice, active),
+		"check mark":          importOnce("", "Name,Finished,Expires\nA,yes,2026-11-20\n", advice, active),
+		"last year's":         importOnce("", lastYears, advice, active),
+		"181 days":            importOnce("", "Title,Due,Closed on\nA,2026-11-20,2026-05-23\n", advice, active),
+		"180 days":            importOnce("", "Title,Due,Closed on\nA,2026-11-20,2026-05-24\n", "!completed-at=HEADER", active+" Completed 05-24"),
+		"too early if US":     importOnce("", ambiguous, advice, active),
+		"recent in any order": importOnce("", "Title,Due,Closed on\nA,2026-11-20,09/10/2026\n", "", active+" Completed"),
+		"impossible date":     importOnce("", "Title,Due,Closed on\nA,2026-11-20,2026-02-30\n", advice, active),
+		"column chosen":       importOnce("--column completed-at=DateCompleted", expired, "", active+" Completed 11-20"),
+		"status decides":      importOnce("", "Name,Date completed,Expires,Status\nA,2023-11-20,2026-11-20,Done\n", "", active+" Completed 11-20"),
+		"date as the status":  importOnce("", "Name,Completed,Expires\nA,2023-11-20,2026-11-20\n", "row 2: done, although|--column status=", active+" Completed 11-20"),
+		"order omitted later": {[]importRun{
+			{flags: "--date-format DMY", file: ambiguous}, {file: ambiguous, output: "1 unchanged"},
+		}, active + " Completed 10-02"},
+		"columns in different orders": {
+			[]importRun{{file: mixed}, {file: mixed, output: "2 unchanged"}}, active + ", b 2026-11-20 Completed 10-25",
+		},
+		"column chosen later":  {[]importRun{{file: lastYears}, {flags: "--column completed-at=DateCompleted", file: lastYears}}, active + " Completed 11-20"},
+		"done again this year": {[]importRun{{file: lastYears}, {file: strings.Replace(lastYears, "2025-11-20", "2026-11-19", 1)}}, active + " Completed 11-19"},
+	})
+}
+
+func TestImport_UnchangedRowKeepsItsStateAsTimePasses(t *testing.T) {
+	t.Parallel()
+	for name, file := range map[string]string{
+		"training expires":       "Name,Date completed,Expires\nA,2025-03-01,2027-03-01\n",
+		"planned date passes":    "Title,Due,Completed on\nA,2027-03-01,2027-02-01\n",
+		"planned for tomorrow":   "Title,Due,Completed on\nA,2027-03-01,2026-12-02\n",
+		"planned for tonight":    "Title,Due,Completed on\nA,2027-03-01,2026-12-01 20:00\n",
+		"planned in some order":  "Title,Due,Completed on\nA,2027-03-01,01/02/2027\n",
+		"planned beside a state": "Title,Due,Status,Completed on\nA,2027-03-01,,2027-02-01\n",
+	} {
+		for _, flags := range []string{"", " --column completed-at=CompletedOn"} {
+			if flags != "" && !strings.Contains(file, "Completed on") {
+				continue
+			}
+			t.Run(name+flags, func(t *testing.T) {
+				t.Parallel()
+				s := clitest.NewShell(t, clitest.FakeOperator(nil))
+				runImport(t, s, importInZone+flags, file, cmdutil.ExitOK)
+				s.Clock.SetTime(clitest.Now.AddDate(1, 0, 0))
+				runImport(t, s, importInZone+flags, file, cmdutil.ExitOK, "1 unchanged", "not finished")
+				if got := describeItems(t, s); got != "a 2027-03-01" {
+					t.Errorf("got %q, want an active item", got)
+				}
+			})
+		}
+	}
+}
+
+func TestImport_PlannedDateCompletesOnceItsCellChanges(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, clitest.FakeOperator(nil))
+	const start = "Title,Due,Completed on\nA,2027-03-01,"
+	runImport(t, s, importInZone, start+"2027-02-15\n", cmdutil.ExitOK)
+	s.Clock.SetTime(clitest.Now.AddDate(0, 3, 0))
+	runImport(t, s, importInZone, start+"15 Feb 2027\n", cmdutil.ExitOK, "1 unchanged")
+	runImport(t, s, importInZone, start+"2027-02-16\n", cmdutil.ExitOK, `state "Active" -> "Completed"`)
+	runImport(t, s, importInZone, start+"2027-02-16\n", cmdutil.ExitOK, "1 unchanged")
+}
+
+func TestImport_CompletesThePreviousDeadlineOfAYearlyRow(t *testing.T) {
+	t.Parallel()
+	const open, done, renewed = "2026-11-20,", "2026-11-20,2026-11-18", "2027-11-20,2026-11-18"
+	for name, steps := range map[string][]string{
+		"in one run":      {open, renewed, renewed},
+		"in two runs":     {open, done, renewed, renewed},
+		"stale next time": {open, renewed, "2028-11-20,2026-11-18", "2028-11-20,2026-11-18"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			item := runSteps(t, "Completed on", steps, "1 unchanged").GetItem("a")
+			if item.Wanted() != v1alpha1.StateActive {
+				t.Errorf("got the state %s, want Active", item.Wanted())
+			}
+			if c := item.Spec.Completion; c == nil || c.DueTime.Year() != 2026 || c.Time.Day() != 18 {
+				t.Errorf("got the completion %+v, want that of 18 November for the first deadline", c)
+			}
+		})
+	}
+}
+
+// 2d021a5c completed an expired training as this version does if the user chooses the column.
+func TestImport_ReopensAndListsOnlyWhatAnImportCompleted(t *testing.T) {
+	t.Parallel()
+	const trainings = 25
+	var file strings.Builder
+	file.WriteString("Name,Date completed,Expires,Status\nUser,2023-11-20,2026-11-20,\nPatched,2023-11-20,2026-11-20,\n")
+	file.WriteString("Cancelled,2023-11-20,2026-11-20,\nDone,2023-11-20,2026-11-20,done\n")
+	s := clitest.NewShell(t, clitest.FakeOperator(nil))
+	runImport(t, s, importInZone+" --column completed-at=", file.String(), cmdutil.ExitOK)
+	runImport(t, s, "complete user", "", cmdutil.ExitOK)
+	runImport(t, s, "cancel cancelled --yes", "", cmdutil.ExitOK)
+	editItem(t, s, "patched", func(spec *v1alpha1.WorkItemSpec) { spec.State = v1alpha1.StateCompleted })
+	listed := []string{"Warning: rows 6-30: an earlier import completed"}
+	for i := range trainings {
+		fmt.Fprintf(&file, "Training %d,2023-11-20,2026-11-20,\n", i)
+		listed = append(listed, fmt.Sprintf(`training-%d (row %d): state "Completed" -> "Active"`, i, i+6))
+	}
+	runImport(t, s, importInZone+" --column completed-at=DateCompleted", file.String(), cmdutil.ExitOK)
+
+	runImport(t, s, importInZone, file.String(), cmdutil.ExitOK, listed...)
+	for name := range listItemVersions(t, s) {
+		item := s.GetItem(name)
+		if isActive := item.Wanted() == v1alpha1.StateActive; isActive != strings.HasPrefix(name, "training") {
+			spec, _ := json.Marshal(item.Spec)
+			t.Errorf("want only the trainings to be active, but %s has %s", name, spec)
+		}
+	}
+	runImport(t, s, importInZone, file.String(), cmdutil.ExitOK, "29 unchanged")
+}

@@ -1,0 +1,122 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"regexp"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// maxDaysEarly is how long before a due date the work is believed to be done. An earlier date is more likely that of last year's
+// fire drill than of this year's.
+const maxDaysEarly = 180
+
+const chooseCompletion = `; if it ends the task, add a status such as "done", or use --column completed-at=HEADER`
+
+// expiryHeaderPattern matches a due column that ends what a date of completion began, as for a training or a key.
+var expiryHeaderPattern = regexp.MustCompile(`expir|valid|notafter|renew|rotation|secretend|certificateend|^eol$|endoflife`)
+
+// judgeCompletion returns the state of a row that has a date of completion and no status. The result does not depend on the
+// current time, so that an unchanged row keeps its state.
+func (p *parser) judgeCompletion(e *Entry) v1alpha1.WorkItemState {
+	if p.Mapping[FieldCompletedAt] != "" {
+		return v1alpha1.StateCompleted
+	}
+	if p.hasExpiryHeader() {
+		e.isUncertain = true
+		p.warn(e.Row, "the date of completion may be when the validity began, so the row counts as not finished"+chooseCompletion)
+		return ""
+	}
+	dates := p.listDoneDates(e, FieldCompletedAt)
+	isMeantAsDate := newDateCell(p.columns.readCell(e.cells, FieldCompletedAt)).isUsable()
+	if len(dates) == 0 && isMeantAsDate {
+		e.isUncertain = true
+		p.warn(e.Row, "the date of completion is not a valid date, so the row counts as not finished"+chooseCompletion)
+		return ""
+	}
+	if !isAnyLongBefore(dates, e.Item.Spec.DueTime) {
+		return v1alpha1.StateCompleted
+	}
+	e.isUncertain = true
+	if len(dates) > 1 {
+		p.warn(e.Row, "day and month of the date of completion are ambiguous, so the row counts as not finished"+chooseCompletion)
+		return ""
+	}
+	e.earlierDone = &dates[0]
+	p.warn(e.Row, "the date of completion is more than %d days before the due date, so the row counts as not finished"+chooseCompletion, maxDaysEarly)
+	return ""
+}
+
+// isStatusDoubtful reports whether a row's status is a date, below a header such as "Completed", that would be uncertain as a date
+// of completion.
+func (p *parser) isStatusDoubtful(e *Entry) bool {
+	dates := p.listDoneDates(e, FieldStatus)
+	if len(dates) == 0 || p.Mapping[FieldStatus] != "" {
+		return false
+	}
+	return p.hasExpiryHeader() || isAnyLongBefore(dates, e.Item.Spec.DueTime)
+}
+
+func (p *parser) hasExpiryHeader() bool {
+	return expiryHeaderPattern.MatchString(normalizeHeader(p.columns.readHeader(FieldDue)))
+}
+
+// findPlannedDates returns the readings of a row's date of completion that were in the future when it was first imported. That such
+// a day has passed does not show that the work was done.
+func (p *parser) findPlannedDates(e *Entry) []string {
+	var planned []string
+	for _, date := range p.listDoneDates(e, FieldCompletedAt) {
+		if date.earliest().After(p.Now) || slices.Contains(e.last.PlannedDone, date.local) {
+			planned = append(planned, date.local)
+		}
+	}
+	return planned
+}
+
+// listDoneDates returns what a cell can mean: one date, several if the order of day and month is unknown, or none.
+func (p *parser) listDoneDates(e *Entry, field Field) []parsedDate {
+	column := p.doneDates[field]
+	cell := newDateCell(p.columns.readCell(e.cells, field))
+	if cell.text == "" {
+		return nil
+	}
+	date, err := p.parseDate(column, cell, "")
+	if err == nil {
+		return []parsedDate{date}
+	}
+	var dates []parsedDate
+	for _, order := range column.listPossibleOrders(cell.style) {
+		date, err := p.parseDate(column, cell, order)
+		if err != nil {
+			continue
+		}
+		if date.local == e.last.LocalDone {
+			return []parsedDate{date} // An earlier run knew the order, from a flag or from a row that is gone.
+		}
+		dates = append(dates, date)
+	}
+	return dates
+}
+
+// earliest returns the first instant that a cell can mean.
+func (d parsedDate) earliest() time.Time {
+	if d.isDay {
+		return d.day
+	}
+	return d.at.Time
+}
+
+// isLongBefore reports whether a date is more than maxDaysEarly calendar days before a due time, which may be nil.
+func (d parsedDate) isLongBefore(due *metav1.Time) bool {
+	return due != nil && !due.Time.Before(d.day.AddDate(0, 0, maxDaysEarly+1))
+}
+
+func isAnyLongBefore(dates []parsedDate, due *metav1.Time) bool {
+	return slices.ContainsFunc(dates, func(date parsedDate) bool { return date.isLongBefore(due) })
+}

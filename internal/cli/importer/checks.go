@@ -63,25 +63,24 @@ func (p *parser) checkQuotes(table *spreadsheet.Table) {
 }
 
 // checkConvertedDates warns about a column that a spreadsheet program has read in the wrong order. It then converts the dates with a
-// day up to 12, which swaps day and month, and leaves the others as text.
+// day up to 12, which swaps day and month, and leaves the others as text. Correct dates prove nothing, because the
+// wrong ones may have been pasted below them.
 func (p *parser) checkConvertedDates() {
 	var converted []*Entry
-	// unconverted counts the text dates with a day above 12, and others the date cells with one, which were entered correctly.
-	unconverted, others := 0, 0
+	hasUnconverted := false
 	for i := range p.Entries {
 		e := &p.Entries[i]
 		at, _ := time.Parse(time.DateTime, e.localDue)
-		isText, isConverted := e.date.style != "" && !strings.ContainsFunc(e.date.style, unicode.IsLetter), e.date.style == "" && isYearFirst(e.date.text)
-		switch {
-		case isText && at.Day() > monthsPerYear:
-			unconverted++
-		case isConverted && at.Day() > monthsPerYear:
-			others++
-		case isConverted && swapDayAndMonth(e.localDue) != "":
+		isText := e.date.style != "" && !strings.ContainsFunc(e.date.style, unicode.IsLetter)
+		if isText && at.Day() > monthsPerYear {
+			hasUnconverted = true
+		}
+		isDateCell := e.date.style == "" && isYearFirst(e.date.text)
+		if isDateCell && swapDayAndMonth(e.localDue) != "" {
 			converted = append(converted, e)
 		}
 	}
-	if unconverted == 0 || len(converted) <= others {
+	if !hasUnconverted || len(converted) == 0 {
 		return
 	}
 	var rows []int
@@ -89,7 +88,7 @@ func (p *parser) checkConvertedDates() {
 		rows = append(rows, e.Row)
 	}
 	p.Warnings = append(p.Warnings, fmt.Sprintf("%s: day and month may be swapped, such as %s for %s, because a spreadsheet program seems to "+
-		"have converted only the dates with a day up to 12; correct these cells, and then write all dates like 2027-03-01",
+		"have converted only the dates with a day up to 12; check these cells, and then write all dates like 2027-03-01",
 		spreadsheet.FormatRows(rows), converted[0].localDue[:len(time.DateOnly)], swapDayAndMonth(converted[0].localDue)))
 }
 

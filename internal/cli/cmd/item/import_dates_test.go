@@ -228,7 +228,13 @@ func TestImport_ReadsWorkbookCellsOrNamesThem(t *testing.T) {
 		"half converted and exported": importOnce("", "Title,Due\nA,2027-10-02\nB,15/03/2027\n", "Warning: row 2: day and month", "a 2027-10-02, b 2027-03-15"),
 		"half converted and extended": importOnce("", "Title,Due\nA,2027-10-02\nB,15/03/2027\nC,2027-10-20\nD,2027-11-04\n", "Warning: rows 2, 5: day",
 			"a 2027-10-02, b 2027-03-15, c 2027-10-20, d 2027-11-04"),
-		"mixed, but not converted": importOnce("", "Title,Due\nA,2027-10-02\nB,15/03/2027\nC,2027-10-20\n", "!swapped", "a 2027-10-02, b 2027-03-15, c 2027-10-20"),
+		"pasted below correct dates": importOnce("", editWorkbook(t, "half-pasted"), "Warning: rows 6-7, 9: day and month may be swapped",
+			"pasted-1 2027-10-02, pasted-2 2027-03-15, pasted-3 2027-11-04, pasted-4 2027-04-28, typed-1 2027-01-31, typed-2 2027-02-15, "+
+				"typed-3 2027-03-31, typed-4 2027-06-30, typed-5 2027-09-01"),
+		"as many correct dates": importOnce("", "Title,Due\nA,2027-10-02\nB,15/03/2027\nC,2027-10-20\n", "Warning: row 2: day and month",
+			"a 2027-10-02, b 2027-03-15, c 2027-10-20"),
+		"mixed, but nothing to swap": importOnce("", "Title,Due\nA,2027-10-10\nB,15/03/2027\nC,2027-10-20\n", "!swapped",
+			"a 2027-10-10, b 2027-03-15, c 2027-10-20"),
 	})
 }
 

@@ -5,6 +5,7 @@ package cmdutil
 
 import (
 	"errors"
+	"fmt"
 	"regexp"
 	"strings"
 	"time"
@@ -94,6 +95,16 @@ func ParseDueFlag(flag, text string, now time.Time) (*metav1.Time, error) {
 	}
 	return apiutil.Timestamp(at), nil
 }
+
+// WarnAboutTimeRange prints a warning if a parsed time may have been meant as a range.
+func (f *Factory) WarnAboutTimeRange(text string) {
+	if warning := datetime.CheckTimeRange(text); warning != "" {
+		fmt.Fprintf(f.MessageWriter(), "Warning: in %q, %s\n", text, warning)
+	}
+}
+
+// Until returns the text of the time, whether it is a flag or an argument.
+func (m *TimeFlags) Until() string { return m.until }
 
 // ConsumeArgs consumes a trailing time argument, as in "snooze x 2h", and returns the remaining names. A single
 // argument is always a name.

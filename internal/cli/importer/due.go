@@ -104,6 +104,9 @@ func (p *parser) setDue(e *Entry, cell spreadsheet.Cell) error {
 		p.warn(e.Row, "a number without a date format counts as a date, such as %s for %s; if it is one, format the cell as a date",
 			due.local[:len(time.DateOnly)], cell.Text)
 	}
+	if warning := datetime.CheckTimeRange(e.date.text); warning != "" {
+		p.warn(e.Row, "in a time such as %s, %s", spreadsheet.Quote(cell.Text), warning)
+	}
 	const maxYearsAgo, maxYearsAhead = 15, 50
 	if years := due.at.Year() - p.Now.Year(); years < -maxYearsAgo || years > maxYearsAhead {
 		p.warn(e.Row, "a date such as %s is decades away; check its year", due.at.Format(time.DateOnly))

@@ -4,11 +4,13 @@
 package datetime_test
 
 import (
+	"errors"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/test/util/timezones"
 )
 
 var india = time.FixedZone("IST", 5*3600+1800)
@@ -63,6 +65,7 @@ func TestParse_NamesTheCause(t *testing.T) {
 		"unknown time zone Europe/Belin":                            {"2027-03-01 17:00 Europe/Belin"},
 		"out of range for the month":                                {"2027-02-29", "31 Apr 2027"},
 		"out of range":                                              {"2027-03-01 25:00", "2027-03-01 13:00 PM", "2027-03-01 17:00+99:00"},
+		"no time zone has the UTC offset":                           {"2027-03-01 09:00-17:00", "2027-03-01 10:00\u201311:30", "2027-03-01 9:00-13", "2027-03-01T09:00:00+15:00"},
 		"is a Monday, not a Friday":                                 {"Fri 1 Mar 2027"},
 		"longer than 128 bytes":                                     {strings.Repeat("1", 1<<20)},
 		"unknown format": {
@@ -78,6 +81,50 @@ func TestParse_NamesTheCause(t *testing.T) {
 	}
 }
 
+func TestParse_AcceptsTheOffsetOfEveryZone(t *testing.T) {
+	t.Parallel()
+	for _, name := range timezones.ListAll(t) {
+		zone, err := time.LoadLocation(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for year := 2000; year <= 2030; year++ {
+			for _, month := range []time.Month{time.January, time.July} {
+				want := time.Date(year, month, 1, 12, 0, 0, 0, zone)
+				if got, _, err := datetime.Parse(want.Format(time.RFC3339), india); err != nil || !got.Equal(want) {
+					t.Fatalf("%s: got %s and %v, want %s", zone, got, err, want)
+				}
+			}
+		}
+	}
+}
+
+func TestCheckTimeRange(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]bool{
+		"2027-03-01 10:00-11:00":      true,
+		"2027-03-01 9:00\u20135:00":   true,
+		"2027-03-01 22:00-06:00 CET":  true,
+		"March 1, 2027 9am-11":        true,
+		"2027-03-01 10:00 -11:00":     true,
+		"10:00-11:00":                 true,
+		"2027-03-01T10:00:00-11:00":   false,
+		"2027-03-01T10:00:00.5-11:00": false,
+		"2027-03-01 10:00:00-05":      false,
+		"2027-03-01 10:00 -0500":      false,
+		"2027-03-01 10:00 UTC-11":     false,
+		"2027-03-01 10:00+11:00":      false,
+		"2027-03-01-05:00":            false,
+	} {
+		if _, err := datetime.ParseFrom(text, time.Time{}, 0); err != nil {
+			t.Errorf("%q: %v", text, err)
+		}
+		if warning := datetime.CheckTimeRange(text); (warning != "") != want {
+			t.Errorf("%q: got %q, want a warning: %t", text, warning, want)
+		}
+	}
+}
+
 func FuzzParse(f *testing.F) {
 	for _, texts := range spellings {
 		for _, text := range texts {
@@ -88,6 +135,9 @@ func FuzzParse(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		at, isDay, err := datetime.Parse(text, time.UTC)
 		fromNow, fromNowErr := datetime.ParseFrom(text, now, 0)
+		if errors.Is(err, datetime.ErrOffset) {
+			return // The standard library accepts any offset below 24 hours.
+		}
 		if want, stdErr := time.Parse(time.RFC3339, text); stdErr == nil && len(text) <= 128 && at.Unix() != want.Unix() {
 			t.Fatalf("%q: got %s and %v, the standard library has %s", text, at, err, want)
 		}

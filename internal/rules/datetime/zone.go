@@ -63,12 +63,45 @@ func parseZone(words []string, wall time.Time, fallback *time.Location) (*time.L
 	return nil, fmt.Errorf("time zone %s is unknown or ambiguous; use Z or an offset such as +01:00", name)
 }
 
+// ErrOffset means that no time zone has the UTC offset in a text, which is usually the end of a time range.
+var ErrOffset = errors.New("no time zone has the UTC offset")
+
+// fractionalOffsets lists the offsets of this century that are not whole hours.
+var fractionalOffsets = []string{
+	"-09:30", "-04:30", "-03:30", "-02:30", "+03:30", "+04:30", "+05:30", "+05:45", "+06:30", "+08:30", "+08:45", "+09:30", "+09:45",
+	"+10:30", "+11:30", "+12:45", "+13:45",
+}
+
+// The range of the whole hours that zones are ahead of UTC.
+const (
+	minOffsetHours = -12
+	maxOffsetHours = 14
+)
+
 func parseOffset(word string) (*time.Location, error) {
 	m := offsetPattern.FindStringSubmatch(word)
-	t, err := time.Parse("-0700", fmt.Sprintf("%s%02d%02d", m[1], parseNumber(m[2]), parseNumber(m[3])))
+	offset := fmt.Sprintf("%s%02d:%02d", m[1], parseNumber(m[2]), parseNumber(m[3]))
+	t, err := time.Parse("-07:00", offset)
 	if err != nil {
 		return nil, errors.New("the UTC offset is out of range")
 	}
 	_, seconds := t.Zone()
+	hours := seconds / 3600
+	isWholeHour := seconds%3600 == 0 && hours >= minOffsetHours && hours <= maxOffsetHours
+	if !isWholeHour && !slices.Contains(fractionalOffsets, offset) {
+		return nil, fmt.Errorf("%w %s; if this is a time range, give only the time that is the deadline", ErrOffset, offset)
+	}
 	return time.FixedZone("", seconds), nil
+}
+
+// timeRangePattern matches a time without seconds that a negative offset follows. Programs write the seconds, as RFC 3339 requires.
+var timeRangePattern = regexp.MustCompile(`(?i)(?:^|[\s,T])\d\d?(?::\d\d(?:\s?[AP]M)?|\s?[AP]M)\s*[\p{Pd}\x{2212}](\d\d?(?::\d\d)?)(?:[^\d:]|$)`)
+
+// CheckTimeRange returns a warning if the UTC offset of a valid date may be the end of a time range, as in 10:00-11:00, or else "".
+func CheckTimeRange(text string) string {
+	m := timeRangePattern.FindStringSubmatch(text)
+	if m == nil {
+		return ""
+	}
+	return "-" + m[1] + " is read as a UTC offset; if this is a time range, give only the time that is the deadline"
 }

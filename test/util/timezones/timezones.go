@@ -34,15 +34,21 @@ func Main(m *testing.M) int {
 }
 
 func useEmbeddedData() error {
-	root, err := exec.Command("go", "env", "GOROOT").Output()
+	archive, err := findArchive()
 	if err != nil {
 		return err
 	}
-	archive := filepath.Join(strings.TrimSpace(string(root)), "lib", "time", "zoneinfo.zip")
-	if _, err := os.Stat(archive); err != nil {
-		return err
-	}
 	return os.Setenv("ZONEINFO", archive)
+}
+
+func findArchive() (string, error) {
+	root, err := exec.Command("go", "env", "GOROOT").Output()
+	if err != nil {
+		return "", err
+	}
+	archive := filepath.Join(strings.TrimSpace(string(root)), "lib", "time", "zoneinfo.zip")
+	_, err = os.Stat(archive)
+	return archive, err
 }
 
 // ForEachBoundary calls check for every year end and offset change from 2026 to 2050, in a subtest per zone.
@@ -73,7 +79,17 @@ func listZones(t *testing.T) []string {
 	if !*all {
 		return sample
 	}
-	archive, err := zip.OpenReader(os.Getenv("ZONEINFO"))
+	return ListAll(t)
+}
+
+// ListAll returns the names of all time zones.
+func ListAll(t *testing.T) []string {
+	t.Helper()
+	path, err := findArchive()
+	if err != nil {
+		t.Fatal(err)
+	}
+	archive, err := zip.OpenReader(path)
 	if err != nil {
 		t.Fatal(err)
 	}

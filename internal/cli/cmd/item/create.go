@@ -82,6 +82,7 @@ must name a provider.`,
 		if err := o.fillItem(item, now); err != nil {
 			return err
 		}
+		f.WarnAboutTimeRange(o.due)
 		if due := item.Spec.DueTime; due != nil && due.Before(apiutil.Timestamp(now)) {
 			f.Notef("%s is in the past, so %s is overdue immediately", printers.LocalTime(due, now), name)
 		}

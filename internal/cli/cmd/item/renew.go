@@ -20,10 +20,16 @@ import (
 const noNextDueTime = "none"
 
 func (o *completeOptions) parseNext() (err error) {
-	if o.isFinal = strings.EqualFold(strings.TrimSpace(o.nextText), noNextDueTime); !o.isFinal {
-		o.next, err = cmdutil.ParseFutureFlag("next", o.nextText, o.Clock.Now())
+	o.isFinal = strings.EqualFold(strings.TrimSpace(o.nextText), noNextDueTime)
+	if o.isFinal {
+		return nil
 	}
-	return err
+	o.next, err = cmdutil.ParseFutureFlag("next", o.nextText, o.Clock.Now())
+	if err != nil {
+		return err
+	}
+	o.WarnAboutTimeRange(o.nextText)
+	return nil
 }
 
 // completeOrRenew completes an item, and sets the next due time if --next or spec.renewal gives one.

@@ -54,6 +54,7 @@ To complete an item and set its next due time, use "complete --next".`,
 		if to == nil {
 			return cmdutil.UsageErrorf("specify the new due time, such as --to 2027-03-01")
 		}
+		f.WarnAboutTimeRange(text)
 		return action.changeItems(f, cmd, args, flags, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
 			return reschedule(item, keepTimeOfDay(to, text, item, f.Clock.Now()), f.Clock.Now())
 		})

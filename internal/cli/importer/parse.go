@@ -143,6 +143,7 @@ func Parse(table *spreadsheet.Table, options Options) (*Import, []error) {
 	for _, order := range p.dates.inferred {
 		p.Notes = append(p.Notes, fmt.Sprintf("read ambiguous dates as %s, which fits all rows; to change that, use --date-format", order))
 	}
+	p.checkIgnoredColumns()
 	p.Notes = append(p.Notes, p.rowNotes.list()...)
 	p.Warnings = append(p.Warnings, p.rowWarnings.list()...)
 	p.checkConvertedDates()

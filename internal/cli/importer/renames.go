@@ -53,18 +53,33 @@ func (im *Import) indexLookalikes() *lookalikes {
 	return l
 }
 
-// findPredecessor returns the item without a row that most likely belongs to an entry, or nil.
+// findPredecessor returns the item without a row whose date or title matches an entry best, or nil.
 func (l *lookalikes) findPredecessor(e *Entry) *v1alpha1.WorkItem {
 	title := e.Item.Spec.Title
 	if item := findClosest(title, l.byDate[e.localDue], l.byTitle[strings.ToLower(title)]); item != nil {
 		return item
 	}
+	if e.keyField == FieldID {
+		return nil // With another ID and another date, a similar title is another task, such as the rotation of another key.
+	}
 	// A much later date would reopen a finished item anyway.
 	earliest := apiutil.TimeOf(e.Item.CurrentDueTime()).AddDate(0, -1, 0)
-	similar := slices.DeleteFunc(slices.Clone(l.finished[:min(len(l.finished), maxCandidates)]), func(item *v1alpha1.WorkItem) bool {
-		return apiutil.TimeOf(item.CurrentDueTime()).Before(earliest) || 2*countCommon(title, item.Spec.Title) < len(title)
+	finished := slices.DeleteFunc(listSimilar(title, l.finished), func(item *v1alpha1.WorkItem) bool {
+		return apiutil.TimeOf(item.CurrentDueTime()).Before(earliest)
 	})
-	return findClosest(title, l.active, similar)
+	return findClosest(title, listSimilar(title, l.active), finished)
+}
+
+// listSimilar returns the items that share at least three quarters of a title, as after the correction of a typo.
+func listSimilar(title string, items []*v1alpha1.WorkItem) []*v1alpha1.WorkItem {
+	var similar []*v1alpha1.WorkItem
+	for _, item := range items[:min(len(items), maxCandidates)] {
+		length := max(len(title), len(item.Spec.Title))
+		if 4*countCommon(title, item.Spec.Title) >= 3*length {
+			similar = append(similar, item)
+		}
+	}
+	return similar
 }
 
 // listRenameWarnings names the new rows that may already have an item. They are not matched without --rename, because a rotated key

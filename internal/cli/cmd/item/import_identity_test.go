@@ -4,8 +4,12 @@
 package item_test
 
 import (
+	"strings"
 	"testing"
 
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
@@ -72,6 +76,30 @@ func TestImport_KeepsOrNamesTheItemOfARenamedRow(t *testing.T) {
 			{file: "ID,Title,Due\n1,A,2027-01-01\n"}, {file: "cancel 1 --yes"}, {file: "ID,Title,Due\n1,B,2027-01-01\n", output: "row 2: the item stays"},
 		}, "1 2027-01-01 Cancelled"},
 	})
+}
+
+func TestImport_AdvisesARenameOnlyIfTheTitleOrTheDateMatches(t *testing.T) {
+	t.Parallel()
+	const jira, sheet = "Issue key,Summary,Due date\n", "Title,Due\n"
+	for name, tt := range map[string]struct{ before, after, want string }{
+		"unrelated issues": {jira + "OPS-1,Renew VPN,2027-03-01\n", jira + "OPS-2,Audit,2027-04-01\nOPS-3,Renew DNS,2027-05-01\n", "!--rename"},
+		"similar issue":    {jira + "OPS-1,Rotate key 1,2027-03-01\n", jira + "OPS-2,Rotate key 2,2027-04-01\n", "!--rename"},
+		"moved issue":      {jira + "OPS-1,Renew VPN,2027-03-01\n", jira + "SEC-1,Renew VPN,2027-04-01\n", "--rename ops-1=sec-1"},
+		"same date":        {jira + "OPS-1,Renew VPN,2027-03-01\n", jira + "SEC-1,Order VPN,2027-03-01\n", "--rename ops-1=sec-1"},
+		"unrelated title":  {sheet + "Renew the firewall licence,2027-03-01\n", sheet + "Renew the office lease,2027-04-01\n", "!--rename"},
+		"corrected title":  {sheet + "Renw VPN,2027-03-01\n", sheet + "Renew VPN,2027-04-01\n", "--rename renw-vpn=renew-vpn"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := clitest.NewShell(t, interceptor.Funcs{})
+			runImport(t, s, importInZone, tt.before, cmdutil.ExitOK)
+			s.Input = tt.after
+			_, output, _ := s.Run(importInZone)
+			if text, isAbsent := strings.CutPrefix(tt.want, "!"); strings.Contains(output, text) == isAbsent {
+				t.Errorf("want %q, got\n%s", tt.want, output)
+			}
+		})
+	}
 }
 
 func TestImport_CancelsMissingItemsOnRequest(t *testing.T) {

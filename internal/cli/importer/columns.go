@@ -40,6 +40,9 @@ func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 	if !c.has(FieldTitle) && c.has(FieldName) {
 		c.index[FieldTitle] = c.index[FieldName]
 	}
+	if _, isTitleChosen := m[FieldTitle]; !isTitleChosen && !c.has(FieldTitle) {
+		c.useDomainAsTitle()
+	}
 	// Without due dates, an import would succeed and never notify, so that needs an explicit --column due=.
 	_, isDueChosen := m[FieldDue]
 	switch {
@@ -49,6 +52,18 @@ func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 		return c, c.newMissingError(FieldDue)
 	}
 	return c, nil
+}
+
+// useDomainAsTitle serves the exports of registrars. "Domain" is not among the known headers, because it is also a common value, and
+// because a sheet of domains would compete with the one that a workbook's import has read so far.
+func (c columns) useDomainAsTitle() {
+	column := slices.IndexFunc(c.header.Cells, func(cell spreadsheet.Cell) bool {
+		name := extractHeaderName(cell.Text)
+		return name == "domain" || name == "domainname"
+	})
+	if column >= 0 {
+		c.index[FieldTitle] = column
+	}
 }
 
 // preferVisible returns the visible columns among some in their order, or all of them if all are hidden.

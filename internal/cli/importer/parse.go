@@ -220,6 +220,10 @@ func (p *parser) setField(e *Entry, field Field, cell spreadsheet.Cell) (err err
 		spec.Title = strings.Join(strings.Fields(text), " ")
 	case FieldAssignee:
 		spec.Assignee = strings.Join(strings.Fields(text), " ")
+		if !isSingleAssignee(text) {
+			p.warn(e.Row, "an item has one assignee, so notifications for an owner such as %s go to the provider's default recipient; "+
+				"enter one name or one plain address", spreadsheet.Quote(text))
+		}
 	case FieldDescription:
 		spec.Description = text
 	case FieldPriority:

@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 var priorities = map[string]v1alpha1.WorkItemPriority{
@@ -57,6 +58,22 @@ func parseStatus(cell spreadsheet.Cell, header string) (state v1alpha1.WorkItemS
 		return v1alpha1.StateCancelled, true
 	}
 	return "", slices.Contains(activeWords, text)
+}
+
+var (
+	addressPattern = regexp.MustCompile(`\S@\S`)
+	listPattern    = regexp.MustCompile(`[,;\n]| / `)
+	// surnameFirstPattern matches a name as directories write it, such as "Rossi, Ada M."
+	surnameFirstPattern = regexp.MustCompile(`^\p{Lu}[^\s,;]*, \p{Lu}[^\s,;]*( \p{Lu}\.?)?$`)
+)
+
+// isSingleAssignee reports whether a cell is one name or one plain address, which a provider can route.
+func isSingleAssignee(text string) bool {
+	if addressPattern.MatchString(text) {
+		address, _ := apiutil.ParsePlainAddress(text)
+		return address != ""
+	}
+	return !listPattern.MatchString(text) || surnameFirstPattern.MatchString(text)
 }
 
 // parseLinks parses URLs that are separated by whitespace, or uses the cell's hyperlink target. The schema validates them.

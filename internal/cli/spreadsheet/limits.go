@@ -66,5 +66,5 @@ func (c *collector) add(row Row) error {
 }
 
 func newColumnLimitError(row, column int) error {
-	return fmt.Errorf("%s is beyond the limit of %d columns; delete the cell", Position(row, column), MaxColumns)
+	return fmt.Errorf("%s is beyond the limit of %d columns; delete the columns that you do not need", Position(row, column), MaxColumns)
 }

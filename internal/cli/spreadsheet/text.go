@@ -89,7 +89,8 @@ func chooseSeparator(text, candidates string, scoreHeader func(Row) int) byte {
 	return best
 }
 
-// splitRows returns up to limit non-empty rows. After an error, it returns the rows before it.
+// splitRows returns up to limit non-empty rows. After an error, it returns what it has read, including the start of
+// that row, so that a header with too many columns still shows its separator.
 //
 // It replaces encoding/csv, which either rejects a value such as `19" rack` or, with LazyQuotes, lets an unclosed quote
 // swallow the following rows. That package also cannot limit the number of fields.
@@ -102,12 +103,12 @@ func splitRows(text string, separator byte, limit int) ([]Row, error) {
 			value, rest, ok := cutField(text, separator)
 			switch {
 			case !ok:
-				return c.rows, fmt.Errorf("%s: the opening quote is not closed; add the closing quote, and double quotes within the value",
+				return append(c.rows, row), fmt.Errorf("%s: the opening quote is not closed; add the closing quote, and double quotes within the value",
 					Position(number, row.fields))
 			case row.fields < MaxColumns:
 				row.Cells = append(row.Cells, Cell{Text: value})
 			case strings.TrimSpace(value) != "":
-				return c.rows, newColumnLimitError(number, row.fields)
+				return append(c.rows, row), newColumnLimitError(number, row.fields)
 			}
 			hasMore, text = rest != "" && rest[0] == separator, rest[min(len(rest), 1):]
 		}

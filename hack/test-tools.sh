@@ -30,6 +30,13 @@ if [[ ${1:-} != install ]]; then
   exit
 fi
 
+can_install_packages() {
+  command -v apt-get >/dev/null || return 1
+  ((EUID != 0)) || return 0
+  [[ ${CI:-} == true ]] || return 1 # Elsewhere, the user decides whether to use sudo.
+  sudo --non-interactive true 2>/dev/null
+}
+
 packages=()
 has_chromium || packages+=(chromium)
 has_openssl || packages+=(openssl)
@@ -39,12 +46,17 @@ command -v jq >/dev/null || packages+=(jq)
 command -v shellcheck >/dev/null || packages+=(shellcheck)
 { has_express && has_oidc_provider; } || command -v npm >/dev/null || packages+=(npm)
 if ((${#packages[@]} > 0)); then
-  if ((EUID != 0)) || ! command -v apt-get >/dev/null; then
+  if ! can_install_packages; then
     echo "Install these Debian packages or their equivalents, then run make test-tools again: ${packages[*]}" >&2
     exit 1
   fi
-  apt-get update -qq
-  DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends "${packages[@]}" >/dev/null
+  # Only apt-get gets root, so that the user's tests can still write to bin and to Go's caches.
+  as_root=(env DEBIAN_FRONTEND=noninteractive)
+  if ((EUID != 0)); then
+    as_root=(sudo "${as_root[@]}")
+  fi
+  "${as_root[@]}" apt-get update -qq
+  "${as_root[@]}" apt-get install -qq --no-install-recommends "${packages[@]}" >/dev/null
 fi
 # npm removes the packages that a command does not name.
 { has_express && has_oidc_provider; } ||

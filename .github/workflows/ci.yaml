@@ -15,9 +15,6 @@ concurrency:
   group: ci-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
-env:
-  GOTOOLCHAIN: go1.26.8
-
 jobs:
   ci:
     runs-on: ubuntu-24.04
@@ -27,8 +24,13 @@ jobs:
       with:
         fetch-depth: 0 # Upgrades are tested from earlier commits.
         persist-credentials: false
+    - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
+      with:
+        go-version: "1.26"
+        check-latest: true
+        cache: false # The next step uses root's caches.
     # The e2e cluster needs root.
-    - run: sudo env PATH="$PATH" GOTOOLCHAIN="$GOTOOLCHAIN" REQUIRE_E2E=1 .ci/run
+    - run: sudo env PATH="$PATH" REQUIRE_E2E=1 .ci/run
 
   integration:
     runs-on: ubuntu-24.04
@@ -45,6 +47,11 @@ jobs:
       with:
         fetch-depth: 0
         persist-credentials: false
+    - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
+      with:
+        go-version: "1.26"
+        check-latest: true
+    - run: make test-tools
     # The sandbox of the runner's Chromium needs user namespaces.
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: make test-integration

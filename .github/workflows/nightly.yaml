@@ -11,9 +11,6 @@ on:
 permissions:
   contents: read
 
-env:
-  GOTOOLCHAIN: go1.26.8
-
 jobs:
   test-all:
     runs-on: ubuntu-24.04
@@ -23,5 +20,47 @@ jobs:
       with:
         fetch-depth: 0 # Upgrades are tested from earlier commits.
         persist-credentials: false
-    # The e2e cluster needs root.
-    - run: sudo env PATH="$PATH" GOTOOLCHAIN="$GOTOOLCHAIN" WORKITEM_TEST_REQUIRE_TOOLS=1 make test-all
+    - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
+      with:
+        go-version: "1.26"
+        check-latest: true
+        cache: false # The next step uses root's caches.
+    # The e2e cluster needs root. sudo removes the variable CI, which would let the cluster install its packages.
+    - run: sudo env PATH="$PATH" INSTALL_PACKAGES=true WORKITEM_TEST_REQUIRE_TOOLS=1 make test-all
+
+  kind:
+    # The release workflow calls this one for a tag, and must not depend on a job that has never run.
+    if: github.ref_type != 'tag'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+    - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+      with:
+        persist-credentials: false
+    - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
+      with:
+        go-version: "1.26"
+        check-latest: true
+    - name: Install as the README describes
+      run: kind create cluster && make image-load deploy
+    - name: Wait for the rollout
+      run: |
+        kubectl -n workitem-system rollout status deployment/workitem-operator --timeout=5m
+        kubectl -n workitem-system rollout status deployment/workitem-operator-planner --timeout=5m
+    - name: Wait for an item to become overdue
+      run: |
+        kubectl create -f - <<EOF
+        apiVersion: workitem.dev/v1alpha1
+        kind: WorkItem
+        metadata:
+          name: nightly
+        spec:
+          title: Become overdue on kind
+          dueTime: "$(date --utc --date='30 seconds' +%FT%TZ)"
+        EOF
+        kubectl wait workitems.workitem.dev/nightly --for=jsonpath='{.status.phase}'=Overdue --timeout=3m
+    - name: Show the pods and their logs
+      if: failure()
+      run: |
+        kubectl -n workitem-system describe pods
+        kubectl -n workitem-system logs --selector app.kubernetes.io/name=workitem-operator --prefix --tail 200

@@ -8,10 +8,6 @@ on:
 
 permissions: {}
 
-env:
-  # The release's checksums depend on the Go version.
-  GOTOOLCHAIN: go1.26.8
-
 jobs:
   ci:
     uses: ./.github/workflows/ci.yaml
@@ -43,6 +39,11 @@ jobs:
     - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
       with:
         persist-credentials: false
+    - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
+      with:
+        go-version: "1.26"
+        check-latest: true
+        cache: false # A release contains nothing that another job compiled.
     - id: build
       run: |
         digest=$(make --no-print-directory release VERSION="$VERSION")

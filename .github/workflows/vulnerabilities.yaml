@@ -11,10 +11,6 @@ on:
 permissions:
   contents: read
 
-env:
-  # The standard library is checked in the version that releases are built with.
-  GOTOOLCHAIN: go1.26.8
-
 jobs:
   govulncheck:
     runs-on: ubuntu-24.04
@@ -23,4 +19,9 @@ jobs:
     - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
       with:
         persist-credentials: false
+    # The standard library is checked in the version that releases are built with.
+    - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
+      with:
+        go-version: "1.26"
+        check-latest: true
     - run: make vulncheck

@@ -14,7 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
 
-// addAnswers adds the action page server if it is enabled. The server reads items directly from the API server, because
+// addAnswers adds the answer page server if it is enabled. The server reads items directly from the API server, because
 // it has no permission to list them for a cache.
 func addAnswers(mgr ctrl.Manager, s Settings) error {
 	if !s.Options.Runs(options.Answers) {

@@ -60,7 +60,7 @@ type Reconciler struct {
 	reports    reportLimiter
 	// deletionFailures has the last failure to create a deletion resolve, by item.
 	deletionFailures kube.Rejections
-	// answerURL is the URL of the action page. If it is empty, messages contain no answer link.
+	// answerURL is the URL of the answer page. If it is empty, messages contain no answer link.
 	answerURL string
 	// boardURL is the URL of the team board, to which digests link. It may be empty.
 	boardURL string
@@ -78,7 +78,7 @@ func New(c client.Client, api client.Reader, clk clock.WithTicker, recorder kube
 	return &Reconciler{client: c, api: api, clock: clk, events: recorder, providers: providers, created: cache.NewExpiringWithClock(clk)}
 }
 
-// LinkTo sets the URL of the action page that messages link to. Call it before the first reconciliation.
+// LinkTo sets the URL of the answer page that messages link to. Call it before the first reconciliation.
 func (r *Reconciler) LinkTo(address string) { r.answerURL = address }
 
 // SetBoardURL makes digests link to the team board.

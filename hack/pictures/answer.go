@@ -63,7 +63,7 @@ func newReleaseItem(due time.Time) *v1alpha1.WorkItem {
 	}
 }
 
-// drawActionPage takes screenshots of the action page.
+// drawActionPage takes screenshots of the answer page.
 func drawActionPage(tab context.Context) error {
 	due := time.Date(2027, 3, 1, 16, 0, 0, 0, time.UTC)
 	item := newReleaseItem(due)

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command pictures creates the screenshots for the README: the action page, and the email and Slack messages that
+// Command pictures creates the screenshots for the README: the answer page, and the email and Slack messages that
 // the last "make demo" saved in bin/notifications. With the argument board, it captures the local board and the
 // team board. With outage, it captures the dashboard for the outage that "make picture-outage"
 // recorded. It requires chromium.

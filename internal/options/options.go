@@ -31,7 +31,7 @@ const (
 	Schedule = "schedule"
 	// Source is the controller that creates items from dates in other objects.
 	Source = "source"
-	// Answers serves the action page, where users act on notifications.
+	// Answers serves the answer page, where users act on notifications.
 	Answers = "answers"
 )
 
@@ -66,19 +66,19 @@ type Options struct {
 	AllowProviderCIDRs []netip.Prefix
 	// Proxy is the HTTP proxy for requests to providers.
 	Proxy Proxy
-	// ClusterName identifies the cluster in notifications and on the action page. It may be empty.
+	// ClusterName identifies the cluster in notifications and on the answer page. It may be empty.
 	ClusterName string
 	// AuditLog writes the audit log to standard output.
 	AuditLog bool
-	// AnswerURL is the external base URL of the action page. If it is empty, messages contain no answer links.
+	// AnswerURL is the external base URL of the answer page. If it is empty, messages contain no answer links.
 	AnswerURL string
 	// BoardURL is the external URL of the team board. If it is empty, nothing links to it.
 	BoardURL string
 	// AnswerKeyDir holds the keys that sign answer links. It is re-read on every use.
 	AnswerKeyDir string
-	// AnswerAddress is the bind address of the action page.
+	// AnswerAddress is the bind address of the answer page.
 	AnswerAddress string
-	// AnswerAcknowledgeFor is how long an acknowledgement on the action page lasts.
+	// AnswerAcknowledgeFor is how long an acknowledgement on the answer page lasts.
 	AnswerAcknowledgeFor time.Duration
 	// GracePeriod is how long in-flight delivery attempts may continue during shutdown.
 	GracePeriod time.Duration

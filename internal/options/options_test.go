@@ -78,7 +78,7 @@ func TestValidFlags(t *testing.T) {
 				o.AnswerURL, o.Controllers = "https://workitems.example.com", []string{options.WorkItem}
 			}),
 		},
-		"action page": {
+		"answer page": {
 			[]string{"--controllers=answers", "--answer-key-dir=/keys", "--answer-bind-address=:80", "--answer-acknowledge-for=4h"},
 			with(func(o *options.Options) {
 				o.AnswerKeyDir, o.AnswerAddress, o.Controllers = "/keys", ":80", []string{options.Answers}

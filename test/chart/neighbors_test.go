@@ -32,7 +32,7 @@ import (
 const (
 	kubeSystem = metav1.NamespaceSystem
 	withPage   = "answers.enabled=true,answers.url=https://workitems.example.com"
-	// linkAcknowledgement is a change that only the action page may make.
+	// linkAcknowledgement is a change that only the answer page may make.
 	linkAcknowledgement = `{"spec":{"acknowledgement":{"by":"link:ops","occurrence":1}}}`
 )
 
@@ -216,7 +216,7 @@ func (i *installation) checkPlannerAndPage(item *v1alpha1.WorkItem) {
 	}
 	if account := i.accountOf("answers"); account != "" {
 		if err := dryRunPatch(ctx, i.As("system:serviceaccount:"+i.managerNamespace+":"+account), item, linkAcknowledgement); err != nil {
-			i.T.Error("the action page:", err)
+			i.T.Error("the answer page:", err)
 		}
 	}
 }

@@ -93,7 +93,7 @@ func TestPrometheusCanSelectByLabels(t *testing.T) {
 	}
 }
 
-// actionPageOverlay enables the action page. The component reads the page's URL from a ConfigMap and the chart from a
+// actionPageOverlay enables the answer page. The component reads the page's URL from a ConfigMap and the chart from a
 // value, so the overlay removes the environment variable.
 const actionPageOverlay = `
 resources: [CONFIG/default]

@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
 
-// actionPageName is the name shared by all of the action page's resources.
+// actionPageName is the name shared by all of the answer page's resources.
 const actionPageName = "workitem-operator-answers"
 
 // linkKeys sign the links.

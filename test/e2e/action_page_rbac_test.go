@@ -39,7 +39,7 @@ func (w *world) serviceAccountClient(namespace, account string) client.Client {
 	return w.ClientFor(cfg)
 }
 
-// pagePermissions are the action page's expected permissions: get and patch individual items, and authorize metrics requests.
+// pagePermissions are the answer page's expected permissions: get and patch individual items, and authorize metrics requests.
 var pagePermissions = []string{
 	"create subjectaccessreviews.authorization.k8s.io", "create tokenreviews.authentication.k8s.io",
 	"get workitems.workitem.dev", "list endpointslices.discovery.k8s.io [kubernetes]", "patch workitems.workitem.dev",

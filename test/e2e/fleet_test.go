@@ -66,7 +66,7 @@ type crash struct {
 	at          time.Time
 }
 
-// selector matches the manager's pods, excluding the planner and the action page.
+// selector matches the manager's pods, excluding the planner and the answer page.
 const selector = "app.kubernetes.io/name=workitem-operator,app.kubernetes.io/component notin (planner, answers, board)"
 
 // watchFleet starts watching the manager's pods.

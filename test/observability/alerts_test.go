@@ -256,7 +256,7 @@ func TestAlerts(t *testing.T) {
 			change: map[string]string{`workitem_controller_info{controller="schedule",pod="p"}`: "1 1 stale", `workitem_controller_info{controller="source",pod="p"}`: "1 1 stale"},
 			firing: []string{`WorkItemPlannerAbsent", controller="schedule", severity="warning"`, `WorkItemPlannerAbsent", controller="source", severity="warning"`},
 		},
-		"the action page is down": {
+		"the answer page is down": {
 			change: map[string]string{`workitem_controller_info{controller="answers",pod="q"}`: "1 1 stale"},
 			firing: []string{`WorkItemAnswersAbsent", controller="answers", severity="warning"`},
 		},

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package answers serves the action page that the link in a notification opens. The page shows one WorkItem and lets
+// Package answers serves the answer page that the link in a notification opens. The page shows one WorkItem and lets
 // the user acknowledge, complete or snooze it, or release an acknowledgement. The board serves the same page to
 // signed-in users; see UserPages.
 //

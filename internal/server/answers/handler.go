@@ -25,7 +25,7 @@ const (
 	adviceNotifiedWhenDue = "Notifications resume at that time unless the item is done."
 )
 
-// handler serves the action page.
+// handler serves the answer page.
 type handler struct {
 	itemWriter
 

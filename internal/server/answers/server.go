@@ -48,7 +48,7 @@ type Options struct {
 	Log    logr.Logger
 }
 
-// Server serves the action page. Any number of replicas can run.
+// Server serves the answer page. Any number of replicas can run.
 type Server struct{ Options }
 
 // NeedLeaderElection returns false, so that every replica serves the page.

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Item is the action page of one work item. Its strings are unescaped user input.
+// Item is the answer page of one work item. Its strings are unescaped user input.
 type Item struct {
 	// Result is the result of the submitted action, or nil if there was none.
 	Result *ActionResult

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package ui renders the HTML for the action page and the board.
+// Package ui renders the HTML for the answer page and the board.
 //
 // Each page is a self-contained document that loads no other resources. It works without JavaScript, which is used only
 // to show times in the user's time zone and to refresh live pages in place. User input is escaped. Serve pages with

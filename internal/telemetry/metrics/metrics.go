@@ -187,7 +187,7 @@ func RecordLateResult() { lateResults.Inc() }
 // RecordDeletionResolveFailure counts a failure to create a deletion resolve.
 func RecordDeletionResolveFailure() { deletionResolveFailures.Inc() }
 
-// AnswerRequestObserver returns the observer for the duration, in seconds, of action page requests with the given outcome. The
+// AnswerRequestObserver returns the observer for the duration, in seconds, of answer page requests with the given outcome. The
 // first call creates the series.
 func AnswerRequestObserver(outcome string) prometheus.Observer {
 	return answerRequests.WithLabelValues(outcome)

@@ -64,7 +64,7 @@ func toTrigger(r *httputil.ProxyRequest) {
 	r.SetURL(&url.URL{Scheme: "https", Host: "workitem-operator-trigger.workitem-system.svc"})
 }
 
-// toActionPage forwards a request to the action page's Service, as an Ingress does. Each request uses a new connection so that
+// toActionPage forwards a request to the answer page's Service, as an Ingress does. Each request uses a new connection so that
 // it can reach any replica.
 func toActionPage(r *httputil.ProxyRequest) {
 	r.SetURL(&url.URL{Scheme: "http", Host: "workitem-operator-answers.workitem-system.svc"})

@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// TestActionPageExportsMetrics runs the action page with its installed RBAC and flags, and scrapes its metrics.
+// TestActionPageExportsMetrics runs the answer page with its installed RBAC and flags, and scrapes its metrics.
 func TestActionPageExportsMetrics(t *testing.T) {
 	t.Parallel()
 	i := newInstallation(t, buildActionPageOverlay(t))

@@ -66,7 +66,7 @@ func TestResponderRoleAllowsOnlyActions(t *testing.T) {
 	})
 }
 
-// TestActionPageMayOnlyWriteActions checks what the ServiceAccount of the action page could do if the page were
+// TestActionPageMayOnlyWriteActions checks what the ServiceAccount of the answer page could do if the page were
 // compromised.
 func TestActionPageMayOnlyWriteActions(t *testing.T) {
 	env := framework.New(t)

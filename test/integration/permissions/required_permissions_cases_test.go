@@ -227,7 +227,7 @@ func (s *scenario) checkTrigger() {
 	s.expectPermissionRequired(succeeds)
 }
 
-// openActionPage loads the action page of an item, and returns its URL and the seal of its form. ok is false if the
+// openActionPage loads the answer page of an item, and returns its URL and the seal of its form. ok is false if the
 // page does not load.
 func (s *scenario) openActionPage() (url, seal string, ok bool) {
 	s.T.Helper()

@@ -93,7 +93,7 @@ type scenario struct {
 	platform *framework.Env
 	// manager is the manager that lacks the permission.
 	manager *framework.Manager
-	// page is the manager's action page. It is only set for the part "answers".
+	// page is the manager's answer page. It is only set for the part "answers".
 	page *framework.ActionPage
 }
 

@@ -13,7 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
-// ActionPage holds the address of the action page and the key that signs links to it.
+// ActionPage holds the address of the answer page and the key that signs links to it.
 type ActionPage struct {
 	// URL is the base URL of the page.
 	URL string
@@ -54,7 +54,7 @@ func WithActionPage(p *ActionPage) ManagerOption {
 // so an earlier request would fail to connect.
 func (m *Manager) awaitActionPage() {
 	m.env.T.Helper()
-	m.env.Eventually("the action page is served", Soon, func() error {
+	m.env.Eventually("the answer page is served", Soon, func() error {
 		if !strings.Contains(m.journal.String(), "Serving the answer page") {
 			return errors.New("its address has not been logged")
 		}

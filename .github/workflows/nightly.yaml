@@ -25,6 +25,8 @@ jobs:
         go-version: "1.26"
         check-latest: true
         cache: false # The next step uses root's caches.
+    # GitHub guarantees only 14 GB of free disk space, and this job compiles Kubernetes and many variants of the operator.
+    - run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
     # The e2e cluster needs root. sudo removes the variable CI, which would let the cluster install its packages.
     - run: sudo env PATH="$PATH" INSTALL_PACKAGES=true WORKITEM_TEST_REQUIRE_TOOLS=1 make test-all
 

@@ -51,13 +51,20 @@ func (p *parser) replaceUnusableIDs(skipped []Entry) {
 	affected := "these rows"
 	if isColumnIgnored {
 		affected = "all rows"
-		delete(p.columns.index, FieldID)
+		p.ignoreIDs()
 	}
 	p.Notes = append(p.Notes, fmt.Sprintf("%s: %s is empty or repeated, so the name or title identifies %s",
 		spreadsheet.FormatRows(rows), column, affected))
 	if p.IsOffline {
 		p.Warnings = append(p.Warnings, fmt.Sprintf("the generated names change while %s is empty or repeated in any row, so applying "+
 			"the manifests can duplicate items; complete the column, or always ignore it with --column id=", column))
+	}
+}
+
+func (p *parser) ignoreIDs() {
+	delete(p.columns.index, FieldID)
+	for i := range p.Entries {
+		p.Entries[i].id = ""
 	}
 }
 

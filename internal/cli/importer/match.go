@@ -65,12 +65,9 @@ func (p *parser) matchItems(skipped []Entry) error {
 			return fmt.Errorf("--rename %s=%s: %w", name, p.Renames[name], err)
 		}
 	}
-	for i := range p.Entries {
-		m.claim(&p.Entries[i], p.Entries[i].key)
-	}
-	for i := range skipped {
-		m.claim(&skipped[i], skipped[i].key)
-	}
+	m.claimCopies(p.Entries)
+	m.claimByKey(p.Entries)
+	m.claimByKey(skipped)
 	m.claimByTitle(p.Entries)
 	m.claimByTitle(skipped)
 	m.carryOver(p.Entries)
@@ -86,10 +83,32 @@ func (p *parser) matchItems(skipped []Entry) error {
 
 func findKey(item *v1alpha1.WorkItem) string { return cmp.Or(readRecord(item).Key, item.Name) }
 
+// claim gives a row the unclaimed item with a key, if there is one.
 func (m *matcher) claim(e *Entry, key string) {
-	if item := m.unclaimed[key]; item != nil {
-		e.Item.Name, e.last = item.Name, readRecord(item)
-		delete(m.unclaimed, key)
+	item := m.unclaimed[key]
+	if item == nil {
+		return
+	}
+	delete(m.unclaimed, key)
+	e.Item.Name = item.Name
+	e.last = readRecord(item)
+	if e.isIDReplaced {
+		e.key = key // The item keeps its ID, by which the row finds it again after the cell is corrected.
+	}
+}
+
+// claimByKey leaves out rows without an ID that have the same title, because the first could take the item of the second.
+func (m *matcher) claimByKey(entries []Entry) {
+	counts := map[string]int{}
+	for i := range entries {
+		counts[entries[i].key]++
+	}
+	for i := range entries {
+		e := &entries[i]
+		isAmbiguous := e.isIDReplaced && counts[e.key] > 1
+		if e.Item.Name == "" && !isAmbiguous {
+			m.claim(e, e.key)
+		}
 	}
 }
 
@@ -111,33 +130,6 @@ func (m *matcher) applyRename(name, key string) error {
 	delete(m.unclaimed, findKey(item))
 	m.unclaimed[key] = item
 	return nil
-}
-
-// claimByTitle gives a row whose ID has become unusable the item that it had under that ID.
-func (m *matcher) claimByTitle(entries []Entry) {
-	keysByTitle := map[string][]string{}
-	for key, item := range m.unclaimed {
-		title := readRecord(item).Cells[titleName]
-		keysByTitle[title] = append(keysByTitle[title], key)
-	}
-	for i := range entries {
-		e := &entries[i]
-		if !e.isIDReplaced || e.Item.Name != "" {
-			continue
-		}
-		keys := slices.Clone(keysByTitle[hashText(m.readTitle(e))])
-		keys = slices.DeleteFunc(keys, func(key string) bool { return m.unclaimed[key] == nil })
-		if slices.Contains(keys, e.id) {
-			m.claim(e, e.id)
-			continue
-		}
-		if len(keys) > 1 {
-			keys = slices.DeleteFunc(keys, func(key string) bool { return !m.hasDateOf(e, key) })
-		}
-		if len(keys) == 1 {
-			m.claim(e, keys[0])
-		}
-	}
 }
 
 // hasDateOf reports whether a row has the date with which an unclaimed item was last imported.
@@ -164,7 +156,8 @@ func (m *matcher) listFormerKeys(e *Entry) []string {
 	return keys
 }
 
-// carryOver gives a row the item that it had under a former key. Of several rows with that key, only the date can identify it.
+// carryOver gives a row the item that it had under a former key. If several rows have that key, or it is a repeated ID, the date
+// must match too.
 func (m *matcher) carryOver(entries []Entry) {
 	heirs := map[string][]*Entry{}
 	for i := range entries {
@@ -180,7 +173,7 @@ func (m *matcher) carryOver(entries []Entry) {
 		}
 	}
 	for key, rows := range heirs {
-		if len(rows) > 1 {
+		if len(rows) > 1 || rows[0].isIDReplaced {
 			rows = slices.DeleteFunc(rows, func(e *Entry) bool { return !m.hasDateOf(e, key) })
 		}
 		if len(rows) == 1 {

@@ -34,6 +34,8 @@ type record struct {
 	DateOrder DateOrder `json:"dateOrder,omitempty"`
 	// Key is the key of the item's row, if it is not the item's name.
 	Key string `json:"key,omitempty"`
+	// CopiedID is the ID in the item's row, if another row has or had it too.
+	CopiedID string `json:"copiedID,omitempty"`
 	// IsMissing is set if the import cancelled the item because it had no row.
 	IsMissing bool `json:"missing,omitempty"`
 }
@@ -68,7 +70,12 @@ func (r *record) writeTo(item *v1alpha1.WorkItem) {
 
 // updateFromEntry records how a row identifies its item, and how its date was read.
 func (r *record) updateFromEntry(e *Entry) {
-	r.Key, r.IsMissing = "", false
+	r.IsMissing = false
+	r.CopiedID = ""
+	if e.id != e.key {
+		r.CopiedID = e.id
+	}
+	r.Key = ""
 	if e.key != e.Item.Name {
 		r.Key = e.key
 	}

@@ -151,7 +151,7 @@ func Parse(table *spreadsheet.Table, options Options) (*Import, []error) {
 	return p.Import, nil
 }
 
-// selectRows adds an entry for each row that describes an item. It returns those that ShouldSkipUndated omits.
+// selectRows adds an entry for each row that describes an item. It returns the others that may have an item.
 func (p *parser) selectRows(rows []spreadsheet.Row) (skipped []Entry) {
 	var empty []int
 	for _, row := range rows {
@@ -160,6 +160,9 @@ func (p *parser) selectRows(rows []spreadsheet.Row) (skipped []Entry) {
 		switch {
 		case p.columns.isBlank(row):
 			empty = append(empty, row.Number)
+			if e.id != "" {
+				skipped = append(skipped, e) // The row is still in the file, so its item is not missing.
+			}
 		case p.ShouldSkipUndated && !e.date.isUsable():
 			skipped = append(skipped, e)
 			if cell := p.columns.readCell(row, FieldDue); cell.Problem != "" || strings.ContainsFunc(e.date.text, unicode.IsDigit) {
@@ -201,15 +204,25 @@ func (p *parser) parseRow(e *Entry) {
 		}
 	}
 	p.setStatus(e)
-	if first, isDuplicate := p.rowOfKey[e.key]; isDuplicate && p.columns.readCell(row, key).Text != "" {
-		p.addError(row, key, fmt.Errorf("row %d gives the same item name, %s; change one of the cells, or identify rows by columns "+
-			"with unique values, with --column id=HEADER or id=HEADER+HEADER", first, e.key))
-	} else {
-		p.rowOfKey[e.key] = row.Number
-	}
+	p.checkKey(e)
 	if len(p.errs) == errorsBefore {
 		p.validateRow(e)
 	}
+}
+
+// checkKey rejects a row that gives the same item as an earlier one.
+func (p *parser) checkKey(e *Entry) {
+	first, isDuplicate := p.rowOfKey[e.key]
+	if !isDuplicate || p.columns.readCell(e.cells, e.keyField).Text == "" {
+		p.rowOfKey[e.key] = e.Row
+		return
+	}
+	if e.isIDReplaced && p.columns.has(FieldID) {
+		p.addError(e.cells, FieldID, fmt.Errorf("the ID is empty or repeated, and row %d has the same %s; give each row its own ID", first, e.keyField))
+		return
+	}
+	p.addError(e.cells, e.keyField, fmt.Errorf("row %d gives the same item name, %s; change one of the cells, or identify rows by columns "+
+		"with unique values, with --column id=HEADER or id=HEADER+HEADER", first, e.key))
 }
 
 func (p *parser) setField(e *Entry, field Field, cell spreadsheet.Cell) (err error) {

@@ -22,7 +22,7 @@ func TestImport_IdentifiesRowsByTitleIfAnExportsIDsAreUnusable(t *testing.T) {
 	const blank = "Title,Due,Issue key\nRenew A,2027-03-01,OPS-1\nRenew B,2027-04-01,\n"
 	cases["name column"] = importOnce("", "Name,Title,Due,Task ID\na,Renew A,2027-03-01,\nb,Renew B,2027-04-01,7\n", "", "a 2027-03-01, b 2027-04-01")
 	cases["titles repeat too"] = importOnce("", blank+"Renew A,2027-05-01,OPS-3\n", "", "ops-1 2027-03-01, ops-3 2027-05-01, renew-b 2027-04-01")
-	cases["nothing identifies a row"] = rejectImport("", blank+"Renew B,2027-05-01,\n", "row 3 gives the same item name")
+	cases["nothing identifies a row"] = rejectImport("", blank+"Renew B,2027-05-01,\n", `row 4, column C ("Issue key")|row 3 has the same title`)
 	cases["chosen column"] = rejectImport("--column id=IssueKey", blank, "row 3, column C|the cell is empty")
 	cases["ID column"] = rejectImport("", strings.Replace(blank, "Issue key", "ID", 1), "row 3, column C|the cell is empty")
 	cases["no cluster"] = importOnce("--dry-run=client", blank, "Warning: the generated names change|/renew-a created", "")
@@ -56,7 +56,31 @@ func TestImport_KeepsItemsWhenAnExportsIDsBecomeUnusable(t *testing.T) {
 		"ID removed from a skipped row": {
 			[]importRun{complete, {flags: "--skip-undated --cancel-missing", file: header + a + "Renew B,soon,\n"}}, byID,
 		},
-		"items named after titles": {[]importRun{{flags: "--column id=", file: complete.file}, blank}, byTitle},
+		"ID mistyped, then corrected with a new title": {[]importRun{
+			complete, {file: header + a + "Renew B,2027-04-01,OPS-1\n"}, {file: header + "Order A,2027-03-01,OPS-1\nOrder B,2027-04-01,OPS-2\n"},
+		}, byID},
+		"ID restored beside a namesake": {
+			[]importRun{complete, blank, {file: header + "Renew B,2027-09-01,\n" + a + "Renew B,2027-04-01,OPS-2\n"}}, byID + ", renew-b 2027-09-01",
+		},
+		"original of a copied row deleted": {[]importRun{
+			complete,
+			{file: header + a + "Renew C,2027-05-01,OPS-1\n"},
+			{file: header + "Renew C,2027-05-01,OPS-1\n"},
+			{file: header + "Renew C,2027-05-01,OPS-1\n", output: "1 unchanged"},
+		}, byID + ", renew-c 2027-05-01"},
+		"repeated ID alone": {[]importRun{
+			complete, {file: "cancel ops-1 --yes"}, {file: header + "Renew B,2027-04-01,OPS-1\nRenew C,2027-05-01,OPS-1\n"},
+		}, "ops-1 2027-03-01 Cancelled, ops-2 2027-04-01, renew-c 2027-05-01"},
+		"ID of a new row copied, and that row deleted": {[]importRun{
+			complete, {file: header + a + "Renew B,2027-04-01,OPS-3\nRenew C,2027-05-01,OPS-3\n"}, {file: header + a + "Renew B,2027-04-01,OPS-3\n"},
+		}, byID + ", renew-c 2027-05-01"},
+		"IDs removed from equal titles": {[]importRun{
+			{file: header + a + "Renew A,2027-04-01,OPS-2\n"},
+			{file: header + "Renew A,2027-05-01,\nRenew A,2027-04-01,\nRenew A,2027-03-01,\n", output: "1 to create, 0 to update"},
+			{file: header + "Renew A,2027-03-01,\nRenew A,2027-04-01,\nRenew A,2027-05-01,\n", output: "3 unchanged"},
+		}, byID + ", renew-a 2027-05-01"},
+		"row cleared except for its ID": {[]importRun{complete, {flags: "--cancel-missing", file: header + a + ",,OPS-2\n"}}, byID},
+		"items named after titles":      {[]importRun{{flags: "--column id=", file: complete.file}, blank}, byTitle},
 		"IDs filled in and removed again": {
 			[]importRun{{file: blank.file}, {file: complete.file, output: "0 to create"}, blank}, byTitle,
 		},

@@ -30,6 +30,8 @@ type sheetRow struct {
 	seenDone, seenAt time.Time
 	// isUS is set if the due cell is in the wrong order.
 	isUS bool
+	// hasCopiedID is set if the row got the ID of another.
+	hasCopiedID bool
 	// isCompletedByUser is set if a user has completed the task in the cluster, and wasFinished if its item was finished after the last import.
 	isCompletedByUser, wasFinished bool
 }
@@ -62,7 +64,10 @@ func (s *sheet) edit() {
 	case action == 4:
 		s.random.Shuffle(len(s.rows), func(i, j int) { s.rows[i], s.rows[j] = s.rows[j], s.rows[i] })
 	case action == 5:
-		s.pickRow().title = fmt.Sprint("Renamed ", s.serial)
+		// After a row's ID has been repeated, only its title shows which item is its own.
+		if row := s.pickRow(); !row.hasCopiedID {
+			row.title = fmt.Sprint("Renamed ", s.serial)
+		}
 	default:
 		s.enterCompletion(s.pickRow())
 	}
@@ -77,7 +82,9 @@ func (s *sheet) enterCompletion(row *sheetRow) {
 // spoilID empties the ID of a row, or repeats that of another row. It must be the last edit before an import, because an ID that
 // moves to another row rightly takes its item along.
 func (s *sheet) spoilID() {
-	s.pickRow().id = []string{"", s.pickRow().id}[s.random.IntN(2)]
+	row := s.pickRow()
+	row.id = []string{"", s.pickRow().id}[s.random.IntN(2)]
+	row.hasCopiedID = row.id != ""
 }
 
 func (s *sheet) hasWrongOrder() bool {
@@ -177,7 +184,8 @@ func (s *sheet) checkRow(i int, all []v1alpha1.WorkItem, output, where string) {
 	}
 	item := items[0]
 	isNew := strings.Contains(output, fmt.Sprintf("Warning: row %d (", i+2))
-	if item.Name != row.seenItem || !row.done.Equal(row.seenDone) {
+	hasNewItem := item.Name != row.seenItem
+	if hasNewItem || !row.done.Equal(row.seenDone) {
 		row.seenItem = item.Name
 		row.seenDone = row.done
 		row.seenAt = s.shell.Clock.Now()
@@ -195,11 +203,11 @@ func (s *sheet) checkRow(i int, all []v1alpha1.WorkItem, output, where string) {
 		s.t.Fatalf("%s notifies again, but is not listed at %s", row.title, where)
 	}
 	row.wasFinished = !isActive
-	if !isActive {
-		return
+	if isActive || hasNewItem {
+		row.isCompletedByUser = false
 	}
-	row.isCompletedByUser = s.random.IntN(4) == 0
-	if row.isCompletedByUser {
+	if isActive && s.random.IntN(4) == 0 {
+		row.isCompletedByUser = true
 		editItem(s.t, s.shell, item.Name, func(spec *v1alpha1.WorkItemSpec) { spec.State = v1alpha1.StateCompleted })
 	}
 }

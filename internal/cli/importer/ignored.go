@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 // checkIgnoredColumns warns about columns that are not read, although they say when a row is due or that it is finished. The CSV
@@ -36,12 +37,26 @@ func (p *parser) checkZoneColumn(column int) {
 	for i := range p.Entries {
 		e := &p.Entries[i]
 		stated := e.cells.Cell(column).Text
-		if stated == "" || strings.EqualFold(stated, zone) || e.localDue == "" {
+		if stated == "" || e.localDue == "" || p.isDueSameIn(e, stated) {
 			continue
 		}
 		p.warn(e.Row, "%s is ignored, so the dates are read in %s instead of %s; use --time-zone, or write the zone into each date",
 			p.columns.describe(column), zone, spreadsheet.Quote(stated))
 	}
+}
+
+// isDueSameIn reports whether a zone gives a row's due time anyway, for example because the cell names its own zone.
+func (p *parser) isDueSameIn(e *Entry, name string) bool {
+	zone, ok := datetime.LoadZone(name)
+	if !ok {
+		return false
+	}
+	text, _, err := p.dates.resolve(e.date, e.dateOrder)
+	if err != nil {
+		return false
+	}
+	due, err := parseDue(text, zone, p.TimeOfDay)
+	return err == nil && due.Equal(e.Item.Spec.DueTime.Time)
 }
 
 func (p *parser) checkOutcomeColumn(column int) {

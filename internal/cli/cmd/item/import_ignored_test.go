@@ -19,7 +19,7 @@ func TestImport_WarnsAboutIgnoredColumnsThatChangeTheResult(t *testing.T) {
 		"abbreviated":  importOnce("", "Title,Due,TZ"+rows, warning, want),
 		"of the date":  importOnce("", "Title,Due,Due timezone"+rows, warning, want),
 		"same zone":    importOnce("--time-zone America/New_York", "Title,Due,Time zone"+rows, "!is ignored", "a 2027-03-01 23:00"),
-		"in the cell":  importOnce("", "Title,Due,Time zone\nA,2027-03-01T18:00:00Z,UTC\n", "!is ignored", want),
+		"in the cell":  importOnce("", "Title,Due,Time zone\nA,2027-03-01T18:00:00Z,Asia/Tokyo\n", "!is ignored", want),
 		"DNS zone":     importOnce("", "Title,Due,Zone\nA,2027-03-01 18:00,example.com\n", "!is ignored", want),
 		"open outcome": importOnce("", "Title,Due,Outcome\nA,2027-03-01 18:00,Open\n", "!is ignored", want),
 	})

@@ -17,7 +17,10 @@ import (
 // fire drill than of this year's.
 const maxDaysEarly = 180
 
-const chooseCompletion = `; if it ends the task, add a status such as "done", or use --column completed-at=HEADER`
+const (
+	chooseCompletion = `; if it ends the task, add a status such as "done", or pass --column completed-at=HEADER in every run`
+	startOfValidity  = "the completion may be what expires, as for a training, so the row counts as not finished" + chooseCompletion
+)
 
 // expiryHeaderPattern matches a due column that ends what a date of completion began, as for a training or a key.
 var expiryHeaderPattern = regexp.MustCompile(`expir|valid|notafter|renew|rotation|secretend|certificateend|^eol$|endoflife`)
@@ -30,12 +33,11 @@ func (p *parser) judgeCompletion(e *Entry) v1alpha1.WorkItemState {
 	}
 	if p.hasExpiryHeader() {
 		e.isUncertain = true
-		p.warn(e.Row, "the date of completion may be when the validity began, so the row counts as not finished"+chooseCompletion)
+		p.warn(e.Row, startOfValidity)
 		return ""
 	}
 	dates := p.listDoneDates(e, FieldCompletedAt)
-	isMeantAsDate := newDateCell(p.columns.readCell(e.cells, FieldCompletedAt)).isUsable()
-	if len(dates) == 0 && isMeantAsDate {
+	if len(dates) == 0 && looksLikeDate(p.columns.readCell(e.cells, FieldCompletedAt)) {
 		e.isUncertain = true
 		p.warn(e.Row, "the date of completion is not a valid date, so the row counts as not finished"+chooseCompletion)
 		return ""
@@ -53,14 +55,23 @@ func (p *parser) judgeCompletion(e *Entry) v1alpha1.WorkItemState {
 	return ""
 }
 
-// isStatusDoubtful reports whether a row's status is a date, below a header such as "Completed", that would be uncertain as a date
-// of completion.
-func (p *parser) isStatusDoubtful(e *Entry) bool {
+// judgeStatus returns the state of a row whose status is done. Below a header such as "Completed", that status can be a date.
+func (p *parser) judgeStatus(e *Entry) v1alpha1.WorkItemState {
 	dates := p.listDoneDates(e, FieldStatus)
-	if len(dates) == 0 || p.Mapping[FieldStatus] != "" {
-		return false
+	if p.Mapping[FieldStatus] != "" || !isAnyLongBefore(dates, e.Item.Spec.DueTime) {
+		return v1alpha1.StateCompleted
 	}
-	return p.hasExpiryHeader() || isAnyLongBefore(dates, e.Item.Spec.DueTime)
+	// One doubt does not outweigh a status: the work may have been done that early.
+	if !p.hasExpiryHeader() {
+		e.isStatusDoubtful = true
+		return v1alpha1.StateCompleted
+	}
+	e.isUncertain = true
+	if len(dates) == 1 {
+		e.earlierDone = &dates[0]
+	}
+	p.warn(e.Row, startOfValidity)
+	return ""
 }
 
 func (p *parser) hasExpiryHeader() bool {

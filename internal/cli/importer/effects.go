@@ -76,11 +76,16 @@ var checks = []struct {
 		`done, but not due yet, so no notification is sent for that date; if it is the next deadline, clear the status or use "reopen"`,
 	},
 	{
-		func(c *Change) bool { return c.IsFinishing() && c.Entry.isStatusDoubtful },
-		"done, although the date in the status column may belong to an earlier deadline; if it does, ignore the column with --column status=",
+		func(c *Change) bool {
+			return c.Entry.isStatusDoubtful && c.After.Wanted() == v1alpha1.StateCompleted && !isCompletedByUser(c.After)
+		},
+		`done, although the date in the status column may belong to an earlier deadline; if it does, clear the cell or use "reopen"`,
 	},
 	{
-		func(c *Change) bool { return c.IsReopening() && c.Entry.isUncertain && !c.isMoved() },
+		func(c *Change) bool {
+			wasCompleted := c.IsReopening() && c.Before.Wanted() == v1alpha1.StateCompleted
+			return wasCompleted && c.Entry.isUncertain && !c.isMoved()
+		},
 		"an earlier import completed the item, but its date of completion is uncertain, so it is active again",
 	},
 	{

@@ -46,8 +46,10 @@ func (p *parser) setStatus(e *Entry) {
 func (p *parser) decideState(e *Entry) v1alpha1.WorkItemState {
 	status := p.columns.readCell(e.cells, FieldStatus)
 	state, isKnown := parseStatus(status, p.columns.readHeader(FieldStatus))
+	if state == v1alpha1.StateCompleted {
+		return p.judgeStatus(e)
+	}
 	if state != "" {
-		e.isStatusDoubtful = p.isStatusDoubtful(e)
 		return state
 	}
 	if len(e.plannedDone) > 0 {

@@ -38,8 +38,9 @@ var (
 		"valid", "expiring", "expired", "no", "n", "false", "0", "-", "n/a",
 		"backlog", "selected for development", "in review", "on hold", "waiting", "reopened", "unresolved",
 	}
-	// checkedPattern matches a check mark or a date. It means done only below a header that matches doneHeaderPattern.
-	checkedPattern    = regexp.MustCompile(`^(yes|y|x|true|1|100%|[✓✔✅☑]\x{fe0f}?|\d+[-/.]\w+[-/.]\d+.*)$`)
+	// A check mark or a date means done only below a header that matches doneHeaderPattern.
+	checkMarkPattern  = regexp.MustCompile(`^(yes|y|x|true|1|100%|[✓✔✅☑]\x{fe0f}?)$`)
+	dateLikePattern   = regexp.MustCompile(`^\d+[-/.]\w+[-/.]\d+.*$`)
 	doneHeaderPattern = regexp.MustCompile(`^(is|due|date)?(done|completed?|completion|closed|finished|resolved)(at|on|date)?(time)?$`)
 )
 
@@ -47,7 +48,7 @@ var (
 // "renewed", never finishes an item, because that would silence the deadline.
 func parseStatus(cell spreadsheet.Cell, header string) (state v1alpha1.WorkItemState, isKnown bool) {
 	text := strings.ReplaceAll(strings.ToLower(cell.Text), "’", "'")
-	isChecked := text != "" && doneHeaderPattern.MatchString(extractHeaderName(header)) && (checkedPattern.MatchString(text) || isDate(cell))
+	isChecked := text != "" && doneHeaderPattern.MatchString(extractHeaderName(header)) && (checkMarkPattern.MatchString(text) || looksLikeDate(cell))
 	if strings.Contains(header, "%") && text == "1" { // This may be one percent.
 		isChecked = false
 	}
@@ -60,10 +61,15 @@ func parseStatus(cell spreadsheet.Cell, header string) (state v1alpha1.WorkItemS
 	return "", slices.Contains(activeWords, text)
 }
 
+// looksLikeDate also accepts a date that does not exist, such as 0000-00-00.
+func looksLikeDate(cell spreadsheet.Cell) bool {
+	return dateLikePattern.MatchString(cell.Text) || isDate(cell)
+}
+
 var (
 	addressPattern = regexp.MustCompile(`\S@\S`)
-	listPattern    = regexp.MustCompile(`[,;\n]| / `)
-	// surnameFirstPattern matches a name as directories write it, such as "Rossi, Ada M."
+	listPattern    = regexp.MustCompile(`[,;\n]| / |@\S+ +@`)
+	// surnameFirstPattern matches a name as directories write it, such as "Rossi, Ada".
 	surnameFirstPattern = regexp.MustCompile(`^\p{Lu}[^\s,;]*, \p{Lu}[^\s,;]*( \p{Lu}\.?)?$`)
 )
 

@@ -696,6 +696,44 @@ results:
       spec:
         dueTime: "2027-03-02T21:00:00Z"
         title: Night window
+  training-completed.csv:
+    items:
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"a560d91699ba","state":"22a970d2e5b1","title":"fadf5734aeb9"},"flags":{"label
+            workitem.dev/import":"e37286fb93af"},"localDue":"2026-11-20 09:00:00","localDone":"2023-11-20
+            09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: training-completed
+        name: forklift-licence
+      spec:
+        completion:
+          dueTime: "2026-11-20T09:00:00Z"
+          note: Marked as done in the imported file
+          time: "2023-11-20T09:00:00Z"
+        dueTime: "2026-11-20T09:00:00Z"
+        state: Completed
+        title: Forklift licence
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"6f0aec3131a5","state":"22a970d2e5b1","title":"2a93a8a442e3"},"flags":{"label
+            workitem.dev/import":"e37286fb93af"},"localDue":"2026-11-21 09:00:00","localDone":"2026-11-18
+            09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: training-completed
+        name: certificate
+      spec:
+        completion:
+          dueTime: "2026-11-21T09:00:00Z"
+          note: Marked as done in the imported file
+          time: "2026-11-18T09:00:00Z"
+        dueTime: "2026-11-21T09:00:00Z"
+        state: Completed
+        title: Certificate
   training.csv:
     items:
     - apiVersion: workitem.dev/v1alpha1
@@ -730,4 +768,4 @@ results:
         title: Fire warden
   values-like-headers.csv:
     exitCode: 2
-time: "2026-12-31T07:25:08Z"
+time: "2026-12-31T07:47:32Z"

@@ -25,6 +25,11 @@
   - releases: [2d021a5c]
     reason: The date on which a training was completed does not complete its expiry.
     items: ["fire-warden 2027-03-01T09:00:00Z Active", "forklift-licence 2026-11-20T09:00:00Z Active"]
+- args: training-completed.csv
+  corrected:
+  - releases: [3b38408, 2d021a5c]
+    reason: A date long before an expiry does not complete it, even in a status column.
+    items: ["certificate 2026-11-21T09:00:00Z Completed", "forklift-licence 2026-11-20T09:00:00Z Active"]
 - args: date-completed.csv
   corrected:
   - releases: [2d021a5c]

@@ -28,6 +28,7 @@ func TestImport_WarnsAboutOwnersThatCannotBeRouted(t *testing.T) {
 		"ada@example.com / Bob":            warning,
 		"Ada <ada@example.com>":            warning,
 		"Ada; Bob":                         warning,
+		"@ada @bob":                        warning,
 		"Ada\nBob":                         warning,
 		"ada, bob":                         warning,
 		"Ada Rossi, Bob Chen":              warning,

@@ -17,22 +17,28 @@ import (
 func TestImport_KeepsARowWithAnUncertainCompletionActive(t *testing.T) {
 	t.Parallel()
 	const expired, lastYears = "Name,Date completed,Expires\nA,2023-11-20,2026-11-20\n", "Title,Due,Date completed\nA,2026-11-20,2025-11-20\n"
+	const status = "Title,Due,Completed\nA,2026-11-20,2025-11-20\n"
 	const ambiguous = "Title,Due,Closed on\nA,2026-11-20,02/10/2026\n"
 	const mixed = "Title,Due,Closed on\nA,20/11/2026,02/10/2026\nB,20/11/2026,10/25/2026\n"
 	const active, advice = "a 2026-11-20", "Warning: row 2: |--column completed-at"
 	runImportCases(t, map[string]importCase{
-		"expired":             importOnce("", expired, advice, active),
-		"shortly before":      importOnce("", "Name,Date completed,Valid until\nA,2026-11-19,2026-11-20\n", advice, active),
-		"check mark":          importOnce("", "Name,Finished,Expires\nA,yes,2026-11-20\n", advice, active),
-		"last year's":         importOnce("", lastYears, advice, active),
-		"181 days":            importOnce("", "Title,Due,Closed on\nA,2026-11-20,2026-05-23\n", advice, active),
-		"180 days":            importOnce("", "Title,Due,Closed on\nA,2026-11-20,2026-05-24\n", "!completed-at=HEADER", active+" Completed 05-24"),
-		"too early if US":     importOnce("", ambiguous, advice, active),
-		"recent in any order": importOnce("", "Title,Due,Closed on\nA,2026-11-20,09/10/2026\n", "", active+" Completed"),
-		"impossible date":     importOnce("", "Title,Due,Closed on\nA,2026-11-20,2026-02-30\n", advice, active),
-		"column chosen":       importOnce("--column completed-at=DateCompleted", expired, "", active+" Completed 11-20"),
-		"status decides":      importOnce("", "Name,Date completed,Expires,Status\nA,2023-11-20,2026-11-20,Done\n", "", active+" Completed 11-20"),
-		"date as the status":  importOnce("", "Name,Completed,Expires\nA,2023-11-20,2026-11-20\n", "row 2: done, although|--column status=", active+" Completed 11-20"),
+		"expired":                     importOnce("", expired, advice, active),
+		"shortly before":              importOnce("", "Name,Date completed,Valid until\nA,2026-11-19,2026-11-20\n", advice, active),
+		"check mark":                  importOnce("", "Name,Finished,Expires\nA,yes,2026-11-20\n", advice, active),
+		"last year's":                 importOnce("", lastYears, advice, active),
+		"181 days":                    importOnce("", "Title,Due,Closed on\nA,2026-11-20,2026-05-23\n", advice, active),
+		"180 days":                    importOnce("", "Title,Due,Closed on\nA,2026-11-20,2026-05-24\n", "!completed-at=HEADER", active+" Completed 05-24"),
+		"too early if US":             importOnce("", ambiguous, advice, active),
+		"recent in any order":         importOnce("", "Title,Due,Closed on\nA,2026-11-20,09/10/2026\n", "", active+" Completed"),
+		"impossible date":             importOnce("", "Title,Due,Closed on\nA,2026-11-20,2026-02-30\n", advice, active),
+		"malformed date":              importOnce("", "Title,Due,Closed on\nA,2026-11-20,0000-00-00\n", advice, active),
+		"check mark for a task":       importOnce("", "Title,Due,Closed\nA,2026-11-20,1\n", "", active+" Completed"),
+		"column chosen":               importOnce("--column completed-at=DateCompleted", expired, "", active+" Completed 11-20"),
+		"status decides":              importOnce("", "Name,Date completed,Expires,Status\nA,2023-11-20,2026-11-20,Done\n", "", active+" Completed 11-20"),
+		"training below Completed":    importOnce("", "Name,Completed,Expires\nA,2023-11-20,2026-11-20\n", advice, active),
+		"renewal below Completed":     importOnce("", "Name,Completed,Expires\nA,2026-11-19,2026-11-20\n", "", active+" Completed 11-19"),
+		"last year's below Completed": {[]importRun{{file: status}, {file: status, output: `row 2: done, although|"reopen"`}}, active + " Completed 11-20"},
+		"status column chosen":        importOnce("--column status=Completed", status, "!although", active+" Completed 11-20"),
 		"order omitted later": {[]importRun{
 			{flags: "--date-format DMY", file: ambiguous}, {file: ambiguous, output: "1 unchanged"},
 		}, active + " Completed 10-02"},

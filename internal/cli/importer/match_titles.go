@@ -28,8 +28,13 @@ func (m *matcher) claimCopies(entries []Entry) {
 			continue
 		}
 		m.claim(e, keys[0])
-		if original != nil {
-			e.key = keys[0] // The ID remains the key of the deleted row's item.
+		if original == nil {
+			continue
+		}
+		// The ID remains the key of the deleted row's item, so this one keeps its own key, unless a row has that as its ID.
+		e.key = keys[0]
+		if m.rowKeys[e.key] {
+			e.key = deriveName(title)
 		}
 	}
 }

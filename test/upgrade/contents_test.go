@@ -63,7 +63,106 @@ func TestFixturesCoverTheStoredFeatures(t *testing.T) {
 				return ob.Spec.PreviousKey != "" && ob.Status.Phase == v1alpha1.OutboxHeld
 			},
 		})
+		if isAtLeast(commit, fourthRelease) {
+			checkContainsRenewals(t, commit)
+			checkContainsTicketsAndEdits(t, commit)
+			checkContainsImportedAndWithdrawnItems(t, commit)
+		}
 	}
+}
+
+func checkContainsRenewals(t *testing.T, commit string) {
+	t.Helper()
+	applies := func(it v1alpha1.WorkItem) bool { return it.Status.RescheduledDueTime != nil }
+	isOverridden := func(it v1alpha1.WorkItem) bool { return it.Status.OverriddenReschedule != nil }
+	wasCompleted := func(it v1alpha1.WorkItem) bool { return it.Spec.Completion != nil }
+	isOverdue := func(it v1alpha1.WorkItem) bool { return it.Status.Phase == v1alpha1.PhaseOverdue }
+	checkContains(t, commit, "workitems.yaml", map[string]func(v1alpha1.WorkItem) bool{
+		"that was renewed to a date": func(it v1alpha1.WorkItem) bool {
+			return applies(it) && wasCompleted(it) && it.Spec.Renewal == nil
+		},
+		"that was renewed by its interval": func(it v1alpha1.WorkItem) bool {
+			return applies(it) && wasCompleted(it) && it.Spec.Renewal != nil
+		},
+		"that was rescheduled":             func(it v1alpha1.WorkItem) bool { return applies(it) && !wasCompleted(it) },
+		"that missed its rescheduled time": func(it v1alpha1.WorkItem) bool { return applies(it) && isOverdue(it) },
+		"whose renewal was overridden": func(it v1alpha1.WorkItem) bool {
+			return isOverridden(it) && wasCompleted(it) && !isOverdue(it)
+		},
+		"that is overdue again by an override": func(it v1alpha1.WorkItem) bool {
+			return isOverridden(it) && wasCompleted(it) && isOverdue(it)
+		},
+		"whose rescheduling was overridden": func(it v1alpha1.WorkItem) bool {
+			return isOverridden(it) && !wasCompleted(it)
+		},
+		"whose overriding due time was reverted": func(it v1alpha1.WorkItem) bool {
+			return isOverridden(it) && it.Spec.Rescheduled.Replaces.Equal(it.Spec.DueTime)
+		},
+		"whose renewal outlasted a change of its due time": func(it v1alpha1.WorkItem) bool {
+			return applies(it) && !it.Spec.Rescheduled.Replaces.Equal(it.Spec.DueTime)
+		},
+	})
+}
+
+func checkContainsTicketsAndEdits(t *testing.T, commit string) {
+	t.Helper()
+	checkContains(t, commit, "notificationproviders.yaml", map[string]func(v1alpha1.NotificationProvider) bool{
+		"for tickets": func(p v1alpha1.NotificationProvider) bool { return p.Name == ticketProvider && p.Spec.Ticket != nil },
+		"that edits messages": func(p v1alpha1.NotificationProvider) bool {
+			return p.Name == editingProvider && p.Spec.Slack.FollowUps == v1alpha1.SlackFollowUpsEdit
+		},
+	})
+	for _, provider := range []string{ticketProvider, editingProvider} {
+		has := func(transition v1alpha1.Transition, phase v1alpha1.OutboxPhase) func(v1alpha1.NotificationOutbox) bool {
+			return func(ob v1alpha1.NotificationOutbox) bool {
+				return ob.Spec.ProviderName == provider && ob.Spec.Transition == transition && ob.Status.Phase == phase
+			}
+		}
+		checkContains(t, commit, "notificationoutboxes.yaml", map[string]func(v1alpha1.NotificationOutbox) bool{
+			"that is a pending trigger to " + provider:      has(v1alpha1.TransitionOverdue, v1alpha1.OutboxPending),
+			"that is a sent acknowledgement to " + provider: has(v1alpha1.TransitionAcknowledged, v1alpha1.OutboxSent),
+			"that is a sent Cleared to " + provider:         has(v1alpha1.TransitionCleared, v1alpha1.OutboxSent),
+			"that is a pending Cleared to " + provider:      has(v1alpha1.TransitionCleared, v1alpha1.OutboxPending),
+		})
+		checkContains(t, commit, "workitems.yaml", map[string]func(v1alpha1.WorkItem) bool{
+			"that is overdue and has a receipt of " + provider: func(it v1alpha1.WorkItem) bool {
+				hasReceipt := func(in v1alpha1.Intent) bool { return in.ProviderName == provider && in.Receipt != "" }
+				return it.Status.Phase == v1alpha1.PhaseOverdue && slices.ContainsFunc(it.Status.Notifications, hasReceipt)
+			},
+		})
+	}
+	checkContains(t, commit, "notificationoutboxes.yaml", map[string]func(v1alpha1.NotificationOutbox) bool{
+		"that is the held creation of a ticket": func(ob v1alpha1.NotificationOutbox) bool {
+			return ob.Spec.ProviderName == ticketProvider && ob.Status.Phase == v1alpha1.OutboxHeld
+		},
+	})
+}
+
+func checkContainsImportedAndWithdrawnItems(t *testing.T, commit string) {
+	t.Helper()
+	isImported := func(it v1alpha1.WorkItem) bool { return it.Annotations[v1alpha1.AnnotationLastImported] != "" }
+	isWithdrawn := func(it v1alpha1.WorkItem) bool { return it.Annotations[v1alpha1.AnnotationWithdrawnDate] != "" }
+	wanted := map[string]func(v1alpha1.WorkItem) bool{
+		"that was imported and then renewed": func(it v1alpha1.WorkItem) bool {
+			return isImported(it) && it.Spec.Rescheduled.Follows(it.Spec.Completion)
+		},
+		"that was acknowledged and then withdrawn": func(it v1alpha1.WorkItem) bool {
+			return isWithdrawn(it) && it.Spec.Acknowledgement != nil
+		},
+		"that was edited and then withdrawn": func(it v1alpha1.WorkItem) bool {
+			return isWithdrawn(it) && it.Spec.Title == editedTitle
+		},
+		"whose withdrawal is not delivered yet": func(it v1alpha1.WorkItem) bool {
+			return isWithdrawn(it) && hasPendingNotification(&it)
+		},
+	}
+	phases := []v1alpha1.WorkItemPhase{v1alpha1.PhaseOpen, v1alpha1.PhaseOverdue, v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled}
+	for _, phase := range phases {
+		wanted["that was imported and is "+string(phase)] = func(it v1alpha1.WorkItem) bool {
+			return isImported(it) && it.Status.Phase == phase
+		}
+	}
+	checkContains(t, commit, "workitems.yaml", wanted)
 }
 
 func checkContains[T any](t *testing.T, commit, file string, wanted map[string]func(T) bool) {

@@ -14,6 +14,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -69,13 +70,15 @@ func writeYAML(t *testing.T, path string, content any) {
 	}
 }
 
-func readYAML(t *testing.T, path string, into any) {
+// readYAML decodes a file after it has applied the replacements, which are pairs of an old and a new text.
+func readYAML(t *testing.T, path string, into any, replacements ...string) {
 	t.Helper()
-	text, err := os.ReadFile(path)
+	content, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal("reading a fixture:", err)
 	}
-	if err := yaml.UnmarshalStrict(text, into); err != nil {
+	text := strings.NewReplacer(replacements...).Replace(string(content))
+	if err := yaml.UnmarshalStrict([]byte(text), into); err != nil {
 		t.Fatalf("decoding the fixture %s: %v", path, err)
 	}
 }
@@ -110,13 +113,21 @@ func writeFixture(env *framework.Env, commit string, info recording) {
 // recording.
 func restoreFixture(env *framework.Env, commit string, services *services) clock.WithTicker {
 	env.T.Helper()
+	var receipts []string
+	if isAtLeast(commit, fourthRelease) {
+		var state receiverState
+		readYAML(env.T, filepath.Join(fixtureDir(commit), receiversFile), &state)
+		services.restoreState(state)
+		// The receipt of a ticket identifies the tracker's URL, whose port differs in each run.
+		receipts = []string{formatReceiptSuffix(state.TrackerURL), formatReceiptSuffix(services.endpoints[ticketProvider].URL())}
+	}
 	for _, kind := range kinds {
 		file := filepath.Join(fixtureDir(commit), kind.file)
 		if _, err := os.Stat(file); commit == firstRelease && errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
 		var objects []map[string]any
-		readYAML(env.T, file, &objects)
+		readYAML(env.T, file, &objects, receipts...)
 		for _, content := range objects {
 			obj := &unstructured.Unstructured{Object: content}
 			services.redirect(env.T, obj)

@@ -18,10 +18,15 @@ const (
 	secondRelease = "0e26efe"
 	// thirdRelease is the first whose fixture has all of those.
 	thirdRelease = "3b38408"
+	// fourthRelease adds renewals, tickets and editable Slack messages. Its fixture also has imported items.
+	fourthRelease = "2d021a5c"
 )
 
-// releases are the commits that the takeover and mixed-version tests run against, oldest first.
-var releases = []string{firstRelease, secondRelease, thirdRelease}
+// releases are the commits from which a direct upgrade is supported, oldest first.
+var releases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease}
+
+// previousRelease is the only release that can run side by side with this version, and to which it can be rolled back.
+var previousRelease = releases[len(releases)-1]
 
 // isAtLeast reports whether a release is the other one or a later one.
 func isAtLeast(commit, other string) bool {

@@ -68,9 +68,9 @@ func awaitSource(env *framework.Env, what string, isDone func(*v1alpha1.WorkItem
 
 // awaitSourceObjects waits until the running manager has reconciled every object of mainSource.
 // A takeover need not write anything, so it adds an undated object and waits for the new count.
-func awaitSourceObjects(env *framework.Env, m *framework.Manager) {
+func awaitSourceObjects(env *framework.Env, manager string) {
 	env.T.Helper()
-	createConfigMap(env, mainSource, "seen-by-"+m.Name, "")
+	createConfigMap(env, mainSource, "seen-by-"+manager, "")
 	selected := countObjects(env, &corev1.ConfigMapList{}, client.MatchingLabels{"source": mainSource})
 	awaitSource(env, "has counted every object", func(s *v1alpha1.WorkItemSource) bool { return int(s.Status.Objects) == selected })
 }

@@ -5,12 +5,14 @@ package upgrade
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -117,6 +119,10 @@ func (r *recorder) recordGroups() {
 
 func isReconciled(item *v1alpha1.WorkItem) bool {
 	return item.Status.ObservedGeneration == item.Generation
+}
+
+func hasPendingNotification(item *v1alpha1.WorkItem) bool {
+	return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return intent.IsPending(in.Phase) })
 }
 
 func isAcknowledged(item *v1alpha1.WorkItem) bool {

@@ -22,6 +22,8 @@ const (
 	day = 24 * time.Hour
 	// mainSource is the recorded source that has an item in every state.
 	mainSource = "expiries"
+	// editedTitle is the title that a user gave to an item of mainSource.
+	editedTitle = "Edited by a user"
 )
 
 func (r *recorder) createSchedule(name string, spec v1alpha1.WorkItemScheduleSpec) {
@@ -141,7 +143,7 @@ func (r *recorder) recordSourceItems() {
 	r.runPlugin("complete", createOverdue("cm-completed"))
 	r.runPlugin("cancel", "--yes", createOverdue("cm-cancelled"))
 	r.ChangeItem(createOpen("cm-edited"), func(item *v1alpha1.WorkItem) {
-		item.Spec.Title, item.Spec.Assignee, item.Spec.Notify = "Edited by a user", "carol", wrappers.Targets([]string{"accepting"})
+		item.Spec.Title, item.Spec.Assignee, item.Spec.Notify = editedTitle, "carol", wrappers.Targets([]string{"accepting"})
 	})
 	createOverdue("cm-reassigned")
 	annotateConfigMap(r.Env, "cm-reassigned", "owner", "bob")
@@ -154,7 +156,9 @@ func (r *recorder) recordSourceItems() {
 	}
 	r.runPlugin("complete", awaitPlannedItem(r.Env, "cm-moved-completed"))
 
-	// A withdrawn item is only stored for as long as its Cleared notification is undelivered.
+	r.recordWithdrawnItems()
+
+	// The Cleared notifications of these withdrawn items stay undelivered.
 	withdrawn, deleted := createOverdue("cm-withdrawn"), createOverdue("cm-deleted")
 	r.services.endpoints["tracker"].SetScript(deliverytest.AlwaysStatus(http.StatusBadRequest))
 	framework.Change(r.Env, &corev1.ConfigMap{}, "cm-withdrawn", func(cm *corev1.ConfigMap) { delete(cm.Annotations, "expires") })
@@ -165,6 +169,25 @@ func (r *recorder) recordSourceItems() {
 	r.deleteObject(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: "cm-deleted"}})
 	r.EventuallyItem(deleted, "Cancelled", framework.Soon, isInPhase(v1alpha1.PhaseCancelled))
 	r.awaitCondition(v1alpha1.KindWorkItemSource, mainSource, v1alpha1.ConditionObjectsFailed)
+}
+
+// recordWithdrawnItems makes mainSource withdraw an item that a user acknowledged, and one that a user edited.
+func (r *recorder) recordWithdrawnItems() {
+	r.T.Helper()
+	createConfigMap(r.Env, mainSource, "cm-withdrawn-acknowledged", time.Now().Add(-time.Hour).UTC().Format(time.RFC3339))
+	acknowledged := awaitPlannedItem(r.Env, "cm-withdrawn-acknowledged")
+	r.AwaitReported(acknowledged, v1alpha1.NotificationSent, 1)
+	r.actOn(acknowledged, "ack")
+
+	createConfigMap(r.Env, mainSource, "cm-withdrawn-edited", time.Now().Add(30*day).UTC().Format(time.RFC3339))
+	edited := awaitPlannedItem(r.Env, "cm-withdrawn-edited")
+	editAndAwait(r.Env, edited, func(item *v1alpha1.WorkItem) { item.Spec.Title = editedTitle })
+
+	for object, item := range map[string]string{"cm-withdrawn-acknowledged": acknowledged, "cm-withdrawn-edited": edited} {
+		framework.Change(r.Env, &corev1.ConfigMap{}, object, func(cm *corev1.ConfigMap) { delete(cm.Annotations, "expires") })
+		r.EventuallyItem(item, "Cancelled", framework.Soon, isInPhase(v1alpha1.PhaseCancelled))
+		r.awaitDelivered(item)
+	}
 }
 
 // recordSourceConditions creates sources in the other states, and the item of a deleted source.

@@ -58,7 +58,7 @@ func receivers() map[string]receiver {
 	}
 }
 
-// TestRecord writes the fixture of the commit that -record names.
+// TestRecord writes the fixture of the commit that -record names, in a directory of that name.
 func TestRecord(t *testing.T) {
 	if *record == "" {
 		t.Skip("skipped: -record COMMIT writes the fixture of a commit")
@@ -72,11 +72,10 @@ func TestRecord(t *testing.T) {
 		p.Spec.Webhook.URL = services.endpoints[name].URL()
 		env.Create(p)
 	}
-	r := &recorder{Env: env, services: services, kubeconfig: plane.Kubeconfig(), plugin: filepath.Join(t.TempDir(), "kubectl-workitem")}
-	run(t, source, "go", "build", "-o", r.plugin, "./cmd/kubectl-workitem")
+	r := &recorder{Env: env, services: services, runPlugin: newReleasedPlugin(t, *record, plane.Kubeconfig(), env.Namespace)}
 	r.missDueTimes()
 	release := launch.Options{
-		Name: "the manager", Binary: buildCommit(t, *record), Kubeconfig: plane.Kubeconfig(),
+		Name: "the manager", Binary: buildCommand(t, *record, "manager"), Kubeconfig: plane.Kubeconfig(),
 		Flags: []string{"--controllers=" + strings.Join(allControllers, ",")},
 	}
 	manager := startManager(t, release)
@@ -87,6 +86,11 @@ func TestRecord(t *testing.T) {
 	manager = startManager(t, release)
 	recordItemPhases(env)
 	r.recordUserActions()
+	r.recordRenewals()
+	r.recordReschedules()
+	r.recordMissedReschedule()
+	r.recordImports()
+	r.recordTicketsAndEdits()
 	r.recordChannels()
 	r.recordGroups()
 	r.recordSchedules()
@@ -103,21 +107,24 @@ func TestRecord(t *testing.T) {
 		t.Fatal("resolving the commit:", err)
 	}
 	info.Commit = strings.TrimSpace(string(commit))
-	writeFixture(env, info.Commit[:7], info)
+	writeFixture(env, *record, info)
+	writeYAML(t, filepath.Join(fixtureDir(*record), receiversFile), services.readState())
 }
 
-// recorder drives the binaries of a release.
+// recorder uses a running manager and the plugin of the same version to bring objects into each state.
 type recorder struct {
 	*framework.Env
 
-	services           *services
-	plugin, kubeconfig string
+	services  *services
+	runPlugin plugin
 }
 
-// runPlugin runs the release's kubectl plugin.
-func (r *recorder) runPlugin(args ...string) {
+// awaitDelivered waits until an item is reconciled and has no pending notification.
+func (r *recorder) awaitDelivered(name string) {
 	r.T.Helper()
-	run(r.T, ".", r.plugin, append(args, "--kubeconfig", r.kubeconfig, "--namespace", r.Namespace)...)
+	r.EventuallyItem(name, "has no pending notification", framework.Soon, func(item *v1alpha1.WorkItem) bool {
+		return isReconciled(item) && !hasPendingNotification(item)
+	})
 }
 
 // awaitCondition waits until an object has a condition with the reason.

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -24,8 +25,13 @@ import (
 type services struct {
 	// endpoints has the HTTP receivers by provider name.
 	endpoints map[string]*deliverytest.Endpoint
+	// updates has the endpoints at which providers change a ticket or a message.
+	updates   map[string]*deliverytest.Endpoint
 	mail      *channels.MailServer
 	mailPort  int32
+	tracker   issueTracker
+	workspace *channels.Workspace
+	slackAPI  string
 }
 
 // startServices starts the receivers and creates the Secret with their credentials.
@@ -50,6 +56,7 @@ func startServices(env *framework.Env) *services {
 	for name, script := range scripts {
 		s.endpoints[name] = server.Endpoint("/"+name, deliverytest.None, script)
 	}
+	s.startUpdatableReceivers(server)
 	if s.mail, err = channels.StartMailServer(env.T.Context(), channels.NoTLS); err != nil {
 		env.T.Fatal(err)
 	}
@@ -60,10 +67,26 @@ func startServices(env *framework.Env) *services {
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "services"},
 		StringData: map[string]string{
 			"slack": s.endpoints["slack"].URL(), "teams": s.endpoints["teams"].URL(), "pager": "r0uting",
-			groupingProvider: s.endpoints[groupingProvider].URL(),
+			groupingProvider: s.endpoints[groupingProvider].URL(), "token": channels.Token,
 		},
 	})
 	return s
+}
+
+// startUpdatableReceivers adds the receivers of ticketProvider and editingProvider.
+func (s *services) startUpdatableReceivers(server *deliverytest.Server) {
+	now := time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)
+	s.workspace = &channels.Workspace{Channels: []*channels.Channel{{ID: "C0OPS", Name: "ops"}}, Now: func() time.Time {
+		now = now.Add(time.Hour) // Slack's rate limit never applies.
+		return now
+	}}
+	s.slackAPI = server.URL() + "/api/"
+	s.endpoints[ticketProvider] = server.Endpoint("/issues", deliverytest.None, s.tracker.create)
+	s.endpoints[editingProvider] = server.Endpoint("/api/chat.postMessage", deliverytest.None, s.workspace.PostMessage)
+	s.updates = map[string]*deliverytest.Endpoint{
+		ticketProvider:  server.Endpoint("/issues/*", deliverytest.None, s.tracker.update),
+		editingProvider: server.Endpoint("/api/chat.update", deliverytest.None, s.workspace.Update),
+	}
 }
 
 // redirect points a recorded provider at its receiver. Other objects are left unchanged.
@@ -75,6 +98,12 @@ func (s *services) redirect(t *testing.T, obj *unstructured.Unstructured) {
 		err = unstructured.SetNestedField(obj.Object, s.endpoints[obj.GetName()].URL(), "spec", "webhook", "url")
 	case string(v1alpha1.ProviderPagerDuty):
 		err = unstructured.SetNestedField(obj.Object, s.endpoints[obj.GetName()].URL(), "spec", "pagerDuty", "url")
+	case string(v1alpha1.ProviderTicket):
+		err = unstructured.SetNestedField(obj.Object, s.endpoints[obj.GetName()].URL(), "spec", "ticket", "url")
+	case string(v1alpha1.ProviderSlack):
+		if obj.GetName() == editingProvider { // The others read their URL from the Secret.
+			err = unstructured.SetNestedField(obj.Object, s.slackAPI, "spec", "slack", "apiURL")
+		}
 	case string(v1alpha1.ProviderEmail):
 		err = unstructured.SetNestedField(obj.Object, int64(s.mailPort), "spec", "email", "port")
 	}
@@ -83,14 +112,17 @@ func (s *services) redirect(t *testing.T, obj *unstructured.Unstructured) {
 	}
 }
 
-// checkReceived fails the test unless each provider received exactly the notifications with these
-// sorted keys. Only webhooks transmit the key, so for other types the number is compared. A
-// grouped message counts once for each item that it names.
-func (s *services) checkReceived(t *testing.T, want map[string][]string) {
-	t.Helper()
+// listReceived returns the sorted keys that each HTTP receiver got. Only webhooks transmit the key, so for other
+// types only the number of entries has a meaning. A grouped message counts once for each item that it names.
+func (s *services) listReceived() map[string][]string {
+	received := map[string][]string{}
 	for name, endpoint := range s.endpoints {
+		calls := endpoint.Calls()
+		if updates := s.updates[name]; updates != nil {
+			calls = append(calls, updates.Calls()...)
+		}
 		var keys []string
-		for _, call := range endpoint.Calls() {
+		for _, call := range calls {
 			if name == groupingProvider {
 				keys = append(keys, channels.ListNamed(call.Body, name+"-")...)
 			} else {
@@ -98,7 +130,18 @@ func (s *services) checkReceived(t *testing.T, want map[string][]string) {
 			}
 		}
 		slices.Sort(keys)
-		isWebhook := name != groupingProvider && !slices.Contains(channelProviders, name)
+		received[name] = keys
+	}
+	return received
+}
+
+// checkReceived fails the test unless each webhook received exactly the notifications with these sorted keys, and each
+// other provider the same number of notifications.
+func (s *services) checkReceived(t *testing.T, want map[string][]string) {
+	t.Helper()
+	otherTypes := append([]string{groupingProvider, ticketProvider, editingProvider}, channelProviders...)
+	for name, keys := range s.listReceived() {
+		isWebhook := !slices.Contains(otherTypes, name)
 		if len(keys) != len(want[name]) || (isWebhook && !slices.Equal(keys, want[name])) {
 			t.Errorf("provider %s received %q, want %q", name, keys, want[name])
 		}

@@ -13,29 +13,28 @@ import (
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
-	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
 var buildMutex sync.Mutex
 
 // buildManager returns the path of a release's manager. Each build takes minutes, so only a full run tests the releases
-// before the last one.
+// before the previous one.
 func buildManager(t *testing.T, release string) string {
 	t.Helper()
-	if release != releases[len(releases)-1] {
+	if release != previousRelease {
 		framework.SkipUnlessFullRun(t, "make test-integration-full")
 	}
-	return buildCommit(t, release)
+	return buildCommand(t, release, "manager")
 }
 
-// buildCommit returns the path of a commit's manager. A commit never changes, so the binary is kept in bin/test.
-func buildCommit(t *testing.T, commit string) string {
+// buildCommand returns the path of a commit's manager or plugin. A commit never changes, so the binary is kept in bin/test.
+func buildCommand(t *testing.T, commit, command string) string {
 	t.Helper()
 	buildMutex.Lock()
 	defer buildMutex.Unlock()
 	// The commit may be given by a name that moves, such as HEAD. If the history lacks it, CheckOut reports that.
 	hash, _ := exec.Command("git", "rev-parse", "--quiet", "--verify", commit+"^{commit}").Output()
-	binary, err := filepath.Abs("../../bin/test/manager-" + strings.TrimSpace(string(hash)))
+	binary, err := filepath.Abs("../../bin/test/" + command + "-" + strings.TrimSpace(string(hash)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -44,9 +43,7 @@ func buildCommit(t *testing.T, commit string) string {
 	}
 	// An interrupted build must not leave a file with the final name.
 	unfinished := fmt.Sprintf("%s.%d", binary, os.Getpid())
-	if err := launch.Build(t.Context(), framework.CheckOut(t, commit), unfinished); err != nil {
-		t.Fatal(err)
-	}
+	run(t, framework.CheckOut(t, commit), "go", "build", "-ldflags=-w", "-o", unfinished, "./cmd/"+command)
 	if err := os.Rename(unfinished, binary); err != nil {
 		t.Fatal(err)
 	}

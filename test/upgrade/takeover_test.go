@@ -50,7 +50,7 @@ func checkTakeover(t *testing.T, commit string) {
 	start := func() *framework.Manager {
 		m := env.StartManager(framework.Run(allControllers...), framework.WatchAllNamespaces, framework.WithClock(clk))
 		if hasSources {
-			awaitSourceObjects(env, m)
+			awaitSourceObjects(env, m.Name)
 		}
 		return m
 	}
@@ -85,6 +85,9 @@ func checkTakeover(t *testing.T, commit string) {
 	}
 	if isAtLeast(commit, thirdRelease) {
 		checkRestoredIncidentsEnd(env, services.endpoints["pager"], before)
+	}
+	if isAtLeast(commit, fourthRelease) {
+		checkStateIsUsable(env, services, newCurrentPlugin(env, clk))
 	}
 	checkNoErrors(t, second)
 }
@@ -204,6 +207,7 @@ func checkItemsUnchanged(t *testing.T, before, after map[string]v1alpha1.WorkIte
 			was.Status.Phase, was.Status.TransitionTime = v1alpha1.PhaseCompleted, is.TransitionTime
 		}
 		checkUserState(t, &was, &item)
+		checkDueTimeKept(t, &was, &item)
 		checkRecordsKept(t, &was, &item)
 		if is.Phase != was.Status.Phase || is.Occurrence != was.Status.Occurrence || is.EscalationLevel != was.Status.EscalationLevel ||
 			!is.OverdueTime.Equal(was.Status.OverdueTime) || !is.TransitionTime.Equal(was.Status.TransitionTime) {
@@ -244,6 +248,26 @@ func checkUserState(t *testing.T, was, is *v1alpha1.WorkItem) {
 	}
 	checkKept(was.Labels, is.Labels)
 	checkKept(was.Annotations, is.Annotations)
+}
+
+// checkDueTimeKept fails the test if an item is due at another time than the version that stored it determined, or
+// forgot that a renewal or rescheduling was overridden.
+func checkDueTimeKept(t *testing.T, was, is *v1alpha1.WorkItem) {
+	t.Helper()
+	// was.CurrentDueTime would apply this version's rule to both sides.
+	want := was.Spec.DueTime
+	if was.Status.RescheduledDueTime != nil {
+		want = was.Status.RescheduledDueTime
+	}
+	if got := is.CurrentDueTime(); !got.Equal(want) {
+		t.Errorf("WorkItem %s is due at %v, want %v", was.Name, got, want)
+	}
+	if got, want := is.Status.RescheduledDueTime, was.Status.RescheduledDueTime; !got.Equal(want) {
+		t.Errorf("WorkItem %s has the rescheduled due time %v, want %v", was.Name, got, want)
+	}
+	if diff := cmp.Diff(was.Status.OverriddenReschedule, is.Status.OverriddenReschedule); diff != "" {
+		t.Errorf("WorkItem %s has another status.overriddenReschedule (-before +after):\n%s", was.Name, diff)
+	}
 }
 
 // checkRecordsKept fails the test if an item lost a part of its history or an earlier UID. Both may be extended.

@@ -1,0 +1,2 @@
+commit: 2d021a5c40a1c449052cf995d4b5b69f1d9aaf17
+time: "2026-12-31T07:17:18Z"

@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"path"
+	"slices"
+	"strconv"
+	"sync"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+)
+
+// issue is a ticket in the issueTracker.
+type issue struct {
+	Title string `json:"title"`
+	State string `json:"state"`
+}
+
+// issueTracker is a mock tracker that numbers its issues from 1, as GitHub does.
+type issueTracker struct {
+	mu     sync.Mutex
+	issues []issue
+}
+
+func (tr *issueTracker) create(call deliverytest.Call) deliverytest.Response {
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	var created issue
+	if err := json.Unmarshal(call.Body, &created); err != nil {
+		return deliverytest.Response{Status: http.StatusBadRequest}
+	}
+	tr.issues = append(tr.issues, created)
+	return deliverytest.Response{Status: http.StatusCreated, Body: fmt.Sprintf(`{"number":%d}`, len(tr.issues))}
+}
+
+func (tr *issueTracker) update(call deliverytest.Call) deliverytest.Response {
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	number, err := strconv.Atoi(path.Base(call.Path))
+	if err != nil {
+		return deliverytest.Response{Status: http.StatusNotFound}
+	}
+	if number < 1 || number > len(tr.issues) {
+		return deliverytest.Response{Status: http.StatusNotFound}
+	}
+	if err := json.Unmarshal(call.Body, &tr.issues[number-1]); err != nil {
+		return deliverytest.Response{Status: http.StatusBadRequest}
+	}
+	return deliverytest.Response{}
+}
+
+func (tr *issueTracker) list() []issue {
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	return slices.Clone(tr.issues)
+}
+
+func (tr *issueTracker) restore(issues []issue) {
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	tr.issues = issues
+}

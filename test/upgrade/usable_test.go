@@ -1,0 +1,122 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/test/util/channels"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+)
+
+// checkStateIsUsable continues the work that another version began: its imports, renewals, tickets, Slack messages
+// and withdrawn items. The notifications that it left pending must have been sent.
+func checkStateIsUsable(env *framework.Env, services *services, runPlugin plugin) {
+	env.T.Helper()
+	checkImportChangesNothing(env, runPlugin)
+	checkRenewalsContinue(env, runPlugin)
+	checkTicketsAndMessagesAreUpdated(env, services, runPlugin)
+	checkWithdrawnItemsReturn(env)
+}
+
+func checkImportChangesNothing(env *framework.Env, runPlugin plugin) {
+	env.T.Helper()
+	listImported := func() map[string]v1alpha1.WorkItemSpec {
+		specs := map[string]v1alpha1.WorkItemSpec{}
+		for _, item := range env.Items() {
+			if item.Labels[v1alpha1.LabelImport] != "" {
+				specs[item.Name] = item.Spec
+			}
+		}
+		return specs
+	}
+	before := listImported()
+	importFiles(runPlugin)
+	if diff := cmp.Diff(before, listImported()); diff != "" {
+		env.T.Errorf("importing the same files again changed the items (-before +after):\n%s", diff)
+	}
+
+	importContracts(runPlugin, "contracts-earlier.csv")
+	env.EventuallyItem("imported-removed", "Open, because its row has returned", framework.Soon, isInPhase(v1alpha1.PhaseOpen))
+}
+
+func checkRenewalsContinue(env *framework.Env, runPlugin plugin) {
+	env.T.Helper()
+	awaitDueYear := func(name string, year int) {
+		env.EventuallyItem(name, "has its next due time", framework.Soon, func(item *v1alpha1.WorkItem) bool {
+			due := item.Status.RescheduledDueTime
+			return due != nil && due.UTC().Year() == year
+		})
+	}
+	due := env.GetItem("renewed-by-interval").Status.RescheduledDueTime.UTC()
+	runPlugin("complete", "renewed-by-interval", "--due="+due.Format(time.RFC3339))
+	awaitDueYear("renewed-by-interval", due.Year()+1)
+
+	runPlugin("reschedule", "rescheduled-overridden", "--to=2090-06-15")
+	awaitDueYear("rescheduled-overridden", 2090)
+
+	runPlugin("reopen", "renewed")
+	env.EventuallyItem("renewed", "Overdue, because the renewal was undone", framework.Soon, isInPhase(v1alpha1.PhaseOverdue))
+
+	env.ChangeItem("rescheduled", moveDueTime(time.Second))
+	env.EventuallyItem("rescheduled", "Overdue, because spec.dueTime applies again", framework.Soon, isInPhase(v1alpha1.PhaseOverdue))
+}
+
+func checkTicketsAndMessagesAreUpdated(env *framework.Env, services *services, runPlugin plugin) {
+	env.T.Helper()
+	completed := []string{"tracked-open", "tracked-acknowledged", "tracked-pending"}
+	for _, name := range completed {
+		runPlugin("complete", name)
+	}
+	for _, name := range completed {
+		env.AwaitIntent(name, ticketProvider, v1alpha1.TransitionCleared, v1alpha1.NotificationSent)
+		env.AwaitIntent(name, editingProvider, v1alpha1.TransitionCleared, v1alpha1.NotificationSent)
+	}
+	state := services.readState()
+	for _, name := range append(completed, "tracked-closing") {
+		checkShownAsCompleted(env.T, state, name)
+	}
+}
+
+// checkShownAsCompleted fails the test unless an item has a single ticket and a single message, and both show that it
+// is completed.
+func checkShownAsCompleted(t *testing.T, state receiverState, title string) {
+	t.Helper()
+	issues := slices.DeleteFunc(slices.Clone(state.Issues), func(i issue) bool { return !strings.Contains(i.Title, title) })
+	if len(issues) != 1 || issues[0].State != "closed" {
+		t.Errorf("the tickets of %s are %+v, want one that is closed", title, issues)
+	}
+	posts := slices.DeleteFunc(slices.Clone(state.Posts), func(p channels.Post) bool { return !strings.Contains(p.Notification, title) })
+	if len(posts) != 1 || !strings.Contains(posts[0].Notification, "Completed") {
+		t.Errorf("the Slack messages of %s are %+v, want one that shows the completion", title, posts)
+	}
+}
+
+// checkWithdrawnItemsReturn gives objects their dates back. Their items must reopen with what users did to them.
+func checkWithdrawnItemsReturn(env *framework.Env) {
+	env.T.Helper()
+	restoreDate := func(object string, phase v1alpha1.WorkItemPhase) *v1alpha1.WorkItem {
+		withdrawn := env.GetItem(awaitPlannedItem(env, object))
+		annotateConfigMap(env, object, "expires", withdrawn.Spec.DueTime.Format(time.RFC3339))
+		item := env.EventuallyItem(withdrawn.Name, string(phase), framework.Soon, isInPhase(phase))
+		if item.UID != withdrawn.UID {
+			env.T.Errorf("%s was created again, want it to be reopened", item.Name)
+		}
+		return item
+	}
+	acknowledged := restoreDate("cm-withdrawn-acknowledged", v1alpha1.PhaseOverdue)
+	if !isAcknowledged(acknowledged) {
+		env.T.Errorf("%s has the conditions %+v, want it to be acknowledged", acknowledged.Name, acknowledged.Status.Conditions)
+	}
+	edited := restoreDate("cm-withdrawn-edited", v1alpha1.PhaseOpen)
+	if edited.Spec.Title != editedTitle {
+		env.T.Errorf("%s has the title %q, want %q", edited.Name, edited.Spec.Title, editedTitle)
+	}
+}

@@ -28,20 +28,16 @@ image() {
   $load "bin/$1/image-linux-$architecture.tar"
 }
 
-# previous prints the commit to upgrade from: E2E_PREVIOUS, else the newest release before this commit, else the
-# parent commit, which a shallow clone may have to fetch.
+# previous prints the commit to upgrade from: E2E_PREVIOUS, or else the previous release, after which the baseline of the
+# compatibility check is named.
 previous() {
-  if [[ -n ${E2E_PREVIOUS:-} ]]; then
-    echo "$E2E_PREVIOUS"
-    return
-  fi
-  git rev-parse --quiet --verify HEAD^ >/dev/null || git fetch --quiet --deepen=1 || return
-  git describe --tags --match 'v*' --abbrev=0 HEAD^ 2>/dev/null || git rev-parse --verify HEAD^
+  local release=${E2E_PREVIOUS:-$(basename test/compatibility/testdata/*/)}
+  git rev-parse --verify "$release^{commit}"
 }
 
 image e2e-manager
 if [[ -n ${WORKITEM_TEST_FULL:-} ]]; then
-  commit=$(previous) || { echo 'Cannot find the previous commit; set E2E_PREVIOUS.' >&2; exit 1; }
+  commit=$(previous) || { echo 'The history lacks the previous release; run git fetch --unshallow.' >&2; exit 1; }
   echo "upgrading from $(git log -1 --format='%h, %s' "$commit")"
   source=$PWD/bin/e2e-previous-source
   rm -rf "$source"

@@ -20,7 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestUpgrade upgrades from the previous commit and rolls back as described in docs/operations/upgrade.md, with items and notifications in
+// TestUpgrade upgrades from the previous release and rolls back as described in docs/operations/upgrade.md, with items and notifications in
 // every phase.
 func TestUpgrade(t *testing.T) {
 	framework.SkipUnlessFullRun(t, fullTarget)
@@ -45,10 +45,10 @@ func TestUpgrade(t *testing.T) {
 	deployPrevious()
 	awaitPhases(existing, before)
 	stop()
-	w.finish("upgrade from the previous commit and roll back, under 5 items/s")
+	w.finish("upgrade from the previous release and roll back, under 5 items/s")
 }
 
-// TestUpgradeIncludingCRDs upgrades a full installation of the previous commit, including its CRDs. Stored objects must keep
+// TestUpgradeIncludingCRDs upgrades a full installation of the previous release, including its CRDs. Stored objects must keep
 // their state, and no notification may be sent again.
 func TestUpgradeIncludingCRDs(t *testing.T) {
 	framework.SkipUnlessFullRun(t, fullTarget)

@@ -12,7 +12,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
@@ -22,9 +21,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestUpgradeAndRollbackResolveNoOpenIncident opens an incident with the second release. The upgrade must add a dormant
-// resolve without sending anything, and after a rollback the release must not send it either.
-func TestUpgradeAndRollbackResolveNoOpenIncident(t *testing.T) {
+// TestUpgradeResolvesNoOpenIncident opens an incident with the second release. The upgrade must add a dormant
+// resolve without sending anything.
+func TestUpgradeResolvesNoOpenIncident(t *testing.T) {
 	t.Parallel()
 	binary := buildManager(t, secondRelease)
 	env := framework.New(t)
@@ -34,35 +33,24 @@ func TestUpgradeAndRollbackResolveNoOpenIncident(t *testing.T) {
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
 	released.Kill()
 
-	current := env.StartProcessWith(launch.Options{Name: "current"})
-	var dormant v1alpha1.NotificationOutbox
+	env.StartProcessWith(launch.Options{Name: "current"})
 	env.Eventually("the incident has a dormant resolve with its receipt", framework.Soon, func() error {
 		all := env.Outboxes()
-		n := slices.IndexFunc(all, func(ob v1alpha1.NotificationOutbox) bool { return outbox.IsDormant(&ob) && ob.Status.Receipt != "" })
-		if n < 0 {
+		if !slices.ContainsFunc(all, func(ob v1alpha1.NotificationOutbox) bool { return outbox.IsDormant(&ob) && ob.Status.Receipt != "" }) {
 			return fmt.Errorf("none of %d outboxes is", len(all))
 		}
-		dormant = all[n]
 		return nil
 	})
-	current.Kill()
-
-	env.StartProcessWith(launch.Options{Name: "rolled-back", Binary: binary})
-	env.EventuallyOutbox(dormant.Name, "is ignored", framework.Soon, framework.HasReason(v1alpha1.ReasonNotRequested))
-	if err := env.Client.DeleteAllOf(t.Context(), &v1alpha1.NotificationOutbox{},
-		client.InNamespace(env.Namespace), client.HasLabels{v1alpha1.LabelDeletionResolve}); err != nil {
-		t.Fatal(err)
-	}
-	if opened, resolved := countIncidents(t, pager); len(pager.Calls()) != 1 || len(env.Outboxes()) != 1 {
-		t.Errorf("opened %v and resolved %v, and %d outboxes remain; want only the trigger", opened, resolved, len(env.Outboxes()))
+	if opened, resolved := countIncidents(t, pager); len(pager.Calls()) != 1 {
+		t.Errorf("opened %v and resolved %v, want only the trigger", opened, resolved)
 	}
 }
 
-// After a repeat has replaced an acknowledged incident, the second release must leave the new one open while the item is
+// After a repeat has replaced an acknowledged incident, the previous release must leave the new one open while the item is
 // overdue, and resolve it when the item is completed.
 func TestRollbackKeepsAndThenResolvesAReplacementIncident(t *testing.T) {
 	t.Parallel()
-	binary := buildManager(t, secondRelease)
+	binary := buildManager(t, previousRelease)
 	env := framework.New(t)
 	pager := createPager(env)
 	current := env.StartProcessWith(launch.Options{Name: "current"})

@@ -1,20 +1,23 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package upgrade tests that this version takes over the objects stored by an earlier one, and
-// that the two can run side by side.
+// Package upgrade tests that this version takes over the objects stored by each earlier release. For the
+// previous release, it also tests that the two can run side by side, and that a rollback loses nothing. The manager of an
+// older release runs only to test a direct upgrade, or code that exists for that release and has no other test.
 //
 // testdata has a directory for each release, named after its commit. It holds the objects as
 // they were stored when the manager of that commit was killed. TestRecord produces it: it builds
 // the manager and the plugin of the commit and runs them against that commit's CRDs, with
 // receivers that accept, reject, fail or never respond, until there is an object in every phase.
-// TestFixturesCoverTheStoredFeatures lists what else a recording must contain.
+// TestFixturesCoverTheStoredFeatures lists what else a recording must contain. From 2d021a5c on, it also has
+// the tickets and Slack messages that the receivers held. testdata/imports has the files that were imported.
 // To add a release, record it and append it to releases:
 //
 //	go test ./test/upgrade -run TestRecord -record COMMIT
 //
 // Tests write the objects directly to etcd, which preserves the UIDs that idempotency keys,
-// outbox names and owner references contain. Only the addresses of the receivers change.
+// outbox names and owner references contain. Only the addresses of the receivers change, and the part
+// of a ticket's receipt that identifies the address.
 // Timestamps are also part of names, keys and digests, so they stay too, and the manager's
 // clock starts at the time of the recording.
 package upgrade

@@ -30,42 +30,61 @@ func acknowledgeAsLead(it *v1alpha1.WorkItem) {
 	it.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "lead", Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
 }
 
-// TestEditedItemsAlongsideTheReleasedManager lets one version handle edits on which the versions differ, and then
-// starts the other beside it. That must notify no one, and both must stop writing.
-func TestEditedItemsAlongsideTheReleasedManager(t *testing.T) {
+// TestEditedItemsAlongsideThePreviousRelease lets one version handle edits, and then starts the other beside it. That
+// must notify no one, and both must stop writing.
+func TestEditedItemsAlongsideThePreviousRelease(t *testing.T) {
 	t.Parallel()
-	for first, second := range map[string]string{"released": "current", "current": "released"} {
-		t.Run(first+" first", func(t *testing.T) {
+	released := launch.Options{Name: "released", Binary: buildManager(t, previousRelease)}
+	current := launch.Options{Name: "current"}
+	for _, order := range [][2]launch.Options{{released, current}, {current, released}} {
+		t.Run(order[0].Name+" first", func(t *testing.T) {
 			t.Parallel()
-			binaries := map[string]string{"released": buildManager(t, thirdRelease)}
-			env := framework.New(t)
-			proxies := map[string]*launch.Proxy{first: env.Proxy(first), second: env.Proxy(second)}
-			env.Provider("accepting", nil)
-			env.StartProcessWith(launch.Options{Name: first, Binary: binaries[first], Proxy: proxies[first]})
-			createEditedSteps(env)
-			createAcknowledgedItems(env)
-			createMovedReminder(env)
-			awaitEditedItems(env, func(*v1alpha1.WorkItem) bool { return true })
-			before := env.Items()
-
-			env.StartProcessWith(launch.Options{Name: second, Binary: binaries[second], Proxy: proxies[second]})
-			awaitEditedItems(env, func(it *v1alpha1.WorkItem) bool {
-				// Only the current version lowers the level, and only the released one supersedes the handover.
-				hasPending := slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool { return intent.IsPending(in.Phase) })
-				return !hasPending && (it.Name != "removed" || it.Status.EscalationLevel == 0)
-			})
-			if event := env.EventuallyEvent(v1alpha1.KindWorkItem, "ahead", "EscalationRescheduled"); !strings.Contains(event.Note, "mail") {
-				t.Errorf("the Event does not name the provider: %s", event.Note)
-			}
-			checkNoSpuriousWrites(t, env, proxies[first], proxies[second])
-			for _, was := range before {
-				for _, in := range env.GetItem(was.Name).Status.Notifications {
-					if was.Status.Notification(in.OutboxName) == nil {
-						t.Errorf("the %s manager added %s", second, in.OutboxName)
-					}
-				}
-			}
+			checkEditedItemsNotifyNoOneAgain(t, order[0], order[1], hasCurrentLevel)
 		})
+	}
+}
+
+// The third release handles edits differently: it supersedes a handover, and keeps the level of a removed step.
+func TestUpgradeOfEditedItemsNotifiesNoOneAgain(t *testing.T) {
+	t.Parallel()
+	released := launch.Options{Name: "released", Binary: buildManager(t, thirdRelease)}
+	checkEditedItemsNotifyNoOneAgain(t, released, launch.Options{Name: "current"}, func(item *v1alpha1.WorkItem) bool {
+		return hasCurrentLevel(item) && !hasPendingNotification(item)
+	})
+}
+
+// hasCurrentLevel reports whether the escalation level no longer counts the step that createEditedSteps removed.
+func hasCurrentLevel(item *v1alpha1.WorkItem) bool {
+	return item.Name != "removed" || item.Status.EscalationLevel == 0
+}
+
+// checkEditedItemsNotifyNoOneAgain edits items under the first manager, and starts the second one beside it. isUpToDate
+// describes every item once both run.
+func checkEditedItemsNotifyNoOneAgain(t *testing.T, first, second launch.Options, isUpToDate func(*v1alpha1.WorkItem) bool) {
+	t.Helper()
+	env := framework.New(t)
+	first.Proxy = env.Proxy(first.Name)
+	second.Proxy = env.Proxy(second.Name)
+	env.Provider("accepting", nil)
+	env.StartProcessWith(first)
+	createEditedSteps(env)
+	createAcknowledgedItems(env)
+	createMovedReminder(env)
+	awaitEditedItems(env, func(*v1alpha1.WorkItem) bool { return true })
+	before := env.Items()
+
+	env.StartProcessWith(second)
+	awaitEditedItems(env, isUpToDate)
+	if event := env.EventuallyEvent(v1alpha1.KindWorkItem, "ahead", "EscalationRescheduled"); !strings.Contains(event.Note, "mail") {
+		t.Errorf("the Event does not name the provider: %s", event.Note)
+	}
+	checkNoSpuriousWrites(t, env, first.Proxy, second.Proxy)
+	for _, was := range before {
+		for _, in := range env.GetItem(was.Name).Status.Notifications {
+			if was.Status.Notification(in.OutboxName) == nil {
+				t.Errorf("the %s manager added %s", second.Name, in.OutboxName)
+			}
+		}
 	}
 }
 

@@ -70,10 +70,10 @@ func awaitGroupedRequest(env *framework.Env, hook *deliverytest.Endpoint, provid
 }
 
 // The current dispatcher crashes with three groups: one is waiting, one has its request in flight, and one was accepted
-// but only two members have recorded that. The second release must send every member that is not Sent, and no other.
+// but only two members have recorded that. The previous release must send every member that is not Sent, and no other.
 func TestRollbackInTheMiddleOfAGroupLosesNothing(t *testing.T) {
 	t.Parallel()
-	binary := buildManager(t, secondRelease)
+	binary := buildManager(t, previousRelease)
 	env := framework.New(t)
 	hooks := map[string]*deliverytest.Endpoint{
 		"waiting":  createGroupingProvider(env, "waiting", 10*time.Minute),
@@ -100,6 +100,7 @@ func TestRollbackInTheMiddleOfAGroupLosesNothing(t *testing.T) {
 	items.Stop()
 
 	hooks["sending"].SetScript(deliverytest.Always(deliverytest.Response{Body: "ok"}))
+	env.ChangeProvider("waiting", func(p *v1alpha1.NotificationProvider) { p.Spec.Grouping.Wait.Duration = 2 * time.Second })
 	before := map[string]int{}
 	for name, hook := range hooks {
 		before[name] = len(hook.Calls())

@@ -20,21 +20,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// TestRunsAlongsideTheReleasedManager runs a released manager and the current one side by side, as during a rolling
+// TestRunsAlongsideThePreviousRelease runs its manager and the current one side by side, as during a rolling
 // update, while items become overdue. Leader election is off, so both reconcile every object. Each provider must be
 // notified once per item, and the managers must not keep overwriting each other.
-func TestRunsAlongsideTheReleasedManager(t *testing.T) {
+func TestRunsAlongsideThePreviousRelease(t *testing.T) {
 	t.Parallel()
-	for _, commit := range releases {
-		t.Run(commit, func(t *testing.T) {
-			t.Parallel()
-			checkSideBySide(t, buildManager(t, commit))
-		})
-	}
-}
-
-func checkSideBySide(t *testing.T, binary string) {
-	t.Helper()
+	binary := buildManager(t, previousRelease)
 	env := framework.New(t)
 	accepting := env.Provider("accepting", nil, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	plain := env.Provider("plain", nil)
@@ -100,7 +91,7 @@ func checkNoSpuriousWrites(t *testing.T, env *framework.Env, old, current *launc
 
 // TestNewTransitionsAlongsideTheReleasedManager uses transitions that the released manager does not know: reminders
 // and Cleared. It may drop what it does not know, but must neither send nor finish these notifications. Each is sent
-// once.
+// once. This is the only test of the dispatcher's versionSkewDelay for unknown transitions and provider types.
 func TestNewTransitionsAlongsideTheReleasedManager(t *testing.T) {
 	t.Parallel()
 	binary := buildManager(t, firstRelease)

@@ -29,10 +29,10 @@ func startReleasedPlanner(env *framework.Env, binary string) *framework.Process 
 	})
 }
 
-func createSchedules(env *framework.Env, specs map[string]v1alpha1.WorkItemScheduleSpec, reminders ...v1alpha1.Reminder) {
+func createSchedules(env *framework.Env, specs map[string]v1alpha1.WorkItemScheduleSpec) {
 	env.T.Helper()
 	for name, spec := range specs {
-		spec.Template.Spec = v1alpha1.WorkItemTemplateSpec{Title: "Review", Reminders: reminders}
+		spec.Template.Spec = v1alpha1.WorkItemTemplateSpec{Title: "Review"}
 		env.Create(&v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: name}, Spec: spec})
 	}
 }
@@ -56,84 +56,8 @@ func awaitScheduleConditions(env *framework.Env, kind, reason string) []v1alpha1
 	return list.Items
 }
 
-func TestExtendedSchedulesStallOnTheReleasedManager(t *testing.T) {
-	t.Parallel()
-	binary := buildManager(t, secondRelease)
-	env := framework.New(t)
-	// With this reminder, a manager that accepts a schedule creates an item immediately.
-	createSchedules(env, map[string]v1alpha1.WorkItemScheduleSpec{
-		"last-day":     {Schedule: "0 9 L 2 *"},
-		"last-weekday": {Schedule: "0 9 LW 2 *"},
-		"last-friday":  {Schedule: "0 9 * 2 5L"},
-		"last-monday":  {Schedule: "0 9 * 2 MON#L"},
-		"first-sunday": {Schedule: "0 9 * 2 SUN#1"},
-		"sunday":       {Schedule: "0 9 * 2 7"},
-		"quarterly":    {Schedule: "@quarterly"},
-		"interval":     {Recurrence: &v1alpha1.Recurrence{Every: "1y", Start: "2020-01-31T09:00"}},
-		"exclusion":    {Recurrence: &v1alpha1.Recurrence{Cron: "0 9 1 1,7 *", Exclude: []v1alpha1.ExcludedDate{"01-01"}}},
-	}, v1alpha1.Reminder{Before: "54w"})
-	released := startReleasedPlanner(env, binary)
-	awaitScheduleConditions(env, v1alpha1.ConditionStalled, v1alpha1.ReasonScheduleInvalid)
-	released.Kill()
-	if items := env.Items(); len(items) > 0 {
-		t.Fatalf("the released manager created %s", items[0].Name)
-	}
-
-	env.StartManager(framework.Run(options.Schedule))
-	for _, s := range awaitScheduleConditions(env, v1alpha1.ConditionReady, v1alpha1.ReasonReconciled) {
-		if s.Status.OpenItems == 0 {
-			t.Errorf("%s has no items after the upgrade", s.Name)
-		}
-	}
-}
-
-func TestWorkingDaysAndMonthsStallOnTheThirdRelease(t *testing.T) {
-	t.Parallel()
-	binary := buildManager(t, thirdRelease)
-	env := framework.New(t)
-	createSchedules(env, map[string]v1alpha1.WorkItemScheduleSpec{
-		"weekend": {Schedule: "0 9 * 2 SAT-SUN"},
-		"nearest": {Schedule: "0 9 15W 2 *"},
-		"moved": {Recurrence: &v1alpha1.Recurrence{
-			Cron: "0 9 1 1,7 *", Exclude: []v1alpha1.ExcludedDate{"01-01", "SAT-SUN"}, OnExcluded: v1alpha1.ExclusionNextWorkingDay,
-		}},
-	}, v1alpha1.Reminder{Before: "54w"})
-	createSchedules(env, map[string]v1alpha1.WorkItemScheduleSpec{"months": {Schedule: "@yearly"}}, v1alpha1.Reminder{Before: "13mo"})
-	released := startReleasedPlanner(env, binary)
-	awaitScheduleConditions(env, v1alpha1.ConditionStalled, v1alpha1.ReasonScheduleInvalid)
-	released.Kill()
-	if items := env.Items(); len(items) > 0 {
-		t.Fatalf("the released manager created %s", items[0].Name)
-	}
-
-	env.StartManager(framework.Run(options.Schedule))
-	for _, s := range awaitScheduleConditions(env, v1alpha1.ConditionReady, v1alpha1.ReasonReconciled) {
-		if s.Status.OpenItems == 0 {
-			t.Errorf("%s has no items after the upgrade", s.Name)
-		}
-	}
-}
-
-func TestDigestOfEveryAssigneeStallsOnTheThirdRelease(t *testing.T) {
-	t.Parallel()
-	binary := buildManager(t, thirdRelease)
-	env := framework.New(t)
-	createSchedules(env, map[string]v1alpha1.WorkItemScheduleSpec{
-		"personal": {Schedule: "* * * * *", Digest: &v1alpha1.Digest{}, Each: []v1alpha1.ScheduledFor{{Name: v1alpha1.EntryWildcard}}},
-	})
-	framework.ChangeStatus(env, &v1alpha1.WorkItemSchedule{}, "personal", func(s *v1alpha1.WorkItemSchedule) {
-		s.Status = v1alpha1.WorkItemScheduleStatus{
-			ObservedGeneration: 1, ObservedSchedule: "* * * * * UTC", StartTime: &metav1.Time{Time: time.Now().Add(-time.Hour)},
-		}
-	})
-	startReleasedPlanner(env, binary)
-	awaitScheduleConditions(env, v1alpha1.ConditionStalled, v1alpha1.ReasonItemRefused)
-	if items := env.Items(); len(items) > 0 {
-		t.Errorf("the released manager created %s", items[0].Name)
-	}
-}
-
 // A rollback must count as an outage, not as a suspension: the latest due time gets its item, and the others are reported.
+// This is the only test of how the planner recovers the start time that the second release removes.
 func TestExtendedSchedulesCatchUpAfterARollback(t *testing.T) {
 	t.Parallel()
 	binary := buildManager(t, secondRelease)

@@ -18,7 +18,8 @@ import (
 
 // TestSharedProviderAlongsideTheReleasedManager sends notifications through a provider in another namespace while a
 // released dispatcher also runs. That dispatcher finds no provider with such a name and waits: it must neither send
-// nor finish a notification, and the managers must not keep overwriting each other.
+// nor finish a notification, and the managers must not keep overwriting each other. This is the only test of the
+// dispatcher's versionSkewDelay for shared providers.
 func TestSharedProviderAlongsideTheReleasedManager(t *testing.T) {
 	t.Parallel()
 	binary := buildManager(t, firstRelease)

@@ -4,7 +4,7 @@
 // Package compatibility fails when the public surface of a release is removed or changed.
 // Additions pass, and descriptions and help texts are ignored. `make verify-compatibility` runs it.
 //
-// testdata has a directory for the last release, named for its Git commit or tag, with a text file for each part
+// testdata has a directory for the previous release, named for its Git commit or tag, with a text file for each part
 // of the surface. apidiff compares the packages below api and controllers with that commit. To record
 // the working tree as the baseline of a new release:
 //

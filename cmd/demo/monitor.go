@@ -10,6 +10,7 @@ import (
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -49,7 +50,10 @@ func (f *monitor) stop() {
 }
 
 func (f *monitor) watchList(ctx context.Context, c client.WithWatch, list client.ObjectList) {
-	w, err := c.Watch(ctx, list, client.InNamespace(namespace))
+	// Without a resourceVersion, the API server first waits for its cache to catch up with etcd. With an old etcd, it
+	// ends the watch after three seconds unless an object of this kind is written meanwhile.
+	fromCache := &client.ListOptions{Namespace: namespace, Raw: &metav1.ListOptions{ResourceVersion: "0"}}
+	w, err := c.Watch(ctx, list, fromCache)
 	if err != nil {
 		f.out.printLine("  failed to watch: %v", err)
 		return

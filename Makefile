@@ -306,7 +306,7 @@ run: ## Run the manager and the board against a local control plane until interr
 	@go build -ldflags=-w -o bin/demo ./cmd/demo && exec bin/demo run
 
 .PHONY: demo
-demo: ## Run a demo that sends notifications to a local webhook, mock Slack and mock SMTP server.
+demo: ## Show two managers racing for one item, a lost response, and notifications to local receivers.
 	@echo "The demo takes about a minute. The first run takes about 2 more minutes to build." >&2
 	@go build -ldflags=-w -o bin/demo ./cmd/demo && exec bin/demo
 

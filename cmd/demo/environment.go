@@ -4,6 +4,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -114,13 +115,28 @@ func (s *environment) close() error {
 // kubectl prints a kubectl command and runs it.
 func (s *environment) kubectl(ctx context.Context, stdin io.Reader, args ...string) error {
 	s.out.printCommand("kubectl", args)
-	cmd := exec.CommandContext(ctx, s.plane.KubectlPath(), args...) //nolint:gosec // The arguments are this program's own.
-	cmd.Env = append(os.Environ(), "KUBECONFIG="+s.plane.Kubeconfig())
+	cmd := s.newKubectlCommand(ctx, args...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = stdin, s.out, s.out
 	if err := cmd.Run(); err != nil {
 		return fmt.Errorf("kubectl %s: %w", args[0], err)
 	}
 	return nil
+}
+
+// applyManifests applies manifests to a namespace. It shows the output of kubectl only in an error.
+func (s *environment) applyManifests(ctx context.Context, namespace, manifests string) error {
+	cmd := s.newKubectlCommand(ctx, "-n", namespace, "apply", "-f", "-")
+	cmd.Stdin = strings.NewReader(manifests)
+	if output, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("kubectl apply: %w\n%s", cmp.Or(context.Cause(ctx), err), output)
+	}
+	return nil
+}
+
+func (s *environment) newKubectlCommand(ctx context.Context, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, s.plane.KubectlPath(), args...) //nolint:gosec // The arguments are this program's own.
+	cmd.Env = append(os.Environ(), "KUBECONFIG="+s.plane.Kubeconfig())
+	return cmd
 }
 
 // printer writes whole lines, from several goroutines.

@@ -4,7 +4,9 @@
 // Command demo runs the operator locally: a real kube-apiserver and etcd, the manager as a process, and receivers
 // for webhooks, Slack messages and email.
 //
-// Without an argument it runs a script and exits. "demo run" leaves everything running for use with kubectl.
+// Without an argument it runs a script and exits: two managers race for one item, a receiver drops a response, and the
+// samples notify each receiver. The script fails unless every notification has one effect. "demo run" leaves everything
+// running for use with kubectl.
 package main
 
 import (

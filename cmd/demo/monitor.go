@@ -18,9 +18,20 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
+// verbosity selects what a monitor prints.
+type verbosity int
+
+const (
+	// messagesOnly prints the text of each received notification.
+	messagesOnly verbosity = iota
+	// allEvents also prints its key, and the state changes of objects.
+	allEvents
+)
+
 // monitor prints events as they happen and detects when the demo is idle.
 type monitor struct {
 	out     *printer
+	shows   verbosity
 	cancel  context.CancelFunc
 	changed chan struct{}
 
@@ -32,9 +43,9 @@ type monitor struct {
 }
 
 // watch follows the demo's objects and the notifications that its channels receive.
-func (s *environment) watch(ctx context.Context, all ...channel) *monitor {
+func (s *environment) watch(ctx context.Context, shows verbosity, all ...channel) *monitor {
 	ctx, cancel := context.WithCancel(ctx)
-	f := &monitor{out: s.out, cancel: cancel, changed: make(chan struct{}, 1), last: time.Now(), phases: map[string]string{}}
+	f := &monitor{out: s.out, shows: shows, cancel: cancel, changed: make(chan struct{}, 1), last: time.Now(), phases: map[string]string{}}
 	for _, list := range []client.ObjectList{&v1alpha1.WorkItemList{}, &v1alpha1.NotificationOutboxList{}, &coordinationv1.LeaseList{}} {
 		f.readers.Go(func() { f.watchList(ctx, s.client, list) })
 	}
@@ -67,14 +78,24 @@ func (f *monitor) watchList(ctx context.Context, c client.WithWatch, list client
 			if !ok {
 				return
 			}
-			f.printEvent(e)
+			f.handleEvent(e)
 		}
+	}
+}
+
+func (f *monitor) handleEvent(e watch.Event) {
+	f.recordActivity()
+	if f.shows == allEvents {
+		f.printEvent(e)
+	}
+	select {
+	case f.changed <- struct{}{}:
+	default:
 	}
 }
 
 // printEvent prints a watch event if it is relevant to the user.
 func (f *monitor) printEvent(e watch.Event) {
-	f.recordActivity()
 	switch obj := e.Object.(type) {
 	case *v1alpha1.WorkItem:
 		f.printItem(obj)
@@ -84,10 +105,6 @@ func (f *monitor) printEvent(e watch.Event) {
 		if e.Type == watch.Added && obj.Spec.HolderIdentity != nil {
 			f.out.printEntry("claim", "Lease %s created", obj.Name)
 		}
-	}
-	select {
-	case f.changed <- struct{}{}:
-	default:
 	}
 }
 
@@ -119,7 +136,7 @@ func (f *monitor) printMessages(ctx context.Context, c channel) {
 	for seen := 0; c.await(ctx, seen+1) == nil; seen++ {
 		f.recordActivity()
 		got := c.received()[seen]
-		if got.key != "" {
+		if f.shows == allEvents && got.key != "" {
 			got.text += ", key " + got.key
 		}
 		f.out.printEntry("received", "by %s: %s", c.name, got.text)

@@ -41,41 +41,38 @@ func renderMultichannel(chat string, mail *channels.MailServer, due time.Time) (
 
 // completeItem completes the shared item as its assignee would, and returns the result of waitForDelivery.
 func (s *environment) completeItem(ctx context.Context, mon *monitor) (items, notifications int, err error) {
-	s.out.printLine("\nMarking the certificate renewal as completed:")
 	if err := s.kubectl(ctx, nil, "-n", namespace, "patch", "workitems.workitem.dev", sharedItem, "--type=merge", "-p", `{"spec":{"state":"Completed"}}`); err != nil {
 		return 0, 0, err
 	}
 	return s.waitForDelivery(ctx, mon)
 }
 
-// reportMessages prints the messages that each channel received for the shared item, and saves them to files. Only providers
-// that opted in may be notified of the completion.
-func (s *environment) reportMessages(hook, chat, mail channel) error {
+// saveMessages saves the messages that each channel received for the shared item to files. Only providers that opted in
+// may be notified of the completion.
+func (s *environment) saveMessages(hook, chat, mail channel) error {
 	dir := filepath.Join(s.root, "bin", "notifications")
 	if err := os.MkdirAll(dir, 0o750); err != nil {
 		return err
 	}
-	s.out.printLine("\nNotifications received for %s:", sharedItem)
 	for _, to := range []struct {
 		channel
 		messages int
 	}{{hook, 1}, {chat, 2}, {mail, 2}} {
-		var got []string
+		got := 0
 		for _, a := range to.received() {
 			if !strings.Contains(a.text, sharedTitle) {
 				continue
 			}
-			got = append(got, a.text)
-			file := to.name + "-" + strconv.Itoa(len(got)) + to.extension
+			got++
+			file := to.name + "-" + strconv.Itoa(got) + to.extension
 			if err := os.WriteFile(filepath.Join(dir, file), a.raw, 0o600); err != nil {
 				return err
 			}
 		}
-		s.out.printLine("  %-8s %s", to.name, strings.Join(got, ", then "))
-		if len(got) != to.messages {
-			return fmt.Errorf("%s received %d notifications for %s, expected %d", to.name, len(got), sharedItem, to.messages)
+		if got != to.messages {
+			return fmt.Errorf("%s received %d notifications for %s, expected %d", to.name, got, sharedItem, to.messages)
 		}
 	}
-	s.out.printLine("The full messages are saved in bin/notifications.")
+	s.out.printLine("The messages about %s are saved in bin/notifications.", sharedItem)
 	return nil
 }

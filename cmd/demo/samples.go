@@ -51,8 +51,8 @@ func renderSamples(root, receiver string, due time.Time) (string, error) {
 	return out.String(), nil
 }
 
-// apply creates the namespace and applies the samples and multichannel.yaml.
-func (s *environment) apply(ctx context.Context, mail *channels.MailServer, due time.Time) error {
+// applySamples creates the namespace and applies the samples and multichannel.yaml.
+func (s *environment) applySamples(ctx context.Context, mail *channels.MailServer, due time.Time) error {
 	text, err := renderSamples(s.root, s.receiver.URL(), due)
 	if err != nil {
 		return err
@@ -61,11 +61,6 @@ func (s *environment) apply(ctx context.Context, mail *channels.MailServer, due 
 	if err != nil {
 		return err
 	}
-	if err := s.kubectl(ctx, nil, "create", "namespace", namespace); err != nil {
-		return err
-	}
-	s.out.printLine("\nApplying config/samples with a local webhook receiver (%s), and one more item that also\n"+
-		"notifies a mock Slack channel and a mock SMTP server. All items are due at %s.",
-		s.receiver.URL(), due.Local().Format("15:04:05"))
-	return s.kubectl(ctx, strings.NewReader(text+"---\n"+more), "-n", namespace, "apply", "-f", "-")
+	namespaceYAML := "apiVersion: v1\nkind: Namespace\nmetadata: {name: " + namespace + "}\n"
+	return s.applyManifests(ctx, namespace, namespaceYAML+text+"---\n"+more)
 }

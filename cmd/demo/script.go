@@ -38,6 +38,16 @@ func runScript(ctx context.Context) (err error) {
 			err = closed
 		}
 	}()
+	raced, err := s.runRace(ctx)
+	if err != nil {
+		return err
+	}
+	return s.runSamples(ctx, raced)
+}
+
+// runSamples sends the notifications of the samples, restarts the manager and prints the totals. raced is the channel
+// of the race, which the restart must not notify again either.
+func (s *environment) runSamples(ctx context.Context, raced channel) error {
 	mailServer, err := channels.StartMailServer(ctx, channels.NoTLS)
 	if err != nil {
 		return err
@@ -45,47 +55,44 @@ func runScript(ctx context.Context) (err error) {
 	defer mailServer.Close()
 	ops := newWebhookChannel(s.receiver.Endpoint("/ops", deliverytest.IETF, nil), "webhook")
 	pager := newWebhookChannel(s.receiver.Endpoint("/pager", deliverytest.None, nil), "pager")
-	posts, mails := newSlackChannel(s.receiver), newMailChannel(mailServer)
+	posts := newSlackChannel(s.receiver)
+	mails := newMailChannel(mailServer)
 	if err := s.startManager(ctx); err != nil {
 		return err
 	}
-	all := []channel{ops, pager, posts, mails}
-	mon := s.watch(ctx, all...)
+	sampled := []channel{ops, pager, posts, mails}
+	mon := s.watch(ctx, messagesOnly, sampled...)
 	defer mon.stop()
-	if err := s.apply(ctx, mailServer, time.Now().Add(dueIn+time.Second).Truncate(time.Second)); err != nil {
+	s.out.printLine("\n3. The items in config/samples and one more become overdue, and notify webhooks, mock Slack and mock SMTP.")
+	if err := s.applySamples(ctx, mailServer, time.Now().Add(dueIn+time.Second).Truncate(time.Second)); err != nil {
 		return err
 	}
-	s.out.printLine("\nWatching the API server and the receivers:")
 	if _, _, err := s.waitForDelivery(ctx, mon); err != nil {
-		return err
-	}
-	if err := s.printResources(ctx); err != nil {
 		return err
 	}
 	items, expected, err := s.completeItem(ctx, mon)
 	if err != nil {
 		return err
 	}
-	if err := s.reportMessages(ops, posts, mails); err != nil {
+	if err := s.kubectl(ctx, nil, "-n", namespace, "get", "workitems.workitem.dev"); err != nil {
 		return err
 	}
-	return s.verifyDelivery(ctx, mon, items, expected, all)
-}
-
-// verifyDelivery compares the received notifications with the expected ones, and then runs restartManager.
-func (s *environment) verifyDelivery(ctx context.Context, mon *monitor, items, expected int, all []channel) error {
-	calls, effects, distinct := countMessages(all)
+	if err := s.saveMessages(ops, posts, mails); err != nil {
+		return err
+	}
+	all := append([]channel{raced}, sampled...)
 	repeated, err := s.restartManager(ctx, mon, all)
 	if err != nil {
 		return err
 	}
+	calls, effects, _ := countMessages(all)
+	items++ // The item of the race is in another namespace.
 	// Scripts parse this line, so its format must not change.
 	s.out.printLine("\ndemo: %d items, %d calls, %d effects, %d repeated on the second pass", items, calls, effects, repeated)
-	if calls != expected || effects != expected || distinct != expected || repeated != 0 {
-		return fmt.Errorf("expected %d notifications to arrive once each, got %d requests, %d effects, %d distinct and %d repeated",
-			expected, calls, effects, distinct, repeated)
+	if repeated != 0 {
+		return fmt.Errorf("expected no request after the restart, got %d", repeated)
 	}
-	return nil
+	return checkSentOnce(sampled, expected)
 }
 
 // waitForDelivery waits until every item is overdue or finished and no notification is pending. It returns the number of items and of
@@ -136,21 +143,11 @@ func checkProgress(items []v1alpha1.WorkItem) (notifications int, done bool) {
 	return notifications, done
 }
 
-// printResources runs kubectl get for each kind.
-func (s *environment) printResources(ctx context.Context) error {
-	for _, kind := range []string{"wi", "nob", "np", "leases"} {
-		if err := s.kubectl(ctx, nil, "-n", namespace, "get", kind); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // restartManager restarts the manager on the same data and returns the number of repeated requests. The new process has no in-memory state
 // and must find nothing to do.
 func (s *environment) restartManager(ctx context.Context, mon *monitor, all []channel) (int, error) {
 	before, _, _ := countMessages(all)
-	s.out.printLine("\nRestarting the manager to check that it sends no duplicates.")
+	s.out.printLine("\n4. The manager restarts and reconciles every item again.")
 	if err := s.stopManager(); err != nil {
 		return 0, err
 	}
@@ -163,6 +160,6 @@ func (s *environment) restartManager(ctx context.Context, mon *monitor, all []ch
 		return 0, err
 	}
 	calls, _, _ := countMessages(all)
-	s.out.printLine("After the restart, the manager wrote %d objects and sent %d notifications.", mon.countEvents()-written, calls-before)
+	s.out.printLine("  It wrote %d objects and sent %d notifications.", mon.countEvents()-written, calls-before)
 	return calls - before, nil
 }

@@ -33,7 +33,7 @@ func serve(ctx context.Context) (err error) {
 	if err := s.startManager(ctx, append(page, "--board-url=http://"+board, "--controllers=workitem,dispatcher,schedule,source,answers")...); err != nil {
 		return err
 	}
-	mon := s.watch(ctx, newWebhookChannel(ops, "/ops"), newWebhookChannel(pager, "/pager"))
+	mon := s.watch(ctx, allEvents, newWebhookChannel(ops, "/ops"), newWebhookChannel(pager, "/pager"))
 	defer mon.stop()
 	if err := s.kubectl(ctx, nil, "create", "namespace", namespace); err != nil {
 		return err

@@ -24,6 +24,9 @@ const (
 	integrationTimeout = 5 * time.Minute
 )
 
+// copyVariable is the environment variable that is set for tests that run in a copy of the tree.
+const copyVariable = "WORKITEM_TEST_TREE_COPY"
+
 // command runs a program in a directory and kills any processes that it leaves behind.
 type command struct {
 	dir     string
@@ -71,6 +74,7 @@ func environment(assets, temp string) []string {
 		return slices.Contains([]string{"GOFLAGS", "CGO_ENABLED", "GOWORK", "KUBEBUILDER_ASSETS", "TMPDIR"}, name)
 	})
 	env = append(env, "GOFLAGS="+strings.TrimSpace(os.Getenv("GOFLAGS")+" -trimpath"), "CGO_ENABLED=0", "GOWORK=off", "TMPDIR="+temp)
+	env = append(env, copyVariable+"=1")
 	if assets != "" {
 		env = append(env, "KUBEBUILDER_ASSETS="+assets)
 	}

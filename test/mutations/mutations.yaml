@@ -1177,6 +1177,58 @@ mutations:
     package: ./test/integration/dates
     tests: ^TestSchedule_MarkedScheduleWaitsForItsStatus$
 
+  # --- The demo, which must fail without the claim or the idempotency key.
+
+  - name: demo-without-a-lease
+    protects: [I5, W3]
+    mechanism: a request is sent only after the Lease is created
+    change: no Lease is created, and every replica assumes that it holds the claim
+    file: controllers/dispatcher/lease.go
+    old: 'err := c.client.Create(ctx, lease)'
+    new: 'var err error'
+    package: ./test/mutations
+    tests: ^TestMakeDemo$
+
+  - name: demo-lease-conflict-ignored
+    protects: [I5, W3]
+    mechanism: only the replica that creates the Lease holds the claim
+    change: a replica holds the claim even if the Lease already exists
+    file: controllers/dispatcher/lease.go
+    old: 'err := c.client.Create(ctx, lease)'
+    new: 'err := client.IgnoreAlreadyExists(c.client.Create(ctx, lease))'
+    package: ./test/mutations
+    tests: ^TestMakeDemo$
+
+  - name: demo-claim-always-succeeds
+    protects: [I5, W3]
+    mechanism: a replica waits until the claim of another one expires
+    change: a replica takes over a claim at once
+    file: internal/rules/claim/claim.go
+    old: 'left > 0 {'
+    new: 'left > 0 && false {'
+    package: ./test/mutations
+    tests: ^TestMakeDemo$
+
+  - name: demo-without-a-key
+    protects: [I4, W4]
+    mechanism: a webhook request carries the idempotency key
+    change: the Idempotency-Key header is not sent
+    file: internal/notify/provider/webhook/sender.go
+    old: 'header.Set("Idempotency-Key", key)'
+    new: '_ = key'
+    package: ./test/mutations
+    tests: ^TestMakeDemo$
+
+  - name: demo-new-key-per-attempt
+    protects: [I4, W4]
+    mechanism: every attempt uses the same idempotency key
+    change: each attempt uses a different idempotency key
+    file: controllers/dispatcher/attempt.go
+    old: 'Key: f.Outbox.Spec.IdempotencyKey,'
+    new: 'Key: fmt.Sprintf("%s-%d", f.Outbox.Spec.IdempotencyKey, start.Number),'
+    package: ./test/mutations
+    tests: ^TestMakeDemo$
+
   # --- Leader election.
 
   - name: lost-leadership-exits-process

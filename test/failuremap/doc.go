@@ -16,6 +16,6 @@
 //	make failure-map PROOF_FLAGS='-run /W3$'       one window
 //	make failure-map PROOF_FLAGS='-repeat 1'       once instead of ten times
 //
-// A plain go test measures nothing. It only checks that the page lists every window and that the table can be read
-// and written.
+// A plain go test measures nothing. It only checks that the page lists every window, that the table can be read and
+// written, and that the README's excerpt and command match it.
 package failuremap

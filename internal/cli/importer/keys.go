@@ -95,30 +95,38 @@ func (p *parser) findRowsWithUnusableIDs() []int {
 	return rows
 }
 
+// deriveTitleKey returns the key of a row without its ID.
+func (p *parser) deriveTitleKey(e *Entry) string {
+	return deriveName(p.columns.readCell(e.cells, p.findTitleField(e)).Text)
+}
+
 func (p *parser) hasUniqueTitles() bool {
 	keys := map[string]bool{}
 	for i := range p.Entries {
-		e := &p.Entries[i]
-		cell := p.columns.readCell(e.cells, p.findTitleField(e))
-		keys[deriveName(cell.Text)] = true
+		keys[p.deriveTitleKey(&p.Entries[i])] = true
 	}
 	return len(keys) == len(p.Entries)
 }
 
-// hasItemsWithIDs reports whether the ID of any row identifies its item. That can be in another import, if the file was renamed.
+// hasItemsWithIDs reports whether an ID identifies the item of any row.
 func (p *parser) hasItemsWithIDs() bool {
 	byID := map[string]*Entry{}
+	byTitle := map[string]*Entry{}
 	for i := range p.Entries {
-		byID[p.Entries[i].id] = &p.Entries[i]
+		e := &p.Entries[i]
+		byID[e.id] = e
+		byTitle[p.readTitle(e)] = e
 	}
 	for i := range p.Existing {
 		item := &p.Existing[i]
-		e := byID[findKey(item)]
-		if e == nil {
-			continue
-		}
-		if item.Labels[v1alpha1.LabelImport] == p.Name || hasTitle(item, p.readTitle(e)) {
+		key := findKey(item)
+		isOwn := item.Labels[v1alpha1.LabelImport] == p.Name
+		// The item is in another import if the file was renamed.
+		if e := byID[key]; e != nil && (isOwn || hasTitle(item, p.readTitle(e))) {
 			return true
+		}
+		if e := byTitle[item.Spec.Title]; e != nil && isOwn && key != p.deriveTitleKey(e) {
+			return true // The item has the ID that its row had before.
 		}
 	}
 	return false

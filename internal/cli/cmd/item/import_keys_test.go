@@ -80,6 +80,9 @@ func TestImport_KeepsItemsWhenAnExportsIDsBecomeUnusable(t *testing.T) {
 			{file: header + "Renew B,2027-04-01,OPS-1\nRenew C,2027-05-01,OPS-2\n"},
 			{file: header + "Renew B,2027-04-01,OPS-1\nRenew C,2027-05-01,OPS-2\n", output: "2 unchanged"},
 		}, byID + ", stdin-ops-2 2027-05-01"},
+		"no ID left in the file has an item": {[]importRun{
+			complete, {file: header + "Renew B,2027-04-01,OPS-3\nRenew C,2027-05-01,OPS-3\n"}, {file: header + "Renew B,2027-04-01,OPS-3\n"},
+		}, byID + ", renew-c 2027-05-01"},
 		"IDs removed from equal titles": {[]importRun{
 			{file: header + a + "Renew A,2027-04-01,OPS-2\n"},
 			{file: header + "Renew A,2027-05-01,\nRenew A,2027-04-01,\nRenew A,2027-03-01,\n", output: "1 to create, 0 to update"},

@@ -12,7 +12,7 @@ import (
 	"path/filepath"
 )
 
-// prepareActionPage returns the manager flags that enable the action page. Each run has a new key and a free port, so links from an earlier
+// prepareActionPage returns the manager flags that enable the answer page. Each run has a new key and a free port, so links from an earlier
 // run do not work.
 func (s *environment) prepareActionPage(ctx context.Context) ([]string, error) {
 	keys := filepath.Join(s.root, "bin", "answer-keys")

@@ -13,4 +13,8 @@
 // Baselines are never edited. testdata/accepted.txt lists findings that a reviewer has judged
 // compatible, such as a pattern that was rewritten to accept more. A release that passes the check covers
 // the one before it, so its baseline replaces the earlier one and the accepted findings.
+//
+// imports has files, and the items that the plugin of each release made of them. After adding a case or a release, run:
+//
+//	make verify-compatibility PROOF_FLAGS=-record-imports
 package compatibility

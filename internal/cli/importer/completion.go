@@ -6,11 +6,13 @@ package importer
 import (
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 )
 
 // maxDaysEarly is how long before a due date the work is believed to be done. An earlier date is more likely that of last year's
@@ -18,8 +20,9 @@ import (
 const maxDaysEarly = 180
 
 const (
-	chooseCompletion = `; if it ends the task, add a status such as "done", or pass --column completed-at=HEADER in every run`
-	startOfValidity  = "the completion may be what expires, as for a training, so the row counts as not finished" + chooseCompletion
+	chooseCompletion  = `; if it ends the task, add a status such as "done", or pass --column completed-at=HEADER in every run`
+	startOfValidity   = "the completion may be the start of a validity period, as for a training, so the row counts as not finished" + chooseCompletion
+	invalidCompletion = "the date of completion is not a valid date, so the row counts as not finished; correct or clear the cell"
 )
 
 // expiryHeaderPattern matches a due column that ends what a date of completion began, as for a training or a key.
@@ -39,7 +42,7 @@ func (p *parser) judgeCompletion(e *Entry) v1alpha1.WorkItemState {
 	dates := p.listDoneDates(e, FieldCompletedAt)
 	if len(dates) == 0 && looksLikeDate(p.columns.readCell(e.cells, FieldCompletedAt)) {
 		e.isUncertain = true
-		p.warn(e.Row, "the date of completion is not a valid date, so the row counts as not finished"+chooseCompletion)
+		p.warn(e.Row, invalidCompletion)
 		return ""
 	}
 	if !isAnyLongBefore(dates, e.Item.Spec.DueTime) {
@@ -47,7 +50,7 @@ func (p *parser) judgeCompletion(e *Entry) v1alpha1.WorkItemState {
 	}
 	e.isUncertain = true
 	if len(dates) > 1 {
-		p.warn(e.Row, "day and month of the date of completion are ambiguous, so the row counts as not finished"+chooseCompletion)
+		p.warn(e.Row, "day and month of the date of completion are ambiguous, so the row counts as not finished; use --date-format")
 		return ""
 	}
 	e.earlierDone = &dates[0]
@@ -57,11 +60,16 @@ func (p *parser) judgeCompletion(e *Entry) v1alpha1.WorkItemState {
 
 // judgeStatus returns the state of a row whose status is done. Below a header such as "Completed", that status can be a date.
 func (p *parser) judgeStatus(e *Entry) v1alpha1.WorkItemState {
+	if startsWithInvalidDate(p.columns.readCell(e.cells, FieldStatus)) {
+		e.isUncertain = true
+		p.warn(e.Row, invalidCompletion)
+		return ""
+	}
 	dates := p.listDoneDates(e, FieldStatus)
 	if p.Mapping[FieldStatus] != "" || !isAnyLongBefore(dates, e.Item.Spec.DueTime) {
 		return v1alpha1.StateCompleted
 	}
-	// One doubt does not outweigh a status: the work may have been done that early.
+	// Beside a header such as Due, the work may have been done that early, so the status decides.
 	if !p.hasExpiryHeader() {
 		e.isStatusDoubtful = true
 		return v1alpha1.StateCompleted
@@ -72,6 +80,16 @@ func (p *parser) judgeStatus(e *Entry) v1alpha1.WorkItemState {
 	}
 	p.warn(e.Row, startOfValidity)
 	return ""
+}
+
+// startsWithInvalidDate reports whether a cell is like 0000-00-00, with which some exports mean that there is no date. A remark after a
+// date, as in "2026-11-19 by Ada", does not make it invalid.
+func startsWithInvalidDate(cell spreadsheet.Cell) bool {
+	if !dateLikePattern.MatchString(cell.Text) || isDate(cell) {
+		return false
+	}
+	firstWord, _, _ := strings.Cut(cell.Text, " ")
+	return !isDate(spreadsheet.Cell{Text: strings.TrimRight(firstWord, ",;:")})
 }
 
 func (p *parser) hasExpiryHeader() bool {

@@ -54,8 +54,11 @@ func (p *parser) decideState(e *Entry) v1alpha1.WorkItemState {
 	}
 	if len(e.plannedDone) > 0 {
 		e.isUncertain = true
-		p.warn(e.Row, "the date of completion is in the future, or was when it was first imported, so the row counts as not finished; "+
-			`when the work is done, enter that day or use "complete"`)
+		p.warn(e.Row, "the date of completion is in the future or was entered in advance, so the row counts as not finished; "+
+			`when the work is done, change the date, add a status or use "complete"`)
+		if p.IsOffline {
+			p.warn(e.Row, "without a cluster, an import cannot remember a planned date, so manifests generated after that date complete the item")
+		}
 		return ""
 	}
 	completedAt := p.columns.readCell(e.cells, FieldCompletedAt)

@@ -247,7 +247,7 @@ func TestImport_RecognizesFinishedRows(t *testing.T) {
 			"5f1 2026-10-05 10:00 Completed, 5f2 2027-03-01"),
 		"status and date": importOnce("", "Title,Due,Status,Completed\nA,2026-10-05,Done,2026-10-01\nB,2026-10-05,Shipped,2026-10-02\n"+
 			"C,2026-10-05,Reopened,2026-10-02\n", "rows 3-4: has a date of completion", "a 2026-10-05 Completed 10-01, b 2026-10-05, c 2026-10-05"),
-		"training":     importOnce("", "Name,Completion Date,Expires\nA,2026-03-01,2028-03-01\n", "row 2: the completion may be what expires", "a 2028-03-01"),
+		"training":     importOnce("", "Name,Completion Date,Expires\nA,2026-03-01,2028-03-01\n", "row 2: the completion may be the start of a validity period", "a 2028-03-01"),
 		"planned date": importOnce("", "Title,Due,Completion date\nA,2027-03-01,2027-02-01\n", "row 2: the date of completion is in the future", "a 2027-03-01"),
 		"percent":      importOnce("", "Title,Due,% Complete\nA,2026-10-05,1\nB,2026-10-05,100%\n", "", "a 2026-10-05, b 2026-10-05 Completed"),
 		"date cleared": {

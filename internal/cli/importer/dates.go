@@ -113,13 +113,36 @@ func (d dateCell) isUsable() bool {
 // that has only this meaning.
 func (d dateCell) findOrders(local string) []DateOrder {
 	return slices.DeleteFunc(slices.Clone(dateOrders), func(order DateOrder) bool {
-		text := d.text
-		if d.style != "" {
-			text = d.readings[order]
-		}
-		at, err := parseDue(text, time.UTC, 0)
-		return err != nil || !strings.HasPrefix(local, at.UTC().Format(time.DateOnly))
+		day, ok := d.readDay(order)
+		return !ok || !strings.HasPrefix(local, day)
 	})
+}
+
+// listDays returns the distinct days that a cell can mean.
+func (d dateCell) listDays() []string {
+	var days []string
+	for _, order := range dateOrders {
+		if day, ok := d.readDay(order); ok && !slices.Contains(days, day) {
+			days = append(days, day)
+		}
+	}
+	return days
+}
+
+// readDay returns the day of a cell as 2006-01-02, if it is a date in an order.
+func (d dateCell) readDay(order DateOrder) (day string, ok bool) {
+	text := d.text
+	if d.style != "" {
+		text = d.readings[order]
+	}
+	at, err := parseDue(text, time.UTC, 0)
+	return at.UTC().Format(time.DateOnly), err == nil
+}
+
+// extractDay returns the day of a local time.
+func extractDay(local string) string {
+	day, _, _ := strings.Cut(local, " ")
+	return day
 }
 
 // formatDay returns a date as 2006-01-02. A two-digit year is in this century.

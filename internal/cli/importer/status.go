@@ -80,8 +80,7 @@ func (p *parser) decideState(e *Entry) v1alpha1.WorkItemState {
 
 func (p *parser) setCompletionTime(e *Entry, done parsedDate) {
 	at, due := done.at, e.Item.CurrentDueTime()
-	day, _, _ := strings.Cut(done.local, " ")
-	if done.isDay && strings.HasPrefix(e.localDue, day) && isLater(at, due) { // The day does not show that the work was late.
+	if done.isDay && strings.HasPrefix(e.localDue, extractDay(done.local)) && isLater(at, due) { // The day does not show that the work was late.
 		at = due
 	}
 	switch {

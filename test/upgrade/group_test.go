@@ -100,6 +100,7 @@ func TestRollbackInTheMiddleOfAGroupLosesNothing(t *testing.T) {
 	items.Stop()
 
 	hooks["sending"].SetScript(deliverytest.Always(deliverytest.Response{Body: "ok"}))
+	// The previous release groups too, and would wait for the full ten minutes.
 	env.ChangeProvider("waiting", func(p *v1alpha1.NotificationProvider) { p.Spec.Grouping.Wait.Duration = 2 * time.Second })
 	before := map[string]int{}
 	for name, hook := range hooks {

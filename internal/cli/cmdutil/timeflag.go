@@ -103,8 +103,8 @@ func (f *Factory) WarnAboutTimeRange(text string) {
 	}
 }
 
-// Until returns the text of the time, whether it is a flag or an argument.
-func (m *TimeFlags) Until() string { return m.until }
+// UntilText returns the text of the time, whether it is a flag or an argument.
+func (m *TimeFlags) UntilText() string { return m.until }
 
 // ConsumeArgs consumes a trailing time argument, as in "snooze x 2h", and returns the remaining names. A single
 // argument is always a name.

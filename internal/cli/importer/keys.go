@@ -25,7 +25,7 @@ func (p *parser) setKey(e *Entry, field Field) {
 func hasText(cell spreadsheet.Cell) bool { return cell.Text != "" && cell.Problem == "" }
 
 // replaceUnusableIDs identifies rows by their name or title if an optional ID column has empty or repeated cells. Such a column is
-// probably a reference, like the ticket of a renewal, so it is ignored unless items or rows depend on it.
+// probably a reference, like the ticket of a renewal, so it is ignored unless existing items use its IDs or the titles are not unique.
 func (p *parser) replaceUnusableIDs(skipped []Entry) {
 	if !p.columns.isOptional[FieldID] {
 		return
@@ -121,12 +121,15 @@ func (p *parser) hasItemsWithIDs() bool {
 		item := &p.Existing[i]
 		key := findKey(item)
 		isOwn := item.Labels[v1alpha1.LabelImport] == p.Name
+		rowWithID := byID[key]
 		// The item is in another import if the file was renamed.
-		if e := byID[key]; e != nil && (isOwn || hasTitle(item, p.readTitle(e))) {
+		if rowWithID != nil && (isOwn || hasTitle(item, p.readTitle(rowWithID))) {
 			return true
 		}
-		if e := byTitle[item.Spec.Title]; e != nil && isOwn && key != p.deriveTitleKey(e) {
-			return true // The item has the ID that its row had before.
+		rowWithTitle := byTitle[item.Spec.Title]
+		hasFormerID := isOwn && rowWithTitle != nil && key != p.deriveTitleKey(rowWithTitle)
+		if hasFormerID {
+			return true
 		}
 	}
 	return false

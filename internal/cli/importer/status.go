@@ -147,19 +147,22 @@ func (r *record) mergeCompletion(item *v1alpha1.WorkItem, e *Entry) {
 		return
 	}
 	done := hashText(formatState(e.Item))
-	if isStatusNew := isDateNew || r.Cells[stateName] != done; isItemMoved && isStatusNew && !precedesRenewal(item.Spec.DueTime, item) {
+	isStatusNew := isDateNew || r.Cells[stateName] != done
+	if isItemMoved && isStatusNew && !precedesRenewal(item.Spec.DueTime, item) {
 		setState(item, e.Item)
 	}
 	r.remember(stateName, done, true)
 }
 
-// mergeUncertainCompletion handles a yearly row, whose date of completion is too early for its next due date, but ends the previous one.
+// mergeUncertainCompletion handles a row that is renewed. If "due 2026-11-20" becomes "due 2027-11-20, completed 2026-11-18", the
+// date is too early for the new deadline, but completes the previous one.
 func (r *record) mergeUncertainCompletion(item *v1alpha1.WorkItem, e *Entry) {
 	isMovedLater := r.isMovedLater(item, e)
 	if !isMovedLater && !lifecycle.IsActive(item) {
 		return // If an import has completed this deadline, merge reopens it.
 	}
-	// The item is active for its new date anyway, and reopening it would erase the completion of the previous one.
+	// Forget that the row was done. Otherwise merge would reopen an item that is already active for its new date, and so erase the
+	// completion of the previous one.
 	if r.Cells[stateName] == hashText(string(v1alpha1.StateCompleted)) {
 		delete(r.Cells, stateName)
 	}

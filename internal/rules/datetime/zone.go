@@ -103,5 +103,5 @@ func CheckTimeRange(text string) string {
 	if m == nil {
 		return ""
 	}
-	return "-" + m[1] + " is read as a UTC offset; if this is a time range, give only the time that is the deadline"
+	return "-" + m[1] + " is read as a UTC offset; if this is a time range, give only one time, and otherwise add the seconds"
 }

@@ -52,7 +52,7 @@ To remove an acknowledgement, use "reopen".`,
 		if a.until, err = timeFlags.Resolve(f.Clock.Now()); err != nil {
 			return err
 		}
-		f.WarnAboutTimeRange(timeFlags.Until())
+		f.WarnAboutTimeRange(timeFlags.UntilText())
 		if a.by, err = lookUpUser(cmd.Context(), f); err != nil {
 			return err
 		}

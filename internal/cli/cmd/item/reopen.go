@@ -47,7 +47,7 @@ the item as you reopen it. Before the due time, a reminder that an onEnd follow-
 		if err != nil {
 			return err
 		}
-		f.WarnAboutTimeRange(timeFlags.Until())
+		f.WarnAboutTimeRange(timeFlags.UntilText())
 		return action.changeItems(f, cmd, args, flags, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
 			return reopen(item, until, f.Clock.Now()), nil
 		})

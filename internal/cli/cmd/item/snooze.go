@@ -61,7 +61,7 @@ To end a snooze early, use "reopen".`,
 		if err != nil {
 			return err
 		}
-		f.WarnAboutTimeRange(timeFlags.Until())
+		f.WarnAboutTimeRange(timeFlags.UntilText())
 		if until == nil {
 			return cmdutil.UsageErrorf("specify a duration (--for 2h) or an end time (--until 17:30)")
 		}

@@ -46,8 +46,9 @@ func runScript(ctx context.Context) (err error) {
 }
 
 // runSamples sends the notifications of the samples, restarts the manager and prints the totals. raced is the channel
-// of the race, which the restart must not notify again either.
+// of the race, which no later manager may notify again.
 func (s *environment) runSamples(ctx context.Context, raced channel) error {
+	callsInRace, _, _ := countMessages([]channel{raced})
 	mailServer, err := channels.StartMailServer(ctx, channels.NoTLS)
 	if err != nil {
 		return err
@@ -91,6 +92,9 @@ func (s *environment) runSamples(ctx context.Context, raced channel) error {
 	s.out.printLine("\ndemo: %d items, %d calls, %d effects, %d repeated on the second pass", items, calls, effects, repeated)
 	if repeated != 0 {
 		return fmt.Errorf("expected no request after the restart, got %d", repeated)
+	}
+	if callsNow, _, _ := countMessages([]channel{raced}); callsNow != callsInRace {
+		return fmt.Errorf("expected no request about %s after the race, got %d", raceItem, callsNow-callsInRace)
 	}
 	return checkSentOnce(sampled, expected)
 }

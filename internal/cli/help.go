@@ -28,6 +28,23 @@ func wrapParagraphs(text string) string {
 	return strings.Join(paragraphs, "\n\n")
 }
 
+// plainValue hides from pflag that a value is a Boolean switch.
+type plainValue struct{ pflag.Value }
+
+// formatFlags returns the wrapped help of flags. pflag would append "[=true|false]" to every switch, which leaves too little room
+// for the descriptions.
+func formatFlags(flags *pflag.FlagSet) string {
+	shown := pflag.NewFlagSet("", pflag.ContinueOnError)
+	flags.VisitAll(func(flag *pflag.Flag) {
+		plain := *flag
+		if flag.Value.Type() == "bool" {
+			plain.Value = plainValue{flag.Value}
+		}
+		shown.AddFlag(&plain)
+	})
+	return shown.FlagUsagesWrapped(helpWidth)
+}
+
 // wrapHelp wraps the help of root and all its subcommands at helpWidth.
 func wrapHelp(root *cobra.Command) {
 	defaultUsage := root.UsageFunc()
@@ -42,7 +59,7 @@ func wrapHelp(root *cobra.Command) {
 		}
 		text := usage.String()
 		for _, flags := range []*pflag.FlagSet{cmd.LocalFlags(), cmd.InheritedFlags()} {
-			text = strings.Replace(text, strings.TrimSpace(flags.FlagUsages()), strings.TrimSpace(flags.FlagUsagesWrapped(helpWidth)), 1)
+			text = strings.Replace(text, strings.TrimSpace(flags.FlagUsages()), strings.TrimSpace(formatFlags(flags)), 1)
 		}
 		_, err = io.WriteString(out, strings.Replace(text,
 			`Use "`+cmd.CommandPath()+` [command] --help" for more information about a command.`,

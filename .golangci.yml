@@ -71,15 +71,15 @@ linters:
           list-mode: strict
           files: &rule-packages
             - ${base-path}/internal/rules/**
-            - ${base-path}/internal/cli/snapshot/**
-            - ${base-path}/internal/cli/timeline/**
-            - ${base-path}/internal/cli/explain/**
+            - ${base-path}/internal/view/snapshot/**
+            - ${base-path}/internal/view/timeline/**
+            - ${base-path}/internal/view/explain/**
             - "!$test"
           allow:
             - $gostd
             - github.com/workitem-operator/workitem-operator/api/
             - github.com/workitem-operator/workitem-operator/internal/rules/
-            - github.com/workitem-operator/workitem-operator/internal/cli/snapshot$
+            - github.com/workitem-operator/workitem-operator/internal/view/snapshot$
             - github.com/netresearch/go-cron$
             # CEL expressions have no access to the clock or to random numbers.
             - cel.dev/cel-go/

@@ -4,7 +4,7 @@
 // Package cli is the root command of the kubectl plugin `kubectl workitem`.
 //
 // The plugin uses the user's own credentials and does nothing that the user could not do with kubectl. It has no
-// rules of its own: what it reports about a WorkItem comes from the operator's rule packages.
+// rules of its own: what it reports about a WorkItem comes from internal/rules and internal/view.
 //
 // # Packages
 //
@@ -15,8 +15,6 @@
 //   - printers implements -o and tables.
 //   - cmdutil has the Factory, errors and exit codes, object names, prompts, and common flags.
 //   - term wraps and colors text.
-//   - snapshot holds everything that could be read about one item. timeline, explain and diagram interpret it.
-//   - report builds the record of deadlines that cmd/export writes.
 //   - spreadsheet reads CSV and xlsx files. importer turns their rows into changes to items.
 //   - clitest runs commands in unit tests.
 //

@@ -16,11 +16,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
-	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
+	"github.com/workitem-operator/workitem-operator/internal/view/explain"
+	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
 

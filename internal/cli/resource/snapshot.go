@@ -15,12 +15,12 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
-	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
-	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/view/explain"
+	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
 
 // SnapshotLoader loads the objects related to one item. Only the item itself must be readable: other read errors are

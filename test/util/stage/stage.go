@@ -14,13 +14,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 

@@ -18,14 +18,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	itemcmd "github.com/workitem-operator/workitem-operator/internal/cli/cmd/item"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
-	"github.com/workitem-operator/workitem-operator/internal/cli/diagram"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
-	"github.com/workitem-operator/workitem-operator/internal/cli/report"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+	"github.com/workitem-operator/workitem-operator/internal/view/diagram"
+	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
 // itemPage is the cached page of one item.

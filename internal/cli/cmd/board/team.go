@@ -17,13 +17,13 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
-	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/answers"
 	"github.com/workitem-operator/workitem-operator/internal/server/signin"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
 
 // teamBoard is the board for signed-in users. It reads and writes with its own permissions, and checks the user's first.

@@ -12,10 +12,10 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
-	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
+	"github.com/workitem-operator/workitem-operator/internal/view/explain"
 )
 
 // NewExplainCommand returns the "explain" command.

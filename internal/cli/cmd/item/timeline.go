@@ -17,9 +17,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
-	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
-	"github.com/workitem-operator/workitem-operator/internal/cli/timeline"
+	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/view/timeline"
 )
 
 // NewTimelineCommand returns the "timeline" command.

@@ -12,8 +12,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/workitem-operator/workitem-operator/internal/cli/explain"
-	"github.com/workitem-operator/workitem-operator/internal/cli/timeline"
+	"github.com/workitem-operator/workitem-operator/internal/view/explain"
+	"github.com/workitem-operator/workitem-operator/internal/view/timeline"
 )
 
 func TestExplainAndTimeline_FitEightyColumns(t *testing.T) {

@@ -21,8 +21,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/manifest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/schema"
-	"github.com/workitem-operator/workitem-operator/internal/cli/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
 
 // maxSchemaErrors limits the errors that are located and printed for one object.

@@ -1,0 +1,229 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package explain
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
+)
+
+// explainOutbox returns the finding for a notification that has an outbox.
+func (e explainer) explainOutbox(ob *v1alpha1.NotificationOutbox) Finding {
+	finding := e.explainNextAction(ob)
+	finding.Why += describeRecipients(&ob.Status)
+	finding.Notification = snapshot.NotificationLabel(ob.Spec.IdempotencyKey)
+	return finding
+}
+
+// explainNextAction returns the finding for what the dispatcher would do with the outbox now.
+func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
+	f := diagnosis.NewFacts(e.Item, ob, diagnosis.Lookup{Outbox: e.Outbox, Provider: e.findUsableProvider}, e.Now)
+	if ob.Annotations[v1alpha1.AnnotationDecision] == "" && apiutil.IsFinished(&ob.Status) {
+		return e.explainFinished(f)
+	}
+	d := outbox.Decide(f)
+	cause, _ := e.checkRecordedCause(f, d)
+	switch why := e.UnreadCause(v1alpha1.KindNotificationProvider); {
+	case d.Cause == outbox.CauseSnooze: // It depends on neither the provider nor the claim.
+	case outbox.RecordedCause(ob) == outbox.CauseClaimRefused: // Sending, superseding and applying a decision all need the claim.
+		return e.explainDeniedClaim(ob, apiutil.DeliveredCondition(&ob.Status).Message)
+	case e.isCrossNamespace(ob.Spec.ProviderName) && e.Claim(ob) != nil && outbox.MayBeInFlight(ob) && !cause.IsBlocking():
+		return e.explainInFlight(f, e.Claim(ob))
+	case e.isCrossNamespace(ob.Spec.ProviderName) && (f.Provider == nil || d.Action != outbox.Finish):
+		return e.explainCrossNamespace(f, d)
+	case f.Provider == nil && why != "":
+		return e.explainFromStatus(f, d, ", which could not be read: "+why)
+	case d.Action == outbox.Attempt && cause == outbox.CauseQuietHours:
+		// A step keeps its interval to one that the quiet hours of a shared provider have delayed.
+		finding := e.explainFromStatus(f, d, " and on the quiet hours of the item's shared providers")
+		finding.Do = ""
+		return finding
+	}
+	if why := e.UnreadCause(snapshot.KindLease); why != "" && (d.Action == outbox.Attempt || d.Action == outbox.Finish) {
+		return Finding{
+			State: Unknown, Why: "The Lease that shows whether a replica is sending the notification could not be read: " + why + ".",
+			Next: "Unknown without the Lease.", Do: "Request the missing permission, or ask a user who has it to run this command.",
+		}
+	}
+	switch d.Action {
+	case outbox.Ignore:
+		return Finding{State: Deleting, Why: "The outbox is being deleted.", Next: "The notification will not be sent."}
+	case outbox.ApplyDecision:
+		return e.explainPendingDecision(ob)
+	case outbox.Wait:
+		finding := e.explainWait(f, d)
+		finding.State = State(cmp.Or(d.Cause.Names().Finding, string(d.Cause)))
+		return finding
+	case outbox.Finish:
+		return e.explainFinishing(f, d)
+	case outbox.Attempt:
+		finding := e.explainReady(f)
+		if wasGroupRefused(ob) {
+			finding.Why += " " + groupRefusedCause
+		}
+		return finding
+	case outbox.Confirm, outbox.Collect, outbox.Revive:
+	}
+	return e.explainFinished(f)
+}
+
+// explainFinishing returns the finding for a notification that is about to finish without another attempt. A replica
+// must hold the claim to record that.
+func (e explainer) explainFinishing(f outbox.Facts, d outbox.Decision) Finding {
+	lease, end := e.Claim(f.Outbox), "The notification becomes "+string(d.Phase)+" ("+d.Reason+") "
+	if lease != nil && outbox.MayBeInFlight(f.Outbox) {
+		finding := e.explainInFlight(f, lease)
+		finding.Next = end + "when the current attempt ends, unless the receiver accepts it."
+		return finding
+	}
+	finding := e.explainAwaitingClaim(f, "The notification has been waiting to be marked "+string(d.Phase)+" ("+d.Reason+")")
+	if finding.State == Claimed {
+		finding.Next = end + "without another attempt, at the latest when the claim expires."
+	}
+	return finding
+}
+
+// explainFinished returns the finding for a finished outbox.
+func (e explainer) explainFinished(f outbox.Facts) Finding {
+	ob, st, name := f.Outbox, &f.Outbox.Status, f.Outbox.Spec.ProviderName
+	finding := Finding{State: State(st.Phase), Next: "Nothing.", Command: e.timelineCommand()}
+	reason, message := readDeliveredCondition(ob)
+	if last := st.LastAttempt; last != nil && last.Reason == reason && last.Message != "" {
+		message = last.Message // Unlike the condition, this omits the advice, which goes into Do.
+	}
+	if st.FinishedTime != nil {
+		message = "at " + e.formatTime(st.FinishedTime.Time) + ": " + message
+	}
+	switch st.Phase {
+	case v1alpha1.OutboxSent:
+		finding.Why = name + " accepted the notification" + e.describeLastRecipient(ob) + " on attempt " + strconv.Itoa(int(st.Attempts)) +
+			", " + message + "."
+		if reason == v1alpha1.ReasonMarkedSent {
+			finding.Why = "The notification was marked as sent " + message + "."
+		}
+		finding.Do = "If the notification did not arrive, " + adviseWhereToLook(ob) + "."
+	case v1alpha1.OutboxDeadLettered:
+		finding.Why = "The notification was dead-lettered (" + reason + ") " + message + "."
+		finding.Next = "Nothing until you replay or resolve it. The outbox is kept for the ttlAfterFinished period of " + name + "."
+		finding.Do, finding.Command = e.adviseOnDeadLetter(ob)
+	case v1alpha1.OutboxHeld:
+		finding.Why = name + " may or may not have accepted the last attempt" + e.describeLastRecipient(ob) +
+			", and its onAmbiguous policy is Hold. The notification was held " + message + "."
+		finding.Next = "Nothing until you replay or resolve it."
+		finding.Do = "To find out whether it arrived, " + adviseWhereToLook(ob) + ". If it did not arrive, replay it. If it did, mark it as sent."
+		finding.Command = outbox.ReplayCommand(ob)
+		switch {
+		case outbox.HasTicket(ob):
+			finding.Why = name + " may have created a ticket, but its ID is unknown. The notification was held " + message + "."
+			finding.Do = adviseOnHeldTicket(ob, reason)
+		case reason == v1alpha1.ReasonDuplicateLimitReached:
+			finding.Why = name + " does not deduplicate requests, and the notification was held " + message + "."
+			finding.Command = outbox.MarkSentCommand(ob)
+		case reason == outcome.ReasonKeyGone:
+			finding.Why = "An incident is still open. The notification was held " + message + "."
+			finding.Do, finding.Command = "Resolve the incident at the receiver, then mark this notification as sent.",
+				outbox.MarkSentCommand(ob)
+		case hasCachedFailure(ob, e.Provider(name)):
+			finding.Do, finding.Command = adviseOnCachedFailure(ob), outbox.MarkSentCommand(ob)
+		}
+	case v1alpha1.OutboxSuperseded:
+		finding.Why = "The notification was superseded (" + reason + ") " + message + "."
+		if in := e.Item.Status.Notification(ob.Name); in != nil && in.Reason == v1alpha1.ReasonGivenUp && intent.CanRevive(e.Item, in) {
+			finding.Why += " It applies again, but is not sent, because an earlier attempt may or may not have arrived."
+			finding.Do = "To find out whether it arrived, " + adviseWhereToLook(ob) + "."
+		}
+	case v1alpha1.OutboxPending:
+	}
+	if st.Phase == v1alpha1.OutboxHeld || st.Phase == v1alpha1.OutboxDeadLettered {
+		f.Outbox = ob.DeepCopy()
+		f.Outbox.Status = outbox.RecordDecision(ob, f.Provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay}, e.Now)
+		switch d := outbox.Decide(f); {
+		case d.Phase != v1alpha1.OutboxSuperseded:
+		case st.Phase == v1alpha1.OutboxHeld && outbox.HasTicket(ob): // The occurrence's other notifications wait for a decision.
+			finding.Do = adviseClosingTicket(ob) + "Then mark the notification as sent, because it no longer applies (" + d.Reason + ")."
+			finding.Command = outbox.MarkSentCommand(ob)
+		default:
+			finding.Do, finding.reassurance, finding.Command = "", "Nothing. The notification no longer applies ("+d.Reason+"), so a replay would not be sent.", e.timelineCommand()
+		}
+	}
+	return finding
+}
+
+// describeLastRecipient names the recipient of the last attempt if the provider has more than one.
+func (e explainer) describeLastRecipient(ob *v1alpha1.NotificationOutbox) string {
+	if last := ob.Status.LastAttempt; last != nil {
+		if recipient := e.DescribeRecipient(ob.Spec.ProviderName, last); recipient != "" {
+			return " for " + recipient
+		}
+	}
+	return ""
+}
+
+// readDeliveredCondition returns the reason and message of the Delivered condition, with fallbacks for empty values.
+func readDeliveredCondition(ob *v1alpha1.NotificationOutbox) (reason, message string) {
+	c := apiutil.DeliveredCondition(&ob.Status)
+	return cmp.Or(c.Reason, "unknown"), cmp.Or(c.Message, c.Reason, "no reason is recorded")
+}
+
+const staleBlockNote = " That may be out of date, because the outbox keeps the reason until its next attempt has ended."
+
+// checkRecordedCause returns the cause that the status records, unless the providers show that this block has ended.
+// isConfirmed is false if they neither confirm nor rule out the block.
+func (e explainer) checkRecordedCause(f outbox.Facts, d outbox.Decision) (cause outbox.Cause, isConfirmed bool) {
+	cause = outbox.RecordedCause(f.Outbox)
+	isUnread := func(name string) bool { return e.findUsableProvider(name) == nil && !e.isProviderMissing(name) }
+	if f.Provider == nil || (cause == outbox.CauseQuietHours && slices.ContainsFunc(e.ListProviderNames(), isUnread)) {
+		return cause, false
+	}
+	// CurrentCause knows neither the sharing nor the siblings, which d has considered.
+	mayHaveEnded := cause == outbox.CauseProviderNotFound || cause == outbox.CauseFailingSibling || outbox.CurrentCause(f) != cause
+	if cause.IsBlocking() && !d.Cause.IsBlocking() && mayHaveEnded {
+		return cmp.Or(d.Cause, outbox.CauseQueued), true
+	}
+	return cause, cause == d.Cause
+}
+
+// explainFromStatus returns a finding based on the outbox status, for a provider that is shared or cannot be read. why is a
+// clause that says which.
+func (e explainer) explainFromStatus(f outbox.Facts, d outbox.Decision, why string) Finding {
+	ob := f.Outbox
+	finding := Finding{
+		State: Unknown,
+		Next:  "The next step depends on NotificationProvider " + ob.Spec.ProviderName + why + ".",
+		Do:    "Request the missing permission, or ask a user who has it to run this command.", Why: "The outbox has no status yet.",
+	}
+	if reason, message := readDeliveredCondition(ob); len(ob.Status.Conditions) > 0 {
+		finding.State, finding.Why = State(reason), "The outbox reports "+reason+": "+message+"."
+		switch cause, isConfirmed := e.checkRecordedCause(f, d); {
+		case outbox.Cause(reason).IsBlocking() && cause.Names().Finding != reason:
+			finding.State, finding.Why = State(cause.Names().Finding), "The notification is no longer blocked by "+reason+"."
+		case cause.IsBlocking() && !isConfirmed:
+			finding.Why += staleBlockNote
+		}
+	}
+	if next := apiutil.TimeOf(ob.Status.NextAttemptTime); next.After(e.Now) {
+		finding.Next = "The next attempt is scheduled for " + e.formatTime(next) + ". " + finding.Next
+		return finding.withTime(next)
+	}
+	return finding
+}
+
+func (e explainer) explainPendingDecision(ob *v1alpha1.NotificationOutbox) Finding {
+	decision := outbox.ReadDecision(ob)
+	return Finding{
+		State: Deciding, Why: decision.By + " submitted the decision " + string(decision.Action) +
+			", which the operator has not applied yet.",
+		Next: "As soon as a replica holds the claim, it applies the decision or rejects it with an Event that gives the reason.",
+		Do:   "If this state persists, check that the operator is running.", Command: operatorPodsCommand,
+	}
+}

@@ -1,0 +1,26 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package explain_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/view/explain"
+)
+
+func TestHeldTicketOfACompletedItemNeedsADecision(t *testing.T) {
+	t.Parallel()
+	p := makeWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
+	p.Spec.Type, p.Spec.Webhook, p.Spec.Ticket = v1alpha1.ProviderTicket, nil, &v1alpha1.TicketProvider{}
+	s := newOverdueStage(p).RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonTimeout, "late"), 0)
+	command := outbox.MarkSentCommand(s.LastOutboxFor("hook"))
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile()
+	if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); !strings.Contains(got.Do, "close it") || got.Command != command {
+		t.Errorf("got %+v, want the advice to close the ticket and run %s", got, command)
+	}
+}

@@ -1,0 +1,256 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package timeline
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
+)
+
+// joinDetails joins the non-empty parts with semicolons.
+func joinDetails(parts ...string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(parts), func(part string) bool { return part == "" }), "; ")
+}
+
+// formatTime formats a time for Fact.Detail.
+func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339) }
+
+func (t *builder) itemSource(field string) Source {
+	return Source{Kind: v1alpha1.KindWorkItem, Name: t.Item.Name, Field: field}
+}
+
+// addItemLifecycle adds the item's creation, due times, user actions and phase.
+func (t *builder) addItemLifecycle() {
+	item := t.Item
+	created := Fact{Time: item.CreationTimestamp, What: Created, Source: t.itemSource("metadata.creationTimestamp")}
+	// The title's manager is known to be the creator only if it has not written since.
+	if w, ok := snapshot.LastWrite(item, "spec", "title"); ok && w.Time.Equal(item.CreationTimestamp.Time) {
+		created.By = w.Manager
+	}
+	if len(item.Status.PreviousUIDs) > 0 {
+		created.Detail = "restored from a backup"
+	}
+	t.addFact(created)
+	if missed := item.Status.OverdueTime; missed != nil && !missed.Equal(item.CurrentDueTime()) {
+		f := Fact{Time: *missed, What: Due, Source: t.itemSource("status.overdueTime"), Detail: "an earlier due time, or the end of an earlier snooze"}
+		if missed.Equal(item.Spec.SnoozedUntil) {
+			f.Source, f.Detail = t.itemSource("spec.snoozedUntil"), "the snooze ended"
+		}
+		t.addFact(f)
+	}
+	t.addDueTime()
+	t.addUserActions()
+	t.addHistory()
+	t.addPhase()
+}
+
+// addDueTime adds the past or future due time. If a snooze extends beyond a future due time, only the end of the snooze
+// is added.
+func (t *builder) addDueTime() {
+	due, end := t.Item.CurrentDueTime(), t.Item.DueAt()
+	if isSnoozed := end != due && end.After(t.Now) && lifecycle.IsActive(t.Item); isSnoozed {
+		f := Fact{Time: *end, What: Due, Source: t.itemSource("spec.snoozedUntil"), Detail: "upcoming: the snooze ends"}
+		if _, known := t.findSnoozeWrite(); !known && !t.isSnoozeInHistory() {
+			f.Detail = joinDetails(f.Detail, t.describeSpecChange("snoozedUntil"))
+		}
+		t.addFact(f)
+		if due.After(t.Now) {
+			return
+		}
+	}
+	if due != nil && !t.wasFinishedBefore(due.Time) {
+		f := Fact{Time: *due, What: Due, Source: t.itemSource("spec.dueTime"), Detail: "the due time passed"}
+		if due.After(t.Now) {
+			f.Detail = "upcoming"
+		}
+		if t.Item.IsRescheduled() {
+			f.Source = t.itemSource("spec.rescheduled")
+		} else {
+			f.Detail = joinDetails(f.Detail, t.describeSpecChange("dueTime"))
+		}
+		t.addFact(f)
+	}
+}
+
+// wasFinishedBefore reports whether the item was completed or cancelled before at. That happened no later than the last
+// spec write, and no later than the phase transition.
+func (t *builder) wasFinishedBefore(at time.Time) bool {
+	if lifecycle.IsActive(t.Item) {
+		return false
+	}
+	since := t.Item.Status.TransitionTime
+	committed := since != nil && string(t.Item.Status.Phase) == string(t.Item.Spec.State)
+	return at.After(snapshot.LastSpecWriteTime(t.Item)) || (committed && at.After(since.Time))
+}
+
+// addUserActions adds the snooze and the completion.
+func (t *builder) addUserActions() {
+	spec := &t.Item.Spec
+	if w, ok := t.findSnoozeWrite(); ok && !t.isSnoozeInHistory() {
+		t.addFact(Fact{
+			Time: toFactTime(w.Time), What: Snoozed, Source: t.itemSource("spec.snoozedUntil"), By: w.Manager, Detail: "until " + formatTime(spec.SnoozedUntil.Time),
+		})
+	}
+	if done := spec.Completion; done != nil && done.Time != nil {
+		t.addFact(Fact{Time: *done.Time, What: Done, Source: t.itemSource("spec.completion"), By: done.By, Detail: describeNote(done.By, done.LinkUser, done.Note)})
+	}
+}
+
+// findSnoozeWrite returns the write that snoozed the item. ok is false if its time is unknown.
+//
+// managedFields has one timestamp per manager, covering all fields that it owns or has removed. The timestamp still
+// dates the snooze if the only other field is an active state, because reactivating an item either ends a snooze or
+// starts one in the same write. A snooze that reopened an overdue item was written just before that transition, and no
+// snooze is written after its own end.
+func (t *builder) findSnoozeWrite() (w snapshot.Write, ok bool) {
+	if t.Item.Spec.SnoozedUntil == nil {
+		return w, false
+	}
+	w, ok = snapshot.LastWrite(t.Item, "spec", "snoozedUntil")
+	if ok && t.wasReopenedBySnooze() && isNear(toFactTime(w.Time), *t.Item.Status.TransitionTime) {
+		return w, true
+	}
+	return w, ok && !w.Time.After(t.Item.Spec.SnoozedUntil.Time) && !slices.ContainsFunc(w.OtherFields, func(field string) bool {
+		return field != "state" || t.Item.Spec.State != v1alpha1.StateActive
+	})
+}
+
+// wasReopenedBySnooze reports whether a snooze returned the item to Open after its due time had passed.
+func (t *builder) wasReopenedBySnooze() bool {
+	st, due := &t.Item.Status, t.Item.CurrentDueTime()
+	return st.Phase == v1alpha1.PhaseOpen && st.Occurrence > 0 && st.TransitionTime != nil && due != nil && !due.After(st.TransitionTime.Time)
+}
+
+// describeSpecChange describes who changed a spec field after the item was created, or returns "" if that is unknown. A
+// manager that also owns the title may have set both at creation.
+func (t *builder) describeSpecChange(field string) string {
+	w, ok := snapshot.LastWrite(t.Item, "spec", field)
+	if !ok || !w.Time.After(t.Item.CreationTimestamp.Time) || slices.Contains(w.OtherFields, "title") {
+		return ""
+	}
+	return "set by " + w.Manager + " no later than " + formatTime(w.Time)
+}
+
+// addPhase adds the current phase unless it is Overdue, which addTransitions covers, and any requested state that the
+// controller has not applied yet.
+func (t *builder) addPhase() {
+	st := &t.Item.Status
+	if !lifecycle.IsActive(t.Item) && string(st.Phase) != string(t.Item.Spec.State) {
+		t.addFact(Fact{
+			Time: toFactTime(snapshot.LastSpecWriteTime(t.Item)), What: FactType(t.Item.Spec.State), Source: t.itemSource("spec.state"),
+			Detail: "requested, not yet applied by the operator",
+		})
+	}
+	if st.TransitionTime == nil || st.Phase == v1alpha1.PhaseOverdue {
+		return
+	}
+	f := Fact{Time: *st.TransitionTime, What: FactType(st.Phase), Source: t.itemSource("status.phase")}
+	f.By = t.findStatusWriter("phase", string(st.Phase), f.Time)
+	switch {
+	case st.Phase != v1alpha1.PhaseOpen:
+		f.Detail = "overdue notifications stopped"
+		if done := t.Item.Spec.Completion; done == nil || done.Time == nil { // Otherwise the Done fact has the author and time.
+			f.Detail = joinDetails(f.Detail, t.describeSpecChange("state"))
+		}
+	case t.wasReopenedBySnooze():
+		f.Detail = "reopened and snoozed"
+	case st.Occurrence > 0:
+		f.Detail = "reopened"
+	default:
+		f.Detail = "first reconciled by the operator"
+	}
+	t.addFact(f)
+}
+
+// findStatusWriter returns the manager of a status field, plus its host if a matching Event still exists; managedFields
+// name only the client. If field is empty, only Events are used.
+func (t *builder) findStatusWriter(field, reason string, at metav1.Time) string {
+	var w snapshot.Write
+	if field != "" {
+		w, _ = snapshot.LastWrite(t.Item, "status", field)
+	}
+	for i := range t.Events {
+		ev := &t.Events[i]
+		if ev.InvolvedObject.UID != t.Item.UID || ev.Reason != reason || !isNear(snapshot.EventTime(ev), at) {
+			continue
+		}
+		host := strings.TrimPrefix(ev.ReportingInstance, ev.ReportingController+"-")
+		return cmp.Or(w.Manager, ev.ReportingController) + " on " + host
+	}
+	return w.Manager
+}
+
+// step identifies an Overdue transition (level 0) or an escalation.
+type step struct{ occurrence, level int32 }
+
+// isOverdueOrEscalated reports whether a transition starts an occurrence or an escalation step. Other transitions only
+// send notifications.
+func isOverdueOrEscalated(t v1alpha1.Transition) bool {
+	return t == v1alpha1.TransitionOverdue || t == v1alpha1.TransitionEscalated
+}
+
+// addTransitions adds the times at which the item became overdue or escalated. The status has those of the current
+// occurrence; earlier ones are read from the outboxes.
+func (t *builder) addTransitions() {
+	st := &t.Item.Status
+	seen := map[step][]int64{}
+	add := func(s step, at *metav1.Time, source Source) {
+		// An occurrence starts once, but after an edit of the steps, a number can be used again at another time.
+		isRepeatedStart := s.level == 0 && len(seen[s]) > 0
+		if at != nil && !isRepeatedStart && !slices.Contains(seen[s], at.Unix()) {
+			seen[s] = append(seen[s], at.Unix())
+			t.addFact(t.newTransitionFact(s, *at, source))
+		}
+	}
+	if st.Occurrence > 0 {
+		add(step{occurrence: st.Occurrence}, st.OccurrenceTime, t.itemSource("status.occurrenceTime"))
+	}
+	for i := range st.Notifications {
+		in := &st.Notifications[i]
+		if isOverdueOrEscalated(in.Transition) {
+			add(step{in.Occurrence, in.EscalationLevel}, in.TransitionTime, t.itemSource("status.notifications"))
+		}
+	}
+	for i := range t.Outboxes {
+		ob := &t.Outboxes[i]
+		if at, ok := outbox.TransitionTime(ob); ok && ob.Spec.WorkItemRef.UID == t.Item.UID && isOverdueOrEscalated(ob.Spec.Transition) {
+			m, field := toFactTime(at), "spec.transitionTime"
+			if ob.Spec.TransitionTime == nil {
+				field = "spec.payload"
+			}
+			add(step{ob.Spec.Occurrence, ob.Spec.EscalationLevel}, &m, outboxSource(ob, field))
+		}
+	}
+}
+
+func (t *builder) newTransitionFact(s step, at metav1.Time, source Source) Fact {
+	st := &t.Item.Status
+	f := Fact{Time: at, What: FactType(v1alpha1.TransitionOverdue), Source: source, Detail: "occurrence " + strconv.Itoa(int(s.occurrence))}
+	field := "occurrenceTime"
+	if s.level > 0 {
+		f.What, field = FactType(v1alpha1.TransitionEscalated), "escalationLevel"
+		f.Detail += ", step " + strconv.Itoa(int(s.level))
+	}
+	if s.occurrence != st.Occurrence || (s.level > 0 && s.level != st.EscalationLevel) {
+		field = "" // The field has been overwritten since.
+	}
+	f.By = t.findStatusWriter(field, string(f.What), at)
+	if s.level == 0 && s.occurrence == st.Occurrence && st.OverdueTime != nil {
+		if late := at.Sub(st.OverdueTime.Time); late >= time.Second {
+			f.Detail += ", recorded " + duration.HumanDuration(late) + " after the due time"
+		}
+	}
+	return f
+}

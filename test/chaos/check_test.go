@@ -71,14 +71,10 @@ func (w *world) invariantsInput(calls []deliverytest.Call) invariants.World {
 	out := invariants.World{
 		Namespace: w.Namespace, Calls: calls, Effects: w.endpoint.EffectsByKey(),
 		Holder:  func(call deliverytest.Call) string { return identities[call.Header.Get(callerHeader)] },
-		Skew:    map[string]time.Duration{},
 		Stalled: map[string]bool{},
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	for name, skew := range w.skews {
-		out.Skew[identities[name]] = skew
-	}
 	for _, in := range w.incidents {
 		if in.Kind == stopped {
 			out.Stalled[identities[in.Process]] = true

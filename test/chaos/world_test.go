@@ -32,8 +32,6 @@ type world struct {
 	processes []*framework.Process
 	incidents []*invariants.Incident
 	items     []string
-	// skews maps process names to their clock offsets.
-	skews map[string]time.Duration
 }
 
 // replica is a slot for one manager. Each restart runs a new process in it.
@@ -66,7 +64,7 @@ func newWorld(t *testing.T) *world {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := &world{Env: framework.New(t), t: t, recorder: recorder, skews: map[string]time.Duration{}}
+	w := &world{Env: framework.New(t), t: t, recorder: recorder}
 	t.Cleanup(func() { recorder.Forget(w.Namespace) })
 	return w
 }
@@ -86,7 +84,7 @@ func startDedicatedPlane(t *testing.T) (*framework.Plane, *invariants.Recorder) 
 // newWorldOn creates a world on a dedicated API server.
 func newWorldOn(t *testing.T, plane *framework.Plane, recorder *invariants.Recorder) *world {
 	t.Helper()
-	return &world{Env: plane.New(t), t: t, recorder: recorder, skews: map[string]time.Duration{}}
+	return &world{Env: plane.New(t), t: t, recorder: recorder}
 }
 
 // addReplica adds a replica without starting it.

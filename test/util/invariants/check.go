@@ -7,7 +7,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
@@ -31,8 +30,6 @@ type World struct {
 	Holder func(call deliverytest.Call) string
 	// Keys sign the links in messages; empty if there are none.
 	Keys signedlink.Keys
-	// Skew is how far each process's wall clock is ahead of the receiver's, by identity.
-	Skew map[string]time.Duration
 	// Stalled holds the identities of processes that were paused for longer than their claims, or partitioned without
 	// noticing. Their requests may reach the network late, which is the documented gap in I5.
 	Stalled map[string]bool

@@ -33,10 +33,9 @@ func (c *checker) tenures(lease *objectHistory[*coordinationv1.Lease]) []tenure 
 			continue
 		}
 		holder := ptr.Deref(spec.HolderIdentity, "")
-		skew := c.world.Skew[holder]
-		ends := spec.RenewTime.Add(time.Duration(ptr.Deref(spec.LeaseDurationSeconds, 0))*time.Second - skew)
+		ends := spec.RenewTime.Add(time.Duration(ptr.Deref(spec.LeaseDurationSeconds, 0)) * time.Second)
 		if len(out) == 0 || !spec.AcquireTime.Time.Equal(acquired) || out[len(out)-1].holder != holder {
-			out = append(out, tenure{holder: holder, acquired: v.rv, start: spec.AcquireTime.Add(-skew)})
+			out = append(out, tenure{holder: holder, acquired: v.rv, start: spec.AcquireTime.Time})
 			acquired = spec.AcquireTime.Time
 		}
 		out[len(out)-1].expiry = ends

@@ -13,8 +13,8 @@
 //	broken, err := rec.Check(ctx, invariants.World{Namespace: ns, Calls: endpoint.Calls()})
 //
 // Versions are ordered by resourceVersion, which is a single revision counter for all kinds in one etcd. Requests are
-// ordered relative to a Lease by its acquireTime and renewTime. These come from the holder's clock, and World.Skew
-// gives its offset from the receiver's clock.
+// ordered relative to a Lease by its acquireTime and renewTime. These come from the holder's clock, which must agree
+// with the receiver's.
 //
 // I10 (a repeated reconcile does nothing) cannot be checked from the history alone. Call Mark, reconcile again, and
 // call Unchanged.

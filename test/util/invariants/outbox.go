@@ -162,8 +162,7 @@ func (c *checker) checkAttemptsCounted(ob *objectHistory[*v1alpha1.NotificationO
 		number := int32(i + 2)
 		known := slices.ContainsFunc(ob.versions, func(v version[*v1alpha1.NotificationOutbox]) bool {
 			a := v.obj.Status.LastAttempt
-			return v.obj.Status.Attempts >= number && a != nil && a.StartTime != nil &&
-				!a.StartTime.Add(-c.world.Skew[a.Holder]).After(call.Time)
+			return v.obj.Status.Attempts >= number && a != nil && a.StartTime != nil && !a.StartTime.After(call.Time)
 		})
 		if !known {
 			c.addViolation("I8", "request %d with the key %s was sent before it was counted", number, call.Key)

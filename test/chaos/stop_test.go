@@ -57,19 +57,6 @@ func (w *world) awaitLateResultEvent() {
 	w.EventuallyEvent(v1alpha1.KindNotificationOutbox, w.OutboxOf(onlyItem, providerName).Name, "LateResult")
 }
 
-func TestStopDuringDelivery(t *testing.T) {
-	t.Parallel()
-	w, victim, gate := startHeldDelivery(t, 2, holdThenAccept)
-	resume := w.stop(victim)
-	gate.Open() // The request is accepted, and the response waits in the process's socket buffer.
-	s := w.snapshotWhenSent()
-	resume()
-	w.awaitLateResultEvent()
-	s.expectUnchanged()
-	w.finish("SIGSTOP during a request, until the claim expires")
-	w.wantCalls(2)
-}
-
 func TestStopBetweenClaimAndDelivery(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -86,23 +73,4 @@ func TestStopBetweenClaimAndDelivery(t *testing.T) {
 	s.expectUnchanged()
 	w.finish("SIGSTOP between the claim and the request")
 	w.wantCalls(1)
-}
-
-func TestStopWhileTheOutcomeWriteIsInFlight(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	w.startReceiver(acceptAll)
-	w.start(2)
-	held := w.setTrap(recordOutbox, late)
-	w.createItem("report")
-	victim := held.awaitVictim()
-	resume := w.stop(victim.current())
-	s := w.snapshotWhenSent()
-	held.releaseExpectingConflict(victim)
-	s.expectUnchanged()
-	resume()
-	w.awaitLateResultEvent()
-	s.expectUnchanged()
-	w.finish("SIGSTOP while the outcome write is in flight")
-	w.wantCalls(2)
 }

@@ -31,11 +31,6 @@ func TestMain(m *testing.M) {
 	os.Exit(code) //nolint:forbidigo // TestMain is the main of the test binary.
 }
 
-// succeeded narrows a match to requests with a 2xx response.
-func succeeded(match wire.Match) wire.Match {
-	return func(r *wire.Request) bool { return match(r) && r.Code >= 200 && r.Code < 300 }
-}
-
 // conflicted narrows a match to requests with a 409 response.
 func conflicted(match wire.Match) wire.Match {
 	return func(r *wire.Request) bool { return match(r) && r.Code == 409 }

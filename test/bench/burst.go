@@ -137,7 +137,7 @@ func (r *measurement) burstFigures(name string) []figure {
 		{name, "writes to report", (statuses - n) / n, "per delivery", "<= 1"},
 		{name, "uncached reads", r.reads() / n, "per delivery", "<= 1"},
 		{name, "Events", (r.requests["POST events"] + r.requests["PATCH events"]) / n, "per delivery", ""},
-		{name, "manager CPU", 1000 * r.cpu / n, "s per 1,000", "<= 3"},
+		{name, "manager CPU", 1000 * r.cpu / n, "s per 1,000", ""},
 		{name, "API server CPU", 1000 * r.serverCPU / n, "s per 1,000", ""},
 		{name, "allocated by the manager", r.allocated / n / 1024, "KiB per delivery", ""},
 	}

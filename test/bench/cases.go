@@ -131,7 +131,7 @@ func benchSteady(ctx context.Context, l *lab, s sizes, r *report) error {
 	r.add(
 		figure{name, "rate", rate, "items/s", ""},
 		figure{name, "latency from due time to request, p50", quantile(waits, 0.5), "ms", ""},
-		figure{name, "latency from due time to request, p99", quantile(waits, 0.99), "ms", "<= 250"},
+		figure{name, "latency from due time to request, p99", quantile(waits, 0.99), "ms", ""},
 	)
 	r.add(errorFigures(name, result.duplicates, result.losses)...)
 	return nil

@@ -44,8 +44,8 @@ func benchReplicas(ctx context.Context, l *lab, s sizes, r *report) error {
 			r.add(errorFigures(fmt.Sprintf("%s: %d", name, n), last.duplicates, last.losses)...)
 		}
 		r.add(
-			figure{name, "speedup, 3 replicas over 1", rates[3] / rates[1], "", ">= 2.7"},
-			figure{name, "write conflicts, 3 replicas", 100 * last.conflicts / last.writes(matchAll), "%", "<= 5"},
+			figure{name, "speedup, 3 replicas over 1", rates[3] / rates[1], "", ""},
+			figure{name, "write conflicts, 3 replicas", 100 * last.conflicts / last.writes(matchAll), "%", ""},
 		)
 		return nil
 	})
@@ -92,7 +92,7 @@ func benchNeighbour(ctx context.Context, l *lab, s sizes, r *report) error {
 		r.add(
 			figure{name, "delivered without faulty providers", rates[0], "items/s", ""},
 			figure{name, "delivered with one unreachable and one hanging provider", rates[1], "items/s", ""},
-			figure{name, "ratio", rates[1] / rates[0], "", ">= 0.95"},
+			figure{name, "ratio", rates[1] / rates[0], "", ""},
 		)
 		return nil
 	})

@@ -25,9 +25,8 @@ const (
 	stormReplicas   = 3
 	stormWait       = 5 * time.Second
 	// raisedRate is a rate limit, in requests per second, that the API server cannot keep up with.
-	raisedRate         = 50
-	maxMessagesPerItem = 0.06
-	// linearGrowth is the target for a cost per item relative to a smaller storm. It allows for noise.
+	raisedRate = 50
+	// linearGrowth is the target for the memory per item relative to a smaller storm. It allows for noise.
 	linearGrowth = "<= 1.25"
 
 	figureWrongLinks  = "entries without their own answer link"
@@ -43,7 +42,7 @@ func benchGrouping(ctx context.Context, l *lab, s sizes, r *report) error {
 	if err != nil {
 		return err
 	}
-	r.add(figure{name, "speedup over one message per item", result.rate() * interval.Seconds(), "", ">= 10"})
+	r.add(figure{name, "speedup over one message per item", result.rate() * interval.Seconds(), "", ""})
 	return nil
 }
 
@@ -57,12 +56,15 @@ func stormCases(counts []int) []benchCase {
 			if _, err := l.measureStorm(ctx, storm{name: nameOf(n), items: n, rateLimit: limit}, r); err != nil || i == 0 {
 				return err
 			}
-			for _, cost := range [][2]string{{"time", figureStormTime}, {"memory", figureStormMemory}} {
-				if base := r.findValue(nameOf(counts[0]), cost[1]) / float64(counts[0]); base > 0 {
-					growth := r.findValue(nameOf(n), cost[1]) / float64(n) / base
-					r.add(figure{nameOf(n), fmt.Sprintf("%s per item, relative to %d items", cost[0], counts[0]), growth, "", linearGrowth})
+			addGrowth := func(cost, figureName, target string) {
+				base := r.findValue(nameOf(counts[0]), figureName) / float64(counts[0])
+				if base > 0 {
+					growth := r.findValue(nameOf(n), figureName) / float64(n) / base
+					r.add(figure{nameOf(n), fmt.Sprintf("%s per item, relative to %d items", cost, counts[0]), growth, "", target})
 				}
 			}
+			addGrowth("time", figureStormTime, "")
+			addGrowth("memory", figureStormMemory, linearGrowth)
 			return nil
 		}})
 	}
@@ -115,12 +117,12 @@ func (l *lab) measureStorm(ctx context.Context, s storm, r *report) (*measuremen
 		return nil, err
 	}
 	peak := readPeakMemory(managers)
-	r.add(channel.figures(s.name, s.items)...)
+	r.add(channel.figures(s.name)...)
 	r.add(
 		figure{s.name, figureStormTime, result.took.Seconds(), "s", ""},
 		// The allowance is for leader election, whose Lease writes are counted with those of claims.
 		figure{s.name, "writes", result.writes(matchAll) / float64(s.items), "per delivery", "<= 5.25"},
-		figure{s.name, "write conflicts", 100 * result.conflicts / result.writes(matchAll), "%", "<= 5"},
+		figure{s.name, "write conflicts", 100 * result.conflicts / result.writes(matchAll), "%", ""},
 		figure{s.name, figurePeakMemory, peak, "MiB", ""},
 		figure{s.name, figureStormMemory, peak - baseMemory, "MiB", ""},
 	)

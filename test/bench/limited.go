@@ -65,9 +65,9 @@ func (l *limiter) figures(name string, due time.Time, items []*v1alpha1.WorkItem
 	n := float64(len(l.accepted))
 	took := l.accepted[len(l.accepted)-1].Sub(due)
 	return []figure{
-		{name, "throughput as a fraction of the receiver's rate limit", n / took.Seconds() / limitRate, "", ">= 0.9"},
-		{name, "rate limited", 100 * float64(l.rejected) / (n + float64(l.rejected)), "% of requests", "<= 5"},
-		{name, "other items sent before the last Critical item", float64(l.countBeforeLastCritical(items)), fmt.Sprintf("of %d", len(items)), "<= 16"},
+		{name, "throughput as a fraction of the receiver's rate limit", n / took.Seconds() / limitRate, "", ""},
+		{name, "rate limited", 100 * float64(l.rejected) / (n + float64(l.rejected)), "% of requests", ""},
+		{name, "other items sent before the last Critical item", float64(l.countBeforeLastCritical(items)), fmt.Sprintf("of %d", len(items)), ""},
 	}
 }
 

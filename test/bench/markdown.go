@@ -14,9 +14,15 @@ import (
 
 // publishedPrefixes selects the figures without a target that the documentation shows, by the start of "case: name".
 var publishedPrefixes = []string{
-	"burst: floor", "burst: delivered", "burst: Events", "burst: manager CPU", "burst: API server CPU", "burst: allocated",
+	"burst: floor", "burst: delivered", "burst: Events", "burst: API server CPU", "burst: allocated",
 	"burst: object size", "steady: latency", "idle: resident memory", "sources: startup", "sources: additional memory", "used",
-	"idle, ",
+	"idle, ", "neighbour: ratio",
+}
+
+// publishedNames selects more of them in any case, by the start of the name.
+var publishedNames = []string{
+	figureStormTime, figurePeakMemory, "manager CPU", "messages", "rate limited", "write conflicts", "speedup", "time per item",
+	"throughput as a fraction", "other items sent",
 }
 
 // isPublished reports whether the documentation has a row for the figure.
@@ -24,8 +30,14 @@ func (f figure) isPublished() bool {
 	if f.isErrorCount() {
 		return false // They share one row.
 	}
-	hasPrefix := func(prefix string) bool { return strings.HasPrefix(f.Case+": "+f.Name, prefix) }
-	return f.Target != "" || f.Name == figureStormTime || f.Name == figurePeakMemory || slices.ContainsFunc(publishedPrefixes, hasPrefix)
+	if f.Target != "" {
+		return true
+	}
+	return hasAnyPrefix(f.Case+": "+f.Name, publishedPrefixes) || hasAnyPrefix(f.Name, publishedNames)
+}
+
+func hasAnyPrefix(s string, prefixes []string) bool {
+	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(s, prefix) })
 }
 
 // printMarkdown prints the results in a JSON file as the table of test/bench/README.md.

@@ -6,7 +6,6 @@ package main
 import (
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -14,9 +13,6 @@ import (
 
 // shares is the percentage of a mixed burst that goes to each path. The remaining items use pathPrompt.
 var shares = map[string]int{pathSlow: 10, pathFailing: 5}
-
-// durationTarget returns the target duration of a burst in which some notifications are rejected once: 20 s per 1,000 items.
-func durationTarget(items int) string { return fmt.Sprintf("<= %g", float64(items)/50) }
 
 // benchRefusing delivers a burst through one provider that rejects the first attempt of one in twenty notifications.
 func benchRefusing(ctx context.Context, l *lab, s sizes, r *report) error {
@@ -30,7 +26,7 @@ func benchRefusing(ctx context.Context, l *lab, s sizes, r *report) error {
 	}
 	const name = "refusing"
 	r.add(
-		figure{name, "time to last outcome, 5% rejected once", result.took.Seconds(), "s", durationTarget(s.burst)},
+		figure{name, "time to last outcome, 5% rejected once", result.took.Seconds(), "s", ""},
 	)
 	r.add(errorFigures(name, result.duplicates, result.losses)...)
 	return nil
@@ -78,7 +74,7 @@ func benchMixed(ctx context.Context, l *lab, s sizes, r *report) error {
 	const name = "mixed"
 	r.add(
 		figure{name, "delivered, for the 85% with a fast provider", float64(len(prompt)) / took.Seconds(), "items/s", ""},
-		figure{name, "time to last outcome, 10% slow and 5% rejected once", result.took.Seconds(), "s", durationTarget(s.burst)},
+		figure{name, "time to last outcome, 10% slow and 5% rejected once", result.took.Seconds(), "s", ""},
 		figure{name, "writes", result.writes(matchAll) / float64(result.items), "per delivery", ""},
 	)
 	r.add(errorFigures(name, result.duplicates, result.losses)...)

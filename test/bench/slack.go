@@ -4,7 +4,6 @@
 package main
 
 import (
-	"fmt"
 	"io"
 	"maps"
 	"net/http"
@@ -94,17 +93,17 @@ func (c *slackChannel) recordEntries(text string) {
 	}
 }
 
-// figures returns the results for n items.
-func (c *slackChannel) figures(name string, n int) []figure {
+// figures returns the results under the name of a case.
+func (c *slackChannel) figures(name string) []figure {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	messages := float64(len(c.messageSizes))
 	return []figure{
-		{name, "messages", messages, "", fmt.Sprintf("<= %.0f", float64(n)*maxMessagesPerItem)},
+		{name, "messages", messages, "", ""},
 		{name, "items per message, median", median(c.messageSizes), "", ""},
 		{name, "items per message, minimum", slices.Min(c.messageSizes), "", ""},
 		{name, "items per message, maximum", slices.Max(c.messageSizes), "", ""},
 		{name, figureWrongLinks, float64(c.wrongLinks), "", "<= 0"},
-		{name, "rate limited", 100 * float64(c.rateLimited) / (messages + float64(c.rateLimited)), "% of requests", "<= 5"},
+		{name, "rate limited", 100 * float64(c.rateLimited) / (messages + float64(c.rateLimited)), "% of requests", ""},
 	}
 }

@@ -15,11 +15,14 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/audit"
 )
 
 // EnableAuditLog writes the audit log to out. Call it after SetClusterName and before SetupWithManager.
-func (r *Reconciler) EnableAuditLog(out io.Writer) { r.audit = audit.NewLog(out, r.clusterName) }
+func (r *Reconciler) EnableAuditLog(out io.Writer) {
+	r.audit = audit.NewLog(out, r.clusterName, signedlink.RedactAll)
+}
 
 // auditHistory logs the new records of a status that is about to be written.
 func (p *reconciliation) auditHistory(ctx context.Context, next *v1alpha1.History) {

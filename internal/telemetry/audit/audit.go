@@ -23,7 +23,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
-	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
 
 // version identifies the format of a line. Fields may be added within a version.
@@ -56,13 +55,17 @@ type deletion struct {
 // Log is an audit log. It is safe for concurrent use.
 type Log struct {
 	cluster string
+	redact  func(string) string
 
 	mu  sync.Mutex
 	out io.Writer
 }
 
-// NewLog returns a Log that passes each line to out in one write.
-func NewLog(out io.Writer, cluster string) *Log { return &Log{out: out, cluster: cluster} }
+// NewLog returns a Log that passes each line to out in one write. redact removes secrets from a line, such as an answer
+// link that a user has pasted into a note.
+func NewLog(out io.Writer, cluster string, redact func(string) string) *Log {
+	return &Log{out: out, cluster: cluster, redact: redact}
+}
 
 // RecordHistory writes the records that next adds to the stored history of an item. Call it before the status is written,
 // so that a crash repeats a line instead of losing it.
@@ -93,7 +96,7 @@ func (l *Log) write(item *v1alpha1.WorkItem, entry line, now time.Time, identity
 	sum := sha256.Sum256([]byte(message.MustJSON(append(identity, item.UID))))
 	entry.Audit, entry.ID, entry.Time, entry.Cluster = version, hex.EncodeToString(sum[:16]), apiutil.Timestamp(now), l.cluster
 	entry.Namespace, entry.Name, entry.UID, entry.Title = item.Namespace, item.Name, item.UID, item.Spec.Title
-	text := signedlink.RedactAll(message.MustJSON(entry)) // A user may have pasted a link into a note.
+	text := l.redact(message.MustJSON(entry))
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if _, err := io.WriteString(l.out, text+"\n"); err != nil {

@@ -221,7 +221,8 @@ func TestI5_LeaseSeenBeforeItsOutboxMustExpire(t *testing.T) {
 			t.Fatal(err)
 		}
 		time.Sleep(result.RequeueAfter)
-		if result, err = r.Reconcile(t.Context(), ctrl.Request{NamespacedName: w.key}); err != nil || result.RequeueAfter != 0 || len(r.tracker.records) > 0 {
+		result, err = r.Reconcile(t.Context(), ctrl.Request{NamespacedName: w.key})
+		if err != nil || result.RequeueAfter != 0 || len(r.tracker.records) > 0 {
 			t.Errorf("later: %+v, %v; %d records tracked", result, err, len(r.tracker.records))
 		}
 	})

@@ -52,7 +52,8 @@ func TestBacksOffWhenAnOlderVersionDropsTheCorrection(t *testing.T) {
 		t.Errorf("status was rewritten immediately or requeued too early (after %s): %+v", result.RequeueAfter, p.Status)
 	}
 	clk.Step(result.RequeueAfter)
-	if _, p = reconcile(); p.Status.Conditions[0].Reason != v1alpha1.ReasonRefusesAll || p.Status.Correction == nil {
+	_, p = reconcile()
+	if p.Status.Conditions[0].Reason != v1alpha1.ReasonRefusesAll || p.Status.Correction == nil {
 		t.Errorf("status was not restored: %+v", p.Status)
 	}
 }

@@ -54,7 +54,8 @@ func TestNextDetectsConfigurationChanges(t *testing.T) {
 				t.Errorf("change detected: %t, want %t: %+v", detected, tc.want, got.Correction)
 			}
 			f.Provider.Status = got
-			if f.Now = noon.Add(time.Hour); !got.Correction.Time.Equal(provider.Next(f).Correction.Time) {
+			f.Now = noon.Add(time.Hour)
+			if !got.Correction.Time.Equal(provider.Next(f).Correction.Time) {
 				t.Error("the same change was detected twice")
 			}
 		})

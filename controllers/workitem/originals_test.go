@@ -28,12 +28,14 @@ type pagedReader struct {
 }
 
 func (r *pagedReader) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
-	if r.pagesLeft--; r.pagesLeft < 0 {
+	r.pagesLeft--
+	if r.pagesLeft < 0 {
 		return r.err
 	}
 	page := list.(*v1alpha1.WorkItemList)
 	n, _ := strconv.Atoi((&client.ListOptions{}).ApplyOptions(options).Continue) // The first page has no token.
-	if page.Items = r.items[n : n+1]; n+1 < len(r.items) {
+	page.Items = r.items[n : n+1]
+	if n+1 < len(r.items) {
 		page.Continue = strconv.Itoa(n + 1)
 	}
 	return nil

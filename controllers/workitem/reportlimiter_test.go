@@ -34,7 +34,8 @@ func TestReportLimiterEnqueuesDeferredItemsInOrder(t *testing.T) {
 	}
 	endReconcile := func(want ...string) {
 		t.Helper()
-		if r.enqueueNext(); !slices.Equal(queue.names, want) {
+		r.enqueueNext()
+		if !slices.Equal(queue.names, want) {
 			t.Fatalf("enqueued %q, want %q", queue.names, want)
 		}
 	}

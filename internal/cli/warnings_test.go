@@ -20,7 +20,8 @@ import (
 // failRequest fails the nth request, counted from 1, and counts all of them.
 func failRequest(n int, requests *int) interceptor.Funcs {
 	do := func(request func() error) error {
-		if *requests++; *requests == n {
+		*requests++
+		if *requests == n {
 			return clitest.ErrStorage
 		}
 		return request()
@@ -75,7 +76,8 @@ func TestWatchErrorsThatAreRetriedAreReported(t *testing.T) {
 			return nil
 		},
 		Watch: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) (watch.Interface, error) {
-			switch watches++; watches {
+			watches++
+			switch watches {
 			case 1:
 				return nil, apierrors.NewServiceUnavailable("shutting down")
 			case 2:

@@ -28,7 +28,8 @@ import (
 func findLongLines(text string) []string {
 	var long []string
 	for line := range strings.Lines(text) {
-		if line = strings.TrimSuffix(line, "\n"); utf8.RuneCountInString(line) > 80 {
+		line = strings.TrimSuffix(line, "\n")
+		if utf8.RuneCountInString(line) > 80 {
 			long = append(long, line)
 		}
 	}

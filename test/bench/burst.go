@@ -60,7 +60,8 @@ func (l *lab) compare(ctx context.Context, order []string, n int) (floor floorRu
 	runs = map[string]*measurement{}
 	for _, binary := range order {
 		if binary == floorBinary {
-			if floor, err = l.measureFloor(ctx, n); err != nil {
+			floor, err = l.measureFloor(ctx, n)
+			if err != nil {
 				return floor, nil, err
 			}
 			l.logf("floor: %.0f items/s", floor.rate)
@@ -188,7 +189,8 @@ func (l *lab) measureFloor(ctx context.Context, n int) (r floorRun, err error) {
 	if err != nil {
 		return r, err
 	}
-	if r.rate, err = f.measureWrites(ctx, items, provider); err != nil {
+	r.rate, err = f.measureWrites(ctx, items, provider)
+	if err != nil {
 		return r, err
 	}
 	after, err := f.scrapeServer(ctx)

@@ -29,7 +29,8 @@ func benchReplicas(ctx context.Context, l *lab, s sizes, r *report) error {
 			if err != nil {
 				return err
 			}
-			if last, err = f.burst(ctx, managers, provider, n*s.perReplica); err != nil {
+			last, err = f.burst(ctx, managers, provider, n*s.perReplica)
+			if err != nil {
 				return err
 			}
 			for _, m := range managers {

@@ -168,7 +168,8 @@ func (f *fixture) startWithAnswerLinks(ctx context.Context, key []byte) ([]*mana
 	flags := []string{"--leader-elect", "--leader-election-namespace=platform", "--answer-url=" + answerURL, "--answer-key-dir=" + dir}
 	managers := make([]*manager, stormReplicas)
 	for i := range managers {
-		if managers[i], err = f.start(ctx, flags...); err != nil {
+		managers[i], err = f.start(ctx, flags...)
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -52,7 +52,8 @@ func benchIdle(ctx context.Context, l *lab, s sizes, r *report) error {
 			return err
 		}
 		created = n
-		if m, err = f.measureStartups(ctx, provider, n, min(s.pairs, maxStartups), r); err != nil {
+		m, err = f.measureStartups(ctx, provider, n, min(s.pairs, maxStartups), r)
+		if err != nil {
 			return err
 		}
 		if err := m.measureIdle(ctx, "idle", n, base, r); err != nil {
@@ -100,7 +101,8 @@ func (f *fixture) measureStartups(ctx context.Context, provider *v1alpha1.Notifi
 		if err != nil {
 			return nil, err
 		}
-		if m, err = f.start(ctx); err != nil {
+		m, err = f.start(ctx)
+		if err != nil {
 			return nil, err
 		}
 		if err := f.awaitDelivered(ctx, items); err != nil {

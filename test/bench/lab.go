@@ -80,10 +80,12 @@ func (w *harness) startLab(ctx context.Context) (l *lab, err error) {
 	if err != nil {
 		return l, err
 	}
-	if l.client, err = client.New(l.plane.Config(), client.Options{Scheme: controllers.NewScheme()}); err != nil {
+	l.client, err = client.New(l.plane.Config(), client.Options{Scheme: controllers.NewScheme()})
+	if err != nil {
 		return l, fmt.Errorf("creating a client: %w", err)
 	}
-	if l.discovery, err = discovery.NewDiscoveryClientForConfig(l.plane.Config()); err != nil {
+	l.discovery, err = discovery.NewDiscoveryClientForConfig(l.plane.Config())
+	if err != nil {
 		return l, fmt.Errorf("creating a client: %w", err)
 	}
 	l.receiver, err = newReceiver(ctx)

@@ -89,7 +89,8 @@ func parseFlags(args []string, stderr io.Writer) (flags, error) {
 	}
 	overrideSizes(&f.sizes)
 	var err error
-	if f.only, err = regexp.Compile(*only); err != nil {
+	f.only, err = regexp.Compile(*only)
+	if err != nil {
 		return f, fmt.Errorf("-run: %w", err)
 	}
 	return f, nil

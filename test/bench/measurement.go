@@ -57,7 +57,8 @@ type meter struct {
 
 func (f *fixture) readMeter(ctx context.Context, managers []*manager) (m meter, err error) {
 	m.managers = managers
-	if m.each, err = scrapeAll(ctx, managers); err != nil {
+	m.each, err = scrapeAll(ctx, managers)
+	if err != nil {
 		return m, err
 	}
 	m.server, err = f.scrapeServer(ctx)

@@ -62,7 +62,8 @@ func (f *fixture) seedBurst(ctx context.Context, managers []*manager, b batch) (
 	}
 	seeding := time.Duration(b.n) * cmp.Or(f.seedPerItem, defaultSeedPerItem)
 	b.due = time.Now().Add(4*minRest + 2*seeding).Truncate(time.Second)
-	if items, err = f.seedItems(ctx, b, f.awaitStatus); err != nil {
+	items, err = f.seedItems(ctx, b, f.awaitStatus)
+	if err != nil {
 		return nil, due, err
 	}
 	rest := time.Until(b.due)

@@ -105,7 +105,8 @@ func benchSources(ctx context.Context, l *lab, s sizes, r *report) error {
 	}
 
 	// All items exist now, so the restarted planner has nothing to do.
-	if m, err = f.launch(ctx, planner); err != nil {
+	m, err = f.launch(ctx, planner)
+	if err != nil {
 		return err
 	}
 	since, err := awaitIdleSince(ctx, []*manager{m}, deliveryTimeout)

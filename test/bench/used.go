@@ -54,7 +54,8 @@ func benchUsed(ctx context.Context, l *lab, s sizes, r *report) error {
 		return err
 	}
 	c := &usedCase{report: r}
-	if c.usedModel, err = f.newUsedModel(ctx); err != nil {
+	c.usedModel, err = f.newUsedModel(ctx)
+	if err != nil {
 		return err
 	}
 	if err := managers[0].Stop(); err != nil {
@@ -114,7 +115,8 @@ func (c *usedCase) measureGrowth(ctx context.Context) (float64, error) {
 		return 0, err
 	}
 	before := c.heap
-	if c.heap, err = m.settledHeap(ctx); err != nil {
+	c.heap, err = m.settledHeap(ctx)
+	if err != nil {
 		return 0, err
 	}
 	c.logf("live heap: %.1f MiB", c.heap/(1<<20))
@@ -135,7 +137,8 @@ func (c *usedCase) measureListFloor(ctx context.Context) error {
 		if err := json.Unmarshal(body, &page); err != nil {
 			return fmt.Errorf("decoding a list: %w", err)
 		}
-		if token = page.Metadata.Continue; token == "" {
+		token = page.Metadata.Continue
+		if token == "" {
 			break
 		}
 	}
@@ -221,7 +224,8 @@ func (f *fixture) startLimited(ctx context.Context, o launch.Options) (m *manage
 		})
 	})
 	o.MemoryLimit, o.Flags = memoryLimit, append(o.Flags, "--health-probe-bind-address="+probe)
-	if m, err = f.launch(ctx, o); err != nil {
+	m, err = f.launch(ctx, o)
+	if err != nil {
 		return m, took, err
 	}
 	if !m.HasCgroup() {

@@ -6,8 +6,6 @@ package chaos
 import (
 	"testing"
 
-	coordinationv1 "k8s.io/api/coordination/v1"
-
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
@@ -26,8 +24,8 @@ func TestFrozenCacheWithRenewedLease(t *testing.T) {
 	thaw := stale.proxy.Wire.Freeze("leases")
 	// The stale replica sees the claim as expired. Wait for two takeover attempts to be sure.
 	w.Await("takeovers that fail", stale.proxy.Wire.WaitFor(w.Within(framework.Later), 2, conflicted(updateLease)))
-	var now coordinationv1.Lease
-	if now = *w.GetLease(lease.Name); *now.Spec.HolderIdentity != holder.Identity() || *now.Spec.LeaseTransitions != 0 {
+	now := w.GetLease(lease.Name)
+	if *now.Spec.HolderIdentity != holder.Identity() || *now.Spec.LeaseTransitions != 0 {
 		t.Errorf("the live claim is %+v", now.Spec)
 	}
 	w.wantCalls(1)

@@ -86,7 +86,8 @@ func buildOverlay(t *testing.T, kustomization string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if config, err = filepath.Rel(dir, config); err != nil {
+	config, err = filepath.Rel(dir, config)
+	if err != nil {
 		t.Fatal(err)
 	}
 	if err := os.WriteFile(filepath.Join(dir, "kustomization.yaml"), []byte(strings.ReplaceAll(kustomization, "CONFIG", config)), 0o600); err != nil {

@@ -55,7 +55,8 @@ func newCluster(t *testing.T) *cluster {
 	c.kubectlPath = plane.KubectlPath()
 	config := plane.Config()
 	config.WarningHandlerWithContext = rest.NoWarnings{} // Tests expect an older CRD to prune a field.
-	if c.client, err = client.New(config, client.Options{Scheme: controllers.NewScheme()}); err != nil {
+	c.client, err = client.New(config, client.Options{Scheme: controllers.NewScheme()})
+	if err != nil {
 		t.Fatal(err)
 	}
 	return c

@@ -87,7 +87,8 @@ func compareGoAPI(t *testing.T, module, baseline string) (findings []string) {
 		}
 		// apidiff exits with 0 whatever it finds.
 		for line := range strings.Lines(run(t, newAPIDiff(t, module, "-incompatible", filepath.Join(baseline, export), pkg))) {
-			if line = strings.TrimSpace(strings.TrimPrefix(line, "- ")); !isInternalTypeMoved(line) {
+			line = strings.TrimSpace(strings.TrimPrefix(line, "- "))
+			if !isInternalTypeMoved(line) {
 				findings = append(findings, pkg+": "+line)
 			}
 		}

@@ -40,7 +40,8 @@ func Assets(ctx context.Context, logf Logf) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		if dir, err = s.findOrInstall(ctx); err != nil {
+		dir, err = s.findOrInstall(ctx)
+		if err != nil {
 			return "", err
 		}
 	}

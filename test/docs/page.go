@@ -77,7 +77,8 @@ func ReadPages(repo fs.FS) (map[string]*Page, error) {
 		if err != nil {
 			return nil, fmt.Errorf("reading a page: %w", err)
 		}
-		if pages[name], err = parsePage(source); err != nil {
+		pages[name], err = parsePage(source)
+		if err != nil {
 			return nil, fmt.Errorf("%s: %w", name, err)
 		}
 	}

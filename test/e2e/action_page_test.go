@@ -81,7 +81,8 @@ func (w *world) checkAcknowledgeByLink() {
 func (w *world) expectPageText(link, text string) (seal string) {
 	w.T.Helper()
 	status, page := w.visit(link, nil)
-	if seal = extractSeal(page); status != http.StatusOK || seal == "" || !strings.Contains(page, text) {
+	seal = extractSeal(page)
+	if status != http.StatusOK || seal == "" || !strings.Contains(page, text) {
 		w.T.Fatalf("the link returned status %d, want a page containing %q:\n%s", status, text, page)
 	}
 	return seal

@@ -62,15 +62,18 @@ func run(m *testing.M) (int, error) {
 	}
 	config.QPS = -1
 	cluster.config = config
-	if cluster.kube, err = kubernetes.NewForConfig(config); err != nil {
+	cluster.kube, err = kubernetes.NewForConfig(config)
+	if err != nil {
 		return 0, err
 	}
-	if cluster.root, err = filepath.Abs(filepath.Join("..", "..")); err != nil {
+	cluster.root, err = filepath.Abs(filepath.Join("..", ".."))
+	if err != nil {
 		return 0, err
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	defer stop()
-	if cluster.fleet, err = watchFleet(ctx, cluster.kube); err != nil {
+	cluster.fleet, err = watchFleet(ctx, cluster.kube)
+	if err != nil {
 		return 0, err
 	}
 	code := m.Run()

@@ -38,10 +38,12 @@ func TestFaults(t *testing.T) {
 	t.Parallel()
 	s := &suite{worlds: points.NewWorlds(t), recorded: recording{got: pointNames{}}}
 	var err error
-	if s.known, err = readPoints(); err != nil {
+	s.known, err = readPoints()
+	if err != nil {
 		t.Fatal(err)
 	}
-	if s.recorder, err = invariants.Watch(t.Context(), framework.Config()); err != nil {
+	s.recorder, err = invariants.Watch(t.Context(), framework.Config())
+	if err != nil {
 		t.Fatal("recording all objects:", err)
 	}
 	t.Cleanup(s.recorder.Stop)

@@ -30,7 +30,8 @@ func (c *config) isTimeless() bool {
 	}
 	perItem := [maxItems]int{}
 	for _, s := range c.slots {
-		if perItem[s.item]++; perItem[s.item] > 1 {
+		perItem[s.item]++
+		if perItem[s.item] > 1 {
 			return false
 		}
 	}

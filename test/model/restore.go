@@ -35,7 +35,8 @@ func (m *model) restoreBackup(s *state) {
 // findAliases returns the slots of the same notification before and after a restore, including k.
 func (c *config) findAliases(k int) (mask uint8) {
 	for o, other := range c.slots {
-		if other.isRestored = c.slots[k].isRestored; other == c.slots[k] {
+		other.isRestored = c.slots[k].isRestored
+		if other == c.slots[k] {
 			mask |= 1 << o
 		}
 	}

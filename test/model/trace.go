@@ -24,7 +24,8 @@ func (x *explorer) trace(n uint32, last *step, drain bool) []string {
 		var after state
 		var st step
 		x.m.next(&s, func(taken step, n *state) {
-			if nth++; nth == p {
+			nth++
+			if nth == p {
 				st, after = taken, *n
 			}
 		})

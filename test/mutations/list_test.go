@@ -25,7 +25,8 @@ func loadCheckout(t *testing.T) (root string, list []mutation) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if list, err = load(mutationsYAML); err != nil {
+	list, err = load(mutationsYAML)
+	if err != nil {
 		t.Fatal(err)
 	}
 	return root, list

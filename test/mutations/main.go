@@ -69,7 +69,8 @@ func parseFlags(args []string, stderr io.Writer) (flags, error) {
 		return f, fmt.Errorf("-sample %d: it must not be negative", f.sample)
 	}
 	var err error
-	if f.only, err = regexp.Compile(*only); err != nil {
+	f.only, err = regexp.Compile(*only)
+	if err != nil {
 		return f, fmt.Errorf("-run: %w", err)
 	}
 	return f, nil

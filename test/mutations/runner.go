@@ -36,12 +36,14 @@ func newRunner(ctx context.Context, root string, list []mutation, log io.Writer)
 	r := &runner{log: log}
 	if slices.ContainsFunc(list, mutation.isIntegration) {
 		var err error
-		if r.assets, err = controlplane.Assets(ctx, func(format string, args ...any) { r.logf(format, args...) }); err != nil {
+		r.assets, err = controlplane.Assets(ctx, func(format string, args ...any) { r.logf(format, args...) })
+		if err != nil {
 			return nil, err
 		}
 	}
 	var err error
-	if r.dir, err = os.MkdirTemp("", "workitem-mutations-*"); err != nil {
+	r.dir, err = os.MkdirTemp("", "workitem-mutations-*")
+	if err != nil {
 		return nil, fmt.Errorf("creating a directory for the copies: %w", err)
 	}
 	r.pristine = filepath.Join(r.dir, "unchanged")

@@ -69,7 +69,8 @@ func (w *world) applyToItem(s step, name string) error {
 	case s.kind == oracle.ResolveByHand:
 		w.record(a)
 	default:
-		if item = item.DeepCopy(); w.editItem(item, s, &a) {
+		item = item.DeepCopy()
+		if w.editItem(item, s, &a) {
 			w.record(a)
 			return w.store.update(w.withTracker(item), false)
 		}
@@ -114,7 +115,8 @@ func (w *world) editItem(item *v1alpha1.WorkItem, s step, a *oracle.Action) bool
 		user.CompleteFor(item, toTimestamp(a.Time))
 	case oracle.Prioritize:
 		a.IsCritical = spec.Priority != v1alpha1.PriorityCritical
-		if spec.Priority = v1alpha1.PriorityNormal; a.IsCritical {
+		spec.Priority = v1alpha1.PriorityNormal
+		if a.IsCritical {
 			spec.Priority = v1alpha1.PriorityCritical
 		}
 	case oracle.EditSteps, oracle.EditReminders:

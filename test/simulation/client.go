@@ -105,7 +105,8 @@ func (c apiClient) Update(_ context.Context, obj client.Object, _ ...client.Upda
 func (c apiClient) Patch(_ context.Context, obj client.Object, patch client.Patch, _ ...client.PatchOption) error {
 	var decoded metav1.PartialObjectMetadata
 	data, err := patch.Data(obj)
-	if err = cmp.Or(err, json.Unmarshal(data, &decoded)); err != nil {
+	err = cmp.Or(err, json.Unmarshal(data, &decoded))
+	if err != nil {
 		return err
 	}
 	return c.cached.process.write(obj, func(s *store) error {

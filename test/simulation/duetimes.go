@@ -34,7 +34,8 @@ func (w *world) editDueTime(item *v1alpha1.WorkItem, s step, a *oracle.Action) b
 		a.Time, spec.Acknowledgement = time.Time{}, nil
 		return lifecycle.CanUndoRenewal(before, now) && canReturnToDueTime(before)
 	case syncRenewed:
-		if a.Time = due; s.isVariant && spec.Completion != nil {
+		a.Time = due
+		if s.isVariant && spec.Completion != nil {
 			a.Time = spec.Completion.DueTime.Time
 		}
 	case revertManifest:

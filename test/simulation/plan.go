@@ -140,7 +140,8 @@ func generatePlan(seed uint64) []step {
 		kinds = append(kinds, themes[i]...)
 	}
 	create := g.generateStep(oracle.Create)
-	if create.items = g.items; (slices.Contains(kinds, oracle.EditReminders) || slices.Contains(kinds, oracle.Move) || has(oracle.SetQuietHours)) && g.isOneIn(2) {
+	create.items = g.items
+	if (slices.Contains(kinds, oracle.EditReminders) || slices.Contains(kinds, oracle.Move) || has(oracle.SetQuietHours)) && g.isOneIn(2) {
 		// Most items are overdue too soon for their reminders to matter.
 		create.isVariant, create.offset, create.policy.Reminders = false, 8*time.Minute, []time.Duration{10 * time.Minute, 3 * time.Minute}
 	}

@@ -124,7 +124,8 @@ func (p *process) commitWrite(pending *pendingWrite) {
 	p.world.mu.Lock()
 	defer p.world.mu.Unlock()
 	err := pending.request(&p.world.store)
-	if p.writesLeft--; p.writesLeft == 0 {
+	p.writesLeft--
+	if p.writesLeft == 0 {
 		p.crash()
 		return
 	}

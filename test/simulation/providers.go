@@ -46,7 +46,8 @@ func (w *world) applyToProvider(s step) error {
 		return nil
 	}
 	w.record(oracle.Action{Kind: s.kind, Subject: s.provider})
-	if receiver.fault = ""; !isRepair {
+	receiver.fault = ""
+	if !isRepair {
 		receiver.fault, fault = s.kind, s.kind
 	}
 	var affected client.Object = p

@@ -184,7 +184,8 @@ func (w *world) runUntil(ctx context.Context, end time.Time, shouldStop func() b
 			steps[w.random.IntN(len(steps))]()
 			continue
 		}
-		if w.freezes = 0; w.sleepUntil(next, w.wake) {
+		w.freezes = 0
+		if w.sleepUntil(next, w.wake) {
 			taken = 0
 		}
 	}
@@ -214,7 +215,8 @@ const maxFreezes = 4
 // in the middle of its work.
 func (w *world) runSteps(ctx context.Context, n int) error {
 	end := time.Now().Truncate(time.Second).Add(time.Second)
-	if w.freezes++; w.freezes > maxFreezes {
+	w.freezes++
+	if w.freezes > maxFreezes {
 		return w.runUntil(ctx, end, nil)
 	}
 	if err := w.runUntil(ctx, end, func() bool { n--; return n < 0 }); err != nil || !time.Now().Before(end) {

@@ -45,7 +45,8 @@ func TestRandomActionsKeepTheGuarantees(t *testing.T) {
 		if failure == "" {
 			continue
 		}
-		if failures[failure] = append(failures[failure], seed); len(failures[failure]) == 1 {
+		failures[failure] = append(failures[failure], seed)
+		if len(failures[failure]) == 1 {
 			t.Errorf("Seed %d fails: %s\nTo reproduce: go test ./test/simulation -seed %d -sequences 1\n%s",
 				seed, failure, seed, shrinkPlan(t, plan, r).formatTrace())
 		}

@@ -45,7 +45,8 @@ func (w *world) receiveTicket(e *exchange, shouldFail bool) *http.Response {
 	if err != nil || json.Unmarshal(e.body, &r) != nil {
 		return newResponse(http.StatusBadRequest, "")
 	}
-	if w.history.Tickets = append(w.history.Tickets, r); shouldFail {
+	w.history.Tickets = append(w.history.Tickets, r)
+	if shouldFail {
 		return newResponse(http.StatusInternalServerError, "")
 	}
 	return newResponse(http.StatusOK, fmt.Sprintf(`{"number":%d}`, r.Ticket))

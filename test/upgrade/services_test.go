@@ -57,7 +57,8 @@ func startServices(env *framework.Env) *services {
 		s.endpoints[name] = server.Endpoint("/"+name, deliverytest.None, script)
 	}
 	s.startUpdatableReceivers(server)
-	if s.mail, err = channels.StartMailServer(env.T.Context(), channels.NoTLS); err != nil {
+	s.mail, err = channels.StartMailServer(env.T.Context(), channels.NoTLS)
+	if err != nil {
 		env.T.Fatal(err)
 	}
 	env.T.Cleanup(s.mail.Close)

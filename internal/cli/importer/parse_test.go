@@ -105,7 +105,8 @@ func TestParseMapsColumns(t *testing.T) {
 	} {
 		options := makeOptions()
 		var err error
-		if options.Mapping, err = ParseMapping(strings.Fields(tc.flags)); err != nil {
+		options.Mapping, err = ParseMapping(strings.Fields(tc.flags))
+		if err != nil {
 			t.Fatal(err)
 		}
 		im, err := parseFile(tc.header+"\na,2027-01-01\n", options)

@@ -56,7 +56,8 @@ func TestUserFacingPayloadsIncludeAnswerLink(t *testing.T) {
 			signed := string(grant.Sign([]byte(got.Body), keys))
 			token := grant.Token(keys)
 			for _, part := range parts {
-				if part = strings.ReplaceAll(part, "URL", url[:len(url)-len(token)]+token); !strings.Contains(signed, part) || strings.Contains(without.Body, "Take action") {
+				part = strings.ReplaceAll(part, "URL", url[:len(url)-len(token)]+token)
+				if !strings.Contains(signed, part) || strings.Contains(without.Body, "Take action") {
 					t.Errorf("%s: want %s in\n%s", kind, part, signed)
 				}
 			}

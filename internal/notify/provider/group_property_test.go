@@ -144,7 +144,8 @@ func checkGroupView(t *testing.T, grouper provider.Grouper, group message.Group,
 		// The line break ends the effect of bidirectional control characters.
 		for _, part := range []string{strings.Join(strings.Fields(entry.Headline), " ") + "\n", entry.Item, entry.AnswerURL} {
 			var found bool
-			if _, rest, found = strings.Cut(rest, part); !found || (part != "" && strings.Count(view.text, part) != 1) {
+			_, rest, found = strings.Cut(rest, part)
+			if !found || (part != "" && strings.Count(view.text, part) != 1) {
 				t.Fatalf("%T: want %q once and in its place:\n%s", grouper, part, view.text)
 			}
 		}

@@ -39,7 +39,8 @@ func TestWarningsAboutPlaceholdersAndShortWindows(t *testing.T) {
 		}
 		var got []string
 		for _, warning := range provider.ListWarnings(p, sender) {
-			if got = append(got, warning.Reason); strings.Contains(warning.Message, "s3cret") {
+			got = append(got, warning.Reason)
+			if strings.Contains(warning.Message, "s3cret") {
 				t.Errorf("%s: the URL is in %q", name, warning.Message)
 			}
 		}

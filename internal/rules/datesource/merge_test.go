@@ -73,7 +73,8 @@ func TestFieldsThatAUserRemovedStayRemoved(t *testing.T) {
 	item := newItem(t, s, march)
 	item.Spec.Reminders = nil
 	delete(item.Annotations, "note")
-	if item = reconcileItem(t, s, june, item); item.Spec.Reminders != nil || item.Annotations["note"] != "" {
+	item = reconcileItem(t, s, june, item)
+	if item.Spec.Reminders != nil || item.Annotations["note"] != "" {
 		t.Errorf("the item is %+v", item)
 	}
 }
@@ -204,7 +205,8 @@ func TestCancellingAReopenedItemIsNotAWithdrawal(t *testing.T) {
 	s := mustCompile(t, newSource("object.status.notAfter"))
 	item := reconcileItem(t, s, "", newItem(t, s, march))
 	item.Spec.State = v1alpha1.StateActive
-	if item = reconcileItem(t, s, "", reconcileItem(t, s, "", item)); !lifecycle.IsActive(item) {
+	item = reconcileItem(t, s, "", reconcileItem(t, s, "", item))
+	if !lifecycle.IsActive(item) {
 		t.Fatal("the reopened item is withdrawn again")
 	}
 	item.Spec.State = v1alpha1.StateCancelled

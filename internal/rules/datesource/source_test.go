@@ -186,7 +186,8 @@ func TestTextsAreWithinTheLimits(t *testing.T) {
 		t.Errorf("the assignee has a line break")
 	}
 	object.Content["metadata"] = map[string]any{"long": " "}
-	if task, err = s.Evaluate(object); err != nil || task.Title != "Certificate web" {
+	task, err = s.Evaluate(object)
+	if err != nil || task.Title != "Certificate web" {
 		t.Errorf("got %+v, %v", task, err)
 	}
 }

@@ -139,7 +139,8 @@ func TestEntriesListTheItemsOfTheirAssignee(t *testing.T) {
 		for _, match := range regexp.MustCompile(`• (\w)`).FindAllStringSubmatch(got.Description, -1) {
 			listed = append(listed, match[1])
 		}
-		if slices.Sort(listed); !strings.HasPrefix(got.Title, test.title) || strings.Join(listed, "") != test.listed {
+		slices.Sort(listed)
+		if !strings.HasPrefix(got.Title, test.title) || strings.Join(listed, "") != test.listed {
 			t.Errorf("%+v: got %+v", test, got)
 		}
 	}

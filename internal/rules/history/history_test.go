@@ -243,7 +243,8 @@ func TestHistoryCausesNoWrite(t *testing.T) {
 
 	f.edit(func(item *v1alpha1.WorkItem) { f.as("ada", "done").Complete(item) })
 	f.item.Status.History, f.writes = nil, 0 // An older version removed it.
-	if f.reconcile(); f.writes != 0 {
+	f.reconcile()
+	if f.writes != 0 {
 		t.Errorf("got %d writes for a missing history, want none", f.writes)
 	}
 	if diff := cmp.Diff([]string{"Completed due=10 ada done"}, summarizeActions(history.Of(f.item, f.now))); diff != "" {

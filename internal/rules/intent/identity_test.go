@@ -60,7 +60,8 @@ func TestI3_NameAndKeyAreDerived(t *testing.T) {
 		}
 		other := genIdentity(t)
 		if other != id && other.Key() == key && other.WorkItemUID == id.WorkItemUID {
-			if other.WorkItemName = id.WorkItemName; other != id {
+			other.WorkItemName = id.WorkItemName
+			if other != id {
 				t.Fatalf("two identities share the key %s", key)
 			}
 		}

@@ -82,7 +82,8 @@ func TestCopy_OpensAndResolvesItsOwnIncident(t *testing.T) {
 			if in := w.lastTrigger(); intent.IncidentKey(in) != in.IdempotencyKey {
 				t.Errorf("the trigger %+v does not open its own incident", in)
 			}
-			if checkSent(t, w.runDay(t, 42, completeItem), pager+": Cleared-1:1"); len(w.incidents) > 0 {
+			checkSent(t, w.runDay(t, 42, completeItem), pager+": Cleared-1:1")
+			if len(w.incidents) > 0 {
 				t.Errorf("open incidents: %v", w.incidents)
 			}
 		})

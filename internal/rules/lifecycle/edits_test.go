@@ -161,7 +161,8 @@ func TestStepsWithinOneSecond_FireOnceEach(t *testing.T) {
 	w := newWorld(item().Due(noon).Escalate(200*time.Millisecond, boss).Escalate(600*time.Millisecond, boss).Obj())
 	for _, want := range []int{1, 2, 3, 3, 3} {
 		w.item.Generation++
-		if w.reconcile(t); len(w.item.Status.Notifications) != want {
+		w.reconcile(t)
+		if len(w.item.Status.Notifications) != want {
 			t.Fatalf("at %s: %v, want %d notifications", w.now, describeIntents(w.item.Status), want)
 		}
 		w.now = w.now.Add(400 * time.Millisecond)

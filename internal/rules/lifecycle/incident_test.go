@@ -49,7 +49,8 @@ func TestNoIncidentStaysOpen(t *testing.T) {
 		w.capabilities = lifecycle.Providers{pager: pagerCapabilities}
 		var history []string
 		for now := 0; now < year; now += 1 + rnd.IntN(20*day) {
-			if w.isDown = rnd.IntN(3) == 0; rnd.IntN(2) == 0 {
+			w.isDown = rnd.IntN(3) == 0
+			if rnd.IntN(2) == 0 {
 				p.overdue, p.occurrence = w.item.Status.Phase == v1alpha1.PhaseOverdue, int(w.item.Status.Occurrence)
 				applyRandomAction(rnd, p, now, usual)
 			}

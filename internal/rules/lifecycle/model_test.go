@@ -192,7 +192,8 @@ func (p *model) escalateAndRepeat(now, dueAt int, hasFired bool) {
 	if until := p.ack.until; p.matchesAck(true) && until > p.expired && until <= now {
 		hasAckEnded, p.expired = true, until // Perhaps all of it fell into an outage.
 	}
-	if p.wasAcked = p.isAcked(now); p.wasAcked {
+	p.wasAcked = p.isAcked(now)
+	if p.wasAcked {
 		return
 	}
 	for p.fired < len(p.steps) && now >= dueAt+p.steps[p.fired].after {

@@ -46,11 +46,13 @@ func TestRestore_RepeatsNothingAndKeepsAcknowledgement(t *testing.T) {
 		}
 		for _, uid := range []types.UID{"second", "third"} {
 			w.restore(t, uid)
-			if checkSent(t, w.runDay(t, 42, retitled)); !intent.IsAcknowledged(w.item) {
+			checkSent(t, w.runDay(t, 42, retitled))
+			if !intent.IsAcknowledged(w.item) {
 				t.Errorf("the acknowledgement does not apply to the %s item", uid)
 			}
 		}
-		if checkSent(t, w.runDay(t, 43, completeItem), pager+": Cleared-1:1"); len(w.incidents) > 0 {
+		checkSent(t, w.runDay(t, 43, completeItem), pager+": Cleared-1:1")
+		if len(w.incidents) > 0 {
 			t.Errorf("open incidents: %v", w.incidents)
 		}
 	}

@@ -137,7 +137,8 @@ func randomSpec(rnd *rand.Rand) modelSpec {
 		}
 	}
 	// Steps that quiet hours delay are tested separately.
-	if w.quiet = rnd.IntN(2) == 0; w.quiet {
+	w.quiet = rnd.IntN(2) == 0
+	if w.quiet {
 		return w
 	}
 	after := 0

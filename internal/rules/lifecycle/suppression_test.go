@@ -158,7 +158,8 @@ func TestRejectedNotificationIsRevived(t *testing.T) {
 			if got := w.phases()["boss"]; got != "Superseded "+tc.reason {
 				t.Errorf("the notification for boss is %s, want it superseded as %s", got, tc.reason)
 			}
-			if w.collect(); len(w.outboxes) != 1 {
+			w.collect()
+			if len(w.outboxes) != 1 {
 				t.Error("the outbox was collected, so a new one could send a different payload with its key")
 			}
 			tc.resume(w)

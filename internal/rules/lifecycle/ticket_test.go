@@ -24,7 +24,8 @@ func TestPruningKeepsTheLastReceiptOfATicket(t *testing.T) {
 		in := intent.New(intent.Identity{
 			WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionRepeated, Detail: strconv.Itoa(n + 1), Occurrence: 1, Provider: "tracker",
 		}, now)
-		if in.Phase, in.Receipt = v1alpha1.NotificationSent, receipt; receipt == "" {
+		in.Phase, in.Receipt = v1alpha1.NotificationSent, receipt
+		if receipt == "" {
 			in.Phase = v1alpha1.NotificationDeadLettered
 		}
 		item.Status.Notifications = append(item.Status.Notifications, in)

@@ -87,7 +87,8 @@ func (s *siblings) run(d time.Duration, respond func(position int) int) string {
 			f := s.facts(ob)
 			switch d := outbox.Decide(f); d.Action {
 			case outbox.Attempt:
-				if s.attempt(ob, respond(i)); ob.Status.Phase == v1alpha1.OutboxSent {
+				s.attempt(ob, respond(i))
+				if ob.Status.Phase == v1alpha1.OutboxSent {
 					delivered = append(delivered, strconv.Itoa(i))
 				}
 			case outbox.Finish:
@@ -240,7 +241,8 @@ func TestOrder_NewAssigneeGetsOneMessage(t *testing.T) {
 			s.attempt(first, tc.status)
 		}
 		s.addLater(v1alpha1.TransitionRepeated)
-		if s.item.Spec.Assignee = "Bob"; tc.wasAcknowledged {
+		s.item.Spec.Assignee = "Bob"
+		if tc.wasAcknowledged {
 			s.item.Status.RepeatTime = s.item.Status.Notifications[1].TransitionTime
 		}
 		s.item.Status.Notifications[1].Cause = v1alpha1.RepeatReassigned

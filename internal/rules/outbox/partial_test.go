@@ -62,7 +62,8 @@ func TestCopiesAreLimitedIfTheCRDPrunesProgress(t *testing.T) {
 	st := &s.LastOutboxFor("hook").Status
 	for _, want := range []v1alpha1.OutboxPhase{v1alpha1.OutboxPending, v1alpha1.OutboxDeadLettered} {
 		st.Recipients = nil
-		if s.RunAttempt("a", "hook", stage.PartialResult(outcome.RecipientDeferred), 0); st.Phase != want {
+		s.RunAttempt("a", "hook", stage.PartialResult(outcome.RecipientDeferred), 0)
+		if st.Phase != want {
 			t.Errorf("attempt %d: got %s, want %s", st.Attempts, st.Phase, want)
 		}
 	}

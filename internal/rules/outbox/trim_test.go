@@ -46,7 +46,8 @@ func TestTrimDoesNotHideAForgedPayload(t *testing.T) {
 	for _, digest := range []string{apiutil.Hash("other"), apiutil.Hash(""), ""} {
 		item, in, ob := newItemAndOutbox(makeProvider().Obj())
 		ob.Spec.PayloadDigest, ob.Status.Phase = digest, v1alpha1.OutboxSent
-		if outbox.Trim(ob); outbox.MatchesIntent(ob, item, in) {
+		outbox.Trim(ob)
+		if outbox.MatchesIntent(ob, item, in) {
 			t.Errorf("the digest %q is accepted", digest)
 		}
 	}

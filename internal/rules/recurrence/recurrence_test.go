@@ -53,7 +53,8 @@ func TestNext_FollowsIntervalsAndExclusions(t *testing.T) {
 		}
 		at := mustParseTime(t, "2026-12-20T12:00:00Z")
 		for want := range strings.FieldsSeq(c.want) {
-			if at = rule.Next(at); at.In(berlin).Format("2006-01-02T15:04") != want || !rule.Next(at.Add(-time.Nanosecond)).Equal(at) {
+			at = rule.Next(at)
+			if at.In(berlin).Format("2006-01-02T15:04") != want || !rule.Next(at.Add(-time.Nanosecond)).Equal(at) {
 				t.Errorf("%s: got %s, want %s", name, at.In(berlin), want)
 			}
 		}

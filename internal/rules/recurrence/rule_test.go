@@ -120,11 +120,13 @@ func listWallClockMinutes(zone *time.Location, from, until time.Time) []minute {
 
 // tick advances the cron fields by one minute, to now.
 func (m *minute) tick(now time.Time) {
-	if m.fields[0]++; m.fields[0] < 60 {
+	m.fields[0]++
+	if m.fields[0] < 60 {
 		return
 	}
 	m.fields[0] = 0
-	if m.fields[1]++; m.fields[1] < 24 {
+	m.fields[1]++
+	if m.fields[1] < 24 {
 		return
 	}
 	m.fields = [5]int{0, 0, now.Day(), int(now.Month()), int(now.Weekday())}
@@ -154,7 +156,8 @@ func newCronMatcher(schedule string) func([5]int) bool {
 			if span != "*" {
 				from, to, isRange := strings.Cut(span, "-")
 				low, _ = strconv.Atoi(from)
-				if high = low; isRange {
+				high = low
+				if isRange {
 					high, _ = strconv.Atoi(to)
 				}
 			}

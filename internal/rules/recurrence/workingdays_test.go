@@ -57,7 +57,8 @@ func TestNext_MovedDueTimesMatchBruteForce(t *testing.T) {
 			}
 			slices.SortFunc(want, time.Time.Compare)
 			count := len(want)
-			if want = slices.CompactFunc(want, time.Time.Equal); len(want) == count && name != "quarterly" {
+			want = slices.CompactFunc(want, time.Time.Equal)
+			if len(want) == count && name != "quarterly" {
 				t.Errorf("%s: no two due times move to the same day", name)
 			}
 			rule, err := recurrence.ParseSpec(&v1alpha1.WorkItemScheduleSpec{Recurrence: withPolicy(c.rule, policy), TimeZone: "Europe/Berlin"})

@@ -192,7 +192,8 @@ func TestInFlightLimitRejectsExcessRequests(t *testing.T) {
 	var release func()
 	for range maxInFlight {
 		var prob *problem
-		if release, prob = l.acquire(httptest.NewRecorder()); prob != nil {
+		release, prob = l.acquire(httptest.NewRecorder())
+		if prob != nil {
 			t.Fatal(prob)
 		}
 	}

@@ -125,7 +125,8 @@ func TestRecipientOfALostAttemptIsUnknownAfterAReassignment(t *testing.T) {
 		t.Errorf("got %q before the reassignment", got)
 	}
 	s.AdvanceTime(time.Minute).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Assignee = "bob" }).Reconcile()
-	if lost.Recipient = "#bob"; strings.Contains(s.DescribeRecipient("hook", lost), "bob") {
+	lost.Recipient = "#bob"
+	if strings.Contains(s.DescribeRecipient("hook", lost), "bob") {
 		t.Errorf("got %q after the reassignment", s.DescribeRecipient("hook", lost))
 	}
 }

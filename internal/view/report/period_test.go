@@ -58,7 +58,8 @@ func TestADateIsAWholeLocalDay(t *testing.T) {
 	} {
 		zone := loadZone(t, tt.zone)
 		got, err := report.ParseBound(tt.text, at("2026-12-31 23:30").In(zone))
-		if got.From, got.To = got.From.In(zone), got.To.In(zone); err != nil || formatPeriod(got) != tt.want {
+		got.From, got.To = got.From.In(zone), got.To.In(zone)
+		if err != nil || formatPeriod(got) != tt.want {
 			t.Errorf("%s in %s: got %s, %v; want %s", tt.text, tt.zone, formatPeriod(got), err, tt.want)
 		}
 	}

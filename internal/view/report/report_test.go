@@ -118,7 +118,8 @@ func newReport(t *testing.T, period string, stories ...story) *report.Report {
 	}
 	if period != "" {
 		var err error
-		if o.Period, err = report.ParsePeriod(period, o.Now); err != nil {
+		o.Period, err = report.ParsePeriod(period, o.Now)
+		if err != nil {
 			t.Fatal(err)
 		}
 	}

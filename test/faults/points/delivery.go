@@ -168,7 +168,8 @@ func (all *Worlds) serve(w http.ResponseWriter, req *http.Request) {
 // identifyNotifications returns the point name of a request, and an arrival for each notification in it. If the service
 // gets no idempotency key, it adds one to the request, so that the endpoint can count the effects.
 func (w *World) identifyNotifications(req *http.Request, body []byte) (point string, arrivals []*Arrival) {
-	if point, arrivals = w.identifyMembers(body); len(arrivals) > 0 {
+	point, arrivals = w.identifyMembers(body)
+	if len(arrivals) > 0 {
 		keys := make([]string, len(arrivals))
 		for i, a := range arrivals {
 			keys[i] = a.Key

@@ -72,13 +72,16 @@ func NewWorlds(t *testing.T) *Worlds {
 	if err != nil {
 		t.Fatal("creating a client:", err)
 	}
-	if all.mapper, err = apiutil.NewDynamicRESTMapper(cfg, httpClient); err != nil {
+	all.mapper, err = apiutil.NewDynamicRESTMapper(cfg, httpClient)
+	if err != nil {
 		t.Fatal("creating a REST mapper:", err)
 	}
-	if all.Client, err = client.New(cfg, client.Options{Scheme: all.scheme, Mapper: all.mapper}); err != nil {
+	all.Client, err = client.New(cfg, client.Options{Scheme: all.scheme, Mapper: all.mapper})
+	if err != nil {
 		t.Fatal("creating a client:", err)
 	}
-	if all.ObjectCache, err = newObjectCache(t, cfg, all.scheme, all.mapper); err != nil {
+	all.ObjectCache, err = newObjectCache(t, cfg, all.scheme, all.mapper)
+	if err != nil {
 		t.Fatal("watching all objects:", err)
 	}
 	t.Cleanup(all.ended.Wait)

@@ -94,7 +94,8 @@ func TestActionIsWrittenOnceDespiteFailures(t *testing.T) {
 				for _, at := range []*framework.ActionPage{first, second} {
 					env.Eventually("the page opens", framework.Soon, func() error {
 						status, text := requestPage(t, at.URL+path, nil)
-						if page = text; status != http.StatusOK {
+						page = text
+						if status != http.StatusOK {
 							return fmt.Errorf("%d: %s", status, text)
 						}
 						return nil

@@ -34,7 +34,8 @@ func TestActionPageReportsAnOutdatedCRD(t *testing.T) {
 	var page string
 	env.Eventually("the page opens", framework.Soon, func() error {
 		status, text := requestPage(t, address, nil)
-		if page = text; status != http.StatusOK {
+		page = text
+		if status != http.StatusOK {
 			return fmt.Errorf("%d: %s", status, text)
 		}
 		return nil

@@ -59,7 +59,8 @@ func runWithAPIServer(m *testing.M) (code int, err error) {
 	}
 	var crds apiextensionsv1.CustomResourceDefinitionList
 	body, err := apiServer.Get().AbsPath("/apis/apiextensions.k8s.io/v1/customresourcedefinitions").DoRaw(ctx)
-	if err = errors.Join(err, json.Unmarshal(body, &crds)); err != nil {
+	err = errors.Join(err, json.Unmarshal(body, &crds))
+	if err != nil {
 		return 0, fmt.Errorf("listing the CRDs: %w", err)
 	}
 	if got, want := len(crds.Items), 5; got != want {

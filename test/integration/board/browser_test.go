@@ -33,7 +33,8 @@ func (s *site) startOIDCProvider() {
 	_, port, _ := net.SplitHostPort(s.FreeAddress())
 	cmd := exec.CommandContext(s.T.Context(), "node", "testdata/provider.cjs", port, s.url+"/callback", idp.ClientID, idp.ClientSecret)
 	output, err := cmd.StdoutPipe()
-	if cmd.Stderr = s.T.Output(); err == nil {
+	cmd.Stderr = s.T.Output()
+	if err == nil {
 		err = cmd.Start()
 	}
 	if err != nil {

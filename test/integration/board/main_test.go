@@ -97,7 +97,8 @@ func (s *site) startReplica(address string) *launch.Board {
 		Plugin: s.plugin, Dir: dir, Kubeconfig: kubeconfig, URL: s.url, Address: strings.TrimPrefix(address, "http://"),
 		Issuer: s.issuer, ClientID: idp.ClientID, ClientSecret: idp.ClientSecret, SessionKey: sessionKey,
 		Log: func(line string) {
-			if s.T.Log(line); strings.Contains(line, idp.ClientSecret) || strings.Contains(line, sessionKey) {
+			s.T.Log(line)
+			if strings.Contains(line, idp.ClientSecret) || strings.Contains(line, sessionKey) {
 				s.T.Error("the log has a secret")
 			}
 		},
@@ -117,7 +118,8 @@ func (s *site) startReplica(address string) *launch.Board {
 func (s *site) start(accounts map[string]idp.Account) (*idp.Provider, *launch.Board) {
 	s.T.Helper()
 	for _, role := range []string{"viewer", "responder", "editor", "outsider"} {
-		if accounts[role] = (idp.Account{Claims: map[string]any{"email": s.email(role)}}); role != "outsider" {
+		accounts[role] = (idp.Account{Claims: map[string]any{"email": s.email(role)}})
+		if role != "outsider" {
 			s.bind(role, rbacv1.UserKind, s.email(role))
 		}
 	}

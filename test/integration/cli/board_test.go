@@ -38,7 +38,8 @@ func (term *terminal) startBoard() string {
 	_ = writer.Close() // The child process has its own copy.
 	term.T.Cleanup(func() {
 		_ = output.Close()
-		if _ = cmd.Wait(); cmd.ProcessState.ExitCode() != 130 {
+		_ = cmd.Wait()
+		if cmd.ProcessState.ExitCode() != 130 {
 			term.T.Errorf("the interrupted board exited with %s, want exit code 130", cmd.ProcessState)
 		}
 	})

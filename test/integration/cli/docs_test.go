@@ -62,7 +62,8 @@ func writePage() error {
 	if err != nil {
 		return err
 	}
-	if page, err = regenerateReference(page); err != nil {
+	page, err = regenerateReference(page)
+	if err != nil {
 		return err
 	}
 	return os.WriteFile(path, []byte(page), 0o644)
@@ -197,7 +198,8 @@ var prompt = regexp.MustCompile(`(?m)^\$ `)
 func dropFailedCommands(session string) string {
 	var kept []string
 	for _, part := range prompt.Split(session, -1)[1:] {
-		if part = strings.TrimSpace(part); !strings.HasSuffix(part, ")") || !strings.Contains(part, "\n(exit code ") {
+		part = strings.TrimSpace(part)
+		if !strings.HasSuffix(part, ")") || !strings.Contains(part, "\n(exit code ") {
 			kept = append(kept, "$ "+part+"\n")
 		}
 	}

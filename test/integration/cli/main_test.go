@@ -42,7 +42,8 @@ var install = sync.OnceValue(func() error {
 	if err != nil {
 		return err
 	}
-	if home, err = os.MkdirTemp("", "workitem-cli-*"); err != nil {
+	home, err = os.MkdirTemp("", "workitem-cli-*")
+	if err != nil {
 		return err
 	}
 	bin := filepath.Join(home, "bin")

@@ -88,7 +88,8 @@ func (g *spreadsheetGuide) follow(heading string, parts ...string) {
 		script = append(script, block[1])
 	}
 	g.sections = g.sections[1:]
-	if g.expect(strings.Join(script, "\n"), 0, parts...); g.T.Failed() {
+	g.expect(strings.Join(script, "\n"), 0, parts...)
+	if g.T.Failed() {
 		g.T.FailNow()
 	}
 }

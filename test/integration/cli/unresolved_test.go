@@ -47,7 +47,8 @@ func awaitResolve(term *terminal, item string, matches func(*v1alpha1.Notificati
 	term.T.Helper()
 	term.Eventually("the resolve of "+item, framework.Later, func() error {
 		for _, ob := range term.Outboxes() {
-			if found = &ob; ob.Spec.WorkItemRef.Name == item && apiutil.IsResolve(found) && matches(found) {
+			found = &ob
+			if ob.Spec.WorkItemRef.Name == item && apiutil.IsResolve(found) && matches(found) {
 				return nil
 			}
 		}

@@ -165,7 +165,8 @@ func TestTLSSecretIsRemindedOfWithoutDisclosingItsKey(t *testing.T) {
 	}
 	for _, process := range processes {
 		process.Kill()
-		if outputs[process.Name()] = strings.Join(process.Log(), "\n"); process.Count("Response Body") == 0 {
+		outputs[process.Name()] = strings.Join(process.Log(), "\n")
+		if process.Count("Response Body") == 0 {
 			t.Errorf("%s does not log at the highest verbosity", process.Name())
 		}
 	}

@@ -34,7 +34,8 @@ func compilePreset(t *testing.T, file string) map[string]*rules.Source {
 		if src.Kind != v1alpha1.KindWorkItemSource {
 			continue
 		}
-		if sources[src.Name], err = rules.Compile(&src); err != nil {
+		sources[src.Name], err = rules.Compile(&src)
+		if err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -241,7 +241,8 @@ func TestEarlyRenewalHasItsOwnGracePeriod(t *testing.T) {
 					}
 					r.expect(due, events...)
 					r.Issue()
-					if r.expect(r.RenewalTime().Add(grace), events...); r.getOpenItem() != item {
+					r.expect(r.RenewalTime().Add(grace), events...)
+					if r.getOpenItem() != item {
 						r.t.Error("the item was replaced")
 					}
 				})

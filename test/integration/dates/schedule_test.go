@@ -343,7 +343,8 @@ func TestSchedule_TwoYearsWithDSTAndDowntime(t *testing.T) {
 			missed = c.Message
 		}
 		next := s.Status.NextDueTime.Time
-		if reconciles++; reconciles == 20 {
+		reconciles++
+		if reconciles == 20 {
 			next = next.AddDate(0, 0, 29) // Spans five Sundays, inclusive.
 		}
 		clk.set(next)

@@ -66,7 +66,8 @@ func (d deletionTest) awaitResolve(item, what string, isWanted func(*v1alpha1.No
 	d.Eventually("a deletion resolve of "+item+" "+what, framework.Soon, func() error {
 		all := d.listResolves(item)
 		for i := range all {
-			if found = &all[i]; isWanted(found) {
+			found = &all[i]
+			if isWanted(found) {
 				return nil
 			}
 		}

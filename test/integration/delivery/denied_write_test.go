@@ -134,7 +134,8 @@ func TestDeniedClaimIsReportedAsAConditionAndAWarning(t *testing.T) {
 	wantCalls(t, provider, 0, 0)
 	denied.Remove()
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	if ob = env.GetOutbox(ob.Name); ob.Status.Attempts != 1 {
+	ob = env.GetOutbox(ob.Name)
+	if ob.Status.Attempts != 1 {
 		t.Errorf("a denied claim was counted: %d attempts", ob.Status.Attempts)
 	}
 	wantCalls(t, provider, 1, 1)

@@ -53,7 +53,8 @@ func wantWorkingLinks(s *storm) {
 		for _, link := range slices.Compact(slices.Sorted(slices.Values(answerLink.FindAllString(msg.body, -1)))) {
 			opened = append(opened, mocks.ListNamed(openPage(s.T, link), memberPrefix)...)
 		}
-		if slices.Sort(opened); !slices.Equal(opened, msg.items) {
+		slices.Sort(opened)
+		if !slices.Equal(opened, msg.items) {
 			s.T.Errorf("the links in the message about %v open the pages of %v", msg.items, opened)
 		}
 	}

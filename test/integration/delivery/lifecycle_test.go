@@ -113,7 +113,8 @@ func TestTerminalPhase_AfterAFailedAttempt(t *testing.T) {
 				env.EventuallyOutbox(ob.Name, "one attempt", framework.Soon, hasAttempts(1))
 				end()
 				wantSuperseded(t, env, phase, reason)
-				if ob = env.GetOutbox(ob.Name); ob.Status.Attempts != 1 || len(ob.Status.History) != 1 {
+				ob = env.GetOutbox(ob.Name)
+				if ob.Status.Attempts != 1 || len(ob.Status.History) != 1 {
 					t.Errorf("the outbox is %+v", ob.Status)
 				}
 				wantCalls(t, provider, 1, 0)

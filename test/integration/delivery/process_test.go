@@ -130,7 +130,8 @@ func TestW5_SIGTERMLetsARequestFinishWithinTheGracePeriod(t *testing.T) {
 	if err := p.Wait(framework.Soon); err != nil {
 		t.Errorf("the process exited with %v, want 0", err)
 	}
-	if ob = env.GetOutbox(ob.Name); ob.Status.Phase != v1alpha1.OutboxSent || ob.Status.Attempts != 1 {
+	ob = env.GetOutbox(ob.Name)
+	if ob.Status.Phase != v1alpha1.OutboxSent || ob.Status.Attempts != 1 {
 		t.Errorf("the outbox is %+v", ob.Status)
 	}
 	wantCalls(t, provider, 1, 1) // No new attempt was started.

@@ -105,7 +105,8 @@ func TestI7_ClaimOfAnEarlierOutboxMustExpireFirst(t *testing.T) {
 	if lease.OwnerReferences[0].UID != ob.UID || *lease.Spec.LeaseTransitions != 4 {
 		t.Errorf("the Lease became %+v of %+v", lease.Spec, lease.OwnerReferences)
 	}
-	if ob = env.GetOutbox(ob.Name); ob.Status.Attempts != 1 {
+	ob = env.GetOutbox(ob.Name)
+	if ob.Status.Attempts != 1 {
 		t.Errorf("%d attempts are counted, want 1: the other Lease belongs to another outbox", ob.Status.Attempts)
 	}
 	wantCalls(t, provider, 1, 1)

@@ -49,7 +49,8 @@ func TestReplayKeepsWhatTheCacheDrops(t *testing.T) {
 			&v1alpha1.WorkItem{}: "report", &v1alpha1.NotificationProvider{}: "ops", ob: name, &coordinationv1.Lease{}: name,
 		} {
 			checks = append(checks, env.ApplyForeignAnnotation(obj, name))
-			if m.AwaitCached(obj, name); obj.GetAnnotations()[framework.ForeignAnnotation] != "" {
+			m.AwaitCached(obj, name)
+			if obj.GetAnnotations()[framework.ForeignAnnotation] != "" {
 				t.Errorf("the cache has the foreign annotation of the %T", obj)
 			}
 		}

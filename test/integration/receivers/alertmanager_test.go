@@ -34,7 +34,8 @@ func TestAlertmanagerFiresAndResolvesAlerts(t *testing.T) {
 		for _, a := range all {
 			got, byName[a.Labels["alertname"]] = append(got, a.Labels["alertname"]), a
 		}
-		if slices.Sort(got); !slices.Equal(got, want) {
+		slices.Sort(got)
+		if !slices.Equal(got, want) {
 			t.Fatalf("the active alerts are %+v, want %v", all, want)
 		}
 		return byName

@@ -58,7 +58,8 @@ func summarizeAudit(t *testing.T, log string) []string {
 		if json.Unmarshal([]byte(text), &line) != nil || line.Audit != "workitem.dev/v1" || slices.Contains(ids, line.ID) {
 			continue
 		}
-		switch ids = append(ids, line.ID); {
+		ids = append(ids, line.ID)
+		switch {
 		case line.Action != nil:
 			out = append(out, string(line.Action.Type))
 		case line.Delivery != nil:

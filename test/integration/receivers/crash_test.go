@@ -88,7 +88,8 @@ func testCrashAtEachRequest(t *testing.T, g *gitea) {
 	requests := baseline.requests.Load()
 	var runs, crashes atomic.Int64
 	t.Cleanup(func() {
-		if t.Logf("%d of %d runs crashed", crashes.Load(), runs.Load()); crashes.Load() < runs.Load()/2 {
+		t.Logf("%d of %d runs crashed", crashes.Load(), runs.Load())
+		if crashes.Load() < runs.Load()/2 {
 			t.Error("most runs ended before their crash")
 		}
 	})
@@ -96,7 +97,8 @@ func testCrashAtEachRequest(t *testing.T, g *gitea) {
 		for _, isAfter := range []bool{false, true} {
 			t.Run(fmt.Sprintf("request %d, applied %t", n+1, isAfter), func(t *testing.T) {
 				t.Parallel()
-				if runs.Add(1); (&crashPoint{n: n + 1, isAfter: isAfter}).run(t, g) {
+				runs.Add(1)
+				if (&crashPoint{n: n + 1, isAfter: isAfter}).run(t, g) {
 					crashes.Add(1)
 				}
 			})

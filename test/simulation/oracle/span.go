@@ -27,7 +27,8 @@ func (ss spans) plus(s span) spans {
 func (ss spans) within(limit span) spans {
 	var out spans
 	for _, s := range ss {
-		if s = (span{later(s.from, limit.from), earlier(s.to, limit.to)}); s.from.Before(s.to) {
+		s = (span{later(s.from, limit.from), earlier(s.to, limit.to)})
+		if s.from.Before(s.to) {
 			out = append(out, s)
 		}
 	}

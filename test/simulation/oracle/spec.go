@@ -46,19 +46,22 @@ func (d *dueTimes) sync(due time.Time) {
 		return
 	}
 	d.manifest, d.due = due, due
-	if d.isMoved = d.isRenewal() && !due.After(d.done); d.isMoved {
+	d.isMoved = d.isRenewal() && !due.After(d.done)
+	if d.isMoved {
 		d.due = d.moved
 	}
 }
 
 func (d *dueTimes) move(due time.Time) {
-	if d.due, d.moved, d.isMoved = due, due, !due.Equal(d.manifest); !d.isMoved {
+	d.due, d.moved, d.isMoved = due, due, !due.Equal(d.manifest)
+	if !d.isMoved {
 		d.moved = time.Time{}
 	}
 }
 
 func (d *dueTimes) complete(due time.Time) {
-	if d.done = due; !d.isMoved {
+	d.done = due
+	if !d.isMoved {
 		d.moved = time.Time{}
 	}
 }
@@ -96,7 +99,8 @@ func (s spec) apply(a Action) spec {
 		s.snoozed, s.snoozedFor = a.Time, s.due
 	case CompletePrevious:
 		s.complete(a.Time)
-		if s.completedFor = a.Time; !s.snoozedFor.After(a.Time) {
+		s.completedFor = a.Time
+		if !s.snoozedFor.After(a.Time) {
 			s.snoozed = time.Time{}
 		}
 	case EditSteps, EditReminders:
@@ -109,7 +113,8 @@ func (s spec) apply(a Action) spec {
 	case Cancel:
 		s.isCancelled = true
 	case Reopen:
-		if s.isCancelled, s.completedFor = false, (time.Time{}); !s.isMoved || !s.isRenewal() {
+		s.isCancelled, s.completedFor = false, (time.Time{})
+		if !s.isMoved || !s.isRenewal() {
 			s.done = time.Time{}
 		}
 	case Reassign:

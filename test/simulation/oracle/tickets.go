@@ -27,7 +27,8 @@ type TicketRequest struct {
 // checkTickets checks the requests to Tracker. A restore changes an item's UID, so it is not compared with its backup.
 func checkTickets(h History, report *Report) {
 	verify := func(check Check, r TicketRequest, holds bool) {
-		if report.Exercised[check]++; !holds {
+		report.Exercised[check]++
+		if !holds {
 			report.Violations = append(report.Violations, Violation{h.End, check, fmt.Sprintf("%+v in %+v", r, h.Tickets)})
 		}
 	}

@@ -161,7 +161,8 @@ func (j *judge) checkCauses(t *term) {
 func isStepDue(t *term, m *message, before []*message) bool {
 	times := t.listStepTimes(t.item.specAt(m.committed).policy, m.Provider)
 	if m.kind == overdue {
-		if times = nil; slices.Contains(t.policy.Notify, m.Provider) {
+		times = nil
+		if slices.Contains(t.policy.Notify, m.Provider) {
 			times = []time.Time{t.deadline}
 		}
 	}

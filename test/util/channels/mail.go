@@ -73,7 +73,8 @@ func StartMailServer(ctx context.Context, mode string, options ...func(*MailServ
 	for _, change := range options {
 		change(s)
 	}
-	if s.listener, err = (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0"); err != nil {
+	s.listener, err = (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0")
+	if err != nil {
 		return nil, fmt.Errorf("starting a mail server: %w", err)
 	}
 	go func() {
@@ -144,7 +145,8 @@ func (s *MailServer) serve(conn net.Conn) {
 		case "EHLO":
 			open = s.reply(text, line, "250-mail.test\r\n250-8BITMIME\r\n250-SMTPUTF8\r\n250-STARTTLS\r\n250 AUTH PLAIN LOGIN")
 		case "STARTTLS":
-			if open = s.reply(text, line, "220 go ahead"); open {
+			open = s.reply(text, line, "220 go ahead")
+			if open {
 				conn = tls.Server(conn, s.tls)
 				text = textproto.NewConn(conn)
 			}

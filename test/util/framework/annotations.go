@@ -38,7 +38,8 @@ func (e *Env) ApplyForeignAnnotation(obj client.Object, name string) (expectKept
 	return func() {
 		e.T.Helper()
 		what := fmt.Sprint("the ", kind.Kind, " ", name)
-		if e.get(name, obj); obj.GetAnnotations()[ForeignAnnotation] != "foreign" || obj.GetAnnotations()["workitem.dev/trimmed"] != "" {
+		e.get(name, obj)
+		if obj.GetAnnotations()[ForeignAnnotation] != "foreign" || obj.GetAnnotations()["workitem.dev/trimmed"] != "" {
 			e.T.Errorf("%s has the annotations %v", what, obj.GetAnnotations())
 		}
 		if left := apply(nil); left[ForeignAnnotation] != "" {

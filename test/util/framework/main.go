@@ -73,10 +73,12 @@ func runSuite(m *testing.M) (code int, err error) {
 	if err := metrics.Register(crmetrics.Registry); err != nil {
 		return 0, fmt.Errorf("registering metrics: %w", err)
 	}
-	if s.root, err = controlplane.ModuleRoot(); err != nil {
+	s.root, err = controlplane.ModuleRoot()
+	if err != nil {
 		return 0, err
 	}
-	if s.dir, err = os.MkdirTemp("", "workitem-operator-test-*"); err != nil {
+	s.dir, err = os.MkdirTemp("", "workitem-operator-test-*")
+	if err != nil {
 		return 0, fmt.Errorf("creating a directory for the tests: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(s.dir)) }()

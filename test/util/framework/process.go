@@ -45,7 +45,8 @@ func (e *Env) StartProcessWith(o launch.Options) *Process {
 func (e *Env) LaunchProcess(o launch.Options) (*Process, error) {
 	if o.Binary == "" {
 		var err error
-		if o.Binary, err = shared.build(); err != nil {
+		o.Binary, err = shared.build()
+		if err != nil {
 			return nil, err
 		}
 	}

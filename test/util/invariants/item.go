@@ -92,7 +92,8 @@ func (c *checker) checkIntentsRetained(item *objectHistory[*v1alpha1.WorkItem]) 
 				c.addViolation("I3", "the intent %s of %s has changed its outbox name, occurrence or provider", was.IdempotencyKey, v.obj.Name)
 			}
 		}
-		if before = v.obj.Status.Notifications; hasRestoredStatus(v.obj) {
+		before = v.obj.Status.Notifications
+		if hasRestoredStatus(v.obj) {
 			before = nil // The next write changes keys; see checkRestore.
 		}
 	}

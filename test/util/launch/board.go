@@ -64,7 +64,8 @@ func StartBoard(ctx context.Context, o BoardOptions) (*Board, error) {
 func (b *Board) follow(output io.Reader, log func(string), listening chan<- struct{}) {
 	defer close(b.logged)
 	for lines := bufio.NewScanner(output); lines.Scan(); {
-		if log(lines.Text()); strings.Contains(lines.Text(), `"Serving the board"`) {
+		log(lines.Text())
+		if strings.Contains(lines.Text(), `"Serving the board"`) {
 			close(listening)
 		}
 	}

@@ -34,7 +34,8 @@ func createCgroup(limit int64) (dir string, err error) {
 		return "", errors.Join(err, errors.ErrUnsupported)
 	}
 	own, _, _ = strings.Cut(own, "\n")
-	if dir, err = os.MkdirTemp(filepath.Join("/sys/fs/cgroup/memory", own), "manager-"); err != nil {
+	dir, err = os.MkdirTemp(filepath.Join("/sys/fs/cgroup/memory", own), "manager-")
+	if err != nil {
 		return "", err
 	}
 	for name, value := range map[string]int64{"memory.limit_in_bytes": limit, "memory.swappiness": 0} {

@@ -52,7 +52,8 @@ func (w *processLog) Write(p []byte) (int, error) {
 			return len(p), nil
 		}
 		w.part = rest
-		if line = bytes.TrimSpace(line); len(line) == 0 {
+		line = bytes.TrimSpace(line)
+		if len(line) == 0 {
 			continue
 		}
 		w.lines = append(w.lines, string(line))

@@ -63,7 +63,8 @@ func newProxy(name string, log func(format string, args ...any)) (*Proxy, error)
 	p.URL = "http://" + listener.Addr().String()
 	p.server = &http.Server{Handler: p.handler(), ReadHeaderTimeout: time.Minute, ErrorLog: newDiscardLogger()}
 	go func() { _ = p.server.Serve(listener) }()
-	if p.kubeconfig, err = writeTemp(fmt.Sprintf(proxyKubeconfig, p.URL)); err != nil {
+	p.kubeconfig, err = writeTemp(fmt.Sprintf(proxyKubeconfig, p.URL))
+	if err != nil {
 		return nil, errors.Join(err, p.server.Close())
 	}
 	return p, nil

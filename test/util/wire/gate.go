@@ -46,7 +46,8 @@ func NewBarrier(n int) *Barrier { return &Barrier{left: n, gate: NewGate()} }
 // Arrive counts a participant and waits for the others, or until ctx ends.
 func (b *Barrier) Arrive(ctx context.Context) error {
 	b.mu.Lock()
-	if b.left--; b.left == 0 {
+	b.left--
+	if b.left == 0 {
 		b.gate.Open()
 	}
 	b.mu.Unlock()

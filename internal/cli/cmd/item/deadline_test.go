@@ -188,7 +188,8 @@ func TestComplete_LeavesNothingThatSilencesTheNextDeadline(t *testing.T) {
 		if got.Wanted() != v1alpha1.StateCompleted {
 			t.Errorf("%s: the item is not completed", name)
 		}
-		if got.Spec.DueTime = next; got.Wanted() != v1alpha1.StateActive || !got.DueAt().Equal(next) {
+		got.Spec.DueTime = next
+		if got.Wanted() != v1alpha1.StateActive || !got.DueAt().Equal(next) {
 			t.Errorf("%s: with the next due time, the item is %s and due %s", name, got.Wanted(), got.DueAt())
 		}
 	}

@@ -61,7 +61,8 @@ func runImportCases(t *testing.T, cases map[string]importCase) {
 			s := clitest.NewShell(t, clitest.FakeOperator(nil))
 			for _, run := range tc.runs {
 				command := importInZone + " --notify chat " + run.flags
-				if s.Input = run.file; !strings.Contains(run.file, "\n") && !strings.HasPrefix(run.file, "PK") {
+				s.Input = run.file
+				if !strings.Contains(run.file, "\n") && !strings.HasPrefix(run.file, "PK") {
 					command = run.file
 				}
 				out, errOut, code := s.Run(command)

@@ -47,7 +47,8 @@ func TestRenewAndReschedule(t *testing.T) {
 		for command := range strings.SplitSeq(commands, "; ") {
 			s.Clock.Step(time.Minute)
 			out, errOut, code := s.Run(command)
-			if output = out + errOut; code != cmdutil.ExitOK {
+			output = out + errOut
+			if code != cmdutil.ExitOK {
 				t.Errorf("%s: exit code %d\n%s", commands, code, output)
 			}
 		}

@@ -26,7 +26,8 @@ func TestExplainAndTimeline_FitEightyColumns(t *testing.T) {
 		t.Fatal(err)
 	}
 	for line := range strings.Lines(out.String()) {
-		if line = strings.TrimSuffix(line, "\n"); utf8.RuneCountInString(line) > 80 {
+		line = strings.TrimSuffix(line, "\n")
+		if utf8.RuneCountInString(line) > 80 {
 			t.Errorf("line is too long: %s", line)
 		}
 	}

@@ -167,7 +167,8 @@ func TestMailpitShowsLongSubjects(t *testing.T) {
 			t.Fatalf("got %+v", result)
 		}
 		var got struct{ Subject string }
-		if getJSON(t, api, "message/"+id, &got); got.Subject != subject {
+		getJSON(t, api, "message/"+id, &got)
+		if got.Subject != subject {
 			t.Errorf("the subject is displayed as %.40q, want %.40q", got.Subject, subject)
 		}
 	}

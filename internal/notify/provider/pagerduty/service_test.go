@@ -40,7 +40,8 @@ var alphanumeric = regexp.MustCompile("^[0-9A-Za-z]*$")
 func (s *service) handle(call deliverytest.Call) deliverytest.Response {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.budget--; s.budget < 0 {
+	s.budget--
+	if s.budget < 0 {
 		return deliverytest.Response{Status: http.StatusTooManyRequests, Body: "Request Limit Exceeded"}
 	}
 	var event body

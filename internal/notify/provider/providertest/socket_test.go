@@ -72,7 +72,8 @@ func (s socketSender) Send(ctx context.Context, msg delivery.Message) outcome.Re
 	defer func() { _ = conn.Close() }()
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
 	response := ""
-	if _, err = fmt.Fprintf(conn, "%s %s %q\n", s.password, msg.Key, msg.Body); err == nil {
+	_, err = fmt.Fprintf(conn, "%s %s %q\n", s.password, msg.Key, msg.Body)
+	if err == nil {
 		response, err = bufio.NewReader(conn).ReadString('\n')
 	}
 	switch {
@@ -101,7 +102,8 @@ func startSocket(t *testing.T) providertest.Receiver {
 	}
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
 	s := &socket{Inbox: providertest.NewInbox(), path: filepath.Join(dir, "s")}
-	if s.listener, err = (&net.ListenConfig{}).Listen(t.Context(), "unix", s.path); err != nil {
+	s.listener, err = (&net.ListenConfig{}).Listen(t.Context(), "unix", s.path)
+	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(s.Close)

@@ -36,7 +36,8 @@ func ListAdvisories(spec *v1alpha1.WorkItemScheduleSpec, now time.Time) []string
 		warnings = append(warnings, "spec.digest.within "+spec.Digest.Within+" is in minutes, not months; use days, such as 90d")
 	}
 	next := rule.Next(now)
-	if warning := lifecycle.CheckReminderUnits(spec.Template.Spec.Reminders, rule.Next(next).Sub(next)); warning != nil {
+	period := rule.Next(next).Sub(next)
+	if warning := lifecycle.CheckReminderUnits(spec.Template.Spec.Reminders, period); warning != nil {
 		warnings = append(warnings, "spec.template.spec.reminders: "+warning.String())
 	}
 	return warnings
@@ -54,33 +55,59 @@ var (
 func listQuartzWarnings(path string, e cronExpression) []string {
 	field := e.fields[weekdayField]
 	first := weekdayNumber.FindStringSubmatch(field)
-	if first == nil || sundayAsZero.MatchString(field) || (e.fields[dayField] != "?" && !quartzFriday.MatchString(field)) {
+	if first == nil {
 		return nil
 	}
-	toWeekday := func(digit string, shift int) time.Weekday { return time.Weekday((int(digit[0]-'0') + shift) % 7) }
+	if sundayAsZero.MatchString(field) {
+		return nil // Quartz counts from 1, so the author knows this numbering.
+	}
+	looksLikeQuartz := e.fields[dayField] == "?" || quartzFriday.MatchString(field)
+	if !looksLikeQuartz {
+		return nil
+	}
+	// A shift converts the number of a day to a time.Weekday.
+	const cronShift, quartzShift = 0, -1
+	toWeekday := func(digit string, shift int) time.Weekday {
+		number := int(digit[0] - '0')
+		return time.Weekday((number + shift) % 7)
+	}
 	withNames := func(shift int) string {
 		return weekdayNumber.ReplaceAllStringFunc(field, func(text string) string {
 			m := weekdayNumber.FindStringSubmatch(text)
-			return m[1] + strings.ToUpper(toWeekday(m[2], shift).String()[:3]) + strings.Repeat("#L", len(m[3]))
+			separator := m[1]
+			name := strings.ToUpper(toWeekday(m[2], shift).String()[:3])
+			if isLastOfMonth := m[3] != ""; isLastOfMonth {
+				name += "#L"
+			}
+			return separator + name
 		})
 	}
+	digit := first[2]
 	return []string{fmt.Sprintf("%s has %s for the day of the week, where %s is %s, not %s as in Quartz and AWS; "+
 		"write %s to confirm it, or %s for their meaning",
-		path, field, first[2], toWeekday(first[2], 0), toWeekday(first[2], -1), withNames(0), withNames(-1))}
+		path, field, digit, toWeekday(digit, cronShift), toWeekday(digit, quartzShift), withNames(cronShift), withNames(quartzShift))}
 }
 
 // listSkipWarnings reports the next excluded due time that is the only one in about a month.
 func (r Rule) listSkipWarnings(now time.Time) []string {
 	const searchedDays, searchedYears = 120, 10 // Ten years cover most weekdays of a date.
-	previous, at := time.Time{}, r.pattern.Next(now.UTC().Add(-minMonthlyGap))
-	for i := 0; i < searchedDays && !at.IsZero() && at.Before(now.AddDate(searchedYears, 0, 0)); i++ {
+	searchEnd := now.AddDate(searchedYears, 0, 0)
+	var previous time.Time
+	at := r.pattern.Next(now.UTC().Add(-minMonthlyGap)) // Start in the past, to find the predecessor of the next due time.
+	for range searchedDays {
+		if at.IsZero() || !at.Before(searchEnd) {
+			break
+		}
 		next := r.pattern.Next(computeEndOfDay(at))
 		by, isExcluded := findExclusion(r.exclusions, at)
-		if isExcluded && r.resolveLocalTime(at).After(now) && at.Sub(previous) >= minMonthlyGap && next.Sub(at) >= minMonthlyGap {
-			return []string{fmt.Sprintf("spec.recurrence.exclude has %s, so the deadline on %s gets no item; to move it, set onExcluded to "+
-				"NextWorkingDay or PreviousWorkingDay with a weekend such as SAT-SUN in exclude, or to Skip to confirm", by.text, at.Format(time.DateOnly))}
+		isOnlyOneInMonth := at.Sub(previous) >= minMonthlyGap && next.Sub(at) >= minMonthlyGap
+		if isExcluded && isOnlyOneInMonth && r.resolveLocalTime(at).After(now) {
+			return []string{fmt.Sprintf("spec.recurrence.exclude has %s, so the deadline on %s gets no item; to move it, "+
+				"set onExcluded to NextWorkingDay or PreviousWorkingDay with a weekend such as SAT-SUN in exclude, or to Skip to confirm",
+				by.text, at.Format(time.DateOnly))}
 		}
-		previous, at = at, next
+		previous = at
+		at = next
 	}
 	return nil
 }

@@ -34,7 +34,10 @@ type cronField struct {
 var cronFields = [...]cronField{
 	minuteField: {name: "minute", allowed: "0 to 59", size: 60},
 	hourField:   {name: "hour", allowed: "0 to 23", size: 24},
-	dayField:    {name: "day of the month", allowed: "1 to 31, L (last day), LW (last weekday) or 15W (weekday nearest to the 15th)", first: 1, size: 31},
+	dayField: {
+		name: "day of the month", allowed: "1 to 31, L (last day), LW (last weekday) or 15W (weekday nearest to the 15th)",
+		first: 1, size: 31,
+	},
 	monthField: {
 		name: "month", allowed: "1 to 12, or JAN to DEC", first: 1, size: 12,
 		names: strings.Fields("jan feb mar apr may jun jul aug sep oct nov dec"),
@@ -78,7 +81,8 @@ func parseCron(path, text string) (cronExpression, error) {
 	}
 	e.Location = time.UTC
 	// A field that is only a comma has no values, and the search would visit every minute.
-	if e.Minute == 0 || e.Hour == 0 || e.Next(searchStart).IsZero() {
+	hasEmptyField := e.Minute == 0 || e.Hour == 0
+	if hasEmptyField || e.Next(searchStart).IsZero() {
 		return cronExpression{}, fmt.Errorf(
 			"%s %q never matches because none of its months has that day: use a day that exists, such as 28", path, text)
 	}
@@ -90,7 +94,8 @@ func parseCronMacro(path, text string) (cronExpression, error) {
 	if e.isExtended {
 		text = "0 0 1 1,4,7,10 *"
 	}
-	if e.SpecSchedule = compileCron(text); e.SpecSchedule == nil {
+	e.SpecSchedule = compileCron(text)
+	if e.SpecSchedule == nil {
 		return e, fmt.Errorf("%s %q is not supported: use five fields, such as 0 9 1 * *, or @yearly, @quarterly, @monthly, "+
 			"@weekly, @daily or @hourly", path, text)
 	}
@@ -110,9 +115,10 @@ func parseCronFields(path, text string) (cronExpression, error) {
 		if i == weekdayField {
 			checked[i] = lastOccurrence.ReplaceAllString(e.expandWrappedWeekdays(), "$1#L")
 		}
-		if wrapped := slices.IndexFunc(e.listTerms(i), cronTerm.isWrapped); wrapped >= 0 && i != weekdayField {
+		terms := e.listTerms(i)
+		if wrapped := slices.IndexFunc(terms, cronTerm.isWrapped); wrapped >= 0 && i != weekdayField {
 			return e, fmt.Errorf("%s has the invalid value %q for the %s: the range %s ends before it starts; split it in two, "+
-				"as in 22-23,0-2 or NOV-DEC,JAN-FEB", path, field, cronFields[i].name, e.listTerms(i)[wrapped].text)
+				"as in 22-23,0-2 or NOV-DEC,JAN-FEB", path, field, cronFields[i].name, terms[wrapped].text)
 		}
 		e.SpecSchedule = compileCron(strings.Join(checked, " "))
 		if e.SpecSchedule == nil || e.hasUnsupportedSyntax(i) {
@@ -120,8 +126,10 @@ func parseCronFields(path, text string) (cronExpression, error) {
 				"1-5 is a range and */2 is a step", path, field, cronFields[i].name, cronFields[i].allowed)
 		}
 	}
+	// The weekdays of a CronJob end with 6, so it has neither 5-7 nor FRI-MON.
 	passesSaturday := slices.ContainsFunc(e.listTerms(weekdayField), func(t cronTerm) bool { return t.high == 7 || t.isWrapped() })
-	e.isExtended = passesSaturday || len(e.DomConstraints) > 0 || len(e.DowConstraints) > 0
+	hasSpecialDay := len(e.DomConstraints) > 0 || len(e.DowConstraints) > 0 // Such as L, 15W or MON#1.
+	e.isExtended = passesSaturday || hasSpecialDay
 	return e, nil
 }
 
@@ -137,15 +145,17 @@ func compileCron(text string) *cron.SpecSchedule {
 // hasUnsupportedSyntax reports whether a field uses one of the parser's features that are not part of the API: L-3, and a step in a
 // range that wraps around. Once accepted, they would have to keep their meaning with any future parser.
 func (e cronExpression) hasUnsupportedSyntax(field int) bool {
-	return slices.ContainsFunc(e.DomConstraints, func(c cron.DomConstraint) bool { return c.Type == cron.DomLastOffset }) ||
-		slices.ContainsFunc(e.listTerms(field), func(t cronTerm) bool { return t.isWrapped() && t.step > 0 })
+	isOffsetFromLastDay := func(c cron.DomConstraint) bool { return c.Type == cron.DomLastOffset }
+	isWrappedWithStep := func(t cronTerm) bool { return t.isWrapped() && t.step > 0 }
+	return slices.ContainsFunc(e.DomConstraints, isOffsetFromLastDay) || slices.ContainsFunc(e.listTerms(field), isWrappedWithStep)
 }
 
 // expandWrappedWeekdays returns the weekday field with each range such as SAT-SUN or FRI-MON split in two.
 func (e cronExpression) expandWrappedWeekdays() string {
 	var texts []string
 	for _, t := range e.listTerms(weekdayField) {
-		if low, high, _ := strings.Cut(t.text, "-"); t.isWrapped() {
+		if t.isWrapped() {
+			low, high, _ := strings.Cut(t.text, "-")
 			t.text = low + "-7,0-" + high
 		}
 		texts = append(texts, t.text)
@@ -174,7 +184,8 @@ func (e cronExpression) listTerms(field int) []cronTerm {
 		t := cronTerm{text: text, low: cronFields[field].lookUpValue(low)}
 		t.high = t.low
 		if isRange && low != "*" && low != "?" { // The parser ignores a bound after a wildcard.
-			t.high, t.isRange = cronFields[field].lookUpValue(high), true
+			t.high = cronFields[field].lookUpValue(high)
+			t.isRange = true
 		}
 		t.step, _ = strconv.Atoi(step)
 		terms = append(terms, t)

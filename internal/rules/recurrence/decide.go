@@ -68,8 +68,8 @@ func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Plan, error) {
 	}
 	if hasTooManyDueTimes(rule, now, now.Add(lead)) {
 		idle.RequeueAt = now.Add(time.Hour) // There may be fewer due times later in the year.
-		return idle, fmt.Errorf(
-			"more than %d due times fall within the longest reminder period: shorten the reminders or make the schedule less frequent", maxAhead)
+		return idle, fmt.Errorf("more than %d due times fall within the longest reminder period: "+
+			"shorten the reminders or make the schedule less frequent", maxAhead)
 	}
 	return newPlanBuilder(s, rule, idle, now).build(rule, lead, now), nil
 }
@@ -77,12 +77,13 @@ func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Plan, error) {
 // LastDueTimeAfter returns the value of Last if only the first count entries of Due have their items. ok is false if a remaining
 // entry belongs to the previous rule, in which case the status must keep that rule.
 func (p Plan) LastDueTimeAfter(count int) (last time.Time, ok bool) {
-	switch {
-	case count == len(p.Due):
+	if count == len(p.Due) {
 		return p.Last, true
-	case !p.Due[count].After(p.Start):
+	}
+	if firstRemaining := p.Due[count]; !firstRemaining.After(p.Start) {
 		return time.Time{}, false
-	case count == 0:
+	}
+	if count == 0 {
 		return p.base, true
 	}
 	return p.Due[count-1], true
@@ -104,7 +105,8 @@ func LeadTime(template *v1alpha1.WorkItemTemplateSpec) (time.Duration, error) {
 func hasTooManyDueTimes(rule Rule, from, until time.Time) bool {
 	at := from
 	for range maxAhead + 1 {
-		if at = rule.Next(at); at.IsZero() || at.After(until) {
+		at = rule.Next(at)
+		if at.IsZero() || at.After(until) {
 			return false
 		}
 	}
@@ -125,26 +127,34 @@ type planBuilder struct {
 // its day is now skipped.
 func newPlanBuilder(s *v1alpha1.WorkItemSchedule, rule Rule, base Plan, now time.Time) *planBuilder {
 	p := &planBuilder{Plan: base}
-	p.ObservedSchedule, p.ObservedRecurrence, p.IsExtended = formatObservedSchedule(&s.Spec), s.Spec.Recurrence, rule.IsExtended()
+	p.ObservedSchedule = formatObservedSchedule(&s.Spec)
+	p.ObservedRecurrence = s.Spec.Recurrence
+	p.IsExtended = rule.IsExtended()
 	if s.Status.ObservedGeneration <= 0 { // The schedule has never been reconciled.
 		p.Start = s.CreationTimestamp.Time
-		// The next deadline may have moved to before the creation. That matters only if it has no successor soon.
-		if unmoved := (Rule{pattern: rule.pattern, zone: rule.zone}); rule.move < 0 && rule.Next(p.Start).Sub(p.Start) >= minMonthlyGap {
+		// The next deadline may have moved to before the creation, such as from Sunday to Friday for a schedule that is
+		// created on Saturday. That matters only if it has no successor soon.
+		movesBackward := rule.move < 0
+		if movesBackward && rule.Next(p.Start).Sub(p.Start) >= minMonthlyGap {
+			unmoved := Rule{pattern: rule.pattern, zone: rule.zone}
 			p.addMovedToPast(rule, unmoved, p.Start)
 		}
 		return p
 	}
 	start := findStartTime(&s.Status)
-	if !start.IsZero() && base.ObservedSchedule == p.ObservedSchedule {
+	wasActive := !start.IsZero()
+	if wasActive && base.ObservedSchedule == p.ObservedSchedule {
 		p.Start = start
 		return p
 	}
-	p.Start, p.isRestarted, p.previous = now, base.ObservedSchedule != "", parseObservedRule(&s.Status)
-	if start.IsZero() {
-		return p
+	p.Start = now
+	p.isRestarted = base.ObservedSchedule != ""
+	p.previous = parseObservedRule(&s.Status)
+	if !wasActive {
+		return p // The due times that passed while the schedule was suspended or invalid are skipped.
 	}
 	outstanding := p.previous
-	if outstanding.move == 0 && rule.move == 0 {
+	if !outstanding.shouldMove() && !rule.shouldMove() {
 		outstanding.exclusions = slices.Concat(outstanding.exclusions, rule.exclusions)
 	}
 	p.catchUp(outstanding, datetime.Later(start, p.Last), now)
@@ -155,7 +165,8 @@ func newPlanBuilder(s *v1alpha1.WorkItemSchedule, rule Rule, base Plan, now time
 // addMovedToPast adds the next deadline if a holiday at short notice has moved it into the past, where it must not be lost.
 func (p *planBuilder) addMovedToPast(rule, previous Rule, now time.Time) {
 	if moved := rule.findMovedToPast(previous, now); moved.After(p.Last) {
-		p.Due, p.Last = append(p.Due, moved), moved
+		p.Due = append(p.Due, moved)
+		p.Last = moved
 	}
 }
 
@@ -183,19 +194,25 @@ func (p *planBuilder) build(rule Rule, lead time.Duration, now time.Time) Plan {
 		since = p.Start
 	}
 	p.catchUp(rule, since, now)
-	at := rule.Next(datetime.Later(since, now))
 	lastCreated := p.Last
 	if lastCreated.After(now) && p.isRestarted {
-		p.Last, p.base = time.Time{}, time.Time{} // Last is from the previous rule and must not hide earlier due times.
+		// Last is from the previous rule and must not hide earlier due times.
+		p.Last = time.Time{}
+		p.base = time.Time{}
 	}
-	for ; !at.IsZero() && !at.Add(-lead).After(now); at = rule.Next(at) {
-		if at.After(lastCreated) || !p.previous.isDueTime(at) {
+	at := rule.Next(datetime.Later(since, now))
+	for !at.IsZero() {
+		if creationTime := at.Add(-lead); creationTime.After(now) {
+			p.Next = at
+			p.RequeueAt = creationTime
+			break
+		}
+		isCreatedByPreviousRule := !at.After(lastCreated) && p.previous.isDueTime(at)
+		if !isCreatedByPreviousRule {
 			p.Due = append(p.Due, at)
 		}
 		p.Last = at
-	}
-	if !at.IsZero() {
-		p.Next, p.RequeueAt = at, at.Add(-lead)
+		at = rule.Next(at)
 	}
 	return p.Plan
 }

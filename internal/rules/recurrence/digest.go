@@ -18,7 +18,8 @@ import (
 func FillDigest(item *v1alpha1.WorkItem, summary digest.Summary, now time.Time) {
 	item.Labels[v1alpha1.LabelDigest] = "true"
 	item.Annotations[v1alpha1.AnnotationDigestTime] = now.UTC().Format(time.RFC3339)
-	item.Spec.Title, item.Spec.Description = summary.Title, summary.Description
+	item.Spec.Title = summary.Title
+	item.Spec.Description = summary.Description
 }
 
 const (
@@ -32,7 +33,8 @@ const (
 func AddScheduledWork(work *digest.Work, q *digest.Query, schedules []v1alpha1.WorkItemSchedule, existing ItemIndex, now time.Time) {
 	limit := len(work.Items) + maxScheduledItems
 	for i := range schedules {
-		window := Window{Selector: q.Selector, To: q.Horizon(now), Limit: min(maxScheduleItems, limit-len(work.Items))}
+		remaining := limit - len(work.Items)
+		window := Window{Selector: q.Selector, To: q.Horizon(now), Limit: min(maxScheduleItems, remaining)}
 		items, err := existing.ListScheduledItems(&schedules[i], window, now)
 		work.Items = append(work.Items, items...)
 		if err != nil {
@@ -62,31 +64,43 @@ const (
 func ClassifyDigests(items map[string]*v1alpha1.WorkItem) map[string]DigestState {
 	// A user can edit the due time in the spec, but not the one at the end of the name, which sorts as text.
 	dueOf := func(name string) string { return name[len(name)-len(nameTimeLayout):] }
-	latest := map[string]string{}
+	latest := map[string]string{} // The due time of each entry's latest digest.
 	for name, item := range items {
-		if entry := item.Labels[v1alpha1.LabelEntry]; apiutil.IsDigest(item) {
+		if apiutil.IsDigest(item) {
+			entry := item.Labels[v1alpha1.LabelEntry]
 			latest[entry] = max(latest[entry], dueOf(name))
 		}
 	}
 	states := map[string]DigestState{}
 	for name, item := range items {
-		if !apiutil.IsDigest(item) || !lifecycle.IsActive(item) {
-			continue
-		}
-		// A digest that a user has reopened and snoozed still reports its previous notifications.
-		isDue := item.Status.Phase == v1alpha1.PhaseOverdue
-		switch reason := notifiedReason(item); {
-		case isDue && reason == v1alpha1.ReasonAllSent:
-			states[name] = DigestSent
-		case dueOf(name) != latest[item.Labels[v1alpha1.LabelEntry]]:
-			states[name] = DigestReplaced
-		case isDue && reason == v1alpha1.ReasonNotAllSent, meta.IsStatusConditionFalse(item.Status.Conditions, v1alpha1.ConditionReady):
-			states[name] = DigestFailed
-		default:
-			states[name] = DigestWaiting
+		if apiutil.IsDigest(item) && lifecycle.IsActive(item) {
+			entry := item.Labels[v1alpha1.LabelEntry]
+			isLatest := dueOf(name) == latest[entry]
+			states[name] = classifyDigest(item, isLatest)
 		}
 	}
 	return states
+}
+
+// classifyDigest returns the state of an open digest. isLatest reports that its entry has no later one.
+func classifyDigest(item *v1alpha1.WorkItem, isLatest bool) DigestState {
+	// The condition counts only while the digest is due: one that a user has reopened and snoozed still reports its previous
+	// notifications.
+	isDue := item.Status.Phase == v1alpha1.PhaseOverdue
+	reason := notifiedReason(item)
+	if isDue && reason == v1alpha1.ReasonAllSent {
+		return DigestSent
+	}
+	if !isLatest {
+		return DigestReplaced
+	}
+	if isDue && reason == v1alpha1.ReasonNotAllSent {
+		return DigestFailed
+	}
+	if meta.IsStatusConditionFalse(item.Status.Conditions, v1alpha1.ConditionReady) {
+		return DigestFailed
+	}
+	return DigestWaiting
 }
 
 // notifiedReason returns the reason of an item's Notified condition, or "" if the status is behind the spec, which may

@@ -32,13 +32,15 @@ func (e exclusion) isRecurring() bool { return e.isYearly || e.weekdays != 0 }
 func parseWeekdays(text string) (weekdays uint8) {
 	names := cronFields[weekdayField].names
 	from, to, _ := strings.Cut(strings.ToLower(text), "-")
-	first, last := slices.Index(names, from), slices.Index(names, cmp.Or(to, from))
+	first := slices.Index(names, from)
+	last := slices.Index(names, cmp.Or(to, from))
 	if first < 0 || last < 0 {
 		return 0
 	}
-	for day := first; weekdays&(1<<last) == 0; day = (day + 1) % len(names) {
+	for day := first; day != last; day = (day + 1) % len(names) {
 		weekdays |= 1 << day
 	}
+	weekdays |= 1 << last
 	return weekdays
 }
 
@@ -53,13 +55,15 @@ func parseExclusions(entries []v1alpha1.ExcludedDate) ([]exclusion, error) {
 		if !isRange {
 			to = from
 		}
-		layout, isYearly := time.DateOnly, len(from) == len(yearlyLayout)
+		isYearly := len(from) == len(yearlyLayout)
+		layout := time.DateOnly
 		if isYearly {
 			layout = yearlyLayout
 		}
 		first, errFirst := time.Parse(layout, from)
 		last, errLast := time.Parse(layout, to)
-		if errFirst != nil || errLast != nil || (!isYearly && last.Before(first)) {
+		isReversed := !isYearly && last.Before(first) // A yearly range may span New Year, as 12-24/01-01 does.
+		if errFirst != nil || errLast != nil || isReversed {
 			return nil, fmt.Errorf("recurrence.exclude has the invalid entry %q: use a day that exists, such as 2027-03-26 or 12-25, "+
 				"or a range such as 2027-08-02/2027-08-20 or 12-24/01-01", entry)
 		}
@@ -71,9 +75,19 @@ func parseExclusions(entries []v1alpha1.ExcludedDate) ([]exclusion, error) {
 // findExclusion returns the first entry that contains the day of a wall-clock time.
 func findExclusion(exclusions []exclusion, wall time.Time) (found exclusion, ok bool) {
 	year, month, day := wall.Date()
-	date, yearlyDate := time.Date(year, month, day, 0, 0, 0, 0, time.UTC), time.Date(0, month, day, 0, 0, 0, 0, time.UTC)
+	date := time.Date(year, month, day, 0, 0, 0, 0, time.UTC)
+	yearlyDate := time.Date(0, month, day, 0, 0, 0, 0, time.UTC)
 	for _, e := range exclusions {
-		if e.weekdays&(1<<wall.Weekday()) != 0 || (e.isYearly && e.contains(yearlyDate)) || (!e.isRecurring() && e.contains(date)) {
+		var hasDay bool
+		switch {
+		case e.weekdays != 0:
+			hasDay = e.weekdays&(1<<wall.Weekday()) != 0
+		case e.isYearly:
+			hasDay = e.contains(yearlyDate)
+		default:
+			hasDay = e.contains(date)
+		}
+		if hasDay {
 			return e, true
 		}
 	}

@@ -68,7 +68,13 @@ func ForecastWork(s *v1alpha1.WorkItemSchedule, w Window, now time.Time) (Foreca
 	if !due.IsZero() && due.Before(w.From) {
 		due = rule.Next(w.From.Add(-time.Nanosecond))
 	}
-	for isNext := w.HasNext; !due.IsZero() && f.addDueTime(s, w, templates, due, isNext); isNext = false {
+	isNext := w.HasNext
+	for !due.IsZero() {
+		isAdded := f.addDueTime(s, w, templates, due, isNext)
+		if !isAdded {
+			break
+		}
+		isNext = false
 		due = rule.Next(due)
 	}
 	return f, nil
@@ -82,17 +88,26 @@ func HasSelectedWork(s *v1alpha1.WorkItemSchedule, selector labels.Selector) boo
 // listTemplates returns the Work.Template of each selected entry, by its name.
 func listTemplates(s *v1alpha1.WorkItemSchedule, selector labels.Selector) map[string]*v1alpha1.WorkItem {
 	templates := map[string]*v1alpha1.WorkItem{}
+	if s.Spec.Digest != nil {
+		return templates
+	}
 	for _, entry := range Entries(s) {
-		if item := NewItem(s, entry, time.Time{}); s.Spec.Digest == nil && selector.Matches(labels.Set(item.Labels)) {
+		if item := NewItem(s, entry, time.Time{}); selector.Matches(labels.Set(item.Labels)) {
 			templates[entry.Name] = item
 		}
 	}
 	return templates
 }
 
-// addDueTime reports whether a due time is in the window and within the limit, and if so adds its work.
-func (f *Forecast) addDueTime(s *v1alpha1.WorkItemSchedule, w Window, templates map[string]*v1alpha1.WorkItem, due time.Time, isNext bool) bool {
-	if due.Before(w.From) || (due.After(w.To) && !isNext) {
+// addDueTime reports whether a due time is in the window and within the limit, and if so adds its work. If isNext is set, the due
+// time may be after the window.
+func (f *Forecast) addDueTime(
+	s *v1alpha1.WorkItemSchedule, w Window, templates map[string]*v1alpha1.WorkItem, due time.Time, isNext bool,
+) bool {
+	if due.Before(w.From) {
+		return false
+	}
+	if due.After(w.To) && !isNext {
 		return false
 	}
 	if len(f.Work) >= w.Limit {
@@ -124,13 +139,17 @@ func (index ItemIndex) ListScheduledItems(s *v1alpha1.WorkItemSchedule, w Window
 	f, err := ForecastWork(s, w, now)
 	labelOf := func(name string) string { return index[types.NamespacedName{Namespace: s.Namespace, Name: name}] }
 	for _, work := range f.Work {
-		if name := work.Names.Choose(labelOf); labelOf(name) == "" {
-			item := *work.Template
-			item.Name, item.Spec.DueTime, item.Status.Phase = name, &metav1.Time{Time: work.Due}, itemquery.PhaseScheduled
-			item.Spec.Priority = cmp.Or(item.Spec.Priority, v1alpha1.PriorityNormal) // As the API server will.
-			items = append(items, item)
-			index.Add(&item)
+		name := work.Names.Choose(labelOf)
+		if labelOf(name) != "" {
+			continue // The item exists.
 		}
+		item := *work.Template
+		item.Name = name
+		item.Spec.DueTime = &metav1.Time{Time: work.Due}
+		item.Spec.Priority = cmp.Or(item.Spec.Priority, v1alpha1.PriorityNormal) // As the API server will.
+		item.Status.Phase = itemquery.PhaseScheduled
+		items = append(items, item)
+		index.Add(&item)
 	}
 	if !f.OmittedFrom.IsZero() {
 		err = fmt.Errorf("only the first %d items are included, and none from %s on", len(f.Work), f.OmittedFrom.UTC().Format(time.RFC3339))

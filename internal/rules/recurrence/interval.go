@@ -14,7 +14,10 @@ import (
 
 const startLayout = "2006-01-02T15:04"
 
-var intervalPattern = regexp.MustCompile(`^([1-9]\d{0,2})(d|w|mo|y)$`)
+var (
+	intervalPattern = regexp.MustCompile(`^([1-9]\d{0,2})(d|w|mo|y)$`)
+	intervalUnits   = map[string]interval{"d": {days: 1}, "w": {days: 7}, "mo": {months: 1}, "y": {months: 12}}
+)
 
 // interval repeats after a number of days or months; the other number is zero. It operates on wall-clock times, which
 // are given as if the zone were UTC.
@@ -34,18 +37,20 @@ func parseInterval(every, start string) (interval, error) {
 		return interval{}, fmt.Errorf("recurrence.start %q is not a valid date and time: use a value such as 2027-01-04T09:00", start)
 	}
 	count, _ := strconv.Atoi(match[1]) // The pattern allows only three digits.
-	unit := map[string]interval{"d": {days: 1}, "w": {days: 7}, "mo": {months: 1}, "y": {months: 12}}[match[2]]
+	unit := intervalUnits[match[2]]
 	return interval{start: first, days: count * unit.days, months: count * unit.months}, nil
 }
 
 // Next returns the first occurrence after the given time.
 func (i interval) Next(after time.Time) time.Time {
 	const secondsPerDay = 24 * 60 * 60
-	var n int // At most one less than the number of the result.
+	var n int // The number of intervals that have elapsed. The result is occurrence n or n+1.
 	if i.months > 0 {
-		n = ((after.Year()-i.start.Year())*12 + int(after.Month()-i.start.Month())) / i.months
+		elapsedMonths := (after.Year()-i.start.Year())*12 + int(after.Month()-i.start.Month())
+		n = elapsedMonths / i.months
 	} else {
-		n = int((after.Unix()-i.start.Unix())/secondsPerDay) / i.days
+		elapsedDays := int((after.Unix() - i.start.Unix()) / secondsPerDay)
+		n = elapsedDays / i.days
 	}
 	n = max(n, 0)
 	if at := i.computeOccurrence(n); at.After(after) {

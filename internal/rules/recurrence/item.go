@@ -24,6 +24,10 @@ const (
 	maxLabelLength = 63
 	// nameTimeLayout formats the UTC due time at the end of an item's name.
 	nameTimeLayout = "20060102t1504"
+	// maxPrefixLength limits the part of an item's name before the due time.
+	maxPrefixLength = maxNameLength - len("-"+nameTimeLayout)
+	// keptNameLength is how much of a long schedule name is certain to remain when an item's name is shortened.
+	keptNameLength = maxNameLength - 2*maxLabelLength
 )
 
 // ItemName returns the name of a schedule's item for a due time and an entry of spec.each, which is empty if the
@@ -33,7 +37,7 @@ func ItemName(schedule, each string, due time.Time) string {
 	if each != "" {
 		name += "-" + each
 	}
-	return shortenName(name, maxNameLength-len("-"+nameTimeLayout)) + "-" + due.UTC().Format(nameTimeLayout)
+	return shortenName(name, maxPrefixLength) + "-" + due.UTC().Format(nameTimeLayout)
 }
 
 // ItemNames are the two names that an item can have. The usual one is ambiguous: the schedule review with the entry
@@ -45,9 +49,10 @@ type ItemNames struct {
 
 // NewItemNames returns ItemName and its fallback, which also contains a hash of the schedule's name.
 func NewItemNames(schedule, each string, due time.Time) ItemNames {
+	eachWithHash := strings.TrimPrefix(each+hashSuffix(schedule), "-")
 	return ItemNames{
 		Usual:    ItemName(schedule, each, due),
-		Fallback: ItemName(schedule, strings.TrimPrefix(each+hashSuffix(schedule), "-"), due),
+		Fallback: ItemName(schedule, eachWithHash, due),
 		label:    LabelValue(schedule),
 	}
 }
@@ -55,10 +60,17 @@ func NewItemNames(schedule, each string, due time.Time) ItemNames {
 // Choose returns the name that the item has or will get. labelOf returns the v1alpha1.LabelSchedule of the item with a
 // name, or "" if there is none.
 func (n ItemNames) Choose(labelOf func(name string) string) string {
-	if owner := labelOf(n.Usual); owner == n.label || (owner == "" && labelOf(n.Fallback) != n.label) {
+	owner := labelOf(n.Usual)
+	if owner == n.label {
 		return n.Usual
 	}
-	return n.Fallback
+	if owner != "" {
+		return n.Fallback // Another schedule has the usual name.
+	}
+	if labelOf(n.Fallback) == n.label {
+		return n.Fallback // The usual name is free now, but was taken when the item was created.
+	}
+	return n.Usual
 }
 
 // LabelValue returns the value of v1alpha1.LabelSchedule for a schedule's items: its name, shortened if necessary.
@@ -105,7 +117,8 @@ func PendingEntries(s *v1alpha1.WorkItemSchedule, due time.Time) []v1alpha1.Sche
 func NewItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time.Time) *v1alpha1.WorkItem {
 	from := s.Spec.Template.DeepCopy()
 	meta := from.Metadata.ObjectMeta()
-	meta.Name, meta.Namespace = ItemName(s.Name, entry.Name, due), s.Namespace
+	meta.Name = ItemName(s.Name, entry.Name, due)
+	meta.Namespace = s.Namespace
 	delete(meta.Labels, v1alpha1.LabelDigest) // A template must not turn a task into a digest.
 	meta.Labels[v1alpha1.LabelSchedule] = LabelValue(s.Name)
 	if entry.Name != "" {
@@ -114,10 +127,16 @@ func NewItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time
 	return apiutil.ProtectFromPruning(&v1alpha1.WorkItem{
 		ObjectMeta: meta,
 		Spec: v1alpha1.WorkItemSpec{
-			Title: from.Spec.Title, Description: from.Spec.Description, Links: from.Spec.Links,
-			DueTime:  &metav1.Time{Time: due},
-			Assignee: cmp.Or(entry.Assignee, from.Spec.Assignee), Priority: from.Spec.Priority,
-			Notify: from.Spec.Notify, Reminders: from.Spec.Reminders, RepeatEvery: from.Spec.RepeatEvery, Escalations: from.Spec.Escalations,
+			Title:       from.Spec.Title,
+			Description: from.Spec.Description,
+			Links:       from.Spec.Links,
+			DueTime:     &metav1.Time{Time: due},
+			Assignee:    cmp.Or(entry.Assignee, from.Spec.Assignee),
+			Priority:    from.Spec.Priority,
+			Notify:      from.Spec.Notify,
+			Reminders:   from.Spec.Reminders,
+			RepeatEvery: from.Spec.RepeatEvery,
+			Escalations: from.Spec.Escalations,
 		},
 	})
 }
@@ -125,25 +144,37 @@ func NewItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time
 // BelongsToSchedule reports whether an item belongs to a schedule: it has the schedule's label and a name that ItemName could
 // return.
 func BelongsToSchedule(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) bool {
+	if item.Namespace != s.Namespace || item.Labels[v1alpha1.LabelSchedule] != LabelValue(s.Name) {
+		return false
+	}
 	end := len(item.Name) - len("-"+nameTimeLayout)
-	if end < 1 || item.Namespace != s.Namespace || item.Labels[v1alpha1.LabelSchedule] != LabelValue(s.Name) || item.Name[end] != '-' {
+	if end < 1 || item.Name[end] != '-' {
 		return false
 	}
 	if _, err := time.Parse(nameTimeLayout, item.Name[end+1:]); err != nil {
 		return false
 	}
-	// The schedule's name may be followed by an entry name, including one that was since removed from spec.each.
-	name := item.Name[:end]
-	hasTruncatedPrefix := len(s.Name) > maxNameLength-2*maxLabelLength && strings.HasPrefix(name, s.Name[:maxNameLength-2*maxLabelLength])
-	return name == shortenName(s.Name, maxNameLength-len("-"+nameTimeLayout)) || strings.HasPrefix(name, s.Name+"-") || hasTruncatedPrefix
+	prefix := item.Name[:end]
+	if prefix == shortenName(s.Name, maxPrefixLength) {
+		return true
+	}
+	if strings.HasPrefix(prefix, s.Name+"-") {
+		return true // An entry name follows, which may since have been removed from spec.each.
+	}
+	// A long name may have been shortened together with an entry name, so only its beginning can be compared.
+	return len(s.Name) > keptNameLength && strings.HasPrefix(prefix, s.Name[:keptNameLength])
 }
 
 // ListOutdatedItems returns the sorted names of a schedule's items that were created for a future time at which it is no longer due.
 func ListOutdatedItems(s *v1alpha1.WorkItemSchedule, items map[string]*v1alpha1.WorkItem, now time.Time) (names []string) {
 	rule, err := ParseSpec(&s.Spec)
+	if err != nil {
+		return nil
+	}
 	for name, item := range items {
 		due, _ := time.Parse(nameTimeLayout, name[len(name)-len(nameTimeLayout):]) // BelongsToSchedule has checked it.
-		if err == nil && due.After(now) && !rule.isDueTime(due) && item.Spec.State != v1alpha1.StateCancelled {
+		isOutdated := due.After(now) && !rule.isDueTime(due)
+		if isOutdated && item.Spec.State != v1alpha1.StateCancelled {
 			names = append(names, name)
 		}
 	}
@@ -155,10 +186,19 @@ func ListOutdatedItems(s *v1alpha1.WorkItemSchedule, items map[string]*v1alpha1.
 // finished and its notifications are delivered.
 func ExpiryTime(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time {
 	keep, err := datetime.ParsePeriod(s.Spec.KeepFinished)
-	isTerminal := item.Status.Phase == v1alpha1.PhaseCompleted || item.Status.Phase == v1alpha1.PhaseCancelled
-	if err != nil || !BelongsToSchedule(s, item) || lifecycle.IsActive(item) || item.Status.ObservedGeneration != item.Generation ||
-		!isTerminal || !lifecycle.IsFullyDelivered(&item.Status) {
+	if err != nil {
+		return time.Time{} // spec.keepFinished is unset or invalid.
+	}
+	if !BelongsToSchedule(s, item) || lifecycle.IsActive(item) {
 		return time.Time{}
 	}
-	return cmp.Or(item.Status.TransitionTime, &item.CreationTimestamp).Add(keep)
+	isTerminal := item.Status.Phase == v1alpha1.PhaseCompleted || item.Status.Phase == v1alpha1.PhaseCancelled
+	if !isTerminal || item.Status.ObservedGeneration != item.Generation {
+		return time.Time{} // The status is behind the spec, so it may lack a notification.
+	}
+	if !lifecycle.IsFullyDelivered(&item.Status) {
+		return time.Time{}
+	}
+	finishTime := cmp.Or(item.Status.TransitionTime, &item.CreationTimestamp)
+	return finishTime.Add(keep)
 }

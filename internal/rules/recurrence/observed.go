@@ -26,7 +26,8 @@ func formatObservedSchedule(spec *v1alpha1.WorkItemScheduleSpec) string {
 			text += " moved to " + string(r.OnExcluded)
 		}
 	}
-	return strings.Join(strings.Fields(text), " ") + " " + cmp.Or(spec.TimeZone, "UTC")
+	text = strings.Join(strings.Fields(text), " ")
+	return text + " " + cmp.Or(spec.TimeZone, "UTC")
 }
 
 // parseObservedRule returns the rule that a status records. If that is unknown, because an older operator dropped

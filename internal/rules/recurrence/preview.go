@@ -24,7 +24,7 @@ func (r Rule) ListUpcoming(after time.Time, count int) []PreviewEntry {
 	var entries []PreviewEntry
 	for range count {
 		var original time.Time
-		if r.move != 0 {
+		if r.shouldMove() {
 			after, original = r.findNextMoved(after)
 		} else {
 			after = r.findNext(after, func(at time.Time, by exclusion) {

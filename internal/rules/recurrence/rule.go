@@ -44,10 +44,12 @@ type Rule struct {
 
 // ParseSpec returns the rule for a schedule's due times. Errors suggest a fix.
 func ParseSpec(spec *v1alpha1.WorkItemScheduleSpec) (Rule, error) {
-	if (spec.Schedule == "") == (spec.Recurrence == nil) {
+	hasSchedule := spec.Schedule != ""
+	hasRecurrence := spec.Recurrence != nil
+	if hasSchedule == hasRecurrence {
 		return Rule{}, errors.New("the due times are not defined: set exactly one of schedule and recurrence")
 	}
-	if spec.Recurrence == nil {
+	if hasSchedule {
 		return Parse(spec.Schedule, spec.TimeZone)
 	}
 	return parseRecurrence(spec.Recurrence, spec.TimeZone)
@@ -83,18 +85,23 @@ func parseRecurrence(spec *v1alpha1.Recurrence, timeZone string) (Rule, error) {
 	if err != nil {
 		return Rule{}, err
 	}
-	if r.exclusions, err = parseExclusions(spec.Exclude); err != nil {
-		return Rule{}, err
-	}
-	recurring := r // The other exclusions end, so they cannot exclude everything.
-	recurring.exclusions = slices.DeleteFunc(slices.Clone(r.exclusions), func(e exclusion) bool { return !e.isRecurring() })
-	if r.move = moves[spec.OnExcluded]; r.move != 0 {
-		err = r.checkWorkingDays()
-	} else if recurring.Next(searchStart).IsZero() {
-		err = errors.New("recurrence.exclude excludes every due time: remove a yearly or weekly entry, or set suspend to stop the schedule")
-	}
+	r.exclusions, err = parseExclusions(spec.Exclude)
 	if err != nil {
 		return Rule{}, err
+	}
+	r.move = moves[spec.OnExcluded]
+	if r.shouldMove() {
+		if err := r.checkWorkingDays(); err != nil {
+			return Rule{}, err
+		}
+		return r, nil
+	}
+	// Only yearly and weekly exclusions can exclude everything, because the others end.
+	recurring := r
+	recurring.exclusions = slices.DeleteFunc(slices.Clone(r.exclusions), func(e exclusion) bool { return !e.isRecurring() })
+	if recurring.Next(searchStart).IsZero() {
+		return Rule{}, errors.New(
+			"recurrence.exclude excludes every due time: remove a yearly or weekly entry, or set suspend to stop the schedule")
 	}
 	return r, nil
 }
@@ -113,9 +120,12 @@ func loadZone(name string) (*time.Location, error) {
 // IsExtended reports whether the rule uses spec.recurrence or syntax beyond that of a Kubernetes CronJob.
 func (r Rule) IsExtended() bool { return r.isExtended }
 
+// shouldMove reports whether a due time on an excluded day moves to a working day instead of being skipped.
+func (r Rule) shouldMove() bool { return r.move != 0 }
+
 // Next returns the first due time after the given time, or zero if there is none.
 func (r Rule) Next(after time.Time) time.Time {
-	if r.move != 0 {
+	if r.shouldMove() {
 		at, _ := r.findNextMoved(after)
 		return at
 	}
@@ -130,20 +140,24 @@ func (r Rule) findNext(after time.Time, skip func(time.Time, exclusion)) time.Ti
 	var limit time.Time // Set while recurring exclusions skip one day after another.
 	wall := after.UTC().Add(datetime.Offset(r.zone, after))
 	for {
-		if wall = r.pattern.Next(wall); wall.IsZero() || (!limit.IsZero() && wall.After(limit)) {
+		wall = r.pattern.Next(wall)
+		if wall.IsZero() {
 			return time.Time{}
+		}
+		if !limit.IsZero() && wall.After(limit) {
+			return time.Time{} // Recurring exclusions have covered every match for searchYears.
 		}
 		at := r.resolveLocalTime(wall)
 		if !at.After(after) { // In a repeated hour, the first instance of this local time may already have passed.
 			continue
 		}
 		by, isExcluded := findExclusion(r.exclusions, wall)
-		switch {
-		case !isExcluded:
+		if !isExcluded {
 			return at
-		case !by.isRecurring():
-			limit = time.Time{}
-		case limit.IsZero():
+		}
+		if !by.isRecurring() {
+			limit = time.Time{} // This exclusion ends, so the search cannot be endless because of it.
+		} else if limit.IsZero() {
 			limit = wall.AddDate(searchYears, 0, 0)
 		}
 		skip(at, by)
@@ -178,8 +192,11 @@ func (r Rule) resolveLocalTime(wall time.Time) time.Time {
 	const maxOffset = 24 * time.Hour
 	from := wall.Add(-maxOffset)
 	change := datetime.NextOffsetChange(r.zone, from, wall.Add(maxOffset))
-	if at := wall.Add(-datetime.Offset(r.zone, from)); at.Before(change) {
-		return at
+	withOldOffset := wall.Add(-datetime.Offset(r.zone, from))
+	if withOldOffset.Before(change) {
+		return withOldOffset
 	}
-	return datetime.Later(change, wall.Add(-datetime.Offset(r.zone, change)))
+	withNewOffset := wall.Add(-datetime.Offset(r.zone, change))
+	// If the change skips wall, as it skips 02:30 in spring, the change itself is the first instant after it.
+	return datetime.Later(change, withNewOffset)
 }

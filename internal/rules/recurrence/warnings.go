@@ -37,15 +37,18 @@ func findCronField(spec *v1alpha1.WorkItemScheduleSpec) (path, text string) {
 // listDayFieldWarnings reports two restricted day fields, which users expect to narrow each other.
 func listDayFieldWarnings(e cronExpression) []string {
 	isWildcard := func(t cronTerm) bool { return t.step <= 1 && strings.IndexAny(t.text, "*?") == 0 }
-	days, weekdays := e.listTerms(dayField), e.listTerms(weekdayField)
+	days := e.listTerms(dayField)
+	weekdays := e.listTerms(weekdayField)
 	if slices.ContainsFunc(days, isWildcard) || slices.ContainsFunc(weekdays, isWildcard) {
 		return nil
 	}
 	remedy := "set one of them to *; MON#1 is the first Monday of the month, and FRI#L is the last Friday"
-	week := slices.Index([]string{"1-7", "8-14", "15-21", "22-28"}, e.fields[dayField]) + 1
-	if isOneWeekday := !strings.ContainsAny(e.fields[weekdayField], ",-/#Ll"); week > 0 && isOneWeekday {
+	week, isOneWeek := map[string]int{"1-7": 1, "8-14": 2, "15-21": 3, "22-28": 4}[e.fields[dayField]]
+	isOneWeekday := !strings.ContainsAny(e.fields[weekdayField], ",-/#Ll")
+	if isOneWeek && isOneWeekday {
 		intended := slices.Clone(e.fields)
-		intended[dayField], intended[weekdayField] = "*", fmt.Sprintf("%s#%d", e.fields[weekdayField], week)
+		intended[dayField] = "*"
+		intended[weekdayField] = fmt.Sprintf("%s#%d", e.fields[weekdayField], week)
 		remedy = fmt.Sprintf("for only the day that matches both, use %q", strings.Join(intended, " "))
 	}
 	return []string{fmt.Sprintf("is due on day %s of the month and also on day of the week %s; %s",
@@ -60,8 +63,10 @@ func listStepWarnings(e cronExpression) []string {
 	for i, field := range cronFields {
 		for _, t := range e.listTerms(i) {
 			isUneven := t.step > 1 && (i == dayField || field.size%t.step != 0) // Months differ in length.
-			if isUneven && (!t.isRange || t.step > field.size) {
-				warnings = append(warnings, fmt.Sprintf("has %s for the %s, which is not a fixed interval because it restarts every %s; use %s",
+			isDeliberate := t.isRange && t.step <= field.size
+			if isUneven && !isDeliberate {
+				warnings = append(warnings, fmt.Sprintf(
+					"has %s for the %s, which is not a fixed interval because it restarts every %s; use %s",
 					t.text, field.name, cycles[i], suggestInterval(i, t.step)))
 			}
 		}
@@ -73,7 +78,8 @@ func suggestInterval(field, step int) string {
 	size := cronFields[field].size
 	unit := map[int]string{dayField: "d", monthField: "mo", weekdayField: "w"}[field]
 	if field == hourField && step%size == 0 {
-		unit, step = "d", step/size
+		unit = "d"
+		step /= size
 	}
 	if unit == "" {
 		return fmt.Sprintf("a step that divides %d", size)
@@ -87,11 +93,13 @@ func listShortMonthWarnings(e cronExpression) []string {
 		return nil
 	}
 	const commonYear, leapDay = 2001, 29
-	day := slices.MaxFunc(e.listTerms(dayField), func(a, b cronTerm) int { return a.low - b.low }).low
+	latestTerm := slices.MaxFunc(e.listTerms(dayField), func(a, b cronTerm) int { return a.low - b.low })
+	day := latestTerm.low
 	var skipped []string
 	for month := time.January; month <= time.December; month++ {
 		length := time.Date(commonYear, month+1, 0, 0, 0, 0, 0, time.UTC).Day()
-		if e.Month&(1<<month) != 0 && day > length {
+		isSelected := e.Month&(1<<month) != 0
+		if isSelected && day > length {
 			skipped = append(skipped, month.String())
 		}
 	}

@@ -33,9 +33,11 @@ func (r Rule) checkWorkingDays() error {
 	}
 	// Dates can be excluded only in this century, which also has every combination of yearly days and weekdays.
 	for day := searchStart; day.Year() <= searchStart.Year()+100; day = day.Add(maxMoveDays * dayLength) {
-		if r.findWorkingDay(day, dayLength).Sub(r.findWorkingDay(day, -dayLength)) > maxMoveDays*dayLength {
-			return fmt.Errorf("recurrence.exclude has no working day for more than %d days around %s: shorten the range, or remove onExcluded",
-				maxMoveDays, day.Format(time.DateOnly))
+		next := r.findWorkingDay(day, dayLength)
+		previous := r.findWorkingDay(day, -dayLength)
+		if next.Sub(previous) > maxMoveDays*dayLength {
+			return fmt.Errorf("recurrence.exclude has no working day for more than %d days around %s: "+
+				"shorten the range, or remove onExcluded", maxMoveDays, day.Format(time.DateOnly))
 		}
 	}
 	return nil
@@ -60,14 +62,18 @@ func (r Rule) findNextMoved(after time.Time) (at, original time.Time) {
 	wall := after.UTC().Add(datetime.Offset(r.zone, after))
 	from := wall.Truncate(dayLength)
 	if r.move > 0 { // The due times of the days off before today may still be ahead.
-		from = r.findWorkingDay(from.Add(-dayLength), -dayLength).Add(dayLength)
+		yesterday := from.Add(-dayLength)
+		lastWorkingDay := r.findWorkingDay(yesterday, -dayLength)
+		from = lastWorkingDay.Add(dayLength)
 	}
-	for match := r.pattern.Next(from.Add(-time.Second)); !match.IsZero(); {
+	match := r.pattern.Next(from.Add(-time.Second))
+	for !match.IsZero() {
 		day := match.Truncate(dayLength)
 		shift := r.findWorkingDay(day, r.move).Sub(day)
 		if at := r.resolveLocalTime(match.Add(shift)); at.After(after) {
 			return at, match
 		}
+		// Skip the matches that also move into the past, but only on this day, because the next may have another shift.
 		skipTo := wall.Add(-shift)
 		if end := computeEndOfDay(day); skipTo.After(end) {
 			skipTo = end
@@ -80,18 +86,25 @@ func (r Rule) findNextMoved(after time.Time) (at, original time.Time) {
 // findMovedToPast returns the new time of the previous rule's next deadline, if this rule has it too but not after now. Otherwise
 // it returns zero.
 func (r Rule) findMovedToPast(previous Rule, now time.Time) time.Time {
-	next := previous.Next(now)
-	original := next.UTC()
-	if previous.move != 0 {
-		_, original = previous.findNextMoved(now)
-	} else if !next.IsZero() {
-		original = original.Add(datetime.Offset(previous.zone, next))
-	}
-	if (r.move == 0 && previous.move == 0) || next.IsZero() || !r.pattern.Next(original.Add(-time.Second)).Equal(original) {
+	if !r.shouldMove() && !previous.shouldMove() {
 		return time.Time{}
 	}
-	if moved := r.resolveLocalTime(r.findWorkingDay(original, r.move)); !moved.After(now) && r.isDueTime(moved) {
-		return moved
+	next := previous.Next(now)
+	if next.IsZero() {
+		return time.Time{}
 	}
-	return time.Time{}
+	var original time.Time // The wall-clock time that the previous pattern matched.
+	if previous.shouldMove() {
+		_, original = previous.findNextMoved(now)
+	} else {
+		original = next.UTC().Add(datetime.Offset(previous.zone, next))
+	}
+	if match := r.pattern.Next(original.Add(-time.Second)); !match.Equal(original) {
+		return time.Time{} // This rule does not have the deadline.
+	}
+	moved := r.resolveLocalTime(r.findWorkingDay(original, r.move))
+	if moved.After(now) || !r.isDueTime(moved) {
+		return time.Time{}
+	}
+	return moved
 }

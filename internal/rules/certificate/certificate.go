@@ -79,14 +79,18 @@ func parseBundle(data []byte) (certificates []certificate, isIntact bool) {
 	for {
 		block, rest, hasEnd := bytes.Cut(data, []byte(endLine))
 		_, body, hasBegin := bytes.Cut(block, []byte(beginLine))
+		if !hasBegin && !hasEnd {
+			return certificates, true
+		}
 		if !hasBegin || !hasEnd {
-			return certificates, !hasBegin && !hasEnd
+			return certificates, false // The block lacks its first or last line.
 		}
 		c, ok := parseCertificate(body)
 		if !ok {
 			return certificates, false
 		}
-		certificates, data = append(certificates, c), rest
+		certificates = append(certificates, c)
+		data = rest
 	}
 }
 
@@ -95,7 +99,8 @@ func parseCertificate(body []byte) (c certificate, ok bool) {
 	if bytes.Contains(body, []byte(beginLine)) {
 		return c, false // The block is truncated, and pem.Decode would return the next one.
 	}
-	block, _ := pem.Decode(fmt.Appendf(nil, "%s\n%s\n%s\n", beginLine, bytes.TrimSpace(body), endLine))
+	text := fmt.Appendf(nil, "%s\n%s\n%s\n", beginLine, bytes.TrimSpace(body), endLine)
+	block, _ := pem.Decode(text)
 	if block == nil || block.Type != blockType {
 		return c, false
 	}

@@ -34,14 +34,16 @@ func FindExpiry(data []byte) (time.Time, error) {
 	if err != nil {
 		return time.Time{}, err
 	}
-	return slices.MinFunc(dropReplaced(all, all), compareExpiry).expiry, nil
+	current := dropReplaced(all, all)
+	return slices.MinFunc(current, compareExpiry).expiry, nil
 }
 
 // ListExpiries returns the expiries of the leaves in PEM data, followed by those of the CAs that have not been replaced.
 // With an error, it returns those of the certificates that it could read.
 func ListExpiries(data []byte) ([]Expiry, error) {
 	all, err := readBundle(data)
-	return nameExpiries(splitLeaves(dropReplaced(all, all))), err
+	leaves, others := splitLeaves(dropReplaced(all, all))
+	return nameExpiries(leaves, others), err
 }
 
 // ListChainExpiries is ListExpiries for the chain that a server presents, and the CAs that belong to it, which may be empty. It omits
@@ -55,14 +57,16 @@ func ListChainExpiries(chainData, caData []byte) ([]Expiry, error) {
 		findEndOfChain(chain).isLeaf = true // OpenSSL marks a server certificate as a CA by default.
 	}
 	cas, caErr := readBundle(caData)
-	if err == nil && caErr != nil && len(bytes.TrimSpace(caData)) > 0 {
+	hasUnreadableCAs := caErr != nil && len(bytes.TrimSpace(caData)) > 0
+	if err == nil && hasUnreadableCAs {
 		err = fmt.Errorf("only the chain is tracked, not all of its CAs, such as those in ca.crt: %w", caErr)
 	}
 	// Clients get the chain as it is, so a newer certificate among the CAs replaces none in it.
 	leaves, others := splitLeaves(dropReplaced(chain, chain))
-	last := slices.MaxFunc(leaves, compareExpiry).expiry
-	others = slices.Concat(others, dropReplaced(cas, slices.Concat(chain, cas)))
-	others = slices.DeleteFunc(others, func(c *summary) bool { return !c.expiry.Before(last) })
+	currentCAs := dropReplaced(cas, slices.Concat(chain, cas))
+	others = slices.Concat(others, currentCAs)
+	lastLeaf := slices.MaxFunc(leaves, compareExpiry)
+	others = slices.DeleteFunc(others, func(c *summary) bool { return !c.expiry.Before(lastLeaf.expiry) })
 	return nameExpiries(leaves, others), err
 }
 
@@ -70,9 +74,16 @@ func ListChainExpiries(chainData, caData []byte) ([]Expiry, error) {
 func findEndOfChain(chain []*summary) *summary {
 	isIssuer := map[string]bool{}
 	for _, c := range chain {
-		isIssuer[c.issuer] = isIssuer[c.issuer] || c.issuer != c.subject
+		if c.issuer != c.subject {
+			isIssuer[c.issuer] = true
+		}
 	}
-	return chain[max(0, slices.IndexFunc(chain, func(c *summary) bool { return !isIssuer[c.subject] }))]
+	for _, c := range chain {
+		if !isIssuer[c.subject] {
+			return c
+		}
+	}
+	return chain[0] // The certificates have issued each other.
 }
 
 func isLeaf(c *summary) bool { return c.isLeaf }
@@ -86,29 +97,40 @@ func dropReplaced(certificates, context []*summary) []*summary {
 		subject, keyID string
 		hasCAFlag      bool
 	}
-	hasIssued := map[string]bool{}
+	hasIssued := map[string]bool{} // By key ID.
 	latest := map[identity]time.Time{}
 	for _, c := range context {
 		if c.issuerKeyID != "" && c.issuerKeyID != c.keyID {
 			hasIssued[c.issuerKeyID] = true
 		}
-		for _, id := range []identity{{c.subject, "", c.hasCAFlag}, {c.subject, c.keyID, c.hasCAFlag}} {
-			if !c.isLeaf && c.subject != "" && c.expiry.After(latest[id]) {
+		if c.isLeaf || c.subject == "" {
+			continue
+		}
+		withAnyKey := identity{subject: c.subject, hasCAFlag: c.hasCAFlag}
+		withSameKey := identity{subject: c.subject, keyID: c.keyID, hasCAFlag: c.hasCAFlag}
+		for _, id := range []identity{withAnyKey, withSameKey} {
+			if c.expiry.After(latest[id]) {
 				latest[id] = c.expiry
 			}
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(certificates), func(c *summary) bool {
+		if c.isLeaf || c.hasNamesakeIssuer {
+			return false
+		}
 		id := identity{subject: c.subject, hasCAFlag: c.hasCAFlag}
 		if hasIssued[c.keyID] {
-			id.keyID = c.keyID
+			id.keyID = c.keyID // Only a CA with the same key can verify what this one has issued.
 		}
-		return !c.isLeaf && !c.hasNamesakeIssuer && latest[id].After(c.expiry)
+		return latest[id].After(c.expiry)
 	})
 }
 
+// splitLeaves divides certificates into the leaves and the others. It overwrites all.
 func splitLeaves(all []*summary) (leaves, others []*summary) {
-	return slices.DeleteFunc(slices.Clone(all), func(c *summary) bool { return !c.isLeaf }), slices.DeleteFunc(all, isLeaf)
+	leaves = slices.DeleteFunc(slices.Clone(all), func(c *summary) bool { return !c.isLeaf })
+	others = slices.DeleteFunc(all, isLeaf)
+	return leaves, others
 }
 
 // nameExpiries returns the distinct expiries of both lists, each in order of time.
@@ -118,14 +140,18 @@ func nameExpiries(leaves, others []*summary) []Expiry {
 	var expiries []Expiry
 	uses := map[string]int{}
 	for _, c := range slices.Concat(leaves, others) {
-		if len(expiries) == maxExpiries || slices.ContainsFunc(expiries, func(e Expiry) bool { return e.Time.Equal(c.expiry) }) {
+		if len(expiries) == maxExpiries {
+			break
+		}
+		if slices.ContainsFunc(expiries, func(e Expiry) bool { return e.Time.Equal(c.expiry) }) {
 			continue
 		}
 		name := "certificate " + c.name
 		if !c.isLeaf {
 			name = "CA " + name
 		}
-		if uses[name]++; uses[name] > 1 {
+		uses[name]++
+		if uses[name] > 1 {
 			name += fmt.Sprintf(" (%d)", uses[name])
 		}
 		expiries = append(expiries, Expiry{Name: name, Time: c.expiry})

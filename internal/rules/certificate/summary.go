@@ -42,6 +42,7 @@ func summarize(c *certificate) *summary {
 	var alternativeNames []asn1.RawValue
 	var extensions []pkix.Extension
 	_, _ = asn1.Unmarshal(c.Body.Extensions.Bytes, &extensions) // A malformed extension must not hide the expiry.
+	// read decodes the standard extension with the object identifier 2.5.29.number.
 	read := func(number int, value any) (isPresent bool) {
 		i := slices.IndexFunc(extensions, func(e pkix.Extension) bool { return e.Id.Equal(asn1.ObjectIdentifier{2, 5, 29, number}) })
 		if i >= 0 {
@@ -49,17 +50,29 @@ func summarize(c *certificate) *summary {
 		}
 		return i >= 0
 	}
-	const subjectKeyIdentifier, subjectAltName, basicConstraints, authorityKeyIdentifier = 14, 17, 19, 35
+	const (
+		subjectKeyIdentifier   = 14
+		subjectAltName         = 17
+		basicConstraints       = 19
+		authorityKeyIdentifier = 35
+	)
 	read(subjectKeyIdentifier, &keyID)
 	read(authorityKeyIdentifier, &authority)
-	hasConstraints, hasAlternativeNames := read(basicConstraints, &constraints), read(subjectAltName, &alternativeNames)
+	hasConstraints := read(basicConstraints, &constraints)
+	hasAlternativeNames := read(subjectAltName, &alternativeNames)
 	isSelfIssued := bytes.Equal(c.Body.Subject.Bytes, c.Body.Issuer.Bytes)
 	isOldRoot := !hasConstraints && !hasAlternativeNames && isSelfIssued
+	isSignedByOtherKey := len(authority.KeyID) > 0 && !bytes.Equal(authority.KeyID, keyID)
 	return &summary{
-		name: apiutil.Shorten(findName(c, alternativeNames), maxNameLength), expiry: c.Body.Validity.NotAfter.UTC(),
-		subject: string(c.Body.Subject.Bytes), issuer: string(c.Body.Issuer.Bytes), keyID: string(keyID), issuerKeyID: string(authority.KeyID),
-		hasCAFlag: constraints.IsCA, isLeaf: !constraints.IsCA && !isOldRoot,
-		hasNamesakeIssuer: isSelfIssued && len(authority.KeyID) > 0 && !bytes.Equal(authority.KeyID, keyID),
+		name:              apiutil.Shorten(findName(c, alternativeNames), maxNameLength),
+		expiry:            c.Body.Validity.NotAfter.UTC(),
+		subject:           string(c.Body.Subject.Bytes),
+		issuer:            string(c.Body.Issuer.Bytes),
+		keyID:             string(keyID),
+		issuerKeyID:       string(authority.KeyID),
+		hasCAFlag:         constraints.IsCA,
+		isLeaf:            !constraints.IsCA && !isOldRoot,
+		hasNamesakeIssuer: isSelfIssued && isSignedByOtherKey,
 	}
 }
 

@@ -18,7 +18,8 @@ import (
 )
 
 const (
-	expiryFunction, expiriesFunction = "certificateExpiry", "certificateExpiries"
+	expiryFunction   = "certificateExpiry"
+	expiriesFunction = "certificateExpiries"
 	// maxBundleBytes is enough for the largest Secret or ConfigMap in base64, and within the cost limit of one evaluation.
 	maxBundleBytes = 2 << 20
 	// bytesPerCostUnit is what CEL charges for its own functions that read a string.
@@ -36,7 +37,8 @@ func declareExpiriesFunction() cel.EnvOption {
 	// The result is dyn, so that a conditional can return null instead.
 	return cel.Function(expiriesFunction,
 		cel.Overload("certificate_expiries_bundle", []*cel.Type{cel.DynType}, cel.DynType, cel.FunctionBinding(evaluateExpiries)),
-		cel.Overload("certificate_expiries_chain", []*cel.Type{cel.DynType, cel.DynType}, cel.DynType, cel.FunctionBinding(evaluateExpiries)))
+		cel.Overload("certificate_expiries_chain", []*cel.Type{cel.DynType, cel.DynType}, cel.DynType,
+			cel.FunctionBinding(evaluateExpiries)))
 }
 
 // expiries is the result of certificateExpiries. It is opaque: an expression can only return it.
@@ -110,10 +112,12 @@ func evaluateExpiries(args ...ref.Val) ref.Val {
 	var result expiries
 	if len(args) == 1 {
 		result.list, result.err = certificate.ListExpiries(data)
-	} else if cas, err := decodeBundle(args[1]); err == nil || errors.Is(err, errMissingKey) {
-		result.list, result.err = certificate.ListChainExpiries(data, cas)
 	} else {
-		return types.WrapErr(err)
+		cas, err := decodeBundle(args[1])
+		if err != nil && !errors.Is(err, errMissingKey) { // The CAs are optional: not every Secret has ca.crt.
+			return types.WrapErr(err)
+		}
+		result.list, result.err = certificate.ListChainExpiries(data, cas)
 	}
 	if len(result.list) == 0 {
 		return types.WrapErr(result.err)
@@ -143,18 +147,25 @@ func checkCertificates(spec *v1alpha1.WorkItemSourceSpec, date *expression) erro
 	if date == nil || date.ast.NativeRep().Expr().Kind() == celast.LiteralKind {
 		return nil // A constant needs no data, and null is how users withdraw all items.
 	}
+	root := celast.NavigateAST(date.ast.NativeRep())
 	calls := func(name string) bool {
-		return len(celast.MatchDescendants(celast.NavigateAST(date.ast.NativeRep()), celast.FunctionMatcher(name))) > 0
+		return len(celast.MatchDescendants(root, celast.FunctionMatcher(name))) > 0
 	}
-	switch c, callsEither := spec.Certificates, calls(expiryFunction) || calls(expiriesFunction); {
-	case c != nil && !callsEither:
+	callsEither := calls(expiryFunction) || calls(expiriesFunction)
+	if spec.Certificates == nil {
+		if hasSecrets(spec) && callsEither {
+			return errors.New("spec.dueTimeExpression: the expression cannot read the data of Secrets; add certificates: {} to the spec")
+		}
+		return nil
+	}
+	if !callsEither {
 		return errors.New("spec.certificates: dueTimeExpression does not call certificateExpiry or certificateExpiries; " +
 			"call one or remove the field")
-	case c != nil && (c.SecretType != "" || len(c.Keys) > 0) && !calls(expiriesFunction):
+	}
+	setsTypeOrKeys := spec.Certificates.SecretType != "" || len(spec.Certificates.Keys) > 0
+	if setsTypeOrKeys && !calls(expiriesFunction) {
 		return errors.New("spec.certificates: secretType and keys need certificateExpiries in place of certificateExpiry, " +
 			"so that an older planner stalls instead of reading other Secrets")
-	case c == nil && hasSecrets(spec) && callsEither:
-		return errors.New("spec.dueTimeExpression: the expression cannot read the data of Secrets; add certificates: {} to the spec")
 	}
 	return nil
 }

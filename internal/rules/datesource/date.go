@@ -52,19 +52,19 @@ func (d Date) String() string {
 // instant, it is the last occurrence of dueAt before it, or the instant itself if dueAt is empty.
 func (d Date) dueTime(dueAt string, zone *time.Location) time.Time {
 	clock, err := time.Parse(dueAtLayout, dueAt)
-	hasTimeOfDay := err == nil
-	if !hasTimeOfDay && !d.isDay {
+	hasTimeOfDay := err == nil // Otherwise clock is zero, which is midnight.
+	onDay := func(day time.Time, offsetDays int) time.Time {
+		return time.Date(day.Year(), day.Month(), day.Day()+offsetDays, clock.Hour(), clock.Minute(), 0, 0, zone).UTC()
+	}
+	if d.isDay {
+		return onDay(d.at, 0)
+	}
+	if !hasTimeOfDay {
 		return d.at
 	}
-	local := d.at
-	if !d.isDay {
-		local = d.at.In(zone)
+	local := d.at.In(zone)
+	if due := onDay(local, 0); due.Before(d.at) {
+		return due
 	}
-	onDay := func(offsetDays int) time.Time {
-		return time.Date(local.Year(), local.Month(), local.Day()+offsetDays, clock.Hour(), clock.Minute(), 0, 0, zone)
-	}
-	if due := onDay(0); d.isDay || due.Before(d.at) {
-		return due.UTC()
-	}
-	return onDay(-1).UTC()
+	return onDay(local, -1)
 }

@@ -4,7 +4,6 @@
 package datesource
 
 import (
-	"cmp"
 	"errors"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -24,18 +23,19 @@ func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.W
 			continue
 		}
 		if applied.DateExpression == s.dateHash {
-			return nil
+			return nil // The current expression has produced this item's date.
 		}
 		o := objectOf(item)
 		if o == nil || !s.Selects(o) {
 			continue
 		}
 		o.SetItems([]*v1alpha1.WorkItem{item}, nil, item.CreationTimestamp.Time) // Any time shows whether a field is missing.
-		switch tasks, err := s.date.evaluateDates(o, s.zone); {
-		case len(tasks) > 0:
+		tasks, err := s.date.evaluateDates(o, s.zone)
+		if len(tasks) > 0 {
 			return nil
-		case errors.Is(err, ErrMissingField):
-			missing = cmp.Or(missing, err)
+		}
+		if missing == nil && errors.Is(err, ErrMissingField) {
+			missing = err
 		}
 	}
 	return missing

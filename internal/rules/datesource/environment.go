@@ -28,12 +28,20 @@ const (
 // The Kubernetes CEL libraries are built on another module path of cel-go and cannot be loaded here. The four of their functions that
 // help to extract a date are declared below.
 var environment = sync.OnceValues(func() (*cel.Env, error) {
-	list, twoStrings := []*cel.Type{cel.ListType(cel.DynType)}, []*cel.Type{cel.StringType, cel.StringType}
+	list := []*cel.Type{cel.ListType(cel.DynType)}
+	twoStrings := []*cel.Type{cel.StringType, cel.StringType}
 	return celrules.NewEnvironment(
-		cel.Variable("object", cel.DynType), cel.Variable(namespaceVariable, cel.DynType),
-		cel.Variable("item", cel.DynType), cel.Variable("otherSources", cel.ListType(cel.StringType)),
-		cel.Variable("certificate", cel.StringType), declareExpiryFunction(), declareExpiriesFunction(),
-		ext.Bindings(), ext.Lists(ext.ListsMaxRangeSize(maxRange)), ext.Sets(), ext.TwoVarComprehensions(),
+		cel.Variable("object", cel.DynType),
+		cel.Variable(namespaceVariable, cel.DynType),
+		cel.Variable("item", cel.DynType),
+		cel.Variable("otherSources", cel.ListType(cel.StringType)),
+		cel.Variable("certificate", cel.StringType),
+		declareExpiryFunction(),
+		declareExpiriesFunction(),
+		ext.Bindings(),
+		ext.Lists(ext.ListsMaxRangeSize(maxRange)),
+		ext.Sets(),
+		ext.TwoVarComprehensions(),
 		cel.Function("min", cel.MemberOverload("list_min", list, cel.DynType, bindExtremum(types.IntNegOne))),
 		cel.Function("max", cel.MemberOverload("list_max", list, cel.DynType, bindExtremum(types.IntOne))),
 		cel.Function("find", cel.MemberOverload("string_find", twoStrings, cel.StringType,
@@ -54,10 +62,11 @@ func bindExtremum(order types.Int) cel.OverloadOpt {
 			if !ok {
 				return types.MaybeNoSuchOverloadErr(next)
 			}
-			switch result := comparer.Compare(best); {
-			case types.IsError(result):
+			result := comparer.Compare(best)
+			if types.IsError(result) {
 				return result
-			case result == order:
+			}
+			if result == order {
 				best = next
 			}
 		}
@@ -71,6 +80,7 @@ func bindRegexp(search func(re *regexp.Regexp, text string) any) cel.OverloadOpt
 		if err != nil {
 			return types.WrapErr(err)
 		}
-		return types.DefaultTypeAdapter.NativeToValue(search(re, string(text.(types.String))))
+		found := search(re, string(text.(types.String)))
+		return types.DefaultTypeAdapter.NativeToValue(found)
 	})
 }

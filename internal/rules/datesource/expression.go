@@ -37,8 +37,13 @@ const namespaceVariable = "nameSpace"
 
 // tokenPattern matches identifiers. It matches string literals, comments and field selections first, so that their
 // contents are not mistaken for identifiers.
-var tokenPattern = regexp.MustCompile(`(?s)[rR]""".*?"""|[rR]'''.*?'''|[rR]"[^"]*"|[rR]'[^']*'|"""(?:\\.|[^\\])*?"""|'''(?:\\.|[^\\])*?'''|` +
-	`"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|//[^\n]*|\.\s*\??\s*\w+|\w+`)
+var tokenPattern = regexp.MustCompile(`(?s)` +
+	`[rR]""".*?"""|[rR]'''.*?'''|[rR]"[^"]*"|[rR]'[^']*'|` + // Raw strings
+	`"""(?:\\.|[^\\])*?"""|'''(?:\\.|[^\\])*?'''|` + // Multiline strings
+	`"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|` + // Other strings
+	`//[^\n]*|` + // Comments
+	`\.\s*\??\s*\w+|` + // Field selections
+	`\w+`)
 
 func rewriteNamespaceVariable(source string) string {
 	return tokenPattern.ReplaceAllStringFunc(source, func(token string) string {
@@ -50,8 +55,8 @@ func rewriteNamespaceVariable(source string) string {
 }
 
 var compileHints = []celrules.Hint{
-	{Substring: "undeclared reference", Suggestion: "the variables are object and namespace, plus item, otherSources and certificate, and " +
-		"strings must be quoted, as in 'Renew ' + object.metadata.name"},
+	{Substring: "undeclared reference", Suggestion: "the variables are object and namespace, plus item, otherSources and " +
+		"certificate, and strings must be quoted, as in 'Renew ' + object.metadata.name"},
 	{Substring: "token recognition error", Suggestion: "strings must be quoted and end on the same line"},
 	{Substring: "Syntax error", Suggestion: "strings must be quoted, as in 'Renew ' + object.metadata.name"},
 }
@@ -61,7 +66,8 @@ func compileExpression(source string, want resultType) (*expression, error) {
 	if err != nil {
 		return nil, fmt.Errorf("preparing CEL: %w", err)
 	}
-	ast, issues := env.Compile(rewriteNamespaceVariable(source))
+	source = rewriteNamespaceVariable(source)
+	ast, issues := env.Compile(source)
 	if issues.Err() != nil {
 		return nil, celrules.NewCompileError(issues.Errors()[0], compileHints...)
 	}
@@ -70,14 +76,16 @@ func compileExpression(source string, want resultType) (*expression, error) {
 		t = t.Parameters()[0]
 	}
 	isDate := want == resultDate && t.Kind() == types.TimestampKind
-	if !isDate && !slices.Contains([]types.Kind{types.DynKind, types.StringKind, types.NullTypeKind}, t.Kind()) {
+	mayBeTextOrNull := slices.Contains([]types.Kind{types.DynKind, types.StringKind, types.NullTypeKind}, t.Kind())
+	if !isDate && !mayBeTextOrNull {
 		return nil, newTypeError(want, cel.FormatCELType(t))
 	}
 	// The checked AST is only good for validation. The checker gives an index into a dyn value a free type
 	// variable, which then binds to the first overload of the enclosing call: timestamp(object.data['t']) would
 	// accept only a timestamp. An unchecked AST selects overloads by the values at run time.
-	ast, _ = env.Parse(rewriteNamespaceVariable(source))
-	program, err := env.Program(ast, append(celrules.Limits(maxValueBytes), cel.CostTracking(expiryCost{}))...)
+	ast, _ = env.Parse(source)
+	options := append(celrules.Limits(maxValueBytes), cel.CostTracking(expiryCost{}))
+	program, err := env.Program(ast, options...)
 	if err != nil {
 		return nil, fmt.Errorf("preparing the expression: %w", err)
 	}
@@ -136,7 +144,8 @@ func (e *expression) evaluateDates(o *Object, zone *time.Location) (tasks []*Tas
 		return []*Task{{Date: date}}, nil
 	case *expiries:
 		for _, expiry := range value.list {
-			tasks = append(tasks, &Task{Date: newInstantDate(expiry.Time), certificate: sanitizeText(expiry.Name, maxTitle, false)})
+			name := sanitizeText(expiry.Name, maxTitle, singleLine)
+			tasks = append(tasks, &Task{Date: newInstantDate(expiry.Time), certificate: name})
 		}
 		return tasks, value.err
 	}

@@ -78,9 +78,11 @@ func accessMetadata(entries func(*v1alpha1.WorkItem) map[string]string, key stri
 // listFields returns the spec fields, the labels and annotations of desired, and those that were applied before.
 func listFields(desired *v1alpha1.WorkItem, applied map[string]string) map[string]accessor {
 	fields := maps.Clone(specFields)
-	for prefix, entries := range map[string]func(*v1alpha1.WorkItem) map[string]string{
-		"labels/": (*v1alpha1.WorkItem).GetLabels, "annotations/": (*v1alpha1.WorkItem).GetAnnotations,
-	} {
+	metadata := map[string]func(*v1alpha1.WorkItem) map[string]string{
+		"labels/":      (*v1alpha1.WorkItem).GetLabels,
+		"annotations/": (*v1alpha1.WorkItem).GetAnnotations,
+	}
+	for prefix, entries := range metadata {
 		for key := range entries(desired) {
 			fields[prefix+key] = accessMetadata(entries, key)
 		}

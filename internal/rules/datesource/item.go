@@ -27,11 +27,13 @@ func (s *Source) NewItem(o *Object, t *Task, namespace string, isTaken func(name
 	for n := 0; item.Name == "" || isTaken(item.Name); n++ {
 		item.Name = generateItemName(s.name, o.Name, t.Date, n)
 	}
-	item.Labels[v1alpha1.LabelSource], item.Labels[v1alpha1.LabelObjectUID] = s.name, o.UID
-	item.Annotations[v1alpha1.AnnotationObject], item.Annotations[v1alpha1.AnnotationObjectDate] = o.Name, t.Date.String()
+	item.Labels[v1alpha1.LabelSource] = s.name
+	item.Labels[v1alpha1.LabelObjectUID] = o.UID
+	item.Annotations[v1alpha1.AnnotationObject] = o.Name
+	item.Annotations[v1alpha1.AnnotationObjectDate] = t.Date.String()
 	setCertificate(item, t)
 	item.Spec.DueTime = &metav1.Time{Time: t.Due}
-	s.mergeFields(item, t, true)
+	s.mergeFields(item, t, true) // The fields are already set; this records them in AnnotationLastApplied.
 	return apiutil.ProtectFromPruning(item)
 }
 
@@ -39,8 +41,14 @@ func (s *Source) NewItem(o *Object, t *Task, namespace string, isTaken func(name
 func (s *Source) renderTemplate(t *Task) *v1alpha1.WorkItem {
 	template := s.spec.Template.Spec.DeepCopy()
 	item := &v1alpha1.WorkItem{ObjectMeta: s.spec.Template.Metadata.ObjectMeta(), Spec: v1alpha1.WorkItemSpec{
-		Title: t.Title, Description: t.Description, Assignee: t.Assignee, Links: template.Links,
-		Notify: template.Notify, Reminders: template.Reminders, RepeatEvery: template.RepeatEvery, Escalations: template.Escalations,
+		Title:       t.Title,
+		Description: t.Description,
+		Assignee:    t.Assignee,
+		Links:       template.Links,
+		Notify:      template.Notify,
+		Reminders:   template.Reminders,
+		RepeatEvery: template.RepeatEvery,
+		Escalations: template.Escalations,
 		// The API server's default would look like a user's change.
 		Priority: cmp.Or(template.Priority, v1alpha1.PriorityNormal),
 	}}
@@ -61,7 +69,10 @@ var invalidNameChars = regexp.MustCompile(`[^a-z0-9]+`)
 // when the original date returns.
 func generateItemName(source, object string, date Date, number int) string {
 	prefix := invalidNameChars.ReplaceAllString(strings.ToLower(object), "-")
-	prefix = strings.Trim(prefix[:min(len(prefix), maxNamePrefix)], "-")
-	sum := sha256.Sum256([]byte(strings.Join([]string{source, object, date.String(), strconv.Itoa(number)}, "\x00")))
-	return strings.TrimPrefix(prefix+"-"+date.at.Format("2006-01-02")+"-"+hex.EncodeToString(sum[:4]), "-")
+	prefix = prefix[:min(len(prefix), maxNamePrefix)]
+	prefix = strings.Trim(prefix, "-")
+	identity := strings.Join([]string{source, object, date.String(), strconv.Itoa(number)}, "\x00")
+	sum := sha256.Sum256([]byte(identity))
+	name := prefix + "-" + date.at.Format("2006-01-02") + "-" + hex.EncodeToString(sum[:4])
+	return strings.TrimPrefix(name, "-") // The prefix may be empty.
 }

@@ -54,19 +54,24 @@ func checkKeptFields(spec *v1alpha1.WorkItemSourceSpec, e *expression) error {
 		}
 	}
 	kept = append(kept, ListKeptMetadata()...)
-	for _, node := range celast.MatchDescendants(celast.NavigateAST(e.ast.NativeRep()), celast.AllMatcher()) {
+	root := celast.NavigateAST(e.ast.NativeRep())
+	for _, node := range celast.MatchDescendants(root, celast.AllMatcher()) {
 		path, ok := findObjectPath(node)
+		if !ok {
+			continue
+		}
+		// An expression may read a parent of a kept field, such as metadata, or a child, such as a label.
 		overlaps := func(other []string) bool {
 			n := min(len(path), len(other))
 			return slices.Equal(path[:n], other[:n])
 		}
-		if ok && !slices.ContainsFunc(kept, overlaps) {
+		if !slices.ContainsFunc(kept, overlaps) {
 			var names []string
 			for _, other := range kept {
 				names = append(names, strings.Join(other, "."))
 			}
-			return fmt.Errorf("object.%s is never present, because spec.certificates discards it; add a key of a Secret to spec.certificates.keys, "+
-				"or use one of %s",
+			return fmt.Errorf("object.%s is never present, because spec.certificates discards it; "+
+				"add a key of a Secret to spec.certificates.keys, or use one of %s",
 				strings.Join(path, "."), strings.Join(names, ", "))
 		}
 	}
@@ -82,9 +87,11 @@ func findObjectPath(node celast.Expr) (path []string, ok bool) {
 	var parent, key celast.Expr
 	switch call := node.AsCall(); call.FunctionName() { // The name is empty for other nodes.
 	case operators.Index, operators.OptIndex, operators.OptSelect:
-		parent, key = call.Args()[0], call.Args()[1]
+		parent = call.Args()[0]
+		key = call.Args()[1]
 	case operators.In:
-		key, parent = call.Args()[0], call.Args()[1]
+		key = call.Args()[0]
+		parent = call.Args()[1]
 	case "orValue":
 		return findObjectPath(call.Target())
 	default:

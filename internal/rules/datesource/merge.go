@@ -54,18 +54,24 @@ func (s *Source) mergeFields(item *v1alpha1.WorkItem, t *Task, reapply bool) (is
 	}
 	hasNewResult := s.recordResults(&applied, t, desired)
 	for name, field := range listFields(desired, applied.Fields) {
-		have, want := field.hash(item), field.hash(desired)
-		switch {
-		case isFailure(t.texts[name]):
-			// Keep the last good value.
-		case have == want && have != "":
+		if isFailure(t.texts[name]) {
+			continue // Keep the last good value.
+		}
+		have := field.hash(item)
+		want := field.hash(desired)
+		if have == want && have != "" {
 			applied.Fields[name] = want // Setting the source's value returns ownership to the source.
-		case have != applied.Fields[name]:
-			// A user changed it.
-		case reapply || (isRecorded && hasNewResult[name]): // The upgrade itself changes no spec.
+			continue
+		}
+		if have != applied.Fields[name] {
+			continue // A user changed it.
+		}
+		// An item from an earlier release has no recorded results, so all seem new. The upgrade itself must change no spec.
+		hasResultChanged := isRecorded && hasNewResult[name]
+		if reapply || hasResultChanged {
 			field.copy(item, desired)
 			applied.Fields[name] = want
-		case have != want:
+		} else if have != want {
 			isOutdated = true
 		}
 	}
@@ -79,15 +85,19 @@ func (s *Source) mergeFields(item *v1alpha1.WorkItem, t *Task, reapply bool) (is
 // recordResults records the results of the text expressions, and returns the fields whose result has changed. A field
 // that goes missing with an edit of the source is probably a typo: it does not count, and leaves the item outdated.
 func (s *Source) recordResults(applied *lastApplied, t *Task, desired *v1alpha1.WorkItem) (hasChanged map[string]bool) {
-	previous, isEdited := applied.Results, applied.TextExpressions != s.textHash
-	applied.Results, applied.TextExpressions, hasChanged = map[string]string{}, s.textHash, map[string]bool{}
+	previous := applied.Results
+	isEdited := applied.TextExpressions != s.textHash
+	applied.Results = map[string]string{}
+	applied.TextExpressions = s.textHash
+	hasChanged = map[string]bool{}
 	for name, err := range t.texts {
 		result := specFields[name].hash(desired)
 		if isFailure(err) {
 			result = previous[name]
 		}
 		isTypo := isEdited && errors.Is(err, ErrMissingField)
-		applied.Results[name], hasChanged[name] = result, result != previous[name] && !isTypo
+		applied.Results[name] = result
+		hasChanged[name] = result != previous[name] && !isTypo
 	}
 	return hasChanged
 }
@@ -131,8 +141,11 @@ func inferAppliedFields(item, desired *v1alpha1.WorkItem) map[string]string {
 }
 
 func ownsField(entry metav1.ManagedFieldsEntry, name string) bool {
+	if entry.FieldsV1 == nil {
+		return false
+	}
 	var owned map[string]any
-	if entry.FieldsV1 == nil || json.Unmarshal(entry.FieldsV1.GetRawBytes(), &owned) != nil {
+	if err := json.Unmarshal(entry.FieldsV1.GetRawBytes(), &owned); err != nil {
 		return false
 	}
 	path := strings.SplitN(name, "/", 2)

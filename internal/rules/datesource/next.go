@@ -49,14 +49,17 @@ func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, no
 	var steps Steps
 	var tasks []*Task
 	if task != nil {
-		tasks, steps.RequeueAfter = selectTasks(append([]*Task{task}, task.others...), items, now)
+		all := append([]*Task{task}, task.others...)
+		tasks, steps.RequeueAfter = selectTasks(all, items, now)
 	}
 	byTask := assignItems(tasks, items)
 	for _, t := range tasks {
 		s.planTask(&steps, o, t, byTask[t], now)
 	}
-	if task == nil || !task.isIncomplete {
-		s.planTask(&steps, o, nil, byTask[nil], now)
+	// If an error hides some dates, an item without a task may still have one of those.
+	if areAllDatesKnown := task == nil || !task.isIncomplete; areAllDatesKnown {
+		withoutTask := byTask[nil]
+		s.planTask(&steps, o, nil, withoutTask, now)
 	}
 	return steps
 }
@@ -65,13 +68,14 @@ func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, no
 func (s *Source) planTask(steps *Steps, o *Object, task *Task, items []*v1alpha1.WorkItem, now time.Time) {
 	var current *v1alpha1.WorkItem
 	if task != nil {
-		if current = findCurrentItem(task, items); current == nil {
+		current = findCurrentItem(task, items)
+		if current == nil {
 			steps.Create = append(steps.Create, task)
 		}
 	}
 	for _, item := range items {
 		to := item
-		// A user may reopen the item of an earlier date.
+		// An open item that is due before the current one is not withdrawn, because a user may have reopened it.
 		isEarlier := current != nil && isDueLater(current, item)
 		switch {
 		case item == current:
@@ -85,7 +89,8 @@ func (s *Source) planTask(steps *Steps, o *Object, task *Task, items []*v1alpha1
 		case lifecycle.IsActive(item) && !isEarlier:
 			to = withdrawItem(item)
 		}
-		if to = apiutil.ProtectFromPruning(to); !equality.Semantic.DeepEqual(item, to) {
+		to = apiutil.ProtectFromPruning(to)
+		if !equality.Semantic.DeepEqual(item, to) {
 			steps.Change = append(steps.Change, Change{From: item, To: to})
 		}
 	}
@@ -93,20 +98,35 @@ func (s *Source) planTask(steps *Steps, o *Object, task *Task, items []*v1alpha1
 
 func (s *Source) planDeletion(steps *Steps, item *v1alpha1.WorkItem, o *Object, now time.Time) {
 	at, ok := s.deletionTime(item, o)
-	if wait := at.Sub(now); wait > 0 {
-		steps.RequeueAfter = min(cmp.Or(steps.RequeueAfter, wait), wait)
-	} else if ok {
+	if !ok {
+		return
+	}
+	wait := at.Sub(now)
+	if wait <= 0 {
 		steps.Delete = append(steps.Delete, item)
+		return
+	}
+	if steps.RequeueAfter == 0 || wait < steps.RequeueAfter {
+		steps.RequeueAfter = wait
 	}
 }
 
 // findCurrentItem returns the item for a task's date, or else the one that moves to that date; nil if there is none.
 func findCurrentItem(task *Task, items []*v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	isExact := func(item *v1alpha1.WorkItem) bool { return task.hasDateOf(item) && !isWithdrawn(item) }
-	for _, isCandidate := range []func(*v1alpha1.WorkItem) bool{isExact, lifecycle.IsActive, task.hasDateOf, isWithdrawn} {
+	preferences := []func(*v1alpha1.WorkItem) bool{
+		isExact,
+		lifecycle.IsActive, // The date has moved.
+		task.hasDateOf,     // The date has returned to the item that was withdrawn.
+		isWithdrawn,        // The object has a date again, but another one.
+	}
+	for _, isCandidate := range preferences {
 		var latest *v1alpha1.WorkItem
 		for _, item := range items {
-			if isCandidate(item) && (latest == nil || isDueLater(item, latest)) {
+			if !isCandidate(item) {
+				continue
+			}
+			if latest == nil || isDueLater(item, latest) {
 				latest = item
 			}
 		}
@@ -124,27 +144,34 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, t *Task) (to *v1
 	setDate(to, t.Date.String())
 	setCertificate(to, t)
 	if !lifecycle.IsActive(item) && !isWithdrawn(item) {
-		return to, false
+		return to, false // A user has finished the item, so its spec stays as a record.
 	}
-	hasMoved := getItemDate(item) != getItemDate(to)
-	if hasMoved && getItemDate(item) != "" {
-		to.Annotations[v1alpha1.AnnotationPreviousDate] = getItemDate(item)
+	previousDate := getItemDate(item)
+	hasMoved := previousDate != getItemDate(to)
+	if hasMoved && previousDate != "" {
+		to.Annotations[v1alpha1.AnnotationPreviousDate] = previousDate
 	}
 	to.Spec.DueTime = &metav1.Time{Time: t.Due}
 	if isWithdrawn(item) {
 		to.Spec.State = v1alpha1.StateActive
 	}
-	carryAcknowledgement(to, isWithdrawn(item) && !hasMoved)
+	hasDateReturned := isWithdrawn(item) && !hasMoved
+	carryAcknowledgement(to, hasDateReturned)
 	_, isRequested := item.Annotations[v1alpha1.AnnotationReapplyTemplate]
 	delete(to.Annotations, v1alpha1.AnnotationReapplyTemplate)
-	return to, s.mergeFields(to, t, hasMoved || isRequested)
+	shouldReapply := hasMoved || isRequested
+	isOutdated = s.mergeFields(to, t, shouldReapply)
+	return to, isOutdated
 }
 
 // isFinishedForPreviousDate reports whether a user's completion or cancellation refers to an item's previous date. A
 // user typically renews a certificate first and finishes the item afterwards, when it has already moved to the next
 // date. If the action covered the next date too, that one would pass without a notification.
 func isFinishedForPreviousDate(item *v1alpha1.WorkItem) bool {
-	if lifecycle.IsActive(item) || isWithdrawn(item) || !lifecycle.HasUnnotifiedSourceDate(item) {
+	if lifecycle.IsActive(item) || isWithdrawn(item) {
+		return false // No user has finished it.
+	}
+	if !lifecycle.HasUnnotifiedSourceDate(item) {
 		return false
 	}
 	if item.Spec.State == v1alpha1.StateCompleted {
@@ -185,6 +212,10 @@ func setCertificate(item *v1alpha1.WorkItem, t *Task) {
 	}
 }
 
+// isDueLater reports whether a is due after b. An item without a due time counts as the earliest.
 func isDueLater(a, b *v1alpha1.WorkItem) bool {
-	return a.Spec.DueTime != nil && (b.Spec.DueTime == nil || a.Spec.DueTime.After(b.Spec.DueTime.Time))
+	if a.Spec.DueTime == nil {
+		return false
+	}
+	return b.Spec.DueTime == nil || a.Spec.DueTime.After(b.Spec.DueTime.Time)
 }

@@ -43,45 +43,61 @@ func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 	s := &Source{name: src.Name, spec: spec, dateHash: hashValue(dateInputs)}
 	s.textHash = hashValue([]string{spec.TitleExpression, spec.DescriptionExpression, spec.AssigneeExpression})
 	var err error
-	if s.zone, err = time.LoadLocation(spec.TimeZone); err != nil {
+	s.zone, err = time.LoadLocation(spec.TimeZone)
+	if err != nil {
 		return nil, fmt.Errorf("spec.timeZone: unknown time zone %s; use an IANA name such as Europe/Berlin", spec.TimeZone)
 	}
-	for _, field := range []struct {
-		name string
-		from *v1alpha1.Selector
-		to   *labels.Selector
-	}{{"selector", spec.Selector, &s.objects}, {"namespaceSelector", spec.NamespaceSelector, &s.namespaces}} {
-		if *field.to = labels.Everything(); field.from == nil {
-			continue
-		}
-		if *field.to, err = metav1.LabelSelectorAsSelector(field.from.Unbounded()); err != nil {
-			return nil, fmt.Errorf("spec.%s: %w", field.name, err)
-		}
+	s.objects, err = compileSelector(spec.Selector)
+	if err != nil {
+		return nil, fmt.Errorf("spec.selector: %w", err)
 	}
-	for _, field := range []struct {
-		name, source string
-		to           **expression
-		want         resultType
-	}{
-		{"dueTimeExpression", spec.DueTimeExpression, &s.date, resultDate},
-		{"titleExpression", spec.TitleExpression, &s.title, resultText},
-		{"descriptionExpression", spec.DescriptionExpression, &s.description, resultText},
-		{"assigneeExpression", spec.AssigneeExpression, &s.assignee, resultText},
-	} {
-		if field.source == "" {
-			continue
-		}
-		if *field.to, err = compileExpression(field.source, field.want); err == nil {
-			err = checkKeptFields(spec, *field.to)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("spec.%s: %w", field.name, err)
-		}
+	s.namespaces, err = compileSelector(spec.NamespaceSelector)
+	if err != nil {
+		return nil, fmt.Errorf("spec.namespaceSelector: %w", err)
+	}
+	s.date, err = compileField(spec, spec.DueTimeExpression, resultDate)
+	if err != nil {
+		return nil, fmt.Errorf("spec.dueTimeExpression: %w", err)
+	}
+	s.title, err = compileField(spec, spec.TitleExpression, resultText)
+	if err != nil {
+		return nil, fmt.Errorf("spec.titleExpression: %w", err)
+	}
+	s.description, err = compileField(spec, spec.DescriptionExpression, resultText)
+	if err != nil {
+		return nil, fmt.Errorf("spec.descriptionExpression: %w", err)
+	}
+	s.assignee, err = compileField(spec, spec.AssigneeExpression, resultText)
+	if err != nil {
+		return nil, fmt.Errorf("spec.assigneeExpression: %w", err)
 	}
 	if err := checkCertificates(spec, s.date); err != nil {
 		return nil, err
 	}
 	return s, nil
+}
+
+// compileSelector compiles a selector of the spec. One that is not set selects everything.
+func compileSelector(selector *v1alpha1.Selector) (labels.Selector, error) {
+	if selector == nil {
+		return labels.Everything(), nil
+	}
+	return metav1.LabelSelectorAsSelector(selector.Unbounded())
+}
+
+// compileField compiles an expression of the spec. It returns nil for one that is not set.
+func compileField(spec *v1alpha1.WorkItemSourceSpec, source string, want resultType) (*expression, error) {
+	if source == "" {
+		return nil, nil
+	}
+	e, err := compileExpression(source, want)
+	if err != nil {
+		return nil, err
+	}
+	if err := checkKeptFields(spec, e); err != nil {
+		return nil, err
+	}
+	return e, nil
 }
 
 // Object is the input of the rules: an unstructured object and its namespace, which are read-only.
@@ -143,17 +159,23 @@ func (s *Source) Evaluate(o *Object) (*Task, error) {
 	isIncomplete := err != nil
 	var tasks []*Task
 	for _, t := range dated {
-		if t.Due = t.Date.dueTime(s.spec.DueAt, s.zone); t.Due.Year() < 1970 || t.Due.Year() > 9999 {
+		t.Due = t.Date.dueTime(s.spec.DueAt, s.zone)
+		if t.Due.Year() < 1970 || t.Due.Year() > 9999 {
 			err = fmt.Errorf("dueTimeExpression: the date %s is not between 1970 and 9999", t.Date)
 			continue
 		}
-		tasks, err = append(tasks, t), cmp.Or(s.evaluateTexts(o, t), err)
+		if textErr := s.evaluateTexts(o, t); textErr != nil {
+			err = textErr
+		}
+		tasks = append(tasks, t)
 	}
 	if len(tasks) == 0 {
 		return nil, err
 	}
-	tasks[0].others, tasks[0].isIncomplete = tasks[1:], isIncomplete
-	return tasks[0], err
+	first := tasks[0]
+	first.others = tasks[1:]
+	first.isIncomplete = isIncomplete
+	return first, err
 }
 
 // evaluateTexts sets the title, description and assignee of a task.
@@ -166,21 +188,25 @@ func (s *Source) evaluateTexts(o *Object, t *Task) error {
 			return fallback
 		}
 		found, err := from.evaluateText(o, t.certificate)
-		if t.texts[field] = err; isFailure(err) {
-			failed = append(failed, fieldError(strings.TrimPrefix(field, "spec/")+"Expression", err))
+		t.texts[field] = err
+		if isFailure(err) {
+			expressionName := strings.TrimPrefix(field, "spec/") + "Expression"
+			failed = append(failed, fieldError(expressionName, err))
 		}
 		return cmp.Or(sanitizeText(found, limit, isMultiline), fallback)
 	}
-	t.Title = evaluateField(fieldTitle, s.title, template.Title, maxTitle, true)
-	t.Description = evaluateField(fieldDescription, s.description, template.Description, maxDescription, true)
-	t.Assignee = evaluateField(fieldAssignee, s.assignee, template.Assignee, maxAssignee, false)
+	t.Title = evaluateField(fieldTitle, s.title, template.Title, maxTitle, multiline)
+	t.Description = evaluateField(fieldDescription, s.description, template.Description, maxDescription, multiline)
+	t.Assignee = evaluateField(fieldAssignee, s.assignee, template.Assignee, maxAssignee, singleLine)
 	if strings.TrimSpace(t.Title) == "" {
 		kind, _ := o.Content["kind"].(string)
-		t.Title = sanitizeText(strings.TrimSuffix(kind+" "+o.Name+": "+t.certificate, ": "), maxTitle, true)
+		title := strings.TrimSuffix(kind+" "+o.Name+": "+t.certificate, ": ")
+		t.Title = sanitizeText(title, maxTitle, multiline)
 	}
 	return errors.Join(failed...)
 }
 
+// isFailure reports whether a text expression failed. A missing field only means that the template's value applies.
 func isFailure(err error) bool { return err != nil && !errors.Is(err, ErrMissingField) }
 
 func fieldError(field string, err error) error {
@@ -195,6 +221,12 @@ const (
 	maxTitle       = 256
 	maxDescription = 4096
 	maxAssignee    = 253
+)
+
+// The values of the parameter isMultiline.
+const (
+	multiline  = true
+	singleLine = false
 )
 
 // sanitizeText makes text acceptable to the API server: it drops invalid UTF-8, replaces control characters with spaces
@@ -215,5 +247,6 @@ func sanitizeText(text string, limit int, isMultiline bool) string {
 	if utf8.RuneCountInString(text) <= limit {
 		return text
 	}
-	return strings.TrimSpace(string([]rune(text)[:limit-1])) + "…"
+	kept := []rune(text)[:limit-1]
+	return strings.TrimSpace(string(kept)) + "…"
 }

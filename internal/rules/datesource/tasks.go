@@ -18,12 +18,16 @@ const maxUpcoming = 10
 
 // selectTasks omits the future tasks beyond maxUpcoming that have no item yet. It returns how long it takes until one of them fits.
 func selectTasks(tasks []*Task, items []*v1alpha1.WorkItem, now time.Time) (selected []*Task, requeueAfter time.Duration) {
-	upcoming, next := 0, time.Time{}
+	upcoming := 0
+	var next time.Time
 	for _, t := range tasks {
-		if t.Due.After(now) {
-			upcoming, next = upcoming+1, apiutil.Earlier(next, t.Due)
+		if !t.Due.After(now) {
+			selected = append(selected, t)
+			continue
 		}
-		if upcoming <= maxUpcoming || !t.Due.After(now) || slices.ContainsFunc(items, t.hasDateOf) {
+		upcoming++
+		next = apiutil.Earlier(next, t.Due)
+		if upcoming <= maxUpcoming || slices.ContainsFunc(items, t.hasDateOf) {
 			selected = append(selected, t)
 		} else {
 			requeueAfter = next.Sub(now)
@@ -33,31 +37,44 @@ func selectTasks(tasks []*Task, items []*v1alpha1.WorkItem, now time.Time) (sele
 }
 
 // assignItems divides the items of an object among its tasks. Those of a certificate that is gone have the key nil.
-//
-// The date comes first, so that an expiry keeps its item and is not announced again, even if that item has no certificate's name yet.
 func assignItems(tasks []*Task, items []*v1alpha1.WorkItem) map[*Task][]*v1alpha1.WorkItem {
 	byTask := map[*Task][]*v1alpha1.WorkItem{}
 	for _, item := range items {
-		name := item.Annotations[v1alpha1.AnnotationCertificate]
-		var owner *Task
-		for _, isOwner := range []func(*Task) bool{
-			func(t *Task) bool {
-				return t.hasDateOf(item) && (name == "" || t.certificate == "" || certificate.IsSameName(name, t.certificate))
-			},
-			func(t *Task) bool { return t.certificate == name && !t.hasItemOfAnother(items) },
-			// A leaf can expire together with its CA, which is not renewed by completing the leaf's item.
-			func(t *Task) bool { return t.hasDateOf(item) && lifecycle.IsActive(item) },
-			func(t *Task) bool { return name == "" && !slices.ContainsFunc(items, t.hasDateOf) },
-			func(*Task) bool { return name == "" },
-		} {
-			if i := slices.IndexFunc(tasks, isOwner); i >= 0 {
-				owner = tasks[i]
-				break
-			}
-		}
+		owner := findOwner(item, tasks, items)
 		byTask[owner] = append(byTask[owner], item)
 	}
 	return byTask
+}
+
+// findOwner returns the task to which one of an object's items belongs, or nil if there is none.
+//
+// The date comes first, so that an expiry keeps its item and is not announced again, even if that item has no certificate's name yet.
+func findOwner(item *v1alpha1.WorkItem, tasks []*Task, items []*v1alpha1.WorkItem) *Task {
+	name := item.Annotations[v1alpha1.AnnotationCertificate]
+	isUnnamed := name == ""
+	preferences := []func(*Task) bool{
+		// The same date, unless the names show that it is another certificate.
+		func(t *Task) bool {
+			if !t.hasDateOf(item) {
+				return false
+			}
+			return isUnnamed || t.certificate == "" || certificate.IsSameName(name, t.certificate)
+		},
+		// The same name with another date, as after a renewal.
+		func(t *Task) bool { return t.certificate == name && !t.hasItemOfAnother(items) },
+		// The same date with another name, but only for an open item. A leaf can expire together with its CA, which is not
+		// renewed by completing the leaf's item.
+		func(t *Task) bool { return t.hasDateOf(item) && lifecycle.IsActive(item) },
+		// An item without a name goes to a task that has no item, or else to the first task.
+		func(t *Task) bool { return isUnnamed && !slices.ContainsFunc(items, t.hasDateOf) },
+		func(*Task) bool { return isUnnamed },
+	}
+	for _, isOwner := range preferences {
+		if i := slices.IndexFunc(tasks, isOwner); i >= 0 {
+			return tasks[i]
+		}
+	}
+	return nil
 }
 
 func (t *Task) hasDateOf(item *v1alpha1.WorkItem) bool { return getItemDate(item) == t.Date.String() }

@@ -18,7 +18,8 @@ import (
 // The time is available only together with an item. The name of a new item contains its date, so all replicas must
 // compute the same first date.
 func (o *Object) SetItems(own, others []*v1alpha1.WorkItem, now time.Time) {
-	o.item, o.otherSources = nil, nil
+	o.item = nil
+	o.otherSources = nil
 	if item := o.findLatestItem(own); item != nil {
 		o.item = map[string]any{"date": getItemDate(item), "reconcileTime": now}
 	}
@@ -36,11 +37,12 @@ func (o *Object) SetItems(own, others []*v1alpha1.WorkItem, now time.Time) {
 func (o *Object) findLatestItem(items []*v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	var open, finished *v1alpha1.WorkItem
 	for _, item := range items {
-		switch {
-		case !o.hasItem(item):
-		case !lifecycle.IsActive(item):
+		if !o.hasItem(item) {
+			continue
+		}
+		if !lifecycle.IsActive(item) {
 			finished = item
-		case open == nil || isDueLater(item, open):
+		} else if open == nil || isDueLater(item, open) {
 			open = item
 		}
 	}

@@ -54,23 +54,29 @@ func hasDate(item *v1alpha1.WorkItem) bool {
 //
 // The status is exact here, because the write has a resourceVersion precondition.
 func carryAcknowledgement(item *v1alpha1.WorkItem, hasDateReturned bool) {
-	st, ack := &item.Status, item.Spec.Acknowledgement
+	st := &item.Status
+	nextOccurrence := st.Occurrence + 1
 	isSameDeadline := st.OccurrenceTime != nil && !st.OccurrenceTime.Before(item.DueAt())
+	if !isSameDeadline {
+		if wasCarried := intent.IsSameOverduePeriod(item, st.Occurrence, nextOccurrence); wasCarried {
+			delete(item.Annotations, v1alpha1.AnnotationResumedOccurrences)
+		}
+		return
+	}
+	ack := item.Spec.Acknowledgement
 	wasInterrupted := hasDateReturned && st.Phase == v1alpha1.PhaseCancelled
 	wasAcknowledged := ack != nil && intent.IsSameOverduePeriod(item, ack.Occurrence, st.Occurrence)
-	switch {
-	case isSameDeadline && wasInterrupted && wasAcknowledged:
-		item.Annotations[v1alpha1.AnnotationResumedOccurrences] = intent.FormatResumedOccurrences(item, ack.Occurrence, st.Occurrence+1)
-	case !isSameDeadline && intent.IsSameOverduePeriod(item, st.Occurrence, st.Occurrence+1):
-		delete(item.Annotations, v1alpha1.AnnotationResumedOccurrences)
+	if wasInterrupted && wasAcknowledged {
+		item.Annotations[v1alpha1.AnnotationResumedOccurrences] = intent.FormatResumedOccurrences(item, ack.Occurrence, nextOccurrence)
 	}
 }
 
 // deletionTime returns when a withdrawn item may be deleted. ok is false until the cancellation is recorded and
-// its notifications have finished.
+// its notifications have finished. The time is zero if the item need not be kept at all.
 func (s *Source) deletionTime(item *v1alpha1.WorkItem, o *Object) (at time.Time, ok bool) {
 	st := &item.Status
-	if st.Phase != v1alpha1.PhaseCancelled || st.ObservedGeneration != item.Generation || !lifecycle.IsFullyDelivered(st) {
+	isCancellationRecorded := st.Phase == v1alpha1.PhaseCancelled && st.ObservedGeneration == item.Generation
+	if !isCancellationRecorded || !lifecycle.IsFullyDelivered(st) {
 		return time.Time{}, false
 	}
 	// Deleting an object is usually final, so its item is kept only if it has user state to lose. After an edit

@@ -26,7 +26,9 @@ var (
 
 // parseDay parses an upper-case calendar day, which may begin with its weekday.
 func parseDay(text string) (time.Time, error) {
-	text = strings.TrimSpace(ordinalSuffix.ReplaceAllString(daySpellings.Replace(text), "$1"))
+	text = daySpellings.Replace(text)
+	text = ordinalSuffix.ReplaceAllString(text, "$1")
+	text = strings.TrimSpace(text)
 	first, rest, _ := strings.Cut(text, " ")
 	weekday, hasWeekday := parseWeekday(first)
 	if hasWeekday {
@@ -35,23 +37,29 @@ func parseDay(text string) (time.Time, error) {
 	var days []time.Time
 	cause := ErrFormat
 	for _, layout := range dayLayouts {
-		switch day, err := time.Parse(layout, text); {
-		case err == nil && !slices.ContainsFunc(days, day.Equal):
+		day, err := time.Parse(layout, text)
+		if err != nil {
+			if strings.HasSuffix(err.Error(), "day out of range") {
+				cause = errors.New("the day is out of range for the month")
+			}
+			continue
+		}
+		if !slices.ContainsFunc(days, day.Equal) {
 			days = append(days, day)
-		case err != nil && strings.HasSuffix(err.Error(), "day out of range"):
-			cause = errors.New("the day is out of range for the month")
 		}
 	}
-	switch {
-	case len(days) == 0:
+	if len(days) == 0 {
 		return time.Time{}, cause
-	case len(days) > 1:
+	}
+	if len(days) > 1 {
 		return time.Time{}, fmt.Errorf("day and month are ambiguous; write the year first: %s or %s",
 			days[0].Format(time.DateOnly), days[1].Format(time.DateOnly))
-	case hasWeekday && days[0].Weekday() != weekday:
-		return time.Time{}, fmt.Errorf("%s is a %s, not a %s", days[0].Format(time.DateOnly), days[0].Weekday(), weekday)
 	}
-	return days[0], nil
+	day := days[0]
+	if hasWeekday && day.Weekday() != weekday {
+		return time.Time{}, fmt.Errorf("%s is a %s, not a %s", day.Format(time.DateOnly), day.Weekday(), weekday)
+	}
+	return day, nil
 }
 
 // parseRelativeDay returns the first day from today on that a word describes, and after how many days the word
@@ -66,7 +74,8 @@ func parseRelativeDay(word string, today time.Time) (day time.Time, periodDays i
 		return today.AddDate(0, 0, 1), 0, true
 	}
 	weekday, ok := parseWeekday(word)
-	return today.AddDate(0, 0, int(weekday-today.Weekday()+7)%7), 7, ok
+	daysAhead := int(weekday-today.Weekday()+7) % 7
+	return today.AddDate(0, 0, daysAhead), 7, ok
 }
 
 func parseWeekday(word string) (time.Weekday, bool) {

@@ -23,7 +23,11 @@ func ParseInterval(text string) (Interval, error) {
 	}
 	const daysPerWeek = 7
 	number := func(group int) int { return int(parseNumber(m[group])) }
-	return Interval{months: monthsPerYear*number(1) + number(2), days: daysPerWeek*number(3) + number(4)}, nil
+	years := number(1)
+	months := number(2)
+	weeks := number(3)
+	days := number(4)
+	return Interval{months: monthsPerYear*years + months, days: daysPerWeek*weeks + days}, nil
 }
 
 // After returns the time n intervals after start. It keeps the time of day in the zone of start.

@@ -16,7 +16,7 @@ func Later(a, b time.Time) time.Time {
 // CompareZeroLast orders times from early to late, followed by the zero time.
 func CompareZeroLast(a, b time.Time) int {
 	if a.IsZero() || b.IsZero() {
-		return b.Compare(a)
+		return b.Compare(a) // The zero time is the earliest, so the reverse order puts it last.
 	}
 	return a.Compare(b)
 }

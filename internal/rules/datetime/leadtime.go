@@ -27,7 +27,9 @@ var (
 // ParseLeadTime parses a period, or months or years such as 3mo or 1y. Like ParsePeriod, it does not quote the input.
 func ParseLeadTime(text string) (LeadTime, error) {
 	if m := monthsPattern.FindStringSubmatch(text); m != nil {
-		return LeadTime{months: int(parseNumber(m[1]) + monthsPerYear*parseNumber(m[2]))}, nil
+		months := parseNumber(m[1])
+		years := parseNumber(m[2])
+		return LeadTime{months: int(months + monthsPerYear*years)}, nil
 	}
 	if calendarUnitPattern.MatchString(text) {
 		return LeadTime{}, errors.New("write months as 1mo to 99mo and years as 1y to 9y, without another unit")
@@ -48,7 +50,10 @@ func (l LeadTime) Before(due time.Time) time.Duration {
 // Longest returns an upper bound of Before.
 func (l LeadTime) Longest() time.Duration {
 	const longestYear, longestMonth = 366, 31
-	return l.length + time.Duration(l.months/monthsPerYear*longestYear+l.months%monthsPerYear*longestMonth)*dayLength
+	years := l.months / monthsPerYear
+	months := l.months % monthsPerYear
+	days := years*longestYear + months*longestMonth
+	return l.length + time.Duration(days)*dayLength
 }
 
 // AddMonths is like AddDate, but uses the last day of a month that is too short instead of overflowing into the next.

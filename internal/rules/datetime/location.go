@@ -41,8 +41,9 @@ func SuggestZone(name string) string {
 		}
 		parts[i] = strings.Join(words, "_")
 	}
+	capitalized := strings.Join(parts, "/")
 	for _, region := range []string{"", "Europe/", "America/", "Asia/", "Africa/", "Australia/", "Pacific/", "Atlantic/", "Indian/"} {
-		if full := region + strings.Join(parts, "/"); isKnownZone(full) {
+		if full := region + capitalized; isKnownZone(full) {
 			return full
 		}
 	}
@@ -71,7 +72,8 @@ func NextOffsetChange(zone *time.Location, from, limit time.Time) time.Time {
 	}
 	low, high := from.Unix(), limit.Unix()
 	for high-low > 1 {
-		if middle := low + (high-low)/2; Offset(zone, time.Unix(middle, 0)) == offset {
+		middle := low + (high-low)/2
+		if Offset(zone, time.Unix(middle, 0)) == offset {
 			low = middle
 		} else {
 			high = middle
@@ -84,6 +86,7 @@ func NextOffsetChange(zone *time.Location, from, limit time.Time) time.Time {
 // forward, so that nothing is due earlier than the user asked.
 func toInstant(wall time.Time, zone *time.Location) time.Time {
 	at := time.Date(wall.Year(), wall.Month(), wall.Day(), wall.Hour(), wall.Minute(), wall.Second(), 0, zone)
+	// For a skipped 02:30, time.Date returns either 01:30 or 03:30. skipped is how far the result is before the requested time.
 	skipped := wall.Sub(at) - Offset(zone, at)
 	return at.Add(max(skipped, 0))
 }

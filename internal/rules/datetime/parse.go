@@ -34,7 +34,8 @@ func Parse(text string, zone *time.Location) (at time.Time, isDay bool, err erro
 		return day, true, nil
 	}
 	wall := day.Add(p.clock)
-	if zone, err = parseZone(p.zone, wall, zone); err != nil {
+	zone, err = parseZone(p.zone, wall, zone)
+	if err != nil {
 		return time.Time{}, false, err
 	}
 	return toInstant(wall, zone), false, nil
@@ -51,21 +52,25 @@ func ParseFrom(text string, now time.Time, defaultClock time.Duration) (time.Tim
 		p.clock = defaultClock
 	}
 	day, dayErr := parseDay(p.day)
-	zone, err := parseZone(p.zone, cmp.Or(day, calendarDay(now)).Add(p.clock), now.Location())
+	// The meaning of an abbreviation depends on the date. A relative day is not known before the zone is, so today stands in for it.
+	approximateDay := cmp.Or(day, calendarDay(now))
+	zone, err := parseZone(p.zone, approximateDay.Add(p.clock), now.Location())
 	if err != nil {
 		return time.Time{}, err
 	}
 	if dayErr == nil {
 		return toInstant(day.Add(p.clock), zone), nil
 	}
-	day, periodDays, ok := parseRelativeDay(p.day, calendarDay(now.In(zone)))
+	today := calendarDay(now.In(zone))
+	day, periodDays, ok := parseRelativeDay(p.day, today)
 	if !ok {
 		return time.Time{}, dayErr
 	}
 	if at := toInstant(day.Add(p.clock), zone); at.After(now) {
 		return at, nil
 	}
-	return toInstant(day.AddDate(0, 0, periodDays).Add(p.clock), zone), nil
+	day = day.AddDate(0, 0, periodDays)
+	return toInstant(day.Add(p.clock), zone), nil
 }
 
 // parts is a date split into its components.
@@ -96,7 +101,11 @@ var rewrites = []struct {
 }
 
 var (
-	clockPattern = regexp.MustCompile(`(?i)(?:^|[ ,])(?:at )?(\d\d?)(?::(\d\d)(?::(\d\d)(?:[.,]\d+)?)? ?([AP]M)?| ?([AP]M))(Z|[ ,+-]|UTC|GMT|$)`)
+	clockPattern = regexp.MustCompile(`(?i)(?:^|[ ,])(?:at )?` +
+		`(\d\d?)` + // 1: the hour
+		`(?::(\d\d)(?::(\d\d)(?:[.,]\d+)?)? ?([AP]M)?` + // 2 to 4: the minute, the second, and AM or PM
+		`| ?([AP]M))` + // 5: AM or PM directly after the hour
+		`(Z|[ ,+-]|UTC|GMT|$)`) // 6: what follows, which may be the start of the time zone
 	// unixPattern matches seconds or milliseconds from 2001 to 2128.
 	unixPattern = regexp.MustCompile(`^([1-4]\d{9})(?:\d{3}|\.\d+)?$`)
 )
@@ -115,10 +124,14 @@ func splitText(text string) (parts, error) {
 	}
 	var p parts
 	if m := clockPattern.FindStringSubmatch(text); m != nil {
-		if p.clock, err = parseClock(m[1], m[2], m[3], strings.ToUpper(m[4]+m[5])); err != nil {
+		meridiem := strings.ToUpper(m[4] + m[5])
+		p.clock, err = parseClock(m[1], m[2], m[3], meridiem)
+		if err != nil {
 			return parts{}, err
 		}
-		p.hasClock, text = true, strings.Replace(text, m[0], " "+m[6], 1)
+		p.hasClock = true
+		following := m[6]
+		text = strings.Replace(text, m[0], " "+following, 1)
 	}
 	var day []string
 	for word := range strings.FieldsSeq(strings.ReplaceAll(text, ",", " ")) {
@@ -142,6 +155,7 @@ func expandUnixTime(text string) (string, error) {
 		return text, nil
 	}
 	at := time.Unix(parseNumber(m[1]), 0).UTC()
+	// A number such as 2027030109 can also be a day and an hour in this century.
 	if hour, err := time.Parse("2006010215", text); err == nil && hour.Year()/100 == 20 {
 		return "", fmt.Errorf("the number is ambiguous; use %s or %s", at.Format(time.RFC3339), hour.Format("2006-01-02 15:04"))
 	}
@@ -154,7 +168,8 @@ func parseClock(hour, minute, second, meridiem string) (time.Duration, error) {
 	if meridiem != "" {
 		layout = "3:04:05PM"
 	}
-	t, err := time.Parse(layout, hour+":"+cmp.Or(minute, "00")+":"+cmp.Or(second, "00")+meridiem)
+	text := hour + ":" + cmp.Or(minute, "00") + ":" + cmp.Or(second, "00") + meridiem
+	t, err := time.Parse(layout, text)
 	if err != nil {
 		return 0, errors.New("the time of day is out of range")
 	}

@@ -87,14 +87,14 @@ func FormatPeriod(d time.Duration) string {
 
 // DescribePeriod formats a duration in the largest unit that divides it, such as "1 day" or "90 minutes".
 func DescribePeriod(d time.Duration) string {
-	unit, name := time.Second, "second"
+	describe := func(unit time.Duration, name string) string { return apiutil.Pluralize(int(d/unit), name, name+"s") }
 	switch {
 	case d%dayLength == 0:
-		unit, name = dayLength, "day"
+		return describe(dayLength, "day")
 	case d%time.Hour == 0:
-		unit, name = time.Hour, "hour"
+		return describe(time.Hour, "hour")
 	case d%time.Minute == 0:
-		unit, name = time.Minute, "minute"
+		return describe(time.Minute, "minute")
 	}
-	return apiutil.Pluralize(int(d/unit), name, name+"s")
+	return describe(time.Second, "second")
 }

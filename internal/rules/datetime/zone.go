@@ -34,23 +34,28 @@ func isZone(word string) bool {
 // ParseZone returns the zone that a word names for dates throughout a year. An abbreviation that local uses in summer or in winter
 // means that zone.
 func ParseZone(word string, local *time.Location, year int) (*time.Location, error) {
-	if zone, _ := parseZone([]string{word}, time.Date(year, time.July, 1, 0, 0, 0, 0, time.UTC), local); zone == local {
+	july := time.Date(year, time.July, 1, 0, 0, 0, 0, time.UTC)
+	zone, _ := parseZone([]string{word}, july, local)
+	if isLocalInJuly := zone == local; isLocalInJuly {
 		return local, nil
 	}
-	return parseZone([]string{word}, time.Date(year, time.January, 1, 0, 0, 0, 0, time.UTC), local)
+	january := time.Date(year, time.January, 1, 0, 0, 0, 0, time.UTC)
+	return parseZone([]string{word}, january, local)
 }
 
-// parseZone returns the zone that words name for the local time wall, or fallback if there are no words.
+// parseZone returns the zone that words name for the local time wall. It returns fallback if there are no words, or if the word is
+// the abbreviation that fallback uses at that time.
 func parseZone(words []string, wall time.Time, fallback *time.Location) (*time.Location, error) {
 	if i := slices.IndexFunc(words, offsetPattern.MatchString); i >= 0 {
 		return parseOffset(words[i])
 	}
-	switch {
-	case len(words) == 0:
+	if len(words) == 0 {
 		return fallback, nil
-	case len(words) > 1:
+	}
+	if len(words) > 1 {
 		return nil, ErrFormat
-	case strings.Contains(words[0], "/"):
+	}
+	if strings.Contains(words[0], "/") {
 		return time.LoadLocation(words[0])
 	}
 	name := strings.ToUpper(words[0])
@@ -95,7 +100,10 @@ func parseOffset(word string) (*time.Location, error) {
 }
 
 // timeRangePattern matches a time without seconds that a negative offset follows. Programs write the seconds, as RFC 3339 requires.
-var timeRangePattern = regexp.MustCompile(`(?i)(?:^|[\s,T])\d\d?(?::\d\d(?:\s?[AP]M)?|\s?[AP]M)\s*[\p{Pd}\x{2212}](\d\d?(?::\d\d)?)(?:[^\d:]|$)`)
+var timeRangePattern = regexp.MustCompile(`(?i)(?:^|[\s,T])` +
+	`\d\d?(?::\d\d(?:\s?[AP]M)?|\s?[AP]M)` + // The time of day
+	`\s*[\p{Pd}\x{2212}]` + // A dash or minus sign
+	`(\d\d?(?::\d\d)?)(?:[^\d:]|$)`) // The offset
 
 // CheckTimeRange returns a warning if the UTC offset of a valid date may be the end of a time range, as in 10:00-11:00, or else "".
 func CheckTimeRange(text string) string {

@@ -36,9 +36,13 @@ func (q *Query) ListOtherAssignees(work Work, now time.Time) []v1alpha1.Schedule
 			assignee, _ := q.assigneeFilter(entry)
 			return entry.Name != v1alpha1.EntryWildcard && apiutil.IsSameAssignee(assignee, item.Spec.Assignee)
 		})
-		if !isListed && q.Matches(item, now) {
-			name := nameEntry(item.Spec.Assignee)
-			others[name] = cmp.Or(others[name], v1alpha1.ScheduledFor{Name: name, Assignee: strings.TrimSpace(item.Spec.Assignee)})
+		if isListed || !q.Matches(item, now) {
+			continue
+		}
+		// Assignees that differ only in case share a name. The first spelling is kept.
+		name := nameEntry(item.Spec.Assignee)
+		if _, isKnown := others[name]; !isKnown {
+			others[name] = v1alpha1.ScheduledFor{Name: name, Assignee: strings.TrimSpace(item.Spec.Assignee)}
 		}
 	}
 	return slices.SortedFunc(maps.Values(others), func(a, b v1alpha1.ScheduledFor) int { return cmp.Compare(a.Name, b.Name) })
@@ -47,15 +51,17 @@ func (q *Query) ListOtherAssignees(work Work, now time.Time) []v1alpha1.Schedule
 // CheckCoverage returns a warning if spec.each leaves the items of some assignees out of every digest, or "".
 func (q *Query) CheckCoverage(work Work, now time.Time) string {
 	each := q.schedule.Spec.Each
-	if len(each) == 0 || slices.ContainsFunc(each, func(e v1alpha1.ScheduledFor) bool { return e.Name == v1alpha1.EntryWildcard }) {
+	hasWildcard := slices.ContainsFunc(each, func(e v1alpha1.ScheduledFor) bool { return e.Name == v1alpha1.EntryWildcard })
+	if len(each) == 0 || hasWildcard {
 		return ""
 	}
 	others := q.ListOtherAssignees(work, now)
 	if len(others) == 0 {
 		return ""
 	}
+	example := cmp.Or(toLine(others[0].Assignee, maxAssignee), "(unassigned)")
 	return fmt.Sprintf(`no digest lists the items of %s, such as %s; add {name: "*"} to spec.each to give each assignee a digest`,
-		apiutil.Pluralize(len(others), "assignee", "assignees"), cmp.Or(toLine(others[0].Assignee, maxAssignee), "(unassigned)"))
+		apiutil.Pluralize(len(others), "assignee", "assignees"), example)
 }
 
 var (
@@ -68,6 +74,9 @@ func nameEntry(assignee string) string {
 	const maxPrefix = 31
 	assignee = strings.ToLower(strings.TrimSpace(assignee))
 	prefix := invalidNameChars.ReplaceAllString(cmp.Or(assignee, "unassigned"), "-")
+	prefix = prefix[:min(len(prefix), maxPrefix)]
+	prefix = strings.TrimRight(prefix, "-")
 	sum := sha256.Sum256([]byte(assignee))
-	return strings.TrimLeft(fmt.Sprintf("%s-%x", strings.TrimRight(prefix[:min(len(prefix), maxPrefix)], "-"), sum[:4]), "-")
+	name := fmt.Sprintf("%s-%x", prefix, sum[:4])
+	return strings.TrimLeft(name, "-")
 }

@@ -39,21 +39,26 @@ type Query struct {
 
 // NewQuery parses the spec.digest of a schedule, which must be set. The error is meant for the schedule's author.
 func NewQuery(s *v1alpha1.WorkItemSchedule) (*Query, error) {
-	spec, q := s.Spec.Digest, &Query{Selector: labels.Everything(), schedule: s}
+	spec := s.Spec.Digest
+	q := &Query{Selector: labels.Everything(), schedule: s}
 	var err error
-	if q.within, err = datetime.ParsePeriod(cmp.Or(spec.Within, defaultWithin)); err != nil {
+	q.within, err = datetime.ParsePeriod(cmp.Or(spec.Within, defaultWithin))
+	if err != nil {
 		return nil, fmt.Errorf("digest.within is invalid: %w", err)
 	}
-	if q.zone, err = time.LoadLocation(s.Spec.TimeZone); err != nil {
+	q.zone, err = time.LoadLocation(s.Spec.TimeZone)
+	if err != nil {
 		return nil, fmt.Errorf("timeZone %q is unknown: use an IANA name such as Europe/Berlin or UTC", s.Spec.TimeZone)
 	}
 	if spec.Selector != nil {
-		if q.Selector, err = parseSelector("selector", spec.Selector); err != nil {
+		q.Selector, err = parseSelector("selector", spec.Selector)
+		if err != nil {
 			return nil, err
 		}
 	}
 	if spec.NamespaceSelector != nil {
-		if q.NamespaceSelector, err = parseSelector("namespaceSelector", spec.NamespaceSelector); err != nil {
+		q.NamespaceSelector, err = parseSelector("namespaceSelector", spec.NamespaceSelector)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -71,10 +76,14 @@ func parseSelector(field string, from *v1alpha1.Selector) (labels.Selector, erro
 // Matches reports whether the digest of some entry lists an item. It does not apply NamespaceSelector. It compares
 // the due time rather than the end of a snooze, so that a long snooze does not hide an item.
 func (q *Query) Matches(item *v1alpha1.WorkItem, now time.Time) bool {
-	isInScope := q.NamespaceSelector != nil || item.Namespace == q.schedule.Namespace
-	isDue := item.CurrentDueTime() != nil && !item.CurrentDueTime().After(q.Horizon(now))
+	if q.NamespaceSelector == nil && item.Namespace != q.schedule.Namespace {
+		return false
+	}
+	if due := item.CurrentDueTime(); due == nil || due.After(q.Horizon(now)) {
+		return false
+	}
 	isOpenTask := lifecycle.IsActive(item) && item.DeletionTimestamp == nil && !apiutil.IsDigest(item)
-	return isInScope && isDue && isOpenTask && q.Selector.Matches(labels.Set(item.Labels))
+	return isOpenTask && q.Selector.Matches(labels.Set(item.Labels))
 }
 
 // Horizon returns the latest due time that a digest at now lists.

@@ -36,20 +36,27 @@ func arrangeSections(sections []section) []section {
 		total += len(s.items)
 	}
 	critical := section{heading: "Critical", isCritical: true}
-	for i := range sections {
-		sections[i].items = slices.DeleteFunc(sections[i].items, func(item *v1alpha1.WorkItem) bool {
-			isMoved := total > firstScreen && item.Spec.Priority == v1alpha1.PriorityCritical
-			if isMoved {
-				critical.items = append(critical.items, item)
+	if total > firstScreen {
+		isCritical := func(item *v1alpha1.WorkItem) bool { return item.Spec.Priority == v1alpha1.PriorityCritical }
+		for i := range sections {
+			for _, item := range sections[i].items {
+				if isCritical(item) {
+					critical.items = append(critical.items, item)
+				}
 			}
-			return isMoved
-		})
+			sections[i].items = slices.DeleteFunc(sections[i].items, isCritical)
+		}
 	}
-	sections = slices.DeleteFunc(slices.Insert(sections, 0, critical), func(s section) bool { return len(s.items) == 0 })
+	sections = slices.Insert(sections, 0, critical)
+	sections = slices.DeleteFunc(sections, func(s section) bool { return len(s.items) == 0 })
 	for _, s := range sections {
 		slices.SortFunc(s.items, func(a, b *v1alpha1.WorkItem) int {
-			return cmp.Or(rankPriority(a)-rankPriority(b), a.CurrentDueTime().Compare(b.CurrentDueTime().Time),
-				cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+			return cmp.Or(
+				rankPriority(a)-rankPriority(b),
+				a.CurrentDueTime().Compare(b.CurrentDueTime().Time),
+				cmp.Compare(a.Namespace, b.Namespace),
+				cmp.Compare(a.Name, b.Name),
+			)
 		})
 	}
 	return sections
@@ -69,7 +76,8 @@ func formatSections(sections []section, limit int, formatLine func(*v1alpha1.Wor
 	lines := map[*v1alpha1.WorkItem]string{}
 	for _, c := range rankCandidates(sections) {
 		line := formatLine(c.item, c.section) + "\n"
-		if limit -= weightedLength(line); limit < 0 {
+		limit -= weightedLength(line)
+		if limit < 0 {
 			break
 		}
 		lines[c.item] = line
@@ -79,8 +87,9 @@ func formatSections(sections []section, limit int, formatLine func(*v1alpha1.Wor
 		out.WriteString(formatHeading(s))
 		omitted := 0
 		for _, item := range s.items {
-			out.WriteString(lines[item])
-			if lines[item] == "" {
+			if line, fits := lines[item]; fits {
+				out.WriteString(line)
+			} else {
 				omitted++
 			}
 		}
@@ -102,19 +111,25 @@ type candidate struct {
 // rankCandidates returns all items in the order in which they get a line: the first of each section, then by priority with the
 // sections taking turns. The later due times of a schedule come last, so that a daily one does not displace other work.
 func rankCandidates(sections []section) []candidate {
+	type scheduleEntry struct{ namespace, schedule, entry string }
 	var all []candidate
-	hasNext := map[[3]string]bool{}
+	hasScheduledItem := map[scheduleEntry]bool{}
 	for i := range sections {
 		position := 0
 		for _, item := range sections[i].items {
-			rank := []int{reservedLines + 1}
-			key := [3]string{item.Namespace, item.Labels[v1alpha1.LabelSchedule], item.Labels[v1alpha1.LabelEntry]}
-			if isScheduled := item.Status.Phase == itemquery.PhaseScheduled; !isScheduled || !hasNext[key] {
-				hasNext[key] = hasNext[key] || isScheduled
-				rank = []int{min(position, reservedLines), rankPriority(item), position}
-				position++
+			if item.Status.Phase == itemquery.PhaseScheduled {
+				key := scheduleEntry{item.Namespace, item.Labels[v1alpha1.LabelSchedule], item.Labels[v1alpha1.LabelEntry]}
+				if hasScheduledItem[key] {
+					lastRank := []int{reservedLines + 1}
+					all = append(all, candidate{item, &sections[i], lastRank})
+					continue
+				}
+				hasScheduledItem[key] = true
 			}
+			// The first element is the same for all items beyond the reserved lines, so priority decides among those.
+			rank := []int{min(position, reservedLines), rankPriority(item), position}
 			all = append(all, candidate{item, &sections[i], rank})
+			position++
 		}
 	}
 	slices.SortStableFunc(all, func(a, b candidate) int { return slices.Compare(a.rank, b.rank) })

@@ -52,8 +52,14 @@ func (q *Query) Summarize(entry v1alpha1.ScheduledFor, work Work, now time.Time)
 	var overdue, upcoming, snoozed []*v1alpha1.WorkItem
 	assignee, isFiltered := q.assigneeFilter(entry)
 	for i := range work.Items {
-		switch item := &work.Items[i]; {
-		case isFiltered && !apiutil.IsSameAssignee(assignee, item.Spec.Assignee), !q.Matches(item, now):
+		item := &work.Items[i]
+		if isFiltered && !apiutil.IsSameAssignee(assignee, item.Spec.Assignee) {
+			continue
+		}
+		if !q.Matches(item, now) {
+			continue
+		}
+		switch {
 		case isOverdue(item, now):
 			overdue = append(overdue, item)
 		case isSnoozed(item, now):
@@ -69,11 +75,17 @@ func (q *Query) Summarize(entry v1alpha1.ScheduledFor, work Work, now time.Time)
 		{heading: "Due within " + datetime.DescribePeriod(q.within), items: upcoming},
 		{heading: "Snoozed", items: snoozed},
 	})
-	text, footer := q.formatIntroduction(), q.formatFooter(work.Omissions, now)
-	list := formatSections(sections, maxWeightedLength-weightedLength(text+footer), func(item *v1alpha1.WorkItem, s *section) string {
-		return q.formatLine(item, s, !isFiltered, now)
+	introduction := q.formatIntroduction()
+	footer := q.formatFooter(work.Omissions, now)
+	listLimit := maxWeightedLength - weightedLength(introduction+footer)
+	showAssignee := !isFiltered
+	list := formatSections(sections, listLimit, func(item *v1alpha1.WorkItem, s *section) string {
+		return q.formatLine(item, s, showAssignee, now)
 	})
-	summary.Description = text + cmp.Or(list, "No items are overdue or due within "+datetime.DescribePeriod(q.within)+".\n\n") + footer
+	if list == "" {
+		list = "No items are overdue or due within " + datetime.DescribePeriod(q.within) + ".\n\n"
+	}
+	summary.Description = introduction + list + footer
 	return summary
 }
 
@@ -98,13 +110,15 @@ func (q *Query) formatTitle(entry v1alpha1.ScheduledFor, s Summary) string {
 }
 
 func (q *Query) formatIntroduction() string {
-	if text := apiutil.Shorten(strings.TrimSpace(q.schedule.Spec.Template.Spec.Description), maxIntroduction); text != "" {
-		if weightedLength(text) > maxWeightedLength/2 {
-			text = apiutil.Shorten(text, maxIntroduction/2)
-		}
-		return text + "\n\n"
+	text := strings.TrimSpace(q.schedule.Spec.Template.Spec.Description)
+	text = apiutil.Shorten(text, maxIntroduction)
+	if text == "" {
+		return ""
 	}
-	return ""
+	if weightedLength(text) > maxWeightedLength/2 { // Many emoji, for example, would leave too little room for the list.
+		text = apiutil.Shorten(text, maxIntroduction/2)
+	}
+	return text + "\n\n"
 }
 
 // formatFooter returns what the digest lacks, and the time of the snapshot.
@@ -119,7 +133,9 @@ func (q *Query) formatFooter(omissions []error, now time.Time) string {
 
 func (q *Query) formatLine(item *v1alpha1.WorkItem, s *section, showAssignee bool, now time.Time) string {
 	var details []string
-	if priority := item.Spec.Priority; !s.isCritical && (priority == v1alpha1.PriorityCritical || priority == v1alpha1.PriorityHigh) {
+	priority := item.Spec.Priority
+	isAboveNormal := priority == v1alpha1.PriorityCritical || priority == v1alpha1.PriorityHigh
+	if isAboveNormal && !s.isCritical { // The heading of the critical section names the priority.
 		details = append(details, string(priority))
 	}
 	if name := q.formatName(item); name != "" {
@@ -150,7 +166,8 @@ func (q *Query) formatLine(item *v1alpha1.WorkItem, s *section, showAssignee boo
 // the entry is left of it, which distinguishes the items of one schedule.
 func (q *Query) formatName(item *v1alpha1.WorkItem) string {
 	name := item.Name
-	generator := cmp.Or(item.GenerateName, item.Labels[v1alpha1.LabelSchedule], item.Labels[v1alpha1.LabelSource], item.Labels[v1alpha1.LabelImport])
+	generator := cmp.Or(item.GenerateName,
+		item.Labels[v1alpha1.LabelSchedule], item.Labels[v1alpha1.LabelSource], item.Labels[v1alpha1.LabelImport])
 	if generator != "" && item.Spec.Title != "" {
 		name = item.Labels[v1alpha1.LabelEntry]
 	}
@@ -162,7 +179,8 @@ func (q *Query) formatName(item *v1alpha1.WorkItem) string {
 
 // formatTime formats a time in the schedule's time zone. It omits the current year.
 func (q *Query) formatTime(t, now time.Time) string {
-	if t = t.In(q.zone); t.Year() != now.In(q.zone).Year() {
+	t = t.In(q.zone)
+	if t.Year() != now.In(q.zone).Year() {
 		return t.Format("2 Jan 2006 15:04")
 	}
 	return t.Format("Mon 2 Jan 15:04")

@@ -4,7 +4,6 @@
 package itemquery
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -61,15 +60,17 @@ func Parse(params map[string][]string, phases []v1alpha1.WorkItemPhase, now time
 	if slices.Contains(q.Phases, AllPhases) {
 		q.Phases = phases
 	}
-	switch assignee := p.readText(ParamAssignee); strings.ToLower(assignee) {
-	case "":
-	case "none", "<none>":
-		q.Assignee = new("")
-	default:
-		q.Assignee = &assignee
+	if assignee := p.readText(ParamAssignee); assignee != "" {
+		switch strings.ToLower(assignee) {
+		case "none", "<none>":
+			q.Assignee = new("")
+		default:
+			q.Assignee = &assignee
+		}
 	}
 	if text := p.readText(ParamAcknowledged); text != "" {
-		q.Acknowledged = new(findChoice(p, ParamAcknowledged, text, []string{"true", "false"}) == "true")
+		choice := findChoice(p, ParamAcknowledged, text, []string{"true", "false"})
+		q.Acknowledged = new(choice == "true")
 	}
 	if !q.DueTo.IsZero() && q.DueTo.Before(q.DueFrom) {
 		p.reject(ParamDueTo, p.readText(ParamDueTo), "it is before the start of the range; use a later time")
@@ -129,11 +130,17 @@ func FormatChoices[T ~string](choices []T) string {
 
 func (p *parser) parseOrder() (key SortKey, isDescending bool) {
 	text := p.readText(ParamSortBy)
-	name, isDescending := strings.CutPrefix(text, "-")
 	if text == "" {
 		return "", false
 	}
-	return findChoice(p, ParamSortBy, cmp.Or(string(fieldPaths[name]), name, text), SortKeys), isDescending
+	name, isDescending := strings.CutPrefix(text, "-")
+	if name == "" {
+		name = text // The error must quote what the user wrote, which is only the minus sign.
+	}
+	if key, isFieldPath := fieldPaths[name]; isFieldPath {
+		return key, isDescending
+	}
+	return findChoice(p, ParamSortBy, name, SortKeys), isDescending
 }
 
 // parseTime parses a date, or a period before or after now. timeOfDay applies to a day without a time.

@@ -23,7 +23,9 @@ const PhaseScheduled v1alpha1.WorkItemPhase = "Scheduled"
 // ItemPhases are the phases of existing items, and Priorities their priorities. Both start with the most urgent.
 var (
 	ItemPhases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseOverdue, v1alpha1.PhaseOpen, v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled}
-	Priorities = []v1alpha1.WorkItemPriority{v1alpha1.PriorityCritical, v1alpha1.PriorityHigh, v1alpha1.PriorityNormal, v1alpha1.PriorityLow}
+	Priorities = []v1alpha1.WorkItemPriority{
+		v1alpha1.PriorityCritical, v1alpha1.PriorityHigh, v1alpha1.PriorityNormal, v1alpha1.PriorityLow,
+	}
 )
 
 // Entry is an item with the state that queries use, which is computed once instead of for each comparison.
@@ -79,10 +81,16 @@ func (q *Query) Select(entries []Entry) []Entry {
 
 // IsMatch reports whether an entry passes all filters.
 func (q *Query) IsMatch(e Entry) bool {
-	hasPhase := len(q.Phases) == 0 || slices.Contains(q.Phases, e.Phase)
-	hasPriority := len(q.Priorities) == 0 || slices.Contains(q.Priorities, e.Priority())
-	hasAcknowledgement := q.Acknowledged == nil || *q.Acknowledged == e.IsAcknowledged
-	return hasPhase && hasPriority && hasAcknowledgement && q.HasAssignee(e) && q.isInDueRange(e.Due) && q.hasWords(e.Item)
+	if len(q.Phases) > 0 && !slices.Contains(q.Phases, e.Phase) {
+		return false
+	}
+	if len(q.Priorities) > 0 && !slices.Contains(q.Priorities, e.Priority()) {
+		return false
+	}
+	if q.Acknowledged != nil && *q.Acknowledged != e.IsAcknowledged {
+		return false
+	}
+	return q.HasAssignee(e) && q.isInDueRange(e.Due) && q.hasWords(e.Item)
 }
 
 // HasAssignee reports whether an entry passes the assignee filter.
@@ -97,7 +105,10 @@ func (q *Query) isInDueRange(due time.Time) bool {
 	if due.IsZero() {
 		return !q.HasDueRange()
 	}
-	return !due.Before(q.DueFrom) && (q.DueTo.IsZero() || !due.After(q.DueTo))
+	if due.Before(q.DueFrom) {
+		return false
+	}
+	return q.DueTo.IsZero() || !due.After(q.DueTo)
 }
 
 func (q *Query) hasWords(item *v1alpha1.WorkItem) bool {

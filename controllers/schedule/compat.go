@@ -22,5 +22,7 @@ func (p *reconciliation) setExtendedSyntax(st *v1alpha1.WorkItemScheduleStatus) 
 		Type: kind, Status: metav1.ConditionTrue, Reason: kind, ObservedGeneration: p.schedule.Generation,
 		Message: "the schedule uses spec.recurrence or a cron extension, so it stalls after a rollback to an operator that lacks them",
 	})
-	meta.FindStatusCondition(st.Conditions, kind).LastTransitionTime = *st.StartTime
+	// SetStatusCondition keeps the time of an existing condition, but it must follow each new start time.
+	condition := meta.FindStatusCondition(st.Conditions, kind)
+	condition.LastTransitionTime = *st.StartTime
 }

@@ -22,17 +22,23 @@ import (
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitems,verbs=patch
 
 // expandEntry returns the entries that an element of spec.each stands for. ok is false if they cannot be determined now.
-func (p *reconciliation) expandEntry(ctx context.Context, entry v1alpha1.ScheduledFor, due time.Time) (entries []v1alpha1.ScheduledFor, ok bool) {
+func (p *reconciliation) expandEntry(
+	ctx context.Context, entry v1alpha1.ScheduledFor, due time.Time,
+) (entries []v1alpha1.ScheduledFor, ok bool) {
 	if entry.Name != v1alpha1.EntryWildcard || p.schedule.Spec.Digest == nil {
 		return []v1alpha1.ScheduledFor{entry}, true
 	}
+	// The placeholder is never created. It carries the rejection and the backoff of the wildcard as a whole.
 	placeholder := recurrence.NewItem(p.schedule, entry, due)
-	if !p.prepareCreation(ctx, placeholder) {
+	canCreate := p.prepareCreation(ctx, placeholder)
+	if !canCreate {
 		return nil, false
 	}
 	const maxAssignees = 1000
-	if entries = p.snapshot.query.ListOtherAssignees(p.snapshot.work, p.now); len(entries) > maxAssignees {
-		p.recordRejection(placeholder, "be created", fmt.Errorf("more than %d assignees have items; divide them with digest.selector", maxAssignees))
+	entries = p.snapshot.query.ListOtherAssignees(p.snapshot.work, p.now)
+	if len(entries) > maxAssignees {
+		err := fmt.Errorf("more than %d assignees have items; divide them with digest.selector", maxAssignees)
+		p.recordRejection(placeholder, "be created", err)
 		return nil, false
 	}
 	return entries, true
@@ -44,7 +50,8 @@ func (p *reconciliation) warnIfUncovered() {
 		return
 	}
 	if warning := p.snapshot.query.CheckCoverage(p.snapshot.work, p.now); warning != "" {
-		p.events.Eventf(p.schedule, nil, corev1.EventTypeWarning, reasonAssigneesOmitted, actionCreateItems, "%s", apiutil.Capitalize(warning))
+		p.events.Eventf(p.schedule, nil, corev1.EventTypeWarning, reasonAssigneesOmitted, actionCreateItems,
+			"%s", apiutil.Capitalize(warning))
 	}
 }
 
@@ -54,7 +61,8 @@ func (p *reconciliation) finishDigests(ctx context.Context) error {
 		var err error
 		switch state {
 		case recurrence.DigestSent:
-			_, err = p.patchDigest(ctx, name, "be completed", lifecycle.Action{Note: "The digest was sent.", Time: p.now}.Complete)
+			action := lifecycle.Action{Note: "The digest was sent.", Time: p.now}
+			_, err = p.patchDigest(ctx, name, "be completed", action.Complete)
 		case recurrence.DigestReplaced:
 			err = p.cancelDigest(ctx, name)
 		case recurrence.DigestFailed:
@@ -69,7 +77,8 @@ func (p *reconciliation) finishDigests(ctx context.Context) error {
 }
 
 func (p *reconciliation) cancelDigest(ctx context.Context, name string) error {
-	isPatched, err := p.patchDigest(ctx, name, "be cancelled", func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCancelled })
+	cancel := func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCancelled }
+	isPatched, err := p.patchDigest(ctx, name, "be cancelled", cancel)
 	if isPatched {
 		p.events.Eventf(p.schedule, p.items[name], corev1.EventTypeWarning, reasonDigestReplaced, actionFollow,
 			"Cancelled the digest %s because it was not sent to every provider before the next one was due", name)
@@ -81,7 +90,8 @@ func (p *reconciliation) cancelDigest(ctx context.Context, name string) error {
 func (p *reconciliation) patchDigest(ctx context.Context, name, action string, edit func(*v1alpha1.WorkItem)) (isPatched bool, err error) {
 	after := p.items[name].DeepCopy()
 	edit(after)
-	if isPatched, err = p.patchItem(ctx, after, action); isPatched {
+	isPatched, err = p.patchItem(ctx, after, action)
+	if isPatched {
 		logf.FromContext(ctx).Info("Finished digest", "workItem", klog.KObj(after), "state", after.Spec.State)
 	}
 	return isPatched, err
@@ -90,16 +100,19 @@ func (p *reconciliation) patchDigest(ctx context.Context, name, action string, e
 // findDigestProblem returns the reason and message for what keeps the schedule's digests from being sent, if anything.
 func (p *reconciliation) findDigestProblem() (reason, message string) {
 	namespace := p.schedule.Namespace
-	switch {
-	case p.isDigestDenied():
-		return v1alpha1.ReasonDigestNotAllowed, "no digest is created, because schedules in this namespace cannot select other namespaces: " +
-			"remove spec.digest.namespaceSelector, or ask an administrator to add " + namespace +
-			" to the planner's --digest-namespaces (Helm value planner.digestNamespaces)"
-	case p.schedule.Spec.Digest != nil && len(p.schedule.Spec.Template.Spec.Notify) == 0:
+	if p.isDigestDenied() {
+		return v1alpha1.ReasonDigestNotAllowed,
+			"no digest is created, because schedules in this namespace cannot select other namespaces: " +
+				"remove spec.digest.namespaceSelector, or ask an administrator to add " + namespace +
+				" to the planner's --digest-namespaces (Helm value planner.digestNamespaces)"
+	}
+	if p.schedule.Spec.Digest != nil && len(p.schedule.Spec.Template.Spec.Notify) == 0 {
 		return v1alpha1.ReasonNobodyToNotify, "digests are created but not sent: add a provider to spec.template.spec.notify"
-	case len(p.failedDigests) > 0:
+	}
+	if len(p.failedDigests) > 0 {
 		name := slices.Min(p.failedDigests)
-		return v1alpha1.ReasonDigestNotSent, "the digest " + name + " was not sent to every provider; for the cause and the remedy, run " + apiutil.PluginCommand(namespace, "explain "+name)
+		return v1alpha1.ReasonDigestNotSent, "the digest " + name + " was not sent to every provider; " +
+			"for the cause and the remedy, run " + apiutil.PluginCommand(namespace, "explain "+name)
 	}
 	return "", ""
 }

@@ -51,11 +51,14 @@ func (p *reconciliation) createDueItems(ctx context.Context) error {
 		if len(missing) > 0 {
 			p.reached = min(p.reached, i)
 		}
-		if i >= p.reached && len(missing) < len(recurrence.Entries(p.schedule)) {
+		// status.lastDueTime cannot pass a due time with a missing item, so from there on each one is recorded separately.
+		hasAnyItem := len(missing) < len(recurrence.Entries(p.schedule))
+		if i >= p.reached && hasAnyItem {
 			p.started = append(p.started, v1alpha1.StartedDueTime{DueTime: toAPITime(due), Missing: missing})
 		}
 		if len(created) > 0 {
-			p.events.Eventf(p.schedule, created[0], corev1.EventTypeNormal, reasonItemsCreated, actionCreateItems, "%s", formatCreatedMessage(created, due))
+			message := formatCreatedMessage(created, due)
+			p.events.Eventf(p.schedule, created[0], corev1.EventTypeNormal, reasonItemsCreated, actionCreateItems, "%s", message)
 			p.warnIfUncovered()
 		}
 		if err != nil {
@@ -66,7 +69,9 @@ func (p *reconciliation) createDueItems(ctx context.Context) error {
 }
 
 // createItemsForDueTime creates the missing items of one due time. missing lists the entries whose items were rejected.
-func (p *reconciliation) createItemsForDueTime(ctx context.Context, due time.Time) (created []*v1alpha1.WorkItem, missing []v1alpha1.EntryName, err error) {
+func (p *reconciliation) createItemsForDueTime(
+	ctx context.Context, due time.Time,
+) (created []*v1alpha1.WorkItem, missing []v1alpha1.EntryName, err error) {
 	for _, pending := range recurrence.PendingEntries(p.schedule, due) {
 		entries, isComplete := p.expandEntry(ctx, pending, due)
 		for _, entry := range entries {
@@ -74,7 +79,9 @@ func (p *reconciliation) createItemsForDueTime(ctx context.Context, due time.Tim
 			if err != nil {
 				return created, missing, err
 			}
-			isComplete = isComplete && item != nil
+			if isRejected := item == nil; isRejected {
+				isComplete = false
+			}
 			if isNew {
 				created = append(created, item)
 			}
@@ -87,9 +94,12 @@ func (p *reconciliation) createItemsForDueTime(ctx context.Context, due time.Tim
 }
 
 // ensureItem returns the item of an entry and a due time, which it creates if necessary. The item is nil if it was rejected.
-func (p *reconciliation) ensureItem(ctx context.Context, entry v1alpha1.ScheduledFor, due time.Time) (item *v1alpha1.WorkItem, isNew bool, err error) {
+func (p *reconciliation) ensureItem(
+	ctx context.Context, entry v1alpha1.ScheduledFor, due time.Time,
+) (item *v1alpha1.WorkItem, isNew bool, err error) {
 	names := recurrence.NewItemNames(p.schedule.Name, entry.Name, due)
-	p.uncommitted[names.Usual], p.uncommitted[names.Fallback] = true, true
+	p.uncommitted[names.Usual] = true
+	p.uncommitted[names.Fallback] = true
 	if p.hasItem(names) {
 		return cmp.Or(p.items[names.Usual], p.items[names.Fallback]), false, nil
 	}
@@ -120,13 +130,16 @@ func formatCreatedMessage(created []*v1alpha1.WorkItem, due time.Time) string {
 
 // createItem creates an item and adds it to p.items, unless it is rejected.
 func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem, entry v1alpha1.ScheduledFor) (created bool, err error) {
-	if !p.prepareCreation(ctx, item) {
+	canCreate := p.prepareCreation(ctx, item)
+	if !canCreate {
 		return false, nil
 	}
-	if p.snapshot != nil {
-		recurrence.FillDigest(item, p.snapshot.query.Summarize(entry, p.snapshot.work, p.now), p.now)
+	if isDigest := p.snapshot != nil; isDigest {
+		summary := p.snapshot.query.Summarize(entry, p.snapshot.work, p.now)
+		recurrence.FillDigest(item, summary, p.now)
 	}
-	switch err = p.client.Create(ctx, item); {
+	err = p.client.Create(ctx, item)
+	switch {
 	case err == nil:
 		logf.FromContext(ctx).Info("Created WorkItem", "workItem", klog.KObj(item), "dueTime", item.CurrentDueTime().Time)
 		p.items[item.Name] = item
@@ -149,11 +162,11 @@ func (p *reconciliation) prepareCreation(ctx context.Context, item *v1alpha1.Wor
 		return true
 	}
 	// Even a transient error is reported: a list that always times out would otherwise leave the schedule Ready.
-	err := p.loadSnapshot(ctx)
-	if err != nil {
+	if err := p.loadSnapshot(ctx); err != nil {
 		p.recordRejection(item, "be created", err)
+		return false
 	}
-	return err == nil
+	return true
 }
 
 // resolveNameConflict handles AlreadyExists: it accepts the existing item if it belongs to the schedule, returns
@@ -161,30 +174,35 @@ func (p *reconciliation) prepareCreation(ctx context.Context, item *v1alpha1.Wor
 func (p *reconciliation) resolveNameConflict(ctx context.Context, item *v1alpha1.WorkItem) error {
 	live := &v1alpha1.WorkItem{}
 	err := p.api.Get(ctx, client.ObjectKeyFromObject(item), live)
-	switch {
-	case apierrors.IsNotFound(err): // It was created and has since been deleted.
+	if apierrors.IsNotFound(err) { // It was created and has since been deleted.
 		p.items[item.Name] = item
 		return nil
-	case err != nil:
+	}
+	if err != nil {
 		return fmt.Errorf("getting WorkItem %s: %w", item.Name, err)
-	case recurrence.BelongsToSchedule(p.schedule, live):
+	}
+	if recurrence.BelongsToSchedule(p.schedule, live) {
 		p.items[item.Name] = live
 		return nil
-	case live.Labels[v1alpha1.LabelSchedule] != "":
+	}
+	if live.Labels[v1alpha1.LabelSchedule] != "" {
 		return errNameTaken
 	}
-	p.recordRejection(item, "be created", fmt.Errorf("a WorkItem with this name already exists without the label %s=%s; delete it or add the label",
-		v1alpha1.LabelSchedule, recurrence.LabelValue(p.schedule.Name)))
+	cause := fmt.Errorf("a WorkItem with this name already exists without the label %s=%s; delete it or add the label",
+		v1alpha1.LabelSchedule, recurrence.LabelValue(p.schedule.Name))
+	p.recordRejection(item, "be created", cause)
 	return nil
 }
 
 // protectItems protects the items from pruning that were created by an earlier version, or labeled afterward.
 func (p *reconciliation) protectItems(ctx context.Context) error {
 	for _, item := range p.items {
-		if protected := apiutil.ProtectFromPruning(item); protected != item {
-			if _, err := p.patchItem(ctx, protected, "be annotated"); err != nil {
-				return err
-			}
+		protected := apiutil.ProtectFromPruning(item) // It returns a copy only if it has changed something.
+		if isUnchanged := protected == item; isUnchanged {
+			continue
+		}
+		if _, err := p.patchItem(ctx, protected, "be annotated"); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -196,24 +214,29 @@ func (p *reconciliation) patchItem(ctx context.Context, after *v1alpha1.WorkItem
 	if p.isBackingOff(before) {
 		return false, nil
 	}
-	switch err := p.client.Patch(ctx, after, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); {
+	patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
+	err = p.client.Patch(ctx, after, patch)
+	switch {
 	case err == nil:
 		p.items[after.Name] = after
 		return true, nil
-	case apierrors.IsNotFound(err), apierrors.IsConflict(err): // The change triggers another reconcile.
+	case apierrors.IsNotFound(err), apierrors.IsConflict(err):
+		return false, nil // The change triggers another reconcile.
 	case kube.IsPermanentRejection(err):
 		p.recordRejection(before, action, err)
-	default:
-		return false, fmt.Errorf("patching WorkItem %s: %w", after.Name, err)
+		return false, nil
 	}
-	return false, nil
+	return false, fmt.Errorf("patching WorkItem %s: %w", after.Name, err)
 }
 
 // deleteExpired deletes finished items whose retention (spec.keepFinished) has expired.
 func (p *reconciliation) deleteExpired(ctx context.Context) error {
 	for _, item := range p.items {
 		expires := recurrence.ExpiryTime(p.schedule, item)
-		if expires.IsZero() || expires.After(p.now) {
+		if expires.IsZero() {
+			continue // The item must be kept.
+		}
+		if expires.After(p.now) {
 			p.requeueBy(expires)
 			continue
 		}
@@ -228,8 +251,10 @@ func (p *reconciliation) deleteExpired(ctx context.Context) error {
 		err := p.client.Delete(ctx, item.DeepCopy(), client.Preconditions{UID: &item.UID, ResourceVersion: &item.ResourceVersion})
 		switch {
 		case err == nil:
-			logf.FromContext(ctx).Info("Deleted finished WorkItem after its retention period", "workItem", klog.KObj(item), "keepFinished", p.schedule.Spec.KeepFinished)
-		case apierrors.IsNotFound(err), apierrors.IsConflict(err): // The change triggers another reconcile.
+			logf.FromContext(ctx).Info("Deleted finished WorkItem after its retention period",
+				"workItem", klog.KObj(item), "keepFinished", p.schedule.Spec.KeepFinished)
+		case apierrors.IsNotFound(err), apierrors.IsConflict(err):
+			continue // The change triggers another reconcile.
 		case kube.IsPermanentRejection(err):
 			p.recordRejection(item, "be deleted", err)
 		default:
@@ -243,7 +268,9 @@ func (p *reconciliation) deleteExpired(ctx context.Context) error {
 func (p *reconciliation) recordRejection(item *v1alpha1.WorkItem, action string, err error) {
 	until := p.now.Add(rejectionBackoff)
 	p.requeueBy(until)
-	p.reportRejection(p.rejections.Record(p.rejectionKey(item), fmt.Errorf("WorkItem %s cannot %s: %w", item.Name, action, err), until))
+	err = fmt.Errorf("WorkItem %s cannot %s: %w", item.Name, action, err)
+	message := p.rejections.Record(p.rejectionKey(item), err, until)
+	p.reportRejection(message)
 }
 
 // isBackingOff reports whether it is too early to retry a rejected item. If so, it keeps the rejection in the status

@@ -117,9 +117,10 @@ func (p *reconciliation) requeueBy(t time.Time) {
 }
 
 func (p *reconciliation) run(ctx context.Context) error {
-	for _, step := range []func(context.Context) error{
+	steps := []func(context.Context) error{
 		p.decideDueTimes, p.listItems, p.createDueItems, p.finishDigests, p.protectItems, p.deleteExpired,
-	} {
+	}
+	for _, step := range steps {
 		if err := step(ctx); err != nil {
 			return err
 		}
@@ -132,6 +133,7 @@ func (p *reconciliation) decideDueTimes(ctx context.Context) error {
 	if len(p.plan.Due) == 0 {
 		return nil
 	}
+	// A stale cached status could recreate an item that a user has since deleted.
 	live := &v1alpha1.WorkItemSchedule{}
 	if err := p.api.Get(ctx, client.ObjectKeyFromObject(p.schedule), live); err != nil {
 		return err
@@ -149,5 +151,6 @@ func (p *reconciliation) requeueResult() ctrl.Result {
 		return ctrl.Result{}
 	}
 	// RequeueAfter must be positive even for a time in the past, because zero disables the requeue.
-	return ctrl.Result{RequeueAfter: min(max(p.requeueAt.Sub(p.now), time.Millisecond), maxRequeueDelay)}
+	delay := max(p.requeueAt.Sub(p.now), time.Millisecond)
+	return ctrl.Result{RequeueAfter: min(delay, maxRequeueDelay)}
 }

@@ -66,7 +66,9 @@ func (r *Reconciler) enqueueScheduleOf(ctx context.Context, item client.Object, 
 	if label == "" {
 		return
 	}
-	for _, req := range kube.ListRequests(ctx, r.client, &v1alpha1.WorkItemScheduleList{}, client.InNamespace(item.GetNamespace())) {
+	// The label of a schedule with a long name is shortened, so it cannot be used as the name.
+	requests := kube.ListRequests(ctx, r.client, &v1alpha1.WorkItemScheduleList{}, client.InNamespace(item.GetNamespace()))
+	for _, req := range requests {
 		if recurrence.LabelValue(req.Name) == label {
 			q.AddAfter(req, debounceDelay)
 		}

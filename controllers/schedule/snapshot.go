@@ -44,14 +44,16 @@ func (r *Reconciler) SetDigestNamespaces(namespaces []string) { r.digestNamespac
 // namespaces, so the selector would show the schedule's author the items of other tenants.
 func (p *reconciliation) isDigestDenied() bool {
 	spec := p.schedule.Spec.Digest
-	return spec != nil && spec.NamespaceSelector != nil && !slices.Contains(p.digestNamespaces, p.schedule.Namespace)
+	selectsNamespaces := spec != nil && spec.NamespaceSelector != nil
+	return selectsNamespaces && !slices.Contains(p.digestNamespaces, p.schedule.Namespace)
 }
 
 // loadSnapshot reads the work for the digests, once for all entries.
 func (p *reconciliation) loadSnapshot(ctx context.Context) error {
 	if p.snapshot == nil {
 		s := &snapshot{}
-		if s.query, s.err = digest.NewQuery(p.schedule); s.err == nil {
+		s.query, s.err = digest.NewQuery(p.schedule)
+		if s.err == nil {
 			s.work, s.err = p.listMatchingWork(ctx, s.query)
 		}
 		p.snapshot = s
@@ -64,9 +66,11 @@ func (p *reconciliation) loadSnapshot(ctx context.Context) error {
 func (p *reconciliation) listMatchingWork(ctx context.Context, q *digest.Query) (work digest.Work, err error) {
 	ctx, stop := context.WithTimeout(ctx, listTimeout)
 	defer stop()
-	scope, namespaces := p.schedule.Namespace, sets.New(p.schedule.Namespace)
+	scope := p.schedule.Namespace
+	namespaces := sets.New(p.schedule.Namespace)
 	if q.NamespaceSelector != nil {
-		if namespaces, err = p.listNamespaces(ctx, q.NamespaceSelector); err != nil {
+		namespaces, err = p.listNamespaces(ctx, q.NamespaceSelector)
+		if err != nil {
 			return work, err
 		}
 		scope = metav1.NamespaceAll
@@ -77,7 +81,8 @@ func (p *reconciliation) listMatchingWork(ctx context.Context, q *digest.Query) 
 	}
 	schedules.Items = slices.DeleteFunc(schedules.Items, func(s v1alpha1.WorkItemSchedule) bool { return !namespaces.Has(s.Namespace) })
 	existing := recurrence.ItemIndex{}
-	for token := ""; ; {
+	token := ""
+	for {
 		var page v1alpha1.WorkItemList
 		options := &client.ListOptions{Namespace: scope, LabelSelector: q.Selector, Limit: pageSize, Continue: token}
 		if err := p.api.List(ctx, &page, options); err != nil {
@@ -90,18 +95,26 @@ func (p *reconciliation) listMatchingWork(ctx context.Context, q *digest.Query) 
 				work.Items = append(work.Items, trimForDigest(item))
 			}
 		}
-		if token = page.Continue; token == "" {
-			recurrence.AddScheduledWork(&work, q, schedules.Items, existing, p.now)
-			return work, nil
+		token = page.Continue
+		if token == "" {
+			break
 		}
 	}
+	recurrence.AddScheduledWork(&work, q, schedules.Items, existing, p.now)
+	return work, nil
 }
 
 // trimForDigest drops the large fields that a digest does not show, because all matching items are in memory at once.
 func trimForDigest(item *v1alpha1.WorkItem) v1alpha1.WorkItem {
 	trimmed := *item
-	trimmed.ManagedFields, trimmed.Annotations, trimmed.OwnerReferences = nil, nil, nil
-	trimmed.Spec.Description, trimmed.Spec.Links, trimmed.Spec.Notify, trimmed.Spec.Reminders, trimmed.Spec.Escalations = "", nil, nil, nil, nil
+	trimmed.ManagedFields = nil
+	trimmed.Annotations = nil
+	trimmed.OwnerReferences = nil
+	trimmed.Spec.Description = ""
+	trimmed.Spec.Links = nil
+	trimmed.Spec.Notify = nil
+	trimmed.Spec.Reminders = nil
+	trimmed.Spec.Escalations = nil
 	trimmed.Status.Notifications = nil
 	return trimmed
 }

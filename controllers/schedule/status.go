@@ -57,8 +57,12 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 	p.events.WarnIfNotRestored(after, before.Status.ObservedGeneration)
 	logf.FromContext(ctx).V(1).Info("Updated status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.plan.Next)
 	for _, kind := range []string{v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes, v1alpha1.ConditionMisleading} {
-		previous, current := meta.FindStatusCondition(before.Status.Conditions, kind), meta.FindStatusCondition(after.Status.Conditions, kind)
-		if current != nil && (previous == nil || previous.Message != current.Message) {
+		current := meta.FindStatusCondition(after.Status.Conditions, kind)
+		if current == nil {
+			continue
+		}
+		previous := meta.FindStatusCondition(before.Status.Conditions, kind)
+		if previous == nil || previous.Message != current.Message {
 			p.events.Eventf(after, nil, corev1.EventTypeWarning, current.Reason, actionFollow, "%s", current.Message)
 		}
 	}
@@ -70,7 +74,8 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 func (p *reconciliation) warnAboutOutdatedItems(s *v1alpha1.WorkItemSchedule) {
 	if names := recurrence.ListOutdatedItems(s, p.items, p.now); len(names) > 0 {
 		p.events.Eventf(s, p.items[names[0]], corev1.EventTypeWarning, reasonDueTimesChanged, actionFollow,
-			"The schedule is no longer due at the time of %s, such as %s, and the new due times get their own items; cancel those that are not needed",
+			"The schedule is no longer due at the time of %s, such as %s, and the new due times get their own items; "+
+				"cancel those that are not needed",
 			apiutil.Pluralize(len(names), "existing item", "existing items"), names[0])
 	}
 }
@@ -80,7 +85,9 @@ func (p *reconciliation) computeStatus() v1alpha1.WorkItemScheduleStatus {
 	st := *p.schedule.Status.DeepCopy()
 	st.ObservedGeneration = p.schedule.Generation
 	if last, ok := p.plan.LastDueTimeAfter(p.reached); ok {
-		st.ObservedSchedule, st.StartTime, st.LastDueTime = p.plan.ObservedSchedule, toAPITime(p.plan.Start), toAPITime(last)
+		st.StartTime = toAPITime(p.plan.Start)
+		st.LastDueTime = toAPITime(last)
+		st.ObservedSchedule = p.plan.ObservedSchedule
 		st.ObservedRecurrence = p.plan.ObservedRecurrence.DeepCopy()
 		p.setExtendedSyntax(&st)
 	}
@@ -89,14 +96,18 @@ func (p *reconciliation) computeStatus() v1alpha1.WorkItemScheduleStatus {
 	if p.reached < len(p.plan.Due) {
 		st.NextDueTime = toAPITime(p.plan.Due[p.reached])
 	}
-	st.OpenItems, st.UpcomingDueTime = 0, st.NextDueTime
+	st.OpenItems = 0
+	st.UpcomingDueTime = st.NextDueTime
 	for _, item := range p.items {
 		if !lifecycle.IsActive(item) {
 			continue
 		}
 		st.OpenItems++
 		due := item.CurrentDueTime()
-		if isFuture := due != nil && due.After(p.now); isFuture && (st.UpcomingDueTime == nil || due.Before(st.UpcomingDueTime)) {
+		if due == nil || !due.After(p.now) {
+			continue
+		}
+		if st.UpcomingDueTime == nil || due.Before(st.UpcomingDueTime) {
 			st.UpcomingDueTime = toAPITime(due.Time)
 		}
 	}
@@ -110,7 +121,10 @@ func (p *reconciliation) startedDueTimes() []v1alpha1.StartedDueTime {
 	all := p.started
 	for _, previous := range p.schedule.Status.StartedDueTimes {
 		isSame := previous.DueTime.Time.Equal
-		if !slices.ContainsFunc(p.plan.Due, isSame) && (previous.DueTime.After(p.now) || slices.ContainsFunc(p.plan.Missed, isSame)) {
+		if slices.ContainsFunc(p.plan.Due, isSame) {
+			continue // This reconcile has a newer result for it.
+		}
+		if previous.DueTime.After(p.now) || slices.ContainsFunc(p.plan.Missed, isSame) {
 			all = append(all, previous)
 		}
 	}
@@ -159,7 +173,8 @@ func (p *reconciliation) computeReadiness() (ready metav1.ConditionStatus, reaso
 	case p.plan.RequeueAt.IsZero():
 		return metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the schedule has no more due times"
 	}
-	return metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the next items will be created at " + p.plan.RequeueAt.UTC().Format(time.RFC3339)
+	return metav1.ConditionTrue, v1alpha1.ReasonReconciled,
+		"the next items will be created at " + p.plan.RequeueAt.UTC().Format(time.RFC3339)
 }
 
 // describeMissedTimes lists the due times that passed without items, or returns "" if there are none. It checks the
@@ -167,9 +182,10 @@ func (p *reconciliation) computeReadiness() (ready metav1.ConditionStatus, reaso
 func (p *reconciliation) describeMissedTimes() string {
 	var times []string
 	for _, due := range p.plan.Missed {
-		if slices.ContainsFunc(recurrence.PendingEntries(p.schedule, due), func(entry v1alpha1.ScheduledFor) bool {
+		lacksItem := func(entry v1alpha1.ScheduledFor) bool {
 			return !p.hasItem(recurrence.NewItemNames(p.schedule.Name, entry.Name, due))
-		}) {
+		}
+		if slices.ContainsFunc(recurrence.PendingEntries(p.schedule, due), lacksItem) {
 			times = append(times, due.UTC().Format(time.RFC3339))
 		}
 	}

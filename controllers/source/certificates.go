@@ -92,11 +92,13 @@ func (c certificateClient) filterObject(object *unstructured.Unstructured) *unst
 	}
 	for _, field := range []string{"data", "binaryData"} {
 		values, _ := object.Object[field].(map[string]any)
+		isBase64 := c.isSecrets() || field == "binaryData"
 		filtered := map[string]any{}
 		for key, value := range values {
-			if !c.isSecrets() || slices.Contains(strings.Fields(c.secretKeys), key) {
-				filtered[key] = filterValue(value, c.isSecrets() || field == "binaryData")
+			if c.isSecrets() && !slices.Contains(strings.Fields(c.secretKeys), key) {
+				continue
 			}
+			filtered[key] = filterValue(value, isBase64)
 		}
 		if len(filtered) > 0 {
 			out.Object[field] = filtered
@@ -105,7 +107,7 @@ func (c certificateClient) filterObject(object *unstructured.Unstructured) *unst
 	return out
 }
 
-// filterValue keeps the encoding of a value.
+// filterValue returns the certificates in a value, in the encoding that the value has.
 func filterValue(value any, isBase64 bool) string {
 	text, _ := value.(string)
 	if !isBase64 {
@@ -145,7 +147,8 @@ func redactStatus(err error) *metav1.Status {
 	if !ok || apierrors.HasStatusCause(err, "ClientWatchDecoding") {
 		return out
 	}
-	out.Code, out.Reason = status.ErrStatus.Code, status.ErrStatus.Reason
+	out.Code = status.ErrStatus.Code
+	out.Reason = status.ErrStatus.Reason
 	out.Message = fmt.Sprintf("the API server responded with %d%s", out.Code, omitted)
 	if apierrors.HasStatusCause(err, metav1.CauseTypeResourceVersionTooLarge) {
 		out.Details = &metav1.StatusDetails{Causes: []metav1.StatusCause{{Type: metav1.CauseTypeResourceVersionTooLarge}}}

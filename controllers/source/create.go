@@ -4,7 +4,6 @@
 package source
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -22,8 +21,12 @@ import (
 
 // createItem creates the item of a task, unless the API server already has one that is not in the cache.
 func (s *objectSync) createItem(ctx context.Context, task *datesource.Task) error {
-	if isStale, err := s.hasUncachedItem(ctx); isStale || err != nil {
-		return cmp.Or(err, errStaleCache)
+	isStale, err := s.hasUncachedItem(ctx)
+	if err != nil {
+		return err
+	}
+	if isStale {
+		return errStaleCache
 	}
 	taken := map[string]bool{}
 	for _, item := range s.items {
@@ -31,10 +34,14 @@ func (s *objectSync) createItem(ctx context.Context, task *datesource.Task) erro
 	}
 	for {
 		item := s.state.rules.NewItem(s.object, task, s.namespace, func(name string) bool { return taken[name] })
-		if fits, err := s.reserveCapacity(ctx, item); !fits {
-			return cmp.Or(err, errLimitReached)
+		fits, err := s.reserveCapacity(ctx, item)
+		if err != nil {
+			return err
 		}
-		err := s.client.Create(ctx, item)
+		if !fits {
+			return errLimitReached
+		}
+		err = s.client.Create(ctx, item)
 		if err == nil {
 			return nil
 		}
@@ -46,14 +53,16 @@ func (s *objectSync) createItem(ctx context.Context, task *datesource.Task) erro
 		if err := s.api.Get(ctx, client.ObjectKeyFromObject(item), found); err != nil {
 			return s.classifyError(item, err)
 		}
-		switch {
-		case found.Labels[v1alpha1.LabelSource] != s.state.source.Name || found.Annotations[v1alpha1.AnnotationObject] != s.object.Name:
+		isOfSameSource := found.Labels[v1alpha1.LabelSource] == s.state.source.Name
+		isOfSameObject := found.Annotations[v1alpha1.AnnotationObject] == s.object.Name
+		if !isOfSameSource || !isOfSameObject {
 			taken[item.Name] = true
-		case found.DeletionTimestamp != nil:
-			return fmt.Errorf("WorkItem %s is being deleted and still has finalizers", found.Name)
-		default:
-			return errStaleCache // Another replica created it, or it was restored from a backup.
+			continue // Try the next name.
 		}
+		if found.DeletionTimestamp != nil {
+			return fmt.Errorf("WorkItem %s is being deleted and still has finalizers", found.Name)
+		}
+		return errStaleCache // Another replica created it, or it was restored from a backup.
 	}
 }
 
@@ -105,7 +114,8 @@ func (s *objectSync) findUncachedItems(ctx context.Context) error {
 	s.state.mu.Lock()
 	defer s.state.mu.Unlock()
 	maps.Copy(s.state.uncached, live)
-	ns.lastList, ns.remaining = now, 0
+	ns.lastList = now
+	ns.remaining = 0 // The next reservation recounts.
 	return nil
 }
 
@@ -113,16 +123,20 @@ func (s *objectSync) findUncachedItems(ctx context.Context) error {
 func (s *objectSync) listLiveItems(ctx context.Context) (map[types.NamespacedName]string, error) {
 	labelled := client.MatchingLabels{v1alpha1.LabelSource: s.state.source.Name}
 	all := map[types.NamespacedName]string{}
-	for next := ""; ; {
+	next := ""
+	for {
 		page := &metav1.PartialObjectMetadataList{}
 		page.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("WorkItemList"))
-		if err := s.api.List(ctx, page, client.InNamespace(s.namespace), labelled, client.Limit(pageSize), client.Continue(next)); err != nil {
+		err := s.api.List(ctx, page, client.InNamespace(s.namespace), labelled, client.Limit(pageSize), client.Continue(next))
+		if err != nil {
 			return nil, fmt.Errorf("listing the WorkItems of the source: %w", err)
 		}
 		for i := range page.Items {
-			all[client.ObjectKeyFromObject(&page.Items[i])] = page.Items[i].Labels[v1alpha1.LabelObjectUID]
+			item := &page.Items[i]
+			all[client.ObjectKeyFromObject(item)] = item.Labels[v1alpha1.LabelObjectUID]
 		}
-		if next = page.Continue; next == "" {
+		next = page.Continue
+		if next == "" {
 			return all, nil
 		}
 	}
@@ -154,7 +168,8 @@ func (s *objectSync) reserveCapacity(ctx context.Context, item *v1alpha1.WorkIte
 				remaining--
 			}
 		}
-		if ns.remaining = remaining; remaining <= 0 {
+		ns.remaining = remaining
+		if remaining <= 0 {
 			return false, nil
 		}
 	}

@@ -41,13 +41,20 @@ func discoverResources(ctx context.Context, client discovery.ServerResourcesInte
 	for _, list := range lists {
 		gv, _ := schema.ParseGroupVersion(list.GroupVersion) // The discovery client returns valid values.
 		for _, r := range list.APIResources {
-			if r.Group, r.Version = gv.Group, gv.Version; !strings.Contains(r.Name, "/") {
-				served = append(served, r)
+			if isSubresource := strings.Contains(r.Name, "/"); isSubresource {
+				continue
 			}
+			r.Group = gv.Group
+			r.Version = gv.Version
+			served = append(served, r)
 		}
 	}
 	slices.SortFunc(served, func(a, b metav1.APIResource) int {
-		return cmp.Or(version.CompareKubeAwareVersionStrings(b.Version, a.Version), cmp.Compare(a.Group, b.Group), cmp.Compare(a.Name, b.Name))
+		return cmp.Or(
+			version.CompareKubeAwareVersionStrings(b.Version, a.Version),
+			cmp.Compare(a.Group, b.Group),
+			cmp.Compare(a.Name, b.Name),
+		)
 	})
 	return served, nil
 }
@@ -56,7 +63,8 @@ func discoverResources(ctx context.Context, client discovery.ServerResourcesInte
 // matches any.
 func (s servedResources) findVersion(kind schema.GroupVersionResource) string {
 	for _, r := range s {
-		if r.Group == kind.Group && r.Name == kind.Resource && r.Version == cmp.Or(kind.Version, r.Version) {
+		hasVersion := kind.Version == "" || r.Version == kind.Version
+		if r.Group == kind.Group && r.Name == kind.Resource && hasVersion {
 			return r.Version
 		}
 	}
@@ -69,7 +77,8 @@ func (s servedResources) suggestResources(matches func(metav1.APIResource) bool)
 	for _, r := range s {
 		if matches(r) && len(names) < maxSuggestions {
 			name := fmt.Sprintf("{group: %s, version: %s, resource: %s}", r.Group, r.Version, r.Name)
-			names = append(names, strings.Replace(name, "group: , ", "", 1))
+			name = strings.Replace(name, "group: , ", "", 1) // The core group has no name.
+			names = append(names, name)
 		}
 	}
 	if len(names) == 0 {
@@ -85,7 +94,8 @@ func (s servedResources) explainRejection(key feedKey, err error) watchFailure {
 	name := strings.TrimSpace(kind.Version+" "+kind.Resource) + " in " + group
 	inGroup := func(r metav1.APIResource) bool { return r.Group == kind.Group }
 	hasName := func(r metav1.APIResource) bool {
-		return slices.Contains(append([]string{r.Name, r.SingularName, strings.ToLower(r.Kind)}, r.ShortNames...), kind.Resource)
+		names := append([]string{r.Name, r.SingularName, strings.ToLower(r.Kind)}, r.ShortNames...)
+		return slices.Contains(names, kind.Resource)
 	}
 	var hint string
 	if s.findVersion(kind) == "" {
@@ -94,7 +104,8 @@ func (s servedResources) explainRejection(key feedKey, err error) watchFailure {
 		suggestion := s.suggestResources(func(r metav1.APIResource) bool { return inGroup(r) && hasName(r) })
 		hint = cmp.Or(suggestion, s.suggestResources(hasName), s.suggestResources(inGroup))
 		if suggestion != "" || kind.Group == "" {
-			return watchFailure{reason: v1alpha1.ReasonResourceNotServed, isStalled: true, message: "spec.resource: " + name + " is not served" + hint}
+			message := "spec.resource: " + name + " is not served" + hint
+			return watchFailure{reason: v1alpha1.ReasonResourceNotServed, isStalled: true, message: message}
 		}
 	}
 	switch {
@@ -108,6 +119,7 @@ func (s servedResources) explainRejection(key feedKey, err error) watchFailure {
 				"RoleBinding there, or remove the namespace from spec.certificates.namespaces", kind.Resource, key.namespace)}
 	}
 	return watchFailure{reason: v1alpha1.ReasonKindForbidden, message: fmt.Sprintf(
-		`waiting for permission to read %[1]s in %[2]s: create a ClusterRole with the label %[3]s: "true" and the rule {apiGroups: [%[4]q], resources: [%[1]s], verbs: [list, watch]}`,
+		`waiting for permission to read %[1]s in %[2]s: create a ClusterRole with the label %[3]s: "true" `+
+			`and the rule {apiGroups: [%[4]q], resources: [%[1]s], verbs: [list, watch]}`,
 		kind.Resource, group, v1alpha1.LabelAggregateToSource, kind.Group) + hint}
 }

@@ -86,9 +86,12 @@ type feed struct {
 	failure     watchFailure
 }
 
-// run starts new feeds until ctx is cancelled. It also watches CRDs, under an empty subscriber name.
+// registrySubscriber is the name under which the registry itself subscribes to a feed. No source can have it.
+const registrySubscriber = ""
+
+// run starts new feeds until ctx is cancelled. It also watches CRDs.
 func (f *feedRegistry) run(ctx context.Context) {
-	f.subscribe(feedKey{kind: crds}, "")
+	f.subscribe(feedKey{kind: crds}, registrySubscriber)
 	for {
 		select {
 		case fd := <-f.toStart:
@@ -163,9 +166,10 @@ func (f *feedRegistry) newFeed(key feedKey) *feed {
 	_, _ = fd.informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
 		AddFunc: func(obj any) { f.handleObjectChange(fd, obj) },
 		UpdateFunc: func(old, obj any) {
-			if key.kind != namespaces || !hasSameMetadata(old, obj) {
-				f.handleObjectChange(fd, obj)
+			if key.kind == namespaces && hasSameMetadata(old, obj) {
+				return // Handling it would enqueue every object in the namespace.
 			}
+			f.handleObjectChange(fd, obj)
 		},
 		DeleteFunc: func(obj any) {
 			if tombstone, ok := obj.(cache.DeletedFinalStateUnknown); ok {
@@ -181,7 +185,7 @@ func (f *feedRegistry) newFeed(key feedKey) *feed {
 func (f *feedRegistry) setFailure(fd *feed, failure watchFailure) {
 	fd.mu.Lock()
 	if failure.reason == fd.failure.reason {
-		failure.reportTime = fd.failure.reportTime
+		failure.reportTime = fd.failure.reportTime // A repeated failure does not restart the grace period.
 	}
 	hasChanged := failure != fd.failure
 	fd.failure = failure
@@ -229,7 +233,8 @@ func (f *feedRegistry) retryGroupOf(crdName string) {
 func (fd *feed) listSubscribers() []string {
 	fd.mu.Lock()
 	defer fd.mu.Unlock()
-	return slices.DeleteFunc(slices.Collect(maps.Keys(fd.subscribers)), func(name string) bool { return name == "" })
+	names := slices.Collect(maps.Keys(fd.subscribers))
+	return slices.DeleteFunc(names, func(name string) bool { return name == registrySubscriber })
 }
 
 func (fd *feed) currentFailure() watchFailure {
@@ -240,7 +245,8 @@ func (fd *feed) currentFailure() watchFailure {
 
 // getObject returns a cached object, or nil if it does not exist.
 func (fd *feed) getObject(namespace, name string) *unstructured.Unstructured {
-	found, _, _ := fd.informer.GetStore().GetByKey(cache.NewObjectName(namespace, name).String())
+	key := cache.NewObjectName(namespace, name).String()
+	found, _, _ := fd.informer.GetStore().GetByKey(key)
 	object, _ := found.(*unstructured.Unstructured)
 	return object
 }
@@ -266,6 +272,10 @@ func (fd *feed) trimObject(obj any) (any, error) {
 func hasSameMetadata(old, updated any) bool {
 	a, isOldValid := old.(*unstructured.Unstructured)
 	b, isUpdatedValid := updated.(*unstructured.Unstructured)
-	return isOldValid && isUpdatedValid && maps.Equal(a.GetLabels(), b.GetLabels()) && maps.Equal(a.GetAnnotations(), b.GetAnnotations()) &&
+	if !isOldValid || !isUpdatedValid {
+		return false
+	}
+	return maps.Equal(a.GetLabels(), b.GetLabels()) &&
+		maps.Equal(a.GetAnnotations(), b.GetAnnotations()) &&
 		a.GetDeletionTimestamp().Equal(b.GetDeletionTimestamp())
 }

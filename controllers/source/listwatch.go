@@ -61,17 +61,18 @@ func (lw *listWatcher) listObjects(ctx context.Context, o metav1.ListOptions) (r
 			return page, nil
 		}
 		reason := lw.recordFailure(ctx, err)
-		switch isUnavailable := apierrors.IsTooManyRequests(err) || apierrors.IsInternalError(err); {
-		case reason == v1alpha1.ReasonWatchFailed && !isUnavailable:
+		isUnavailable := apierrors.IsTooManyRequests(err) || apierrors.IsInternalError(err)
+		if reason == v1alpha1.ReasonWatchFailed && !isUnavailable {
 			return nil, err // The informer may have to change the request, for example after an expired page.
-		case reason == v1alpha1.ReasonKindNotInstalled:
+		}
+		if reason == v1alpha1.ReasonKindNotInstalled {
 			backoff = min(backoff, maxNotInstalledBackoff)
-		default:
+		} else {
 			backoff = min(backoff, maxListBackoff)
 		}
 		select {
 		case <-lw.feed.retryNow:
-			backoff = minListBackoff / 2
+			backoff = minListBackoff / 2 // The loop doubles it.
 		case <-lw.feeds.clock.After(backoff):
 		case <-ctx.Done():
 			return nil, ctx.Err()
@@ -88,7 +89,8 @@ func (lw *listWatcher) listPage(ctx context.Context, o metav1.ListOptions) (runt
 		if err != nil {
 			return nil, err
 		}
-		if lw.resource.Version = served.findVersion(kind); lw.resource.Version == "" {
+		lw.resource.Version = served.findVersion(kind)
+		if lw.resource.Version == "" {
 			return nil, apierrors.NewNotFound(kind.GroupResource(), "")
 		}
 	}
@@ -148,7 +150,7 @@ func (lw *listWatcher) watchObjects(ctx context.Context, o metav1.ListOptions) (
 
 // forwardEvents passes a watch on to the informer, and records whether it works.
 func (lw *listWatcher) forwardEvents(ctx context.Context, from <-chan watch.Event, to chan<- watch.Event, stop <-chan struct{}) {
-	stable := lw.feeds.clock.After(watchStableAfter)
+	stable := lw.feeds.clock.After(watchStableAfter) // It is nil once the watch has proved stable or has failed.
 	for {
 		select {
 		case <-stop:
@@ -157,13 +159,13 @@ func (lw *listWatcher) forwardEvents(ctx context.Context, from <-chan watch.Even
 			stable = nil
 			lw.feeds.setFailure(lw.feed, watchFailure{})
 		case event, isOpen := <-from:
-			switch {
-			case !isOpen && stable != nil:
-				lw.recordFailure(ctx, errors.New("the watch closed immediately"))
+			if !isOpen {
+				if stable != nil {
+					lw.recordFailure(ctx, errors.New("the watch closed immediately"))
+				}
 				return
-			case !isOpen:
-				return
-			case event.Type == watch.Error:
+			}
+			if event.Type == watch.Error {
 				stable = nil
 				lw.recordFailure(ctx, apierrors.FromObject(event.Object))
 			}
@@ -180,8 +182,9 @@ func (lw *listWatcher) forwardEvents(ctx context.Context, from <-chan watch.Even
 func (lw *listWatcher) recordFailure(ctx context.Context, err error) string {
 	kind := lw.feed.kind
 	failure := watchFailure{
-		reason: v1alpha1.ReasonWatchFailed, reportTime: lw.feeds.clock.Now().Add(watchFailureGrace),
-		message: fmt.Sprintf("cannot list or watch %s, so items may be missing or out of date: %v", kind.GroupResource(), err),
+		reason:     v1alpha1.ReasonWatchFailed,
+		reportTime: lw.feeds.clock.Now().Add(watchFailureGrace),
+		message:    fmt.Sprintf("cannot list or watch %s, so items may be missing or out of date: %v", kind.GroupResource(), err),
 	}
 	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) || apierrors.IsMethodNotSupported(err) {
 		ctx, cancel := context.WithTimeout(ctx, requestTimeout)

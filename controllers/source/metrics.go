@@ -19,15 +19,18 @@ func NewCollector(reader client.Reader) metrics.SourceCollector {
 		ctx, cancel := context.WithTimeout(context.Background(), metrics.ScrapeTimeout)
 		defer cancel()
 		var sources v1alpha1.WorkItemSourceList
+		if err := reader.List(ctx, &sources, client.UnsafeDisableDeepCopy); err != nil {
+			return nil
+		}
 		var items v1alpha1.WorkItemList
-		if reader.List(ctx, &sources, client.UnsafeDisableDeepCopy) != nil ||
-			reader.List(ctx, &items, client.HasLabels{v1alpha1.LabelSource}, client.UnsafeDisableDeepCopy) != nil {
+		if err := reader.List(ctx, &items, client.HasLabels{v1alpha1.LabelSource}, client.UnsafeDisableDeepCopy); err != nil {
 			return nil
 		}
 		// Every open item counts as orphaned until the loop below finds its source.
 		problems := map[string]metrics.SourceProblems{}
 		for i := range items.Items {
-			if source := items.Items[i].Labels[v1alpha1.LabelSource]; lifecycle.IsActive(&items.Items[i]) {
+			if item := &items.Items[i]; lifecycle.IsActive(item) {
+				source := item.Labels[v1alpha1.LabelSource]
 				problems[source] = metrics.SourceProblems{OrphanedItems: problems[source].OrphanedItems + 1}
 			}
 		}

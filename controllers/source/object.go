@@ -64,8 +64,14 @@ func (r *Reconciler) reconcileObject(ctx context.Context, state *sourceState, re
 		s.object = state.toRuleObject(moved) // spec.itemNamespace has changed, so the object must not count as deleted.
 	}
 	err := s.loadItems(ctx)
-	if shouldSync := err == nil && (object == nil || s.evaluateObject()); shouldSync {
-		err = s.syncItems(ctx)
+	if err == nil {
+		shouldSync := true // The items of an object that is gone are withdrawn.
+		if object != nil {
+			shouldSync = s.evaluateObject()
+		}
+		if shouldSync {
+			err = s.syncItems(ctx)
+		}
 	}
 	if errors.Is(err, errStaleCache) {
 		return ctrl.Result{RequeueAfter: staleCacheDelay}, nil
@@ -76,24 +82,30 @@ func (r *Reconciler) reconcileObject(ctx context.Context, state *sourceState, re
 	if s.result.err == nil || object == nil {
 		r.warnings.forgetRequest(req.NamespacedName)
 	} else {
-		message := fmt.Sprintf("WorkItemSource %s cannot create or update the WorkItem for this object: %v", state.source.Name, s.result.err)
+		message := fmt.Sprintf("WorkItemSource %s cannot create or update the WorkItem for this object: %v",
+			state.source.Name, s.result.err)
 		isDue, recheck := r.warnings.shouldEmit(req.NamespacedName, message, r.clock.Now())
 		s.requeueWithin(recheck)
 		if isDue {
 			r.events.Eventf(object, state.source, corev1.EventTypeWarning, reasonItemFailed, actionReconcile, "%s", message)
 		}
 	}
-	switch {
-	case kube.IsPermanentRejection(err):
+	if kube.IsPermanentRejection(err) {
 		s.requeueWithin(rejectionBackoff)
-	case err != nil && !errors.Is(err, errLimitReached): // The source enqueues the object when capacity is available.
+		return ctrl.Result{RequeueAfter: s.requeueAfter}, nil
+	}
+	// Reaching the limit needs no retry, because the source enqueues the object when capacity is available.
+	if err != nil && !errors.Is(err, errLimitReached) {
 		return ctrl.Result{}, err
 	}
 	return ctrl.Result{RequeueAfter: s.requeueAfter}, nil
 }
 
+// requeueWithin schedules the next reconcile after delay, unless an earlier one is scheduled.
 func (s *objectSync) requeueWithin(delay time.Duration) {
-	s.requeueAfter = min(cmp.Or(s.requeueAfter, delay), delay)
+	if s.requeueAfter == 0 || delay < s.requeueAfter {
+		s.requeueAfter = delay
+	}
 }
 
 // evaluateObject sets the task of an object that exists. It reports whether its items can be synced: an error
@@ -102,9 +114,11 @@ func (s *objectSync) evaluateObject() (shouldSync bool) {
 	if namespace := s.state.namespaces.getObject("", s.namespace); namespace != nil && namespace.GetDeletionTimestamp() != nil {
 		return false // The items are being deleted with their namespace.
 	}
-	if s.result.isSelected = s.state.rules.Selects(s.object); s.result.isSelected {
+	s.result.isSelected = s.state.rules.Selects(s.object)
+	if s.result.isSelected {
 		var err error
-		switch s.task, err = s.state.rules.Evaluate(s.object); {
+		s.task, err = s.state.rules.Evaluate(s.object)
+		switch {
 		case errors.Is(err, datesource.ErrNoDate):
 			s.result.noDate = err
 		case s.namespace == "":
@@ -138,7 +152,8 @@ func (s *objectSync) syncItems(ctx context.Context) error {
 			return err
 		}
 	}
-	s.result.hasItem, s.result.isOutdated = s.task != nil, steps.IsOutdated
+	s.result.hasItem = s.task != nil
+	s.result.isOutdated = steps.IsOutdated
 	if steps.RequeueAfter > 0 {
 		s.requeueWithin(steps.RequeueAfter)
 	}
@@ -187,9 +202,12 @@ func (s *objectSync) listItemsOfOtherSources(ctx context.Context) ([]*v1alpha1.W
 // user's annotation that the template now sets too.
 func (s *objectSync) planSteps(ctx context.Context) (datesource.Steps, error) {
 	steps := s.state.rules.PlanSteps(s.object, s.task, s.items, s.clock.Now())
+	if s.task == nil {
+		return steps, nil // Without a date, no fields are merged.
+	}
 	mayDiffer := steps.IsOutdated || len(steps.Change) > 0
 	needsStored := func(item *v1alpha1.WorkItem) bool {
-		return s.task != nil && (datesource.NeedsManagedFields(item) || (mayDiffer && kube.IsTrimmed(item)))
+		return datesource.NeedsManagedFields(item) || (mayDiffer && kube.IsTrimmed(item))
 	}
 	if !slices.ContainsFunc(s.items, needsStored) {
 		return steps, nil
@@ -219,7 +237,8 @@ func (s *objectSync) loadStored(ctx context.Context, isSelected func(*v1alpha1.W
 
 func (s *objectSync) deleteItems(ctx context.Context, items []*v1alpha1.WorkItem) error {
 	reason := s.state.watchFailure().reason
-	if mayBeStale := reason != "" && reason != v1alpha1.ReasonKindNotInstalled; mayBeStale && len(items) > 0 {
+	mayBeStale := reason != "" && reason != v1alpha1.ReasonKindNotInstalled
+	if mayBeStale && len(items) > 0 {
 		s.requeueWithin(rejectionBackoff) // The date may have returned unnoticed.
 		return nil
 	}

@@ -18,14 +18,19 @@ import (
 
 // warnIfOrphaned emits a Warning on the open items of an object if their source does not exist.
 func (r *Reconciler) warnIfOrphaned(ctx context.Context, req ctrl.Request, source string) (ctrl.Result, error) {
-	if src, err := r.getSource(ctx, source); src != nil || err != nil {
-		return ctrl.Result{}, err // A new source enqueues all its items when it starts.
+	src, err := r.getSource(ctx, source)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	if src != nil {
+		return ctrl.Result{}, nil // A new source enqueues all its items when it starts.
 	}
 	items, err := r.listItems(ctx, req.Name, client.InNamespace(req.Namespace))
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	if items = slices.DeleteFunc(items, func(item *v1alpha1.WorkItem) bool { return !lifecycle.IsActive(item) }); len(items) == 0 {
+	items = slices.DeleteFunc(items, func(item *v1alpha1.WorkItem) bool { return !lifecycle.IsActive(item) })
+	if len(items) == 0 {
 		r.warnings.forgetRequest(req.NamespacedName)
 		return ctrl.Result{}, nil
 	}

@@ -66,7 +66,14 @@ type Reconciler struct {
 
 // New returns a Reconciler.
 func New(mgr ctrl.Manager, clk clock.WithTicker, recorder kube.Recorder) *Reconciler {
-	return &Reconciler{client: mgr.GetClient(), api: mgr.GetAPIReader(), clock: clk, events: recorder, warnings: newWarnings(), states: map[string]*sourceState{}}
+	return &Reconciler{
+		client:   mgr.GetClient(),
+		api:      mgr.GetAPIReader(),
+		clock:    clk,
+		events:   recorder,
+		warnings: newWarnings(),
+		states:   map[string]*sourceState{},
+	}
 }
 
 // Reconcile reconciles a source, or the items of one of its objects.
@@ -79,7 +86,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if state == nil {
 		return r.warnIfOrphaned(ctx, req, source)
 	}
-	defer r.queue.AddAfter(newSourceRequest(source), debounceDelay)
+	defer r.queue.AddAfter(newSourceRequest(source), debounceDelay) // The source's status reports the result.
 	if !state.hasStarted() {
 		r.warnings.forgetRequest(req.NamespacedName)
 		return ctrl.Result{}, nil // The source enqueues all objects and items when it starts.
@@ -118,7 +125,8 @@ func (r *Reconciler) reconcileSource(ctx context.Context, req ctrl.Request) (ctr
 		return ctrl.Result{}, err
 	}
 	state := r.getState(src.Name)
-	if state == nil || state.source.UID != src.UID || state.source.Generation != src.Generation {
+	isCurrent := state != nil && state.source.UID == src.UID && state.source.Generation == src.Generation
+	if !isCurrent {
 		state = r.newState(src)
 		r.replaceState(src.Name, state)
 	}
@@ -133,20 +141,25 @@ func (r *Reconciler) reconcileSource(ctx context.Context, req ctrl.Request) (ctr
 // newState compiles a source and, unless it is invalid, suspended or not allowed, subscribes it to its feeds.
 func (r *Reconciler) newState(src *v1alpha1.WorkItemSource) *sourceState {
 	state := &sourceState{
-		source: src, results: map[types.NamespacedName]objectResult{}, uncached: map[types.NamespacedName]string{},
+		source:          src,
+		results:         map[types.NamespacedName]objectResult{},
+		uncached:        map[types.NamespacedName]string{},
 		namespaceStates: map[string]*namespaceState{},
 	}
-	if state.rules, state.compileError = datesource.Compile(src); state.compileError != nil || src.Spec.Suspend {
+	state.rules, state.compileError = datesource.Compile(src)
+	if state.compileError != nil || src.Spec.Suspend {
 		return state
 	}
 	key := feedKey{kind: schema.GroupVersionResource(src.Spec.Resource), readsCertificates: src.Spec.Certificates != nil}
 	if key.kind.Group == "" {
 		key.kind.Version = cmp.Or(key.kind.Version, "v1") // The core group has no other version.
 	}
-	if state.isSecretDataDenied = key.readsCertificates && key.isSecrets() && !r.canReadTLSSecrets; state.isSecretDataDenied {
+	readsSecretData := key.readsCertificates && key.isSecrets()
+	if readsSecretData && !r.canReadTLSSecrets {
+		state.isSecretDataDenied = true
 		return state
 	}
-	if key.readsCertificates && key.isSecrets() {
+	if readsSecretData {
 		key.secretType = cmp.Or(src.Spec.Certificates.SecretType, string(corev1.SecretTypeTLS))
 		key.secretKeys = strings.Join(datesource.ListKeptKeys(src.Spec.Certificates), " ")
 	}
@@ -167,8 +180,10 @@ func (r *Reconciler) newState(src *v1alpha1.WorkItemSource) *sourceState {
 func (r *Reconciler) replaceState(source string, state *sourceState) {
 	r.mu.Lock()
 	old := r.states[source]
-	if r.states[source] = state; state == nil {
+	if state == nil {
 		delete(r.states, source)
+	} else {
+		r.states[source] = state
 	}
 	r.mu.Unlock()
 	if old == nil {
@@ -203,7 +218,7 @@ func (r *Reconciler) startSource(ctx context.Context, state *sourceState) error 
 		state.requestResync()
 		return err
 	}
-	for _, object := range state.listObjects("") {
+	for _, object := range state.listObjects(metav1.NamespaceAll) {
 		all[state.objectRequest(object).NamespacedName] = struct{}{}
 	}
 	state.setPending(maps.Clone(all))
@@ -232,7 +247,8 @@ func (r *Reconciler) listItemRequests(ctx context.Context, source string) (map[t
 // listCachedItems returns the items with a key of indexSource. They share memory with the cache.
 func (r *Reconciler) listCachedItems(ctx context.Context, key string, options ...client.ListOption) ([]v1alpha1.WorkItem, error) {
 	var list v1alpha1.WorkItemList
-	if err := r.client.List(ctx, &list, append(options, client.MatchingFields{indexSource: key}, client.UnsafeDisableDeepCopy)...); err != nil {
+	options = append(options, client.MatchingFields{indexSource: key}, client.UnsafeDisableDeepCopy)
+	if err := r.client.List(ctx, &list, options...); err != nil {
 		return nil, fmt.Errorf("listing WorkItems: %w", err)
 	}
 	return list.Items, nil

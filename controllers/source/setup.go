@@ -55,7 +55,14 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	if err := mgr.GetFieldIndexer().IndexField(ctx, &v1alpha1.WorkItem{}, indexSource, indexItemBySource); err != nil {
 		return fmt.Errorf("indexing WorkItems by source: %w", err)
 	}
-	r.feeds = &feedRegistry{dynamic: dynamicClient, metadata: metadataClient, discovery: discoveryClient, clock: r.clock, toStart: make(chan *feed), byKey: map[feedKey]*feed{}}
+	r.feeds = &feedRegistry{
+		dynamic:   dynamicClient,
+		metadata:  metadataClient,
+		discovery: discoveryClient,
+		clock:     r.clock,
+		toStart:   make(chan *feed),
+		byKey:     map[feedKey]*feed{},
+	}
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitemsource").
 		// Status changes count too: a reconcile that compared with a stale status must be repeated.
@@ -134,7 +141,8 @@ func indexItemBySource(obj client.Object) []string {
 }
 
 func mapItemToObject(_ context.Context, obj client.Object) []reconcile.Request {
-	source, object := obj.GetLabels()[v1alpha1.LabelSource], obj.GetAnnotations()[v1alpha1.AnnotationObject]
+	source := obj.GetLabels()[v1alpha1.LabelSource]
+	object := obj.GetAnnotations()[v1alpha1.AnnotationObject]
 	if source == "" || object == "" {
 		return nil
 	}
@@ -145,7 +153,15 @@ func mapItemToObject(_ context.Context, obj client.Object) []reconcile.Request {
 var relevantItemChanges = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		item, ok := e.ObjectNew.(*v1alpha1.WorkItem)
-		return !ok || item.Generation != e.ObjectOld.GetGeneration() || item.Spec.State == v1alpha1.StateCancelled ||
-			!maps.Equal(item.Labels, e.ObjectOld.GetLabels()) || !maps.Equal(item.Annotations, e.ObjectOld.GetAnnotations())
+		if !ok {
+			return true
+		}
+		if item.Generation != e.ObjectOld.GetGeneration() {
+			return true
+		}
+		if item.Spec.State == v1alpha1.StateCancelled {
+			return true // The status shows when a withdrawn item may be deleted.
+		}
+		return !maps.Equal(item.Labels, e.ObjectOld.GetLabels()) || !maps.Equal(item.Annotations, e.ObjectOld.GetAnnotations())
 	},
 }

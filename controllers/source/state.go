@@ -72,7 +72,15 @@ func (st *sourceState) listFeeds() []*feed {
 
 // hasSynced reports whether the source has feeds, and all of them have synced.
 func (st *sourceState) hasSynced() bool {
-	return st.objects != nil && !slices.ContainsFunc(st.listFeeds(), func(fd *feed) bool { return !fd.informer.HasSynced() })
+	if st.objects == nil {
+		return false
+	}
+	for _, fd := range st.listFeeds() {
+		if !fd.informer.HasSynced() {
+			return false
+		}
+	}
+	return true
 }
 
 // watchFailure returns why the objects or their namespaces may be out of date.
@@ -178,7 +186,8 @@ func (st *sourceState) toRuleObject(object *unstructured.Unstructured) *datesour
 		namespace = st.namespaces.getObject("", object.GetNamespace())
 	}
 	if namespace != nil {
-		out.Namespace, out.NamespaceLabels = namespace.Object, namespace.GetLabels()
+		out.Namespace = namespace.Object
+		out.NamespaceLabels = namespace.GetLabels()
 	}
 	return out
 }

@@ -32,7 +32,10 @@ const (
 
 // problemConditions are present only while they are True.
 var problemConditions = []string{
-	v1alpha1.ConditionObjectsFailed, v1alpha1.ConditionLimitReached, v1alpha1.ConditionItemsOutdated, v1alpha1.ConditionNamespacesNotFound,
+	v1alpha1.ConditionObjectsFailed,
+	v1alpha1.ConditionLimitReached,
+	v1alpha1.ConditionItemsOutdated,
+	v1alpha1.ConditionNamespacesNotFound,
 }
 
 // updateStatus writes the status of a source if it has changed, at a limited rate.
@@ -41,7 +44,8 @@ func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSou
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	now, sum := r.clock.Now(), state.summarizeResults(items)
+	now := r.clock.Now()
+	sum := state.summarizeResults(items)
 	for _, request := range sum.retryable {
 		r.queue.Add(ctrl.Request{NamespacedName: request})
 	}
@@ -49,12 +53,16 @@ func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSou
 	if grace := failure.reportTime.Sub(now); grace > 0 {
 		return ctrl.Result{RequeueAfter: grace}, nil // Neither success nor failure is certain yet.
 	}
-	ready, previous := state.computeReadiness(&sum, failure), findReason(src, v1alpha1.ConditionReady)
+	ready := state.computeReadiness(&sum, failure)
 	if ready.reason == v1alpha1.ReasonKindNotInstalled {
 		ready = applyOptionalResource(src, ready)
 	}
-	state.isInitialized = state.isInitialized || ready.reason != v1alpha1.ReasonReadingObjects
-	if isRestart := !state.isInitialized && src.Status.ObservedGeneration == src.Generation; isRestart && previous != ready.reason {
+	if ready.reason != v1alpha1.ReasonReadingObjects {
+		state.isInitialized = true
+	}
+	hasNewReason := ready.reason != findReason(src, v1alpha1.ConditionReady)
+	isRestart := !state.isInitialized && src.Status.ObservedGeneration == src.Generation
+	if isRestart && hasNewReason {
 		return ctrl.Result{}, nil // Keep the result of the previous process until this one has its own.
 	}
 	updated := src.DeepCopy()
@@ -67,16 +75,18 @@ func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSou
 		return ctrl.Result{}, nil
 	}
 	interval := minStatusInterval
-	if ready.reason != previous {
+	if hasNewReason {
 		interval = debounceDelay
 	}
 	if wait := state.lastStatusWrite.Add(interval).Sub(now); wait > 0 {
 		return ctrl.Result{RequeueAfter: wait}, nil
 	}
-	if err := r.client.Status().Update(ctx, updated); apierrors.IsConflict(err) {
+	err = r.client.Status().Update(ctx, updated)
+	if apierrors.IsConflict(err) {
 		metrics.RecordConflict(v1alpha1.KindWorkItemSource)
 		return ctrl.Result{RequeueAfter: staleCacheDelay}, nil
-	} else if err != nil {
+	}
+	if err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	state.lastStatusWrite = now
@@ -89,7 +99,9 @@ func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSou
 // installed is not a problem, because users apply all presets at once.
 func (r *Reconciler) warnAboutNewProblems(before, after *v1alpha1.WorkItemSource) {
 	skip := map[string]bool{
-		v1alpha1.ReasonReconciled: true, v1alpha1.ReasonSuspended: true, v1alpha1.ReasonReadingObjects: true,
+		v1alpha1.ReasonReconciled:       true,
+		v1alpha1.ReasonSuspended:        true,
+		v1alpha1.ReasonReadingObjects:   true,
 		v1alpha1.ReasonKindNotInstalled: after.Status.Objects == 0,
 	}
 	for _, c := range before.Status.Conditions {
@@ -105,21 +117,29 @@ func (r *Reconciler) warnAboutNewProblems(before, after *v1alpha1.WorkItemSource
 
 // readiness is the Ready condition of a source.
 type readiness struct {
-	// companion is Reconciling or Stalled if the source is not ready, and empty if it is.
+	// companion is the condition that is True while Ready is False: Reconciling or Stalled. It is noCompanion if the source is ready.
 	companion       string
 	reason, message string
 }
 
+const noCompanion = ""
+
+// computeReadiness returns the Ready condition. If several cases apply, the first is reported.
 func (st *sourceState) computeReadiness(sum *summary, failure watchFailure) readiness {
-	const stalled, reconciling = v1alpha1.ConditionStalled, v1alpha1.ConditionReconciling
+	const (
+		stalled     = v1alpha1.ConditionStalled
+		reconciling = v1alpha1.ConditionReconciling
+	)
+	reconciled := func(message string) readiness { return readiness{noCompanion, v1alpha1.ReasonReconciled, message} }
 	switch {
 	case st.compileError != nil:
 		return readiness{stalled, v1alpha1.ReasonExpressionInvalid, st.compileError.Error()}
 	case st.source.Spec.Suspend:
-		return readiness{"", v1alpha1.ReasonSuspended, "spec.suspend is set: no items are created or updated"}
+		return readiness{noCompanion, v1alpha1.ReasonSuspended, "spec.suspend is set: no items are created or updated"}
 	case st.isSecretDataDenied:
-		return readiness{stalled, v1alpha1.ReasonSecretDataNotAllowed, "spec.certificates is set, but the planner may not read the data of " +
-			"Secrets, so no items are created or updated; start it with --read-tls-secrets (Helm value planner.readTLSSecrets)"}
+		return readiness{stalled, v1alpha1.ReasonSecretDataNotAllowed, "spec.certificates is set, " +
+			"but the planner may not read the data of Secrets, so no items are created or updated; " +
+			"start it with --read-tls-secrets (Helm value planner.readTLSSecrets)"}
 	case failure.isStalled:
 		return readiness{stalled, failure.reason, failure.message}
 	case failure.reason != "":
@@ -138,29 +158,34 @@ func (st *sourceState) computeReadiness(sum *summary, failure watchFailure) read
 		return readiness{reconciling, v1alpha1.ConditionNamespacesNotFound, sum.describeMissingNamespaces()}
 	case sum.countFailures() > 0:
 		// One tenant's bad object must not fail the health check of a cluster-wide source.
-		return readiness{"", v1alpha1.ReasonReconciled, fmt.Sprintf("%d of %d objects failed; see the other conditions", sum.countFailures(), sum.objects)}
+		return reconciled(fmt.Sprintf("%d of %d objects failed; see the other conditions", sum.countFailures(), sum.objects))
 	case sum.objects == 0 && st.objects[0].secretType != "":
-		return readiness{"", v1alpha1.ReasonReconciled, "no Secrets of the type " + st.objects[0].secretType + " are selected"}
+		return reconciled("no Secrets of the type " + st.objects[0].secretType + " are selected")
 	case sum.objects == 0:
-		return readiness{"", v1alpha1.ReasonReconciled, "no objects are selected"}
+		return reconciled("no objects are selected")
 	case sum.withItem == 0:
-		return readiness{"", v1alpha1.ReasonReconciled, "the selected objects have " + cmp.Or(sum.missingField, "no date")}
+		return reconciled("the selected objects have " + cmp.Or(sum.missingField, "no date"))
 	}
-	return readiness{"", v1alpha1.ReasonReconciled, "every selected object with a date has an item"}
+	return reconciled("every selected object with a date has an item")
 }
 
 // applyOptionalResource returns the readiness of a source whose kind is not installed. It is Ready if its resource is
 // optional and has not disappeared while it had objects. The objects of a newly installed kind are counted before its
 // watch has proved stable, which is not such a loss.
 func applyOptionalResource(src *v1alpha1.WorkItemSource, ready readiness) readiness {
-	wasWaiting := meta.IsStatusConditionTrue(src.Status.Conditions, v1alpha1.ConditionReady) &&
-		findReason(src, v1alpha1.ConditionReady) == v1alpha1.ReasonKindNotInstalled
-	switch optional, isSet := src.Annotations[v1alpha1.AnnotationOptionalResource]; {
-	case isSet && optional != formatResource(src):
+	optional, isSet := src.Annotations[v1alpha1.AnnotationOptionalResource]
+	if !isSet {
+		return ready
+	}
+	if optional != formatResource(src) {
 		ready.message += "; the annotation " + v1alpha1.AnnotationOptionalResource + " differs from spec.resource, which is " +
 			formatResource(src)
-	case isSet && (src.Status.Objects == 0 || wasWaiting):
-		ready.companion = ""
+		return ready
+	}
+	wasWaiting := meta.IsStatusConditionTrue(src.Status.Conditions, v1alpha1.ConditionReady) &&
+		findReason(src, v1alpha1.ConditionReady) == v1alpha1.ReasonKindNotInstalled
+	if src.Status.Objects == 0 || wasWaiting {
+		ready.companion = noCompanion
 	}
 	return ready
 }
@@ -173,7 +198,7 @@ func formatResource(src *v1alpha1.WorkItemSource) string {
 func setReadiness(src *v1alpha1.WorkItemSource, ready readiness, now time.Time) {
 	src.Status.ObservedGeneration = src.Generation
 	status := metav1.ConditionTrue
-	if ready.companion != "" {
+	if ready.companion != noCompanion {
 		status = metav1.ConditionFalse
 	}
 	setCondition(src, metav1.Condition{Type: v1alpha1.ConditionReady, Status: status, Reason: ready.reason, Message: ready.message}, now)
@@ -188,7 +213,10 @@ func setReadiness(src *v1alpha1.WorkItemSource, ready readiness, now time.Time) 
 
 func setSummary(src *v1alpha1.WorkItemSource, sum *summary, now time.Time) {
 	st := &src.Status
-	st.Objects, st.Undated, st.OpenItems, st.Failed = sum.objects, sum.undated, sum.openItems, sum.countFailures()
+	st.Objects = sum.objects
+	st.Undated = sum.undated
+	st.OpenItems = sum.openItems
+	st.Failed = sum.countFailures()
 	st.OutdatedItems = int32(len(sum.outdated)) //nolint:gosec // No cluster has that many items.
 	problems := sum.describeProblems(src)
 	for _, kind := range problemConditions {
@@ -201,7 +229,8 @@ func setSummary(src *v1alpha1.WorkItemSource, sum *summary, now time.Time) {
 }
 
 func setCondition(src *v1alpha1.WorkItemSource, c metav1.Condition, now time.Time) {
-	c.Message, c.ObservedGeneration = apiutil.ShortenBytes(c.Message, maxMessageBytes+len("…")), src.Generation
+	c.Message = apiutil.ShortenBytes(c.Message, maxMessageBytes+len("…"))
+	c.ObservedGeneration = src.Generation
 	c.LastTransitionTime = *apiutil.Timestamp(now)
 	meta.SetStatusCondition(&src.Status.Conditions, c)
 }

@@ -61,7 +61,8 @@ func (st *sourceState) summarizeResults(items []v1alpha1.WorkItem) summary {
 		}
 	}
 	for _, request := range s.overLimit {
-		if used[request.Namespace]++; used[request.Namespace] <= st.source.Spec.LimitPerNamespace {
+		used[request.Namespace]++
+		if used[request.Namespace] <= st.source.Spec.LimitPerNamespace {
 			s.retryable = append(s.retryable, request)
 		}
 	}
@@ -77,7 +78,7 @@ func (s *summary) addResult(request types.NamespacedName, result objectResult) {
 		s.undated++
 	}
 	if errors.Is(result.noDate, datesource.ErrMissingField) {
-		s.missingField = max(s.missingField, result.noDate.Error())
+		s.missingField = max(s.missingField, result.noDate.Error()) // The example must not depend on the order of the results.
 	}
 	if result.isOutdated {
 		s.outdated = append(s.outdated, formatObject(request))
@@ -111,7 +112,8 @@ func (s *summary) describeProblems(src *v1alpha1.WorkItemSource) map[string]stri
 		problems[v1alpha1.ConditionItemsOutdated] = fmt.Sprintf(
 			"%d of %d open items have values from an earlier template or expression, including those for %s. "+
 				"They are updated when their dates change; to update them now, run: kubectl annotate workitems -A -l %s=%s %s=true",
-			len(s.outdated), s.openItems, joinExamples(s.outdated, ", "), v1alpha1.LabelSource, src.Name, v1alpha1.AnnotationReapplyTemplate)
+			len(s.outdated), s.openItems, joinExamples(s.outdated, ", "),
+			v1alpha1.LabelSource, src.Name, v1alpha1.AnnotationReapplyTemplate)
 	}
 	if len(s.missingNamespaces) > 0 {
 		problems[v1alpha1.ConditionNamespacesNotFound] = s.describeMissingNamespaces()

@@ -91,14 +91,17 @@ func (g *Guard) Check(addr netip.AddrPort) error {
 		if class == "" {
 			continue
 		}
-		switch {
-		case g.isAllowedExactly(forms):
+		if g.isAllowedExactly(forms) {
 			return nil
-		case slices.Contains(metadataAddrs, form):
+		}
+		// This comes before the allowed ranges: allowing fc00::/7 for Services must not allow fd00:ec2::254.
+		if slices.Contains(metadataAddrs, form) {
 			return fmt.Errorf("%w: it is %s used by a cloud metadata service; %s", ErrAddressForbidden, class, exactPrefixRemedy)
-		case g.isAllowed(forms):
+		}
+		if g.isAllowed(forms) {
 			return nil
-		case slices.ContainsFunc(serviceRanges, func(p netip.Prefix) bool { return p.Contains(form) }):
+		}
+		if slices.ContainsFunc(serviceRanges, func(p netip.Prefix) bool { return p.Contains(form) }) {
 			class += ", which some clusters use for Services"
 		}
 		return fmt.Errorf("%w: it is %s; to allow it, start the manager with --allow-provider-cidr", ErrAddressForbidden, class)
@@ -120,11 +123,21 @@ func (g *Guard) isAllowedExactly(forms []netip.Addr) bool {
 
 func (g *Guard) isAPIServer(forms []netip.Addr, port uint16) bool {
 	blocked := g.apiServer.Load()
-	return blocked != nil && slices.ContainsFunc(*blocked, func(server netip.AddrPort) bool {
-		return server.Port() == port && slices.ContainsFunc(forms, func(form netip.Addr) bool {
-			return form == server.Addr() || (isThisHost(form) && isThisHost(server.Addr()))
-		})
-	})
+	if blocked == nil {
+		return false
+	}
+	for _, server := range *blocked {
+		if server.Port() != port {
+			continue
+		}
+		for _, form := range forms {
+			areBothThisHost := isThisHost(form) && isThisHost(server.Addr())
+			if form == server.Addr() || areBothThisHost {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // isThisHost reports whether addr is a loopback or unspecified address. These are treated as equivalent, because a

@@ -54,18 +54,20 @@ func NewRedactor(secrets ...string) *Redactor {
 func (r *Redactor) With(secrets ...string) *Redactor {
 	out := NewRedactor(secrets...)
 	if r != nil {
-		out.forms, out.short = append(out.forms, r.forms...), append(out.short, r.short...)
+		out.forms = append(out.forms, r.forms...)
+		out.short = append(out.short, r.short...)
 	}
 	return out
 }
 
 func (r *Redactor) add(form string) {
 	form = lowerASCII(normalise(form))
-	switch {
-	case form == "":
-	case len(form) < minSecret:
+	if form == "" {
+		return
+	}
+	if len(form) < minSecret {
 		r.short = appendNew(r.short, form)
-	default:
+	} else {
 		r.forms = appendNew(r.forms, form)
 	}
 }
@@ -134,13 +136,15 @@ type interval struct{ start, end int }
 func (r *Redactor) find(folded string) []interval {
 	var hits []interval
 	for _, form := range r.forms {
-		for from := 0; ; {
-			at := strings.Index(folded[from:], form)
-			if at < 0 {
+		from := 0
+		for {
+			offset := strings.Index(folded[from:], form)
+			if offset < 0 {
 				break
 			}
-			hits = append(hits, interval{from + at, from + at + len(form)})
-			from += at + 1
+			start := from + offset
+			hits = append(hits, interval{start, start + len(form)})
+			from = start + 1 // Matches can overlap, as "abab" does in "ababab".
 		}
 	}
 	return hits
@@ -165,7 +169,8 @@ func (r *Redactor) trimPartial(text string) string {
 	if r == nil {
 		return text
 	}
-	folded, longest := lowerASCII(text), 0
+	folded := lowerASCII(text)
+	longest := 0
 	for _, form := range slices.Concat(r.forms, r.short) {
 		for n := min(len(form)-1, len(folded)); n > longest; n-- {
 			if strings.HasSuffix(folded, form[:n]) {

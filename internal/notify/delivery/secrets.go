@@ -43,7 +43,7 @@ func jsonForms(secret string) []string {
 		var buf bytes.Buffer
 		encoder := json.NewEncoder(&buf)
 		encoder.SetEscapeHTML(escapeHTML)
-		if encoder.Encode(secret) != nil {
+		if err := encoder.Encode(secret); err != nil {
 			continue
 		}
 		form := strings.Trim(strings.TrimSpace(buf.String()), `"`)
@@ -58,7 +58,8 @@ func base64Forms(secret string) []string {
 	var forms []string
 	for _, encoding := range []*base64.Encoding{base64.RawStdEncoding, base64.RawURLEncoding} {
 		for before := range 3 {
-			encoded := encoding.EncodeToString(append(make([]byte, before), secret...))
+			shifted := append(make([]byte, before), secret...)
+			encoded := encoding.EncodeToString(shifted)
 			// A character encodes six bits. Drop the characters that include bits of the neighbouring bytes.
 			begin := (before*8 + 5) / 6
 			end := (before + len(secret)) * 8 / 6

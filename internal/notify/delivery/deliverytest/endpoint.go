@@ -174,7 +174,8 @@ func (e *Endpoint) recordArrival(req *http.Request, body []byte) (*Call, admissi
 	call.Nth = len(e.calls)
 	e.inFlight[call.Key]++
 	e.open++
-	e.peakKey, e.peakAll = max(e.peakKey, e.inFlight[call.Key]), max(e.peakAll, e.open)
+	e.peakKey = max(e.peakKey, e.inFlight[call.Key])
+	e.peakAll = max(e.peakAll, e.open)
 	admitted := e.keys.admit(call)
 	call.Replayed = admitted.replayed
 	e.notify()
@@ -185,7 +186,8 @@ func (e *Endpoint) recordArrival(req *http.Request, body []byte) (*Call, admissi
 func (e *Endpoint) recordResponse(call *Call, status int) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	if e.endCall(call) {
+	wasInFlight := e.endCall(call)
+	if wasInFlight {
 		call.Status = status
 	}
 }
@@ -194,7 +196,10 @@ func (e *Endpoint) recordResponse(call *Call, status int) {
 func (e *Endpoint) recordDisconnect(call *Call) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	call.ClientGone = e.endCall(call) || call.ClientGone
+	wasInFlight := e.endCall(call)
+	if wasInFlight {
+		call.ClientGone = true
+	}
 }
 
 // endCall marks a request as no longer in flight. It returns false if the request had already ended. The caller must
@@ -205,7 +210,8 @@ func (e *Endpoint) endCall(call *Call) bool {
 	}
 	call.EndTime = e.now()
 	e.open--
-	if e.inFlight[call.Key]--; e.inFlight[call.Key] == 0 {
+	e.inFlight[call.Key]--
+	if e.inFlight[call.Key] == 0 {
 		delete(e.inFlight, call.Key)
 	}
 	e.notify()

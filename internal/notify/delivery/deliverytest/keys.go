@@ -118,8 +118,12 @@ func (s *keyStore) conflictStatus() int {
 // wasExecuted reports whether a Raw server started executing the request. A 4xx or 503 without a side effect means
 // that it did not.
 func wasExecuted(response Response) bool {
+	if response.Effect {
+		return true
+	}
 	status := response.status()
-	return response.Effect || (status != http.StatusServiceUnavailable && (status < 400 || status > 499))
+	isClientError := status >= 400 && status <= 499
+	return !isClientError && status != http.StatusServiceUnavailable
 }
 
 // unquote parses a structured-field string (RFC 9651 section 3.3.3).

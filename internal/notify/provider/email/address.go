@@ -21,9 +21,11 @@ func parseAddress(text string) (*mail.Address, error) {
 		return nil, fmt.Errorf("%q is not a valid email address: %w", text, err)
 	}
 	at := strings.LastIndexByte(address.Address, '@')
-	local, domain := address.Address[:at], domainOf(address)
+	local := address.Address[:at]
+	domain := domainOf(address)
 	if !isASCII(domain) {
-		if domain, err = idna.Lookup.ToASCII(domain); err != nil {
+		domain, err = idna.Lookup.ToASCII(domain)
+		if err != nil {
 			return nil, fmt.Errorf("%q has an invalid domain: %w", text, err)
 		}
 		if len(domain) > maxDomainBytes {
@@ -31,8 +33,8 @@ func parseAddress(text string) (*mail.Address, error) {
 		}
 	}
 	if !isASCII(local) {
-		return nil, fmt.Errorf(
-			"%q is not supported: the part before the @ must contain only ASCII characters, because many mail servers reject others", text)
+		return nil, fmt.Errorf("%q is not supported: the part before the @ must contain only ASCII characters, "+
+			"because many mail servers reject others", text)
 	}
 	address.Address = local + "@" + domain
 	return address, nil
@@ -52,15 +54,19 @@ func formatPath(address string) string { return (&mail.Address{Address: address}
 // parseLeniently also accepts what admission allows but RFC 5322 does not: a domain with a trailing dot, and
 // an unquoted display name with special characters. Parentheses are part of the name, not a comment.
 func parseLeniently(text string) (*mail.Address, error) {
-	name, mailbox := "", text
+	name := ""
+	mailbox := text
 	if i := strings.LastIndexByte(text, '<'); i >= 0 && strings.HasSuffix(text, ">") {
-		name, mailbox = strings.TrimSpace(text[:i]), text[i+1:len(text)-1]
+		name = strings.TrimSpace(text[:i])
+		mailbox = text[i+1 : len(text)-1]
 	}
 	address, err := mail.ParseAddress(strings.TrimSuffix(mailbox, "."))
 	if err != nil || name == "" {
 		return address, err
 	}
-	if strict, err := mail.ParseAddress(name + " " + formatPath(address.Address)); err == nil && !strings.Contains(name, "(") {
+	// Prefer the strict form, which decodes a quoted name, unless it would drop a comment, as in Ops (EU).
+	strict, err := mail.ParseAddress(name + " " + formatPath(address.Address))
+	if err == nil && !strings.Contains(name, "(") {
 		return strict, nil
 	}
 	address.Name = strings.Trim(name, `"`)

@@ -22,12 +22,13 @@ var errNoXOAuth2 = errors.New("oauth2 requires the authentication mechanism " + 
 
 // authenticate runs SMTP AUTH if a username is configured.
 func (s *Sender) authenticate(client *smtp.Client, mechanisms []string) error {
-	switch {
-	case s.cfg.Username == "":
+	if s.cfg.Username == "" {
 		return nil
-	case s.tokens == nil:
+	}
+	if s.tokens == nil {
 		return client.Auth(s.selectPasswordAuth(mechanisms))
-	case !slices.Contains(mechanisms, xoauth2):
+	}
+	if !slices.Contains(mechanisms, xoauth2) {
 		return errNoXOAuth2
 	}
 	return client.Auth(smtp.XOAuth2Auth(s.cfg.Username, s.token))
@@ -57,8 +58,10 @@ func (s *Sender) addLoginAdvice(result outcome.Result, mechanisms []string) outc
 // server verified, so PLAIN and LOGIN come first: servers can check them for every account. If no offered mechanism
 // is supported, it falls back to PLAIN so that the server's reply explains the failure.
 func (s *Sender) selectPasswordAuth(mechanisms []string) smtp.Auth {
-	user, password, host := s.cfg.Username, s.cfg.Password, s.cfg.Host
-	for _, candidate := range []struct {
+	user := s.cfg.Username
+	password := s.cfg.Password
+	host := s.cfg.Host
+	candidates := []struct {
 		mechanism string
 		auth      smtp.Auth
 	}{
@@ -67,7 +70,8 @@ func (s *Sender) selectPasswordAuth(mechanisms []string) smtp.Auth {
 		{"SCRAM-SHA-256", boundedSCRAM{smtp.ScramSHA256Auth(user, password)}},
 		{"SCRAM-SHA-1", boundedSCRAM{smtp.ScramSHA1Auth(user, password)}},
 		{"CRAM-MD5", smtp.CRAMMD5Auth(user, password)},
-	} {
+	}
+	for _, candidate := range candidates {
 		if slices.Contains(mechanisms, candidate.mechanism) {
 			return candidate.auth
 		}

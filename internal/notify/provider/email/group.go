@@ -38,16 +38,23 @@ type groupRow struct {
 
 // renderGroup renders a grouped message. The subject contains no user text.
 func renderGroup(group message.Group) (body string, fits bool) {
-	page := groupPage{Headline: group.Headline(), AnswerTitle: message.AnswerTitle, BoardTitle: message.BoardTitle, BoardURL: group.BoardURL}
+	page := groupPage{
+		Headline:    group.Headline(),
+		AnswerTitle: message.AnswerTitle,
+		BoardTitle:  message.BoardTitle,
+		BoardURL:    group.BoardURL,
+	}
 	c := content{Subject: page.Headline}
 	for _, entry := range group.Entries {
 		row := groupRow{Entry: entry}
 		if priority := string(entry.Priority); isUrgent(priority) && !group.IsFollowUp() {
-			row.Urgency, c.Importance = priority, "high"
+			row.Urgency = priority
+			c.Importance = "high"
 		}
 		page.Rows = append(page.Rows, row)
 	}
-	c.Text, c.HTML = renderGroupText(page), executeTemplate(groupTemplate, page)
+	c.Text = renderGroupText(page)
+	c.HTML = executeTemplate(groupTemplate, page)
 	body = message.MustJSON(c)
 	return body, len(body) <= maxGroupBody
 }

@@ -30,14 +30,14 @@ func checkHost(host string) error {
 	if !strings.Contains(address, "://") {
 		address = "//" + address
 	}
-	switch parsed, err := url.Parse(address); {
-	case err != nil || !isHost(parsed.Hostname()) || isMalformedIPv6(parsed):
+	parsed, err := url.Parse(address)
+	if err != nil || !isHost(parsed.Hostname()) || isMalformedIPv6(parsed) {
 		return errors.New(rule + ", such as smtp.example.com")
-	case parsed.Port() == "":
-		return fmt.Errorf("%s; set host to %q", rule, parsed.Hostname())
-	default:
-		return fmt.Errorf("%s; set host to %q and port to %s", rule, parsed.Hostname(), parsed.Port())
 	}
+	if parsed.Port() == "" {
+		return fmt.Errorf("%s; set host to %q", rule, parsed.Hostname())
+	}
+	return fmt.Errorf("%s; set host to %q and port to %s", rule, parsed.Hostname(), parsed.Port())
 }
 
 // isMalformedIPv6 reports whether the last group of an invalid IPv6 address was parsed as a port.

@@ -65,10 +65,11 @@ func (s *Sender) buildMessage(msg delivery.Message) (outgoingMessage, error) {
 	if c.Importance != "" {
 		m.SetGenHeader(gomail.HeaderImportance, c.Importance)
 	}
+	thread := id
 	if msg.Thread != "" && msg.Thread != id {
 		m.SetGenHeader(gomail.HeaderInReplyTo, msg.Thread)
 		m.SetGenHeader(gomail.HeaderReferences, msg.Thread)
-		id = msg.Thread
+		thread = msg.Thread
 	}
 	m.SetBodyString(gomail.TypeTextPlain, crlf.Replace(c.Text), chooseEncoding(c.Text))
 	m.AddAlternativeString(gomail.TypeTextHTML, crlf.Replace(c.HTML), chooseEncoding(c.HTML))
@@ -76,7 +77,12 @@ func (s *Sender) buildMessage(msg delivery.Message) (outgoingMessage, error) {
 	if _, err := m.WriteTo(&text); err != nil {
 		return outgoingMessage{}, fmt.Errorf("encoding the email: %w", err)
 	}
-	return outgoingMessage{text: text.Bytes(), recipients: newRecipientList(msg, to), hasOwnRecipient: msg.Recipient != "", thread: id}, nil
+	return outgoingMessage{
+		text:            text.Bytes(),
+		recipients:      newRecipientList(msg, to),
+		hasOwnRecipient: msg.Recipient != "",
+		thread:          thread,
+	}, nil
 }
 
 // maxLineBytes is the limit for a line of a message (RFC 5322 section 2.1.1).
@@ -106,6 +112,7 @@ func chooseEncoding(text string) gomail.PartOption {
 			nonASCII++
 		}
 	}
+	// Quoted-printable adds 2*nonASCII bytes, and base64 adds len(text)/3.
 	if 6*nonASCII > len(text) {
 		return gomail.WithPartEncoding(gomail.EncodingB64)
 	}

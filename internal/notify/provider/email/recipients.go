@@ -28,7 +28,8 @@ func newRecipientList(msg delivery.Message, to []*mail.Address) recipientList {
 		r := outcome.Recipient{ID: outcome.RecipientID(msg.Key, address.Address), Address: address.Address}
 		for _, earlier := range msg.Progress {
 			if earlier.ID == r.ID && earlier.State != outcome.RecipientDeferred {
-				r.State, r.Message = earlier.State, earlier.Message
+				r.State = earlier.State
+				r.Message = earlier.Message
 			}
 		}
 		list.all = append(list.all, r)
@@ -55,27 +56,37 @@ func (l recipientList) hasNothingToResend() bool {
 // setPendingState sets the same result for all pending recipients.
 func (l recipientList) setPendingState(state outcome.RecipientState, message string) {
 	for _, r := range l.listPending() {
-		r.State, r.Message = state, message
+		r.State = state
+		r.Message = message
 	}
 }
 
-// summarize returns the result of an attempt after which every recipient has a state and at least one has received the message. class is
-// Accepted if this attempt delivered a copy.
+// summarize returns the result of an attempt after which every recipient has a state and at least one has received the
+// message. class is Accepted if this attempt delivered a copy.
 func (l recipientList) summarize(class outcome.Class) outcome.Result {
-	result := outcome.Result{Class: class, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonPartiallyDelivered, Recipients: l.all}
+	result := outcome.Result{
+		Class:      class,
+		Follow:     outcome.FollowDeadLetter,
+		Reason:     outcome.ReasonPartiallyDelivered,
+		Recipients: l.all,
+	}
 	var failures []string
 	for _, r := range l.all {
 		if r.State == outcome.RecipientDeferred {
-			result.Follow, result.Reason = outcome.FollowRetry, outcome.ReasonRecipientsDeferred
+			result.Follow = outcome.FollowRetry
+			result.Reason = outcome.ReasonRecipientsDeferred
 		}
 		if r.State != outcome.RecipientAccepted {
 			failures = append(failures, "; not sent to "+r.Address+": "+cmp.Or(r.Message, "rejected earlier"))
 		}
 	}
 	if len(failures) == 0 {
-		result.Class, result.Follow, result.Reason = outcome.Accepted, outcome.FollowNone, outcome.ReasonAccepted
+		result.Class = outcome.Accepted
+		result.Follow = outcome.FollowNone
+		result.Reason = outcome.ReasonAccepted
 	}
-	result.Message = fmt.Sprintf("accepted for %d of %d recipients%s", len(l.all)-len(failures), len(l.all), strings.Join(failures, ""))
+	accepted := len(l.all) - len(failures)
+	result.Message = fmt.Sprintf("accepted for %d of %d recipients%s", accepted, len(l.all), strings.Join(failures, ""))
 	return result
 }
 
@@ -92,11 +103,16 @@ func classifyRecipientError(reply *textproto.Error) outcome.RecipientState {
 // rankRecipientError returns a lower number for a reply that should determine the result if the server accepts no
 // recipient. A failure that can end by itself takes precedence over a permanent one.
 func rankRecipientError(reply *textproto.Error) int {
+	// Other replies rank by their code, so that 4xx comes before 5xx.
+	const (
+		rankFirst           = 0
+		rankBeforePermanent = 499
+	)
 	switch found := findLimit(reply, stepRcpt); {
 	case found == senderQuota:
-		return 0
+		return rankFirst
 	case found == fullMailbox && reply.Code >= 500:
-		return 499
+		return rankBeforePermanent
 	}
 	return reply.Code
 }

@@ -29,8 +29,11 @@ var (
 	stepTLS      = step{"cannot establish TLS with the mail server (spec.email.tls)", outcome.ReasonTLSFailed}
 	stepAuth     = step{"authentication with the mail server failed (spec.email.auth)", outcome.ReasonUnauthorized}
 	stepMail     = step{"the mail server did not accept the sender (spec.email.from)", outcome.ReasonForbidden}
-	stepRcpt     = step{"the mail server did not accept any recipient (spec.email.to, spec.recipients or the assignee)", outcome.ReasonEndpointNotFound}
-	stepData     = step{"the mail server did not accept the message", outcome.ReasonForbidden}
+	stepRcpt     = step{
+		"the mail server did not accept any recipient (spec.email.to, spec.recipients or the assignee)",
+		outcome.ReasonEndpointNotFound,
+	}
+	stepData = step{"the mail server did not accept the message", outcome.ReasonForbidden}
 )
 
 // stepError is an error annotated with the step at which it occurred.
@@ -69,15 +72,19 @@ func (s *Sender) classifyUnsent(ctx context.Context, err error) outcome.Result {
 		at = f.step
 	}
 	text := s.redactor.Error(err)
-	reply, replied := errors.AsType[*textproto.Error](err)
-	switch {
-	case replied && (at != stepTLS || findLimit(reply, at) != noLimit):
-		result := classifyCommandReply(reply, at)
-		result.Message = text
-		return result
-	case errors.Is(err, errNoXOAuth2):
+	if reply, replied := errors.AsType[*textproto.Error](err); replied {
+		// A negative reply to STARTTLS is a TLS failure, unless it reports a limit, such as too many connections.
+		isTLSFailure := at == stepTLS && findLimit(reply, at) == noLimit
+		if !isTLSFailure {
+			result := classifyCommandReply(reply, at)
+			result.Message = text
+			return result
+		}
+	}
+	if errors.Is(err, errNoXOAuth2) {
 		return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: outcome.ReasonUnauthorized, Message: text}
-	case ctx.Err() != nil:
+	}
+	if ctx.Err() != nil {
 		result := delivery.StoppedBefore(ctx, s.redactor)
 		result.Message += "; " + at.description
 		if at == stepGreeting && s.cfg.TLS != Implicit {
@@ -85,7 +92,8 @@ func (s *Sender) classifyUnsent(ctx context.Context, err error) outcome.Result {
 		}
 		result.Message = s.redactor.Text(result.Message)
 		return result
-	case at == stepTLS:
+	}
+	if at == stepTLS {
 		return outcome.NotSent(outcome.ReasonTLSFailed, text)
 	}
 	return outcome.NotSent(delivery.ClassifyDialError(err), text)
@@ -93,22 +101,34 @@ func (s *Sender) classifyUnsent(ctx context.Context, err error) outcome.Result {
 
 // classifyCommandReply classifies a negative reply received before the terminating dot.
 func classifyCommandReply(reply *textproto.Error, at step) outcome.Result {
-	switch found := findLimit(reply, at); {
-	case found == senderQuota || reply.Code < 500:
+	found := findLimit(reply, at)
+	if found == senderQuota || reply.Code < 500 {
 		return classifyTemporaryFailure(found)
-	case found == fullMailbox:
-		return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused}
-	case reply.Code == 530 || reply.Code == 534 || reply.Code == 535 || reply.Code == 538: // RFC 4954 section 6.
-		at = stepAuth
-	case strings.HasPrefix(reply.Msg, "5.7.30 Basic auth"): // Exchange Online has disabled passwords.
-		at = stepAuth
 	}
-	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: at.reason}
+	if found == fullMailbox {
+		return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonRefused}
+	}
+	reason := at.reason
+	if isAuthFailure(reply) {
+		reason = stepAuth.reason
+	}
+	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowPause, Reason: reason}
+}
+
+// isAuthFailure reports whether a reply is about authentication. It can come at any step, such as 530 in reply to MAIL.
+func isAuthFailure(reply *textproto.Error) bool {
+	switch reply.Code {
+	case 530, 534, 535, 538: // RFC 4954 section 6.
+		return true
+	}
+	return strings.HasPrefix(reply.Msg, "5.7.30 Basic auth") // Exchange Online has disabled passwords.
 }
 
 // classifyDataReply classifies the reply to the terminating dot.
 func classifyDataReply(reply *textproto.Error) outcome.Result {
-	switch class, found := reply.Code/100, findLimit(reply, stepData); {
+	class := reply.Code / 100
+	found := findLimit(reply, stepData)
+	switch {
 	case class == 2:
 		return outcome.Result{Class: outcome.Accepted, Follow: outcome.FollowNone, Reason: outcome.ReasonAccepted}
 	case class == 4, class == 5 && found == senderQuota:

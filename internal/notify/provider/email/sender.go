@@ -69,8 +69,9 @@ func (c *Config) secrets() []string {
 	if c.Password == "" {
 		return nil
 	}
-	encoded := base64.StdEncoding.EncodeToString
-	return []string{c.Password, encoded([]byte(c.Password)), encoded([]byte("\x00" + c.Username + "\x00" + c.Password))}
+	encode := base64.StdEncoding.EncodeToString
+	plainAuth := "\x00" + c.Username + "\x00" + c.Password
+	return []string{c.Password, encode([]byte(c.Password)), encode([]byte(plainAuth))}
 }
 
 // Sender sends notifications through one SMTP server, using a new connection for each. It is safe for concurrent use.
@@ -106,9 +107,12 @@ func New(cfg Config) (*Sender, error) {
 		return nil, err
 	}
 	guard := cmp.Or(cfg.Network.Guard, &delivery.Guard{})
+	serverName := strings.TrimSuffix(cmp.Or(cfg.ServerName, cfg.Host), ".")
 	s := &Sender{
-		cfg: cfg, from: from, domain: domainOf(from),
-		tls:      &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots, ServerName: strings.TrimSuffix(cmp.Or(cfg.ServerName, cfg.Host), ".")},
+		cfg:      cfg,
+		from:     from,
+		domain:   domainOf(from),
+		tls:      &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots, ServerName: serverName},
 		dialer:   net.Dialer{Control: guard.Control},
 		redactor: delivery.NewRedactor(cfg.secrets()...),
 	}
@@ -122,7 +126,8 @@ func New(cfg Config) (*Sender, error) {
 		}
 	}
 	if cfg.OAuth2 != nil {
-		if s.tokens, err = oauth.NewSource(*cfg.OAuth2, cfg.Network); err != nil {
+		s.tokens, err = oauth.NewSource(*cfg.OAuth2, cfg.Network)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -140,7 +145,11 @@ func (s *Sender) Preview(msg delivery.Message) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	commands := []string{fmt.Sprintf("Mail server: %s (TLS: %s)", s.address(), s.cfg.TLS), "", "MAIL FROM:" + formatPath(s.from.Address)}
+	commands := []string{
+		fmt.Sprintf("Mail server: %s (TLS: %s)", s.address(), s.cfg.TLS),
+		"",
+		"MAIL FROM:" + formatPath(s.from.Address),
+	}
 	for _, to := range out.recipients.listPending() {
 		commands = append(commands, "RCPT TO:"+formatPath(to.Address))
 	}
@@ -166,7 +175,8 @@ func (s *Sender) send(ctx context.Context, msg delivery.Message) outcome.Result 
 	if out.recipients.hasNothingToResend() {
 		return s.summarizeUnsent(out) // The outstanding recipients were removed from the provider.
 	}
-	sendCtx, cancel := context.WithTimeoutCause(ctx, s.cfg.Timeout, fmt.Errorf("spec.timeout (%s) expired: %w", s.cfg.Timeout, context.DeadlineExceeded))
+	expired := fmt.Errorf("spec.timeout (%s) expired: %w", s.cfg.Timeout, context.DeadlineExceeded)
+	sendCtx, cancel := context.WithTimeoutCause(ctx, s.cfg.Timeout, expired)
 	defer cancel()
 	if sendCtx.Err() != nil {
 		return delivery.StoppedBefore(sendCtx, s.redactor)
@@ -176,7 +186,8 @@ func (s *Sender) send(ctx context.Context, msg delivery.Message) outcome.Result 
 	}
 	return s.tokens.Authorize(sendCtx, func(token string) outcome.Result {
 		authorized := *s
-		authorized.token, authorized.redactor = token, s.redactor.With(token)
+		authorized.token = token
+		authorized.redactor = s.redactor.With(token)
 		return authorized.transmit(ctx, sendCtx, out)
 	})
 }
@@ -190,20 +201,29 @@ func (s *Sender) transmit(ctx, sendCtx context.Context, out outgoingMessage) out
 	defer func() { _ = conn.Close() }()
 	stopCloseOnCancel := context.AfterFunc(sendCtx, func() { _ = conn.Close() })
 	t, err := s.beginTransfer(sendCtx, conn, out)
-	switch found := findLimitInError(err); {
-	case out.recipients.hasNothingToResend() && found != senderQuota:
+	found := findLimitInError(err)
+	if out.recipients.hasNothingToResend() && found != senderQuota {
+		// The server accepted none of the remaining recipients. A sender quota is classified below, and pauses the provider.
 		return s.summarizeUnsent(out)
-	case found == fullMailbox && !out.hasOwnRecipient:
+	}
+	if found == fullMailbox && !out.hasOwnRecipient {
 		// No other recipient can replace the default ones, so wait for free space.
 		return outcome.NotSent(outcome.ReasonUnavailable, s.redactor.Error(err))
-	case err != nil:
-		return s.addLoginAdvice(s.classifyUnsent(sendCtx, err), t.mechanisms)
-	case !stopCloseOnCancel():
-		return delivery.StoppedBefore(sendCtx, s.redactor)
 	}
-	replyCtx, cancel := context.WithTimeoutCause(ctx, s.cfg.ReplyTimeout, fmt.Errorf("spec.email.replyTimeout (%s) expired: %w", s.cfg.ReplyTimeout, context.DeadlineExceeded))
+	if err != nil {
+		result := s.classifyUnsent(sendCtx, err)
+		return s.addLoginAdvice(result, t.mechanisms)
+	}
+	isStillOpen := stopCloseOnCancel()
+	if !isStillOpen {
+		return delivery.StoppedBefore(sendCtx, s.redactor) // sendCtx ended before the terminating dot.
+	}
+
+	expired := fmt.Errorf("spec.email.replyTimeout (%s) expired: %w", s.cfg.ReplyTimeout, context.DeadlineExceeded)
+	replyCtx, cancel := context.WithTimeoutCause(ctx, s.cfg.ReplyTimeout, expired)
 	defer cancel()
-	defer context.AfterFunc(replyCtx, func() { _ = conn.Close() })()
+	stopCloseOnReplyTimeout := context.AfterFunc(replyCtx, func() { _ = conn.Close() })
+	defer stopCloseOnReplyTimeout()
 	return s.finishTransfer(replyCtx, t, out)
 }
 
@@ -228,7 +248,8 @@ func (s *Sender) finishTransfer(ctx context.Context, t transfer, out outgoingMes
 	case !replied && ctx.Err() != nil:
 		return delivery.StoppedInFlight(ctx, s.redactor)
 	case !replied:
-		return outcome.NoResponse(outcome.ReasonConnectionLost, "the message was sent, but the mail server did not confirm it: "+s.redactor.Error(err))
+		return outcome.NoResponse(outcome.ReasonConnectionLost,
+			"the message was sent, but the mail server did not confirm it: "+s.redactor.Error(err))
 	}
 	sendQuit(t.client)
 	return s.classifyFinalReply(reply, out)
@@ -236,12 +257,16 @@ func (s *Sender) finishTransfer(ctx context.Context, t transfer, out outgoingMes
 
 // classifyFinalReply applies the reply to the whole message to the recipients that passed RCPT.
 func (s *Sender) classifyFinalReply(reply *textproto.Error, out outgoingMessage) outcome.Result {
-	result, text := classifyDataReply(reply), "the mail server replied "+formatReply(reply)
+	result := classifyDataReply(reply)
+	text := "the mail server replied " + formatReply(reply)
 	switch {
 	case result.Class == outcome.Accepted:
 		out.recipients.setPendingState(outcome.RecipientAccepted, "")
-		if summary := out.recipients.summarize(outcome.Accepted); out.recipients.isResumed || !summary.IsComplete() {
-			result, text = summary, summary.Message+"; "+text
+		summary := out.recipients.summarize(outcome.Accepted)
+		// A message that reached every recipient at once needs no list of them.
+		if out.recipients.isResumed || !summary.IsComplete() {
+			result = summary
+			text = summary.Message + "; " + text
 		}
 		result.Receipt = out.thread
 	case result.Follow == outcome.FollowDeadLetter && out.recipients.isResumed:
@@ -255,7 +280,8 @@ func (s *Sender) classifyFinalReply(reply *textproto.Error, out outgoingMessage)
 // summarizeUnsent returns the result of a resumed delivery that delivered no further copy.
 func (s *Sender) summarizeUnsent(out outgoingMessage) outcome.Result {
 	result := out.recipients.summarize(outcome.Rejected)
-	result.Message, result.Receipt = s.redactor.Text(result.Message), out.thread
+	result.Message = s.redactor.Text(result.Message)
+	result.Receipt = out.thread
 	return result
 }
 

@@ -42,25 +42,36 @@ func (s *Sender) beginTransfer(ctx context.Context, conn net.Conn, out outgoingM
 	if err != nil {
 		return transfer{}, &stepError{stepGreeting, err}
 	}
-	t := transfer{client: client}
-	if err = s.sendHello(client); err == nil {
-		_, offered := client.Extension("AUTH")
-		t.mechanisms = strings.Fields(strings.ToUpper(offered))
-		err = wrapStepError(stepAuth, s.authenticate(client, t.mechanisms))
-	}
-	if err == nil {
-		err = s.sendEnvelope(client, out.recipients)
-	}
-	if err == nil {
-		t.data, err = client.Data()
-		err = wrapStepError(stepData, err)
-	}
+	t, err := s.sendCommands(client, out.recipients)
 	if err != nil {
 		sendQuit(client)
 		return t, err
 	}
 	_, err = t.data.Write(out.text)
 	return t, wrapStepError(stepData, err)
+}
+
+// sendCommands sends the commands from EHLO to DATA. After an error, the transfer still has the mechanisms that the
+// server offered, for the error message.
+func (s *Sender) sendCommands(client *smtp.Client, recipients recipientList) (transfer, error) {
+	t := transfer{client: client}
+	if err := s.sendHello(client); err != nil {
+		return t, err
+	}
+	_, offered := client.Extension("AUTH")
+	t.mechanisms = strings.Fields(strings.ToUpper(offered))
+	if err := s.authenticate(client, t.mechanisms); err != nil {
+		return t, &stepError{stepAuth, err}
+	}
+	if err := s.sendEnvelope(client, recipients); err != nil {
+		return t, err
+	}
+	data, err := client.Data()
+	if err != nil {
+		return t, &stepError{stepData, err}
+	}
+	t.data = data
+	return t, nil
 }
 
 // sendHello sends EHLO and starts TLS.
@@ -96,7 +107,8 @@ func (s *Sender) sendEnvelope(client *smtp.Client, recipients recipientList) err
 		if !replied {
 			return &stepError{stepRcpt, err}
 		}
-		to.State, to.Message = classifyRecipientError(reply), s.redactor.Text(formatReply(reply))
+		to.State = classifyRecipientError(reply)
+		to.Message = s.redactor.Text(formatReply(reply))
 		if lowest == nil || rankRecipientError(reply) < rankRecipientError(lowest) {
 			lowest = reply
 		}

@@ -23,15 +23,18 @@ type Type struct{}
 
 // Secrets returns the references to the CA bundle and the credentials.
 func (Type) Secrets(p *v1alpha1.NotificationProvider) []v1alpha1.SecretKeyReference {
-	var refs []v1alpha1.SecretKeyReference
 	spec := p.Spec.Email
-	if spec != nil && spec.TLS != nil && spec.TLS.CASecretRef != nil {
+	if spec == nil {
+		return nil
+	}
+	var refs []v1alpha1.SecretKeyReference
+	if spec.TLS != nil && spec.TLS.CASecretRef != nil {
 		refs = append(refs, *spec.TLS.CASecretRef)
 	}
-	switch {
-	case spec == nil || spec.Auth == nil:
+	if spec.Auth == nil {
 		return refs
-	case spec.Auth.OAuth2 != nil:
+	}
+	if spec.Auth.OAuth2 != nil {
 		return append(refs, oauth.ListSecrets(spec.Auth.OAuth2)...)
 	}
 	return append(refs, spec.Auth.PasswordFrom.SecretKeyRef)
@@ -64,7 +67,9 @@ func (Type) RenderGroup(_ *v1alpha1.NotificationProvider, group message.Group) (
 }
 
 // Open returns a Sender.
-func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error) {
+func (Type) Open(
+	p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network,
+) (delivery.Sender, error) {
 	spec := p.Spec.Email
 	if spec == nil {
 		return nil, errors.New("spec.email is missing")
@@ -73,8 +78,13 @@ func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKe
 		return nil, &delivery.FieldError{Field: "spec.email.host", Err: err}
 	}
 	cfg := Config{
-		Host: spec.Host, TLS: StartTLS, From: spec.From, Hello: spec.Hello,
-		Timeout: p.Spec.Timeout.Duration, ReplyTimeout: replyTimeout(p), Network: network,
+		Host:         spec.Host,
+		TLS:          StartTLS,
+		From:         spec.From,
+		Hello:        spec.Hello,
+		Timeout:      p.Spec.Timeout.Duration,
+		ReplyTimeout: replyTimeout(p),
+		Network:      network,
 	}
 	for _, address := range spec.To {
 		cfg.To = append(cfg.To, string(address))

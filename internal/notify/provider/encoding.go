@@ -19,7 +19,8 @@ func encodeBody(value any, configured string) (body, contentType string, err err
 	if text, ok := value.(string); ok {
 		return text, cmp.Or(configured, "text/plain; charset=utf-8"), nil
 	}
-	if mediaType, _, _ := strings.Cut(configured, ";"); strings.EqualFold(mediaType, formMediaType) {
+	mediaType, _, _ := strings.Cut(configured, ";")
+	if strings.EqualFold(mediaType, formMediaType) {
 		body, err = encodeForm(value)
 	} else {
 		body, err = message.JSON(value)

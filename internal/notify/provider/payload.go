@@ -49,8 +49,9 @@ const (
 
 // customization is a provider's compiled expression.
 type customization struct {
-	// field is the field that holds the expression, or empty if the provider has none.
-	field   string
+	// field is the path of the field that holds the expression.
+	field string
+	// program is nil if the provider has no expression.
 	program *expression.Program
 	// isBody is true if the expression returns the whole request body.
 	isBody bool
@@ -60,12 +61,17 @@ type customization struct {
 
 // compileCustomization compiles the provider's expression, if it has one.
 func compileCustomization(t Type, p *v1alpha1.NotificationProvider) (customization, error) {
-	c, source, resultType := customization{field: fieldText}, p.Spec.Text, expression.Text
+	c := customization{field: fieldText}
+	source := p.Spec.Text
+	resultType := expression.Text
 	if p.Spec.Headline != "" {
-		c.field, source = fieldHeadline, p.Spec.Headline
+		c.field = fieldHeadline
+		source = p.Spec.Headline
 	}
 	if custom, ok := t.(CustomBodyType); ok {
-		c, source, resultType = customization{field: custom.BodyField(), isBody: true, contentType: custom.ContentType(p)}, custom.Body(p), expression.Document
+		c = customization{field: custom.BodyField(), isBody: true, contentType: custom.ContentType(p)}
+		source = custom.Body(p)
+		resultType = expression.Document
 	}
 	if source == "" {
 		return customization{}, nil
@@ -82,14 +88,16 @@ func compileCustomization(t Type, p *v1alpha1.NotificationProvider) (customizati
 // its expression does not compile.
 func Validate(p *v1alpha1.NotificationProvider) error {
 	t, err := TypeOf(p)
-	if err == nil {
-		_, err = compileCustomization(t, p)
+	if err != nil {
+		return err
 	}
+	_, err = compileCustomization(t, p)
 	return err
 }
 
-// RenderPayload renders the payload that an outbox stores for an event. It returns the same errors as Validate. If the expression fails
-// only for this event, RenderPayload falls back to the type's default rendering and records the failure in ExpressionError.
+// RenderPayload renders the payload that an outbox stores for an event. It returns the same errors as Validate. If the
+// expression fails only for this event, RenderPayload falls back to the type's default rendering and records the failure in
+// ExpressionError.
 func RenderPayload(p *v1alpha1.NotificationProvider, event message.Event) (v1alpha1.Payload, error) {
 	t, err := TypeOf(p)
 	if err != nil {
@@ -99,21 +107,25 @@ func RenderPayload(p *v1alpha1.NotificationProvider, event message.Event) (v1alp
 	if err != nil {
 		return v1alpha1.Payload{}, err
 	}
-	if filter, ok := t.(AnswerURLFilter); event.Data.Digest || (ok && !filter.ShouldIncludeAnswerURL(p)) {
+	if event.Data.Digest {
+		event.Data.AnswerURL = ""
+	}
+	if filter, ok := t.(AnswerURLFilter); ok && !filter.ShouldIncludeAnswerURL(p) {
 		event.Data.AnswerURL = ""
 	}
 	zone, _ := TimeZone(p) // The provider's status reports an unknown time zone.
 	event = event.In(zone)
 	event.OmitsCommands = p.Spec.Commands == v1alpha1.CommandsOmit
 	payload := v1alpha1.Payload{Format: p.Spec.Type}
-	if c.field != "" {
+	if c.program != nil {
 		text, contentType, err := c.render(event)
 		switch {
 		case err != nil:
 			payload.ExpressionError = apiutil.Shorten(c.field+" failed: "+err.Error(), maxErrorLength)
 			payload.ProviderGeneration = p.Generation
 		case c.isBody:
-			payload.Body, payload.ContentType = text, contentType
+			payload.Body = text
+			payload.ContentType = contentType
 			return payload, nil
 		case event.Data.Digest:
 			event = event.WithDigestHeadline(text)
@@ -133,6 +145,7 @@ func RenderPayload(p *v1alpha1.NotificationProvider, event message.Event) (v1alp
 
 // render evaluates the expression, truncating the event's description until the result fits.
 func (c customization) render(event message.Event) (text, contentType string, err error) {
+	// Fit may evaluate several versions of the event. contentType and err are those of the last evaluation.
 	text = message.Fit(event, maxBodyBytes, func(e message.Event) string {
 		text, contentType, err = c.evaluate(e)
 		return text

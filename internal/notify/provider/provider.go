@@ -38,7 +38,9 @@ type Type interface {
 	// Open returns a sender. The secret function reads any key of the Secrets that the Secrets method lists, and its
 	// errors are returned unchanged. Any other error describes a problem with the provider's configuration and
 	// contains no secrets.
-	Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error)
+	Open(
+		p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network,
+	) (delivery.Sender, error)
 }
 
 // TypeOf returns the provider's type. It returns an error if the type is unknown, which can happen while this version runs
@@ -92,7 +94,8 @@ func ApplyDefaults(p *v1alpha1.NotificationProvider) {
 		return
 	}
 	if retention := t.IdempotencyWindow(p); retention > 0 {
-		p.Spec.Idempotency.Mode, p.Spec.Idempotency.Window = v1alpha1.IdempotencyKeyed, metav1.Duration{Duration: retention}
+		p.Spec.Idempotency.Mode = v1alpha1.IdempotencyKeyed
+		p.Spec.Idempotency.Window = metav1.Duration{Duration: retention}
 	} else {
 		p.Spec.Idempotency.Mode = v1alpha1.IdempotencyNone
 	}

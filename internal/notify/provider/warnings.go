@@ -28,15 +28,18 @@ func ListWarnings(p *v1alpha1.NotificationProvider, sender delivery.Sender) []Wa
 			"if the braces are intended, write them as %7B and %7D"})
 	}
 	// After a lost response, the next attempt waits until the claim has expired.
-	keys, lease := p.Spec.Idempotency, p.Spec.LeaseDuration.Duration
+	keys := p.Spec.Idempotency
+	lease := p.Spec.LeaseDuration.Duration
 	if keys.Mode == v1alpha1.IdempotencyKeyed && keys.Window.Duration <= lease {
 		out = append(out, Warning{v1alpha1.ReasonIdempotencyWindowTooShort, fmt.Sprintf(
-			"a lost response causes a duplicate, because the retry waits for spec.leaseDuration (%s) and the receiver forgets the key after %s: "+
+			"a lost response causes a duplicate, because the retry waits for spec.leaseDuration (%s) "+
+				"and the receiver forgets the key after %s: "+
 				"set leaseDuration and retry.maxBackoff well below spec.idempotency.window", lease, keys.Window.Duration)})
 	}
 	if zone, ok := TimeZone(p); !ok {
 		out = append(out, Warning{v1alpha1.ReasonTimeZoneUnknown, fmt.Sprintf(
-			"spec.timeZone %s is unknown, so messages show times in %s: use %s", p.Spec.TimeZone, zone, datetime.SuggestZone(p.Spec.TimeZone))})
+			"spec.timeZone %s is unknown, so messages show times in %s: use %s",
+			p.Spec.TimeZone, zone, datetime.SuggestZone(p.Spec.TimeZone))})
 	}
 	return out
 }

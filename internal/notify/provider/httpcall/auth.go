@@ -14,7 +14,8 @@ func (c *Client) HasAuthorization() bool { return c.header.Get("Authorization") 
 // WithBearerToken returns a Client that shares the connections of c, sends the token, and redacts it.
 func (c *Client) WithBearerToken(token string) *Client {
 	out := *c
-	out.header, out.redactor = c.header.Clone(), c.redactor.With(token)
+	out.header = c.header.Clone()
+	out.redactor = c.redactor.With(token)
 	out.header.Set("Authorization", "Bearer "+token)
 	return &out
 }

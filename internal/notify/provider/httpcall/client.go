@@ -65,7 +65,12 @@ func New(cfg Config) (*Client, error) {
 		return nil, err
 	}
 	guard := cmp.Or(cfg.Network.Guard, &delivery.Guard{})
-	transport := newTransport(guard, &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots, GetClientCertificate: getClientCert, ServerName: cfg.ServerName})
+	transport := newTransport(guard, &tls.Config{
+		MinVersion:           tls.VersionTLS12,
+		RootCAs:              roots,
+		GetClientCertificate: getClientCert,
+		ServerName:           cfg.ServerName,
+	})
 	if cfg.Network.Transport != nil {
 		transport.RegisterProtocol("http", cfg.Network.Transport)
 	}
@@ -77,9 +82,16 @@ func New(cfg Config) (*Client, error) {
 		configureProxy(transport, proxy, header.Get("User-Agent"))
 	}
 	return &Client{
-		url: u, urlIsSecret: cfg.URLIsSecret, header: header, redactor: cfg.newRedactor(u, proxy),
-		method: cmp.Or(cfg.Method, http.MethodPost), guard: guard, proxy: proxy, transport: transport,
-		parameter: cfg.Parameter, hasBraces: strings.ContainsAny(cfg.URL, "{}"),
+		url:         u,
+		urlIsSecret: cfg.URLIsSecret,
+		header:      header,
+		redactor:    cfg.newRedactor(u, proxy),
+		method:      cmp.Or(cfg.Method, http.MethodPost),
+		guard:       guard,
+		proxy:       proxy,
+		transport:   transport,
+		parameter:   cfg.Parameter,
+		hasBraces:   strings.ContainsAny(cfg.URL, "{}"),
 	}, nil
 }
 
@@ -127,7 +139,8 @@ type bodyRecorder struct {
 // Read implements io.Reader.
 func (r bodyRecorder) Read(p []byte) (int, error) {
 	n, err := r.from.Read(p)
-	r.to.Body, r.to.IsComplete = append(r.to.Body, p[:n]...), errors.Is(err, io.EOF)
+	r.to.Body = append(r.to.Body, p[:n]...)
+	r.to.IsComplete = errors.Is(err, io.EOF)
 	return n, err
 }
 
@@ -162,7 +175,8 @@ func (c *Client) Post(ctx context.Context, r Request, classify Classifier) outco
 	callCtx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	tracker := &requestTracker{}
-	req := c.newRequest(r).WithContext(httptrace.WithClientTrace(callCtx, tracker.trace()))
+	tracedCtx := httptrace.WithClientTrace(callCtx, tracker.trace())
+	req := c.newRequest(r).WithContext(tracedCtx)
 	// Add the traceparent header if ctx is part of a trace.
 	propagation.TraceContext{}.Inject(ctx, propagation.HeaderCarrier(req.Header))
 
@@ -172,9 +186,11 @@ func (c *Client) Post(ctx context.Context, r Request, classify Classifier) outco
 		return c.classifyError(ctx, tracker, err)
 	}
 	defer func() { _ = resp.Body.Close() }()
+	// A body that stalls blocks its reader, and only cancelling the request ends that read.
 	bodyCtx, done := context.WithTimeoutCause(ctx, bodyTimeout, errBodyTimeout)
 	defer done()
-	defer context.AfterFunc(bodyCtx, func() { cancel(context.Cause(bodyCtx)) })()
+	stopCancelOnTimeout := context.AfterFunc(bodyCtx, func() { cancel(context.Cause(bodyCtx)) })
+	defer stopCancelOnTimeout()
 	return c.classifyResponse(resp, r.Time, classify)
 }
 
@@ -214,11 +230,13 @@ func (c *Client) classifyResponse(resp *http.Response, now time.Time, classify C
 		// A forwarded response is indistinguishable from one that the proxy generated.
 		result.Message += " (possibly from the proxy " + c.proxy.Host + ")"
 	}
-	switch {
-	case result.Reason == outcome.ReasonRedirected:
+	if result.Reason == outcome.ReasonRedirected {
 		// Omit the body, which only links to the same location.
 		result.Message = c.describeRedirect(result.Message, resp)
-	case excerpt != "" && result.Receipt == "": // A receipt means that the body was parsed.
+		return result
+	}
+	wasBodyParsed := result.Receipt != ""
+	if excerpt != "" && !wasBodyParsed {
 		result.Message = c.redactor.Text(result.Message + ": " + excerpt)
 	}
 	return result

@@ -141,13 +141,16 @@ func (w *requestTracker) trace() *httptrace.ClientTrace {
 func (w *requestTracker) gotConn(got net.Conn) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.assigned, w.conn, w.shared = true, nil, false
+	w.assigned = true
+	w.conn = nil
+	w.shared = false
 	if tlsConn, ok := got.(*tls.Conn); ok {
 		w.shared = tlsConn.ConnectionState().NegotiatedProtocol == "h2"
 		got = tlsConn.NetConn()
 	}
 	if counting, ok := got.(*countingConn); ok {
-		w.conn, w.writesBefore = counting, counting.writeCount()
+		w.conn = counting
+		w.writesBefore = counting.writeCount()
 	}
 }
 
@@ -163,12 +166,13 @@ func (w *requestTracker) isHTTP2() bool {
 func (w *requestTracker) mayHaveWritten() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	switch {
-	case !w.assigned:
-		return false
-	case w.conn == nil:
-		return true
-	case w.shared:
+	if !w.assigned {
+		return false // The request failed before it had a connection.
+	}
+	if w.conn == nil {
+		return true // The writes of this connection are not counted.
+	}
+	if w.shared {
 		// Do not seal a connection that other requests may still be using.
 		return !w.conn.isSealedAt(w.writesBefore)
 	}

@@ -32,7 +32,8 @@ func PrependMembers(object []byte, members ...Member) ([]byte, error) {
 		}
 		out = append(out, message.MustJSON(member.Name)+":"+value+","...)
 	}
-	if bytes.HasPrefix(bytes.TrimLeft(rest, " \t\r\n"), []byte("}")) {
+	isEmptyObject := bytes.HasPrefix(bytes.TrimLeft(rest, " \t\r\n"), []byte("}"))
+	if isEmptyObject {
 		out = bytes.TrimSuffix(out, []byte(","))
 	}
 	return append(out, rest...), nil
@@ -48,12 +49,15 @@ func ParseMembers(object []byte) map[any]any {
 	}
 	for decoder.More() {
 		name, err := decoder.Token()
+		if err != nil {
+			break
+		}
 		var value any
-		if err != nil || decoder.Decode(&value) != nil {
+		if err := decoder.Decode(&value); err != nil {
 			break
 		}
 		if _, isNumber := value.(json.Number); isNumber && decoder.InputOffset() == int64(len(object)) {
-			break // It may have lost digits.
+			break // It may have lost digits: {"id":12 can be the start of {"id":123}.
 		}
 		members[name] = value
 	}

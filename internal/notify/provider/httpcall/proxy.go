@@ -38,10 +38,12 @@ func NewProxy(address, exceptions string) (delivery.Proxy, error) {
 		return nil, nil
 	}
 	u, err := url.Parse(address)
-	switch {
-	case err != nil:
-		return nil, errors.New("the proxy URL cannot be parsed; percent-encode special characters in the username and password, such as %40 for @")
-	case u.Scheme != "http" || u.Hostname() == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "":
+	if err != nil {
+		return nil, errors.New("the proxy URL cannot be parsed; " +
+			"percent-encode special characters in the username and password, such as %40 for @")
+	}
+	hasExtraParts := strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != ""
+	if u.Scheme != "http" || u.Hostname() == "" || hasExtraParts {
 		return nil, errors.New("the proxy URL must use http:// and include a host and a port, such as http://proxy.example.com:3128")
 	}
 	choice := httpproxy.Config{HTTPProxy: address, HTTPSProxy: address, NoProxy: exceptions + "," + clusterDomains}
@@ -73,7 +75,7 @@ func checkProxyTarget(ctx context.Context, guard *delivery.Guard, target *url.UR
 	defer cancel()
 	addrs, err := net.DefaultResolver.LookupNetIP(bounded, "ip", host)
 	if err != nil {
-		return ctx.Err()
+		return ctx.Err() // A failed lookup is an error only if the request itself has ended.
 	}
 	for _, addr := range addrs {
 		if err := guard.Check(netip.AddrPortFrom(addr, port)); err != nil {
@@ -89,7 +91,8 @@ func parseHostPort(target *url.URL) (string, uint16, error) {
 	host := target.Hostname()
 	if strings.IndexFunc(host, func(c rune) bool { return c > unicode.MaxASCII }) >= 0 {
 		var err error
-		if host, err = idna.Lookup.ToASCII(host); err != nil {
+		host, err = idna.Lookup.ToASCII(host)
+		if err != nil {
 			return "", 0, errors.New("the URL has an invalid hostname")
 		}
 	}
@@ -99,7 +102,8 @@ func parseHostPort(target *url.URL) (string, uint16, error) {
 	}
 	if given := target.Port(); given != "" {
 		var err error
-		if port, err = strconv.ParseUint(given, 10, 16); err != nil {
+		port, err = strconv.ParseUint(given, 10, 16)
+		if err != nil {
 			return "", 0, errors.New("the URL has an invalid port")
 		}
 	}
@@ -111,7 +115,8 @@ func parseHostPort(target *url.URL) (string, uint16, error) {
 func isDisguisedAddress(host string) bool {
 	host = strings.ToLower(strings.TrimSuffix(host, "."))
 	last := host[strings.LastIndex(host, ".")+1:]
-	return last == "localhost" || strings.HasPrefix(last, "0x") || strings.Trim(last, "0123456789") == ""
+	isNumber := strings.HasPrefix(last, "0x") || strings.Trim(last, "0123456789") == ""
+	return last == "localhost" || isNumber
 }
 
 // configureProxy routes all of a transport's connections through a proxy. The address guard does not apply to the

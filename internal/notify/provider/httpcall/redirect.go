@@ -22,8 +22,16 @@ func (c *Client) describeRedirect(message string, resp *http.Response) string {
 // redactedLocation returns the part of the Location header that is safe to show, or "" if it is not an HTTP URL. It
 // omits the user and the query, which may be credentials. If the provider's URL is secret, it also omits the path.
 func (c *Client) redactedLocation(resp *http.Response) string {
-	to, err := c.url.Parse(resp.Header.Get("Location"))
-	if err != nil || resp.Header.Get("Location") == "" || to.Host == "" || (to.Scheme != "http" && to.Scheme != "https") {
+	location := resp.Header.Get("Location")
+	if location == "" {
+		return ""
+	}
+	to, err := c.url.Parse(location)
+	if err != nil {
+		return ""
+	}
+	isHTTP := to.Scheme == "http" || to.Scheme == "https"
+	if !isHTTP || to.Host == "" {
 		return ""
 	}
 	shown := url.URL{Scheme: to.Scheme, Host: to.Host}

@@ -62,7 +62,9 @@ func (c *Client) Preview(r Request) (string, error) {
 	lines := []string{c.redactor.RedactSecrets(first)}
 	for field := range strings.SplitSeq(fields, "\r\n") {
 		name, value, _ := strings.Cut(field, ": ")
-		lines = append(lines, name+": "+c.redactor.RedactSecrets(value)) // Per value: a short secret hides the whole text.
+		// Redact each value separately, because a short secret hides the whole text that contains it.
+		lines = append(lines, name+": "+c.redactor.RedactSecrets(value))
 	}
-	return strings.Join(append(lines, "", c.redactor.RedactSecrets(body)), "\n"), nil
+	lines = append(lines, "", c.redactor.RedactSecrets(body))
+	return strings.Join(lines, "\n"), nil
 }

@@ -56,7 +56,9 @@ func newTransport(guard *delivery.Guard, tlsConfig *tls.Config) *http.Transport 
 }
 
 // newDialFunc returns a dial function that connects only to addresses that control allows, or to any if it is nil.
-func newDialFunc(control func(network, address string, _ syscall.RawConn) error) func(context.Context, string, string) (net.Conn, error) {
+func newDialFunc(
+	control func(network, address string, _ syscall.RawConn) error,
+) func(context.Context, string, string) (net.Conn, error) {
 	d := &net.Dialer{Timeout: dialTimeout, Control: control}
 	return func(ctx context.Context, network, address string) (net.Conn, error) {
 		dialed, err := d.DialContext(ctx, network, address)

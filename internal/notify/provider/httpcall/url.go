@@ -18,17 +18,23 @@ func (c *Client) buildURL(r Request) *url.URL {
 		u = u.JoinPath(r.Path)
 	}
 	if c.parameter != "" {
-		u.RawQuery = strings.TrimPrefix(u.RawQuery+"&"+c.parameter+"="+url.QueryEscape(r.ParameterValue), "&")
+		pair := c.parameter + "=" + url.QueryEscape(r.ParameterValue)
+		u.RawQuery = strings.TrimPrefix(u.RawQuery+"&"+pair, "&")
 	}
 	return u
 }
 
 // dropParameter removes a parameter from a query. It keeps the order and the encoding of the others, which may be signed.
 func dropParameter(query, name string) string {
-	return strings.Join(slices.DeleteFunc(strings.Split(query, "&"), func(pair string) bool {
+	if name == "" {
+		return query
+	}
+	pairs := strings.Split(query, "&")
+	pairs = slices.DeleteFunc(pairs, func(pair string) bool {
 		pairName, _, _ := strings.Cut(pair, "=")
-		return name != "" && pairName == name
-	}), "&")
+		return pairName == name
+	})
+	return strings.Join(pairs, "&")
 }
 
 // HasBracesInURL implements delivery.URLChecker.

@@ -49,7 +49,10 @@ type Source struct {
 // NewSource returns a Source. It makes no request.
 func NewSource(cfg Config, network delivery.Network) (*Source, error) {
 	client, err := httpcall.New(httpcall.Config{
-		URL: cfg.TokenURL, CABundle: cfg.CABundle, ServerName: cfg.ServerName, Network: network,
+		URL:        cfg.TokenURL,
+		CABundle:   cfg.CABundle,
+		ServerName: cfg.ServerName,
+		Network:    network,
 		// Basic authentication carries the escaped form.
 		Secrets: []string{cfg.ClientSecret, url.QueryEscape(cfg.ClientSecret)},
 	})
@@ -57,9 +60,15 @@ func NewSource(cfg Config, network delivery.Network) (*Source, error) {
 		return nil, fmt.Errorf("%s: %w", cfg.Field, err)
 	}
 	return &Source{
-		field: cfg.Field, client: client, fetching: make(chan struct{}, 1),
+		field:    cfg.Field,
+		client:   client,
+		fetching: make(chan struct{}, 1),
 		grant: clientcredentials.Config{
-			ClientID: cfg.ClientID, ClientSecret: cfg.ClientSecret, TokenURL: cfg.TokenURL, Scopes: cfg.Scopes, EndpointParams: cfg.EndpointParams,
+			ClientID:       cfg.ClientID,
+			ClientSecret:   cfg.ClientSecret,
+			TokenURL:       cfg.TokenURL,
+			Scopes:         cfg.Scopes,
+			EndpointParams: cfg.EndpointParams,
 		},
 	}, nil
 }
@@ -84,7 +93,8 @@ func (s *Source) Authorize(ctx context.Context, send func(token string) outcome.
 	}
 	if wasCached && result.Reason == outcome.ReasonUnauthorized {
 		// The token may have been revoked. Only the rejection of a new one pauses the provider.
-		result.Follow, result.Reason = outcome.FollowRetry, outcome.ReasonTokenExpired
+		result.Follow = outcome.FollowRetry
+		result.Reason = outcome.ReasonTokenExpired
 	}
 	return result
 }
@@ -96,10 +106,11 @@ func (s *Source) getToken(ctx context.Context) (token *oauth2.Token, wasCached b
 	case <-ctx.Done():
 		return nil, false, context.Cause(ctx)
 	}
-	if token = s.cached.Load(); token.Valid() {
-		return token, true, nil
+	if cached := s.cached.Load(); cached.Valid() {
+		return cached, true, nil
 	}
-	token, err = s.grant.Token(context.WithValue(ctx, oauth2.HTTPClient, s.client.HTTPClient()))
+	ctx = context.WithValue(ctx, oauth2.HTTPClient, s.client.HTTPClient())
+	token, err = s.grant.Token(ctx)
 	if err != nil {
 		return nil, false, err
 	}
@@ -112,7 +123,8 @@ func (s *Source) getToken(ctx context.Context) (token *oauth2.Token, wasCached b
 
 // classifyError returns the result of an attempt whose token request failed.
 func (s *Source) classifyError(err error) outcome.Result {
-	result, cause := outcome.NotSent(outcome.ReasonTokenUnavailable, ""), s.client.Redactor().Error(err)
+	result := outcome.NotSent(outcome.ReasonTokenUnavailable, "")
+	cause := s.client.Redactor().Error(err)
 	if errors.Is(err, delivery.ErrAddressForbidden) {
 		result.Reason = outcome.ReasonAddressForbidden
 	}
@@ -120,11 +132,15 @@ func (s *Source) classifyError(err error) outcome.Result {
 		// The rest of the body is left out: it might contain a token.
 		status := response.Response.StatusCode
 		cause = strings.TrimSpace(fmt.Sprintf("HTTP %d %s %s", status, response.ErrorCode, response.ErrorDescription))
-		if httpcall.FromStatus(status).Follow != outcome.FollowRetry && response.ErrorCode != "temporarily_unavailable" {
-			result.Follow, result.Reason, result.HasAdvice = outcome.FollowPause, outcome.ReasonUnauthorized, true
+		isTemporary := httpcall.FromStatus(status).Follow == outcome.FollowRetry || response.ErrorCode == "temporarily_unavailable"
+		if !isTemporary {
+			result.Follow = outcome.FollowPause
+			result.Reason = outcome.ReasonUnauthorized
+			result.HasAdvice = true
 			advice := "; check clientID, the client secret, tokenURL and scopes"
 			if response.ErrorCode == "unsupported_grant_type" {
-				advice = "; the token endpoint does not support the client credentials grant, so use another credential, such as an app password"
+				advice = "; the token endpoint does not support the client credentials grant, " +
+					"so use another credential, such as an app password"
 			}
 			cause += advice
 		}

@@ -31,7 +31,13 @@ func LoadConfig(field string, spec *v1alpha1.OAuth2, secret func(v1alpha1.Secret
 	if err != nil {
 		return nil, err
 	}
-	cfg := &Config{Field: field, ClientID: spec.ClientID, ClientSecret: strings.TrimSpace(clientSecret), TokenURL: spec.TokenURL, EndpointParams: url.Values{}}
+	cfg := &Config{
+		Field:          field,
+		ClientID:       spec.ClientID,
+		ClientSecret:   strings.TrimSpace(clientSecret),
+		TokenURL:       spec.TokenURL,
+		EndpointParams: url.Values{},
+	}
 	for _, scope := range spec.Scopes {
 		cfg.Scopes = append(cfg.Scopes, string(scope))
 	}

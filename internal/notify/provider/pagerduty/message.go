@@ -76,17 +76,26 @@ func renderBody(event message.Event, severity string) string {
 }
 
 func newTriggerEvent(event message.Event, severity string) triggerEvent {
-	notice, data := event.Notice(), event.Data
+	notice := event.Notice()
+	data := event.Data
 	summary := notice.Headline
 	if event.Type == message.TypeTest {
 		// A test pages a responder, and its incident must be resolved manually.
 		summary += ". Resolve this incident; no other action is needed."
 	}
 	t := triggerEvent{
-		Action: actionTrigger, DedupKey: cmp.Or(event.IncidentKey, event.ID), Client: "WorkItem operator", ClientURL: notice.AnswerURL,
+		Action:    actionTrigger,
+		DedupKey:  cmp.Or(event.IncidentKey, event.ID),
+		Client:    "WorkItem operator",
+		ClientURL: notice.AnswerURL,
 		Payload: payload{
-			Summary: apiutil.Shorten(summary, maxSummaryLength), Source: data.Namespace + "/" + data.Name, Severity: severity,
-			Timestamp: event.Time, Group: data.Namespace, Class: data.Transition, Details: buildDetails(notice),
+			Summary:   apiutil.Shorten(summary, maxSummaryLength),
+			Source:    data.Namespace + "/" + data.Name,
+			Severity:  severity,
+			Timestamp: event.Time,
+			Group:     data.Namespace,
+			Class:     data.Transition,
+			Details:   buildDetails(notice),
 		},
 	}
 	for _, l := range notice.Links {

@@ -65,42 +65,60 @@ func (s Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
 		return newHeldResult(event, "was triggered with a routing key that is no longer in the Secret", "")
 	}
 	result := s.Sender.Send(ctx, msg)
-	switch {
-	case result.Receipt != "":
-		result.Receipt = keyFingerprint(key)
-	case result.Follow == outcome.FollowPause && key != s.keys[0] && event.Action == actionTrigger:
-		msg.Thread = ""
-		return s.Send(ctx, msg)
-	case result.Follow == outcome.FollowPause && key != s.keys[0]:
-		return newHeldResult(event, "was triggered with a previous routing key, which PagerDuty rejects", result.Message)
+	if result.Receipt != "" {
+		result.Receipt = keyFingerprint(key) // The classifier assumes the current key.
+		return result
 	}
-	return result
+	isPreviousKeyRejected := result.Follow == outcome.FollowPause && key != s.keys[0]
+	if !isPreviousKeyRejected {
+		return result
+	}
+	if event.Action == actionTrigger {
+		msg.Thread = "" // A message without a receipt uses the current key.
+		return s.Send(ctx, msg)
+	}
+	return newHeldResult(event, "was triggered with a previous routing key, which PagerDuty rejects", result.Message)
 }
 
 // newHeldResult returns the result for an event that cannot update its incident.
 func newHeldResult(event updateEvent, cause, response string) outcome.Result {
-	text := "the incident with the dedup_key " + event.DedupKey + " " + cause + "; " + event.Action + " it in PagerDuty, or add that key to the Secret after the new one, separated by a space, and replay this notification"
+	text := "the incident with the dedup_key " + event.DedupKey + " " + cause + "; " +
+		event.Action + " it in PagerDuty, or add that key to the Secret after the new one, separated by a space, " +
+		"and replay this notification"
 	if response != "" {
 		text += ": " + response
 	}
-	return outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowHold, Reason: outcome.ReasonKeyGone, Message: text, HasAdvice: true}
+	return outcome.Result{
+		Class:     outcome.Rejected,
+		Follow:    outcome.FollowHold,
+		Reason:    outcome.ReasonKeyGone,
+		Message:   text,
+		HasAdvice: true,
+	}
 }
 
 // selectRoutingKey returns the routing key for an event. ok is false if the event updates an incident whose routing
 // key is no longer configured.
 func (s Sender) selectRoutingKey(msg delivery.Message) (key string, event updateEvent, ok bool) {
-	err := json.Unmarshal(msg.Body, &event)
+	current := s.keys[0]
+	if err := json.Unmarshal(msg.Body, &event); err != nil {
+		return current, event, true
+	}
+	if msg.Thread == "" {
+		return current, event, true // No receipt identifies the key that opened the incident.
+	}
 	updatesIncident := event.Action == actionResolve || event.Action == actionAcknowledge
 	isRetrigger := event.Action == actionTrigger && event.DedupKey != msg.Key
-	if err != nil || msg.Thread == "" || (!updatesIncident && !isRetrigger) {
-		return s.keys[0], event, true
+	if !updatesIncident && !isRetrigger {
+		return current, event, true // The event opens an incident of its own.
 	}
 	for _, key := range s.keys {
 		if keyFingerprint(key) == msg.Thread {
 			return key, event, true
 		}
 	}
-	return s.keys[0], event, isRetrigger
+	// The key was removed from the Secret. A repeated trigger falls back to the current key, but an update cannot.
+	return current, event, isRetrigger
 }
 
 // keyFingerprint identifies a routing key and serves as the receipt of an event. PagerDuty applies later events to an
@@ -119,7 +137,7 @@ type apiResponse struct {
 
 func parseResponse(body []byte) apiResponse {
 	var r apiResponse
-	if json.Unmarshal(body, &r) != nil {
+	if err := json.Unmarshal(body, &r); err != nil {
 		return apiResponse{Message: string(body)} // Some errors are plain text.
 	}
 	return r
@@ -132,18 +150,26 @@ func (r apiResponse) isRoutingKeyError() bool {
 }
 
 func classifyResponse(response httpcall.Response, receipt string) outcome.Result {
-	result, parsed := httpcall.ClassifyByStatus(response), parseResponse(response.Body)
-	switch {
-	case response.Status == http.StatusBadRequest && parsed.isRoutingKeyError():
-		result.Follow, result.Reason, result.HasAdvice = outcome.FollowPause, outcome.ReasonUnauthorized, true
+	result := httpcall.ClassifyByStatus(response)
+	parsed := parseResponse(response.Body)
+	if response.Status == http.StatusBadRequest && parsed.isRoutingKeyError() {
+		result.Follow = outcome.FollowPause
+		result.Reason = outcome.ReasonUnauthorized
+		result.HasAdvice = true
 		result.Message += " because the routing key is invalid; use the key of an Events API v2 integration in the provider's region"
-	case result.Class != outcome.Accepted:
-	case response.Status == http.StatusAccepted || parsed.Status == "success":
-		result.Receipt = receipt
-	default:
-		// This may be a proxy's page, for example. The deduplication key makes a retry safe.
-		result.Class, result.Follow, result.Reason = outcome.Ambiguous, outcome.FollowRetry, outcome.ReasonUnclearAnswer
-		result.Message += " instead of 202; the response may come from a proxy and not from PagerDuty"
+		return result
 	}
+	if result.Class != outcome.Accepted {
+		return result
+	}
+	if response.Status == http.StatusAccepted || parsed.Status == "success" {
+		result.Receipt = receipt
+		return result
+	}
+	// Another 2xx response may be a proxy's page, for example. The deduplication key makes a retry safe.
+	result.Class = outcome.Ambiguous
+	result.Follow = outcome.FollowRetry
+	result.Reason = outcome.ReasonUnclearAnswer
+	result.Message += " instead of 202; the response may come from a proxy and not from PagerDuty"
 	return result
 }

@@ -70,7 +70,9 @@ func severityOf(priority v1alpha1.WorkItemPriority) string {
 }
 
 // Open returns a Sender.
-func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error) {
+func (Type) Open(
+	p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network,
+) (delivery.Sender, error) {
 	service := p.Spec.PagerDuty
 	if service == nil {
 		return nil, errors.New("spec.pagerDuty is missing")

@@ -113,9 +113,12 @@ func (s suite) testIdempotencyKeys(t *testing.T) {
 // payload.
 func (s suite) newDialectTest(dialect deliverytest.Dialect, changed outcome.Result) func(*testing.T) {
 	return func(t *testing.T) {
-		server, release := deliverytest.StartServer(t, deliverytest.ServerOptions{}), make(chan struct{})
+		server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
+		release := make(chan struct{})
 		endpoint := server.Endpoint("/hook", dialect, deliverytest.Sequence(deliverytest.Response{Hold: release}, deliverytest.Response{}))
-		sender, msg, ctx := s.newSender(t, server, endpoint), newMessage("dialect"), timeoutContext(t)
+		sender := s.newSender(t, server, endpoint)
+		msg := newMessage("dialect")
+		ctx := timeoutContext(t)
 
 		first := make(chan outcome.Result, 1)
 		go func() { first <- sender.Send(ctx, msg) }()

@@ -56,7 +56,8 @@ func (s suite) testRetryAfter(t *testing.T) {
 	for name, tc := range cases {
 		response := deliverytest.Response{Status: tc.status, Header: http.Header{"Retry-After": {tc.value}}}
 		endpoint := server.Endpoint("/hook", deliverytest.None, s.HTTP.wrapScript(deliverytest.Always(response)))
-		got, want := s.newSender(t, server, endpoint).Send(timeoutContext(t), msg), httpcall.FromResponse(tc.status, tc.want)
+		got := s.newSender(t, server, endpoint).Send(timeoutContext(t), msg)
+		want := httpcall.FromResponse(tc.status, tc.want)
 		if want.Class == outcome.Accepted {
 			want = s.HTTP.expectedResult(tc.status, s.HTTP.SuccessBody)
 		}
@@ -106,7 +107,8 @@ func (s suite) testConnectionRefused(t *testing.T) {
 
 func (s suite) testUntrustedCertificate(t *testing.T) {
 	t.Parallel()
-	server, other := deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true}), deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true})
+	server := deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true})
+	other := deliverytest.StartServer(t, deliverytest.ServerOptions{TLS: true})
 	endpoint := server.Endpoint("/hook", deliverytest.None, nil)
 	want := outcome.NotSent(outcome.ReasonTLSFailed, "")
 	for name, bundle := range map[string][]byte{"system CAs": nil, "another CA": other.CABundle()} {

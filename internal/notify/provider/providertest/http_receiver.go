@@ -22,7 +22,8 @@ func httpReceivers(service *HTTP) map[string]func(t *testing.T) Receiver {
 		receivers[name] = func(t *testing.T) Receiver {
 			t.Helper()
 			server := deliverytest.StartServer(t, opts)
-			return &httpReceiver{service: service, server: server, endpoint: server.Endpoint("/hook", deliverytest.None, service.wrapScript(nil))}
+			endpoint := server.Endpoint("/hook", deliverytest.None, service.wrapScript(nil))
+			return &httpReceiver{service: service, server: server, endpoint: endpoint}
 		}
 	}
 	return receivers

@@ -14,9 +14,17 @@ import (
 
 // shouldEdit reports whether a message replaces an earlier one. Only follow-ups do, because an edit notifies no one.
 func (s *Sender) shouldEdit(msg delivery.Message) bool {
+	if !s.editsMessages {
+		return false
+	}
+	if !msg.IsFollowUp || !msg.CanReplace {
+		return false
+	}
+	if _, wasRejected := s.rejectedEdits.Load(msg.Thread); wasRejected {
+		return false // Slack rejected an edit of that message, so this attempt replies to it.
+	}
 	_, _, isEditable := parseEditable(msg.Thread)
-	_, wasRejected := s.rejectedEdits.Load(msg.Thread)
-	return s.editsMessages && msg.IsFollowUp && msg.CanReplace && isEditable && !wasRejected
+	return isEditable
 }
 
 // sendEdit calls chat.update. If Slack rejects the edit, the next attempt replies instead.
@@ -38,7 +46,13 @@ func buildEdit(msg delivery.Message) (httpcall.Request, error) {
 	channel, timestamp, _ := parseEditable(msg.Thread)
 	// Slack keeps omitted attachments, which hold the button.
 	body, err := httpcall.PrependMembers(msg.Body,
-		httpcall.Member{Name: "channel", Value: channel}, httpcall.Member{Name: "ts", Value: timestamp},
+		httpcall.Member{Name: "channel", Value: channel},
+		httpcall.Member{Name: "ts", Value: timestamp},
 		httpcall.Member{Name: "attachments", Value: []attachment{}})
-	return httpcall.Request{Path: "../chat.update", Header: http.Header{"Content-Type": {mediaType}}, Body: body, Time: msg.Time}, err
+	return httpcall.Request{
+		Path:   "../chat.update",
+		Header: http.Header{"Content-Type": {mediaType}},
+		Body:   body,
+		Time:   msg.Time,
+	}, err
 }

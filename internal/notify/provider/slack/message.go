@@ -69,14 +69,17 @@ func preformatted(elements ...part) part {
 	return part{Type: "rich_text_preformatted", Elements: elements}
 }
 
-// renderPayload renders the payload for an event within maxBody. Fit measures bytes, so each candidate is temporarily
-// padded with spaces to its escaped length.
+// renderPayload renders the payload for an event within maxBody.
 func renderPayload(event message.Event) string {
-	fitted := message.Fit(event, maxBody, func(e message.Event) string {
-		encoded := encodeNotice(e.Notice(), !e.IsFollowUp())
-		return encoded + strings.Repeat(" ", escapedLength(encoded)-len(encoded))
+	// Fit compares len() with the limit, but maxBody applies to the escaped length: "é" has 2 bytes and counts as 6. Each
+	// candidate is therefore padded to that length while Fit measures it.
+	padded := message.Fit(event, maxBody, func(e message.Event) string {
+		hasButton := !e.IsFollowUp()
+		encoded := encodeNotice(e.Notice(), hasButton)
+		escapeOverhead := escapedLength(encoded) - len(encoded)
+		return encoded + strings.Repeat(" ", escapeOverhead)
 	})
-	return strings.TrimRight(fitted, " ")
+	return strings.TrimRight(padded, " ")
 }
 
 // escapedLength returns the length of the JSON with all non-ASCII characters escaped, which is the most that Slack
@@ -99,7 +102,8 @@ func encodeNotice(n message.Notice, hasButton bool) string {
 	out := payload{Text: escaped, Blocks: []part{block(renderSummary(n))}}
 	if n.AnswerURL != "" {
 		// The button is not enough, because the channel shows a broadcast reply without its attachments.
-		out.Blocks = append(out.Blocks, block(renderLinks([]message.Link{{Title: message.AnswerTitle, URL: n.AnswerURL}})))
+		links := []message.Link{{Title: message.AnswerTitle, URL: n.AnswerURL}}
+		out.Blocks = append(out.Blocks, block(renderLinks(links)))
 	}
 	if n.Description != "" {
 		out.Blocks = append(out.Blocks, block(section(text(n.Description))))

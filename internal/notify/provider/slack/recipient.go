@@ -35,7 +35,8 @@ func (s *Sender) resolveRecipient(msg delivery.Message) (channel, mention string
 // text, because quotation marks in JSON strings are escaped.
 func addMention(body []byte, mention string) []byte {
 	const blocks = `"blocks":[`
-	return bytes.Replace(body, []byte(blocks), []byte(blocks+`{"type":"section","text":{"type":"mrkdwn","text":"`+mention+`"}},`), 1)
+	mentionBlock := `{"type":"section","text":{"type":"mrkdwn","text":"` + mention + `"}}`
+	return bytes.Replace(body, []byte(blocks), []byte(blocks+mentionBlock+","), 1)
 }
 
 // isChannelSpecific reports whether a result may be specific to the message's channel, rather than caused by the

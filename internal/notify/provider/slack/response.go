@@ -18,7 +18,7 @@ type responseBody struct {
 	ok bool
 	// err is Slack's error code, if any.
 	err string
-	// channel is the channel ID, and time is the timestamp ("ts") that identifies the message in that channel.
+	// channel is the channel ID, and timestamp ("ts") identifies the message in that channel.
 	channel, timestamp string
 }
 
@@ -47,7 +47,7 @@ func parseResponse(data []byte) responseBody {
 func isCompatibleSuccess(response httpcall.Response) bool {
 	text := strings.Trim(string(response.Body), "\" \t\r\n")
 	if text == "" || text == "{}" || isSuccessValue(text) {
-		return response.IsComplete
+		return response.IsComplete // A body that stalled or was cut off can look empty, too.
 	}
 	members := httpcall.ParseMembers(response.Body)
 	if members["ok"] == false || members["success"] == false {
@@ -65,23 +65,30 @@ func isSuccessValue(value string) bool {
 // classifyResponse classifies a response. It has to inspect the body, because the Web API also reports errors with
 // status 200.
 func (s *Sender) classifyResponse(response httpcall.Response) outcome.Result {
-	result, parsed := httpcall.ClassifyByStatus(response), parseResponse(response.Body)
-	failure, known := errorResults[parsed.err]
-	switch {
-	case known:
+	parsed := parseResponse(response.Body)
+	if failure, known := errorResults[parsed.err]; known {
 		failure.Message = "Slack returned " + parsed.err + ": " + failure.Message
-	case result.Class != outcome.Accepted:
+		return addResponseDetails(failure, response)
+	}
+	result := httpcall.ClassifyByStatus(response)
+	if result.Class != outcome.Accepted {
 		return result
-	case parsed.ok:
+	}
+	if parsed.ok {
 		result.Receipt = formatReceipt(parsed.channel, parsed.timestamp)
 		return result
-	case parsed.err != "":
-		failure = unknownErrorResult
-	case s.channel == "" && isCompatibleSuccess(response):
-		return result
-	default:
-		failure = unclearResult
 	}
+	if parsed.err != "" {
+		return addResponseDetails(unknownErrorResult, response)
+	}
+	if s.isIncomingWebhook() && isCompatibleSuccess(response) {
+		return result
+	}
+	return addResponseDetails(unclearResult, response)
+}
+
+// addResponseDetails adds the status and the requested delay to a failure that the response body determined.
+func addResponseDetails(failure outcome.Result, response httpcall.Response) outcome.Result {
 	failure.HTTPStatus = response.Status
 	if failure.Follow == outcome.FollowRetry {
 		failure.RetryAfter = response.RetryAfter
@@ -131,8 +138,10 @@ var errorResults = expandCodes(map[string]outcome.Result{
 	"message_not_found cant_update_message edit_window_closed": rejectedResult(outcome.FollowDeadLetter, outcome.ReasonRefused,
 		"the earlier message cannot be edited"),
 	// Transient failures.
-	"ratelimited rate_limited message_limit_exceeded":          rejectedResult(outcome.FollowRetry, outcome.ReasonRateLimited, "the rate limit was exceeded"),
-	"service_unavailable org_login_required team_added_to_org": rejectedResult(outcome.FollowRetry, outcome.ReasonUnavailable, "the service is unavailable"),
+	"ratelimited rate_limited message_limit_exceeded": rejectedResult(outcome.FollowRetry, outcome.ReasonRateLimited,
+		"the rate limit was exceeded"),
+	"service_unavailable org_login_required team_added_to_org": rejectedResult(outcome.FollowRetry, outcome.ReasonUnavailable,
+		"the service is unavailable"),
 	// Server errors, which may occur after the message was posted.
 	"fatal_error internal_error": ambiguousResult(outcome.ReasonServerError),
 	"request_timeout":            ambiguousResult(outcome.ReasonRequestTimeout),
@@ -160,5 +169,10 @@ func pauseResult(reason, advice string) outcome.Result {
 }
 
 func ambiguousResult(reason string) outcome.Result {
-	return outcome.Result{Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: reason, Message: "the message may have been posted"}
+	return outcome.Result{
+		Class:   outcome.Ambiguous,
+		Follow:  outcome.FollowRetry,
+		Reason:  reason,
+		Message: "the message may have been posted",
+	}
 }

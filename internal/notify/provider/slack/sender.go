@@ -67,6 +67,9 @@ func New(cfg Config) (*Sender, error) {
 	return s, nil
 }
 
+// isIncomingWebhook reports whether the Sender posts to an incoming webhook and not to the Web API.
+func (s *Sender) isIncomingWebhook() bool { return s.channel == "" }
+
 // Send implements delivery.Sender. If Slack rejects a reply in a thread, the next attempt posts directly to the
 // channel, so that the recipients are still notified.
 func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
@@ -79,16 +82,17 @@ func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result 
 	result := s.Sender.Send(ctx, msg)
 	channel, _ := s.resolveRecipient(msg)
 	_, threaded := parseThread(msg.Thread, channel)
-	_, ownTimestamp, _ := strings.Cut(result.Receipt, "/")
-	switch {
-	case result.Receipt == "":
-	case threaded:
-		result.Receipt, _, _ = strings.Cut(msg.Thread, "@") // A thread is identified by its first message.
-	case !strings.HasPrefix(result.Receipt, channel+"/"):
-		result.Receipt += "/" + channel
-	}
-	if result.Receipt != "" && s.editsMessages && !msg.IsGrouped { // An edit would remove the other items.
-		result.Receipt += "@" + ownTimestamp
+	if result.Receipt != "" {
+		// Extend "channel ID/timestamp" from Slack's response to the form that receiptPattern describes.
+		_, ownTimestamp, _ := strings.Cut(result.Receipt, "/")
+		if threaded {
+			result.Receipt, _, _ = strings.Cut(msg.Thread, "@") // A thread is identified by its first message.
+		} else if !strings.HasPrefix(result.Receipt, channel+"/") {
+			result.Receipt += "/" + channel // The channel is configured by name, and parseThread compares that name.
+		}
+		if s.editsMessages && !msg.IsGrouped { // An edit would remove the other items.
+			result.Receipt += "@" + ownTimestamp
+		}
 	}
 	result.IsRecipientSpecific = channel != s.channel && isChannelSpecific(result)
 	if threaded && shouldLeaveThread(result) {
@@ -101,7 +105,8 @@ func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result 
 // retryDifferently turns a rejection into a retry. The earlier message may be the cause, so the failure is not attributed
 // to the provider or this message yet.
 func (s *Sender) retryDifferently(result outcome.Result, how string) outcome.Result {
-	result.Follow, result.Reason = outcome.FollowRetry, outcome.ReasonNotProcessed
+	result.Follow = outcome.FollowRetry
+	result.Reason = outcome.ReasonNotProcessed
 	result.Message = s.Client.Redactor().Text(how + ": " + result.Message)
 	return result
 }
@@ -114,17 +119,21 @@ func (s *Sender) buildRequest(msg delivery.Message) (httpcall.Request, error) {
 	if mention != "" && !isQuiet {
 		req.Body = addMention(msg.Body, mention)
 	}
-	switch {
-	case channel == "":
-		return req, nil
-	case s.channel == "":
+	if channel == "" {
+		return req, nil // The message goes to the incoming webhook's own channel.
+	}
+	if s.isIncomingWebhook() {
 		return req, errors.New("an incoming webhook can post only to its own channel")
 	}
 	envelope := []httpcall.Member{{Name: "channel", Value: channel}}
 	if t, ok := parseThread(msg.Thread, channel); ok {
 		// Slack notifies only a thread's followers of a reply, and a bot's thread has none, so broadcast the reply to
 		// the channel.
-		envelope = []httpcall.Member{{Name: "channel", Value: t.channel}, {Name: "thread_ts", Value: t.first}, {Name: "reply_broadcast", Value: !isQuiet}}
+		envelope = []httpcall.Member{
+			{Name: "channel", Value: t.channel},
+			{Name: "thread_ts", Value: t.first},
+			{Name: "reply_broadcast", Value: !isQuiet},
+		}
 	}
 	var err error
 	req.Body, err = httpcall.PrependMembers(req.Body, envelope...)

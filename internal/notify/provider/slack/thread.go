@@ -14,6 +14,14 @@ import (
 // unless it equals the ID, and the message's own timestamp if it may be edited.
 var receiptPattern = regexp.MustCompile(`^([A-Z][A-Z0-9]{1,31})/([0-9]{1,20}\.[0-9]{1,10})(?:/([^@]+))?(?:@([0-9]{1,20}\.[0-9]{1,10}))?$`)
 
+// The capture groups of receiptPattern.
+const (
+	receiptChannelID = iota + 1
+	receiptFirstTimestamp
+	receiptConfiguredChannel
+	receiptOwnTimestamp
+)
+
 // thread identifies a Slack thread by its channel ID and the timestamp of its first message.
 type thread struct{ channel, first string }
 
@@ -24,7 +32,9 @@ func parseEditable(receipt string) (channel, timestamp string, ok bool) {
 	if found == nil {
 		return "", "", false
 	}
-	return found[1], found[4], found[4] != ""
+	channel = found[receiptChannelID]
+	timestamp = found[receiptOwnTimestamp]
+	return channel, timestamp, timestamp != ""
 }
 
 // formatReceipt builds a receipt from a channel ID and a message timestamp. It returns "" if Slack's response lacked
@@ -41,10 +51,14 @@ func formatReceipt(channel, first string) string {
 // where that thread is not visible.
 func parseThread(receipt, channel string) (t thread, ok bool) {
 	found := receiptPattern.FindStringSubmatch(receipt)
-	if found == nil || cmp.Or(found[3], found[1]) != channel {
+	if found == nil {
 		return thread{}, false
 	}
-	return thread{channel: found[1], first: found[2]}, true
+	configuredChannel := cmp.Or(found[receiptConfiguredChannel], found[receiptChannelID])
+	if configuredChannel != channel {
+		return thread{}, false
+	}
+	return thread{channel: found[receiptChannelID], first: found[receiptFirstTimestamp]}, true
 }
 
 // shouldLeaveThread reports whether a message that was rejected in a thread might be accepted outside it. The thread

@@ -75,7 +75,9 @@ func (Type) RenderGroup(p *v1alpha1.NotificationProvider, group message.Group) (
 }
 
 // Open returns a Sender.
-func (t Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error) {
+func (t Type) Open(
+	p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network,
+) (delivery.Sender, error) {
 	refs := t.Secrets(p)
 	if len(refs) == 0 {
 		return nil, errors.New("spec.slack must set webhookURLFrom or tokenFrom")

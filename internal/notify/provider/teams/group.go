@@ -32,7 +32,8 @@ func renderGroup(group message.Group) (body string, fits bool) {
 		}
 	}
 	if group.BoardURL != "" {
-		elements = append(elements, element{Type: "ActionSet", Actions: []action{{Type: "Action.OpenUrl", Title: message.BoardTitle, URL: group.BoardURL}}})
+		openBoard := action{Type: "Action.OpenUrl", Title: message.BoardTitle, URL: group.BoardURL}
+		elements = append(elements, element{Type: "ActionSet", Actions: []action{openBoard}})
 	}
 	body = encodeCard(headline, elements, mentions)
 	return body, len(body) <= maxBody

@@ -89,12 +89,18 @@ func renderPayload(event message.Event) string {
 }
 
 func encodeCard(summary string, elements []element, mentions []entity) string {
+	content := card{
+		Schema:       "http://adaptivecards.io/schemas/adaptive-card.json",
+		Type:         "AdaptiveCard",
+		Version:      "1.2",
+		FallbackText: summary,
+		Teams:        layout{Width: "Full", Entities: mentions},
+		Body:         elements,
+	}
 	return message.MustJSON(post{
-		Type: "message", Summary: summary,
-		Attachments: []attachment{{ContentType: "application/vnd.microsoft.card.adaptive", Content: card{
-			Schema: "http://adaptivecards.io/schemas/adaptive-card.json", Type: "AdaptiveCard", Version: "1.2",
-			FallbackText: summary, Teams: layout{Width: "Full", Entities: mentions}, Body: elements,
-		}}},
+		Type:        "message",
+		Summary:     summary,
+		Attachments: []attachment{{ContentType: "application/vnd.microsoft.card.adaptive", Content: content}},
 	})
 }
 
@@ -131,7 +137,8 @@ func heading(text string) element {
 }
 
 func answerButton(spacing, url string) element {
-	return element{Type: "ActionSet", Spacing: spacing, Actions: []action{{Type: "Action.OpenUrl", Title: message.AnswerTitle, URL: url}}}
+	open := action{Type: "Action.OpenUrl", Title: message.AnswerTitle, URL: url}
+	return element{Type: "ActionSet", Spacing: spacing, Actions: []action{open}}
 }
 
 // labelledLine returns a line with a bold label.
@@ -154,11 +161,15 @@ var formulaPattern = regexp.MustCompile(`\{\{(DATE|TIME)\(`)
 func escapeFormulas(text run) []run {
 	text.Type = "TextRun"
 	var runs []run
-	for at := formulaPattern.FindStringIndex(text.Text); at != nil; at = formulaPattern.FindStringIndex(text.Text) {
+	for {
+		match := formulaPattern.FindStringIndex(text.Text)
+		if match == nil {
+			return append(runs, text)
+		}
+		afterFirstBrace := match[0] + 1
 		before := text
-		before.Text = text.Text[:at[0]+1]
+		before.Text = text.Text[:afterFirstBrace]
 		runs = append(runs, before)
-		text.Text = text.Text[at[0]+1:]
+		text.Text = text.Text[afterFirstBrace:]
 	}
-	return append(runs, text)
 }

@@ -26,7 +26,9 @@ type account struct {
 // text cannot mention anyone.
 func renderMention(user string) (element, entity) {
 	tag := "<at>" + user + "</at>"
-	return element{Type: "TextBlock", Text: tag, Wrap: true}, entity{Type: "mention", Text: tag, Mentioned: account{ID: user, Name: user}}
+	line := element{Type: "TextBlock", Text: tag, Wrap: true}
+	mention := entity{Type: "mention", Text: tag, Mentioned: account{ID: user, Name: user}}
+	return line, mention
 }
 
 // addMention adds a line that mentions a user to an encoded card. The byte searches cannot match item text, because

@@ -19,8 +19,8 @@ import (
 // New returns a Sender for a workflow. The workflow URL is a secret and never appears in errors.
 func New(workflow httpcall.Config) (delivery.Sender, error) {
 	if isConnector(workflow.URL) {
-		return nil, errors.New("the value is a connector URL, and connectors are retired; in Teams, create a workflow that posts when it " +
-			"receives a webhook request, and use its URL")
+		return nil, errors.New("the value is a connector URL, and connectors are retired; in Teams, create a workflow that " +
+			"posts when it receives a webhook request, and use its URL")
 	}
 	workflow.URLIsSecret = true
 	workflow.Header = http.Header{"Content-Type": {mediaType}}
@@ -59,19 +59,24 @@ var remedies = map[string]string{
 
 func classifyResponse(response httpcall.Response) outcome.Result {
 	result := httpcall.ClassifyByStatus(response)
+	if result.Class != outcome.Rejected || result.Follow == outcome.FollowRetry {
+		return result // Only a permanent rejection gets a remedy.
+	}
 	var parsed struct {
 		Error struct {
 			Code string `json:"code"`
 		} `json:"error"`
 	}
 	_ = json.Unmarshal(response.Body, &parsed) // A non-JSON body leaves the code empty.
-	advice, isMisconfigured := remedies[parsed.Error.Code]
-	switch {
-	case result.Class != outcome.Rejected || result.Follow == outcome.FollowRetry:
-	case isMisconfigured:
-		result.Follow, result.Reason = outcome.FollowPause, outcome.ReasonEndpointNotFound
-		result.Message, result.HasAdvice = result.Message+", because "+advice, true
-	case result.Follow == outcome.FollowPause && result.Reason != outcome.ReasonRedirected:
+	if advice, isMisconfigured := remedies[parsed.Error.Code]; isMisconfigured {
+		result.Follow = outcome.FollowPause
+		result.Reason = outcome.ReasonEndpointNotFound
+		result.Message += ", because " + advice
+		result.HasAdvice = true
+		return result
+	}
+	// The client adds its own remedy to a redirect.
+	if result.Follow == outcome.FollowPause && result.Reason != outcome.ReasonRedirected {
 		result.Message += "; the URL may be incomplete, so copy the full URL from the workflow again"
 		result.HasAdvice = true
 	}

@@ -53,7 +53,9 @@ func (Type) RenderGroup(_ *v1alpha1.NotificationProvider, group message.Group) (
 }
 
 // Open returns a Sender.
-func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error) {
+func (Type) Open(
+	p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network,
+) (delivery.Sender, error) {
 	if p.Spec.MicrosoftTeams == nil {
 		return nil, errors.New("spec.microsoftTeams is missing")
 	}

@@ -34,19 +34,24 @@ type Sender struct {
 func New(base httpcall.Sender, idField, updateMethod string) *Sender {
 	sum := sha256.Sum256([]byte(base.Client.Location()))
 	s := &Sender{idField: idField, suffix: fmt.Sprintf("@%x", sum[:4])}
-	s.Sender = httpcall.Sender{Client: base.Client, Classify: s.classifyCreation, Request: func(msg delivery.Message) (httpcall.Request, error) {
+	buildRequest := func(msg delivery.Message) (httpcall.Request, error) {
 		req, err := base.Request(msg)
-		switch id, isUpdate := s.parseReceipt(msg.Thread); {
-		case msg.IsFollowUp && !isUpdate:
-			err = errors.New("no ticket is known at the provider's URL; if the URL changed by mistake, restore it and replay; " +
+		id, isUpdate := s.parseReceipt(msg.Thread)
+		if msg.IsFollowUp && !isUpdate {
+			return req, errors.New("no ticket is known at the provider's URL; if the URL changed by mistake, restore it and replay; " +
 				"otherwise update or close the ticket by hand")
-		case msg.IsFollowUp && msg.IsFallback: // The tracker would accept the title and leave the ticket open.
-			err = errors.New("spec.ticket.body failed for this notification; update the ticket " + id + " by hand")
-		case isUpdate:
-			req.Method, req.Path = cmp.Or(updateMethod, http.MethodPatch), id
+		}
+		if msg.IsFollowUp && msg.IsFallback {
+			// The fallback body has only a title. The tracker would accept it and leave the ticket open.
+			return req, errors.New("spec.ticket.body failed for this notification; update the ticket " + id + " by hand")
+		}
+		if isUpdate {
+			req.Method = cmp.Or(updateMethod, http.MethodPatch)
+			req.Path = id
 		}
 		return req, err
-	}}
+	}
+	s.Sender = httpcall.Sender{Client: base.Client, Request: buildRequest, Classify: s.classifyCreation}
 	return s
 }
 
@@ -87,11 +92,14 @@ func (s *Sender) classifyCreation(response httpcall.Response) outcome.Result {
 	}
 	// A receipt is stored and printed, so it must not echo a credential.
 	if idPattern.MatchString(id) && s.Client.Redactor().RedactSecrets(id) == id {
-		result.Receipt, result.Message = id+s.suffix, result.Message+" and created the ticket "+id
+		result.Receipt = id + s.suffix
+		result.Message += " and created the ticket " + id
 		return result
 	}
 	// Each retry, and each later notification, would probably create another ticket.
-	result.Class, result.Follow, result.Reason = outcome.Ambiguous, outcome.FollowHold, outcome.ReasonUnclearAnswer
+	result.Class = outcome.Ambiguous
+	result.Follow = outcome.FollowHold
+	result.Reason = outcome.ReasonUnclearAnswer
 	result.Message += " without a ticket ID in the field " + s.idField + "; check spec.ticket.idField"
 	return result
 }
@@ -100,9 +108,11 @@ func (s *Sender) classifyUpdate(response httpcall.Response, id string) outcome.R
 	result := httpcall.ClassifyByStatus(response)
 	switch result.Reason {
 	case outcome.ReasonAccepted:
-		result.Receipt, result.Message = id+s.suffix, result.Message+" and updated the ticket "+id
+		result.Receipt = id + s.suffix
+		result.Message += " and updated the ticket " + id
 	case outcome.ReasonEndpointNotFound, outcome.ReasonEndpointGone, outcome.ReasonRedirected:
-		result.Follow, result.Reason = outcome.FollowDeadLetter, outcome.ReasonTicketNotFound
+		result.Follow = outcome.FollowDeadLetter
+		result.Reason = outcome.ReasonTicketNotFound
 		result.Message += " for the ticket " + id + ", which may have been deleted or moved; if it has not, " +
 			"check spec.ticket.idField, spec.ticket.updateMethod and the access of the token"
 	}

@@ -31,7 +31,13 @@ func specOf(p *v1alpha1.NotificationProvider) *v1alpha1.TicketProvider {
 func asWebhook(p *v1alpha1.NotificationProvider) *v1alpha1.NotificationProvider {
 	spec := specOf(p)
 	return &v1alpha1.NotificationProvider{Spec: v1alpha1.NotificationProviderSpec{
-		Webhook: &v1alpha1.WebhookProvider{URL: spec.URL, URLFrom: spec.URLFrom, Headers: spec.Headers, TLS: spec.TLS, Proxy: spec.Proxy},
+		Webhook: &v1alpha1.WebhookProvider{
+			URL:     spec.URL,
+			URLFrom: spec.URLFrom,
+			Headers: spec.Headers,
+			TLS:     spec.TLS,
+			Proxy:   spec.Proxy,
+		},
 	}}
 }
 
@@ -48,7 +54,8 @@ func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.S
 
 // Render returns the fallback for a failed body expression. Most trackers need only a title.
 func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
-	return message.MustJSON(map[string]string{"title": apiutil.Shorten(event.Notice().Headline, maxTitleLength)}), mediaType
+	title := apiutil.Shorten(event.Notice().Headline, maxTitleLength)
+	return message.MustJSON(map[string]string{"title": title}), mediaType
 }
 
 // Body returns the user's body expression.
@@ -64,7 +71,9 @@ func (Type) ContentType(*v1alpha1.NotificationProvider) string { return mediaTyp
 func (Type) ShouldIncludeAnswerURL(*v1alpha1.NotificationProvider) bool { return false }
 
 // Open returns a Sender.
-func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error) {
+func (Type) Open(
+	p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network,
+) (delivery.Sender, error) {
 	hook, err := webhook.Open(asWebhook(p), secret, network)
 	if err != nil {
 		return nil, err

@@ -104,7 +104,7 @@ func (c Config) buildHeader() (http.Header, error) {
 			return nil, errors.New("the Authorization header is set twice")
 		}
 		if name == "User-Agent" {
-			out.Del(name)
+			out.Del(name) // A request has one user agent, so the last one wins.
 		}
 		out.Add(name, value)
 	}

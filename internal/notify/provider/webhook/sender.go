@@ -63,8 +63,16 @@ func (c Config) newSender() (*Sender, error) {
 		return nil, errors.New("the content type is not a valid header value")
 	}
 	client, err := httpcall.New(httpcall.Config{
-		URL: c.URL, URLIsSecret: c.URLIsSecret, Header: header, Secrets: c.listSecrets(), Method: c.Method, ServerName: c.ServerName,
-		CABundle: c.CABundle, ClientCertificate: c.ClientCertificate, Network: c.Network, Parameter: c.KeyParameter,
+		URL:               c.URL,
+		URLIsSecret:       c.URLIsSecret,
+		Header:            header,
+		Secrets:           c.listSecrets(),
+		Method:            c.Method,
+		ServerName:        c.ServerName,
+		CABundle:          c.CABundle,
+		ClientCertificate: c.ClientCertificate,
+		Network:           c.Network,
+		Parameter:         c.KeyParameter,
 	})
 	if err != nil {
 		return nil, err
@@ -89,7 +97,9 @@ func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result 
 	if s.tokens == nil {
 		return s.Sender.Send(ctx, msg)
 	}
-	return s.tokens.Authorize(ctx, func(token string) outcome.Result { return s.withToken(token).Send(ctx, msg) })
+	return s.tokens.Authorize(ctx, func(token string) outcome.Result {
+		return s.withToken(token).Send(ctx, msg)
+	})
 }
 
 // Preview implements delivery.Previewer. It requests no token.

@@ -97,7 +97,9 @@ func (Type) ShouldIncludeAnswerURL(p *v1alpha1.NotificationProvider) bool {
 }
 
 // Open returns a Sender.
-func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (delivery.Sender, error) {
+func (Type) Open(
+	p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network,
+) (delivery.Sender, error) {
 	sender, err := Open(p, secret, network)
 	if err != nil {
 		return nil, err // Avoid a non-nil interface that holds a nil *Sender.
@@ -106,15 +108,24 @@ func (Type) Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKe
 }
 
 // Open is Type.Open for types that build on webhooks.
-func Open(p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network) (*Sender, error) {
+func Open(
+	p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network,
+) (*Sender, error) {
 	hook := p.Spec.Webhook
 	if hook == nil {
 		return nil, errors.New("spec.webhook is missing")
 	}
-	cfg := Config{URL: hook.URL, Dialect: Dialect(p.Spec.Idempotency.Dialect), ContentType: configuredMediaType(p), Network: network}
-	cfg.Method = string(hook.Method)
-	cfg.KeyParameter, cfg.HasKeyInPath = p.Spec.Idempotency.QueryParameter, p.Spec.Idempotency.PathSegment == v1alpha1.PathSegmentAppend
-	cfg.Keyed = p.Spec.Idempotency.Mode == v1alpha1.IdempotencyKeyed
+	idempotency := p.Spec.Idempotency
+	cfg := Config{
+		URL:          hook.URL,
+		Method:       string(hook.Method),
+		ContentType:  configuredMediaType(p),
+		Keyed:        idempotency.Mode == v1alpha1.IdempotencyKeyed,
+		Dialect:      Dialect(idempotency.Dialect),
+		KeyParameter: idempotency.QueryParameter,
+		HasKeyInPath: idempotency.PathSegment == v1alpha1.PathSegmentAppend,
+		Network:      network,
+	}
 	if hook.Proxy == v1alpha1.ProxyNone {
 		cfg.Network.Proxy = nil
 	}
@@ -131,14 +142,16 @@ func (c *Config) loadSecrets(hook *v1alpha1.WebhookProvider, secret func(v1alpha
 		if err != nil {
 			return err
 		}
-		c.URL, c.URLIsSecret = strings.TrimSpace(value), true
+		c.URL = strings.TrimSpace(value)
+		c.URLIsSecret = true
 	}
 	if ref := hook.SigningSecretRef; ref != nil {
 		value, err := secret(*ref)
 		if err != nil {
 			return err
 		}
-		if c.SigningKeys, err = ParseSigningKeys(value); err != nil {
+		c.SigningKeys, err = ParseSigningKeys(value)
+		if err != nil {
 			return invalidSecretError(*ref, err)
 		}
 	}
@@ -154,7 +167,8 @@ func (c *Config) loadSecrets(hook *v1alpha1.WebhookProvider, secret func(v1alpha
 			if err != nil {
 				return err
 			}
-			header.Value, header.Secret = strings.TrimSpace(value), true
+			header.Value = strings.TrimSpace(value)
+			header.Secret = true
 		}
 		c.Headers = append(c.Headers, header)
 	}

@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -49,6 +48,8 @@ type pendingDecision struct {
 	key       client.ObjectKey
 	before    *v1alpha1.NotificationOutbox
 	requested v1alpha1.Decision
+	// isAlreadyApplied is true if the operator had applied the same decision before, so that nothing was requested.
+	isAlreadyApplied bool
 	// latest is the most recently read version of the outbox.
 	latest *v1alpha1.NotificationOutbox
 }
@@ -64,24 +65,28 @@ func (d *decisionOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	d.client = c
-	if d.by, err = cmdutil.CurrentUser(ctx, c); err != nil {
+	d.by, err = cmdutil.CurrentUser(ctx, c)
+	if err != nil {
 		return err
 	}
 	var pending []*pendingDecision
 	err = cmdutil.ForEachName(v1alpha1.KindNotificationOutbox, args, func(name string) error {
 		p, err := d.submit(ctx, client.ObjectKey{Namespace: namespace, Name: name})
-		switch {
-		case err != nil:
+		if err != nil {
 			return err
-		case p.requested.Action == "":
+		}
+		if p.isAlreadyApplied {
 			return d.output.Print(d.factory, "unchanged", p.before)
-		case d.timeout <= 0:
+		}
+		if d.timeout <= 0 {
 			return d.output.Print(d.factory, "will be "+d.operation, p.before)
 		}
 		pending = append(pending, p)
 		return nil
 	})
-	return utilerrors.NewAggregate([]error{err, d.waitForResults(ctx, pending)})
+	// Wait for the submitted decisions even if others failed.
+	waitErr := d.waitForResults(ctx, pending)
+	return utilerrors.NewAggregate([]error{err, waitErr})
 }
 
 // waitForResults polls until each decision has a final result or the timeout expires, and prints the results.
@@ -89,7 +94,8 @@ func (d *decisionOptions) waitForResults(ctx context.Context, pending []*pending
 	if len(pending) == 0 {
 		return nil
 	}
-	defer cmdutil.ShowProgress(ctx, d.factory, fmt.Sprintf("waiting for %d notification(s)", len(pending)))()
+	stopProgress := cmdutil.ShowProgress(ctx, d.factory, fmt.Sprintf("waiting for %d notification(s)", len(pending)))
+	defer stopProgress()
 	var errs []error
 	report := func(p *pendingDecision, result string, err error) {
 		if err == nil {
@@ -101,27 +107,34 @@ func (d *decisionOptions) waitForResults(ctx context.Context, pending []*pending
 		// The timeout cancels the requests. As a deadline, it would make the client's rate limiter fail them early.
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
-		defer context.AfterFunc(poll, cancel)()
-		pending = slices.DeleteFunc(pending, func(p *pendingDecision) bool {
+		stopCancelOnTimeout := context.AfterFunc(poll, cancel)
+		defer stopCancelOnTimeout()
+		var unfinished []*pendingDecision
+		for _, p := range pending {
 			ob := &v1alpha1.NotificationOutbox{}
 			if err := d.client.Get(ctx, p.key, ob); err != nil {
-				if ctx.Err() == nil {
+				if ctx.Err() != nil {
+					unfinished = append(unfinished, p) // The request was cancelled, so the previous read stays the latest.
+				} else {
 					errs = append(errs, err)
 				}
-				return ctx.Err() == nil
+				continue
 			}
 			p.latest = ob
 			result, final, err := d.describeResult(p)
 			if final {
 				report(p, result, err)
+			} else {
+				unfinished = append(unfinished, p)
 			}
-			return final
-		})
+		}
+		pending = unfinished
 		return len(pending) == 0, nil
 	})
 	if ctx.Err() != nil {
-		return err
+		return err // The command was interrupted.
 	}
+	// These decisions have no final result at the timeout.
 	for _, p := range pending {
 		if p.latest == nil || outbox.ReadDecision(p.latest).Action != "" {
 			errs = append(errs, fmt.Errorf("timed out after %s waiting for the operator; it will apply the decision for %s when "+
@@ -138,9 +151,11 @@ func (d *decisionOptions) waitForResults(ctx context.Context, pending []*pending
 func (d *decisionOptions) describeResult(p *pendingDecision) (result string, final bool, err error) {
 	st := &p.latest.Status
 	if outbox.ReadDecision(p.latest).Action != "" {
-		return "", false, nil
+		return "", false, nil // The operator has not processed the annotations yet.
 	}
-	if recorded := st.Decision; recorded == nil || recorded.Action != p.requested.Action || recorded.Reason != p.requested.Reason {
+	recorded := st.Decision
+	wasApplied := recorded != nil && recorded.Action == p.requested.Action && recorded.Reason == p.requested.Reason
+	if !wasApplied {
 		return "", true, rejectionError(p.latest, p.requested)
 	}
 	if d.action != v1alpha1.DecisionReplay {
@@ -151,10 +166,10 @@ func (d *decisionOptions) describeResult(p *pendingDecision) (result string, fin
 	case v1alpha1.OutboxSent:
 		return d.operation + " and sent", true, nil
 	case v1alpha1.OutboxPending:
-		switch state := outbox.StateOf(p.latest); {
-		case outbox.RecordedCause(p.latest).IsBlocking():
+		if outbox.RecordedCause(p.latest).IsBlocking() {
 			return d.operation + ", waiting: " + message, true, nil
-		case state == outbox.StateReplayed || state == outbox.StateInFlight:
+		}
+		if state := outbox.StateOf(p.latest); state == outbox.StateReplayed || state == outbox.StateInFlight {
 			return d.operation + ", delivery in progress", false, nil
 		}
 		return d.operation + ", not accepted yet: " + message, false, nil // It may be retried before the timeout.
@@ -184,8 +199,8 @@ func (d *decisionOptions) submit(ctx context.Context, key client.ObjectKey) (*pe
 				p.requested = other
 				return p, nil
 			}
-			return nil, fmt.Errorf("%s already submitted a decision for %s (%s) that the operator has not applied yet", other.By, key.Name,
-				other.Action)
+			return nil, fmt.Errorf("%s already submitted a decision for %s (%s) that the operator has not applied yet",
+				other.By, key.Name, other.Action)
 		}
 		metav1.SetMetaDataAnnotation(&ob.ObjectMeta, v1alpha1.AnnotationDecision, string(d.action))
 		metav1.SetMetaDataAnnotation(&ob.ObjectMeta, v1alpha1.AnnotationDecisionReason, d.reason)
@@ -195,6 +210,7 @@ func (d *decisionOptions) submit(ctx context.Context, key client.ObjectKey) (*pe
 		case outbox.DecisionInvalid:
 			return nil, rejectionError(ob, requested)
 		case outbox.DecisionApplied:
+			p.isAlreadyApplied = true
 			return p, nil
 		case outbox.DecisionValid:
 		}

@@ -59,20 +59,24 @@ func (s *filter) matches(obj client.Object) bool {
 	if outbox.IsDormant(ob) && !containsFold(s.reasons, v1alpha1.ReasonAwaitingDeletion) {
 		return false
 	}
+	if len(s.providers) > 0 && !slices.Contains(s.providers, ob.Spec.ProviderName) {
+		return false
+	}
+	if len(s.phases) > 0 && !containsFold(s.phases, string(phaseOf(ob))) {
+		return false
+	}
 	reason, _ := deliveryStatus(ob)
-	return (len(s.providers) == 0 || slices.Contains(s.providers, ob.Spec.ProviderName)) &&
-		(len(s.phases) == 0 || containsFold(s.phases, string(phaseOf(ob)))) &&
-		(len(s.reasons) == 0 || containsFold(s.reasons, reason))
+	return len(s.reasons) == 0 || containsFold(s.reasons, reason)
 }
 
 // resolveNames returns the outboxes that a command applies to: those in args, or all that match the filter flags,
 // ordered by compareOutboxes. selected is true in the latter case.
 func (s *filter) resolveNames(cmd *cobra.Command, f *cmdutil.Factory, args []string) (names []string, selected bool, err error) {
-	changed := slices.ContainsFunc([]string{"provider", "phase", "cause"}, cmd.Flags().Changed)
-	if changed && len(args) > 0 {
+	hasFilterFlags := slices.ContainsFunc([]string{"provider", "phase", "cause"}, cmd.Flags().Changed)
+	if hasFilterFlags && len(args) > 0 {
 		return nil, false, cmdutil.UsageErrorf("specify either notification names or filter flags, not both")
 	}
-	if !changed {
+	if !hasFilterFlags {
 		if err := cmdutil.RequireNames(v1alpha1.KindNotificationOutbox)(cmd, args); err != nil {
 			return nil, false, cmdutil.UsageErrorf("%w, or use a filter such as --provider ops-webhook", err)
 		}

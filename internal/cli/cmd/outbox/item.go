@@ -54,14 +54,19 @@ func findItem(ctx context.Context, c client.Client, namespace, arg string) (*v1a
 	if hasKind && cmdutil.IsKind(kind, v1alpha1.KindWorkItem) {
 		return item, c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, item)
 	}
-	key := client.ObjectKey{Namespace: namespace, Name: arg}
-	if !hasKind && apierrors.IsNotFound(c.Get(ctx, key, &v1alpha1.NotificationOutbox{})) {
-		err := c.Get(ctx, key, item)
-		if !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err) {
-			return item, err
-		}
+	if hasKind {
+		return nil, nil // The argument has another kind.
 	}
-	return nil, nil //nolint:nilnil // It is not an error if arg names an outbox.
+	key := client.ObjectKey{Namespace: namespace, Name: arg}
+	err := c.Get(ctx, key, &v1alpha1.NotificationOutbox{})
+	if !apierrors.IsNotFound(err) {
+		return nil, nil // The outbox exists, or decisionOptions.run reports why it cannot be read.
+	}
+	err = c.Get(ctx, key, item)
+	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
+		return nil, nil // decisionOptions.run reports that no outbox has the name.
+	}
+	return item, err
 }
 
 // listReplayable returns the outboxes of an item that the operator would replay, oldest first. It fails if there are none.

@@ -44,7 +44,8 @@ Dormant notifications, which resolve an incident if its work item is deleted, ar
 		},
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 1),
 	}
-	l, s := resource.NewListing(f, cmd, outboxTable(f)), &filter{}
+	l := resource.NewListing(f, cmd, outboxTable(f))
+	s := &filter{}
 	s.addFlags(cmd, "reason")
 	l.Filter = s.matches
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -97,8 +98,16 @@ func outboxTable(f *cmdutil.Factory) *printers.Table {
 		Cells: printers.CellsOf(func(ob *v1alpha1.NotificationOutbox) []any {
 			c := apiutil.DeliveredCondition(&ob.Status)
 			return []any{
-				ob.Name, string(phaseOf(ob)), printers.OrNone(c.Reason), ob.Spec.ProviderName, fmt.Sprint(ob.Status.Attempts), printers.RelativeTime(ob.Status.NextAttemptTime, f.Clock.Now()),
-				printers.Age(ob.CreationTimestamp, f.Clock.Now()), printers.OrNone(ob.Status.Guarantee), ob.Spec.WorkItemRef.Name, printers.OrNone(c.Message),
+				ob.Name,
+				string(phaseOf(ob)),
+				printers.OrNone(c.Reason),
+				ob.Spec.ProviderName,
+				fmt.Sprint(ob.Status.Attempts),
+				printers.RelativeTime(ob.Status.NextAttemptTime, f.Clock.Now()),
+				printers.Age(ob.CreationTimestamp, f.Clock.Now()),
+				printers.OrNone(ob.Status.Guarantee),
+				ob.Spec.WorkItemRef.Name,
+				printers.OrNone(c.Message),
 			}
 		}),
 	}

@@ -24,7 +24,8 @@ var resolutions = map[string]struct {
 }
 
 func newResolveCommand(f *cmdutil.Factory) *cobra.Command {
-	d, mark := &decisionOptions{factory: f}, ""
+	var mark string
+	d := &decisionOptions{factory: f}
 	s := &filter{phases: []string{string(v1alpha1.OutboxHeld), string(v1alpha1.OutboxDeadLettered)}}
 	cmd := &cobra.Command{
 		Use:   "resolve NAME... --mark sent|abandoned --reason TEXT",
@@ -39,7 +40,8 @@ recorded.`,
   # Abandon a provider's held and dead-lettered notifications
   kubectl workitem outbox resolve --provider ops-webhook \
     --mark abandoned --reason "receiver retired"`,
-		DisableFlagsInUseLine: true, ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindNotificationOutbox, 0),
+		DisableFlagsInUseLine: true,
+		ValidArgsFunction:     cmdutil.CompleteNames(f, v1alpha1.KindNotificationOutbox, 0),
 	}
 	d.output = printers.AddObjectOutput(cmd, nil)
 	cmd.Flags().StringVar(&mark, "mark", "", "`result` to record: sent or abandoned (required)")
@@ -67,11 +69,12 @@ recorded.`,
 		if selected {
 			which = s.describeCount(len(args))
 		}
-		if err := cmdutil.Confirm(cmd.Context(), f, fmt.Sprintf("Permanently mark %s as %s without sending?", which, mark),
-			*yes); err != nil {
+		question := fmt.Sprintf("Permanently mark %s as %s without sending?", which, mark)
+		if err := cmdutil.Confirm(cmd.Context(), f, question, *yes); err != nil {
 			return err
 		}
-		d.action, d.operation = result.action, result.operation
+		d.action = result.action
+		d.operation = result.operation
 		return d.run(cmd.Context(), args)
 	}
 	return cmd

@@ -80,7 +80,8 @@ func newCreateTypeCommand(f *cmdutil.Factory, s providerType) *cobra.Command {
 		}
 		if channel := given["channel"]; w.replace && channel != nil && *channel == "" {
 			// Keep the existing channel. Without one, a bot token would be treated as an incoming webhook URL.
-			if *channel, err = getSlackChannel(cmd.Context(), f, name); err != nil {
+			*channel, err = getSlackChannel(cmd.Context(), f, name)
+			if err != nil {
 				return err
 			}
 		}
@@ -100,33 +101,41 @@ func getSlackChannel(ctx context.Context, f *cmdutil.Factory, name string) (stri
 		return "", err
 	}
 	p := &v1alpha1.NotificationProvider{}
-	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, p); err != nil || p.Spec.Slack == nil {
+	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, p); err != nil {
 		return "", client.IgnoreNotFound(err)
+	}
+	if p.Spec.Slack == nil {
+		return "", nil
 	}
 	return p.Spec.Slack.Channel, nil
 }
 
 // collectSettings returns the validated settings, prompting for those that were not given as flags.
-func (s providerType) collectSettings(ctx context.Context, f *cmdutil.Factory, given map[string]*string) (values map[string]string, err error) {
-	values = map[string]string{}
+func (s providerType) collectSettings(ctx context.Context, f *cmdutil.Factory, given map[string]*string) (map[string]string, error) {
+	values := map[string]string{}
 	for _, opt := range s.settings {
-		values[opt.flag] = *given[opt.flag]
-		if values[opt.flag] == "" && opt.prompt != "" && (!opt.optional || f.IsInteractive()) {
-			if values[opt.flag], err = promptForSetting(ctx, f, opt); err != nil {
+		value := *given[opt.flag]
+		if value == "" && opt.prompt != "" {
+			var err error
+			value, err = promptForSetting(ctx, f, opt)
+			if err != nil {
 				return nil, err
 			}
 		}
 		if opt.validate != nil {
-			if err := opt.validate(values[opt.flag]); err != nil {
+			if err := opt.validate(value); err != nil {
 				return nil, err
 			}
 		}
+		values[opt.flag] = value
 	}
 	return values, nil
 }
 
 // buildObjects collects the settings and the credential, and returns the objects in creation order.
-func (s providerType) buildObjects(ctx context.Context, f *cmdutil.Factory, name string, given map[string]*string) ([]client.Object, error) {
+func (s providerType) buildObjects(
+	ctx context.Context, f *cmdutil.Factory, name string, given map[string]*string,
+) ([]client.Object, error) {
 	namespace, err := f.Namespace()
 	if err != nil {
 		return nil, err
@@ -140,7 +149,8 @@ func (s providerType) buildObjects(ctx context.Context, f *cmdutil.Factory, name
 	var source *v1alpha1.SecretSource
 	var value string
 	if prompt, kinds := s.credential(values); prompt != "" {
-		if value, err = cmdutil.PromptSecret(ctx, f, prompt); err != nil {
+		value, err = cmdutil.PromptSecret(ctx, f, prompt)
+		if err != nil {
 			return nil, err
 		}
 		if err := checkCredential(value, prompt, name, kinds); err != nil {
@@ -150,7 +160,10 @@ func (s providerType) buildObjects(ctx context.Context, f *cmdutil.Factory, name
 		source = &v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: name, Key: s.secretKey}}
 	}
 	p := &v1alpha1.NotificationProvider{ObjectMeta: meta, Spec: s.spec(values, source)}
-	return append(objects, p), validateSender(p, value)
+	if err := validateSender(p, value); err != nil {
+		return nil, err
+	}
+	return append(objects, p), nil
 }
 
 // writeOptions controls how objects are written and printed.
@@ -162,20 +175,24 @@ type writeOptions struct {
 
 // writeObjects creates or replaces a provider and its Secret, and prints them.
 func writeObjects(ctx context.Context, f *cmdutil.Factory, w *writeOptions, name string, objects []client.Object) error {
-	operation, do := "created", func(ctx context.Context, c client.Client, objects []client.Object) error {
-		return createAll(ctx, f, c, objects)
-	}
-	if w.replace {
-		operation, do = "replaced", replaceAll
-	}
 	if !w.dry.IsClient() {
 		c, err := f.Client()
 		if err != nil {
 			return err
 		}
-		if err := do(ctx, w.dry.WrapClient(c), objects); err != nil {
+		writer := w.dry.WrapClient(c)
+		if w.replace {
+			err = replaceAll(ctx, writer, objects)
+		} else {
+			err = createAll(ctx, f, writer, objects)
+		}
+		if err != nil {
 			return err
 		}
+	}
+	operation := "created"
+	if w.replace {
+		operation = "replaced"
 	}
 	if err := w.output.Print(f, w.dry.FormatOperation(operation), objects...); err != nil {
 		return err
@@ -203,8 +220,9 @@ func createAll(ctx context.Context, f *cmdutil.Factory, c client.Client, objects
 		}
 		for _, existing := range objects[:i] {
 			uid := existing.GetUID()
-			if undo := c.Delete(ctx, existing, client.Preconditions{UID: &uid}); client.IgnoreNotFound(undo) != nil {
-				f.Notef("could not clean up the Secret %s that this command created: %v", existing.GetName(), undo)
+			deleteErr := c.Delete(ctx, existing, client.Preconditions{UID: &uid})
+			if client.IgnoreNotFound(deleteErr) != nil {
+				f.Notef("could not clean up the Secret %s that this command created: %v", existing.GetName(), deleteErr)
 			}
 		}
 		if apierrors.IsAlreadyExists(err) {
@@ -215,9 +233,13 @@ func createAll(ctx context.Context, f *cmdutil.Factory, c client.Client, objects
 	return nil
 }
 
-// promptForSetting prompts for a setting. Without a terminal, it returns an error that names the required flag.
+// promptForSetting prompts for a setting. Without a terminal, an optional setting stays empty, and a required one is
+// an error that names its flag.
 func promptForSetting(ctx context.Context, f *cmdutil.Factory, opt setting) (string, error) {
 	if !f.IsInteractive() {
+		if opt.optional {
+			return "", nil
+		}
 		return "", cmdutil.UsageErrorf("--%s is required: %s", opt.flag, strings.ReplaceAll(opt.usage, "`", ""))
 	}
 	return cmdutil.PromptLine(ctx, f, opt.prompt, opt.optional)

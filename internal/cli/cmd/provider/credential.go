@@ -35,7 +35,11 @@ var credentialPatterns = []struct {
 }{
 	{kindSlackBot, regexp.MustCompile(`^xox[a-z]`), "a Slack token"},
 	{kindSlackWebhook, regexp.MustCompile(`(?i)^https://hooks\.slack(-gov)?\.com/services/`), "a Slack incoming webhook URL"},
-	{kindTeams, regexp.MustCompile(`(?i)^https://([^/?#]+\.)?(logic\.azure\.com|powerplatform\.com|office\.com|office365\.com)[:/]`), "a Microsoft Teams URL"},
+	{
+		kindTeams,
+		regexp.MustCompile(`(?i)^https://([^/?#]+\.)?(logic\.azure\.com|powerplatform\.com|office\.com|office365\.com)[:/]`),
+		"a Microsoft Teams URL",
+	},
 	{kindWebhook, regexp.MustCompile(`(?i)^https?://`), "a URL"},
 	{kindPagerDuty, regexp.MustCompile(`^[0-9A-Za-z]{32}$`), "a PagerDuty integration key"},
 }
@@ -65,7 +69,8 @@ func validateSender(p *v1alpha1.NotificationProvider, credential string) error {
 	if err != nil {
 		return err
 	}
-	sender, err := t.Open(p, func(v1alpha1.SecretKeyReference) (string, error) { return credential, nil }, delivery.Network{})
+	readSecret := func(v1alpha1.SecretKeyReference) (string, error) { return credential, nil }
+	sender, err := t.Open(p, readSecret, delivery.Network{})
 	if err != nil {
 		return cmdutil.UsageErrorf("notification provider %s is invalid: %w", p.Name, err)
 	}

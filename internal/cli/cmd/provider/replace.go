@@ -24,16 +24,19 @@ func replaceAll(ctx context.Context, c client.Client, objects []client.Object) e
 	for _, obj := range objects {
 		var err error
 		key := client.ObjectKeyFromObject(obj)
+		// Get reads the stored object into obj, so the requested part is saved first and applied again afterwards.
 		switch existing := obj.(type) {
 		case *corev1.Secret:
-			data := existing.StringData
-			if err = c.Get(ctx, key, existing); err == nil {
-				existing.StringData = data
+			wanted := existing.StringData
+			err = c.Get(ctx, key, existing)
+			if err == nil {
+				existing.StringData = wanted
 			}
 		case *v1alpha1.NotificationProvider:
-			spec := existing.Spec
-			if err = c.Get(ctx, key, existing); err == nil {
-				err = mergeSpec(&existing.Spec, spec)
+			wanted := existing.Spec
+			err = c.Get(ctx, key, existing)
+			if err == nil {
+				err = mergeSpec(&existing.Spec, wanted)
 			}
 		}
 		switch {
@@ -51,15 +54,25 @@ func replaceAll(ctx context.Context, c client.Client, objects []client.Object) e
 
 // exclusiveFields maps a provider field to the fields that must be removed when it is set.
 var exclusiveFields = map[string][]string{
-	"url": {"urlFrom"}, "urlFrom": {"url"}, "webhookURLFrom": {"tokenFrom", "channel"}, "tokenFrom": {"webhookURLFrom"},
+	"url":            {"urlFrom"},
+	"urlFrom":        {"url"},
+	"webhookURLFrom": {"tokenFrom", "channel"},
+	"tokenFrom":      {"webhookURLFrom"},
 }
+
+// typeMembers lists the spec member of each provider type that "provider create" supports.
+var typeMembers = []string{"webhook", "slack", "microsoftTeams", "pagerDuty", "email"}
 
 // mergeSpec applies the requested settings to an existing spec. If the provider type is unchanged, settings that were
 // not requested, such as the channel or headers, are preserved.
 func mergeSpec(spec *v1alpha1.NotificationProviderSpec, wanted v1alpha1.NotificationProviderSpec) error {
 	old := *spec
-	spec.Type, spec.Webhook, spec.Slack = wanted.Type, wanted.Webhook, wanted.Slack
-	spec.MicrosoftTeams, spec.PagerDuty, spec.Email = wanted.MicrosoftTeams, wanted.PagerDuty, wanted.Email
+	spec.Type = wanted.Type
+	spec.Webhook = wanted.Webhook
+	spec.Slack = wanted.Slack
+	spec.MicrosoftTeams = wanted.MicrosoftTeams
+	spec.PagerDuty = wanted.PagerDuty
+	spec.Email = wanted.Email
 	if old.Type != wanted.Type {
 		return nil
 	}
@@ -69,9 +82,12 @@ func mergeSpec(spec *v1alpha1.NotificationProviderSpec, wanted v1alpha1.Notifica
 		return fmt.Errorf("converting the provider spec: %w", err)
 	}
 	for member, fields := range after {
-		current, isMember := before[member].(map[string]any)
-		given, isObject := fields.(map[string]any)
-		if !isMember || !isObject || !slices.Contains([]string{"webhook", "slack", "microsoftTeams", "pagerDuty", "email"}, member) {
+		if !slices.Contains(typeMembers, member) {
+			continue
+		}
+		current, hasCurrent := before[member].(map[string]any)
+		given, hasGiven := fields.(map[string]any)
+		if !hasCurrent || !hasGiven {
 			continue
 		}
 		for field := range given {
@@ -84,8 +100,11 @@ func mergeSpec(spec *v1alpha1.NotificationProviderSpec, wanted v1alpha1.Notifica
 		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(map[string]any{member: current}, &merged); err != nil {
 			return fmt.Errorf("merging the provider spec: %w", err)
 		}
-		spec.Webhook, spec.Slack, spec.MicrosoftTeams = merged.Webhook, merged.Slack, merged.MicrosoftTeams
-		spec.PagerDuty, spec.Email = merged.PagerDuty, merged.Email
+		spec.Webhook = merged.Webhook
+		spec.Slack = merged.Slack
+		spec.MicrosoftTeams = merged.MicrosoftTeams
+		spec.PagerDuty = merged.PagerDuty
+		spec.Email = merged.Email
 	}
 	return nil
 }

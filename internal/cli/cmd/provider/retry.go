@@ -29,8 +29,11 @@ func requestRetry(ctx context.Context, f *cmdutil.Factory, provider *v1alpha1.No
 	if all := provider.Status.Waiting; all != nil && provider.Spec.SharedWith != nil {
 		pending = max(pending, int(all.Notifications)) // Includes other namespaces.
 	}
-	if provider.Spec.Suspend || (pending == 0 && provider.Status.Pause == nil) {
-		return nil
+	if provider.Spec.Suspend {
+		return nil // The operator sends nothing until the provider is resumed.
+	}
+	if pending == 0 && provider.Status.Pause == nil {
+		return nil // There is no notification to retry and no pause to end.
 	}
 	at := f.Clock.Now().UTC().Format(time.RFC3339)
 	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, v1alpha1.AnnotationRetryNow, at)

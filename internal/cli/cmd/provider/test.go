@@ -69,7 +69,8 @@ user who can.`,
 	}
 	output := printers.AddValueOutput(cmd)
 	cmd.Flags().BoolVar(&t.dryRun, "dry-run", false, "print the request with secrets redacted instead of sending it")
-	cmd.Flags().StringVar(&t.recipient, "recipient", "", "send to the recipient configured for this `assignee` instead of the default recipient")
+	cmd.Flags().StringVar(&t.recipient, "recipient", "",
+		"send to the recipient configured for this `assignee` instead of the default recipient")
 	cmd.Flags().StringArrayVar(&t.allowed, "allow-provider-cidr", nil,
 		"unblock this `CIDR` range, like the operator flag of the same name (can be repeated)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -116,7 +117,8 @@ func (t *testOptions) run(ctx context.Context, args []string, output *printers.V
 	stopProgress()
 	report := newTestResult(provider, key, result, f.Clock.Since(now))
 	report.Recipient = msg.Recipient
-	if err := output.Print(f.Out, report, func(io.Writer) error { return report.write(f.ResultWriter()) }); err != nil {
+	writeText := func(io.Writer) error { return report.write(f.ResultWriter()) }
+	if err := output.Print(f.Out, report, writeText); err != nil {
 		return err
 	}
 	switch {
@@ -160,7 +162,9 @@ func findRecipient(p *v1alpha1.NotificationProvider, name string) (v1alpha1.Reci
 
 // newTestMessage renders the test event for a provider. expressionError is set if the provider's expression fails for
 // this event, which has no assignee.
-func newTestMessage(p *v1alpha1.NotificationProvider, key string, now time.Time) (msg delivery.Message, expressionError string, err error) {
+func newTestMessage(
+	p *v1alpha1.NotificationProvider, key string, now time.Time,
+) (msg delivery.Message, expressionError string, err error) {
 	payload, err := provider.RenderPayload(p, message.NewTestEvent(p, key, now))
 	msg = delivery.Message{Key: key, Body: []byte(payload.Body), ContentType: payload.ContentType, Time: now}
 	return msg, payload.ExpressionError, err
@@ -168,7 +172,9 @@ func newTestMessage(p *v1alpha1.NotificationProvider, key string, now time.Time)
 
 // resolveEndpoint reads a provider and its Secrets with the user's credentials, and builds the sender as the operator
 // does.
-func (t *testOptions) resolveEndpoint(ctx context.Context, args []string, guard *delivery.Guard) (*v1alpha1.NotificationProvider, endpoint.Endpoint, error) {
+func (t *testOptions) resolveEndpoint(
+	ctx context.Context, args []string, guard *delivery.Guard,
+) (*v1alpha1.NotificationProvider, endpoint.Endpoint, error) {
 	p := &v1alpha1.NotificationProvider{}
 	c, err := resource.Get(ctx, t.factory, v1alpha1.KindNotificationProvider, args, p)
 	if err != nil {
@@ -178,10 +184,10 @@ func (t *testOptions) resolveEndpoint(ctx context.Context, args []string, guard 
 	reader := &secretReader{Reader: c}
 	resolver := endpoint.NewResolver(reader, t.factory.Clock, guard, "workitem-operator/"+version.Get().Version)
 	ep, err := resolver.Resolve(ctx, p, endpoint.Now)
-	switch {
-	case reader.denied != nil:
+	if reader.denied != nil {
 		return nil, ep, reader.denied
-	case err != nil:
+	}
+	if err != nil {
 		return nil, ep, fmt.Errorf("notification provider %s is not usable: %w", p.Name, err)
 	}
 	for _, warning := range provider.ListWarnings(p, ep.Sender) {
@@ -213,7 +219,8 @@ func (t *testOptions) newGuard(ctx context.Context) (*delivery.Guard, error) {
 	for _, value := range t.allowed {
 		prefix, err := netip.ParsePrefix(value)
 		if err != nil {
-			return nil, cmdutil.UsageErrorf("invalid --allow-provider-cidr value %q: use a CIDR range such as 10.0.0.0/8 or 127.0.0.1/32", value)
+			return nil, cmdutil.UsageErrorf("invalid --allow-provider-cidr value %q: "+
+				"use a CIDR range such as 10.0.0.0/8 or 127.0.0.1/32", value)
 		}
 		allowed = append(allowed, prefix)
 	}
@@ -260,8 +267,13 @@ type testResult struct {
 
 func newTestResult(provider *v1alpha1.NotificationProvider, key string, result outcome.Result, took time.Duration) testResult {
 	return testResult{
-		Provider: provider.Name, Key: key, Outcome: string(result.Class), Reason: result.Reason,
-		HTTPStatus: result.HTTPStatus, Message: result.Message, Milliseconds: took.Milliseconds(),
+		Provider:     provider.Name,
+		Key:          key,
+		Outcome:      string(result.Class),
+		Reason:       result.Reason,
+		HTTPStatus:   result.HTTPStatus,
+		Message:      result.Message,
+		Milliseconds: took.Milliseconds(),
 	}
 }
 

@@ -116,7 +116,9 @@ var providerTypes = []providerType{
 		secretKey: "password",
 		spec: func(values map[string]string, secret *v1alpha1.SecretSource) v1alpha1.NotificationProviderSpec {
 			email := &v1alpha1.EmailProvider{
-				Host: values["host"], From: values["from"], To: apiutil.SplitList[v1alpha1.EmailAddress](values["to"]),
+				Host:            values["host"],
+				From:            values["from"],
+				To:              apiutil.SplitList[v1alpha1.EmailAddress](values["to"]),
 				AssigneeDomains: apiutil.SplitList[v1alpha1.EmailDomain](values["assignee-domains"]),
 			}
 			if mode := tlsModes[strings.ToLower(values["tls"])]; mode != "" {
@@ -124,7 +126,8 @@ var providerTypes = []providerType{
 			}
 			if host, text, err := net.SplitHostPort(email.Host); err == nil {
 				if port, err := strconv.ParseUint(text, 10, 16); err == nil {
-					email.Host, email.Port = host, int32(port)
+					email.Host = host
+					email.Port = int32(port)
 				}
 			}
 			if secret != nil {

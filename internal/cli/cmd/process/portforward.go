@@ -102,7 +102,10 @@ func findReadyPod(ctx context.Context, f *cmdutil.Factory, key types.NamespacedN
 	}
 	for i := range pods.Items {
 		pod := &pods.Items[i]
-		if port := resolvePort(pod, service.Spec.Ports[0].TargetPort); isPodReady(pod) && port != 0 {
+		if !isPodReady(pod) {
+			continue
+		}
+		if port := resolvePort(pod, service.Spec.Ports[0].TargetPort); port != 0 {
 			return pod, port, nil
 		}
 	}

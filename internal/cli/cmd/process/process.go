@@ -63,7 +63,8 @@ your bearer token. If your kubeconfig uses a client certificate, use --service-a
 		if err != nil {
 			return err
 		}
-		if err := output.Print(f.Out, result, func(io.Writer) error { return printResult(f.ResultWriter(), result) }); err != nil {
+		writeText := func(io.Writer) error { return printResult(f.ResultWriter(), result) }
+		if err := output.Print(f.Out, result, writeText); err != nil {
 			return err
 		}
 		if len(result.FailedNotificationWorkItemIDs) > 0 {

@@ -103,7 +103,7 @@ func parseResponse(resp *http.Response, namespace string) (*trigger.Result, erro
 		return result, nil
 	}
 	var problem struct{ Detail string }
-	if json.Unmarshal(body, &problem) != nil || problem.Detail == "" {
+	if err := json.Unmarshal(body, &problem); err != nil || problem.Detail == "" {
 		return nil, fmt.Errorf("unexpected response %s; check that the address is the operator's trigger API", resp.Status)
 	}
 	switch resp.StatusCode {
@@ -131,7 +131,8 @@ func (c *triggerClient) resolveEndpoint(ctx context.Context) (*url.URL, *tls.Con
 	}
 	base, err := url.Parse(c.url)
 	if err != nil || base.Scheme != "https" || base.Host == "" {
-		return nil, nil, cmdutil.UsageErrorf("invalid --url value %q: use an HTTPS URL such as https://workitem-operator.example:9443", c.url)
+		return nil, nil, cmdutil.UsageErrorf("invalid --url value %q: "+
+			"use an HTTPS URL such as https://workitem-operator.example:9443", c.url)
 	}
 	if c.caFile != "" {
 		pem, err := os.ReadFile(c.caFile)
@@ -139,7 +140,8 @@ func (c *triggerClient) resolveEndpoint(ctx context.Context) (*url.URL, *tls.Con
 			return nil, nil, cmdutil.UsageErrorf("reading --url-ca: %w", err)
 		}
 		// Windows saves command output as UTF-16, and other text with a byte order mark.
-		if pem, _, err = transform.Bytes(unicode.BOMOverride(transform.Nop), pem); err != nil {
+		pem, _, err = transform.Bytes(unicode.BOMOverride(transform.Nop), pem)
+		if err != nil {
 			return nil, nil, cmdutil.UsageErrorf("reading --url-ca: %w", err)
 		}
 		config.RootCAs = x509.NewCertPool()

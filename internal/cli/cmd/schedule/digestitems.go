@@ -25,7 +25,9 @@ import (
 const maxNamedNamespaces = 5
 
 // listDigestWork returns the work that a digest in a namespace chooses from, as far as the user may list it.
-func listDigestWork(ctx context.Context, f *cmdutil.Factory, c client.Client, own string, q *digest.Query) (work digest.Work, err error) {
+func listDigestWork(
+	ctx context.Context, f *cmdutil.Factory, c client.Client, own string, q *digest.Query,
+) (work digest.Work, err error) {
 	if q.NamespaceSelector == nil {
 		err = addWork(ctx, f, c, &work, q, own, []string{own})
 		return work, err
@@ -40,19 +42,25 @@ func listDigestWork(ctx context.Context, f *cmdutil.Factory, c client.Client, ow
 	if err != nil {
 		return work, err
 	}
-	if err = addWork(ctx, f, c, &work, q, metav1.NamespaceAll, namespaces); apierrors.IsForbidden(err) {
+	err = addWork(ctx, f, c, &work, q, metav1.NamespaceAll, namespaces)
+	if apierrors.IsForbidden(err) {
 		err = addPermittedWork(ctx, f, c, &work, q, namespaces)
 	}
 	return work, err
 }
 
 // addPermittedWork lists each namespace separately, and warns about those that the user may not list.
-func addPermittedWork(ctx context.Context, f *cmdutil.Factory, c client.Client, work *digest.Work, q *digest.Query, namespaces []string) error {
+func addPermittedWork(
+	ctx context.Context, f *cmdutil.Factory, c client.Client, work *digest.Work, q *digest.Query, namespaces []string,
+) error {
 	var denied []string
 	for _, namespace := range namespaces {
-		if err := addWork(ctx, f, c, work, q, namespace, namespaces); apierrors.IsForbidden(err) {
+		err := addWork(ctx, f, c, work, q, namespace, namespaces)
+		if apierrors.IsForbidden(err) {
 			denied = append(denied, namespace)
-		} else if err != nil {
+			continue
+		}
+		if err != nil {
 			return err
 		}
 	}
@@ -68,7 +76,9 @@ func addPermittedWork(ctx context.Context, f *cmdutil.Factory, c client.Client, 
 }
 
 // addWork lists the items and schedules of a scope, and adds the work of those in the selected namespaces.
-func addWork(ctx context.Context, f *cmdutil.Factory, c client.Client, work *digest.Work, q *digest.Query, scope string, selected []string) error {
+func addWork(
+	ctx context.Context, f *cmdutil.Factory, c client.Client, work *digest.Work, q *digest.Query, scope string, selected []string,
+) error {
 	schedules, schedulesErr := resource.ListSchedules(ctx, c, scope)
 	items, err := resource.ListItems(ctx, c, client.InNamespace(scope), client.MatchingLabelsSelector{Selector: q.Selector})
 	if err != nil {
@@ -82,7 +92,9 @@ func addWork(ctx context.Context, f *cmdutil.Factory, c client.Client, work *dig
 			work.Items = append(work.Items, items[i])
 		}
 	}
-	schedules = slices.DeleteFunc(schedules, func(s v1alpha1.WorkItemSchedule) bool { return !slices.Contains(selected, s.Namespace) })
+	schedules = slices.DeleteFunc(schedules, func(s v1alpha1.WorkItemSchedule) bool {
+		return !slices.Contains(selected, s.Namespace)
+	})
 	recurrence.AddScheduledWork(work, q, schedules, existing, f.Clock.Now())
 	return nil
 }

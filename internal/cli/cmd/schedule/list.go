@@ -70,9 +70,17 @@ func scheduleTable(f *cmdutil.Factory) *printers.Table {
 			}
 			rule, start, exclude := describeRule(&s.Spec)
 			return []any{
-				s.Name, rule, cmp.Or(s.Spec.TimeZone, "UTC"), printers.RelativeTime(upcomingDueTime(s), f.Clock.Now()),
-				fmt.Sprint(s.Status.OpenItems), state, s.Spec.Template.Spec.Title, printers.OrNone(message), within,
-				printers.OrNone(start), printers.OrNone(exclude),
+				s.Name,
+				rule,
+				cmp.Or(s.Spec.TimeZone, "UTC"),
+				printers.RelativeTime(upcomingDueTime(s), f.Clock.Now()),
+				fmt.Sprint(s.Status.OpenItems),
+				state,
+				s.Spec.Template.Spec.Title,
+				printers.OrNone(message),
+				within,
+				printers.OrNone(start),
+				printers.OrNone(exclude),
 			}
 		}),
 	}
@@ -95,10 +103,11 @@ func describeRule(spec *v1alpha1.WorkItemScheduleSpec) (rule, start, exclude str
 // created, or reports missed due times or a misleading setting.
 func describeState(s *v1alpha1.WorkItemSchedule) (state, message string) {
 	ready := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady)
-	if notice := cmp.Or(
+	notice := cmp.Or(
 		meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionMissedTimes),
 		meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionMisleading),
-	); notice != nil {
+	)
+	if notice != nil {
 		message = notice.Message
 	}
 	switch {

@@ -126,8 +126,10 @@ func printDigest(ctx context.Context, f *cmdutil.Factory, c client.Client, s *v1
 		fmt.Fprintln(f.MessageWriter(), "Warning: "+term.Sanitize(warning))
 	}
 	entries := recurrence.Entries(s)
-	if i := slices.IndexFunc(entries, func(e v1alpha1.ScheduledFor) bool { return e.Name == v1alpha1.EntryWildcard }); i >= 0 {
-		entries = slices.Concat(entries[:i], query.ListOtherAssignees(work, now), entries[i+1:])
+	wildcard := slices.IndexFunc(entries, func(e v1alpha1.ScheduledFor) bool { return e.Name == v1alpha1.EntryWildcard })
+	if wildcard >= 0 {
+		others := query.ListOtherAssignees(work, now)
+		entries = slices.Concat(entries[:wildcard], others, entries[wildcard+1:])
 	}
 	if len(entries) == 0 {
 		f.Notef("no assignee has items that are overdue or due soon, so no digest would be sent now")
@@ -170,7 +172,8 @@ func printDueTimes(f *cmdutil.Factory, s *v1alpha1.WorkItemSchedule, rule recurr
 	skipped := 0
 	for _, entry := range rule.ListUpcoming(f.Clock.Now(), count) {
 		if entry.ExcludedBy != "" {
-			if skipped++; skipped <= maxSkippedRows {
+			skipped++
+			if skipped <= maxSkippedRows {
 				fmt.Fprintf(f.Out, "  %s  skipped (excluded by %s)\n", entry.Time.Format(dueTimeLayout), entry.ExcludedBy)
 			}
 			continue
@@ -197,7 +200,8 @@ func printSpecWarnings(f *cmdutil.Factory, s *v1alpha1.WorkItemSchedule) {
 // readManifest returns the only schedule in a file, or in standard input if filename is "-". It skips other kinds. The
 // schedule may be a draft that the API server would reject, such as one without a name.
 func readManifest(f *cmdutil.Factory, filename string) (*v1alpha1.WorkItemSchedule, error) {
-	s, count := &v1alpha1.WorkItemSchedule{}, 0
+	s := &v1alpha1.WorkItemSchedule{}
+	count := 0
 	for d := range manifest.Read([]string{filename}, manifest.Options{Stdin: f.In}) {
 		err := d.Err
 		if d.Object.GetKind() == v1alpha1.KindWorkItemSchedule {
@@ -205,7 +209,8 @@ func readManifest(f *cmdutil.Factory, filename string) (*v1alpha1.WorkItemSchedu
 			err = decodeSchedule(d, s)
 		}
 		if err != nil {
-			return nil, cmdutil.UsageErrorf("%s", term.Sanitize(manifest.FormatPosition(d.File, d.Line)+": "+err.Error()))
+			position := manifest.FormatPosition(d.File, d.Line)
+			return nil, cmdutil.UsageErrorf("%s", term.Sanitize(position+": "+err.Error()))
 		}
 	}
 	if count != 1 {

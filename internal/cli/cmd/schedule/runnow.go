@@ -56,14 +56,17 @@ creates each digest at its due time, so that the list is current.`,
 }
 
 // createNextItems creates and prints the items of a schedule's next due time.
-func createNextItems(ctx context.Context, f *cmdutil.Factory, c client.Client, s *v1alpha1.WorkItemSchedule, output *printers.ObjectOutput) error {
+func createNextItems(
+	ctx context.Context, f *cmdutil.Factory, c client.Client, s *v1alpha1.WorkItemSchedule, output *printers.ObjectOutput,
+) error {
 	due, err := recurrence.UpcomingDueTime(s, f.Clock.Now())
 	if err != nil {
 		return fmt.Errorf("schedule %s cannot create items: %w", s.Name, err)
 	}
 	labelOf := func(name string) string {
 		var item v1alpha1.WorkItem
-		_ = c.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: name}, &item) // The user may be allowed only to create items.
+		// The error is ignored, because the user may be allowed only to create items.
+		_ = c.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: name}, &item)
 		return item.Labels[v1alpha1.LabelSchedule]
 	}
 	var errs []error
@@ -76,8 +79,11 @@ func createNextItems(ctx context.Context, f *cmdutil.Factory, c client.Client, s
 		}
 		if err != nil {
 			errs = append(errs, err)
-		} else if state := item.Wanted(); state != v1alpha1.StateActive {
-			f.Notef("%[1]s already exists and is %[2]s; to use it again, run: kubectl workitem -n %[3]s reopen %[1]s", item.Name, state, item.Namespace)
+			continue
+		}
+		if state := item.Wanted(); state != v1alpha1.StateActive {
+			f.Notef("%[1]s already exists and is %[2]s; to use it again, run: kubectl workitem -n %[3]s reopen %[1]s",
+				item.Name, state, item.Namespace)
 		}
 	}
 	if len(errs) == 0 {

@@ -105,7 +105,8 @@ func findOperator(ctx context.Context, f *cmdutil.Factory) ([]deploymentVersion,
 	}
 	ctx, stop := context.WithTimeout(ctx, lookupTimeout)
 	defer stop()
-	options, where := metav1.ListOptions{LabelSelector: operatorSelector}, "the cluster"
+	options := metav1.ListOptions{LabelSelector: operatorSelector}
+	where := "the cluster"
 	list, err := apps.Deployments(metav1.NamespaceAll).List(ctx, options)
 	if apierrors.IsForbidden(err) {
 		namespace := cmp.Or(*f.ConfigFlags.Namespace, operatorNamespace)
@@ -128,7 +129,10 @@ func findOperator(ctx context.Context, f *cmdutil.Factory) ([]deploymentVersion,
 
 func describeDeployment(d *appsv1.Deployment) deploymentVersion {
 	containers := d.Spec.Template.Spec.Containers // The API server requires at least one.
-	image := containers[max(0, slices.IndexFunc(containers, func(c corev1.Container) bool { return c.Name == operatorContainer }))].Image
+	image := containers[0].Image
+	if i := slices.IndexFunc(containers, func(c corev1.Container) bool { return c.Name == operatorContainer }); i >= 0 {
+		image = containers[i].Image
+	}
 	name, _, _ := strings.Cut(image, "@")
 	_, tag, _ := strings.Cut(path.Base(name), ":") // A colon before the last slash starts the registry's port.
 	return deploymentVersion{Namespace: d.Namespace, Name: d.Name, Version: tag, Image: image}
@@ -137,7 +141,8 @@ func describeDeployment(d *appsv1.Deployment) deploymentVersion {
 func (r report) write(w io.Writer) error {
 	lines := []string{"Client: " + build.Info(r.Client).String()}
 	for _, d := range r.Operator {
-		lines = append(lines, fmt.Sprintf("Operator: %s (Deployment %s/%s)", term.Sanitize(cmp.Or(d.Version, d.Image)), d.Namespace, d.Name))
+		shown := term.Sanitize(cmp.Or(d.Version, d.Image))
+		lines = append(lines, fmt.Sprintf("Operator: %s (Deployment %s/%s)", shown, d.Namespace, d.Name))
 	}
 	_, err := fmt.Fprintln(w, strings.Join(lines, "\n"))
 	return err

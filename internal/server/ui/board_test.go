@@ -12,12 +12,13 @@ import (
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+	"github.com/workitem-operator/workitem-operator/internal/view/diagram"
 )
 
 // livePages returns the self-refreshing pages, populated with text.
 func livePages(text string) map[string]interface{ Write(w io.Writer) error } {
-	advice := ui.Advice{Why: text, Next: text, Do: text, Command: text}
-	process := ui.Process{Letter: "A", Color: 1, Name: text}
+	advice := diagram.Advice{Why: text, Next: text, Do: text, Command: text}
+	process := diagram.Process{Letter: "A", Color: 1, Name: text}
 	notes := []ui.Note{{ID: "note", Text: text, LinkText: text, URL: "./"}}
 	board := ui.Board{
 		Scope: text, Summary: text, Warning: text, Alerts: notes, Notes: notes, ReloadURL: "./",
@@ -47,10 +48,10 @@ func livePages(text string) map[string]interface{ Write(w io.Writer) error } {
 			BoardURL: "../../", State: text, IsOverdue: true, Due: noon, RelativeDue: text, Title: text, Name: text, Warning: text, Facts: []ui.Fact{{Name: text, Value: text}}, Advice: advice,
 			Description: text, Links: []ui.Link{{Title: text, URL: "https://wiki.example.com/"}},
 			History:   ui.History{Limits: text, Records: []ui.Record{{At: noon, Due: noon, Summary: text, Note: text}}},
-			Processes: []ui.Process{process}, Omitted: text, ReadErrors: []string{text}, Steps: []ui.Step{{Name: text, At: noon, Timelines: []ui.Timeline{{
-				Provider: text, State: text, Style: "good", AltText: text, WasRetried: true, WasTakenOver: true, Claims: []ui.Claim{{Process: process, X: "3.00%", Width: "9.00%"}},
-				Marks: []ui.Mark{{X: "3.00%", Style: "good", Symbol: "✓"}}, Gaps: []ui.Gap{{X: "9.00%", Duration: text}},
-				Attempts: []ui.Attempt{{Process: process, Style: "good", Symbol: "✓", At: noon, Description: text}}, Notes: []string{text}, Advice: &advice,
+			Processes: []diagram.Process{process}, Omitted: text, ReadErrors: []string{text}, Steps: []diagram.Step{{Name: text, At: noon, Timelines: []diagram.Timeline{{
+				Provider: text, State: text, Style: "good", AltText: text, WasRetried: true, WasTakenOver: true, Claims: []diagram.Claim{{Process: process, X: "3.00%", Width: "9.00%"}},
+				Marks: []diagram.Mark{{X: "3.00%", Style: "good", Symbol: "✓"}}, Gaps: []diagram.Gap{{X: "9.00%", Duration: text}},
+				Attempts: []diagram.Attempt{{Process: process, Style: "good", Symbol: "✓", At: noon, Description: text}}, Notes: []string{text}, Advice: &advice,
 			}}}},
 		},
 	}

@@ -20,7 +20,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/view/explain"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/view/timeline"
@@ -37,7 +36,7 @@ type builder struct {
 	*snapshot.Snapshot
 	intents   map[string]*v1alpha1.Intent
 	findings  map[string]*explain.Finding
-	processes []ui.Process
+	processes []Process
 }
 
 // strip collects the timeline facts of one notification.
@@ -59,7 +58,7 @@ type claimPeriod struct {
 }
 
 // Build builds the diagram of an item. omitted is the number of older transitions that are not shown.
-func Build(d *snapshot.Snapshot, explanation *explain.Explanation) (steps []ui.Step, processes []ui.Process, omitted int) {
+func Build(d *snapshot.Snapshot, explanation *explain.Explanation) (steps []Step, processes []Process, omitted int) {
 	m := &builder{Snapshot: d, intents: map[string]*v1alpha1.Intent{}, findings: map[string]*explain.Finding{}}
 	for i := range d.Outboxes {
 		spec := &d.Outboxes[i].Spec
@@ -144,7 +143,7 @@ func (s *strip) addFact(f *timeline.Fact) {
 }
 
 // ensureProcess returns the legend entry for a holder, assigning a letter and color on first use.
-func (m *builder) ensureProcess(holder string) ui.Process {
+func (m *builder) ensureProcess(holder string) Process {
 	name := cmp.Or(snapshot.ShortReplicaName(holder), "unknown replica")
 	for _, p := range m.processes {
 		if p.Name == name {
@@ -152,7 +151,7 @@ func (m *builder) ensureProcess(holder string) ui.Process {
 		}
 	}
 	n := len(m.processes)
-	p := ui.Process{Letter: strconv.Itoa(n + 1), Color: n % colorCount, Name: name}
+	p := Process{Letter: strconv.Itoa(n + 1), Color: n % colorCount, Name: name}
 	if n < 26 {
 		p.Letter = string(rune('A' + n))
 	}
@@ -160,9 +159,9 @@ func (m *builder) ensureProcess(holder string) ui.Process {
 	return p
 }
 
-func (m *builder) buildStep(strips []*strip) ui.Step {
+func (m *builder) buildStep(strips []*strip) Step {
 	scale := m.buildScale(strips)
-	out := ui.Step{Name: describeTransition(m.intents[strips[0].label]), At: strips[0].start}
+	out := Step{Name: describeTransition(m.intents[strips[0].label]), At: strips[0].start}
 	for _, s := range strips {
 		out.Timelines = append(out.Timelines, m.buildStrip(s, scale))
 	}
@@ -196,8 +195,8 @@ func describeTransition(in *v1alpha1.Intent) string {
 	return name
 }
 
-func (m *builder) buildStrip(s *strip, scale scale) ui.Timeline {
-	out := ui.Timeline{Provider: m.intents[s.label].ProviderName, State: cmp.Or(string(s.result), string(m.intents[s.label].Phase), "Pending"), Notes: s.notes}
+func (m *builder) buildStrip(s *strip, scale scale) Timeline {
+	out := Timeline{Provider: m.intents[s.label].ProviderName, State: cmp.Or(string(s.result), string(m.intents[s.label].Phase), "Pending"), Notes: s.notes}
 	a := m.findings[s.label]
 	if a != nil {
 		out.State = string(a.State)
@@ -214,24 +213,24 @@ func (m *builder) buildStrip(s *strip, scale scale) ui.Timeline {
 		if style == "good" && outcome.IsPartial(f.Attempt.Reason) {
 			style, symbol = "unsure", "!"
 		}
-		out.Marks = append(out.Marks, ui.Mark{X: formatPercent(scale.position(f.Time.Time, stageAttempted)), Style: style, Symbol: symbol})
+		out.Marks = append(out.Marks, Mark{X: formatPercent(scale.position(f.Time.Time, stageAttempted)), Style: style, Symbol: symbol})
 		_, detail, _ := strings.Cut(f.Detail, " ")
 		_, detail, _ = strings.Cut(detail, " ") // Drop "attempt N": the list order shows it.
-		out.Attempts = append(out.Attempts, ui.Attempt{Process: p, Symbol: symbol, Style: style, At: f.Time.Time, Description: detail})
+		out.Attempts = append(out.Attempts, Attempt{Process: p, Symbol: symbol, Style: style, At: f.Time.Time, Description: detail})
 		if i > 0 {
 			out.Gaps = append(out.Gaps, scale.buildGap(s.attempts[i-1], f)...)
 		}
 	}
 	if len(s.attempts) == 0 && len(s.claims) > 0 && s.result == "" { // The first attempt is recorded only when it ends.
 		style, symbol := styleForOutcome("")
-		out.Marks = append(out.Marks, ui.Mark{X: formatPercent(scale.position(s.claims[0].from, stageClaimed)), Style: style, Symbol: symbol})
+		out.Marks = append(out.Marks, Mark{X: formatPercent(scale.position(s.claims[0].from, stageClaimed)), Style: style, Symbol: symbol})
 	}
 	for i, h := range s.claims {
 		from, to := scale.position(h.from, stageClaimed), scale.position(s.end, stageFinished)
 		if i+1 < len(s.claims) {
 			to = scale.position(s.claims[i+1].from, stageClaimed)
 		}
-		out.Claims = append(out.Claims, ui.Claim{Process: m.ensureProcess(h.holder), X: formatPercent(from), Width: formatPercent(max(to-from, 0))})
+		out.Claims = append(out.Claims, Claim{Process: m.ensureProcess(h.holder), X: formatPercent(from), Width: formatPercent(max(to-from, 0))})
 	}
 	out.WasRetried, out.WasTakenOver = len(s.attempts) > 1, len(s.claims) > 1
 	out.AltText = m.summarizeStrip(s)
@@ -255,8 +254,8 @@ func (m *builder) summarizeStrip(s *strip) string {
 }
 
 // NewAdvice converts a finding of package explain to its view model.
-func NewAdvice(a *explain.Finding) *ui.Advice {
-	return &ui.Advice{Why: a.Why, Next: a.Next, Do: a.Do, Command: a.Command}
+func NewAdvice(a *explain.Finding) *Advice {
+	return &Advice{Why: a.Why, Next: a.Next, Do: a.Do, Command: a.Command}
 }
 
 // styleForOutcome returns the style and symbol for an attempt's outcome.

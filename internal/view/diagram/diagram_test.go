@@ -16,7 +16,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/view/diagram"
 	"github.com/workitem-operator/workitem-operator/internal/view/explain"
 	"github.com/workitem-operator/workitem-operator/test/util/stage"
@@ -40,7 +39,7 @@ func newOverdueStage() *stage.Stage {
 }
 
 // buildDiagram builds the diagram of a stage, and checks that it runs from left to right and stays within its frame.
-func buildDiagram(t *testing.T, s *stage.Stage) ([]ui.Step, []ui.Process) {
+func buildDiagram(t *testing.T, s *stage.Stage) ([]diagram.Step, []diagram.Process) {
 	t.Helper()
 	explanation := explain.Build(&s.Snapshot)
 	steps, processes, omitted := diagram.Build(&s.Snapshot, &explanation)
@@ -78,7 +77,7 @@ func parsePercent(t *testing.T, percent string) float64 {
 }
 
 // summarize returns a compact text form of a strip.
-func summarize(s ui.Timeline) string {
+func summarize(s diagram.Timeline) string {
 	var marks, claims, gaps []string
 	for _, m := range s.Marks {
 		marks = append(marks, m.Symbol)
@@ -110,7 +109,7 @@ func TestCrashDuringAttemptShowsBothReplicas(t *testing.T) {
 	if want := "2 attempts, first by A, taken over by B after 70s"; steps[0].Timelines[0].AltText != want {
 		t.Errorf("got alt text %q, want %q", steps[0].Timelines[0].AltText, want)
 	}
-	if diff := cmp.Diff([]ui.Process{{Letter: "A", Name: "here_11111111"}, {Letter: "B", Color: 1, Name: "there_33333333"}}, processes); diff != "" {
+	if diff := cmp.Diff([]diagram.Process{{Letter: "A", Name: "here_11111111"}, {Letter: "B", Color: 1, Name: "there_33333333"}}, processes); diff != "" {
 		t.Errorf("unexpected processes (-want +got):\n%s", diff)
 	}
 	if attempt := steps[0].Timelines[0].Attempts[0]; !attempt.At.Equal(noon) || !strings.HasPrefix(attempt.Description, "ended Ambiguous (HolderLost)") {
@@ -141,7 +140,7 @@ func TestEachDeliveryStateIsDrawn(t *testing.T) {
 			c.setup(s)
 			steps, _ := buildDiagram(t, s)
 			strips := steps[0].Timelines
-			at := slices.IndexFunc(strips, func(s ui.Timeline) bool { return s.Provider == "hook" })
+			at := slices.IndexFunc(strips, func(s diagram.Timeline) bool { return s.Provider == "hook" })
 			if got := summarize(strips[at]); got != c.want {
 				t.Errorf("got  %s\nwant %s", got, c.want)
 			}

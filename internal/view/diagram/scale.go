@@ -12,7 +12,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
-	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/view/timeline"
 )
 
@@ -82,12 +81,12 @@ func (m *builder) buildScale(strips []*strip) scale {
 func (s scale) position(t time.Time, stage int) float64 { return s[newPoint(t, stage)] }
 
 // buildGap returns the label for the time between two attempts, or nil if it does not fit.
-func (s scale) buildGap(before, after *timeline.Fact) []ui.Gap {
+func (s scale) buildGap(before, after *timeline.Fact) []Gap {
 	from, to := s.position(before.Time.Time, stageAttempted), s.position(after.Time.Time, stageAttempted)
 	if to-from < minGapWidth {
 		return nil
 	}
-	return []ui.Gap{{X: formatPercent((from + to) / 2), Duration: duration.HumanDuration(after.Time.Sub(before.Time.Time))}}
+	return []Gap{{X: formatPercent((from + to) / 2), Duration: duration.HumanDuration(after.Time.Sub(before.Time.Time))}}
 }
 
 func formatPercent(x float64) string { return strconv.FormatFloat(x, 'f', 2, 64) + "%" }

@@ -131,8 +131,8 @@ func (s *strip) addFact(f *timeline.Fact) {
 			s.notes = append(s.notes, apiutil.Capitalize(f.Detail)+".")
 		}
 	case timeline.Guarantee:
-		if _, why, ok := strings.Cut(f.Detail, ": "); ok && len(s.attempts) > 1 { // Detail is "GUARANTEE: REASON".
-			s.notes = append(s.notes, why+".")
+		if f.GuaranteeReason != "" && len(s.attempts) > 1 { // Only a retry can create a duplicate.
+			s.notes = append(s.notes, f.GuaranteeReason+".")
 		}
 	case timeline.Created, timeline.Due, timeline.Snoozed, timeline.Done, timeline.Intent, timeline.Outbox:
 	default:
@@ -214,9 +214,9 @@ func (m *builder) buildStrip(s *strip, scale scale) Timeline {
 			style, symbol = "unsure", "!"
 		}
 		out.Marks = append(out.Marks, Mark{X: formatPercent(scale.position(f.Time.Time, stageAttempted)), Style: style, Symbol: symbol})
-		_, detail, _ := strings.Cut(f.Detail, " ")
-		_, detail, _ = strings.Cut(detail, " ") // Drop "attempt N": the list order shows it.
-		out.Attempts = append(out.Attempts, Attempt{Process: p, Symbol: symbol, Style: style, At: f.Time.Time, Description: detail})
+		out.Attempts = append(out.Attempts, Attempt{
+			Process: p, Symbol: symbol, Style: style, At: f.Time.Time, Description: f.AttemptSummary,
+		})
 		if i > 0 {
 			out.Gaps = append(out.Gaps, scale.buildGap(s.attempts[i-1], f)...)
 		}

@@ -43,22 +43,24 @@ func (t *builder) addAttempts(ob *v1alpha1.NotificationOutbox, label string) {
 	}
 	for i := range all {
 		a := &all[i]
+		summary := t.describeRecipient(ob, a) + describeGroup(a) + describeOutcome(a)
+		if i > 0 && a.Outcome == v1alpha1.OutcomeAccepted && all[i-1].Outcome == v1alpha1.OutcomeAmbiguous && hasSamePayload(ob, a, &all[i-1]) {
+			summary += ", with the same key and payload as the previous attempt"
+		}
+		summary += describeResponse(a)
 		f := Fact{
-			Time:         firstKnownTime(a.StartTime, a.FinishTime, &ob.CreationTimestamp),
-			What:         Attempt,
-			Notification: label,
-			By:           a.Holder,
-			Attempt:      a,
-			Source:       outboxSource(ob, "status.history"),
-			Detail:       "attempt " + strconv.Itoa(int(a.Number)) + t.describeRecipient(ob, a) + describeGroup(a) + " " + describeOutcome(a),
+			Time:           firstKnownTime(a.StartTime, a.FinishTime, &ob.CreationTimestamp),
+			What:           Attempt,
+			Notification:   label,
+			By:             a.Holder,
+			Attempt:        a,
+			Source:         outboxSource(ob, "status.history"),
+			Detail:         "attempt " + strconv.Itoa(int(a.Number)) + " " + summary,
+			AttemptSummary: summary,
 		}
 		if a.Reason == v1alpha1.ReasonHolderLost {
 			f.Until = rangeEnd(f.Time.Time, latestLossTime(ob, all, i))
 		}
-		if i > 0 && a.Outcome == v1alpha1.OutcomeAccepted && all[i-1].Outcome == v1alpha1.OutcomeAmbiguous && hasSamePayload(ob, a, &all[i-1]) {
-			f.Detail += ", with the same key and payload as the previous attempt"
-		}
-		f.Detail += describeResponse(a)
 		t.addFact(f)
 	}
 }
@@ -70,10 +72,10 @@ func hasSamePayload(ob *v1alpha1.NotificationOutbox, a, previous *v1alpha1.Attem
 	return a.Group == previous.Group && !mayHaveBeenGrouped
 }
 
-// describeRecipient returns " to RECIPIENT" if the provider has more than one recipient.
+// describeRecipient returns "to RECIPIENT " if the provider has more than one recipient.
 func (t *builder) describeRecipient(ob *v1alpha1.NotificationOutbox, a *v1alpha1.Attempt) string {
 	if recipient := t.DescribeRecipient(ob.Spec.ProviderName, a); recipient != "" {
-		return " to " + recipient
+		return "to " + recipient + " "
 	}
 	return ""
 }
@@ -85,7 +87,7 @@ func describeGroup(a *v1alpha1.Attempt) string {
 		return ""
 	}
 	const shownLength = 8
-	return " in grouped message " + a.Group[:min(len(a.Group), shownLength)]
+	return "in grouped message " + a.Group[:min(len(a.Group), shownLength)] + " "
 }
 
 // describeOutcome describes the outcome of an attempt.

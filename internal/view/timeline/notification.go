@@ -160,9 +160,10 @@ func (t *builder) addGuarantee(ob *v1alpha1.NotificationOutbox, label string) {
 		}
 		guarantee = outbox.GuaranteeNow(&ob.Spec, st, provider, at)
 	}
+	reason := t.explainGuarantee(ob, provider, guarantee, at)
 	t.addFact(Fact{
 		Time: toFactTime(at), What: Guarantee, Notification: label, Source: outboxSource(ob, "status.guarantee"),
-		Detail: string(guarantee) + ": " + t.explainGuarantee(ob, provider, guarantee, at),
+		Detail: string(guarantee) + ": " + reason, GuaranteeReason: reason,
 	})
 }
 

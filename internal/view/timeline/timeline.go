@@ -74,6 +74,11 @@ type Fact struct {
 	// Source is where the fact was read from.
 	Source Source `json:"source"`
 
+	// AttemptSummary is the Detail of a fact with an Attempt, without the attempt's number, such as "is in flight".
+	AttemptSummary string `json:"-"`
+	// GuaranteeReason is the Detail of a Guarantee fact, without the guarantee's name.
+	GuaranteeReason string `json:"-"`
+
 	// sortTime is Time, moved forward if necessary so that the fact does not precede its causes.
 	sortTime time.Time
 }

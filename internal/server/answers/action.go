@@ -7,7 +7,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -62,53 +61,107 @@ func (a action) findSnoozeOption() (s snoozeOption, ok bool) {
 
 // isSupported reports whether the page knows the kind of the action.
 func (a action) isSupported() bool {
+	switch a.kind {
+	case actionAcknowledge, actionRelease, actionComplete, actionUndo:
+		return true
+	case actionAssign:
+		return a.actor.user != nil // A link cannot reassign an item.
+	}
 	_, isSnooze := a.findSnoozeOption()
-	return isSnooze || a.kind == actionAcknowledge || a.kind == actionRelease || a.kind == actionComplete || a.kind == actionUndo ||
-		(a.kind == actionAssign && a.actor.user != nil)
+	return isSnooze
 }
 
 // checkPreconditions returns the result of an action that needs no write, because it is already applied, no longer
-// valid or not confirmed. It returns 0 if the action should be written. item is nil if it does not exist.
+// valid or not confirmed. Otherwise it returns resultNeedsWrite. item is nil if it does not exist.
 func (a action) checkPreconditions(item *v1alpha1.WorkItem) result {
-	switch s := findScope(item, a.actor, a.receivedAt); {
-	case s == scopeExpired:
+	permitted := findScope(item, a.actor, a.receivedAt)
+	if permitted == scopeExpired {
 		return resultLinkExpired
-	case isLinkedItem(item, a.actor) && a.isApplied(item):
-		return resultWritten
-	case a.kind == actionUndo && canUndoCompletion(item, a.actor, a.receivedAt) && item.Generation == a.pageState.generation &&
-		!apiutil.IsSnoozedAt(item, a.openedAt): // The page of a snoozed item offers to undo only the snooze.
-		return 0
-	case s == scopeObsolete, s == scopeComplete && a.kind != actionComplete && a.kind != actionUndo:
+	}
+	if isLinkedItem(item, a.actor) && a.isApplied(item) {
+		return resultWritten // The form was resubmitted, or the response to an earlier patch was lost.
+	}
+	if a.isUndoOfCompletion(item) {
+		return resultNeedsWrite // The check below would reject this, because a completed item has scopeObsolete.
+	}
+	if permitted == scopeObsolete {
 		return resultLinkObsolete
 	}
+	if permitted == scopeComplete && a.kind != actionComplete && a.kind != actionUndo {
+		return resultLinkObsolete
+	}
+
 	current := observeState(item, a.receivedAt)
-	until, isSnooze := a.findSnoozeEnd(item)
-	switch {
-	case current.generation != a.pageState.generation,
-		a.kind == actionAcknowledge && current.phase != a.pageState.phase,
-		a.kind == actionRelease && !canRelease(item, a.actor, a.receivedAt),
-		a.kind == actionUndo && !canUndoSnooze(item, a.actor, a.receivedAt),
-		isSnooze && !lifecycle.CanSnooze(item, until, a.receivedAt):
+	if current.generation != a.pageState.generation {
 		return resultItemChanged
-	case isSnooze && a.shouldConfirm && lifecycle.PostponesDueTime(item, until, a.receivedAt):
-		return resultUnconfirmed
-	case a.kind == actionComplete:
+	}
+	// The passing of time changes an item without changing its generation: it becomes overdue, or its acknowledgement or
+	// snooze ends.
+	switch a.kind {
+	case actionAcknowledge:
+		if current.phase != a.pageState.phase {
+			return resultItemChanged
+		}
+	case actionRelease:
+		if !canRelease(item, a.actor, a.receivedAt) {
+			return resultItemChanged
+		}
+	case actionUndo:
+		if !canUndoSnooze(item, a.actor, a.receivedAt) {
+			return resultItemChanged
+		}
+	case actionComplete:
 		return a.checkCompletion(item)
 	}
-	return 0
+	if until, isSnooze := a.findSnoozeEnd(item); isSnooze {
+		return a.checkSnooze(item, until)
+	}
+	return resultNeedsWrite
+}
+
+// isUndoOfCompletion reports whether the action reopens an item that has not changed since the page was opened.
+func (a action) isUndoOfCompletion(item *v1alpha1.WorkItem) bool {
+	if a.kind != actionUndo || !canUndoCompletion(item, a.actor, a.receivedAt) {
+		return false
+	}
+	if item.Generation != a.pageState.generation {
+		return false
+	}
+	// The page of a snoozed item offers to undo only the snooze, even if that has ended by the time the form arrives.
+	return !apiutil.IsSnoozedAt(item, a.openedAt)
+}
+
+func (a action) checkSnooze(item *v1alpha1.WorkItem, until time.Time) result {
+	if !lifecycle.CanSnooze(item, until, a.receivedAt) {
+		return resultItemChanged
+	}
+	if a.shouldConfirm && lifecycle.PostponesDueTime(item, until, a.receivedAt) {
+		return resultUnconfirmed
+	}
+	return resultNeedsWrite
 }
 
 func (a action) checkCompletion(item *v1alpha1.WorkItem) result {
-	switch next, err := a.findNextDueTime(item); {
-	case err != nil:
+	next, err := a.findNextDueTime(item)
+	if err != nil {
 		return resultInvalidDate
-	case next == nil && a.shouldConfirm && (apiutil.TimeOf(item.CurrentDueTime()).After(a.receivedAt) || lifecycle.HasRenewalInterval(item)):
-		return resultUnconfirmed
-	case a.hasNextDate() && a.shouldConfirm &&
-		(lifecycle.WasJustRenewed(item, a.receivedAt) || next.After(a.receivedAt.AddDate(maxUnconfirmedYears, 0, 0))):
-		return resultUnconfirmed
 	}
-	return 0
+	if !a.shouldConfirm {
+		return resultNeedsWrite
+	}
+	if next == nil { // The completion ends all notifications for the item.
+		isEarly := apiutil.TimeOf(item.CurrentDueTime()).After(a.receivedAt)
+		if isEarly || lifecycle.HasRenewalInterval(item) {
+			return resultUnconfirmed
+		}
+	}
+	if a.hasNextDate() {
+		isFarAhead := next.After(a.receivedAt.AddDate(maxUnconfirmedYears, 0, 0))
+		if isFarAhead || lifecycle.WasJustRenewed(item, a.receivedAt) {
+			return resultUnconfirmed
+		}
+	}
+	return resultNeedsWrite
 }
 
 // findSnoozeEnd returns the end of the selected snooze. ok is false if the action is not a snooze.
@@ -122,27 +175,35 @@ func (a action) findSnoozeEnd(item *v1alpha1.WorkItem) (until time.Time, ok bool
 
 // applyTo applies the action to an item.
 func (a action) applyTo(item *v1alpha1.WorkItem) {
-	change, current := lifecycle.Action{By: a.actor.by(), Note: a.note, Time: a.receivedAt}, observeState(item, a.receivedAt)
+	current := observeState(item, a.receivedAt)
 	period := lifecycle.Period{Phase: current.phase, Occurrence: current.occurrence}
-	if user := (v1alpha1.LinkUser{Name: a.name, Recipient: findRecipient(item, a.actor)}); a.actor.user == nil && user != (v1alpha1.LinkUser{}) {
-		change.LinkUser = &user
+	change := lifecycle.Action{By: a.actor.by(), Note: a.note, Time: a.receivedAt}
+	if a.actor.user == nil {
+		linkUser := v1alpha1.LinkUser{Name: a.name, Recipient: findRecipient(item, a.actor)}
+		if linkUser != (v1alpha1.LinkUser{}) {
+			change.LinkUser = &linkUser
+		}
 	}
-	next, _ := a.findNextDueTime(item) // checkPreconditions has checked it.
-	switch until, isSnooze := a.findSnoozeEnd(item); {
-	case isSnooze:
+	if until, isSnooze := a.findSnoozeEnd(item); isSnooze {
 		change.Snooze(item, period, &metav1.Time{Time: until})
-	case a.kind == actionComplete && next != nil:
-		change.Renew(item, next)
-	case a.kind == actionComplete:
-		change.Complete(item)
-	case a.kind == actionUndo:
+		return
+	}
+	switch a.kind {
+	case actionComplete:
+		next, _ := a.findNextDueTime(item) // checkPreconditions has checked it.
+		if next != nil {
+			change.Renew(item, next)
+		} else {
+			change.Complete(item)
+		}
+	case actionUndo:
 		undo(item, a.actor, change)
-	case a.kind == actionRelease:
+	case actionRelease:
 		release(item, a.actor, change)
 		if a.actor.user != nil {
 			change.Attribute(item, v1alpha1.ActionReopened)
 		}
-	case a.kind == actionAssign:
+	case actionAssign:
 		change.Assign(item, a.assignee)
 		change.Attribute(item, v1alpha1.ActionAssigned)
 	default:
@@ -155,29 +216,84 @@ func (a action) isApplied(item *v1alpha1.WorkItem) bool {
 	if item.Generation == a.pageState.generation {
 		return false
 	}
-	isSinceOpened := func(t *metav1.Time) bool { return t != nil && !t.Time.Before(a.openedAt.Truncate(time.Second)) }
-	if a.kind == actionComplete {
-		completion := item.Spec.Completion
-		return item.Spec.State == v1alpha1.StateCompleted && completion != nil && completion.By == a.actor.by() && completion.Note == a.note &&
-			isSinceOpened(completion.Time) && a.matchesNextDate(item)
-	}
-	if last := item.Spec.LastAction; a.kind == actionUndo {
-		return last != nil && last.Type == v1alpha1.ActionReopened && last.By == a.actor.by() && isSinceOpened(last.Time) &&
-			!isSinceOpened(ptr.Deref(item.Spec.Completion, v1alpha1.Completion{}).Time)
-	}
-	if a.kind == actionAssign {
+	switch a.kind {
+	case actionComplete:
+		return a.isCompletionApplied(item)
+	case actionUndo:
+		return a.isUndoApplied(item)
+	case actionAssign:
 		return item.Spec.Assignee == a.assignee
+	case actionRelease:
+		return a.isReleaseApplied(item)
 	}
-	if s, ok := a.findSnoozeOption(); ok {
-		until, ack := item.Spec.SnoozedUntil, item.Spec.Acknowledgement
-		hasNote := a.note == "" || (ack != nil && ack.By == a.actor.by() && ack.Note == a.note)
-		return hasNote && until != nil &&
-			!until.Time.Before(s.endTime(item, a.openedAt, a.zone)) && !until.After(s.endTime(item, a.receivedAt, a.zone))
+	if option, isSnooze := a.findSnoozeOption(); isSnooze {
+		return a.isSnoozeApplied(item, option)
 	}
-	t := item.Spec.Acknowledgement
-	if a.kind == actionRelease {
-		return (t == nil && a.actor.user != nil) || (t != nil && a.actor.canUndo(t.By) && t.Until != nil && !t.Until.After(a.receivedAt))
+	return a.isAcknowledgementApplied(item)
+}
+
+// isSinceOpened reports whether t is set, and is not before the second in which the page was opened.
+func (a action) isSinceOpened(t *metav1.Time) bool {
+	return t != nil && !t.Time.Before(a.openedAt.Truncate(time.Second))
+}
+
+func (a action) isCompletionApplied(item *v1alpha1.WorkItem) bool {
+	completion := item.Spec.Completion
+	if item.Spec.State != v1alpha1.StateCompleted || completion == nil {
+		return false
 	}
-	return t != nil && t.By == a.actor.by() && t.Note == a.note && (a.actor.user != nil || t.Occurrence == a.actor.Occurrence) &&
-		t.Phase == a.pageState.phase && isSinceOpened(t.Time)
+	if completion.By != a.actor.by() || completion.Note != a.note {
+		return false
+	}
+	return a.isSinceOpened(completion.Time) && a.matchesNextDate(item)
+}
+
+func (a action) isUndoApplied(item *v1alpha1.WorkItem) bool {
+	last := item.Spec.LastAction
+	if last == nil || last.Type != v1alpha1.ActionReopened {
+		return false
+	}
+	if last.By != a.actor.by() || !a.isSinceOpened(last.Time) {
+		return false
+	}
+	completion := item.Spec.Completion
+	wasCompletedAgain := completion != nil && a.isSinceOpened(completion.Time)
+	return !wasCompletedAgain
+}
+
+func (a action) isReleaseApplied(item *v1alpha1.WorkItem) bool {
+	ack := item.Spec.Acknowledgement
+	if ack == nil {
+		return a.actor.user != nil // A user removes the acknowledgement, whereas a link shortens it.
+	}
+	hasEnded := ack.Until != nil && !ack.Until.After(a.receivedAt)
+	return a.actor.canUndo(ack.By) && hasEnded
+}
+
+func (a action) isSnoozeApplied(item *v1alpha1.WorkItem, option snoozeOption) bool {
+	until := item.Spec.SnoozedUntil
+	if until == nil {
+		return false
+	}
+	if a.note != "" { // A snooze stores its note in the acknowledgement.
+		ack := item.Spec.Acknowledgement
+		if ack == nil || ack.By != a.actor.by() || ack.Note != a.note {
+			return false
+		}
+	}
+	// The form was first submitted at some time between openedAt and receivedAt, and the snooze counts from then.
+	earliest := option.endTime(item, a.openedAt, a.zone)
+	latest := option.endTime(item, a.receivedAt, a.zone)
+	return !until.Time.Before(earliest) && !until.After(latest)
+}
+
+func (a action) isAcknowledgementApplied(item *v1alpha1.WorkItem) bool {
+	ack := item.Spec.Acknowledgement
+	if ack == nil || ack.By != a.actor.by() || ack.Note != a.note {
+		return false
+	}
+	if a.actor.user == nil && ack.Occurrence != a.actor.Occurrence {
+		return false // A link belongs to one occurrence.
+	}
+	return ack.Phase == a.pageState.phase && a.isSinceOpened(ack.Time)
 }

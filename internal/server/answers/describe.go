@@ -15,31 +15,45 @@ import (
 // describeSuccess returns the confirmation for an action that was written. If the form was resubmitted and the action
 // no longer has an effect, it describes the current state.
 func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
-	_, isSnooze := a.findSnoozeOption()
-	switch {
-	case a.kind == actionComplete && !lifecycle.IsActive(item):
-		return ui.Sentence{Before: "Marked as done. Reminders and escalation have stopped."}
-	case a.kind == actionAssign && a.assignee == "":
-		return ui.Sentence{Before: "Saved. The item has no assignee."}
-	case a.kind == actionAssign:
+	isActive := lifecycle.IsActive(item)
+	switch a.kind {
+	case actionComplete:
+		if !isActive {
+			return ui.Sentence{Before: "Marked as done. Reminders and escalation have stopped."}
+		}
+		if a.actor.user != nil || isLinkedRenewal(item, a.actor) {
+			return ui.Sentence{Before: "Marked as done. The item is next due on", At: item.CurrentDueTime().Time, After: "."}
+		}
+	case actionAssign:
+		if a.assignee == "" {
+			return ui.Sentence{Before: "Saved. The item has no assignee."}
+		}
 		return ui.Sentence{Before: "Saved. The assignee is now " + a.assignee + "."}
-	case a.kind == actionComplete && (a.actor.user != nil || isLinkedRenewal(item, a.actor)):
-		return ui.Sentence{Before: "Marked as done. The item is next due on", At: item.CurrentDueTime().Time, After: "."}
-	case a.kind == actionUndo && item.CurrentDueTime() == nil:
-		return ui.Sentence{Before: "Undone."}
-	case a.kind == actionUndo && lifecycle.IsActive(item):
-		return ui.Sentence{Before: "Undone. Notifications resume for the due time", At: apiutil.TimeOf(item.CurrentDueTime()), After: "."}
-	case isSnooze && lifecycle.IsActive(item):
+	case actionUndo:
+		due := item.CurrentDueTime()
+		if due == nil {
+			return ui.Sentence{Before: "Undone."}
+		}
+		if isActive {
+			return ui.Sentence{Before: "Undone. Notifications resume for the due time", At: due.Time, After: "."}
+		}
+	}
+	if _, isSnooze := a.findSnoozeOption(); isSnooze && isActive {
 		return ui.Sentence{Before: "Snoozed until", At: item.Spec.SnoozedUntil.Time, After: ". " + adviceNotifiedWhenDue}
-	case findScope(item, a.actor, a.receivedAt) != scopeAll:
+	}
+	if findScope(item, a.actor, a.receivedAt) != scopeAll { // For example, the item was completed before the resubmission.
 		return explainObsoleteLink(item, a.actor, a.receivedAt).Message
-	case a.kind == actionRelease:
+	}
+	if a.kind == actionRelease {
 		return ui.Sentence{Before: "Acknowledgement released. Notifications resume."}
-	case !observeState(item, a.receivedAt).isAcknowledged:
+	}
+	if !observeState(item, a.receivedAt).isAcknowledged {
 		return ui.Sentence{Before: "Your acknowledgement was saved, but it has since ended."}
-	case item.DueAt() == nil:
+	}
+	if item.DueAt() == nil {
 		return ui.Sentence{Before: "Acknowledged. Mark the item as done when you finish."}
-	case a.pageState.phase == v1alpha1.PhaseOpen:
+	}
+	if a.pageState.phase == v1alpha1.PhaseOpen {
 		return ui.Sentence{
 			Before: "Acknowledged. If the item is not done by", At: item.DueAt().Time, After: ", overdue notifications are still sent.",
 		}
@@ -50,12 +64,15 @@ func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
 // describeConflict explains why an action does not apply to the current state of the item.
 func (a action) describeConflict(item *v1alpha1.WorkItem) ui.Sentence {
 	const notSaved = "Your action was not saved: "
-	switch until, isSnooze := a.findSnoozeEnd(item); {
-	case isSnooze && !lifecycle.CanSnooze(item, until, a.receivedAt) && apiutil.TimeOf(item.CurrentDueTime()).After(a.receivedAt):
-		return ui.Sentence{Before: notSaved + "the item is not due until", At: item.CurrentDueTime().Time, After: ". Choose a longer snooze."}
-	case a.kind == actionRelease && !canRelease(item, a.actor, a.receivedAt):
+	if until, isSnooze := a.findSnoozeEnd(item); isSnooze && !lifecycle.CanSnooze(item, until, a.receivedAt) {
+		if due := apiutil.TimeOf(item.CurrentDueTime()); due.After(a.receivedAt) {
+			return ui.Sentence{Before: notSaved + "the item is not due until", At: due, After: ". Choose a longer snooze."}
+		}
+	}
+	if a.kind == actionRelease && !canRelease(item, a.actor, a.receivedAt) {
 		return ui.Sentence{Before: notSaved + "the item has no acknowledgement that you can release."}
-	case observeState(item, a.receivedAt).isAcknowledged:
+	}
+	if observeState(item, a.receivedAt).isAcknowledged {
 		return ui.Sentence{Before: notSaved + "the item has changed and is already acknowledged. Review it and try again if needed."}
 	}
 	return ui.Sentence{Before: notSaved + "the item has changed since you opened the page. Review it and try again."}
@@ -71,12 +88,14 @@ func (a action) buildConfirmation(item *v1alpha1.WorkItem) ui.Confirmation {
 	}
 	switch until, isSnooze := a.findSnoozeEnd(item); {
 	case isSnooze:
-		c.Label, c.Problem.Before = "snooze", "This snooze passes the due time,"
+		c.Label = "snooze"
+		c.Problem.Before = "This snooze passes the due time,"
 		c.Consequence = ui.Sentence{Before: "No notification is sent until", At: until.Local(), After: ". These are postponed:"}
 		c.Postponed = listSteps(item, a.receivedAt)
 	case a.hasNextDate():
 		next, _ := a.findNextDueTime(item) // checkPreconditions has checked it.
-		c.Label, c.NextDate = "renew", *a.nextDate
+		c.Label = "renew"
+		c.NextDate = *a.nextDate
 		c.Problem = ui.Sentence{Before: fmt.Sprintf("The next due date is more than %d years away.", maxUnconfirmedYears)}
 		if lifecycle.WasJustRenewed(item, a.receivedAt) {
 			c.Problem = ui.Sentence{Before: "This work item was already renewed, and is not due until", At: due, After: "."}

@@ -43,16 +43,28 @@ func sealState(state itemState, now time.Time, who actor) string {
 // unsealState verifies and parses a seal. ok is false if the seal was not issued to this actor.
 func unsealState(text string, who actor) (state itemState, openedAt time.Time, ok bool) {
 	dot := strings.LastIndexByte(text, '.')
-	if dot < 0 || !hmac.Equal([]byte(text[dot+1:]), []byte(who.Seal(text[:dot], who.keys))) {
+	if dot < 0 {
 		return itemState{}, time.Time{}, false
 	}
-	parts := strings.Split(text[:dot], ".")
+	payload, signature := text[:dot], text[dot+1:]
+	expected := who.Seal(payload, who.keys)
+	if !hmac.Equal([]byte(signature), []byte(expected)) {
+		return itemState{}, time.Time{}, false
+	}
+	parts := strings.Split(payload, ".") // GENERATION.PHASE.SECONDS
+	if len(parts) != 3 {
+		return itemState{}, time.Time{}, false
+	}
 	generation, err := strconv.ParseInt(parts[0], 10, 64)
-	if err != nil || len(parts) != 3 {
+	if err != nil {
 		return itemState{}, time.Time{}, false
 	}
 	seconds, err := strconv.ParseInt(parts[2], 10, 64)
-	return itemState{generation: generation, phase: v1alpha1.WorkItemPhase(parts[1]), occurrence: who.Occurrence}, time.Unix(seconds, 0), err == nil
+	if err != nil {
+		return itemState{}, time.Time{}, false
+	}
+	state = itemState{generation: generation, phase: v1alpha1.WorkItemPhase(parts[1]), occurrence: who.Occurrence}
+	return state, time.Unix(seconds, 0), true
 }
 
 // parseTimeZone returns the time zone that the browser sent, or the local time zone if the name is missing or invalid.
@@ -71,11 +83,16 @@ func parseTimeZone(name string) *time.Location {
 // buildForm returns the form for an item, with the actions that the link currently permits.
 func (h *handler) buildForm(item *v1alpha1.WorkItem, now time.Time, who actor) *ui.Form {
 	state := observeState(item, now)
-	f := &ui.Form{Seal: sealState(state, now, who), NextDate: buildNextDateField(item, now), CanUndoSnooze: canUndoSnooze(item, who, now)}
+	f := &ui.Form{
+		Seal:          sealState(state, now, who),
+		NextDate:      buildNextDateField(item, now),
+		CanUndoSnooze: canUndoSnooze(item, who, now),
+	}
 	if findScope(item, who, now) != scopeAll {
 		return f
 	}
-	f.AcknowledgeFor, f.CanRelease = datetime.DescribePeriod(h.acknowledgeFor), canRelease(item, who, now)
+	f.CanRelease = canRelease(item, who, now)
+	f.AcknowledgeFor = datetime.DescribePeriod(h.acknowledgeFor)
 	if h.acknowledgeFor == 24*time.Hour {
 		f.AcknowledgeFor = "24 hours" // "1 day" could mean until midnight.
 	}

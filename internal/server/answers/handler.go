@@ -57,7 +57,8 @@ func expiredResponse() response {
 func (h *handler) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	start := h.clock.Now()
 	r := h.handleRequest(w, req)
-	metrics.AnswerRequestObserver(classifyRequest(req.Method, r.status)).Observe(h.clock.Since(start).Seconds())
+	outcome := classifyRequest(req.Method, r.status)
+	metrics.AnswerRequestObserver(outcome).Observe(h.clock.Since(start).Seconds())
 	if err := ui.Respond(w, r.status, ui.Policy, r.page); err != nil {
 		h.log.Error(err, "Failed to render the answer page")
 	}
@@ -76,12 +77,19 @@ const (
 )
 
 func classifyRequest(method string, status int) string {
-	switch {
-	case status >= http.StatusInternalServerError:
+	if status >= http.StatusInternalServerError {
 		return outcomeUnavailable
-	case method == http.MethodPost && status == http.StatusOK:
-		return outcomeAnswered
-	case method != http.MethodPost && (status == http.StatusOK || status == http.StatusGone), status == http.StatusPreconditionRequired:
+	}
+	if status == http.StatusPreconditionRequired { // The confirmation prompt.
+		return outcomeShown
+	}
+	if method == http.MethodPost {
+		if status == http.StatusOK {
+			return outcomeAnswered
+		}
+		return outcomeRefused
+	}
+	if status == http.StatusOK || status == http.StatusGone {
 		return outcomeShown
 	}
 	return outcomeRefused
@@ -158,7 +166,8 @@ func (h *handler) buildActionPage(item *v1alpha1.WorkItem, who actor, now time.T
 	p := buildItemPage(item, h.clusterName, now)
 	p.Form = h.buildForm(item, now, who)
 	if who.user == nil {
-		p.Handover, p.BoardURL = describeHandover(item, who, now), h.boardURL
+		p.Handover = describeHandover(item, who, now)
+		p.BoardURL = h.boardURL
 	} else {
 		addUserControls(&p, item, who, now)
 	}
@@ -169,7 +178,8 @@ func (h *handler) buildActionPage(item *v1alpha1.WorkItem, who actor, now time.T
 func buildObsoletePage(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Notice {
 	notice := explainObsoleteLink(item, who, now)
 	if canUndoCompletion(item, who, now) {
-		notice.UndoCommand, notice.UndoSeal = "", sealState(observeState(item, now), now, who)
+		notice.UndoCommand = "" // The button replaces the command.
+		notice.UndoSeal = sealState(observeState(item, now), now, who)
 	}
 	return notice
 }
@@ -185,17 +195,25 @@ func (h *handler) handlePost(req *http.Request, parseErr error, who actor) respo
 	}
 	form := req.PostForm
 	a := action{
-		actor: who, assignee: sanitizeName(form.Get("assignee")), kind: form.Get("answer"), zone: parseTimeZone(form.Get("zone")), receivedAt: h.clock.Now(),
-		acknowledgeFor: h.acknowledgeFor, shouldConfirm: form.Has("ask"), name: sanitizeName(form.Get("name")),
+		actor:          who,
+		kind:           form.Get("answer"),
+		name:           sanitizeName(form.Get("name")),
+		assignee:       sanitizeName(form.Get("assignee")),
+		zone:           parseTimeZone(form.Get("zone")),
+		receivedAt:     h.clock.Now(),
+		acknowledgeFor: h.acknowledgeFor,
+		shouldConfirm:  form.Has("ask"),
 	}
 	if form.Has("next") {
 		a.nextDate = new(form.Get("next"))
 	}
 	var ok bool
-	if a.pageState, a.openedAt, ok = unsealState(form.Get("seal"), who); !ok {
+	a.pageState, a.openedAt, ok = unsealState(form.Get("seal"), who)
+	if !ok {
 		return noticeResponse(http.StatusForbidden, titleNotSaved, who.describeForeignForm(), who.describeRestart())
 	}
-	if a.note, ok = buildNote(form.Get("name"), form.Get("note")); !ok {
+	a.note, ok = buildNote(form.Get("name"), form.Get("note"))
+	if !ok {
 		return noticeResponse(http.StatusBadRequest, titleNotSaved, "The name or the note is too long.", "Go back and shorten it.")
 	}
 	if len([]rune(a.assignee)) > maxAssigneeLength {
@@ -212,14 +230,19 @@ func (h *handler) handlePost(req *http.Request, parseErr error, who actor) respo
 	return h.buildResultResponse(a, item, res, form.Get("name"), form.Get("note"))
 }
 
-// buildResultResponse returns the page that reports the result of an action.
+// buildResultResponse returns the page that reports the result of an action. name and note are the texts that the user
+// entered, which the next form shows again.
 func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res result, name, note string) response {
 	switch res {
 	case resultWritten:
 		if findScope(item, a.actor, a.receivedAt) == scopeObsolete && !a.actor.canView(item) {
 			notice := buildObsoletePage(item, a.actor, a.receivedAt)
-			notice.Message, notice.Detail, notice.Advice, notice.IsSuccess = a.describeSuccess(item), nil, "", true
-			if notice.Name = name; a.kind == actionUndo {
+			notice.Message = a.describeSuccess(item)
+			notice.Detail = nil
+			notice.Advice = ""
+			notice.IsSuccess = true
+			notice.Name = name
+			if a.kind == actionUndo {
 				notice.Advice = "The item is overdue, so it sends a new notification. " + adviceUseLatestLink
 			}
 			return response{http.StatusOK, notice}
@@ -230,15 +253,18 @@ func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res res
 	case resultLinkExpired:
 		return expiredResponse()
 	case resultLinkObsolete:
-		if a.actor.canView(item) {
+		if a.actor.canView(item) { // A signed-in user has no link, and sees the finished item instead.
 			return h.buildResultResponse(a, item, resultItemChanged, name, note)
 		}
 		notice := buildObsoletePage(item, a.actor, a.receivedAt)
-		notice.Advice, notice.IsNeutral = "Your action was not saved. "+notice.Advice, false
+		notice.Advice = "Your action was not saved. " + notice.Advice
+		notice.IsNeutral = false
 		return response{http.StatusConflict, notice}
 	case resultUnconfirmed:
 		c := a.buildConfirmation(item)
-		c.Seal, c.Name, c.Note = sealState(a.pageState, a.openedAt, a.actor), name, note
+		c.Seal = sealState(a.pageState, a.openedAt, a.actor)
+		c.Name = name
+		c.Note = note
 		return response{http.StatusPreconditionRequired, c}
 	case resultInvalidDate:
 		_, err := a.findNextDueTime(item)
@@ -255,7 +281,7 @@ func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res res
 	case resultReadFailed:
 		return noticeResponse(http.StatusServiceUnavailable, titleNotSaved, "The cluster is not responding.",
 			"Go back and try again in a minute.")
-	case resultUnknown:
+	case resultUnknown, resultNeedsWrite:
 	}
 	return noticeResponse(http.StatusServiceUnavailable, "Action may not have been saved", "The cluster stopped responding.",
 		"Reload this page in a minute and let the browser resubmit the form. The action is applied only once.")
@@ -264,7 +290,9 @@ func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res res
 // buildRetryPage returns the page for an item with an error message and the values that the user entered.
 func (h *handler) buildRetryPage(a action, item *v1alpha1.WorkItem, message ui.Sentence, name, note string) ui.Item {
 	p := h.buildActionPage(item, a.actor, a.receivedAt)
-	p.Result, p.Form.Name, p.Form.Note = &ui.ActionResult{Message: message}, name, note
+	p.Result = &ui.ActionResult{Message: message}
+	p.Form.Name = name
+	p.Form.Note = note
 	if p.Form.NextDate != nil && a.nextDate != nil {
 		p.Form.NextDate = &ui.NextDate{Value: *a.nextDate}
 	}

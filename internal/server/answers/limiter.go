@@ -42,7 +42,8 @@ func newLimiter(clk clock.PassiveClock) *limiter {
 // tryAcquire admits a request with a valid token. ok is false if a limit is exceeded; otherwise the caller must call
 // release when the request is done.
 func (l *limiter) tryAcquire(token string) (release func(), ok bool) {
-	if !l.buckets[maphash.String(l.seed, token)%bucketCount].AllowN(l.clock.Now(), 1) {
+	bucket := l.buckets[maphash.String(l.seed, token)%bucketCount]
+	if !bucket.AllowN(l.clock.Now(), 1) {
 		return nil, false
 	}
 	select {

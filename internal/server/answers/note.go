@@ -18,15 +18,19 @@ const (
 // either is too long.
 func buildNote(name, note string) (joined string, ok bool) {
 	name = sanitizeName(name)
-	note = strings.TrimSpace(sanitizeText(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(note)))
-	joined = name
-	switch {
-	case name == "":
-		joined = note
-	case note != "":
-		joined += ": " + note
+	note = strings.TrimSpace(sanitizeText(normalizeNewlines(note)))
+	ok = len([]rune(name)) <= maxNameLength && len([]rune(note)) <= maxNoteLength
+	if name == "" {
+		return note, ok
 	}
-	return joined, len([]rune(name)) <= maxNameLength && len([]rune(note)) <= maxNoteLength
+	if note == "" {
+		return name, ok
+	}
+	return name + ": " + note, ok
+}
+
+func normalizeNewlines(text string) string {
+	return strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)
 }
 
 func sanitizeName(name string) string { return strings.Join(strings.Fields(sanitizeText(name)), " ") }

@@ -20,11 +20,13 @@ func findRecipient(item *v1alpha1.WorkItem, who actor) v1alpha1.Recipient {
 		return ""
 	}
 	for i, d := range h.Deliveries {
-		switch {
-		case apiutil.TimeOf(d.Time).Before(who.Since):
-		case i == 0 && h.DroppedDeliveries > 0:
-			return ""
-		case d.ProviderName == who.Provider && d.Result == v1alpha1.NotificationSent:
+		if apiutil.TimeOf(d.Time).Before(who.Since) {
+			continue // The delivery is older than the link.
+		}
+		if i == 0 && h.DroppedDeliveries > 0 {
+			return "" // The delivery of the link may be among those that were dropped.
+		}
+		if d.ProviderName == who.Provider && d.Result == v1alpha1.NotificationSent {
 			return d.Recipient
 		}
 	}
@@ -38,7 +40,7 @@ func describeHandover(item *v1alpha1.WorkItem, who actor, now time.Time) *ui.Sen
 			continue
 		}
 		if a.PreviousAssignee != nil && apiutil.IsSameAssignee(*a.PreviousAssignee, item.Spec.Assignee) {
-			break
+			break // The item is back with the assignee that it had when the link was sent.
 		}
 		if item.Spec.Assignee == "" {
 			return &ui.Sentence{Before: "This item was unassigned after your notification."}

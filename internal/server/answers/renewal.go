@@ -26,10 +26,13 @@ func buildNextDateField(item *v1alpha1.WorkItem, now time.Time) *ui.NextDate {
 	if !lifecycle.CanReschedule(item) || item.CurrentDueTime() == nil {
 		return nil
 	}
-	due, field := item.CurrentDueTime(), &ui.NextDate{}
+	due := item.CurrentDueTime()
+	field := &ui.NextDate{}
 	if next := lifecycle.DefaultNextDueTime(item, now.Local()); due.Before(next) {
-		// In the browser's time zone, the day may be another one.
-		field.Value, field.Due, field.Default = next.Local().Format(time.DateOnly), apiutil.FormatTimestamp(due), apiutil.FormatTimestamp(next)
+		field.Value = next.Local().Format(time.DateOnly)
+		// The page's script recomputes Value from these two, because the day may be another one in the browser's time zone.
+		field.Due = apiutil.FormatTimestamp(due)
+		field.Default = apiutil.FormatTimestamp(next)
 	}
 	return field
 }
@@ -50,21 +53,25 @@ func (a action) findNextDueTime(item *v1alpha1.WorkItem) (*metav1.Time, error) {
 	if due == nil {
 		return nil, errors.New("this item has no due time to renew")
 	}
+	if !lifecycle.CanReschedule(item) {
+		return nil, errors.New("this item gets its dates from a schedule or a source")
+	}
 	next, isDay, err := datetime.Parse(*a.nextDate, a.zone)
+	if errors.Is(err, datetime.ErrFormat) {
+		return nil, errors.New("write the date with the year first, such as 2027-03-01")
+	}
+	if err != nil {
+		return nil, err
+	}
 	if isDay {
 		next = datetime.AtTimeOfDay(next, due.In(a.zone))
 	}
 	const layout = "2 January 2006"
-	switch day := next.In(a.zone).Format(layout); {
-	case !lifecycle.CanReschedule(item):
-		return nil, errors.New("this item gets its dates from a schedule or a source")
-	case errors.Is(err, datetime.ErrFormat):
-		return nil, errors.New("write the date with the year first, such as 2027-03-01")
-	case err != nil:
-		return nil, err
-	case !next.After(a.receivedAt):
+	day := next.In(a.zone).Format(layout)
+	if !next.After(a.receivedAt) {
 		return nil, fmt.Errorf("%s is in the past", day)
-	case !next.After(due.Time):
+	}
+	if !next.After(due.Time) {
 		return nil, fmt.Errorf("%s is not after the current due date, %s", day, due.In(a.zone).Format(layout))
 	}
 	return apiutil.Timestamp(next), nil
@@ -76,6 +83,12 @@ func (a action) matchesNextDate(item *v1alpha1.WorkItem) bool {
 		return true
 	}
 	next, _, err := datetime.Parse(*a.nextDate, a.zone)
+	if err != nil {
+		return false
+	}
+	if !lifecycle.IsActive(item) {
+		return false // The item was completed without a next date.
+	}
 	formatDay := func(at time.Time) string { return at.In(a.zone).Format(time.DateOnly) }
-	return err == nil && lifecycle.IsActive(item) && formatDay(next) == formatDay(apiutil.TimeOf(item.CurrentDueTime()))
+	return formatDay(next) == formatDay(apiutil.TimeOf(item.CurrentDueTime()))
 }

@@ -52,14 +52,17 @@ func findLinkScope(item *v1alpha1.WorkItem, who actor, now time.Time) scope {
 		}
 		return scopeObsolete
 	}
-	switch state := observeState(item, now); {
-	case who.IsExpired(item.CurrentDueTime().Time, now):
+	if who.IsExpired(item.CurrentDueTime().Time, now) {
 		return scopeExpired
-	case !lifecycle.IsActive(item):
+	}
+	if !lifecycle.IsActive(item) {
 		return scopeObsolete
-	case state.occurrence == who.Occurrence:
+	}
+	state := observeState(item, now)
+	if state.occurrence == who.Occurrence {
 		return scopeAll
-	case state.phase == v1alpha1.PhaseOpen && apiutil.IsSnoozedAt(item, now):
+	}
+	if state.phase == v1alpha1.PhaseOpen && apiutil.IsSnoozedAt(item, now) {
 		return scopeComplete
 	}
 	return scopeObsolete
@@ -73,22 +76,32 @@ func isLinkedItem(item *v1alpha1.WorkItem, who actor) bool {
 // isLinkedDueTime reports whether the current due time is still the deadline that a link is about. The token has no due time,
 // so the status has to show that.
 func isLinkedDueTime(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
-	st, due := &item.Status, item.CurrentDueTime()
-	if due == nil || who.Occurrence < st.Occurrence || who.Occurrence > st.Occurrence+1 {
+	st := &item.Status
+	due := item.CurrentDueTime()
+	if due == nil {
+		return false
+	}
+	// A link belongs to the current occurrence or, as that of a reminder does, to the upcoming one.
+	if who.Occurrence < st.Occurrence || who.Occurrence > st.Occurrence+1 {
 		return false
 	}
 	began := cmp.Or(st.OccurrenceTime, &metav1.Time{Time: who.Since})
-	if wasOverdue := who.Occurrence == st.Occurrence && !who.Since.Before(began.Time); wasOverdue {
+	wasSentWhileOverdue := who.Occurrence == st.Occurrence && !who.Since.Before(began.Time)
+	if wasSentWhileOverdue {
 		return !due.After(began.Time) // A later due time belongs to another occurrence.
 	}
 	if reminded, ok := findRemindedDueTime(item, who); ok {
 		return reminded.Equal(due.Time)
 	}
-	if movedAt := lifecycle.Evaluate(item, nil, now).ReminderStartTime; movedAt != nil && movedAt.After(who.Since) {
-		return false
+	movedAt := lifecycle.Evaluate(item, nil, now).ReminderStartTime
+	if movedAt != nil && movedAt.After(who.Since) {
+		return false // The due time was moved after the link was sent.
 	}
-	// A restored status can be older than the link, so it does not rule out a later due time.
-	return types.UID(who.UID) == item.UID || !due.After(who.Since)
+	if types.UID(who.UID) == item.UID {
+		return true
+	}
+	// The item was restored. Its status can be older than the link, so it does not rule out that the due time was moved.
+	return !due.After(who.Since)
 }
 
 // isLinkedRenewal reports whether an item was completed for the deadline that a link is about, and has a later one.
@@ -96,7 +109,8 @@ func isLinkedRenewal(item *v1alpha1.WorkItem, who actor) bool {
 	if item.Spec.State != v1alpha1.StateCompleted || !lifecycle.IsActive(item) {
 		return false
 	}
-	completed, st := item.Spec.Completion.DueTime, &item.Status
+	completed := item.Spec.Completion.DueTime
+	st := &item.Status
 	reminded, _ := findRemindedDueTime(item, who)
 	wasOverdue := who.Occurrence == st.Occurrence && st.OccurrenceTime != nil && !completed.After(st.OccurrenceTime.Time)
 	return wasOverdue || reminded.Equal(completed.Time)

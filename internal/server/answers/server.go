@@ -59,8 +59,12 @@ func (s *Server) Handler() http.Handler { return newHandler(s.Options) }
 
 func newHandler(s Options) *handler {
 	return &handler{
-		itemWriter: itemWriter{reader: s.Reader, writer: s.Writer, clock: s.Clock, log: s.Log}, keys: s.Keys, limiter: newLimiter(s.Clock),
-		clusterName: s.ClusterName, boardURL: s.BoardURL, acknowledgeFor: cmp.Or(s.AcknowledgeFor, defaultAcknowledgeFor),
+		itemWriter:     itemWriter{reader: s.Reader, writer: s.Writer, clock: s.Clock, log: s.Log},
+		keys:           s.Keys,
+		limiter:        newLimiter(s.Clock),
+		clusterName:    s.ClusterName,
+		boardURL:       s.BoardURL,
+		acknowledgeFor: cmp.Or(s.AcknowledgeFor, defaultAcknowledgeFor),
 	}
 }
 
@@ -84,8 +88,11 @@ func (s *Server) Start(ctx context.Context) error {
 func Serve(ctx context.Context, listener net.Listener, handler http.Handler) error {
 	server := &http.Server{
 		Handler:           handler,
-		ReadHeaderTimeout: readTimeout, ReadTimeout: readTimeout, WriteTimeout: readTimeout + writeTimeout, IdleTimeout: idleTimeout,
-		MaxHeaderBytes: maxHeaderBytes,
+		ReadHeaderTimeout: readTimeout,
+		ReadTimeout:       readTimeout,
+		WriteTimeout:      readTimeout + writeTimeout,
+		IdleTimeout:       idleTimeout,
+		MaxHeaderBytes:    maxHeaderBytes,
 	}
 	stopped := make(chan struct{})
 	go func() {

@@ -45,15 +45,19 @@ func (s snoozeOption) endTime(item *v1alpha1.WorkItem, now time.Time, zone *time
 func listSnoozes(item *v1alpha1.WorkItem, now time.Time) (ordinary, late []ui.Snooze) {
 	for _, s := range snoozeOptions {
 		until := s.endTime(item, now, time.Local)
+		if !lifecycle.CanSnooze(item, until, now) {
+			continue
+		}
+		if s.value == snoozeUntilDue && len(late) == 0 {
+			continue // This option comes last, and is offered only as the alternative to one that passes the due time.
+		}
 		button := ui.Snooze{Value: s.value, Label: s.label}
 		if s.hasTimeOfDay {
 			button.Zone, _ = until.Local().Zone()
 		}
-		switch {
-		case !lifecycle.CanSnooze(item, until, now), s.value == snoozeUntilDue && len(late) == 0:
-		case lifecycle.PostponesDueTime(item, until, now):
+		if lifecycle.PostponesDueTime(item, until, now) {
 			late = append(late, button)
-		default:
+		} else {
 			ordinary = append(ordinary, button)
 		}
 	}

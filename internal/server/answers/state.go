@@ -30,7 +30,9 @@ func observeState(item *v1alpha1.WorkItem, now time.Time) itemState {
 	// The controller's clock decides when an acknowledgement ends, and it may be ahead.
 	hasEnded := item.Status.ObservedGeneration == item.Generation && !intent.IsAcknowledged(item)
 	return itemState{
-		generation: item.Generation, phase: d.Phase, occurrence: lifecycle.PeriodOf(d.Phase, d.Occurrence).Occurrence,
+		generation:     item.Generation,
+		phase:          d.Phase,
+		occurrence:     lifecycle.PeriodOf(d.Phase, d.Occurrence).Occurrence,
 		isAcknowledged: d.IsAcknowledged && !hasEnded,
 	}
 }
@@ -47,13 +49,19 @@ func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.N
 		return ui.Notice{Title: "Work item not found", Message: ui.Sentence{Before: "This work item was deleted."}, IsNeutral: true}
 	}
 	n := ui.Notice{Title: item.Spec.Title, Advice: "No further action is needed.", IsNeutral: true}
-	switch wanted, due := item.Wanted(), item.DueAt(); {
+	wanted := item.Wanted()
+	due := item.DueAt()
+	isPostponedBySnooze := item.CurrentDueTime().Before(item.Spec.SnoozedUntil)
+	switch {
 	case wanted == v1alpha1.StateCompleted:
-		n.IsSuccess, n.Message = true, describeCompletion(item.Spec.Completion)
+		n.IsSuccess = true
+		n.Message = describeCompletion(item.Spec.Completion)
 		n.UndoCommand = "kubectl workitem reopen " + item.Name + " -n " + item.Namespace
 	case isLinkedRenewal(item, who):
-		n.IsSuccess, n.Message = true, describeCompletion(item.Spec.Completion)
-		n.Detail, n.Advice = &ui.Sentence{Before: "The item is next due on", At: item.CurrentDueTime().Time, After: "."}, ""
+		n.IsSuccess = true
+		n.Message = describeCompletion(item.Spec.Completion)
+		n.Detail = &ui.Sentence{Before: "The item is next due on", At: item.CurrentDueTime().Time, After: "."}
+		n.Advice = ""
 	case wanted == v1alpha1.StateCancelled:
 		n.Message.Before = "This work item was cancelled."
 	case due == nil:
@@ -61,10 +69,12 @@ func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.N
 	case observeState(item, now).phase == v1alpha1.PhaseOverdue:
 		n.Message.Before = "This link is from an earlier notification and no longer applies. The item is overdue."
 		n.Advice = adviceUseLatestLink
-	case due != item.CurrentDueTime():
-		n.Message, n.Advice = ui.Sentence{Before: "This work item is snoozed until", At: due.Time, After: "."}, adviceNotifiedWhenDue
+	case isPostponedBySnooze:
+		n.Message = ui.Sentence{Before: "This work item is snoozed until", At: due.Time, After: "."}
+		n.Advice = adviceNotifiedWhenDue
 	default:
-		n.Message, n.Advice = ui.Sentence{Before: "This work item was rescheduled to", At: due.Time, After: "."}, "Notifications continue for that due time."
+		n.Message = ui.Sentence{Before: "This work item was rescheduled to", At: due.Time, After: "."}
+		n.Advice = "Notifications continue for that due time."
 	}
 	return n
 }
@@ -75,7 +85,8 @@ func describeCompletion(completion *v1alpha1.Completion) ui.Sentence {
 	}
 	s := ui.Sentence{Before: "Completed by " + describeActor(completion.By), After: "."}
 	if completion.Time != nil {
-		s.Before, s.At = s.Before+" on", completion.Time.Time
+		s.Before += " on"
+		s.At = completion.Time.Time
 	}
 	if note := strings.Join(strings.Fields(completion.Note), " "); note != "" {
 		s.After = ". Note: " + note

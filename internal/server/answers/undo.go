@@ -13,14 +13,16 @@ import (
 
 // canUndoCompletion reports whether a user, or a link that has not expired, can reopen an item.
 func canUndoCompletion(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
-	switch {
-	case !isLinkedItem(item, who):
+	if !isLinkedItem(item, who) {
 		return false
-	case who.user != nil:
+	}
+	if who.user != nil {
 		return !lifecycle.IsActive(item) || lifecycle.CanUndoRenewal(item, now)
-	case item.Spec.Completion == nil || !who.canUndo(item.Spec.Completion.By):
-		return false
-	case isLinkedRenewal(item, who):
+	}
+	if item.Spec.Completion == nil || !who.canUndo(item.Spec.Completion.By) {
+		return false // The item was not completed with a link.
+	}
+	if isLinkedRenewal(item, who) {
 		return lifecycle.CanUndoRenewal(item, now)
 	}
 	return item.Wanted() == v1alpha1.StateCompleted && isLinkedDueTime(item, who, now)
@@ -31,8 +33,12 @@ func canUndoSnooze(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
 	if findScope(item, who, now) < scopeComplete || !apiutil.IsSnoozedAt(item, now) {
 		return false
 	}
+	if who.user != nil {
+		return true
+	}
+	// A link ends only a snooze that a link has set. The last action shows that if it has the end of the current snooze.
 	last := item.Spec.LastAction
-	return who.user != nil || (last != nil && who.canUndo(last.By) && last.Until.Equal(item.Spec.SnoozedUntil))
+	return last != nil && who.canUndo(last.By) && last.Until.Equal(item.Spec.SnoozedUntil)
 }
 
 // undo ends the snooze of an item, with the acknowledgement that holds its note, or else undoes the completion.

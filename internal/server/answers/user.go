@@ -22,7 +22,12 @@ type User struct {
 	Decorate func(*v1alpha1.WorkItem, *ui.Item)
 }
 
-func (u *User) isAllowed(kind string) bool { return u.CanAct && (kind != actionAssign || u.CanAssign) }
+func (u *User) isAllowed(kind string) bool {
+	if kind == actionAssign {
+		return u.CanAct && u.CanAssign
+	}
+	return u.CanAct
+}
 
 // UserPages serves the page of an item to signed-in users.
 type UserPages struct {
@@ -49,7 +54,8 @@ func (p *UserPages) Handle(w http.ResponseWriter, req *http.Request, item *v1alp
 // addUserControls adapts the page of an item to a signed-in user.
 func addUserControls(p *ui.Item, item *v1alpha1.WorkItem, who actor, now time.Time) {
 	p.User = who.user.Name
-	p.Form.IsFinished, p.Form.CanUndoRenewal = !lifecycle.IsActive(item), lifecycle.CanUndoRenewal(item, now)
+	p.Form.IsFinished = !lifecycle.IsActive(item)
+	p.Form.CanUndoRenewal = lifecycle.CanUndoRenewal(item, now)
 	if who.user.CanAssign && !p.Form.IsFinished {
 		p.Form.Assignment = &ui.Assignment{Assignee: item.Spec.Assignee}
 		if p.Acknowledgement != nil {

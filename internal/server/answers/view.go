@@ -22,23 +22,30 @@ const maxHistory = 20
 
 // buildItemPage returns the page for an item, without the form.
 func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.Item {
-	spec, state := &item.Spec, observeState(item, now)
+	spec := &item.Spec
+	state := observeState(item, now)
 	p := ui.Item{
-		Title: spec.Title, State: "Not due yet", Description: strings.TrimSpace(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(spec.Description)),
-		Name: item.Namespace + "/" + item.Name, Upcoming: listUpcoming(item, now), History: listHistory(item),
+		Title:       spec.Title,
+		State:       "Not due yet",
+		Description: strings.TrimSpace(normalizeNewlines(spec.Description)),
+		Name:        item.Namespace + "/" + item.Name,
+		Upcoming:    listUpcoming(item, now),
+		History:     listHistory(item),
 	}
 	if item.DueAt() == nil {
 		p.State = "No due time"
 	}
 	if state.phase == v1alpha1.PhaseOverdue {
-		p.State, p.IsOverdue = "Overdue", true
+		p.State = "Overdue"
+		p.IsOverdue = true
 	}
 	if wanted := item.Wanted(); wanted != v1alpha1.StateActive {
 		p.State = string(wanted)
 	}
 	p.Due = apiutil.TimeOf(item.CurrentDueTime()).Local()
 	if apiutil.IsSnoozedAt(item, now) {
-		p.State, p.SnoozedUntil = "Snoozed", spec.SnoozedUntil.Local()
+		p.State = "Snoozed"
+		p.SnoozedUntil = spec.SnoozedUntil.Local()
 	}
 	p.Facts = slices.DeleteFunc([]ui.Fact{
 		{Name: "Entry", Value: item.Labels[v1alpha1.LabelEntry]},
@@ -49,10 +56,14 @@ func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.It
 	for _, l := range spec.Links {
 		p.Links = append(p.Links, ui.Link{Title: cmp.Or(strings.TrimSpace(l.Title), l.URL), URL: l.URL})
 	}
-	if ack := spec.Acknowledgement; state.isAcknowledged {
-		p.Acknowledgement = &ui.Acknowledgement{By: describeActor(ack.By), Note: ack.Note}
-		p.Acknowledgement.Since = apiutil.TimeOf(ack.Time).Local()
-		p.Acknowledgement.Until = apiutil.TimeOf(ack.Until).Local()
+	if state.isAcknowledged {
+		ack := spec.Acknowledgement
+		p.Acknowledgement = &ui.Acknowledgement{
+			By:    describeActor(ack.By),
+			Since: apiutil.TimeOf(ack.Time).Local(),
+			Until: apiutil.TimeOf(ack.Until).Local(),
+			Note:  ack.Note,
+		}
 	}
 	return p
 }
@@ -75,7 +86,9 @@ func listHistory(item *v1alpha1.WorkItem) []ui.Event {
 		if !ok || in.Phase == v1alpha1.NotificationSuperseded || in.TransitionTime == nil {
 			continue
 		}
-		out = append(out, ui.Event{At: in.TransitionTime.Local(), Recipient: in.ProviderName, Description: label, Problem: problems[in.Phase]})
+		out = append(out, ui.Event{
+			At: in.TransitionTime.Local(), Recipient: in.ProviderName, Description: label, Problem: problems[in.Phase],
+		})
 	}
 	slices.SortStableFunc(out, func(a, b ui.Event) int { return b.At.Compare(a.At) })
 	return out[:min(len(out), maxHistory)]
@@ -86,12 +99,13 @@ func listHistory(item *v1alpha1.WorkItem) []ui.Event {
 func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 	var out []ui.Event
 	for next := range lifecycle.Forecast(item, nil, now) {
-		if len(out) == 0 || next.Transition == v1alpha1.TransitionOverdue || next.Transition == v1alpha1.TransitionEscalated {
+		if len(out) == 0 || intent.IsStep(next.Transition) {
 			out = append(out, describeUpcoming(next.At, next.Transition, next.Notify))
 		}
 	}
 	if every, err := datetime.ParsePeriod(item.Spec.RepeatEvery); err == nil && len(out) > 0 {
-		out = append(out, ui.Event{Description: "The latest notification repeats every " + strings.TrimPrefix(datetime.DescribePeriod(every), "1 ") + "."})
+		interval := strings.TrimPrefix(datetime.DescribePeriod(every), "1 ") // "every day", not "every 1 day".
+		out = append(out, ui.Event{Description: "The latest notification repeats every " + interval + "."})
 	}
 	return out
 }

@@ -35,8 +35,10 @@ const (
 type result int
 
 const (
+	// resultNeedsWrite means that the action has passed its checks and is not written yet. It is never the final result.
+	resultNeedsWrite result = iota
 	// resultWritten means that the action is applied to the item.
-	resultWritten result = iota + 1
+	resultWritten
 	// resultLinkExpired means that the link has expired.
 	resultLinkExpired
 	// resultUnconfirmed means that the user has to confirm the action. Nothing was written.
@@ -86,7 +88,7 @@ func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkIt
 	for {
 		item, err := w.getItem(ctx, a.actor)
 		if err == nil {
-			if res := a.checkPreconditions(item); res != 0 {
+			if res := a.checkPreconditions(item); res != resultNeedsWrite {
 				return item, res
 			}
 			item, err = w.patchItem(ctx, item, a)
@@ -96,11 +98,11 @@ func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkIt
 			w.log.Info("Applied action to WorkItem", "workItem", klog.KObj(item), "answer", a.kind, "by", a.actor.by())
 			return item, resultWritten
 		case apierrors.IsConflict(err), apierrors.IsNotFound(err):
-			continue
+			continue // The item was changed or deleted after it was read, so check the action again.
 		case kube.IsPermanentRejection(err):
 			w.log.Error(err, "API server rejected the action", "namespace", a.actor.Namespace, "name", a.actor.Name, "answer", a.kind)
 			return item, classifyRejection(err)
-		case item != nil:
+		case item != nil: // The read succeeded and the patch failed, perhaps after the API server had applied it.
 			timeoutResult = resultUnknown
 		}
 		w.log.V(1).Info("Failed to apply the action, retrying", "cause", err.Error())
@@ -124,6 +126,7 @@ func (w itemWriter) patchItem(ctx context.Context, item *v1alpha1.WorkItem, a ac
 	defer cancel()
 	updated := item.DeepCopy()
 	a.applyTo(updated)
-	err := w.writer.Patch(ctx, updated, client.MergeFromWithOptions(item, client.MergeFromWithOptimisticLock{}), client.FieldOwner(FieldManager), kube.Strict)
+	patch := client.MergeFromWithOptions(item, client.MergeFromWithOptimisticLock{})
+	err := w.writer.Patch(ctx, updated, patch, client.FieldOwner(FieldManager), kube.Strict)
 	return updated, kube.DetectOutdatedCRD(err, "workitems")
 }

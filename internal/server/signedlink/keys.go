@@ -60,22 +60,26 @@ func ReadKeys(dir fs.FS) (Keys, error) {
 		}
 		key := Key{}
 		if name != initialKeyName {
-			if key.From, err = time.Parse(time.DateOnly, name); err != nil {
+			key.From, err = time.Parse(time.DateOnly, name)
+			if err != nil {
 				errs = append(errs, fmt.Errorf("link signing key %q must be named %q or after its start date, such as 2027-03-01",
 					name, initialKeyName))
 				continue
 			}
 		}
-		if key.Secret, err = readKey(dir, name); errors.Is(err, fs.ErrNotExist) {
+		key.Secret, err = readKey(dir, name)
+		if errors.Is(err, fs.ErrNotExist) {
 			continue // The key is being removed.
-		} else if err != nil {
+		}
+		if err != nil {
 			errs = append(errs, err)
 			continue
 		}
 		keys = append(keys, key)
 	}
 	if len(keys) == 0 {
-		return nil, errors.Join(append(errs, errors.New("no valid link signing key found"))...)
+		errs = append(errs, errors.New("no valid link signing key found"))
+		return nil, errors.Join(errs...)
 	}
 	slices.SortFunc(keys, func(a, b Key) int { return a.From.Compare(b.From) })
 	return keys, errors.Join(errs...)

@@ -58,7 +58,9 @@ func (g Grant) IsExpired(due, now time.Time) bool {
 
 // encode returns the grant part of a token. The provider comes last because its name may contain a slash.
 func (g Grant) encode() string {
-	fields := strings.Join([]string{g.Namespace, g.Name, g.UID, strconv.Itoa(int(g.Occurrence)), strconv.FormatInt(g.Since.Unix(), 10), g.Provider}, "/")
+	occurrence := strconv.Itoa(int(g.Occurrence))
+	since := strconv.FormatInt(g.Since.Unix(), 10)
+	fields := strings.Join([]string{g.Namespace, g.Name, g.UID, occurrence, since, g.Provider}, "/")
 	return base64.RawURLEncoding.EncodeToString([]byte(fields))
 }
 
@@ -80,7 +82,8 @@ func decodeGrant(text string) (Grant, error) {
 		return Grant{}, ErrInvalid
 	}
 	return Grant{
-		Namespace: parts[0], Name: parts[1], UID: parts[2], Occurrence: int32(occurrence), Provider: parts[5], Since: time.Unix(since, 0).UTC(),
+		Namespace: parts[0], Name: parts[1], UID: parts[2],
+		Occurrence: int32(occurrence), Provider: parts[5], Since: time.Unix(since, 0).UTC(),
 	}, nil
 }
 
@@ -110,9 +113,8 @@ func (g Grant) Redact(text string) string {
 	if !found {
 		return text
 	}
-	rest = strings.TrimLeftFunc(rest, func(c rune) bool {
-		return c == '-' || c == '_' || ('0' <= c && c <= '9') || ('A' <= c && c <= 'Z') || ('a' <= c && c <= 'z')
-	})
+	const base64URLAlphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
+	rest = strings.TrimLeft(rest, base64URLAlphabet) // Drop the signature.
 	return before + hidden + g.Redact(rest)
 }
 
@@ -129,12 +131,16 @@ func Verify(token string, keys Keys) (Grant, error) {
 	if len(token) <= signatureLength || len(keys) == 0 {
 		return Grant{}, ErrInvalid
 	}
-	text, signature := token[:len(token)-signatureLength], token[len(token)-signatureLength:]
+	split := len(token) - signatureLength
+	text, signature := token[:split], token[split:]
 	g, err := decodeGrant(text)
 	if err != nil {
 		return Grant{}, err
 	}
-	if g.encode() != text || !hmac.Equal([]byte(signature), []byte(keys.tokenSignature(g))) {
+	if g.encode() != text {
+		return Grant{}, ErrInvalid // Another spelling of the grant, such as 01 for the occurrence 1, has the same signature.
+	}
+	if !hmac.Equal([]byte(signature), []byte(keys.tokenSignature(g))) {
 		return Grant{}, ErrInvalid
 	}
 	return g, nil

@@ -15,14 +15,17 @@ import (
 )
 
 const (
-	sessionCookie, loginCookie = "workitem-session", "workitem-login"
+	sessionCookie = "workitem-session"
+	loginCookie   = "workitem-login"
 	// Browsers drop a cookie over 4 KiB, and proxies such as nginx reject a header over 8 KiB.
-	maxPartLength, maxParts = 3600, 2
+	maxPartLength = 3600
+	maxParts      = 2
 )
 
 // writeCookie stores a value as an encrypted JWT. Its audience keeps one kind of cookie from passing for another.
 func (s *Server) writeCookie(w http.ResponseWriter, name string, value any, lifetime time.Duration) error {
-	encrypter, err := jose.NewEncrypter(jose.A256GCM, jose.Recipient{Algorithm: jose.DIRECT, Key: s.key[:]}, &jose.EncrypterOptions{Compression: jose.DEFLATE})
+	recipient := jose.Recipient{Algorithm: jose.DIRECT, Key: s.key[:]}
+	encrypter, err := jose.NewEncrypter(jose.A256GCM, recipient, &jose.EncrypterOptions{Compression: jose.DEFLATE})
 	if err != nil {
 		return err
 	}
@@ -53,6 +56,8 @@ func (s *Server) setCookie(w http.ResponseWriter, name, text string, lifetime ti
 		http.SetCookie(w, cookie)
 	}
 }
+
+func (s *Server) deleteCookie(w http.ResponseWriter, name string) { s.setCookie(w, name, "", 0) }
 
 // readCookie decodes what writeCookie has stored, unless it has expired.
 func (s *Server) readCookie(req *http.Request, name string, value any) error {

@@ -50,11 +50,17 @@ func newUnavailableError(cause error) *loginError {
 		"this persists, ask your cluster administrator to check the board's log.", cause}
 }
 
+func newInvalidTokenError(cause error) *loginError {
+	return &loginError{http.StatusForbidden, "The identity provider sent an invalid ID token. Ask your cluster administrator to " +
+		"check the board's log.", cause}
+}
+
 func (s *Server) discover(ctx context.Context) (*oidc.Provider, *oauth2.Config, error) {
 	provider := s.provider.Load()
 	if provider == nil {
 		var err error
-		if provider, err = oidc.NewProvider(oidc.ClientContext(ctx, s.client), s.Issuer); err != nil {
+		provider, err = oidc.NewProvider(oidc.ClientContext(ctx, s.client), s.Issuer)
+		if err != nil {
 			return nil, nil, fmt.Errorf("discovering the identity provider: %w", err)
 		}
 		s.provider.Store(provider)
@@ -67,7 +73,7 @@ func (s *Server) discover(ctx context.Context) (*oidc.Provider, *oauth2.Config, 
 	var metadata struct {
 		Scopes []string `json:"scopes_supported"`
 	}
-	if provider.Claims(&metadata) == nil && slices.Contains(metadata.Scopes, "groups") {
+	if err := provider.Claims(&metadata); err == nil && slices.Contains(metadata.Scopes, "groups") {
 		config.Scopes = append(config.Scopes, "groups")
 	}
 	return provider, config, nil
@@ -81,32 +87,35 @@ func (s *Server) startLogin(w http.ResponseWriter, req *http.Request) {
 		l.Next = "/"
 	}
 	_, config, err := s.discover(req.Context())
-	if err == nil {
-		err = s.writeCookie(w, loginCookie, l, loginLifetime)
-	}
 	if err != nil {
 		s.failLogin(w, newUnavailableError(err), l.Next)
 		return
 	}
-	http.Redirect(w, req, config.AuthCodeURL(l.State, oidc.Nonce(l.Nonce), oauth2.S256ChallengeOption(l.Verifier)), http.StatusFound)
+	if err := s.writeCookie(w, loginCookie, l, loginLifetime); err != nil {
+		s.failLogin(w, newUnavailableError(err), l.Next)
+		return
+	}
+	providerURL := config.AuthCodeURL(l.State, oidc.Nonce(l.Nonce), oauth2.S256ChallengeOption(l.Verifier))
+	http.Redirect(w, req, providerURL, http.StatusFound)
 }
 
 func (s *Server) finishLogin(w http.ResponseWriter, req *http.Request) {
 	var l login
 	if err := s.readCookie(req, loginCookie, &l); err != nil || l.State != req.URL.Query().Get("state") {
-		s.failLogin(w, &loginError{http.StatusBadRequest, "The sign-in has expired, or was started in another tab or at another address.", err}, "/")
+		const message = "The sign-in has expired, or was started in another tab or at another address."
+		s.failLogin(w, &loginError{http.StatusBadRequest, message, err}, "/")
 		return
 	}
-	s.setCookie(w, loginCookie, "", 0)
+	s.deleteCookie(w, loginCookie)
 	user, failure := s.authenticate(req, l)
-	if failure == nil {
-		if err := s.StartSession(w, user); err != nil {
-			failure = &loginError{http.StatusForbidden, "Your account has too many groups. Ask your administrator to limit the groups " +
-				"that the identity provider sends to the board.", err}
-		}
-	}
 	if failure != nil {
 		s.failLogin(w, failure, l.Next)
+		return
+	}
+	if err := s.StartSession(w, user); err != nil {
+		const message = "Your account has too many groups. Ask your administrator to limit the groups " +
+			"that the identity provider sends to the board."
+		s.failLogin(w, &loginError{http.StatusForbidden, message, err}, l.Next)
 		return
 	}
 	http.Redirect(w, req, s.URL+l.Next, http.StatusSeeOther)
@@ -114,7 +123,8 @@ func (s *Server) finishLogin(w http.ResponseWriter, req *http.Request) {
 
 // authenticate exchanges the code in a callback for an ID token, and returns its user.
 func (s *Server) authenticate(req *http.Request, l login) (*User, *loginError) {
-	ctx, query := oidc.ClientContext(req.Context(), s.client), req.URL.Query()
+	ctx := oidc.ClientContext(req.Context(), s.client)
+	query := req.URL.Query()
 	if query.Has("error") {
 		return nil, &loginError{http.StatusForbidden, "The identity provider denied the sign-in.", errors.New(query.Get("error"))}
 	}
@@ -130,17 +140,17 @@ func (s *Server) authenticate(req *http.Request, l login) (*User, *loginError) {
 		return nil, newUnavailableError(err)
 	}
 	raw, _ := token.Extra("id_token").(string)
-	id, err := provider.Verifier(&oidc.Config{ClientID: s.ClientID, Now: s.Clock.Now}).Verify(ctx, raw)
-	var claims map[string]any
-	if err == nil && id.Nonce != l.Nonce {
-		err = errors.New("the ID token has another nonce")
-	}
-	if err == nil {
-		err = id.Claims(&claims)
-	}
+	verifier := provider.Verifier(&oidc.Config{ClientID: s.ClientID, Now: s.Clock.Now})
+	id, err := verifier.Verify(ctx, raw)
 	if err != nil {
-		return nil, &loginError{http.StatusForbidden, "The identity provider sent an invalid ID token. Ask your cluster administrator to " +
-			"check the board's log.", err}
+		return nil, newInvalidTokenError(err)
+	}
+	if id.Nonce != l.Nonce {
+		return nil, newInvalidTokenError(errors.New("the ID token has another nonce"))
+	}
+	var claims map[string]any
+	if err := id.Claims(&claims); err != nil {
+		return nil, newInvalidTokenError(err)
 	}
 	return s.readUser(claims)
 }

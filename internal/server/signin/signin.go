@@ -60,16 +60,20 @@ type Server struct {
 // New validates the options and returns a Server.
 func New(o Options) (*Server, error) {
 	o.URL = strings.TrimSuffix(o.URL, "/")
-	switch site, issuer := parseSecureURL(o.URL), parseSecureURL(o.Issuer); {
-	case site == nil || site.Path != "":
+	if site := parseSecureURL(o.URL); site == nil || site.Path != "" {
 		return nil, fmt.Errorf("invalid board URL %q: use an https URL without a path, such as https://board.example.com", o.URL)
-	case issuer == nil:
+	}
+	if parseSecureURL(o.Issuer) == nil {
 		return nil, fmt.Errorf("invalid issuer %q: use an https URL", o.Issuer)
-	case o.ClientID == "" || o.ClientSecret == "" || o.UsernameClaim == "":
+	}
+	if o.ClientID == "" || o.ClientSecret == "" || o.UsernameClaim == "" {
 		return nil, errors.New("the client ID, the client secret and the username claim must not be empty")
-	case overlaps(o.Prefix, systemPrefix) || overlaps(o.Prefix, apiutil.LinkActorPrefix):
-		return nil, fmt.Errorf("invalid prefix %q: it must not be empty, or overlap with %q or %q", o.Prefix, systemPrefix, apiutil.LinkActorPrefix)
-	case len(o.SessionKey) < minKeyLength:
+	}
+	if overlaps(o.Prefix, systemPrefix) || overlaps(o.Prefix, apiutil.LinkActorPrefix) { // An empty prefix overlaps with both.
+		return nil, fmt.Errorf("invalid prefix %q: it must not be empty, or overlap with %q or %q",
+			o.Prefix, systemPrefix, apiutil.LinkActorPrefix)
+	}
+	if len(o.SessionKey) < minKeyLength {
 		return nil, errors.New(`the session key is shorter than 32 bytes; generate one with "openssl rand -hex 32"`)
 	}
 	transport := &http.Transport{Proxy: http.ProxyFromEnvironment, IdleConnTimeout: time.Minute}
@@ -79,20 +83,24 @@ func New(o Options) (*Server, error) {
 			return nil, errors.New("the identity provider's CA has no PEM certificate")
 		}
 	}
-	return &Server{Options: o, client: &http.Client{Transport: transport, Timeout: providerTimeout}, key: sha256.Sum256(o.SessionKey)}, nil
+	client := &http.Client{Transport: transport, Timeout: providerTimeout}
+	return &Server{Options: o, client: client, key: sha256.Sum256(o.SessionKey)}, nil
 }
 
 // parseSecureURL returns nil unless text is an https URL, or an http URL on the loopback interface.
 func parseSecureURL(text string) *url.URL {
 	u, err := url.Parse(text)
-	if err != nil || u.Hostname() == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
+	if err != nil || u.Hostname() == "" {
+		return nil
+	}
+	if u.User != nil || u.RawQuery != "" || u.Fragment != "" {
 		return nil
 	}
 	isLoopback := u.Hostname() == "localhost" || net.ParseIP(u.Hostname()).IsLoopback()
-	if u.Scheme != "https" && (u.Scheme != "http" || !isLoopback) {
-		return nil
+	if u.Scheme == "https" || (u.Scheme == "http" && isLoopback) {
+		return u
 	}
-	return u
+	return nil
 }
 
 func overlaps(a, b string) bool { return strings.HasPrefix(a, b) || strings.HasPrefix(b, a) }
@@ -104,11 +112,12 @@ func (s *Server) Protect(next func(http.ResponseWriter, *http.Request, *User)) h
 	mux.HandleFunc("GET /login", s.startLogin)
 	mux.HandleFunc("GET "+callbackPath, s.finishLogin)
 	mux.HandleFunc("POST /logout", func(w http.ResponseWriter, req *http.Request) {
-		s.setCookie(w, sessionCookie, "", 0)
+		s.deleteCookie(w, sessionCookie)
 		http.Redirect(w, req, "/", http.StatusSeeOther)
 	})
 	mux.HandleFunc("/", func(w http.ResponseWriter, req *http.Request) {
-		if user := (&User{}); s.readCookie(req, sessionCookie, user) == nil {
+		user := &User{}
+		if err := s.readCookie(req, sessionCookie, user); err == nil {
 			next(w, req, user)
 			return
 		}

@@ -35,7 +35,10 @@ func (s *Server) StartSession(w http.ResponseWriter, user *User) error {
 func (s *Server) readUser(claims map[string]any) (*User, *loginError) {
 	name, _ := claims[s.UsernameClaim].(string)
 	if !isUsableName(name) {
-		return nil, &loginError{status: http.StatusForbidden, message: "The identity provider sent no usable name in the claim " + s.UsernameClaim + "."}
+		return nil, &loginError{
+			status:  http.StatusForbidden,
+			message: "The identity provider sent no usable name in the claim " + s.UsernameClaim + ".",
+		}
 	}
 	// Some providers omit the claim, and some send it as a string.
 	if verified := claims["email_verified"]; verified != nil && fmt.Sprint(verified) != "true" {

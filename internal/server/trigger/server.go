@@ -94,15 +94,19 @@ func (s *Server) serve(ctx context.Context, listen listenFunc, drain time.Durati
 			processor: s.Processor, reviewer: s.Reviewer, limiter: newLimiter(s.Clock), watched: s.Namespaces, log: s.Log, clock: s.Clock,
 		},
 		BaseContext:       func(net.Listener) context.Context { return requests },
-		ReadHeaderTimeout: ioTimeout, ReadTimeout: ioTimeout, WriteTimeout: ioTimeout, IdleTimeout: idleTimeout,
-		MaxHeaderBytes: maxHeaderBytes,
-		TLSConfig:      config,
+		ReadHeaderTimeout: ioTimeout,
+		ReadTimeout:       ioTimeout,
+		WriteTimeout:      ioTimeout,
+		IdleTimeout:       idleTimeout,
+		MaxHeaderBytes:    maxHeaderBytes,
+		TLSConfig:         config,
 	}
 	stopped := make(chan struct{})
 	go func() {
 		defer close(stopped)
 		<-ctx.Done()
-		defer time.AfterFunc(drain, cancelRequests).Stop()
+		drainTimer := time.AfterFunc(drain, cancelRequests)
+		defer drainTimer.Stop()
 		shutdownCtx, stop := context.WithTimeout(context.WithoutCancel(ctx), drain+stopTimeout)
 		defer stop()
 		_ = server.Shutdown(shutdownCtx)

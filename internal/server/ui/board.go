@@ -26,7 +26,8 @@ var (
 	// liveRefreshBlocks keeps a page up to date: in place with JavaScript, and otherwise by reloading it.
 	liveRefreshBlocks = `{{define "reload"}}<noscript><meta http-equiv="refresh" content="10"></noscript>{{end}}
 {{define "style"}}<style>` + boardStyle + `</style>{{end}}
-{{define "live"}}<p class="news bad" id="ended" role="alert" hidden>The board is not responding, so this page may be out of date. If you started it with kubectl, run that command again.</p>
+{{define "live"}}<p class="news bad" id="ended" role="alert" hidden>` +
+		`The board is not responding, so this page may be out of date. If you started it with kubectl, run that command again.</p>
 <script>` + boardScript + `</script>{{end}}`
 	// alwaysReloadBlock is for the pages without a form.
 	alwaysReloadBlock = `{{define "head"}}{{template "reload"}}{{template "style"}}{{end}}`

@@ -66,7 +66,8 @@ func NewTemplate(page string) *template.Template {
 		"known": func(t time.Time) bool { return !t.IsZero() },
 		"lines": func(s string) []string { return strings.Split(s, "\n") },
 	})
-	t = template.Must(t.Parse(strings.NewReplacer("/*style*/", style, "/*script*/", script).Replace(layout)))
+	inlined := strings.NewReplacer("/*style*/", style, "/*script*/", script).Replace(layout)
+	t = template.Must(t.Parse(inlined))
 	return template.Must(t.Parse(page))
 }
 
@@ -79,8 +80,9 @@ func timeElement(t time.Time, class, text string) template.HTML {
 	if class != "" {
 		class = ` class="` + class + `"`
 	}
+	timestamp := t.UTC().Format(time.RFC3339)
 	//nolint:gosec // The text is escaped, and the class is a constant.
-	return template.HTML(`<time datetime="` + t.UTC().Format(time.RFC3339) + `"` + class + `>` + template.HTMLEscapeString(text) + `</time>`)
+	return template.HTML(`<time datetime="` + timestamp + `"` + class + `>` + template.HTMLEscapeString(text) + `</time>`)
 }
 
 // timestampPattern matches the UTC timestamps in messages that are shared with terminal output.
@@ -89,14 +91,20 @@ var timestampPattern = regexp.MustCompile(`\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
 // renderTimestamps escapes a sentence and turns its timestamps into <time> elements.
 func renderTimestamps(sentence string) template.HTML {
 	var b strings.Builder
-	rest := 0
-	for _, at := range timestampPattern.FindAllStringIndex(sentence, -1) {
-		if t, err := time.Parse(time.RFC3339, sentence[at[0]:at[1]]); err == nil {
-			b.WriteString(template.HTMLEscapeString(sentence[rest:at[0]]) + string(timeElement(t, "moment", t.Local().Format("Mon 2 Jan 2006, 15:04:05 MST"))))
-			rest = at[1]
+	written := 0
+	for _, match := range timestampPattern.FindAllStringIndex(sentence, -1) {
+		start, end := match[0], match[1]
+		t, err := time.Parse(time.RFC3339, sentence[start:end])
+		if err != nil {
+			continue // An impossible date, such as one in month 13, remains text.
 		}
+		element := timeElement(t, "moment", t.Local().Format("Mon 2 Jan 2006, 15:04:05 MST"))
+		b.WriteString(template.HTMLEscapeString(sentence[written:start]))
+		b.WriteString(string(element))
+		written = end
 	}
-	return template.HTML(b.String() + template.HTMLEscapeString(sentence[rest:])) //nolint:gosec // All text is escaped.
+	b.WriteString(template.HTMLEscapeString(sentence[written:]))
+	return template.HTML(b.String()) //nolint:gosec // All text is escaped.
 }
 
 // Sentence is text with an optional embedded time.

@@ -25,7 +25,8 @@ func adviseProviderFix(p *v1alpha1.NotificationProvider, reason string) string {
 			return "Gmail requires an app password in spec.email.auth.passwordFrom, or its SMTP relay service."
 		}
 		if reason == outcome.ReasonUnauthorized && hasSMTPPassword(p) {
-			return "Check " + locateCredentials(p) + ". The server may require an app password or, like Exchange Online, spec.email.auth.oauth2."
+			return "Check " + locateCredentials(p) +
+				". The server may require an app password or, like Exchange Online, spec.email.auth.oauth2."
 		}
 		return "Fix the credential: " + locateCredentials(p) + "."
 	case outcome.ReasonEndpointNotFound, outcome.ReasonEndpointGone, outcome.ReasonRedirected:
@@ -38,7 +39,10 @@ func adviseProviderFix(p *v1alpha1.NotificationProvider, reason string) string {
 
 func hasSMTPPassword(p *v1alpha1.NotificationProvider) bool {
 	settings := p.Spec.Email
-	return apiutil.TraitsOf(p.Spec.Type).UsesSMTP && settings != nil && settings.Auth != nil && settings.Auth.OAuth2 == nil
+	if !apiutil.TraitsOf(p.Spec.Type).UsesSMTP || settings == nil {
+		return false
+	}
+	return settings.Auth != nil && settings.Auth.OAuth2 == nil
 }
 
 // adviseWhereToLook returns advice on how to check whether a notification arrived. Before a restore, it had another key.
@@ -93,16 +97,18 @@ func locateCredentials(p *v1alpha1.NotificationProvider) string {
 
 // locateAddress describes where a provider's address is configured.
 func locateAddress(p *v1alpha1.NotificationProvider) string {
-	hook, account := p.Spec.Webhook, apiutil.AccountOf(p)
-	switch place := locateServiceCredential(p); {
-	case account.URLFrom != nil:
+	account := apiutil.AccountOf(p)
+	if account.URLFrom != nil {
 		return describeSecretKey(account.URLFrom.SecretKeyRef)
-	case account.URLField != "":
+	}
+	if account.URLField != "" {
 		return account.URLField
-	case place != "":
+	}
+	if place := locateServiceCredential(p); place != "" {
 		return place
-	case hook.URLFrom != nil:
-		return describeSecretKey(hook.URLFrom.SecretKeyRef)
+	}
+	if from := p.Spec.Webhook.URLFrom; from != nil {
+		return describeSecretKey(from.SecretKeyRef)
 	}
 	return "spec.webhook.url"
 }
@@ -122,8 +128,15 @@ func adviseLongerTimeout(p *v1alpha1.NotificationProvider) string {
 // receivers that store keys do. Retries cannot succeed in that case.
 func hasCachedFailure(ob *v1alpha1.NotificationOutbox, p *v1alpha1.NotificationProvider) bool {
 	const minFailures = 3
-	return p != nil && p.Spec.Idempotency.Mode == v1alpha1.IdempotencyKeyed && len(ob.Status.History) >= minFailures &&
-		!slices.ContainsFunc(ob.Status.History, func(a v1alpha1.Attempt) bool { return a.HTTPStatus != statusInternalServerError })
+	if p == nil || p.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
+		return false
+	}
+	for _, a := range ob.Status.History {
+		if a.HTTPStatus != statusInternalServerError {
+			return false
+		}
+	}
+	return len(ob.Status.History) >= minFailures
 }
 
 // adviseOnCachedFailure returns advice for an outbox that hasCachedFailure matches.
@@ -135,10 +148,13 @@ func adviseOnCachedFailure(ob *v1alpha1.NotificationOutbox) string {
 
 // adviseOnDeadLetter returns advice and a command for a dead-lettered notification.
 func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, command string) {
-	name, p, last := ob.Spec.ProviderName, e.Provider(ob.Spec.ProviderName), ob.Status.LastAttempt
+	name := ob.Spec.ProviderName
+	p := e.Provider(name)
+	last := ob.Status.LastAttempt
 	reason, _ := readDeliveredCondition(ob)
 	reason = normalizeLegacyReason(reason, p)
-	isContentRejected := reason == outcome.ReasonRefused && outbox.IsRenewedBySnooze(ob) && e.Item.Status.Phase == v1alpha1.PhaseOverdue
+	canRenotify := outbox.IsRenewedBySnooze(ob) && e.Item.Status.Phase == v1alpha1.PhaseOverdue
+	isContentRejected := reason == outcome.ReasonRefused && canRenotify
 	switch {
 	case reason == outcome.ReasonPartiallyDelivered:
 		return "Fix or remove the failing addresses in spec.email.to of " + name +

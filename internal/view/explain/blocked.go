@@ -40,24 +40,26 @@ func (e explainer) explainWait(f outbox.Facts, d outbox.Decision) Finding {
 		return e.explainMissingProvider(name)
 	case outbox.CauseProviderSuspended:
 		finding.Next = "The notification is sent once the provider is resumed. Its retry deadline is paused until then."
-		finding.Do, finding.Command = "Check with the provider's owner, then resume the provider.",
-			e.pluginCommand("provider resume "+name)
+		finding.Do = "Check with the provider's owner, then resume the provider."
+		finding.Command = e.pluginCommand("provider resume " + name)
 	case outbox.CauseQuietHours:
-		finding.Next, finding.reassurance = "The notification is sent when quiet hours end, unless a later notification to "+name+
-			" supersedes it. Its retry deadline is paused until then.", "Nothing. To send it sooner, shorten the provider's spec.quiet."
-		if !d.At.IsZero() {
+		finding.Next = "The notification is sent when quiet hours end, unless a later notification to " + name +
+			" supersedes it. Its retry deadline is paused until then."
+		finding.reassurance = "Nothing. To send it sooner, shorten the provider's spec.quiet."
+		if !d.At.IsZero() { // It is zero if the quiet hours never end.
 			return finding.withTime(d.At)
 		}
 		finding.Next = "The notification is blocked until spec.quiet of " + name + " changes. Its retry deadline is paused until then."
-		finding.Do, finding.Command = "Change spec.quiet so that quiet hours end at some point, or remove it.",
-			e.kubectlCommand("edit "+providersResource+" "+name)
+		finding.Do = "Change spec.quiet so that quiet hours end at some point, or remove it."
+		finding.Command = e.kubectlCommand("edit " + providersResource + " " + name)
 	case outbox.CauseSecretNotFound:
-		finding.Do, finding.Command = "Create the missing Secret or key. The operator detects the change within 30s.",
-			e.kubectlCommand("get secrets")
+		finding.Do = "Create the missing Secret or key. The operator detects the change within 30s."
+		finding.Command = e.kubectlCommand("get secrets")
 	case outbox.CauseSecretInvalid:
 		finding.Do = "Fix the value in the Secret. The operator detects the change within 30s."
 	case outbox.CauseSpecInvalid:
-		finding.Do, finding.Command = "Fix the invalid field in the provider's spec.", e.kubectlCommand("edit "+providersResource+" "+name)
+		finding.Do = "Fix the invalid field in the provider's spec."
+		finding.Command = e.kubectlCommand("edit " + providersResource + " " + name)
 	case outbox.CauseSecretForbidden:
 		finding.Do = "Grant the operator permission to get Secrets in this namespace."
 	case outbox.CauseFormatMismatch:
@@ -80,8 +82,9 @@ func (e explainer) explainWait(f outbox.Facts, d outbox.Decision) Finding {
 			Command: e.pluginCommand("reopen " + e.Item.Name),
 		}.withTime(d.At)
 	case outbox.CauseNotRequested:
-		finding.Next, finding.Do, finding.Command = "Nothing. This outbox is never sent.", "Delete the outbox.",
-			e.kubectlCommand("delete "+outboxesResource+" "+f.Outbox.Name)
+		finding.Next = "Nothing. This outbox is never sent."
+		finding.Do = "Delete the outbox."
+		finding.Command = e.kubectlCommand("delete " + outboxesResource + " " + f.Outbox.Name)
 	case outbox.CauseClaimRefused, outbox.CauseRateLimit, outbox.CauseBreaker, outbox.CauseGrouping, outbox.CauseSlot, outbox.CauseQueued,
 		outbox.CauseQueuedRetry, outbox.CauseDormant, outbox.CauseActivation, outbox.CauseRevival, outbox.CauseRetention:
 		// Only a replica knows these causes, or they do not concern an item's pending notifications.
@@ -115,7 +118,8 @@ func (e explainer) explainPaused(f outbox.Facts) Finding {
 		Why:  p.Name + " is paused (" + f.Pause.Reason + "): " + formatSentence(conditions.PauseNextSteps.CutFrom(f.Pause.Message)),
 		Next: "The notification is sent automatically once the provider or its Secret is fixed.",
 		Do: adviseProviderFix(p, f.Pause.Reason) +
-			" If the problem was at the receiver, test the provider after it recovers. A successful test retries the pending notifications.",
+			" If the problem was at the receiver, test the provider after it recovers." +
+			" A successful test retries the pending notifications.",
 		// A successful test makes the operator retry immediately.
 		Command: e.testProviderCommand(p.Name),
 	}
@@ -128,41 +132,56 @@ func (e explainer) explainPaused(f outbox.Facts) Finding {
 
 // explainRetry returns the finding for a notification that is waiting for its next attempt.
 func (e explainer) explainRetry(f outbox.Facts, d outbox.Decision) Finding {
-	st, name, at := &f.Outbox.Status, f.Provider.Name, outbox.NextAttempt(f)
-	next, then := "Attempt "+strconv.Itoa(int(st.Attempts)+1)+" is scheduled for "+e.formatTime(at)+", with the same idempotency key.", at
+	st := &f.Outbox.Status
+	name := f.Provider.Name
+	at := outbox.NextAttempt(f)
+	finding := Finding{
+		Next: "Attempt " + strconv.Itoa(int(st.Attempts)+1) + " is scheduled for " + e.formatTime(at) +
+			", with the same idempotency key.",
+		Do:      "Fix the receiver, then test the provider.",
+		Command: e.testProviderCommand(name),
+	}.withTime(at)
 	switch end, hasDeadline := outbox.RetryDeadline(st, f.Provider.Spec.Retry, e.Now); {
 	case d.Cause == outbox.CauseAttribution:
-		next, then = "The notification is dead-lettered at "+e.formatTime(d.At)+", unless "+name+" rejects others too.", d.At
+		finding.Next = "The notification is dead-lettered at " + e.formatTime(d.At) + ", unless " + name + " rejects others too."
+		finding = finding.withTime(d.At)
 	case hasDeadline && end.Before(at):
-		next, then = "No more attempts are scheduled. The retry deadline expires at "+e.formatTime(end)+".", end
+		finding.Next = "No more attempts are scheduled. The retry deadline expires at " + e.formatTime(end) + "."
+		finding = finding.withTime(end)
 	case hasDeadline:
-		next += " The retry deadline expires at " + e.formatTime(end) + "."
+		finding.Next += " The retry deadline expires at " + e.formatTime(end) + "."
 	}
-	finding := Finding{Next: next, Do: "Fix the receiver, then test the provider.", Command: e.testProviderCommand(name)}
 	if d.Cause == outbox.CauseRetryAfter {
 		finding.Why = name + " asked the operator to pause all requests until " + e.formatTime(at) + " (" +
 			f.Pause.Reason + ", Retry-After)."
-		finding.Do, finding.reassurance, finding.Command = "", "Nothing. If this happens often, ask the receiver's administrator to raise its rate limit.",
-			e.describeProviderCommand(name)
-		return finding.withTime(then)
+		finding.Do = ""
+		finding.reassurance = "Nothing. If this happens often, ask the receiver's administrator to raise its rate limit."
+		finding.Command = e.describeProviderCommand(name)
+		return finding
 	}
-	finding.Why = "The operator is backing off before the next attempt."
-	if last := st.LastAttempt; last != nil {
-		finding.Why = "Attempt " + strconv.Itoa(int(last.Number)) + " was " + string(last.Outcome) + " (" + last.Reason +
-			"): " + formatSentence(last.Message)
-		if last.Reason == outcome.ReasonRecipientsDeferred {
-			finding.Why = "The mail server deferred some recipients: " + last.Message + "."
-			finding.Do, finding.reassurance, finding.Command = "", "Nothing. Only the deferred recipients are retried.", e.timelineCommand()
-		}
-		if wasGroupRefused(f.Outbox) {
-			finding.Why, finding.Do, finding.Command = groupRefusedCause, "", e.timelineCommand()
-		}
-		if last.Reason == outcome.ReasonTimeout {
-			finding.Do = adviseLongerTimeout(f.Provider)
-		}
-		if hasCachedFailure(f.Outbox, f.Provider) {
-			finding.Do, finding.Command = adviseOnCachedFailure(f.Outbox), outbox.MarkSentCommand(f.Outbox)
-		}
+	last := st.LastAttempt
+	if last == nil {
+		finding.Why = "The operator is backing off before the next attempt."
+		return finding
 	}
-	return finding.withTime(then)
+	finding.Why = "Attempt " + strconv.Itoa(int(last.Number)) + " was " + string(last.Outcome) + " (" + last.Reason +
+		"): " + formatSentence(last.Message)
+	switch last.Reason {
+	case outcome.ReasonRecipientsDeferred:
+		finding.Why = "The mail server deferred some recipients: " + last.Message + "."
+		finding.Do = ""
+		finding.reassurance = "Nothing. Only the deferred recipients are retried."
+		finding.Command = e.timelineCommand()
+	case outcome.ReasonGroupRefused:
+		finding.Why = groupRefusedCause
+		finding.Do = ""
+		finding.Command = e.timelineCommand()
+	case outcome.ReasonTimeout:
+		finding.Do = adviseLongerTimeout(f.Provider)
+	}
+	if hasCachedFailure(f.Outbox, f.Provider) {
+		finding.Do = adviseOnCachedFailure(f.Outbox)
+		finding.Command = outbox.MarkSentCommand(f.Outbox)
+	}
+	return finding
 }

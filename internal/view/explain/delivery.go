@@ -32,24 +32,13 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 		return e.explainFinished(f)
 	}
 	d := outbox.Decide(f)
-	cause, _ := e.checkRecordedCause(f, d)
-	switch why := e.UnreadCause(v1alpha1.KindNotificationProvider); {
-	case d.Cause == outbox.CauseSnooze: // It depends on neither the provider nor the claim.
-	case outbox.RecordedCause(ob) == outbox.CauseClaimRefused: // Sending, superseding and applying a decision all need the claim.
-		return e.explainDeniedClaim(ob, apiutil.DeliveredCondition(&ob.Status).Message)
-	case e.isCrossNamespace(ob.Spec.ProviderName) && e.Claim(ob) != nil && outbox.MayBeInFlight(ob) && !cause.IsBlocking():
-		return e.explainInFlight(f, e.Claim(ob))
-	case e.isCrossNamespace(ob.Spec.ProviderName) && (f.Provider == nil || d.Action != outbox.Finish):
-		return e.explainCrossNamespace(f, d)
-	case f.Provider == nil && why != "":
-		return e.explainFromStatus(f, d, ", which could not be read: "+why)
-	case d.Action == outbox.Attempt && cause == outbox.CauseQuietHours:
-		// A step keeps its interval to one that the quiet hours of a shared provider have delayed.
-		finding := e.explainFromStatus(f, d, " and on the quiet hours of the item's shared providers")
-		finding.Do = ""
-		return finding
+	if d.Cause != outbox.CauseSnooze { // A snooze depends on neither the provider nor the claim.
+		if finding, ok := e.explainHiddenCause(f, d); ok {
+			return finding
+		}
 	}
-	if why := e.UnreadCause(snapshot.KindLease); why != "" && (d.Action == outbox.Attempt || d.Action == outbox.Finish) {
+	needsClaim := d.Action == outbox.Attempt || d.Action == outbox.Finish
+	if why := e.UnreadCause(snapshot.KindLease); why != "" && needsClaim {
 		return Finding{
 			State: Unknown, Why: "The Lease that shows whether a replica is sending the notification could not be read: " + why + ".",
 			Next: "Unknown without the Lease.", Do: "Request the missing permission, or ask a user who has it to run this command.",
@@ -77,11 +66,39 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 	return e.explainFinished(f)
 }
 
+// explainHiddenCause returns the finding for a notification whose decision d is unreliable, because the dispatcher knows
+// more than the snapshot: a denied claim, or a provider that is shared or cannot be read. It returns false otherwise.
+func (e explainer) explainHiddenCause(f outbox.Facts, d outbox.Decision) (Finding, bool) {
+	ob := f.Outbox
+	if outbox.RecordedCause(ob) == outbox.CauseClaimRefused { // Sending, superseding and applying a decision all need the claim.
+		return e.explainDeniedClaim(ob, apiutil.DeliveredCondition(&ob.Status).Message), true
+	}
+	cause, _ := e.checkRecordedCause(f, d)
+	if e.isCrossNamespace(ob.Spec.ProviderName) {
+		if lease := e.Claim(ob); lease != nil && outbox.MayBeInFlight(ob) && !cause.IsBlocking() {
+			return e.explainInFlight(f, lease), true
+		}
+		if f.Provider == nil || d.Action != outbox.Finish {
+			return e.explainCrossNamespace(f, d), true
+		}
+	}
+	if why := e.UnreadCause(v1alpha1.KindNotificationProvider); f.Provider == nil && why != "" {
+		return e.explainFromStatus(f, d, ", which could not be read: "+why), true
+	}
+	if d.Action == outbox.Attempt && cause == outbox.CauseQuietHours {
+		// Escalation steps keep their spacing, so this one may wait because a shared provider's quiet hours delayed an earlier one.
+		finding := e.explainFromStatus(f, d, " and on the quiet hours of the item's shared providers")
+		finding.Do = ""
+		return finding, true
+	}
+	return Finding{}, false
+}
+
 // explainFinishing returns the finding for a notification that is about to finish without another attempt. A replica
 // must hold the claim to record that.
 func (e explainer) explainFinishing(f outbox.Facts, d outbox.Decision) Finding {
-	lease, end := e.Claim(f.Outbox), "The notification becomes "+string(d.Phase)+" ("+d.Reason+") "
-	if lease != nil && outbox.MayBeInFlight(f.Outbox) {
+	end := "The notification becomes " + string(d.Phase) + " (" + d.Reason + ") "
+	if lease := e.Claim(f.Outbox); lease != nil && outbox.MayBeInFlight(f.Outbox) {
 		finding := e.explainInFlight(f, lease)
 		finding.Next = end + "when the current attempt ends, unless the receiver accepts it."
 		return finding
@@ -95,7 +112,9 @@ func (e explainer) explainFinishing(f outbox.Facts, d outbox.Decision) Finding {
 
 // explainFinished returns the finding for a finished outbox.
 func (e explainer) explainFinished(f outbox.Facts) Finding {
-	ob, st, name := f.Outbox, &f.Outbox.Status, f.Outbox.Spec.ProviderName
+	ob := f.Outbox
+	st := &ob.Status
+	name := ob.Spec.ProviderName
 	finding := Finding{State: State(st.Phase), Next: "Nothing.", Command: e.timelineCommand()}
 	reason, message := readDeliveredCondition(ob)
 	if last := st.LastAttempt; last != nil && last.Reason == reason && last.Message != "" {
@@ -120,7 +139,8 @@ func (e explainer) explainFinished(f outbox.Facts) Finding {
 		finding.Why = name + " may or may not have accepted the last attempt" + e.describeLastRecipient(ob) +
 			", and its onAmbiguous policy is Hold. The notification was held " + message + "."
 		finding.Next = "Nothing until you replay or resolve it."
-		finding.Do = "To find out whether it arrived, " + adviseWhereToLook(ob) + ". If it did not arrive, replay it. If it did, mark it as sent."
+		finding.Do = "To find out whether it arrived, " + adviseWhereToLook(ob) +
+			". If it did not arrive, replay it. If it did, mark it as sent."
 		finding.Command = outbox.ReplayCommand(ob)
 		switch {
 		case outbox.HasTicket(ob):
@@ -131,31 +151,45 @@ func (e explainer) explainFinished(f outbox.Facts) Finding {
 			finding.Command = outbox.MarkSentCommand(ob)
 		case reason == outcome.ReasonKeyGone:
 			finding.Why = "An incident is still open. The notification was held " + message + "."
-			finding.Do, finding.Command = "Resolve the incident at the receiver, then mark this notification as sent.",
-				outbox.MarkSentCommand(ob)
+			finding.Do = "Resolve the incident at the receiver, then mark this notification as sent."
+			finding.Command = outbox.MarkSentCommand(ob)
 		case hasCachedFailure(ob, e.Provider(name)):
-			finding.Do, finding.Command = adviseOnCachedFailure(ob), outbox.MarkSentCommand(ob)
+			finding.Do = adviseOnCachedFailure(ob)
+			finding.Command = outbox.MarkSentCommand(ob)
 		}
 	case v1alpha1.OutboxSuperseded:
 		finding.Why = "The notification was superseded (" + reason + ") " + message + "."
-		if in := e.Item.Status.Notification(ob.Name); in != nil && in.Reason == v1alpha1.ReasonGivenUp && intent.CanRevive(e.Item, in) {
+		in := e.Item.Status.Notification(ob.Name)
+		if in != nil && in.Reason == v1alpha1.ReasonGivenUp && intent.CanRevive(e.Item, in) {
 			finding.Why += " It applies again, but is not sent, because an earlier attempt may or may not have arrived."
 			finding.Do = "To find out whether it arrived, " + adviseWhereToLook(ob) + "."
 		}
 	case v1alpha1.OutboxPending:
 	}
 	if st.Phase == v1alpha1.OutboxHeld || st.Phase == v1alpha1.OutboxDeadLettered {
-		f.Outbox = ob.DeepCopy()
-		f.Outbox.Status = outbox.RecordDecision(ob, f.Provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay}, e.Now)
-		switch d := outbox.Decide(f); {
-		case d.Phase != v1alpha1.OutboxSuperseded:
-		case st.Phase == v1alpha1.OutboxHeld && outbox.HasTicket(ob): // The occurrence's other notifications wait for a decision.
-			finding.Do = adviseClosingTicket(ob) + "Then mark the notification as sent, because it no longer applies (" + d.Reason + ")."
-			finding.Command = outbox.MarkSentCommand(ob)
-		default:
-			finding.Do, finding.reassurance, finding.Command = "", "Nothing. The notification no longer applies ("+d.Reason+"), so a replay would not be sent.", e.timelineCommand()
-		}
+		return e.replaceFutileReplay(finding, f)
 	}
+	return finding
+}
+
+// replaceFutileReplay replaces the advice for a held or dead-lettered notification if a replay would only supersede it.
+func (e explainer) replaceFutileReplay(finding Finding, f outbox.Facts) Finding {
+	ob := f.Outbox
+	replayed := f
+	replayed.Outbox = ob.DeepCopy()
+	replayed.Outbox.Status = outbox.RecordDecision(ob, f.Provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay}, e.Now)
+	d := outbox.Decide(replayed)
+	if d.Phase != v1alpha1.OutboxSuperseded {
+		return finding
+	}
+	if ob.Status.Phase == v1alpha1.OutboxHeld && outbox.HasTicket(ob) { // The occurrence's other notifications wait for a decision.
+		finding.Do = adviseClosingTicket(ob) + "Then mark the notification as sent, because it no longer applies (" + d.Reason + ")."
+		finding.Command = outbox.MarkSentCommand(ob)
+		return finding
+	}
+	finding.Do = ""
+	finding.reassurance = "Nothing. The notification no longer applies (" + d.Reason + "), so a replay would not be sent."
+	finding.Command = e.timelineCommand()
 	return finding
 }
 
@@ -181,11 +215,14 @@ const staleBlockNote = " That may be out of date, because the outbox keeps the r
 // isConfirmed is false if they neither confirm nor rule out the block.
 func (e explainer) checkRecordedCause(f outbox.Facts, d outbox.Decision) (cause outbox.Cause, isConfirmed bool) {
 	cause = outbox.RecordedCause(f.Outbox)
-	isUnread := func(name string) bool { return e.findUsableProvider(name) == nil && !e.isProviderMissing(name) }
-	if f.Provider == nil || (cause == outbox.CauseQuietHours && slices.ContainsFunc(e.ListProviderNames(), isUnread)) {
+	if f.Provider == nil {
 		return cause, false
 	}
-	// CurrentCause knows neither the sharing nor the siblings, which d has considered.
+	isUnread := func(name string) bool { return e.findUsableProvider(name) == nil && !e.isProviderMissing(name) }
+	if cause == outbox.CauseQuietHours && slices.ContainsFunc(e.ListProviderNames(), isUnread) {
+		return cause, false // The quiet hours may be those of the provider of an earlier step.
+	}
+	// CurrentCause never ends a block for a provider that is not shared or for a failing sibling, so d alone decides those.
 	mayHaveEnded := cause == outbox.CauseProviderNotFound || cause == outbox.CauseFailingSibling || outbox.CurrentCause(f) != cause
 	if cause.IsBlocking() && !d.Cause.IsBlocking() && mayHaveEnded {
 		return cmp.Or(d.Cause, outbox.CauseQueued), true
@@ -202,11 +239,14 @@ func (e explainer) explainFromStatus(f outbox.Facts, d outbox.Decision, why stri
 		Next:  "The next step depends on NotificationProvider " + ob.Spec.ProviderName + why + ".",
 		Do:    "Request the missing permission, or ask a user who has it to run this command.", Why: "The outbox has no status yet.",
 	}
-	if reason, message := readDeliveredCondition(ob); len(ob.Status.Conditions) > 0 {
-		finding.State, finding.Why = State(reason), "The outbox reports "+reason+": "+message+"."
+	if len(ob.Status.Conditions) > 0 {
+		reason, message := readDeliveredCondition(ob)
+		finding.State = State(reason)
+		finding.Why = "The outbox reports " + reason + ": " + message + "."
 		switch cause, isConfirmed := e.checkRecordedCause(f, d); {
 		case outbox.Cause(reason).IsBlocking() && cause.Names().Finding != reason:
-			finding.State, finding.Why = State(cause.Names().Finding), "The notification is no longer blocked by "+reason+"."
+			finding.State = State(cause.Names().Finding)
+			finding.Why = "The notification is no longer blocked by " + reason + "."
 		case cause.IsBlocking() && !isConfirmed:
 			finding.Why += staleBlockNote
 		}

@@ -21,7 +21,8 @@ func (e explainer) explainDeniedClaim(ob *v1alpha1.NotificationOutbox, message s
 		finding.Do = "An unrelated Lease has the outbox's name. Find out what uses that Lease, and delete it if nothing does."
 		finding.Command = e.kubectlCommand("get lease " + ob.Name + " -o yaml")
 	case strings.Contains(message, "is being terminated"):
-		finding.Next, finding.reassurance = "The notification is deleted with its namespace.", "Nothing. The namespace is being deleted."
+		finding.Next = "The notification is deleted with its namespace."
+		finding.reassurance = "Nothing. The namespace is being deleted."
 	case strings.Contains(message, "is forbidden: User "):
 		finding.Do = "Ask a cluster administrator to restore the operator's RBAC permissions for Leases in namespace " + ob.Namespace + "."
 	default:

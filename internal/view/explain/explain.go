@@ -127,7 +127,8 @@ func Build(d *snapshot.Snapshot) Explanation {
 		for _, phrase := range snapshot.DescribeIntent(in) {
 			finding.Why += " It " + phrase + "."
 		}
-		if n := slices.IndexFunc(unresolved, func(open lifecycle.UnresolvedIncident) bool { return open.OutboxName == in.OutboxName }); n >= 0 {
+		isOfIntent := func(open lifecycle.UnresolvedIncident) bool { return open.OutboxName == in.OutboxName }
+		if n := slices.IndexFunc(unresolved, isOfIntent); n >= 0 {
 			finding = e.addUnresolvedIncident(finding, unresolved[n])
 		}
 		findings = append(findings, finding)
@@ -135,20 +136,25 @@ func Build(d *snapshot.Snapshot) Explanation {
 	for i := range d.Outboxes {
 		// An outbox without an intent belongs to an earlier occurrence or was created manually.
 		ob := &d.Outboxes[i]
-		switch reason := lifecycle.UnresolvedReason(ob); {
-		case hasIntent[ob.Name] || ob.Spec.WorkItemRef.UID != d.Item.UID || outbox.IsDormant(ob):
-		case reason != "":
-			findings = append(findings, e.addUnresolvedIncident(e.explainOutbox(ob), lifecycle.UnresolvedIncident{
+		if hasIntent[ob.Name] || ob.Spec.WorkItemRef.UID != d.Item.UID || outbox.IsDormant(ob) {
+			continue
+		}
+		if reason := lifecycle.UnresolvedReason(ob); reason != "" {
+			open := lifecycle.UnresolvedIncident{
 				OutboxName: ob.Name, Provider: ob.Spec.ProviderName, Key: apiutil.ReadDedupKey(ob), Reason: reason,
-			}))
-		case !apiutil.IsFinished(&ob.Status) || ob.Status.Phase == v1alpha1.OutboxHeld:
+			}
+			findings = append(findings, e.addUnresolvedIncident(e.explainOutbox(ob), open))
+			continue
+		}
+		if !apiutil.IsFinished(&ob.Status) || ob.Status.Phase == v1alpha1.OutboxHeld {
 			findings = append(findings, e.explainOutbox(ob))
 		}
 	}
 	findings[0] = summarizeUnresolved(findings[0], findings[1:])
 	for i := range findings {
 		if f := &findings[i]; f.Do == "" {
-			f.Do, f.isIdle = cmp.Or(f.reassurance, "Nothing."), true
+			f.Do = cmp.Or(f.reassurance, "Nothing.")
+			f.isIdle = true
 		}
 	}
 	return Explanation{Namespace: d.Item.Namespace, Name: d.Item.Name, Findings: findings, Unread: d.Unread}
@@ -195,8 +201,10 @@ func (e explainer) explainAwaitingOperator(what string, since time.Time) Finding
 		State: NotWatched,
 		Why: what + " since " + e.formatTime(since) + ". The operator is not running or does not watch namespace " + e.Item.Namespace +
 			".",
-		Next:    "Nothing happens until the operator is running and watches this namespace. It then catches up without losing notifications.",
-		Do:      "Check that the operator is running, that its log shows no errors, and that --watch-namespaces, if set, includes this namespace.",
+		Next: "Nothing happens until the operator is running and watches this namespace. " +
+			"It then catches up without losing notifications.",
+		Do: "Check that the operator is running, that its log shows no errors, " +
+			"and that --watch-namespaces, if set, includes this namespace.",
 		Command: operatorPodsCommand,
 	}
 }

@@ -25,8 +25,9 @@ func (e explainer) explainGroupWait(f outbox.Facts) (Finding, bool) {
 	switch end := since.Add(wait); {
 	case e.Now.Before(end):
 		return Finding{
-			State:       WaitingForGroup,
-			Why:         f.Provider.Name + " collects notifications for up to " + wait.String() + " to send them in one message (spec.grouping).",
+			State: WaitingForGroup,
+			Why: f.Provider.Name + " collects notifications for up to " + wait.String() +
+				" to send them in one message (spec.grouping).",
 			Next:        "The wait ends no later than " + e.formatTime(end) + ", unless the operator restarts.",
 			reassurance: "Nothing. To notify sooner, shorten spec.grouping.wait. Critical items do not wait.",
 		}.withTime(end), true

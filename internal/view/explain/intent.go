@@ -38,18 +38,18 @@ func (e explainer) explainIntent(in *v1alpha1.Intent) Finding {
 // has the outbox's name, if any.
 func (e explainer) explainMissingOutbox(in *v1alpha1.Intent, conflicting *v1alpha1.NotificationOutbox) Finding {
 	why := e.UnreadCause(v1alpha1.KindNotificationOutbox)
-	ready := meta.FindStatusCondition(e.Item.Status.Conditions, v1alpha1.ConditionReady)
-	switch {
-	case !intent.IsPending(in.Phase):
+	if !intent.IsPending(in.Phase) {
 		return e.explainFinishedIntent(in, why)
-	case why != "":
+	}
+	if why != "" {
 		return Finding{
 			State: Unknown,
 			Why: "The item reports the notification as " + string(in.Phase) + ". The outbox has the details but could not be read: " +
 				why + ".",
 			Next: "Unknown without the outbox.", Do: "Request the missing permission, or ask a user who has it to run this command.",
 		}
-	case conflicting != nil:
+	}
+	if conflicting != nil {
 		return Finding{
 			State: State(v1alpha1.ReasonOutboxNameTaken),
 			Why: "Another object already uses the outbox name " + conflicting.Name +
@@ -58,24 +58,29 @@ func (e explainer) explainMissingOutbox(in *v1alpha1.Intent, conflicting *v1alph
 			Do:      "Check that the conflicting object is not needed, then delete it.",
 			Command: e.kubectlCommand("delete " + outboxesResource + " " + conflicting.Name),
 		}
-	case len(e.listPendingPredecessors(in)) > 0:
+	}
+	if predecessors := e.listPendingPredecessors(in); len(predecessors) > 0 {
 		return Finding{
 			State: State(v1alpha1.NotificationPending),
-			Why: "This notification follows up on " + strings.Join(e.listPendingPredecessors(in), ", ") +
-				", which must be delivered first.",
-			Next: "It is sent afterward, unless " + in.ProviderName + " never received the earlier notification.",
+			Why:   "This notification follows up on " + strings.Join(predecessors, ", ") + ", which must be delivered first.",
+			Next:  "It is sent afterward, unless " + in.ProviderName + " never received the earlier notification.",
 		}
-	case intent.IsSuppressed(e.Item, in):
+	}
+	if intent.IsSuppressed(e.Item, in) {
 		return e.explainSuppressed(in)
-	case e.isProviderMissing(in.ProviderName):
+	}
+	if e.isProviderMissing(in.ProviderName) {
 		return e.explainMissingProvider(in.ProviderName)
-	case e.findExpressionError(in.ProviderName) != "":
+	}
+	if message := e.findExpressionError(in.ProviderName); message != "" {
 		return Finding{
-			State: State(v1alpha1.ReasonExpressionInvalid), Why: formatSentence(e.findExpressionError(in.ProviderName)),
+			State: State(v1alpha1.ReasonExpressionInvalid), Why: formatSentence(message),
 			Next: "The notification is created and sent once the expression is fixed.",
 			Do:   "Fix the expression in the provider's spec.", Command: e.describeProviderCommand(in.ProviderName),
 		}
-	case ready != nil && ready.Reason == v1alpha1.ReasonOutboxRefused:
+	}
+	ready := meta.FindStatusCondition(e.Item.Status.Conditions, v1alpha1.ConditionReady)
+	if ready != nil && ready.Reason == v1alpha1.ReasonOutboxRefused {
 		return Finding{
 			State: State(ready.Reason), Why: "The API server rejected the outbox: " + ready.Message + ".",
 			Next:    "The operator retries every minute.",
@@ -172,8 +177,8 @@ func (e explainer) explainMissingProvider(name string) Finding {
 	}
 	if similar := snapshot.FindSimilar(name, names); similar != "" {
 		finding.Why += " A provider named " + similar + " exists."
-		finding.Do, finding.Command = "If you meant that provider, fix the name in the item's spec.notify or spec.escalations.",
-			e.kubectlCommand("edit "+workItemsResource+" "+e.Item.Name)
+		finding.Do = "If you meant that provider, fix the name in the item's spec.notify or spec.escalations."
+		finding.Command = e.kubectlCommand("edit " + workItemsResource + " " + e.Item.Name)
 	}
 	return finding
 }

@@ -66,8 +66,9 @@ func (e explainer) explainItem() Finding {
 	}
 	return Finding{
 		State: State(item.Status.Phase),
-		Why:   "The item is " + strings.ToLower(string(item.Status.Phase)) + ", so no more overdue notifications are sent." + e.describeMisleadingSetting(),
-		Next:  "Nothing.", Do: "If this was a mistake, reopen the item and snooze it for a day.", Command: e.reopenCommand(),
+		Why: "The item is " + strings.ToLower(string(item.Status.Phase)) + ", so no more overdue notifications are sent." +
+			e.describeMisleadingSetting(),
+		Next: "Nothing.", Do: "If this was a mistake, reopen the item and snooze it for a day.", Command: e.reopenCommand(),
 	}
 }
 
@@ -88,7 +89,9 @@ func (e explainer) explainUnreconciled() Finding {
 	}
 	hinted := e.addMissingProviderHints(finding, e.Item.Spec.Notify, e.Item.Spec.Escalations)
 	if finding.State == NotWatched {
-		hinted.Do, hinted.Command = finding.Do, finding.Command // The missing operator is the more urgent problem.
+		// The missing operator is the more urgent problem.
+		hinted.Do = finding.Do
+		hinted.Command = finding.Command
 	}
 	return hinted
 }
@@ -96,9 +99,11 @@ func (e explainer) explainUnreconciled() Finding {
 // unreconciledSince returns when the item began to need reconciliation: at the last spec change, or at the first
 // time-based transition after it.
 func (e explainer) unreconciledSince() time.Time {
-	written := datetime.Later(snapshot.LastSpecWriteTime(e.Item), apiutil.RestoreDeadline(e.Item, e.Item.Status.ObservedGeneration))
+	restoreDeadline := apiutil.RestoreDeadline(e.Item, e.Item.Status.ObservedGeneration)
+	written := datetime.Later(snapshot.LastSpecWriteTime(e.Item), restoreDeadline)
 	atWrite := lifecycle.Evaluate(e.Item, nil, written)
-	if e.Item.Status.ObservedGeneration == e.Item.Generation && !atWrite.HasChanged && !atWrite.NextCheck.IsZero() {
+	wasWriteReconciled := e.Item.Status.ObservedGeneration == e.Item.Generation && !atWrite.HasChanged
+	if wasWriteReconciled && !atWrite.NextCheck.IsZero() {
 		return atWrite.NextCheck
 	}
 	return written
@@ -110,7 +115,8 @@ func (e explainer) explainOpen(isAcknowledged bool) Finding {
 	if due == nil {
 		finding := Finding{State: NoDueTime, Why: "The item has no due time, so it never becomes overdue.", Next: "Nothing."}
 		finding = e.addMissingProviderHints(finding, e.Item.Spec.Notify, e.Item.Spec.Escalations)
-		finding.Do, finding.Command = "Set a due time. Snoozing the item sets one.", e.snoozeCommand()
+		finding.Do = "Set a due time. Snoozing the item sets one."
+		finding.Command = e.snoozeCommand()
 		return finding
 	}
 	finding := Finding{
@@ -119,19 +125,24 @@ func (e explainer) explainOpen(isAcknowledged bool) Finding {
 		Do:    "Complete the item when the work is done.", Command: e.completeCommand(),
 	}
 	next := lifecycle.NextNotification(e.Item, e.capabilities(), e.Now)
-	at, when := next.At, "at that time"
+	at := next.At
+	when := "at that time"
 	if next.Transition == v1alpha1.TransitionReminder {
 		finding.Next = "The next reminder is at " + e.formatTime(at) + "; " + e.describeTargets(next.Notify, at) + ". "
 		when = "at its due time"
 	}
 	finding.Next += "The item becomes overdue " + when + "; " + e.describeTargets(e.Item.Spec.Notify, due.Time) + "." +
 		describeEscalations(e.Item.Spec.Escalations)
+	isPostponedBySnooze := e.Item.CurrentDueTime().Before(e.Item.Spec.SnoozedUntil)
 	switch {
-	case due != e.Item.CurrentDueTime(), apiutil.IsSnoozedAt(e.Item, e.Now):
-		finding.State, finding.Why = Snoozed, "The due time is "+e.Item.CurrentDueTime().UTC().Format(time.RFC3339)+". The item is snoozed until "+e.formatTime(e.Item.Spec.SnoozedUntil.Time)+"."
+	case isPostponedBySnooze, apiutil.IsSnoozedAt(e.Item, e.Now):
+		finding.State = Snoozed
+		finding.Why = "The due time is " + e.Item.CurrentDueTime().UTC().Format(time.RFC3339) +
+			". The item is snoozed until " + e.formatTime(e.Item.Spec.SnoozedUntil.Time) + "."
 		finding.Do = "Complete the item when the work is done, or reopen it to end the snooze."
 	case e.isSnoozedByDueTime():
-		finding.State, finding.Why = Snoozed, "The item was postponed: its due time was moved to "+e.formatTime(due.Time)+"."
+		finding.State = Snoozed
+		finding.Why = "The item was postponed: its due time was moved to " + e.formatTime(due.Time) + "."
 	}
 	if isAcknowledged {
 		finding.State = State(v1alpha1.ConditionAcknowledged)
@@ -194,7 +205,8 @@ func (e explainer) addMissingProviderHints(finding Finding, notify []v1alpha1.No
 		hint := e.explainMissingProvider(name)
 		finding.Why += " " + hint.Why
 		if i == 0 {
-			finding.Do, finding.Command = hint.Do, hint.Command
+			finding.Do = hint.Do
+			finding.Command = hint.Command
 		}
 	}
 	return finding
@@ -231,7 +243,8 @@ func (e explainer) explainOverdue(d lifecycle.Decision) Finding {
 		finding.Next = "No more notifications are scheduled."
 	}
 	if d.IsAcknowledged {
-		finding.State, finding.Do = State(v1alpha1.ConditionAcknowledged), "Complete the item when the work is done."
+		finding.State = State(v1alpha1.ConditionAcknowledged)
+		finding.Do = "Complete the item when the work is done."
 		finding.Why += " " + e.describeAcknowledgement() + ", so repeats and escalations are paused."
 	}
 	upcoming := slices.Collect(lifecycle.Forecast(e.Item, e.capabilities(), e.Now))
@@ -241,7 +254,8 @@ func (e explainer) explainOverdue(d lifecycle.Decision) Finding {
 	if text := e.describeUpcoming(upcoming); text != "" {
 		finding.Next = text
 	}
-	return e.addMissingProviderHints(finding, nil, e.Item.Spec.Escalations[len(intent.FiredSteps(e.Item)):]).withTime(upcoming[0].At)
+	remainingSteps := e.Item.Spec.Escalations[len(intent.FiredSteps(e.Item)):]
+	return e.addMissingProviderHints(finding, nil, remainingSteps).withTime(upcoming[0].At)
 }
 
 // describeUpcoming describes the next repeat and the next escalation, in order.
@@ -254,8 +268,8 @@ func (e explainer) describeUpcoming(upcoming []lifecycle.Upcoming) string {
 			sentences = append(sentences, e.describeRepeat(next))
 		case next.Transition == v1alpha1.TransitionEscalated && !hasEscalated:
 			hasEscalated = true
-			sentences = append(sentences, "The next escalation is at "+e.formatTime(next.At)+"; "+e.describeTargets(next.Notify, next.At)+
-				".")
+			targets := e.describeTargets(next.Notify, next.At)
+			sentences = append(sentences, "The next escalation is at "+e.formatTime(next.At)+"; "+targets+".")
 		}
 	}
 	return strings.Join(sentences, " ")
@@ -321,8 +335,10 @@ func formatOrdinal(n int32) string {
 		return words[n-1]
 	}
 	suffix := "th"
-	if last, isTeen := n%10, n%100/10 == 1; last >= 1 && last <= 3 && !isTeen {
-		suffix = []string{"st", "nd", "rd"}[last-1]
+	lastDigit := n % 10
+	isTeen := n%100/10 == 1
+	if lastDigit >= 1 && lastDigit <= 3 && !isTeen {
+		suffix = []string{"st", "nd", "rd"}[lastDigit-1]
 	}
 	return strconv.Itoa(int(n)) + suffix
 }

@@ -43,12 +43,14 @@ func (e explainer) explainReady(f outbox.Facts) Finding {
 }
 
 func (e explainer) explainRateLimit(f outbox.Facts) Finding {
-	p, limit := f.Provider, f.Provider.Spec.RateLimit
+	p := f.Provider
+	limit := p.Spec.RateLimit
 	finding := Finding{
 		State:       State(v1alpha1.ReasonWaitingForRateLimit),
 		Why:         fmt.Sprintf("%s is rate limited to %d requests in %s.", p.Name, limit.Requests, limit.Period.Duration),
 		Next:        "The notification is sent when the rate limit allows, in order of priority and age.",
-		reassurance: "Nothing. If the receiver allows more requests, you can raise spec.rateLimit.", Command: e.describeProviderCommand(p.Name),
+		reassurance: "Nothing. If the receiver allows more requests, you can raise spec.rateLimit.",
+		Command:     e.describeProviderCommand(p.Name),
 	}
 	if apiutil.TraitsOf(p.Spec.Type).CanGroup && p.Spec.Grouping == nil {
 		finding.reassurance += " To send fewer messages, set spec.grouping."
@@ -70,9 +72,10 @@ func (e explainer) explainConcurrencyLimit(p *v1alpha1.NotificationProvider) (Fi
 	if replica, n := e.findBusiestReplica(p); n >= admission.Concurrency && p.Spec.Grouping == nil {
 		return Finding{
 			State: SlotsFull,
-			Why:   replica + " has " + apiutil.Pluralize(n, "request", "requests") + " to " + p.Name + " in flight, which is the limit (maxInFlight).",
-			Next:  "The notification is sent when one of those requests finishes, or by another replica.",
-			Do:    "Wait, or raise the provider's maxInFlight.", Command: e.describeProviderCommand(p.Name),
+			Why: replica + " has " + apiutil.Pluralize(n, "request", "requests") + " to " + p.Name +
+				" in flight, which is the limit (maxInFlight).",
+			Next: "The notification is sent when one of those requests finishes, or by another replica.",
+			Do:   "Wait, or raise the provider's maxInFlight.", Command: e.describeProviderCommand(p.Name),
 		}, true
 	}
 	replica, until, failures := e.findFailingReplica(p)
@@ -130,8 +133,9 @@ func lastRenewTime(lease *coordinationv1.Lease) time.Time {
 
 // explainInFlight returns the finding for an attempt that is in flight, or whose replica stopped during the request.
 func (e explainer) explainInFlight(f outbox.Facts, lease *coordinationv1.Lease) Finding {
-	replica, name, d := snapshot.ShortReplicaName(claim.Holder(lease)), f.Outbox.Spec.ProviderName, e.evaluateClaim(lease, f.Outbox)
-	if d.Action == claim.Wait {
+	replica := snapshot.ShortReplicaName(claim.Holder(lease))
+	name := f.Outbox.Spec.ProviderName
+	if d := e.evaluateClaim(lease, f.Outbox); d.Action == claim.Wait {
 		end := e.Now.Add(d.After)
 		return Finding{
 			State: Claimed, Why: replica + " holds the claim (renewed at " + e.formatTime(lastRenewTime(lease)) +
@@ -157,11 +161,14 @@ func (e explainer) explainInFlight(f outbox.Facts, lease *coordinationv1.Lease) 
 
 // explainAwaitingClaim returns the finding for a notification that only needs a replica to claim it. what describes the wait.
 func (e explainer) explainAwaitingClaim(f outbox.Facts, what string) Finding {
-	finding, lease := e.explainAwaitingOperator(what, e.readySince(f)), e.Claim(f.Outbox)
+	since := e.readySince(f)
+	finding := e.explainAwaitingOperator(what, since)
+	lease := e.Claim(f.Outbox)
 	if lease == nil {
 		return finding
 	}
-	holder := snapshot.ShortReplicaName(claim.Holder(lease)) + " has held the claim since attempt " + strconv.Itoa(int(f.Outbox.Status.Attempts))
+	replica := snapshot.ShortReplicaName(claim.Holder(lease))
+	holder := replica + " has held the claim since attempt " + strconv.Itoa(int(f.Outbox.Status.Attempts))
 	if d := e.evaluateClaim(lease, f.Outbox); d.Action == claim.Wait {
 		end := e.Now.Add(d.After)
 		return Finding{
@@ -170,7 +177,8 @@ func (e explainer) explainAwaitingClaim(f outbox.Facts, what string) Finding {
 		}.withTime(end)
 	}
 	if finding.State == NotWatched { // A new replica waits for the whole duration, however old the claim is (I7).
-		finding.State, finding.Why = ClaimLeft, what+" since "+e.formatTime(e.readySince(f))+". "+holder+", but no longer renews it."
+		finding.State = ClaimLeft
+		finding.Why = what + " since " + e.formatTime(since) + ". " + holder + ", but no longer renews it."
 		finding.Next = "A replica takes over the claim after running for " + claim.DurationOf(lease, time.Minute).String() +
 			". If none does, the operator is not running or does not watch this namespace."
 	}
@@ -201,7 +209,8 @@ func (e explainer) findBusiestReplica(p *v1alpha1.NotificationProvider) (replica
 		holder := claim.Holder(lease)
 		count[holder]++
 		if n := count[holder]; n > inFlight || (n == inFlight && holder < replica) {
-			replica, inFlight = holder, n
+			replica = holder
+			inFlight = n
 		}
 	}
 	return snapshot.ShortReplicaName(replica), inFlight
@@ -217,25 +226,29 @@ func (e explainer) findFailingReplica(p *v1alpha1.NotificationProvider) (replica
 	since := snapshot.LastSpecWriteTime(p) // A spec change closes the circuit breaker.
 	all = slices.DeleteFunc(all, func(a v1alpha1.Attempt) bool { return a.FinishTime == nil || a.FinishTime.Time.Before(since) })
 	slices.SortStableFunc(all, func(a, b v1alpha1.Attempt) int { return a.FinishTime.Compare(b.FinishTime.Time) })
-	consecutive, last := map[string]int{}, map[string]time.Time{}
+	consecutive := map[string]int{}
+	lastFailure := map[string]time.Time{}
 	for _, a := range keepOnePerRequest(all) {
-		switch outcome.HealthOf(outcome.Result{Class: outcome.Class(a.Outcome), Reason: a.Reason, HTTPStatus: int(a.HTTPStatus)}) {
+		result := outcome.Result{Class: outcome.Class(a.Outcome), Reason: a.Reason, HTTPStatus: int(a.HTTPStatus)}
+		switch outcome.HealthOf(result) {
 		case outcome.Inconclusive:
 		case outcome.Reachable:
 			consecutive[a.Holder] = 0
 		case outcome.Unreachable:
 			consecutive[a.Holder]++
-			last[a.Holder] = a.FinishTime.Time
+			lastFailure[a.Holder] = a.FinishTime.Time
 		}
 	}
 	_, responseTimeout := p.Spec.AnswerTimeout()
+	breakDuration := providerhealth.BreakDuration(p.Spec.Retry)
 	for holder, n := range consecutive {
-		if e.Now.Sub(last[holder]) > providerhealth.BreakDuration(p.Spec.Retry)+responseTimeout+reconcileGracePeriod {
+		if e.Now.Sub(lastFailure[holder]) > breakDuration+responseTimeout+reconcileGracePeriod {
 			continue // The replica has not retried in time, so assume that it is gone.
 		}
 		if n > failures || (n == failures && holder < replica) {
-			replica, failures = holder, n
+			replica = holder
+			failures = n
 		}
 	}
-	return snapshot.ShortReplicaName(replica), last[replica].Add(providerhealth.BreakDuration(p.Spec.Retry)), failures
+	return snapshot.ShortReplicaName(replica), lastFailure[replica].Add(breakDuration), failures
 }

@@ -26,9 +26,12 @@ func (e explainer) describeUnroutedAssignee() string {
 		if p == nil || !apiutil.TraitsOf(p.Spec.Type).UsesSMTP {
 			continue
 		}
+		routing := apiutil.RoutingOf(p)
+		if routing.FindRecipient(assignee) != "" {
+			continue
+		}
 		const format = " %s sends to its default recipients, because the assignee %q has no entry in spec.recipients and %s."
-		switch routing := apiutil.RoutingOf(p); {
-		case routing.FindRecipient(assignee) != "":
+		switch {
 		case domain != "":
 			fmt.Fprintf(&out, format, name, assignee, "spec.email.assigneeDomains does not list "+domain)
 		case len(routing.Domains) > 0:
@@ -49,11 +52,13 @@ func describeRecipients(st *v1alpha1.NotificationOutboxStatus) string {
 	}
 	var out strings.Builder
 	for _, state := range []v1alpha1.RecipientState{v1alpha1.RecipientAccepted, v1alpha1.RecipientDeferred, v1alpha1.RecipientRejected} {
-		switch list := addresses[state]; {
-		case len(list) == 0:
-		case list[0] == "": // The provider is in another namespace.
+		list := addresses[state]
+		if len(list) == 0 {
+			continue
+		}
+		if list[0] == "" { // The addresses are not recorded if the provider is in another namespace.
 			fmt.Fprintf(&out, " %s: %d of %d recipients.", state, len(list), len(st.Recipients))
-		default:
+		} else {
 			fmt.Fprintf(&out, " %s: %s.", state, strings.Join(list, ", "))
 		}
 	}

@@ -48,7 +48,8 @@ func (e explainer) explainNotShared(name string) Finding {
 // explainCrossNamespace returns the finding for a notification whose provider is in another namespace. It relies on the
 // outbox status.
 func (e explainer) explainCrossNamespace(f outbox.Facts, d outbox.Decision) Finding {
-	ob, name := f.Outbox, f.Outbox.Spec.ProviderName
+	ob := f.Outbox
+	name := ob.Spec.ProviderName
 	finding := e.explainFromStatus(f, d, ", which is shared from another namespace")
 	if finding.State == State(v1alpha1.ReasonProviderNotFound) {
 		finding = e.explainNotShared(name)
@@ -58,11 +59,13 @@ func (e explainer) explainCrossNamespace(f outbox.Facts, d outbox.Decision) Find
 		return finding
 	}
 	if outbox.IsRateLimited(&ob.Status) {
-		finding.State, finding.Why = State(v1alpha1.ReasonWaitingForRateLimit), "The rate limit of "+name+" delays the next attempt."
+		finding.State = State(v1alpha1.ReasonWaitingForRateLimit)
+		finding.Why = "The rate limit of " + name + " delays the next attempt."
 	}
 	if ob.Spec.Payload.Entry != nil && !wasGroupRefused(ob) {
 		finding.Next += " If it has spec.grouping, the notification waits up to 10 minutes for others to share its message."
 	}
-	finding.Do = "If the delay persists, check that the operator is running, or contact the owners of namespace " + apiutil.ProviderKey(ob.Namespace, name).Namespace + "."
+	owner := apiutil.ProviderKey(ob.Namespace, name).Namespace
+	finding.Do = "If the delay persists, check that the operator is running, or contact the owners of namespace " + owner + "."
 	return finding
 }

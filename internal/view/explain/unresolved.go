@@ -4,7 +4,6 @@
 package explain
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -13,14 +12,18 @@ import (
 
 // addUnresolvedIncident adds an open incident, and the ways to close it, to the finding of its resolve.
 func (e explainer) addUnresolvedIncident(finding Finding, open lifecycle.UnresolvedIncident) Finding {
-	finding.DedupKey, finding.AbandonCommand = open.Key, lifecycle.AbandonCommand(e.Item.Namespace, open.OutboxName)
+	finding.DedupKey = open.Key
+	finding.AbandonCommand = lifecycle.AbandonCommand(e.Item.Namespace, open.OutboxName)
 	finding.Why += " The incident with the dedup_key " + open.Key + " may still be open."
-	switch {
-	case finding.State == Deciding:
-	case open.Reason == v1alpha1.ReasonDeadLettered, open.Reason == v1alpha1.ReasonHeld:
+	if finding.State == Deciding {
+		return finding // A user has already decided what to do.
+	}
+	switch open.Reason {
+	case v1alpha1.ReasonDeadLettered, v1alpha1.ReasonHeld:
 		finding.Next = "Nothing until you replay or abandon it. It does not expire."
-		finding.Do, finding.Command = "Fix the cause, then replay the notification.", e.pluginCommand("outbox replay "+open.OutboxName)
-	case open.Reason == v1alpha1.ReasonProviderNotFound, open.Reason == v1alpha1.ReasonFormatMismatch:
+		finding.Do = "Fix the cause, then replay the notification."
+		finding.Command = e.pluginCommand("outbox replay " + open.OutboxName)
+	case v1alpha1.ReasonProviderNotFound, v1alpha1.ReasonFormatMismatch:
 		// Naming another provider in the item does not help, because the incident belongs to this one.
 		finding.Do = "Restore " + open.Provider + " with its name, type and routing key."
 		finding.Command = e.pluginCommand("provider list")
@@ -44,8 +47,9 @@ func summarizeUnresolved(item Finding, notifications []Finding) Finding {
 		return item
 	}
 	item.Why += " An incident may still be open, because these notifications have not been sent: " + strings.Join(labels, ", ") + "."
-	if slices.Contains([]State{State(v1alpha1.PhaseCompleted), State(v1alpha1.PhaseCancelled)}, item.State) {
-		item.Do, item.Command = "Follow the advice for these notifications.", ""
+	if item.State == State(v1alpha1.PhaseCompleted) || item.State == State(v1alpha1.PhaseCancelled) {
+		item.Do = "Follow the advice for these notifications."
+		item.Command = ""
 	}
 	return item
 }

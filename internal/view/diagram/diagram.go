@@ -96,7 +96,7 @@ func (m *builder) groupByTransition(facts []timeline.Fact) [][]*strip {
 		if s == nil {
 			s = &strip{label: f.Notification, start: f.Time.Time}
 			byLabel[f.Notification] = s
-			transition := strings.TrimPrefix(f.Notification, in.ProviderName+"/")
+			transition := strings.TrimPrefix(f.Notification, in.ProviderName+"/") // Such as overdue-1.
 			at, exists := groupIndex[transition]
 			if !exists {
 				at = len(all)
@@ -105,7 +105,8 @@ func (m *builder) groupByTransition(facts []timeline.Fact) [][]*strip {
 			}
 			all[at] = append(all[at], s)
 		}
-		if s.addFact(f); len(s.claims) > 0 {
+		s.addFact(f)
+		if len(s.claims) > 0 {
 			m.ensureProcess(s.claims[len(s.claims)-1].holder) // Assign letters in order of appearance.
 		}
 	}
@@ -121,7 +122,8 @@ func (s *strip) addFact(f *timeline.Fact) {
 		if f.What == timeline.TakenOver && f.Until != nil {
 			at = f.Until.Time // The latest possible time of the takeover.
 		}
-		if f.By != "" && (len(s.claims) == 0 || s.claims[len(s.claims)-1].holder != f.By) {
+		isSameHolder := len(s.claims) > 0 && s.claims[len(s.claims)-1].holder == f.By
+		if f.By != "" && !isSameHolder {
 			s.claims = append(s.claims, claimPeriod{f.By, at})
 		}
 		if f.Attempt != nil {
@@ -171,18 +173,18 @@ func (m *builder) buildStep(strips []*strip) Step {
 // describeTransition returns the heading for an intent's transition.
 func describeTransition(in *v1alpha1.Intent) string {
 	name := string(in.Transition)
-	number := strconv.Itoa(intent.SequenceNumber(in))
 	switch in.Transition {
 	case v1alpha1.TransitionReminder:
 		if before, _, ok := intent.ParseReminder(in); ok {
 			return "Reminder " + datetime.FormatPeriod(before) + " before the due time"
 		}
 	case v1alpha1.TransitionEscalated:
+		// The key contains the step, as in ":Escalated-2:".
 		_, level, _ := strings.Cut(in.IdempotencyKey, string(in.Transition)+"-")
 		level, _, _ = strings.Cut(level, ":")
 		name = "Escalation step " + level
 	case v1alpha1.TransitionRepeated:
-		name = "Repeat " + number
+		name = "Repeat " + strconv.Itoa(intent.SequenceNumber(in))
 	case v1alpha1.TransitionCleared:
 		name = "Resolution notice"
 	case v1alpha1.TransitionAcknowledged:
@@ -196,24 +198,28 @@ func describeTransition(in *v1alpha1.Intent) string {
 }
 
 func (m *builder) buildStrip(s *strip, scale scale) Timeline {
-	out := Timeline{Provider: m.intents[s.label].ProviderName, State: cmp.Or(string(s.result), string(m.intents[s.label].Phase), "Pending"), Notes: s.notes}
-	a := m.findings[s.label]
-	if a != nil {
-		out.State = string(a.State)
-		if a.State != explain.State(v1alpha1.OutboxSent) && a.State != explain.State(v1alpha1.OutboxSuperseded) {
-			out.Advice = NewAdvice(a)
+	in := m.intents[s.label]
+	out := Timeline{Provider: in.ProviderName, State: cmp.Or(string(s.result), string(in.Phase), "Pending"), Notes: s.notes}
+	finding := m.findings[s.label]
+	if finding != nil {
+		out.State = string(finding.State)
+		if finding.State != explain.State(v1alpha1.OutboxSent) && finding.State != explain.State(v1alpha1.OutboxSuperseded) {
+			out.Advice = NewAdvice(finding)
 		}
 	}
-	if out.Style = styleForState(out.State); out.Style == "open" && a != nil && a.NeedsUserAction() {
+	out.Style = styleForState(out.State)
+	if out.Style == "open" && finding != nil && finding.NeedsUserAction() {
 		out.Style = "unsure"
 	}
 	for i, f := range s.attempts {
 		p := m.ensureProcess(f.By)
 		style, symbol := styleForOutcome(f.Attempt.Outcome)
 		if style == "good" && outcome.IsPartial(f.Attempt.Reason) {
-			style, symbol = "unsure", "!"
+			style = "unsure"
+			symbol = "!"
 		}
-		out.Marks = append(out.Marks, Mark{X: formatPercent(scale.position(f.Time.Time, stageAttempted)), Style: style, Symbol: symbol})
+		x := scale.position(f.Time.Time, stageAttempted)
+		out.Marks = append(out.Marks, Mark{X: formatPercent(x), Style: style, Symbol: symbol})
 		out.Attempts = append(out.Attempts, Attempt{
 			Process: p, Symbol: symbol, Style: style, At: f.Time.Time, Description: f.AttemptSummary,
 		})
@@ -223,32 +229,37 @@ func (m *builder) buildStrip(s *strip, scale scale) Timeline {
 	}
 	if len(s.attempts) == 0 && len(s.claims) > 0 && s.result == "" { // The first attempt is recorded only when it ends.
 		style, symbol := styleForOutcome("")
-		out.Marks = append(out.Marks, Mark{X: formatPercent(scale.position(s.claims[0].from, stageClaimed)), Style: style, Symbol: symbol})
+		x := scale.position(s.claims[0].from, stageClaimed)
+		out.Marks = append(out.Marks, Mark{X: formatPercent(x), Style: style, Symbol: symbol})
 	}
 	for i, h := range s.claims {
-		from, to := scale.position(h.from, stageClaimed), scale.position(s.end, stageFinished)
+		from := scale.position(h.from, stageClaimed)
+		to := scale.position(s.end, stageFinished)
 		if i+1 < len(s.claims) {
 			to = scale.position(s.claims[i+1].from, stageClaimed)
 		}
-		out.Claims = append(out.Claims, Claim{Process: m.ensureProcess(h.holder), X: formatPercent(from), Width: formatPercent(max(to-from, 0))})
+		width := max(to-from, 0)
+		out.Claims = append(out.Claims, Claim{Process: m.ensureProcess(h.holder), X: formatPercent(from), Width: formatPercent(width)})
 	}
-	out.WasRetried, out.WasTakenOver = len(s.attempts) > 1, len(s.claims) > 1
+	out.WasRetried = len(s.attempts) > 1
+	out.WasTakenOver = len(s.claims) > 1
 	out.AltText = m.summarizeStrip(s)
 	return out
 }
 
 // summarizeStrip returns a one-line summary of a strip's attempts and holders.
 func (m *builder) summarizeStrip(s *strip) string {
-	switch {
-	case len(s.claims) == 0:
+	if len(s.claims) == 0 {
 		return "no attempts"
-	case len(s.attempts) == 0:
+	}
+	if len(s.attempts) == 0 {
 		return m.ensureProcess(s.claims[len(s.claims)-1].holder).Letter + " holds the claim; no attempt is recorded yet"
 	}
 	first := s.claims[0]
 	parts := []string{apiutil.Pluralize(len(s.attempts), "attempt", "attempts"), "first by " + m.ensureProcess(first.holder).Letter}
 	for _, h := range s.claims[1:] {
-		parts = append(parts, "taken over by "+m.ensureProcess(h.holder).Letter+" after "+duration.HumanDuration(h.from.Sub(first.from)))
+		delay := duration.HumanDuration(h.from.Sub(first.from))
+		parts = append(parts, "taken over by "+m.ensureProcess(h.holder).Letter+" after "+delay)
 	}
 	return strings.Join(parts, ", ")
 }

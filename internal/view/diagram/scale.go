@@ -66,9 +66,11 @@ func (m *builder) buildScale(strips []*strip) scale {
 	}
 	slices.SortFunc(points, point.compare)
 	points = slices.Compact(points)
-	sums, total := make([]float64, len(points)), 0.0
+	sums := make([]float64, len(points))
+	total := 0.0
 	for i := 1; i < len(points); i++ {
-		total += 1 + math.Log2(1+float64(points[i].second-points[i-1].second))/2
+		seconds := float64(points[i].second - points[i-1].second)
+		total += 1 + math.Log2(1+seconds)/2
 		sums[i] = total
 	}
 	out := scale{}
@@ -82,7 +84,8 @@ func (s scale) position(t time.Time, stage int) float64 { return s[newPoint(t, s
 
 // buildGap returns the label for the time between two attempts, or nil if it does not fit.
 func (s scale) buildGap(before, after *timeline.Fact) []Gap {
-	from, to := s.position(before.Time.Time, stageAttempted), s.position(after.Time.Time, stageAttempted)
+	from := s.position(before.Time.Time, stageAttempted)
+	to := s.position(after.Time.Time, stageAttempted)
 	if to-from < minGapWidth {
 		return nil
 	}

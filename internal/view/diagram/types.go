@@ -49,7 +49,7 @@ type Claim struct {
 	X, Width string
 }
 
-// Mark is a delivery attempt in the diagram. Kind is good, bad, unsure or open.
+// Mark is a delivery attempt in the diagram. Style is good, bad, unsure or open.
 type Mark struct{ X, Style, Symbol string }
 
 // Gap is the delay between two attempts.

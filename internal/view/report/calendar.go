@@ -71,7 +71,8 @@ func (r *Report) newEvent(item *Item) *ics.VEvent {
 	event.SetProperty(ics.ComponentPropertyDuration, "PT15M")
 	event.SetTimeTransparency(ics.TransparencyTransparent)
 	event.SetPriority(calendarPriorities[item.Priority])
-	summary, status := joinLines(item.Title), ics.ObjectStatusConfirmed
+	summary := joinLines(item.Title)
+	status := ics.ObjectStatusConfirmed
 	switch item.State {
 	case v1alpha1.StateCompleted: // Events have no such status.
 		summary = "Completed: " + summary
@@ -81,8 +82,9 @@ func (r *Report) newEvent(item *Item) *ics.VEvent {
 	}
 	event.SetSummary(summary)
 	event.SetStatus(status)
+	description := cleanText(r.describeEvent(item))
 	// Some calendars render HTML in a description. An invisible word joiner keeps a tag from being one.
-	event.SetDescription(tagPattern.ReplaceAllString(cleanText(r.describeEvent(item)), "<\u2060$1"))
+	event.SetDescription(tagPattern.ReplaceAllString(description, "<\u2060$1"))
 	return event
 }
 
@@ -101,7 +103,8 @@ func (r *Report) describeEvent(item *Item) string {
 	for i := range item.Deadlines {
 		d := &item.Deadlines[i]
 		heading := "Due " + r.formatDueTime(d.DueTime) + " (" + r.TimeZone + "): " + d.Outcome.Label()
-		paragraphs = append(paragraphs, strings.Join(append([]string{heading}, r.describeActions(d)...), "\n"))
+		lines := append([]string{heading}, r.describeActions(d)...)
+		paragraphs = append(paragraphs, strings.Join(lines, "\n"))
 	}
 	paragraphs = append(paragraphs, strings.TrimSpace(r.describeGaps(item)+" "+r.Notice))
 	return strings.TrimSpace(strings.Join(paragraphs, "\n\n"))

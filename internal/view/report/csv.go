@@ -31,7 +31,8 @@ func (r *Report) WriteCSV(w io.Writer, separator rune) error {
 		return err
 	}
 	out := csv.NewWriter(w)
-	out.Comma, out.UseCRLF = separator, true
+	out.Comma = separator
+	out.UseCRLF = true
 	if err := out.Write(csvHeader); err != nil {
 		return err
 	}
@@ -49,16 +50,19 @@ func (r *Report) WriteCSV(w io.Writer, separator rune) error {
 }
 
 func (r *Report) formatCells(row row) []string {
-	item, d := row.Item, row.Deadline
+	item := row.Item
+	d := row.Deadline
 	// Spreadsheets recognize a time only without a zone, so the zone has its own column.
 	format := func(at time.Time) string { return r.formatTime(at, time.DateTime) }
 	daysOverdue := ""
 	if d.OverdueSeconds > 0 {
-		daysOverdue = strconv.FormatInt((d.OverdueSeconds+secondsPerDay-1)/secondsPerDay, 10)
+		startedDays := (d.OverdueSeconds + secondsPerDay - 1) / secondsPerDay
+		daysOverdue = strconv.FormatInt(startedDays, 10)
 	}
 	return []string{
 		item.Namespace, item.Name, item.Title, d.DescribeAssignee(), string(item.Priority), format(d.DueTime), d.Outcome.Label(),
-		format(d.OutcomeTime), apiutil.DescribeUser(d.By, d.LinkUser), d.Note, daysOverdue, format(d.NewDueTime), strings.Join(d.listNotified(), ", "),
+		format(d.OutcomeTime), apiutil.DescribeUser(d.By, d.LinkUser), d.Note, daysOverdue, format(d.NewDueTime),
+		strings.Join(d.listNotified(), ", "),
 		strings.Join(r.describeActions(d), "\n"), strings.Join(r.describeNotifications(d), "\n"), item.Description,
 		labels.Set(item.Labels).String(), r.TimeZone, r.describeGaps(item), r.describeLimits(), item.Assignee, format(d.SnoozedUntil),
 	}
@@ -86,9 +90,11 @@ func escapeFormulas(text string, separator rune) string {
 // converted full-width forms.
 func isFormula(text string) bool {
 	for _, c := range text {
-		if c != '"' && !unicode.IsSpace(c) && !unicode.Is(unicode.Cf, c) {
-			return strings.IndexAny(norm.NFKC.String(string(c)), "=+-@\u2212") == 0
+		if c == '"' || unicode.IsSpace(c) || unicode.Is(unicode.Cf, c) {
+			continue
 		}
+		first := norm.NFKC.String(string(c))
+		return strings.IndexAny(first, "=+-@\u2212") == 0
 	}
 	return false
 }

@@ -18,22 +18,26 @@ import (
 
 // listDeadlines divides an item's history by the due time that each entry refers to, and decides the outcome of each.
 func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) []Deadline {
-	current, actions := toUTC(item.CurrentDueTime()), listActions(item, h)
+	current := toUTC(item.CurrentDueTime())
+	actions := listActions(item, h)
 	var deadlines []Deadline
-	find := func(due time.Time) *Deadline {
+	findOrAdd := func(due time.Time) *Deadline {
 		i := slices.IndexFunc(deadlines, func(d Deadline) bool { return d.DueTime.Equal(due) })
 		if i < 0 {
-			i, deadlines = len(deadlines), append(deadlines, Deadline{DueTime: due, Actions: []Action{}, Notifications: []Notification{}})
+			i = len(deadlines)
+			deadlines = append(deadlines, Deadline{DueTime: due, Actions: []Action{}, Notifications: []Notification{}})
 		}
 		return &deadlines[i]
 	}
-	find(current)
+	findOrAdd(current) // The current deadline is deadlines[0] until they are sorted.
 	for _, a := range actions {
-		d := find(cmp.Or(a.dueTime, a.NewDueTime, findDueTimeAt(actions, a.findTime(), current)))
+		due := cmp.Or(a.dueTime, a.NewDueTime, findDueTimeAt(actions, a.findTime(), current))
+		d := findOrAdd(due)
 		d.Actions = append(d.Actions, a)
 	}
 	for _, n := range h.Deliveries {
-		d := find(cmp.Or(toUTC(n.DueTime), findDueTimeAt(actions, toUTC(n.Time), current)))
+		due := cmp.Or(toUTC(n.DueTime), findDueTimeAt(actions, toUTC(n.Time), current))
+		d := findOrAdd(due)
 		d.Notifications = append(d.Notifications, NewNotification(&n))
 	}
 	deadlines[0].decideCurrent(item, actions, now)
@@ -58,15 +62,18 @@ func NewNotification(n *v1alpha1.DeliveryRecord) Notification {
 // NewAction converts a record of an item's history, without its recorded time.
 func NewAction(a *v1alpha1.ActionRecord) Action {
 	return Action{
-		Type: a.Type, By: a.By, LinkUser: a.LinkUser, Note: apiutil.OmitLinkName(a.Note, a.LinkUser), Time: toUTC(a.Time), Until: toUTC(a.Until), Assignee: a.Assignee,
+		Type: a.Type, By: a.By, LinkUser: a.LinkUser, Note: apiutil.OmitLinkName(a.Note, a.LinkUser),
+		Time: toUTC(a.Time), Until: toUTC(a.Until), Assignee: a.Assignee,
 		NewDueTime: toUTC(a.NewDueTime), dueTime: toUTC(a.DueTime), previousAssignee: a.PreviousAssignee,
 	}
 }
 
 func listActions(item *v1alpha1.WorkItem, h *v1alpha1.History) []Action {
+	// h starts with the actions of the status, less those that it has dropped, and continues with those that only the spec shows.
 	stored := 0
 	if before := item.Status.History; before != nil {
-		stored = len(before.Actions) - int(h.DroppedActions-before.DroppedActions)
+		newlyDropped := int(h.DroppedActions - before.DroppedActions)
+		stored = len(before.Actions) - newlyDropped
 	}
 	actions := make([]Action, len(h.Actions))
 	for i, a := range h.Actions {
@@ -117,7 +124,8 @@ func (d *Deadline) decideCurrent(item *v1alpha1.WorkItem, actions []Action, now 
 	if state == v1alpha1.StateActive {
 		d.Outcome = OutcomeOpen
 		if !d.DueTime.IsZero() && !now.Before(d.DueTime) {
-			d.Outcome, d.OverdueSeconds = OutcomeOverdue, now.Unix()-d.DueTime.Unix()
+			d.Outcome = OutcomeOverdue
+			d.OverdueSeconds = now.Unix() - d.DueTime.Unix()
 		}
 		if apiutil.IsSnoozedAt(item, now) {
 			d.SnoozedUntil = toUTC(item.Spec.SnoozedUntil)
@@ -165,7 +173,11 @@ func (d *Deadline) decideEarlier(historyStart time.Time) {
 
 // closeWith sets the outcome from a completion, a cancellation or a change of the due time.
 func (d *Deadline) closeWith(a Action) {
-	d.OutcomeTime, d.By, d.LinkUser, d.Note, d.NewDueTime = a.findTime(), a.By, a.LinkUser, a.Note, a.NewDueTime
+	d.OutcomeTime = a.findTime()
+	d.By = a.By
+	d.LinkUser = a.LinkUser
+	d.Note = a.Note
+	d.NewDueTime = a.NewDueTime
 	hasTimes := !d.DueTime.IsZero() && !d.OutcomeTime.IsZero()
 	if hasTimes {
 		d.OverdueSeconds = max(0, d.OutcomeTime.Unix()-d.DueTime.Unix())
@@ -173,10 +185,12 @@ func (d *Deadline) closeWith(a Action) {
 	switch {
 	case a.Note == apiutil.ImportedCompletionNote && a.Time.IsZero():
 		// The time of the import shows only that the work was done by then.
-		if d.Outcome = OutcomeCompleted; hasTimes && d.OverdueSeconds == 0 {
+		d.Outcome = OutcomeCompleted
+		if hasTimes && d.OverdueSeconds == 0 {
 			d.Outcome = OutcomeCompletedOnTime
 		}
-		d.OutcomeTime, d.OverdueSeconds = time.Time{}, 0
+		d.OutcomeTime = time.Time{}
+		d.OverdueSeconds = 0
 	case a.Type != v1alpha1.ActionCompleted || !hasTimes:
 		d.Outcome = Outcome(a.Type)
 	case d.OverdueSeconds > 0:
@@ -190,25 +204,40 @@ func (d *Deadline) closeWith(a Action) {
 func (d *Deadline) decideAssignee(item *v1alpha1.WorkItem, actions []Action) {
 	d.Assignee = item.Spec.Assignee
 	at := apiutil.Earlier(d.DueTime, d.OutcomeTime)
-	var before *string
+	if at.IsZero() || d.Outcome == OutcomeOpen {
+		return // That time is unknown or has not come yet, so the current assignee is shown.
+	}
+	var lastAssignee *string
 	for _, a := range actions {
-		switch {
-		case a.Type != v1alpha1.ActionAssigned || at.IsZero() || d.Outcome == OutcomeOpen:
-		case !a.findTime().IsZero() && !a.findTime().After(at):
-			before = &a.Assignee
-		default:
-			known := cmp.Or(a.previousAssignee, before) // 3b38408 does not record the previous one.
-			d.Assignee, d.IsAssigneeUnknown = ptr.Deref(known, ""), known == nil
-			return
+		if a.Type != v1alpha1.ActionAssigned {
+			continue
 		}
+		if assignedAt := a.findTime(); !assignedAt.IsZero() && !assignedAt.After(at) {
+			lastAssignee = &a.Assignee
+			continue
+		}
+		// The first later assignment replaced the assignee who was responsible. Version 3b38408 does not record whom it replaced.
+		replaced := cmp.Or(a.previousAssignee, lastAssignee)
+		d.Assignee = ptr.Deref(replaced, "")
+		d.IsAssigneeUnknown = replaced == nil
+		return
 	}
 }
 
 // isIn reports whether a deadline was due or overdue during a period, or has a history entry in it.
 func (d *Deadline) isIn(p Period) bool {
+	if p.isUnbounded() {
+		return true
+	}
 	overdueUntil := time.Unix(d.DueTime.Unix()+d.OverdueSeconds, 0)
-	wasDue := !d.DueTime.IsZero() && p.hasOverlap(d.DueTime, overdueUntil)
-	return p.isUnbounded() || wasDue || p.hasTime(d.OutcomeTime) ||
-		slices.ContainsFunc(d.Actions, func(a Action) bool { return p.hasTime(a.findTime()) }) ||
-		slices.ContainsFunc(d.Notifications, func(n Notification) bool { return p.hasTime(n.Time) })
+	if !d.DueTime.IsZero() && p.hasOverlap(d.DueTime, overdueUntil) {
+		return true
+	}
+	if p.hasTime(d.OutcomeTime) {
+		return true
+	}
+	if slices.ContainsFunc(d.Actions, func(a Action) bool { return p.hasTime(a.findTime()) }) {
+		return true
+	}
+	return slices.ContainsFunc(d.Notifications, func(n Notification) bool { return p.hasTime(n.Time) })
 }

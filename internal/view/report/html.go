@@ -35,7 +35,8 @@ func (r *Report) WriteHTML(w io.Writer) error {
 	if err != nil {
 		return err
 	}
-	rows, counts := r.listRows(), map[Outcome]int{}
+	rows := r.listRows()
+	counts := map[Outcome]int{}
 	for _, row := range rows {
 		counts[findStatus(row.Deadline)]++
 	}

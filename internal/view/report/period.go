@@ -30,7 +30,8 @@ func ParsePeriod(text string, now time.Time) (Period, error) {
 	if m := relativePattern.FindStringSubmatch(text); m != nil {
 		length := map[string]int{"month": 1, "quarter": 3, "year": 12}[m[2]]
 		shift := map[string]int{"last": -1, "next": 1}[m[1]]
-		return newPeriod(now.Year(), int(now.Month()-1)/length+shift, length, now.Location()), nil
+		current := int(now.Month()-1) / length
+		return newPeriod(now.Year(), current+shift, length, now.Location()), nil
 	}
 	m := absolutePattern.FindStringSubmatch(text)
 	if m == nil {
@@ -55,7 +56,8 @@ func newPeriod(year, index, length int, zone *time.Location) Period {
 // ParseBound parses one end of a period in the time zone of now. A date or "today" gives that whole day. For a time, From
 // equals To.
 func ParseBound(text string, now time.Time) (Period, error) {
-	if text = strings.TrimSpace(text); strings.EqualFold(text, "today") {
+	text = strings.TrimSpace(text)
+	if strings.EqualFold(text, "today") {
 		text = now.Format(time.DateOnly)
 	}
 	at, isDay, err := datetime.Parse(text, now.Location())

@@ -43,9 +43,18 @@ type Options struct {
 // New returns a report without items.
 func New(o Options) *Report {
 	r := &Report{
-		FormatVersion: 1, ExportTime: o.Now.UTC().Truncate(time.Second), TimeZone: o.TimeZone, From: o.Period.From.UTC(), To: o.Period.To.UTC(),
-		Namespace: o.Namespace, Selector: o.Selector.String(), Notice: Notice, Summary: Summary{Outcomes: map[Outcome]int{}}, Items: []Item{},
-		options: o, existing: recurrence.ItemIndex{},
+		FormatVersion: 1,
+		ExportTime:    o.Now.UTC().Truncate(time.Second),
+		TimeZone:      o.TimeZone,
+		From:          o.Period.From.UTC(),
+		To:            o.Period.To.UTC(),
+		Namespace:     o.Namespace,
+		Selector:      o.Selector.String(),
+		Notice:        Notice,
+		Summary:       Summary{Outcomes: map[Outcome]int{}},
+		Items:         []Item{},
+		options:       o,
+		existing:      recurrence.ItemIndex{},
 	}
 	for _, outcome := range outcomes {
 		r.Summary.Outcomes[outcome] = 0
@@ -62,7 +71,8 @@ func (r *Report) AddItem(source *v1alpha1.WorkItem) {
 	h := history.Of(source, r.ExportTime)
 	item := newItem(source)
 	item.History = newCoverage(source, h)
-	item.Deadlines = slices.DeleteFunc(listDeadlines(source, h, r.ExportTime), func(d Deadline) bool { return !d.isIn(r.options.Period) })
+	deadlines := listDeadlines(source, h, r.ExportTime)
+	item.Deadlines = slices.DeleteFunc(deadlines, func(d Deadline) bool { return !d.isIn(r.options.Period) })
 	if len(item.Deadlines) == 0 {
 		return
 	}
@@ -92,7 +102,9 @@ func newItem(source *v1alpha1.WorkItem) Item {
 
 func newCoverage(source *v1alpha1.WorkItem, h *v1alpha1.History) Coverage {
 	c := Coverage{
-		Truncated: h.DroppedActions > 0 || h.DroppedDeliveries > 0, DroppedActions: h.DroppedActions, DroppedNotifications: h.DroppedDeliveries,
+		Truncated:            h.DroppedActions > 0 || h.DroppedDeliveries > 0,
+		DroppedActions:       h.DroppedActions,
+		DroppedNotifications: h.DroppedDeliveries,
 	}
 	if source.Status.History != nil {
 		c.StartTime = toUTC(h.StartTime)

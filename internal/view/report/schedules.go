@@ -22,9 +22,13 @@ func (r *Report) AddSchedule(s *v1alpha1.WorkItemSchedule) error {
 	if period.To.IsZero() {
 		period.To = datetime.Later(period.From, r.ExportTime).AddDate(1, 0, 0)
 	}
-	items, err := r.existing.ListScheduledItems(s, recurrence.Window{
-		Selector: r.options.Selector, From: period.From, To: period.To.Add(-time.Nanosecond), Limit: maxUpcoming * len(recurrence.Entries(s)),
-	}, r.ExportTime)
+	window := recurrence.Window{
+		Selector: r.options.Selector,
+		From:     period.From,
+		To:       period.To.Add(-time.Nanosecond), // A Period excludes its end.
+		Limit:    maxUpcoming * len(recurrence.Entries(s)),
+	}
+	items, err := r.existing.ListScheduledItems(s, window, r.ExportTime)
 	for i := range items {
 		if !r.isSelected(&items[i]) {
 			continue
@@ -43,9 +47,15 @@ func (r *Report) MarkUpcomingIncomplete() { r.lacksUpcoming = true }
 // restore resets it.
 func (r *Report) CheckRetention(s *v1alpha1.WorkItemSchedule) {
 	keep, err := datetime.ParsePeriod(s.Spec.KeepFinished)
-	cutoff := r.ExportTime.Add(-keep)
-	if err == nil && recurrence.HasSelectedWork(s, r.options.Selector) && r.options.Period.From.Before(cutoff) {
-		r.Warnings = append(r.Warnings, fmt.Sprintf("Items of the schedule %s/%s that were finished before %s may be missing, because "+
-			"keepFinished is %s; increase it, or export more often.", s.Namespace, s.Name, r.formatTime(cutoff, minuteLayout), s.Spec.KeepFinished))
+	if err != nil || !recurrence.HasSelectedWork(s, r.options.Selector) {
+		return
 	}
+	cutoff := r.ExportTime.Add(-keep)
+	if !r.options.Period.From.Before(cutoff) {
+		return
+	}
+	warning := fmt.Sprintf("Items of the schedule %s/%s that were finished before %s may be missing, because "+
+		"keepFinished is %s; increase it, or export more often.",
+		s.Namespace, s.Name, r.formatTime(cutoff, minuteLayout), s.Spec.KeepFinished)
+	r.Warnings = append(r.Warnings, warning)
 }

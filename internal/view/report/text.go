@@ -22,7 +22,8 @@ const (
 
 // Label returns the outcome in words.
 func (o Outcome) Label() string {
-	return cmp.Or(map[Outcome]string{OutcomeCompletedOnTime: "Completed on time", OutcomeCompletedLate: "Completed late"}[o], string(o))
+	labels := map[Outcome]string{OutcomeCompletedOnTime: "Completed on time", OutcomeCompletedLate: "Completed late"}
+	return cmp.Or(labels[o], string(o))
 }
 
 // formatTime formats a time in the report's zone. It returns "" for the zero time.
@@ -50,8 +51,10 @@ func (r *Report) describeScope() string {
 
 // describePeriod names the first and last day, or the times if the period does not consist of whole days.
 func (r *Report) describePeriod() string {
+	// A period excludes its end, so shift is -time.Second there: one that ends as 1 January begins is shown up to 31 December.
 	format := func(at time.Time, shift time.Duration) string {
-		if r.formatTime(at, time.DateOnly) != r.formatTime(at.Add(-time.Second), time.DateOnly) {
+		isStartOfDay := r.formatTime(at, time.DateOnly) != r.formatTime(at.Add(-time.Second), time.DateOnly)
+		if isStartOfDay {
 			return r.formatTime(at.Add(shift), time.DateOnly)
 		}
 		return r.formatTime(at, minuteLayout)
@@ -70,13 +73,14 @@ func (r *Report) describePeriod() string {
 // describeGaps returns the known gaps in an item's history, or "" if there are none.
 func (r *Report) describeGaps(item *Item) string {
 	var gaps []string
-	switch h := item.History; {
+	h := item.History
+	switch {
 	case h.StartsLate && h.StartTime.IsZero():
 		gaps = append(gaps, "No history is recorded; only the current state is known.")
 	case h.StartsLate:
 		gaps = append(gaps, "History starts late, at "+r.formatTime(h.StartTime, minuteLayout)+".")
 	}
-	if h := item.History; h.Truncated {
+	if h.Truncated {
 		gaps = append(gaps, fmt.Sprintf("History is truncated (older actions dropped: %d, notifications: %d).",
 			h.DroppedActions, h.DroppedNotifications))
 	}
@@ -85,14 +89,13 @@ func (r *Report) describeGaps(item *Item) string {
 
 // describeActions returns lines such as "2026-12-01 09:00 Completed by ada: renewed".
 func (r *Report) describeActions(d *Deadline) []string {
+	format := func(at time.Time) string { return r.formatTime(at, minuteLayout) }
 	lines := make([]string, len(d.Actions))
 	for i, a := range d.Actions {
-		line := strings.TrimSpace(r.formatTime(a.findTime(), minuteLayout) + " " + a.Summarize(func(at time.Time) string {
-			return r.formatTime(at, minuteLayout)
-		}))
+		line := strings.TrimSpace(format(a.findTime()) + " " + a.Summarize(format))
 		// The client supplies the time, so an auditor must be able to see that an action was backdated.
 		if !a.RecordedTime.IsZero() && a.RecordedTime.Sub(a.findTime()).Abs() > recordingDelay {
-			line += " (recorded " + r.formatTime(a.RecordedTime, minuteLayout) + ")"
+			line += " (recorded " + format(a.RecordedTime) + ")"
 		}
 		// On one line, a note cannot pass for another entry.
 		lines[i] = line + prefixIfSet(": ", joinLines(a.Note))

@@ -28,9 +28,13 @@ type Write struct {
 // LastWrite returns the last write of the field at path, such as "spec", "dueTime". ok is false if no manager owns it.
 func LastWrite(obj metav1.Object, path ...string) (write Write, ok bool) {
 	for _, m := range obj.GetManagedFields() {
-		at := apiutil.TimeOf(m.Time)
-		if others, owned := findOwnedField(m.FieldsV1, path); owned && (!ok || at.After(write.Time)) {
-			write, ok = Write{Manager: m.Manager, Time: at, OtherFields: others}, true
+		others, owned := findOwnedField(m.FieldsV1, path)
+		if !owned {
+			continue
+		}
+		if at := apiutil.TimeOf(m.Time); !ok || at.After(write.Time) {
+			write = Write{Manager: m.Manager, Time: at, OtherFields: others}
+			ok = true
 		}
 	}
 	return write, ok

@@ -6,10 +6,16 @@ package snapshot
 // FindSimilar returns the entry of names that is closest to a misspelled name, or "" if none is close. The first wins a
 // tie.
 func FindSimilar(name string, names []string) string {
-	best, closest := "", len(name)/4+1
+	maxDistance := len(name)/4 + 1
+	best := ""
+	bestDistance := maxDistance + 1
 	for _, other := range names {
-		if d := editDistance(name, other); d > 0 && (d < closest || (d == closest && best == "")) {
-			best, closest = other, d
+		if other == "" || other == name {
+			continue
+		}
+		if d := editDistance(name, other); d < bestDistance {
+			best = other
+			bestDistance = d
 		}
 	}
 	return best

@@ -90,8 +90,9 @@ func (d *Snapshot) Outbox(name string) *v1alpha1.NotificationOutbox {
 func (d *Snapshot) Provider(name string) *v1alpha1.NotificationProvider {
 	for i := range d.Providers {
 		p := &d.Providers[i]
-		if apiutil.ProviderKey(p.Namespace, name) == (types.NamespacedName{Namespace: p.Namespace, Name: p.Name}) && p.DeletionTimestamp == nil {
-			return &d.Providers[i]
+		key := types.NamespacedName{Namespace: p.Namespace, Name: p.Name}
+		if apiutil.ProviderKey(p.Namespace, name) == key && p.DeletionTimestamp == nil {
+			return p
 		}
 	}
 	return nil
@@ -133,27 +134,36 @@ func NotificationLabel(key string) string {
 	if len(parts) < 6 {
 		return key // The operator never generates such a key.
 	}
-	if before, due, ok := intent.ParseReminder(&v1alpha1.Intent{Transition: v1alpha1.TransitionReminder, IdempotencyKey: key}); ok {
-		label := parts[5] + "/reminder-" + datetime.FormatPeriod(before) + "-" + due.Format("20060102T1504")
+	transition := parts[3]
+	occurrence := parts[4]
+	provider := parts[5]
+	asReminder := &v1alpha1.Intent{Transition: v1alpha1.TransitionReminder, IdempotencyKey: key}
+	if before, due, ok := intent.ParseReminder(asReminder); ok {
+		label := provider + "/reminder-" + datetime.FormatPeriod(before) + "-" + due.Format("20060102T1504")
 		if n := intent.ResendNumber(key); n > 0 {
 			label += "-resend-" + strconv.Itoa(n)
 		}
 		return label
 	}
-	return parts[5] + "/" + strings.ToLower(parts[3]) + "-" + parts[4]
+	return provider + "/" + strings.ToLower(transition) + "-" + occurrence
 }
 
 // DescribeRecipient describes the recipient of an attempt for display, including the assignee's name if the recipient is
 // currently mapped to the assignee. It returns "" if the provider has only its default recipient, or if the recipient is
 // unknown.
 func (d *Snapshot) DescribeRecipient(provider string, a *v1alpha1.Attempt) string {
-	p := d.Provider(provider)
-	switch {
-	case a.Number == 1 && a.Reason == v1alpha1.ReasonHolderLost && d.wasAssignedSince(a.StartTime):
+	if a.Number == 1 && a.Reason == v1alpha1.ReasonHolderLost && d.wasAssignedSince(a.StartTime) {
 		return "" // Only the Lease recorded the attempt, so its recipient was inferred from the later assignee.
-	case a.Recipient != "" && p != nil && apiutil.RoutingOf(p).FindEntry(d.Item.Spec.Assignee) == a.Recipient:
+	}
+	p := d.Provider(provider)
+	if p == nil {
+		return string(a.Recipient)
+	}
+	routing := apiutil.RoutingOf(p)
+	if a.Recipient != "" && routing.FindEntry(d.Item.Spec.Assignee) == a.Recipient {
 		return d.Item.Spec.Assignee + " (" + string(a.Recipient) + ")"
-	case a.Recipient == "" && p != nil && apiutil.RoutingOf(p).IsEnabled():
+	}
+	if a.Recipient == "" && routing.IsEnabled() {
 		return "the default recipient"
 	}
 	return string(a.Recipient)

@@ -44,7 +44,7 @@ func (t *builder) addAttempts(ob *v1alpha1.NotificationOutbox, label string) {
 	for i := range all {
 		a := &all[i]
 		summary := t.describeRecipient(ob, a) + describeGroup(a) + describeOutcome(a)
-		if i > 0 && a.Outcome == v1alpha1.OutcomeAccepted && all[i-1].Outcome == v1alpha1.OutcomeAmbiguous && hasSamePayload(ob, a, &all[i-1]) {
+		if i > 0 && isAcceptedRepeat(ob, a, &all[i-1]) {
 			summary += ", with the same key and payload as the previous attempt"
 		}
 		summary += describeResponse(a)
@@ -65,9 +65,13 @@ func (t *builder) addAttempts(ob *v1alpha1.NotificationOutbox, label string) {
 	}
 }
 
-// hasSamePayload reports whether two attempts are known to have sent the same message. A lost attempt does not record
-// whether it was grouped.
-func hasSamePayload(ob *v1alpha1.NotificationOutbox, a, previous *v1alpha1.Attempt) bool {
+// isAcceptedRepeat reports whether an accepted attempt is known to have sent the same message as the previous one, whose
+// outcome was ambiguous.
+func isAcceptedRepeat(ob *v1alpha1.NotificationOutbox, a, previous *v1alpha1.Attempt) bool {
+	if a.Outcome != v1alpha1.OutcomeAccepted || previous.Outcome != v1alpha1.OutcomeAmbiguous {
+		return false
+	}
+	// A lost attempt does not record whether it was grouped.
 	mayHaveBeenGrouped := previous.Reason == v1alpha1.ReasonHolderLost && ob.Spec.Payload.Entry != nil
 	return a.Group == previous.Group && !mayHaveBeenGrouped
 }

@@ -23,8 +23,8 @@ func (t *builder) addClaims(ob *v1alpha1.NotificationOutbox, label string) {
 	if lease == nil {
 		if why := t.UnreadCause(snapshot.KindLease); why != "" {
 			t.addFact(Fact{
-				Time: ob.CreationTimestamp, Until: rangeEnd(ob.CreationTimestamp.Time, lastStatusWriteTime(ob)), What: Claimed, Notification: label,
-				Source: source, Detail: "the holder is unknown: " + why,
+				Time: ob.CreationTimestamp, Until: rangeEnd(ob.CreationTimestamp.Time, lastStatusWriteTime(ob)),
+				What: Claimed, Notification: label, Source: source, Detail: "the holder is unknown: " + why,
 			})
 		}
 		return
@@ -36,7 +36,7 @@ func (t *builder) addClaims(ob *v1alpha1.NotificationOutbox, label string) {
 	case takeovers > 0 && len(all) > 0 && all[0].Number == 1:
 		first.By = all[0].Holder
 	case takeovers > 0:
-		first.By = ""
+		first.By = "" // The first attempt is not in the history, so the first holder is unknown.
 	case len(all) == 0 && !apiutil.IsFinished(&ob.Status):
 		first.Detail = "an attempt may be in flight; the first attempt is recorded when it finishes"
 	}
@@ -47,7 +47,8 @@ func (t *builder) addClaims(ob *v1alpha1.NotificationOutbox, label string) {
 // addTakeovers adds a fact for each change of holder. The Lease has the exact time of the last one; earlier ones are
 // reported as a range between two attempts.
 func (t *builder) addTakeovers(ob *v1alpha1.NotificationOutbox, label string, lease *coordinationv1.Lease, holder string) {
-	current, since := claim.Holder(lease), lease.CreationTimestamp.Time
+	current := claim.Holder(lease)
+	since := lease.CreationTimestamp.Time // The last time at which holder is known to have had the claim.
 	acquired := since
 	if lease.Spec.AcquireTime != nil {
 		acquired = lease.Spec.AcquireTime.Time
@@ -57,8 +58,11 @@ func (t *builder) addTakeovers(ob *v1alpha1.NotificationOutbox, label string, le
 			Time: toFactTime(since), Until: rangeEnd(since, at), What: TakenOver, Notification: label, By: next,
 			Source: outboxSource(ob, "status.history"), Detail: "from " + cmp.Or(snapshot.ShortReplicaName(holder), "an unknown replica"),
 		}
-		if next == current && !acquired.Before(since) && acquired.Before(at.Add(time.Second)) {
-			f.Time, f.Until = toFactTime(acquired), nil
+		// The acquire time has microseconds, whereas at may be truncated to seconds.
+		isAcquiredInRange := !acquired.Before(since) && acquired.Before(at.Add(time.Second))
+		if next == current && isAcquiredInRange {
+			f.Time = toFactTime(acquired)
+			f.Until = nil
 			f.Source = Source{Kind: snapshot.KindLease, Name: lease.Name, Field: "spec.acquireTime"}
 		}
 		t.addFact(f)
@@ -68,7 +72,8 @@ func (t *builder) addTakeovers(ob *v1alpha1.NotificationOutbox, label string, le
 		if a.Holder != holder && a.Holder != "" && holder != "" {
 			add(a.Holder, started)
 		}
-		holder, since = a.Holder, started
+		holder = a.Holder
+		since = started
 		if a.FinishTime != nil {
 			since = a.FinishTime.Time
 		}

@@ -34,9 +34,12 @@ func (t *builder) addEvents() {
 			continue
 		}
 		t.addFact(Fact{
-			Time: snapshot.EventTime(ev), What: FactType(ev.Reason), Notification: label, Detail: apiutil.Shorten(ev.Message, maxMessageLength),
-			By:     strings.TrimPrefix(ev.ReportingInstance, ev.ReportingController+"-"),
-			Source: Source{Kind: snapshot.KindEvent, Name: ev.Name},
+			Time:         snapshot.EventTime(ev),
+			What:         FactType(ev.Reason),
+			Notification: label,
+			Detail:       apiutil.Shorten(ev.Message, maxMessageLength),
+			By:           strings.TrimPrefix(ev.ReportingInstance, ev.ReportingController+"-"),
+			Source:       Source{Kind: snapshot.KindEvent, Name: ev.Name},
 		})
 	}
 }

@@ -14,20 +14,32 @@ import (
 // listDatedActions returns the actions in the history whose time is known, except the current completion and
 // acknowledgement, which are read from the spec.
 func (t *builder) listDatedActions() []v1alpha1.ActionRecord {
-	done, ack := t.Item.Spec.Completion, t.Item.Spec.Acknowledgement
+	done := t.Item.Spec.Completion
+	ack := t.Item.Spec.Acknowledgement
 	return slices.DeleteFunc(history.Of(t.Item, t.Now).Actions, func(a v1alpha1.ActionRecord) bool {
-		isCurrentCompletion := a.Type == v1alpha1.ActionCompleted && done != nil && a.Time.Equal(done.Time) && a.By == done.By
-		isCurrentAcknowledgement := a.Type == v1alpha1.ActionAcknowledged && ack != nil && a.Time.Equal(ack.Time) && a.By == ack.By
-		return a.Time == nil || isCurrentCompletion || isCurrentAcknowledgement
+		if a.Time == nil {
+			return true
+		}
+		if a.Type == v1alpha1.ActionCompleted && done != nil {
+			return a.Time.Equal(done.Time) && a.By == done.By
+		}
+		if a.Type == v1alpha1.ActionAcknowledged && ack != nil {
+			return a.Time.Equal(ack.Time) && a.By == ack.By
+		}
+		return false
 	})
 }
 
 // addHistory adds the user actions that the spec no longer shows, or shows without a user.
 func (t *builder) addHistory() {
 	for _, a := range t.listDatedActions() {
-		f := Fact{Time: *a.Time, What: FactType(a.Type), Source: t.itemSource("status.history"), By: a.By, Detail: describeNote(a.By, a.LinkUser, a.Note)}
+		f := Fact{
+			Time: *a.Time, What: FactType(a.Type), Source: t.itemSource("status.history"), By: a.By,
+			Detail: describeNote(a.By, a.LinkUser, a.Note),
+		}
 		if a.Type == v1alpha1.ActionCompleted {
-			if f.What = Done; a.DueTime.Before(t.Item.CurrentDueTime()) {
+			f.What = Done
+			if a.DueTime.Before(t.Item.CurrentDueTime()) {
 				f.Detail = joinDetails("for the due time "+formatTime(a.DueTime.Time), f.Detail)
 			}
 		}

@@ -44,9 +44,13 @@ func (t *builder) addItemLifecycle() {
 	}
 	t.addFact(created)
 	if missed := item.Status.OverdueTime; missed != nil && !missed.Equal(item.CurrentDueTime()) {
-		f := Fact{Time: *missed, What: Due, Source: t.itemSource("status.overdueTime"), Detail: "an earlier due time, or the end of an earlier snooze"}
+		f := Fact{
+			Time: *missed, What: Due, Source: t.itemSource("status.overdueTime"),
+			Detail: "an earlier due time, or the end of an earlier snooze",
+		}
 		if missed.Equal(item.Spec.SnoozedUntil) {
-			f.Source, f.Detail = t.itemSource("spec.snoozedUntil"), "the snooze ended"
+			f.Source = t.itemSource("spec.snoozedUntil")
+			f.Detail = "the snooze ended"
 		}
 		t.addFact(f)
 	}
@@ -59,8 +63,10 @@ func (t *builder) addItemLifecycle() {
 // addDueTime adds the past or future due time. If a snooze extends beyond a future due time, only the end of the snooze
 // is added.
 func (t *builder) addDueTime() {
-	due, end := t.Item.CurrentDueTime(), t.Item.DueAt()
-	if isSnoozed := end != due && end.After(t.Now) && lifecycle.IsActive(t.Item); isSnoozed {
+	due := t.Item.CurrentDueTime()
+	end := t.Item.Spec.SnoozedUntil
+	isPostponedBySnooze := due.Before(end) // False if either is nil.
+	if isPostponedBySnooze && end.After(t.Now) && lifecycle.IsActive(t.Item) {
 		f := Fact{Time: *end, What: Due, Source: t.itemSource("spec.snoozedUntil"), Detail: "upcoming: the snooze ends"}
 		if _, known := t.findSnoozeWrite(); !known && !t.isSnoozeInHistory() {
 			f.Detail = joinDetails(f.Detail, t.describeSpecChange("snoozedUntil"))
@@ -90,9 +96,12 @@ func (t *builder) wasFinishedBefore(at time.Time) bool {
 	if lifecycle.IsActive(t.Item) {
 		return false
 	}
+	if at.After(snapshot.LastSpecWriteTime(t.Item)) {
+		return true
+	}
 	since := t.Item.Status.TransitionTime
-	committed := since != nil && string(t.Item.Status.Phase) == string(t.Item.Spec.State)
-	return at.After(snapshot.LastSpecWriteTime(t.Item)) || (committed && at.After(since.Time))
+	isCommitted := since != nil && string(t.Item.Status.Phase) == string(t.Item.Spec.State)
+	return isCommitted && at.After(since.Time)
 }
 
 // addUserActions adds the snooze and the completion.
@@ -100,37 +109,59 @@ func (t *builder) addUserActions() {
 	spec := &t.Item.Spec
 	if w, ok := t.findSnoozeWrite(); ok && !t.isSnoozeInHistory() {
 		t.addFact(Fact{
-			Time: toFactTime(w.Time), What: Snoozed, Source: t.itemSource("spec.snoozedUntil"), By: w.Manager, Detail: "until " + formatTime(spec.SnoozedUntil.Time),
+			Time: toFactTime(w.Time), What: Snoozed, Source: t.itemSource("spec.snoozedUntil"), By: w.Manager,
+			Detail: "until " + formatTime(spec.SnoozedUntil.Time),
 		})
 	}
 	if done := spec.Completion; done != nil && done.Time != nil {
-		t.addFact(Fact{Time: *done.Time, What: Done, Source: t.itemSource("spec.completion"), By: done.By, Detail: describeNote(done.By, done.LinkUser, done.Note)})
+		t.addFact(Fact{
+			Time: *done.Time, What: Done, Source: t.itemSource("spec.completion"), By: done.By,
+			Detail: describeNote(done.By, done.LinkUser, done.Note),
+		})
 	}
 }
 
 // findSnoozeWrite returns the write that snoozed the item. ok is false if its time is unknown.
 //
-// managedFields has one timestamp per manager, covering all fields that it owns or has removed. The timestamp still
-// dates the snooze if the only other field is an active state, because reactivating an item either ends a snooze or
-// starts one in the same write. A snooze that reopened an overdue item was written just before that transition, and no
-// snooze is written after its own end.
+// managedFields has one timestamp per manager, covering all fields that it owns or has removed. The timestamp may
+// therefore be that of a later write to another field.
 func (t *builder) findSnoozeWrite() (w snapshot.Write, ok bool) {
-	if t.Item.Spec.SnoozedUntil == nil {
+	until := t.Item.Spec.SnoozedUntil
+	if until == nil {
 		return w, false
 	}
 	w, ok = snapshot.LastWrite(t.Item, "spec", "snoozedUntil")
-	if ok && t.wasReopenedBySnooze() && isNear(toFactTime(w.Time), *t.Item.Status.TransitionTime) {
-		return w, true
+	if !ok {
+		return w, false
 	}
-	return w, ok && !w.Time.After(t.Item.Spec.SnoozedUntil.Time) && !slices.ContainsFunc(w.OtherFields, func(field string) bool {
-		return field != "state" || t.Item.Spec.State != v1alpha1.StateActive
-	})
+	if t.wasReopenedBySnooze() && isNear(toFactTime(w.Time), *t.Item.Status.TransitionTime) {
+		return w, true // A snooze that reopened an overdue item was written just before that transition.
+	}
+	if w.Time.After(until.Time) {
+		return w, false // No snooze is written after its own end.
+	}
+	for _, field := range w.OtherFields {
+		// An active state does not matter, because reactivating an item either ends a snooze or starts one in the same write.
+		isActiveState := field == "state" && t.Item.Spec.State == v1alpha1.StateActive
+		if !isActiveState {
+			return w, false
+		}
+	}
+	return w, true
 }
 
 // wasReopenedBySnooze reports whether a snooze returned the item to Open after its due time had passed.
 func (t *builder) wasReopenedBySnooze() bool {
-	st, due := &t.Item.Status, t.Item.CurrentDueTime()
-	return st.Phase == v1alpha1.PhaseOpen && st.Occurrence > 0 && st.TransitionTime != nil && due != nil && !due.After(st.TransitionTime.Time)
+	st := &t.Item.Status
+	wasOverdue := st.Occurrence > 0
+	if st.Phase != v1alpha1.PhaseOpen || !wasOverdue {
+		return false
+	}
+	due := t.Item.CurrentDueTime()
+	if due == nil || st.TransitionTime == nil {
+		return false
+	}
+	return !due.After(st.TransitionTime.Time)
 }
 
 // describeSpecChange describes who changed a spec field after the item was created, or returns "" if that is unknown. A
@@ -207,12 +238,15 @@ func (t *builder) addTransitions() {
 	st := &t.Item.Status
 	seen := map[step][]int64{}
 	add := func(s step, at *metav1.Time, source Source) {
-		// An occurrence starts once, but after an edit of the steps, a number can be used again at another time.
-		isRepeatedStart := s.level == 0 && len(seen[s]) > 0
-		if at != nil && !isRepeatedStart && !slices.Contains(seen[s], at.Unix()) {
-			seen[s] = append(seen[s], at.Unix())
-			t.addFact(t.newTransitionFact(s, *at, source))
+		if at == nil || slices.Contains(seen[s], at.Unix()) {
+			return
 		}
+		// An occurrence starts once, but after an edit of the steps, an escalation's number can be used again at another time.
+		if s.level == 0 && len(seen[s]) > 0 {
+			return
+		}
+		seen[s] = append(seen[s], at.Unix())
+		t.addFact(t.newTransitionFact(s, *at, source))
 	}
 	if st.Occurrence > 0 {
 		add(step{occurrence: st.Occurrence}, st.OccurrenceTime, t.itemSource("status.occurrenceTime"))
@@ -225,22 +259,31 @@ func (t *builder) addTransitions() {
 	}
 	for i := range t.Outboxes {
 		ob := &t.Outboxes[i]
-		if at, ok := outbox.TransitionTime(ob); ok && ob.Spec.WorkItemRef.UID == t.Item.UID && isOverdueOrEscalated(ob.Spec.Transition) {
-			m, field := toFactTime(at), "spec.transitionTime"
-			if ob.Spec.TransitionTime == nil {
-				field = "spec.payload"
-			}
-			add(step{ob.Spec.Occurrence, ob.Spec.EscalationLevel}, &m, outboxSource(ob, field))
+		if ob.Spec.WorkItemRef.UID != t.Item.UID || !isOverdueOrEscalated(ob.Spec.Transition) {
+			continue
 		}
+		at, ok := outbox.TransitionTime(ob)
+		if !ok {
+			continue
+		}
+		field := "spec.transitionTime"
+		if ob.Spec.TransitionTime == nil {
+			field = "spec.payload"
+		}
+		add(step{ob.Spec.Occurrence, ob.Spec.EscalationLevel}, new(toFactTime(at)), outboxSource(ob, field))
 	}
 }
 
 func (t *builder) newTransitionFact(s step, at metav1.Time, source Source) Fact {
 	st := &t.Item.Status
-	f := Fact{Time: at, What: FactType(v1alpha1.TransitionOverdue), Source: source, Detail: "occurrence " + strconv.Itoa(int(s.occurrence))}
+	f := Fact{
+		Time: at, What: FactType(v1alpha1.TransitionOverdue), Source: source,
+		Detail: "occurrence " + strconv.Itoa(int(s.occurrence)),
+	}
 	field := "occurrenceTime"
 	if s.level > 0 {
-		f.What, field = FactType(v1alpha1.TransitionEscalated), "escalationLevel"
+		field = "escalationLevel"
+		f.What = FactType(v1alpha1.TransitionEscalated)
 		f.Detail += ", step " + strconv.Itoa(int(s.level))
 	}
 	if s.occurrence != st.Occurrence || (s.level > 0 && s.level != st.EscalationLevel) {

@@ -35,8 +35,10 @@ func (t *builder) addIntent(in *v1alpha1.Intent) {
 			f.Detail += "; follows up on " + snapshot.NotificationLabel(earlier.IdempotencyKey)
 		}
 	}
-	f.Detail = joinDetails(f.Detail, joinDetails(snapshot.DescribeIntent(in)...))
-	ob, why := t.Outbox(in.OutboxName), t.UnreadCause(v1alpha1.KindNotificationOutbox)
+	phrases := joinDetails(snapshot.DescribeIntent(in)...)
+	f.Detail = joinDetails(f.Detail, phrases)
+	ob := t.Outbox(in.OutboxName)
+	why := t.UnreadCause(v1alpha1.KindNotificationOutbox)
 	switch {
 	case ob == nil && why == "" && intent.IsPending(in.Phase):
 		f.Detail += "; outbox not created yet"
@@ -94,7 +96,10 @@ func (t *builder) addDecisions(ob *v1alpha1.NotificationOutbox, label string) {
 	}
 	if d := ob.Status.Decision; d != nil {
 		at := *cmp.Or(d.Time, &ob.CreationTimestamp)
-		t.addFact(Fact{Time: at, What: FactType(d.Action), Notification: label, By: d.By, Detail: d.Reason, Source: outboxSource(ob, "status.decision")})
+		t.addFact(Fact{
+			Time: at, What: FactType(d.Action), Notification: label, By: d.By,
+			Detail: d.Reason, Source: outboxSource(ob, "status.decision"),
+		})
 	}
 }
 
@@ -106,24 +111,34 @@ func (t *builder) addResult(ob *v1alpha1.NotificationOutbox, label string) {
 	if outbox.IsRateLimited(st) {
 		c = *meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionReconciling)
 	}
-	switch {
-	case !apiutil.IsFinished(st):
-		if c.Reason == "" || c.Reason == v1alpha1.ReasonAttemptRunning || c.Reason == v1alpha1.ReasonReplayed ||
-			(st.LastAttempt != nil && c.Reason == st.LastAttempt.Reason) {
-			return // The last attempt or manual decision already shows this.
+	if apiutil.IsFinished(st) {
+		if st.FinishedTime == nil {
+			return
 		}
-		// LastTransitionTime is when the first reason was set after the outbox became pending, so report a range.
-		f.Time, f.Until = c.LastTransitionTime, rangeEnd(c.LastTransitionTime.Time, lastStatusWriteTime(ob))
-		f.What, f.Detail, f.Source.Field = FactType(c.Reason), c.Message, "status.conditions"
-	case st.FinishedTime == nil:
-		return
-	default:
-		f.Time, f.What = *st.FinishedTime, FactType(st.Phase)
+		f.Time = *st.FinishedTime
+		f.What = FactType(st.Phase)
 		f.Detail = describeAttemptCount(st.Attempts)
 		if c.Reason != "" && c.Reason != v1alpha1.ReasonSent {
 			f.Detail += ", " + c.Reason + ": " + c.Message
 		}
+		t.addFact(f)
+		return
 	}
+	if c.Reason == "" {
+		return
+	}
+	if c.Reason == v1alpha1.ReasonAttemptRunning || c.Reason == v1alpha1.ReasonReplayed {
+		return // The attempt or the manual decision already shows this.
+	}
+	if st.LastAttempt != nil && c.Reason == st.LastAttempt.Reason {
+		return // The last attempt already shows this.
+	}
+	// LastTransitionTime is when the first reason was set after the outbox became pending, so report a range.
+	f.Time = c.LastTransitionTime
+	f.Until = rangeEnd(c.LastTransitionTime.Time, lastStatusWriteTime(ob))
+	f.What = FactType(c.Reason)
+	f.Detail = c.Message
+	f.Source.Field = "status.conditions"
 	t.addFact(f)
 }
 
@@ -168,7 +183,9 @@ func (t *builder) addGuarantee(ob *v1alpha1.NotificationOutbox, label string) {
 }
 
 // explainGuarantee returns the reason for a delivery guarantee.
-func (t *builder) explainGuarantee(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, guarantee v1alpha1.Guarantee, at time.Time) string {
+func (t *builder) explainGuarantee(
+	ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, guarantee v1alpha1.Guarantee, at time.Time,
+) string {
 	name := ob.Spec.ProviderName
 	switch why := t.UnreadCause(v1alpha1.KindNotificationProvider); {
 	case apiutil.IsCrossNamespace(ob.Namespace, name):

@@ -19,10 +19,13 @@ import (
 // addAcknowledgement adds the item's acknowledgement. It ignores one that was copied from another item.
 func (t *builder) addAcknowledgement() {
 	ack := t.Item.Spec.Acknowledgement
-	if ack == nil || ack.Time == nil || (ack.UID != "" && !intent.HasUID(t.Item, ack.UID)) {
+	if ack == nil || ack.Time == nil {
 		return
 	}
-	until, ended := "", ""
+	if ack.UID != "" && !intent.HasUID(t.Item, ack.UID) {
+		return
+	}
+	var until, ended string
 	if t.Item.Status.EndedAcknowledgementDigest != "" {
 		ended = "ended when the item was reassigned"
 	}
@@ -39,15 +42,18 @@ func (t *builder) addAcknowledgement() {
 func (t *builder) addRemindersAndRepeats() {
 	seen := map[string]bool{}
 	add := func(in v1alpha1.Intent, at *metav1.Time, source Source) {
-		// The label omits the UID, which differs between the keys of a restored item. An outbox does not record the cause.
+		// The label omits the UID, which differs between the keys of a restored item.
 		key := strings.TrimPrefix(snapshot.NotificationLabel(in.IdempotencyKey), in.ProviderName)
-		if at == nil || seen[key+string(in.Cause)] {
+		keyWithCause := key + string(in.Cause)
+		if at == nil || seen[keyWithCause] {
 			return
 		}
-		seen[key], seen[key+string(in.Cause)] = true, true
+		seen[keyWithCause] = true
+		seen[key] = true // The intent's outbox, which is read later, does not record the cause.
 		f := Fact{Time: *at, What: FactType(in.Transition), Source: source}
-		switch before, due, reminder := intent.ParseReminder(&in); {
-		case reminder:
+		before, due, isReminder := intent.ParseReminder(&in)
+		switch {
+		case isReminder:
 			f.Detail = datetime.FormatPeriod(before) + " before the due time " + formatTime(due)
 		case in.Transition == v1alpha1.TransitionRepeated:
 			f.Detail = "occurrence " + strconv.Itoa(int(in.Occurrence)) + ", repeat " + strconv.Itoa(intent.SequenceNumber(&in))
@@ -66,11 +72,11 @@ func (t *builder) addRemindersAndRepeats() {
 	for i := range t.Outboxes {
 		ob := &t.Outboxes[i]
 		if at, ok := outbox.TransitionTime(ob); ok && ob.Spec.WorkItemRef.UID == t.Item.UID {
-			m := toFactTime(at)
 			in := v1alpha1.Intent{
-				IdempotencyKey: ob.Spec.IdempotencyKey, ProviderName: ob.Spec.ProviderName, Transition: ob.Spec.Transition, Occurrence: ob.Spec.Occurrence,
+				IdempotencyKey: ob.Spec.IdempotencyKey, ProviderName: ob.Spec.ProviderName,
+				Transition: ob.Spec.Transition, Occurrence: ob.Spec.Occurrence,
 			}
-			add(in, &m, outboxSource(ob, "spec.transitionTime"))
+			add(in, new(toFactTime(at)), outboxSource(ob, "spec.transitionTime"))
 		}
 	}
 }

@@ -41,8 +41,9 @@ const (
 // tieBreakOrder orders facts within the same second, since most timestamps have no finer resolution. Unlisted types,
 // such as delivery results, sort after attempts.
 var tieBreakOrder = []FactType{
-	Created, Due, Snoozed, Done, FactType(v1alpha1.ActionReopened), FactType(v1alpha1.ActionAssigned), FactType(v1alpha1.TransitionReminder),
-	FactType(v1alpha1.PhaseOpen), FactType(v1alpha1.TransitionOverdue), FactType(v1alpha1.TransitionEscalated), FactType(v1alpha1.TransitionRepeated), FactType(v1alpha1.TransitionAcknowledged),
+	Created, Due, Snoozed, Done, FactType(v1alpha1.ActionReopened), FactType(v1alpha1.ActionAssigned),
+	FactType(v1alpha1.TransitionReminder), FactType(v1alpha1.PhaseOpen), FactType(v1alpha1.TransitionOverdue),
+	FactType(v1alpha1.TransitionEscalated), FactType(v1alpha1.TransitionRepeated), FactType(v1alpha1.TransitionAcknowledged),
 	FactType(v1alpha1.PhaseCompleted), FactType(v1alpha1.PhaseCancelled),
 	Intent, Outbox, FactType(v1alpha1.DecisionReplay), Claimed, TakenOver, Attempt,
 }
@@ -127,13 +128,17 @@ func (t *builder) addFact(f Fact) { t.facts = append(t.facts, f) }
 // API server and the replicas.
 func (t *builder) applyCausalOrder() {
 	causes := []FactType{Intent, Outbox, Claimed}
-	floor := map[string]time.Time{}
+	floor := map[string]time.Time{} // By notification, the latest time of the causes that have been handled.
 	for i := range t.facts {
 		t.facts[i].sortTime = t.facts[i].Time.Truncate(time.Second)
 	}
 	raiseToFloor := func(matches func(*Fact) bool) {
 		for i := range t.facts {
-			if f := &t.facts[i]; f.Notification != "" && matches(f) && f.sortTime.Before(floor[f.Notification]) {
+			f := &t.facts[i]
+			if f.Notification == "" || !matches(f) {
+				continue
+			}
+			if f.sortTime.Before(floor[f.Notification]) {
 				f.sortTime = floor[f.Notification]
 			}
 		}
@@ -154,10 +159,10 @@ func compareFacts(a, b Fact) int {
 }
 
 func tieBreakRank(w FactType) int {
-	switch i := slices.Index(tieBreakOrder, w); {
-	case i >= 0:
+	if i := slices.Index(tieBreakOrder, w); i >= 0 {
 		return i
-	case w == Guarantee:
+	}
+	if w == Guarantee { // It follows the delivery result.
 		return len(tieBreakOrder) + 1
 	}
 	return len(tieBreakOrder)

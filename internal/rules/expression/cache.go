@@ -39,7 +39,7 @@ func (c *cache) get(source string, want Result) (*Program, error) {
 	entry.program, entry.err = compileProgram(source, want)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for other := range c.entries {
+	for other := range c.entries { // Evict arbitrary entries until there is room.
 		if len(c.entries) < maxCacheEntries {
 			break
 		}

@@ -64,7 +64,8 @@ func sharedOptions() []cel.EnvOption {
 			cel.MemberOverload("string_replace_string_string",
 				[]*cel.Type{cel.StringType, cel.StringType, cel.StringType}, cel.StringType, cel.FunctionBinding(boundedReplace)),
 			cel.MemberOverload("string_replace_string_string_int",
-				[]*cel.Type{cel.StringType, cel.StringType, cel.StringType, cel.IntType}, cel.StringType, cel.FunctionBinding(boundedReplace))),
+				[]*cel.Type{cel.StringType, cel.StringType, cel.StringType, cel.IntType}, cel.StringType,
+				cel.FunctionBinding(boundedReplace))),
 		cel.Function("join",
 			cel.MemberOverload("list_join", []*cel.Type{cel.ListType(cel.StringType)}, cel.StringType, cel.FunctionBinding(boundedJoin)),
 			cel.MemberOverload("list_join_string",
@@ -84,7 +85,10 @@ func Limits(maxBytes uint32) []cel.ProgramOption {
 
 // boundedReplace implements text.replace(old, new) and text.replace(old, new, count) within maxSize.
 func boundedReplace(args ...ref.Val) ref.Val {
-	text, old, replacement, count := toString(args[0]), toString(args[1]), toString(args[2]), -1
+	text := toString(args[0])
+	old := toString(args[1])
+	replacement := toString(args[2])
+	count := -1 // Replace all matches.
 	if len(args) > 3 {
 		if limit, ok := args[3].(types.Int); ok {
 			count = int(limit)
@@ -94,7 +98,8 @@ func boundedReplace(args ...ref.Val) ref.Val {
 	if count >= 0 {
 		matches = min(matches, count)
 	}
-	if len(text)+matches*(len(replacement)-len(old)) > maxSize {
+	size := len(text) + matches*(len(replacement)-len(old))
+	if size > maxSize {
 		return newSizeLimitError()
 	}
 	return types.String(strings.Replace(text, old, replacement, count))
@@ -117,7 +122,8 @@ func boundedJoin(args ...ref.Val) ref.Val {
 		if !ok {
 			return types.NewErr("join accepts only strings; convert other values with string(…)")
 		}
-		if size += len(part) + len(separator); size > maxSize+len(separator) {
+		size += len(part) + len(separator)
+		if size-len(separator) > maxSize { // No separator follows the last part.
 			return newSizeLimitError()
 		}
 		parts = append(parts, string(part))

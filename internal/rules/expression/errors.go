@@ -53,7 +53,8 @@ func newEventCompileError(source string, issue *common.Error) error {
 // NewCompileError converts a compile issue to an error with its location and a suggested fix. extraHints take precedence; they
 // are for environments with variables other than event.
 func NewCompileError(issue *common.Error, extraHints ...Hint) error {
-	return newLocatedError(issue.Location, appendHint(simplifyMessage(issue), append(extraHints, commonHints...)))
+	text := appendHint(simplifyMessage(issue), append(extraHints, commonHints...))
+	return newLocatedError(issue.Location, text)
 }
 
 func simplifyMessage(issue *common.Error) string {

@@ -42,11 +42,12 @@ func (e Event) WithDigestHeadline(text string) Event {
 
 // truncateList removes lines from the end of a digest's list until fits returns true, and adds where to find them.
 func (e *Event) truncateList(fits func() bool) {
-	note := fmt.Sprintf("… The list is too long for this message. To see the rest, run: kubectl get workitems.workitem.dev %s -n %s -o yaml",
-		e.Data.Name, e.Data.Namespace)
+	note := fmt.Sprintf("… The list is too long for this message. "+
+		"To see the rest, run: kubectl get workitems.workitem.dev %s -n %s -o yaml", e.Data.Name, e.Data.Namespace)
 	lines := strings.SplitAfter(e.Data.Description, "\n")
 	for kept := range slices.Backward(lines) {
-		if e.Data.Description = strings.Join(lines[:kept], "") + note; fits() {
+		e.Data.Description = strings.Join(lines[:kept], "") + note
+		if fits() {
 			return
 		}
 	}
@@ -55,7 +56,8 @@ func (e *Event) truncateList(fits func() bool) {
 func splitSections(description string) []Section {
 	var sections []Section
 	for line := range strings.SplitSeq(description, "\n") {
-		switch item, isItem := strings.CutPrefix(line, Bullet); {
+		item, isItem := strings.CutPrefix(line, Bullet)
+		switch {
 		case isItem && len(sections) > 0:
 			last := &sections[len(sections)-1]
 			last.Items = append(last.Items, item)

@@ -14,7 +14,7 @@ const ellipsis = "…"
 // allows.
 func Fit(e Event, limit int, encode func(Event) string) string {
 	for {
-		short := e
+		short := e // Each round starts with the full texts, because a dropped link leaves more room for them.
 		texts := []*string{&short.Data.CompletionNote, &short.Data.AcknowledgementNote, &short.Data.Description, &short.Text}
 		if len(e.Data.Links) == 0 {
 			texts = append(texts, &short.Data.Headline)
@@ -41,16 +41,18 @@ func Fit(e Event, limit int, encode func(Event) string) string {
 // truncate replaces a non-empty text with its longest prefix, followed by an ellipsis, for which fits returns true.
 func truncate(text *string, fits func() bool) {
 	full := *text
-	var cuts []int
+	var cuts []int // The offset of each character, so that no cut splits one.
 	for i := range full {
 		cuts = append(cuts, i)
 	}
 	// Find the first cut that does not fit. The one before it is the longest that does.
 	i, _ := slices.BinarySearchFunc(cuts, struct{}{}, func(cut int, _ struct{}) int {
-		if *text = full[:cut] + ellipsis; fits() {
+		*text = full[:cut] + ellipsis
+		if fits() {
 			return -1
 		}
 		return 1
 	})
-	*text = full[:cuts[max(i-1, 0)]] + ellipsis
+	longest := cuts[max(i-1, 0)]
+	*text = full[:longest] + ellipsis
 }

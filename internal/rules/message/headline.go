@@ -55,13 +55,15 @@ func (e Event) describeState() string {
 		}
 		return "Due soon"
 	}
-	overdue := strings.TrimSpace(e.describeLateness() + " overdue")
-	switch {
-	case e.Type == TypeEscalated:
+	lateness := e.describeLateness()
+	overdue := strings.TrimSpace(lateness + " overdue")
+	switch e.Type {
+	case TypeEscalated:
 		return fmt.Sprintf("Escalation %d, %s", e.Data.EscalationLevel, overdue)
-	case e.Type == TypeRepeated:
+	case TypeRepeated:
 		return e.describeCause() + ", " + overdue
-	case overdue == "overdue":
+	}
+	if lateness == "" {
 		return "Overdue"
 	}
 	return overdue
@@ -97,11 +99,12 @@ func shortenName(name string) string { return apiutil.Shorten(collapseSpace(name
 
 // describeLateness returns the time from the due time to the transition, rounded down. It is empty below two minutes.
 func (e Event) describeLateness() string {
-	due, now := e.parseTime(e.Data.DueTime), e.parseTime(e.Time)
+	due := e.parseTime(e.Data.DueTime)
 	if due.IsZero() {
 		return ""
 	}
-	switch late := now.Sub(due); {
+	late := e.parseTime(e.Time).Sub(due)
+	switch {
 	case late >= 48*time.Hour:
 		return fmt.Sprintf("%d days", late/(24*time.Hour))
 	case late >= 2*time.Hour:

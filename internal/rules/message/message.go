@@ -188,19 +188,23 @@ func applyTransition(e *Event, item *v1alpha1.WorkItem, in *v1alpha1.Intent) {
 	case v1alpha1.TransitionReminder:
 		e.Type = TypeReminder
 	case v1alpha1.TransitionRepeated:
-		e.Type, e.Data.Cause = TypeRepeated, string(in.Cause)
+		e.Type = TypeRepeated
+		e.Data.Cause = string(in.Cause)
 	case v1alpha1.TransitionAcknowledged:
 		e.Type = TypeAcknowledged
 		if ack := item.Spec.Acknowledgement; ack != nil {
-			e.Data.AcknowledgedBy, e.Data.AcknowledgementNote = toValidUTF8(ack.By), toValidUTF8(ack.Note)
+			e.Data.AcknowledgedBy = toValidUTF8(ack.By)
+			e.Data.AcknowledgementNote = toValidUTF8(ack.Note)
 			e.Data.AcknowledgedUntil = apiutil.FormatTimestamp(ack.Until)
 		}
 	case v1alpha1.TransitionCleared:
 		if in.Cleared != nil {
-			e.Type, e.Data.Reason = TypeCleared, string(in.Cleared.Reason)
+			e.Type = TypeCleared
+			e.Data.Reason = string(in.Cleared.Reason)
 		}
-		if c := item.Spec.Completion; e.Data.Reason == string(v1alpha1.ClearCompleted) && isCurrentCompletion(item) {
-			e.Data.CompletedBy, e.Data.CompletionNote = toValidUTF8(c.By), toValidUTF8(c.Note)
+		if e.Data.Reason == string(v1alpha1.ClearCompleted) && isCurrentCompletion(item) {
+			e.Data.CompletedBy = toValidUTF8(item.Spec.Completion.By)
+			e.Data.CompletionNote = toValidUTF8(item.Spec.Completion.Note)
 			e.isRenewed = apiutil.IsRenewed(item)
 		}
 	case v1alpha1.TransitionOverdue:
@@ -221,8 +225,15 @@ func findIncidentKey(item *v1alpha1.WorkItem, in *v1alpha1.Intent) string {
 // isCurrentCompletion reports whether spec.completion is set and is not left over from an earlier due time or from
 // before the item was reopened.
 func isCurrentCompletion(item *v1alpha1.WorkItem) bool {
-	c := item.Spec.Completion
-	return c != nil && (!c.DueTime.Before(item.CurrentDueTime()) || apiutil.IsRenewed(item)) && !c.Time.Before(item.Status.OccurrenceTime)
+	completion := item.Spec.Completion
+	if completion == nil {
+		return false
+	}
+	if completion.DueTime.Before(item.CurrentDueTime()) && !apiutil.IsRenewed(item) {
+		return false // The due time has moved on, and not because this completion renewed the item.
+	}
+	isOverdueAgain := completion.Time.Before(item.Status.OccurrenceTime)
+	return !isOverdueAgain
 }
 
 // IsFollowUp reports whether the event only updates earlier ones and needs no action.
@@ -268,20 +279,23 @@ func convertLinks(item *v1alpha1.WorkItem) []Link {
 // current occurrence it relies on the status, because the user may have changed dueTime since.
 func missedDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (due, snoozed *metav1.Time) {
 	due = item.CurrentDueTime()
-	overdueTime := item.Status.OverdueTime
-	switch {
-	case in.Transition == v1alpha1.TransitionReminder:
-	case in.Transition == v1alpha1.TransitionCleared:
-		if in.Cleared != nil && in.Cleared.Reason == v1alpha1.ClearSnoozed {
-			snoozed = item.Spec.SnoozedUntil
-		}
-	case in.Occurrence != item.Status.Occurrence || overdueTime == nil:
-	case due != nil && due.Before(overdueTime) && overdueTime.Equal(item.Spec.SnoozedUntil):
-		snoozed = overdueTime
-	default:
-		due = overdueTime
+	if in.Transition == v1alpha1.TransitionReminder {
+		return due, nil // Nothing has been missed yet.
 	}
-	return due, snoozed
+	if in.Transition == v1alpha1.TransitionCleared {
+		if in.Cleared != nil && in.Cleared.Reason == v1alpha1.ClearSnoozed {
+			return due, item.Spec.SnoozedUntil
+		}
+		return due, nil
+	}
+	overdueTime := item.Status.OverdueTime
+	if in.Occurrence != item.Status.Occurrence || overdueTime == nil {
+		return due, nil // The status does not describe the intent's occurrence.
+	}
+	if due != nil && due.Before(overdueTime) && overdueTime.Equal(item.Spec.SnoozedUntil) {
+		return due, overdueTime // The item became overdue when its snooze ended.
+	}
+	return overdueTime, nil
 }
 
 // JSON returns the event in the CloudEvents JSON format. The result is valid JSON for any user input.
@@ -311,7 +325,7 @@ func JSON(value any) (string, error) {
 // ParseEventTime returns the time of a JSON-encoded event. ok is false if body has no valid time.
 func ParseEventTime(body string) (at time.Time, ok bool) {
 	var e Event
-	if json.Unmarshal([]byte(body), &e) != nil {
+	if err := json.Unmarshal([]byte(body), &e); err != nil {
 		return time.Time{}, false
 	}
 	at, err := time.Parse(time.RFC3339, e.Time)

@@ -59,25 +59,49 @@ type Action struct {
 // Notice returns the human-readable form of the event. If Text is set, the result contains only that text, the cluster
 // and the links.
 func (e Event) Notice() Notice {
-	n := Notice{Headline: cmp.Or(collapseSpace(e.Data.Headline), e.defaultHeadline()), State: e.describeState(), Title: e.describeItem()}
-	cluster, object := Fact{"Cluster", e.Data.Cluster}, e.Data.Namespace+"/"+e.Data.Name
+	n := Notice{
+		Headline: cmp.Or(collapseSpace(e.Data.Headline), e.defaultHeadline()),
+		State:    e.describeState(),
+		Title:    e.describeItem(),
+	}
+	cluster := Fact{"Cluster", e.Data.Cluster}
+	object := e.Data.Namespace + "/" + e.Data.Name
 	switch {
 	case e.Text != "":
 		headline, rest, _ := strings.Cut(strings.TrimSpace(e.Text), "\n")
 		headline = collapseSpace(headline)
-		n = Notice{Headline: headline, Title: headline, Description: rest, Facts: dropEmpty(cluster), Links: e.links(), AnswerURL: e.Data.AnswerURL}
+		n = Notice{
+			Headline:    headline,
+			Title:       headline,
+			Description: rest,
+			Facts:       dropEmpty(cluster),
+			Links:       e.links(),
+			AnswerURL:   e.Data.AnswerURL,
+		}
 	case e.Type == TypeTest:
-		n.Description, n.Facts = e.Data.Description, dropEmpty(Fact{"Provider", object}, Fact{"Sent", formatTime(e.parseTime(e.Time))})
+		n.Description = e.Data.Description
+		n.Facts = dropEmpty(Fact{"Provider", object}, Fact{"Sent", formatTime(e.parseTime(e.Time))})
 	case e.isDigest():
-		n.Description, n.Facts, n.Links = e.Data.Description, dropEmpty(cluster), e.links()
+		n.Description = e.Data.Description
+		n.Facts = dropEmpty(cluster)
+		n.Links = e.links()
 	case e.IsFollowUp():
 		e.describeFollowUp(&n, cluster, Fact{"Work item", object})
 	default:
-		n.Due, n.Description = e.parseTime(e.Data.DueTime), e.Data.Description
-		n.Facts = dropEmpty(Fact{"Assignee", collapseSpace(e.Data.Assignee)}, Fact{"Priority", e.Data.Priority}, cluster, Fact{"Work item", object})
-		n.Links, n.Actions, n.AnswerURL = e.links(), e.listActions(), e.Data.AnswerURL
+		n.Due = e.parseTime(e.Data.DueTime)
+		n.Description = e.Data.Description
+		n.Facts = dropEmpty(
+			Fact{"Assignee", collapseSpace(e.Data.Assignee)},
+			Fact{"Priority", e.Data.Priority},
+			cluster,
+			Fact{"Work item", object},
+		)
+		n.Links = e.links()
+		n.Actions = e.listActions()
+		n.AnswerURL = e.Data.AnswerURL
 	}
-	n.Description = strings.TrimSpace(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(n.Description))
+	lineBreaks := strings.NewReplacer("\r\n", "\n", "\r", "\n")
+	n.Description = strings.TrimSpace(lineBreaks.Replace(n.Description))
 	if e.isDigest() {
 		n.Sections = splitSections(n.Description)
 	}
@@ -86,7 +110,9 @@ func (e Event) Notice() Notice {
 
 // describeFollowUp omits the item's details, which the recipients already have, unless it replaces their message.
 func (e Event) describeFollowUp(n *Notice, origin ...Fact) {
-	if e.Data.Reason == string(v1alpha1.ClearRescheduled) || (e.ReplacesMessage && !e.isRenewed) {
+	isRescheduled := e.Data.Reason == string(v1alpha1.ClearRescheduled)
+	repeatsDueTime := e.ReplacesMessage && !e.isRenewed // A renewed item shows its due time as "Next due" instead.
+	if isRescheduled || repeatsDueTime {
 		n.Due = e.parseTime(e.Data.DueTime)
 	}
 	if note := strings.TrimSpace(cmp.Or(e.Data.CompletionNote, e.Data.AcknowledgementNote)); note != "" {
@@ -105,7 +131,9 @@ func (e Event) describeFollowUp(n *Notice, origin ...Fact) {
 	if !e.ReplacesMessage {
 		return
 	}
-	n.Description, n.Links, n.AnswerURL = n.Description+"\n\n"+e.Data.Description, e.links(), e.Data.AnswerURL
+	n.Description += "\n\n" + e.Data.Description
+	n.Links = e.links()
+	n.AnswerURL = e.Data.AnswerURL
 	if e.Type == TypeAcknowledged {
 		n.Actions = e.listActions()
 	}
@@ -115,7 +143,8 @@ func (e Event) describeFollowUp(n *Notice, origin ...Fact) {
 // one line then replaces only the headline.
 func (e Event) WithBody() Event {
 	if text := strings.TrimSpace(e.Text); text != "" && !strings.Contains(text, "\n") {
-		e.Data.Headline, e.Text = text, ""
+		e.Data.Headline = text
+		e.Text = ""
 	}
 	return e
 }

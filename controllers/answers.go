@@ -21,9 +21,15 @@ func addAnswers(mgr ctrl.Manager, s Settings) error {
 		return nil
 	}
 	server := &answers.Server{Options: answers.Options{
-		Address: s.Options.AnswerAddress, Keys: newLinkKeyLoader(s.Options), Reader: mgr.GetAPIReader(), Writer: mgr.GetClient(),
-		ClusterName: s.Options.ClusterName, BoardURL: s.Options.BoardURL, AcknowledgeFor: s.Options.AnswerAcknowledgeFor,
-		Clock: s.Clock, Log: mgr.GetLogger().WithName("answers"),
+		Address:        s.Options.AnswerAddress,
+		Keys:           newLinkKeyLoader(s.Options),
+		Reader:         mgr.GetAPIReader(),
+		Writer:         mgr.GetClient(),
+		ClusterName:    s.Options.ClusterName,
+		BoardURL:       s.Options.BoardURL,
+		AcknowledgeFor: s.Options.AnswerAcknowledgeFor,
+		Clock:          s.Clock,
+		Log:            mgr.GetLogger().WithName("answers"),
 	}}
 	if err := mgr.Add(server); err != nil {
 		return fmt.Errorf("adding the answer page server: %w", err)

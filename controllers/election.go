@@ -30,7 +30,8 @@ func addElection(mgr ctrl.Manager, s Settings) (*leaderelection.Election, error)
 	lock := s.Lock
 	if lock == nil {
 		var err error
-		if lock, err = newLock(mgr, s.Options); err != nil {
+		lock, err = newLock(mgr, s.Options)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -66,17 +67,19 @@ func electionID(o options.Options) string {
 	if len(o.WatchNamespaces) == 0 {
 		return ElectionName
 	}
-	sum := sha256.Sum256([]byte(strings.Join(slices.Sorted(slices.Values(o.WatchNamespaces)), ",")))
+	namespaces := slices.Sorted(slices.Values(o.WatchNamespaces))
+	sum := sha256.Sum256([]byte(strings.Join(namespaces, ",")))
 	return hex.EncodeToString(sum[:4]) + "." + ElectionName
 }
 
 // electionNamespace returns the namespace of the leader election Lease. In a cluster it may be empty, and
 // controller-runtime uses the manager's own namespace. Outside a cluster it must be explicit.
 func electionNamespace(o options.Options) string {
-	switch {
-	case o.LeaderElectionNamespace != "" || os.Getenv("KUBERNETES_SERVICE_HOST") != "":
+	isInCluster := os.Getenv("KUBERNETES_SERVICE_HOST") != ""
+	if o.LeaderElectionNamespace != "" || isInCluster {
 		return o.LeaderElectionNamespace
-	case len(o.WatchNamespaces) > 0:
+	}
+	if len(o.WatchNamespaces) > 0 {
 		return o.WatchNamespaces[0]
 	}
 	return metav1.NamespaceDefault

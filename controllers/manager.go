@@ -74,10 +74,13 @@ func ManagerOptions(o options.Options) ctrl.Options {
 func metricsOptions(o options.Options) metricsserver.Options {
 	opts := metricsserver.Options{BindAddress: o.MetricsAddress}
 	if o.MetricsSecure {
-		opts.SecureServing, opts.CertDir, opts.FilterProvider = true, o.MetricsCertDir, auth.NewMetricsFilter
+		opts.SecureServing = true
+		opts.CertDir = o.MetricsCertDir
+		opts.FilterProvider = auth.NewMetricsFilter
 		opts.TLSOpts = []func(*tls.Config){func(c *tls.Config) {
+			c.MinVersion = tls.VersionTLS12
 			// Scrapes do not need HTTP/2, whose streams are cheap for a client to open and expensive to serve.
-			c.MinVersion, c.NextProtos = tls.VersionTLS12, []string{"http/1.1"}
+			c.NextProtos = []string{"http/1.1"}
 		}}
 	}
 	return opts

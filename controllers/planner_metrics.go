@@ -22,23 +22,30 @@ func Idle(reader client.Reader, o options.Options) metrics.PlannerCollector {
 	return metrics.PlannerCollector{Count: func() map[metrics.NotReadyLabels]int {
 		ctx, cancel := context.WithTimeout(context.Background(), metrics.ScrapeTimeout)
 		defer cancel()
-		var (
-			schedules v1alpha1.WorkItemScheduleList
-			sources   v1alpha1.WorkItemSourceList
-		)
-		if (o.Runs(options.Schedule) && reader.List(ctx, &schedules, client.UnsafeDisableDeepCopy) != nil) ||
-			(o.Runs(options.Source) && reader.List(ctx, &sources, client.UnsafeDisableDeepCopy) != nil) {
-			return nil
+		var schedules v1alpha1.WorkItemScheduleList
+		if o.Runs(options.Schedule) {
+			if err := reader.List(ctx, &schedules, client.UnsafeDisableDeepCopy); err != nil {
+				return nil
+			}
+		}
+		var sources v1alpha1.WorkItemSourceList
+		if o.Runs(options.Source) {
+			if err := reader.List(ctx, &sources, client.UnsafeDisableDeepCopy); err != nil {
+				return nil
+			}
 		}
 		counts := map[metrics.NotReadyLabels]int{}
 		for i := range schedules.Items {
-			if reason := notReadyReason(schedules.Items[i].Status.Conditions); reason != "" {
-				counts[metrics.NotReadyLabels{Kind: v1alpha1.KindWorkItemSchedule, Namespace: schedules.Items[i].Namespace, Reason: reason}]++
+			schedule := &schedules.Items[i]
+			if reason := notReadyReason(schedule.Status.Conditions); reason != "" {
+				counts[metrics.NotReadyLabels{Kind: v1alpha1.KindWorkItemSchedule, Namespace: schedule.Namespace, Reason: reason}]++
 			}
 		}
 		for i := range sources.Items {
 			st := &sources.Items[i].Status
-			if reason := notReadyReason(st.Conditions); reason != "" && (reason != v1alpha1.ReasonKindNotInstalled || st.Objects > 0) {
+			reason := notReadyReason(st.Conditions)
+			wasNeverInstalled := reason == v1alpha1.ReasonKindNotInstalled && st.Objects <= 0
+			if reason != "" && !wasNeverInstalled {
 				counts[metrics.NotReadyLabels{Kind: v1alpha1.KindWorkItemSource, Reason: reason}]++
 			}
 		}

@@ -75,7 +75,8 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 		return err
 	}
 	if s.Options.Runs(options.WorkItem) {
-		r := workitem.New(mgr.GetClient(), mgr.GetAPIReader(), s.Clock, kube.NewRecorder(mgr.GetEventRecorder("workitem-controller")), providers)
+		events := kube.NewRecorder(mgr.GetEventRecorder("workitem-controller"))
+		r := workitem.New(mgr.GetClient(), mgr.GetAPIReader(), s.Clock, events, providers)
 		r.LinkTo(s.Options.AnswerURL)
 		r.SetBoardURL(s.Options.BoardURL)
 		r.SetClusterName(s.Options.ClusterName)
@@ -108,13 +109,21 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	resolver.UseProxy(s.Options.Proxy.Parsed)
 	resolver.UseTransport(s.Transport)
 	health := providerstate.NewStore()
-	if err := provider.New(mgr.GetClient(), providers, resolver, health, s.Clock).SetupWithManager(mgr); err != nil {
+	providerReconciler := provider.New(mgr.GetClient(), providers, resolver, health, s.Clock)
+	if err := providerReconciler.SetupWithManager(mgr); err != nil {
 		return fmt.Errorf("setting up the provider controller: %w", err)
 	}
 	dispatcherOpts := dispatcher.Options{
-		Client: mgr.GetClient(), API: mgr.GetAPIReader(), Clock: s.Clock,
-		Events: kube.NewRecorder(mgr.GetEventRecorder("workitem-dispatcher")), Identity: s.Identity,
-		Resolver: resolver, Pauses: health, Providers: providers, Grace: s.Options.GracePeriod, BoardURL: s.Options.BoardURL,
+		Client:    mgr.GetClient(),
+		API:       mgr.GetAPIReader(),
+		Clock:     s.Clock,
+		Events:    kube.NewRecorder(mgr.GetEventRecorder("workitem-dispatcher")),
+		Identity:  s.Identity,
+		Resolver:  resolver,
+		Pauses:    health,
+		Providers: providers,
+		Grace:     s.Options.GracePeriod,
+		BoardURL:  s.Options.BoardURL,
 	}
 	if s.Options.AnswerKeyDir != "" {
 		dispatcherOpts.LinkKeys = newLinkKeyLoader(s.Options)
@@ -143,14 +152,16 @@ func addProviders(mgr ctrl.Manager, o options.Options) (*sharing.Providers, erro
 // from their dates.
 func addPlanner(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	if s.Options.Runs(options.Schedule) {
-		r := schedule.New(mgr.GetClient(), mgr.GetAPIReader(), s.Clock, kube.NewRecorder(mgr.GetEventRecorder("workitem-schedules")))
+		events := kube.NewRecorder(mgr.GetEventRecorder("workitem-schedules"))
+		r := schedule.New(mgr.GetClient(), mgr.GetAPIReader(), s.Clock, events)
 		r.SetDigestNamespaces(s.Options.DigestNamespaces)
 		if err := r.SetupWithManager(ctx, mgr, nil); err != nil {
 			return fmt.Errorf("setting up the schedule controller: %w", err)
 		}
 	}
 	if s.Options.Runs(options.Source) {
-		r := source.New(mgr, s.Clock, kube.NewRecorder(mgr.GetEventRecorder("workitem-sources")))
+		events := kube.NewRecorder(mgr.GetEventRecorder("workitem-sources"))
+		r := source.New(mgr, s.Clock, events)
 		r.SetReadTLSSecrets(s.Options.ReadTLSSecrets)
 		if err := r.SetupWithManager(ctx, mgr, nil); err != nil {
 			return fmt.Errorf("setting up the source controller: %w", err)

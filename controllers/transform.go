@@ -57,10 +57,14 @@ func transformForCache(in any) (any, error) {
 	return obj, nil
 }
 
-// listCachedAnnotations adds the annotations that a schedule or a source maintains on its items.
+// listCachedAnnotations returns cachedAnnotations and, for an item of a schedule or a source, the annotations that these
+// maintain on it.
 func listCachedAnnotations(obj client.Object) []string {
 	item, ok := obj.(*v1alpha1.WorkItem)
-	if !ok || (item.Labels[v1alpha1.LabelSchedule] == "" && item.Labels[v1alpha1.LabelSource] == "") {
+	if !ok {
+		return cachedAnnotations
+	}
+	if item.Labels[v1alpha1.LabelSchedule] == "" && item.Labels[v1alpha1.LabelSource] == "" {
 		return cachedAnnotations
 	}
 	return slices.Concat(cachedAnnotations, apiutil.ListPruningAnnotations(), datesource.ListAppliedAnnotations(item))
@@ -69,19 +73,25 @@ func listCachedAnnotations(obj client.Object) []string {
 // The compact functions change no value. They share the memory of values that many objects have.
 
 func compactItem(item *v1alpha1.WorkItem) {
-	item.Status.Conditions, item.Status.Notifications = shrink(item.Status.Conditions), shrink(item.Status.Notifications)
+	item.Status.Conditions = shrink(item.Status.Conditions)
+	item.Status.Notifications = shrink(item.Status.Notifications)
 	item.Spec.Escalations = shrink(item.Spec.Escalations)
 	compactMetadata(item, &item.ObjectMeta)
 	compactConditions(item.Status.Conditions)
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
-		in.Transition, in.ProviderName, in.Phase = intern(in.Transition), intern(in.ProviderName), intern(in.Phase)
+		in.Transition = intern(in.Transition)
+		in.ProviderName = intern(in.ProviderName)
+		in.Phase = intern(in.Phase)
 	}
 	if history := item.Status.History; history != nil {
-		history.Actions, history.Deliveries = shrink(history.Actions), shrink(history.Deliveries)
+		history.Actions = shrink(history.Actions)
+		history.Deliveries = shrink(history.Deliveries)
 		for i := range history.Deliveries {
 			d := &history.Deliveries[i]
-			d.Transition, d.ProviderName, d.Result = intern(d.Transition), intern(d.ProviderName), intern(d.Result)
+			d.Transition = intern(d.Transition)
+			d.ProviderName = intern(d.ProviderName)
+			d.Result = intern(d.Result)
 		}
 	}
 }
@@ -90,14 +100,18 @@ func compactOutbox(ob *v1alpha1.NotificationOutbox) {
 	compactMetadata(ob, &ob.ObjectMeta)
 	compactConditions(ob.Status.Conditions)
 	spec := &ob.Spec
-	spec.Transition, spec.ProviderName, spec.Payload.Format = intern(spec.Transition), intern(spec.ProviderName), intern(spec.Payload.Format)
+	spec.Transition = intern(spec.Transition)
+	spec.ProviderName = intern(spec.ProviderName)
+	spec.Payload.Format = intern(spec.Payload.Format)
 	ob.Status.Phase = intern(ob.Status.Phase)
 	if ob.Status.SentTime.Equal(ob.Status.FinishedTime) {
 		ob.Status.SentTime = ob.Status.FinishedTime
 	}
-	spec.WorkItemRef.Name, spec.WorkItemRef.UID = intern(spec.WorkItemRef.Name), intern(spec.WorkItemRef.UID)
+	spec.WorkItemRef.Name = intern(spec.WorkItemRef.Name)
+	spec.WorkItemRef.UID = intern(spec.WorkItemRef.UID)
 	if owner := metav1.GetControllerOfNoCopy(ob); owner != nil {
-		owner.Name, owner.UID = intern(owner.Name), intern(owner.UID)
+		owner.Name = intern(owner.Name)
+		owner.UID = intern(owner.UID)
 	}
 }
 
@@ -116,8 +130,9 @@ func compactMetadata(obj client.Object, m *metav1.ObjectMeta) {
 	m.Namespace = intern(m.Namespace)
 	for i := range m.OwnerReferences {
 		owner := &m.OwnerReferences[i]
-		owner.APIVersion, owner.Kind = intern(owner.APIVersion), intern(owner.Kind)
-		if owner.Name == m.Name { // A Lease has the name of its outbox.
+		owner.APIVersion = intern(owner.APIVersion)
+		owner.Kind = intern(owner.Kind)
+		if owner.Name == m.Name { // A Lease has the name of its outbox, so the two can share one string.
 			owner.Name = m.Name
 		}
 	}
@@ -126,7 +141,9 @@ func compactMetadata(obj client.Object, m *metav1.ObjectMeta) {
 func compactConditions(conditions []metav1.Condition) {
 	for i := range conditions {
 		c := &conditions[i]
-		c.Type, c.Status, c.Reason = intern(c.Type), intern(c.Status), intern(c.Reason)
+		c.Type = intern(c.Type)
+		c.Status = intern(c.Status)
+		c.Reason = intern(c.Reason)
 	}
 }
 

@@ -45,7 +45,13 @@ type backlog struct {
 }
 
 func newBacklog(reader client.Reader, providers *sharing.Providers, clk clock.WithTicker) *backlog {
-	return &backlog{reader: reader, providers: providers, clock: clk, changes: make(chan event.TypedGenericEvent[*v1alpha1.NotificationProvider]), needsUpdate: map[types.NamespacedName]bool{}}
+	return &backlog{
+		reader:      reader,
+		providers:   providers,
+		clock:       clk,
+		changes:     make(chan event.TypedGenericEvent[*v1alpha1.NotificationProvider]),
+		needsUpdate: map[types.NamespacedName]bool{},
+	}
 }
 
 // Start implements manager.Runnable.
@@ -73,7 +79,8 @@ func (b *backlog) refresh(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	counts, now := map[types.NamespacedName]*v1alpha1.ProviderWaiting{}, b.clock.Now()
+	counts := map[types.NamespacedName]*v1alpha1.ProviderWaiting{}
+	now := b.clock.Now()
 	for _, ob := range outboxes {
 		since := outbox.EnqueueTime(ob)
 		if !outbox.IsBacklog(ob) || now.Sub(since.Time) < backlogMinAge {
@@ -100,11 +107,13 @@ func (b *backlog) refresh(ctx context.Context) error {
 	}
 	for i := range list.Items {
 		p := &list.Items[i]
-		if computeWaitingStatus(p, counts[client.ObjectKeyFromObject(p)], now) == p.Status.Waiting {
+		key := client.ObjectKeyFromObject(p)
+		isUpToDate := computeWaitingStatus(p, counts[key], now) == p.Status.Waiting
+		if isUpToDate {
 			continue
 		}
 		b.mu.Lock()
-		b.needsUpdate[client.ObjectKeyFromObject(p)] = true
+		b.needsUpdate[key] = true
 		b.mu.Unlock()
 		select {
 		case b.changes <- event.TypedGenericEvent[*v1alpha1.NotificationProvider]{Object: p}:
@@ -136,14 +145,18 @@ func (b *backlog) takeWaitingStatus(p *v1alpha1.NotificationProvider, now time.T
 	return computeWaitingStatus(p, b.counts[key], now)
 }
 
-// computeWaitingStatus returns status.waiting for a count. It keeps the stored value until that is off by more than 25%
-// or its estimated end has passed.
+// computeWaitingStatus returns status.waiting for a count. It returns the stored pointer, which callers can compare,
+// until that value is off by more than 25% or its estimated end has passed.
 func computeWaitingStatus(p *v1alpha1.NotificationProvider, count *v1alpha1.ProviderWaiting, now time.Time) *v1alpha1.ProviderWaiting {
 	reported := p.Status.Waiting
 	if count == nil {
 		return nil
 	}
-	isClose := reported != nil && 4*math.Abs(float64(reported.Notifications-count.Notifications)) <= float64(reported.Notifications)
+	isClose := false
+	if reported != nil {
+		difference := math.Abs(float64(reported.Notifications - count.Notifications))
+		isClose = difference <= 0.25*float64(reported.Notifications)
+	}
 	if isClose && (reported.Until == nil || now.Before(reported.Until.Time)) {
 		return reported
 	}

@@ -40,14 +40,23 @@ func newVersionSkew() *versionSkew {
 // remainingOverwriteBackoff returns how long to postpone writing next if an older replica has overwritten an equivalent
 // status. Each write triggers a reconciliation in the other replica, so without a backoff the two would overwrite each
 // other in a tight loop. A result of zero or less means that the write can proceed.
-func (s *versionSkew) remainingOverwriteBackoff(provider *v1alpha1.NotificationProvider, next v1alpha1.NotificationProviderStatus, now time.Time) time.Duration {
+func (s *versionSkew) remainingOverwriteBackoff(
+	provider *v1alpha1.NotificationProvider, next v1alpha1.NotificationProviderStatus, now time.Time,
+) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	last, ok := s.writes[provider.UID]
-	isFromOlderVersion := isCorrectionDropped(provider) || isAddressRejectedByOlderVersion(provider, next) ||
+	if !ok {
+		return 0 // This replica has written nothing that another could have overwritten.
+	}
+	isFromOlderVersion := isCorrectionDropped(provider) ||
+		isAddressRejectedByOlderVersion(provider, next) ||
 		isHostAcceptedByOlderVersion(provider, next)
-	if !ok || !isFromOlderVersion || !isEquivalentStatus(&last.status, &next) {
+	if !isFromOlderVersion {
 		return 0
+	}
+	if !isEquivalentStatus(&last.status, &next) {
+		return 0 // The facts have changed since the last write.
 	}
 	return overwriteBackoff - now.Sub(last.at)
 }
@@ -63,23 +72,29 @@ func isCorrectionDropped(provider *v1alpha1.NotificationProvider) bool {
 // addresses that it cannot parse. This check can be removed when upgrades from 0e26efe are no longer supported.
 func isAddressRejectedByOlderVersion(provider *v1alpha1.NotificationProvider, next v1alpha1.NotificationProviderStatus) bool {
 	return provider.Spec.Type == v1alpha1.ProviderEmail &&
-		readyCondition(provider.Status).Reason == v1alpha1.ReasonSecretInvalid && readyCondition(next).Reason != v1alpha1.ReasonSecretInvalid
+		readyCondition(provider.Status).Reason == v1alpha1.ReasonSecretInvalid &&
+		readyCondition(next).Reason != v1alpha1.ReasonSecretInvalid
 }
 
 // isHostAcceptedByOlderVersion recognizes a status written by 3b38408, which does not check spec.email.host. This check
 // can be removed when upgrades from 3b38408 are no longer supported.
 func isHostAcceptedByOlderVersion(provider *v1alpha1.NotificationProvider, next v1alpha1.NotificationProviderStatus) bool {
 	return provider.Spec.Type == v1alpha1.ProviderEmail &&
-		readyCondition(provider.Status).Reason != v1alpha1.ReasonSpecInvalid && readyCondition(next).Reason == v1alpha1.ReasonSpecInvalid
+		readyCondition(provider.Status).Reason != v1alpha1.ReasonSpecInvalid &&
+		readyCondition(next).Reason == v1alpha1.ReasonSpecInvalid
 }
 
 // isEquivalentStatus compares the Ready condition (without its timestamp and message), the observed generation, the guarantee, the
 // pause and the correction of two statuses.
 func isEquivalentStatus(a, b *v1alpha1.NotificationProviderStatus) bool {
-	one, other := readyCondition(*a), readyCondition(*b)
-	return one.Status == other.Status && one.Reason == other.Reason &&
-		a.ObservedGeneration == b.ObservedGeneration && a.Guarantee == b.Guarantee &&
-		equality.Semantic.DeepEqual(a.Pause, b.Pause) && equality.Semantic.DeepEqual(a.Correction, b.Correction)
+	readyA := readyCondition(*a)
+	readyB := readyCondition(*b)
+	return readyA.Status == readyB.Status &&
+		readyA.Reason == readyB.Reason &&
+		a.ObservedGeneration == b.ObservedGeneration &&
+		a.Guarantee == b.Guarantee &&
+		equality.Semantic.DeepEqual(a.Pause, b.Pause) &&
+		equality.Semantic.DeepEqual(a.Correction, b.Correction)
 }
 
 func (s *versionSkew) recordWrite(provider *v1alpha1.NotificationProvider, now time.Time) {

@@ -27,9 +27,12 @@ func observeCorrection(f Facts) *v1alpha1.ProviderCorrection {
 	if observed.RetryNow == "" {
 		observed.RetryNow = last.RetryNow // Removing the annotation does not request a retry.
 	}
+	isSpecChanged := observed.Generation != last.Generation
+	isRetryRequested := observed.RetryNow != last.RetryNow
 	// Secrets that the receiver has already rejected do not count as a configuration change.
 	isAlreadyRejected := f.Pause != nil && f.Pause.Generation == observed.Generation && f.Pause.Secrets == observed.Secrets
-	if observed.Generation != last.Generation || observed.RetryNow != last.RetryNow || (observed.Secrets != last.Secrets && !isAlreadyRejected) {
+	hasNewSecrets := observed.Secrets != last.Secrets && !isAlreadyRejected
+	if isSpecChanged || isRetryRequested || hasNewSecrets {
 		observed.Time = providerhealth.NextConfigChange(f.Provider, f.Now)
 	}
 	return observed
@@ -57,5 +60,6 @@ func initialCorrection(f Facts, generation int64) v1alpha1.ProviderCorrection {
 }
 
 func retryNowValue(provider *v1alpha1.NotificationProvider) string {
-	return apiutil.Truncate(strings.ToValidUTF8(provider.Annotations[v1alpha1.AnnotationRetryNow], ""), maxRetryNowBytes)
+	value := strings.ToValidUTF8(provider.Annotations[v1alpha1.AnnotationRetryNow], "")
+	return apiutil.Truncate(value, maxRetryNowBytes)
 }

@@ -68,11 +68,18 @@ type Reconciler struct {
 }
 
 // New returns a Reconciler.
-func New(c client.Client, known *sharing.Providers, resolver *endpoint.Resolver, health *providerstate.Store, clk clock.WithTicker) *Reconciler {
+func New(
+	c client.Client, known *sharing.Providers, resolver *endpoint.Resolver, health *providerstate.Store, clk clock.WithTicker,
+) *Reconciler {
 	return &Reconciler{
-		client: c, resolver: resolver, health: health, clock: clk, backlog: newBacklog(c, known, clk),
-		uids: map[types.NamespacedName]types.UID{}, pollingSince: map[types.UID]time.Time{},
-		skew: newVersionSkew(),
+		client:       c,
+		resolver:     resolver,
+		health:       health,
+		clock:        clk,
+		backlog:      newBacklog(c, known, clk),
+		uids:         map[types.NamespacedName]types.UID{},
+		pollingSince: map[types.UID]time.Time{},
+		skew:         newVersionSkew(),
 	}
 }
 
@@ -81,11 +88,12 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 	if err := mgr.Add(r.backlog); err != nil {
 		return fmt.Errorf("adding the backlog counter: %w", err)
 	}
+	enqueue := &handler.TypedEnqueueRequestForObject[*v1alpha1.NotificationProvider]{}
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("notificationprovider").
 		For(&v1alpha1.NotificationProvider{}).
-		WatchesRawSource(source.Channel(r.health.Changes(), &handler.TypedEnqueueRequestForObject[*v1alpha1.NotificationProvider]{})).
-		WatchesRawSource(source.Channel(r.backlog.changes, &handler.TypedEnqueueRequestForObject[*v1alpha1.NotificationProvider]{})).
+		WatchesRawSource(source.Channel(r.health.Changes(), enqueue)).
+		WatchesRawSource(source.Channel(r.backlog.changes, enqueue)).
 		WithOptions(kube.WithoutLeaderElection(kube.ControllerOptions(workers))).
 		Complete(r)
 }
@@ -117,9 +125,19 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		problem = &endpoint.Problem{Reason: v1alpha1.ReasonExpressionInvalid, Message: err.Error()}
 	}
 	lastPause := r.health.Health(provider).Pause
+	remembered := r.skew.rememberCorrection(provider)
+	failed := r.health.ExpressionFailure(provider)
+	waiting := r.backlog.takeWaitingStatus(provider, now)
 	facts := Facts{
-		Provider: provider, Now: now, Pause: lastPause, Secrets: ep.Secrets, Problem: problem, Remembered: r.skew.rememberCorrection(provider),
-		Failed: r.health.ExpressionFailure(provider), Waiting: r.backlog.takeWaitingStatus(provider, now), Sender: ep.Sender,
+		Provider:   provider,
+		Now:        now,
+		Pause:      lastPause,
+		Sender:     ep.Sender,
+		Secrets:    ep.Secrets,
+		Failed:     failed,
+		Problem:    problem,
+		Waiting:    waiting,
+		Remembered: remembered,
 	}
 	status := Next(facts)
 	r.messages.KeepRewordings(provider.UID, provider.Status.Conditions, status.Conditions)
@@ -132,7 +150,12 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return r.requeueResult(provider, facts, status), nil
 }
 
-func (r *Reconciler) writeStatus(ctx context.Context, provider *v1alpha1.NotificationProvider, status v1alpha1.NotificationProviderStatus, lastPause *v1alpha1.ProviderPause) error {
+func (r *Reconciler) writeStatus(
+	ctx context.Context,
+	provider *v1alpha1.NotificationProvider,
+	status v1alpha1.NotificationProviderStatus,
+	lastPause *v1alpha1.ProviderPause,
+) error {
 	if equality.Semantic.DeepEqual(status, provider.Status) {
 		r.health.MarkWritten(provider, lastPause)
 		return nil
@@ -147,11 +170,14 @@ func (r *Reconciler) writeStatus(ctx context.Context, provider *v1alpha1.Notific
 	r.messages.RecordWrite(provider.UID, provider.Status.Conditions, status.Conditions)
 	r.health.MarkWritten(updated, lastPause)
 	ready := readyCondition(status)
-	logf.FromContext(ctx).Info("Updated status of NotificationProvider", "ready", ready.Status, "reason", ready.Reason, "guarantee", status.Guarantee)
+	logf.FromContext(ctx).Info("Updated status of NotificationProvider",
+		"ready", ready.Status, "reason", ready.Reason, "guarantee", status.Guarantee)
 	return nil
 }
 
-func (r *Reconciler) handleWriteError(ctx context.Context, provider *v1alpha1.NotificationProvider, err error) (ctrl.Result, error) {
+func (r *Reconciler) handleWriteError(
+	ctx context.Context, provider *v1alpha1.NotificationProvider, err error,
+) (ctrl.Result, error) {
 	switch {
 	case apierrors.IsNotFound(err):
 		return ctrl.Result{}, nil
@@ -166,23 +192,45 @@ func (r *Reconciler) handleWriteError(ctx context.Context, provider *v1alpha1.No
 
 // requeueResult returns when to requeue the provider: at the next poll while a changed Secret could help, at the end of
 // a pause that the receiver requested, and otherwise never.
-func (r *Reconciler) requeueResult(provider *v1alpha1.NotificationProvider, facts Facts, status v1alpha1.NotificationProviderStatus) ctrl.Result {
-	pause, result := status.Pause, ctrl.Result{}
-	needsFix := pause != nil && providerhealth.NeedsFix(pause)
-	hasSecretProblem := facts.Problem != nil && facts.Problem.Reason != v1alpha1.ReasonExpressionInvalid && facts.Problem.Reason != v1alpha1.ReasonSpecInvalid
-	if hasSecretProblem || (endpoint.HasSecrets(provider) && (needsFix || r.health.HasRetries(provider.UID))) {
+func (r *Reconciler) requeueResult(
+	provider *v1alpha1.NotificationProvider, facts Facts, status v1alpha1.NotificationProviderStatus,
+) ctrl.Result {
+	var result ctrl.Result
+	pause := status.Pause
+	if r.shouldPollSecrets(provider, facts.Problem, pause) {
 		result.RequeueAfter = r.nextSecretPoll(provider.UID, facts.Now)
 	} else {
 		r.mu.Lock()
 		delete(r.pollingSince, provider.UID)
 		r.mu.Unlock()
 	}
-	if pause != nil && !needsFix && pause.Until != nil {
-		if left := max(pause.Until.Sub(facts.Now), time.Millisecond); result.RequeueAfter == 0 || left < result.RequeueAfter {
-			result.RequeueAfter = left
-		}
+	if pause == nil || providerhealth.NeedsFix(pause) || pause.Until == nil {
+		return result // No pause ends by itself.
+	}
+	left := max(pause.Until.Sub(facts.Now), time.Millisecond) // A delay of zero would not requeue.
+	if result.RequeueAfter == 0 || left < result.RequeueAfter {
+		result.RequeueAfter = left
 	}
 	return result
+}
+
+// shouldPollSecrets reports whether a changed Secret could help the provider. Secrets are not watched.
+func (r *Reconciler) shouldPollSecrets(
+	provider *v1alpha1.NotificationProvider, problem *endpoint.Problem, pause *v1alpha1.ProviderPause,
+) bool {
+	if problem != nil {
+		isInSpec := problem.Reason == v1alpha1.ReasonExpressionInvalid || problem.Reason == v1alpha1.ReasonSpecInvalid
+		if !isInSpec {
+			return true // A Secret is missing, unreadable or invalid.
+		}
+	}
+	if !endpoint.HasSecrets(provider) {
+		return false
+	}
+	if pause != nil && providerhealth.NeedsFix(pause) {
+		return true // The fix may be a new token, for example.
+	}
+	return r.health.HasRetries(provider.UID)
 }
 
 // nextSecretPoll returns the delay until the provider's Secrets are read again.

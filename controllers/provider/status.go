@@ -77,29 +77,37 @@ func shouldKeepPause(f Facts, correction *v1alpha1.ProviderCorrection) bool {
 // Reconciling or Stalled.
 func computeReadiness(f Facts, pause *v1alpha1.ProviderPause) (ready metav1.Condition, abnormalType string) {
 	ready = metav1.Condition{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse}
-	switch {
-	case f.Provider.Spec.Suspend:
+	if f.Provider.Spec.Suspend {
 		// Suspension is the desired state, so tools that wait for Ready must not block on it.
-		ready.Status, ready.Reason = metav1.ConditionTrue, v1alpha1.ReasonSuspended
+		ready.Status = metav1.ConditionTrue
+		ready.Reason = v1alpha1.ReasonSuspended
 		ready.Message = "spec.suspend is set: notifications are queued until the provider is resumed"
 		return ready, ""
-	case f.Problem != nil:
-		ready.Reason, ready.Message = f.Problem.Reason, f.Problem.Message
+	}
+	if f.Problem != nil {
+		ready.Reason = f.Problem.Reason
+		ready.Message = f.Problem.Message
 		if f.Problem.Reason == v1alpha1.ReasonSecretNotFound {
 			return ready, v1alpha1.ConditionReconciling
 		}
 		return ready, v1alpha1.ConditionStalled
-	case pause != nil && providerhealth.NeedsFix(pause):
-		ready.Reason, ready.Message = pause.Reason, pause.Message
+	}
+	if pause != nil && providerhealth.NeedsFix(pause) {
+		ready.Reason = pause.Reason
+		ready.Message = pause.Message
 		return ready, v1alpha1.ConditionStalled
 	}
-	ready.Status, ready.Reason, ready.Message = metav1.ConditionTrue, v1alpha1.ReasonReconciled, "the provider is ready to send notifications"
+	ready.Status = metav1.ConditionTrue
+	ready.Reason = v1alpha1.ReasonReconciled
+	ready.Message = "the provider is ready to send notifications"
 	if warnings := provider.ListWarnings(f.Provider, f.Sender); len(warnings) > 0 {
-		ready.Reason, ready.Message = warnings[0].Reason, warnings[0].Message
+		ready.Reason = warnings[0].Reason
+		ready.Message = warnings[0].Message
 	}
 	if c, invalid := quietHoursCondition(f); invalid {
 		// The provider stays Ready because notifications are still sent. kubectl get shows the reason.
-		ready.Reason, ready.Message = v1alpha1.ReasonQuietHoursInvalid, "the provider is ready to send notifications, but "+c.Message
+		ready.Reason = v1alpha1.ReasonQuietHoursInvalid
+		ready.Message = "the provider is ready to send notifications, but " + c.Message
 	}
 	return ready, ""
 }
@@ -119,15 +127,16 @@ func setConditions(st *v1alpha1.NotificationProviderStatus, f Facts, ready metav
 		set(metav1.Condition{Type: k, Status: metav1.ConditionTrue, Reason: ready.Reason, Message: ready.Message})
 	}
 	failed := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionExpressionFailed)
-	switch {
-	case failed != nil && failed.ObservedGeneration == f.Provider.Generation: // It stays until the spec changes.
-	case f.Failed != nil:
-		set(metav1.Condition{
-			Type: v1alpha1.ConditionExpressionFailed, Status: metav1.ConditionTrue, Reason: v1alpha1.ConditionExpressionFailed,
-			Message: f.Failed.Error + "; event " + f.Failed.Key + " was sent in the default format",
-		})
-	default:
-		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionExpressionFailed)
+	isReported := failed != nil && failed.ObservedGeneration == f.Provider.Generation
+	if !isReported { // A reported failure stays until the spec changes.
+		if f.Failed != nil {
+			set(metav1.Condition{
+				Type: v1alpha1.ConditionExpressionFailed, Status: metav1.ConditionTrue, Reason: v1alpha1.ConditionExpressionFailed,
+				Message: f.Failed.Error + "; event " + f.Failed.Key + " was sent in the default format",
+			})
+		} else {
+			meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionExpressionFailed)
+		}
 	}
 	if c, invalid := quietHoursCondition(f); invalid {
 		set(c)
@@ -140,13 +149,17 @@ func setConditions(st *v1alpha1.NotificationProviderStatus, f Facts, ready metav
 func quietHoursCondition(f Facts) (c metav1.Condition, invalid bool) {
 	c = metav1.Condition{Type: v1alpha1.ConditionQuietHoursInvalid, Status: metav1.ConditionTrue}
 	hours, err := quiethours.Parse(f.Provider.Spec.Quiet)
-	if until, isQuiet := hours.At(f.Now); isQuiet && until.IsZero() {
-		c.Reason, c.Message = v1alpha1.ReasonQuietHoursEndless,
-			"spec.quiet covers all times, so no notifications are sent; leave a gap in the quiet hours, or set spec.suspend instead"
+	until, isQuiet := hours.At(f.Now)
+	isEndless := isQuiet && until.IsZero()
+	if isEndless {
+		c.Reason = v1alpha1.ReasonQuietHoursEndless
+		c.Message = "spec.quiet covers all times, so no notifications are sent; " +
+			"leave a gap in the quiet hours, or set spec.suspend instead"
 		return c, true
 	}
 	if err != nil {
-		c.Reason, c.Message = v1alpha1.ReasonQuietHoursUnknown, "spec.quiet."+err.Error()
+		c.Reason = v1alpha1.ReasonQuietHoursUnknown
+		c.Message = "spec.quiet." + err.Error()
 	}
 	return c, err != nil
 }

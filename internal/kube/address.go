@@ -57,7 +57,9 @@ type APIServers struct {
 // NewAPIServers returns an APIServers for the cluster that cfg points to.
 func NewAPIServers(cfg *rest.Config, lookup LookupFunc) *APIServers {
 	hosts := []string{hostPort(cfg.Host)}
-	if host, port := os.Getenv("KUBERNETES_SERVICE_HOST"), os.Getenv("KUBERNETES_SERVICE_PORT"); host != "" && port != "" {
+	host := os.Getenv("KUBERNETES_SERVICE_HOST")
+	port := os.Getenv("KUBERNETES_SERVICE_PORT")
+	if host != "" && port != "" {
 		hosts = append(hosts, net.JoinHostPort(host, port))
 	}
 	return &APIServers{
@@ -109,14 +111,14 @@ func (s *APIServers) waitForChange(ctx context.Context, clk clock.Clock, events 
 		case <-refresh:
 			return
 		case event, open := <-changes:
-			switch {
-			case !open || event.Type == watch.Error:
+			if !open || event.Type == watch.Error {
 				select {
 				case <-clk.After(watchRetryDelay):
 				case <-ctx.Done():
 				}
 				return
-			case event.Type != watch.Bookmark:
+			}
+			if event.Type != watch.Bookmark {
 				return
 			}
 		}
@@ -125,7 +127,8 @@ func (s *APIServers) waitForChange(ctx context.Context, clk clock.Clock, events 
 
 // endpointSliceListOptions selects the API servers' EndpointSlice by name, because RBAC allows reading no other.
 func endpointSliceListOptions(version string) metav1.ListOptions {
-	return metav1.ListOptions{FieldSelector: fields.OneTermEqualSelector(metav1.ObjectNameField, endpointSliceName).String(), ResourceVersion: version}
+	byName := fields.OneTermEqualSelector(metav1.ObjectNameField, endpointSliceName)
+	return metav1.ListOptions{FieldSelector: byName.String(), ResourceVersion: version}
 }
 
 // listEndpoints returns the addresses in the EndpointSlice and the resourceVersion of the list.
@@ -161,8 +164,11 @@ func endpointAddresses(slice *discoveryv1.EndpointSlice) []netip.AddrPort {
 	for _, endpoint := range slice.Endpoints {
 		for _, text := range endpoint.Addresses {
 			address, err := netip.ParseAddr(text)
+			if err != nil {
+				continue
+			}
 			for _, port := range slice.Ports {
-				if err == nil && port.Port != nil && *port.Port > 0 && *port.Port <= math.MaxUint16 {
+				if port.Port != nil && *port.Port > 0 && *port.Port <= math.MaxUint16 {
 					out = append(out, netip.AddrPortFrom(address.Unmap(), uint16(*port.Port)))
 				}
 			}
@@ -171,18 +177,22 @@ func endpointAddresses(slice *discoveryv1.EndpointSlice) []netip.AddrPort {
 	return out
 }
 
-// collectAddresses merges the published addresses with those that the hosts resolve to.
+// collectAddresses merges the published addresses with those that the hosts resolve to. err is the failure, if any,
+// to list or watch the published ones. After any failure, the result also has the addresses that were known before.
 func (s *APIServers) collectAddresses(ctx context.Context, published []netip.AddrPort, err error) ([]netip.AddrPort, error) {
 	if s.fetchAdvertised != nil {
 		advertised, lookupErr := s.fetchAdvertised(ctx)
-		if err = errors.Join(err, lookupErr); lookupErr == nil {
-			s.hosts, s.fetchAdvertised = append(s.hosts, advertised...), nil
+		err = errors.Join(err, lookupErr)
+		if lookupErr == nil {
+			s.hosts = append(s.hosts, advertised...)
+			s.fetchAdvertised = nil
 		}
 	}
 	var all []netip.AddrPort
 	for _, host := range s.hosts {
 		addresses, lookupErr := s.resolve(ctx, host)
-		all, err = append(all, addresses...), errors.Join(err, lookupErr)
+		all = append(all, addresses...)
+		err = errors.Join(err, lookupErr)
 	}
 	all = append(all, published...)
 	if err != nil {

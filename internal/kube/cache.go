@@ -34,13 +34,17 @@ type storeCache struct {
 
 // NewCache returns the manager's cache; see newDecodingCache, ListItems and ListOutboxes.
 func NewCache(cfg *rest.Config, o crcache.Options) (_ crcache.Cache, err error) {
-	c, newInformer := &storeCache{stores: map[reflect.Type][]cache.Store{}}, o.NewInformer
+	c := &storeCache{stores: map[reflect.Type][]cache.Store{}}
+	newInformer := o.NewInformer
 	slots := make(chan struct{}, maxConcurrentPages)
-	o.NewInformer = func(lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers) cache.SharedIndexInformer {
+	o.NewInformer = func(
+		lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers,
+	) cache.SharedIndexInformer {
 		informer := newInformer(limitLists(lw, slots), example, resync, indexers)
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		c.stores[reflect.TypeOf(example)] = append(c.stores[reflect.TypeOf(example)], informer.GetStore())
+		kind := reflect.TypeOf(example)
+		c.stores[kind] = append(c.stores[kind], informer.GetStore())
 		return informer
 	}
 	c.Cache, err = newDecodingCache(cfg, o)

@@ -56,7 +56,8 @@ func (c *trimAwareClient) restoreAnnotations(ctx context.Context, obj client.Obj
 	}
 	var stored metav1.PartialObjectMetadataList
 	stored.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-	if err := c.api.List(ctx, &stored, client.InNamespace(obj.GetNamespace()), client.MatchingFields{metav1.ObjectNameField: obj.GetName()}); err != nil {
+	byName := client.MatchingFields{metav1.ObjectNameField: obj.GetName()}
+	if err := c.api.List(ctx, &stored, client.InNamespace(obj.GetNamespace()), byName); err != nil {
 		return err
 	}
 	annotations := map[string]string{}

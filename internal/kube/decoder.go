@@ -52,7 +52,7 @@ func (d streamDecoder) decodeList(transform cache.TransformFunc) (*metainternalv
 			list.Items = nil // The last of several fields wins, as in encoding/json.
 			return d.decodeElements('[', decodeItem)
 		}
-		return d.json.Decode(&json.RawMessage{})
+		return d.json.Decode(&json.RawMessage{}) // Skip any other field.
 	})
 	if err == nil && list.ResourceVersion == "" {
 		// Any other JSON object would pass for an empty list, and the informer would drop all its objects.
@@ -70,19 +70,21 @@ func (d streamDecoder) Decode() (watch.EventType, runtime.Object, error) {
 		early json.RawMessage
 	)
 	err := d.decodeFields(func(name string) (err error) {
-		switch {
-		case name == "type":
+		switch name {
+		case "type":
 			return d.json.Decode(&eventType)
-		case name != "object":
-			return d.json.Decode(&json.RawMessage{})
-		case eventType == "":
-			return d.json.Decode(&early)
+		case "object":
+			if eventType == "" {
+				return d.json.Decode(&early)
+			}
+			obj, err = d.decodeEventObject(eventType, d.json.Decode)
+			return err
 		}
-		obj, err = d.decodeEventObject(eventType, d.json.Decode)
-		return err
+		return d.json.Decode(&json.RawMessage{}) // Skip any other field.
 	})
 	if err == nil && obj == nil {
-		obj, err = d.decodeEventObject(eventType, func(into any) error { return kjson.UnmarshalCaseSensitivePreserveInts(early, into) })
+		decodeEarly := func(into any) error { return kjson.UnmarshalCaseSensitivePreserveInts(early, into) }
+		obj, err = d.decodeEventObject(eventType, decodeEarly)
 	}
 	return eventType, obj, err
 }
@@ -124,8 +126,11 @@ func (d streamDecoder) decodeFields(decodeValue func(name string) error) error {
 // decodeElements reads a JSON array or object, or null, and calls decodeElement for each element.
 func (d streamDecoder) decodeElements(opening json.Delim, decodeElement func() error) error {
 	token, err := d.json.Token()
-	if err != nil || token == nil {
+	if err != nil {
 		return err
+	}
+	if token == nil {
+		return nil // The value is null.
 	}
 	if token != opening {
 		return fmt.Errorf("found %q instead of %q", token, opening)

@@ -41,7 +41,7 @@ func newDecodingCache(cfg *rest.Config, o crcache.Options) (crcache.Cache, error
 		return crcache.New(cfg, o)
 	}
 	namespace := metav1.NamespaceAll
-	for name := range o.DefaultNamespaces {
+	for name := range o.DefaultNamespaces { // There is at most one.
 		namespace = name
 	}
 	gvk := v1alpha1.GroupVersion.WithKind(v1alpha1.KindWorkItem)
@@ -53,16 +53,24 @@ func newDecodingCache(cfg *rest.Config, o crcache.Options) (crcache.Cache, error
 	o.NewInformer = func(
 		lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers,
 	) cache.SharedIndexInformer {
-		direct := directListWatch{client: client, namespace: namespace, transform: o.DefaultTransform, standard: cache.ToListerWatcherWithContext(lw)}
+		direct := directListWatch{
+			client:    client,
+			namespace: namespace,
+			transform: o.DefaultTransform,
+			standard:  cache.ToListerWatcherWithContext(lw),
+		}
 		switch example.(type) {
 		case *v1alpha1.WorkItem:
-			direct.resource, direct.newObject = "workitems", func() runtime.Object { return &v1alpha1.WorkItem{} }
+			direct.resource = "workitems"
+			direct.newObject = func() runtime.Object { return &v1alpha1.WorkItem{} }
 		case *v1alpha1.NotificationOutbox:
-			direct.resource, direct.newObject = "notificationoutboxes", func() runtime.Object { return &v1alpha1.NotificationOutbox{} }
+			direct.resource = "notificationoutboxes"
+			direct.newObject = func() runtime.Object { return &v1alpha1.NotificationOutbox{} }
 		default:
 			return newInformer(lw, example, resync, indexers)
 		}
-		return newInformer(&cache.ListWatch{ListWithContextFunc: direct.list, WatchFuncWithContext: direct.watch}, example, resync, indexers)
+		listWatch := &cache.ListWatch{ListWithContextFunc: direct.list, WatchFuncWithContext: direct.watch}
+		return newInformer(listWatch, example, resync, indexers)
 	}
 	return crcache.New(cfg, o)
 }

@@ -32,11 +32,13 @@ const (
 //
 // By default, client-go streams one watch event per existing object instead. For custom resources that takes 1.5 times as
 // long, because both sides process the events sequentially.
-func NewInformer(lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers) cache.SharedIndexInformer {
+func NewInformer(
+	lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers,
+) cache.SharedIndexInformer {
 	from := cache.ToListerWatcherWithContext(lw)
 	i := &pagedInformer{listPage: from.ListWithContext, transform: crcache.TransformStripManagedFields()}
-	i.SharedIndexInformer = cache.NewSharedIndexInformer(
-		pagedListWatch{&cache.ListWatch{ListWithContextFunc: i.list, WatchFuncWithContext: from.WatchWithContext}}, example, resync, indexers)
+	paged := pagedListWatch{&cache.ListWatch{ListWithContextFunc: i.list, WatchFuncWithContext: from.WatchWithContext}}
+	i.SharedIndexInformer = cache.NewSharedIndexInformer(paged, example, resync, indexers)
 	return i
 }
 
@@ -61,7 +63,7 @@ func (i *pagedInformer) SetTransform(transform cache.TransformFunc) error {
 	i.transform = transform
 	return i.SharedIndexInformer.SetTransform(func(obj any) (any, error) {
 		if cached, _, _ := i.GetStore().Get(obj); cached == obj {
-			return obj, nil // Other goroutines are reading it.
+			return obj, nil // A list has reused this cached object, which other goroutines are reading.
 		}
 		return transform(obj)
 	})
@@ -71,26 +73,31 @@ func (i *pagedInformer) SetTransform(transform cache.TransformFunc) error {
 // first list had only one page, or if a continue token has expired.
 func (i *pagedInformer) list(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
 	all := &metainternalversion.List{}
+	o.Limit = pageSize
 	// The API server ignores the limit if the request accepts any resourceVersion.
-	o.Limit, o.ResourceVersion, o.ResourceVersionMatch = pageSize, "", ""
+	o.ResourceVersion = ""
+	o.ResourceVersionMatch = ""
 	for {
 		page, err := i.listPage(ctx, o)
 		if err != nil {
 			return nil, err
 		}
 		// Without a copy, one cached object would keep its whole page in memory.
-		if err := meta.EachListItemWithAlloc(page, func(listed runtime.Object) error {
+		err = meta.EachListItemWithAlloc(page, func(listed runtime.Object) error {
 			obj, err := i.reuseOrTransform(listed)
 			all.Items = append(all.Items, obj)
 			return err
-		}); err != nil {
+		})
+		if err != nil {
 			return nil, err
 		}
 		position, err := meta.ListAccessor(page)
 		if err != nil {
 			return nil, err
 		}
-		if o.Continue, all.ResourceVersion = position.GetContinue(), position.GetResourceVersion(); o.Continue == "" {
+		all.ResourceVersion = position.GetResourceVersion()
+		o.Continue = position.GetContinue()
+		if o.Continue == "" {
 			return all, nil
 		}
 	}
@@ -116,15 +123,27 @@ func applyTransform(transform cache.TransformFunc, obj runtime.Object) (runtime.
 
 func isSameVersion(a, b any) bool {
 	one, ok := a.(metav1.Object)
-	other, also := b.(metav1.Object)
-	return ok && also && one.GetUID() == other.GetUID() && one.GetResourceVersion() == other.GetResourceVersion()
+	if !ok {
+		return false
+	}
+	other, ok := b.(metav1.Object)
+	if !ok {
+		return false
+	}
+	return one.GetUID() == other.GetUID() && one.GetResourceVersion() == other.GetResourceVersion()
 }
 
 // NewTolerantInformer is like NewInformer, for use when several namespaces are watched. Controllers wait for every
 // informer to sync, so if listing a namespace is forbidden (for example because it does not exist), the informer
 // reports itself synced and empty. It relists as soon as the namespace becomes readable.
-func NewTolerantInformer(lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers) cache.SharedIndexInformer {
-	return NewInformer(&tolerantListWatch{ListerWatcherWithContext: cache.ToListerWatcherWithContext(lw), retryInterval: forbiddenRetryInterval}, example, resync, indexers)
+func NewTolerantInformer(
+	lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers,
+) cache.SharedIndexInformer {
+	tolerant := &tolerantListWatch{
+		ListerWatcherWithContext: cache.ToListerWatcherWithContext(lw),
+		retryInterval:            forbiddenRetryInterval,
+	}
+	return NewInformer(tolerant, example, resync, indexers)
 }
 
 // tolerantListWatch returns an empty list while listing is forbidden. Once a list has succeeded it returns the error
@@ -166,10 +185,11 @@ func (h *tolerantListWatch) WatchWithContext(ctx context.Context, o metav1.ListO
 	if !h.isForbidden.Load() {
 		return h.ListerWatcherWithContext.WatchWithContext(ctx, o)
 	}
-	if err := wait.PollUntilContextCancel(ctx, h.retryInterval, false, func(ctx context.Context) (bool, error) {
+	isReadable := func(ctx context.Context) (bool, error) {
 		_, err := h.ListerWatcherWithContext.ListWithContext(ctx, metav1.ListOptions{Limit: 1})
 		return !apierrors.IsForbidden(err), nil
-	}); err != nil {
+	}
+	if err := wait.PollUntilContextCancel(ctx, h.retryInterval, false, isReadable); err != nil {
 		return nil, err
 	}
 	return nil, apierrors.NewResourceExpired("the namespace is readable again")

@@ -28,7 +28,9 @@ func (s demotingSink) Error(err error, msg string, keysAndValues ...any) {
 	isExpected := errors.Is(err, context.Canceled) || apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause)
 	if !isExpected {
 		s.LogSink.Error(err, msg, keysAndValues...)
-	} else if s.Enabled(debugLevel) {
+		return
+	}
+	if s.Enabled(debugLevel) {
 		s.Info(debugLevel, msg, append(slices.Clip(keysAndValues), "cause", err.Error())...)
 	}
 }

@@ -54,17 +54,18 @@ func (g *MessageGuard) KeepRewordings(uid types.UID, stored, desired []metav1.Co
 		value, _ := g.getReplacements().Get(key)
 		last, _ := value.(replacement)
 		if change, ok := findReplacement(stored, c); ok && change == last {
-			desired[i].Message = change.from
+			desired[i].Message = change.from // Another version has restored its wording.
 		} else if c.Message != last.to {
 			g.getReplacements().Delete(key) // The facts have changed.
 		}
 	}
 }
 
+// findReplacement reports whether c has the reason and the generation of its stored condition, but another message.
 func findReplacement(stored []metav1.Condition, c metav1.Condition) (replacement, bool) {
 	old := meta.FindStatusCondition(stored, c.Type)
 	if old == nil || old.Reason != c.Reason || old.ObservedGeneration != c.ObservedGeneration {
 		return replacement{}, false
 	}
-	return replacement{old.Message, c.Message}, old.Message != c.Message
+	return replacement{from: old.Message, to: c.Message}, old.Message != c.Message
 }

@@ -23,16 +23,20 @@ func (r Recorder) AwaitRestore(obj client.Object, observedGeneration int64, now 
 		return 0
 	}
 	r.Eventf(obj, nil, corev1.EventTypeNormal, v1alpha1.ReasonAwaitingRestore, actionRestore,
-		"Waiting until %s for the restore %s to write the status", deadline.UTC().Format(time.RFC3339), obj.GetLabels()[v1alpha1.LabelRestoreName])
+		"Waiting until %s for the restore %s to write the status",
+		deadline.UTC().Format(time.RFC3339), obj.GetLabels()[v1alpha1.LabelRestoreName])
 	return deadline.Sub(now)
 }
 
 // WarnIfNotRestored reports that a controller has written the first status of an object that waited for a restored one.
 // observedGeneration is the value before that write.
 func (r Recorder) WarnIfNotRestored(obj client.Object, observedGeneration int64) {
-	if !apiutil.RestoreDeadline(obj, observedGeneration).IsZero() {
-		r.Eventf(obj, nil, corev1.EventTypeWarning, v1alpha1.ReasonStatusNotRestored, actionRestore,
-			"The restore %s did not write the status in time, so the object is treated as new. To keep its status, delete it and restore it with the status",
-			obj.GetLabels()[v1alpha1.LabelRestoreName])
+	hasWaited := !apiutil.RestoreDeadline(obj, observedGeneration).IsZero()
+	if !hasWaited {
+		return
 	}
+	r.Eventf(obj, nil, corev1.EventTypeWarning, v1alpha1.ReasonStatusNotRestored, actionRestore,
+		"The restore %s did not write the status in time, so the object is treated as new. "+
+			"To keep its status, delete it and restore it with the status",
+		obj.GetLabels()[v1alpha1.LabelRestoreName])
 }

@@ -28,7 +28,8 @@ type OutdatedCRDError struct {
 
 // Error omits the API server's message, which for a patch contains the whole object.
 func (e *OutdatedCRDError) Error() string {
-	return fmt.Sprintf("the CRD %s is outdated: it does not define %s; upgrade the operator, including its CRDs", e.crd, strings.Join(e.fields, ", "))
+	return fmt.Sprintf("the CRD %s is outdated: it does not define %s; upgrade the operator, including its CRDs",
+		e.crd, strings.Join(e.fields, ", "))
 }
 
 // Unwrap returns the API server's error.
@@ -46,8 +47,9 @@ func DetectOutdatedCRD(err error, resource string) error {
 	if !apierrors.IsBadRequest(err) && !apierrors.IsInvalid(err) {
 		return err
 	}
+	message := strictError.FindString(err.Error())
 	var fields []string
-	for _, match := range unknownField.FindAllStringSubmatch(strictError.FindString(err.Error()), -1) {
+	for _, match := range unknownField.FindAllStringSubmatch(message, -1) {
 		fields = append(fields, match[1])
 	}
 	if len(fields) == 0 {

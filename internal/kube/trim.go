@@ -24,19 +24,21 @@ func IsTrimmed(obj metav1.Object) bool { return obj.GetAnnotations()[annotationT
 
 // MarkTrimmed records that a cache transform has dropped a part of an object.
 func MarkTrimmed(obj metav1.Object) {
-	switch {
-	case IsTrimmed(obj):
-	case len(obj.GetAnnotations()) == 0:
-		obj.SetAnnotations(onlyTrimmed)
-	default:
-		obj.GetAnnotations()[annotationTrimmed] = "true"
+	if IsTrimmed(obj) {
+		return
 	}
+	if len(obj.GetAnnotations()) == 0 {
+		obj.SetAnnotations(onlyTrimmed)
+		return
+	}
+	obj.GetAnnotations()[annotationTrimmed] = "true"
 }
 
 // TrimAnnotations drops the annotations of an object that are not listed in keys.
 func TrimAnnotations(obj metav1.Object, keys []string) {
 	isDropped := func(key string) bool { return !slices.Contains(keys, key) }
-	if !slices.ContainsFunc(slices.Collect(maps.Keys(obj.GetAnnotations())), isDropped) {
+	present := slices.Collect(maps.Keys(obj.GetAnnotations()))
+	if !slices.ContainsFunc(present, isDropped) {
 		return
 	}
 	kept := map[string]string{} // Deleting from a map does not shrink it.

@@ -43,13 +43,15 @@ type Version struct {
 // Observe records a resourceVersion that the API server returned for a write or a read.
 func (v *Version) Observe(obj client.Object, now time.Time) {
 	if !IsOlder(obj.GetResourceVersion(), v.written) {
-		v.written, v.writtenAt = obj.GetResourceVersion(), now
+		v.written = obj.GetResourceVersion()
+		v.writtenAt = now
 	}
 }
 
 // RecordConflict records that a write based on obj's resourceVersion conflicted.
 func (v *Version) RecordConflict(obj client.Object, now time.Time) {
-	v.conflicted, v.conflictedAt = obj.GetResourceVersion(), now
+	v.conflicted = obj.GetResourceVersion()
+	v.conflictedAt = now
 }
 
 // IsStale reports whether a cached object is stale. The cache normally catches up quickly. If it does not, IsStale
@@ -57,10 +59,10 @@ func (v *Version) RecordConflict(obj client.Object, now time.Time) {
 func (v *Version) IsStale(obj client.Object, now time.Time) bool {
 	rv := obj.GetResourceVersion()
 	if IsOlder(rv, v.written) && now.Sub(v.writtenAt) < WriteTTL {
-		return true
+		return true // This process has already seen a newer version.
 	}
 	if rv == v.conflicted && now.Sub(v.conflictedAt) < ConflictTTL {
-		return true
+		return true // A write based on this version has just conflicted.
 	}
 	*v = Version{}
 	return false
@@ -94,7 +96,8 @@ func (v *Versions) update(uid types.UID, change func(*Version)) {
 	change(&known)
 	v.byUID[uid] = known
 	if len(v.byUID) > max(v.sweepAt, minSweepSize) {
-		v.sweep(datetime.Later(known.writtenAt, known.conflictedAt))
+		now := datetime.Later(known.writtenAt, known.conflictedAt) // The time of this change.
+		v.sweep(now)
 		v.sweepAt = 2 * len(v.byUID) // Otherwise each write of a burst would sweep.
 	}
 }

@@ -28,7 +28,8 @@ func (r *Reviewer) filter(log logr.Logger, next http.Handler) (http.Handler, err
 	return http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
 		user, err := r.Authenticate(req.Context(), req)
 		if err == nil {
-			err = r.Authorize(req.Context(), user, Attributes{Path: &authorizationv1.NonResourceAttributes{Path: req.URL.Path, Verb: "get"}})
+			path := &authorizationv1.NonResourceAttributes{Path: req.URL.Path, Verb: "get"}
+			err = r.Authorize(req.Context(), user, Attributes{Path: path})
 		}
 		switch {
 		case err == nil:

@@ -63,8 +63,14 @@ func (r Permission) String() string {
 // isEssential reports whether delivery depends on the permission. Without permission to create Events, only the Events
 // are lost, and access to Secrets may be restricted to those that providers use. A status that cannot be patched is updated.
 func (r Permission) isEssential() bool {
-	isStatusPatch := r.Verb == "patch" && strings.HasSuffix(r.Resource, "/status")
-	return (r.Group == v1alpha1.GroupName && !isStatusPatch) || r.Group == "coordination.k8s.io"
+	switch r.Group {
+	case v1alpha1.GroupName:
+		isStatusPatch := r.Verb == "patch" && strings.HasSuffix(r.Resource, "/status")
+		return !isStatusPatch
+	case "coordination.k8s.io":
+		return true
+	}
+	return false
 }
 
 // isGrantedBy reports whether rule grants the permission.
@@ -72,8 +78,11 @@ func (r Permission) isGrantedBy(rule authorizationv1.ResourceRule) bool {
 	has := func(all []string, one string) bool {
 		return slices.Contains(all, one) || slices.Contains(all, rbacv1.VerbAll)
 	}
-	return has(rule.Verbs, r.Verb) && has(rule.APIGroups, r.Group) && has(rule.Resources, r.Resource) &&
-		(len(rule.ResourceNames) == 0 || slices.Contains(rule.ResourceNames, r.Name))
+	if !has(rule.Verbs, r.Verb) || !has(rule.APIGroups, r.Group) || !has(rule.Resources, r.Resource) {
+		return false
+	}
+	coversAllNames := len(rule.ResourceNames) == 0
+	return coversAllNames || slices.Contains(rule.ResourceNames, r.Name)
 }
 
 // RequiredPermissions returns the deduplicated permissions in the roles of the given components.

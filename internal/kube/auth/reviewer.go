@@ -36,12 +36,16 @@ var (
 
 // TokenReviews is a client for TokenReviews.
 type TokenReviews interface {
-	Create(ctx context.Context, review *authenticationv1.TokenReview, opts metav1.CreateOptions) (*authenticationv1.TokenReview, error)
+	Create(
+		ctx context.Context, review *authenticationv1.TokenReview, opts metav1.CreateOptions,
+	) (*authenticationv1.TokenReview, error)
 }
 
 // SubjectReviews is a client for SubjectAccessReviews.
 type SubjectReviews interface {
-	Create(ctx context.Context, review *authorizationv1.SubjectAccessReview, opts metav1.CreateOptions) (*authorizationv1.SubjectAccessReview, error)
+	Create(
+		ctx context.Context, review *authorizationv1.SubjectAccessReview, opts metav1.CreateOptions,
+	) (*authorizationv1.SubjectAccessReview, error)
 }
 
 // Reviewer authenticates and authorizes callers through the API server. It is safe for concurrent use.
@@ -79,10 +83,10 @@ func (r *Reviewer) Authenticate(ctx context.Context, req *http.Request) (authent
 	review, err := r.tokens.Create(ctx, &authenticationv1.TokenReview{
 		Spec: authenticationv1.TokenReviewSpec{Token: token},
 	}, metav1.CreateOptions{})
-	switch {
-	case err != nil:
+	if err != nil {
 		return authenticationv1.UserInfo{}, fmt.Errorf("reviewing a token: %w", err)
-	case !review.Status.Authenticated:
+	}
+	if !review.Status.Authenticated {
 		return authenticationv1.UserInfo{}, ErrUnauthenticated
 	}
 	return review.Status.User, nil
@@ -119,10 +123,10 @@ func (r *Reviewer) Authorize(ctx context.Context, user authenticationv1.UserInfo
 			ResourceAttributes: attrs.Resource, NonResourceAttributes: attrs.Path,
 		},
 	}, metav1.CreateOptions{})
-	switch {
-	case err != nil:
+	if err != nil {
 		return fmt.Errorf("reviewing access: %w", err)
-	case !review.Status.Allowed:
+	}
+	if !review.Status.Allowed {
 		return ErrForbidden
 	}
 	return nil

@@ -32,12 +32,16 @@ const (
 
 // SelfReviews is a client for SelfSubjectAccessReviews.
 type SelfReviews interface {
-	Create(ctx context.Context, review *authorizationv1.SelfSubjectAccessReview, opts metav1.CreateOptions) (*authorizationv1.SelfSubjectAccessReview, error)
+	Create(
+		ctx context.Context, review *authorizationv1.SelfSubjectAccessReview, opts metav1.CreateOptions,
+	) (*authorizationv1.SelfSubjectAccessReview, error)
 }
 
 // SelfRules is a client for SelfSubjectRulesReviews.
 type SelfRules interface {
-	Create(ctx context.Context, review *authorizationv1.SelfSubjectRulesReview, opts metav1.CreateOptions) (*authorizationv1.SelfSubjectRulesReview, error)
+	Create(
+		ctx context.Context, review *authorizationv1.SelfSubjectRulesReview, opts metav1.CreateOptions,
+	) (*authorizationv1.SelfSubjectRulesReview, error)
 }
 
 // PermissionChecker checks that this process has the permissions it needs in every watched namespace. It is safe for concurrent use.
@@ -61,7 +65,9 @@ type PermissionChecker struct {
 
 // NewPermissionChecker returns a checker that requires the namespaced permissions in each of namespaces (in all namespaces if there are
 // none) and the clusterWide permissions at cluster scope.
-func NewPermissionChecker(reviews SelfReviews, rules SelfRules, log logr.Logger, namespaces []string, namespaced, clusterWide []Permission) *PermissionChecker {
+func NewPermissionChecker(
+	reviews SelfReviews, rules SelfRules, log logr.Logger, namespaces []string, namespaced, clusterWide []Permission,
+) *PermissionChecker {
 	if len(namespaces) == 0 {
 		namespaces = []string{metav1.NamespaceAll}
 	}
@@ -77,7 +83,8 @@ func NewPermissionChecker(reviews SelfReviews, rules SelfRules, log logr.Logger,
 
 // Watch checks permissions until ctx is done: missing ones frequently, and all of them periodically.
 func (o *PermissionChecker) Watch(ctx context.Context) {
-	retry, recheck := time.NewTimer(0), time.NewTimer(wait.Jitter(recheckInterval, 0.5))
+	retry := time.NewTimer(0)
+	recheck := time.NewTimer(wait.Jitter(recheckInterval, 0.5))
 	defer retry.Stop()
 	defer recheck.Stop()
 	for {
@@ -91,7 +98,8 @@ func (o *PermissionChecker) Watch(ctx context.Context) {
 			complete = o.CheckAll(ctx)
 			recheck.Reset(wait.Jitter(recheckInterval, 0.5))
 		}
-		if retry.Stop(); !complete {
+		retry.Stop()
+		if !complete {
 			retry.Reset(missingRetryInterval)
 		}
 	}
@@ -128,7 +136,8 @@ func (o *PermissionChecker) filterUnlisted(ctx context.Context, namespace string
 	}
 	ctx, stop := context.WithTimeout(ctx, reviewTimeout)
 	defer stop()
-	review, err := o.rules.Create(ctx, &authorizationv1.SelfSubjectRulesReview{Spec: authorizationv1.SelfSubjectRulesReviewSpec{Namespace: namespace}}, metav1.CreateOptions{})
+	request := &authorizationv1.SelfSubjectRulesReview{Spec: authorizationv1.SelfSubjectRulesReviewSpec{Namespace: namespace}}
+	review, err := o.rules.Create(ctx, request, metav1.CreateOptions{})
 	if err != nil {
 		return permissions
 	}
@@ -146,7 +155,9 @@ func (o *PermissionChecker) check(ctx context.Context, toCheck map[string][]Perm
 			o.log.V(1).Info("Failed to check RBAC permissions, retrying", "cause", err.Error())
 			return false
 		}
-		complete = complete && len(missing) == 0
+		if len(missing) > 0 {
+			complete = false
+		}
 		o.recordMissing(namespace, missing)
 	}
 	o.mu.Lock()
@@ -156,15 +167,23 @@ func (o *PermissionChecker) check(ctx context.Context, toCheck map[string][]Perm
 }
 
 // findMissing returns the permissions that the API server denies.
-func (o *PermissionChecker) findMissing(ctx context.Context, namespace string, permissions []Permission) (missing []Permission, err error) {
+func (o *PermissionChecker) findMissing(
+	ctx context.Context, namespace string, permissions []Permission,
+) (missing []Permission, err error) {
 	for _, permission := range permissions {
 		ctx, stop := context.WithTimeout(ctx, reviewTimeout)
 		resource, subresource, _ := strings.Cut(permission.Resource, "/")
-		review, err := o.reviews.Create(ctx, &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{
+		request := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{
 			ResourceAttributes: &authorizationv1.ResourceAttributes{
-				Namespace: namespace, Verb: permission.Verb, Group: permission.Group, Resource: resource, Subresource: subresource, Name: permission.Name,
+				Namespace:   namespace,
+				Verb:        permission.Verb,
+				Group:       permission.Group,
+				Resource:    resource,
+				Subresource: subresource,
+				Name:        permission.Name,
 			},
-		}}, metav1.CreateOptions{})
+		}}
+		review, err := o.reviews.Create(ctx, request, metav1.CreateOptions{})
 		stop()
 		if err != nil {
 			return nil, fmt.Errorf("checking the permission to %s: %w", permission, err)
@@ -184,15 +203,18 @@ func (o *PermissionChecker) recordMissing(namespace string, missing []Permission
 	o.missing[namespace] = missing
 	previous := o.lastLogged[namespace]
 	o.lastLogged[namespace] = summary
+	if summary == previous {
+		return
+	}
 	switch {
-	case summary == previous:
 	case summary == "":
 		o.log.Info("Missing RBAC permissions were granted", "namespace", namespace)
 	case slices.ContainsFunc(missing, Permission.isEssential):
 		o.log.Error(errMissingPermissions,
 			"Cannot reconcile namespace: the namespace, a role or a role binding is missing", "namespace", namespace, "missing", summary)
 	default:
-		o.log.Error(errMissingPermissions, "Some features are unavailable because RBAC permissions are missing", "namespace", namespace, "missing", summary)
+		o.log.Error(errMissingPermissions,
+			"Some features are unavailable because RBAC permissions are missing", "namespace", namespace, "missing", summary)
 	}
 }
 
@@ -220,10 +242,11 @@ func (o *PermissionChecker) Ready() error {
 
 // formatPermissions returns a sorted, comma-separated list.
 func formatPermissions(permissions []Permission) string {
-	names := make([]string, 0, len(permissions))
-	for _, permission := range slices.SortedFunc(slices.Values(permissions), func(a, b Permission) int {
+	sorted := slices.SortedFunc(slices.Values(permissions), func(a, b Permission) int {
 		return cmp.Or(cmp.Compare(a.Group, b.Group), cmp.Compare(a.Resource, b.Resource), cmp.Compare(a.Verb, b.Verb))
-	}) {
+	})
+	names := make([]string, 0, len(permissions))
+	for _, permission := range sorted {
 		names = append(names, permission.String())
 	}
 	return strings.Join(names, ", ")

@@ -30,7 +30,8 @@ func (e *Election) LeaderOnly(next reconcile.Reconciler) reconcile.Reconciler {
 func (e *Election) ResyncSource(listRequests func(ctx context.Context) []reconcile.Request) source.Source {
 	return source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 		go func() {
-			for isLeader, nextTerm := e.leaderState(); ; isLeader, nextTerm = e.leaderState() {
+			for {
+				isLeader, nextTerm := e.leaderState()
 				if isLeader {
 					enqueueLowPriority(queue, listRequests(ctx))
 				}

@@ -103,10 +103,13 @@ func (e *Election) IsLeader() bool {
 func (e *Election) leaderState() (isLeader bool, nextTerm <-chan struct{}) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
+	if e.term == nil {
+		return false, e.nextTerm // This replica has never been the leader.
+	}
 	select {
 	case <-e.term:
 		return false, e.nextTerm
 	default:
-		return e.term != nil, e.nextTerm
+		return true, e.nextTerm
 	}
 }

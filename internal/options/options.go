@@ -87,7 +87,8 @@ type Options struct {
 // Bind adds the flags to fs. The kubeconfig and logging flags are added by the libraries that own them.
 func (o *Options) Bind(fs *flag.FlagSet) {
 	o.Controllers = []string{WorkItem, Dispatcher}
-	fs.StringVar(&o.MetricsAddress, "metrics-bind-address", ":8080", "The address the metrics endpoint binds to. Set to 0 to disable it.")
+	fs.StringVar(&o.MetricsAddress, "metrics-bind-address", ":8080",
+		"The address the metrics endpoint binds to. Set to 0 to disable it.")
 	fs.BoolVar(&o.MetricsSecure, "metrics-secure", false,
 		"Serve metrics over HTTPS and require a bearer token that is authorized to get /metrics.")
 	fs.StringVar(&o.MetricsCertDir, "metrics-cert-dir", "",
@@ -105,13 +106,14 @@ func (o *Options) Bind(fs *flag.FlagSet) {
 	fs.BoolVar(&o.LeaderElect, "leader-elect", false,
 		"Enable leader election, so that only one replica commits WorkItem transitions. All replicas still deliver notifications.")
 	fs.StringVar(&o.LeaderElectionNamespace, "leader-election-namespace", "",
-		"The namespace of the leader election Lease, which must exist. If unset, the manager's own namespace is used or, outside a cluster, "+
-			"the first of --watch-namespaces or \"default\".")
+		"The namespace of the leader election Lease, which must exist. If unset, the manager's own namespace is used or, "+
+			"outside a cluster, the first of --watch-namespaces or \"default\".")
 	fs.Func("controllers",
 		"Comma-separated list of controllers to run: workitem, dispatcher, schedule, source, answers. "+
 			"(default workitem,dispatcher)", o.setControllers)
 	fs.Func("watch-namespaces",
-		"Comma-separated list of namespaces to watch. Cannot be used with the source controller. (default all)", setNamespaces(&o.WatchNamespaces))
+		"Comma-separated list of namespaces to watch. Cannot be used with the source controller. (default all)",
+		setNamespaces(&o.WatchNamespaces))
 	fs.Func("digest-namespaces",
 		"Comma-separated list of namespaces whose WorkItemSchedules may set spec.digest.namespaceSelector. Users who can write schedules "+
 			"there can read the titles of all WorkItems, including those outside --watch-namespaces.", setNamespaces(&o.DigestNamespaces))
@@ -121,17 +123,16 @@ func (o *Options) Bind(fs *flag.FlagSet) {
 	fs.Func("allow-provider-cidr",
 		"Allow provider requests to a CIDR range that is blocked by default, such as 127.0.0.0/8. Can be repeated.", o.addCIDR)
 	o.Proxy.bind(fs)
-	fs.Func("cluster-name", "The cluster name that notifications and the answer page show, such as prod-eu. At most 100 characters.", o.setClusterName)
+	fs.Func("cluster-name",
+		"The cluster name that notifications and the answer page show, such as prod-eu. At most 100 characters.",
+		o.setClusterName)
 	fs.BoolVar(&o.AuditLog, "audit-log", false,
-		"Write each history record and each deletion of a WorkItem to standard output as a JSON line. Only the workitem controller writes them.")
+		"Write each history record and each deletion of a WorkItem to standard output as a JSON line. "+
+			"Only the workitem controller writes them.")
 	fs.StringVar(&o.AnswerURL, "answer-url", "",
 		"The external URL of the answer page, such as https://workitems.example.com. If set, notifications include an answer link.")
-	fs.Func("board-url", "The external URL of the team board. If set, digests, grouped messages and the answer page link to it.", func(text string) error {
-		if o.BoardURL = text; text != "" && !isLinkURL(text) {
-			return errors.New("use a URL such as https://board.example.com")
-		}
-		return nil
-	})
+	fs.Func("board-url",
+		"The external URL of the team board. If set, digests, grouped messages and the answer page link to it.", o.setBoardURL)
 	fs.StringVar(&o.AnswerKeyDir, "answer-key-dir", "",
 		"The directory that contains the signing keys for answer links, usually a mounted Secret. The files are reloaded when they change.")
 	fs.StringVar(&o.AnswerAddress, "answer-bind-address", ":8082", "The address the answer page binds to.")
@@ -146,14 +147,16 @@ func (o *Options) setControllers(value string) error {
 	o.Controllers = nil
 	for _, name := range apiutil.SplitList[string](value) {
 		if !slices.Contains(knownControllers, name) {
-			return fmt.Errorf("unknown controller %q: specify a comma-separated list of workitem, dispatcher, schedule, source or answers", name)
+			return fmt.Errorf("unknown controller %q: "+
+				"specify a comma-separated list of workitem, dispatcher, schedule, source or answers", name)
 		}
 		if !slices.Contains(o.Controllers, name) {
 			o.Controllers = append(o.Controllers, name)
 		}
 	}
 	if len(o.Controllers) == 0 {
-		return errors.New("at least one controller is required: specify a comma-separated list of workitem, dispatcher, schedule, source or answers")
+		return errors.New("at least one controller is required: " +
+			"specify a comma-separated list of workitem, dispatcher, schedule, source or answers")
 	}
 	return nil
 }
@@ -183,6 +186,14 @@ func (o *Options) setClusterName(value string) error {
 }
 
 func isUnprintable(c rune) bool { return !unicode.IsPrint(c) }
+
+func (o *Options) setBoardURL(value string) error {
+	o.BoardURL = value
+	if value != "" && !isLinkURL(value) {
+		return errors.New("use a URL such as https://board.example.com")
+	}
+	return nil
+}
 
 func (o *Options) addCIDR(value string) error {
 	prefix, err := netip.ParsePrefix(strings.TrimSpace(value))
@@ -228,7 +239,9 @@ func (o *Options) validateAnswers() error {
 	if o.Runs(Answers) && o.AnswerKeyDir == "" {
 		return errors.New("the answers controller requires --answer-key-dir")
 	}
-	if d := o.AnswerAcknowledgeFor; o.Runs(Answers) && (d <= 0 || d%time.Minute != 0) {
+	d := o.AnswerAcknowledgeFor
+	isWholeMinutes := d > 0 && d%time.Minute == 0
+	if o.Runs(Answers) && !isWholeMinutes {
 		return fmt.Errorf("invalid --answer-acknowledge-for %s: use a positive number of whole minutes, such as 30m or 72h", d)
 	}
 	if o.AnswerURL == "" {
@@ -246,9 +259,20 @@ func (o *Options) validateAnswers() error {
 // isLinkURL reports whether text can start a link in a message.
 func isLinkURL(text string) bool {
 	const maxLength = 253
+	if len(text) > maxLength || strings.ContainsFunc(text, needsEscaping) {
+		return false
+	}
 	u, err := url.Parse(text)
-	return err == nil && (u.Scheme == "https" || u.Scheme == "http") && u.Hostname() != "" && u.User == nil && u.RawQuery == "" && u.Fragment == "" &&
-		len(text) <= maxLength && !strings.ContainsFunc(text, needsEscaping)
+	if err != nil {
+		return false
+	}
+	if u.Scheme != "https" && u.Scheme != "http" {
+		return false
+	}
+	if u.Hostname() == "" || u.User != nil {
+		return false
+	}
+	return u.RawQuery == "" && u.Fragment == "" // A link appends a path.
 }
 
 // needsEscaping reports whether c would have to be escaped in a URL embedded in HTML or JSON.

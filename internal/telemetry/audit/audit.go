@@ -74,7 +74,8 @@ func (l *Log) RecordHistory(item *v1alpha1.WorkItem, next *v1alpha1.History, now
 	actions, deliveries := history.Diff(stored, cmp.Or(next, stored))
 	var err error
 	for _, a := range actions {
-		// A retry has another recordedTime. The length of the stored history distinguishes equal actions.
+		// The ID omits recordedTime, which changes if the status write is retried. It includes the length of the stored
+		// history, so that an equal action at a later time gets another ID.
 		content := a
 		content.RecordedTime = nil
 		err = errors.Join(err, l.write(item, line{Action: &a}, now, stored.StartTime, history.CountActions(stored), content))
@@ -88,14 +89,23 @@ func (l *Log) RecordHistory(item *v1alpha1.WorkItem, next *v1alpha1.History, now
 // RecordDeletion writes the deletion of an item, after the actions that no status write has recorded.
 func (l *Log) RecordDeletion(item *v1alpha1.WorkItem, now time.Time) error {
 	last := &deletion{State: item.Wanted(), DueTime: item.CurrentDueTime(), Assignee: item.Spec.Assignee}
-	return errors.Join(l.RecordHistory(item, history.Of(item, now), now), l.write(item, line{Deletion: last}, now))
+	historyErr := l.RecordHistory(item, history.Of(item, now), now)
+	deletionErr := l.write(item, line{Deletion: last}, now)
+	return errors.Join(historyErr, deletionErr)
 }
 
 // write completes a line and writes it. Its ID depends only on the item's UID and on identity.
 func (l *Log) write(item *v1alpha1.WorkItem, entry line, now time.Time, identity ...any) error {
-	sum := sha256.Sum256([]byte(message.MustJSON(append(identity, item.UID))))
-	entry.Audit, entry.ID, entry.Time, entry.Cluster = version, hex.EncodeToString(sum[:16]), apiutil.Timestamp(now), l.cluster
-	entry.Namespace, entry.Name, entry.UID, entry.Title = item.Namespace, item.Name, item.UID, item.Spec.Title
+	encoded := message.MustJSON(append(identity, item.UID))
+	sum := sha256.Sum256([]byte(encoded))
+	entry.Audit = version
+	entry.ID = hex.EncodeToString(sum[:16])
+	entry.Time = apiutil.Timestamp(now)
+	entry.Cluster = l.cluster
+	entry.Namespace = item.Namespace
+	entry.Name = item.Name
+	entry.UID = item.UID
+	entry.Title = item.Spec.Title
 	text := l.redact(message.MustJSON(entry))
 	l.mu.Lock()
 	defer l.mu.Unlock()

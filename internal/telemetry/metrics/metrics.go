@@ -22,7 +22,8 @@ var sinceDueBuckets = []float64{.1, .5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1800
 var (
 	transitions = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "workitem_transitions_total",
-		Help: "Total number of committed WorkItem transitions: Overdue, Escalated, Reminder, Repeated, Acknowledged, Open, Completed or Cancelled.",
+		Help: "Total number of committed WorkItem transitions: " +
+			"Overdue, Escalated, Reminder, Repeated, Acknowledged, Open, Completed or Cancelled.",
 	}, []string{"transition"})
 	conflicts = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "workitem_transition_conflicts_total",
@@ -97,7 +98,11 @@ var (
 
 // Register registers all metrics except the collectors that need a cache, such as OutboxCollector.
 func Register(registry prometheus.Registerer) error {
-	for _, c := range []prometheus.Collector{transitions, conflicts, attempts, finished, claims, transitionToSent, dueToCall, dueToAccepted, groupSize, inFlight, breakerOpen, lateResults, deletionResolveFailures, answerRequests, missingPermissions, controllerInfo, buildInfo} {
+	collectors := []prometheus.Collector{
+		transitions, conflicts, attempts, finished, claims, transitionToSent, dueToCall, dueToAccepted, groupSize, inFlight,
+		breakerOpen, lateResults, deletionResolveFailures, answerRequests, missingPermissions, controllerInfo, buildInfo,
+	}
+	for _, c := range collectors {
 		if err := registry.Register(c); err != nil {
 			return err
 		}
@@ -173,9 +178,11 @@ func SetBreakerOpen(namespace, provider string, open bool) {
 func DeleteProviderSeries(namespace, provider string) {
 	local := prometheus.Labels{"namespace": namespace, "provider": provider}
 	crossNamespace := prometheus.Labels{"provider": namespace + "/" + provider}
-	for _, vector := range []*prometheus.MetricVec{
-		attempts.MetricVec, finished.MetricVec, transitionToSent.MetricVec, dueToCall.MetricVec, dueToAccepted.MetricVec, breakerOpen.MetricVec,
-	} {
+	vectors := []*prometheus.MetricVec{
+		attempts.MetricVec, finished.MetricVec, transitionToSent.MetricVec,
+		dueToCall.MetricVec, dueToAccepted.MetricVec, breakerOpen.MetricVec,
+	}
+	for _, vector := range vectors {
 		vector.DeletePartialMatch(local)
 		vector.DeletePartialMatch(crossNamespace)
 	}

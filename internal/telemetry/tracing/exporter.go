@@ -38,16 +38,27 @@ func newExporter(ctx context.Context, endpoint *url.URL) (*otlptrace.Exporter, e
 	if err != nil {
 		return nil, err
 	}
-	transport := &http.Transport{Proxy: http.ProxyFromEnvironment, TLSClientConfig: config, ForceAttemptHTTP2: true, IdleConnTimeout: time.Minute}
+	transport := &http.Transport{
+		Proxy:             http.ProxyFromEnvironment,
+		TLSClientConfig:   config,
+		ForceAttemptHTTP2: true,
+		IdleConnTimeout:   time.Minute,
+	}
+	client := &http.Client{Transport: endpointTransport{endpoint, transport}, Timeout: time.Duration(timeout) * time.Millisecond}
 	otel.SetLogger(logr.Discard())
 	exporter, err := otlptracehttp.New(ctx,
-		otlptracehttp.WithHTTPClient(&http.Client{Transport: endpointTransport{endpoint, transport}, Timeout: time.Duration(timeout) * time.Millisecond}),
+		otlptracehttp.WithHTTPClient(client),
 		// The transport has the certificates. otlptracehttp would reject them for an http:// endpoint.
 		otlptracehttp.WithTLSClientConfig(nil),
 		// The transport has the path, which may contain a token. otlptracehttp would log it in errors.
 		otlptracehttp.WithURLPath("/"),
 		// The default first retry, after 5 s, would miss the flush at shutdown.
-		otlptracehttp.WithRetry(otlptracehttp.RetryConfig{Enabled: true, InitialInterval: time.Second, MaxInterval: 10 * time.Second, MaxElapsedTime: 30 * time.Second}),
+		otlptracehttp.WithRetry(otlptracehttp.RetryConfig{
+			Enabled:         true,
+			InitialInterval: time.Second,
+			MaxInterval:     10 * time.Second,
+			MaxElapsedTime:  30 * time.Second,
+		}),
 	)
 	if err != nil {
 		return nil, fmt.Errorf("starting the trace exporter: %w", err)
@@ -86,13 +97,16 @@ func (temporaryError) Temporary() bool { return true }
 
 // parseEndpoint returns the traces URL. The trace-specific variable holds the full URL, the generic one a base URL.
 func parseEndpoint() (*url.URL, error) {
-	name, raw := "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", strings.TrimSpace(os.Getenv("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"))
+	name := "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"
+	raw := strings.TrimSpace(os.Getenv(name))
 	isBase := raw == ""
 	if isBase {
-		name, raw = "OTEL_EXPORTER_OTLP_ENDPOINT", cmp.Or(exporterEnv("ENDPOINT"), "http://localhost:4318")
+		name = "OTEL_EXPORTER_OTLP_ENDPOINT"
+		raw = cmp.Or(exporterEnv("ENDPOINT"), "http://localhost:4318")
 	}
 	u, err := url.Parse(raw)
-	if err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Host == "" {
+	isHTTP := err == nil && (u.Scheme == "http" || u.Scheme == "https")
+	if !isHTTP || u.Host == "" {
 		return nil, errors.New(name + " must be an http:// or https:// URL") // The value may have a password.
 	}
 	if isBase {
@@ -107,7 +121,9 @@ func validateHeaders(list string) error {
 			continue
 		}
 		name, value, hasValue := strings.Cut(pair, "=")
-		if _, err := url.PathUnescape(value); err != nil || !hasValue || !httpguts.ValidHeaderFieldName(strings.TrimSpace(name)) {
+		isValidName := httpguts.ValidHeaderFieldName(strings.TrimSpace(name))
+		_, err := url.PathUnescape(value)
+		if !isValidName || !hasValue || err != nil {
 			return errors.New("OTEL_EXPORTER_OTLP_HEADERS must have the form NAME=VALUE,NAME=VALUE")
 		}
 	}
@@ -126,7 +142,9 @@ func loadTLSConfig() (*tls.Config, error) {
 			return nil, errors.New("the file in OTEL_EXPORTER_OTLP_CERTIFICATE has no PEM certificate")
 		}
 	}
-	if cert, key := exporterEnv("CLIENT_CERTIFICATE"), exporterEnv("CLIENT_KEY"); cert != "" || key != "" {
+	cert := exporterEnv("CLIENT_CERTIFICATE")
+	key := exporterEnv("CLIENT_KEY")
+	if cert != "" || key != "" {
 		pair, err := tls.LoadX509KeyPair(cert, key)
 		if err != nil {
 			return nil, fmt.Errorf("reading OTEL_EXPORTER_OTLP_CLIENT_CERTIFICATE and _CLIENT_KEY: %w", err)

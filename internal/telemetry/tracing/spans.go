@@ -28,7 +28,9 @@ const traceParentHeader = "traceparent"
 
 // startSpan starts a span. Its ID is derived from seed, as is the trace ID if ctx has no trace. An empty seed gives
 // random IDs, and a zero time means now.
-func startSpan(ctx context.Context, seed, name string, at time.Time, options ...trace.SpanStartOption) (context.Context, trace.Span) {
+func startSpan(
+	ctx context.Context, seed, name string, at time.Time, options ...trace.SpanStartOption,
+) (context.Context, trace.Span) {
 	if !at.IsZero() {
 		options = append(options, trace.WithTimestamp(at))
 	}
@@ -42,9 +44,9 @@ func StartRequest(ctx context.Context, req *http.Request, route string) (_ conte
 		return ctx, func(int) {}
 	}
 	ctx = propagation.TraceContext{}.Extract(ctx, propagation.HeaderCarrier(req.Header))
-	ctx, span := startSpan(ctx, "", req.Method+" "+route, time.Time{}, trace.WithSpanKind(trace.SpanKindServer), trace.WithAttributes(
-		attribute.String("http.request.method", req.Method), attribute.String("http.route", route),
-	))
+	ctx, span := startSpan(ctx, "", req.Method+" "+route, time.Time{},
+		trace.WithSpanKind(trace.SpanKindServer),
+		trace.WithAttributes(attribute.String("http.request.method", req.Method), attribute.String("http.route", route)))
 	return ctx, func(status int) {
 		span.SetAttributes(attribute.Int("http.response.status_code", status))
 		if status >= http.StatusInternalServerError {
@@ -56,7 +58,9 @@ func StartRequest(ctx context.Context, req *http.Request, route string) (_ conte
 
 // RecordCommit records the spans of a status write that added intents to an item. before is the item as it was before the
 // write.
-func RecordCommit(ctx context.Context, before *v1alpha1.WorkItem, added []v1alpha1.Intent, reconcileStart, writeStart time.Time) {
+func RecordCommit(
+	ctx context.Context, before *v1alpha1.WorkItem, added []v1alpha1.Intent, reconcileStart, writeStart time.Time,
+) {
 	if tracer == nil {
 		return
 	}
@@ -65,22 +69,32 @@ func RecordCommit(ctx context.Context, before *v1alpha1.WorkItem, added []v1alph
 		traced[transitionKey(before.Status.Notifications[i].IdempotencyKey)] = true
 	}
 	for i := range added {
-		if transitionID := transitionKey(added[i].IdempotencyKey); !traced[transitionID] {
-			traced[transitionID] = true
-			_, schedule, transition := startCommitSpans(ctx, added[i].IdempotencyKey, reconcileStart, writeStart)
-			transition.SetAttributes(itemAttributes(before.Namespace, before.Name, added[i].Transition)...)
-			transition.End()
-			schedule.End()
+		transitionID := transitionKey(added[i].IdempotencyKey)
+		if traced[transitionID] {
+			continue
 		}
+		traced[transitionID] = true
+		_, schedule, transition := startCommitSpans(ctx, added[i].IdempotencyKey, reconcileStart, writeStart)
+		transition.SetAttributes(itemAttributes(before.Namespace, before.Name, added[i].Transition)...)
+		transition.End()
+		schedule.End()
 	}
 }
 
 // transitionKey strips the provider from an idempotency key. All notifications of a transition share the result.
-func transitionKey(key string) string { return key[:max(strings.LastIndexByte(key, ':'), 0)] }
+func transitionKey(key string) string {
+	end := strings.LastIndexByte(key, ':')
+	if end < 0 {
+		return ""
+	}
+	return key[:end]
+}
 
 // startCommitSpans starts the spans of the write that committed a notification. Every process derives the same spans to
 // use as parents, but only the process that made the write ends, and thereby exports, them.
-func startCommitSpans(ctx context.Context, key string, reconcileStart, writeStart time.Time) (_ context.Context, schedule, transition trace.Span) {
+func startCommitSpans(
+	ctx context.Context, key string, reconcileStart, writeStart time.Time,
+) (_ context.Context, schedule, transition trace.Span) {
 	transitionID := transitionKey(key)
 	schedule = trace.SpanFromContext(context.Background()) // No-op if a trigger request is the parent.
 	if !trace.SpanContextFromContext(ctx).IsValid() {
@@ -113,7 +127,9 @@ type Attempt struct{ attempt, call trace.Span }
 
 // StartAttempt starts the spans of a delivery attempt whose claim phase lasted from began to claimed. The returned context
 // propagates the trace to the receiver.
-func StartAttempt(ctx context.Context, ob *v1alpha1.NotificationOutbox, number int32, began, claimed time.Time) (context.Context, Attempt) {
+func StartAttempt(
+	ctx context.Context, ob *v1alpha1.NotificationOutbox, number int32, began, claimed time.Time,
+) (context.Context, Attempt) {
 	if tracer == nil {
 		return ctx, Attempt{}
 	}
@@ -123,12 +139,16 @@ func StartAttempt(ctx context.Context, ob *v1alpha1.NotificationOutbox, number i
 	return callCtx, a
 }
 
-func startAttemptSpans(ctx context.Context, ob *v1alpha1.NotificationOutbox, number int32, began, called time.Time) (attemptCtx, callCtx context.Context, a Attempt) {
-	ctx = propagation.TraceContext{}.Extract(ctx, propagation.MapCarrier{traceParentHeader: ob.Annotations[v1alpha1.AnnotationTraceParent]})
+func startAttemptSpans(
+	ctx context.Context, ob *v1alpha1.NotificationOutbox, number int32, began, called time.Time,
+) (attemptCtx, callCtx context.Context, a Attempt) {
+	carrier := propagation.MapCarrier{traceParentHeader: ob.Annotations[v1alpha1.AnnotationTraceParent]}
+	ctx = propagation.TraceContext{}.Extract(ctx, carrier)
 	if !trace.SpanContextFromContext(ctx).IsValid() { // The outbox was created while tracing was disabled.
 		ctx, _, _ = startCommitSpans(ctx, ob.Spec.IdempotencyKey, time.Time{}, time.Time{})
 	}
-	attemptCtx, a.attempt = startSpan(ctx, attemptSeed(ob, number), "attempt", began, trace.WithAttributes(append(outboxAttributes(ob), attribute.Int("workitem.attempt", int(number)))...))
+	attributes := append(outboxAttributes(ob), attribute.Int("workitem.attempt", int(number)))
+	attemptCtx, a.attempt = startSpan(ctx, attemptSeed(ob, number), "attempt", began, trace.WithAttributes(attributes...))
 	callCtx, a.call = startSpan(attemptCtx, attemptSeed(ob, number)+":call", "call", called,
 		trace.WithSpanKind(trace.SpanKindClient), trace.WithAttributes(attribute.String("workitem.provider", ob.Spec.ProviderName)))
 	return attemptCtx, callCtx, a
@@ -165,7 +185,8 @@ func RecordAbandonedAttempt(observed, updated *v1alpha1.NotificationOutbox) {
 	if tracer == nil || last == nil || last.Reason != v1alpha1.ReasonHolderLost {
 		return
 	}
-	if hadOutcome := observed.Status.LastAttempt != nil && observed.Status.LastAttempt.Outcome != ""; hadOutcome {
+	hadOutcome := observed.Status.LastAttempt != nil && observed.Status.LastAttempt.Outcome != ""
+	if hadOutcome {
 		return
 	}
 	at := apiutil.TimeOf(last.StartTime)
@@ -187,12 +208,15 @@ func (a Attempt) setOutcome(class, reason string) {
 }
 
 func outboxAttributes(ob *v1alpha1.NotificationOutbox) []attribute.KeyValue {
-	return append(itemAttributes(ob.Namespace, ob.Spec.WorkItemRef.Name, ob.Spec.Transition), attribute.String("workitem.provider", ob.Spec.ProviderName))
+	attributes := itemAttributes(ob.Namespace, ob.Spec.WorkItemRef.Name, ob.Spec.Transition)
+	return append(attributes, attribute.String("workitem.provider", ob.Spec.ProviderName))
 }
 
 func itemAttributes(namespace, item string, transition v1alpha1.Transition) []attribute.KeyValue {
 	return []attribute.KeyValue{
-		attribute.String("k8s.namespace.name", namespace), attribute.String("workitem.name", item), attribute.String("workitem.transition", string(transition)),
+		attribute.String("k8s.namespace.name", namespace),
+		attribute.String("workitem.name", item),
+		attribute.String("workitem.transition", string(transition)),
 	}
 }
 

@@ -83,7 +83,11 @@ func Start(ctx context.Context, p Process) (stop func(), err error) {
 	}
 	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { p.Log.Info("Failed to export traces", "cause", err.Error()) }))
 	// The SDK reads OTEL_TRACES_SAMPLER, OTEL_BSP_* and the limits by itself.
-	provider := sdktrace.NewTracerProvider(sdktrace.WithBatcher(exporter), sdktrace.WithResource(source), sdktrace.WithIDGenerator(seededIDGenerator{}))
+	provider := sdktrace.NewTracerProvider(
+		sdktrace.WithBatcher(exporter),
+		sdktrace.WithResource(source),
+		sdktrace.WithIDGenerator(seededIDGenerator{}),
+	)
 	tracer = provider.Tracer("github.com/workitem-operator/workitem-operator")
 	p.Log.Info("Sending traces", "endpoint", endpoint.Scheme+"://"+endpoint.Host)
 	return func() {
@@ -120,5 +124,7 @@ func isEnabled() (bool, error) {
 
 // exporterEnv returns the trace-specific exporter variable, falling back to the one for all signals.
 func exporterEnv(name string) string {
-	return cmp.Or(strings.TrimSpace(os.Getenv("OTEL_EXPORTER_OTLP_TRACES_"+name)), strings.TrimSpace(os.Getenv("OTEL_EXPORTER_OTLP_"+name)))
+	forTraces := strings.TrimSpace(os.Getenv("OTEL_EXPORTER_OTLP_TRACES_" + name))
+	forAll := strings.TrimSpace(os.Getenv("OTEL_EXPORTER_OTLP_" + name))
+	return cmp.Or(forTraces, forAll)
 }

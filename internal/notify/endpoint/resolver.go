@@ -65,7 +65,11 @@ type cachedSender struct {
 // NewResolver returns a Resolver that reads Secrets from api. Its senders connect only to addresses that guard
 // allows.
 func NewResolver(api client.Reader, clk clock.PassiveClock, guard *delivery.Guard, userAgent string) *Resolver {
-	return &Resolver{secrets: secretCache{api: api, clock: clk}, network: delivery.Network{Guard: guard, UserAgent: userAgent}, senders: map[types.UID]cachedSender{}}
+	return &Resolver{
+		secrets: secretCache{api: api, clock: clk},
+		network: delivery.Network{Guard: guard, UserAgent: userAgent},
+		senders: map[types.UID]cachedSender{},
+	}
 }
 
 // UseProxy sets the HTTP proxy for providers that do not opt out; nil disables it. Call it before the first Resolve.

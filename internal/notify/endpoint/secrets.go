@@ -56,7 +56,8 @@ func (s *secretCache) get(ctx context.Context, key types.NamespacedName, fresh F
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	now := s.clock.Now()
-	if fresh == Now || r.readTime.IsZero() || now.Sub(r.readTime) >= maxAge {
+	isRecent := !r.readTime.IsZero() && now.Sub(r.readTime) < maxAge
+	if fresh == Now || !isRecent {
 		if err := s.fetch(ctx, key, r, now); err != nil {
 			return secretValue{}, err
 		}
@@ -74,15 +75,21 @@ func (s *secretCache) fetch(ctx context.Context, key types.NamespacedName, r *ca
 	switch {
 	case apierrors.IsNotFound(err):
 		r.secret = secretValue{}
-		r.problem = &Problem{Reason: v1alpha1.ReasonSecretNotFound, Message: fmt.Sprintf("waiting for the Secret %s to be created", key.Name)}
+		r.problem = &Problem{
+			Reason:  v1alpha1.ReasonSecretNotFound,
+			Message: fmt.Sprintf("waiting for the Secret %s to be created", key.Name),
+		}
 	case apierrors.IsForbidden(err):
 		r.secret = secretValue{}
-		r.problem = &Problem{Reason: v1alpha1.ReasonSecretForbidden, Message: fmt.Sprintf(
-			"the operator lacks permission to read the Secret %s", key.Name)}
+		r.problem = &Problem{
+			Reason:  v1alpha1.ReasonSecretForbidden,
+			Message: fmt.Sprintf("the operator lacks permission to read the Secret %s", key.Name),
+		}
 	case err != nil:
 		return fmt.Errorf("reading Secret %s: %w", key.Name, err)
 	default:
-		r.secret, r.problem = secretValue{data: secret.Data, version: secret.ResourceVersion}, nil
+		r.secret = secretValue{data: secret.Data, version: secret.ResourceVersion}
+		r.problem = nil
 	}
 	r.readTime = now
 	return nil
@@ -143,7 +150,10 @@ func (v *secretValues) load(ctx context.Context, ref v1alpha1.SecretKeyReference
 func (v *secretValues) get(ref v1alpha1.SecretKeyReference) (string, error) {
 	value := string(v.loaded[ref.Name].data[ref.Key])
 	if strings.TrimSpace(value) == "" {
-		return "", &Problem{Reason: v1alpha1.ReasonSecretNotFound, Message: fmt.Sprintf("the Secret %s has no value under the key %s", ref.Name, ref.Key)}
+		return "", &Problem{
+			Reason:  v1alpha1.ReasonSecretNotFound,
+			Message: fmt.Sprintf("the Secret %s has no value under the key %s", ref.Name, ref.Key),
+		}
 	}
 	return value, nil
 }

@@ -23,21 +23,32 @@ type ExpressionFailure struct {
 // user to fix the expression, so only the first failure of each generation is kept.
 func (s *Store) RecordExpressionFailure(provider *v1alpha1.NotificationProvider, ob *v1alpha1.NotificationOutbox) {
 	payload := &ob.Spec.Payload
-	if payload.ExpressionError == "" || payload.ProviderGeneration < provider.Generation ||
-		ob.CreationTimestamp.Before(&provider.CreationTimestamp) { // It belongs to an earlier provider with this name.
+	if payload.ExpressionError == "" {
 		return
 	}
-	if condition := meta.FindStatusCondition(provider.Status.Conditions, v1alpha1.ConditionExpressionFailed); condition != nil &&
-		condition.ObservedGeneration == payload.ProviderGeneration {
-		return
+	if payload.ProviderGeneration < provider.Generation {
+		return // The spec has changed since, which may have fixed the expression.
+	}
+	if ob.CreationTimestamp.Before(&provider.CreationTimestamp) {
+		return // The outbox belongs to an earlier provider with this name.
+	}
+	condition := meta.FindStatusCondition(provider.Status.Conditions, v1alpha1.ConditionExpressionFailed)
+	if condition != nil && condition.ObservedGeneration == payload.ProviderGeneration {
+		return // The status already reports a failure of this generation.
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if r := s.records[provider.UID]; r.failure == nil || r.failure.generation < payload.ProviderGeneration {
-		r.failure = &ExpressionFailure{Key: ob.Spec.IdempotencyKey, Error: payload.ExpressionError, generation: payload.ProviderGeneration}
-		s.records[provider.UID] = r
-		s.Enqueue(provider)
+	r := s.records[provider.UID]
+	if r.failure != nil && r.failure.generation >= payload.ProviderGeneration {
+		return
 	}
+	r.failure = &ExpressionFailure{
+		Key:        ob.Spec.IdempotencyKey,
+		Error:      payload.ExpressionError,
+		generation: payload.ProviderGeneration,
+	}
+	s.records[provider.UID] = r
+	s.Enqueue(provider)
 }
 
 // ExpressionFailure returns an event for which the provider's current expression failed; nil if none is known.

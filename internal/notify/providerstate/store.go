@@ -91,12 +91,14 @@ func (s *Store) Update(provider *v1alpha1.NotificationProvider, transition func(
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	before := s.mergeLocked(provider)
-	after, r := transition(before), s.records[provider.UID]
+	after := transition(before)
+	r := s.records[provider.UID]
 	if after.IsBreakerOpen() != before.IsBreakerOpen() {
 		metrics.SetBreakerOpen(provider.Namespace, provider.Name, after.IsBreakerOpen())
 	}
-	if after.Pause == before.Pause || r.isAheadOf(provider) {
-		after.Pause = r.health.Pause
+	isPauseUnchanged := after.Pause == before.Pause // A transition that changes the pause returns another pointer.
+	if isPauseUnchanged || r.isAheadOf(provider) {
+		after.Pause = r.health.Pause // Keep the recorded pause. The merged one may come from the status.
 	} else {
 		r.pending = &pendingWrite{replaces: provider.Status.Pause, generation: provider.Generation}
 		s.Enqueue(provider)
@@ -114,24 +116,34 @@ func (r *record) isAheadOf(provider *v1alpha1.NotificationProvider) bool {
 // outdated or that the status shows.
 func (s *Store) mergeLocked(provider *v1alpha1.NotificationProvider) providerhealth.State {
 	r := s.records[provider.UID]
-	health, local, published := r.health, r.health.Pause, provider.Status.Pause
+	health := r.health
+	local := r.health.Pause
+	published := provider.Status.Pause
 	health.Pause = published
 	if r.pending == nil || r.isAheadOf(provider) {
 		return health
 	}
-	isOutdated := r.pending.generation < provider.Generation || (local != nil && providerhealth.IsPauseOutdated(local, provider))
+	isForOlderSpec := r.pending.generation < provider.Generation
+	isOutdated := isForOlderSpec || (local != nil && providerhealth.IsPauseOutdated(local, provider))
 	isCached := r.pending.written != "" && !kube.IsOlder(provider.ResourceVersion, r.pending.written)
-	switch {
-	case isOutdated || isCached:
-		r.pending, r.health.Pause = nil, nil
+	if isOutdated || isCached {
+		r.pending = nil
+		r.health.Pause = nil
 		s.records[provider.UID] = r
-	case local != nil && equality.Semantic.DeepEqual(published, r.pending.replaces):
-		health.Pause = local
-	case local != nil:
-		health.Pause = providerhealth.StrongerPause(local, published)
-	case providerhealth.ClearsPause(published, health.LastAccepted()):
-		health.Pause = nil
+		return health
 	}
+	if local == nil { // The pending change ends a pause.
+		if providerhealth.ClearsPause(published, health.LastAccepted()) {
+			health.Pause = nil
+		}
+		return health
+	}
+	if equality.Semantic.DeepEqual(published, r.pending.replaces) {
+		health.Pause = local
+		return health
+	}
+	// The status has changed meanwhile, for example because another replica has also paused the provider.
+	health.Pause = providerhealth.StrongerPause(local, published)
 	return health
 }
 
@@ -149,7 +161,8 @@ func (r *record) isCoveredBy(pause *v1alpha1.ProviderPause) bool {
 	if r.health.Pause == nil {
 		return !providerhealth.ClearsPause(pause, r.health.LastAccepted())
 	}
-	return providerhealth.StrongerPause(pause, r.health.Pause) == pause
+	stronger := providerhealth.StrongerPause(pause, r.health.Pause) // Of two equal pauses, it returns the first.
+	return stronger == pause
 }
 
 // Forget removes the record of a deleted provider.

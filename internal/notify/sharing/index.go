@@ -21,7 +21,8 @@ const anyShared = "/"
 
 // IndexValues returns the field index values for an object that references the given providers.
 func IndexValues(providers []string) []string {
-	if slices.ContainsFunc(providers, func(name string) bool { return strings.Contains(name, "/") }) {
+	hasNamespace := func(name string) bool { return strings.Contains(name, "/") }
+	if slices.ContainsFunc(providers, hasNamespace) {
 		return append(slices.Clip(providers), anyShared)
 	}
 	return providers
@@ -55,6 +56,7 @@ func (p *Providers) WatchNamespaceLabels(newList func() client.ObjectList, index
 		if !p.isWatched(namespace.GetName()) {
 			return nil
 		}
-		return kube.ListRequests(ctx, p.reader, newList(), client.InNamespace(namespace.GetName()), client.MatchingFields{index: anyShared})
+		return kube.ListRequests(ctx, p.reader, newList(),
+			client.InNamespace(namespace.GetName()), client.MatchingFields{index: anyShared})
 	})
 }

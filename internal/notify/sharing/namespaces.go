@@ -37,7 +37,7 @@ var ErrNotSynced = errors.New("the namespace label cache is not synced yet")
 // runs in installations without cross-namespace references.
 type Namespaces struct {
 	informer cache.SharedIndexInformer
-	// requested is closed by the first lookup, and late when the sync timeout expires.
+	// requested is closed by the first lookup, and syncTimedOut when the sync timeout expires.
 	requested, syncTimedOut chan struct{}
 	once                    sync.Once
 }

@@ -44,7 +44,8 @@ func (p *Providers) Find(ctx context.Context, namespace, name string) (*v1alpha1
 		var known bool
 		var err error
 		// Read the labels first, so that timing does not reveal whether the provider exists.
-		if labels, known, err = p.getLabels(ctx, namespace); err != nil {
+		labels, known, err = p.getLabels(ctx, namespace)
+		if err != nil {
 			return nil, fmt.Errorf("getting provider %s: %w", name, err)
 		}
 		if !known { // A selector that only excludes labels would match the empty set.
@@ -52,8 +53,11 @@ func (p *Providers) Find(ctx context.Context, namespace, name string) (*v1alpha1
 		}
 	}
 	provider, err := p.FindIgnoringSharing(ctx, namespace, name)
-	if err != nil || provider == nil || (isCrossNamespace && !apiutil.IsSharedWith(provider, labels)) {
+	if err != nil || provider == nil {
 		return nil, err
+	}
+	if isCrossNamespace && !apiutil.IsSharedWith(provider, labels) {
+		return nil, nil
 	}
 	return provider, nil
 }
@@ -66,9 +70,11 @@ func (p *Providers) FindIgnoringSharing(ctx context.Context, namespace, name str
 		return nil, nil
 	}
 	provider := &v1alpha1.NotificationProvider{}
-	if err := p.reader.Get(ctx, key, provider); apierrors.IsNotFound(err) {
+	err := p.reader.Get(ctx, key, provider)
+	if apierrors.IsNotFound(err) {
 		return nil, nil
-	} else if err != nil {
+	}
+	if err != nil {
 		return nil, fmt.Errorf("getting provider %s: %w", name, err)
 	}
 	return provider, nil

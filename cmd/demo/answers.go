@@ -12,8 +12,8 @@ import (
 	"path/filepath"
 )
 
-// prepareActionPage returns the manager flags that enable the answer page. Each run has a new key and a free port, so links from an earlier
-// run do not work.
+// prepareActionPage returns the manager flags that enable the answer page. Each run has a new key and a free port, so
+// links from an earlier run do not work.
 func (s *environment) prepareActionPage(ctx context.Context) ([]string, error) {
 	keys := filepath.Join(s.root, "bin", "answer-keys")
 	if err := os.MkdirAll(keys, 0o700); err != nil {

@@ -28,7 +28,9 @@ func (s *environment) startBoard(ctx context.Context, address string) (stop func
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
 	}
-	if err := errors.Join(launch.BuildCached(ctx, s.root, "kubectl-workitem", plugin), s.createBoardSamples(ctx)); err != nil {
+	buildErr := launch.BuildCached(ctx, s.root, "kubectl-workitem", plugin)
+	samplesErr := s.createBoardSamples(ctx)
+	if err := errors.Join(buildErr, samplesErr); err != nil {
 		return nil, err
 	}
 	accounts := map[string]idp.Account{"eve": {Description: "no role", Claims: map[string]any{"email": "eve@example.com"}}}
@@ -59,8 +61,13 @@ func (s *environment) startBoard(ctx context.Context, address string) (stop func
 func (s *environment) createBoardSamples(ctx context.Context) error {
 	var manifests strings.Builder
 	manifests.WriteString("apiVersion: v1\nkind: Namespace\nmetadata: {name: board-demo}\n")
-	for i, sample := range [][2]string{{"ada", "Renew the support contract"}, {"bob", "Rotate the signing key"}, {"cy", "Review the access list"}} {
-		user := sample[0]
+	samples := []struct{ user, title string }{
+		{"ada", "Renew the support contract"},
+		{"bob", "Rotate the signing key"},
+		{"cy", "Review the access list"},
+	}
+	for i, sample := range samples {
+		due := time.Now().AddDate(0, i, -2).UTC().Truncate(time.Hour)
 		fmt.Fprintf(&manifests, `---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -72,7 +79,7 @@ apiVersion: workitem.dev/v1alpha1
 kind: WorkItem
 metadata: {name: sample-for-%[1]s}
 spec: {title: %[3]s, assignee: %[1]s@example.com, dueTime: %[4]q, renewal: {every: 1y}}
-`, user, boardUsers[user], sample[1], time.Now().AddDate(0, i, -2).UTC().Truncate(time.Hour).Format(time.RFC3339))
+`, sample.user, boardUsers[sample.user], sample.title, due.Format(time.RFC3339))
 	}
 	if err := s.kubectl(ctx, nil, "apply", "-k", filepath.Join(s.root, "config", "rbac", "users")); err != nil {
 		return err

@@ -41,7 +41,7 @@ type channel struct {
 
 // newWebhookChannel returns the channel of the webhook receiver.
 func newWebhookChannel(endpoint *deliverytest.Endpoint, name string) channel {
-	return channel{name: name, extension: ".json", await: endpoint.WaitForCalls, effects: endpoint.Effects, received: func() []message {
+	received := func() []message {
 		var all []message
 		for _, call := range endpoint.Calls() {
 			var event struct {
@@ -56,7 +56,8 @@ func newWebhookChannel(endpoint *deliverytest.Endpoint, name string) channel {
 			all = append(all, message{key: call.Key, text: text, raw: call.Body})
 		}
 		return all
-	}}
+	}
+	return channel{name: name, extension: ".json", await: endpoint.WaitForCalls, received: received, effects: endpoint.Effects}
 }
 
 // newSlackChannel starts a mock Slack workspace with one channel.
@@ -102,7 +103,8 @@ func newMailChannel(server *channels.MailServer) channel {
 		}
 		return all
 	}
-	return channel{name: "email", extension: ".eml", await: server.WaitForMessages, received: received, effects: func() int { return len(received()) }}
+	effects := func() int { return len(received()) }
+	return channel{name: "email", extension: ".eml", await: server.WaitForMessages, received: received, effects: effects}
 }
 
 // countMessages sums the requests, side effects and distinct notifications of the given channels.

@@ -46,7 +46,8 @@ func newEnvironment(ctx context.Context) (s *environment, err error) {
 			err = errors.Join(err, s.close())
 		}
 	}()
-	if s.root, err = controlplane.ModuleRoot(); err != nil {
+	s.root, err = controlplane.ModuleRoot()
+	if err != nil {
 		return s, err
 	}
 	if err := os.MkdirAll(filepath.Dir(s.managerPath()), 0o750); err != nil {
@@ -59,7 +60,8 @@ func newEnvironment(ctx context.Context) (s *environment, err error) {
 	if err != nil {
 		return s, err
 	}
-	if s.client, err = client.NewWithWatch(s.plane.Config(), client.Options{Scheme: controllers.NewScheme()}); err != nil {
+	s.client, err = client.NewWithWatch(s.plane.Config(), client.Options{Scheme: controllers.NewScheme()})
+	if err != nil {
 		return s, fmt.Errorf("creating a client: %w", err)
 	}
 	s.receiver, err = deliverytest.NewServer(deliverytest.ServerOptions{}) //nolint:contextcheck // Close ends it.
@@ -116,7 +118,9 @@ func (s *environment) close() error {
 func (s *environment) kubectl(ctx context.Context, stdin io.Reader, args ...string) error {
 	s.out.printCommand("kubectl", args)
 	cmd := s.newKubectlCommand(ctx, args...)
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = stdin, s.out, s.out
+	cmd.Stdin = stdin
+	cmd.Stdout = s.out
+	cmd.Stderr = s.out
 	if err := cmd.Run(); err != nil {
 		return fmt.Errorf("kubectl %s: %w", args[0], err)
 	}

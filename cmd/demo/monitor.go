@@ -45,8 +45,16 @@ type monitor struct {
 // watch follows the demo's objects and the notifications that its channels receive.
 func (s *environment) watch(ctx context.Context, shows verbosity, all ...channel) *monitor {
 	ctx, cancel := context.WithCancel(ctx)
-	f := &monitor{out: s.out, shows: shows, cancel: cancel, changed: make(chan struct{}, 1), last: time.Now(), phases: map[string]string{}}
-	for _, list := range []client.ObjectList{&v1alpha1.WorkItemList{}, &v1alpha1.NotificationOutboxList{}, &coordinationv1.LeaseList{}} {
+	f := &monitor{
+		out:     s.out,
+		shows:   shows,
+		cancel:  cancel,
+		changed: make(chan struct{}, 1),
+		last:    time.Now(),
+		phases:  map[string]string{},
+	}
+	lists := []client.ObjectList{&v1alpha1.WorkItemList{}, &v1alpha1.NotificationOutboxList{}, &coordinationv1.LeaseList{}}
+	for _, list := range lists {
 		f.readers.Go(func() { f.watchList(ctx, s.client, list) })
 	}
 	for _, c := range all {
@@ -110,12 +118,14 @@ func (f *monitor) printEvent(e watch.Event) {
 
 func (f *monitor) printItem(item *v1alpha1.WorkItem) {
 	st := item.Status
-	if f.recordState("item/"+item.Name, fmt.Sprint(st.Phase, st.Occurrence, st.EscalationLevel)) && st.Phase != "" {
+	changed := f.recordState("item/"+item.Name, fmt.Sprint(st.Phase, st.Occurrence, st.EscalationLevel))
+	if changed && st.Phase != "" {
 		f.out.printEntry("item", "%s is %s (occurrence %d, escalation level %d, notifications: %d)",
 			item.Name, st.Phase, st.Occurrence, st.EscalationLevel, len(st.Notifications))
 	}
 	for _, in := range st.Notifications {
-		if f.recordState("intent/"+in.OutboxName, string(in.Phase)) && in.Phase != v1alpha1.NotificationRecorded {
+		changed := f.recordState("intent/"+in.OutboxName, string(in.Phase))
+		if changed && in.Phase != v1alpha1.NotificationRecorded {
 			f.out.printEntry("reported", "%s reports %s as %s", item.Name, in.OutboxName, in.Phase)
 		}
 	}
@@ -125,7 +135,8 @@ func (f *monitor) printOutbox(kind watch.EventType, ob *v1alpha1.NotificationOut
 	if kind == watch.Added && ob.Status.Phase == "" {
 		f.out.printEntry("outbox", "%s created for provider %s", ob.Name, ob.Spec.ProviderName)
 	}
-	if f.recordState("outbox/"+ob.Name, string(ob.Status.Phase)) && ob.Status.Phase != "" {
+	changed := f.recordState("outbox/"+ob.Name, string(ob.Status.Phase))
+	if changed && ob.Status.Phase != "" {
 		f.out.printEntry("outcome", "%s is %s (attempts: %d, guarantee: %s)",
 			ob.Name, ob.Status.Phase, ob.Status.Attempts, ob.Status.Guarantee)
 	}
@@ -143,6 +154,7 @@ func (f *monitor) printMessages(ctx context.Context, c channel) {
 	}
 }
 
+// recordState stores the state for a key and reports whether it has changed.
 func (f *monitor) recordState(key, state string) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -41,7 +41,9 @@ func renderMultichannel(chat string, mail *channels.MailServer, due time.Time) (
 
 // completeItem completes the shared item as its assignee would, and returns the result of waitForDelivery.
 func (s *environment) completeItem(ctx context.Context, mon *monitor) (items, notifications int, err error) {
-	if err := s.kubectl(ctx, nil, "-n", namespace, "patch", "workitems.workitem.dev", sharedItem, "--type=merge", "-p", `{"spec":{"state":"Completed"}}`); err != nil {
+	const patch = `{"spec":{"state":"Completed"}}`
+	err = s.kubectl(ctx, nil, "-n", namespace, "patch", "workitems.workitem.dev", sharedItem, "--type=merge", "-p", patch)
+	if err != nil {
 		return 0, 0, err
 	}
 	return s.waitForDelivery(ctx, mon)
@@ -54,10 +56,11 @@ func (s *environment) saveMessages(hook, chat, mail channel) error {
 	if err := os.MkdirAll(dir, 0o750); err != nil {
 		return err
 	}
-	for _, to := range []struct {
+	expected := []struct {
 		channel
 		messages int
-	}{{hook, 1}, {chat, 2}, {mail, 2}} {
+	}{{hook, 1}, {chat, 2}, {mail, 2}}
+	for _, to := range expected {
 		got := 0
 		for _, a := range to.received() {
 			if !strings.Contains(a.text, sharedTitle) {

@@ -130,8 +130,10 @@ func (r *race) watchRequests(ctx context.Context, fail context.CancelCauseFunc) 
 }
 
 func (r *race) createItem(ctx context.Context) error {
-	values := map[string]string{"URL": r.endpoint.URL(), "DUE": `"` + time.Now().Add(-time.Minute).UTC().Format(time.RFC3339) + `"`}
-	return r.applyManifests(ctx, raceNamespace, os.Expand(raceYAML, func(name string) string { return values[name] }))
+	due := time.Now().Add(-time.Minute).UTC().Format(time.RFC3339)
+	values := map[string]string{"URL": r.endpoint.URL(), "DUE": `"` + due + `"`}
+	manifests := os.Expand(raceYAML, func(name string) string { return values[name] })
+	return r.applyManifests(ctx, raceNamespace, manifests)
 }
 
 // showContest runs a contest, prints the API server's responses and returns the write that it accepted.

@@ -65,7 +65,8 @@ func (s *environment) runSamples(ctx context.Context, raced channel) error {
 	mon := s.watch(ctx, messagesOnly, sampled...)
 	defer mon.stop()
 	s.out.printLine("\n3. The items in config/samples and one more become overdue, and notify webhooks, mock Slack and mock SMTP.")
-	if err := s.applySamples(ctx, mailServer, time.Now().Add(dueIn+time.Second).Truncate(time.Second)); err != nil {
+	due := time.Now().Add(dueIn + time.Second).Truncate(time.Second)
+	if err := s.applySamples(ctx, mailServer, due); err != nil {
 		return err
 	}
 	if _, _, err := s.waitForDelivery(ctx, mon); err != nil {
@@ -99,8 +100,8 @@ func (s *environment) runSamples(ctx context.Context, raced channel) error {
 	return checkSentOnce(sampled, expected)
 }
 
-// waitForDelivery waits until every item is overdue or finished and no notification is pending. It returns the number of items and of
-// expected notifications.
+// waitForDelivery waits until every item is overdue or finished and no notification is pending. It returns the number
+// of items and of expected notifications.
 func (s *environment) waitForDelivery(ctx context.Context, mon *monitor) (items, notifications int, err error) {
 	ctx, cancel := context.WithTimeout(ctx, deliveryTimeout)
 	defer cancel()
@@ -121,8 +122,8 @@ func (s *environment) waitForDelivery(ctx context.Context, mon *monitor) (items,
 	}
 }
 
-// checkProgress counts the notifications that the items specify, and reports whether all have finished. For a completed item it counts the
-// recorded ones.
+// checkProgress counts the notifications that the items specify, and reports whether all have finished. For a
+// completed item it counts the recorded ones.
 func checkProgress(items []v1alpha1.WorkItem) (notifications int, done bool) {
 	done = true
 	for i := range items {
@@ -132,7 +133,9 @@ func checkProgress(items []v1alpha1.WorkItem) (notifications int, done bool) {
 			wanted += len(step.Notify)
 		}
 		if !lifecycle.IsActive(item) {
-			done = done && string(item.Status.Phase) == string(item.Spec.State)
+			if string(item.Status.Phase) != string(item.Spec.State) {
+				done = false // The controller has not committed the state yet.
+			}
 			wanted = len(item.Status.Notifications)
 		}
 		notifications += wanted
@@ -142,13 +145,15 @@ func checkProgress(items []v1alpha1.WorkItem) (notifications int, done bool) {
 				ended++
 			}
 		}
-		done = done && ended == wanted
+		if ended != wanted {
+			done = false
+		}
 	}
 	return notifications, done
 }
 
-// restartManager restarts the manager on the same data and returns the number of repeated requests. The new process has no in-memory state
-// and must find nothing to do.
+// restartManager restarts the manager on the same data and returns the number of repeated requests. The new process
+// has no in-memory state and must find nothing to do.
 func (s *environment) restartManager(ctx context.Context, mon *monitor, all []channel) (int, error) {
 	before, _, _ := countMessages(all)
 	s.out.printLine("\n4. The manager restarts and reconciles every item again.")

@@ -22,7 +22,7 @@ func serve(ctx context.Context) (err error) {
 	defer func() { err = errors.Join(err, s.close()) }()
 	ops := s.receiver.Endpoint("/ops", deliverytest.IETF, nil)
 	pager := s.receiver.Endpoint("/pager", deliverytest.None, nil)
-	page, err := s.prepareActionPage(ctx)
+	flags, err := s.prepareActionPage(ctx)
 	if err != nil {
 		return err
 	}
@@ -30,7 +30,8 @@ func serve(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := s.startManager(ctx, append(page, "--board-url=http://"+board, "--controllers=workitem,dispatcher,schedule,source,answers")...); err != nil {
+	flags = append(flags, "--board-url=http://"+board, "--controllers=workitem,dispatcher,schedule,source,answers")
+	if err := s.startManager(ctx, flags...); err != nil {
 		return err
 	}
 	mon := s.watch(ctx, allEvents, newWebhookChannel(ops, "/ops"), newWebhookChannel(pager, "/pager"))

@@ -45,8 +45,8 @@ func main() {
 
 	err := run(ctx, os.Args[1:], os.Stdout, os.Stderr)
 	switch {
-	case err == nil:
-	case errors.Is(err, flag.ErrHelp):
+	case err == nil, errors.Is(err, flag.ErrHelp):
+		return
 	case errors.Is(err, errUsage):
 		os.Exit(2)
 	case errors.Is(err, context.Canceled):
@@ -74,24 +74,31 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		}
 		return errUsage
 	}
-	switch {
-	case args[0] == "-h" || args[0] == "-help" || args[0] == "--help" || args[0] == "help":
+	hasArguments := flags.NArg() > 0
+	hasFlags := flags.NFlag() > 0
+	switch args[0] {
+	case "-h", "-help", "--help", "help":
 		flags.Usage()
 		return nil
-	case args[0] == "assets" && flags.NFlag() == 0 && flags.NArg() == 0:
-		dir, err := controlplane.Assets(ctx, up.logf)
-		if err == nil {
-			fmt.Fprintln(stdout, dir)
+	case "assets", "node-assets":
+		if hasArguments || hasFlags {
+			flags.Usage()
+			return errUsage
 		}
-		return err
-	case args[0] == "node-assets" && flags.NFlag() == 0 && flags.NArg() == 0:
-		dir, err := controlplane.NodeAssets(ctx, up.logf)
-		if err == nil {
-			fmt.Fprintln(stdout, dir)
+		findAssets := controlplane.Assets
+		if args[0] == "node-assets" {
+			findAssets = controlplane.NodeAssets
 		}
-		return err
-	case args[0] == "up" && flags.NArg() == 0:
-		return up.run(ctx)
+		dir, err := findAssets(ctx, up.logf)
+		if err != nil {
+			return err
+		}
+		fmt.Fprintln(stdout, dir)
+		return nil
+	case "up":
+		if !hasArguments {
+			return up.run(ctx)
+		}
 	}
 	flags.Usage()
 	return errUsage

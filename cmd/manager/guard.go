@@ -24,7 +24,8 @@ import (
 func newGuard(ctx context.Context, cfg *rest.Config, opts options.Options) *delivery.Guard {
 	servers := kube.NewAPIServers(cfg, net.DefaultResolver.LookupNetIP)
 	guard := delivery.NewGuard(opts.AllowProviderCIDRs, nil)
-	resolved, first := make(chan struct{}), sync.Once{}
+	resolved := make(chan struct{})
+	var first sync.Once
 	logChange := newAddressLogger(ctrl.Log)
 	go servers.Watch(ctx, clock.RealClock{}, func(found []netip.AddrPort, err error) {
 		guard.SetAPIServer(found)
@@ -47,14 +48,15 @@ func newAddressLogger(log logr.Logger) func([]netip.AddrPort, error) {
 		if err != nil {
 			message = err.Error()
 		}
-		switch message {
-		case lastMessage:
-		case "":
-			log.Info("Blocked provider requests to all API server addresses", "known", found)
-		default:
-			log.Info("Failed to discover all API server addresses; "+
-				"provider requests to the unknown ones are not blocked", "cause", message, "known", found)
+		if message == lastMessage {
+			return
 		}
 		lastMessage = message
+		if message == "" {
+			log.Info("Blocked provider requests to all API server addresses", "known", found)
+			return
+		}
+		log.Info("Failed to discover all API server addresses; "+
+			"provider requests to the unknown ones are not blocked", "cause", message, "known", found)
 	}
 }

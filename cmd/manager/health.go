@@ -24,16 +24,24 @@ func addHealthChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) e
 	if err := mgr.AddHealthzCheck("ping", healthz.Ping); err != nil {
 		return fmt.Errorf("adding the health check: %w", err)
 	}
-	if err := mgr.AddReadyzCheck("caches", func(req *http.Request) error {
+	checkCaches := func(req *http.Request) error {
 		if !mgr.GetCache().WaitForCacheSync(req.Context()) {
 			return errors.New("the caches are not synced yet")
 		}
 		return nil
-	}); err != nil {
+	}
+	if err := mgr.AddReadyzCheck("caches", checkCaches); err != nil {
 		return fmt.Errorf("adding the cache readiness check: %w", err)
 	}
+	componentOf := map[string]string{
+		options.WorkItem:   auth.ComponentWorkItem,
+		options.Dispatcher: auth.ComponentDispatcher,
+		options.Schedule:   auth.ComponentPlanner,
+		options.Source:     auth.ComponentPlanner,
+		options.Answers:    auth.ComponentAnswers,
+	}
 	var components []string
-	for controller, component := range map[string]string{options.WorkItem: auth.ComponentWorkItem, options.Dispatcher: auth.ComponentDispatcher, options.Schedule: auth.ComponentPlanner, options.Source: auth.ComponentPlanner, options.Answers: auth.ComponentAnswers} {
+	for controller, component := range componentOf {
 		if o.Runs(controller) && !slices.Contains(components, component) {
 			components = append(components, component)
 		}
@@ -44,7 +52,8 @@ func addHealthChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) e
 	}
 	var clusterWide []auth.Permission
 	if o.Triggers() || o.MetricsSecure {
-		if clusterWide, err = auth.RequiredPermissions(auth.ComponentCallers); err != nil {
+		clusterWide, err = auth.RequiredPermissions(auth.ComponentCallers)
+		if err != nil {
 			return fmt.Errorf("loading the required permissions: %w", err)
 		}
 	}
@@ -52,7 +61,8 @@ func addHealthChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) e
 	if err != nil {
 		return fmt.Errorf("creating the access review client: %w", err)
 	}
-	checker := auth.NewPermissionChecker(reviews.SelfSubjectAccessReviews(), reviews.SelfSubjectRulesReviews(), mgr.GetLogger().WithName("rights"), o.WatchNamespaces, namespaced, clusterWide)
+	checker := auth.NewPermissionChecker(reviews.SelfSubjectAccessReviews(), reviews.SelfSubjectRulesReviews(),
+		mgr.GetLogger().WithName("rights"), o.WatchNamespaces, namespaced, clusterWide)
 	// Do not wait for the caches: a missing permission may be what keeps them from syncing.
 	go checker.Watch(ctx)
 	// Manifests of earlier versions probe /readyz/claims.

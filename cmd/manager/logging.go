@@ -15,9 +15,8 @@ import (
 )
 
 func newLogger(o *zap.Options) logr.Logger {
-	logger := zap.New(zap.UseFlagOptions(o), zap.RawZapOpts(uberzap.WrapCore(func(core zapcore.Core) zapcore.Core {
-		return lazyCore{Core: core}
-	})))
+	makeLazy := uberzap.WrapCore(func(core zapcore.Core) zapcore.Core { return lazyCore{Core: core} })
+	logger := zap.New(zap.UseFlagOptions(o), zap.RawZapOpts(makeLazy))
 	return kube.DemoteExpectedErrors(logger)
 }
 

@@ -55,7 +55,8 @@ func run() error {
 	ctrl.SetLogger(logger)
 	klog.SetLogger(logger)
 	build := version.Get()
-	logger.Info("WorkItem operator", "version", build.Version, "commit", build.Commit, "go", build.GoVersion, "platform", build.Platform)
+	logger.Info("WorkItem operator",
+		"version", build.Version, "commit", build.Commit, "go", build.GoVersion, "platform", build.Platform)
 	if flag.NArg() > 0 {
 		return fmt.Errorf("unexpected argument %q: the manager accepts only flags", flag.Arg(0))
 	}
@@ -88,7 +89,8 @@ func serve(ctx context.Context, cfg *rest.Config, opts options.Options) error {
 	if err != nil {
 		return err
 	}
-	stop, err := tracing.Start(ctx, tracing.Process{Version: version.Get().Version, Identity: identity, Log: ctrl.Log.WithName("tracing")})
+	process := tracing.Process{Version: version.Get().Version, Identity: identity, Log: ctrl.Log.WithName("tracing")}
+	stop, err := tracing.Start(ctx, process)
 	if err != nil {
 		ctrl.Log.Error(err, "Failed to set up tracing; continuing without it") // Not fatal: notifications must still be delivered.
 	}

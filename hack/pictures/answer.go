@@ -43,15 +43,27 @@ func (singleItemReader) List(context.Context, client.ObjectList, ...client.ListO
 func newReleaseItem(due time.Time) *v1alpha1.WorkItem {
 	at := func(after time.Duration) *metav1.Time { return &metav1.Time{Time: due.Add(after)} }
 	sentIntent := func(provider string) v1alpha1.Intent {
-		return v1alpha1.Intent{Transition: v1alpha1.TransitionOverdue, ProviderName: provider, TransitionTime: at(time.Second), Phase: v1alpha1.NotificationSent, Occurrence: 1}
+		return v1alpha1.Intent{
+			Transition:     v1alpha1.TransitionOverdue,
+			ProviderName:   provider,
+			TransitionTime: at(time.Second),
+			Phase:          v1alpha1.NotificationSent,
+			Occurrence:     1,
+		}
 	}
 	return &v1alpha1.WorkItem{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "approve-release-4-2", UID: "5d0c3a52-8f0e-4f3b-9a53-0d6f3a1c9e10", Generation: 1},
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: "shop", Name: "approve-release-4-2", UID: "5d0c3a52-8f0e-4f3b-9a53-0d6f3a1c9e10", Generation: 1,
+		},
 		Spec: v1alpha1.WorkItemSpec{
-			Title: "Approve release 4.2 of the shop", Description: "All checks have passed. The window closes at 18:00.", DueTime: at(0),
-			Assignee: "ada", Priority: v1alpha1.PriorityHigh, State: v1alpha1.StateActive,
-			Links:  []v1alpha1.Link{{Title: "Release notes", URL: "https://example.com/releases/4.2"}},
-			Notify: []v1alpha1.NotifyTarget{{ProviderName: "release-chat"}, {ProviderName: "mail"}},
+			Title:       "Approve release 4.2 of the shop",
+			Description: "All checks have passed. The window closes at 18:00.",
+			DueTime:     at(0),
+			Assignee:    "ada",
+			Priority:    v1alpha1.PriorityHigh,
+			State:       v1alpha1.StateActive,
+			Links:       []v1alpha1.Link{{Title: "Release notes", URL: "https://example.com/releases/4.2"}},
+			Notify:      []v1alpha1.NotifyTarget{{ProviderName: "release-chat"}, {ProviderName: "mail"}},
 			Escalations: []v1alpha1.EscalationStep{
 				{After: metav1.Duration{Duration: 30 * time.Minute}, Notify: []v1alpha1.NotifyTarget{{ProviderName: "head-of-shop"}}},
 			},
@@ -74,12 +86,14 @@ func drawActionPage(tab context.Context) error {
 	}}
 	served := httptest.NewServer(server.Handler())
 	defer served.Close()
-	grant := signedlink.Grant{Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "mail", Since: due}
+	grant := signedlink.Grant{
+		Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "mail", Since: due,
+	}
 
 	return savePhoneView(tab, served.URL+"/a/"+grant.Token(keys), "answer")
 }
 
-// fixedClock is a fixed clock.
+// fixedClock is a real clock, except that Now returns a fixed time.
 type fixedClock struct {
 	clock.WithTicker
 	at clock.PassiveClock

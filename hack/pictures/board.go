@@ -52,7 +52,8 @@ func drawBoard(tab context.Context) (err error) {
 	ctx, stop := context.WithTimeout(tab, boardTimeout)
 	defer stop()
 	s := &environment{}
-	if s.dir, err = os.MkdirTemp("", "pictures"); err != nil {
+	s.dir, err = os.MkdirTemp("", "pictures")
+	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, s.close()) }()
@@ -74,28 +75,34 @@ func drawBoard(tab context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	return errors.Join(save(list["desktop-light"], "board.png"), save(item["desktop-light"], "delivery.png"), s.drawTeamBoard(ctx))
+	listErr := save(list["desktop-light"], "board.png")
+	itemErr := save(item["desktop-light"], "delivery.png")
+	return errors.Join(listErr, itemErr, s.drawTeamBoard(ctx))
 }
 
 // start starts everything but the operator.
 func (s *environment) start(ctx context.Context) (err error) {
-	if s.plane, err = launch.StartPlane(ctx, launch.PlaneOptions{Source: ".", Kubeconfig: filepath.Join(s.dir, "kubeconfig")}); err != nil {
+	s.plane, err = launch.StartPlane(ctx, launch.PlaneOptions{Source: ".", Kubeconfig: filepath.Join(s.dir, "kubeconfig")})
+	if err != nil {
 		return err
 	}
 	all := scheme.Scheme
 	if err := v1alpha1.AddToScheme(all); err != nil {
 		return err
 	}
-	if s.client, err = client.NewWithWatch(s.plane.Config(), client.Options{Scheme: all}); err != nil {
+	s.client, err = client.NewWithWatch(s.plane.Config(), client.Options{Scheme: all})
+	if err != nil {
 		return fmt.Errorf("creating a client: %w", err)
 	}
-	if s.receiver, err = deliverytest.NewServer(deliverytest.ServerOptions{}); err != nil { //nolint:contextcheck // Close ends it.
+	s.receiver, err = deliverytest.NewServer(deliverytest.ServerOptions{}) //nolint:contextcheck // Close ends it.
+	if err != nil {
 		return err
 	}
 	s.pager = s.receiver.Endpoint("/pager", deliverytest.IETF, nil)
 	s.receiver.Endpoint("/chat", deliverytest.IETF, nil)
 	for _, command := range []string{"manager", "kubectl-workitem"} {
-		out, err := exec.CommandContext(ctx, "go", "build", "-o", s.dir, "./cmd/"+command).CombinedOutput() //nolint:gosec // It is one of the two.
+		build := exec.CommandContext(ctx, "go", "build", "-o", s.dir, "./cmd/"+command) //nolint:gosec // It is one of the two.
+		out, err := build.CombinedOutput()
 		if err != nil {
 			return fmt.Errorf("building %s: %w\n%s", command, err, out)
 		}
@@ -107,23 +114,37 @@ func (s *environment) start(ctx context.Context) (err error) {
 func (s *environment) objects(now time.Time) []client.Object {
 	out := []client.Object{&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: team}}}
 	for _, name := range []string{"pager", "chat"} {
-		out = append(out, wrappers.DraftProvider(name, team, s.receiver.URL()+"/"+name, wrappers.KeyedIdempotency(v1alpha1.DialectIETF), wrappers.LeaseDuration(5*time.Second)))
+		provider := wrappers.DraftProvider(name, team, s.receiver.URL()+"/"+name,
+			wrappers.KeyedIdempotency(v1alpha1.DialectIETF), wrappers.LeaseDuration(5*time.Second))
+		out = append(out, provider)
 	}
-	item := func(name, title, assignee string, due time.Duration, priority v1alpha1.WorkItemPriority, changes ...wrappers.ItemChange) {
+	item := func(
+		name, title, assignee string, due time.Duration, priority v1alpha1.WorkItemPriority, changes ...wrappers.ItemChange,
+	) {
 		it := wrappers.DraftWorkItem(name, team, append(changes, wrappers.Due(now.Add(due)))...)
-		it.Spec.Title, it.Spec.Assignee, it.Spec.Priority = title, assignee, priority
+		it.Spec.Title = title
+		it.Spec.Assignee = assignee
+		it.Spec.Priority = priority
 		out = append(out, it)
 	}
 	item(renewal, "Renew the ingress certificate", "ada", -3*time.Minute, v1alpha1.PriorityCritical,
 		wrappers.Notify("chat", "pager"), wrappers.Escalate(30*time.Minute, "pager"))
-	item("approve-release-4-2", "Approve release 4.2 of the shop", "ben", -50*time.Minute, v1alpha1.PriorityHigh, wrappers.Notify("chat"), func(it *v1alpha1.WorkItem) {
-		it.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ben", Time: wrappers.DueTime(now), Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
-	})
-	item("rotate-database-password", "Rotate the password of the order database", "chris", 2*time.Hour, v1alpha1.PriorityNormal, wrappers.Notify("chat"))
-	item("test-restore", "Restore last night's backup to the test system", "", 27*time.Hour, v1alpha1.PriorityNormal, wrappers.Notify("chat"))
+	acknowledge := func(it *v1alpha1.WorkItem) {
+		it.Spec.Acknowledgement = &v1alpha1.Acknowledgement{
+			By: "ben", Time: wrappers.DueTime(now), Occurrence: 1, Phase: v1alpha1.PhaseOverdue,
+		}
+	}
+	item("approve-release-4-2", "Approve release 4.2 of the shop", "ben", -50*time.Minute, v1alpha1.PriorityHigh,
+		wrappers.Notify("chat"), acknowledge)
+	item("rotate-database-password", "Rotate the password of the order database", "chris", 2*time.Hour, v1alpha1.PriorityNormal,
+		wrappers.Notify("chat"))
+	item("test-restore", "Restore last night's backup to the test system", "", 27*time.Hour, v1alpha1.PriorityNormal,
+		wrappers.Notify("chat"))
 	review := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "access-review", Namespace: team}}
-	review.Spec.Schedule, review.Spec.TimeZone = "0 9 1 */3 *", "Europe/Berlin"
-	review.Spec.Template.Spec.Title, review.Spec.Template.Spec.Assignee = "Review who has access", "ada"
+	review.Spec.Schedule = "0 9 1 */3 *"
+	review.Spec.TimeZone = "Europe/Berlin"
+	review.Spec.Template.Spec.Title = "Review who has access"
+	review.Spec.Template.Spec.Assignee = "ada"
 	return append(out, review)
 }
 
@@ -158,8 +179,8 @@ func (s *environment) waitForDelivery(ctx context.Context) error {
 	return wait.PollUntilContextCancel(ctx, time.Second, true, func(ctx context.Context) (bool, error) {
 		list := &v1alpha1.NotificationOutboxList{}
 		err := s.client.List(ctx, list, client.InNamespace(team))
-		open := slices.ContainsFunc(list.Items, func(ob v1alpha1.NotificationOutbox) bool { return ob.Status.Phase != v1alpha1.OutboxSent })
-		return len(list.Items) > 0 && !open, err
+		isUnsent := func(ob v1alpha1.NotificationOutbox) bool { return ob.Status.Phase != v1alpha1.OutboxSent }
+		return len(list.Items) > 0 && !slices.ContainsFunc(list.Items, isUnsent), err
 	})
 }
 
@@ -177,7 +198,9 @@ func (s *environment) startManager(ctx context.Context) (*launch.Manager, error)
 
 // serve runs the board, and returns its address.
 func (s *environment) serve(ctx context.Context) (string, error) {
-	s.board = exec.CommandContext(ctx, filepath.Join(s.dir, "kubectl-workitem"), "board", "-n", team, "--kubeconfig", s.plane.Kubeconfig()) //nolint:gosec // The arguments are this program's own.
+	plugin := filepath.Join(s.dir, "kubectl-workitem")
+	//nolint:gosec // The arguments are this program's own.
+	s.board = exec.CommandContext(ctx, plugin, "board", "-n", team, "--kubeconfig", s.plane.Kubeconfig())
 	out, err := s.board.StdoutPipe()
 	if err != nil {
 		return "", err

@@ -97,7 +97,8 @@ func drawMessages(tab context.Context) error {
 			return fmt.Errorf("run make demo first: %w", err)
 		}
 	}
-	mailPage, chatPage := servePage("page.html", content{Mail: received}), servePage("page.html", chat)
+	mailPage := servePage("page.html", content{Mail: received})
+	chatPage := servePage("page.html", chat)
 	defer mailPage.Close()
 	defer chatPage.Close()
 	return errors.Join(savePhoneView(tab, mailPage.URL, "email"), savePhoneView(tab, chatPage.URL, "slack"))

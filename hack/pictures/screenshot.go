@@ -22,7 +22,11 @@ import (
 )
 
 // Sizes in CSS pixels. cropHeight is the height of the phone screenshots in the README.
-const phone, desktop, cropHeight = 362, 900, 840
+const (
+	phone      = 362
+	desktop    = 900
+	cropHeight = 840
+)
 
 // savePhoneView captures all views of a page, and saves the top of the light phone view for the README.
 func savePhoneView(tab context.Context, url, name string) error {
@@ -57,7 +61,8 @@ func captureViews(tab context.Context, url, name string) (map[string]image.Image
 		if err := os.WriteFile(filepath.Join("bin", name+"-"+viewName+".png"), raw, 0o600); err != nil {
 			return nil, err
 		}
-		if shots[viewName], err = png.Decode(bytes.NewReader(raw)); err != nil {
+		shots[viewName], err = png.Decode(bytes.NewReader(raw))
+		if err != nil {
 			return nil, fmt.Errorf("reading a picture: %w", err)
 		}
 	}
@@ -82,7 +87,8 @@ func save(picture image.Image, name string) error {
 // reducePalette reduces an image to its most frequent colours. The others come from anti-aliased text.
 func reducePalette(picture image.Image) image.Image {
 	const colours = 64
-	counts, bounds := map[color.Color]int{}, picture.Bounds()
+	counts := map[color.Color]int{}
+	bounds := picture.Bounds()
 	for y := bounds.Min.Y; y < bounds.Max.Y; y++ {
 		for x := bounds.Min.X; x < bounds.Max.X; x++ {
 			counts[picture.At(x, y)]++

@@ -20,13 +20,16 @@ import (
 
 // drawTeamBoard signs in to the team board and takes screenshots of its pages. The README shows the list.
 func (s *environment) drawTeamBoard(tab context.Context) (err error) {
-	if err := s.client.Create(tab, &rbacv1.RoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "ada"}, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: "cluster-admin"},
-		Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "oidc:ada@example.com"}},
-	}); err != nil {
+	binding := &rbacv1.RoleBinding{
+		ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "ada"},
+		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: "cluster-admin"},
+		Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "oidc:ada@example.com"}},
+	}
+	if err := s.client.Create(tab, binding); err != nil {
 		return err
 	}
-	provider, err := idp.Start(map[string]idp.Account{"ada": {Claims: map[string]any{"email": "ada@example.com", "preferred_username": "ada"}}})
+	ada := idp.Account{Claims: map[string]any{"email": "ada@example.com", "preferred_username": "ada"}}
+	provider, err := idp.Start(map[string]idp.Account{"ada": ada})
 	if err != nil {
 		return err
 	}
@@ -38,7 +41,8 @@ func (s *environment) drawTeamBoard(tab context.Context) (err error) {
 	url := "http://" + address
 	board, err := launch.StartBoard(tab, launch.BoardOptions{
 		Plugin: filepath.Join(s.dir, "kubectl-workitem"), Dir: s.dir, Kubeconfig: s.plane.Kubeconfig(), URL: url, Address: address,
-		Issuer: provider.URL, ClientID: idp.ClientID, ClientSecret: idp.ClientSecret, SessionKey: rand.Text() + rand.Text(), Log: func(string) {},
+		Issuer: provider.URL, ClientID: idp.ClientID, ClientSecret: idp.ClientSecret, SessionKey: rand.Text() + rand.Text(),
+		Log: func(string) {},
 	})
 	if err != nil {
 		return err

@@ -86,8 +86,8 @@ mutations:
     mechanism: one occurrence starts each time the item becomes overdue
     change: every reconcile of an overdue item starts a new occurrence
     file: internal/rules/lifecycle/evaluate.go
-    old: if item.Status.Phase != v1alpha1.PhaseOverdue ||
-    new: if item.Status.Phase != "" ||
+    old: hasOngoingOccurrence := item.Status.Phase == v1alpha1.PhaseOverdue &&
+    new: hasOngoingOccurrence := item.Status.Phase == "" &&
     package: ./internal/rules/lifecycle
     tests: ^TestI10_SecondEvaluationWritesNothing$
 
@@ -766,8 +766,8 @@ mutations:
     mechanism: a reminder stays in the status while its due time may be restored
     change: a reminder is pruned as soon as it no longer applies, and is sent again if its due time is restored
     file: internal/rules/lifecycle/prune.go
-    old: 'i.desired == resolved && canForgetReminder('
-    new: 'i.desired == resolved || canForgetReminder('
+    old: noLongerApplies && canForgetReminder(
+    new: noLongerApplies || canForgetReminder(
     package: ./internal/rules/lifecycle
     tests: ^TestReminder_NotRepeatedWhenDueTimeIsRestored$
 
@@ -816,8 +816,8 @@ mutations:
     mechanism: an acknowledgement applies only to the overdue period of the occurrence that it specifies
     change: an acknowledgement also suppresses the notifications of later overdue periods
     file: internal/rules/lifecycle/acknowledgement.go
-    old: '!intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) ||'
-    new: '!intent.IsSameOverduePeriod(item, occurrence, occurrence) || (ack.Occurrence == 0 && occurrence > 0) ||'
+    old: if !intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) {
+    new: if !intent.IsSameOverduePeriod(item, occurrence, occurrence) || (ack.Occurrence == 0 && occurrence > 0) {
     package: ./internal/rules/lifecycle
     tests: ^TestAcknowledgement_AppliesToItsOccurrenceAndPhase$
 
@@ -906,8 +906,12 @@ mutations:
     mechanism: an intent is pruned from the status only after its result is reported
     change: an intent is pruned while its notification is pending
     file: internal/rules/lifecycle/prune.go
-    old: 'committed.Phase == in.Phase && !intent.IsPending(in.Phase) && PhaseOf(in, f.Outboxes[in.OutboxName]) == in.Phase'
-    new: 'true'
+    old: if intent.IsPending(in.Phase) || committed.Phase != in.Phase {
+    new: |-
+      if committed != nil {
+      		return true
+      	}
+      	if intent.IsPending(in.Phase) || committed.Phase != in.Phase {
     package: ./internal/rules/lifecycle
     tests: ^TestNotificationsStayBounded$
 
@@ -1052,8 +1056,12 @@ mutations:
     mechanism: a reassignment ends the acknowledgement
     change: the acknowledgement of the previous assignee silences the new one
     file: internal/rules/lifecycle/reassignment.go
-    old: 'endsNow := isReassigned(item) &&'
-    new: 'endsNow := false &&'
+    old: |-
+      if !isReassigned(item) {
+      		return ""
+    new: |-
+      if true {
+      		return ""
     package: ./internal/rules/lifecycle
     tests: ^TestReassignment_EndsAcknowledgement$
 
@@ -1092,8 +1100,8 @@ mutations:
     mechanism: an acknowledged incident is resolved only after its replacement is sent
     change: an overdue item has no open incident while the replacement is pending
     file: internal/rules/lifecycle/incident.go
-    old: 'return i.isSent && in.Transition'
-    new: 'return in.Transition'
+    old: if !i.isSent {
+    new: if false {
     package: ./internal/rules/lifecycle
     tests: ^TestRepeated_KeepsAcknowledgedIncidentUntilItsReplacementIsSent$
 
@@ -1314,7 +1322,7 @@ mutations:
     mechanism: pruning keeps the last intent that identifies a ticket
     change: that intent is pruned like any other
     file: internal/rules/lifecycle/prune.go
-    old: ' || i.hasLastReceipt(view[n+1:])'
+    old: ' || i.hasLastReceipt(later)'
     new: ' || false'
     package: ./internal/rules/lifecycle
     tests: ^TestPruningKeepsTheLastReceiptOfATicket$

@@ -16,54 +16,78 @@ import (
 // applyAcknowledgement sets d.IsAcknowledged. An acknowledgement is valid only in the occurrence and phase that it
 // names. Before the due time it names the upcoming occurrence, and it lapses if dueTime changes.
 func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
-	ack, occurrence := item.Spec.Acknowledgement, PeriodOf(d.Phase, d.Occurrence).Occurrence
-	if ack == nil || !intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) || (ack.UID != "" && !intent.HasUID(item, ack.UID)) {
+	ack := item.Spec.Acknowledgement
+	if ack == nil {
 		return
 	}
-	isEnded := d.EndedAcknowledgementDigest != ""
-	if isEnded && d.EndedAcknowledgementDigest == item.Status.EndedAcknowledgementDigest {
+	occurrence := PeriodOf(d.Phase, d.Occurrence).Occurrence
+	if !intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) {
 		return
 	}
-	if d.Phase == v1alpha1.PhaseOpen && ack.DueTime != nil && !ack.DueTime.Equal(item.CurrentDueTime()) {
+	if ack.UID != "" && !intent.HasUID(item, ack.UID) {
+		return // It was given for another item, from which the spec was copied.
+	}
+	isEndedByReassignment := d.EndedAcknowledgementDigest != ""
+	if isEndedByReassignment && d.EndedAcknowledgementDigest == item.Status.EndedAcknowledgementDigest {
+		return // An earlier status write has handled its end.
+	}
+	isForOtherDueTime := ack.DueTime != nil && !ack.DueTime.Equal(item.CurrentDueTime())
+	if d.Phase == v1alpha1.PhaseOpen && isForOtherDueTime {
 		return
 	}
+
+	// An acknowledgement that names no phase is bound to the one in which the controller first sees it.
 	if ack.Phase == "" && d.AcknowledgedPhase == "" {
-		d.AcknowledgedPhase, d.AcknowledgementDigest = d.Phase, hashAcknowledgement(ack)
+		d.AcknowledgedPhase = d.Phase
+		d.AcknowledgementDigest = hashAcknowledgement(ack)
 	}
 	if cmp.Or(ack.Phase, d.AcknowledgedPhase) != d.Phase {
 		return
 	}
-	switch until := ack.Until; {
-	case until != nil && !now.Before(until.Time):
-		if until.After(apiutil.TimeOf(d.RepeatTime)) {
-			d.UnhandledExpiry = until
+
+	if ack.Until != nil && !now.Before(ack.Until.Time) {
+		// Handling an expiry sets RepeatTime to that time or a later one.
+		if ack.Until.After(apiutil.TimeOf(d.RepeatTime)) {
+			d.UnhandledExpiry = ack.Until
 		}
-	case isEnded:
-		d.UnhandledExpiry = apiutil.Timestamp(now)
-	default:
-		d.IsAcknowledged = true
-		d.checkAgainAt(apiutil.TimeOf(until))
+		return
 	}
+	if isEndedByReassignment {
+		d.UnhandledExpiry = apiutil.Timestamp(now)
+		return
+	}
+	d.IsAcknowledged = true
+	d.checkAgainAt(apiutil.TimeOf(ack.Until))
 }
 
 // restoreAcknowledgedPhase handles an acknowledgement that names no phase. It stays bound to the phase in which the
 // controller first saw it, until the user replaces it.
 func restoreAcknowledgedPhase(d *Decision, item *v1alpha1.WorkItem) {
-	ack, st := item.Spec.Acknowledgement, &item.Status
-	if ack == nil || ack.Phase != "" || st.AcknowledgedPhase == "" {
+	ack := item.Spec.Acknowledgement
+	if ack == nil || ack.Phase != "" {
+		return
+	}
+	st := &item.Status
+	if st.AcknowledgedPhase == "" {
 		return
 	}
 	if hash := hashAcknowledgement(ack); matchesHash(st, hash) {
-		d.AcknowledgedPhase, d.AcknowledgementDigest = st.AcknowledgedPhase, hash
+		d.AcknowledgedPhase = st.AcknowledgedPhase
+		d.AcknowledgementDigest = hash
 	}
 }
 
 // hasAcknowledgementEnded reports whether the decision ends the acknowledgement of an occurrence that continues. It
 // may have begun and ended while no controller was running.
 func hasAcknowledgementEnded(d *Decision, item *v1alpha1.WorkItem) bool {
-	st := &item.Status
+	if isFromOlderVersion(&item.Status) {
+		return false
+	}
+	if !intent.IsOngoing(&item.Status, d.Occurrence) {
+		return false
+	}
 	wasAcknowledged := intent.IsAcknowledged(item) || d.UnhandledExpiry != nil
-	return !isFromOlderVersion(st) && intent.IsOngoing(st, d.Occurrence) && wasAcknowledged && !d.IsAcknowledged
+	return wasAcknowledged && !d.IsAcknowledged
 }
 
 func hashAcknowledgement(ack *v1alpha1.Acknowledgement) string {

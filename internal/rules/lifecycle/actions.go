@@ -53,16 +53,23 @@ func (a Action) CompleteFor(item *v1alpha1.WorkItem, due *metav1.Time) {
 	switch {
 	case !item.IsRescheduled():
 		item.Spec.Rescheduled = nil
-	case due.Before(item.CurrentDueTime()): // This amounts to a renewal.
+	case due.Before(item.CurrentDueTime()):
+		// The user completes January after the item was rescheduled to July. That amounts to a renewal, whose
+		// spec.rescheduled must not be older than its completion.
 		item.Spec.Rescheduled.Time = apiutil.Timestamp(a.Time)
-	case isOverridden(item): // Only the completion that is replaced here made it apply.
+	case isOverridden(item):
+		// The item was renewed from January to July, and a manifest then changed spec.dueTime to a date before January.
+		// July applies only because of January's completion, which is replaced below. Setting it again keeps it.
 		a.moveTo(item, item.CurrentDueTime())
 	}
 	item.Spec.State = v1alpha1.StateCompleted
-	item.Spec.Completion = &v1alpha1.Completion{By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: due}
+	item.Spec.Completion = &v1alpha1.Completion{
+		By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: due,
+	}
+
 	last := item.Spec.LastAction
-	isSnoozeForLater := last != nil && last.Until.Equal(item.Spec.SnoozedUntil) && due.Before(last.DueTime)
-	if !IsActive(item) || !isSnoozeForLater {
+	isLaterDueTimeSnoozed := last != nil && last.Until.Equal(item.Spec.SnoozedUntil) && due.Before(last.DueTime)
+	if !IsActive(item) || !isLaterDueTimeSnoozed {
 		item.Spec.SnoozedUntil = nil
 	}
 }
@@ -71,20 +78,29 @@ func (a Action) CompleteFor(item *v1alpha1.WorkItem, due *metav1.Time) {
 // ends a snooze that only pauses reminders.
 func (a Action) Assign(item *v1alpha1.WorkItem, assignee string) {
 	spec := &item.Spec
-	if !apiutil.IsSameAssignee(spec.Assignee, assignee) {
-		if Evaluate(item, nil, a.Time).IsAcknowledged && (assignee == "" || !apiutil.IsSameAssignee(spec.Acknowledgement.By, assignee)) {
+	if apiutil.IsSameAssignee(spec.Assignee, assignee) {
+		spec.Assignee = assignee // At most the spelling changes.
+		return
+	}
+	if Evaluate(item, nil, a.Time).IsAcknowledged {
+		isByNewAssignee := assignee != "" && apiutil.IsSameAssignee(spec.Acknowledgement.By, assignee)
+		if !isByNewAssignee {
 			spec.Acknowledgement = nil
 		}
-		if assignee != "" && apiutil.IsSnoozedAt(item, a.Time) && item.DueAt().Equal(item.CurrentDueTime()) {
-			spec.SnoozedUntil = nil
-		}
+	}
+	onlyPausesReminders := apiutil.IsSnoozedAt(item, a.Time) && item.DueAt().Equal(item.CurrentDueTime())
+	if assignee != "" && onlyPausesReminders {
+		spec.SnoozedUntil = nil
 	}
 	spec.Assignee = assignee
 }
 
 // Attribute records who cancelled, snoozed, reopened, assigned or rescheduled an item. Call it after making that change.
 func (a Action) Attribute(item *v1alpha1.WorkItem, actionType v1alpha1.ActionType) {
-	last := &v1alpha1.LastAction{Type: actionType, By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: item.CurrentDueTime()}
+	last := &v1alpha1.LastAction{
+		Type: actionType, By: a.By, LinkUser: a.LinkUser, Note: a.Note,
+		Time: apiutil.Timestamp(a.Time), DueTime: item.CurrentDueTime(),
+	}
 	if actionType == v1alpha1.ActionSnoozed || actionType == v1alpha1.ActionReopened {
 		last.Until = item.Spec.SnoozedUntil
 	}
@@ -97,13 +113,20 @@ func (a Action) Attribute(item *v1alpha1.WorkItem, actionType v1alpha1.ActionTyp
 // CanSnooze reports whether a snooze has an effect: it postpones the due time, or a reminder is sent when it ends.
 func CanSnooze(item *v1alpha1.WorkItem, until, now time.Time) bool {
 	due := item.CurrentDueTime()
-	if due == nil || until.After(due.Time) {
-		return due != nil
+	if due == nil {
+		return false
 	}
-	reminded, _ := listResendable(item)
-	return until.After(now) && (len(reminded) > 0 || slices.ContainsFunc(listReminders(item, due.Time), func(r reminder) bool {
-		return r.at.After(now) && !r.at.After(until)
-	}))
+	if until.After(due.Time) {
+		return true // It postpones the due time.
+	}
+	if !until.After(now) {
+		return false
+	}
+	if reminded, _ := listResendable(item); len(reminded) > 0 {
+		return true // An earlier reminder is sent again when it ends.
+	}
+	isDuringSnooze := func(r reminder) bool { return r.at.After(now) && !r.at.After(until) }
+	return slices.ContainsFunc(listReminders(item, due.Time), isDuringSnooze)
 }
 
 // PostponesDueTime reports whether a snooze would silence a due time that has not come yet.

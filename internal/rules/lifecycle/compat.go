@@ -16,29 +16,45 @@ import (
 
 // wasLeftOpen reports whether fcd4b56 may have ended an occurrence without resolving its incident.
 func wasLeftOpen(i *incident) bool {
-	return (i.provider.OpensIncidents && i.hasOutbox) || slices.ContainsFunc(i.followUps, isDroppedClearing)
+	if i.provider.OpensIncidents && i.hasOutbox {
+		return true
+	}
+	return slices.ContainsFunc(i.followUps, isDroppedClearing)
 }
 
+// isDroppedClearing reports whether a Cleared was superseded because of the item's state, which only fcd4b56 does.
 func isDroppedClearing(in *v1alpha1.Intent) bool {
-	return in.Transition == v1alpha1.TransitionCleared && in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason)
+	if in.Transition != v1alpha1.TransitionCleared {
+		return false
+	}
+	return in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason)
 }
 
 // restoreClearings links each Cleared that lost its trigger to the first one that no other Cleared names.
 func restoreClearings(f Facts, d Decision, intents []v1alpha1.Intent) {
-	isUnlinked := func(in *v1alpha1.Intent) bool {
-		return !intent.IsFollowUp(in.Transition) && !slices.ContainsFunc(intents, func(other v1alpha1.Intent) bool {
+	isUnlinkedTrigger := func(in *v1alpha1.Intent) bool {
+		if intent.IsFollowUp(in.Transition) {
+			return false
+		}
+		return !slices.ContainsFunc(intents, func(other v1alpha1.Intent) bool {
 			return other.Cleared != nil && other.Cleared.OutboxName == in.OutboxName
 		})
 	}
 	for i := range intents {
-		c := &intents[i]
-		if c.Transition != v1alpha1.TransitionCleared || c.Cleared != nil {
+		cleared := &intents[i]
+		if cleared.Transition != v1alpha1.TransitionCleared || cleared.Cleared != nil {
 			continue
 		}
-		c.Cleared = &v1alpha1.Clearing{Reason: clearReason(f.Item, d)}
-		first := slices.IndexFunc(intents, func(in v1alpha1.Intent) bool { return intent.RefersTo(c, &in) && isUnlinked(&in) })
-		if provider := f.Providers[c.ProviderName]; provider.OpensIncidents && provider.SendsResolved && first >= 0 {
-			c.Cleared.OutboxName = intents[first].OutboxName
+		cleared.Cleared = &v1alpha1.Clearing{Reason: clearReason(f.Item, d)}
+		provider := f.Providers[cleared.ProviderName]
+		if !provider.OpensIncidents || !provider.SendsResolved {
+			continue // Only the resolve of an incident names its trigger.
+		}
+		first := slices.IndexFunc(intents, func(in v1alpha1.Intent) bool {
+			return intent.RefersTo(cleared, &in) && isUnlinkedTrigger(&in)
+		})
+		if first >= 0 {
+			cleared.Cleared.OutboxName = intents[first].OutboxName
 		}
 	}
 }
@@ -65,7 +81,9 @@ func isFromOlderVersion(st *v1alpha1.WorkItemStatus) bool { return st.UID == "" 
 
 // omitSkippedRepeats removes the providers whose repeats an older version skipped, so that the upgrade does not catch up
 // on them.
-func omitSkippedRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
+func omitSkippedRepeats(
+	d *Decision, item *v1alpha1.WorkItem, providers Providers, targets []v1alpha1.NotifyTarget,
+) []v1alpha1.NotifyTarget {
 	if !isFromOlderVersion(&item.Status) {
 		return targets
 	}
@@ -83,7 +101,8 @@ func omitNewFields(desired *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
 	}
 	needsThem := desired.Phase == v1alpha1.PhaseOverdue || intent.IsAcknowledged(item) || intent.IsRestored(item)
 	if isFromOlderVersion(&item.Status) && !needsThem {
-		desired.UID, desired.Assignee = "", ""
+		desired.UID = ""
+		desired.Assignee = ""
 		if item.Status.CompletedDueTime == nil { // fcd4b56 did not store it.
 			desired.CompletedDueTime = nil
 		}
@@ -96,8 +115,11 @@ func omitOlderEdits(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.Not
 	if d.NotifyOccurrence != d.Occurrence {
 		return nil
 	}
+	if isEdited(item) {
+		return targets
+	}
 	return omitNotified(d, item, targets, func(in *v1alpha1.Intent) bool {
-		return !isEdited(item) && in.Transition == v1alpha1.TransitionEscalated
+		return in.Transition == v1alpha1.TransitionEscalated
 	})
 }
 

@@ -19,12 +19,17 @@ import (
 // maxMessage is the size limit of a condition's message, in bytes.
 const maxMessage = 1024
 
-// condition is the desired state of a condition. The zero value means that it is absent.
+// condition is the desired state of a condition.
 type condition struct {
 	status  metav1.ConditionStatus
 	reason  string
 	message conditions.Message
 }
+
+// absentCondition means that the status must not have the condition.
+func absentCondition() condition { return condition{} }
+
+func (c condition) isAbsent() bool { return c.status == "" }
 
 func trueCondition(reason string, message conditions.Message) condition {
 	return condition{metav1.ConditionTrue, reason, message}
@@ -38,7 +43,7 @@ func falseCondition(reason string, message conditions.Message) condition {
 func setConditions(st *v1alpha1.WorkItemStatus, f Facts, isAcknowledged bool) {
 	set := func(kind string, c condition) {
 		old := meta.FindStatusCondition(st.Conditions, kind)
-		if c.status == "" {
+		if c.isAbsent() {
 			if old != nil { // RemoveStatusCondition copies the conditions even if there is nothing to remove.
 				meta.RemoveStatusCondition(&st.Conditions, kind)
 			}
@@ -50,13 +55,16 @@ func setConditions(st *v1alpha1.WorkItemStatus, f Facts, isAcknowledged bool) {
 			ObservedGeneration: f.Item.Generation, LastTransitionTime: *apiutil.Timestamp(f.Now),
 		})
 	}
-	var reconciling, stalled, acknowledgement condition
+
 	ready := readyCondition(st, f)
+	reconciling := absentCondition()
+	stalled := absentCondition()
 	if ready.reason == v1alpha1.ReasonProviderNotFound {
 		reconciling = trueCondition(ready.reason, ready.message)
 	} else if ready.status == metav1.ConditionFalse {
 		stalled = trueCondition(ready.reason, ready.message)
 	}
+	acknowledgement := absentCondition()
 	if isAcknowledged {
 		acknowledgement = acknowledgedCondition(f.Item.Spec.Acknowledgement)
 	}
@@ -75,8 +83,10 @@ func setConditions(st *v1alpha1.WorkItemStatus, f Facts, isAcknowledged bool) {
 func readyCondition(st *v1alpha1.WorkItemStatus, f Facts) condition {
 	var conflicts, denied, missing []string
 	for _, in := range st.Notifications {
+		if !needsOutbox(f, &in) {
+			continue
+		}
 		switch {
-		case !intent.IsPending(in.Phase) || f.Outboxes[in.OutboxName] != nil:
 		case f.NameConflicts[in.OutboxName]:
 			conflicts = append(conflicts, in.OutboxName)
 		case f.CreateErrors[in.OutboxName] != "":
@@ -96,35 +106,46 @@ func readyCondition(st *v1alpha1.WorkItemStatus, f Facts) condition {
 	return trueCondition(v1alpha1.ReasonReconciled, conditions.UpToDate)
 }
 
+// needsOutbox reports whether a notification is pending and has no outbox yet.
+func needsOutbox(f Facts, in *v1alpha1.Intent) bool {
+	return intent.IsPending(in.Phase) && f.Outboxes[in.OutboxName] == nil
+}
+
 // providerMissingCondition names the missing providers. If notifications already wait for some, it names only those.
 func providerMissingCondition(st *v1alpha1.WorkItemStatus, f Facts) condition {
-	awaited := slices.DeleteFunc(slices.Clone(f.ReportedMissing), func(provider string) bool {
-		return !slices.ContainsFunc(st.Notifications, func(in v1alpha1.Intent) bool {
-			return in.ProviderName == provider && intent.IsPending(in.Phase) && f.Outboxes[in.OutboxName] == nil
+	var awaited []string
+	for _, provider := range f.ReportedMissing {
+		isAwaited := slices.ContainsFunc(st.Notifications, func(in v1alpha1.Intent) bool {
+			return in.ProviderName == provider && needsOutbox(f, &in)
 		})
-	})
+		if isAwaited {
+			awaited = append(awaited, provider)
+		}
+	}
 	switch {
 	case len(awaited) > 0:
 		return trueCondition(v1alpha1.ReasonNotTold, describeMissing(conditions.MissingProviderIsDue, f, awaited))
 	case len(f.ReportedMissing) > 0:
 		return trueCondition(v1alpha1.ReasonProviderNotFound, describeMissing(conditions.MissingProvider, f, f.ReportedMissing))
 	}
-	return condition{}
+	return absentCondition()
 }
 
 func deletionResolveCondition(f Facts) condition {
 	if f.DeletionResolveError == "" {
-		return condition{}
+		return absentCondition()
 	}
 	return trueCondition(v1alpha1.ReasonOutboxRefused, conditions.DeletionResolveMissing.With(f.DeletionResolveError))
 }
 
 func describeMissing(message conditions.Message, f Facts, providers []string) conditions.Message {
-	return message.With(strings.Join(providers, ", ")).Append(conditions.SharingHint(f.Item.Namespace, f.CannotReadNamespaces, providers...))
+	hint := conditions.SharingHint(f.Item.Namespace, f.CannotReadNamespaces, providers...)
+	return message.With(strings.Join(providers, ", ")).Append(hint)
 }
 
 func overdueCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) condition {
-	switch due := item.CurrentDueTime(); {
+	due := item.CurrentDueTime()
+	switch {
 	case st.Phase == v1alpha1.PhaseOverdue:
 		return trueCondition(v1alpha1.ReasonDuePassed, conditions.DueAt.With(apiutil.FormatTimestamp(st.OverdueTime)))
 	case st.Phase == v1alpha1.PhaseCompleted:
@@ -136,7 +157,8 @@ func overdueCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) cond
 	case due.Equal(item.DueAt()):
 		return falseCondition(v1alpha1.ReasonNotDue, conditions.DueAt.With(apiutil.FormatTimestamp(due)))
 	default:
-		return falseCondition(v1alpha1.ReasonNotDue, conditions.SnoozedUntil.With(apiutil.FormatTimestamp(due), apiutil.FormatTimestamp(item.DueAt())))
+		message := conditions.SnoozedUntil.With(apiutil.FormatTimestamp(due), apiutil.FormatTimestamp(item.DueAt()))
+		return falseCondition(v1alpha1.ReasonNotDue, message)
 	}
 }
 
@@ -154,9 +176,19 @@ func acknowledgedCondition(ack *v1alpha1.Acknowledgement) condition {
 // CountsAsNotified reports whether an intent contributes to the Notified condition. Earlier occurrences, reminders,
 // follow-ups and notifications that became unnecessary do not.
 func CountsAsNotified(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
-	isUnnecessary := in.Phase == v1alpha1.NotificationSuperseded && !intent.IsDeferredByAcknowledgement(st, in) &&
-		(in.Reason == v1alpha1.ReasonNoLongerNotified || in.Reason == v1alpha1.ReasonOutdated || in.Reason == v1alpha1.ReasonLapsed)
-	return intent.IsAboutOverdue(in, st.Occurrence) && !isUnnecessary
+	if !intent.IsAboutOverdue(in, st.Occurrence) {
+		return false
+	}
+	if in.Phase != v1alpha1.NotificationSuperseded {
+		return true
+	}
+	if intent.IsDeferredByAcknowledgement(st, in) {
+		return true // It is sent when the acknowledgement ends.
+	}
+	isUnnecessary := in.Reason == v1alpha1.ReasonNoLongerNotified ||
+		in.Reason == v1alpha1.ReasonOutdated ||
+		in.Reason == v1alpha1.ReasonLapsed
+	return !isUnnecessary
 }
 
 // notifiedCondition summarizes the notifications of the latest occurrence.
@@ -167,13 +199,16 @@ func notifiedCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) con
 			phases = append(phases, in.Phase)
 		}
 	}
-	switch {
-	case len(phases) == 0 && !IsActive(item):
-		return condition{metav1.ConditionUnknown, v1alpha1.ReasonNobodyToNotify, conditions.FinishedBeforeDue}
-	case len(phases) == 0 && len(item.Spec.Notify)+len(item.Spec.Escalations) == 0:
-		return condition{metav1.ConditionUnknown, v1alpha1.ReasonNobodyToNotify, conditions.NoTargets}
-	case len(phases) == 0:
+	if len(phases) == 0 {
+		if !IsActive(item) {
+			return condition{metav1.ConditionUnknown, v1alpha1.ReasonNobodyToNotify, conditions.FinishedBeforeDue}
+		}
+		if len(item.Spec.Notify) == 0 && len(item.Spec.Escalations) == 0 {
+			return condition{metav1.ConditionUnknown, v1alpha1.ReasonNobodyToNotify, conditions.NoTargets}
+		}
 		return falseCondition(v1alpha1.ReasonPending, conditions.NothingDue)
+	}
+	switch {
 	case slices.ContainsFunc(phases, intent.IsPending):
 		return falseCondition(v1alpha1.ReasonPending, conditions.SomePending)
 	case slices.ContainsFunc(phases, func(phase v1alpha1.NotificationPhase) bool { return phase != v1alpha1.NotificationSent }):

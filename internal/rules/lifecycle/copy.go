@@ -4,7 +4,6 @@
 package lifecycle
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -28,17 +27,31 @@ type Lineage struct {
 func NewLineage(item *v1alpha1.WorkItem) Lineage {
 	uids := []types.UID{item.UID, intent.StatusUID(item)}
 	for i := range item.Status.Notifications {
-		uids = append(uids, intent.UIDOfKey(intent.IncidentKey(&item.Status.Notifications[i])))
+		key := intent.IncidentKey(&item.Status.Notifications[i])
+		uids = append(uids, intent.UIDOfKey(key))
 	}
 	slices.Sort(uids)
-	return Lineage{UID: item.UID, Created: item.CreationTimestamp.Time, IsRestored: intent.IsRestored(item), IncidentUIDs: slices.Compact(uids)}
+	return Lineage{
+		UID:          item.UID,
+		Created:      item.CreationTimestamp.Time,
+		IsRestored:   intent.IsRestored(item),
+		IncidentUIDs: slices.Compact(uids),
+	}
 }
 
 // IsCopyOf reports whether a restored item must leave the incidents to another item with one of its IncidentUIDs. That
 // is the item that was backed up, or another restore of it. If neither has adopted its status yet, the older one wins.
 func (l Lineage) IsCopyOf(other Lineage) bool {
-	isOlder := cmp.Or(other.Created.Compare(l.Created), cmp.Compare(other.UID, l.UID)) < 0
-	return other.UID != l.UID && (!other.IsRestored || isOlder)
+	if other.UID == l.UID {
+		return false
+	}
+	if !other.IsRestored {
+		return true // The other item already acts on the incidents.
+	}
+	if !other.Created.Equal(l.Created) {
+		return other.Created.Before(l.Created)
+	}
+	return other.UID < l.UID // Creation times have whole seconds, so the UID breaks a tie.
 }
 
 // detachCopy returns the intents of a copy without any reference to the keys, incidents and messages of its original.
@@ -55,11 +68,16 @@ func detachCopy(item *v1alpha1.WorkItem) []v1alpha1.Intent {
 		case in.Phase == v1alpha1.NotificationSent:
 			in.Reason = v1alpha1.ReasonCopied
 		case !intent.WasNeverSent(&in): // A user decides about a failed notification on the original.
-			in.Phase, in.Reason = v1alpha1.NotificationSuperseded, v1alpha1.ReasonCopied
+			in.Phase = v1alpha1.NotificationSuperseded
+			in.Reason = v1alpha1.ReasonCopied
 		}
 		id := intent.IdentityIn(item, &in)
-		in.OutboxName, in.IdempotencyKey = id.Name(), id.Key()
-		in.PreviousKey, in.IncidentKey, in.Receipt, in.Outcome = "", "", "", ""
+		in.OutboxName = id.Name()
+		in.IdempotencyKey = id.Key()
+		in.PreviousKey = ""
+		in.IncidentKey = ""
+		in.Receipt = ""
+		in.Outcome = ""
 		out = append(out, in)
 	}
 	return out

@@ -16,7 +16,10 @@ import (
 // IsCurrentDeadline reports whether a due time that a user saw is still the item's deadline. Changing the due time of an
 // overdue item to another past time keeps the deadline, because the occurrence continues.
 func IsCurrentDeadline(item *v1alpha1.WorkItem, seen *metav1.Time) bool {
-	return seen.Equal(item.CurrentDueTime()) || (seen.Equal(item.Status.OverdueTime) && hasBeenOverdue(item))
+	if seen.Equal(item.CurrentDueTime()) {
+		return true
+	}
+	return seen.Equal(item.Status.OverdueTime) && hasBeenOverdue(item)
 }
 
 // HasMovedSinceNotification reports whether an item has notifications, but none for its current due time.
@@ -34,7 +37,10 @@ func HasUnnotifiedSourceDate(item *v1alpha1.WorkItem) bool {
 // FindUncompletedDueTime returns the due time from which an item was postponed without a completion, or nil. Until a
 // notification names the new due time, a user who completes the item may mean that one. A source handles this itself.
 func FindUncompletedDueTime(item *v1alpha1.WorkItem) (previous *metav1.Time) {
-	if item.Status.History == nil || !hasUnnotifiedDueTime(item) || HasUnnotifiedSourceDate(item) {
+	if item.Status.History == nil {
+		return nil
+	}
+	if !hasUnnotifiedDueTime(item) || HasUnnotifiedSourceDate(item) {
 		return nil
 	}
 	var completed []*metav1.Time
@@ -46,7 +52,10 @@ func FindUncompletedDueTime(item *v1alpha1.WorkItem) (previous *metav1.Time) {
 			completed = append(completed, a.DueTime)
 		}
 	}
-	if !previous.Before(item.CurrentDueTime()) || slices.ContainsFunc(completed, previous.Equal) {
+	if !previous.Before(item.CurrentDueTime()) {
+		return nil // The item was never rescheduled, or its last move was not to a later time.
+	}
+	if slices.ContainsFunc(completed, previous.Equal) {
 		return nil
 	}
 	return previous
@@ -67,5 +76,9 @@ func hasUnnotifiedDueTime(item *v1alpha1.WorkItem) bool {
 func hasBeenOverdue(item *v1alpha1.WorkItem) bool {
 	// Older versions do not record occurrenceTime.
 	since := cmp.Or(item.Status.OccurrenceTime, item.Status.OverdueTime)
-	return since != nil && item.CurrentDueTime() != nil && !since.Before(item.CurrentDueTime())
+	due := item.CurrentDueTime()
+	if since == nil || due == nil {
+		return false
+	}
+	return !since.Before(due)
 }

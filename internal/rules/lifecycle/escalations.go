@@ -22,32 +22,46 @@ const maxEscalationNumber = 8
 // An edit renumbers the steps, so the committed level does not show which of them have fired. The intents' times and
 // status.observedEscalations do.
 func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
-	committed, addedBefore := d.Level, len(d.Added)
+	committedLevel := d.Level
+	addedBefore := len(d.Added)
+	// The replica that committed the level may have a clock that is ahead.
+	latestNow := datetime.Later(now, apiutil.TimeOf(item.Status.TransitionTime))
+
+	// d.Level is also the index of the step under review, so returning from the loop leaves the number of fired steps.
 	for d.Level = 0; int(d.Level) < len(item.Spec.Escalations); d.Level++ {
 		step := item.Spec.Escalations[d.Level]
 		at := item.DueAt().Add(step.After.Duration)
-		unnotified := omitNotified(d, item, step.Notify, func(in *v1alpha1.Intent) bool { return intent.CoversStep(item, in, int(d.Level)) })
-		// The replica that committed the level may have a clock that is ahead.
-		mayBeRetimed := !at.After(datetime.Later(now, apiutil.TimeOf(item.Status.TransitionTime))) && !wasScheduled(item, committed, step)
+		unnotified := omitNotified(d, item, step.Notify, func(in *v1alpha1.Intent) bool {
+			return intent.CoversStep(item, in, int(d.Level))
+		})
+		// A step whose time has passed, and which the status did not expect, may be a fired step with an edited delay.
+		mayBeRetimed := !at.After(latestNow) && !wasScheduled(item, committedLevel, step)
 		if mayBeRetimed {
 			unnotified = omitRetimed(d, item, unnotified)
 		}
-		// A step that is added during an acknowledgement would cover the later ones that are due, so they are recorded with
-		// it. All are delivered when the acknowledgement ends.
+		if len(unnotified) == 0 {
+			continue
+		}
+		if mayBeRetimed && d.Level < committedLevel {
+			// An edit has added this step, or some of its providers, among the steps that have fired.
+			added := omitOlderEdits(d, item, unnotified)
+			d.Added, _ = appendStep(d.Added, d, item, added)
+			continue
+		}
+		// An acknowledgement stops the escalation, unless a step was added above. That step's intent would cover the later
+		// steps that are due (see intent.CoversStep), so they are recorded with it. All are delivered when the
+		// acknowledgement ends.
 		hasAddedStep := len(d.Added) > addedBefore
-		switch {
-		case len(unnotified) == 0:
-		case mayBeRetimed && d.Level < committed:
-			d.Added, _ = appendStep(d.Added, d, item, omitOlderEdits(d, item, unnotified))
-		case d.IsAcknowledged && !hasAddedStep:
+		if d.IsAcknowledged && !hasAddedStep {
 			return
-		case now.Before(at):
+		}
+		if now.Before(at) {
 			d.checkAgainAt(at)
 			return
-		default:
-			d.Fired, unnotified = appendStep(d.Fired, d, item, unnotified)
-			fireRepeat(d, item, "", unnotified)
 		}
+		var withoutNumber []v1alpha1.NotifyTarget
+		d.Fired, withoutNumber = appendStep(d.Fired, d, item, unnotified)
+		fireRepeat(d, item, "", withoutNumber) // A provider that has used all escalation numbers gets a repeat instead.
 	}
 }
 
@@ -58,7 +72,8 @@ func wasScheduled(item *v1alpha1.WorkItem, level int32, step v1alpha1.Escalation
 	if observed == nil {
 		observed = listStepDelays(item)
 	}
-	return slices.Contains(observed[min(int(level), len(observed)):], v1alpha1.StepDelay(step.After.Duration.String()))
+	fired := min(int(level), len(observed))
+	return slices.Contains(observed[fired:], v1alpha1.StepDelay(step.After.Duration.String()))
 }
 
 // listStepDelays returns the value for status.observedEscalations.
@@ -81,9 +96,13 @@ func omitRetimed(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.Notify
 func CountSurplusEscalations(intents []v1alpha1.Intent, occurrence int32, steps []v1alpha1.EscalationStep) map[string]int {
 	surplus := map[string]int{}
 	for _, in := range intents {
-		isDelivered := in.Phase == v1alpha1.NotificationSent || in.Phase == v1alpha1.NotificationHeld || in.Reason == v1alpha1.ReasonOutdated
+		if in.Occurrence != occurrence || in.Transition != v1alpha1.TransitionEscalated {
+			continue
+		}
+		isDelivered := in.Phase == v1alpha1.NotificationSent || in.Phase == v1alpha1.NotificationHeld
+		isReplaced := in.Reason == v1alpha1.ReasonOutdated
 		isQueued := intent.IsPending(in.Phase) && in.Reason == ""
-		if (isDelivered || isQueued) && in.Occurrence == occurrence && in.Transition == v1alpha1.TransitionEscalated {
+		if isDelivered || isReplaced || isQueued {
 			surplus[in.ProviderName]++
 		}
 	}
@@ -96,7 +115,9 @@ func CountSurplusEscalations(intents []v1alpha1.Intent, occurrence int32, steps 
 }
 
 // appendStep appends the firings of the step that follows d.Level. It also returns the targets that have no number left.
-func appendStep(firings []Firing, d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget) ([]Firing, []v1alpha1.NotifyTarget) {
+func appendStep(
+	firings []Firing, d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget,
+) ([]Firing, []v1alpha1.NotifyTarget) {
 	// A provider that has used the step's own number before an edit takes its next free one.
 	for offset := int32(0); offset < maxEscalationNumber && len(targets) > 0; offset++ {
 		number := (d.Level+offset)%maxEscalationNumber + 1
@@ -116,14 +137,18 @@ func appendStep(firings []Firing, d *Decision, item *v1alpha1.WorkItem, targets 
 
 // applyAddedTargets notifies the providers that were added to spec.notify during the latest occurrence.
 func applyAddedTargets(d *Decision, item *v1alpha1.WorkItem) {
-	added := omitNotified(d, item, item.Spec.Notify, func(in *v1alpha1.Intent) bool { return in.Transition == v1alpha1.TransitionOverdue })
+	added := omitNotified(d, item, item.Spec.Notify, func(in *v1alpha1.Intent) bool {
+		return in.Transition == v1alpha1.TransitionOverdue
+	})
 	if len(added) > 0 {
 		d.Added = append(d.Added, Firing{Transition: v1alpha1.TransitionOverdue, Notify: added})
 	}
 }
 
 // omitNotified returns the targets that have no matching intent in the decision's occurrence.
-func omitNotified(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget, matches func(*v1alpha1.Intent) bool) []v1alpha1.NotifyTarget {
+func omitNotified(
+	d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget, matches func(*v1alpha1.Intent) bool,
+) []v1alpha1.NotifyTarget {
 	for i := range item.Status.Notifications {
 		if in := &item.Status.Notifications[i]; in.Occurrence == d.Occurrence && matches(in) {
 			targets = omitTargets(targets, []v1alpha1.NotifyTarget{{ProviderName: in.ProviderName}})

@@ -66,17 +66,34 @@ func (d *Decision) checkAgainAt(t time.Time) { d.NextCheck = apiutil.Earlier(d.N
 // IsUrgent reports whether the decision must be committed before any other work, because it starts or stops
 // notifications.
 func (d *Decision) IsUrgent(item *v1alpha1.WorkItem) bool {
-	return d.HasChanged || len(d.Fired)+len(d.Added) > 0 || d.IsAcknowledged != intent.IsAcknowledged(item) || intent.IsRestored(item)
+	if d.HasChanged {
+		return true
+	}
+	if len(d.Fired) > 0 || len(d.Added) > 0 {
+		return true
+	}
+	if d.IsAcknowledged != intent.IsAcknowledged(item) {
+		return true
+	}
+	return intent.IsRestored(item) // Its pending notifications need new keys before they can get outboxes.
 }
 
 // Evaluate decides which phase an item should have and which transitions fire. providers affects only repeats and
 // reminders.
 func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decision {
 	st := &item.Status
-	d := Decision{Occurrence: st.Occurrence, Level: st.EscalationLevel, OverdueTime: st.OverdueTime, NotifyOccurrence: st.NotifyOccurrence}
-	d.RepeatTime, d.EndedAcknowledgementDigest = st.RepeatTime, findEndedAcknowledgement(item)
+	d := Decision{
+		Occurrence:                 st.Occurrence,
+		Level:                      st.EscalationLevel,
+		OverdueTime:                st.OverdueTime,
+		NotifyOccurrence:           st.NotifyOccurrence,
+		RepeatTime:                 st.RepeatTime,
+		EndedAcknowledgementDigest: findEndedAcknowledgement(item),
+	}
 	restoreAcknowledgedPhase(&d, item)
-	wanted, due := item.Wanted(), item.DueAt()
+
+	wanted := item.Wanted()
+	due := item.DueAt()
 	switch {
 	case wanted == v1alpha1.StateCompleted:
 		d.Phase = v1alpha1.PhaseCompleted
@@ -85,7 +102,8 @@ func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decis
 	case due == nil:
 		d.Phase = v1alpha1.PhaseOpen
 	case now.Before(due.Time) && !isOverdueCommitted(item):
-		d.Phase, d.NextCheck = v1alpha1.PhaseOpen, due.Time
+		d.Phase = v1alpha1.PhaseOpen
+		d.NextCheck = due.Time
 	default:
 		becomeOverdue(&d, item, providers, now)
 	}
@@ -102,10 +120,14 @@ func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decis
 func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
 	due := item.DueAt().Time
 	d.Phase = v1alpha1.PhaseOverdue
-	if item.Status.Phase != v1alpha1.PhaseOverdue || item.Status.Occurrence < 1 || isOverdueAgain(item) {
-		d.Occurrence = min(d.Occurrence, math.MaxInt32-1) + 1
+	hasOngoingOccurrence := item.Status.Phase == v1alpha1.PhaseOverdue && item.Status.Occurrence >= 1
+	if !hasOngoingOccurrence || isOverdueAgain(item) {
+		if d.Occurrence < math.MaxInt32 {
+			d.Occurrence++
+		}
 		d.Level = 0
-		d.OverdueTime, d.RepeatTime = nil, nil
+		d.OverdueTime = nil
+		d.RepeatTime = nil
 		d.NotifyOccurrence = d.Occurrence
 		d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionOverdue, Notify: item.Spec.Notify})
 	} else if d.NotifyOccurrence == d.Occurrence {
@@ -144,7 +166,12 @@ func IsActive(item *v1alpha1.WorkItem) bool {
 // created after its due time counts from its creation.
 func UnrecordedSince(item *v1alpha1.WorkItem, now time.Time) (since time.Time, late bool) {
 	due := item.DueAt()
-	if due == nil || now.Before(due.Time) || !IsActive(item) || (item.Status.Phase == v1alpha1.PhaseOverdue && !isOverdueAgain(item)) {
+	isPastDue := due != nil && !now.Before(due.Time)
+	if !isPastDue || !IsActive(item) {
+		return time.Time{}, false
+	}
+	isRecorded := item.Status.Phase == v1alpha1.PhaseOverdue && !isOverdueAgain(item)
+	if isRecorded {
 		return time.Time{}, false
 	}
 	return intent.DueSince(item, due.Time), true

@@ -17,7 +17,8 @@ func reconcileFollowUps(f Facts, d Decision, intents []v1alpha1.Intent) []v1alph
 	restoreClearings(f, d, intents)
 	view := newIncidents(f, d, intents)
 	for i := range intents {
-		if in := &intents[i]; intent.IsFollowUp(in.Transition) && f.Outboxes[in.OutboxName] == nil {
+		in := &intents[i]
+		if intent.IsFollowUp(in.Transition) && f.Outboxes[in.OutboxName] == nil {
 			updateFollowUp(in, view.referencedBy(in), clearReason(f.Item, d))
 		}
 	}
@@ -33,35 +34,76 @@ func reconcileFollowUps(f Facts, d Decision, intents []v1alpha1.Intent) []v1alph
 	return intents
 }
 
-// needsFollowUp reports whether a new intent is needed to bring an incident to its desired state. A provider without
-// incidents is notified only of changes, so enabling onEnd or onAcknowledge announces nothing from the past.
+// needsFollowUp reports whether a new intent is needed to bring an incident to its desired state. A superseded follow-up
+// counts as recorded: it is revived when needed, unless a user abandoned it. A provider without incidents is notified
+// only of changes, so enabling onEnd or onAcknowledge announces nothing from the past.
 func (v incidents) needsFollowUp(item *v1alpha1.WorkItem, d Decision, i *incident, transition v1alpha1.Transition) bool {
-	if i.desired != stateAfter[transition] || i.observed() == notTriggered {
+	if i.desired != stateAfter[transition] {
 		return false
 	}
-	// A superseded follow-up counts too: it is revived when needed, unless a user abandoned it.
+	if i.observed() == notTriggered {
+		return false
+	}
+	if transition == v1alpha1.TransitionAcknowledged {
+		return v.needsAcknowledged(item, i)
+	}
+	return v.needsCleared(item, d, i)
+}
+
+// needsAcknowledged is needsFollowUp for an incident that should be acknowledged.
+func (v incidents) needsAcknowledged(item *v1alpha1.WorkItem, i *incident) bool {
+	if !i.provider.SendsAcknowledged || i.observed() != triggered {
+		return false
+	}
+	isNewAcknowledgement := !intent.IsAcknowledged(item)
 	isRecorded := slices.ContainsFunc(i.followUps, func(in *v1alpha1.Intent) bool {
-		// One that was stopped after an ambiguous attempt is never revived, so a new acknowledgement needs its own.
-		needsRenewal := transition == v1alpha1.TransitionAcknowledged && in.Reason == v1alpha1.ReasonGivenUp && !intent.IsAcknowledged(item)
-		return in.Transition == transition && !isDroppedClearing(in) && !needsRenewal
+		if in.Reason == v1alpha1.ReasonGivenUp && isNewAcknowledgement {
+			// One that was stopped after an ambiguous attempt is never revived, so a new acknowledgement needs its own.
+			return false
+		}
+		return in.Transition == v1alpha1.TransitionAcknowledged
 	})
-	if i.desired == acknowledged {
-		isNewlyAcknowledged := !intent.IsAcknowledged(item) && v.findLastMessage(i.trigger.ProviderName) == i
-		return i.provider.SendsAcknowledged && !isRecorded && i.observed() == triggered && (i.provider.OpensIncidents || isNewlyAcknowledged)
-	}
 	if isRecorded {
-		// Recipients who were notified of a snooze expect the item to return.
-		finishesNow := item.Status.Phase == v1alpha1.PhaseOpen && !IsActive(item)
-		return i.provider.SendsResolved && finishesNow && i.trigger.Occurrence >= d.Occurrence && i.isSnoozeAnnounced() &&
-			v.findLastMessage(i.trigger.ProviderName) == i
+		return false
 	}
-	return i.provider.SendsResolved && (i.applied || i.trigger.IncidentKey != "" || wasLeftOpen(i))
+	if i.provider.OpensIncidents {
+		return true
+	}
+	// Any other provider gets one message, which refers to the last one that it received.
+	return isNewAcknowledgement && v.findLastMessage(i.trigger.ProviderName) == i
+}
+
+// needsCleared is needsFollowUp for an incident that should be resolved.
+func (v incidents) needsCleared(item *v1alpha1.WorkItem, d Decision, i *incident) bool {
+	if !i.provider.SendsResolved {
+		return false
+	}
+	isRecorded := slices.ContainsFunc(i.followUps, func(in *v1alpha1.Intent) bool {
+		return in.Transition == v1alpha1.TransitionCleared && !isDroppedClearing(in)
+	})
+	if !isRecorded {
+		// A message is cleared only by the decision that ends it. An incident is resolved however long ago it ended.
+		isIncident := i.trigger.IncidentKey != ""
+		return i.applied || isIncident || wasLeftOpen(i)
+	}
+
+	// Recipients who were notified of a snooze expect the item to return. If it is completed or cancelled first, they
+	// get a second Cleared.
+	finishesNow := item.Status.Phase == v1alpha1.PhaseOpen && !IsActive(item)
+	if !finishesNow || i.trigger.Occurrence < d.Occurrence {
+		return false
+	}
+	return i.isSnoozeAnnounced() && v.findLastMessage(i.trigger.ProviderName) == i
 }
 
 // findLastMessage returns the latest of a provider's notifications that may have arrived, or else the first that still can.
 func (v incidents) findLastMessage(provider string) (last *incident) {
 	for _, i := range v {
-		if i.trigger.ProviderName == provider && (i.mayHaveArrived || (last == nil && !i.isFinished)) {
+		if i.trigger.ProviderName != provider {
+			continue
+		}
+		isFirstPending := last == nil && !i.isFinished
+		if i.mayHaveArrived || isFirstPending {
 			last = i
 		}
 	}
@@ -77,14 +119,17 @@ func (i *incident) isSnoozeAnnounced() bool {
 // updateFollowUp supersedes a follow-up once it is certain that none of its triggers arrived, and revives it if one is
 // delivered later.
 func updateFollowUp(in *v1alpha1.Intent, referenced incidents, reason v1alpha1.ClearReason) {
-	mayHaveArrived, isFinished := referenced.sumDeliveries()
+	mayHaveArrived := slices.ContainsFunc(referenced, func(i *incident) bool { return i.mayHaveArrived })
+	mayStillArrive := slices.ContainsFunc(referenced, func(i *incident) bool { return !i.isFinished })
 	isDesired := !slices.ContainsFunc(referenced, func(i *incident) bool { return i.desired != stateAfter[in.Transition] })
 	isDormant := in.Phase == v1alpha1.NotificationSuperseded && in.Reason == v1alpha1.ReasonNothingToClear
 	switch {
-	case intent.IsPending(in.Phase) && isFinished && !mayHaveArrived:
-		in.Phase, in.Reason = v1alpha1.NotificationSuperseded, v1alpha1.ReasonNothingToClear
+	case intent.IsPending(in.Phase) && !mayHaveArrived && !mayStillArrive:
+		in.Phase = v1alpha1.NotificationSuperseded
+		in.Reason = v1alpha1.ReasonNothingToClear
 	case isDormant && mayHaveArrived && isDesired:
-		in.Phase, in.Reason = v1alpha1.NotificationRecorded, ""
+		in.Phase = v1alpha1.NotificationRecorded
+		in.Reason = ""
 		if in.Cleared != nil {
 			in.Cleared = &v1alpha1.Clearing{OutboxName: in.Cleared.OutboxName, Reason: reason}
 		}
@@ -97,7 +142,7 @@ func newFollowUp(f Facts, d Decision, transition v1alpha1.Transition, i *inciden
 	number := 1
 	for j := range intents {
 		other := &intents[j]
-		if other.Transition == transition && other.ProviderName == i.trigger.ProviderName && other.Occurrence == i.trigger.Occurrence {
+		if other.Transition == transition && isSameProviderAndOccurrence(other, i.trigger) {
 			number = max(number, intent.SequenceNumber(other)+1)
 		}
 	}
@@ -109,6 +154,7 @@ func newFollowUp(f Facts, d Decision, transition v1alpha1.Transition, i *inciden
 	case transition == v1alpha1.TransitionAcknowledged:
 		out.Acknowledges = i.trigger.OutboxName
 	case intent.AppliesIn(f.Item, d.Phase, d.Occurrence, i.trigger):
+		// The trigger still applies, so its incident is resolved because a repeat has opened a new one.
 		out.Cleared = &v1alpha1.Clearing{Reason: v1alpha1.ClearReplaced, OutboxName: i.trigger.OutboxName}
 	case i.provider.OpensIncidents:
 		out.Cleared = &v1alpha1.Clearing{Reason: clearReason(f.Item, d), OutboxName: i.trigger.OutboxName}
@@ -120,12 +166,15 @@ func newFollowUp(f Facts, d Decision, transition v1alpha1.Transition, i *inciden
 
 // clearReason returns why an item is no longer overdue.
 func clearReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
-	switch {
-	case d.Phase == v1alpha1.PhaseCompleted, isNewlyRenewed(item):
+	if d.Phase == v1alpha1.PhaseCompleted || isNewlyRenewed(item) {
 		return v1alpha1.ClearCompleted
-	case d.Phase == v1alpha1.PhaseCancelled:
+	}
+	if d.Phase == v1alpha1.PhaseCancelled {
 		return v1alpha1.ClearCancelled
-	case intent.IsSnoozed(item) && item.Status.Phase == v1alpha1.PhaseOverdue, item.Spec.SnoozedUntil != nil && item.Spec.SnoozedUntil.Equal(item.DueAt()):
+	}
+	snoozeEndsOccurrence := intent.IsSnoozed(item) && item.Status.Phase == v1alpha1.PhaseOverdue
+	snoozeSetsDueAt := item.Spec.SnoozedUntil != nil && item.Spec.SnoozedUntil.Equal(item.DueAt())
+	if snoozeEndsOccurrence || snoozeSetsDueAt {
 		return v1alpha1.ClearSnoozed
 	}
 	return v1alpha1.ClearRescheduled

@@ -25,7 +25,8 @@ type Upcoming struct {
 // controller's rules on a copy of the item. Only the first repeat is included.
 func Forecast(item *v1alpha1.WorkItem, providers Providers, now time.Time) iter.Seq[Upcoming] {
 	return func(yield func(Upcoming) bool) {
-		item, at := item.DeepCopy(), now
+		item := item.DeepCopy()
+		at := now
 		for step := 0; step < maxForecastSteps && !at.IsZero(); step++ {
 			fired, next := simulateReconcile(item, providers, at)
 			if step == 0 {
@@ -36,7 +37,7 @@ func Forecast(item *v1alpha1.WorkItem, providers Providers, now time.Time) iter.
 					return
 				}
 				if firing.Transition == v1alpha1.TransitionRepeated {
-					item.Spec.RepeatEvery = ""
+					item.Spec.RepeatEvery = "" // Only the first repeat is included.
 				}
 			}
 			at = next
@@ -60,28 +61,38 @@ func simulateReconcile(item *v1alpha1.WorkItem, providers Providers, now time.Ti
 		fired = findDeferredSteps(item)
 	}
 	fired = append(fired, d.Fired...)
-	if d.IsUrgent(item) || item.Status.ObservedGeneration != item.Generation || isFromOlderVersion(&item.Status) {
-		item.Status = buildStatus(Facts{Item: item, Now: now, Providers: providers}, d, false)
+
+	isStatusStale := item.Status.ObservedGeneration != item.Generation || isFromOlderVersion(&item.Status)
+	if d.IsUrgent(item) || isStatusStale {
+		item.Status = buildStatus(Facts{Item: item, Now: now, Providers: providers}, d, withoutOutboxes)
 	}
+	// Assume that every notification is delivered unless it is suppressed.
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		isUnsent := intent.IsPending(in.Phase) || in.Reason == v1alpha1.ReasonLapsed
 		if isUnsent && !intent.IsSuppressed(item, in) {
-			in.Phase, in.Reason = v1alpha1.NotificationSent, ""
+			in.Phase = v1alpha1.NotificationSent
+			in.Reason = ""
 		}
 	}
-	return slices.DeleteFunc(fired, func(firing Firing) bool {
-		return len(firing.Notify) > 0 && !slices.ContainsFunc(firing.Notify, func(target v1alpha1.NotifyTarget) bool {
-			return !intent.IsSuppressed(item, new(firing.newIntent(item, d, target, now)))
-		})
-	}), d.NextCheck
+
+	isFullySuppressed := func(firing Firing) bool {
+		for _, target := range firing.Notify {
+			in := firing.newIntent(item, d, target, now)
+			if !intent.IsSuppressed(item, &in) {
+				return false
+			}
+		}
+		return len(firing.Notify) > 0 // An item without providers still becomes overdue.
+	}
+	return slices.DeleteFunc(fired, isFullySuppressed), d.NextCheck
 }
 
 // findDeferredSteps returns the overdue notifications and escalations that wait for the acknowledgement to end.
 func findDeferredSteps(item *v1alpha1.WorkItem) []Firing {
 	var steps []Firing
 	for _, in := range item.Status.Notifications {
-		if !intent.IsStep(in.Transition) || in.Reason != v1alpha1.ReasonLapsed || !intent.IsOngoing(&item.Status, in.Occurrence) {
+		if !isLapsedStep(&in) || !intent.IsOngoing(&item.Status, in.Occurrence) {
 			continue
 		}
 		if len(steps) == 0 || steps[len(steps)-1].Level != in.EscalationLevel {

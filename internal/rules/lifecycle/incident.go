@@ -60,8 +60,10 @@ type delivery struct{ hasOutbox, mayHaveArrived, isSent, isFinished bool }
 
 func (d delivery) plus(other delivery) delivery {
 	return delivery{
-		hasOutbox: d.hasOutbox || other.hasOutbox, mayHaveArrived: d.mayHaveArrived || other.mayHaveArrived,
-		isSent: d.isSent || other.isSent, isFinished: d.isFinished && other.isFinished,
+		hasOutbox:      d.hasOutbox || other.hasOutbox,
+		mayHaveArrived: d.mayHaveArrived || other.mayHaveArrived,
+		isSent:         d.isSent || other.isSent,
+		isFinished:     d.isFinished && other.isFinished,
 	}
 }
 
@@ -72,7 +74,7 @@ func newDelivery(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) delivery 
 	case ob != nil:
 		d.mayHaveArrived = apiutil.MayHaveArrived(ob)
 	case in.PreviousKey != "":
-		d.mayHaveArrived = true
+		d.mayHaveArrived = true // It was restored, and may have been sent after the backup.
 	default:
 		d.mayHaveArrived = d.isFinished && !intent.WasNeverSent(in)
 	}
@@ -101,17 +103,30 @@ func (i *incident) has(transition v1alpha1.Transition) bool {
 
 // mayBeAcknowledged reports whether an acknowledgement was sent, will be, or was stopped after an ambiguous attempt.
 func (i *incident) mayBeAcknowledged() bool {
-	return i.has(v1alpha1.TransitionAcknowledged) || slices.ContainsFunc(i.followUps, func(in *v1alpha1.Intent) bool {
+	if i.has(v1alpha1.TransitionAcknowledged) {
+		return true
+	}
+	return slices.ContainsFunc(i.followUps, func(in *v1alpha1.Intent) bool {
 		return in.Transition == v1alpha1.TransitionAcknowledged && in.Reason == v1alpha1.ReasonGivenUp
 	})
 }
 
-// replaces reports whether a repeat has opened this incident in place of an earlier, acknowledged one. The repeats of
-// older versions have no incident key. They replace nothing, so that an upgrade sends nothing.
+// replaces reports whether a repeat has opened this incident in place of an earlier, acknowledged one.
 func (i *incident) replaces(earlier *incident) bool {
-	in := i.trigger
-	return i.isSent && in.Transition == v1alpha1.TransitionRepeated && in.IncidentKey != "" &&
-		in.ProviderName == earlier.trigger.ProviderName && in.Occurrence == earlier.trigger.Occurrence && earlier.mayBeAcknowledged()
+	if i.trigger.Transition != v1alpha1.TransitionRepeated {
+		return false
+	}
+	if !i.isSent {
+		return false // The earlier incident stays open until the receiver has the new one.
+	}
+	if i.trigger.IncidentKey == "" {
+		return false // The repeats of older versions have no incident key. They replace nothing, so that an upgrade sends nothing.
+	}
+	return isSameProviderAndOccurrence(i.trigger, earlier.trigger) && earlier.mayBeAcknowledged()
+}
+
+func isSameProviderAndOccurrence(a, b *v1alpha1.Intent) bool {
+	return a.ProviderName == b.ProviderName && a.Occurrence == b.Occurrence
 }
 
 // incidents are the incidents of one item, oldest first.
@@ -128,10 +143,16 @@ func newIncidents(f Facts, d Decision, intents []v1alpha1.Intent) incidents {
 		}
 		progress := newDelivery(in, f.Outboxes[in.OutboxName])
 		if opened := view.findOpenedBefore(in); opened != nil {
-			opened.retriggers, opened.delivery = append(opened.retriggers, in), opened.plus(progress)
+			opened.retriggers = append(opened.retriggers, in)
+			opened.delivery = opened.plus(progress)
 			continue
 		}
-		view = append(view, &incident{delivery: progress, trigger: in, provider: findCapabilities(f, in), applied: appliedToStatus(&f.Item.Status, in)})
+		view = append(view, &incident{
+			delivery: progress,
+			trigger:  in,
+			provider: findCapabilities(f, in),
+			applied:  appliedToStatus(&f.Item.Status, in),
+		})
 	}
 	for n, i := range view {
 		isReplaced := slices.ContainsFunc(view[n+1:], func(later *incident) bool { return later.replaces(i) })
@@ -156,7 +177,10 @@ func findCapabilities(f Facts, trigger *v1alpha1.Intent) intent.Capabilities {
 		return intent.Capabilities{OpensIncidents: true, SendsResolved: trigger.OnEnd != v1alpha1.EndIgnore}
 	}
 	if apiutil.IsDigest(f.Item) {
-		provider.SendsResolved, provider.SendsAcknowledged = provider.SendsResolved && provider.OpensIncidents, false
+		provider.SendsAcknowledged = false
+		if !provider.OpensIncidents {
+			provider.SendsResolved = false
+		}
 	}
 	return provider
 }
@@ -166,18 +190,23 @@ func (v incidents) findOpenedBefore(in *v1alpha1.Intent) *incident {
 	if !intent.IsRetrigger(in) {
 		return nil
 	}
-	if n := slices.IndexFunc(v, func(i *incident) bool { return intent.IncidentKey(i.trigger) == in.IncidentKey }); n >= 0 {
-		return v[n]
+	for _, i := range v {
+		if intent.IncidentKey(i.trigger) == in.IncidentKey {
+			return i
+		}
 	}
 	return nil
 }
 
 // appliedToStatus is intent.Applies without the spec, which may have changed since the status was committed.
 func appliedToStatus(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
-	if _, due, isReminder := intent.ParseReminder(in); isReminder && st.Phase == v1alpha1.PhaseOpen {
-		return in.Occurrence == st.Occurrence+1 && (st.ReminderDueTime == nil || st.ReminderDueTime.Unix() == due.Unix())
+	_, due, isReminder := intent.ParseReminder(in)
+	if !isReminder || st.Phase != v1alpha1.PhaseOpen {
+		return intent.IsOngoing(st, in.Occurrence)
 	}
-	return intent.IsOngoing(st, in.Occurrence)
+	isUpcoming := in.Occurrence == st.Occurrence+1
+	isForOtherDueTime := st.ReminderDueTime != nil && st.ReminderDueTime.Unix() != due.Unix()
+	return isUpcoming && !isForOtherDueTime
 }
 
 func (v incidents) attach(followUp *v1alpha1.Intent) {
@@ -193,23 +222,20 @@ func (v incidents) referencedBy(followUp *v1alpha1.Intent) incidents {
 	return slices.DeleteFunc(slices.Clone(v), func(i *incident) bool { return !slices.Contains(i.followUps, followUp) })
 }
 
-// sumDeliveries reports whether any trigger may have arrived, and whether all have finished.
-func (v incidents) sumDeliveries() (mayHaveArrived, isFinished bool) {
-	return slices.ContainsFunc(v, func(i *incident) bool { return i.mayHaveArrived }),
-		!slices.ContainsFunc(v, func(i *incident) bool { return !i.isFinished })
-}
-
 // findAlerting returns a provider's latest incident of an overdue occurrence, or nil if there is none or if it is
 // acknowledged. Triggering an acknowledged incident again would alert no one.
 func (v incidents) findAlerting(occurrence int32, provider string) *incident {
 	for _, i := range slices.Backward(v) {
-		if i.trigger.ProviderName != provider || !intent.IsAboutOverdue(i.trigger, occurrence) || i.observed() == notTriggered {
+		if i.trigger.ProviderName != provider || !intent.IsAboutOverdue(i.trigger, occurrence) {
 			continue
 		}
-		if i.provider.OpensIncidents && !i.mayBeAcknowledged() {
-			return i
+		if i.observed() == notTriggered {
+			continue
 		}
-		break
+		if !i.provider.OpensIncidents || i.mayBeAcknowledged() {
+			return nil
+		}
+		return i
 	}
 	return nil
 }
@@ -221,14 +247,19 @@ func recordIncidents(f Facts, d Decision, intents []v1alpha1.Intent, firstNew in
 	for n := range intents {
 		in := &intents[n]
 		opensIncidents := f.Providers[in.ProviderName].OpensIncidents
-		if n >= firstNew && in.Transition == v1alpha1.TransitionRepeated && (opensIncidents || f.MissingProviders[in.ProviderName]) {
-			if i := newIncidents(f, d, intents[:firstNew]).findAlerting(d.Occurrence, in.ProviderName); i != nil {
-				in.IncidentKey = intent.IncidentKey(i.trigger)
+		mayOpenIncidents := opensIncidents || f.MissingProviders[in.ProviderName]
+		isNewRepeat := n >= firstNew && in.Transition == v1alpha1.TransitionRepeated
+		if isNewRepeat && mayOpenIncidents {
+			committed := newIncidents(f, d, intents[:firstNew])
+			if alerting := committed.findAlerting(d.Occurrence, in.ProviderName); alerting != nil {
+				in.IncidentKey = intent.IncidentKey(alerting.trigger)
 			}
 		}
-		if opensIncidents && intent.IsPending(in.Phase) && !intent.IsFollowUp(in.Transition) {
-			in.IncidentKey = intent.IncidentKey(in)
+		isPendingTrigger := intent.IsPending(in.Phase) && !intent.IsFollowUp(in.Transition)
+		if isPendingTrigger && opensIncidents {
+			in.IncidentKey = intent.IncidentKey(in) // This keeps a key that is set, and otherwise takes the intent's own.
 		}
+		// findCapabilities reads the stored OnEnd if the provider is gone, so that must not be reset first.
 		var onEnd v1alpha1.EndPolicy
 		if in.IncidentKey != "" && !findCapabilities(f, in).SendsResolved {
 			onEnd = v1alpha1.EndIgnore

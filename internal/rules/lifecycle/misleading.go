@@ -31,22 +31,31 @@ func CheckItemReminders(item *v1alpha1.WorkItem, created time.Time) conditions.M
 	if !IsActive(item) {
 		return nil
 	}
-	return CheckReminderUnits(item.Spec.Reminders, apiutil.TimeOf(item.CurrentDueTime()).Sub(created))
+	notice := apiutil.TimeOf(item.CurrentDueTime()).Sub(created)
+	return CheckReminderUnits(item.Spec.Reminders, notice)
 }
 
+// misleadingCondition reports the first way in which the spec probably does not do what its author expects.
 func misleadingCondition(item *v1alpha1.WorkItem) condition {
-	spec, due := &item.Spec, apiutil.FormatTimestamp(item.CurrentDueTime())
-	isRescheduled := item.IsRescheduled() && IsActive(item)
-	switch warning := CheckItemReminders(item, item.CreationTimestamp.Time); {
-	case item.Wanted() == v1alpha1.StateCompleted && HasRenewalInterval(item):
-		return trueCondition(v1alpha1.ReasonNotRenewed, conditions.NotRenewed.With(apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next TIME")))
-	case isRescheduled && spec.State == v1alpha1.StateCompleted && !apiutil.IsRenewed(item):
-		return trueCondition(v1alpha1.ReasonCompletionOutdated, conditions.CompletionOutdated.With(apiutil.FormatTimestamp(spec.Completion.DueTime), due,
-			apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --due "+due)))
-	case isRescheduled && isOverridden(item):
-		return trueCondition(v1alpha1.ReasonDueTimeCompleted, conditions.DueTimeCompleted.With(apiutil.FormatTimestamp(spec.DueTime), due))
-	case warning != nil:
+	spec := &item.Spec
+	if item.Wanted() == v1alpha1.StateCompleted && HasRenewalInterval(item) {
+		command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next TIME")
+		return trueCondition(v1alpha1.ReasonNotRenewed, conditions.NotRenewed.With(command))
+	}
+	if item.IsRescheduled() && IsActive(item) {
+		due := apiutil.FormatTimestamp(item.CurrentDueTime())
+		if spec.State == v1alpha1.StateCompleted && !apiutil.IsRenewed(item) {
+			completed := apiutil.FormatTimestamp(spec.Completion.DueTime)
+			command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --due "+due)
+			return trueCondition(v1alpha1.ReasonCompletionOutdated, conditions.CompletionOutdated.With(completed, due, command))
+		}
+		if isOverridden(item) {
+			ignored := apiutil.FormatTimestamp(spec.DueTime)
+			return trueCondition(v1alpha1.ReasonDueTimeCompleted, conditions.DueTimeCompleted.With(ignored, due))
+		}
+	}
+	if warning := CheckItemReminders(item, item.CreationTimestamp.Time); warning != nil {
 		return trueCondition(v1alpha1.ConditionMisleading, warning)
 	}
-	return condition{}
+	return absentCondition()
 }

@@ -23,34 +23,57 @@ const maxFormerDueTimes = 16
 func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 	view := newIncidents(f, d, intents)
 	isNeeded := map[*v1alpha1.Intent]bool{}
-	failed := 0
+	failedResolves := 0
 	for n, i := range slices.Backward(view) {
-		awaitsClearing := slices.ContainsFunc(i.followUps, func(in *v1alpha1.Intent) bool {
-			return in.Transition == v1alpha1.TransitionCleared && !isReported(f, in)
-		})
-		if slices.ContainsFunc(i.followUps, intent.IsFailedResolve) && failed < maxFailedResolves {
-			awaitsClearing = true
-			failed++
+		keepsFailedResolve := slices.ContainsFunc(i.followUps, intent.IsFailedResolve) && failedResolves < maxFailedResolves
+		if keepsFailedResolve {
+			failedResolves++
 		}
-		hasUnreportedRetrigger := slices.ContainsFunc(i.retriggers, func(in *v1alpha1.Intent) bool { return !isReported(f, in) })
-		isCurrent := i.trigger.Occurrence >= d.Occurrence && (!i.isObsolete(d, view[n+1:]) || i.hasLastReceipt(view[n+1:]))
-		if !isCurrent && !awaitsClearing && !hasUnreportedRetrigger && isReported(f, i.trigger) {
-			continue
-		}
-		for _, in := range slices.Concat([]*v1alpha1.Intent{i.trigger}, i.findNeededRetriggers(f), i.followUps) {
-			isNeeded[in] = true
+		if keepsFailedResolve || i.isCurrent(d, view[n+1:]) || i.hasUnreported(f) {
+			isNeeded[i.trigger] = true
+			for _, in := range slices.Concat(i.findNeededRetriggers(f), i.followUps) {
+				isNeeded[in] = true
+			}
 		}
 	}
+
 	var out []v1alpha1.Intent
 	for n := range intents {
 		in := &intents[n]
-		hasLastNumber := intent.IsFollowUp(in.Transition) && in.Occurrence >= d.Occurrence &&
-			!slices.ContainsFunc(intents[n+1:], func(later v1alpha1.Intent) bool { return isSameSeries(in, &later) })
-		if !isReported(f, in) || isNeeded[in] || hasLastNumber {
+		if !isReported(f, in) || isNeeded[in] || hasLastNumber(d, in, intents[n+1:]) {
 			out = append(out, *in)
 		}
 	}
 	return out
+}
+
+// isCurrent reports whether an incident belongs to the latest or the upcoming occurrence, and its record is still of use.
+func (i *incident) isCurrent(d Decision, later incidents) bool {
+	if i.trigger.Occurrence < d.Occurrence {
+		return false
+	}
+	return !i.isObsolete(d, later) || i.hasLastReceipt(later)
+}
+
+// hasUnreported reports whether the committed status lacks the result of an incident's trigger, retriggers or Cleared.
+func (i *incident) hasUnreported(f Facts) bool {
+	if !isReported(f, i.trigger) {
+		return true
+	}
+	if slices.ContainsFunc(i.retriggers, func(in *v1alpha1.Intent) bool { return !isReported(f, in) }) {
+		return true
+	}
+	return slices.ContainsFunc(i.followUps, func(in *v1alpha1.Intent) bool {
+		return in.Transition == v1alpha1.TransitionCleared && !isReported(f, in)
+	})
+}
+
+// hasLastNumber reports whether an intent is the follow-up from whose sequence number the next one would continue.
+func hasLastNumber(d Decision, in *v1alpha1.Intent, later []v1alpha1.Intent) bool {
+	if !intent.IsFollowUp(in.Transition) || in.Occurrence < d.Occurrence {
+		return false
+	}
+	return !slices.ContainsFunc(later, func(other v1alpha1.Intent) bool { return isSameSeries(in, &other) })
 }
 
 // findNeededRetriggers returns the last retrigger, and the last one that may have arrived.
@@ -69,35 +92,50 @@ func (i *incident) findNeededRetriggers(f Facts) (out []*v1alpha1.Intent) {
 // isReported reports whether a notification has finished and the committed status shows it.
 func isReported(f Facts, in *v1alpha1.Intent) bool {
 	committed := f.Item.Status.Notification(in.OutboxName)
-	return committed != nil && committed.Phase == in.Phase && !intent.IsPending(in.Phase) && PhaseOf(in, f.Outboxes[in.OutboxName]) == in.Phase
+	if committed == nil {
+		return false
+	}
+	if intent.IsPending(in.Phase) || committed.Phase != in.Phase {
+		return false
+	}
+	return PhaseOf(in, f.Outboxes[in.OutboxName]) == in.Phase
 }
 
 // isSameSeries reports whether two intents share a sequence of numbers.
 func isSameSeries(a, b *v1alpha1.Intent) bool {
-	return a.Transition == b.Transition && a.ProviderName == b.ProviderName && a.Occurrence == b.Occurrence
+	return a.Transition == b.Transition && isSameProviderAndOccurrence(a, b)
 }
 
 // isObsolete reports whether later incidents have made the record of a reminder or a repeat unnecessary.
 func (i *incident) isObsolete(d Decision, later incidents) bool {
 	if _, _, isReminder := intent.ParseReminder(i.trigger); isReminder {
-		return i.trigger.Occurrence > d.Occurrence && i.desired == resolved && canForgetReminder(i.trigger, later)
+		// A reminder of the upcoming occurrence stops applying when, for example, the due time moves.
+		noLongerApplies := i.trigger.Occurrence > d.Occurrence && i.desired == resolved
+		return noLongerApplies && canForgetReminder(i.trigger, later)
 	}
 	if i.trigger.Transition != v1alpha1.TransitionRepeated {
 		return false
 	}
-	if state := i.observed(); i.provider.OpensIncidents && i.provider.SendsResolved && state != notTriggered && state != resolved {
+	state := i.observed()
+	isOpen := state == triggered || state == acknowledged
+	if isOpen && i.provider.OpensIncidents && i.provider.SendsResolved {
 		return false // It still has to be resolved.
 	}
 	return slices.ContainsFunc(later, func(other *incident) bool {
-		return isSameSeries(i.trigger, other.trigger) && (other.mayHaveArrived || !i.mayHaveArrived)
+		if i.mayHaveArrived && !other.mayHaveArrived {
+			return false // The last repeat that may have arrived is kept.
+		}
+		return isSameSeries(i.trigger, other.trigger)
 	})
 }
 
 // hasLastReceipt reports whether a trigger is the last one to identify the ticket or message of its occurrence.
 func (i *incident) hasLastReceipt(later incidents) bool {
-	in := i.trigger
-	return in.Receipt != "" && !i.provider.OpensIncidents && !slices.ContainsFunc(later, func(other *incident) bool {
-		return other.trigger.Receipt != "" && other.trigger.ProviderName == in.ProviderName && other.trigger.Occurrence == in.Occurrence
+	if i.trigger.Receipt == "" || i.provider.OpensIncidents {
+		return false
+	}
+	return !slices.ContainsFunc(later, func(other *incident) bool {
+		return other.trigger.Receipt != "" && isSameProviderAndOccurrence(other.trigger, i.trigger)
 	})
 }
 
@@ -105,11 +143,24 @@ func (i *incident) hasLastReceipt(later incidents) bool {
 // and must not be announced twice, so its last reminder is kept longer. So is a resend, whose number must not be reused.
 func canForgetReminder(in *v1alpha1.Intent, later incidents) bool {
 	before, due, _ := intent.ParseReminder(in)
-	dueTimes := map[time.Time]bool{} // True if it has a reminder with this lead time or a shorter one.
+	laterDueTimes := map[time.Time]bool{}
+	hasCloserReminder := false // It has the same due time, and this lead time or a shorter one.
 	for _, other := range later {
-		if otherBefore, otherDue, ok := intent.ParseReminder(other.trigger); ok {
-			dueTimes[otherDue] = dueTimes[otherDue] || otherBefore <= before
+		otherBefore, otherDue, isReminder := intent.ParseReminder(other.trigger)
+		if !isReminder {
+			continue
+		}
+		laterDueTimes[otherDue] = true
+		if otherDue.Equal(due) && otherBefore <= before {
+			hasCloserReminder = true
 		}
 	}
-	return (dueTimes[due] && len(dueTimes) > 1 && intent.ResendNumber(in.IdempotencyKey) == 0) || len(dueTimes) > maxFormerDueTimes
+	if len(laterDueTimes) > maxFormerDueTimes {
+		return true
+	}
+	if intent.ResendNumber(in.IdempotencyKey) > 0 {
+		return false
+	}
+	hasOtherDueTime := len(laterDueTimes) > 1
+	return hasCloserReminder && hasOtherDueTime
 }

@@ -21,17 +21,26 @@ func isReassigned(item *v1alpha1.WorkItem) bool {
 // If the controller missed several edits, it cannot know whether the acknowledgement came before the reassignment. It
 // then ends, because an unnecessary notification does less harm than a new assignee who is never notified.
 func findEndedAcknowledgement(item *v1alpha1.WorkItem) string {
-	ack, st := item.Spec.Acknowledgement, &item.Status
+	ack := item.Spec.Acknowledgement
 	if ack == nil {
 		return ""
 	}
-	// A restored item counts its generations anew.
-	isFromSameEdit := item.Generation == st.ObservedGeneration+1 && !intent.IsAcknowledged(item) && !intent.IsRestored(item)
-	endsNow := isReassigned(item) && !intent.IsByAssignee(item, ack) && !isFromSameEdit
-	if hash := hashAcknowledgement(ack); endsNow || hash == st.EndedAcknowledgementDigest {
-		return hash
+	hash := hashAcknowledgement(ack)
+	if hash == item.Status.EndedAcknowledgementDigest {
+		return hash // An earlier reassignment ended it.
 	}
-	return ""
+	if !isReassigned(item) {
+		return ""
+	}
+	if intent.IsByAssignee(item, ack) {
+		return ""
+	}
+	// A restored item counts its generations anew.
+	isSingleEdit := item.Generation == item.Status.ObservedGeneration+1 && !intent.IsRestored(item)
+	if isSingleEdit && !intent.IsAcknowledged(item) {
+		return "" // The same edit reassigned and acknowledged the item.
+	}
+	return hash
 }
 
 // findReassignedTargets returns, after a reassignment, the providers that were notified in this occurrence and that route
@@ -42,24 +51,33 @@ func findReassignedTargets(d *Decision, item *v1alpha1.WorkItem, providers Provi
 	}
 	isSeen := map[string]bool{}
 	for _, in := range item.Status.Notifications {
+		if isSeen[in.ProviderName] || !intent.IsAboutOverdue(&in, d.Occurrence) {
+			continue
+		}
 		// The repeat to a provider that was removed is suppressed, and is revived if the provider is added again.
 		mayReturn := d.NotifyOccurrence == d.Occurrence && !intent.WasNeverSent(&in)
-		if isSeen[in.ProviderName] || !intent.IsAboutOverdue(&in, d.Occurrence) || (!intent.IsTargeted(item, &in) && !mayReturn) {
+		if !intent.IsTargeted(item, &in) && !mayReturn {
 			continue
 		}
 		isSeen[in.ProviderName] = true
 		target := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}
-		switch p := providers[in.ProviderName]; {
-		case p.HasUnknownRecipients:
+		provider := providers[in.ProviderName]
+		switch {
+		case provider.HasUnknownRecipients:
 			// A notification that waits for the provider will go to the new recipient anyway.
 			if !hasPendingNotification(item, d.Occurrence, in.ProviderName) {
 				unknown = append(unknown, target)
 			}
-		case p.Routing.FindRecipient(item.Spec.Assignee) != p.Routing.FindRecipient(item.Status.Assignee):
+		case hasNewRecipient(item, provider.Routing):
 			rerouted = append(rerouted, target)
 		}
 	}
 	return rerouted, unknown
+}
+
+// hasNewRecipient reports whether a provider routes the assignee in the spec to another recipient than the one in the status.
+func hasNewRecipient(item *v1alpha1.WorkItem, routing apiutil.Routing) bool {
+	return routing.FindRecipient(item.Spec.Assignee) != routing.FindRecipient(item.Status.Assignee)
 }
 
 func hasPendingNotification(item *v1alpha1.WorkItem, occurrence int32, provider string) bool {

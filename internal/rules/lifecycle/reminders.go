@@ -37,18 +37,26 @@ func applyReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, n
 		return
 	}
 	st := &item.Status
-	d.ReminderDueTime, d.ReminderStartTime, d.ReminderPreviousDueTime = st.ReminderDueTime, st.ReminderStartTime, st.ReminderPreviousDueTime
+	d.ReminderDueTime = st.ReminderDueTime
+	d.ReminderStartTime = st.ReminderStartTime
+	d.ReminderPreviousDueTime = st.ReminderPreviousDueTime
+
 	due := intent.ReminderDueTime(item)
 	if due == nil || !IsActive(item) {
 		return
 	}
-	if st.ReminderDueTime != nil && !due.Equal(st.ReminderDueTime) {
-		d.ReminderStartTime, d.ReminderPreviousDueTime = apiutil.Timestamp(now), st.ReminderDueTime
+	hasMoved := st.ReminderDueTime != nil && !due.Equal(st.ReminderDueTime)
+	if hasMoved {
+		d.ReminderStartTime = apiutil.Timestamp(now)
+		d.ReminderPreviousDueTime = st.ReminderDueTime
 	}
-	if d.ReminderDueTime = due; d.Phase == v1alpha1.PhaseOpen {
-		d.Fired = append(d.Fired, findDueReminders(d, item, providers, now)...)
-		resendReminders(d, item, providers, now)
+	d.ReminderDueTime = due
+	if d.Phase != v1alpha1.PhaseOpen {
+		return
 	}
+	fired := findDueReminders(d, item, providers, now)
+	d.Fired = append(d.Fired, fired...)
+	resendReminders(d, item, providers, now)
 }
 
 // findDueReminders returns at most one reminder per provider, and schedules a check for the later ones. Of the
@@ -56,29 +64,42 @@ func applyReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, n
 func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) (fired []Firing) {
 	facts := intent.Facts{Item: item, Now: now, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}
 	var notBefore time.Time
-	if due, latest := intent.LatestReminders(item.Status.Notifications); len(latest) > 0 && due.Equal(apiutil.TimeOf(d.ReminderPreviousDueTime)) {
-		// The move is committed on its own, because the Cleared for these would also refer to a reminder in the same write.
+	remindedDue, latest := intent.LatestReminders(item.Status.Notifications)
+	if len(latest) > 0 && remindedDue.Equal(apiutil.TimeOf(d.ReminderPreviousDueTime)) {
+		// The latest reminders name the due time from before the move, so the write that commits the move may add a Cleared
+		// for them. That would also refer to a new reminder in the same write, which therefore waits for a second.
 		notBefore = apiutil.TimeOf(d.ReminderStartTime).Add(time.Second)
 	}
+
 	isChosen := map[string]bool{}
 	for _, r := range listReminders(item, d.ReminderDueTime.Time) {
-		firing, resend := Firing{Transition: v1alpha1.TransitionReminder}, 0
+		firing := Firing{Transition: v1alpha1.TransitionReminder}
+		resend := 0
 		for _, target := range r.targets {
 			name := target.ProviderName
-			at := r.planTime(providers[name].Quiet, now)
-			number, isNeeded := findResendNumber(item, d, r, name)
-			if isChosen[name] || !isNeeded || isSkippedByMove(item, d, r, name, at) {
+			if isChosen[name] {
 				continue
 			}
-			if at = datetime.Later(at, notBefore); now.Before(at) {
+			number, isNeeded := findResendNumber(item, d, r, name)
+			if !isNeeded {
+				continue
+			}
+			planned := r.planTime(providers[name].Quiet, now)
+			if isSkippedByMove(item, d, r, name, planned) {
+				continue
+			}
+			if at := datetime.Later(planned, notBefore); now.Before(at) {
 				d.checkAgainAt(at)
 				continue
 			}
+
+			isChosen[name] = true
 			resend = max(resend, number)
 			firing.Detail = intent.ResentReminderDetail(r.before, d.ReminderDueTime.Time, resend)
-			result := intent.Evaluate(facts, new(firing.newIntent(item, *d, target, now)))
+			in := firing.newIntent(item, *d, target, now)
+			result := intent.Evaluate(facts, &in)
 			d.checkAgainAt(result.Until)
-			if isChosen[name] = true; result.Action == intent.Send {
+			if result.Action == intent.Send {
 				firing.Notify = append(firing.Notify, target)
 			}
 		}
@@ -86,7 +107,7 @@ func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers,
 			fired = append(fired, firing)
 		}
 		if !now.Before(r.at) {
-			break
+			break // The remaining reminders are earlier ones, which this one replaces.
 		}
 		d.checkAgainAt(r.at)
 	}
@@ -102,7 +123,8 @@ func listReminders(item *v1alpha1.WorkItem, due time.Time) []reminder {
 		if err != nil { // Validation rejects such a period.
 			continue
 		}
-		r := reminder{lead: lead, before: lead.Before(due), at: due.Add(-lead.Before(due)), targets: intent.ReminderTargets(item, spec)}
+		before := lead.Before(due)
+		r := reminder{lead: lead, before: before, at: due.Add(-before), targets: intent.ReminderTargets(item, spec)}
 		// In some months, 1mo and 30d are the same reminder.
 		if same := slices.IndexFunc(out, func(other reminder) bool { return other.before == r.before }); same >= 0 {
 			out[same].targets = slices.Concat(out[same].targets, r.targets)
@@ -125,8 +147,13 @@ func HasOnlyPassedReminders(item *v1alpha1.WorkItem, now time.Time) bool {
 func (r reminder) planTime(quiet *v1alpha1.QuietHours, now time.Time) time.Time {
 	hours, _ := quiethours.Parse(quiet) // The provider's status reports invalid quiet hours.
 	until, isQuiet := hours.At(r.at)
-	if isInTime := !isQuiet || (!until.IsZero() && until.Before(r.at.Add(r.before))); isInTime {
+	if !isQuiet {
 		return r.at
+	}
+	due := r.at.Add(r.before)
+	neverEnds := until.IsZero()
+	if !neverEnds && until.Before(due) {
+		return r.at // The dispatcher delays it, and it still arrives in time.
 	}
 	start := hours.FindStart(r.at, now)
 	if !start.After(now) {
@@ -134,30 +161,41 @@ func (r reminder) planTime(quiet *v1alpha1.QuietHours, now time.Time) time.Time 
 	}
 	early := start.Add(-quietMargin)
 	if until, isQuiet := hours.At(early); isQuiet {
-		return until
+		return until // The gap between two quiet periods is shorter than the margin.
 	}
 	return early
 }
 
 // wasReminded reports whether a provider needs no reminder, because one for the same due time is recorded with this
-// lead time or a shorter one. One that fired early because of quiet hours counts only for its own provider. So do all
-// of them if an edit has dropped one before it was sent, for example by correcting a provider's name.
+// lead time or a shorter one. A reminder to another provider counts too, so that a provider that is added later gets no
+// reminder whose time has passed. There are two exceptions:
+//   - A reminder that fired early because of quiet hours counts only for its own provider.
+//   - So do all reminders if an edit has dropped one before it was sent, for example by correcting a provider's name.
 func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) bool {
 	_, latest := intent.LatestReminders(item.Status.Notifications)
-	var hasFired, wasDropped bool
+	var hasFiredForOthers, wasDropped bool
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
-		switch before, due, ok := intent.ParseReminder(in); {
-		case !ok || due.Unix() != d.ReminderDueTime.Unix() || before > r.before:
-		case isPresumedUnsent(in) && !intent.IsTargeted(item, in) && slices.Contains(latest, in):
+		before, due, isReminder := intent.ParseReminder(in)
+		if !isReminder {
+			continue
+		}
+		if due.Unix() != d.ReminderDueTime.Unix() || before > r.before {
+			continue
+		}
+		if isPresumedUnsent(in) && !intent.IsTargeted(item, in) && slices.Contains(latest, in) {
 			wasDropped = true
-		case in.ProviderName == provider:
+			continue
+		}
+		if in.ProviderName == provider {
 			return true
-		case in.TransitionTime == nil || !in.TransitionTime.Time.Before(due.Add(-before)):
-			hasFired = true
+		}
+		firedEarly := in.TransitionTime != nil && in.TransitionTime.Time.Before(due.Add(-before))
+		if !firedEarly {
+			hasFiredForOthers = true
 		}
 	}
-	return hasFired && !wasDropped
+	return hasFiredForOthers && !wasDropped
 }
 
 // isPresumedUnsent is intent.WasNeverSent, but ignores that a notification may have been sent after a backup: a second
@@ -173,18 +211,31 @@ func isPresumedUnsent(in *v1alpha1.Intent) bool {
 // was last reminded of a similar time: one that differs by less than the time that is left. A drifting due time
 // therefore repeats a reminder only when the remaining time has halved.
 func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string, planned time.Time) bool {
-	moved, due := apiutil.TimeOf(d.ReminderStartTime), d.ReminderDueTime
+	moved := apiutil.TimeOf(d.ReminderStartTime)
 	if moved.IsZero() || planned.After(moved) {
 		return false
 	}
-	if isPostponed := !due.Before(d.ReminderPreviousDueTime); isPostponed && !r.at.After(moved) {
+	due := d.ReminderDueTime
+	isPostponed := !due.Before(d.ReminderPreviousDueTime)
+	if isPostponed && !r.at.After(moved) {
 		return true
 	}
-	reminded, latest := intent.LatestReminders(item.Status.Notifications)
-	return due.Sub(reminded).Abs() < due.Sub(moved) && slices.ContainsFunc(latest, func(in *v1alpha1.Intent) bool {
-		before, _, _ := intent.ParseReminder(in)
+	remindedDue, latest := intent.LatestReminders(item.Status.Notifications)
+	drift := due.Sub(remindedDue).Abs()
+	remaining := due.Sub(moved)
+	if drift >= remaining {
+		return false
+	}
+	return slices.ContainsFunc(latest, func(in *v1alpha1.Intent) bool {
+		if in.ProviderName != provider {
+			return false
+		}
 		wasAttempted := !intent.IsPending(in.Phase) && in.Phase != v1alpha1.NotificationSuperseded
-		return wasAttempted && !isWithdrawn(item, d, in) && in.ProviderName == provider && before <= r.lead.Before(reminded)
+		if !wasAttempted || isWithdrawn(item, d, in) {
+			return false
+		}
+		before, _, _ := intent.ParseReminder(in)
+		return before <= r.lead.Before(remindedDue)
 	})
 }
 
@@ -192,8 +243,10 @@ func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider 
 // Cleared for the latest move names the current due time.
 func isWithdrawn(item *v1alpha1.WorkItem, d *Decision, in *v1alpha1.Intent) bool {
 	_, due, _ := intent.ParseReminder(in)
-	return intent.HasClearing(item.Status.Notifications, in.OutboxName, func(c *v1alpha1.Intent) bool {
-		return c.TransitionTime.Before(d.ReminderStartTime) || !due.Equal(apiutil.TimeOf(d.ReminderPreviousDueTime))
+	isForPreviousDueTime := due.Equal(apiutil.TimeOf(d.ReminderPreviousDueTime))
+	return intent.HasClearing(item.Status.Notifications, in.OutboxName, func(cleared *v1alpha1.Intent) bool {
+		isForLatestMove := isForPreviousDueTime && !cleared.TransitionTime.Before(d.ReminderStartTime)
+		return !isForLatestMove
 	})
 }
 
@@ -203,12 +256,18 @@ func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider
 	if !wasReminded(item, d, r, provider) {
 		return 0, true
 	}
-	withdrawn := map[string]bool{}
+	isLastWithdrawn := false
 	for _, in := range item.Status.Notifications {
-		if in.Transition == v1alpha1.TransitionReminder && in.Occurrence > d.Occurrence {
-			number = max(number, intent.ResendNumber(in.IdempotencyKey)+1)
-			withdrawn[in.ProviderName] = intent.IsCleared(item.Status.Notifications, &in) && isWithdrawn(item, d, &in)
+		if in.Transition != v1alpha1.TransitionReminder || in.Occurrence <= d.Occurrence {
+			continue
+		}
+		number = max(number, intent.ResendNumber(in.IdempotencyKey)+1)
+		if in.ProviderName == provider {
+			isLastWithdrawn = intent.IsCleared(item.Status.Notifications, &in) && isWithdrawn(item, d, &in)
 		}
 	}
-	return number, withdrawn[provider] && number <= maxResends && isEdited(item)
+	if number > maxResends {
+		return number, false
+	}
+	return number, isLastWithdrawn && isEdited(item)
 }

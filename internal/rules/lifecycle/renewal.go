@@ -79,7 +79,8 @@ func (a Action) Renew(item *v1alpha1.WorkItem, next *metav1.Time) {
 	if !isCompleted {
 		a.Complete(item)
 	}
-	if a.moveTo(item, next); isCompleted {
+	a.moveTo(item, next)
+	if isCompleted {
 		a.Attribute(item, v1alpha1.ActionRescheduled)
 	}
 }
@@ -94,7 +95,9 @@ func (a Action) Reschedule(item *v1alpha1.WorkItem, due *metav1.Time) {
 // moveTo leaves spec.dueTime alone, which a manifest may own. It ends a snooze, which would silence the new due time (I13).
 func (a Action) moveTo(item *v1alpha1.WorkItem, due *metav1.Time) {
 	spec, at := &item.Spec, a.Time
-	if spec.Rescheduled, spec.SnoozedUntil = nil, nil; due.Equal(spec.DueTime) {
+	spec.Rescheduled = nil
+	spec.SnoozedUntil = nil
+	if due.Equal(spec.DueTime) {
 		return
 	}
 	if spec.Completion != nil {
@@ -128,7 +131,9 @@ func (a Action) Reopen(item *v1alpha1.WorkItem) {
 	case !item.IsRescheduled() || !spec.Rescheduled.Follows(spec.Completion):
 		spec.Completion = nil
 	}
-	if spec.State, spec.SnoozedUntil = v1alpha1.StateActive, nil; !due.Equal(item.CurrentDueTime()) {
+	spec.State = v1alpha1.StateActive
+	spec.SnoozedUntil = nil
+	if !due.Equal(item.CurrentDueTime()) {
 		a.moveTo(item, due)
 	}
 }

@@ -21,10 +21,16 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 	if d.Level > 0 {
 		targets = item.Spec.Escalations[d.Level-1].Notify
 	}
-	isDue := len(targets) > 0 && scheduleRepeat(d, item, now)
+	isDue := false
+	if len(targets) > 0 {
+		isDue = scheduleRepeat(d, item, now)
+	}
+
+	// Unlike the repeats below, this one is added even if the provider gets another notification now, because that may
+	// not reach the new recipient. If it does, the dispatcher drops the repeat.
 	rerouted, unknown := findReassignedTargets(d, item, providers)
-	// Another notification may or may not reach the new recipient. The dispatcher finds out, and drops the repeat.
 	appendRepeat(d, item, v1alpha1.RepeatReassigned, rerouted)
+
 	switch {
 	case hasAcknowledgementEnded(d, item):
 		d.RepeatTime = apiutil.Timestamp(now)
@@ -33,8 +39,11 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 		d.RepeatTime = apiutil.Timestamp(now)
 		fireRepeat(d, item, "", omitSkippedRepeats(d, item, providers, targets))
 	case d.UnhandledExpiry != nil:
-		d.RepeatTime = d.UnhandledExpiry // It preceded an upgrade or this occurrence, so it must not be announced later.
+		// The acknowledgement expired before an upgrade or before this occurrence. Recording that as handled keeps a later
+		// reconcile from announcing it.
+		d.RepeatTime = d.UnhandledExpiry
 	case d.RepeatTime != nil:
+		// An acknowledgement may have ended earlier, and relied on a deferred step that was given up since.
 		fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, findGivenUpTargets(d, item, targets))
 	}
 	// An edit can bring back a provider that the item did not name when the acknowledgement ended.
@@ -47,7 +56,9 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 }
 
 // addSilencedTargets adds the providers whose incidents the operator has acknowledged, which would not alert again.
-func addSilencedTargets(d *Decision, item *v1alpha1.WorkItem, providers Providers, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
+func addSilencedTargets(
+	d *Decision, item *v1alpha1.WorkItem, providers Providers, targets []v1alpha1.NotifyTarget,
+) []v1alpha1.NotifyTarget {
 	view := newIncidents(Facts{Item: item, Providers: providers}, *d, item.Status.Notifications)
 	named := item.Spec.Notify
 	for _, step := range item.Spec.Escalations[:d.Level] {
@@ -55,9 +66,19 @@ func addSilencedTargets(d *Decision, item *v1alpha1.WorkItem, providers Provider
 	}
 	for _, i := range view {
 		target := v1alpha1.NotifyTarget{ProviderName: i.trigger.ProviderName}
-		isSilenced := i.provider.OpensIncidents && intent.IsAboutOverdue(i.trigger, d.Occurrence) && i.mayBeAcknowledged()
+		if !slices.Contains(named, target) || slices.Contains(targets, target) {
+			continue
+		}
+		if !intent.IsAboutOverdue(i.trigger, d.Occurrence) {
+			continue
+		}
+		wasSilenced := i.provider.OpensIncidents && i.mayBeAcknowledged()
+		if !wasSilenced {
+			continue
+		}
+		// If the acknowledgement ended earlier, a repeat may have opened a new incident since.
 		isStillSilent := providers[target.ProviderName].OpensIncidents && view.findAlerting(d.Occurrence, target.ProviderName) == nil
-		if isSilenced && (hasAcknowledgementEnded(d, item) || isStillSilent) && slices.Contains(named, target) && !slices.Contains(targets, target) {
+		if hasAcknowledgementEnded(d, item) || isStillSilent {
 			targets = append(slices.Clip(targets), target)
 		}
 	}
@@ -72,9 +93,12 @@ func findGivenUpTargets(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1
 	}
 	isGivenUp := map[string]bool{}
 	for _, in := range item.Status.Notifications {
-		if intent.IsAboutOverdue(&in, d.Occurrence) {
-			isGivenUp[in.ProviderName] = in.Reason == v1alpha1.ReasonGivenUp && intent.IsStep(in.Transition) && !d.RepeatTime.Before(in.TransitionTime)
+		if !intent.IsAboutOverdue(&in, d.Occurrence) {
+			continue
 		}
+		isGivenUpStep := in.Reason == v1alpha1.ReasonGivenUp && intent.IsStep(in.Transition)
+		firedAfterRepeat := d.RepeatTime.Before(in.TransitionTime)
+		isGivenUp[in.ProviderName] = isGivenUpStep && !firedAfterRepeat // The provider's last notification decides.
 	}
 	return slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return !isGivenUp[t.ProviderName] })
 }
@@ -91,13 +115,16 @@ func scheduleRepeat(d *Decision, item *v1alpha1.WorkItem, now time.Time) (isDue 
 	}
 	due := item.DueAt().Time
 	d.checkAgainAt(nextMultiple(due, every, now))
+	if len(d.Fired) > 0 {
+		return false
+	}
 	since := datetime.Later(apiutil.TimeOf(item.Status.OccurrenceTime), apiutil.TimeOf(d.RepeatTime))
 	for _, in := range item.Status.Notifications {
 		if intent.IsAboutOverdue(&in, d.Occurrence) {
 			since = datetime.Later(since, apiutil.TimeOf(in.TransitionTime))
 		}
 	}
-	return len(d.Fired) == 0 && !now.Before(nextMultiple(due, every, since))
+	return !now.Before(nextMultiple(due, every, since))
 }
 
 // nextMultiple returns the first time after t that is a whole number of periods after start.
@@ -105,7 +132,8 @@ func nextMultiple(start time.Time, every time.Duration, t time.Time) time.Time {
 	if t.Before(start) {
 		return start.Add(every)
 	}
-	return t.Add(every - t.Sub(start)%every)
+	sinceLastMultiple := t.Sub(start) % every
+	return t.Add(every - sinceLastMultiple)
 }
 
 // fireRepeat fires a repeat to the targets that are not about to be notified anyway: by a transition of this decision,
@@ -114,27 +142,39 @@ func fireRepeat(d *Decision, item *v1alpha1.WorkItem, cause v1alpha1.RepeatCause
 	for _, fired := range slices.Concat(d.Fired, d.Added) {
 		targets = omitTargets(targets, fired.Notify)
 	}
-	unacknowledged, isDeferred := intent.Facts{Item: item, Occurrence: d.Occurrence}, map[string]bool{}
+	unacknowledged := intent.Facts{Item: item, Occurrence: d.Occurrence}
+	isDeferred := map[string]bool{}
 	for _, in := range item.Status.Notifications {
 		if in.Phase == v1alpha1.NotificationSent && !intent.IsFollowUp(in.Transition) {
 			delete(isDeferred, in.ProviderName) // The dispatcher supersedes the steps before a delivered one.
 		}
-		if intent.IsStep(in.Transition) && in.Occurrence == d.Occurrence && in.Reason == v1alpha1.ReasonLapsed && intent.Evaluate(unacknowledged, &in).Action == intent.Send {
+		if !isLapsedStep(&in) || in.Occurrence != d.Occurrence {
+			continue
+		}
+		if intent.Evaluate(unacknowledged, &in).Action == intent.Send {
 			isDeferred[in.ProviderName] = true
 		}
 	}
-	appendRepeat(d, item, cause, slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return isDeferred[t.ProviderName] }))
+	targets = slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return isDeferred[t.ProviderName] })
+	appendRepeat(d, item, cause, targets)
+}
+
+// isLapsedStep reports whether an acknowledgement has suppressed an overdue notification or an escalation.
+func isLapsedStep(in *v1alpha1.Intent) bool {
+	return intent.IsStep(in.Transition) && in.Reason == v1alpha1.ReasonLapsed
 }
 
 // appendRepeat fires a repeat with the next sequence number.
 func appendRepeat(d *Decision, item *v1alpha1.WorkItem, cause v1alpha1.RepeatCause, targets []v1alpha1.NotifyTarget) {
+	if len(targets) == 0 {
+		return
+	}
 	number := 1
 	for _, in := range item.Status.Notifications {
 		if in.Occurrence == d.Occurrence && in.Transition == v1alpha1.TransitionRepeated {
 			number = max(number, intent.SequenceNumber(&in)+1)
 		}
 	}
-	if len(targets) > 0 {
-		d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionRepeated, Detail: strconv.Itoa(number), Cause: cause, Notify: targets})
-	}
+	repeat := Firing{Transition: v1alpha1.TransitionRepeated, Detail: strconv.Itoa(number), Cause: cause, Notify: targets}
+	d.Fired = append(d.Fired, repeat)
 }

@@ -22,9 +22,10 @@ func resendReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, 
 	reminded, number := listResendable(item)
 	until := item.Spec.SnoozedUntil
 	isSnoozed := apiutil.IsSnoozedAt(item, now)
-	isResumed := isSnoozed || isSnoozeUnhandled(item)
+	owesResend := isSnoozed || isSnoozeUnhandled(item)
 	if isSnoozed || d.IsAcknowledged {
-		if isResumed && len(reminded) > 0 {
+		// Nothing is sent now. The status records the snooze, so that the resend follows later.
+		if owesResend && len(reminded) > 0 {
 			d.ReminderResumeTime = until
 		}
 		if isSnoozed {
@@ -32,34 +33,53 @@ func resendReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, 
 		}
 		return
 	}
+
 	for _, in := range reminded {
+		if in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) {
+			continue // It is revived instead.
+		}
 		target := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}
-		// A reminder that is still waiting is sent when the snooze ends.
-		isDue := isResumed && in.TransitionTime.Before(until) && !intent.IsPending(in.Phase)
-		isDeferred := in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason)
-		isNotified := slices.ContainsFunc(d.Fired, func(f Firing) bool { return slices.Contains(f.Notify, target) })
-		if p := providers[in.ProviderName]; isDeferred || isNotified || (!isDue && !mayBeRerouted(item, &p)) {
+		if slices.ContainsFunc(d.Fired, func(f Firing) bool { return slices.Contains(f.Notify, target) }) {
+			continue
+		}
+		// A reminder that is still pending needs no resend, because it is sent when the snooze ends.
+		isDueAfterSnooze := owesResend && in.TransitionTime.Before(until) && !intent.IsPending(in.Phase)
+		provider := providers[in.ProviderName]
+		if !isDueAfterSnooze && !mayBeRerouted(item, &provider) {
 			continue
 		}
 		before, due, _ := intent.ParseReminder(in)
 		d.Fired = append(d.Fired, Firing{
-			Transition: v1alpha1.TransitionReminder, Detail: intent.ResentReminderDetail(before, due, number), Notify: []v1alpha1.NotifyTarget{target},
+			Transition: v1alpha1.TransitionReminder,
+			Detail:     intent.ResentReminderDetail(before, due, number),
+			Notify:     []v1alpha1.NotifyTarget{target},
 		})
 	}
 }
 
-// isSnoozeUnhandled reports whether the reminder for the end of a snooze is still to come. The snooze may have begun and ended
-// while no controller was running.
+// isSnoozeUnhandled reports whether the reminder for the end of a snooze is still to come.
 func isSnoozeUnhandled(item *v1alpha1.WorkItem) bool {
-	until, last := item.Spec.SnoozedUntil, item.Spec.LastAction
-	isNew := isEdited(item) && last != nil && last.Until.Equal(until) && last.DueTime.Equal(item.CurrentDueTime())
-	return until != nil && (isNew || until.Equal(item.Status.ReminderResumeTime))
+	until := item.Spec.SnoozedUntil
+	if until == nil {
+		return false
+	}
+	if until.Equal(item.Status.ReminderResumeTime) {
+		return true
+	}
+	// The snooze may have begun and ended while no controller was running. Only spec.lastAction shows it then.
+	last := item.Spec.LastAction
+	if last == nil || !isEdited(item) {
+		return false
+	}
+	return last.Until.Equal(until) && last.DueTime.Equal(item.CurrentDueTime())
 }
 
 // mayBeRerouted reports whether a reassignment may have changed the recipient of a provider.
 func mayBeRerouted(item *v1alpha1.WorkItem, p *intent.Capabilities) bool {
-	return isReassigned(item) &&
-		(p.HasUnknownRecipients || p.Routing.FindRecipient(item.Spec.Assignee) != p.Routing.FindRecipient(item.Status.Assignee))
+	if !isReassigned(item) {
+		return false
+	}
+	return p.HasUnknownRecipients || hasNewRecipient(item, p.Routing)
 }
 
 // listResendable returns the latest reminder of the current due time for each provider that the spec still names for it, and
@@ -67,12 +87,18 @@ func mayBeRerouted(item *v1alpha1.WorkItem, p *intent.Capabilities) bool {
 func listResendable(item *v1alpha1.WorkItem) (latest []*v1alpha1.Intent, number int) {
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
-		if _, due, ok := intent.ParseReminder(in); !ok || in.Occurrence <= item.Status.Occurrence || !due.Equal(apiutil.TimeOf(item.CurrentDueTime())) {
+		_, due, isReminder := intent.ParseReminder(in)
+		if !isReminder {
+			continue
+		}
+		isUpcoming := in.Occurrence > item.Status.Occurrence
+		if !isUpcoming || !due.Equal(apiutil.TimeOf(item.CurrentDueTime())) {
 			continue
 		}
 		number = max(number, intent.ResendNumber(in.IdempotencyKey)+1)
 		if intent.IsTargeted(item, in) {
-			latest = append(slices.DeleteFunc(latest, func(other *v1alpha1.Intent) bool { return other.ProviderName == in.ProviderName }), in)
+			latest = slices.DeleteFunc(latest, func(other *v1alpha1.Intent) bool { return other.ProviderName == in.ProviderName })
+			latest = append(latest, in)
 		}
 	}
 	if number > maxRequestedResends {

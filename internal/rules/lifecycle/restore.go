@@ -22,7 +22,8 @@ func listPreviousUIDs(item *v1alpha1.WorkItem) []types.UID {
 	if intent.IsRestored(item) {
 		uids = append(uids, intent.StatusUID(item))
 	}
-	return uids[max(0, len(uids)-maxPreviousUIDs):]
+	excess := max(0, len(uids)-maxPreviousUIDs)
+	return uids[excess:]
 }
 
 // rekeyRestored gives new keys to the restored intents that need an outbox, because an outbox's key must contain the
@@ -37,11 +38,14 @@ func rekeyRestored(item *v1alpha1.WorkItem, intents []v1alpha1.Intent) {
 		}
 		id := intent.IdentityIn(item, in)
 		renameTrigger(intents[n+1:], in.OutboxName, id.Name())
-		// The backup records a revived intent as not sent, so its old key is of no interest.
-		if backedUp := item.Status.Notification(in.OutboxName); backedUp != nil && backedUp.Phase != v1alpha1.NotificationSuperseded {
+		// PreviousKey records that the notification may have been sent under its old key. That does not apply to an
+		// intent that is superseded in the backup and was revived since.
+		backedUp := item.Status.Notification(in.OutboxName)
+		if backedUp != nil && backedUp.Phase != v1alpha1.NotificationSuperseded {
 			in.PreviousKey = cmp.Or(in.PreviousKey, in.IdempotencyKey)
 		}
-		in.OutboxName, in.IdempotencyKey = id.Name(), id.Key()
+		in.OutboxName = id.Name()
+		in.IdempotencyKey = id.Key()
 		if in.Phase == v1alpha1.NotificationHeld {
 			in.Reason = ""
 		}
@@ -69,8 +73,11 @@ func retriggerResolved(d *Decision, item *v1alpha1.WorkItem, providers Providers
 	}
 	var targets []v1alpha1.NotifyTarget
 	for _, in := range item.Status.Notifications {
+		if !providers[in.ProviderName].WasResolvedByDeletion || !intent.IsAboutOverdue(&in, d.Occurrence) {
+			continue
+		}
 		target := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}
-		if providers[in.ProviderName].WasResolvedByDeletion && intent.IsAboutOverdue(&in, d.Occurrence) && !slices.Contains(targets, target) {
+		if !slices.Contains(targets, target) {
 			targets = append(targets, target)
 		}
 	}

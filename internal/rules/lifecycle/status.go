@@ -63,15 +63,17 @@ type Plan struct {
 // NextStatus returns the status that follows from a decision. Once that is written, the same facts cause no further
 // write (I10).
 func NextStatus(f Facts, d Decision) Plan {
-	current := &f.Item.Status
-	unsynced := buildStatus(f, d, false)
-	if omitNewFields(&unsynced, f.Item); !equality.Semantic.DeepEqual(unsynced, *current) {
-		return Plan{Status: buildStatus(f, d, true), ShouldWrite: true}
+	// The comparison leaves out the results of the outboxes, because they alone do not need a write at once.
+	desired := buildStatus(f, d, withoutOutboxes)
+	omitNewFields(&desired, f.Item)
+	if !equality.Semantic.DeepEqual(desired, f.Item.Status) {
+		return Plan{Status: buildStatus(f, d, withOutboxes), ShouldWrite: true}
 	}
-	if at := findReportTime(f); at.IsZero() || f.Now.Before(at) {
-		return Plan{Status: *current, ReportAt: at}
+	reportAt := findReportTime(f)
+	if reportAt.IsZero() || f.Now.Before(reportAt) {
+		return Plan{Status: f.Item.Status, ReportAt: reportAt}
 	}
-	return Plan{Status: buildStatus(f, d, true), ShouldWrite: true, IsResultsOnly: true}
+	return Plan{Status: buildStatus(f, d, withOutboxes), ShouldWrite: true, IsResultsOnly: true}
 }
 
 // findReportTime returns the deadline for writing the notification results that are missing from the status, or zero
@@ -82,7 +84,9 @@ func findReportTime(f Facts) (at time.Time) {
 		in := &f.Item.Status.Notifications[i]
 		ob := f.Outboxes[in.OutboxName]
 		phase := PhaseOf(in, ob)
-		hasPending = hasPending || intent.IsPending(phase)
+		if intent.IsPending(phase) {
+			hasPending = true
+		}
 		isUpToDate := phase == in.Phase && !intent.IsGivenUp(&f.Item.Status, in, ob)
 		staysPending := intent.IsPending(phase) && intent.IsPending(in.Phase)
 		if !isUpToDate && !staysPending {
@@ -99,7 +103,10 @@ func findReportTime(f Facts) (at time.Time) {
 // the deadline allows one more. A replay is reported immediately, as is a finishedTime that is ahead of the local
 // clock.
 func reportDeadline(ob *v1alpha1.NotificationOutbox, now time.Time) time.Time {
-	if ob == nil || ob.Status.FinishedTime == nil || ob.Status.FinishedTime.After(now) {
+	if ob == nil || ob.Status.FinishedTime == nil {
+		return now
+	}
+	if ob.Status.FinishedTime.After(now) {
 		return now
 	}
 	return ob.Status.FinishedTime.Add(time.Second + ReportWithin)
@@ -123,20 +130,41 @@ func IsReopened(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
 	return !intent.IsPending(in.Phase) && intent.IsPending(PhaseOf(in, ob))
 }
 
+// The values of the parameter syncOutboxes.
+const (
+	withOutboxes    = true
+	withoutOutboxes = false
+)
+
 // buildStatus returns the status that follows from a decision. If syncOutboxes is true, it also updates the intents
 // from their outboxes, prunes them and updates the history.
 func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus {
 	st := *f.Item.Status.DeepCopy()
-	st.ObservedGeneration, st.Assignee = f.Item.Generation, f.Item.Spec.Assignee
-	st.UID, st.PreviousUIDs = f.Item.UID, listPreviousUIDs(f.Item)
-	st.Phase, st.Occurrence, st.EscalationLevel, st.OverdueTime = d.Phase, d.Occurrence, d.Level, d.OverdueTime
-	st.NotifyOccurrence = d.NotifyOccurrence
-	st.ReminderDueTime, st.ReminderStartTime, st.ReminderPreviousDueTime = d.ReminderDueTime, d.ReminderStartTime, d.ReminderPreviousDueTime
-	st.ReminderResumeTime = d.ReminderResumeTime
+	st.ObservedGeneration = f.Item.Generation
+	st.Assignee = f.Item.Spec.Assignee
+	st.UID = f.Item.UID
+	st.PreviousUIDs = listPreviousUIDs(f.Item)
 	recordReschedule(&st, f.Item)
-	st.AcknowledgedPhase, st.AcknowledgementDigest = d.AcknowledgedPhase, d.AcknowledgementDigest
-	st.EndedAcknowledgementDigest, st.RepeatTime = d.EndedAcknowledgementDigest, d.RepeatTime
-	switch st.CompletedDueTime, st.CancelledDueTime, st.ObservedEscalations = nil, nil, nil; d.Phase {
+
+	st.Phase = d.Phase
+	st.Occurrence = d.Occurrence
+	st.EscalationLevel = d.Level
+	st.OverdueTime = d.OverdueTime
+	st.NotifyOccurrence = d.NotifyOccurrence
+	st.RepeatTime = d.RepeatTime
+	st.ReminderDueTime = d.ReminderDueTime
+	st.ReminderStartTime = d.ReminderStartTime
+	st.ReminderPreviousDueTime = d.ReminderPreviousDueTime
+	st.ReminderResumeTime = d.ReminderResumeTime
+	st.AcknowledgedPhase = d.AcknowledgedPhase
+	st.AcknowledgementDigest = d.AcknowledgementDigest
+	st.EndedAcknowledgementDigest = d.EndedAcknowledgementDigest
+
+	// Each of these fields is set in one phase only.
+	st.CompletedDueTime = nil
+	st.CancelledDueTime = nil
+	st.ObservedEscalations = nil
+	switch d.Phase {
 	case v1alpha1.PhaseCompleted:
 		st.CompletedDueTime = f.Item.CurrentDueTime()
 	case v1alpha1.PhaseCancelled:
@@ -176,14 +204,17 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 		in := &out[i]
 		if ob := f.Outboxes[in.OutboxName]; syncOutboxes && ob != nil {
 			syncWithOutbox(in, ob, findCapabilities(f, in))
-			if intent.IsGivenUp(&v1alpha1.WorkItemStatus{Phase: d.Phase, Occurrence: d.Occurrence}, in, ob) {
+			nextStatus := &v1alpha1.WorkItemStatus{Phase: d.Phase, Occurrence: d.Occurrence}
+			if intent.IsGivenUp(nextStatus, in, ob) {
 				in.Reason = v1alpha1.ReasonGivenUp
 			}
 		}
-		// A notification of this write may replace one that could otherwise be revived.
-		if intent.IsPending(in.Phase) || !intent.IsReplaced(out, in) {
-			applySuppression(in, f.Item, d, f.AbsentOutboxes[in.OutboxName])
+		if !intent.IsPending(in.Phase) && intent.IsReplaced(out, in) {
+			// It must not be revived. applySuppression reads the committed status, so it would miss a replacement that
+			// this write adds.
+			continue
 		}
+		applySuppression(in, f.Item, d, f.AbsentOutboxes[in.OutboxName])
 	}
 	markReplaced(out)
 	out = reconcileFollowUps(f, d, out)
@@ -223,7 +254,9 @@ func (f Firing) newIntent(item *v1alpha1.WorkItem, d Decision, target v1alpha1.N
 // markReplaced marks pending reminders and repeats as Outdated if a notification in the same write replaces them.
 func markReplaced(intents []v1alpha1.Intent) {
 	for i := range intents {
-		if in := &intents[i]; intent.IsPending(in.Phase) && in.Reason == "" && intent.IsReplaced(intents, in) {
+		in := &intents[i]
+		isQueued := intent.IsPending(in.Phase) && in.Reason == ""
+		if isQueued && intent.IsReplaced(intents, in) {
 			in.Reason = v1alpha1.ReasonOutdated
 		}
 	}
@@ -234,9 +267,11 @@ func markReplaced(intents []v1alpha1.Intent) {
 func applySuppression(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision, isOutboxAbsent bool) {
 	if intent.IsPending(in.Phase) && in.Transition != v1alpha1.TransitionCleared {
 		// Once a completion is committed, reopening the item does not undo it for past occurrences.
-		isWithdrawn := intent.IsTerminalReason(in.Reason) && d.Phase != v1alpha1.PhaseOverdue && in.Occurrence <= d.Occurrence
-		if !isWithdrawn {
-			in.Reason = intent.Evaluate(intent.Facts{Item: item, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}, in).Reason
+		hasOccurrenceEnded := d.Phase != v1alpha1.PhaseOverdue && in.Occurrence <= d.Occurrence
+		keepsReason := hasOccurrenceEnded && intent.IsTerminalReason(in.Reason)
+		if !keepsReason {
+			facts := intent.Facts{Item: item, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}
+			in.Reason = intent.Evaluate(facts, in).Reason
 		}
 		if in.Reason != "" && isOutboxAbsent {
 			in.Phase = v1alpha1.NotificationSuperseded
@@ -244,10 +279,14 @@ func applySuppression(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision, 
 		hideOvertaken(in)
 		return
 	}
+	if !isOutboxAbsent {
+		return
+	}
 	isRevivable := in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) && intent.CanRevive(item, in)
 	// Without its outbox, a failed resolve could be neither replayed nor abandoned. Resolving twice is harmless.
-	if isOutboxAbsent && (isRevivable || intent.IsFailedResolve(in)) {
-		in.Phase, in.Reason = v1alpha1.NotificationRecorded, ""
+	if isRevivable || intent.IsFailedResolve(in) {
+		in.Phase = v1alpha1.NotificationRecorded
+		in.Reason = ""
 	}
 }
 
@@ -255,7 +294,8 @@ func applySuppression(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision, 
 // from an outbox to its intent. An intent that stays pending keeps its reason, which applySuppression owns.
 func syncWithOutbox(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, provider intent.Capabilities) {
 	if provider.OpensIncidents && !intent.IsFollowUp(in.Transition) {
-		in.Receipt, in.Outcome = ob.Status.Receipt, ""
+		in.Receipt = ob.Status.Receipt
+		in.Outcome = ""
 		if ob.Status.Phase == v1alpha1.OutboxSuperseded && apiutil.MayHaveArrived(ob) {
 			in.Outcome = v1alpha1.OutcomeAmbiguous
 		}
@@ -265,7 +305,8 @@ func syncWithOutbox(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, provid
 	}
 	before := in.Phase
 	in.Phase = PhaseOf(in, ob)
-	if in.Phase == before || (intent.IsPending(before) && intent.IsPending(in.Phase)) {
+	staysPending := intent.IsPending(before) && intent.IsPending(in.Phase)
+	if in.Phase == before || staysPending {
 		return
 	}
 	in.Reason = apiutil.DeliveredCondition(&ob.Status).Reason
@@ -278,10 +319,13 @@ func syncWithOutbox(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, provid
 // prove that, so the caller asks the API server and sets Facts.AbsentOutboxes.
 func FindUnverified(item *v1alpha1.WorkItem, d Decision) []*v1alpha1.Intent {
 	var out []*v1alpha1.Intent
-	for i, in := range item.Status.Notifications {
-		before := in.Phase
-		if applySuppression(&in, item, d, true); in.Phase != before {
-			out = append(out, &item.Status.Notifications[i])
+	const isOutboxAbsent = true
+	for i := range item.Status.Notifications {
+		in := &item.Status.Notifications[i]
+		trial := *in
+		applySuppression(&trial, item, d, isOutboxAbsent)
+		if trial.Phase != in.Phase {
+			out = append(out, in)
 		}
 	}
 	return out

@@ -24,17 +24,24 @@ var unresolvedReasons = []string{
 // no delivery, or has met no problem so far. Retries count, so that a replay does not hide a failure before it succeeds.
 func UnresolvedReason(ob *v1alpha1.NotificationOutbox) string {
 	st := &ob.Status
-	if !apiutil.IsResolve(ob) || st.Phase == v1alpha1.OutboxSent || st.Phase == v1alpha1.OutboxSuperseded {
+	if !apiutil.IsResolve(ob) {
+		return ""
+	}
+	if st.Phase == v1alpha1.OutboxSent || st.Phase == v1alpha1.OutboxSuperseded {
 		return ""
 	}
 	if apiutil.IsFinished(st) {
 		return string(st.Phase)
 	}
-	// A block counts until the next attempt, because all versions must compute the same condition.
-	if reason := outbox.Cause(apiutil.DeliveredCondition(st).Reason).Names().Unresolved; reason != "" {
+	// A recorded block, such as a suspended provider, counts until the next attempt even if it has ended, because all
+	// versions must compute the same condition.
+	cause := outbox.Cause(apiutil.DeliveredCondition(st).Reason)
+	if reason := cause.Names().Unresolved; reason != "" {
 		return reason
 	}
-	if st.Attempts > 1 || (st.LastAttempt != nil && st.LastAttempt.Outcome != "") || st.Decision != nil {
+	hasLastAttemptEnded := st.LastAttempt != nil && st.LastAttempt.Outcome != ""
+	hasManualDecision := st.Decision != nil
+	if st.Attempts > 1 || hasLastAttemptEnded || hasManualDecision {
 		return v1alpha1.ReasonRetrying
 	}
 	return ""
@@ -87,20 +94,21 @@ func incidentUnresolvedCondition(st *v1alpha1.WorkItemStatus, f Facts) condition
 		func(name string) *v1alpha1.NotificationOutbox { return f.Outboxes[name] },
 		func(provider string) bool { return f.MissingProviders[provider] })
 	if len(all) == 0 {
-		return condition{}
+		return absentCondition()
 	}
-	first, namespace := all[0], f.Item.Namespace
-	provider, name := first.Provider, first.OutboxName
+	first := all[0]
+	namespace := f.Item.Namespace
 	var remedy conditions.Message
 	switch first.Reason {
 	case v1alpha1.ReasonDeadLettered, v1alpha1.ReasonHeld:
-		remedy = conditions.ResolveFailed.With(provider, apiutil.PluginCommand(namespace, "outbox replay "+name))
+		remedy = conditions.ResolveFailed.With(first.Provider, apiutil.PluginCommand(namespace, "outbox replay "+first.OutboxName))
 	case v1alpha1.ReasonProviderNotFound, v1alpha1.ReasonFormatMismatch:
-		remedy = conditions.ResolveAwaitsProvider.With(provider)
+		remedy = conditions.ResolveAwaitsProvider.With(first.Provider)
 	default:
-		remedy = conditions.ResolveDelayed.With(provider, apiutil.PluginCommand(namespace, "explain "+f.Item.Name))
+		remedy = conditions.ResolveDelayed.With(first.Provider, apiutil.PluginCommand(namespace, "explain "+f.Item.Name))
 	}
-	message := conditions.IncidentOpen.With(first.Key).Append(remedy).Append(conditions.AbandonResolve.With(AbandonCommand(namespace, name)))
+	alternative := conditions.AbandonResolve.With(AbandonCommand(namespace, first.OutboxName))
+	message := conditions.IncidentOpen.With(first.Key).Append(remedy).Append(alternative)
 	if len(all) > 1 {
 		message = message.Append(conditions.MoreIncidentsOpen.With(strconv.Itoa(len(all) - 1)))
 	}

@@ -866,8 +866,8 @@ mutations:
     mechanism: a reminder is not sent after its Cleared notification
     change: a cleared reminder is sent when its due time is restored, and its incident is never resolved
     file: internal/rules/intent/evaluate.go
-    old: 'case isCleared, !isReminderOfDueTime'
-    new: 'case !isReminderOfDueTime'
+    old: if isCleared {
+    new: if false {
     package: ./internal/rules/lifecycle
     tests: ^TestReminder_NotSentAfterItsCleared$
 

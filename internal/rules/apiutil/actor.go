@@ -32,7 +32,8 @@ func DescribeUser(by string, user *v1alpha1.LinkUser) string {
 	if user.Recipient != "" {
 		link += " sent to " + string(user.Recipient)
 	}
-	return strings.Join(strings.Fields(cmp.Or(user.Name, "a recipient")+" (unverified, "+link+")"), " ")
+	text := cmp.Or(user.Name, "a recipient") + " (unverified, " + link + ")"
+	return strings.Join(strings.Fields(text), " ") // Collapse any whitespace in the name, which the user entered.
 }
 
 // ImportedCompletionNote marks the completions that an imported file caused. It is stored in items, so it must not change.
@@ -43,5 +44,6 @@ func OmitLinkName(note string, user *v1alpha1.LinkUser) string {
 	if user == nil || user.Name == "" {
 		return note
 	}
-	return strings.TrimPrefix(strings.TrimPrefix(note, user.Name), ": ")
+	note = strings.TrimPrefix(note, user.Name)
+	return strings.TrimPrefix(note, ": ")
 }

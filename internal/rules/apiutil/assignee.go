@@ -38,8 +38,11 @@ func (r Routing) IsEnabled() bool { return len(r.Recipients) > 0 || len(r.Domain
 // FindRecipient returns the recipient for an assignee: its entry in Recipients, the assignee itself if it is an address
 // in one of Domains, or "" for the default recipient.
 func (r Routing) FindRecipient(assignee string) v1alpha1.Recipient {
-	if to := r.FindEntry(assignee); to != "" || len(r.Domains) == 0 {
+	if to := r.FindEntry(assignee); to != "" {
 		return to
+	}
+	if len(r.Domains) == 0 {
+		return ""
 	}
 	address, domain := ParsePlainAddress(assignee)
 	if slices.ContainsFunc(r.Domains, func(d v1alpha1.EmailDomain) bool { return strings.EqualFold(string(d), domain) }) {
@@ -51,8 +54,11 @@ func (r Routing) FindRecipient(assignee string) v1alpha1.Recipient {
 // FindEntry returns the entry of Recipients for an assignee, or "". An exact match wins. Otherwise the first key in
 // sorted order for which IsSameAssignee holds is used, so replicas agree.
 func (r Routing) FindEntry(assignee string) v1alpha1.Recipient {
-	if to, ok := r.Recipients[assignee]; ok || strings.TrimSpace(assignee) == "" {
+	if to, ok := r.Recipients[assignee]; ok {
 		return to
+	}
+	if strings.TrimSpace(assignee) == "" {
+		return ""
 	}
 	for _, key := range slices.Sorted(maps.Keys(r.Recipients)) {
 		if IsSameAssignee(key, assignee) {

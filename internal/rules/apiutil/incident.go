@@ -22,10 +22,13 @@ func IsResolve(ob *v1alpha1.NotificationOutbox) bool {
 
 // ReadDedupKey returns the key of the incident that an outbox triggers or updates, or "" if it has none.
 func ReadDedupKey(ob *v1alpha1.NotificationOutbox) string {
+	if !HasIncident(ob) {
+		return ""
+	}
 	var event struct {
 		DedupKey string `json:"dedup_key"`
 	}
-	if !HasIncident(ob) || json.Unmarshal([]byte(ob.Spec.Payload.Body), &event) != nil {
+	if err := json.Unmarshal([]byte(ob.Spec.Payload.Body), &event); err != nil {
 		return ""
 	}
 	return event.DedupKey

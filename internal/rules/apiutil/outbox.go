@@ -15,11 +15,19 @@ import (
 )
 
 // MayHaveArrived reports whether the provider may have accepted an outbox. It is false only if every attempt was
-// rejected, or if there was none. The attempts that preceded a restore are unknown.
+// rejected, or if there was none.
 func MayHaveArrived(ob *v1alpha1.NotificationOutbox) bool {
 	st := &ob.Status
-	return st.Phase == v1alpha1.OutboxSent || ob.Spec.PreviousKey != "" || int(st.Attempts-st.EarlierRejections) > len(st.History) ||
-		slices.ContainsFunc(st.History, func(a v1alpha1.Attempt) bool { return a.Outcome != v1alpha1.OutcomeRejected })
+	if st.Phase == v1alpha1.OutboxSent {
+		return true
+	}
+	if ob.Spec.PreviousKey != "" {
+		return true // It was restored, and may have been sent after the backup.
+	}
+	if int(st.Attempts-st.EarlierRejections) > len(st.History) {
+		return true // An attempt is neither in the history nor known to have been rejected.
+	}
+	return slices.ContainsFunc(st.History, func(a v1alpha1.Attempt) bool { return a.Outcome != v1alpha1.OutcomeRejected })
 }
 
 // IsFinished reports whether an outbox is in a terminal phase. It is not sent again unless it is replayed or revived.

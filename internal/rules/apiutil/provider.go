@@ -31,7 +31,10 @@ func IsCrossNamespace(namespace, name string) bool {
 // selector matches nothing.
 func IsSharedWith(provider *v1alpha1.NotificationProvider, namespaceLabels map[string]string) bool {
 	sharing := provider.Spec.SharedWith
-	if sharing == nil || sharing.NamespaceSelector == nil || len(sharing.NamespaceSelector.MatchLabels)+len(sharing.NamespaceSelector.MatchExpressions) == 0 {
+	if sharing == nil || sharing.NamespaceSelector == nil {
+		return false
+	}
+	if len(sharing.NamespaceSelector.MatchLabels) == 0 && len(sharing.NamespaceSelector.MatchExpressions) == 0 {
 		return false
 	}
 	selector, err := metav1.LabelSelectorAsSelector(sharing.NamespaceSelector.Unbounded())

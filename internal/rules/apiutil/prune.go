@@ -61,7 +61,9 @@ func addOption(item *v1alpha1.WorkItem, annotation, option string) {
 		return name
 	}
 	options := strings.FieldsFunc(item.Annotations[annotation], func(r rune) bool { return r == ',' })
-	if !slices.ContainsFunc(options, func(other string) bool { return parseName(other) == parseName(option) }) {
-		metav1.SetMetaDataAnnotation(&item.ObjectMeta, annotation, strings.Join(append(options, option), ","))
+	if slices.ContainsFunc(options, func(other string) bool { return parseName(other) == parseName(option) }) {
+		return
 	}
+	options = append(options, option)
+	metav1.SetMetaDataAnnotation(&item.ObjectMeta, annotation, strings.Join(options, ","))
 }

@@ -57,7 +57,8 @@ func Pluralize(n int, singular, plural string) string {
 func SplitList[T ~string](list string) []T {
 	var entries []T
 	for entry := range strings.SplitSeq(list, ",") {
-		if entry = strings.TrimSpace(entry); entry != "" {
+		entry = strings.TrimSpace(entry)
+		if entry != "" {
 			entries = append(entries, T(entry))
 		}
 	}

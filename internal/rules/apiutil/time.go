@@ -11,7 +11,10 @@ import (
 
 // Earlier returns the earlier of two times. The zero time means never.
 func Earlier(a, b time.Time) time.Time {
-	if a.IsZero() || (!b.IsZero() && b.Before(a)) {
+	if a.IsZero() {
+		return b
+	}
+	if !b.IsZero() && b.Before(a) {
 		return b
 	}
 	return a

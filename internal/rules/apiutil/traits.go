@@ -48,11 +48,13 @@ var traits = map[v1alpha1.ProviderType]Traits{
 	v1alpha1.ProviderPagerDuty: {OpensIncidents: true, readAccount: readPagerDuty},
 	v1alpha1.ProviderSlack:     {CanGroup: true, readAccount: readSlack, WhereToLook: "check the Slack channel and its threads"},
 	v1alpha1.ProviderMicrosoftTeams: {
-		CanGroup: true, readAccount: readTeams, WhereToLook: "check Teams and the workflow's run history (the workflow responds before it posts)",
+		CanGroup: true, readAccount: readTeams,
+		WhereToLook: "check Teams and the workflow's run history (the workflow responds before it posts)",
 	},
 	v1alpha1.ProviderTicket: {HasTickets: true, readAccount: readTicket, WhereToLook: "search the issue tracker for the item's title"},
 	v1alpha1.ProviderEmail: {
-		CanGroup: true, UsesSMTP: true, readAccount: readEmail, WhereToLook: "check the spam folder or ask the mail server's administrator",
+		CanGroup: true, UsesSMTP: true, readAccount: readEmail,
+		WhereToLook: "check the spam folder or ask the mail server's administrator",
 	},
 }
 
@@ -82,18 +84,21 @@ func readTicket(s *v1alpha1.NotificationProviderSpec) Account {
 }
 
 func readPagerDuty(s *v1alpha1.NotificationProviderSpec) Account {
-	return Account{Credential: &cmp.Or(s.PagerDuty, &v1alpha1.PagerDutyProvider{}).RoutingKeyFrom, Field: "spec.pagerDuty.region"}
+	pagerDuty := cmp.Or(s.PagerDuty, &v1alpha1.PagerDutyProvider{})
+	return Account{Credential: &pagerDuty.RoutingKeyFrom, Field: "spec.pagerDuty.region"}
 }
 
 func readTeams(s *v1alpha1.NotificationProviderSpec) Account {
-	return Account{Credential: &cmp.Or(s.MicrosoftTeams, &v1alpha1.MicrosoftTeamsProvider{}).URLFrom}
+	teams := cmp.Or(s.MicrosoftTeams, &v1alpha1.MicrosoftTeamsProvider{})
+	return Account{Credential: &teams.URLFrom}
 }
 
 func readSlack(s *v1alpha1.NotificationProviderSpec) Account {
 	slack := cmp.Or(s.Slack, &v1alpha1.SlackProvider{})
 	a := Account{Credential: cmp.Or(slack.TokenFrom, slack.WebhookURLFrom)}
 	if slack.Channel != "" {
-		a.Field, a.Defaults = "spec.slack.channel", []string{slack.Channel}
+		a.Field = "spec.slack.channel"
+		a.Defaults = []string{slack.Channel}
 	}
 	return a
 }

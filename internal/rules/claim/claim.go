@@ -73,7 +73,7 @@ func Decide(f Facts) Step {
 	if f.Lease == nil {
 		return Step{Action: Create}
 	}
-	if f.CanRenew && Holder(f.Lease) == f.Self && f.Self != "" && IsForOutbox(f.Lease, f.OutboxUID) {
+	if f.CanRenew && IsHeldBy(f.Lease, f.Self, f.OutboxUID) {
 		return Step{Action: Renew}
 	}
 	if left := DurationOf(f.Lease, f.Duration) - f.Now.Sub(f.ObservedAt); left > 0 {
@@ -135,7 +135,9 @@ func Renewed(lease *coordinationv1.Lease, d time.Duration, now time.Time) *coord
 
 // TakenOver returns a copy of the Lease, acquired by self. leaseTransitions counts holder changes. It cannot serve as a
 // fencing token, because it restarts at zero with a new Lease.
-func TakenOver(lease *coordinationv1.Lease, outbox *v1alpha1.NotificationOutbox, self string, d time.Duration, now time.Time) *coordinationv1.Lease {
+func TakenOver(
+	lease *coordinationv1.Lease, outbox *v1alpha1.NotificationOutbox, self string, d time.Duration, now time.Time,
+) *coordinationv1.Lease {
 	out := lease.DeepCopy()
 	var transitions int32
 	if t := lease.Spec.LeaseTransitions; t != nil {
@@ -173,8 +175,12 @@ const maxDuration = time.Hour
 
 // DurationOf returns the duration of a Lease, or fallback if it is missing or out of range.
 func DurationOf(lease *coordinationv1.Lease, fallback time.Duration) time.Duration {
-	if s := lease.Spec.LeaseDurationSeconds; s != nil && *s > 0 && *s <= int32(maxDuration/time.Second) {
-		return time.Duration(*s) * time.Second
+	if lease.Spec.LeaseDurationSeconds == nil {
+		return fallback
 	}
-	return fallback
+	d := time.Duration(*lease.Spec.LeaseDurationSeconds) * time.Second
+	if d <= 0 || d > maxDuration {
+		return fallback
+	}
+	return d
 }

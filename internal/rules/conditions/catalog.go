@@ -52,8 +52,12 @@ var DeletionResolveMissing = Message{
 var (
 	ReminderInMinutes  = Message{"the reminder $1 is in minutes, not months; write $1o for months, or 0h$1 to confirm minutes"}
 	NotRenewed         = Message{"the item has spec.renewal, but was completed without a next due time; run `$1`, or remove spec.renewal"}
-	CompletionOutdated = Message{"the item was completed for $1, but stays active because it was rescheduled to $2; to complete that due time, upgrade the kubectl plugin and run `$3`"}
-	DueTimeCompleted   = Message{"spec.dueTime $1 is not after the last completed due time, so the item stays due at $2; update its manifest or spreadsheet"}
+	CompletionOutdated = Message{
+		"the item was completed for $1, but stays active because it was rescheduled to $2; to complete that due time, upgrade the kubectl plugin and run `$3`",
+	}
+	DueTimeCompleted = Message{
+		"spec.dueTime $1 is not after the last completed due time, so the item stays due at $2; update its manifest or spreadsheet",
+	}
 )
 
 // The Overdue and Acknowledged conditions of a WorkItem. Arguments are times, except the user of AcknowledgedBy.
@@ -123,10 +127,11 @@ var (
 // SharingHint returns the suffix for a message about missing providers. It is the same for a provider that does not
 // exist and one that is not shared, so it reveals nothing about other namespaces.
 func SharingHint(namespace string, isUnreadable bool, providers ...string) Message {
-	switch {
-	case !slices.ContainsFunc(providers, func(name string) bool { return apiutil.IsCrossNamespace(namespace, name) }):
+	isCrossNamespace := func(name string) bool { return apiutil.IsCrossNamespace(namespace, name) }
+	if !slices.ContainsFunc(providers, isCrossNamespace) {
 		return Message{""}
-	case isUnreadable:
+	}
+	if isUnreadable {
 		return cannotReadNamespaces
 	}
 	return mustBeShared

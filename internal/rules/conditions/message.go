@@ -68,7 +68,11 @@ func (m Message) String() string {
 // Choose returns the text to write: the stored one if it is a wording of m for the same reason and generation, and
 // otherwise the current one. stored may be nil.
 func (m Message) Choose(stored *metav1.Condition, reason string, generation int64) string {
-	if stored != nil && stored.Reason == reason && stored.ObservedGeneration == generation && slices.Contains(m, stored.Message) {
+	if stored == nil {
+		return m.String()
+	}
+	isSameState := stored.Reason == reason && stored.ObservedGeneration == generation
+	if isSameState && slices.Contains(m, stored.Message) {
 		return stored.Message
 	}
 	return m.String()
@@ -79,7 +83,11 @@ func (m Message) Choose(stored *metav1.Condition, reason string, generation int6
 func NamesMissingProvider(item *v1alpha1.WorkItem, name string) bool {
 	return slices.ContainsFunc(item.Status.Conditions, func(c metav1.Condition) bool {
 		isAboutProviders := c.Type == v1alpha1.ConditionProviderMissing || c.Reason == v1alpha1.ReasonProviderNotFound
-		return isAboutProviders && slices.Contains(strings.FieldsFunc(c.Message, func(r rune) bool { return strings.ContainsRune(" ,:;", r) }), name)
+		if !isAboutProviders {
+			return false
+		}
+		words := strings.FieldsFunc(c.Message, func(r rune) bool { return strings.ContainsRune(" ,:;", r) })
+		return slices.Contains(words, name)
 	})
 }
 

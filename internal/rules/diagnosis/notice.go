@@ -63,8 +63,8 @@ var Notices = []struct {
 }
 
 var noticesBySeverity = []Notice{
-	NoticeDeadLettered, NoticeHeld, NoticeSuspended, NoticeWaiting, NoticeRetrying, NoticeQuiet, NoticePending, NoticeSent, NoticeSuperseded,
-	NoticeNotDue,
+	NoticeDeadLettered, NoticeHeld, NoticeSuspended, NoticeWaiting, NoticeRetrying, NoticeQuiet, NoticePending,
+	NoticeSent, NoticeSuperseded, NoticeNotDue,
 }
 
 // Notified returns the most severe notice among an item's notifications, or "" if the item has not been reconciled yet.
@@ -74,17 +74,23 @@ func Notified(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Notice {
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		notice := noticeOf(item, in, lookup, now)
-		if isDone := notice == NoticeSent || notice == NoticeSuperseded; isDone && (item.Status.Phase == v1alpha1.PhaseOpen || !lifecycle.CountsAsNotified(&item.Status, in)) {
+		// A problem always counts. A finished notification does not if it is, for example, from before a snooze.
+		isDone := notice == NoticeSent || notice == NoticeSuperseded
+		isRelevant := item.Status.Phase != v1alpha1.PhaseOpen && lifecycle.CountsAsNotified(&item.Status, in)
+		if isDone && !isRelevant {
 			continue
 		}
 		worst = min(worst, slices.Index(noticesBySeverity, notice))
 	}
-	switch phase := item.Status.Phase; {
-	case phase == "":
+	if item.Status.Phase == "" {
 		return ""
-	case worst < len(noticesBySeverity):
+	}
+	if hasNotice := worst < len(noticesBySeverity); hasNotice {
 		return noticesBySeverity[worst]
-	case (phase == v1alpha1.PhaseOpen || phase == v1alpha1.PhaseOverdue) && len(item.Spec.Notify)+len(item.Spec.Escalations) > 0:
+	}
+	isActive := item.Status.Phase == v1alpha1.PhaseOpen || item.Status.Phase == v1alpha1.PhaseOverdue
+	hasTargets := len(item.Spec.Notify) > 0 || len(item.Spec.Escalations) > 0
+	if isActive && hasTargets {
 		return NoticeNotDue
 	}
 	return NoticeNobody
@@ -105,17 +111,20 @@ func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, lookup Lookup, now t
 	}
 	if ob != nil {
 		cause := outbox.RecordedCause(ob)
-		// The quiet hours of an earlier step's provider can extend the delay.
-		isUnknown := func(other v1alpha1.Intent) bool {
+		// A recorded block may have ended. It is checked again, unless a provider on which it depends is unknown.
+		hasUnknownProvider := func(other v1alpha1.Intent) bool {
+			// The quiet hours of an earlier step's provider can extend the delay.
 			mayExtend := cause == outbox.CauseQuietHours && intent.IsStep(other.Transition)
-			return (other.ProviderName == in.ProviderName || mayExtend) && lookup.Provider(other.ProviderName) == nil
+			affectsCause := other.ProviderName == in.ProviderName || mayExtend
+			return affectsCause && lookup.Provider(other.ProviderName) == nil
 		}
-		if cause.IsBlocking() && !slices.ContainsFunc(item.Status.Notifications, isUnknown) {
+		if cause.IsBlocking() && !slices.ContainsFunc(item.Status.Notifications, hasUnknownProvider) {
 			cause = outbox.CurrentCause(NewFacts(item, ob, lookup, now))
 		}
 		return Notice(cause.Names().Notice)
 	}
-	if c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionReady); c != nil && c.Reason != v1alpha1.ReasonReconciled {
+	ready := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionReady)
+	if ready != nil && ready.Reason != v1alpha1.ReasonReconciled {
 		return NoticeWaiting
 	}
 	return NoticePending

@@ -114,7 +114,11 @@ func Diagnose(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Report {
 		return out
 	}
 	for _, obstacle := range last {
-		if at := slices.Index(obstacles, obstacle); at >= 0 && (out.Undelivered == "" || at < slices.Index(obstacles, out.Undelivered)) {
+		rank := slices.Index(obstacles, obstacle)
+		if rank < 0 {
+			continue // The provider's last notification was sent or is not due.
+		}
+		if out.Undelivered == "" || rank < slices.Index(obstacles, out.Undelivered) {
 			out.Undelivered = obstacle
 		}
 	}
@@ -156,7 +160,9 @@ func isDue(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notificati
 
 // pendingObstacle returns the obstacle of a pending notification. The provider's current state takes precedence over the
 // outbox's status, which may be out of date.
-func pendingObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, lookup Lookup, now time.Time) Obstacle {
+func pendingObstacle(
+	item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, lookup Lookup, now time.Time,
+) Obstacle {
 	provider := lookup.Provider(in.ProviderName)
 	switch {
 	case provider == nil:
@@ -183,12 +189,13 @@ func pendingObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.
 // NewFacts returns the dispatcher's facts about an outbox, as far as the stored objects show them.
 func NewFacts(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox, lookup Lookup, now time.Time) outbox.Facts {
 	p := lookup.Provider(ob.Spec.ProviderName)
-	f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: p, Now: now}
-	f.Quiet, f.FindOutbox = outbox.QuietHours(item, p, lookup.Provider), lookup.Outbox
+	f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: p, Now: now, FindOutbox: lookup.Outbox}
+	f.Quiet = outbox.QuietHours(item, p, lookup.Provider)
 	if p != nil && providerhealth.IsPauseInForce(p.Status.Pause, p, now) {
 		f.Pause = p.Status.Pause
 	}
-	// Views cannot read a tracker's URL. If a recorded wait makes sense only without a ticket, assume that the URL changed.
+	// Views cannot read a tracker's URL, on which it depends whether the dispatcher can update a ticket. If the outbox
+	// records a wait that makes sense only without a ticket to update, assume that the URL changed.
 	if outbox.HasTicket(ob) && outbox.RecordedCause(ob) == outbox.CauseFailingSibling && !outbox.IsWaitingForOrder(f) {
 		moved := f
 		moved.CanUpdate = func(string) bool { return false }
@@ -229,7 +236,10 @@ func FindQuietHoursEnd(f outbox.Facts, lookback time.Duration) time.Time {
 // DiagnoseResolve returns why an outbox leaves an incident open, or "" if it does not. It needs no intent, so it also
 // covers deleted items. The other outboxes of a deleted item are never sent, and do not count.
 func DiagnoseResolve(ob *v1alpha1.NotificationOutbox, hasItem bool) string {
-	if outbox.IsDormant(ob) || (!hasItem && !outbox.IsDeletionResolve(ob)) {
+	if outbox.IsDormant(ob) {
+		return ""
+	}
+	if !hasItem && !outbox.IsDeletionResolve(ob) {
 		return ""
 	}
 	return lifecycle.UnresolvedReason(ob)

@@ -35,9 +35,14 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 	var added []v1alpha1.ActionRecord
 	for _, d := range listDeclarations(item, &h.Observed) {
 		observed.Recorded = append(observed.Recorded, d.id)
-		if d.isApplied && !slices.Contains(h.Observed.Recorded, d.id) && !updateAcknowledgementEnd(h, &d.action) {
-			added = append(added, d.action)
+		if !d.isApplied || slices.Contains(h.Observed.Recorded, d.id) {
+			continue
 		}
+		if recorded := findChangedAcknowledgement(h, &d.action); recorded != nil {
+			recorded.Until = d.action.Until
+			continue
+		}
+		added = append(added, d.action)
 	}
 	for _, change := range listChanges(item, &h.Observed, now) {
 		if !slices.ContainsFunc(added, func(a v1alpha1.ActionRecord) bool { return describes(&a, &change) }) {
@@ -45,26 +50,34 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 		}
 	}
 	for i := range added {
-		added[i].RecordedTime, added[i].Note = apiutil.Timestamp(now), apiutil.ShortenBytes(added[i].Note, maxNoteBytes)
+		added[i].RecordedTime = apiutil.Timestamp(now)
+		added[i].Note = apiutil.ShortenBytes(added[i].Note, maxNoteBytes)
 		if added[i].Type == v1alpha1.ActionAssigned && item.Status.UID != "" {
 			added[i].PreviousAssignee = new(item.Status.Assignee)
 		}
 	}
 	slices.SortStableFunc(added, func(a, b v1alpha1.ActionRecord) int { return TimeOf(&a).Compare(TimeOf(&b).Time) })
-	h.Actions, h.Observed = keepLatest(append(h.Actions, added...), MaxActions, &h.DroppedActions), observed
+	h.Actions = append(h.Actions, added...)
+	h.Actions = keepLatest(h.Actions, MaxActions, &h.DroppedActions)
+	h.Observed = observed
 }
 
-// updateAcknowledgementEnd reports whether an action only releases or extends a recorded acknowledgement, and if so
-// updates that record.
-func updateAcknowledgementEnd(h *v1alpha1.History, a *v1alpha1.ActionRecord) bool {
-	i := slices.IndexFunc(h.Actions, func(r v1alpha1.ActionRecord) bool {
-		return r.Type == a.Type && r.By == a.By && r.Time.Equal(a.Time) && r.Note == apiutil.ShortenBytes(a.Note, maxNoteBytes) && !r.Until.Equal(a.Until)
-	})
-	if i < 0 || a.Type != v1alpha1.ActionAcknowledged || a.Time == nil {
-		return false
+// findChangedAcknowledgement returns the recorded acknowledgement that an action only releases or extends, or nil.
+func findChangedAcknowledgement(h *v1alpha1.History, a *v1alpha1.ActionRecord) *v1alpha1.ActionRecord {
+	if a.Type != v1alpha1.ActionAcknowledged || a.Time == nil {
+		return nil
 	}
-	h.Actions[i].Until = a.Until
-	return true
+	note := apiutil.ShortenBytes(a.Note, maxNoteBytes)
+	for i := range h.Actions {
+		r := &h.Actions[i]
+		if r.Type != a.Type || !r.Time.Equal(a.Time) {
+			continue
+		}
+		if r.By == a.By && r.Note == note && !r.Until.Equal(a.Until) {
+			return r
+		}
+	}
+	return nil
 }
 
 // describes reports whether a declared action accounts for a change. An item can be snoozed as it is reopened.
@@ -73,19 +86,24 @@ func describes(declared, change *v1alpha1.ActionRecord) bool {
 }
 
 func listDeclarations(item *v1alpha1.WorkItem, before *v1alpha1.ObservedSpec) []declaration {
-	spec, due := &item.Spec, item.CurrentDueTime()
+	spec := &item.Spec
+	due := item.CurrentDueTime()
 	var all []declaration
 	if a := spec.Acknowledgement; a != nil {
 		isCopied := a.UID != "" && !intent.HasUID(item, a.UID)
-		all = append(all, declaration{id: identify(a), isApplied: !isCopied, action: v1alpha1.ActionRecord{
-			Type: v1alpha1.ActionAcknowledged, By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: a.Time, DueTime: cmp.Or(a.DueTime, due), Until: a.Until,
-		}})
+		record := v1alpha1.ActionRecord{
+			Type: v1alpha1.ActionAcknowledged, By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: a.Time,
+			DueTime: cmp.Or(a.DueTime, due), Until: a.Until,
+		}
+		all = append(all, declaration{id: identify(a), isApplied: !isCopied, action: record})
 	}
 	if c := spec.Completion; c != nil {
 		isApplied := spec.State == v1alpha1.StateCompleted || c.DueTime.Before(due)
-		all = append(all, declaration{id: identify(c), isApplied: isApplied, action: v1alpha1.ActionRecord{
-			Type: v1alpha1.ActionCompleted, By: c.By, LinkUser: c.LinkUser, Note: c.Note, Time: c.Time, DueTime: cmp.Or(c.DueTime, due),
-		}})
+		record := v1alpha1.ActionRecord{
+			Type: v1alpha1.ActionCompleted, By: c.By, LinkUser: c.LinkUser, Note: c.Note, Time: c.Time,
+			DueTime: cmp.Or(c.DueTime, due),
+		}
+		all = append(all, declaration{id: identify(c), isApplied: isApplied, action: record})
 	}
 	if spec.LastAction != nil {
 		all = append(all, declareLastAction(item, before))
@@ -94,26 +112,37 @@ func listDeclarations(item *v1alpha1.WorkItem, before *v1alpha1.ObservedSpec) []
 }
 
 func declareLastAction(item *v1alpha1.WorkItem, before *v1alpha1.ObservedSpec) declaration {
-	spec, a, due := &item.Spec, item.Spec.LastAction, item.CurrentDueTime()
-	isApplied := map[v1alpha1.ActionType]bool{
-		v1alpha1.ActionCancelled:   spec.State == v1alpha1.StateCancelled,
-		v1alpha1.ActionSnoozed:     a.Until != nil && a.Until.Equal(spec.SnoozedUntil),
-		v1alpha1.ActionReopened:    item.Wanted() == v1alpha1.StateActive && a.Until.Equal(spec.SnoozedUntil),
-		v1alpha1.ActionAssigned:    a.Assignee == spec.Assignee,
-		v1alpha1.ActionRescheduled: a.DueTime.Equal(due) && !due.Equal(before.DueTime),
-	}[a.Type]
+	spec := &item.Spec
+	a := spec.LastAction
+	due := item.CurrentDueTime()
 	record := v1alpha1.ActionRecord{
-		Type: a.Type, By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: a.Time, DueTime: cmp.Or(a.DueTime, due), Until: a.Until, Assignee: a.Assignee,
+		Type: a.Type, By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: a.Time,
+		DueTime: cmp.Or(a.DueTime, due), Until: a.Until, Assignee: a.Assignee,
 	}
-	if a.Type == v1alpha1.ActionRescheduled {
-		record.DueTime, record.NewDueTime = before.DueTime, due
+	isApplied := false
+	switch a.Type {
+	case v1alpha1.ActionCancelled:
+		isApplied = spec.State == v1alpha1.StateCancelled
+	case v1alpha1.ActionSnoozed:
+		isApplied = a.Until != nil && a.Until.Equal(spec.SnoozedUntil)
+	case v1alpha1.ActionReopened:
+		isApplied = item.Wanted() == v1alpha1.StateActive && a.Until.Equal(spec.SnoozedUntil)
+	case v1alpha1.ActionAssigned:
+		isApplied = a.Assignee == spec.Assignee
+	case v1alpha1.ActionRescheduled:
+		isApplied = a.DueTime.Equal(due) && !due.Equal(before.DueTime)
+		record.DueTime = before.DueTime
+		record.NewDueTime = due
+	case v1alpha1.ActionAcknowledged, v1alpha1.ActionCompleted:
+		// These have their own fields in the spec.
 	}
 	return declaration{id: identify(a), isApplied: isApplied, action: record}
 }
 
 // listChanges returns the differences between the spec and what the operator last observed.
 func listChanges(item *v1alpha1.WorkItem, before *v1alpha1.ObservedSpec, now time.Time) []v1alpha1.ActionRecord {
-	spec, due := &item.Spec, item.CurrentDueTime()
+	spec := &item.Spec
+	due := item.CurrentDueTime()
 	var all []v1alpha1.ActionRecord
 	if !due.Equal(before.DueTime) {
 		all = append(all, v1alpha1.ActionRecord{Type: v1alpha1.ActionRescheduled, DueTime: before.DueTime, NewDueTime: due})
@@ -133,14 +162,15 @@ func listChanges(item *v1alpha1.WorkItem, before *v1alpha1.ObservedSpec, now tim
 
 // findStateChange returns Completed, Cancelled or Reopened, or "" if the item's state is unchanged.
 func findStateChange(item *v1alpha1.WorkItem, wasSnoozedUntil *metav1.Time, now time.Time) v1alpha1.ActionType {
-	wasCompleted, wasCancelled := item.Status.Phase == v1alpha1.PhaseCompleted, item.Status.Phase == v1alpha1.PhaseCancelled
+	wasCompleted := item.Status.Phase == v1alpha1.PhaseCompleted
+	wasCancelled := item.Status.Phase == v1alpha1.PhaseCancelled
 	isSnoozeRemoved := item.Spec.SnoozedUntil == nil && apiutil.TimeOf(wasSnoozedUntil).After(now)
 	switch state := item.Wanted(); {
 	case state == v1alpha1.StateCompleted && !wasCompleted:
 		return v1alpha1.ActionCompleted
 	case state == v1alpha1.StateCancelled && !wasCancelled:
 		return v1alpha1.ActionCancelled
-	// A later due time also makes a completed item active, but it does not undo the completion.
+	// This tests spec.state, because a later due time also makes a completed item active without undoing the completion.
 	case item.Spec.State == v1alpha1.StateActive && (wasCompleted || wasCancelled || isSnoozeRemoved):
 		return v1alpha1.ActionReopened
 	}

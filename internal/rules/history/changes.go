@@ -16,14 +16,18 @@ func CountActions(h *v1alpha1.History) int { return int(h.DroppedActions) + len(
 
 // Diff returns the records that are new or different in the successor of a history.
 func Diff(before, after *v1alpha1.History) (actions []v1alpha1.ActionRecord, deliveries []v1alpha1.DeliveryRecord) {
+	newlyDropped := int(after.DroppedActions - before.DroppedActions)
 	for i, a := range after.Actions {
-		at := i + int(after.DroppedActions-before.DroppedActions)
-		if at < 0 || at >= len(before.Actions) || !equality.Semantic.DeepEqual(a, before.Actions[at]) {
+		oldIndex := i + newlyDropped
+		existed := oldIndex >= 0 && oldIndex < len(before.Actions)
+		if !existed || !equality.Semantic.DeepEqual(a, before.Actions[oldIndex]) {
 			actions = append(actions, a)
 		}
 	}
-	for _, d := range after.Deliveries { // Combining repeats changes their positions.
-		if !slices.ContainsFunc(before.Deliveries, func(old v1alpha1.DeliveryRecord) bool { return equality.Semantic.DeepEqual(old, d) }) {
+	// Deliveries are compared by content, because combining repeats changes their positions.
+	for _, d := range after.Deliveries {
+		isSame := func(old v1alpha1.DeliveryRecord) bool { return equality.Semantic.DeepEqual(old, d) }
+		if !slices.ContainsFunc(before.Deliveries, isSame) {
 			deliveries = append(deliveries, d)
 		}
 	}

@@ -18,7 +18,9 @@ import (
 )
 
 // recordedResults omits Superseded, because such a notification was not needed.
-var recordedResults = []v1alpha1.NotificationPhase{v1alpha1.NotificationSent, v1alpha1.NotificationDeadLettered, v1alpha1.NotificationHeld}
+var recordedResults = []v1alpha1.NotificationPhase{
+	v1alpha1.NotificationSent, v1alpha1.NotificationDeadLettered, v1alpha1.NotificationHeld,
+}
 
 // maxRecipientBytes is the limit of the schema.
 const maxRecipientBytes = 320
@@ -55,12 +57,15 @@ func addRecipients(record v1alpha1.DeliveryRecord, ob *v1alpha1.NotificationOutb
 			others = append(others, r.Address)
 		}
 	}
-	switch attempt := ob.Status.LastAttempt; {
-	case len(accepted) > 0 && len(others) > 0:
+	if len(accepted) > 0 && len(others) > 0 {
 		sent := record
-		sent.Result, sent.Reason, sent.Recipient = v1alpha1.NotificationSent, "", joinRecipients(accepted)
+		sent.Result = v1alpha1.NotificationSent
+		sent.Reason = ""
+		sent.Recipient = joinRecipients(accepted)
 		record.Recipient = joinRecipients(others)
 		return []v1alpha1.DeliveryRecord{sent, record}
+	}
+	switch attempt := ob.Status.LastAttempt; {
 	case attempt != nil && attempt.Recipient != "":
 		record.Recipient = attempt.Recipient
 	case !apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName): // A provider's spec is not disclosed to other namespaces.
@@ -81,11 +86,14 @@ func joinRecipients(names []string) v1alpha1.Recipient {
 // displace other records.
 func appendDelivery(records []v1alpha1.DeliveryRecord, added v1alpha1.DeliveryRecord) []v1alpha1.DeliveryRecord {
 	earlier := slices.IndexFunc(records, func(r v1alpha1.DeliveryRecord) bool {
-		r.Time, r.Count = added.Time, 0
+		// r is a copy. Its time and count must not affect the comparison.
+		r.Time = added.Time
+		r.Count = 0
 		return r.Transition == v1alpha1.TransitionRepeated && equality.Semantic.DeepEqual(r, added)
 	})
 	if earlier >= 0 {
-		added.Count = addCapped(max(records[earlier].Count, 1), 1)
+		earlierCount := max(records[earlier].Count, 1) // A single delivery has no count.
+		added.Count = addCapped(earlierCount, 1)
 		records = slices.Delete(records, earlier, earlier+1)
 	}
 	return append(records, added)
@@ -100,6 +108,7 @@ func findDeadline(item *v1alpha1.WorkItem, in *v1alpha1.Intent) *metav1.Time {
 	if stored == nil {
 		return item.CurrentDueTime()
 	}
+	// The first move after the intent was committed records the due time that it replaced.
 	for _, a := range stored.Actions {
 		if a.Type == v1alpha1.ActionRescheduled && in.TransitionTime.Before(a.RecordedTime) {
 			return a.DueTime

@@ -31,7 +31,8 @@ func Of(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.History {
 	h := item.Status.History.DeepCopy()
 	if h == nil {
 		h = &v1alpha1.History{StartTime: apiutil.Timestamp(now), Observed: v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime()}}
-		if until := item.Spec.SnoozedUntil; apiutil.TimeOf(until).Before(now) { // An expired snooze did not happen now.
+		// A snooze that has already expired counts as observed, so that it is not recorded as if it had begun now.
+		if until := item.Spec.SnoozedUntil; apiutil.TimeOf(until).Before(now) {
 			h.Observed.SnoozedUntil = until
 		}
 	}
@@ -47,12 +48,14 @@ func Next(
 	h := Of(item, now)
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
-		if ob := outboxes[in.OutboxName]; hasNewResult(in, ob) {
-			record := newDeliveryRecord(in, ob, now)
-			record.DueTime = findDeadline(item, in)
-			for _, r := range addRecipients(record, ob, providers[in.ProviderName].Routing) {
-				h.Deliveries = appendDelivery(h.Deliveries, r)
-			}
+		ob := outboxes[in.OutboxName]
+		if !hasNewResult(in, ob) {
+			continue
+		}
+		record := newDeliveryRecord(in, ob, now)
+		record.DueTime = findDeadline(item, in)
+		for _, r := range addRecipients(record, ob, providers[in.ProviderName].Routing) {
+			h.Deliveries = appendDelivery(h.Deliveries, r)
 		}
 	}
 	h.Deliveries = keepLatest(h.Deliveries, MaxDeliveries, &h.DroppedDeliveries)

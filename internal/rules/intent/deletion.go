@@ -43,32 +43,52 @@ type Incident struct {
 // FindIncident returns what an item records about the incident with this key.
 func FindIncident(item *v1alpha1.WorkItem, key string) Incident {
 	var triggers []*v1alpha1.Intent
-	mayBeOpen, awaitsResolve := false, false
+	var mayBeOpen, awaitsResolve bool
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		isReferenced := func(trigger *v1alpha1.Intent) bool { return RefersTo(in, trigger) }
 		switch {
 		case !IsFollowUp(in.Transition) && IncidentKey(in) == key:
 			triggers = append(triggers, in)
-			// A trigger that never arrived can be revived or replayed for as long as it applies, unless another replaced it.
-			// That is certain only with an incident key, because older versions record no ambiguous outcome.
-			wasReplacedUnsent := in.Reason == v1alpha1.ReasonOutdated && in.IncidentKey != "" && WasNeverSent(in)
-			mayBeOpen = mayBeOpen || IsPending(in.Phase) ||
-				(Applies(item, in) && !wasReplacedUnsent && !IsCopied(in))
+			if mayOpenIncident(item, in) {
+				mayBeOpen = true
+			}
 		case in.Transition == v1alpha1.TransitionCleared && slices.ContainsFunc(triggers, isReferenced):
-			awaitsResolve = awaitsResolve || MayLeaveIncidentOpen(in)
+			if MayLeaveIncidentOpen(in) {
+				awaitsResolve = true
+			}
 			if in.Phase == v1alpha1.NotificationSent || in.Reason == v1alpha1.ReasonAbandoned {
 				mayBeOpen = false
 			}
 		}
 	}
-	return Incident{Triggers: triggers, NeedsDeletionResolve: awaitsResolve || (mayBeOpen && !isCreationDenied(item, triggers))}
+	if mayBeOpen && isCreationDenied(item, triggers) {
+		mayBeOpen = false
+	}
+	return Incident{Triggers: triggers, NeedsDeletionResolve: awaitsResolve || mayBeOpen}
+}
+
+// mayOpenIncident reports whether a trigger may have opened its incident, or can do so without another status write.
+func mayOpenIncident(item *v1alpha1.WorkItem, trigger *v1alpha1.Intent) bool {
+	if IsPending(trigger.Phase) {
+		return true
+	}
+	if !Applies(item, trigger) || IsCopied(trigger) {
+		return false
+	}
+	// A trigger that never arrived can be revived or replayed for as long as it applies, unless another replaced it.
+	// That is certain only with an incident key, because older versions record no ambiguous outcome.
+	wasReplacedUnsent := trigger.Reason == v1alpha1.ReasonOutdated && trigger.IncidentKey != "" && WasNeverSent(trigger)
+	return !wasReplacedUnsent
 }
 
 // isCreationDenied reports whether an incident cannot be opened because the API server denies the item's outboxes. Its
 // deletion resolve must then not use up a quota that the trigger needs.
 func isCreationDenied(item *v1alpha1.WorkItem, triggers []*v1alpha1.Intent) bool {
 	ready := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionReady)
-	return ready != nil && ready.Reason == v1alpha1.ReasonOutboxRefused &&
-		!slices.ContainsFunc(triggers, func(in *v1alpha1.Intent) bool { return in.Phase != v1alpha1.NotificationRecorded })
+	if ready == nil || ready.Reason != v1alpha1.ReasonOutboxRefused {
+		return false
+	}
+	mayHaveOutbox := func(in *v1alpha1.Intent) bool { return in.Phase != v1alpha1.NotificationRecorded }
+	return !slices.ContainsFunc(triggers, mayHaveOutbox)
 }

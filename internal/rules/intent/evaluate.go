@@ -39,13 +39,24 @@ type Capabilities struct {
 // CapabilitiesOf returns the capabilities of a provider. One that opens incidents or edits messages gets follow-ups by
 // default.
 func CapabilitiesOf(p *v1alpha1.NotificationProvider) Capabilities {
-	traits, edits := apiutil.TraitsOf(p.Spec.Type), apiutil.EditsMessages(p)
-	followsUp := traits.OpensIncidents || edits
-	return Capabilities{
-		OpensIncidents: traits.OpensIncidents, UpdatesInPlace: traits.HasTickets || edits, Routing: apiutil.RoutingOf(p), Quiet: p.Spec.Quiet,
-		SendsResolved:     p.Spec.OnEnd == v1alpha1.EndTell || (p.Spec.OnEnd == "" && followsUp),
-		SendsAcknowledged: p.Spec.OnAcknowledge == v1alpha1.AcknowledgeNotify || (p.Spec.OnAcknowledge == "" && followsUp),
+	traits := apiutil.TraitsOf(p.Spec.Type)
+	editsMessages := apiutil.EditsMessages(p)
+	followsUpByDefault := traits.OpensIncidents || editsMessages
+	capabilities := Capabilities{
+		OpensIncidents:    traits.OpensIncidents,
+		UpdatesInPlace:    traits.HasTickets || editsMessages,
+		SendsResolved:     followsUpByDefault,
+		SendsAcknowledged: followsUpByDefault,
+		Routing:           apiutil.RoutingOf(p),
+		Quiet:             p.Spec.Quiet,
 	}
+	if p.Spec.OnEnd != "" {
+		capabilities.SendsResolved = p.Spec.OnEnd == v1alpha1.EndTell
+	}
+	if p.Spec.OnAcknowledge != "" {
+		capabilities.SendsAcknowledged = p.Spec.OnAcknowledge == v1alpha1.AcknowledgeNotify
+	}
+	return capabilities
 }
 
 // Facts is the input of Evaluate. Start from NewFacts.
@@ -114,7 +125,9 @@ func Evaluate(f Facts, in *v1alpha1.Intent) Result {
 		}
 	}
 	// A snooze that ends before the due time only delays a reminder.
-	if until := f.Item.Spec.SnoozedUntil; in.Transition == v1alpha1.TransitionReminder && until != nil && f.Now.Before(until.Time) {
+	until := f.Item.Spec.SnoozedUntil
+	isSnoozed := until != nil && f.Now.Before(until.Time)
+	if in.Transition == v1alpha1.TransitionReminder && isSnoozed {
 		return Result{Action: Wait, Until: until.Time}
 	}
 	return Result{Action: Send}
@@ -145,16 +158,26 @@ func checkOvertaken(f Facts, in *v1alpha1.Intent) string {
 
 func checkReminder(f Facts, in *v1alpha1.Intent) string {
 	st := &f.Item.Status
-	isCleared, isUpcoming := IsCleared(st.Notifications, in), in.Occurrence > st.Occurrence
-	strandsIncident := f.Provider.SendsResolved && (isCleared || !Applies(f.Item, in))
-	switch {
-	case f.IsReplayed && !strandsIncident:
+	isCleared := IsCleared(st.Notifications, in)
+	// A user can replay any reminder, unless nothing would resolve it afterwards.
+	wouldStayUnresolved := f.Provider.SendsResolved && (isCleared || !Applies(f.Item, in))
+	if f.IsReplayed && !wouldStayUnresolved {
 		return ""
-	case isCleared, !isReminderOfDueTime(f.Item, in), f.IsAcknowledged && isUpcoming:
+	}
+	if isCleared {
 		return v1alpha1.ReasonLapsed
-	case !IsTargeted(f.Item, in):
+	}
+	if !isReminderOfDueTime(f.Item, in) {
+		return v1alpha1.ReasonLapsed
+	}
+	isUpcoming := in.Occurrence > st.Occurrence
+	if f.IsAcknowledged && isUpcoming {
+		return v1alpha1.ReasonLapsed
+	}
+	if !IsTargeted(f.Item, in) {
 		return v1alpha1.ReasonNoLongerNotified
-	case IsReplaced(st.Notifications, in):
+	}
+	if IsReplaced(st.Notifications, in) {
 		return v1alpha1.ReasonOutdated
 	}
 	return ""
@@ -163,21 +186,26 @@ func checkReminder(f Facts, in *v1alpha1.Intent) string {
 // checkOccurrence applies to all notifications about an overdue item.
 func checkOccurrence(f Facts, in *v1alpha1.Intent) string {
 	st := &f.Item.Status
-	isLatest, isOngoing := in.Occurrence == st.Occurrence, IsOngoing(st, in.Occurrence)
+	isLatest := in.Occurrence == st.Occurrence
+	isOngoing := IsOngoing(st, in.Occurrence)
 	// A recorded reason becomes permanent when its occurrence ends, because the next one notifies everyone again.
 	wasWithdrawn := !isOngoing && (IsTerminalReason(in.Reason) || in.Reason == v1alpha1.ReasonSnoozed)
 	wasRemoved := !isLatest && in.Reason == v1alpha1.ReasonNoLongerNotified
-	switch {
-	case (wasWithdrawn || wasRemoved) && !f.IsReplayed:
+	if (wasWithdrawn || wasRemoved) && !f.IsReplayed {
 		return in.Reason
-	case IsSnoozed(f.Item):
+	}
+	if IsSnoozed(f.Item) {
 		return v1alpha1.ReasonSnoozed
-	case !isOngoing && (f.Provider.SendsResolved || f.MustBeCurrent):
+	}
+	if !isOngoing && (f.Provider.SendsResolved || f.MustBeCurrent) {
 		// It could arrive after its Cleared and leave an incident open, or call recipients to an item that is not overdue.
 		return v1alpha1.ReasonNotOverdue
-	case f.Provider.SendsResolved && IsCleared(st.Notifications, in):
+	}
+	if f.Provider.SendsResolved && IsCleared(st.Notifications, in) {
 		return v1alpha1.ReasonOutdated // A newer incident has replaced this one, and nothing would resolve it again.
-	case isLatest && st.NotifyOccurrence == in.Occurrence && !IsTargeted(f.Item, in):
+	}
+	followsSpecEdits := isLatest && st.NotifyOccurrence == in.Occurrence
+	if followsSpecEdits && !IsTargeted(f.Item, in) {
 		return v1alpha1.ReasonNoLongerNotified
 	}
 	return ""
@@ -193,8 +221,10 @@ func checkResumed(f Facts, in *v1alpha1.Intent) string {
 
 func checkUnacknowledged(f Facts, in *v1alpha1.Intent) string {
 	ack := f.Item.Spec.Acknowledgement
-	isForOtherUser := isHandover(in) && ack != nil && !IsByAssignee(f.Item, ack)
-	if f.IsAcknowledged && in.Occurrence == f.Item.Status.Occurrence && !isForOtherUser {
+	if isHandover(in) && ack != nil && !IsByAssignee(f.Item, ack) {
+		return "" // Another user's acknowledgement does not stop the notification of the new assignee.
+	}
+	if f.IsAcknowledged && in.Occurrence == f.Item.Status.Occurrence {
 		return v1alpha1.ReasonLapsed
 	}
 	return ""
@@ -214,12 +244,14 @@ func checkAcknowledged(f Facts, _ *v1alpha1.Intent) string {
 }
 
 func checkRepeat(f Facts, in *v1alpha1.Intent) string {
-	switch {
-	case !IsOngoing(&f.Item.Status, in.Occurrence):
+	st := &f.Item.Status
+	if !IsOngoing(st, in.Occurrence) {
 		return v1alpha1.ReasonLapsed
-	case IsReplaced(f.Item.Status.Notifications, in):
+	}
+	if IsReplaced(st.Notifications, in) {
 		return v1alpha1.ReasonOutdated
-	case f.Provider.SendsResolved && f.Item.Status.Notification(in.OutboxName) == nil:
+	}
+	if f.Provider.SendsResolved && st.Notification(in.OutboxName) == nil {
 		return v1alpha1.ReasonOutdated // It was pruned, so a replay could open an incident that is never resolved.
 	}
 	return ""
@@ -232,14 +264,20 @@ func IsReplaced(all []v1alpha1.Intent, in *v1alpha1.Intent) bool {
 		return false
 	}
 	return hasLater(all, in, func(later *v1alpha1.Intent) bool {
-		// An acknowledgement could still stop any other replacement of a handover.
-		canReplace := !isHandover(in) || later.Cause == in.Cause
-		return canReplace && !IsFollowUp(later.Transition) && later.Phase != v1alpha1.NotificationSuperseded
+		if isHandover(in) && later.Cause != in.Cause {
+			return false // An acknowledgement could still stop the later one, and the new assignee would get neither.
+		}
+		return !IsFollowUp(later.Transition) && later.Phase != v1alpha1.NotificationSuperseded
 	})
 }
 
 // hasLater reports whether a later notification to the same provider matches.
 func hasLater(all []v1alpha1.Intent, in *v1alpha1.Intent, matches func(*v1alpha1.Intent) bool) bool {
 	own := slices.IndexFunc(all, func(other v1alpha1.Intent) bool { return other.OutboxName == in.OutboxName })
-	return own >= 0 && slices.ContainsFunc(all[own+1:], func(later v1alpha1.Intent) bool { return later.ProviderName == in.ProviderName && matches(&later) })
+	if own < 0 {
+		return false
+	}
+	return slices.ContainsFunc(all[own+1:], func(later v1alpha1.Intent) bool {
+		return later.ProviderName == in.ProviderName && matches(&later)
+	})
 }

@@ -13,8 +13,13 @@ import (
 // MayLeaveIncidentOpen reports whether an intent is a Cleared that is pending or needs a replay. An e-mail that
 // missed one invalid address leaves nothing open.
 func MayLeaveIncidentOpen(in *v1alpha1.Intent) bool {
-	isDone := in.Phase == v1alpha1.NotificationSent || in.Phase == v1alpha1.NotificationSuperseded || in.Reason == outcome.ReasonPartiallyDelivered
-	return in.Transition == v1alpha1.TransitionCleared && !isDone
+	if in.Transition != v1alpha1.TransitionCleared {
+		return false
+	}
+	if in.Phase == v1alpha1.NotificationSent || in.Phase == v1alpha1.NotificationSuperseded {
+		return false
+	}
+	return in.Reason != outcome.ReasonPartiallyDelivered
 }
 
 // IsFollowUp reports whether a transition's notifications refer to earlier notifications, which are called their
@@ -27,15 +32,19 @@ func IsFollowUp(t v1alpha1.Transition) bool {
 // precede in, except that an Acknowledged can be revived after a later retrigger has opened its incident.
 func ReferencedBy(all []v1alpha1.Intent, in *v1alpha1.Intent) []*v1alpha1.Intent {
 	var out []*v1alpha1.Intent
-	key := in.IncidentKey
+	key := in.IncidentKey // A follow-up takes it from the trigger that it names, and so also finds the retriggers.
 	for i := range all {
 		earlier := &all[i]
 		if earlier.OutboxName == in.OutboxName && in.Transition != v1alpha1.TransitionAcknowledged {
 			break
 		}
+		if IsFollowUp(earlier.Transition) {
+			continue
+		}
 		isNamed := IsFollowUp(in.Transition) && RefersTo(in, earlier)
-		if !IsFollowUp(earlier.Transition) && (isNamed || IncidentKey(earlier) == key) {
-			out, key = append(out, earlier), IncidentKey(earlier)
+		if isNamed || IncidentKey(earlier) == key {
+			out = append(out, earlier)
+			key = IncidentKey(earlier)
 		}
 	}
 	return out
@@ -50,13 +59,17 @@ func RefersTo(in, earlier *v1alpha1.Intent) bool {
 	if in.Transition == v1alpha1.TransitionAcknowledged {
 		return in.Acknowledges == earlier.OutboxName
 	}
-	return in.Cleared == nil || in.Cleared.OutboxName == "" || in.Cleared.OutboxName == earlier.OutboxName
+	namesNoOutbox := in.Cleared == nil || in.Cleared.OutboxName == ""
+	return namesNoOutbox || in.Cleared.OutboxName == earlier.OutboxName
 }
 
 // HasClearing reports whether the notification with this outbox name has a Cleared that matches.
 func HasClearing(all []v1alpha1.Intent, outboxName string, matches func(*v1alpha1.Intent) bool) bool {
 	own := slices.IndexFunc(all, func(in v1alpha1.Intent) bool { return in.OutboxName == outboxName })
-	return own >= 0 && slices.ContainsFunc(all[own+1:], func(later v1alpha1.Intent) bool {
+	if own < 0 {
+		return false
+	}
+	return slices.ContainsFunc(all[own+1:], func(later v1alpha1.Intent) bool {
 		return later.Transition == v1alpha1.TransitionCleared && RefersTo(&later, &all[own]) && matches(&later)
 	})
 }

@@ -38,10 +38,13 @@ func ParseReminder(in *v1alpha1.Intent) (before time.Duration, due time.Time, ok
 	if in.Transition != v1alpha1.TransitionReminder {
 		return 0, time.Time{}, false
 	}
-	beforeText, dueText, _ := strings.Cut(parseDetail(in.IdempotencyKey, in.Transition), "-")
-	seconds, err := strconv.ParseInt(beforeText, 10, 64)
+	detail := parseDetail(in.IdempotencyKey, in.Transition)
+	beforeText, dueText, _ := strings.Cut(detail, "-")
+	seconds, beforeErr := strconv.ParseInt(beforeText, 10, 64)
 	unix, dueErr := strconv.ParseInt(dueText, 10, 64)
-	return time.Duration(seconds) * time.Second, time.Unix(unix, 0).UTC(), err == nil && dueErr == nil
+	before = time.Duration(seconds) * time.Second
+	due = time.Unix(unix, 0).UTC()
+	return before, due, beforeErr == nil && dueErr == nil
 }
 
 // SequenceNumber returns the number of a Cleared, Repeated or Acknowledged intent, and 0 for any other.
@@ -79,7 +82,8 @@ type Identity struct {
 // Key returns the idempotency key (I3, I4). The provider name comes last and contains no colon, so different identities
 // have different keys.
 func (id Identity) Key() string {
-	return keyPrefix + string(id.WorkItemUID) + ":status:" + id.transition() + ":" + strconv.Itoa(int(id.Occurrence)) + ":" + id.Provider
+	occurrence := strconv.Itoa(int(id.Occurrence))
+	return keyPrefix + string(id.WorkItemUID) + ":status:" + id.transition() + ":" + occurrence + ":" + id.Provider
 }
 
 // Name returns the outbox name (I3): a readable prefix and a hash of the key. Because the API server enforces unique

@@ -17,7 +17,8 @@ func IncidentKey(trigger *v1alpha1.Intent) string {
 
 // IsRetrigger reports whether a notification triggers the incident of an earlier notification again.
 func IsRetrigger(in *v1alpha1.Intent) bool {
-	return IncidentKey(in) != cmp.Or(in.PreviousKey, in.IdempotencyKey)
+	ownKey := cmp.Or(in.PreviousKey, in.IdempotencyKey)
+	return IncidentKey(in) != ownKey
 }
 
 // IsResolve reports whether an intent resolves an incident, as opposed to being a message to a provider without
@@ -39,5 +40,11 @@ func WasNeverSent(in *v1alpha1.Intent) bool {
 	if IsCopied(in) {
 		return true
 	}
-	return in.Phase == v1alpha1.NotificationSuperseded && in.Reason != v1alpha1.ReasonGivenUp && in.Outcome == "" && in.PreviousKey == ""
+	if in.Phase != v1alpha1.NotificationSuperseded {
+		return false
+	}
+	if in.Reason == v1alpha1.ReasonGivenUp || in.Outcome != "" {
+		return false // An attempt was ambiguous.
+	}
+	return in.PreviousKey == "" // A restored notification may have been sent after the backup.
 }

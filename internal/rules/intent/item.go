@@ -37,12 +37,15 @@ func ReminderTargets(item *v1alpha1.WorkItem, reminder *v1alpha1.Reminder) []v1a
 // due time.
 func LatestReminders(all []v1alpha1.Intent) (due time.Time, latest []*v1alpha1.Intent) {
 	for i := range all {
-		if _, other, ok := ParseReminder(&all[i]); ok {
-			if !other.Equal(due) {
-				due, latest = other, nil
-			}
-			latest = append(latest, &all[i])
+		_, ownDue, isReminder := ParseReminder(&all[i])
+		if !isReminder {
+			continue
 		}
+		if !ownDue.Equal(due) {
+			due = ownDue
+			latest = nil
+		}
+		latest = append(latest, &all[i])
 	}
 	return due, latest
 }
@@ -87,7 +90,10 @@ func isReminderTarget(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	before, due, _ := ParseReminder(in)
 	return slices.ContainsFunc(item.Spec.Reminders, func(r v1alpha1.Reminder) bool {
 		leadTime, err := datetime.ParseLeadTime(r.Before)
-		return err == nil && leadTime.Before(due) == before && hasTarget(ReminderTargets(item, &r), in.ProviderName)
+		if err != nil {
+			return false
+		}
+		return leadTime.Before(due) == before && hasTarget(ReminderTargets(item, &r), in.ProviderName)
 	})
 }
 
@@ -99,21 +105,19 @@ func IsOngoing(st *v1alpha1.WorkItemStatus, occurrence int32) bool {
 // IsSnoozed reports whether the snooze ends after the start of the latest occurrence. The next occurrence starts once
 // the snooze has ended, so this stays true until then without depending on the local clock.
 func IsSnoozed(item *v1alpha1.WorkItem) bool {
-	until, began := item.Spec.SnoozedUntil, item.Status.OccurrenceTime
+	until := item.Spec.SnoozedUntil
+	began := item.Status.OccurrenceTime
 	return until != nil && began != nil && until.After(began.Time)
 }
 
 // IsTargeted reports whether the spec still names an intent's provider for its transition. For an escalation any fired
 // step counts, because adding or removing a step renumbers the others and must neither lose nor repeat a notification.
 func IsTargeted(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
-	escalated := func() bool {
-		return slices.ContainsFunc(FiredSteps(item), func(step v1alpha1.EscalationStep) bool { return hasTarget(step.Notify, in.ProviderName) })
-	}
 	switch in.Transition {
 	case v1alpha1.TransitionEscalated:
-		return escalated()
+		return isFiredStepTarget(item, in.ProviderName)
 	case v1alpha1.TransitionRepeated:
-		return hasTarget(item.Spec.Notify, in.ProviderName) || escalated()
+		return hasTarget(item.Spec.Notify, in.ProviderName) || isFiredStepTarget(item, in.ProviderName)
 	case v1alpha1.TransitionReminder:
 		return isReminderTarget(item, in)
 	case v1alpha1.TransitionCleared, v1alpha1.TransitionAcknowledged:
@@ -121,6 +125,10 @@ func IsTargeted(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	case v1alpha1.TransitionOverdue:
 	}
 	return hasTarget(item.Spec.Notify, in.ProviderName)
+}
+
+func isFiredStepTarget(item *v1alpha1.WorkItem, provider string) bool {
+	return slices.ContainsFunc(FiredSteps(item), func(step v1alpha1.EscalationStep) bool { return hasTarget(step.Notify, provider) })
 }
 
 func hasTarget(targets []v1alpha1.NotifyTarget, provider string) bool {
@@ -146,13 +154,21 @@ func FiredSteps(item *v1alpha1.WorkItem) []v1alpha1.EscalationStep {
 // CoversStep reports whether an intent of the latest occurrence has notified its provider of the step with this index.
 // An escalation covers each step that was due when it was committed, so the result survives edits of the other steps.
 func CoversStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent, index int) bool {
-	step, due := item.Spec.Escalations[index], apiutil.TimeOf(item.DueAt())
-	at := due.Add(step.After.Duration)
-	if int(in.EscalationLevel) == index+1 {
-		// The step's own intent records whole seconds, and the due time may since have moved within the past.
-		at = apiutil.Earlier(due, apiutil.TimeOf(item.Status.OverdueTime)).Add(step.After.Duration).Truncate(time.Second)
+	step := item.Spec.Escalations[index]
+	if in.Transition != v1alpha1.TransitionEscalated || !hasTarget(step.Notify, in.ProviderName) {
+		return false
 	}
-	return in.Transition == v1alpha1.TransitionEscalated && hasTarget(step.Notify, in.ProviderName) && !apiutil.TimeOf(in.TransitionTime).Before(at)
+	due := apiutil.TimeOf(item.DueAt())
+	at := due.Add(step.After.Duration)
+	isOwnStep := int(in.EscalationLevel) == index+1
+	if isOwnStep {
+		// The step's own intent records whole seconds. The due time may also have moved since to a later time in the past,
+		// so the one that started the occurrence counts if it is earlier.
+		earliestDue := apiutil.Earlier(due, apiutil.TimeOf(item.Status.OverdueTime))
+		at = earliestDue.Add(step.After.Duration).Truncate(time.Second)
+	}
+	committed := apiutil.TimeOf(in.TransitionTime)
+	return !committed.Before(at)
 }
 
 // DueSince returns when an item became due: at due, or at its creation if that was later.

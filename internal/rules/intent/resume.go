@@ -27,8 +27,14 @@ func IsSameOverduePeriod(item *v1alpha1.WorkItem, earlier, later int32) bool {
 	}
 	var first, last int32
 	var uid string
-	_, err := fmt.Sscanf(item.Annotations[v1alpha1.AnnotationResumedOccurrences], resumedFormat, &first, &last, &uid)
-	return err == nil && HasUID(item, types.UID(uid)) && first <= earlier && later <= last
+	resumed := item.Annotations[v1alpha1.AnnotationResumedOccurrences]
+	if _, err := fmt.Sscanf(resumed, resumedFormat, &first, &last, &uid); err != nil {
+		return false
+	}
+	if !HasUID(item, types.UID(uid)) {
+		return false // The annotation was copied from another item.
+	}
+	return first <= earlier && later <= last
 }
 
 // IsWithdrawnBySource reports whether an item's source has cancelled it because its date is missing.

@@ -21,7 +21,8 @@ func UIDOfKey(key string) types.UID {
 // StatusUID returns the UID of the item for which the status was written. Older versions did not record it, so it is
 // then taken from the latest key or from a valid acknowledgement.
 func StatusUID(item *v1alpha1.WorkItem) types.UID {
-	st, ack := &item.Status, item.Spec.Acknowledgement
+	st := &item.Status
+	ack := item.Spec.Acknowledgement
 	switch {
 	case st.UID != "":
 		return st.UID

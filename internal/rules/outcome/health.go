@@ -23,10 +23,10 @@ func HealthOf(res Result) Health {
 	case ReasonRequestInProgress:
 		return Reachable
 	}
-	switch {
-	case res.Reason == ReasonUnavailable && res.Class == Rejected:
-		return Inconclusive
-	case res.Class == Ambiguous || !res.HasResponse():
+	if res.Reason == ReasonUnavailable && res.Class == Rejected {
+		return Inconclusive // For example a 503 with Retry-After.
+	}
+	if res.Class == Ambiguous || !res.HasResponse() {
 		return Unreachable
 	}
 	return Reachable

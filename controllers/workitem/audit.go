@@ -26,16 +26,21 @@ func (r *Reconciler) EnableAuditLog(out io.Writer) {
 
 // auditHistory logs the new records of a status that is about to be written.
 func (p *reconciliation) auditHistory(ctx context.Context, next *v1alpha1.History) {
-	if p.audit != nil {
-		reportAuditError(ctx, p.item, p.audit.RecordHistory(p.item, next, p.now))
+	if p.audit == nil {
+		return
 	}
+	err := p.audit.RecordHistory(p.item, next, p.now)
+	reportAuditError(ctx, p.item, err)
 }
 
 // auditDeletion runs in every replica, so that a change of leader loses no line.
 func (r *Reconciler) auditDeletion(ctx context.Context, e event.DeleteEvent, _ workqueue.TypedRateLimitingInterface[ctrl.Request]) {
-	if item, ok := e.Object.(*v1alpha1.WorkItem); ok && r.audit != nil {
-		reportAuditError(ctx, item, r.audit.RecordDeletion(item, r.clock.Now()))
+	item, ok := e.Object.(*v1alpha1.WorkItem)
+	if !ok || r.audit == nil {
+		return
 	}
+	err := r.audit.RecordDeletion(item, r.clock.Now())
+	reportAuditError(ctx, item, err)
 }
 
 // auditRecreation handles an item that was deleted and created again between two lists, which a cache reports as an update.

@@ -34,28 +34,28 @@ func (p *reconciliation) commitStatus(ctx context.Context, plan lifecycle.Plan) 
 	item := before.DeepCopy()
 	item.Status = plan.Status
 	p.auditHistory(ctx, plan.Status.History)
-	requestedAt, firedBefore := p.clock.Now(), len(p.fired)
+	requestedAt := p.clock.Now()
 	if err := p.client.Status().Update(ctx, item); err != nil {
 		return err
 	}
 	p.versions.Observe(item, p.clock.Now())
-	p.item, p.committed = item, true
-	p.recordFiredIntents(before)
+	p.item = item
+	p.committed = true
+	if len(p.decision.Fired) > 0 {
+		p.transitioned = true
+	}
+	firedBefore := len(p.fired)
+	for _, in := range item.Status.Notifications {
+		if before.Status.Notification(in.OutboxName) == nil {
+			p.fired = append(p.fired, in)
+		}
+	}
+
 	tracing.RecordCommit(ctx, before, p.fired[firedBefore:], p.now, requestedAt)
 	p.reportCommit(ctx, before, p.decision)
 	p.facts.Item = item
 	p.evaluate()
 	return nil
-}
-
-// recordFiredIntents records the intents that the last status write added.
-func (p *reconciliation) recordFiredIntents(before *v1alpha1.WorkItem) {
-	p.transitioned = p.transitioned || len(p.decision.Fired) > 0
-	for _, in := range p.item.Status.Notifications {
-		if before.Status.Notification(in.OutboxName) == nil {
-			p.fired = append(p.fired, in)
-		}
-	}
 }
 
 // isLostRace reports whether err means that another client updated or deleted the item first. The caller must then
@@ -75,9 +75,7 @@ func (r *Reconciler) recordLostRace(ctx context.Context, item *v1alpha1.WorkItem
 func (p *reconciliation) createMissingOutboxes(ctx context.Context) error {
 	for i := range p.item.Status.Notifications {
 		in := &p.item.Status.Notifications[i]
-		awaitsProvider := p.facts.MissingProviders[in.ProviderName] && !intent.IsResolve(in)
-		if !intent.IsPending(in.Phase) || p.facts.Outboxes[in.OutboxName] != nil || p.facts.NameConflicts[in.OutboxName] ||
-			awaitsProvider || lifecycle.IsBlockedByTrigger(p.facts, in) || intent.IsSuppressed(p.item, in) {
+		if !p.shouldCreateOutbox(in) {
 			continue
 		}
 		if err := p.createOutbox(ctx, *in); err != nil {
@@ -85,6 +83,23 @@ func (p *reconciliation) createMissingOutboxes(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// shouldCreateOutbox reports whether an intent lacks its outbox and can get it now.
+func (p *reconciliation) shouldCreateOutbox(in *v1alpha1.Intent) bool {
+	if !intent.IsPending(in.Phase) || p.facts.Outboxes[in.OutboxName] != nil {
+		return false
+	}
+	if p.facts.NameConflicts[in.OutboxName] {
+		return false
+	}
+	if p.facts.MissingProviders[in.ProviderName] && !intent.IsResolve(in) {
+		return false // Only a resolve can be rendered without its provider; see findRenderingProvider.
+	}
+	if lifecycle.IsBlockedByTrigger(p.facts, in) {
+		return false
+	}
+	return !intent.IsSuppressed(p.item, in)
 }
 
 // createOutbox creates the outbox for an intent unless it already exists.
@@ -160,7 +175,11 @@ func (p *reconciliation) getCurrentItem(ctx context.Context, in v1alpha1.Intent)
 	if live.UID != p.item.UID {
 		return nil, nil
 	}
-	if current := live.Status.Notification(in.OutboxName); current == nil || !intent.IsPending(current.Phase) || intent.IsSuppressed(live, current) {
+	current := live.Status.Notification(in.OutboxName)
+	if current == nil || !intent.IsPending(current.Phase) {
+		return nil, nil
+	}
+	if intent.IsSuppressed(live, current) {
 		return nil, nil
 	}
 	return live, nil

@@ -60,13 +60,20 @@ func (p *reconciliation) findMissingDeletionResolves(ctx context.Context) []*v1a
 	var missing []*v1alpha1.NotificationOutbox
 	isSeen := map[string]bool{}
 	for _, in := range slices.Backward(p.item.Status.Notifications) {
-		capabilities, incidentKey := p.facts.Providers[in.ProviderName], intent.IncidentKey(&in)
-		if !capabilities.OpensIncidents || !capabilities.SendsResolved || intent.IsFollowUp(in.Transition) || isSeen[incidentKey] {
+		capabilities := p.facts.Providers[in.ProviderName]
+		if !capabilities.OpensIncidents || !capabilities.SendsResolved {
+			continue
+		}
+		incidentKey := intent.IncidentKey(&in)
+		if intent.IsFollowUp(in.Transition) || isSeen[incidentKey] {
 			continue
 		}
 		isSeen[incidentKey] = true
 		id := intent.DeletionIdentity(p.item.Name, incidentKey, in.Occurrence, in.ProviderName)
-		if p.hasDeletionResolve(ctx, id) || !intent.FindIncident(p.item, incidentKey).NeedsDeletionResolve {
+		if p.hasDeletionResolve(ctx, id) {
+			continue
+		}
+		if !intent.FindIncident(p.item, incidentKey).NeedsDeletionResolve {
 			continue
 		}
 		target, err := p.providers.Find(ctx, p.item.Namespace, in.ProviderName)
@@ -83,7 +90,7 @@ func (p *reconciliation) findMissingDeletionResolves(ctx context.Context) []*v1a
 // hasDeletionResolve reports whether the outbox is in the cache, or is expected there.
 func (p *reconciliation) hasDeletionResolve(ctx context.Context, id intent.Identity) bool {
 	key := client.ObjectKey{Namespace: p.item.Namespace, Name: id.Name()}
-	if p.client.Get(ctx, key, &v1alpha1.NotificationOutbox{}) == nil {
+	if err := p.client.Get(ctx, key, &v1alpha1.NotificationOutbox{}); err == nil {
 		p.created.Delete(key)
 		return true
 	}
@@ -101,8 +108,13 @@ func (p *reconciliation) wasDeletionResolveSent(ctx context.Context, providerNam
 		if in.ProviderName != providerName || intent.IsFollowUp(in.Transition) || !intent.Applies(p.item, &in) {
 			return false
 		}
-		id, ob := intent.DeletionIdentity(p.item.Name, intent.IncidentKey(&in), in.Occurrence, providerName), &v1alpha1.NotificationOutbox{}
-		return p.client.Get(ctx, client.ObjectKey{Namespace: p.item.Namespace, Name: id.Name()}, ob) == nil && apiutil.MayHaveArrived(ob)
+		id := intent.DeletionIdentity(p.item.Name, intent.IncidentKey(&in), in.Occurrence, providerName)
+		key := client.ObjectKey{Namespace: p.item.Namespace, Name: id.Name()}
+		ob := &v1alpha1.NotificationOutbox{}
+		if err := p.client.Get(ctx, key, ob); err != nil {
+			return false
+		}
+		return apiutil.MayHaveArrived(ob)
 	})
 }
 
@@ -120,13 +132,15 @@ func (p *reconciliation) submitDeletionResolves(ctx context.Context, missing []*
 	}
 	for _, ob := range missing {
 		// If the item was deleted just now, the outbox is needed all the more.
-		if current.UID == p.item.UID && !intent.FindIncident(current, provider.ParseResolve(ob)).NeedsDeletionResolve {
+		stillExists := current.UID == p.item.UID
+		if stillExists && !intent.FindIncident(current, provider.ParseResolve(ob)).NeedsDeletionResolve {
 			continue
 		}
 		err := p.client.Create(ctx, ob)
 		switch {
 		case err == nil:
-			logf.FromContext(ctx).Info("Created dormant NotificationOutbox", "notificationOutbox", klog.KObj(ob), "provider", ob.Spec.ProviderName)
+			logf.FromContext(ctx).Info("Created dormant NotificationOutbox",
+				"notificationOutbox", klog.KObj(ob), "provider", ob.Spec.ProviderName)
 		case apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause):
 			return nil
 		case !apierrors.IsAlreadyExists(err):
@@ -140,7 +154,8 @@ func (p *reconciliation) submitDeletionResolves(ctx context.Context, missing []*
 // recordDeletionResolveEvent warns once that an item's incidents would stay open after its deletion.
 func (p *reconciliation) recordDeletionResolveEvent(before, after *v1alpha1.WorkItem) {
 	const kind = v1alpha1.ConditionDeletionResolveMissing
-	if c := meta.FindStatusCondition(after.Status.Conditions, kind); c != nil && !meta.IsStatusConditionTrue(before.Status.Conditions, kind) {
+	c := meta.FindStatusCondition(after.Status.Conditions, kind)
+	if c != nil && !meta.IsStatusConditionTrue(before.Status.Conditions, kind) {
 		p.events.Eventf(after, nil, corev1.EventTypeWarning, kind, actionRecord, "%s", c.Message)
 	}
 }

@@ -44,18 +44,19 @@ func (p *reconciliation) recordTransitionEvents(item *v1alpha1.WorkItem, fired [
 	var steps []string
 	toNotify := 0
 	for _, f := range fired {
-		if f.Transition == v1alpha1.TransitionEscalated {
+		switch f.Transition {
+		case v1alpha1.TransitionOverdue:
+			p.events.Eventf(item, nil, corev1.EventTypeNormal, string(f.Transition), actionTransition,
+				"Became overdue (occurrence %d): due at %s, recorded %s later; providers to notify: %d",
+				item.Status.Occurrence, item.Status.OverdueTime.UTC().Format(time.RFC3339), transitionDelay(item), len(f.Notify))
+		case v1alpha1.TransitionEscalated:
 			steps = append(steps, strconv.Itoa(int(f.Level)))
 			toNotify += len(f.Notify)
-			continue
-		}
-		if f.Transition != v1alpha1.TransitionOverdue {
+		case v1alpha1.TransitionReminder, v1alpha1.TransitionRepeated:
 			p.recordReminderOrRepeatEvent(item, f)
-			continue
+		case v1alpha1.TransitionCleared, v1alpha1.TransitionAcknowledged:
+			// Follow-ups are never fired.
 		}
-		p.events.Eventf(item, nil, corev1.EventTypeNormal, string(f.Transition), actionTransition,
-			"Became overdue (occurrence %d): due at %s, recorded %s later; providers to notify: %d",
-			item.Status.Occurrence, item.Status.OverdueTime.UTC().Format(time.RFC3339), transitionDelay(item), len(f.Notify))
 	}
 	if len(steps) > 0 {
 		p.events.Eventf(item, nil, corev1.EventTypeNormal, string(v1alpha1.TransitionEscalated), actionTransition,
@@ -71,9 +72,11 @@ var repeatPrefixes = map[v1alpha1.RepeatCause]string{
 }
 
 func (p *reconciliation) recordReminderOrRepeatEvent(item *v1alpha1.WorkItem, f lifecycle.Firing) {
-	prefix, due := "Reminder: due at", item.CurrentDueTime()
+	prefix := "Reminder: due at"
+	due := item.CurrentDueTime()
 	if f.Transition == v1alpha1.TransitionRepeated {
-		prefix, due = repeatPrefixes[f.Cause]+": due at", item.Status.OverdueTime
+		prefix = repeatPrefixes[f.Cause] + ": due at"
+		due = item.Status.OverdueTime
 	}
 	p.events.Eventf(item, nil, corev1.EventTypeNormal, string(f.Transition), actionTransition,
 		"%s %s; providers to notify: %d", prefix, due.UTC().Format(time.RFC3339), len(f.Notify))
@@ -82,14 +85,16 @@ func (p *reconciliation) recordReminderOrRepeatEvent(item *v1alpha1.WorkItem, f 
 // recordAcknowledgementEvent emits an Event when the item is acknowledged, or when an active item's acknowledgement
 // ends.
 func (p *reconciliation) recordAcknowledgementEvent(before, after *v1alpha1.WorkItem) {
-	wasAcknowledged, isAcknowledged := intent.IsAcknowledged(before), intent.IsAcknowledged(after)
+	wasAcknowledged := intent.IsAcknowledged(before)
+	isAcknowledged := intent.IsAcknowledged(after)
 	switch {
 	case isAcknowledged && !wasAcknowledged:
 		metrics.RecordTransition(string(v1alpha1.TransitionAcknowledged))
 		c := meta.FindStatusCondition(after.Status.Conditions, v1alpha1.ConditionAcknowledged)
 		p.events.Eventf(after, nil, corev1.EventTypeNormal, v1alpha1.ConditionAcknowledged, actionTransition, "%s", c.Message)
 	case wasAcknowledged && !isAcknowledged && lifecycle.IsActive(after):
-		p.events.Eventf(after, nil, corev1.EventTypeNormal, reasonReleased, actionTransition, "The acknowledgement expired or no longer applies")
+		p.events.Eventf(after, nil, corev1.EventTypeNormal, reasonReleased, actionTransition,
+			"The acknowledgement expired or no longer applies")
 	}
 }
 
@@ -106,14 +111,18 @@ func formatSteps(steps []string) string {
 // notification could not be sent as a result.
 func (p *reconciliation) recordMissingProviderEvent(ctx context.Context, before, after *v1alpha1.WorkItem) {
 	current := meta.FindStatusCondition(after.Status.Conditions, v1alpha1.ConditionProviderMissing)
+	if current == nil {
+		return
+	}
 	previous := meta.FindStatusCondition(before.Status.Conditions, v1alpha1.ConditionProviderMissing)
-	if current == nil || (previous != nil && previous.Reason == current.Reason && previous.Message == current.Message) {
+	if previous != nil && previous.Reason == current.Reason && previous.Message == current.Message {
 		return
 	}
 	eventType := corev1.EventTypeNormal
 	if current.Reason == v1alpha1.ReasonNotTold {
 		eventType = corev1.EventTypeWarning
-		logf.FromContext(ctx).Info("Cannot send notification because the NotificationProvider does not exist", "providers", p.facts.ReportedMissing)
+		logf.FromContext(ctx).Info("Cannot send notification because the NotificationProvider does not exist",
+			"providers", p.facts.ReportedMissing)
 	}
 	p.events.Eventf(after, nil, eventType, current.Reason, actionRecord, "%s", current.Message)
 }
@@ -121,7 +130,8 @@ func (p *reconciliation) recordMissingProviderEvent(ctx context.Context, before,
 // recordWarningEvents emits a warning when one of these conditions appears or changes.
 func (p *reconciliation) recordWarningEvents(before, after *v1alpha1.WorkItem, conditionTypes ...string) {
 	for _, kind := range conditionTypes {
-		current, previous := meta.FindStatusCondition(after.Status.Conditions, kind), meta.FindStatusCondition(before.Status.Conditions, kind)
+		current := meta.FindStatusCondition(after.Status.Conditions, kind)
+		previous := meta.FindStatusCondition(before.Status.Conditions, kind)
 		if current != nil && (previous == nil || previous.Message != current.Message) {
 			p.events.Eventf(after, nil, corev1.EventTypeWarning, current.Type, actionRecord, "%s", current.Message)
 		}
@@ -145,19 +155,31 @@ func (p *reconciliation) recordProviderAddedEvent(item *v1alpha1.WorkItem, added
 // recordDueTimeMovedEvent warns that a finished item has a new due time, for which no notification will be sent. The
 // due time may have moved after the item finished, or before a completion that was meant for the previous one.
 func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkItem) {
-	previous := cmp.Or(before.Status.CompletedDueTime, before.Status.CancelledDueTime)
 	current := cmp.Or(after.Status.CompletedDueTime, after.Status.CancelledDueTime)
-	if before.Status.Phase != after.Status.Phase && after.Status.Phase == v1alpha1.PhaseCompleted {
+	if current == nil {
+		return // The item is active, or has no due time.
+	}
+	previous := cmp.Or(before.Status.CompletedDueTime, before.Status.CancelledDueTime)
+	hasPhaseChanged := before.Status.Phase != after.Status.Phase
+	if hasPhaseChanged && after.Status.Phase == v1alpha1.PhaseCompleted {
 		previous = cmp.Or(previous, lifecycle.FindUncompletedDueTime(after))
 	}
 	if history := before.Status.History; history != nil {
 		previous = cmp.Or(previous, history.Observed.DueTime) // Both edits may have been made while no controller was running.
 	}
-	// Older versions recorded neither field.
-	isEdited := before.Status.UID != "" && before.Status.ObservedGeneration != after.Generation && before.Status.Phase == after.Status.Phase
-	hasMoved := current != nil && !current.Equal(previous) && (previous != nil || isEdited)
-	if !hasMoved || (current.Before(previous) && !current.After(p.now)) {
+	if current.Equal(previous) {
 		return
+	}
+	if previous == nil {
+		// Only an edit of an item that was already finished has added a due time. A status without a UID proves nothing,
+		// because older versions recorded neither completedDueTime nor cancelledDueTime.
+		isEdited := before.Status.ObservedGeneration != after.Generation
+		if !isEdited || hasPhaseChanged || before.Status.UID == "" {
+			return
+		}
+	}
+	if current.Before(previous) && !current.After(p.now) {
+		return // It moved back to a time that has passed, so no upcoming deadline is silenced.
 	}
 	p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
 		"dueTime changed from %s to %s, but the item is %s, so no notifications will be sent. To reopen it, set spec.state to Active",
@@ -166,20 +188,32 @@ func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkIte
 
 // recordSnoozedDueTimeEvent warns that the snooze of an earlier due time silences a new one.
 func (p *reconciliation) recordSnoozedDueTimeEvent(before, after *v1alpha1.WorkItem) {
-	due, until, history := after.CurrentDueTime(), after.Spec.SnoozedUntil, before.Status.History
-	if history == nil || due.Equal(history.Observed.DueTime) || !lifecycle.IsActive(after) || !due.Before(until) || !until.After(p.now) {
+	due := after.CurrentDueTime()
+	history := before.Status.History
+	hasMoved := history != nil && !due.Equal(history.Observed.DueTime)
+	if !hasMoved || !lifecycle.IsActive(after) {
+		return
+	}
+	until := after.Spec.SnoozedUntil
+	isSilenced := due.Before(until) && until.After(p.now)
+	if !isSilenced {
 		return
 	}
 	p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
-		"dueTime changed to %s, but the item is snoozed and sends no notifications until %s. To end the snooze and any acknowledgement, run `%s`",
+		"dueTime changed to %s, but the item is snoozed and sends no notifications until %s. "+
+			"To end the snooze and any acknowledgement, run `%s`",
 		due.UTC().Format(time.RFC3339), until.UTC().Format(time.RFC3339), apiutil.PluginCommand(after.Namespace, "reopen "+after.Name))
 }
 
 // recordStepRescheduledEvent warns about the steps that an edit repeats.
 func (p *reconciliation) recordStepRescheduledEvent(before, after *v1alpha1.WorkItem) {
 	// After an upgrade, the lower level is the only sign of an edit that the old version observed.
-	hasChanged := before.Status.ObservedGeneration != after.Generation || after.Status.EscalationLevel < before.Status.EscalationLevel
-	if repeats := listRepeatedSteps(after); hasChanged && len(repeats) > 0 && !intent.IsAcknowledged(after) {
+	hasLevelDropped := after.Status.EscalationLevel < before.Status.EscalationLevel
+	isEdited := before.Status.ObservedGeneration != after.Generation || hasLevelDropped
+	if !isEdited || intent.IsAcknowledged(after) {
+		return
+	}
+	if repeats := listRepeatedSteps(after); len(repeats) > 0 {
 		p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonStepRescheduled, actionTransition,
 			"A step was postponed or removed after it fired. These providers will be notified again unless the item is acknowledged: %s",
 			strings.Join(repeats, ", "))
@@ -192,13 +226,16 @@ func listRepeatedSteps(item *v1alpha1.WorkItem) (repeats []string) {
 		return nil
 	}
 	fired := intent.FiredSteps(item)
-	finished := slices.DeleteFunc(slices.Clone(item.Status.Notifications), func(in v1alpha1.Intent) bool { return intent.IsPending(in.Phase) })
+	finished := slices.DeleteFunc(slices.Clone(item.Status.Notifications), func(in v1alpha1.Intent) bool {
+		return intent.IsPending(in.Phase)
+	})
 	surplus := lifecycle.CountSurplusEscalations(finished, item.Status.Occurrence, fired)
 	for _, step := range item.Spec.Escalations[len(fired):] {
 		for _, target := range step.Notify {
 			if name := target.ProviderName; surplus[name] > 0 {
 				delete(surplus, name)
-				repeats = append(repeats, name+" at "+apiutil.TimeOf(item.DueAt()).Add(step.After.Duration).UTC().Format(time.RFC3339))
+				at := apiutil.TimeOf(item.DueAt()).Add(step.After.Duration)
+				repeats = append(repeats, name+" at "+at.UTC().Format(time.RFC3339))
 			}
 		}
 	}
@@ -207,16 +244,19 @@ func listRepeatedSteps(item *v1alpha1.WorkItem) (repeats []string) {
 
 // recordRestoredEvent reports that the controller has adopted a status from a backup.
 func (p *reconciliation) recordRestoredEvent(before, after *v1alpha1.WorkItem) {
-	switch {
-	case !intent.IsRestored(before):
-	case p.facts.IsCopy:
-		p.events.Eventf(after, nil, corev1.EventTypeWarning, v1alpha1.ReasonCopied, actionRecord,
-			"The WorkItem with UID %s, or another restore of it, still exists and keeps its incidents; this copy does not acknowledge or resolve them",
-			intent.StatusUID(before))
-	default:
-		p.events.Eventf(after, nil, corev1.EventTypeNormal, reasonRestored, actionRecord,
-			"Adopted the status of the WorkItem with UID %s; notifications that it records as sent are not sent again", intent.StatusUID(before))
+	if !intent.IsRestored(before) {
+		return
 	}
+	if p.facts.IsCopy {
+		p.events.Eventf(after, nil, corev1.EventTypeWarning, v1alpha1.ReasonCopied, actionRecord,
+			"The WorkItem with UID %s, or another restore of it, still exists and keeps its incidents; "+
+				"this copy does not acknowledge or resolve them",
+			intent.StatusUID(before))
+		return
+	}
+	p.events.Eventf(after, nil, corev1.EventTypeNormal, reasonRestored, actionRecord,
+		"Adopted the status of the WorkItem with UID %s; notifications that it records as sent are not sent again",
+		intent.StatusUID(before))
 }
 
 // recordPhaseEvent emits an Event for a phase change that a user caused.

@@ -20,11 +20,14 @@ import (
 // outboxes whose absence must be verified and outboxes that contradict a result in the item's status.
 func (p *reconciliation) gatherFacts(ctx context.Context) error {
 	p.facts = lifecycle.Facts{
-		Item: p.item, Now: p.now,
-		Outboxes:       map[string]*v1alpha1.NotificationOutbox{},
-		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{},
-		NameConflicts: map[string]bool{}, CreateErrors: map[string]string{},
-		Providers: lifecycle.Providers{},
+		Item:             p.item,
+		Now:              p.now,
+		Outboxes:         map[string]*v1alpha1.NotificationOutbox{},
+		AbsentOutboxes:   map[string]bool{},
+		MissingProviders: map[string]bool{},
+		NameConflicts:    map[string]bool{},
+		CreateErrors:     map[string]string{},
+		Providers:        lifecycle.Providers{},
 	}
 	if err := p.observeOriginal(ctx); err != nil {
 		return err

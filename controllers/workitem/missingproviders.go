@@ -30,7 +30,9 @@ type missingProviders struct {
 // update records which of an item's providers are missing. It returns the sorted names of those whose grace period has
 // expired, and the time of the next expiry, or zero if there is none. If isReported is true, the status already reports
 // missing providers for this generation, which ends the grace period: replicas would otherwise overwrite each other.
-func (a *missingProviders) update(item types.NamespacedName, missing []string, isReported bool, now time.Time) (expired []string, next time.Time) {
+func (a *missingProviders) update(
+	item types.NamespacedName, missing []string, isReported bool, now time.Time,
+) (expired []string, next time.Time) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if len(missing) == 0 {
@@ -67,7 +69,7 @@ func (p *reconciliation) reportMissingProviders() {
 	missing := slices.Collect(maps.Keys(p.facts.MissingProviders))
 	c := meta.FindStatusCondition(p.item.Status.Conditions, v1alpha1.ConditionProviderMissing)
 	isReported := c != nil && c.ObservedGeneration == p.item.Generation
-	var next time.Time
-	p.facts.ReportedMissing, next = p.missing.update(client.ObjectKeyFromObject(p.item), missing, isReported, p.now)
+	expired, next := p.missing.update(client.ObjectKeyFromObject(p.item), missing, isReported, p.now)
+	p.facts.ReportedMissing = expired
 	p.requeueBy(next)
 }

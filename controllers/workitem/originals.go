@@ -48,7 +48,9 @@ func (p *reconciliation) observeOriginal(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("looking for the original of the restored item: %w", err)
 		}
-		p.facts.IsCopy = p.facts.IsCopy || slices.ContainsFunc(related, own.IsCopyOf)
+		if slices.ContainsFunc(related, own.IsCopyOf) {
+			p.facts.IsCopy = true
+		}
 	}
 	return nil
 }
@@ -106,7 +108,9 @@ func (p *reconciliation) getLiveIndex(ctx context.Context) (lineageIndex, error)
 			return live.index, nil
 		}
 	}
-	live.index, live.namespaces, live.token = lineageIndex{}, []string{metav1.NamespaceAll}, ""
+	live.index = lineageIndex{}
+	live.namespaces = []string{metav1.NamespaceAll}
+	live.token = ""
 	if err := p.finishLiveIndex(ctx); err != nil {
 		return nil, err
 	}
@@ -119,18 +123,21 @@ func (p *reconciliation) finishLiveIndex(ctx context.Context) error {
 	for len(live.namespaces) > 0 {
 		var page v1alpha1.WorkItemList
 		namespace := live.namespaces[0]
-		switch err := p.api.List(ctx, &page, client.InNamespace(namespace), client.Limit(pageSize), client.Continue(live.token)); {
+		err := p.api.List(ctx, &page, client.InNamespace(namespace), client.Limit(pageSize), client.Continue(live.token))
+		switch {
 		case apierrors.IsForbidden(err) && namespace == metav1.NamespaceAll:
-			live.namespaces, live.token = p.watchNamespaces, ""
+			live.namespaces = p.watchNamespaces
+			live.token = ""
 			continue
 		case apierrors.IsResourceExpired(err):
-			live.expires = time.Time{}
+			live.expires = time.Time{} // The continue token has expired, so the next reconcile starts a new list.
 			return err
 		case err != nil:
 			return err
 		}
 		live.index.add(page.Items)
-		live.token, live.expires = page.Continue, p.clock.Now().Add(liveIndexTTL)
+		live.token = page.Continue
+		live.expires = p.clock.Now().Add(liveIndexTTL)
 		if live.token == "" {
 			live.namespaces = live.namespaces[1:]
 		}

@@ -4,7 +4,6 @@
 package workitem
 
 import (
-	"cmp"
 	"context"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -20,14 +19,19 @@ import (
 // resolve does not wait: its outbox shows that the incident is still open, and lets a user abandon it.
 func (p *reconciliation) findRenderingProvider(ctx context.Context, in *v1alpha1.Intent) (*v1alpha1.NotificationProvider, error) {
 	found, err := p.providers.Find(ctx, p.item.Namespace, in.ProviderName)
-	if err == nil && intent.IsResolve(in) && (found == nil || !provider.OpensIncidents(found)) {
+	if err != nil || !intent.IsResolve(in) {
+		return found, err
+	}
+	if found == nil || !provider.OpensIncidents(found) {
 		return provider.NewIncidentPlaceholder(), nil
 	}
-	return found, err
+	return found, nil
 }
 
 // renderPayload returns the payload of an intent's outbox.
-func (p *reconciliation) renderPayload(item *v1alpha1.WorkItem, in *v1alpha1.Intent, target *v1alpha1.NotificationProvider) (v1alpha1.Payload, error) {
+func (p *reconciliation) renderPayload(
+	item *v1alpha1.WorkItem, in *v1alpha1.Intent, target *v1alpha1.NotificationProvider,
+) (v1alpha1.Payload, error) {
 	event := message.NewEvent(item, in)
 	event.Data.Cluster = p.clusterName
 	if event.Data.Digest && p.boardURL != "" {
@@ -36,8 +40,10 @@ func (p *reconciliation) renderPayload(item *v1alpha1.WorkItem, in *v1alpha1.Int
 	earlier := p.findEarlierMessages(item, in)
 	replyTo, recipient := p.findThread(earlier, intent.CapabilitiesOf(target).UpdatesInPlace)
 	event.ReplacesMessage = event.IsFollowUp() && provider.CanEdit(target, replyTo)
-	// An edit removes the link that the user who acknowledged needs to complete the item.
-	needsLink := !event.IsFollowUp() || (event.ReplacesMessage && in.Transition == v1alpha1.TransitionAcknowledged)
+	// A follow-up has no link, unless it is an Acknowledged that replaces the earlier message. That edit would remove the
+	// link with which the user who acknowledged completes the item.
+	isAcknowledgementEdit := event.ReplacesMessage && in.Transition == v1alpha1.TransitionAcknowledged
+	needsLink := !event.IsFollowUp() || isAcknowledgementEdit
 	if grant, ok := signedlink.GrantForIntent(item, in); ok && needsLink && p.answerURL != "" {
 		event.Data.AnswerURL = grant.UnsignedURL(p.answerURL)
 	}
@@ -48,7 +54,8 @@ func (p *reconciliation) renderPayload(item *v1alpha1.WorkItem, in *v1alpha1.Int
 		event.Data.Clears = listKeys(earlier)
 	}
 	payload, err := provider.RenderPayload(target, event)
-	payload.ReplyTo, payload.Recipient = replyTo, recipient
+	payload.ReplyTo = replyTo
+	payload.Recipient = recipient
 	return payload, err
 }
 
@@ -81,12 +88,16 @@ func (p *reconciliation) findThread(messages []*v1alpha1.Intent, wantsLast bool)
 		receipt := in.Receipt
 		if ob := p.facts.Outboxes[in.OutboxName]; ob != nil {
 			if latest := outbox.DeliveredTo(ob); latest != recipient {
-				replyTo, recipient = "", latest
+				recipient = latest
+				replyTo = "" // The messages so far went to another recipient.
 			}
 			receipt = ob.Status.Receipt
 		}
+		if receipt == "" {
+			continue
+		}
 		if replyTo == "" || wantsLast {
-			replyTo = cmp.Or(receipt, replyTo)
+			replyTo = receipt
 		}
 	}
 	return replyTo, recipient

@@ -16,6 +16,8 @@ import (
 
 // observeProviders records the capabilities of the item's providers, and which of the needed ones are missing.
 func (p *reconciliation) observeProviders(ctx context.Context) error {
+	// The keys are all providers to look up. One is needed, and reported if it is missing, if the spec of an active item
+	// names it or a notification needs it for its outbox.
 	isNeeded := map[string]bool{}
 	for _, name := range lifecycle.ProviderNames(p.item) {
 		isNeeded[name] = true
@@ -56,8 +58,11 @@ func (p *reconciliation) capabilitiesOf(name string, found *v1alpha1.Notificatio
 	var assumed intent.Capabilities
 	for _, in := range p.item.Status.Notifications {
 		if ob := p.facts.Outboxes[in.OutboxName]; ob != nil && in.ProviderName == name {
-			assumed = intent.CapabilitiesOf(&v1alpha1.NotificationProvider{Spec: v1alpha1.NotificationProviderSpec{Type: ob.Spec.Payload.Format}})
-			assumed.SendsResolved = assumed.SendsResolved && in.OnEnd != v1alpha1.EndIgnore
+			standIn := &v1alpha1.NotificationProvider{Spec: v1alpha1.NotificationProviderSpec{Type: ob.Spec.Payload.Format}}
+			assumed = intent.CapabilitiesOf(standIn)
+			if in.OnEnd == v1alpha1.EndIgnore {
+				assumed.SendsResolved = false
+			}
 			break
 		}
 	}
@@ -69,7 +74,8 @@ func (p *reconciliation) capabilitiesOf(name string, found *v1alpha1.Notificatio
 // that its follow-ups are not lost. An intent that never got an outbox proves nothing.
 func (p *reconciliation) findFormerlyShared(ctx context.Context, name string) (*v1alpha1.NotificationProvider, error) {
 	for _, in := range p.item.Status.Notifications {
-		if in.ProviderName == name && (in.Phase != v1alpha1.NotificationRecorded || p.facts.Outboxes[in.OutboxName] != nil) {
+		isOnlyRecorded := in.Phase == v1alpha1.NotificationRecorded && p.facts.Outboxes[in.OutboxName] == nil
+		if in.ProviderName == name && !isOnlyRecorded {
 			return p.providers.FindIgnoringSharing(ctx, p.item.Namespace, name)
 		}
 	}

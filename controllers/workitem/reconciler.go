@@ -75,7 +75,9 @@ type Reconciler struct {
 
 // New returns a Reconciler. It reads from the cache of c, and from api where a stale object would be unsafe.
 func New(c client.Client, api client.Reader, clk clock.WithTicker, recorder kube.Recorder, providers *sharing.Providers) *Reconciler {
-	return &Reconciler{client: c, api: api, clock: clk, events: recorder, providers: providers, created: cache.NewExpiringWithClock(clk)}
+	return &Reconciler{
+		client: c, api: api, clock: clk, events: recorder, providers: providers, created: cache.NewExpiringWithClock(clk),
+	}
 }
 
 // LinkTo sets the URL of the answer page that messages link to. Call it before the first reconciliation.
@@ -179,7 +181,9 @@ func (p *reconciliation) evaluate() {
 // requeues the item instead.
 func (p *reconciliation) commitOrDefer(ctx context.Context, plan lifecycle.Plan) error {
 	if plan.IsResultsOnly {
-		if wait := p.reports.tryAcquire(ctrl.Request{NamespacedName: client.ObjectKeyFromObject(p.item)}); wait > 0 {
+		req := ctrl.Request{NamespacedName: client.ObjectKeyFromObject(p.item)}
+		wait := p.reports.tryAcquire(req)
+		if isDeferred := wait > 0; isDeferred {
 			p.requeueBy(p.now.Add(wait))
 			return nil
 		}

@@ -57,11 +57,14 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitem").
 		For(&v1alpha1.WorkItem{}).
-		Watches(&v1alpha1.WorkItem{}, handler.Funcs{CreateFunc: r.enqueueDueAtStartup, UpdateFunc: r.auditRecreation, DeleteFunc: r.auditDeletion}).
+		Watches(&v1alpha1.WorkItem{}, handler.Funcs{
+			CreateFunc: r.enqueueDueAtStartup, UpdateFunc: r.auditRecreation, DeleteFunc: r.auditDeletion,
+		}).
 		// Reporting a notification's result is less urgent than reconciling a due item.
 		Watches(&v1alpha1.NotificationOutbox{}, kube.WithLowestPriority(handler.EnqueueRequestsFromMapFunc(r.mapOutboxToItems)),
 			builder.WithPredicates(kube.SkipInitialList, outboxPhaseChanged)).
-		Watches(&v1alpha1.NotificationProvider{}, handler.EnqueueRequestsFromMapFunc(r.providers.MapToReferrers(newItemList, indexProviderName)),
+		Watches(&v1alpha1.NotificationProvider{},
+			handler.EnqueueRequestsFromMapFunc(r.providers.MapToReferrers(newItemList, indexProviderName)),
 			builder.WithPredicates(kube.SkipInitialList, providerAvailabilityChanged)).
 		WatchesRawSource(r.providers.WatchNamespaceLabels(newItemList, indexProviderName)).
 		WatchesRawSource(source.Func(r.reports.setQueue)).
@@ -82,8 +85,8 @@ func (r *Reconciler) enqueueDueAtStartup(_ context.Context, e event.CreateEvent,
 // listAllRequests returns a request for every cached item. Items that became due while there was no leader come first.
 func (r *Reconciler) listAllRequests(ctx context.Context) []ctrl.Request {
 	due, dueErr := r.listDueItems(ctx, metav1.NamespaceAll)
-	items, err := kube.ListItems(ctx, r.client)
-	if err = errors.Join(dueErr, err); err != nil { // Not expected: a started cache makes no API requests.
+	items, itemsErr := kube.ListItems(ctx, r.client)
+	if err := errors.Join(dueErr, itemsErr); err != nil { // Not expected: a started cache makes no API requests.
 		logf.FromContext(ctx).Error(err, "Failed to list WorkItems after becoming leader")
 		return nil
 	}
@@ -102,12 +105,25 @@ func (r *Reconciler) listAllRequests(ctx context.Context) []ctrl.Request {
 // items.
 var providerAvailabilityChanged = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
-		old, ok := e.ObjectOld.(*v1alpha1.NotificationProvider)
-		now, also := e.ObjectNew.(*v1alpha1.NotificationProvider)
-		changed := ok && also && (old.UID != now.UID || old.Generation != now.Generation)
-		return changed && (!equality.Semantic.DeepEqual(old.Spec.SharedWith, now.Spec.SharedWith) || old.Spec.OnEnd != now.Spec.OnEnd ||
-			!equality.Semantic.DeepEqual(old.Spec.Quiet, now.Spec.Quiet) ||
-			(provider.Validate(old) != nil && provider.Validate(now) == nil))
+		before, beforeOK := e.ObjectOld.(*v1alpha1.NotificationProvider)
+		after, afterOK := e.ObjectNew.(*v1alpha1.NotificationProvider)
+		if !beforeOK || !afterOK {
+			return false
+		}
+		if before.UID == after.UID && before.Generation == after.Generation {
+			return false // The spec is unchanged.
+		}
+		if !equality.Semantic.DeepEqual(before.Spec.SharedWith, after.Spec.SharedWith) {
+			return true
+		}
+		if before.Spec.OnEnd != after.Spec.OnEnd {
+			return true
+		}
+		if !equality.Semantic.DeepEqual(before.Spec.Quiet, after.Spec.Quiet) {
+			return true
+		}
+		wasInvalid := provider.Validate(before) != nil
+		return wasInvalid && provider.Validate(after) == nil
 	},
 }
 
@@ -116,11 +132,18 @@ var providerAvailabilityChanged = predicate.Funcs{
 // finished again without the intermediate event being observed.
 var outboxPhaseChanged = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
-		old, ok := e.ObjectOld.(*v1alpha1.NotificationOutbox)
-		ob, also := e.ObjectNew.(*v1alpha1.NotificationOutbox)
-		return !ok || !also || old.UID != ob.UID || old.Status.Phase != ob.Status.Phase ||
-			lifecycle.UnresolvedReason(old) != lifecycle.UnresolvedReason(ob) ||
-			(apiutil.IsFinished(&ob.Status) && old.Status.Attempts != ob.Status.Attempts)
+		before, beforeOK := e.ObjectOld.(*v1alpha1.NotificationOutbox)
+		after, afterOK := e.ObjectNew.(*v1alpha1.NotificationOutbox)
+		if !beforeOK || !afterOK {
+			return true
+		}
+		if before.UID != after.UID || before.Status.Phase != after.Status.Phase {
+			return true
+		}
+		if lifecycle.UnresolvedReason(before) != lifecycle.UnresolvedReason(after) {
+			return true
+		}
+		return apiutil.IsFinished(&after.Status) && before.Status.Attempts != after.Status.Attempts
 	},
 }
 
@@ -128,7 +151,8 @@ var outboxPhaseChanged = predicate.Funcs{
 func (r *Reconciler) mapOutboxToItems(ctx context.Context, obj client.Object) []ctrl.Request {
 	items := kube.MapByIndex(r.client, newItemList, indexOutboxName)(ctx, obj)
 	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok {
-		items = append(items, ctrl.Request{NamespacedName: client.ObjectKey{Namespace: ob.Namespace, Name: ob.Spec.WorkItemRef.Name}})
+		key := client.ObjectKey{Namespace: ob.Namespace, Name: ob.Spec.WorkItemRef.Name}
+		items = append(items, ctrl.Request{NamespacedName: key})
 	}
 	return items
 }

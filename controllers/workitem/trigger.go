@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
@@ -71,7 +72,8 @@ func (r *Reconciler) ProcessDue(ctx context.Context, namespace string) (Pass, er
 			defer mu.Unlock()
 			switch {
 			case err != nil:
-				logf.FromContext(ctx).V(1).Info("Triggered reconcile of WorkItem failed", "workItem", key.String(), "cause", err.Error())
+				logf.FromContext(ctx).V(1).Info("Triggered reconcile of WorkItem failed",
+					"workItem", key.String(), "cause", err.Error())
 				out.Failed = append(out.Failed, key)
 			case committed != nil:
 				out.Committed = append(out.Committed, *committed)
@@ -79,10 +81,11 @@ func (r *Reconciler) ProcessDue(ctx context.Context, namespace string) (Pass, er
 			return nil
 		})
 	}
+	// A cancellation is an error only if it may have cost an item: by stopping the loop above, or by causing a failure.
 	err = context.Cause(ctx)
 	_ = group.Wait() // The failures are in out.
 	if err == nil && len(out.Failed) > 0 {
-		err = context.Cause(ctx) // The failures may be due to cancellation.
+		err = context.Cause(ctx)
 	}
 	slices.SortFunc(out.Committed, func(a, b Committed) int { return cmp.Compare(a.Key.String(), b.Key.String()) })
 	slices.SortFunc(out.Failed, func(a, b types.NamespacedName) int { return cmp.Compare(a.String(), b.String()) })
@@ -141,10 +144,10 @@ func (r *Reconciler) processDueItem(ctx context.Context, key types.NamespacedNam
 		}
 		p := &reconciliation{Reconciler: r, item: item, now: now}
 		_, err := p.run(ctx)
-		switch {
-		case p.transitioned:
+		if p.transitioned {
 			return p.committedResult(ctx, err), nil
-		case !isLostRace(err):
+		}
+		if !isLostRace(err) {
 			return nil, err
 		}
 		r.recordLostRace(ctx, item, err)
@@ -161,12 +164,15 @@ func (r *Reconciler) processDueItem(ctx context.Context, key types.NamespacedNam
 // the transition: the controller completes the remaining steps.
 func (p *reconciliation) committedResult(ctx context.Context, err error) *Committed {
 	if err != nil && !isLostRace(err) {
-		logf.FromContext(ctx).V(1).Info("Triggered reconcile failed after committing a transition", "workItem", p.item.Name, "cause", err.Error())
+		logf.FromContext(ctx).V(1).Info("Triggered reconcile failed after committing a transition",
+			"workItem", p.item.Name, "cause", err.Error())
 	}
 	out := &Committed{Key: client.ObjectKeyFromObject(p.item), UID: p.item.UID}
 	for _, in := range p.fired {
 		out.Outboxes = append(out.Outboxes, in.OutboxName)
-		out.Stuck = out.Stuck || p.facts.Outboxes[in.OutboxName] == nil
+		if p.facts.Outboxes[in.OutboxName] == nil {
+			out.Stuck = true
+		}
 	}
 	return out
 }
@@ -187,7 +193,10 @@ func (r *Reconciler) AwaitEnds(ctx context.Context, committed []Committed) []typ
 			}
 			return finished
 		})
-		if len(pending) == 0 || !kube.Sleep(r.clock, awaitPollInterval, ctx.Done()) {
+		if len(pending) == 0 {
+			break
+		}
+		if hasSlept := kube.Sleep(r.clock, awaitPollInterval, ctx.Done()); !hasSlept {
 			break
 		}
 	}
@@ -202,8 +211,12 @@ func (r *Reconciler) AwaitEnds(ctx context.Context, committed []Committed) []typ
 // were sent.
 func (r *Reconciler) checkFinished(ctx context.Context, c Committed) (finished, sent bool) {
 	item := &v1alpha1.WorkItem{}
-	if err := r.client.Get(ctx, c.Key, item); err != nil || item.UID != c.UID {
-		return client.IgnoreNotFound(err) == nil, false
+	if err := r.client.Get(ctx, c.Key, item); err != nil {
+		isDeleted := apierrors.IsNotFound(err)
+		return isDeleted, false
+	}
+	if item.UID != c.UID {
+		return true, false // The item was deleted and created again.
 	}
 	sent = true
 	for _, name := range c.Outboxes {
@@ -211,7 +224,9 @@ func (r *Reconciler) checkFinished(ctx context.Context, c Committed) (finished, 
 		if intent.IsPending(phase) {
 			return false, false
 		}
-		sent = sent && phase == v1alpha1.NotificationSent
+		if phase != v1alpha1.NotificationSent {
+			sent = false
+		}
 	}
 	return true, sent
 }

@@ -31,7 +31,11 @@ func Untold(reader client.Reader, clk clock.PassiveClock) metrics.UndeliveredCol
 		if err != nil {
 			return metrics.UndeliveredStats{}
 		}
-		out := metrics.UndeliveredStats{MissingProvider: map[string]int{}, Items: map[metrics.UndeliveredLabels]int{}, Oldest: map[metrics.WaitingLabels]time.Duration{}}
+		out := metrics.UndeliveredStats{
+			MissingProvider: map[string]int{},
+			Items:           map[metrics.UndeliveredLabels]int{},
+			Oldest:          map[metrics.WaitingLabels]time.Duration{},
+		}
 		related := relatedObjects{reader: reader}
 		now := clk.Now()
 		for _, item := range items {
@@ -41,7 +45,10 @@ func Untold(reader client.Reader, clk clock.PassiveClock) metrics.UndeliveredCol
 			}
 			diagnosed := diagnosis.Diagnose(item, related.lookupFor(ctx, item), now)
 			if diagnosed.Undelivered != "" {
-				out.Items[metrics.UndeliveredLabels{Namespace: item.Namespace, Priority: string(item.Spec.Priority), Reason: string(diagnosed.Undelivered)}]++
+				key := metrics.UndeliveredLabels{
+					Namespace: item.Namespace, Priority: string(item.Spec.Priority), Reason: string(diagnosed.Undelivered),
+				}
+				out.Items[key]++
 			}
 			for _, wait := range diagnosed.Waits {
 				key := metrics.WaitingLabels{Namespace: item.Namespace, Provider: wait.Provider, Reason: string(wait.Obstacle)}
@@ -69,7 +76,8 @@ func (s *relatedObjects) lookupFor(ctx context.Context, item *v1alpha1.WorkItem)
 	return diagnosis.Lookup{
 		Outbox: func(name string) *v1alpha1.NotificationOutbox {
 			ob := &v1alpha1.NotificationOutbox{}
-			if s.reader.Get(ctx, client.ObjectKey{Namespace: item.Namespace, Name: name}, ob, client.UnsafeDisableDeepCopy) != nil {
+			key := client.ObjectKey{Namespace: item.Namespace, Name: name}
+			if err := s.reader.Get(ctx, key, ob, client.UnsafeDisableDeepCopy); err != nil {
 				return nil // countUnresolved notices a cache that has not synced.
 			}
 			return ob

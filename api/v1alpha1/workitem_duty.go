@@ -8,11 +8,19 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // IsRescheduled reports whether spec.rescheduled applies. A change of spec.dueTime overrides it, even if that is reverted
 // later. The exception is a change to a due time that was already completed, which would silence the next one.
 func (w *WorkItem) IsRescheduled() bool {
-	r, due := w.Spec.Rescheduled, w.Spec.DueTime
-	if r.Follows(w.Spec.Completion) && due != nil && !w.Spec.Completion.DueTime.Before(due) {
-		return true
+	r := w.Spec.Rescheduled
+	if r == nil {
+		return false
 	}
-	return r != nil && r.Replaces.Equal(due) && !r.Equal(w.Status.OverriddenReschedule)
+	due := w.Spec.DueTime
+	if r.Follows(w.Spec.Completion) {
+		isDueTimeCompleted := due != nil && !w.Spec.Completion.DueTime.Before(due)
+		if isDueTimeCompleted {
+			return true
+		}
+	}
+	isOverridden := !r.Replaces.Equal(due) || r.Equal(w.Status.OverriddenReschedule)
+	return !isOverridden
 }
 
 // CurrentDueTime returns the item's deadline: spec.rescheduled.dueTime if that applies, and otherwise spec.dueTime.
@@ -37,7 +45,11 @@ func (w *WorkItem) DueAt() *metav1.Time {
 // than the current one is Active again.
 func (w *WorkItem) Wanted() WorkItemState {
 	s := &w.Spec
-	if s.State == "" || (s.State == StateCompleted && s.Completion != nil && s.Completion.DueTime.Before(w.CurrentDueTime())) {
+	if s.State == "" {
+		return StateActive
+	}
+	hasCompletion := s.State == StateCompleted && s.Completion != nil
+	if hasCompletion && s.Completion.DueTime.Before(w.CurrentDueTime()) {
 		return StateActive
 	}
 	return s.State

@@ -69,5 +69,8 @@ func (r *Rescheduled) Equal(other *Rescheduled) bool {
 
 // Follows reports whether r is the next due time after a completion. Either may be nil.
 func (r *Rescheduled) Follows(c *Completion) bool {
-	return r != nil && c != nil && c.DueTime.Before(r.DueTime) && !r.Time.Before(c.Time)
+	if r == nil || c == nil {
+		return false
+	}
+	return c.DueTime.Before(r.DueTime) && !r.Time.Before(c.Time)
 }

@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 )
@@ -20,28 +19,42 @@ var dueHeaderPattern = regexp.MustCompile(`due|deadline|expir|enddate|valid(unti
 func (p *parser) checkColumns(table *spreadsheet.Table) error {
 	c := p.columns
 	for _, field := range []Field{FieldDue, FieldStatus, FieldCompletedAt} {
-		if c.has(field) && table.IsHidden[c.index[field]] && p.Mapping[field] == "" {
-			p.Warnings = append(p.Warnings, fmt.Sprintf("the %s column %s is hidden; confirm it or choose another with --column %[1]s=HEADER",
-				field, c.describe(c.index[field])))
+		isHidden := c.has(field) && table.IsHidden[c.index[field]]
+		if isHidden && p.Mapping[field] == "" {
+			p.Warnings = append(p.Warnings, fmt.Sprintf("the %s column %s is hidden; confirm it or choose another with "+
+				"--column %[1]s=HEADER", field, c.describe(c.index[field])))
 		}
 	}
 	if _, isChosen := p.Mapping[FieldDue]; isChosen {
 		return nil
 	}
 	due := c.index[FieldDue]
+	isDueHidden := table.IsHidden[due]
 	for i, cell := range table.Header.Cells {
-		isCandidate := !c.isUsed(i) && !table.IsHidden[i] && (table.IsHidden[due] || dueHeaderPattern.MatchString(normalizeHeader(cell.Text)))
-		if !isCandidate || !slices.ContainsFunc(table.Rows, func(row spreadsheet.Row) bool { return isDate(row.Cell(i)) && !isPlainNumber(row.Cell(i)) }) {
+		if c.isUsed(i) || table.IsHidden[i] {
 			continue
 		}
-		if table.IsHidden[due] {
+		// Any column with dates competes with a hidden due column, but only one such as "Expiry" with a visible one.
+		isCompeting := isDueHidden || dueHeaderPattern.MatchString(normalizeHeader(cell.Text))
+		if !isCompeting || !hasDates(table.Rows, i) {
+			continue
+		}
+		if isDueHidden {
 			return fmt.Errorf("row %d: the due column %s is hidden, and %s also has dates; choose one with --column due=HEADER",
 				table.Header.Number, c.describe(due), c.describe(i))
 		}
-		p.Warnings = append(p.Warnings, fmt.Sprintf("the dates in %s are not tracked, only those in %s; choose with --column due=HEADER",
-			c.describe(i), c.describe(due)))
+		p.Warnings = append(p.Warnings, fmt.Sprintf("the dates in %s are not tracked, only those in %s; choose with "+
+			"--column due=HEADER", c.describe(i), c.describe(due)))
 	}
 	return nil
+}
+
+// hasDates reports whether any row has a date in a column. A plain number such as 46000 does not count.
+func hasDates(rows []spreadsheet.Row, column int) bool {
+	return slices.ContainsFunc(rows, func(row spreadsheet.Row) bool {
+		cell := row.Cell(column)
+		return isDate(cell) && !isPlainNumber(cell)
+	})
 }
 
 // checkQuotes warns about cells that contain rows of the table. Two stray quotes are valid CSV, and make one cell of the lines
@@ -52,7 +65,8 @@ func (p *parser) checkQuotes(table *spreadsheet.Table) {
 	}
 	var rows []int
 	for _, row := range table.Rows {
-		if slices.ContainsFunc(table.ListEnclosedCells(row, p.columns.index[FieldDue]), isDate) {
+		enclosed := table.ListEnclosedCells(row, p.columns.index[FieldDue])
+		if slices.ContainsFunc(enclosed, isDate) {
 			rows = append(rows, row.Number)
 		}
 	}
@@ -71,11 +85,11 @@ func (p *parser) checkConvertedDates() {
 	for i := range p.Entries {
 		e := &p.Entries[i]
 		at, _ := time.Parse(time.DateTime, e.localDue)
-		isText := e.date.style != "" && !strings.ContainsFunc(e.date.style, unicode.IsLetter)
-		if isText && at.Day() > monthsPerYear {
+		isNumericText := e.date.isOrderDependent() && !e.date.hasMonthName()
+		if isNumericText && at.Day() > monthsPerYear {
 			hasUnconverted = true
 		}
-		isDateCell := e.date.style == "" && isYearFirst(e.date.text)
+		isDateCell := !e.date.isOrderDependent() && isYearFirst(e.date.text)
 		if isDateCell && swapDayAndMonth(e.localDue) != "" {
 			converted = append(converted, e)
 		}
@@ -87,9 +101,10 @@ func (p *parser) checkConvertedDates() {
 	for _, e := range converted {
 		rows = append(rows, e.Row)
 	}
-	p.Warnings = append(p.Warnings, fmt.Sprintf("%s: day and month may be swapped, such as %s for %s, because a spreadsheet program seems to "+
-		"have converted only the dates with a day up to 12; check these cells, and then write all dates like 2027-03-01",
-		spreadsheet.FormatRows(rows), converted[0].localDue[:len(time.DateOnly)], swapDayAndMonth(converted[0].localDue)))
+	example := converted[0].localDue
+	p.Warnings = append(p.Warnings, fmt.Sprintf("%s: day and month may be swapped, such as %s for %s, because a spreadsheet "+
+		"program seems to have converted only the dates with a day up to 12; check these cells, and then write all dates like "+
+		"2027-03-01", spreadsheet.FormatRows(rows), example[:len(time.DateOnly)], swapDayAndMonth(example)))
 }
 
 func isYearFirst(text string) bool { return strings.Index(text, "-") == len("2006") }

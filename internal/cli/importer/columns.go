@@ -28,12 +28,17 @@ func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 	c := columns{header: header, index: map[Field]int{}, parts: map[Field][]int{}, isOptional: map[Field]bool{}}
 	candidates := m.findCandidates(header)
 	for _, field := range []Field{FieldID, FieldDue} {
-		if parts := findParts(m[field], header); candidates[field] == nil && parts != nil {
-			c.parts[field], candidates[field] = parts, parts[:1]
+		if candidates[field] != nil {
+			continue // A column whose header is "A+B" takes precedence over the columns A and B.
+		}
+		if parts := findParts(m[field], header); parts != nil {
+			c.parts[field] = parts
+			candidates[field] = parts[:1]
 		}
 	}
 	for _, field := range Fields {
-		if err := c.assign(field, preferVisible(table, candidates[field]), m); err != nil {
+		found := preferVisible(table, candidates[field])
+		if err := c.assign(field, found, m); err != nil {
 			return c, err
 		}
 	}
@@ -43,19 +48,19 @@ func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 	if _, isTitleChosen := m[FieldTitle]; !isTitleChosen && !c.has(FieldTitle) {
 		c.useDomainAsTitle()
 	}
-	// Without due dates, an import would succeed and never notify, so that needs an explicit --column due=.
-	_, isDueChosen := m[FieldDue]
-	switch {
-	case !c.has(FieldTitle):
+	if !c.has(FieldTitle) {
 		return c, c.newMissingError(FieldTitle)
-	case !c.has(FieldDue) && !isDueChosen:
+	}
+	// Without due dates, an import would succeed and never notify, so that needs an explicit --column due=.
+	if _, isDueChosen := m[FieldDue]; !isDueChosen && !c.has(FieldDue) {
 		return c, c.newMissingError(FieldDue)
 	}
 	return c, nil
 }
 
-// useDomainAsTitle serves the exports of registrars. "Domain" is not among the known headers, because it is also a common value, and
-// because a sheet of domains would compete with the one that a workbook's import has read so far.
+// useDomainAsTitle takes the title from a column "Domain", which the exports of registrars have. It is not among the known
+// headers, which also decide which row is the header and which sheet is read: "Domain" is a common value in rows of data, and a
+// sheet of domains would compete with the sheet that an existing import reads.
 func (c columns) useDomainAsTitle() {
 	column := slices.IndexFunc(c.header.Cells, func(cell spreadsheet.Cell) bool {
 		name := extractHeaderName(cell.Text)
@@ -66,7 +71,7 @@ func (c columns) useDomainAsTitle() {
 	}
 }
 
-// preferVisible returns the visible columns among some in their order, or all of them if all are hidden.
+// preferVisible returns the visible candidates from left to right, or all of them if all are hidden.
 func preferVisible(table *spreadsheet.Table, candidates []int) []int {
 	all := slices.Sorted(slices.Values(candidates))
 	visible := slices.DeleteFunc(slices.Clone(all), func(column int) bool { return table.IsHidden[column] })
@@ -106,7 +111,9 @@ func (c columns) assign(field Field, found []int, m Mapping) error {
 // findParts returns the columns of headers that are joined by +, or nil unless each names exactly one column.
 func findParts(chosen string, header spreadsheet.Row) (parts []int) {
 	for name := range strings.SplitSeq(chosen, "+") {
-		found := Mapping{FieldID: strings.TrimSpace(name)}.findCandidates(header)[FieldID]
+		// A part is matched like any header that the user chooses. The field makes no difference.
+		single := Mapping{FieldID: strings.TrimSpace(name)}
+		found := single.findCandidates(header)[FieldID]
 		if len(found) != 1 {
 			return nil
 		}
@@ -134,13 +141,18 @@ func (c columns) readCell(row spreadsheet.Row, field Field) spreadsheet.Cell {
 	if !c.has(field) {
 		return spreadsheet.Cell{}
 	}
-	cell := row.Cell(c.findColumn(row, field))
+	first := c.findColumn(row, field)
+	cell := row.Cell(first)
+	// Of columns that were chosen as A+B, the IDs and the headers are joined. A row may have a due date in only one of them.
+	shouldJoin := field == FieldID || row.Number == c.header.Number
 	for _, column := range c.parts[field] {
-		switch other := row.Cell(column); {
-		case column == c.findColumn(row, field) || other.IsEmpty():
-		case field == FieldID || row.Number == c.header.Number:
+		other := row.Cell(column)
+		if column == first || other.IsEmpty() {
+			continue
+		}
+		if shouldJoin {
 			cell = spreadsheet.Cell{Text: cell.Text + " " + other.Text, Problem: cmp.Or(cell.Problem, other.Problem)}
-		default:
+		} else {
 			cell.Problem = "the row also has a value in " + c.describe(column) + "; give each date its own row"
 		}
 	}
@@ -149,13 +161,20 @@ func (c columns) readCell(row spreadsheet.Row, field Field) spreadsheet.Cell {
 
 // isBlank reports whether a row has values only in columns that are ignored or optional.
 func (c columns) isBlank(row spreadsheet.Row) bool {
-	return !slices.ContainsFunc(Fields, func(f Field) bool { return !c.isOptional[f] && !c.readCell(row, f).IsEmpty() })
+	for _, field := range Fields {
+		if !c.isOptional[field] && !c.readCell(row, field).IsEmpty() {
+			return false
+		}
+	}
+	return true
 }
 
 // findColumn returns the column of a field. Of several, it returns the first in which the row has a value.
 func (c columns) findColumn(row spreadsheet.Row, field Field) int {
-	if i := slices.IndexFunc(c.parts[field], func(column int) bool { return !row.Cell(column).IsEmpty() }); i >= 0 {
-		return c.parts[field][i]
+	for _, column := range c.parts[field] {
+		if !row.Cell(column).IsEmpty() {
+			return column
+		}
 	}
 	return c.index[field]
 }
@@ -176,11 +195,22 @@ func (c columns) findKeyField() Field {
 
 // listUsedFields returns the fields whose cells are read.
 func (c columns) listUsedFields() []Field {
-	return slices.DeleteFunc(slices.Clone(Fields), func(f Field) bool { return !c.has(f) || (f == FieldName && c.has(FieldID)) })
+	used := make([]Field, 0, len(Fields))
+	for _, field := range Fields {
+		if field == FieldName && c.has(FieldID) {
+			continue // The ID names the item.
+		}
+		if c.has(field) {
+			used = append(used, field)
+		}
+	}
+	return used
 }
 
 func (c columns) isUsed(column int) bool {
-	return slices.ContainsFunc(c.listUsedFields(), func(f Field) bool { return c.index[f] == column || slices.Contains(c.parts[f], column) })
+	return slices.ContainsFunc(c.listUsedFields(), func(field Field) bool {
+		return c.index[field] == column || slices.Contains(c.parts[field], column)
+	})
 }
 
 // describe names a column by its header and its letter.
@@ -203,17 +233,19 @@ func (c columns) describeAll() string {
 
 // summarize describes the columns that are read, and those that have a header or values but are not read.
 func (c columns) summarize(rows []spreadsheet.Row) (used, ignored []string) {
-	var isIgnored [spreadsheet.MaxColumns]bool
+	var hasContent [spreadsheet.MaxColumns]bool
 	for _, row := range append([]spreadsheet.Row{c.header}, rows...) {
 		for i, cell := range row.Cells {
-			isIgnored[i] = isIgnored[i] || !cell.IsEmpty()
+			if !cell.IsEmpty() {
+				hasContent[i] = true
+			}
 		}
 	}
 	for _, field := range c.listUsedFields() {
 		used = append(used, string(field)+"="+spreadsheet.Quote(c.readHeader(field)))
 	}
-	for i := range isIgnored {
-		if isIgnored[i] && !c.isUsed(i) {
+	for i := range hasContent {
+		if hasContent[i] && !c.isUsed(i) {
 			ignored = append(ignored, c.describe(i))
 		}
 	}

@@ -20,30 +20,32 @@ import (
 const maxDaysEarly = 180
 
 const (
-	chooseCompletion  = `; if it ends the task, add a status such as "done", or pass --column completed-at=HEADER in every run`
-	startOfValidity   = "the completion may be the start of a validity period, as for a training, so the row counts as not finished" + chooseCompletion
+	chooseCompletion = `; if it ends the task, add a status such as "done", or pass --column completed-at=HEADER in every run`
+	startOfValidity  = "the completion may be the start of a validity period, as for a training, so the row counts as not finished" +
+		chooseCompletion
 	invalidCompletion = "the date of completion is not a valid date, so the row counts as not finished; correct or clear the cell"
 )
 
-// expiryHeaderPattern matches a due column that ends what a date of completion began, as for a training or a key.
+// expiryHeaderPattern matches the header of a due column that is the end of a validity period. In "Training, completed 2026-03-01,
+// expires 2027-03-01", the completion starts that period, and the deadline is still open.
 var expiryHeaderPattern = regexp.MustCompile(`expir|valid|notafter|renew|rotation|secretend|certificateend|^eol$|endoflife`)
 
 // judgeCompletion returns the state of a row that has a date of completion and no status. The result does not depend on the
 // current time, so that an unchanged row keeps its state.
 func (p *parser) judgeCompletion(e *Entry) v1alpha1.WorkItemState {
 	if p.Mapping[FieldCompletedAt] != "" {
-		return v1alpha1.StateCompleted
+		return v1alpha1.StateCompleted // With --column, the user has confirmed that the column ends the task.
 	}
 	if p.hasExpiryHeader() {
 		e.isUncertain = true
 		p.warn(e.Row, startOfValidity)
-		return ""
+		return notFinished
 	}
 	dates := p.listDoneDates(e, FieldCompletedAt)
 	if len(dates) == 0 && looksLikeDate(p.columns.readCell(e.cells, FieldCompletedAt)) {
 		e.isUncertain = true
 		p.warn(e.Row, invalidCompletion)
-		return ""
+		return notFinished
 	}
 	if !isAnyLongBefore(dates, e.Item.Spec.DueTime) {
 		return v1alpha1.StateCompleted
@@ -51,11 +53,12 @@ func (p *parser) judgeCompletion(e *Entry) v1alpha1.WorkItemState {
 	e.isUncertain = true
 	if len(dates) > 1 {
 		p.warn(e.Row, "day and month of the date of completion are ambiguous, so the row counts as not finished; use --date-format")
-		return ""
+		return notFinished
 	}
 	e.earlierDone = &dates[0]
-	p.warn(e.Row, "the date of completion is more than %d days before the due date, so the row counts as not finished"+chooseCompletion, maxDaysEarly)
-	return ""
+	p.warn(e.Row, "the date of completion is more than %d days before the due date, so the row counts as not finished"+
+		chooseCompletion, maxDaysEarly)
+	return notFinished
 }
 
 // judgeStatus returns the state of a row whose status is done. Below a header such as "Completed", that status can be a date.
@@ -63,10 +66,13 @@ func (p *parser) judgeStatus(e *Entry) v1alpha1.WorkItemState {
 	if startsWithInvalidDate(p.columns.readCell(e.cells, FieldStatus)) {
 		e.isUncertain = true
 		p.warn(e.Row, invalidCompletion)
-		return ""
+		return notFinished
 	}
 	dates := p.listDoneDates(e, FieldStatus)
-	if p.Mapping[FieldStatus] != "" || !isAnyLongBefore(dates, e.Item.Spec.DueTime) {
+	if p.Mapping[FieldStatus] != "" {
+		return v1alpha1.StateCompleted // With --column, the user has confirmed that the column ends the task.
+	}
+	if !isAnyLongBefore(dates, e.Item.Spec.DueTime) {
 		return v1alpha1.StateCompleted
 	}
 	// Beside a header such as Due, the work may have been done that early, so the status decides.
@@ -79,7 +85,7 @@ func (p *parser) judgeStatus(e *Entry) v1alpha1.WorkItemState {
 		e.earlierDone = &dates[0]
 	}
 	p.warn(e.Row, startOfValidity)
-	return ""
+	return notFinished
 }
 
 // startsWithInvalidDate reports whether a cell is like 0000-00-00, with which some exports mean that there is no date. A remark after a
@@ -93,7 +99,8 @@ func startsWithInvalidDate(cell spreadsheet.Cell) bool {
 }
 
 func (p *parser) hasExpiryHeader() bool {
-	return expiryHeaderPattern.MatchString(normalizeHeader(p.columns.readHeader(FieldDue)))
+	header := normalizeHeader(p.columns.readHeader(FieldDue))
+	return expiryHeaderPattern.MatchString(header)
 }
 
 // findPlannedDates returns the readings of a row's date of completion that were in the future when it was first imported. That such
@@ -115,7 +122,7 @@ func (p *parser) listDoneDates(e *Entry, field Field) []parsedDate {
 	if cell.text == "" {
 		return nil
 	}
-	date, err := p.parseDate(column, cell, "")
+	date, err := p.parseDate(column, cell, unknownOrder)
 	if err == nil {
 		return []parsedDate{date}
 	}
@@ -143,7 +150,11 @@ func (d parsedDate) earliest() time.Time {
 
 // isLongBefore reports whether a date is more than maxDaysEarly calendar days before a due time, which may be nil.
 func (d parsedDate) isLongBefore(due *metav1.Time) bool {
-	return due != nil && !due.Time.Before(d.day.AddDate(0, 0, maxDaysEarly+1))
+	if due == nil {
+		return false
+	}
+	firstDayBeyond := d.day.AddDate(0, 0, maxDaysEarly+1)
+	return !due.Time.Before(firstDayBeyond)
 }
 
 func isAnyLongBefore(dates []parsedDate, due *metav1.Time) bool {

@@ -27,12 +27,16 @@ const (
 	YearFirst  DateOrder = "YMD"
 )
 
+// unknownOrder means that nothing states or proves an order.
+const unknownOrder DateOrder = ""
+
 var dateOrders = []DateOrder{DayFirst, MonthFirst, YearFirst}
 
 // ParseDateOrder parses DMY, MDY or YMD, or a pattern such as dd/mm/yyyy. An empty text gives an empty order.
 func ParseDateOrder(text string) (DateOrder, error) {
-	letters := slices.DeleteFunc([]byte(strings.ToUpper(text)), func(b byte) bool { return b < 'A' || b > 'Z' })
-	order := DateOrder(slices.Compact(letters))
+	upper := []byte(strings.ToUpper(text))
+	letters := slices.DeleteFunc(upper, func(b byte) bool { return b < 'A' || b > 'Z' })
+	order := DateOrder(slices.Compact(letters)) // DDMMYYYY becomes DMY.
 	if text != "" && !slices.Contains(dateOrders, order) {
 		return "", fmt.Errorf("invalid --date-format value %q: must be DMY, MDY or YMD", text)
 	}
@@ -40,7 +44,8 @@ func ParseDateOrder(text string) (DateOrder, error) {
 }
 
 var (
-	// shortDatePattern matches a date whose meaning can depend on the order: a weekday, three parts, and the time.
+	// shortDatePattern matches a date whose meaning can depend on the order. Its groups are the weekday, the first part, the
+	// separator, the second and third part, and the time.
 	shortDatePattern = regexp.MustCompile(`(?i)^((?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\.?,? )?` +
 		`(\d\d?|[a-z]{3,9})([-/., ]+)(\d\d?|[a-z]{3,9})[-/., ]+(\d{4}|\d\d)\.?((?:[, ]|T\d).*)?$`)
 	midnightPattern    = regexp.MustCompile(`(?i)[ T,]+(0?0:00(:00([.,]0+)?)?|12:00(:00)? ?AM)$`)
@@ -55,7 +60,8 @@ var (
 type dateCell struct {
 	// text is empty if the row has no date.
 	text string
-	// style identifies the dates that are written alike, and so have the same order. It is empty if text has one meaning.
+	// style identifies the dates that are written alike, and so have the same order: "1/1" for 03/04/2027, or "1-Jan" for
+	// 03-Apr-27. It is empty if text has one meaning.
 	style string
 	// readings has text with the year first, for each order that gives a valid date.
 	readings map[DateOrder]string
@@ -64,7 +70,8 @@ type dateCell struct {
 }
 
 func newDateCell(cell spreadsheet.Cell) dateCell {
-	text := strings.Join(strings.Fields(strings.TrimPrefix(cmp.Or(cell.Date, cell.Text), "'")), " ")
+	text := cmp.Or(cell.Date, cell.Text)
+	text = collapseWhitespace(strings.TrimPrefix(text, "'"))
 	if placeholderPattern.MatchString(text) {
 		return dateCell{}
 	}
@@ -74,22 +81,37 @@ func newDateCell(cell spreadsheet.Cell) dateCell {
 	if m == nil {
 		return d
 	}
-	parts, isShortYear := []string{m[2], m[4], m[5]}, len(m[5]) == 2
-	hasMonthName := strings.ContainsFunc(m[2]+m[4], unicode.IsLetter)
+	weekday := m[1]
+	separator := m[3]
+	parts := []string{m[2], m[4], m[5]}
+	clock := m[6]
+
+	hasMonthName := strings.ContainsFunc(parts[0]+parts[1], unicode.IsLetter)
+	isShortYear := len(parts[2]) == 2
 	if hasMonthName && !isShortYear {
-		return d
+		return d // 3 Apr 2027 has one meaning, unlike 03-Apr-27.
 	}
-	if d.style, d.readings = "1"+m[3]+"1", map[DateOrder]string{}; hasMonthName {
-		d.style = "1" + m[3] + "Jan"
+	d.style = "1" + separator + "1"
+	if hasMonthName {
+		d.style = "1" + separator + "Jan"
 	}
+	d.readings = map[DateOrder]string{}
 	for _, order := range dateOrders {
 		pick := func(letter string) string { return parts[strings.Index(string(order), letter)] }
 		if day, ok := formatDay(pick("Y"), pick("M"), pick("D")); ok {
-			d.readings[order] = m[1] + day + m[6]
+			d.readings[order] = weekday + day + clock
 		}
 	}
 	return d
 }
+
+// isOrderDependent reports whether a cell is written like 03/04/27, which can be read only in a given order.
+func (d dateCell) isOrderDependent() bool { return d.style != "" }
+
+// hasMonthName reports whether an order-dependent cell is written like 03-Apr-27.
+func (d dateCell) hasMonthName() bool { return strings.HasSuffix(d.style, "Jan") }
+
+func (d dateCell) hasTimeOfDay() bool { return strings.Contains(d.text, ":") }
 
 // isDate reports whether a cell is a date in any order of day, month and year.
 func isDate(cell spreadsheet.Cell) bool {
@@ -105,17 +127,26 @@ func isPlainNumber(cell spreadsheet.Cell) bool {
 
 // isUsable reports whether a cell is meant as a date, even if an ambiguous or impossible one.
 func (d dateCell) isUsable() bool {
+	if d.isOrderDependent() {
+		return true
+	}
+	if d.text == "" {
+		return false
+	}
 	_, err := parseDue(d.text, time.UTC, 0)
-	return d.style != "" || (d.text != "" && !errors.Is(err, errNumber) && !errors.Is(err, errNotADate))
+	return !errors.Is(err, errNumber) && !errors.Is(err, errNotADate)
 }
 
-// findOrders returns the orders in which a cell is on the day of a time that starts with 2006-01-02. It returns all of them for a cell
-// that has only this meaning.
+// findOrders returns the orders in which a cell gives the day of a local time: DMY for 03/04/2027 and "2027-04-03 09:00:00". A
+// cell with one meaning gives all orders or none.
 func (d dateCell) findOrders(local string) []DateOrder {
-	return slices.DeleteFunc(slices.Clone(dateOrders), func(order DateOrder) bool {
-		day, ok := d.readDay(order)
-		return !ok || !strings.HasPrefix(local, day)
-	})
+	var orders []DateOrder
+	for _, order := range dateOrders {
+		if day, ok := d.readDay(order); ok && strings.HasPrefix(local, day) {
+			orders = append(orders, order)
+		}
+	}
+	return orders
 }
 
 // listDays returns the distinct days that a cell can mean.
@@ -132,7 +163,7 @@ func (d dateCell) listDays() []string {
 // readDay returns the day of a cell as 2006-01-02, if it is a date in an order.
 func (d dateCell) readDay(order DateOrder) (day string, ok bool) {
 	text := d.text
-	if d.style != "" {
+	if d.isOrderDependent() {
 		text = d.readings[order]
 	}
 	at, err := parseDue(text, time.UTC, 0)
@@ -180,24 +211,29 @@ func newDateColumn(cells []dateCell, chosen DateOrder, now time.Time) *dateColum
 	// A deadline that passed this long ago is implausible.
 	const staleYears = 5
 	c := &dateColumn{chosen: chosen, chosenBy: "--date-format " + string(chosen), orders: map[string][]DateOrder{}}
+	// stale marks, for each style, the orders that give such a deadline.
 	stale := map[string]map[DateOrder]bool{}
 	for _, cell := range cells {
 		if len(cell.readings) == 0 {
 			continue
 		}
-		if stale[cell.style] == nil {
-			c.orders[cell.style], stale[cell.style] = slices.Clone(dateOrders), map[DateOrder]bool{}
+		if _, isSeen := c.orders[cell.style]; !isSeen {
+			c.orders[cell.style] = slices.Clone(dateOrders)
+			stale[cell.style] = map[DateOrder]bool{}
 		}
 		c.orders[cell.style] = slices.DeleteFunc(c.orders[cell.style], func(o DateOrder) bool { return cell.readings[o] == "" })
 		for order, text := range cell.readings {
 			at, _, err := datetime.Parse(text, time.UTC)
-			stale[cell.style][order] = stale[cell.style][order] || (err == nil && at.Year() < now.Year()-staleYears)
+			if err == nil && at.Year() < now.Year()-staleYears {
+				stale[cell.style][order] = true
+			}
 		}
 	}
-	// Every day of a month is also a two-digit year, so no date can disprove that the year comes first. It is ruled out if it
-	// gives an implausible date and another order gives none.
+	// Every day of a month is also a two-digit year: 13/04/27 can be 2013-04-27. So no date can disprove that the year comes
+	// first. That order is ruled out if it gives an implausible date and another order gives none.
 	for style, orders := range c.orders {
-		if stale[style][YearFirst] && slices.ContainsFunc(orders, func(o DateOrder) bool { return !stale[style][o] }) {
+		hasPlausibleOrder := slices.ContainsFunc(orders, func(o DateOrder) bool { return !stale[style][o] })
+		if stale[style][YearFirst] && hasPlausibleOrder {
 			c.orders[style] = slices.DeleteFunc(orders, func(o DateOrder) bool { return o == YearFirst })
 		}
 	}
@@ -207,29 +243,36 @@ func newDateColumn(cells []dateCell, chosen DateOrder, now time.Time) *dateColum
 // resolve returns a date in a form that has one meaning, and the order in which it was read if that is certain. own is the order in
 // which an earlier run read the cell's row, if any.
 func (c *dateColumn) resolve(cell dateCell, own DateOrder) (string, DateOrder, error) {
-	switch order := cmp.Or(c.chosen, own, c.earlier[cell.style]); {
-	case cell.style == "":
-		return cell.text, "", nil
-	case len(cell.readings) == 0:
-		return "", "", errors.New("no such date exists; check the day and the month")
-	case cell.readings[order] != "":
-		return cell.readings[order], order, nil
-	case c.chosen != "":
-		return "", "", fmt.Errorf("the date does not fit %s", c.chosenBy)
-	case order != "":
-		return "", "", fmt.Errorf("the date does not fit %s, the order of an earlier run; fix the cell, or use --date-format if all dates "+
-			"have another order", order)
+	if !cell.isOrderDependent() {
+		return cell.text, unknownOrder, nil
 	}
+	if len(cell.readings) == 0 {
+		return "", unknownOrder, errors.New("no such date exists; check the day and the month")
+	}
+	if order := cmp.Or(c.chosen, own, c.earlier[cell.style]); order != unknownOrder {
+		if text := cell.readings[order]; text != "" {
+			return text, order, nil
+		}
+		if c.chosen != unknownOrder {
+			return "", unknownOrder, fmt.Errorf("the date does not fit %s", c.chosenBy)
+		}
+		return "", unknownOrder, fmt.Errorf("the date does not fit %s, the order of an earlier run; fix the cell, or use "+
+			"--date-format if all dates have another order", order)
+	}
+
+	// Neither the user nor an earlier run gives an order, so the other dates of the column must decide.
 	orders := c.listPossibleOrders(cell.style)
 	texts, choices := cell.listReadings(orders)
 	if len(texts) > 1 {
-		return "", "", fmt.Errorf("the date is ambiguous; use --date-format %s", strings.Join(choices, " or "))
+		return "", unknownOrder, fmt.Errorf("the date is ambiguous; use --date-format %s", strings.Join(choices, " or "))
 	}
-	if all, _ := cell.listReadings(dateOrders); len(all) > 1 && !slices.Contains(c.inferred, orders[0]) {
+	allTexts, _ := cell.listReadings(dateOrders)
+	isDecidedByOtherRows := len(allTexts) > 1
+	if isDecidedByOtherRows && !slices.Contains(c.inferred, orders[0]) {
 		c.inferred = append(c.inferred, orders[0])
 	}
 	if len(orders) > 1 {
-		return texts[0], "", nil
+		return texts[0], unknownOrder, nil // A date such as 04/04/2027 is certain, but its order is not.
 	}
 	return texts[0], orders[0], nil
 }
@@ -246,7 +289,8 @@ func (c *dateColumn) listPossibleOrders(style string) []DateOrder {
 func (d dateCell) listReadings(orders []DateOrder) (texts, choices []string) {
 	for _, order := range orders {
 		if text := d.readings[order]; text != "" && !slices.Contains(texts, text) {
-			texts, choices = append(texts, text), append(choices, fmt.Sprintf("%s for %s", order, spreadsheet.Quote(text)))
+			texts = append(texts, text)
+			choices = append(choices, fmt.Sprintf("%s for %s", order, spreadsheet.Quote(text)))
 		}
 	}
 	return texts, choices
@@ -261,13 +305,15 @@ var (
 // each run would move it.
 func parseDue(text string, zone *time.Location, timeOfDay time.Duration) (time.Time, error) {
 	at, _, err := datetime.Parse(text, zone)
-	switch {
-	case numberPattern.MatchString(text):
+	if numberPattern.MatchString(text) {
 		return at, errNumber
-	case errors.Is(err, datetime.ErrFormat):
+	}
+	if errors.Is(err, datetime.ErrFormat) {
 		return at, errNotADate
-	case err != nil:
+	}
+	if err != nil {
 		return at, err
 	}
+	// Parse has shown that the date is not relative. ParseFrom also applies timeOfDay.
 	return datetime.ParseFrom(text, at.In(zone), timeOfDay)
 }

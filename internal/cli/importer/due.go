@@ -8,7 +8,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -28,29 +27,36 @@ type parsedDate struct {
 	local string
 	// order is the order in which the cell was read, if it is certain.
 	order DateOrder
+	// isDay is set if the cell has no time of day.
 	isDay bool
 }
 
 // prepareDates decides how the dates of each column are read.
-func (p *parser) prepareDates() (err error) {
-	var dates []dateCell
+func (p *parser) prepareDates() error {
+	var dueCells []dateCell
 	for i := range p.Entries {
-		dates = append(dates, p.Entries[i].date)
+		dueCells = append(dueCells, p.Entries[i].date)
 	}
-	if p.dates, err = p.newDateColumn(FieldDue, dates); err != nil {
+	due, err := p.newDateColumn(FieldDue, dueCells)
+	if err != nil {
 		return err
 	}
-	p.dates.earlier, p.doneDates = p.findEarlierOrders(), map[Field]*dateColumn{}
+	due.earlier = p.findEarlierOrders()
+	p.dates = due
+
+	p.doneDates = map[Field]*dateColumn{}
 	for _, field := range []Field{FieldStatus, FieldCompletedAt} {
-		cells := slices.Clone(dates)
+		// The due dates help to decide the order of the dates of completion, but not the other way round.
+		cells := slices.Clone(dueCells)
 		for i := range p.Entries {
-			cells = append(cells, newDateCell(p.columns.readCell(p.Entries[i].cells, field)))
+			cell := p.columns.readCell(p.Entries[i].cells, field)
+			cells = append(cells, newDateCell(cell))
 		}
 		c, _ := p.newDateColumn(field, cells) // Only the due column has errors.
-		c.chosen = cmp.Or(c.chosen, p.dates.chosen)
-		c.zone = cmp.Or(c.zone, p.dates.zone)
+		c.chosen = cmp.Or(c.chosen, due.chosen)
+		c.zone = cmp.Or(c.zone, due.zone)
 		// If this column contradicts the order of the due dates, the first run did not use that order for it either.
-		c.earlier = maps.Clone(p.dates.earlier)
+		c.earlier = maps.Clone(due.earlier)
 		maps.DeleteFunc(c.earlier, func(style string, order DateOrder) bool { return !slices.Contains(c.orders[style], order) })
 		p.doneDates[field] = c
 	}
@@ -60,18 +66,20 @@ func (p *parser) prepareDates() (err error) {
 // findEarlierOrders returns the order in which most dates of each style were read before. The records of the rows' items decide, or
 // else those of the items without a row, or else the dates themselves.
 func (p *parser) findEarlierOrders() map[string]DateOrder {
-	recorded, removed, inferred := orderVotes{}, orderVotes{}, orderVotes{}
+	recorded := orderVotes{}
+	inferred := orderVotes{}
 	for i := range p.Entries {
 		e := &p.Entries[i]
 		recorded.add(e.last.DateStyle, e.last.DateOrder)
 		inferred.add(e.date.style, e.last.inferOrder(e.date))
 	}
+	removed := orderVotes{}
 	for _, item := range p.missing {
 		last := readRecord(item)
 		removed.add(last.DateStyle, last.DateOrder)
 	}
 	orders := map[string]DateOrder{}
-	for _, votes := range []orderVotes{inferred, removed, recorded} {
+	for _, votes := range []orderVotes{inferred, removed, recorded} { // A later source overwrites an earlier one.
 		for style, counts := range votes {
 			orders[style] = slices.MaxFunc(dateOrders, func(a, b DateOrder) int { return counts[a] - counts[b] })
 		}
@@ -83,7 +91,7 @@ func (p *parser) findEarlierOrders() map[string]DateOrder {
 type orderVotes map[string]map[DateOrder]int
 
 func (v orderVotes) add(style string, order DateOrder) {
-	if order == "" {
+	if order == unknownOrder {
 		return
 	}
 	if v[style] == nil {
@@ -111,10 +119,14 @@ func (p *parser) setDue(e *Entry, cell spreadsheet.Cell) error {
 	if years := due.at.Year() - p.Now.Year(); years < -maxYearsAgo || years > maxYearsAhead {
 		p.warn(e.Row, "a date such as %s is decades away; check its year", due.at.Format(time.DateOnly))
 	}
-	e.Item.Spec.DueTime, e.localDue, e.dateOrder, e.filled = due.at, due.local, due.order, append(e.filled, FieldDue)
+	e.Item.Spec.DueTime = due.at
+	e.localDue = due.local
+	e.dateOrder = due.order
+	e.filled = append(e.filled, FieldDue)
 	return nil
 }
 
+// parseDate reads a cell of a column. own takes precedence over the column's order, unless the user has chosen that.
 func (p *parser) parseDate(column *dateColumn, date dateCell, own DateOrder) (parsedDate, error) {
 	text, order, err := column.resolve(date, own)
 	if err != nil {
@@ -140,15 +152,19 @@ func (p *parser) parseDate(column *dateColumn, date dateCell, own DateOrder) (pa
 		day:   datetime.StartOfDay(at, at.Location()),
 		local: text,
 		order: order,
-		isDay: !strings.Contains(date.text, ":"),
+		isDay: !date.hasTimeOfDay(),
 	}, nil
 }
 
 // swapDayAndMonth returns the day of a local time with the day as the month, or "" if that gives the same or an invalid date.
 func swapDayAndMonth(local string) string {
 	at, err := time.Parse(time.DateTime, local)
-	if err != nil || at.Day() == int(at.Month()) || at.Day() > monthsPerYear {
+	if err != nil {
 		return ""
 	}
-	return time.Date(at.Year(), time.Month(at.Day()), int(at.Month()), 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
+	year, month, day := at.Date()
+	if day == int(month) || day > monthsPerYear {
+		return ""
+	}
+	return time.Date(year, time.Month(day), int(month), 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
 }

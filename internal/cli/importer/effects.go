@@ -57,27 +57,32 @@ var checks = []struct {
 	},
 	{
 		func(c *Change) bool {
-			return lifecycle.IsActive(c.After) && !lifecycle.IsActive(c.Entry.Item) && !c.IsRenewal()
+			isRowFinished := !lifecycle.IsActive(c.Entry.Item)
+			return isRowFinished && lifecycle.IsActive(c.After) && !c.IsRenewal()
 		},
 		"finished in the file, but the item is active because it was reopened or has a later due time; update the status, or " +
 			"complete the item",
 	},
 	{
 		func(c *Change) bool {
-			return (c.isMoved() || c.isRetitled()) && !lifecycle.IsActive(c.After) && lifecycle.IsActive(c.Entry.Item)
+			isRowChanged := c.isMoved() || c.isRetitled()
+			isOnlyItemFinished := !lifecycle.IsActive(c.After) && lifecycle.IsActive(c.Entry.Item)
+			return isRowChanged && isOnlyItemFinished
 		},
 		`the item stays completed or cancelled, so the changed row sends no notification; use "reopen" if it is still needed`,
 	},
 	{
 		func(c *Change) bool {
 			isDone := c.Entry.Item.Spec.State == v1alpha1.StateCompleted && !lifecycle.IsActive(c.After)
-			return isDone && (c.IsFinishing() || c.isMoved()) && isLater(c.After.CurrentDueTime(), &c.now)
+			isNewInThisRun := c.IsFinishing() || c.isMoved()
+			return isDone && isNewInThisRun && isLater(c.After.CurrentDueTime(), &c.now)
 		},
 		`done, but not due yet, so no notification is sent for that date; if it is the next deadline, clear the status or use "reopen"`,
 	},
 	{
 		func(c *Change) bool {
-			return c.Entry.isStatusDoubtful && c.After.Wanted() == v1alpha1.StateCompleted && !isCompletedByUser(c.After)
+			isCompletedByImport := c.After.Wanted() == v1alpha1.StateCompleted && !isCompletedByUser(c.After)
+			return c.Entry.isStatusDoubtful && isCompletedByImport
 		},
 		`done, although the date in the status column may belong to an earlier deadline; if it does, clear the cell or use "reopen"`,
 	},
@@ -90,14 +95,19 @@ var checks = []struct {
 	},
 	{
 		func(c *Change) bool {
-			return c.IsFinishing() && c.After.Wanted() == v1alpha1.StateCompleted && lifecycle.HasRenewalInterval(c.After)
+			isCompleting := c.IsFinishing() && c.After.Wanted() == v1alpha1.StateCompleted
+			return isCompleting && lifecycle.HasRenewalInterval(c.After)
 		},
 		"done, so the item is not renewed although it has a renewal interval; enter its next due date in the file",
 	},
 	{
 		func(c *Change) bool {
+			if !c.isMoved() || !lifecycle.IsActive(c.After) {
+				return false
+			}
 			until := c.After.Spec.SnoozedUntil
-			return c.isMoved() && lifecycle.IsActive(c.After) && isLater(until, c.After.CurrentDueTime()) && isLater(until, &c.now)
+			isSnoozed := isLater(until, &c.now)
+			return isSnoozed && isLater(until, c.After.CurrentDueTime())
 		},
 		`the item is snoozed past its new due time, so its notifications wait until the snooze ends; use "reopen" to end it`,
 	},
@@ -110,8 +120,8 @@ var checks = []struct {
 	},
 	{
 		func(c *Change) bool { return c.isMoved() && c.isRetitled() },
-		"both the title and the date change, so the item's previous deadline is no longer tracked; if this is another task, give it a new " +
-			"ID, or use --import-name for another list",
+		"both the title and the date change, so the item's previous deadline is no longer tracked; if this is another task, " +
+			"give it a new ID, or use --import-name for another list",
 	},
 }
 
@@ -119,6 +129,7 @@ func (c *Change) isRetitled() bool {
 	return c.Before != nil && !strings.EqualFold(c.Before.Spec.Title, c.After.Spec.Title)
 }
 
+// isMoved reports whether a change gives an existing item another due time.
 func (c *Change) isMoved() bool {
 	return c.Before != nil && !c.Before.CurrentDueTime().Equal(c.After.CurrentDueTime())
 }
@@ -135,8 +146,11 @@ func (c *Change) IsReopening() bool {
 
 // IsRenewal reports whether a row is done, but its item is active because the change moves it to a later due time.
 func (c *Change) IsRenewal() bool {
-	isDone := c.Entry.Item.Spec.State == v1alpha1.StateCompleted
-	return isDone && c.Before != nil && isLater(c.After.CurrentDueTime(), c.Before.CurrentDueTime()) && lifecycle.IsActive(c.After)
+	if c.Entry.Item.Spec.State != v1alpha1.StateCompleted || c.Before == nil {
+		return false
+	}
+	isMovedLater := isLater(c.After.CurrentDueTime(), c.Before.CurrentDueTime())
+	return isMovedLater && lifecycle.IsActive(c.After)
 }
 
 func isScheduled(item *v1alpha1.WorkItem) bool {
@@ -147,9 +161,10 @@ func isScheduled(item *v1alpha1.WorkItem) bool {
 func (p *Plan) ListWarnings() []string {
 	warnings := slices.Clone(p.renameWarnings)
 	for i := range p.Changes {
-		if warning := lifecycle.CheckItemReminders(p.Changes[i].After, p.Changes[i].now.Time); warning != nil {
+		change := &p.Changes[i]
+		if warning := lifecycle.CheckItemReminders(change.After, change.now.Time); warning != nil {
 			warnings = append(warnings, warning.String())
-			break
+			break // One warning is enough, because a flag sets the reminders of all rows.
 		}
 	}
 	for _, check := range checks {

@@ -26,7 +26,12 @@ type itemField struct {
 	set func(to, from *v1alpha1.WorkItem)
 }
 
-const titleName, dueTimeName, stateName = "title", "dueTime", "state"
+// The names of the fields that have rules of their own.
+const (
+	titleName   = "title"
+	dueTimeName = "dueTime"
+	stateName   = "state"
+)
 
 // specFields is applied in order. The state comes last, because it depends on the due time.
 var specFields = []itemField{
@@ -62,9 +67,11 @@ func listFields(item *v1alpha1.WorkItem) []itemField {
 	return fields
 }
 
+// newSpecField describes the field of the spec whose address locate returns.
 func newSpecField[T any](name string, column Field, locate func(*v1alpha1.WorkItemSpec) *T, format func(T) string) itemField {
 	return itemField{
-		name: name, column: column,
+		name:   name,
+		column: column,
 		format: func(item *v1alpha1.WorkItem) string { return format(*locate(&item.Spec)) },
 		set:    func(to, from *v1alpha1.WorkItem) { *locate(&to.Spec) = *locate(&from.Spec) },
 	}
@@ -74,6 +81,7 @@ func newTextField[T ~string](name string, column Field, locate func(*v1alpha1.Wo
 	return newSpecField(name, column, locate, func(value T) string { return string(value) })
 }
 
+// formatEach joins values with commas. It drops the "=" of a pair that lacks one side, such as a link without a title.
 func formatEach[T any](values []T, format func(T) string) string {
 	texts := make([]string, len(values))
 	for i, value := range values {

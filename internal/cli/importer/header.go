@@ -27,19 +27,25 @@ var (
 
 const layoutPart = `d+|m+|y+|t+|j+|a+|g+|r+`
 
-// findHeaderOrder returns the order that a header such as "Due (dd/mm/yyyy)" states, or "".
+// findHeaderOrder returns the order that a header such as "Due (dd/mm/yyyy)" states, or unknownOrder.
 func findHeaderOrder(header string) DateOrder {
 	header = layoutSpellings.Replace(strings.ToLower(header))
 	m := layoutPattern.FindStringSubmatch(header)
-	switch {
-	case m == nil:
+	if m == nil {
 		order, _ := ParseDateOrder(orderPattern.FindString(header)) // The pattern matches only valid orders.
 		return order
-	case m[1][0] == 'm':
+	}
+	parts := m[1:]
+	if parts[0][0] == 'm' {
 		return MonthFirst
-	case m[2][0] != 'm':
-		return ""
-	case len(m[1]) == len("yyyy") || m[1][0] == 'y' || strings.ContainsAny(m[3], "dt"):
+	}
+	if parts[1][0] != 'm' {
+		return unknownOrder // No order in use ends with the month.
+	}
+	// The first letter alone does not decide: j is the day in jj/mm/aaaa, but the year in JJJJ-MM-TT and JJ.MM.TT.
+	startsWithYear := len(parts[0]) == len("yyyy") || parts[0][0] == 'y'
+	endsWithDay := strings.ContainsAny(parts[2], "dt")
+	if startsWithYear || endsWithDay {
 		return YearFirst
 	}
 	return DayFirst
@@ -68,11 +74,14 @@ func findHeaderZone(header string, local *time.Location, year int) (zone *time.L
 		}
 	}
 	for _, pattern := range []*regexp.Regexp{zoneWordPattern, trailingZonePattern} {
-		if m := pattern.FindStringSubmatch(header); m != nil {
-			name = strings.ToUpper(strings.ReplaceAll(cmp.Or(m[1:]...), " ", ""))
-			if zone, err := datetime.ParseZone(name, local, year); err == nil {
-				return zone, name
-			}
+		m := pattern.FindStringSubmatch(header)
+		if m == nil {
+			continue
+		}
+		word := cmp.Or(m[1:]...) // Each alternative of a pattern has its own group.
+		name = strings.ToUpper(strings.ReplaceAll(word, " ", ""))
+		if zone, err := datetime.ParseZone(name, local, year); err == nil {
+			return zone, name
 		}
 	}
 	return nil, ""
@@ -80,26 +89,35 @@ func findHeaderZone(header string, local *time.Location, year int) (zone *time.L
 
 // hasUnknownRemark reports whether a header has a remark that may be a time zone, such as "(Pacific)" or "(IST)".
 func hasUnknownRemark(header string) bool {
-	return letterPattern.MatchString(knownHintPattern.ReplaceAllString(headerRemark.FindString(header), ""))
+	remark := headerRemark.FindString(header)
+	unknown := knownHintPattern.ReplaceAllString(remark, "")
+	return letterPattern.MatchString(unknown)
 }
 
 // newDateColumn applies a column's header and the flags. The header takes precedence, because it describes this column.
 func (p *parser) newDateColumn(field Field, cells []dateCell) (*dateColumn, error) {
 	header := p.columns.readHeader(field)
 	c := newDateColumn(cells, p.DateOrder, p.Now)
-	if order := findHeaderOrder(header); order != "" {
-		if p.DateOrder != "" && p.DateOrder != order && field == FieldDue {
-			return nil, fmt.Errorf("the header %s contradicts --date-format %s; fix the header or omit the flag", spreadsheet.Quote(header), p.DateOrder)
+	if order := findHeaderOrder(header); order != unknownOrder {
+		contradictsFlag := p.DateOrder != unknownOrder && p.DateOrder != order
+		if contradictsFlag && field == FieldDue {
+			return nil, fmt.Errorf("the header %s contradicts --date-format %s; fix the header or omit the flag",
+				spreadsheet.Quote(header), p.DateOrder)
 		}
-		c.chosen, c.chosenBy = order, "the header; fix the cell, or write the year first"
+		c.chosen = order
+		c.chosenBy = "the header; fix the cell, or write the year first"
 	}
-	var name string
-	if c.zone, name = findHeaderZone(header, p.Zone, p.Now.Year()); field != FieldDue {
+	zone, zoneName := findHeaderZone(header, p.Zone, p.Now.Year())
+	c.zone = zone
+	if field != FieldDue {
 		return c, nil
 	}
-	p.HeaderZone = name
+	p.HeaderZone = zoneName
+	if zoneName != "" || !hasUnknownRemark(header) {
+		return c, nil
+	}
 	// A day is the same in most time zones, so only times of day need the warning.
-	if name == "" && hasUnknownRemark(header) && slices.ContainsFunc(cells, func(d dateCell) bool { return strings.Contains(d.text, ":") }) {
+	if slices.ContainsFunc(cells, dateCell.hasTimeOfDay) {
 		p.Warnings = append(p.Warnings, fmt.Sprintf("the remark in the header %s is ignored; if it is a time zone, write UTC or a name "+
 			"such as America/New_York instead", spreadsheet.Quote(header)))
 	}

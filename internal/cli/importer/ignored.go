@@ -37,7 +37,10 @@ func (p *parser) checkZoneColumn(column int) {
 	for i := range p.Entries {
 		e := &p.Entries[i]
 		stated := e.cells.Cell(column).Text
-		if stated == "" || e.localDue == "" || p.isDueSameIn(e, stated) {
+		if stated == "" || e.localDue == "" {
+			continue
+		}
+		if p.isDueSameIn(e, stated) {
 			continue
 		}
 		p.warn(e.Row, "%s is ignored, so the dates are read in %s instead of %s; use --time-zone, or write the zone into each date",
@@ -65,7 +68,8 @@ func (p *parser) checkOutcomeColumn(column int) {
 		outcome := e.cells.Cell(column).Text
 		firstWord, _, _ := strings.Cut(outcome, " ") // As in "Completed on time".
 		state, _ := parseStatus(spreadsheet.Cell{Text: firstWord}, "")
-		if state == "" || e.Item.Spec.State != "" {
+		isOnlyOutcomeFinished := state != notFinished && e.Item.Spec.State == notFinished
+		if !isOnlyOutcomeFinished {
 			continue
 		}
 		p.warn(e.Row, "%s is ignored, so a row with an outcome such as %s counts as not finished and notifies; "+

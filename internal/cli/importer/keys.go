@@ -6,7 +6,6 @@ package importer
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
@@ -25,7 +24,8 @@ func (p *parser) setKey(e *Entry, field Field) {
 func hasText(cell spreadsheet.Cell) bool { return cell.Text != "" && cell.Problem == "" }
 
 // replaceUnusableIDs identifies rows by their name or title if an optional ID column has empty or repeated cells. Such a column is
-// probably a reference, like the ticket of a renewal, so it is ignored unless existing items use its IDs or the titles are not unique.
+// probably a reference, like the ticket of a renewal, so all of its IDs are ignored. If existing items use them or the titles are
+// not unique, only the empty and repeated IDs are replaced.
 func (p *parser) replaceUnusableIDs(skipped []Entry) {
 	if !p.columns.isOptional[FieldID] {
 		return
@@ -34,7 +34,8 @@ func (p *parser) replaceUnusableIDs(skipped []Entry) {
 	isColumnIgnored := len(rows) > 0 && p.hasUniqueTitles() && !p.hasItemsWithIDs()
 	for i := range p.Entries {
 		e := &p.Entries[i]
-		if _, isUnusable := slices.BinarySearch(rows, e.Row); isUnusable || isColumnIgnored {
+		_, isUnusable := slices.BinarySearch(rows, e.Row)
+		if isUnusable || isColumnIgnored {
 			p.replaceID(e)
 		}
 	}
@@ -97,7 +98,8 @@ func (p *parser) findRowsWithUnusableIDs() []int {
 
 // deriveTitleKey returns the key of a row without its ID.
 func (p *parser) deriveTitleKey(e *Entry) string {
-	return deriveName(p.columns.readCell(e.cells, p.findTitleField(e)).Text)
+	cell := p.columns.readCell(e.cells, p.findTitleField(e))
+	return deriveName(cell.Text)
 }
 
 func (p *parser) hasUniqueTitles() bool {
@@ -121,22 +123,25 @@ func (p *parser) hasItemsWithIDs() bool {
 		item := &p.Existing[i]
 		key := findKey(item)
 		isOwn := item.Labels[v1alpha1.LabelImport] == p.Name
-		rowWithID := byID[key]
-		// The item is in another import if the file was renamed.
-		if rowWithID != nil && (isOwn || hasTitle(item, p.readTitle(rowWithID))) {
-			return true
+		if row := byID[key]; row != nil {
+			// After the file was renamed, the item belongs to another import, and its title shows that it is the row's.
+			if isOwn || hasTitle(item, p.readTitle(row)) {
+				return true
+			}
 		}
-		rowWithTitle := byTitle[item.Spec.Title]
-		hasFormerID := isOwn && rowWithTitle != nil && key != p.deriveTitleKey(rowWithTitle)
-		if hasFormerID {
-			return true
+		if row := byTitle[item.Spec.Title]; row != nil && isOwn {
+			// A key that the title does not give comes from an ID that the row had before.
+			if key != p.deriveTitleKey(row) {
+				return true
+			}
 		}
 	}
 	return false
 }
 
+// readTitle returns the title that a row gives its item. Rows are matched with items before setField has set it.
 func (p *parser) readTitle(e *Entry) string {
-	return strings.Join(strings.Fields(p.columns.readCell(e.cells, FieldTitle).Text), " ")
+	return collapseWhitespace(p.columns.readCell(e.cells, FieldTitle).Text)
 }
 
 // hasTitle reports whether an item has a title, or had it in the file before a user edited it in the cluster.

@@ -35,8 +35,8 @@ var Fields = []Field{
 	FieldID, FieldName, FieldTitle, FieldDue, FieldAssignee, FieldPriority, FieldDescription, FieldLink, FieldStatus, FieldCompletedAt,
 }
 
-// knownHeaders has the normalized headers of each field. Those of a later group apply only if the table has none of an
-// earlier one.
+// knownHeaders has the normalized headers of each field, in groups. A group is a string of headers with spaces between them. A
+// later group applies only if the table has no header of an earlier one: "title" wins over "task", but "task" and "summary" conflict.
 var knownHeaders = map[Field][]string{
 	FieldID:    {"id", "issuekey", "taskid", "cardid"},
 	FieldName:  {"name"},
@@ -51,15 +51,32 @@ var knownHeaders = map[Field][]string{
 	FieldDescription: {"description", "notes note", "comments comment details remarks", "carddescription"},
 	FieldLink:        {"link links", "runbook", "cardurl"},
 	FieldStatus:      {"status state", "done completed", "duecomplete", "complete", "isdone", "iscompleted", "resolution"},
-	FieldCompletedAt: strings.Fields("completedat completedon completeddate completedtime completeddatetime datecompleted completiondate doneat doneon donedate datedone " +
-		"closedat closedon closeddate dateclosed resolvedat resolvedon resolveddate resolutiondate finishedat finishedon resolved closed finished"),
+	FieldCompletedAt: {
+		"completedat", "completedon", "completeddate", "completedtime", "completeddatetime", "datecompleted", "completiondate",
+		"doneat", "doneon", "donedate", "datedone", "closedat", "closedon", "closeddate", "dateclosed",
+		"resolvedat", "resolvedon", "resolveddate", "resolutiondate", "finishedat", "finishedon", "resolved", "closed", "finished",
+	},
 }
 
 // lastResortHeaders apply after knownHeaders, unless a name column is the title, or the user has chosen or ignored the status column.
 var lastResortHeaders = map[Field][]string{
 	FieldTitle:       {"cardname", "applicationname", "displayname", "user", "cycle"},
-	FieldDue:         {strings.ReplaceAll(strings.Join(knownHeaders[FieldDue], " ")+" ", " ", "utc ")},
+	FieldDue:         {buildUTCHeaders()},
 	FieldCompletedAt: {"completed", "done"},
+}
+
+// buildUTCHeaders returns one group with the known due headers as they are in "Due date UTC".
+func buildUTCHeaders() string {
+	var headers []string
+	for _, header := range listKnownHeaders(FieldDue) {
+		headers = append(headers, header+"utc")
+	}
+	return strings.Join(headers, " ")
+}
+
+// listKnownHeaders returns the headers of all groups of a field.
+func listKnownHeaders(field Field) []string {
+	return strings.Fields(strings.Join(knownHeaders[field], " "))
 }
 
 // optionalHeaders are those that other tools export, and that a file may have for another purpose. Unless the user chooses such a
@@ -102,9 +119,9 @@ func ParseMapping(texts []string) (Mapping, error) {
 	m := Mapping{}
 	for _, text := range texts {
 		name, header, hasHeader := strings.Cut(text, "=")
-		at := slices.IndexFunc(Fields, func(f Field) bool {
-			return slices.Contains(strings.Fields(strings.Join(knownHeaders[f], " ")), normalizeHeader(name))
-		})
+		// Any known header names its field, so deadline=Ablauf is the same as due=Ablauf.
+		name = normalizeHeader(name)
+		at := slices.IndexFunc(Fields, func(f Field) bool { return slices.Contains(listKnownHeaders(f), name) })
 		if !hasHeader || at < 0 {
 			return nil, fmt.Errorf("invalid --column value %q: use FIELD=HEADER, where FIELD is one of %v", text, Fields)
 		}
@@ -116,7 +133,8 @@ func ParseMapping(texts []string) (Mapping, error) {
 // ScoreHeader returns the number of fields that a row has headers for.
 func (m Mapping) ScoreHeader(row spreadsheet.Row) int {
 	found := m.findCandidates(row)
-	if len(found) > 1 && found[FieldDue] == nil && slices.ContainsFunc(row.Cells, isDate) {
+	isDoubtful := len(found) > 1 && found[FieldDue] == nil
+	if isDoubtful && slices.ContainsFunc(row.Cells, isDate) {
 		return 1 // A row of data such as "2027-03-01, User, Closed" does not start a second table.
 	}
 	return len(found)
@@ -124,25 +142,36 @@ func (m Mapping) ScoreHeader(row spreadsheet.Row) int {
 
 // findCandidates returns the columns that match each field.
 func (m Mapping) findCandidates(header spreadsheet.Row) map[Field][]int {
-	found, known := map[Field][]int{}, map[string][]int{}
+	found := map[Field][]int{}
+	// unchosen has the columns that the user did not choose for any field, by header.
+	unchosen := map[string][]int{}
 	for i, cell := range header.Cells {
-		name, isChosen := normalizeHeader(cell.Text), false
+		normalized := normalizeHeader(cell.Text)
+		isChosen := false
 		for field, chosen := range m {
-			isSameName := name != "" && normalizeHeader(chosen) == name
-			if chosen != "" && (chosen == cell.Text || isSameName) {
-				found[field], isChosen = append(found[field], i), true
+			if chosen == "" {
+				continue // The user ignores the field.
+			}
+			// A header without letters or digits, such as "#", matches only as it is written.
+			isSameName := normalized != "" && normalizeHeader(chosen) == normalized
+			if chosen == cell.Text || isSameName {
+				found[field] = append(found[field], i)
+				isChosen = true
 			}
 		}
 		if !isChosen {
-			name = extractHeaderName(cell.Text)
-			known[name] = append(known[name], i)
+			name := extractHeaderName(cell.Text)
+			unchosen[name] = append(unchosen[name], i)
 		}
 	}
 	for _, field := range Fields {
 		if _, isChosen := m[field]; isChosen {
 			continue
 		}
-		if matches := findKnownColumns(m.listHeaders(field, found[FieldName] != nil), known); matches != nil {
+		hasName := found[FieldName] != nil
+		groups := m.listHeaders(field, hasName)
+		matches := takeKnownColumns(groups, unchosen)
+		if matches != nil {
 			found[field] = matches
 		}
 	}
@@ -151,15 +180,17 @@ func (m Mapping) findCandidates(header spreadsheet.Row) map[Field][]int {
 
 // listHeaders returns the groups of headers that a field has in a table.
 func (m Mapping) listHeaders(field Field, hasName bool) []string {
-	_, isStatusChosen := m[FieldStatus]
-	if (field == FieldTitle && hasName) || (field == FieldCompletedAt && isStatusChosen) {
-		return knownHeaders[field]
+	if field == FieldTitle && hasName {
+		return knownHeaders[field] // The name is a better title than a column such as "User".
+	}
+	if _, isStatusChosen := m[FieldStatus]; field == FieldCompletedAt && isStatusChosen {
+		return knownHeaders[field] // With --column status=, a column "Done" must not finish rows as a date of completion.
 	}
 	return slices.Concat(knownHeaders[field], lastResortHeaders[field])
 }
 
-// findKnownColumns returns the columns of the first group of headers that has any, and removes them from byHeader.
-func findKnownColumns(groups []string, byHeader map[string][]int) (matches []int) {
+// takeKnownColumns returns the columns of the first group of headers that has any, and removes them from byHeader.
+func takeKnownColumns(groups []string, byHeader map[string][]int) (matches []int) {
 	for _, group := range groups {
 		for name := range strings.FieldsSeq(group) {
 			matches = append(matches, byHeader[name]...)

@@ -20,8 +20,11 @@ func ParseRenames(texts []string) (map[string]string, error) {
 	renames := map[string]string{}
 	for _, text := range texts {
 		item, row, _ := strings.Cut(text, "=")
-		if item, row = strings.TrimSpace(item), strings.TrimSpace(row); item == "" || row == "" {
-			return nil, fmt.Errorf("invalid --rename value %q: use ITEM=NEW, with the name of the item and the new title or ID of its row", text)
+		item = strings.TrimSpace(item)
+		row = strings.TrimSpace(row)
+		if item == "" || row == "" {
+			return nil, fmt.Errorf("invalid --rename value %q: use ITEM=NEW, with the name of the item and the new title or ID of "+
+				"its row", text)
 		}
 		renames[deriveName(item)] = deriveName(row)
 	}
@@ -37,24 +40,32 @@ type matcher struct {
 	// unclaimed has the import's items that have no row yet, and foreign those of other imports, by key.
 	unclaimed map[string]*v1alpha1.WorkItem
 	foreign   map[string][]*v1alpha1.WorkItem
-	rowKeys   map[string]bool
+	// rowKeys has the keys of all rows, and the names that chooseName has generated.
+	rowKeys map[string]bool
 }
 
 // matchItems names the items of the entries, and finds those without a row. skipped has the rows that are not imported, whose
 // items stay as they are.
 func (p *parser) matchItems(skipped []Entry) error {
 	m := matcher{
-		parser: p, byName: map[string]*v1alpha1.WorkItem{}, unclaimed: map[string]*v1alpha1.WorkItem{},
-		foreign: map[string][]*v1alpha1.WorkItem{}, rowKeys: map[string]bool{},
+		parser:    p,
+		byName:    map[string]*v1alpha1.WorkItem{},
+		unclaimed: map[string]*v1alpha1.WorkItem{},
+		foreign:   map[string][]*v1alpha1.WorkItem{},
+		rowKeys:   map[string]bool{},
 	}
 	for i := range p.Existing {
 		item := &p.Existing[i]
-		switch m.byName[item.Name] = item; item.Labels[v1alpha1.LabelImport] {
-		case "":
-		case p.Name:
-			m.unclaimed[findKey(item)] = item
-		default:
-			m.foreign[findKey(item)] = append(m.foreign[findKey(item)], item)
+		m.byName[item.Name] = item
+		owner := item.Labels[v1alpha1.LabelImport]
+		if owner == "" {
+			continue
+		}
+		key := findKey(item)
+		if owner == p.Name {
+			m.unclaimed[key] = item
+		} else {
+			m.foreign[key] = append(m.foreign[key], item)
 		}
 	}
 	for i := range p.Entries {
@@ -65,6 +76,7 @@ func (p *parser) matchItems(skipped []Entry) error {
 			return fmt.Errorf("--rename %s=%s: %w", name, p.Renames[name], err)
 		}
 	}
+	// Each step sees only the items that the earlier ones have left.
 	m.claimCopies(p.Entries)
 	m.claimByKey(p.Entries)
 	m.claimByKey(skipped)
@@ -73,7 +85,7 @@ func (p *parser) matchItems(skipped []Entry) error {
 	m.carryOver(p.Entries)
 	m.carryOver(skipped)
 	for i := range p.Entries {
-		if e := &p.Entries[i]; e.Item.Name == "" {
+		if e := &p.Entries[i]; !e.isMatched() {
 			m.nameItem(e)
 		}
 	}
@@ -81,7 +93,11 @@ func (p *parser) matchItems(skipped []Entry) error {
 	return nil
 }
 
+// findKey returns the key of the row from which an item was last imported.
 func findKey(item *v1alpha1.WorkItem) string { return cmp.Or(readRecord(item).Key, item.Name) }
+
+// isMatched reports whether a row has its item. Only the matcher names the item of an entry.
+func (e *Entry) isMatched() bool { return e.Item.Name != "" }
 
 // claim gives a row the unclaimed item with a key, if there is one.
 func (m *matcher) claim(e *Entry, key string) {
@@ -97,7 +113,8 @@ func (m *matcher) claim(e *Entry, key string) {
 	}
 }
 
-// claimByKey leaves out rows without an ID that have the same title, because the first could take the item of the second.
+// claimByKey gives each row the item with its key. It leaves out rows without an ID that have the same title, because the first
+// could take the item of the second.
 func (m *matcher) claimByKey(entries []Entry) {
 	counts := map[string]int{}
 	for i := range entries {
@@ -106,35 +123,47 @@ func (m *matcher) claimByKey(entries []Entry) {
 	for i := range entries {
 		e := &entries[i]
 		isAmbiguous := e.isIDReplaced && counts[e.key] > 1
-		if e.Item.Name == "" && !isAmbiguous {
+		if !e.isMatched() && !isAmbiguous {
 			m.claim(e, e.key)
 		}
 	}
 }
 
+// applyRename gives an item the key of another row. A rename that an earlier run has applied is not an error.
 func (m *matcher) applyRename(name, key string) error {
-	item := cmp.Or(m.unclaimed[name], m.byName[name]) // After an earlier rename, the title no longer gives the name.
-	heir := m.unclaimed[key]
-	switch {
-	case heir != nil && (item == heir || (item == nil && heir.Name != key)):
-		return nil // An earlier run has applied it.
-	case item == nil || item.Labels[v1alpha1.LabelImport] != m.Name:
-		return fmt.Errorf("the import %s has no item %s; check the name", m.Name, name)
-	case !m.rowKeys[key]:
-		return fmt.Errorf("no row has the %s %s; check the spelling", m.columns.findKeyField(), key)
-	case m.rowKeys[findKey(item)]:
-		return fmt.Errorf("the item %s still has its row; delete that row, or omit the flag", name)
-	case heir != nil:
-		return fmt.Errorf("the row already has the item %s; if it is a duplicate, delete it and run the command again", heir.Name)
+	// name can be a key or a name. They differ after a rename: with --rename a=b, the item a gets the key b.
+	item := cmp.Or(m.unclaimed[name], m.byName[name])
+	itemOfRow := m.unclaimed[key]
+	if itemOfRow != nil {
+		if item == itemOfRow {
+			return nil // An earlier run has applied it.
+		}
+		if item == nil && itemOfRow.Name != key {
+			return nil // After a=b and then b=c were applied, the item a has the key c, and b no longer refers to it.
+		}
 	}
-	delete(m.unclaimed, findKey(item))
+	if item == nil || item.Labels[v1alpha1.LabelImport] != m.Name {
+		return fmt.Errorf("the import %s has no item %s; check the name", m.Name, name)
+	}
+	if !m.rowKeys[key] {
+		return fmt.Errorf("no row has the %s %s; check the spelling", m.columns.findKeyField(), key)
+	}
+	formerKey := findKey(item)
+	if m.rowKeys[formerKey] {
+		return fmt.Errorf("the item %s still has its row; delete that row, or omit the flag", name)
+	}
+	if itemOfRow != nil {
+		return fmt.Errorf("the row already has the item %s; if it is a duplicate, delete it and run the command again", itemOfRow.Name)
+	}
+	delete(m.unclaimed, formerKey)
 	m.unclaimed[key] = item
 	return nil
 }
 
 // hasDateOf reports whether a row has the date with which an unclaimed item was last imported.
 func (m *matcher) hasDateOf(e *Entry, key string) bool {
-	return len(e.date.findOrders(readRecord(m.unclaimed[key]).LocalDue)) > 0
+	last := readRecord(m.unclaimed[key])
+	return len(e.date.findOrders(last.LocalDue)) > 0
 }
 
 // listFormerKeys returns the keys that a row may have had before: its ID if that is now repeated, its title before it got an ID,
@@ -162,7 +191,7 @@ func (m *matcher) carryOver(entries []Entry) {
 	heirs := map[string][]*Entry{}
 	for i := range entries {
 		e := &entries[i]
-		if e.Item.Name != "" {
+		if e.isMatched() {
 			continue
 		}
 		for _, key := range m.listFormerKeys(e) {
@@ -189,8 +218,8 @@ func (m *matcher) nameItem(e *Entry) {
 	}
 }
 
-// chooseName returns the name for a row that has no item of this import. It is that of another's item if both seem to be the same
-// task, which NewPlan then rejects or adopts. An ID such as 1 is no evidence of that, because every list has it.
+// chooseName returns the name for a row that has no item of this import. If an item outside the import seems to be the same task,
+// it returns that item's name, and NewPlan then rejects the row or adopts the item.
 func (m *matcher) chooseName(e *Entry) string {
 	hasRowTitle := func(item *v1alpha1.WorkItem) bool { return hasTitle(item, m.readTitle(e)) }
 	if i := slices.IndexFunc(m.foreign[e.key], hasRowTitle); i >= 0 {
@@ -200,10 +229,13 @@ func (m *matcher) chooseName(e *Entry) string {
 	if taken == nil {
 		return e.key
 	}
+	// An ID such as 1 does not show that the task is the same, because every list has it.
 	isSameTask := e.keyField != FieldID || m.ShouldAdopt || hasRowTitle(taken)
-	if isSameTask && taken.Labels[v1alpha1.LabelImport] != m.Name {
+	isOwn := taken.Labels[v1alpha1.LabelImport] == m.Name
+	if isSameTask && !isOwn {
 		return e.key
 	}
+	// Another task has the name, so the new item gets the import's name as a prefix, and a number if that is taken too.
 	name := makeSlug(m.Name + " " + e.key)
 	for n := 2; m.byName[name] != nil || m.rowKeys[name]; n++ {
 		name = makeSlug(m.Name + " " + e.key + " " + strconv.Itoa(n))

@@ -50,17 +50,19 @@ func (m *matcher) claimCopy(e *Entry, keys []string) {
 // titleIndex has the keys of the unclaimed items by the hash of their imported title, and by that together with their due day.
 type titleIndex struct {
 	byTitle map[string][]string
-	byDay   map[[2]string][]string
+	byDay   map[titleAndDay][]string
 }
 
+type titleAndDay struct{ title, day string }
+
 func (m *matcher) indexTitles() titleIndex {
-	index := titleIndex{byTitle: map[string][]string{}, byDay: map[[2]string][]string{}}
+	index := titleIndex{byTitle: map[string][]string{}, byDay: map[titleAndDay][]string{}}
 	for key, item := range m.unclaimed {
 		last := readRecord(item)
 		title := last.Cells[titleName]
-		titleAndDay := [2]string{title, extractDay(last.LocalDue)}
+		both := titleAndDay{title, extractDay(last.LocalDue)}
 		index.byTitle[title] = append(index.byTitle[title], key)
-		index.byDay[titleAndDay] = append(index.byDay[titleAndDay], key)
+		index.byDay[both] = append(index.byDay[both], key)
 	}
 	return index
 }
@@ -71,7 +73,7 @@ func (m *matcher) claimByTitle(entries []Entry) {
 	withDate := func(e *Entry, title string) []string {
 		var keys []string
 		for _, day := range e.date.listDays() {
-			keys = append(keys, index.byDay[[2]string{title, day}]...)
+			keys = append(keys, index.byDay[titleAndDay{title, day}]...)
 		}
 		return keys
 	}
@@ -81,18 +83,21 @@ func (m *matcher) claimByTitle(entries []Entry) {
 		}
 		return nil
 	}
-	all := func(_ *Entry, title string) []string { return index.byTitle[title] }
-	for _, listKeys := range []func(*Entry, string) []string{withDate, withID, all} {
+	withTitleOnly := func(_ *Entry, title string) []string { return index.byTitle[title] }
+	// All rows try one rule before any tries the next, so that the title alone cannot take an item whose date fits another row.
+	for _, listKeys := range []func(*Entry, string) []string{withDate, withID, withTitleOnly} {
 		for i := range entries {
 			e := &entries[i]
-			if e.isIDReplaced && e.Item.Name == "" {
-				m.claimIfUnique(e, listKeys(e, hashText(m.readTitle(e))))
+			if !e.isIDReplaced || e.isMatched() {
+				continue
 			}
+			title := hashText(m.readTitle(e))
+			m.claimIfUnique(e, listKeys(e, title))
 		}
 	}
 }
 
-// claimIfUnique gives a row the item of a key if that is the only one among some that has no row yet.
+// claimIfUnique gives a row an item if exactly one of the keys belongs to an unclaimed item.
 func (m *matcher) claimIfUnique(e *Entry, keys []string) {
 	found := ""
 	for _, key := range keys {
@@ -104,5 +109,7 @@ func (m *matcher) claimIfUnique(e *Entry, keys []string) {
 		}
 		found = key
 	}
-	m.claim(e, found)
+	if found != "" {
+		m.claim(e, found)
+	}
 }

@@ -40,23 +40,24 @@ type record struct {
 	IsMissing bool `json:"missing,omitempty"`
 }
 
-// findOrder returns the order in which an earlier run read a due cell of this style, or "".
+// findOrder returns the order in which an earlier run read a due cell of this style, or unknownOrder.
 func (r *record) findOrder(cell dateCell) DateOrder {
 	if r.DateStyle != cell.style {
-		return ""
+		return unknownOrder
 	}
 	return r.DateOrder
 }
 
-// inferOrder returns the only order in which an ambiguous cell has the recorded date, or "". 3b38408 does not record the order.
+// inferOrder returns the only order in which an ambiguous cell has the recorded date, or unknownOrder. It serves the records
+// that version 3b38408 wrote, which lack DateOrder.
 func (r *record) inferOrder(cell dateCell) DateOrder {
 	if r.LocalDue == "" || len(cell.readings) < 2 {
-		return ""
+		return unknownOrder
 	}
 	if orders := cell.findOrders(r.LocalDue); len(orders) == 1 {
 		return orders[0]
 	}
-	return ""
+	return unknownOrder
 }
 
 func (r *record) isCancelledAsMissing(item *v1alpha1.WorkItem) bool {
@@ -82,15 +83,18 @@ func (r *record) updateFromEntry(e *Entry) {
 	if e.localDue == "" {
 		return
 	}
-	r.LocalDue, r.DateStyle, r.DateOrder = e.localDue, "", e.dateOrder
-	if e.dateOrder != "" {
+	r.LocalDue = e.localDue
+	r.DateOrder = e.dateOrder
+	r.DateStyle = ""
+	if e.dateOrder != unknownOrder {
 		r.DateStyle = e.date.style
 	}
 }
 
 func readRecord(item *v1alpha1.WorkItem) record {
 	var r record
-	if json.Unmarshal([]byte(item.Annotations[v1alpha1.AnnotationLastImported]), &r) != nil {
+	encoded := item.Annotations[v1alpha1.AnnotationLastImported]
+	if err := json.Unmarshal([]byte(encoded), &r); err != nil {
 		r = record{} // Without a record, every value in the file counts as changed.
 	}
 	if r.Cells == nil {
@@ -107,42 +111,47 @@ func readRecord(item *v1alpha1.WorkItem) record {
 func (im *Import) merge(item *v1alpha1.WorkItem, e *Entry) (kept []string) {
 	r := readRecord(item)
 	if item.Labels[v1alpha1.LabelImport] == "" {
-		r = readRecord(&v1alpha1.WorkItem{})
+		// The item is new or adopted. A record that remains after a user removed the label does not count.
+		r = record{Cells: map[string]string{}, Flags: map[string]string{}}
 	}
 	if r.isCancelledAsMissing(item) {
-		item.Spec.State = v1alpha1.StateActive
+		item.Spec.State = v1alpha1.StateActive // Its row has returned.
 	}
 	wanted := e.Item.DeepCopy()
-	// In another time zone, the same cell gives another time. That is no reason to move a deadline unless the user asks for it,
-	// and never a reason to reopen an item or to override a renewal.
-	isZoneChosen := im.IsZoneChosen
-	if im.HeaderZone != "" {
-		isZoneChosen = im.HeaderZone != r.HeaderZone
-	}
-	isZoneApplied := isZoneChosen && lifecycle.IsActive(item) && !item.IsRescheduled()
-	isDueUnchanged := e.localDue == r.LocalDue && !isZoneApplied
+	isDueUnchanged := e.localDue == r.LocalDue && !im.shouldApplyZone(item, &r)
 	r.mergeCompletion(item, e)
 	if im.columns.has(FieldCompletedAt) {
 		r.PlannedDone = e.plannedDone
 	}
 	for _, f := range listFields(wanted) {
-		value, last := f.format(wanted), cmp.Or(r.Cells[f.name], r.Flags[f.name])
-		isEdited := hashText(f.format(item)) != last
-		isUnchanged := hashText(value) == last || (f.name == dueTimeName && isDueUnchanged)
-		switch {
-		case value == "":
+		value := f.format(wanted)
+		lastHash := cmp.Or(r.Cells[f.name], r.Flags[f.name])
+		isEditedInCluster := hashText(f.format(item)) != lastHash
+		if value == "" {
 			// An emptied cell clears its field, except for the deadline. An omitted flag or column changes nothing.
-			if f.name == dueTimeName || !im.columns.canSet(f.column) || r.Cells[f.name] == "" {
+			isCellEmptied := im.columns.canSet(f.column) && r.Cells[f.name] != ""
+			if !isCellEmptied || f.name == dueTimeName {
 				continue
 			}
-			if delete(r.Cells, f.name); !isEdited {
+			delete(r.Cells, f.name)
+			if !isEditedInCluster {
 				f.set(item, wanted)
 			}
-		case !isUnchanged:
-			f.set(item, wanted)
-			r.remember(f.name, hashText(value), slices.Contains(e.filled, f.column))
-		case isEdited:
-			kept = append(kept, f.name)
+			continue
+		}
+		hash := hashText(value)
+		isUnchangedInFile := hash == lastHash || (f.name == dueTimeName && isDueUnchanged)
+		if isUnchangedInFile {
+			if isEditedInCluster {
+				kept = append(kept, f.name)
+			}
+			continue
+		}
+		f.set(item, wanted)
+		if slices.Contains(e.filled, f.column) {
+			r.rememberCell(f.name, hash)
+		} else {
+			r.rememberFlag(f.name, hash)
 		}
 	}
 	r.updateFromEntry(e)
@@ -154,26 +163,45 @@ func (im *Import) merge(item *v1alpha1.WorkItem, e *Entry) (kept []string) {
 	return kept
 }
 
-func (r *record) remember(name, hash string, isFromCell bool) {
-	origin, other := r.Flags, r.Cells
-	if isFromCell {
-		origin, other = other, origin
+// shouldApplyZone reports whether the import's time zone may move an item whose due cell is unchanged. In another time zone, the
+// same cell gives another time. That moves a deadline only if the user asks for it, with --time-zone or a new zone in the header.
+func (im *Import) shouldApplyZone(item *v1alpha1.WorkItem, r *record) bool {
+	if !lifecycle.IsActive(item) || item.IsRescheduled() {
+		return false // A time zone is never a reason to reopen an item or to override a renewal.
 	}
-	origin[name] = hash
-	delete(other, name)
+	if im.HeaderZone != "" {
+		return im.HeaderZone != r.HeaderZone
+	}
+	return im.IsZoneChosen
+}
+
+// rememberCell records that a field's value came from a cell.
+func (r *record) rememberCell(name, hash string) {
+	r.Cells[name] = hash
+	delete(r.Flags, name)
+}
+
+// rememberFlag records that a field's value came from a flag.
+func (r *record) rememberFlag(name, hash string) {
+	r.Flags[name] = hash
+	delete(r.Cells, name)
 }
 
 // FindTimeZone returns the name of the zone that a user chose for most items of an import, or "".
 func FindTimeZone(name string, items []v1alpha1.WorkItem) string {
-	counts, best := map[string]int{}, ""
+	counts := map[string]int{}
+	best := ""
 	for i := range items {
 		if items[i].Labels[v1alpha1.LabelImport] != name {
 			continue
 		}
-		if zone := readRecord(&items[i]).TimeZone; zone != "" {
-			if counts[zone]++; counts[zone] > counts[best] {
-				best = zone
-			}
+		zone := readRecord(&items[i]).TimeZone
+		if zone == "" {
+			continue
+		}
+		counts[zone]++
+		if counts[zone] > counts[best] {
+			best = zone
 		}
 	}
 	return best

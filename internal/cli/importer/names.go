@@ -28,24 +28,33 @@ func deriveName(text string) string {
 // makeSlug converts text to a DNS label. It ends with a hash if it lacks something that can distinguish texts: other scripts,
 // symbols such as the * of a wildcard certificate, or the end of a long text.
 func makeSlug(text string) string {
-	text = strings.ToLower(strings.Join(strings.Fields(text), " "))
+	// Two texts that differ only in this punctuation get the same slug.
+	const punctuation = ` -–—_.,:;/()[]'’‘"“”!?&@`
+	text = strings.ToLower(collapseWhitespace(text))
+	var words strings.Builder
 	isLossy := false
-	slug := strings.Join(strings.Fields(strings.Map(func(r rune) rune {
+	for _, r := range norm.NFD.String(text) {
 		switch {
-		case (r >= 'a' && r <= 'z') || (r >= '0' && r <= '9'):
-			return r
+		case r >= 'a' && r <= 'z', r >= '0' && r <= '9':
+			words.WriteRune(r)
 		case unicode.Is(unicode.Mn, r):
-			return -1
+			// NFD has separated this accent from its letter, so é becomes e.
+		case strings.ContainsRune(punctuation, r):
+			words.WriteByte(' ')
+		default:
+			words.WriteByte(' ')
+			isLossy = true
 		}
-		isLossy = isLossy || !strings.ContainsRune(` -–—_.,:;/()[]'’‘"“”!?&@`, r)
-		return ' '
-	}, norm.NFD.String(text))), "-")
-	if !isLossy && slug != "" && len(slug) <= validation.DNS1123LabelMaxLength {
+	}
+	slug := strings.Join(strings.Fields(words.String()), "-")
+	isValidLabel := slug != "" && len(slug) <= validation.DNS1123LabelMaxLength
+	if isValidLabel && !isLossy {
 		return slug
 	}
 	suffix := "-" + hashText(text)
 	slug = slug[:min(len(slug), validation.DNS1123LabelMaxLength-len(suffix))]
-	return cmp.Or(strings.TrimRight(slug, "-"), "item") + suffix
+	slug = strings.TrimRight(slug, "-")
+	return cmp.Or(slug, "item") + suffix
 }
 
 // hashText returns 48 bits, which makes a collision among the rows of a file negligible.
@@ -60,5 +69,7 @@ var copySuffix = regexp.MustCompile(` ?\(\d+\)$`)
 // DeriveImportName returns the default name of the import of a file. sheet is empty unless the user chose one.
 func DeriveImportName(path, sheet string) string {
 	base := filepath.Base(path)
-	return makeSlug(copySuffix.ReplaceAllString(strings.TrimSuffix(base, filepath.Ext(base)), "") + " " + sheet)
+	name := strings.TrimSuffix(base, filepath.Ext(base))
+	name = copySuffix.ReplaceAllString(name, "")
+	return makeSlug(name + " " + sheet)
 }

@@ -4,7 +4,6 @@
 package importer
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -118,17 +117,27 @@ func Parse(table *spreadsheet.Table, options Options) (*Import, []error) {
 	if errs := validateDefaults(options); len(errs) > 0 {
 		return nil, errs
 	}
-	p := parser{Import: &Import{Options: options, columns: c, Notes: slices.Clone(table.Notes)}, rowOfKey: map[string]int{}}
+	p := parser{
+		Import:   &Import{Options: options, columns: c, Notes: slices.Clone(table.Notes)},
+		rowOfKey: map[string]int{},
+	}
 	skipped := p.selectRows(table.Rows)
 	p.replaceUnusableIDs(skipped)
 	p.describeColumns(table.Rows)
-	switch {
-	case len(p.Entries) == 0 && len(skipped) > 0:
+	if len(p.Entries) == 0 && len(skipped) > 0 {
 		return nil, []error{errors.New("no row has a usable date; check the due column, or choose another with --column due=HEADER")}
-	case len(p.Entries) == 0:
+	}
+	if len(p.Entries) == 0 {
 		return nil, []error{fmt.Errorf("the table has no data below the header in row %d", table.Header.Number)}
 	}
-	if err := cmp.Or(p.checkColumns(table), p.matchItems(skipped), p.prepareDates()); err != nil {
+	if err := p.checkColumns(table); err != nil {
+		return nil, []error{err}
+	}
+	if err := p.matchItems(skipped); err != nil {
+		return nil, []error{err}
+	}
+	// This needs the matched items, whose records have the order of the dates in earlier runs.
+	if err := p.prepareDates(); err != nil {
 		return nil, []error{err}
 	}
 	for i := range p.Entries {
@@ -155,7 +164,8 @@ func Parse(table *spreadsheet.Table, options Options) (*Import, []error) {
 func (p *parser) selectRows(rows []spreadsheet.Row) (skipped []Entry) {
 	var empty []int
 	for _, row := range rows {
-		e := Entry{Row: row.Number, Item: p.Defaults.DeepCopy(), cells: row, date: newDateCell(p.columns.readCell(row, FieldDue))}
+		due := p.columns.readCell(row, FieldDue)
+		e := Entry{Row: row.Number, Item: p.Defaults.DeepCopy(), cells: row, date: newDateCell(due)}
 		p.setKey(&e, p.columns.findKeyField())
 		switch {
 		case p.columns.isBlank(row):
@@ -165,8 +175,8 @@ func (p *parser) selectRows(rows []spreadsheet.Row) (skipped []Entry) {
 			}
 		case p.ShouldSkipUndated && !e.date.isUsable():
 			skipped = append(skipped, e)
-			if cell := p.columns.readCell(row, FieldDue); cell.Problem != "" || strings.ContainsFunc(e.date.text, unicode.IsDigit) {
-				p.warn(row.Number, "skipped, although a cell such as %s may be a mistyped date; check it", spreadsheet.Quote(cell.Text))
+			if due.Problem != "" || strings.ContainsFunc(e.date.text, unicode.IsDigit) {
+				p.warn(row.Number, "skipped, although a cell such as %s may be a mistyped date; check it", spreadsheet.Quote(due.Text))
 			} else {
 				p.warn(row.Number, "skipped because the due cell has no date")
 			}
@@ -182,17 +192,17 @@ func (p *parser) selectRows(rows []spreadsheet.Row) (skipped []Entry) {
 
 func (p *parser) parseRow(e *Entry) {
 	metav1.SetMetaDataLabel(&e.Item.ObjectMeta, v1alpha1.LabelImport, p.Name)
-	row := e.cells
-	key := e.keyField
 	errorsBefore := len(p.errs)
 	for _, field := range p.columns.listUsedFields() {
+		cell := p.columns.readCell(e.cells, field)
+		isRequired := field == e.keyField || field == FieldTitle
 		var err error
-		switch cell := p.columns.readCell(row, field); {
+		switch {
 		case cell.Problem != "" && p.columns.isOptional[field]:
 			p.ignoreCell(e.Row, field, cell.Problem)
 		case cell.Problem != "":
 			err = errors.New(cell.Problem)
-		case cell.Text == "" && (field == key || field == FieldTitle):
+		case cell.Text == "" && isRequired:
 			err = fmt.Errorf("the cell is empty; enter the %s, or delete the row", field)
 		case field == FieldDue:
 			err = p.setDue(e, cell)
@@ -200,7 +210,7 @@ func (p *parser) parseRow(e *Entry) {
 			err = p.setField(e, field, cell)
 		}
 		if err != nil {
-			p.addError(row, field, err)
+			p.addError(e.cells, field, err)
 		}
 	}
 	p.setStatus(e)
@@ -213,12 +223,14 @@ func (p *parser) parseRow(e *Entry) {
 // checkKey rejects a row that gives the same item as an earlier one.
 func (p *parser) checkKey(e *Entry) {
 	first, isDuplicate := p.rowOfKey[e.key]
-	if !isDuplicate || p.columns.readCell(e.cells, e.keyField).Text == "" {
+	isEmpty := p.columns.readCell(e.cells, e.keyField).Text == "" // parseRow has reported that.
+	if !isDuplicate || isEmpty {
 		p.rowOfKey[e.key] = e.Row
 		return
 	}
 	if e.isIDReplaced && p.columns.has(FieldID) {
-		p.addError(e.cells, FieldID, fmt.Errorf("the ID is empty or repeated, and row %d has the same %s; give each row its own ID", first, e.keyField))
+		p.addError(e.cells, FieldID, fmt.Errorf("the ID is empty or repeated, and row %d has the same %s; give each row its own ID",
+			first, e.keyField))
 		return
 	}
 	p.addError(e.cells, e.keyField, fmt.Errorf("row %d gives the same item name, %s; change one of the cells, or identify rows by columns "+
@@ -226,13 +238,14 @@ func (p *parser) checkKey(e *Entry) {
 }
 
 func (p *parser) setField(e *Entry, field Field, cell spreadsheet.Cell) (err error) {
-	spec, text := &e.Item.Spec, cell.Text
+	spec := &e.Item.Spec
+	text := cell.Text
 	e.filled = append(e.filled, field)
 	switch field {
 	case FieldTitle:
-		spec.Title = strings.Join(strings.Fields(text), " ")
+		spec.Title = collapseWhitespace(text)
 	case FieldAssignee:
-		spec.Assignee = strings.Join(strings.Fields(text), " ")
+		spec.Assignee = collapseWhitespace(text)
 		if !isSingleAssignee(text) {
 			p.warn(e.Row, "an item has one assignee, so notifications for an owner such as %s go to the provider's default recipient; "+
 				"enter one name or one plain address", spreadsheet.Quote(text))
@@ -248,6 +261,7 @@ func (p *parser) setField(e *Entry, field Field, cell spreadsheet.Cell) (err err
 			p.warn(e.Row, "an ID such as %s has lost digits, so a later file may give other items; format the column as text", text)
 		}
 	case FieldName, FieldDue, FieldStatus, FieldCompletedAt:
+		// setKey, setDue and setStatus read these.
 	}
 	return err
 }
@@ -255,14 +269,18 @@ func (p *parser) setField(e *Entry, field Field, cell spreadsheet.Cell) (err err
 // addError records an error about a cell.
 func (p *parser) addError(row spreadsheet.Row, field Field, err error) {
 	column := p.columns.findColumn(row, field)
-	where := fmt.Sprintf("%s (%s)", spreadsheet.Position(row.Number, column), spreadsheet.Quote(p.columns.header.Cell(column).Text))
+	header := p.columns.header.Cell(column).Text
+	where := fmt.Sprintf("%s (%s)", spreadsheet.Position(row.Number, column), spreadsheet.Quote(header))
 	if cell := row.Cell(column); cell.Text != "" {
 		where += ": " + spreadsheet.Quote(cell.Text)
 	}
-	// One column can be both the name and the title.
-	if last := len(p.errs) - 1; last < 0 || !strings.HasPrefix(p.errs[last].Error(), where) {
-		p.errs = append(p.errs, fmt.Errorf("%s: %w", where, err))
+	if len(p.errs) > 0 {
+		previous := p.errs[len(p.errs)-1]
+		if strings.HasPrefix(previous.Error(), where) {
+			return // A cell that is both the name and the title gets only one error.
+		}
 	}
+	p.errs = append(p.errs, fmt.Errorf("%s: %w", where, err))
 }
 
 func (p *parser) warn(row int, format string, examples ...any) {
@@ -271,12 +289,15 @@ func (p *parser) warn(row int, format string, examples ...any) {
 
 // ignoreCell reports an unusable cell of an optional column.
 func (p *parser) ignoreCell(row int, field Field, cause string) {
-	p.rowNotes.add(row, "ignored the cell in %s for the field "+string(field)+": %s", p.columns.describe(p.columns.index[field]), cause)
+	// The field is part of the format, so that each field gets its own note.
+	format := "ignored the cell in %s for the field " + string(field) + ": %s"
+	p.rowNotes.add(row, format, p.columns.describe(p.columns.index[field]), cause)
 }
 
 func (p *parser) describeColumns(rows []spreadsheet.Row) {
-	var ignored []string
-	if p.Columns, ignored = p.columns.summarize(rows); len(ignored) > 0 {
+	used, ignored := p.columns.summarize(rows)
+	p.Columns = used
+	if len(ignored) > 0 {
 		p.Notes = append(p.Notes, "ignored "+strings.Join(ignored, ", ")+"; to import a column, use --column FIELD=HEADER")
 	}
 }

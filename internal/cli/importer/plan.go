@@ -67,17 +67,19 @@ func (im *Import) NewPlan() (*Plan, []error) {
 		plan.Changes = append(plan.Changes, change)
 	}
 	if len(errs) > maxErrors {
-		errs = append(errs[:maxErrors], fmt.Errorf("%d more rows name items that this import did not create", len(errs)-maxErrors))
+		omitted := len(errs) - maxErrors
+		errs = append(errs[:maxErrors], fmt.Errorf("%d more rows name items that this import did not create", omitted))
 	}
 	if len(errs) > 0 {
 		return nil, errs
 	}
 	for _, item := range im.missing {
-		switch {
-		case !lifecycle.IsActive(item):
-		case im.ShouldCancelMissing:
+		if !lifecycle.IsActive(item) {
+			continue
+		}
+		if im.ShouldCancelMissing {
 			plan.Cancellations = append(plan.Cancellations, im.planCancellation(item))
-		default:
+		} else {
 			plan.Missing = append(plan.Missing, item.Name)
 		}
 	}
@@ -85,13 +87,16 @@ func (im *Import) NewPlan() (*Plan, []error) {
 	return plan, nil
 }
 
-// planCancellation cancels an item without a row, so that it becomes active again if the row returns.
+// planCancellation cancels an item without a row. It records the reason, so that the item becomes active again if the row returns.
 func (im *Import) planCancellation(item *v1alpha1.WorkItem) Change {
+	// After a conflict, the item is newer than the plan. A user may have finished it, or another import adopted it.
 	if !lifecycle.IsActive(item) || item.Labels[v1alpha1.LabelImport] != im.Name {
 		return Change{Operation: Unchanged, Before: item, After: item}
 	}
-	r, after := readRecord(item), item.DeepCopy()
-	r.IsMissing, after.Spec.State = true, v1alpha1.StateCancelled
+	after := item.DeepCopy()
+	after.Spec.State = v1alpha1.StateCancelled
+	r := readRecord(item)
+	r.IsMissing = true
 	r.writeTo(after)
 	return Change{Operation: Cancelled, Before: item, After: after}
 }
@@ -102,12 +107,14 @@ func (im *Import) PlanChange(e *Entry, existing *v1alpha1.WorkItem) (Change, err
 		return im.planCancellation(existing), nil
 	}
 	change := Change{Entry: e, Operation: Created, Before: existing, After: &v1alpha1.WorkItem{}, now: metav1.NewTime(im.Now)}
-	change.After.Name, change.After.Namespace = e.Item.Name, e.Item.Namespace
+	change.After.Name = e.Item.Name
+	change.After.Namespace = e.Item.Namespace
 	if existing != nil {
 		if err := im.checkOwner(existing); err != nil {
 			return Change{}, fmt.Errorf("row %d: work item %s %w", e.Row, existing.Name, err)
 		}
-		change.Operation, change.After = Updated, existing.DeepCopy()
+		change.Operation = Updated
+		change.After = existing.DeepCopy()
 	}
 	change.Kept = im.merge(change.After, e)
 	if existing != nil && equality.Semantic.DeepEqual(existing, change.After) {
@@ -118,14 +125,17 @@ func (im *Import) PlanChange(e *Entry, existing *v1alpha1.WorkItem) (Change, err
 
 // checkOwner returns an error if the import may not update an item.
 func (im *Import) checkOwner(item *v1alpha1.WorkItem) error {
-	switch owner := item.Labels[v1alpha1.LabelImport]; {
-	case item.Labels[v1alpha1.LabelSchedule] != "":
-		return fmt.Errorf("belongs to the WorkItemSchedule %s; rename or delete the row", item.Labels[v1alpha1.LabelSchedule])
-	case item.Labels[v1alpha1.LabelSource] != "":
-		return fmt.Errorf("belongs to the WorkItemSource %s; rename or delete the row", item.Labels[v1alpha1.LabelSource])
-	case owner == im.Name || im.ShouldAdopt:
+	if schedule := item.Labels[v1alpha1.LabelSchedule]; schedule != "" {
+		return fmt.Errorf("belongs to the WorkItemSchedule %s; rename or delete the row", schedule)
+	}
+	if source := item.Labels[v1alpha1.LabelSource]; source != "" {
+		return fmt.Errorf("belongs to the WorkItemSource %s; rename or delete the row", source)
+	}
+	owner := item.Labels[v1alpha1.LabelImport]
+	if owner == im.Name || im.ShouldAdopt {
 		return nil
-	case owner != "":
+	}
+	if owner != "" {
 		return fmt.Errorf("belongs to the import %s; if this file replaces that list, use --import-name %[1]s, and otherwise give the row "+
 			"another title", owner)
 	}
@@ -140,11 +150,12 @@ func (c *Change) ListDifferences() []Difference {
 	var all []Difference
 	for _, f := range listFields(c.After) {
 		before, after := f.format(c.Before), f.format(c.After)
-		if f.column == FieldStatus { // A later due time also reopens an item.
+		if f.column == FieldStatus { // spec.state is not enough, because a later due time reopens an item without changing it.
 			before, after = string(c.Before.Wanted()), string(c.After.Wanted())
 		}
 		if f.column == FieldPriority {
-			before, after = cmp.Or(before, string(v1alpha1.PriorityNormal)), cmp.Or(after, string(v1alpha1.PriorityNormal))
+			before = cmp.Or(before, string(v1alpha1.PriorityNormal))
+			after = cmp.Or(after, string(v1alpha1.PriorityNormal))
 		}
 		if before != after {
 			all = append(all, Difference{f.name, before, after})

@@ -22,32 +22,41 @@ type lookalikes struct {
 	// byDate, byTitle, active and finished have the import's items without a row.
 	byDate, byTitle  map[string][]*v1alpha1.WorkItem
 	active, finished []*v1alpha1.WorkItem
-	// foreign has the items of other imports, by date and title.
-	foreign map[[2]string]*v1alpha1.WorkItem
+	// foreign has the items outside this import.
+	foreign map[dateAndTitle]*v1alpha1.WorkItem
 }
 
+type dateAndTitle struct{ localDue, title string }
+
 func (im *Import) indexLookalikes() *lookalikes {
-	l := &lookalikes{byDate: map[string][]*v1alpha1.WorkItem{}, byTitle: map[string][]*v1alpha1.WorkItem{}, foreign: map[[2]string]*v1alpha1.WorkItem{}}
+	l := &lookalikes{
+		byDate:  map[string][]*v1alpha1.WorkItem{},
+		byTitle: map[string][]*v1alpha1.WorkItem{},
+		foreign: map[dateAndTitle]*v1alpha1.WorkItem{},
+	}
 	for _, item := range im.missing {
-		r, title := readRecord(item), strings.ToLower(item.Spec.Title)
+		r := readRecord(item)
 		if r.isCancelledAsMissing(item) {
 			continue
 		}
-		l.byDate[r.LocalDue], l.byTitle[title] = append(l.byDate[r.LocalDue], item), append(l.byTitle[title], item)
+		if r.LocalDue != "" {
+			l.byDate[r.LocalDue] = append(l.byDate[r.LocalDue], item)
+		}
+		title := strings.ToLower(item.Spec.Title)
+		l.byTitle[title] = append(l.byTitle[title], item)
 		if lifecycle.IsActive(item) {
 			l.active = append(l.active, item)
 		} else {
 			l.finished = append(l.finished, item)
 		}
 	}
-	delete(l.byDate, "")
-	// Finished items accumulate, and only the recent ones can have lost their row just now.
+	// Finished items accumulate, and only the recent ones can have lost their row just now. They come first, within maxCandidates.
 	slices.SortStableFunc(l.finished, func(a, b *v1alpha1.WorkItem) int {
 		return apiutil.TimeOf(b.CurrentDueTime()).Compare(apiutil.TimeOf(a.CurrentDueTime()))
 	})
 	for i := range im.Existing {
 		if item := &im.Existing[i]; item.Labels[v1alpha1.LabelImport] != im.Name {
-			l.foreign[[2]string{readRecord(item).LocalDue, item.Spec.Title}] = item
+			l.foreign[dateAndTitle{readRecord(item).LocalDue, item.Spec.Title}] = item
 		}
 	}
 	return l
@@ -62,12 +71,20 @@ func (l *lookalikes) findPredecessor(e *Entry) *v1alpha1.WorkItem {
 	if e.keyField == FieldID {
 		return nil // With another ID and another date, a similar title is another task, such as the rotation of another key.
 	}
-	// A much later date would reopen a finished item anyway.
+	// A finished item that was due over a month before the row is left out, because the row's date would reopen it anyway.
 	earliest := apiutil.TimeOf(e.Item.CurrentDueTime()).AddDate(0, -1, 0)
 	finished := slices.DeleteFunc(listSimilar(title, l.finished), func(item *v1alpha1.WorkItem) bool {
 		return apiutil.TimeOf(item.CurrentDueTime()).Before(earliest)
 	})
 	return findClosest(title, listSimilar(title, l.active), finished)
+}
+
+// findTwin returns an item outside this import that has the title of an entry and was imported with its date, or nil.
+func (l *lookalikes) findTwin(e *Entry) *v1alpha1.WorkItem {
+	if e.localDue == "" {
+		return nil
+	}
+	return l.foreign[dateAndTitle{e.localDue, e.Item.Spec.Title}]
 }
 
 // listSimilar returns the items that share at least three quarters of a title, as after the correction of a typo.
@@ -92,18 +109,24 @@ func (im *Import) listRenameWarnings(changes []Change) (warnings []string) {
 		if changes[i].Operation != Created {
 			continue
 		}
-		start := fmt.Sprintf("row %d (%s) gets a new item, ", e.Row, spreadsheet.Quote(e.Item.Spec.Title))
-		switch item, twin := l.findPredecessor(e), l.foreign[[2]string{e.localDue, e.Item.Spec.Title}]; {
-		case item == nil && (twin == nil || e.localDue == ""):
-		case len(warnings) == maxErrors:
-			others = append(others, e.Row)
-		case item != nil:
-			warnings = append(warnings, start+fmt.Sprintf("and the item %s (%s, %s) has no row; if they are the same task, add --rename %[1]s=%[4]s",
-				item.Name, spreadsheet.Quote(item.Spec.Title), item.Wanted(), e.key))
-		default:
-			warnings = append(warnings, start+fmt.Sprintf("although %s has the same title and date; if this file replaces that item's list, "+
-				"use --import-name %s", twin.Name, twin.Labels[v1alpha1.LabelImport]))
+		predecessor := l.findPredecessor(e)
+		twin := l.findTwin(e)
+		if predecessor == nil && twin == nil {
+			continue
 		}
+		if len(warnings) == maxErrors {
+			others = append(others, e.Row)
+			continue
+		}
+		warning := fmt.Sprintf("row %d (%s) gets a new item, ", e.Row, spreadsheet.Quote(e.Item.Spec.Title))
+		if predecessor != nil {
+			warning += fmt.Sprintf("and the item %s (%s, %s) has no row; if they are the same task, add --rename %[1]s=%[4]s",
+				predecessor.Name, spreadsheet.Quote(predecessor.Spec.Title), predecessor.Wanted(), e.key)
+		} else {
+			warning += fmt.Sprintf("although %s has the same title and date; if this file replaces that item's list, "+
+				"use --import-name %s", twin.Name, twin.Labels[v1alpha1.LabelImport])
+		}
+		warnings = append(warnings, warning)
 	}
 	if len(others) > 0 {
 		warnings = append(warnings, spreadsheet.FormatRows(others)+": existing items may belong to these too; if so, use the same remedy")
@@ -127,10 +150,12 @@ func findClosest(title string, lists ...[]*v1alpha1.WorkItem) *v1alpha1.WorkItem
 
 // countCommon returns the number of bytes that two texts share at their beginning and their end.
 func countCommon(a, b string) int {
-	limit, start, end := min(len(a), len(b)), 0, 0
+	limit := min(len(a), len(b))
+	start := 0
 	for start < limit && a[start] == b[start] {
 		start++
 	}
+	end := 0
 	for start+end < limit && a[len(a)-1-end] == b[len(b)-1-end] {
 		end++
 	}

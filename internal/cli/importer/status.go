@@ -23,6 +23,10 @@ const (
 	unknownStatus  = `a status such as %s counts as not finished; write "done" or "cancelled" for work that needs no notifications`
 )
 
+// notFinished is the state of a row whose work is not known to be finished. merge treats it like an empty cell, so it reopens only
+// an item that an earlier import has finished.
+const notFinished v1alpha1.WorkItemState = ""
+
 // setStatus sets the state of an entry from its status and its date of completion. In case of doubt, the item stays active.
 func (p *parser) setStatus(e *Entry) {
 	e.filled = append(e.filled, FieldStatus)
@@ -42,14 +46,14 @@ func (p *parser) setStatus(e *Entry) {
 	}
 }
 
-// decideState returns the state of a row, or "" if its work is not known to be finished.
+// decideState returns the state of a row. The status takes precedence over the date of completion.
 func (p *parser) decideState(e *Entry) v1alpha1.WorkItemState {
 	status := p.columns.readCell(e.cells, FieldStatus)
 	state, isKnown := parseStatus(status, p.columns.readHeader(FieldStatus))
 	if state == v1alpha1.StateCompleted {
 		return p.judgeStatus(e)
 	}
-	if state != "" {
+	if state != notFinished {
 		return state
 	}
 	if len(e.plannedDone) > 0 {
@@ -57,15 +61,17 @@ func (p *parser) decideState(e *Entry) v1alpha1.WorkItemState {
 		p.warn(e.Row, "the date of completion is in the future or was entered in advance, so the row counts as not finished; "+
 			`when the work is done, change the date, add a status or use "complete"`)
 		if p.IsOffline {
-			p.warn(e.Row, "without a cluster, an import cannot remember a planned date, so manifests generated after that date complete the item")
+			p.warn(e.Row, "without a cluster, an import cannot remember a planned date, so manifests generated after that date "+
+				"complete the item")
 		}
-		return ""
+		return notFinished
 	}
 	completedAt := p.columns.readCell(e.cells, FieldCompletedAt)
+	// Whatever its header is, the cell is read like a status below "Completed", where a date or a check mark means done.
 	implied, isImpliedKnown := parseStatus(completedAt, "completed")
-	if implied != "" && status.Text != "" {
+	if implied != notFinished && status.Text != "" {
 		p.warn(e.Row, "has a date of completion, but a status such as %s, so it counts as not finished", spreadsheet.Quote(status.Text))
-		return ""
+		return notFinished
 	}
 	if implied == v1alpha1.StateCompleted {
 		return p.judgeCompletion(e)
@@ -78,15 +84,20 @@ func (p *parser) decideState(e *Entry) v1alpha1.WorkItemState {
 	return implied
 }
 
+// setCompletionTime records when the work was done, unless that time is in the future or before 1970.
 func (p *parser) setCompletionTime(e *Entry, done parsedDate) {
-	at, due := done.at, e.Item.CurrentDueTime()
-	if done.isDay && strings.HasPrefix(e.localDue, extractDay(done.local)) && isLater(at, due) { // The day does not show that the work was late.
+	at := done.at
+	due := e.Item.CurrentDueTime()
+	// If the work was due at 08:00 and the cell has only that day, the default time of day must not make it late.
+	isDoneOnDueDay := done.isDay && strings.HasPrefix(e.localDue, extractDay(done.local))
+	if isDoneOnDueDay && isLater(at, due) {
 		at = due
 	}
-	switch {
-	case at.After(p.Now.Add(maxZoneOffset)):
+	if at.After(p.Now.Add(maxZoneOffset)) {
 		p.warn(e.Row, "counts as done, although the date of completion is in the future; if the work is only planned, clear that cell")
-	case at.Unix() >= 0 && !at.After(p.Now):
+		return
+	}
+	if at.Unix() >= 0 && !at.After(p.Now) {
 		e.Item.Spec.Completion.Time = at
 	}
 }
@@ -100,14 +111,23 @@ func formatState(item *v1alpha1.WorkItem) string {
 
 // setState finishes an active item for its current due time, or reopens one. It keeps a completion that a user recorded.
 func setState(to, from *v1alpha1.WorkItem) {
-	switch {
-	case from.Spec.State == "" && !isCompletedByUser(to):
-		to.Spec.State, to.Spec.Completion = v1alpha1.StateActive, nil
-	case from.Spec.State == v1alpha1.StateCompleted && precedesRenewal(from.Spec.DueTime, to):
-	case from.Spec.State == v1alpha1.StateCompleted && lifecycle.IsActive(to):
-		complete(to, from.Spec.Completion.Time)
-	case from.Spec.State == v1alpha1.StateCancelled && lifecycle.IsActive(to):
+	if from.Spec.State == notFinished {
+		if !isCompletedByUser(to) {
+			to.Spec.State = v1alpha1.StateActive
+			to.Spec.Completion = nil
+		}
+		return
+	}
+	if !lifecycle.IsActive(to) {
+		return
+	}
+	if from.Spec.State == v1alpha1.StateCancelled {
 		to.Spec.State = v1alpha1.StateCancelled
+		return
+	}
+	// If a user has completed the row's deadline and renewed the item, "done" must not complete the next deadline too.
+	if from.Spec.State == v1alpha1.StateCompleted && !precedesRenewal(from.Spec.DueTime, to) {
+		complete(to, from.Spec.Completion.Time)
 	}
 }
 
@@ -138,20 +158,23 @@ func (r *record) mergeCompletion(item *v1alpha1.WorkItem, e *Entry) {
 	}
 	isDateNew := e.localDone != "" && e.localDone != r.LocalDone
 	r.LocalDone = cmp.Or(e.localDone, r.LocalDone)
-	if c := item.Spec.Completion; isDateNew && !lifecycle.IsActive(item) && c != nil && c.Note == completionNote {
-		c.Time = e.Item.Spec.Completion.Time
+	completion := item.Spec.Completion
+	hasImportedCompletion := completion != nil && completion.Note == completionNote
+	if isDateNew && hasImportedCompletion && !lifecycle.IsActive(item) {
+		completion.Time = e.Item.Spec.Completion.Time // The date of completion was added or corrected.
 	}
 	isItemMoved := r.isMovedLater(item, e)
 	isCellMoved := r.LocalDue != "" && e.localDue > r.LocalDue // A user may have moved the item already.
 	if !isItemMoved && !isCellMoved {
 		return
 	}
-	done := hashText(formatState(e.Item))
-	isStatusNew := isDateNew || r.Cells[stateName] != done
+	doneHash := hashText(formatState(e.Item))
+	isStatusNew := isDateNew || r.Cells[stateName] != doneHash
 	if isItemMoved && isStatusNew && !precedesRenewal(item.Spec.DueTime, item) {
 		setState(item, e.Item)
 	}
-	r.remember(stateName, done, true)
+	// merge then sees an unchanged status, and does not apply it to the new deadline.
+	r.rememberCell(stateName, doneHash)
 }
 
 // mergeUncertainCompletion handles a row that is renewed. If "due 2026-11-20" becomes "due 2027-11-20, completed 2026-11-18", the
@@ -167,11 +190,14 @@ func (r *record) mergeUncertainCompletion(item *v1alpha1.WorkItem, e *Entry) {
 		delete(r.Cells, stateName)
 	}
 	done := e.earlierDone
-	if !isMovedLater || done == nil || done.local == r.LocalDone {
+	if !isMovedLater || done == nil {
 		return
 	}
+	if done.local == r.LocalDone {
+		return // An earlier run has applied this date.
+	}
 	if done.isLongBefore(item.CurrentDueTime()) {
-		return
+		return // The date is too early for the previous deadline too.
 	}
 	r.LocalDone = done.local
 	if lifecycle.IsActive(item) && !precedesRenewal(item.Spec.DueTime, item) {
@@ -186,7 +212,8 @@ func (r *record) isMovedLater(item *v1alpha1.WorkItem, e *Entry) bool {
 
 // precedesRenewal reports whether a row's due time is one that a user has completed and renewed in the cluster.
 func precedesRenewal(due *metav1.Time, item *v1alpha1.WorkItem) bool {
-	return item.IsRescheduled() && item.Spec.Completion != nil && !isLater(due, item.Spec.Completion.DueTime)
+	isRenewed := item.IsRescheduled() && item.Spec.Completion != nil
+	return isRenewed && !isLater(due, item.Spec.Completion.DueTime)
 }
 
 // isLater reports whether both times are set, and a is after b.

@@ -29,8 +29,14 @@ func validateItem(item *v1alpha1.WorkItem) field.ErrorList {
 	obj.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(v1alpha1.KindWorkItem))
 	errs := schema.Validate(obj)
 	// An error without a field only adds that the CEL rules were skipped.
-	if named := slices.DeleteFunc(slices.Clone(errs), func(e *field.Error) bool { return !strings.Contains(e.Field, ".") }); len(named) > 0 {
-		return named
+	var withField field.ErrorList
+	for _, err := range errs {
+		if strings.Contains(err.Field, ".") {
+			withField = append(withField, err)
+		}
+	}
+	if len(withField) > 0 {
+		return withField
 	}
 	return errs
 }
@@ -38,20 +44,26 @@ func validateItem(item *v1alpha1.WorkItem) field.ErrorList {
 // validateDefaults checks the flags on their own, so that a mistake in them is not reported for every row.
 func validateDefaults(options Options) (errs []error) {
 	item := options.Defaults.DeepCopy()
-	item.Name, item.Spec.Title, item.Spec.DueTime = "defaults", "Defaults", &metav1.Time{Time: options.Now}
+	// These values stand in for the cells of a row.
+	item.Name = "defaults"
+	item.Spec.Title = "Defaults"
+	item.Spec.DueTime = &metav1.Time{Time: options.Now}
 	for _, err := range validateItem(item) {
 		errs = append(errs, fmt.Errorf("the flags give an invalid %s: %s", err.Field, describeViolation(err)))
 	}
 	return errs
 }
 
-// validateRow records the schema errors of a row's item at the cells that caused them. It omits the cells of optional columns instead.
+// validateRow records the schema errors of a row's item at the cells that caused them. An invalid cell of an optional column is
+// not an error: its field gets the default instead.
 func (p *parser) validateRow(e *Entry) {
 	for _, err := range validateItem(e.Item) {
 		if strings.HasPrefix(err.Field, "spec.completion") {
-			continue // A completion repeats the due time.
+			continue // The completion has a copy of the due time, whose error is reported for spec.dueTime.
 		}
-		i := slices.IndexFunc(specFields, func(f itemField) bool { return f.column != "" && strings.HasPrefix(err.Field, "spec."+f.name) })
+		i := slices.IndexFunc(specFields, func(f itemField) bool {
+			return f.column != "" && strings.HasPrefix(err.Field, "spec."+f.name)
+		})
 		if i < 0 {
 			p.addError(e.cells, e.keyField, errors.New(describeViolation(err)))
 			continue

@@ -15,15 +15,32 @@ import (
 )
 
 var priorities = map[string]v1alpha1.WorkItemPriority{
-	"low": v1alpha1.PriorityLow, "lowest": v1alpha1.PriorityLow, "minor": v1alpha1.PriorityLow, "trivial": v1alpha1.PriorityLow,
-	"normal": v1alpha1.PriorityNormal, "medium": v1alpha1.PriorityNormal, "none": v1alpha1.PriorityNormal, "no priority": v1alpha1.PriorityNormal,
-	"high": v1alpha1.PriorityHigh, "major": v1alpha1.PriorityHigh, "important": v1alpha1.PriorityHigh,
-	"critical": v1alpha1.PriorityCritical, "highest": v1alpha1.PriorityCritical, "blocker": v1alpha1.PriorityCritical,
-	"urgent": v1alpha1.PriorityCritical, "undefined": v1alpha1.PriorityNormal,
+	"low":         v1alpha1.PriorityLow,
+	"lowest":      v1alpha1.PriorityLow,
+	"minor":       v1alpha1.PriorityLow,
+	"trivial":     v1alpha1.PriorityLow,
+	"normal":      v1alpha1.PriorityNormal,
+	"medium":      v1alpha1.PriorityNormal,
+	"none":        v1alpha1.PriorityNormal,
+	"no priority": v1alpha1.PriorityNormal,
+	"undefined":   v1alpha1.PriorityNormal,
+	"high":        v1alpha1.PriorityHigh,
+	"major":       v1alpha1.PriorityHigh,
+	"important":   v1alpha1.PriorityHigh,
+	"critical":    v1alpha1.PriorityCritical,
+	"highest":     v1alpha1.PriorityCritical,
+	"blocker":     v1alpha1.PriorityCritical,
+	"urgent":      v1alpha1.PriorityCritical,
+}
+
+// collapseWhitespace trims a text, and replaces each run of spaces, tabs and line breaks with one space.
+func collapseWhitespace(text string) string {
+	return strings.Join(strings.Fields(text), " ")
 }
 
 func parsePriority(text string) (v1alpha1.WorkItemPriority, error) {
-	priority, ok := priorities[strings.TrimLeft(strings.ToLower(text), "0123456789 -.")] // As in "1 - Critical".
+	word := strings.TrimLeft(strings.ToLower(text), "0123456789 -.") // As in "1 - Critical".
+	priority, ok := priorities[word]
 	if !ok {
 		return "", errors.New("the priority must be Low, Normal, Medium, High or Critical; to ignore the column, use --column priority=")
 	}
@@ -32,8 +49,10 @@ func parsePriority(text string) (v1alpha1.WorkItemPriority, error) {
 
 var (
 	completedWords = []string{"done", "complete", "completed", "closed", "finished", "resolved"}
-	cancelledWords = []string{"cancelled", "canceled", "won't do", "wont do", "won't fix", "wont fix", "wontfix", "not planned", "duplicate"}
-	activeWords    = []string{
+	cancelledWords = []string{
+		"cancelled", "canceled", "won't do", "wont do", "won't fix", "wont fix", "wontfix", "not planned", "duplicate",
+	}
+	activeWords = []string{
 		"", "open", "active", "new", "todo", "to do", "pending", "planned", "not started", "in progress", "blocked", "overdue",
 		"valid", "expiring", "expired", "no", "n", "false", "0", "-", "n/a",
 		"backlog", "selected for development", "in review", "on hold", "waiting", "reopened", "unresolved",
@@ -44,24 +63,31 @@ var (
 	doneHeaderPattern = regexp.MustCompile(`^(is|due|date)?(done|completed?|completion|closed|finished|resolved)(at|on|date)?(time)?$`)
 )
 
-// parseStatus returns the state for a status cell, or "" if the work is not finished. A word that it does not know, such as
-// "renewed", never finishes an item, because that would silence the deadline.
+// parseStatus returns the state for a status cell. A word that it does not know, such as "renewed", never finishes an item,
+// because that would silence the deadline.
 func parseStatus(cell spreadsheet.Cell, header string) (state v1alpha1.WorkItemState, isKnown bool) {
 	text := strings.ReplaceAll(strings.ToLower(cell.Text), "’", "'")
-	isChecked := text != "" && doneHeaderPattern.MatchString(extractHeaderName(header)) && (checkMarkPattern.MatchString(text) || looksLikeDate(cell))
-	if strings.Contains(header, "%") && text == "1" { // This may be one percent.
-		isChecked = false
-	}
 	switch {
-	case isChecked || slices.Contains(completedWords, text):
+	case isChecked(cell, header) || slices.Contains(completedWords, text):
 		return v1alpha1.StateCompleted, true
 	case slices.Contains(cancelledWords, text):
 		return v1alpha1.StateCancelled, true
 	}
-	return "", slices.Contains(activeWords, text)
+	return notFinished, slices.Contains(activeWords, text)
 }
 
-// looksLikeDate also accepts a date that does not exist, such as 0000-00-00.
+// isChecked reports whether a cell has a check mark or a date below a header such as "Done".
+func isChecked(cell spreadsheet.Cell, header string) bool {
+	if cell.Text == "" || !doneHeaderPattern.MatchString(extractHeaderName(header)) {
+		return false
+	}
+	if cell.Text == "1" && strings.Contains(header, "%") {
+		return false // Below "% Complete", this may be one percent.
+	}
+	return checkMarkPattern.MatchString(strings.ToLower(cell.Text)) || looksLikeDate(cell)
+}
+
+// looksLikeDate is like isDate, but also accepts a date that does not exist, such as 0000-00-00.
 func looksLikeDate(cell spreadsheet.Cell) bool {
 	return dateLikePattern.MatchString(cell.Text) || isDate(cell)
 }

@@ -36,24 +36,33 @@ func readArchive(data []byte) (archive, error) {
 	if err != nil {
 		return nil, newDamagedError(err)
 	}
-	parts, remaining := archive{}, uint64(MaxExpandedSize)
+	parts := archive{}
+	remaining := uint64(MaxExpandedSize)
 	for _, file := range reader.File {
 		// The zip package fails if a file is larger than it declares.
 		if file.UncompressedSize64 > remaining {
-			return nil, fmt.Errorf("the decompressed workbook is larger than the limit of %d MiB; save the sheet as CSV", MaxExpandedSize>>20)
+			return nil, fmt.Errorf("the decompressed workbook is larger than the limit of %d MiB; save the sheet as CSV",
+				MaxExpandedSize>>20)
 		}
 		remaining -= file.UncompressedSize64
-		if parts[strings.ToLower(strings.ReplaceAll(file.Name, `\`, "/"))], err = readPart(file); err != nil {
+		content, err := readPart(file)
+		if err != nil {
 			return nil, newDamagedError(err)
 		}
+		parts[normalizePath(file.Name)] = content
 	}
-	switch {
-	case bytes.Contains(parts["mimetype"], []byte("opendocument")):
+	if bytes.Contains(parts["mimetype"], []byte("opendocument")) {
 		return nil, errors.New("the OpenDocument format (.ods) is not supported; save the file as .xlsx or CSV")
-	case parts["xl/workbook.xml"] == nil:
+	}
+	if parts["xl/workbook.xml"] == nil {
 		return nil, errors.New("the file is a ZIP archive, but not an xlsx workbook; extract it, or save it as .xlsx or CSV")
 	}
 	return parts, parts.checkMarkup()
+}
+
+// normalizePath returns a path in lowercase and with forward slashes.
+func normalizePath(name string) string {
+	return strings.ToLower(strings.ReplaceAll(name, `\`, "/"))
 }
 
 func readPart(file *zip.File) ([]byte, error) {
@@ -65,22 +74,23 @@ func readPart(file *zip.File) ([]byte, error) {
 	return io.ReadAll(content)
 }
 
+// checkMarkup applies the limits on XML without parsing it. It counts each "<" as a tag and each "=" as an attribute.
 func (a archive) checkMarkup() error {
-	sheets, others := 0, 0
+	var sheetMarkup, otherMarkup int
 	hasLongElement := hasLongGap(a["xl/sharedstrings.xml"], "si>", maxStringXML)
 	for name, content := range a {
 		count := bytes.Count(content, []byte("<")) + bytes.Count(content, []byte("="))
 		if path.Dir(name) == "xl/worksheets" {
-			sheets += count
+			sheetMarkup += count
 			hasLongElement = hasLongElement || hasLongGap(content, "row", maxRowXML)
 		} else if !strings.HasPrefix(name, "xl/media/") {
-			others += count
+			otherMarkup += count
 		}
 	}
 	if hasLongElement {
 		return errors.New("the workbook has a row or a text that is larger than the limit; shorten it, or save the sheet as CSV")
 	}
-	if sheets > maxSheetMarkup || others > maxOtherMarkup {
+	if sheetMarkup > maxSheetMarkup || otherMarkup > maxOtherMarkup {
 		return errors.New("the workbook has more cells, strings or styles than the limit allows; save the sheet as CSV")
 	}
 	return nil
@@ -102,14 +112,15 @@ func (a archive) findSheet(id string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	target := strings.ToLower(strings.ReplaceAll(targets[id], `\`, "/"))
+	target := normalizePath(targets[id])
 	if !path.IsAbs(target) {
 		target = path.Join("/xl", target)
 	}
-	if _, ok := a[target[1:]]; !ok {
+	name := strings.TrimPrefix(target, "/")
+	if _, ok := a[name]; !ok {
 		return "", newDamagedError(errors.New("a sheet is missing"))
 	}
-	return target[1:], nil
+	return name, nil
 }
 
 // readRelationships returns the files and URLs that a file of the workbook refers to, by ID.

@@ -35,12 +35,14 @@ func decodeText(data []byte, name string) (text, note string, err error) {
 	if err != nil {
 		return "", "", err
 	}
-	if data, err = chosen.NewDecoder().Bytes(data); err != nil {
+	decoded, err := chosen.NewDecoder().Bytes(data)
+	if err != nil {
 		return "", "", fmt.Errorf("decoding the text: %w", err)
 	}
 	// Some programs pad a file or end it with the DOS end-of-file character.
-	text = strings.TrimRight(string(data), "\x00\x1a")
-	start := strings.ToLower(strings.TrimSpace(text[:min(len(text), 64)]))
+	text = strings.TrimRight(string(decoded), "\x00\x1a")
+	start := text[:min(len(text), 64)]
+	start = strings.ToLower(strings.TrimSpace(start))
 	isMarkup := strings.HasPrefix(start, "<?xml") || strings.HasPrefix(start, "<!doctype") || strings.HasPrefix(start, "<html")
 	if isMarkup || strings.HasPrefix(start, "%pdf") {
 		return "", "", errors.New("the file is not CSV, TSV or xlsx; open it in a spreadsheet program and save it in one of these formats")
@@ -59,43 +61,57 @@ func chooseEncoding(data []byte, name string) (chosen encoding.Encoding, note st
 		}
 	}
 	if name != "" {
-		if chosen, err = htmlindex.Get(name); err != nil {
+		chosen, err = htmlindex.Get(name)
+		if err != nil {
 			return nil, "", fmt.Errorf("unknown --encoding %q; use a name such as utf-8, windows-1250 or shift_jis", name)
 		}
 		return chosen, "", nil
 	}
-	// In UTF-16, one byte of each separator and digit is zero.
-	var zeros [2]int
+	// In UTF-16, one byte of each separator and digit is zero: the second in little-endian text, and the first in big-endian.
+	var firstZeros, secondZeros int
 	for i, b := range data[:min(len(data), 1024)] {
-		if b == 0 {
-			zeros[i%2]++
+		if b != 0 {
+			continue
+		}
+		if i%2 == 0 {
+			firstZeros++
+		} else {
+			secondZeros++
 		}
 	}
-	switch {
-	case zeros[1] > 4*zeros[0]+1:
+	if secondZeros > 4*firstZeros+1 {
 		return unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), "", nil
-	case zeros[0] > 4*zeros[1]+1:
+	}
+	if firstZeros > 4*secondZeros+1 {
 		return unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM), "", nil
-	case utf8.Valid(data) || bytes.IndexByte(data, 0) >= 0:
+	}
+	// Any other file with a NUL is not taken for Windows-1252. decodeText removes the NUL as padding, or rejects the file.
+	if utf8.Valid(data) || bytes.IndexByte(data, 0) >= 0 {
 		return unicode.UTF8, "", nil
 	}
-	return charmap.Windows1252, "the file is not UTF-8 and was read as Windows-1252; if letters look wrong, use --encoding",
-		checkSingleByteText(data)
+	if err := checkSingleByteText(data); err != nil {
+		return nil, "", err
+	}
+	return charmap.Windows1252, "the file is not UTF-8 and was read as Windows-1252; if letters look wrong, use --encoding", nil
 }
 
 // checkSingleByteText rejects a file that is partly UTF-8, which Windows-1252 would garble.
 func checkSingleByteText(data []byte) error {
-	firstInvalid, hasMultibyte := -1, false
+	firstInvalid := -1
+	hasMultibyte := false
 	for at := 0; at < len(data); {
 		r, size := utf8.DecodeRune(data[at:])
 		if r == utf8.RuneError && firstInvalid < 0 {
 			firstInvalid = at
 		}
-		at, hasMultibyte = at+size, hasMultibyte || size > 1
+		if size > 1 {
+			hasMultibyte = true
+		}
+		at += size
 	}
 	if !hasMultibyte {
 		return nil
 	}
-	return fmt.Errorf("line %d is not UTF-8, and the encoding cannot be detected; save the file as UTF-8, or use --encoding",
-		bytes.Count(data[:firstInvalid], []byte("\n"))+1)
+	line := bytes.Count(data[:firstInvalid], []byte("\n")) + 1
+	return fmt.Errorf("line %d is not UTF-8, and the encoding cannot be detected; save the file as UTF-8, or use --encoding", line)
 }

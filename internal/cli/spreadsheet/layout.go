@@ -58,6 +58,14 @@ func findRow(rows []Row, number int) (int, bool) {
 	return slices.BinarySearchFunc(rows, number, func(row Row, number int) int { return row.Number - number })
 }
 
+// The values of a cell's attribute "t" that the scanner distinguishes.
+const (
+	cellTypeISODate       = "d"
+	cellTypeError         = "e"
+	cellTypeSharedString  = "s"
+	cellTypeFormulaString = "str"
+)
+
 // layoutScanner holds the position within the XML of a sheet.
 type layoutScanner struct {
 	layout
@@ -74,12 +82,17 @@ type layoutScanner struct {
 // scanLayout reads the layout of a sheet, and rejects a sheet that is malformed or too wide. sharedStrings is the number of
 // strings that cells can refer to.
 func scanLayout(content []byte, sharedStrings int) (layout, error) {
-	s := layoutScanner{layout: layout{cells: map[position]cellInfo{}, widths: map[int]int{}}, sharedStrings: sharedStrings}
-	for decoder := newDecoder(content); ; {
+	s := layoutScanner{
+		layout:        layout{cells: map[position]cellInfo{}, widths: map[int]int{}},
+		sharedStrings: sharedStrings,
+	}
+	decoder := newDecoder(content)
+	for {
 		token, err := decoder.Token()
 		if errors.Is(err, io.EOF) {
 			return s.layout, nil
-		} else if err != nil {
+		}
+		if err != nil {
 			return layout{}, newDamagedError(err)
 		}
 		switch token := token.(type) {
@@ -98,32 +111,41 @@ func scanLayout(content []byte, sharedStrings int) (layout, error) {
 }
 
 func (s *layoutScanner) startElement(element xml.StartElement) error {
-	if s.depth++; s.depth > maxDepth {
+	s.depth++
+	if s.depth > maxDepth {
 		return errors.New("the XML is nested too deeply")
 	}
 	switch element.Name.Local {
 	case "row":
-		number, _ := strconv.Atoi(findAttribute(element, "r")) // The number is optional.
-		if number = cmp.Or(number, s.row+1); number <= s.row || number > excelize.TotalRows {
+		number, _ := strconv.Atoi(findAttribute(element, "r"))
+		if number == 0 {
+			number = s.row + 1 // The number is optional.
+		}
+		if number <= s.row || number > excelize.TotalRows {
 			return errors.New("the row numbers are invalid")
 		}
-		s.row, s.column = number, -1
+		s.row = number
+		s.column = -1 // startCell advances to column 0.
 	case "c":
 		return s.startCell(element)
 	case "col":
 		s.readColumns(element)
-	case "f":
-		s.hasFormula, s.isInFormula = true, true
-	case "v", "t":
+	case "f": // A formula.
+		s.hasFormula = true
+		s.isInFormula = true
+	case "v", "t": // A value, or the text of an inline string.
 		s.isInValue = true
 	case "mergeCell":
 		cells, err := parseRange(element)
+		if err != nil {
+			return err
+		}
 		s.merges = append(s.merges, cells)
-		return err
 	case "hyperlink":
 		// A link without an ID leads to a place in the workbook. One with an invalid range must not block the import.
-		if cells, err := parseRange(element); err == nil && findAttribute(element, "id") != "" {
-			s.links = append(s.links, link{cellRange: cells, id: findAttribute(element, "id"), fragment: findAttribute(element, "location")})
+		id := findAttribute(element, "id")
+		if cells, err := parseRange(element); err == nil && id != "" {
+			s.links = append(s.links, link{cellRange: cells, id: id, fragment: findAttribute(element, "location")})
 		}
 	}
 	return nil
@@ -131,22 +153,30 @@ func (s *layoutScanner) startElement(element xml.StartElement) error {
 
 // startCell detects what makes excelize drop a cell or move it to another column without an error.
 func (s *layoutScanner) startCell(element xml.StartElement) error {
-	s.cellType, s.hasFormula, s.hasValue = findAttribute(element, "t"), false, false
-	style, err := strconv.Atoi(cmp.Or(findAttribute(element, "s"), "0"))
-	if s.info = (cellInfo{style: style, isISODate: s.cellType == "d"}); err != nil {
+	s.cellType = findAttribute(element, "t")
+	s.hasFormula = false
+	s.hasValue = false
+	styleText := cmp.Or(findAttribute(element, "s"), "0")
+	style, err := strconv.Atoi(styleText)
+	s.info = cellInfo{style: style, isISODate: s.cellType == cellTypeISODate}
+	if err != nil {
 		s.info.problem = damagedCell
 	}
 	s.column++
 	name := findAttribute(element, "r")
 	if name == "" {
-		return nil
+		return nil // A cell without a name such as B2 follows the previous one.
 	}
-	column, _, err := excelize.CellNameToCoordinates(name)
-	if err == nil && column-1 < s.column {
-		err = fmt.Errorf("the cell %s is out of order", name)
+	columnNumber, _, err := excelize.CellNameToCoordinates(name)
+	if err != nil {
+		return err
 	}
-	s.column = column - 1
-	return err
+	column := columnNumber - 1
+	if column < s.column {
+		return fmt.Errorf("the cell %s is out of order", name)
+	}
+	s.column = column
+	return nil
 }
 
 const damagedCell = "the cell is damaged; open the workbook in a spreadsheet program, check the cell and save it"
@@ -161,9 +191,12 @@ func (s *layoutScanner) readColumns(element xml.StartElement) {
 }
 
 func (s *layoutScanner) readText(text xml.CharData) {
-	s.hasValue = s.hasValue || s.isInValue
-	if s.isInValue && s.cellType == "s" {
-		if index, err := strconv.Atoi(strings.TrimSpace(string(text))); err != nil || index < 0 || index >= s.sharedStrings {
+	if s.isInValue {
+		s.hasValue = true
+	}
+	if s.isInValue && s.cellType == cellTypeSharedString {
+		index, err := strconv.Atoi(strings.TrimSpace(string(text)))
+		if err != nil || index < 0 || index >= s.sharedStrings {
 			s.info.problem = damagedCell
 		}
 	}
@@ -171,23 +204,31 @@ func (s *layoutScanner) readText(text xml.CharData) {
 		return
 	}
 	if m := linkFormulaPattern.FindSubmatch(text); m != nil {
-		s.links = append(s.links, link{cellRange: cellRange{top: s.row, bottom: s.row, left: s.column, right: s.column}, target: string(m[1])})
+		cell := cellRange{top: s.row, bottom: s.row, left: s.column, right: s.column}
+		s.links = append(s.links, link{cellRange: cell, target: string(m[1])})
 	}
 }
 
 func (s *layoutScanner) endElement(element xml.EndElement) error {
 	s.depth--
-	s.isInFormula, s.isInValue = false, false
-	switch {
-	case len(s.links) > maxLinks:
+	s.isInFormula = false
+	s.isInValue = false
+	if len(s.links) > maxLinks {
 		return fmt.Errorf("the sheet has more than the limit of %d links; save it as CSV", maxLinks)
-	case element.Name.Local != "c" || (!s.hasValue && !s.hasFormula):
+	}
+	if element.Name.Local != "c" {
 		return nil
-	case s.column >= MaxColumns:
+	}
+	if !s.hasValue && !s.hasFormula {
+		return nil // A cell that has only a style may be in any column.
+	}
+	if s.column >= MaxColumns {
 		return newColumnLimitError(s.row, s.column)
-	case s.cellType == "e":
+	}
+	switch {
+	case s.cellType == cellTypeError:
 		s.info.problem = "the cell has a formula error; fix the formula"
-	case !s.hasValue && s.cellType != "str":
+	case !s.hasValue && s.cellType != cellTypeFormulaString: // A text result can be empty.
 		s.info.problem = "the formula has no stored result; open the workbook in a spreadsheet program and save it"
 	}
 	if s.info.problem != "" {
@@ -210,16 +251,19 @@ func findAttribute(element xml.StartElement, name string) string {
 
 // applyMerges copies the value of each merged cell to the other rows that it spans, as in one owner for several tasks.
 func (l layout) applyMerges(rows []Row) error {
-	work := 0
+	visitedCells := 0
 	for _, m := range l.merges {
 		top, found := findRow(rows, m.top)
 		if !found || rows[top].Cell(m.left).IsEmpty() {
 			continue
 		}
-		rows[top].hasWideCell = rows[top].hasWideCell || m.right > m.left
+		if m.right > m.left {
+			rows[top].hasWideCell = true
+		}
 		for i := top + 1; i < len(rows) && rows[i].Number <= m.bottom; i++ {
 			missing := max(m.left+1-len(rows[i].Cells), 0)
-			if work += 1 + missing; work > MaxCells {
+			visitedCells += 1 + missing
+			if visitedCells > MaxCells {
 				return errors.New("the merged cells span more cells than the limit allows; unmerge them")
 			}
 			rows[i].Cells = append(rows[i].Cells, make([]Cell, missing)...)

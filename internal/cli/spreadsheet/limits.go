@@ -46,13 +46,15 @@ func (c *collector) add(row Row) error {
 		if utf8.RuneCountInString(cell.Text) > MaxCellLength {
 			return fmt.Errorf("%s is longer than the limit of %d characters; shorten it", Position(row.Number, i), MaxCellLength)
 		}
-		if cell.Text = cleanText(cell.Text); !cell.IsEmpty() {
+		cell.Text = cleanText(cell.Text)
+		if !cell.IsEmpty() {
 			width = i + 1
 		}
 	}
 	if width > 0 {
 		row.Cells = append([]Cell(nil), row.Cells[:width]...) // The copy releases the empty cells.
-		c.rows, c.cells = append(c.rows, row), c.cells+width
+		c.rows = append(c.rows, row)
+		c.cells += width
 	}
 	switch {
 	case len(c.rows) > MaxRows+maxHeaderRows:

@@ -36,7 +36,8 @@ func (l layout) applyLinks(rows []Row, targets map[string]string) error {
 		first, _ := findRow(rows, link.top)
 		end, _ := findRow(rows, link.bottom+1)
 		// Any number of links and cells can share one stored target.
-		if size += len(target) * max(end-first, 1); size > MaxExpandedSize {
+		size += len(target) * max(end-first, 1)
+		if size > MaxExpandedSize {
 			return fmt.Errorf("the links of the cells are larger than the limit of %d MiB; save the sheet as CSV", MaxExpandedSize>>20)
 		}
 		for i := first; i < end; i++ {

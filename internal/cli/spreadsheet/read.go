@@ -24,16 +24,23 @@ type Options struct {
 // Read reads the table in a file. The format is detected from the content, because file extensions are often wrong.
 func Read(in io.Reader, options Options) (*Table, error) {
 	data, err := io.ReadAll(io.LimitReader(in, MaxFileSize+1))
-	switch {
-	case err != nil:
+	if err != nil {
 		return nil, err
-	case len(data) > MaxFileSize:
+	}
+	if len(data) > MaxFileSize {
 		return nil, fmt.Errorf("the file is larger than the limit of %d MiB; split it", MaxFileSize>>20)
-	case bytes.HasPrefix(data, []byte("PK\x03\x04")):
+	}
+	const (
+		zipSignature          = "PK\x03\x04"
+		compoundFileSignature = "\xd0\xcf\x11\xe0"
+	)
+	switch {
+	case bytes.HasPrefix(data, []byte(zipSignature)):
 		return readWorkbook(data, options)
-	case bytes.HasPrefix(data, []byte("\xd0\xcf\x11\xe0")):
+	case bytes.HasPrefix(data, []byte(compoundFileSignature)):
 		return nil, describeCompoundFile(data)
-	case options.Sheet != "":
+	}
+	if options.Sheet != "" {
 		return nil, errors.New("the file is not an xlsx workbook, so it has no sheets; omit --sheet")
 	}
 	return readText(data, options)

@@ -82,7 +82,8 @@ func Quote(text string) string {
 	const limit = 60
 	count := 0
 	for i := range text {
-		if count++; count > limit {
+		count++
+		if count > limit {
 			return strconv.Quote(text[:i] + "…")
 		}
 	}
@@ -105,7 +106,8 @@ func FormatRows(numbers []int) string {
 		if last > 0 {
 			text += "-" + strconv.Itoa(numbers[last])
 		}
-		ranges, numbers = append(ranges, text), numbers[last+1:]
+		ranges = append(ranges, text)
+		numbers = numbers[last+1:]
 	}
 	text := "rows " + strings.Join(ranges, ", ")
 	if len(numbers) > 0 {
@@ -125,5 +127,7 @@ func cleanText(text string) string {
 	if text == "" {
 		return "" // Most cells of a sparse file.
 	}
-	return norm.NFC.String(strings.TrimFunc(invisibles.Replace(text), unicode.IsSpace))
+	text = invisibles.Replace(text)
+	text = strings.TrimFunc(text, unicode.IsSpace)
+	return norm.NFC.String(text)
 }

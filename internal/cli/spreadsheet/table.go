@@ -33,7 +33,8 @@ var ErrNoHeader = errors.New("no header row with known column names was found")
 func findHeader(rows []Row, scoreHeader func(Row) int) (index, score int) {
 	for i, row := range rows[:min(len(rows), maxHeaderRows)] {
 		if s := scoreHeader(row); s > score {
-			index, score = i, s
+			index = i
+			score = s
 		}
 	}
 	return index, score
@@ -44,7 +45,8 @@ func newHeaderError(rows []Row) error {
 	if len(rows) == 0 {
 		return errors.New("the file has no rows")
 	}
-	widest := slices.MaxFunc(rows[:min(len(rows), maxHeaderRows)], func(a, b Row) int { return len(a.listValues()) - len(b.listValues()) })
+	searched := rows[:min(len(rows), maxHeaderRows)]
+	widest := slices.MaxFunc(searched, func(a, b Row) int { return len(a.listValues()) - len(b.listValues()) })
 	return fmt.Errorf("%w (row %d has %s)", ErrNoHeader, widest.Number, quoteAll(widest.listValues()))
 }
 
@@ -71,10 +73,12 @@ func newTable(rows []Row, scoreHeader func(Row) int) (*Table, error) {
 		return nil, newHeaderError(rows)
 	}
 	// An earlier header starts a table whose rows would be skipped. One directly above the chosen header has no rows.
-	if slices.ContainsFunc(rows[:max(0, at-1)], func(row Row) bool { return scoreHeader(row) > 1 }) {
+	earlier := rows[:max(0, at-1)]
+	if slices.ContainsFunc(earlier, func(row Row) bool { return scoreHeader(row) > 1 }) {
 		return nil, newSecondTableError(rows[at])
 	}
-	t, body := &Table{Header: rows[at]}, rows[at+1:]
+	t := &Table{Header: rows[at]}
+	body := rows[at+1:]
 	if len(body) > MaxRows {
 		return nil, errTooManyRows
 	}
@@ -82,9 +86,9 @@ func newTable(rows []Row, scoreHeader func(Row) int) (*Table, error) {
 	footer := findFooter(t.Header, body)
 	for i, row := range body {
 		switch {
-		case slices.EqualFunc(row.Cells, t.Header.Cells, func(a, b Cell) bool { return strings.EqualFold(a.Text, b.Text) }):
+		case slices.EqualFunc(row.Cells, t.Header.Cells, hasSameText):
 			repeats = append(repeats, row)
-		case score > 1 && scoreHeader(row) >= score:
+		case score > 1 && scoreHeader(row) >= score: // One known word, such as "Done", can be a value.
 			return nil, newSecondTableError(row)
 		case i >= footer || isRemark(row):
 			remarks = append(remarks, row)
@@ -102,6 +106,8 @@ func newTable(rows []Row, scoreHeader func(Row) int) (*Table, error) {
 	return t, nil
 }
 
+func hasSameText(a, b Cell) bool { return strings.EqualFold(a.Text, b.Text) }
+
 // addNote adds a note about rows, if there are any. format takes their numbers and their first values.
 func (t *Table) addNote(format string, rows []Row) {
 	if len(rows) == 0 {
@@ -110,7 +116,8 @@ func (t *Table) addNote(format string, rows []Row) {
 	var numbers []int
 	var values []string
 	for _, row := range rows {
-		numbers, values = append(numbers, row.Number), append(values, row.listValues()[0])
+		numbers = append(numbers, row.Number)
+		values = append(values, row.listValues()[0])
 	}
 	t.Notes = append(t.Notes, fmt.Sprintf(format, FormatRows(numbers), quoteAll(slices.Compact(values))))
 }
@@ -120,10 +127,15 @@ func (t *Table) addNote(format string, rows []Row) {
 func findFooter(header Row, body []Row) int {
 	footer := len(body)
 	if len(header.listValues()) == 1 {
-		return footer
+		return footer // In a table with one column, the rows of data have one value too.
 	}
-	for i := len(body) - 1; i > 0 && (len(body[i].listValues()) == 1 || isRemark(body[i])); i-- {
-		if body[i].Number > body[i-1].Number+1 {
+	for i := len(body) - 1; i > 0; i-- {
+		isFreeText := len(body[i].listValues()) == 1 || isRemark(body[i])
+		if !isFreeText {
+			break
+		}
+		followsEmptyRow := body[i].Number > body[i-1].Number+1
+		if followsEmptyRow {
 			footer = i
 		}
 	}

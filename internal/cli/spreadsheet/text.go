@@ -23,10 +23,12 @@ func readText(data []byte, options Options) (*Table, error) {
 	}
 	candidates := separators
 	if m := separatorLine.FindStringSubmatch(text); m != nil {
-		candidates, text = m[1], text[len(m[0]):]
+		candidates = m[1]
+		text = text[len(m[0]):]
 	}
 	separator := chooseSeparator(text, candidates, options.ScoreHeader)
-	rows, err := splitRows(text, separator, len(text))
+	allRows := len(text) // No text has more rows than bytes.
+	rows, err := splitRows(text, separator, allRows)
 	if err != nil {
 		return nil, err
 	}
@@ -64,7 +66,9 @@ func (t *Table) ListEnclosedCells(row Row, column int) []Cell {
 	var cells []Cell
 	for line := range strings.SplitSeq(strings.Join(texts, t.separator), "\n") {
 		fields := strings.Split(line, t.separator)
-		if isRow := len(fields) == t.Header.fields || len(fields) == row.fields; isRow && column < len(fields) && fields[column] != "" {
+		isRow := len(fields) == t.Header.fields || len(fields) == row.fields
+		hasCell := column < len(fields) && fields[column] != ""
+		if isRow && hasCell {
 			cells = append(cells, Cell{Text: fields[column]})
 		}
 	}
@@ -73,16 +77,19 @@ func (t *Table) ListEnclosedCells(row Row, column int) []Cell {
 
 // chooseSeparator returns the candidate that gives the best header, and among those the most columns.
 func chooseSeparator(text, candidates string, scoreHeader func(Row) int) byte {
-	best, bestRank := candidates[0], 0
+	best := candidates[0]
+	bestRank := 0
 	for _, separator := range []byte(candidates) {
 		rows, _ := splitRows(text, separator, maxHeaderRows) // The error is reported if this separator is chosen.
 		at, score := findHeader(rows, scoreHeader)
 		if score > 0 {
-			rows = rows[at : at+1]
+			rows = rows[at : at+1] // The columns of the header count. Without a header, those of the widest row do.
 		}
 		for _, row := range rows {
+			// A higher score outweighs any number of columns.
 			if rank := score*(MaxColumns+1) + len(row.Cells); rank > bestRank {
-				best, bestRank = separator, rank
+				best = separator
+				bestRank = rank
 			}
 		}
 	}
@@ -96,26 +103,31 @@ func chooseSeparator(text, candidates string, scoreHeader func(Row) int) byte {
 // swallow the following rows. That package also cannot limit the number of fields.
 func splitRows(text string, separator byte, limit int) ([]Row, error) {
 	var c collector
-	var cells []Cell
+	var buffer []Cell // The rows can share it, because the collector copies their cells.
 	for number := 1; text != "" && len(c.rows) < limit; number++ {
-		row := Row{Number: number, Cells: cells[:0]}
-		for hasMore := true; hasMore; row.fields++ {
+		row := Row{Number: number, Cells: buffer[:0]}
+		for {
 			value, rest, ok := cutField(text, separator)
-			switch {
-			case !ok:
-				return append(c.rows, row), fmt.Errorf("%s: the opening quote is not closed; add the closing quote, and double quotes within the value",
-					Position(number, row.fields))
-			case row.fields < MaxColumns:
+			if !ok {
+				return append(c.rows, row), fmt.Errorf("%s: the opening quote is not closed; add the closing quote, and double "+
+					"quotes within the value", Position(number, row.fields))
+			}
+			if row.fields < MaxColumns {
 				row.Cells = append(row.Cells, Cell{Text: value})
-			case strings.TrimSpace(value) != "":
+			} else if strings.TrimSpace(value) != "" {
 				return append(c.rows, row), newColumnLimitError(number, row.fields)
 			}
-			hasMore, text = rest != "" && rest[0] == separator, rest[min(len(rest), 1):]
+			row.fields++
+			text = rest[min(len(rest), 1):] // After the separator or the line feed.
+			isLastField := rest == "" || rest[0] != separator
+			if isLastField {
+				break
+			}
 		}
 		if err := c.add(row); err != nil {
 			return c.rows, err
 		}
-		cells = row.Cells
+		buffer = row.Cells
 	}
 	return c.rows, nil
 }
@@ -123,18 +135,21 @@ func splitRows(text string, separator byte, limit int) ([]Row, error) {
 // cutField returns the first field of text. rest is empty or begins with the separator or a line feed. ok is false if a
 // quote is not closed.
 func cutField(text string, separator byte) (value, rest string, ok bool) {
-	// Exports write ="007" to keep Excel from converting a value.
-	if quoted, isQuoted := strings.CutPrefix(strings.TrimPrefix(strings.TrimLeft(text, " "), "="), `"`); isQuoted {
+	trimmed := strings.TrimLeft(text, " ")
+	trimmed = strings.TrimPrefix(trimmed, "=") // Exports write ="007" to keep Excel from converting a value.
+	if quoted, isQuoted := strings.CutPrefix(trimmed, `"`); isQuoted {
 		end := findClosingQuote(quoted)
 		if end < 0 {
 			return "", "", false
 		}
-		value, rest = quoted[:end], strings.TrimLeft(quoted[end+1:], " ")
-		if rest == "" || rest[0] == separator || rest[0] == '\n' {
+		value = quoted[:end]
+		rest = strings.TrimLeft(quoted[end+1:], " ")
+		isEndOfField := rest == "" || rest[0] == separator || rest[0] == '\n'
+		if isEndOfField {
 			return strings.ReplaceAll(value, `""`, `"`), rest, true
 		}
 		if strings.Contains(value, "\n") {
-			return "", "", false
+			return "", "", false // The quote that was found probably opens a field of a later row.
 		}
 		// The quotes are part of the value, as in `"Blue" cluster`.
 	}
@@ -147,13 +162,16 @@ func cutField(text string, separator byte) (value, rest string, ok bool) {
 
 // findClosingQuote returns the index of the first quote that is not doubled, or -1.
 func findClosingQuote(text string) int {
-	for at := 0; ; at += 2 {
+	at := 0
+	for {
 		next := strings.IndexByte(text[at:], '"')
 		if next < 0 {
 			return -1
 		}
-		if at += next; !strings.HasPrefix(text[at:], `""`) {
+		at += next
+		if !strings.HasPrefix(text[at:], `""`) {
 			return at
 		}
+		at += len(`""`)
 	}
 }

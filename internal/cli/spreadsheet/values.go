@@ -48,18 +48,23 @@ func (w *workbook) classifyFormats() []formatKind {
 			continue
 		}
 		kind, isKnown := kinds[*xf.NumFmtID]
-		if formats[i] = kind; !isKnown {
-			formats[i] = otherFormat
+		if !isKnown {
+			kind = otherFormat
 		}
+		formats[i] = kind
 	}
 	return formats
 }
 
 func classifyFormat(code string) formatKind {
-	switch placeholders := strings.ToLower(literalPattern.ReplaceAllString(code, "")); {
-	case strings.EqualFold(code, "General"):
+	if strings.EqualFold(code, "General") {
 		return generalFormat
-	case (strings.ContainsAny(placeholders, "yd") || strings.Contains(placeholders, "mmm")) && !strings.Contains(placeholders, "#"):
+	}
+	placeholders := strings.ToLower(literalPattern.ReplaceAllString(code, ""))
+	// "m" and "mm" can be minutes, so they do not show a date.
+	hasDatePart := strings.ContainsAny(placeholders, "yd") || strings.Contains(placeholders, "mmm")
+	hasDigits := strings.Contains(placeholders, "#")
+	if hasDatePart && !hasDigits {
 		return dateFormat
 	}
 	return otherFormat
@@ -74,7 +79,8 @@ func IsScientific(text string) bool { return scientificPattern.MatchString(text)
 func (w *workbook) newCell(shown, value string, info cellInfo) Cell {
 	cell := Cell{Text: shown, Problem: info.problem}
 	if info.isISODate { // excelize would drop its time zone, and count its days from 1900 in any workbook.
-		cell.Text, cell.Date = value, value
+		cell.Text = value
+		cell.Date = value
 		return cell
 	}
 	number, err := strconv.ParseFloat(value, 64)
@@ -85,27 +91,46 @@ func (w *workbook) newCell(shown, value string, info cellInfo) Cell {
 	if info.style >= 0 && info.style < len(w.formats) {
 		kind = w.formats[info.style]
 	}
-	const maxDigits = 1e21
-	switch {
-	case IsScientific(shown) && strings.Trim(value, "0123456789") == "":
-		cell.Text, cell.Rounded = value, shown
-	case IsScientific(shown) && kind == generalFormat && number < maxDigits:
-		cell.Text, cell.Rounded = strconv.FormatFloat(number, 'f', -1, 64), shown
-	case kind != otherFormat || shown == value:
-		cell.Date = w.formatDate(number, kind == dateFormat)
+	// A long number, such as an ID, is shown like 1.209E+15. Its digits are stored as they are, or in that notation too.
+	if IsScientific(shown) {
+		hasOnlyDigits := strings.Trim(value, "0123456789") == ""
+		if hasOnlyDigits {
+			cell.Text = value
+			cell.Rounded = shown
+			return cell
+		}
+		const maxWrittenOut = 1e21
+		if kind == generalFormat && number < maxWrittenOut {
+			cell.Text = strconv.FormatFloat(number, 'f', -1, 64)
+			cell.Rounded = shown
+			return cell
+		}
 	}
+	if kind == otherFormat && shown != value {
+		return cell // A number that is shown like $46,000 is not a date.
+	}
+	cell.Date = w.formatDate(number, kind == dateFormat)
 	return cell
 }
 
-// formatDate returns the value of Cell.Date for a stored number. Numbers before 1970 are years or counts, not dates.
-// A number after the year 2099 is a date only if the cell has that format, because a user may have typed digits such as 270301.
+// formatDate returns the value of Cell.Date for a stored number, or "" if the number is not a date.
 func (w *workbook) formatDate(days float64, hasDateFormat bool) string {
-	const maxDays, secondsPerDay = 3_000_000, 24 * 60 * 60
-	if isInRange := days > 0 && days < maxDays; !isInRange {
+	const (
+		maxDays       = 3_000_000
+		secondsPerDay = 24 * 60 * 60
+	)
+	isInRange := days > 0 && days < maxDays // This is false for NaN too.
+	if !isInRange {
 		return ""
 	}
-	at := time.Unix(w.epoch.Unix()+int64(math.Round(days*secondsPerDay)), 0).UTC()
-	if isTyped := at.Year() >= 2100 && !hasDateFormat; isTyped || at.Year() < 1970 || at.Year() > 9999 {
+	seconds := int64(math.Round(days * secondsPerDay))
+	at := time.Unix(w.epoch.Unix()+seconds, 0).UTC()
+	switch year := at.Year(); {
+	case year < 1970:
+		return "" // Such a small number is a year or a count.
+	case year >= 2100 && !hasDateFormat:
+		return "" // A user may have typed digits such as 270301.
+	case year > 9999:
 		return ""
 	}
 	return at.Format(time.DateTime)

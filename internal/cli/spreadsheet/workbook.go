@@ -38,11 +38,13 @@ func readWorkbook(data []byte, options Options) (t *Table, err error) {
 	defer func() {
 		// excelize panics on some malformed workbooks.
 		if cause := recover(); cause != nil {
-			t, err = nil, newDamagedError(fmt.Errorf("%v", cause))
+			t = nil
+			err = newDamagedError(fmt.Errorf("%v", cause))
 		}
 	}()
 	w := &workbook{epoch: time.Date(1899, time.December, 30, 0, 0, 0, 0, time.UTC)}
-	if w.parts, err = readArchive(data); err != nil {
+	w.parts, err = readArchive(data)
+	if err != nil {
 		return nil, err
 	}
 	// With equal limits, excelize writes no temporary files.
@@ -55,7 +57,8 @@ func readWorkbook(data []byte, options Options) (t *Table, err error) {
 	if properties := w.file.WorkBook.WorkbookPr; properties != nil && properties.Date1904 {
 		w.epoch = time.Date(1904, time.January, 1, 0, 0, 0, 0, time.UTC)
 	}
-	w.formats, w.sharedStrings = w.classifyFormats(), len(sharedString.FindAllIndex(w.parts["xl/sharedstrings.xml"], -1))
+	w.formats = w.classifyFormats()
+	w.sharedStrings = len(sharedString.FindAllIndex(w.parts["xl/sharedstrings.xml"], -1))
 	w.removeEmptyStyles()
 	return w.readTable(options)
 }
@@ -67,7 +70,8 @@ var emptyStyle = regexp.MustCompile(`(<(?:\w+:)?c\s[^<>]*?)\bs=(?:""|'')`)
 
 func (w *workbook) removeEmptyStyles() {
 	w.file.Pkg.Range(func(name, value any) bool {
-		if content, ok := value.([]byte); ok && (bytes.Contains(content, []byte(` s=""`)) || bytes.Contains(content, []byte(` s=''`))) {
+		content, _ := value.([]byte)
+		if bytes.Contains(content, []byte(` s=""`)) || bytes.Contains(content, []byte(` s=''`)) {
 			w.file.Pkg.Store(name, emptyStyle.ReplaceAll(content, []byte("$1")))
 		}
 		return true
@@ -84,15 +88,17 @@ func (w *workbook) readTable(options Options) (*Table, error) {
 		return nil, err
 	}
 	rows, l, err := w.readSheet(chosen, excelize.TotalRows)
-	var t *Table
-	if err == nil {
-		t, err = newTable(rows, options.ScoreHeader)
-	}
 	if err != nil {
 		return nil, fmt.Errorf("sheet %s: %w", Quote(chosen.name), err)
 	}
-	t.Sheet, t.IsHidden = chosen.name, l.isHidden
-	if others := slices.DeleteFunc(sheets, func(s sheet) bool { return s == chosen }); len(others) > 0 && options.Sheet == "" {
+	t, err := newTable(rows, options.ScoreHeader)
+	if err != nil {
+		return nil, fmt.Errorf("sheet %s: %w", Quote(chosen.name), err)
+	}
+	t.Sheet = chosen.name
+	t.IsHidden = l.isHidden
+	others := slices.DeleteFunc(sheets, func(s sheet) bool { return s == chosen })
+	if len(others) > 0 && options.Sheet == "" {
 		t.Notes = append(t.Notes, "skipped the other sheets: "+quoteNames(others))
 	}
 	return t, nil
@@ -101,7 +107,8 @@ func (w *workbook) readTable(options Options) (*Table, error) {
 // chooseSheet returns the requested sheet, or else the only visible one that has a table.
 func (w *workbook) chooseSheet(sheets []sheet, options Options) (sheet, error) {
 	if options.Sheet != "" {
-		at := slices.IndexFunc(sheets, func(s sheet) bool { return strings.EqualFold(cleanText(s.name), cleanText(options.Sheet)) })
+		wanted := cleanText(options.Sheet)
+		at := slices.IndexFunc(sheets, func(s sheet) bool { return strings.EqualFold(cleanText(s.name), wanted) })
 		if at < 0 {
 			return sheet{}, fmt.Errorf("the workbook has no sheet %s; use --sheet with one of %s", Quote(options.Sheet), quoteNames(sheets))
 		}
@@ -116,16 +123,17 @@ func (w *workbook) chooseSheet(sheets []sheet, options Options) (sheet, error) {
 		return sheet{}, fmt.Errorf("the workbook has more than %d sheets; choose one with --sheet", maxSheets)
 	}
 	var best []sheet
-	bestRank := 0
+	bestRank := rankUnused
 	for _, s := range sheets {
 		switch rank := w.rankSheet(s, options.ScoreHeader); {
 		case rank > bestRank:
-			best, bestRank = []sheet{s}, rank
+			best = []sheet{s}
+			bestRank = rank
 		case rank == bestRank:
 			best = append(best, s)
 		}
 	}
-	if len(best) > 1 && bestRank > 0 {
+	if len(best) > 1 && bestRank > rankUnused {
 		return sheet{}, fmt.Errorf("the workbook has several sheets with data; use --sheet with one of %s", quoteNames(best))
 	}
 	return best[0], nil
@@ -134,19 +142,34 @@ func (w *workbook) chooseSheet(sheets []sheet, options Options) (sheet, error) {
 // maxSheets is the number of sheets that are searched for a table.
 const maxSheets = 64
 
-// rankSheet returns 0 for a hidden or empty sheet, and more for one without a header, with one known column, and with
-// several. A single known word can be the heading of a cover sheet.
+// The ranks of sheets, from the least to the most likely to have the table.
+const (
+	// rankUnused is for a hidden or empty sheet.
+	rankUnused = iota
+	rankNoHeader
+	// rankOneKnownColumn is lower than rankTable, because a single known word can be the heading of a cover sheet.
+	rankOneKnownColumn
+	rankTable
+)
+
 func (w *workbook) rankSheet(s sheet, scoreHeader func(Row) int) int {
 	if s.isHidden {
-		return 0
+		return rankUnused
 	}
-	const several = 2
 	rows, _, err := w.readSheet(s, maxHeaderRows)
 	if err != nil {
-		return 1 + several // The sheet may have the table. The error is reported if it is chosen.
+		return rankTable // The sheet may have the table. The error is reported if it is chosen.
 	}
-	_, score := findHeader(rows, scoreHeader)
-	return min(len(rows), 1) + min(score, several)
+	if len(rows) == 0 {
+		return rankUnused
+	}
+	switch _, score := findHeader(rows, scoreHeader); score {
+	case 0:
+		return rankNoHeader
+	case 1:
+		return rankOneKnownColumn
+	}
+	return rankTable
 }
 
 func quoteNames(sheets []sheet) string {
@@ -158,20 +181,29 @@ func quoteNames(sheets []sheet) string {
 }
 
 // readSheet returns up to limit non-empty rows.
-func (w *workbook) readSheet(s sheet, limit int) (rows []Row, l layout, err error) {
+func (w *workbook) readSheet(s sheet, limit int) ([]Row, layout, error) {
 	name, err := w.parts.findSheet(s.id)
 	if err != nil {
-		return nil, l, err
+		return nil, layout{}, err
 	}
-	if l, err = scanLayout(w.parts[name], w.sharedStrings); err != nil {
-		return nil, l, err
+	l, err := scanLayout(w.parts[name], w.sharedStrings)
+	if err != nil {
+		return nil, layout{}, err
 	}
-	if rows, err = w.readRows(s, &l, limit); err != nil {
-		return nil, l, err
+	rows, err := w.readRows(s, &l, limit)
+	if err != nil {
+		return nil, layout{}, err
 	}
 	// Missing or damaged relationships matter only to a link column, whose cells then report their own errors.
 	targets, _ := w.parts.readRelationships(name)
-	return rows, l, cmp.Or(l.applyLinks(rows, targets), l.applyMerges(rows))
+	if err := l.applyLinks(rows, targets); err != nil {
+		return nil, layout{}, err
+	}
+	// This comes last, so that the copies of a merged cell have its link.
+	if err := l.applyMerges(rows); err != nil {
+		return nil, layout{}, err
+	}
+	return rows, l, nil
 }
 
 // readRows reads a sheet both with and without number formats, because text is needed as users see it, and a formatted date
@@ -183,7 +215,10 @@ func (w *workbook) readRows(s sheet, l *layout, limit int) ([]Row, error) {
 		return nil, newDamagedError(err)
 	}
 	var c collector
-	for number := 1; len(c.rows) < limit && number <= excelize.TotalRows && shown.Next() && stored.Next(); number++ {
+	for number := 1; number <= excelize.TotalRows && len(c.rows) < limit; number++ {
+		if !shown.Next() || !stored.Next() {
+			break
+		}
 		row := Row{Number: number, isHidden: shown.GetRowOpts().Hidden}
 		texts, shownErr := shown.Columns()
 		values, storedErr := stored.Columns(excelize.Options{RawCellValue: true})
@@ -192,7 +227,8 @@ func (w *workbook) readRows(s sheet, l *layout, limit int) ([]Row, error) {
 		}
 		width := max(len(texts), len(values), l.widths[number])
 		row.Cells = make([]Cell, width)
-		texts, values = append(texts, make([]string, width-len(texts))...), append(values, make([]string, width-len(values))...)
+		texts = append(texts, make([]string, width-len(texts))...)
+		values = append(values, make([]string, width-len(values))...)
 		for i := range row.Cells {
 			row.Cells[i] = w.newCell(texts[i], values[i], l.cells[position{number, i}])
 		}

@@ -51,7 +51,8 @@ func (d *Document) yieldObjects(yield func(*Document) bool) bool {
 	hasListKind := strings.HasSuffix(d.Object.GetKind(), "List")
 	items, hasItems := d.Object.Object["items"].([]any)
 	// kubectl applies the items even if the kind is misspelled.
-	if isList := hasItems && (hasListKind || d.Object.Object["spec"] == nil); !isList {
+	isList := hasItems && (hasListKind || d.Object.Object["spec"] == nil)
+	if !isList {
 		return yield(d)
 	}
 	_, list, _ := findChild(d.node, "items")
@@ -72,7 +73,11 @@ func (d *Document) yieldObjects(yield func(*Document) bool) bool {
 
 // inheritType completes an item of a list such as a WorkItemList, whose items need no type.
 func (d *Document) inheritType(list *Document) {
-	if kind, ok := strings.CutSuffix(list.Object.GetKind(), "List"); ok && d.Object.GetKind() == "" && d.Object.GetAPIVersion() == "" {
+	kind, isList := strings.CutSuffix(list.Object.GetKind(), "List")
+	if !isList {
+		return
+	}
+	if d.Object.GetKind() == "" && d.Object.GetAPIVersion() == "" {
 		d.Object.SetKind(kind)
 		d.Object.SetAPIVersion(list.Object.GetAPIVersion())
 	}
@@ -87,9 +92,12 @@ func (d *Document) FindLine(path string) (line int, ok bool) {
 		return d.Line, false
 	}
 	line = d.node.Line
-	for node, rest := d.node, bracketRemover.Replace(path); rest != ""; {
+	node := d.node
+	rest := bracketRemover.Replace(path)
+	for rest != "" {
 		var key *yaml.Node
-		if key, node, rest = findChild(node, rest); key == nil {
+		key, node, rest = findChild(node, rest)
+		if key == nil {
 			return d.lineOffset + line, false
 		}
 		line = key.Line
@@ -102,16 +110,25 @@ func (d *Document) FindLine(path string) (line int, ok bool) {
 func findChild(node *yaml.Node, path string) (key, value *yaml.Node, rest string) {
 	if node.Kind == yaml.SequenceNode {
 		step, rest, _ := strings.Cut(path, ".")
-		if i, err := strconv.Atoi(step); err == nil && i >= 0 && i < len(node.Content) {
-			return node.Content[i], node.Content[i], rest
+		i, err := strconv.Atoi(step)
+		if err != nil || i < 0 || i >= len(node.Content) {
+			return nil, nil, ""
 		}
-		return nil, nil, ""
+		return node.Content[i], node.Content[i], rest // An element has no key, so it stands for both.
 	}
+	// The content of a mapping alternates between keys and values.
 	for i := 0; i+1 < len(node.Content); i += 2 {
-		after, isPrefix := strings.CutPrefix(path, node.Content[i].Value)
-		isMatch := isPrefix && (after == "" || after[0] == '.')
-		if isMatch && (key == nil || len(node.Content[i].Value) >= len(key.Value)) {
-			key, value, rest = node.Content[i], node.Content[i+1], strings.TrimPrefix(after, ".")
+		candidate := node.Content[i]
+		after, isPrefix := strings.CutPrefix(path, candidate.Value)
+		isWholeStep := after == "" || after[0] == '.'
+		if !isPrefix || !isWholeStep {
+			continue
+		}
+		// Of duplicate keys, the last one wins, as in Object.
+		if key == nil || len(candidate.Value) >= len(key.Value) {
+			key = candidate
+			value = node.Content[i+1]
+			rest = strings.TrimPrefix(after, ".")
 		}
 	}
 	return key, value, rest
@@ -141,8 +158,13 @@ func (d *Document) appendDuplicates(found []Duplicate, node *yaml.Node, path *fi
 	firstLines := map[string]int{}
 	for i := 0; i+1 < len(node.Content); i += 2 {
 		key := node.Content[i]
-		if first, isSet := firstLines[key.Value]; isSet && key.Value != "<<" {
-			found = append(found, Duplicate{path.Child(key.Value).String(), d.lineOffset + key.Line, d.lineOffset + first})
+		isMergeKey := key.Value == "<<"
+		if first, isSet := firstLines[key.Value]; isSet && !isMergeKey {
+			found = append(found, Duplicate{
+				Field:     path.Child(key.Value).String(),
+				Line:      d.lineOffset + key.Line,
+				FirstLine: d.lineOffset + first,
+			})
 		} else {
 			firstLines[key.Value] = key.Line
 		}

@@ -93,9 +93,12 @@ func isToolConfiguration(file string) bool {
 func (r *reader) isExcluded(absolute string) bool {
 	elements := strings.Split(filepath.ToSlash(absolute), "/")
 	return slices.ContainsFunc(r.Exclude, func(pattern string) bool {
-		pattern = strings.TrimPrefix(gopath.Clean(filepath.ToSlash(pattern)), "**/")
-		first := max(0, len(elements)-1-strings.Count(pattern, "/"))
-		isMatch, _ := gopath.Match(pattern, strings.Join(elements[first:], "/")) // The command validates the pattern.
+		pattern = gopath.Clean(filepath.ToSlash(pattern))
+		pattern = strings.TrimPrefix(pattern, "**/")
+		// The pattern is compared with as many elements as it has: charts/*.yaml with the last two.
+		count := min(strings.Count(pattern, "/")+1, len(elements))
+		tail := strings.Join(elements[len(elements)-count:], "/")
+		isMatch, _ := gopath.Match(pattern, tail) // The command validates the pattern.
 		return isMatch
 	})
 }
@@ -108,7 +111,10 @@ func (r *reader) readDirectory(path string) bool {
 	for _, entry := range entries {
 		isManifest := !entry.IsDir() && slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(entry.Name()))
 		isSearched := entry.IsDir() && r.IsRecursive && !strings.HasPrefix(entry.Name(), ".")
-		if (isManifest || isSearched) && !r.readPath(filepath.Join(path, entry.Name())) {
+		if !isManifest && !isSearched {
+			continue
+		}
+		if !r.readPath(filepath.Join(path, entry.Name())) {
 			return false
 		}
 	}
@@ -117,7 +123,8 @@ func (r *reader) readDirectory(path string) bool {
 
 func (r *reader) readStream(name string, stream io.Reader) bool {
 	// Like kubectl, accept UTF-16 with a byte order mark, which is what Windows PowerShell writes.
-	text, err := io.ReadAll(io.LimitReader(transform.NewReader(stream, unicode.BOMOverride(transform.Nop)), maxFileBytes+1))
+	decoded := transform.NewReader(stream, unicode.BOMOverride(transform.Nop))
+	text, err := io.ReadAll(io.LimitReader(decoded, maxFileBytes+1))
 	if err != nil {
 		return r.reportError(name, err)
 	}
@@ -125,11 +132,13 @@ func (r *reader) readStream(name string, stream io.Reader) bool {
 		return r.reportError(name, fmt.Errorf("it is larger than %d MiB; split it into several files", MaxFileMiB))
 	}
 	for part := range splitDocuments(text) {
+		var shouldContinue bool
 		if isTooLarge(part.text) {
-			if !yieldLargeList(part, name, r.yield) {
-				return false
-			}
-		} else if !yieldPart(part, &Document{File: name}, r.yield) {
+			shouldContinue = yieldLargeList(part, name, r.yield)
+		} else {
+			shouldContinue = yieldPart(part, &Document{File: name}, r.yield)
+		}
+		if !shouldContinue {
 			return false
 		}
 	}

@@ -30,10 +30,10 @@ func yieldLargeList(p part, file string, yield func(*Document) bool) bool {
 		split = splitJSONList
 	}
 	rest, items := split(p)
-	var list *Document
-	if len(items) > 0 && !isTooLarge(rest) {
-		list = parseDocument(part{rest, p.line})
+	if len(items) == 0 || isTooLarge(rest) {
+		return yield(newTooLargeError(p, file))
 	}
+	list := parseDocument(part{rest, p.line})
 	if list == nil || list.Err != nil {
 		return yield(newTooLargeError(p, file))
 	}
@@ -56,22 +56,31 @@ func newTooLargeError(p part, file string) *Document {
 
 // splitYAMLList returns a document with an empty top-level field items, and the elements of that field.
 func splitYAMLList(p part) (rest []byte, items []part) {
-	isInList, indent, line := false, -1, p.line-1
+	isInList := false
+	dashIndent := 0 // The first item sets it.
+	line := p.line - 1
 	for text := range bytes.Lines(p.text) {
 		line++
 		content := bytes.TrimLeft(text, " ")
-		depth, hasContent := len(text)-len(content), len(bytes.TrimSpace(content)) > 0 && content[0] != '#'
-		startsItem := hasContent && content[0] == '-' && (indent < 0 || depth == indent)
+		indent := len(text) - len(content)
+		isBlankOrComment := len(bytes.TrimSpace(content)) == 0 || content[0] == '#'
+
+		hasDash := !isBlankOrComment && content[0] == '-'
+		startsItem := hasDash && (len(items) == 0 || indent == dashIndent) // Any other dash belongs to a list within an item.
+		continuesItem := len(items) > 0 && (indent > 0 || isBlankOrComment)
 		switch {
 		case isInList && startsItem:
-			indent = depth
+			dashIndent = indent
+			// With a space for its dash, the item is a document whose lines are still aligned.
 			items = append(items, part{bytes.Replace(text, []byte("-"), []byte(" "), 1), line})
-		case isInList && len(items) > 0 && (depth > 0 || !hasContent):
+		case isInList && continuesItem:
 			last := &items[len(items)-1]
 			last.text = append(last.text, text...)
 		default:
-			isInList = (isInList && !hasContent) || string(bytes.TrimRight(text, " \r\n")) == "items:"
 			rest = append(rest, text...)
+			if !isBlankOrComment {
+				isInList = string(bytes.TrimRight(text, " \r\n")) == "items:"
+			}
 		}
 	}
 	return rest, items
@@ -80,24 +89,43 @@ func splitYAMLList(p part) (rest []byte, items []part) {
 // splitJSONList is splitYAMLList for valid JSON.
 func splitJSONList(p part) (rest []byte, items []part) {
 	decoder := json.NewDecoder(bytes.NewReader(p.text))
+	if !skipToItems(decoder) {
+		return nil, nil
+	}
+	listStart := int(decoder.InputOffset())
+	// start and end are the offsets of the latest item, and line is where it starts.
+	start := 0
+	end := listStart
+	line := p.line
 	var value json.RawMessage
-	for first, _ := decoder.Token(); first == json.Delim('{') && decoder.More(); {
-		if key, _ := decoder.Token(); key != "items" {
-			_ = decoder.Decode(&value) // The text is valid.
-			continue
-		}
-		if open, _ := decoder.Token(); open != json.Delim('[') {
+	for decoder.More() {
+		if err := decoder.Decode(&value); err != nil {
 			break
 		}
-		listStart := int(decoder.InputOffset())
-		start, end, line := 0, listStart, p.line
-		for decoder.More() && decoder.Decode(&value) == nil {
-			end = int(decoder.InputOffset())
-			line += countLines(p.text[start : end-len(value)])
-			start = end - len(value)
-			items = append(items, part{p.text[start:end], line})
-		}
-		return append(bytes.Clone(p.text[:listStart]), p.text[end:]...), items
+		previousStart := start
+		end = int(decoder.InputOffset())
+		start = end - len(value)
+		line += countLines(p.text[previousStart:start])
+		items = append(items, part{p.text[start:end], line})
 	}
-	return nil, nil
+	rest = bytes.Clone(p.text[:listStart])
+	return append(rest, p.text[end:]...), items
+}
+
+// skipToItems reads valid JSON up to the opening bracket of the top-level field items. It reports whether there is such a list.
+func skipToItems(decoder *json.Decoder) bool {
+	first, _ := decoder.Token()
+	if first != json.Delim('{') {
+		return false
+	}
+	var skipped json.RawMessage
+	for decoder.More() {
+		key, _ := decoder.Token()
+		if key == "items" {
+			open, _ := decoder.Token()
+			return open == json.Delim('[')
+		}
+		_ = decoder.Decode(&skipped)
+	}
+	return false
 }

@@ -32,23 +32,29 @@ func parseDocument(p part) *Document {
 	if json.Valid(raw) { // YAML does not allow every JSON string.
 		d.node = newJSONScanner(raw).scanNode()
 	} else {
-		var line int
-		if d.node, line, d.Err = parseYAML(raw); d.Err != nil {
+		root, line, err := parseYAML(raw)
+		if err != nil {
 			d.Line = d.lineOffset + line
+			d.Err = err
 			return d
 		}
-		if d.node == nil {
+		if root == nil {
 			return nil
 		}
-		raw, d.Err = convertYAML(raw, d.node)
+		d.node = root
+		raw, d.Err = convertYAML(raw, root)
 	}
 	d.Line = d.lineOffset + d.node.Line
-	var value any
-	if d.Err == nil && utiljson.Unmarshal(raw, &value) != nil {
-		d.Err = errors.New("a number is out of range; quote it")
+	if d.Err != nil {
+		return d
 	}
-	if value == nil && d.Err == nil {
-		return nil
+	var value any
+	err := utiljson.Unmarshal(raw, &value)
+	if err == nil && value == nil {
+		return nil // The document is null.
+	}
+	if err != nil {
+		d.Err = errors.New("a number is out of range; quote it")
 	}
 	d.Object.Object, _ = value.(map[string]any)
 	return d
@@ -72,25 +78,39 @@ var parserMessage = regexp.MustCompile(`(?s)^yaml: (?:line (\d+): )?(.*)`)
 func parseYAML(text []byte) (root *yaml.Node, line int, err error) {
 	var first, second yaml.Node
 	decoder := yaml.NewDecoder(bytes.NewReader(text))
-	if err = decoder.Decode(&first); errors.Is(err, io.EOF) {
+	err = decoder.Decode(&first)
+	if errors.Is(err, io.EOF) {
 		return nil, 0, nil
-	} else if err == nil {
-		if err = decoder.Decode(&second); errors.Is(err, io.EOF) {
-			return first.Content[0], 0, nil
-		} else if err == nil {
-			return nil, second.Line, errors.New("kubectl does not read this document; start it with a line that contains only ---" +
-				suggestFix(text))
-		}
 	}
-	line, message := 1, "the document cannot be parsed"
-	if match := parserMessage.FindStringSubmatch(err.Error()); match != nil {
+	if err != nil {
+		line, err = describeSyntaxError(err, text)
+		return nil, line, err
+	}
+	// The text was split where kubectl splits it, but YAML has other ways to start a document, such as "--- {kind: WorkItem}".
+	err = decoder.Decode(&second)
+	if errors.Is(err, io.EOF) {
+		return first.Content[0], 0, nil
+	}
+	if err != nil {
+		line, err = describeSyntaxError(err, text)
+		return nil, line, err
+	}
+	return nil, second.Line, errors.New("kubectl does not read this document; start it with a line that contains only ---" +
+		suggestFix(text))
+}
+
+// describeSyntaxError returns the line of an error of the parser, and an error that does not quote the text.
+func describeSyntaxError(cause error, text []byte) (line int, err error) {
+	message := "the document cannot be parsed"
+	if match := parserMessage.FindStringSubmatch(cause.Error()); match != nil {
 		line, _ = strconv.Atoi(match[1])
 		message = match[2]
 	}
+	line = max(line, 1)                      // Not every message has a line.
 	if strings.Contains(message, "anchor") { // This is the only message of the parser that quotes the input.
 		message = "an alias has no anchor; quote values that start with *"
 	}
-	return nil, max(line, 1), errors.New("invalid syntax at or after this line: " + message + suggestFix(text))
+	return line, errors.New("invalid syntax at or after this line: " + message + suggestFix(text))
 }
 
 // commonMistakes are causes of syntax errors that the parser's messages do not name, and that are often invisible.
@@ -159,7 +179,8 @@ func newJSONScanner(text []byte) *jsonScanner {
 func (s *jsonScanner) scanNode() *yaml.Node {
 	token, _ := s.decoder.Token() // The text is valid.
 	end := int(s.decoder.InputOffset())
-	s.line, s.offset = s.line+countLines(s.text[s.offset:end]), end
+	s.line += countLines(s.text[s.offset:end])
+	s.offset = end
 	node := &yaml.Node{Kind: yaml.ScalarNode, Line: s.line}
 	switch token {
 	case json.Delim('{'):

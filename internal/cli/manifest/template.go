@@ -24,26 +24,34 @@ var (
 // isTemplate reports whether a document that cannot be parsed needs to be rendered first. Ordinary text can have an action or a
 // variable too, so outside a chart's directory of templates they count only if they cause the error.
 func isTemplate(file string, text []byte) bool {
-	if slices.Contains(strings.Split(filepath.ToSlash(file), "/"), "templates") && bytes.Contains(text, []byte("{{")) {
+	elements := strings.Split(filepath.ToSlash(file), "/")
+	if slices.Contains(elements, "templates") && bytes.Contains(text, []byte("{{")) {
 		return true
 	}
 	if !actionPattern.Match(text) && !variablePattern.Match(text) {
 		return false
 	}
-	rendered := actionPattern.ReplaceAll(controlPattern.ReplaceAll(text, nil), []byte("x"))
-	d := parseDocument(part{text: variablePattern.ReplaceAll(rendered, []byte("x"))})
+	// They cause the error if the document can be parsed with plain values in their place.
+	rendered := controlPattern.ReplaceAll(text, nil)
+	rendered = actionPattern.ReplaceAll(rendered, []byte("x"))
+	rendered = variablePattern.ReplaceAll(rendered, []byte("x"))
+	d := parseDocument(part{text: rendered})
 	return d == nil || d.Err == nil
 }
 
 // HasPlaceholder reports whether the value of a field, or any value within it, has a variable or an action of a template.
 func (d *Document) HasPlaceholder(path string) bool {
 	node := d.node
-	for rest := bracketRemover.Replace(path); node != nil && rest != ""; {
+	rest := bracketRemover.Replace(path)
+	for node != nil && rest != "" {
 		_, node, rest = findChild(node, rest)
 	}
 	return node != nil && hasPlaceholder(node)
 }
 
 func hasPlaceholder(node *yaml.Node) bool {
-	return variablePattern.MatchString(node.Value) || actionPattern.MatchString(node.Value) || slices.ContainsFunc(node.Content, hasPlaceholder)
+	if variablePattern.MatchString(node.Value) || actionPattern.MatchString(node.Value) {
+		return true
+	}
+	return slices.ContainsFunc(node.Content, hasPlaceholder)
 }

@@ -61,12 +61,15 @@ func compileFile(name string) (*definition, error) {
 		return nil, err
 	}
 	d := &definition{isNamespaced: resource.Spec.Scope == apiextensionsv1.NamespaceScoped}
-	if d.structural, err = structuralschema.NewStructural(&props); err != nil {
+	d.structural, err = structuralschema.NewStructural(&props)
+	if err != nil {
 		return nil, err
 	}
-	if d.openAPI, _, err = validation.NewSchemaValidator(&props); err != nil {
+	d.openAPI, _, err = validation.NewSchemaValidator(&props)
+	if err != nil {
 		return nil, err
 	}
-	d.rules = cel.NewValidator(d.structural, true, celconfig.PerCallLimit)
+	const isResourceRoot = true
+	d.rules = cel.NewValidator(d.structural, isResourceRoot, celconfig.PerCallLimit)
 	return d, nil
 }

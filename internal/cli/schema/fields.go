@@ -49,11 +49,13 @@ func (d *definition) validateMetadata(obj *unstructured.Unstructured) field.Erro
 		meta.Namespace = ""
 	}
 	// The API server replaces these fields.
-	meta.Generation, meta.ManagedFields = 1, nil
+	meta.Generation = 1
+	meta.ManagedFields = nil
 	if err := objectmeta.SetObjectMeta(obj.Object, meta); err != nil {
 		return field.ErrorList{field.InternalError(path, err)}
 	}
-	return validation.ValidateObjectMeta(meta, meta.Namespace != "", validation.NameIsDNSSubdomain, path)
+	requiresNamespace := meta.Namespace != "" // A manifest may leave the namespace to the client.
+	return validation.ValidateObjectMeta(meta, requiresNamespace, validation.NameIsDNSSubdomain, path)
 }
 
 // DescribeForm returns the required fields of the object or the list of objects at a path, such as [{providerName: ...}] for
@@ -71,16 +73,21 @@ func DescribeForm(kind, path string) string {
 	for part := range strings.SplitSeq(path, ".") {
 		name, _, hasIndex := strings.Cut(part, "[")
 		property := s.Properties[name]
-		if s = &property; hasIndex && s.Items != nil {
+		s = &property
+		if hasIndex && s.Items != nil {
 			s = s.Items
 		}
 	}
-	prefix, suffix := "{", "}"
-	if s.Items != nil {
-		s, prefix, suffix = s.Items, "[{", "}]"
+	isList := s.Items != nil
+	if isList {
+		s = s.Items
 	}
 	if s.ValueValidation == nil || len(s.ValueValidation.Required) == 0 {
 		return ""
 	}
-	return prefix + strings.Join(s.ValueValidation.Required, ": ..., ") + ": ..." + suffix
+	form := "{" + strings.Join(s.ValueValidation.Required, ": ..., ") + ": ...}"
+	if isList {
+		return "[" + form + "]"
+	}
+	return form
 }

@@ -57,8 +57,11 @@ func DryRunCreate(obj *unstructured.Unstructured) (*unstructured.Unstructured, f
 	errs := d.validateMetadata(stored)
 	errs = append(errs, validation.ValidateCustomResource(nil, stored.Object, d.openAPI)...)
 	// Apart from duplicates, this check only repeats that an element has the wrong type.
-	errs = append(errs, slices.DeleteFunc(listtype.ValidateListSetsAndMaps(nil, d.structural, stored.Object),
-		func(err *field.Error) bool { return err.Type != field.ErrorTypeDuplicate })...)
+	for _, err := range listtype.ValidateListSetsAndMaps(nil, d.structural, stored.Object) {
+		if err.Type == field.ErrorTypeDuplicate {
+			errs = append(errs, err)
+		}
+	}
 	if !slices.ContainsFunc(errs, isBlockingRules) {
 		// The cost budget bounds the evaluation, so there is nothing to cancel.
 		violations, _ := d.rules.Validate(context.Background(), nil, d.structural, stored.Object, nil, celconfig.RuntimeCELCostBudget)

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 	utilerrors "k8s.io/apimachinery/pkg/util/errors"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/utils/ptr"
@@ -86,26 +85,26 @@ use --dry-run=server to preview an update.`,
 			return o.run(cmd.Context(), args[0])
 		},
 	}
-	o.addImportFlags(cmd.Flags())
-	o.addFlags(f, cmd)
-	o.yes, o.dry, o.output = cmdutil.AddYesFlag(cmd), cmdutil.AddDryRunFlag(cmd), printers.AddObjectOutput(cmd, nil)
-	return cmd
-}
-
-func (o *importOptions) addImportFlags(flags *pflag.FlagSet) {
+	flags := cmd.Flags()
 	flags.StringArrayVar(&o.columns, "column", nil, "column for a field, as `FIELD=HEADER`, or FIELD= to ignore it; FIELD is id, name, "+
 		"title, due, assignee, priority, description, link, status or completed-at; id and due can join headers with + (can be repeated)")
 	flags.StringVar(&o.sheet, "sheet", "", "`name` of the sheet to read, if a workbook has several")
-	flags.StringVar(&o.encoding, "encoding", "", "`encoding` of a text file that is not UTF-8, UTF-16 or Windows-1252, such as windows-1250")
+	flags.StringVar(&o.encoding, "encoding", "",
+		"`encoding` of a text file that is not UTF-8, UTF-16 or Windows-1252, such as windows-1250")
 	flags.StringVar(&o.dateFormat, "date-format", "", "`order` of day, month and year in dates such as 01/02/27: DMY, MDY or YMD; "+
 		"defaults to the one in the header or of an earlier run")
-	flags.StringVar(&o.timeZone, "time-zone", "", "time `zone` of the dates, such as Europe/Berlin, unless the header names one; defaults to "+
-		"the one given in an earlier run, or the local one")
+	flags.StringVar(&o.timeZone, "time-zone", "", "time `zone` of the dates, such as Europe/Berlin, unless the header names one; "+
+		"defaults to the one given in an earlier run, or the local one")
 	flags.StringVar(&o.name, "import-name", "", "`name` that identifies the items of this list; defaults to the name of the file")
 	flags.BoolVar(&o.shouldAdopt, "adopt", false, "update existing items of the same name that this import did not create")
 	flags.StringArrayVar(&o.renames, "rename", nil, "keep an item for a row whose title or ID has changed, as `ITEM=NEW` (can be repeated)")
 	flags.BoolVar(&o.shouldSkipUndated, "skip-undated", false, "skip the rows whose due cell is empty or is not a date")
 	flags.BoolVar(&o.shouldCancelMissing, "cancel-missing", false, "cancel the active items of this import that no longer have a row")
+	o.addFlags(f, cmd)
+	o.yes = cmdutil.AddYesFlag(cmd)
+	o.dry = cmdutil.AddDryRunFlag(cmd)
+	o.output = printers.AddObjectOutput(cmd, nil)
+	return cmd
 }
 
 func (o *importOptions) run(ctx context.Context, path string) error {
@@ -121,8 +120,10 @@ func (o *importOptions) run(ctx context.Context, path string) error {
 	if err != nil {
 		return err
 	}
-	options.Defaults.Namespace, options.Existing = o.namespace, existing
-	if zone, ok := datetime.LoadZone(importer.FindTimeZone(options.Name, existing)); ok && !options.IsZoneChosen {
+	options.Defaults.Namespace = o.namespace
+	options.Existing = existing
+	earlierZone := importer.FindTimeZone(options.Name, existing)
+	if zone, ok := datetime.LoadZone(earlierZone); ok && !options.IsZoneChosen {
 		options.Zone = zone
 	}
 	im, errs := importer.Parse(table, options)
@@ -155,9 +156,16 @@ func (o *importOptions) parseFlags(path string) (importer.Options, error) {
 		path = "stdin"
 	}
 	options := importer.Options{
-		Name: cmp.Or(o.name, importer.DeriveImportName(path, o.sheet)), Defaults: &v1alpha1.WorkItem{}, ShouldAdopt: o.shouldAdopt,
-		Now: o.Clock.Now(), TimeOfDay: cmdutil.DefaultTimeOfDay, IsZoneChosen: o.timeZone != "", Zone: time.Local,
-		ShouldSkipUndated: o.shouldSkipUndated, ShouldCancelMissing: o.shouldCancelMissing, IsOffline: o.dry.IsClient(),
+		Name:                cmp.Or(o.name, importer.DeriveImportName(path, o.sheet)),
+		Defaults:            &v1alpha1.WorkItem{},
+		Zone:                time.Local,
+		TimeOfDay:           cmdutil.DefaultTimeOfDay,
+		IsZoneChosen:        o.timeZone != "",
+		ShouldAdopt:         o.shouldAdopt,
+		ShouldSkipUndated:   o.shouldSkipUndated,
+		ShouldCancelMissing: o.shouldCancelMissing,
+		IsOffline:           o.dry.IsClient(),
+		Now:                 o.Clock.Now(),
 	}
 	if err := o.applyTo(options.Defaults); err != nil {
 		return options, err
@@ -166,16 +174,23 @@ func (o *importOptions) parseFlags(path string) (importer.Options, error) {
 		return options, cmdutil.UsageErrorf("invalid --import-name value %q: use up to 63 lowercase letters, digits and '-'", o.name)
 	}
 	if options.IsZoneChosen {
-		var ok bool
-		if options.Zone, ok = datetime.LoadZone(o.timeZone); !ok {
+		zone, ok := datetime.LoadZone(o.timeZone)
+		if !ok {
 			return options, cmdutil.UsageErrorf("invalid --time-zone value %q: use %s", o.timeZone, datetime.SuggestZone(o.timeZone))
 		}
+		options.Zone = zone
 	}
-	var mappingErr, orderErr, renameErr error
-	options.Renames, renameErr = importer.ParseRenames(o.renames)
-	options.Mapping, mappingErr = importer.ParseMapping(o.columns)
-	options.DateOrder, orderErr = importer.ParseDateOrder(o.dateFormat)
-	if err := cmp.Or(mappingErr, orderErr, renameErr); err != nil {
+	var err error
+	options.Mapping, err = importer.ParseMapping(o.columns)
+	if err != nil {
+		return options, cmdutil.UsageErrorf("%w", err)
+	}
+	options.DateOrder, err = importer.ParseDateOrder(o.dateFormat)
+	if err != nil {
+		return options, cmdutil.UsageErrorf("%w", err)
+	}
+	options.Renames, err = importer.ParseRenames(o.renames)
+	if err != nil {
 		return options, cmdutil.UsageErrorf("%w", err)
 	}
 	return options, nil
@@ -209,7 +224,8 @@ func (o *importOptions) listItems(ctx context.Context) (items []v1alpha1.WorkIte
 		return nil, nil
 	}
 	o.IsBulk = true
-	if o.client, o.namespace, err = o.ClientAndNamespace(); err != nil {
+	o.client, o.namespace, err = o.ClientAndNamespace()
+	if err != nil {
 		return nil, err
 	}
 	return resource.ListItems(ctx, o.client, client.InNamespace(o.namespace))

@@ -40,7 +40,8 @@ func (o *importOptions) printPreview(ctx context.Context, table *spreadsheet.Tab
 	if o.client != nil {
 		providers, missing, warnings = checkProviders(ctx, o.Factory, o.client, o.namespace, listProviderNames(plan))
 	}
-	fmt.Fprintf(out, "Notifications sent immediately: %s\n", formatCounts(plan.CountNotifications(providers, missing, im.Now)))
+	notifications := plan.CountNotifications(providers, missing, im.Now)
+	fmt.Fprintf(out, "Notifications sent immediately: %s\n", formatCounts(notifications))
 	for _, note := range slices.Concat(im.Notes, listPlanNotes(plan)) {
 		o.Notef("%s", note)
 	}
@@ -120,9 +121,11 @@ func quoteValue(value string) string {
 
 // formatCounts returns a total with its parts, such as "3 (2 Overdue, 1 Reminder)".
 func formatCounts[K ~string](counts map[K]int) string {
-	total, parts := 0, []string{}
+	total := 0
+	var parts []string
 	for _, key := range slices.Sorted(maps.Keys(counts)) {
-		total, parts = total+counts[key], append(parts, fmt.Sprintf("%d %s", counts[key], key))
+		total += counts[key]
+		parts = append(parts, fmt.Sprintf("%d %s", counts[key], key))
 	}
 	if total == 0 {
 		return "0"
@@ -150,11 +153,13 @@ func listPlanNotes(plan *importer.Plan) (notes []string) {
 	}
 	var kept, behind []string
 	for i := range plan.Changes {
-		if item := plan.Changes[i].After; item.IsRescheduled() && lifecycle.IsActive(item) {
+		change := &plan.Changes[i]
+		item := change.After
+		if item.IsRescheduled() && lifecycle.IsActive(item) {
 			behind = append(behind, fmt.Sprintf("%s (due %s)", item.Name, printers.Timestamp(item.CurrentDueTime())))
 		}
-		if c := &plan.Changes[i]; len(c.Kept) > 0 {
-			kept = append(kept, fmt.Sprintf("%s (%s)", c.After.Name, strings.Join(c.Kept, ", ")))
+		if len(change.Kept) > 0 {
+			kept = append(kept, fmt.Sprintf("%s (%s)", item.Name, strings.Join(change.Kept, ", ")))
 		}
 	}
 	if len(behind) > 0 {

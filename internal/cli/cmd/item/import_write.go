@@ -32,32 +32,38 @@ func (o *importOptions) applyPlan(ctx context.Context, im *importer.Import, plan
 		return fmt.Sprintf("importing: %d of %d written", written.Load(), total)
 	})
 	done, err := o.writeChanges(ctx, im, plan.Changes, &written)
-	if err == nil { // An old key must stay tracked until its successor is.
+	// Nothing is cancelled after a failure: if the item of a rotated key was not created, that of the old key must stay active.
+	if err == nil {
 		var cancelled []importer.Change
 		cancelled, err = o.writeChanges(ctx, im, plan.Cancellations, &written)
 		done = append(done, cancelled...)
 	}
 	stopProgress()
-	err = errors.Join(err, o.printItems(done))
-	if err != nil && written.Load() > 0 && !o.dry.IsEnabled() {
+	printErr := o.printItems(done)
+	err = errors.Join(err, printErr)
+	hasChangedCluster := written.Load() > 0 && !o.dry.IsEnabled()
+	if err != nil && hasChangedCluster {
 		o.Notef("wrote %d of %d work item(s); fix the error and run the command again to continue", written.Load(), total)
 	}
 	return err
 }
 
 // writeChanges returns the changes that were written or need no write, in their order.
-func (o *importOptions) writeChanges(ctx context.Context, im *importer.Import, changes []importer.Change, written *atomic.Int64) ([]importer.Change, error) {
+func (o *importOptions) writeChanges(
+	ctx context.Context, im *importer.Import, changes []importer.Change, written *atomic.Int64,
+) ([]importer.Change, error) {
 	isDone := make([]bool, len(changes))
 	// The writes use ctx, so that those in flight finish after another one fails and their results are known.
 	group, failed := errgroup.WithContext(ctx)
 	group.SetLimit(maxConcurrentWrites)
 	for i := range changes {
-		if isDone[i] = changes[i].Operation == importer.Unchanged || o.dry.IsClient(); isDone[i] {
+		if changes[i].Operation == importer.Unchanged || o.dry.IsClient() {
+			isDone[i] = true
 			continue
 		}
 		group.Go(func() error {
 			if failed.Err() != nil {
-				return ctx.Err()
+				return ctx.Err() // This is nil if another write has failed. Wait then returns that write's error.
 			}
 			if err := o.writeChange(ctx, im, &changes[i]); err != nil {
 				return err
@@ -80,7 +86,8 @@ func (o *importOptions) writeChanges(ctx context.Context, im *importer.Import, c
 // writeChange creates or patches one item. If the item changed after the preview, it merges the row with the new version, so
 // that a user's action in between is kept.
 func (o *importOptions) writeChange(ctx context.Context, im *importer.Import, change *importer.Change) error {
-	c, e := o.dry.WrapClient(o.client), change.Entry
+	c := o.dry.WrapClient(o.client)
+	e := change.Entry
 	where := "cancelling " + change.After.Name
 	if e != nil {
 		where = fmt.Sprintf("row %d", e.Row)
@@ -91,7 +98,8 @@ func (o *importOptions) writeChange(ctx context.Context, im *importer.Import, ch
 		case importer.Created:
 			err = c.Create(ctx, change.After)
 		case importer.Updated, importer.Cancelled:
-			err = c.Patch(ctx, change.After, client.MergeFromWithOptions(change.Before, client.MergeFromWithOptimisticLock{}))
+			patch := client.MergeFromWithOptions(change.Before, client.MergeFromWithOptimisticLock{})
+			err = c.Patch(ctx, change.After, patch)
 		case importer.Unchanged:
 			return nil
 		}
@@ -119,15 +127,23 @@ func (o *importOptions) writeChange(ctx context.Context, im *importer.Import, ch
 
 func isNamespaceMissing(err error) bool {
 	status, ok := errors.AsType[*apierrors.StatusError](err)
-	return ok && apierrors.IsNotFound(err) && status.ErrStatus.Details != nil && status.ErrStatus.Details.Kind == "namespaces"
+	if !ok || !apierrors.IsNotFound(err) {
+		return false
+	}
+	details := status.ErrStatus.Details
+	return details != nil && details.Kind == "namespaces"
 }
 
 func (o *importOptions) printItems(changes []importer.Change) (err error) {
 	var show func(runtime.Object) error
 	for _, change := range changes {
-		// YAML documents are separated only if one printer prints them all.
-		if show == nil || o.output.Format() == "" {
-			if show, err = o.output.Printer(o.Factory, o.dry.FormatOperation(string(change.Operation))); err != nil {
+		// The default output names the operation, so each item needs its own printer. Other formats keep the first, because YAML
+		// documents are separated only if one printer prints them all.
+		isDefaultFormat := o.output.Format() == ""
+		if show == nil || isDefaultFormat {
+			operation := o.dry.FormatOperation(string(change.Operation))
+			show, err = o.output.Printer(o.Factory, operation)
+			if err != nil {
 				return err
 			}
 		}

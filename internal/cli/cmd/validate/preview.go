@@ -48,7 +48,9 @@ type notification struct {
 func (v *validator) buildPreview(limit, dueTimes int) *preview {
 	p := &preview{Notifications: []notification{}}
 	add := func(item *v1alpha1.WorkItem, created time.Time) {
-		if p.Notifications = append(p.Notifications, v.forecastItem(item, created)...); len(p.Notifications)/2 > limit {
+		p.Notifications = append(p.Notifications, v.forecastItem(item, created)...)
+		// Trimming at twice the limit bounds the memory, without sorting after every item.
+		if len(p.Notifications)/2 > limit {
 			p.keepEarliest(limit)
 		}
 	}
@@ -59,13 +61,19 @@ func (v *validator) buildPreview(limit, dueTimes int) *preview {
 		// checkSchedule has reported the errors.
 		rule, _ := recurrence.ParseSpec(&s.Spec)
 		lead, _ := recurrence.LeadTime(&s.Spec.Template.Spec)
-		for i, due := 0, rule.Next(v.now); i < dueTimes && !due.IsZero(); i, due = i+1, rule.Next(due) {
+		due := v.now
+		for range dueTimes {
+			due = rule.Next(due)
+			if due.IsZero() {
+				break // The schedule has no more due times.
+			}
+			created := datetime.Later(v.now, due.Add(-lead))
 			for _, entry := range recurrence.Entries(s) {
 				item := recurrence.NewItem(s, entry, due)
 				if s.Spec.Digest != nil {
 					recurrence.FillDigest(item, digest.Summary{}, due)
 				}
-				add(item, datetime.Later(v.now, due.Add(-lead)))
+				add(item, created)
 			}
 		}
 	}
@@ -76,7 +84,8 @@ func (v *validator) buildPreview(limit, dueTimes int) *preview {
 func (p *preview) keepEarliest(limit int) {
 	slices.SortStableFunc(p.Notifications, func(a, b notification) int { return a.Time.Compare(b.Time) })
 	if excess := len(p.Notifications) - limit; excess > 0 {
-		p.Notifications, p.Omitted = p.Notifications[:limit], p.Omitted+excess
+		p.Notifications = p.Notifications[:limit]
+		p.Omitted += excess
 	}
 }
 
@@ -86,25 +95,36 @@ func (v *validator) forecastItem(item *v1alpha1.WorkItem, created time.Time) (ou
 		p, _ := v.providers.find(apiutil.ProviderKey(item.Namespace, name))
 		return p
 	}
-	capabilities, quiet := lifecycle.NewProviders(lifecycle.ProviderNames(item), find), map[string]*v1alpha1.QuietHours{}
+	capabilities := lifecycle.NewProviders(lifecycle.ProviderNames(item), find)
+	quiet := map[string]*v1alpha1.QuietHours{}
 	for name := range capabilities {
 		quiet[name] = capabilities[name].Quiet
 	}
-	item.CreationTimestamp, item.Generation, item.UID = metav1.NewTime(created), 1, ""
+	item.CreationTimestamp = metav1.NewTime(created)
+	item.Generation = 1
+	item.UID = ""
 	all := forecastIntents(item, capabilities, created)
 	item.Status.Notifications = all
 	for i := range all {
 		in := &all[i]
 		at, isSent := outbox.ForecastSendTime(item, in, quiet)
-		committed := slices.DeleteFunc(slices.Clone(all), func(other v1alpha1.Intent) bool { return other.TransitionTime.After(at) })
-		isDelayed := at.After(in.TransitionTime.Time)
-		if !isSent || (isDelayed && intent.IsReplaced(committed, in)) {
+		if !isSent {
 			continue
 		}
+		committed := slices.DeleteFunc(slices.Clone(all), func(other v1alpha1.Intent) bool { return other.TransitionTime.After(at) })
+		isDelayed := at.After(in.TransitionTime.Time)
+		if isDelayed && intent.IsReplaced(committed, in) {
+			continue // A later notification supersedes this one while it waits for the end of quiet hours.
+		}
 		n := notification{
-			Time: at.In(v.now.Location()), Namespace: item.Namespace, Item: cmp.Or(item.Name, item.GenerateName),
-			DueTime: item.DueAt().In(v.now.Location()), Transition: in.Transition, EscalationLevel: in.EscalationLevel,
-			Provider: in.ProviderName, IsDigest: apiutil.IsDigest(item),
+			Time:            at.In(v.now.Location()),
+			Namespace:       item.Namespace,
+			Item:            cmp.Or(item.Name, item.GenerateName),
+			DueTime:         item.DueAt().In(v.now.Location()),
+			Transition:      in.Transition,
+			EscalationLevel: in.EscalationLevel,
+			Provider:        in.ProviderName,
+			IsDigest:        apiutil.IsDigest(item),
 		}
 		if in.Transition == v1alpha1.TransitionRepeated {
 			n.RepeatEvery = item.Spec.RepeatEvery
@@ -127,8 +147,12 @@ func forecastIntents(item *v1alpha1.WorkItem, providers lifecycle.Providers, cre
 	add := func(firing lifecycle.Firing, at time.Time) {
 		for _, target := range firing.Notify {
 			all = append(all, v1alpha1.Intent{
-				OutboxName: strconv.Itoa(len(all)), Transition: firing.Transition, EscalationLevel: firing.Level, Occurrence: 1,
-				ProviderName: target.ProviderName, TransitionTime: &metav1.Time{Time: at},
+				OutboxName:      strconv.Itoa(len(all)),
+				Transition:      firing.Transition,
+				EscalationLevel: firing.Level,
+				Occurrence:      1,
+				ProviderName:    target.ProviderName,
+				TransitionTime:  &metav1.Time{Time: at},
 			})
 		}
 	}
@@ -150,7 +174,7 @@ func (p *preview) printText(f *cmdutil.Factory) error {
 	w := printers.GetNewTabWriter(f.Out)
 	fmt.Fprintln(w, "TIME\tITEM\tNOTIFICATION\tPROVIDER")
 	for _, n := range p.Notifications {
-		what, to := string(n.Transition), n.Provider
+		what := string(n.Transition)
 		if n.IsDigest {
 			what = "Digest"
 		}
@@ -160,6 +184,7 @@ func (p *preview) printText(f *cmdutil.Factory) error {
 		if n.RepeatEvery != "" {
 			what += " (every " + n.RepeatEvery + ")"
 		}
+		to := n.Provider
 		if n.Note != "" {
 			to += " (" + n.Note + ")"
 		}
@@ -169,7 +194,8 @@ func (p *preview) printText(f *cmdutil.Factory) error {
 		return err
 	}
 	if p.Omitted > 0 {
-		f.Notef("the preview omits %s; raise --preview-limit to see more", apiutil.Pluralize(p.Omitted, "later notification", "later notifications"))
+		omitted := apiutil.Pluralize(p.Omitted, "later notification", "later notifications")
+		f.Notef("the preview omits %s; raise --preview-limit to see more", omitted)
 	}
 	return nil
 }

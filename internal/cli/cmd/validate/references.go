@@ -32,14 +32,20 @@ func (index providerIndex) add(key types.NamespacedName, p *v1alpha1.Notificatio
 // is applied.
 func (index providerIndex) find(key types.NamespacedName) (p *v1alpha1.NotificationProvider, exists bool) {
 	candidates := index[key.Name]
-	if p, exists = candidates[key.Namespace]; exists {
+	if p, exists := candidates[key.Namespace]; exists {
 		return p, true
 	}
 	if key.Namespace == "" && len(candidates) > 0 {
-		return candidates[slices.Min(slices.Collect(maps.Keys(candidates)))], true
+		return candidates[index.findFirstNamespace(key.Name)], true
 	}
 	p, exists = candidates[""]
 	return p, exists
+}
+
+// findFirstNamespace returns the alphabetically first namespace that has a provider with a name. There must be one.
+func (index providerIndex) findFirstNamespace(name string) string {
+	namespaces := slices.Collect(maps.Keys(index[name]))
+	return slices.Min(namespaces)
 }
 
 // reference is one use of a provider.
@@ -72,13 +78,16 @@ func (v *validator) checkReferences() {
 		from string
 		to   types.NamespacedName
 	}
-	uses, usesByName := map[use]int{}, map[string]int{}
+	uses := map[use]int{}
+	usesByName := map[string]int{}
 	var distinct []reference
 	for _, ref := range v.references {
 		usesByName[ref.provider.Name]++
-		if uses[use{ref.Namespace, ref.provider}]++; uses[use{ref.Namespace, ref.provider}] == 1 {
+		key := use{ref.Namespace, ref.provider}
+		if uses[key] == 0 {
 			distinct = append(distinct, ref)
 		}
+		uses[key]++
 	}
 	missing := 0
 	for _, ref := range distinct {
@@ -86,8 +95,9 @@ func (v *validator) checkReferences() {
 			v.checkSharing(ref, p)
 			continue
 		}
+		missing++
 		suggestion := ""
-		if missing++; missing <= maxSuggestions {
+		if missing <= maxSuggestions {
 			suggestion = v.suggestProvider(ref, usesByName)
 		}
 		v.reportMissingProvider(ref, uses[use{ref.Namespace, ref.provider}], suggestion)
@@ -98,7 +108,9 @@ func (v *validator) checkReferences() {
 // object's own namespace.
 func (v *validator) resolve(ref reference) (p *v1alpha1.NotificationProvider, exists bool) {
 	p, exists = v.providers.find(ref.provider)
-	if p == nil && ref.provider.Namespace != ref.Namespace {
+	isCrossNamespace := ref.provider.Namespace != ref.Namespace
+	if p == nil && isCrossNamespace {
+		// A provider that is known only by its name must be known in exactly that namespace.
 		_, exists = v.providers[ref.provider.Name][ref.provider.Namespace]
 	}
 	return p, exists
@@ -126,8 +138,8 @@ func (v *validator) reportMissingProvider(ref reference, uses int, suggestion st
 // similar name that is defined or is used more often.
 func (v *validator) suggestProvider(ref reference, usesByName map[string]int) string {
 	key := ref.provider
-	if others := v.providers[key.Name]; len(others) > 0 {
-		return qualifyName(slices.Min(slices.Collect(maps.Keys(others))), key.Name)
+	if len(v.providers[key.Name]) > 0 {
+		return qualifyName(v.providers.findFirstNamespace(key.Name), key.Name)
 	}
 	names := slices.Sorted(maps.Keys(v.providers))
 	for _, name := range slices.Sorted(maps.Keys(usesByName)) {
@@ -144,19 +156,28 @@ func (v *validator) suggestProvider(ref reference, usesByName map[string]int) st
 
 // checkSharing reports a reference to another namespace's provider that does not allow it.
 func (v *validator) checkSharing(ref reference, p *v1alpha1.NotificationProvider) {
-	if isFromSource := ref.Kind == v1alpha1.KindWorkItemSource && ref.provider.Namespace != ""; isFromSource && p != nil && p.Spec.SharedWith == nil {
+	if p == nil {
+		return // Only the provider's name is known.
+	}
+	// A source has no namespace, and can create items in any.
+	isFromSource := ref.Kind == v1alpha1.KindWorkItemSource && ref.provider.Namespace != ""
+	if isFromSource && p.Spec.SharedWith == nil {
 		v.addWarning(checkReference, ref.location, "provider "+qualifyName(ref.provider.Namespace, p.Name)+
 			" is not shared, so only items in namespace "+ref.provider.Namespace+" can notify it; set its spec.sharedWith")
 	}
-	if p == nil || ref.Namespace == "" || p.Namespace == "" || p.Namespace == ref.Namespace {
+	if ref.Namespace == "" || p.Namespace == "" {
+		return // The namespaces may be the same when the manifests are applied.
+	}
+	if p.Namespace == ref.Namespace {
 		return
 	}
 	message := "provider " + qualifyName(p.Namespace, p.Name) + " is not shared with namespace " + ref.Namespace
-	labels, hasLabels := v.namespaceLabels[ref.Namespace]
-	switch {
-	case p.Spec.SharedWith == nil:
+	if p.Spec.SharedWith == nil {
 		v.addError(checkReference, ref.location, message+"; set its spec.sharedWith")
-	case hasLabels && !apiutil.IsSharedWith(p, labels): // The namespace may have more labels in the cluster.
+		return
+	}
+	// This is only a warning, because the namespace may have more labels in the cluster.
+	if labels, hasLabels := v.namespaceLabels[ref.Namespace]; hasLabels && !apiutil.IsSharedWith(p, labels) {
 		v.addWarning(checkReference, ref.location, message+"; label the namespace to match the provider's spec.sharedWith")
 	}
 }

@@ -105,8 +105,10 @@ func (r *report) addNote(check string, at location, message string) {
 const maxFindings = 10_000
 
 func (r *report) addFinding(f finding) {
-	// Warnings and notes leave room for the errors.
-	if len(r.Findings) < maxFindings || (f.Severity == severityError && r.Errors <= maxFindings) {
+	// Errors have a limit of their own, so that warnings and notes cannot displace them.
+	hasRoom := len(r.Findings) < maxFindings
+	isAmongFirstErrors := f.Severity == severityError && r.Errors <= maxFindings
+	if hasRoom || isAmongFirstErrors {
 		r.Findings = append(r.Findings, f)
 	}
 }
@@ -114,7 +116,12 @@ func (r *report) addFinding(f finding) {
 // sortFindings also makes the order reproducible, which that of the schema's errors is not.
 func (r *report) sortFindings() {
 	slices.SortStableFunc(r.Findings, func(a, b finding) int {
-		return cmp.Or(cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line), cmp.Compare(a.Field, b.Field), cmp.Compare(a.Message, b.Message))
+		return cmp.Or(
+			cmp.Compare(a.File, b.File),
+			cmp.Compare(a.Line, b.Line),
+			cmp.Compare(a.Field, b.Field),
+			cmp.Compare(a.Message, b.Message),
+		)
 	})
 }
 

@@ -65,10 +65,12 @@ func (v *validator) checkItem(o object, item *v1alpha1.WorkItem) {
 	}
 	v.checkReminderUnits(o, "spec", lifecycle.CheckItemReminders(item, v.now))
 	v.collectReferences(o, "spec", &item.Spec)
-	switch {
-	case item.DueAt() != nil:
+	if item.DueAt() != nil {
 		v.checkTargets(o, "spec", item)
-	case len(lifecycle.ProviderNames(item))+len(item.Spec.Reminders) > 0:
+		return
+	}
+	isMeantToNotify := len(lifecycle.ProviderNames(item)) > 0 || len(item.Spec.Reminders) > 0
+	if isMeantToNotify {
 		v.addWarning(checkSettings, o.locate("spec.dueTime"), "the item has no due time, so it sends no notifications; set dueTime")
 	}
 }
@@ -81,7 +83,7 @@ func (v *validator) checkReminderUnits(o object, path string, warning conditions
 
 // checkTargets reports the times at which an item would notify no provider. path is that of its spec in o.
 func (v *validator) checkTargets(o object, path string, item *v1alpha1.WorkItem) {
-	if len(item.Spec.Notify)+len(item.Spec.Escalations) == 0 {
+	if len(item.Spec.Notify) == 0 && len(item.Spec.Escalations) == 0 {
 		v.addWarning(checkSettings, o.locate(path+".notify"), "no provider is notified when the item becomes overdue; add one to notify")
 	}
 	for i := range item.Spec.Reminders {
@@ -94,13 +96,15 @@ func (v *validator) checkTargets(o object, path string, item *v1alpha1.WorkItem)
 
 func (v *validator) checkTemplate(o object, from *v1alpha1.WorkItemTemplateSpec) {
 	const path = "spec.template.spec"
-	item := &v1alpha1.WorkItem{Spec: v1alpha1.WorkItemSpec{Notify: from.Notify, Reminders: from.Reminders, Escalations: from.Escalations}}
+	item := &v1alpha1.WorkItem{
+		Spec: v1alpha1.WorkItemSpec{Notify: from.Notify, Reminders: from.Reminders, Escalations: from.Escalations},
+	}
 	v.collectReferences(o, path, &item.Spec)
 	v.checkTargets(o, path, item)
 }
 
 func (v *validator) checkSchedule(o object, s *v1alpha1.WorkItemSchedule) {
-	before := v.Errors
+	errorsBefore := v.Errors
 	v.checkTimeZone(o, "spec.timeZone", &s.Spec.TimeZone)
 	v.checkTemplate(o, &s.Spec.Template.Spec)
 	for _, warning := range recurrence.ListWarnings(&s.Spec) {
@@ -110,12 +114,17 @@ func (v *validator) checkSchedule(o object, s *v1alpha1.WorkItemSchedule) {
 	for _, warning := range recurrence.ListAdvisories(&s.Spec, v.now) {
 		v.addAdvisory(locateMessage(o, warning))
 	}
-	switch next, err := recurrence.UpcomingDueTime(s, v.now); {
-	case err != nil:
+	next, err := recurrence.UpcomingDueTime(s, v.now)
+	if err != nil {
 		v.addRuleError(o, err)
-	case next.IsZero():
+		return
+	}
+	if next.IsZero() {
 		v.addWarning(checkSettings, o.locate("spec"), "the schedule has no future due time, so it creates no items")
-	case v.Errors == before && !s.Spec.Suspend && v.shouldKeepObjects:
+		return
+	}
+	createsItems := v.Errors == errorsBefore && !s.Spec.Suspend
+	if createsItems && v.shouldKeepObjects {
 		v.schedules = append(v.schedules, s)
 	}
 }
@@ -142,10 +151,15 @@ func (v *validator) checkProvider(o object, p *v1alpha1.NotificationProvider) {
 	}
 	if sharing := p.Spec.SharedWith; sharing != nil && sharing.NamespaceSelector != nil {
 		if _, err := metav1.LabelSelectorAsSelector(sharing.NamespaceSelector.Unbounded()); err != nil {
-			v.addError(checkSettings, o.locate("spec.sharedWith.namespaceSelector"), "matches no namespace because it is invalid: "+err.Error())
+			v.addError(checkSettings, o.locate("spec.sharedWith.namespaceSelector"),
+				"matches no namespace because it is invalid: "+err.Error())
 		}
 	}
-	if p.Spec.Quiet == nil || !v.checkTimeZone(o, "spec.quiet.timeZone", &p.Spec.Quiet.TimeZone) {
+	if p.Spec.Quiet == nil {
+		return
+	}
+	isZoneValid := v.checkTimeZone(o, "spec.quiet.timeZone", &p.Spec.Quiet.TimeZone)
+	if !isZoneValid {
 		return
 	}
 	hours, err := quiethours.Parse(p.Spec.Quiet)
@@ -165,10 +179,13 @@ func checkSender(p *v1alpha1.NotificationProvider) error {
 	if err != nil {
 		return nil //nolint:nilerr // provider.Validate reports it.
 	}
-	sender, err := t.Open(p, func(v1alpha1.SecretKeyReference) (string, error) { return "", nil }, delivery.Network{})
+	readEmptySecret := func(v1alpha1.SecretKeyReference) (string, error) { return "", nil }
+	sender, err := t.Open(p, readEmptySecret, delivery.Network{})
 	if err == nil {
 		sender.Close()
-	} else if _, isInSpec := errors.AsType[*delivery.FieldError](err); isInSpec || len(t.Secrets(p)) == 0 {
+		return nil
+	}
+	if _, isInSpec := errors.AsType[*delivery.FieldError](err); isInSpec || len(t.Secrets(p)) == 0 {
 		return err
 	}
 	return nil

@@ -71,7 +71,9 @@ for advisory ones about settings that may be intended.`, manifest.MaxFileMiB),
 	o.output = printers.AddValueOutput(cmd)
 	cmd.RunE = func(_ *cobra.Command, args []string) error {
 		o.paths = append(o.paths, args...) // The shell expands -f *.yaml to one flag and several arguments.
-		o.shouldPreview = o.shouldPreview || flags.Changed("preview-limit") || flags.Changed("preview-due-times")
+		if flags.Changed("preview-limit") || flags.Changed("preview-due-times") {
+			o.shouldPreview = true
+		}
 		if err := o.checkFlags(); err != nil {
 			return err
 		}
@@ -81,12 +83,13 @@ for advisory ones about settings that may be intended.`, manifest.MaxFileMiB),
 }
 
 func (o *options) checkFlags() error {
-	switch {
-	case len(o.paths) == 0 || slices.Contains(o.paths, ""):
+	if len(o.paths) == 0 || slices.Contains(o.paths, "") {
 		return cmdutil.UsageErrorf("specify the manifests with -f FILE, -f DIRECTORY or -f - for standard input")
-	case o.previewLimit < 1:
+	}
+	if o.previewLimit < 1 {
 		return cmdutil.UsageErrorf("--preview-limit must be at least 1")
-	case o.previewDueTimes < 1 || o.previewDueTimes > maxPreviewDueTimes:
+	}
+	if o.previewDueTimes < 1 || o.previewDueTimes > maxPreviewDueTimes {
 		return cmdutil.UsageErrorf("--preview-due-times must be between 1 and %d", maxPreviewDueTimes)
 	}
 	for _, pattern := range o.exclude {
@@ -95,7 +98,9 @@ func (o *options) checkFlags() error {
 		}
 	}
 	for _, name := range o.knownProviders {
-		if len(validation.IsDNS1123Subdomain(strings.Replace(name, "/", ".", 1))) > 0 {
+		// With a dot for its slash, NAMESPACE/NAME can be checked like a single name.
+		joined := strings.Replace(name, "/", ".", 1)
+		if len(validation.IsDNS1123Subdomain(joined)) > 0 {
 			return cmdutil.UsageErrorf("invalid --known-provider %q: use NAME or NAMESPACE/NAME", name)
 		}
 	}

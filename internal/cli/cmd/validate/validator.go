@@ -48,9 +48,13 @@ type validator struct {
 
 func newValidator(namespace string, knownProviders []string, now time.Time) *validator {
 	v := &validator{
-		report: report{Findings: []finding{}}, namespace: namespace, now: now.Truncate(time.Second),
-		definitions: map[objectID]location{}, namespaceLabels: map[string]map[string]string{},
-		providers: providerIndex{}, isProviderListComplete: len(knownProviders) > 0,
+		report:                 report{Findings: []finding{}},
+		namespace:              namespace,
+		now:                    now.Truncate(time.Second),
+		definitions:            map[objectID]location{},
+		namespaceLabels:        map[string]map[string]string{},
+		providers:              providerIndex{},
+		isProviderListComplete: len(knownProviders) > 0,
 	}
 	for _, name := range knownProviders {
 		v.providers.add(apiutil.ProviderKey("", name), nil)
@@ -74,9 +78,9 @@ func (v *validator) checkDocument(d *manifest.Document) {
 		v.reportUnreadable(d)
 		return
 	}
-	o := object{d, objectID{Kind: d.Object.GetKind(), Namespace: cmp.Or(d.Object.GetNamespace(), v.namespace), Name: d.Object.GetName()}}
-	if o.id.Kind == v1alpha1.KindWorkItemSource {
-		o.id.Namespace = ""
+	o := object{Document: d, id: objectID{Kind: d.Object.GetKind(), Name: d.Object.GetName()}}
+	if o.id.Kind != v1alpha1.KindWorkItemSource { // A source is cluster-scoped.
+		o.id.Namespace = cmp.Or(d.Object.GetNamespace(), v.namespace)
 	}
 	for _, duplicate := range d.ListDuplicates() {
 		// A missing separator lets the next object overwrite one of ours, whatever its own kind is.
@@ -91,12 +95,14 @@ func (v *validator) checkDocument(d *manifest.Document) {
 	}
 	if _, isEncrypted := d.Object.Object["sops"].(map[string]any); isEncrypted {
 		v.Skipped++
-		v.addNote(checkSchema, o.locate("sops"), "skipped because SOPS has encrypted it; to check it, validate the output of sops --decrypt")
+		v.addNote(checkSchema, o.locate("sops"),
+			"skipped because SOPS has encrypted it; to check it, validate the output of sops --decrypt")
 		v.defineProvider(o)
 		return
 	}
 	v.Objects++
-	if !v.checkType(o) {
+	hasValidType := v.checkType(o)
+	if !hasValidType {
 		return
 	}
 	v.checkUniqueName(o)
@@ -128,7 +134,8 @@ func (v *validator) defineProvider(o object) {
 // addFieldError reports an error, or only a note if the field's value is replaced before the manifest is applied. An error about the
 // whole spec cannot be attributed to one value.
 func (v *validator) addFieldError(o object, check string, at location, message string) {
-	if strings.Contains(at.Field, ".") && o.HasPlaceholder(at.Field) {
+	isNestedField := strings.Contains(at.Field, ".")
+	if isNestedField && o.HasPlaceholder(at.Field) {
 		v.addNote(check, at, "skipped because the value has a variable; to check the object completely, validate the rendered output")
 	} else {
 		v.addError(check, at, message)
@@ -161,7 +168,8 @@ func (v *validator) checkUniqueName(o object) {
 	if !isDefined || o.id.Name == "" {
 		return
 	}
-	message := "also defined at " + manifest.FormatPosition(first.File, first.Line) + ", and applying both keeps only one; rename one of them"
+	position := manifest.FormatPosition(first.File, first.Line)
+	message := "also defined at " + position + ", and applying both keeps only one; rename one of them"
 	if filepath.Dir(first.File) == filepath.Dir(o.File) {
 		v.addFieldError(o, checkDuplicate, at, message)
 	} else {
@@ -169,7 +177,8 @@ func (v *validator) checkUniqueName(o object) {
 	}
 }
 
-// checkSchema returns the object as the API server would store it. isValid ignores unknown fields, which it lacks.
+// checkSchema returns the object as the API server would store it. Unknown fields are errors, but leave isValid true, because the
+// stored object does not have them.
 func (v *validator) checkSchema(o object) (stored *unstructured.Unstructured, isValid bool) {
 	stored, errs := schema.DryRunCreate(&o.Object)
 	isValid = !slices.ContainsFunc(errs, func(err *field.Error) bool { return err.Detail != schema.UnknownField })
@@ -220,15 +229,18 @@ func isOperatorObject(obj *unstructured.Unstructured) bool {
 // findKind returns the operator's kind that text is or resembles, or "".
 func findKind(text string) string {
 	kinds := schema.Kinds()
-	if i := slices.IndexFunc(kinds, func(kind string) bool { return strings.EqualFold(kind, strings.TrimSuffix(text, "s")) }); i >= 0 {
-		return kinds[i]
+	singular := strings.TrimSuffix(text, "s")
+	for _, kind := range kinds {
+		if strings.EqualFold(kind, singular) {
+			return kind
+		}
 	}
 	return snapshot.FindSimilar(text, kinds)
 }
 
 // checkType reports whether the apiVersion and the kind of one of the operator's objects are spelled correctly.
 func (v *validator) checkType(o object) bool {
-	before := v.Errors
+	errorsBefore := v.Errors
 	if got, want := o.Object.GetAPIVersion(), v1alpha1.GroupVersion.String(); got != want {
 		v.addError(checkSchema, o.locate("apiVersion"), fmt.Sprintf("must be %s, not %q", want, got))
 	}
@@ -238,5 +250,5 @@ func (v *validator) checkType(o object) bool {
 	case kind != o.id.Kind:
 		v.addError(checkSchema, o.locate("kind"), "unknown kind; did you mean "+kind+"?")
 	}
-	return v.Errors == before
+	return v.Errors == errorsBefore
 }

@@ -134,8 +134,8 @@ mutations:
     mechanism: the owner reference of an outbox must match its workItemRef
     change: an outbox owned by another item matches the intent
     file: internal/rules/outbox/object.go
-    old: owner.UID == ob.Spec.WorkItemRef.UID &&
-    new: owner.UID != "" &&
+    old: owner.UID != ob.Spec.WorkItemRef.UID {
+    new: owner.UID == "" {
     package: ./internal/rules/outbox
     tests: ^TestI3_MatchesIntent$
 
@@ -214,8 +214,8 @@ mutations:
     mechanism: every attempt uses the same idempotency key
     change: each attempt uses a different idempotency key
     file: controllers/dispatcher/attempt.go
-    old: 'Key: f.Outbox.Spec.IdempotencyKey,'
-    new: 'Key: fmt.Sprintf("%s-%d", f.Outbox.Spec.IdempotencyKey, start.Number),'
+    old: f.Outbox.Spec.IdempotencyKey,
+    new: fmt.Sprintf("%s-%d", f.Outbox.Spec.IdempotencyKey, start.Number),
     package: ./test/integration/delivery
     tests: ^TestW4_LostResponseIsRetriedWithTheSameKey$/^IETF$
 
@@ -224,9 +224,9 @@ mutations:
     mechanism: a manual replay keeps the idempotency key
     change: a manual replay uses a new idempotency key
     file: controllers/dispatcher/attempt.go
-    old: 'Key: f.Outbox.Spec.IdempotencyKey,'
+    old: f.Outbox.Spec.IdempotencyKey,
     new: |-
-      Key: func() string {
+      func() string {
       				if f.Outbox.Status.Decision != nil {
       					return f.Outbox.Spec.IdempotencyKey + "-again"
       				}
@@ -994,8 +994,8 @@ mutations:
     mechanism: the members of a rejected group are retried
     change: a rejection of the content dead-letters all members
     file: internal/rules/outbox/group.go
-    old: '= outcome.FollowRetry, outcome.ReasonGroupRefused'
-    new: '= outcome.FollowDeadLetter, outcome.ReasonGroupRefused'
+    old: res.Follow = outcome.FollowRetry
+    new: res.Follow = outcome.FollowDeadLetter
     package: ./internal/rules/outbox
     tests: ^TestGroupingAfterFailures$
 
@@ -1232,8 +1232,8 @@ mutations:
     mechanism: every attempt uses the same idempotency key
     change: each attempt uses a different idempotency key
     file: controllers/dispatcher/attempt.go
-    old: 'Key: f.Outbox.Spec.IdempotencyKey,'
-    new: 'Key: fmt.Sprintf("%s-%d", f.Outbox.Spec.IdempotencyKey, start.Number),'
+    old: f.Outbox.Spec.IdempotencyKey,
+    new: fmt.Sprintf("%s-%d", f.Outbox.Spec.IdempotencyKey, start.Number),
     package: ./test/mutations
     tests: ^TestMakeDemo$
 

@@ -19,7 +19,8 @@ func rejectionAdvice(ob *v1alpha1.NotificationOutbox, res outcome.Result) string
 	if res.Reason != outcome.ReasonRefused {
 		return ""
 	}
-	advice := "; a replay sends the same " + strconv.Itoa(len(ob.Spec.Payload.Body)) + " bytes, so fix the receiver before you run `" + ReplayCommand(ob) + "`"
+	size := strconv.Itoa(len(ob.Spec.Payload.Body))
+	advice := "; a replay sends the same " + size + " bytes, so fix the receiver before you run `" + ReplayCommand(ob) + "`"
 	if !IsRenewedBySnooze(ob) {
 		return advice
 	}
@@ -27,8 +28,9 @@ func rejectionAdvice(ob *v1alpha1.NotificationOutbox, res outcome.Result) string
 	if res.HTTPStatus == outcome.StatusTooLarge {
 		shorter = "shorten the item's description and "
 	}
-	return advice + ". To send a new message instead, " + shorter + "run `" +
-		apiutil.PluginCommand(ob.Namespace, "snooze "+ob.Spec.WorkItemRef.Name+" --for 1m") + "`: the item becomes overdue again and all its providers are notified again"
+	snooze := apiutil.PluginCommand(ob.Namespace, "snooze "+ob.Spec.WorkItemRef.Name+" --for 1m")
+	return advice + ". To send a new message instead, " + shorter + "run `" + snooze +
+		"`: the item becomes overdue again and all its providers are notified again"
 }
 
 // timeoutAdvice returns the remedy to append to the message of a timeout.

@@ -48,11 +48,14 @@ type LostAttempt struct {
 //
 // An earlier attempt without an outcome is recorded as Ambiguous, since its holder is gone. lost is set if the Lease
 // had a holder that the status does not show.
-func BeginAttempt(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, holder string, now time.Time) (v1alpha1.NotificationOutboxStatus, RunningAttempt) {
+func BeginAttempt(
+	ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, holder string, now time.Time,
+) (v1alpha1.NotificationOutboxStatus, RunningAttempt) {
 	st := RecordLostAttempt(ob, lost)
 	st.FirstAttemptTime = cmp.Or(st.FirstAttemptTime, apiutil.Timestamp(now))
 	runRetryDeadline(&st, now)
-	start := RunningAttempt{Number: min(st.Attempts, math.MaxInt32-1) + 1, Holder: holder, At: now}
+	number := min(st.Attempts, math.MaxInt32-1) + 1 // The count must not overflow.
+	start := RunningAttempt{Number: number, Holder: holder, At: now}
 	st.Attempts = start.Number
 	st.Phase = v1alpha1.OutboxPending
 	st.NextAttemptTime = nil
@@ -69,7 +72,9 @@ func RecordLostAttempt(ob *v1alpha1.NotificationOutbox, lost *LostAttempt) v1alp
 	switch state := StateOf(ob); {
 	case state == StateInFlight:
 		a := *st.LastAttempt
-		a.Outcome, a.Reason, a.Message = v1alpha1.OutcomeAmbiguous, v1alpha1.ReasonHolderLost, message
+		a.Outcome = v1alpha1.OutcomeAmbiguous
+		a.Reason = v1alpha1.ReasonHolderLost
+		a.Message = message
 		appendHistory(&st, a)
 	case state == StateNew && lost != nil:
 		a := v1alpha1.Attempt{
@@ -78,7 +83,8 @@ func RecordLostAttempt(ob *v1alpha1.NotificationOutbox, lost *LostAttempt) v1alp
 		}
 		st.Attempts = 1
 		if lost.Since != nil {
-			st.FirstAttemptTime, st.RetryStartTime = apiutil.Timestamp(lost.Since.Time), apiutil.Timestamp(lost.Since.Time)
+			st.FirstAttemptTime = apiutil.Timestamp(lost.Since.Time)
+			st.RetryStartTime = apiutil.Timestamp(lost.Since.Time)
 			if st.ExcusedSince != nil && st.ExcusedSince.Before(lost.Since) {
 				// The outbox was blocked before that attempt, and may have been blocked again since.
 				st.ExcusedSince = apiutil.Timestamp(lost.Since.Time)
@@ -102,7 +108,10 @@ func appendHistory(st *v1alpha1.NotificationOutboxStatus, a v1alpha1.Attempt) {
 
 // RecordOutcome returns the status that records the outcome of an attempt. claimEnds is the latest expiry of the claim.
 // After an ambiguous outcome, the next attempt is not scheduled before it.
-func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt, res outcome.Result, now, claimEnds time.Time) v1alpha1.NotificationOutboxStatus {
+func RecordOutcome(
+	ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt,
+	res outcome.Result, now, claimEnds time.Time,
+) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
 	isCrossNamespace := apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName)
 	if isCrossNamespace {
@@ -121,26 +130,37 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 	// the provider still knew the key.
 	st.Guarantee = GuaranteeNow(&ob.Spec, &st, provider, now)
 	appendHistory(&st, attemptOf(start, res, now))
-	phase, delivered := v1alpha1.OutboxPending, metav1.ConditionFalse
-	reason, message := res.Reason, apiutil.Truncate(res.Message, 1024)
+
+	phase := v1alpha1.OutboxPending
+	delivered := metav1.ConditionFalse
+	reason := res.Reason
+	message := apiutil.Truncate(res.Message, 1024)
 	mayBeDuplicated := res.Class == outcome.Ambiguous && !res.IsIdempotent
 	switch {
 	case res.IsComplete():
-		phase, delivered, reason = v1alpha1.OutboxSent, metav1.ConditionTrue, v1alpha1.ReasonSent
-		st.SentTime, st.Receipt = apiutil.Timestamp(now), apiutil.Truncate(res.Receipt, 1024)
+		phase = v1alpha1.OutboxSent
+		delivered = metav1.ConditionTrue
+		reason = v1alpha1.ReasonSent
+		st.SentTime = apiutil.Timestamp(now)
+		st.Receipt = apiutil.Truncate(res.Receipt, 1024)
 	case res.Follow == outcome.FollowRetry && providerhealth.IsPermanentRejection(res.Reason):
 		message += rejectionAdvice(ob, res) // The provider may be at fault; checkDeadline decides later.
 	case res.Follow == outcome.FollowHold:
 		phase = v1alpha1.OutboxHeld
 	case res.Follow == outcome.FollowDeadLetter:
-		phase, message = v1alpha1.OutboxDeadLettered, message+rejectionAdvice(ob, res)
+		phase = v1alpha1.OutboxDeadLettered
+		message += rejectionAdvice(ob, res)
 	case mayBeDuplicated && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:
-		phase, reason = v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome
+		phase = v1alpha1.OutboxHeld
+		reason = v1alpha1.ReasonAmbiguousOutcome
 	case mayBeDuplicated && hasReachedDuplicateLimit(&st, provider):
-		phase, reason, message = v1alpha1.OutboxHeld, v1alpha1.ReasonDuplicateLimitReached, duplicateLimitMessage+message
+		phase = v1alpha1.OutboxHeld
+		reason = v1alpha1.ReasonDuplicateLimitReached
+		message = duplicateLimitMessage + message
 	default:
 		// The members of a group get the same jitter, so that they are retried together.
-		scheduleRetry(&st, cmp.Or(start.Group, ob.Spec.IdempotencyKey), provider, res, now, claimEnds)
+		jitterKey := cmp.Or(start.Group, ob.Spec.IdempotencyKey)
+		scheduleRetry(&st, jitterKey, provider, res, now, claimEnds)
 		if providerhealth.IsTimeout(res) && !isCrossNamespace {
 			message += timeoutAdvice(provider)
 		}
@@ -157,13 +177,16 @@ func RecordOutcome(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 // treat it as ambiguous. The notification stays due.
 //
 // A first attempt is not counted, and leads to StateRequeued. One that was already counted is recorded as Rejected.
-func RecordAbort(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt, now time.Time) v1alpha1.NotificationOutboxStatus {
+func RecordAbort(
+	ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt, now time.Time,
+) v1alpha1.NotificationOutboxStatus {
 	res := outcome.NotSent(outcome.ReasonCancelled, "the attempt was cancelled before the request was sent")
 	st := *ob.Status.DeepCopy()
 	if st.Attempts > 0 {
 		st = RecordOutcome(ob, provider, start, res, now, now)
 	}
-	st.Phase, st.NextAttemptTime = v1alpha1.OutboxPending, apiutil.Timestamp(now)
+	st.Phase = v1alpha1.OutboxPending
+	st.NextAttemptTime = apiutil.Timestamp(now)
 	setDelivered(&st, metav1.ConditionFalse, res.Reason, res.Message, ob.Generation, now)
 	return st
 }
@@ -173,7 +196,8 @@ func attemptOf(start RunningAttempt, res outcome.Result, now time.Time) v1alpha1
 	a := v1alpha1.Attempt{
 		Number: start.Number, Holder: start.Holder, Recipient: start.Recipient, Group: start.Group,
 		StartTime: apiutil.Timestamp(start.At), FinishTime: apiutil.Timestamp(now),
-		Outcome: v1alpha1.AttemptOutcome(res.Class), Reason: apiutil.Truncate(res.Reason, 128), Message: apiutil.Truncate(res.Message, 2048),
+		Outcome: v1alpha1.AttemptOutcome(res.Class),
+		Reason:  apiutil.Truncate(res.Reason, 128), Message: apiutil.Truncate(res.Message, 2048),
 	}
 	if res.HTTPStatus >= 100 && res.HTTPStatus <= 999 {
 		a.HTTPStatus = int32(res.HTTPStatus)
@@ -197,14 +221,16 @@ const (
 // it has an outcome.
 func StateOfAttempt(ob *v1alpha1.NotificationOutbox, start RunningAttempt) AttemptState {
 	last := ob.Status.LastAttempt
-	switch {
-	case last != nil && last.Number == start.Number && last.Holder == start.Holder && last.Outcome != "" && last.Reason != v1alpha1.ReasonHolderLost:
+	isLast := last != nil && last.Number == start.Number && last.Holder == start.Holder
+	// HolderLost is not the attempt's own outcome: the next holder of the claim has recorded it.
+	if isLast && last.Outcome != "" && last.Reason != v1alpha1.ReasonHolderLost {
 		return AlreadyRecorded
-	case apiutil.IsFinished(&ob.Status):
+	}
+	if apiutil.IsFinished(&ob.Status) {
 		return TooLate
-	case last == nil && ob.Status.Attempts == 0 && start.Number == 1:
-		return StillRunning
-	case last != nil && last.Number == start.Number && last.Holder == start.Holder && last.Outcome == "":
+	}
+	isUnrecordedFirst := start.Number == 1 && last == nil && ob.Status.Attempts == 0
+	if isUnrecordedFirst || (isLast && last.Outcome == "") {
 		return StillRunning
 	}
 	return TooLate

@@ -4,8 +4,6 @@
 package outbox
 
 import (
-	"cmp"
-
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -125,7 +123,8 @@ func (c Cause) AwaitsOnlyAttempt() bool { return causes[c].effect == resumesDead
 // a block until the next attempt, but the block has ended once it no longer pauses the retry deadline.
 func RecordedCause(ob *v1alpha1.NotificationOutbox) Cause {
 	c := Cause(apiutil.DeliveredCondition(&ob.Status).Reason)
-	hasEnded := IsRateLimited(&ob.Status) || (causes[c].effect == pausesDeadline && ob.Status.ExcusedSince == nil)
+	isDeadlineResumed := causes[c].effect == pausesDeadline && ob.Status.ExcusedSince == nil
+	hasEnded := IsRateLimited(&ob.Status) || isDeadlineResumed
 	if c.IsBlocking() && !hasEnded {
 		return c
 	}
@@ -136,14 +135,22 @@ func RecordedCause(ob *v1alpha1.NotificationOutbox) Cause {
 // the outbox waits for a slot, a claim or a sibling. It needs no payload body.
 func CurrentCause(f Facts) Cause {
 	recorded := RecordedCause(f.Outbox)
-	mayBeUnshared := recorded == CauseProviderNotFound && apiutil.IsCrossNamespace(f.Outbox.Namespace, f.Outbox.Spec.ProviderName)
-	// The dispatcher can find a missing Secret before the provider's status reports it.
-	ready := meta.FindStatusCondition(f.Provider.Status.Conditions, v1alpha1.ConditionReady)
-	isUnfixed := isConfigurationProblem(string(recorded)) && (ready == nil || ready.LastTransitionTime.Before(f.Outbox.Status.ExcusedSince))
-	if mayBeUnshared || isUnfixed || recorded == CauseFailingSibling || causes[recorded].effect == recordsOnly {
-		return recorded
+	if recorded == CauseProviderNotFound && apiutil.IsCrossNamespace(f.Outbox.Namespace, f.Outbox.Spec.ProviderName) {
+		return recorded // The provider exists, but may not be shared with the outbox's namespace.
 	}
-	return cmp.Or(runChecks(f, checkProvider, checkQuietHours).Cause, unblockedCause(f.Outbox))
+	if isConfigurationProblem(string(recorded)) {
+		ready := meta.FindStatusCondition(f.Provider.Status.Conditions, v1alpha1.ConditionReady)
+		if ready == nil || ready.LastTransitionTime.Before(f.Outbox.Status.ExcusedSince) {
+			return recorded // The dispatcher can find a missing Secret before the provider's status reports it.
+		}
+	}
+	if recorded == CauseFailingSibling || causes[recorded].effect == recordsOnly {
+		return recorded // The provider does not show whether these blocks have ended.
+	}
+	if d := runChecks(f, checkProvider, checkQuietHours); d.Cause != "" {
+		return d.Cause
+	}
+	return unblockedCause(f.Outbox)
 }
 
 // unblockedCause is RecordedCause for an outbox that is known not to be blocked.

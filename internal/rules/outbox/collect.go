@@ -19,7 +19,10 @@ func awaitsRevival(f Facts) bool {
 		return false
 	}
 	in := f.Item.Status.Notification(f.Outbox.Name)
-	return in != nil && in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) && intent.Applies(f.Item, in)
+	if in == nil || in.Phase != v1alpha1.NotificationSuperseded {
+		return false
+	}
+	return intent.IsReversible(in.Reason) && intent.Applies(f.Item, in)
 }
 
 // sendsResolved reports whether a provider gets Cleared notifications. The caller must have applied the defaults of the
@@ -31,13 +34,17 @@ func sendsResolved(provider *v1alpha1.NotificationProvider) bool {
 // awaitsClearing reports whether a Cleared for this outbox may still have to be sent. The outbox must be kept, because
 // it stores the provider's identifier for the message.
 func awaitsClearing(f Facts) bool {
-	// An incident outlives its provider, which may be restored. A retrigger adds nothing to the first trigger.
+	if f.Item == nil || intent.IsFollowUp(f.Outbox.Spec.Transition) {
+		return false
+	}
+	// An incident outlives its provider, which may be restored.
 	isProviderGone := f.Provider == nil || f.Provider.Spec.Type != f.Outbox.Spec.Payload.Format
 	mayBeCleared := sendsResolved(f.Provider) || (isProviderGone && apiutil.HasIncident(f.Outbox))
-	if f.Item == nil || intent.IsFollowUp(f.Outbox.Spec.Transition) || !mayBeCleared {
+	if !mayBeCleared {
 		return false
 	}
 	in := f.Item.Status.Notification(f.Outbox.Name)
+	// A retrigger adds nothing to the first trigger.
 	stillApplies := in != nil && intent.Applies(f.Item, in) && !intent.IsRetrigger(in)
 	return stillApplies || intent.HasClearing(f.Item.Status.Notifications, f.Outbox.Name, intent.MayLeaveIncidentOpen)
 }
@@ -45,18 +52,26 @@ func awaitsClearing(f Facts) bool {
 // awaitsDecision reports whether only a user may release an outbox: it is Held, or it is the dead letter of a resolve that
 // can still be replayed.
 func awaitsDecision(f Facts) bool {
-	phase, canReplay := f.Outbox.Status.Phase, f.Item != nil || IsDeletionResolve(f.Outbox)
-	return phase == v1alpha1.OutboxHeld || (phase == v1alpha1.OutboxDeadLettered && apiutil.IsResolve(f.Outbox) && canReplay)
+	phase := f.Outbox.Status.Phase
+	if phase == v1alpha1.OutboxHeld {
+		return true
+	}
+	isFailedResolve := phase == v1alpha1.OutboxDeadLettered && apiutil.IsResolve(f.Outbox)
+	canReplay := f.Item != nil || IsDeletionResolve(f.Outbox)
+	return isFailedResolve && canReplay
 }
 
 // isExcessRepeat reports whether an outbox is a repeat that the item's status no longer lists, and that MaxKeptRepeats
 // later ones to the same provider have followed.
 func isExcessRepeat(f Facts) bool {
-	isListed := f.Item != nil && f.Item.Status.Notification(f.Outbox.Name) != nil
-	if f.Outbox.Spec.Transition != v1alpha1.TransitionRepeated || isListed || f.ListRepeats == nil {
+	if f.Outbox.Spec.Transition != v1alpha1.TransitionRepeated || f.ListRepeats == nil {
 		return false
 	}
-	repeats, later := f.ListRepeats(), 0
+	if f.Item != nil && f.Item.Status.Notification(f.Outbox.Name) != nil {
+		return false
+	}
+	repeats := f.ListRepeats()
+	later := 0
 	for i := range repeats {
 		if compareRepeats(&repeats[i], f.Outbox) > 0 {
 			later++
@@ -75,10 +90,10 @@ func compareRepeats(a, b *v1alpha1.NotificationOutbox) int {
 
 // retentionOf returns how long a finished outbox is kept.
 func retentionOf(f Facts) time.Duration {
-	switch {
-	case isExcessRepeat(f):
+	if isExcessRepeat(f) {
 		return MinTTL
-	case f.Provider == nil:
+	}
+	if f.Provider == nil {
 		return DefaultTTL
 	}
 	return max(f.Provider.Spec.TTLAfterFinished.Duration, MinTTL)
@@ -121,5 +136,9 @@ const MaxKeptRepeats = 10
 // isReported reports whether the item's status needs no further update from a finished outbox.
 func isReported(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox) bool {
 	in := item.Status.Notification(ob.Name)
-	return in == nil || (in.Phase == v1alpha1.NotificationPhase(ob.Status.Phase) && !intent.IsGivenUp(&item.Status, in, ob))
+	if in == nil {
+		return true
+	}
+	showsPhase := in.Phase == v1alpha1.NotificationPhase(ob.Status.Phase)
+	return showsPhase && !intent.IsGivenUp(&item.Status, in, ob)
 }

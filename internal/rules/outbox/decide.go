@@ -118,7 +118,8 @@ func decideIgnoringOrder(f Facts) Decision {
 	case apiutil.IsFinished(&f.Outbox.Status):
 		return decideCollection(f)
 	}
-	return runChecks(f, checkIntent, checkReplaced, checkSuppression, checkProvider, checkRestored, checkDeadline, checkQuietHours, checkBackoff)
+	return runChecks(f,
+		checkIntent, checkReplaced, checkSuppression, checkProvider, checkRestored, checkDeadline, checkQuietHours, checkBackoff)
 }
 
 // runChecks returns the decision of the first check that has one, and otherwise Attempt.
@@ -192,26 +193,30 @@ func checkSuppression(f Facts) (Decision, bool) {
 
 // checkProvider blocks the outbox if its provider is missing, suspended, misconfigured or paused until it is fixed.
 func checkProvider(f Facts) (Decision, bool) {
-	p, name := f.Provider, f.Outbox.Spec.ProviderName
-	switch {
-	case p == nil:
+	p := f.Provider
+	name := f.Outbox.Spec.ProviderName
+	if p == nil {
 		hint := conditions.SharingHint(f.Outbox.Namespace, f.CannotReadNamespaces, name)
 		return blockWith(CauseProviderNotFound, conditions.AwaitingProvider.With(name).Append(hint)), true
-	case p.Spec.Suspend:
-		return blockWith(CauseProviderSuspended, conditions.ProviderSuspended.With(name)), true
-	case p.Spec.Type != f.Outbox.Spec.Payload.Format:
-		return blockWith(CauseFormatMismatch, conditions.FormatMismatch.With(name, string(f.Outbox.Spec.Payload.Format), string(p.Spec.Type))), true
 	}
-	if c := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady); c != nil && c.Status == metav1.ConditionFalse &&
-		c.ObservedGeneration == p.Generation && isConfigurationProblem(c.Reason) && !providerhealth.IsMisreportedAsInvalid(p) {
-		return blockWith(Cause(c.Reason), NotReadyMessage(f.Outbox, c.Reason, c.Message)), true
+	if p.Spec.Suspend {
+		return blockWith(CauseProviderSuspended, conditions.ProviderSuspended.With(name)), true
+	}
+	if format := f.Outbox.Spec.Payload.Format; p.Spec.Type != format {
+		return blockWith(CauseFormatMismatch, conditions.FormatMismatch.With(name, string(format), string(p.Spec.Type))), true
+	}
+	ready := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady)
+	isNotReady := ready != nil && ready.Status == metav1.ConditionFalse && ready.ObservedGeneration == p.Generation
+	if isNotReady && isConfigurationProblem(ready.Reason) && !providerhealth.IsMisreportedAsInvalid(p) {
+		return blockWith(Cause(ready.Reason), NotReadyMessage(f.Outbox, ready.Reason, ready.Message)), true
 	}
 	if pause := f.Pause; pause != nil && providerhealth.NeedsFix(pause) && !IsReplayedSincePause(f.Outbox, pause) {
+		until := apiutil.TimeOf(pause.Until)
 		if isPausedByOwnAttempt(&f.Outbox.Status) {
 			// The last attempt has already recorded the reason and paused the retry deadline.
-			return WaitFor(CauseProbe, apiutil.TimeOf(pause.Until)), true
+			return WaitFor(CauseProbe, until), true
 		}
-		return WaitFor(CauseProviderNotReady, apiutil.TimeOf(pause.Until)).WithMessage(conditions.ProviderNotReady.With(name, pause.Reason)), true
+		return WaitFor(CauseProviderNotReady, until).WithMessage(conditions.ProviderNotReady.With(name, pause.Reason)), true
 	}
 	return Decision{}, false
 }
@@ -220,7 +225,16 @@ func checkProvider(f Facts) (Decision, bool) {
 // it since. The outbox then probes the provider, unless the endpoint is gone. The two times may come from different
 // clocks, which can cost an extra attempt or a longer wait.
 func IsReplayedSincePause(ob *v1alpha1.NotificationOutbox, pause *v1alpha1.ProviderPause) bool {
-	return pause.Until != nil && StateOf(ob) == StateReplayed && ob.Status.ExcusedSince == nil && !ob.Status.Decision.Time.Before(pause.Since)
+	if pause.Until == nil {
+		return false // The endpoint is gone.
+	}
+	if StateOf(ob) != StateReplayed {
+		return false
+	}
+	if ob.Status.ExcusedSince != nil {
+		return false // A replay clears this field, so the outbox was blocked afterwards.
+	}
+	return !ob.Status.Decision.Time.Before(pause.Since)
 }
 
 // isConfigurationProblem reports whether a provider is not Ready because of its spec or a Secret. The
@@ -248,7 +262,8 @@ func checkDeadline(f Facts) (Decision, bool) {
 				WithMessage(conditions.Message{apiutil.DeliveredCondition(st).Message}), true
 		}
 	}
-	if last := st.LastAttempt; last != nil && last.Outcome == v1alpha1.OutcomeAmbiguous && HoldsAmbiguous(f) && StateOf(f.Outbox) != StateReplayed {
+	wasAmbiguous := st.LastAttempt != nil && st.LastAttempt.Outcome == v1alpha1.OutcomeAmbiguous
+	if wasAmbiguous && HoldsAmbiguous(f) && StateOf(f.Outbox) != StateReplayed {
 		return finishAs(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome), true
 	}
 	if at, counting := RetryDeadline(st, f.Provider.Spec.Retry, f.Now); counting && !f.Now.Before(at) {
@@ -279,10 +294,14 @@ func NextAttempt(f Facts) time.Time {
 	if StateOf(f.Outbox) != StateAwaitingFix && !providerhealth.IsFixedSinceAttempt(st, f.Provider) {
 		at = datetime.Later(at, apiutil.TimeOf(st.NextAttemptTime))
 	}
-	if p := f.Pause; p != nil && p.Until != nil && p.Until.After(at) && (!providerhealth.NeedsFix(p) || !IsReplayedSincePause(f.Outbox, p)) {
-		at = p.Until.Time
+	pause := f.Pause
+	if pause == nil || pause.Until == nil {
+		return at
 	}
-	return at
+	if providerhealth.NeedsFix(pause) && IsReplayedSincePause(f.Outbox, pause) {
+		return at // The replay probes the provider.
+	}
+	return datetime.Later(at, pause.Until.Time)
 }
 
 // requireLiveItem returns d unless it rests on a cached item.

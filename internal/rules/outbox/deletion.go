@@ -62,7 +62,7 @@ func decideDeletionResolve(f Facts) Decision {
 	}
 	incident := intent.FindIncident(f.Item, f.ResolvedIncident)
 	if len(incident.Triggers) == 0 && !intent.HasUID(f.Item, id.WorkItemUID) {
-		return decideAfterDeletion(f)
+		return decideAfterDeletion(f) // An unrelated item has taken the name.
 	}
 	return decideWhileItemExists(f, incident)
 }
@@ -71,19 +71,23 @@ func decideWhileItemExists(f Facts, incident intent.Incident) Decision {
 	st := &f.Outbox.Status
 	// The status of a changed spec may still record a resolve.
 	isStatusCurrent := f.Item.Status.ObservedGeneration == f.Item.Generation && !intent.IsRestored(f.Item)
-	wasWaived := st.Decision != nil && st.Decision.Action != v1alpha1.DecisionReplay
-	stayDormant := WaitFor(CauseDormant, time.Time{})
-	switch {
-	case isStatusCurrent && !incident.NeedsDeletionResolve:
+	if isStatusCurrent && !incident.NeedsDeletionResolve {
 		return requireLiveItem(f, Decision{Action: Collect})
-	case wasWaived:
-		return Decision{Action: Ignore} // It is kept, or it would be created again.
-	case IsDormant(f.Outbox):
+	}
+	if st.Decision != nil && st.Decision.Action != v1alpha1.DecisionReplay {
+		// A user has abandoned the outbox or marked it as sent. It is kept, or it would be created again.
+		return Decision{Action: Ignore}
+	}
+	stayDormant := WaitFor(CauseDormant, time.Time{})
+	if IsDormant(f.Outbox) {
 		return stayDormant
-	case st.Attempts == 0 && !apiutil.IsFinished(st):
-		return requireLiveItem(f, stayDormant) // The item was restored in time.
-	case intent.IsRestored(f.Item):
-		return Decision{Action: Ignore} // The WorkItem controller learns from this outbox that it must trigger the incident again.
+	}
+	if st.Attempts == 0 && !apiutil.IsFinished(st) {
+		return requireLiveItem(f, stayDormant) // The item was deleted, and restored before the first attempt.
+	}
+	if intent.IsRestored(f.Item) {
+		// The WorkItem controller learns from this outbox that it must trigger the incident again.
+		return Decision{Action: Ignore}
 	}
 	// The item was restored after an attempt. The WorkItem controller replaces the outbox with a dormant one.
 	return requireLiveItem(f, Decision{Action: Collect})
@@ -91,14 +95,16 @@ func decideWhileItemExists(f Facts, incident intent.Incident) Decision {
 
 func decideAfterDeletion(f Facts) Decision {
 	st := &f.Outbox.Status
-	isUnwanted := f.Provider != nil && f.Provider.Spec.Type == f.Outbox.Spec.Payload.Format && !sendsResolved(f.Provider)
-	switch {
-	case apiutil.IsFinished(st):
+	if apiutil.IsFinished(st) {
 		f.Item = nil
 		return decideCollection(f)
-	case isUnwanted && st.Decision == nil:
+	}
+	hasProvider := f.Provider != nil && f.Provider.Spec.Type == f.Outbox.Spec.Payload.Format
+	if hasProvider && !sendsResolved(f.Provider) && st.Decision == nil {
+		// The provider gets no resolves, and no user has asked for this one.
 		return requireLiveItem(f, Decision{Action: Collect})
-	case IsDormant(f.Outbox):
+	}
+	if IsDormant(f.Outbox) {
 		return requireLiveItem(f, WaitFor(CauseActivation, activationEnd(f)))
 	}
 	return runChecks(f, checkProvider, checkDeadline, checkBackoff)
@@ -129,7 +135,8 @@ func recordDormancy(f Facts) v1alpha1.NotificationOutboxStatus {
 // recordActivation returns the status of a deletion resolve whose first attempt is due at a time.
 func recordActivation(f Facts, at time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *f.Outbox.Status.DeepCopy()
-	st.Phase, st.NextAttemptTime = v1alpha1.OutboxPending, apiutil.TimestampRoundedUp(at)
+	st.Phase = v1alpha1.OutboxPending
+	st.NextAttemptTime = apiutil.TimestampRoundedUp(at)
 	st.Receipt = cmp.Or(st.Receipt, findTriggerReceipt(f))
 	message := "the WorkItem was deleted; the incident " + f.ResolvedIncident + " is resolved once any request in flight has ended"
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonResolvingAfterDeletion, message, f.Outbox.Generation, f.Now)
@@ -148,7 +155,8 @@ func findTriggerReceipt(f Facts) string {
 		if f.FindOutbox == nil {
 			continue
 		}
-		if ob := f.FindOutbox(trigger.OutboxName); ob != nil && ob.Spec.IdempotencyKey == trigger.IdempotencyKey && ob.Status.Receipt != "" {
+		ob := f.FindOutbox(trigger.OutboxName)
+		if ob != nil && ob.Spec.IdempotencyKey == trigger.IdempotencyKey && ob.Status.Receipt != "" {
 			return ob.Status.Receipt
 		}
 	}

@@ -33,12 +33,16 @@ const (
 // GroupingWait returns how long a notification that is due waits for others to share its message. isGrouped is false if
 // it must be sent individually.
 func GroupingWait(f Facts) (wait time.Duration, isGrouped bool) {
-	switch {
-	case f.Provider == nil || f.Provider.Spec.Grouping == nil || f.Outbox.Spec.Payload.Entry == nil:
+	if f.Provider == nil || f.Provider.Spec.Grouping == nil {
 		return 0, false
-	case HasPartialDelivery(&f.Outbox.Status) || mayCauseFailure(&f.Outbox.Status, f.Provider):
+	}
+	if f.Outbox.Spec.Payload.Entry == nil {
+		return 0, false // The payload has no text for a grouped message.
+	}
+	if HasPartialDelivery(&f.Outbox.Status) || mayCauseFailure(&f.Outbox.Status, f.Provider) {
 		return 0, false
-	case f.Item != nil && f.Item.Spec.Priority == v1alpha1.PriorityCritical:
+	}
+	if f.Item != nil && f.Item.Spec.Priority == v1alpha1.PriorityCritical {
 		return 0, true
 	}
 	return f.Provider.Spec.Grouping.Wait.Duration, true
@@ -66,7 +70,10 @@ func mayCauseFailure(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.N
 	failures := 0
 	for i := range st.History {
 		a := &st.History[i]
-		if a.Reason == outcome.ReasonGroupRefused || a.Reason == outcome.ReasonUnclearAnswer || providerhealth.IsPermanentRejection(a.Reason) {
+		if a.Reason == outcome.ReasonGroupRefused || a.Reason == outcome.ReasonUnclearAnswer {
+			return true
+		}
+		if providerhealth.IsPermanentRejection(a.Reason) {
 			return true
 		}
 		if mayDependOnContent(a) {
@@ -85,7 +92,8 @@ func mayDependOnContent(a *v1alpha1.Attempt) bool {
 // GroupID identifies a grouped message by the idempotency keys of its members, in any order. It reveals neither the
 // members nor their number.
 func GroupID(keys []string) string {
-	return message.ShortID(strings.Join(slices.Sorted(slices.Values(keys)), "\n"))
+	sorted := slices.Sorted(slices.Values(keys))
+	return message.ShortID(strings.Join(sorted, "\n"))
 }
 
 // GroupResult converts the result of a grouped request to one that may be recorded and logged. It drops the receiver's
@@ -102,7 +110,9 @@ func GroupResult(res outcome.Result) outcome.Result {
 	}
 	switch {
 	case isContentRejected:
-		res.Follow, res.Reason, res.IsRecipientSpecific = outcome.FollowRetry, outcome.ReasonGroupRefused, false
+		res.Follow = outcome.FollowRetry
+		res.Reason = outcome.ReasonGroupRefused
+		res.IsRecipientSpecific = false
 		res.Message = summary + ", so its notifications are sent individually"
 	case res.Class == outcome.Rejected && !res.HasResponse():
 		return res // The receiver has not seen the message.

@@ -47,7 +47,8 @@ func HasChangedKey(spec *v1alpha1.NotificationOutboxSpec) bool {
 
 // HoldsAmbiguous reports whether onAmbiguous: Hold applies to an outbox. Repeating the update of a ticket is harmless.
 func HoldsAmbiguous(f Facts) bool {
-	if last := f.Outbox.Status.LastAttempt; last != nil && last.Outcome == v1alpha1.OutcomeAmbiguous && last.Reason != v1alpha1.ReasonHolderLost {
+	last := f.Outbox.Status.LastAttempt
+	if last != nil && last.Outcome == v1alpha1.OutcomeAmbiguous && last.Reason != v1alpha1.ReasonHolderLost {
 		f.CanUpdate = nil // RecordOutcome would have held a creation, so this attempt was an update at the URL of that time.
 	}
 	return f.Provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold && FindTicket(f) == ""

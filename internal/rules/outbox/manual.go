@@ -74,12 +74,15 @@ func ValidateDecision(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decisi
 // validateReplay validates a Replay, which resends a finished notification or skips the backoff of a pending one.
 func validateReplay(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision) (validity DecisionValidity, why string) {
 	st := &ob.Status
-	switch {
-	case st.Phase == v1alpha1.OutboxHeld, st.Phase == v1alpha1.OutboxDeadLettered:
+	if st.Phase == v1alpha1.OutboxHeld || st.Phase == v1alpha1.OutboxDeadLettered {
 		return DecisionValid, ""
-	case isApplied(ob, requested) && (apiutil.IsFinished(st) || StateOf(ob) == StateReplayed):
+	}
+	isFinished := apiutil.IsFinished(st)
+	if isApplied(ob, requested) && (isFinished || StateOf(ob) == StateReplayed) {
 		return DecisionApplied, "" // The outbox has finished since, or has not been attempted yet.
-	case !apiutil.IsFinished(st) && (hasCountedAttempt(st) || apiutil.DeliveredCondition(st).Reason == v1alpha1.ReasonProviderNotReady):
+	}
+	awaitsRetry := hasCountedAttempt(st) || apiutil.DeliveredCondition(st).Reason == v1alpha1.ReasonProviderNotReady
+	if !isFinished && awaitsRetry {
 		return DecisionValid, ""
 	}
 	return DecisionInvalid, "only an outbox that is Held, DeadLettered or waiting for a retry can be replayed"
@@ -89,8 +92,15 @@ func validateReplay(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision
 // the outbox must not race with an attempt in flight. One that only makes the next attempt due needs no claim, because
 // that attempt acquires it.
 func NeedsClaim(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision) bool {
+	if apiutil.IsFinished(&ob.Status) {
+		return false
+	}
+	if requested.Action != v1alpha1.DecisionReplay {
+		return true
+	}
+	// An attempt may be in flight: the first one, which the status does not show, or one without an outcome.
 	last := ob.Status.LastAttempt
-	return !apiutil.IsFinished(&ob.Status) && (requested.Action != v1alpha1.DecisionReplay || last == nil || last.Outcome == "")
+	return last == nil || last.Outcome == ""
 }
 
 func isApplied(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision) bool {
@@ -99,7 +109,10 @@ func isApplied(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision) boo
 }
 
 // RecordDecision returns the status after applying a manual decision.
-func RecordDecision(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, requested v1alpha1.Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
+func RecordDecision(
+	ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt,
+	requested v1alpha1.Decision, now time.Time,
+) v1alpha1.NotificationOutboxStatus {
 	st := RecordLostAttempt(ob, lost)
 	requested.Time = apiutil.Timestamp(now)
 	st.Decision = &requested
@@ -107,9 +120,13 @@ func RecordDecision(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notifica
 	switch requested.Action {
 	case v1alpha1.DecisionReplay:
 		st.Phase = v1alpha1.OutboxPending
+		st.FinishedTime = nil
 		// StateOf recognizes a replay by a nextAttemptTime that equals the decision's time.
-		st.FinishedTime, st.NextAttemptTime, st.ExcusedSince = nil, apiutil.Timestamp(now), nil
-		st.RetryStartTime, st.ExcusedSeconds = apiutil.Timestamp(now), 0
+		st.NextAttemptTime = apiutil.Timestamp(now)
+		// The retry deadline starts again.
+		st.RetryStartTime = apiutil.Timestamp(now)
+		st.ExcusedSince = nil
+		st.ExcusedSeconds = 0
 		requeueRejectedRecipients(&st)
 		st.Guarantee = GuaranteeNow(&ob.Spec, &st, provider, now)
 		setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonReplayed, message, ob.Generation, now)

@@ -57,8 +57,12 @@ func MatchesIntent(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, in 
 // consistent with its spec.
 func isWellFormed(ob *v1alpha1.NotificationOutbox) bool {
 	owner := metav1.GetControllerOfNoCopy(ob)
+	if owner == nil || owner.Kind != v1alpha1.KindWorkItem || owner.UID != ob.Spec.WorkItemRef.UID {
+		return false
+	}
 	id := intent.IdentityOf(ob)
-	return owner != nil && owner.Kind == v1alpha1.KindWorkItem && owner.UID == ob.Spec.WorkItemRef.UID &&
-		id.Name() == ob.Name && id.Key() == ob.Spec.IdempotencyKey &&
-		apiutil.Hash(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest
+	if id.Name() != ob.Name || id.Key() != ob.Spec.IdempotencyKey {
+		return false
+	}
+	return apiutil.Hash(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest
 }

@@ -46,8 +46,12 @@ func listSiblings(f Facts) (all []sibling, own int) {
 	hasIncidents := apiutil.HasIncident(f.Outbox)
 	for i := range f.Item.Status.Notifications {
 		s := sibling{Intent: &f.Item.Status.Notifications[i]}
+		if s.ProviderName != f.Outbox.Spec.ProviderName {
+			continue
+		}
+		isIncidentFollowUp := hasIncidents && intent.IsFollowUp(s.Transition)
 		isOtherTicket := HasTicket(f.Outbox) && s.Occurrence != f.Outbox.Spec.Occurrence
-		if s.ProviderName != f.Outbox.Spec.ProviderName || (hasIncidents && intent.IsFollowUp(s.Transition)) || isOtherTicket {
+		if isIncidentFollowUp || isOtherTicket {
 			continue
 		}
 		if s.OutboxName == f.Outbox.Name {
@@ -59,7 +63,8 @@ func listSiblings(f Facts) (all []sibling, own int) {
 	}
 	// A write that starts an occurrence lists the Cleared of the previous one last.
 	slices.SortStableFunc(all, func(a, b sibling) int { return cmp.Compare(a.Occurrence, b.Occurrence) })
-	return all, slices.IndexFunc(all, func(s sibling) bool { return s.OutboxName == f.Outbox.Name && !s.isReplayed() })
+	own = slices.IndexFunc(all, func(s sibling) bool { return s.OutboxName == f.Outbox.Name && !s.isReplayed() })
+	return all, own
 }
 
 func findOutboxOf(f Facts, in *v1alpha1.Intent) *v1alpha1.NotificationOutbox {
@@ -78,12 +83,14 @@ func (s sibling) result() (v1alpha1.NotificationPhase, string) {
 		return s.Phase, s.Reason
 	}
 	st := &s.outbox.Status
-	return v1alpha1.NotificationPhase(cmp.Or(st.Phase, v1alpha1.OutboxPending)), apiutil.DeliveredCondition(st).Reason
+	phase := cmp.Or(st.Phase, v1alpha1.OutboxPending)
+	return v1alpha1.NotificationPhase(phase), apiutil.DeliveredCondition(st).Reason
 }
 
 func (s sibling) isReplayed() bool { return s.outbox != nil && s.outbox.Status.Decision != nil }
 
-// isDelivered includes a Held notification, because its provider prefers a delay to a duplicate.
+// isDelivered reports whether a sibling counts as delivered. A Held one does: it may have arrived, and its provider
+// prefers a delay to a duplicate.
 func (s sibling) isDelivered() bool {
 	phase, reason := s.result()
 	return phase == v1alpha1.NotificationSent || phase == v1alpha1.NotificationHeld || reason == outcome.ReasonPartiallyDelivered
@@ -91,10 +98,16 @@ func (s sibling) isDelivered() bool {
 
 // isDelayed reports whether a sibling has failed, or was blocked or superseded. Any other may have a request in flight.
 func (s sibling) isDelayed() bool {
+	if s.outbox == nil {
+		return false
+	}
 	_, reason := s.result()
 	isUnderway := reason == "" || reason == v1alpha1.ReasonAttemptRunning || reason == v1alpha1.ReasonWaitingForRateLimit
+	if isUnderway {
+		return false
+	}
 	// A replica that takes over a claim sees the lost attempt before its siblings can.
-	return s.outbox != nil && !isUnderway && apiutil.LastAttemptReason(&s.outbox.Status) != v1alpha1.ReasonHolderLost
+	return apiutil.LastAttemptReason(&s.outbox.Status) != v1alpha1.ReasonHolderLost
 }
 
 // isReplaceable reports whether the delivery of a later notification makes a sibling unnecessary. A receiver that wants
@@ -110,12 +123,17 @@ func checkReplaced(f Facts) (Decision, bool) {
 	if own < 0 {
 		return Decision{}, false
 	}
-	if all[own].isReplaceable(f.Outbox.Spec.Payload.Format) && slices.ContainsFunc(all[own+1:], func(later sibling) bool {
-		return (!intent.IsFollowUp(later.Transition) || intent.IsFollowUp(all[own].Transition)) && later.isDelivered()
-	}) {
+	self := all[own]
+	replacesSelf := func(later sibling) bool {
+		if intent.IsFollowUp(later.Transition) && !intent.IsFollowUp(self.Transition) {
+			return false // A follow-up replaces only other follow-ups.
+		}
+		return later.isDelivered()
+	}
+	if self.isReplaceable(f.Outbox.Spec.Payload.Format) && slices.ContainsFunc(all[own+1:], replacesSelf) {
 		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
 	}
-	if all[own].Cause == v1alpha1.RepeatReassigned && wasNewAssigneeNotified(f, all[own], all[:own]) {
+	if self.Cause == v1alpha1.RepeatReassigned && wasNewAssigneeNotified(f, self, all[:own]) {
 		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated).
 			WithMessage(conditions.Message{"the previous notification was already delivered to the recipient for the new assignee"}), true
 	}
@@ -146,10 +164,14 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 			return false
 		}
 		// The repeat may also stand for one that was due in the same write, for example because an acknowledgement ended.
-		isNeededAnyway := (hasSkipped || repeat.TransitionTime.Equal(f.Item.Status.RepeatTime)) && !repeat.TransitionTime.Before(ob.Status.SentTime)
+		standsForAnother := hasSkipped || repeat.TransitionTime.Equal(f.Item.Status.RepeatTime)
+		isNeededAnyway := standsForAnother && !repeat.TransitionTime.Before(ob.Status.SentTime)
 		// That does not matter if an escalation was due too.
 		isEscalatedSince := s.Transition == v1alpha1.TransitionEscalated && !ob.Status.SentTime.Before(repeat.TransitionTime)
-		return (!isNeededAnyway || isEscalatedSince) && DeliveredTo(ob) == routing.FindRecipient(f.Item.Spec.Assignee)
+		if isNeededAnyway && !isEscalatedSince {
+			return false
+		}
+		return DeliveredTo(ob) == routing.FindRecipient(f.Item.Spec.Assignee)
 	}
 	return false
 }
@@ -160,9 +182,13 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 func sortQueue(f Facts, all []sibling) []sibling {
 	var first, last []sibling
 	for i, s := range all {
-		isCombined := intent.IsStep(s.Transition) && slices.ContainsFunc(all[i+1:], func(later sibling) bool {
-			return intent.IsStep(later.Transition) && (later.TransitionTime.Equal(s.TransitionTime) || haveAwaitedProvider(f.Provider, s, later))
-		})
+		isStepReadyTogether := func(later sibling) bool {
+			if !intent.IsStep(later.Transition) {
+				return false
+			}
+			return later.TransitionTime.Equal(s.TransitionTime) || haveAwaitedProvider(f.Provider, s, later)
+		}
+		isCombined := intent.IsStep(s.Transition) && slices.ContainsFunc(all[i+1:], isStepReadyTogether)
 		if s.isReplaceable(f.Outbox.Spec.Payload.Format) && (isCombined || s.isDelayed()) {
 			last = append(last, s)
 		} else {
@@ -175,8 +201,13 @@ func sortQueue(f Facts, all []sibling) []sibling {
 
 // haveAwaitedProvider reports whether two siblings were both waiting for their provider when it was created.
 func haveAwaitedProvider(p *v1alpha1.NotificationProvider, earlier, later sibling) bool {
-	return p != nil && earlier.outbox != nil &&
-		!earlier.outbox.CreationTimestamp.Before(&p.CreationTimestamp) && later.TransitionTime.Before(&p.CreationTimestamp)
+	if p == nil || earlier.outbox == nil {
+		return false
+	}
+	if earlier.outbox.CreationTimestamp.Before(&p.CreationTimestamp) {
+		return false // No outbox is created without a provider, so this one did not wait: the provider was recreated.
+	}
+	return later.TransitionTime.Before(&p.CreationTimestamp)
 }
 
 // checkOrder delays a notification while a sibling is ahead of it. A change of that sibling's outbox enqueues this one.
@@ -193,7 +224,8 @@ func checkOrder(f Facts) (Decision, bool) {
 			break
 		}
 		if until, isAwaited := shouldWaitFor(f, ahead); isAwaited {
-			cause := classifySiblingWait(f, ahead, slices.Index(all, ahead) > own)
+			isLater := slices.Index(all, ahead) > own
+			cause := classifySiblingWait(f, ahead, isLater)
 			return WaitFor(cause, until).WithMessage(conditions.AwaitingOtherOutbox.With(ahead.OutboxName)), true
 		}
 	}
@@ -216,15 +248,18 @@ func shouldWaitFor(f Facts, ahead sibling) (until time.Time, isAwaited bool) {
 		until = until.Add(creationGrace)
 		return until, f.Now.Before(until) && isOutboxExpected(f, ahead.Intent)
 	}
-	if _, reason := ahead.result(); ahead.isReplayed() || reason == v1alpha1.ReasonClaimRefused || canOvertake(f.Outbox, ahead.outbox) {
+	_, reason := ahead.result()
+	if ahead.isReplayed() || reason == v1alpha1.ReasonClaimRefused || canOvertake(f.Outbox, ahead.outbox) {
 		return time.Time{}, false
 	}
+	// Decide for the sibling, which has the same item and provider.
 	f.Outbox = ahead.outbox
 	d := decideIgnoringOrder(f)
+	willBeAttempted := d.Action == Attempt || d.Cause.AwaitsOnlyAttempt()
+	isAboutToChange := d.Action == Revive || d.Cause == CauseRevival || d.Cause == CauseItemStatus
 	// A notification that is about to be superseded may still have a request in flight.
 	mayBeInFlight := d.Action == Finish && !ahead.isDelayed()
-	isAboutToChange := d.Action == Revive || d.Cause == CauseRevival || d.Cause == CauseItemStatus
-	return time.Time{}, d.Action == Attempt || d.Cause.AwaitsOnlyAttempt() || isAboutToChange || mayBeInFlight
+	return time.Time{}, willBeAttempted || isAboutToChange || mayBeInFlight
 }
 
 // isOutboxExpected reports whether the controller is about to create the outbox of a sibling.
@@ -235,25 +270,35 @@ func isOutboxExpected(f Facts, in *v1alpha1.Intent) bool {
 	if !isWanted || meta.IsStatusConditionTrue(st.Conditions, v1alpha1.ConditionStalled) {
 		return false
 	}
-	// A follow-up gets no outbox until its triggers have finished.
-	return !intent.IsFollowUp(in.Transition) || !slices.Contains(intent.ReferencedBy(st.Notifications, in), st.Notification(f.Outbox.Name))
+	if !intent.IsFollowUp(in.Transition) {
+		return true
+	}
+	// A follow-up gets no outbox until its triggers have finished, so a trigger must not wait for it.
+	triggers := intent.ReferencedBy(st.Notifications, in)
+	return !slices.Contains(triggers, st.Notification(f.Outbox.Name))
 }
 
 // canOvertake reports whether a notification gets an attempt although another is ahead of it. It gets one after each
 // failure of the other, so the order still holds when a receiver recovers between two retries.
 func canOvertake(ob, ahead *v1alpha1.NotificationOutbox) bool {
-	last, since := ahead.Status.LastAttempt, ahead.Status.RetryStartTime
-	if last == nil || last.FinishTime == nil || since == nil {
+	last := ahead.Status.LastAttempt
+	failingSince := ahead.Status.RetryStartTime
+	if last == nil || last.FinishTime == nil || failingSince == nil {
+		return false
+	}
+	lastFailure := last.FinishTime.Time
+	if lastFailure.Sub(failingSince.Time) < overtakeAfter {
 		return false
 	}
 	readySince := datetime.Later(apiutil.TimeOf(ob.Status.NextAttemptTime), PendingSince(ob))
-	return last.FinishTime.Sub(since.Time) >= overtakeAfter && !last.FinishTime.Time.Before(readySince)
+	return !lastFailure.Before(readySince)
 }
 
 // classifySiblingWait returns the cause of a wait for a sibling. The usual wait lasts for one request and is not worth a
 // write. After a failure it is recorded, which also pauses the retry deadline.
 func classifySiblingWait(f Facts, ahead sibling, isLater bool) Cause {
-	hasFailed := f.Outbox.Status.Attempts > 0 || (ahead.outbox != nil && ahead.outbox.Status.Attempts > 0 && IsBacklog(ahead.outbox))
+	isSiblingRetrying := ahead.outbox != nil && ahead.outbox.Status.Attempts > 0 && IsBacklog(ahead.outbox)
+	hasFailed := f.Outbox.Status.Attempts > 0 || isSiblingRetrying
 	// While the provider is paused, each failed probe would overwrite this cause with ProviderNotReady again.
 	isProbing := f.Provider != nil && f.Provider.Status.Pause != nil && RecordedCause(f.Outbox) == CauseProviderNotReady
 	switch {
@@ -279,7 +324,8 @@ func QueuedSince(f Facts) time.Time {
 		return since
 	}
 	for i := range f.Item.Status.Notifications {
-		if in := &f.Item.Status.Notifications[i]; in.ProviderName == f.Outbox.Spec.ProviderName && intent.IsPending(in.Phase) {
+		in := &f.Item.Status.Notifications[i]
+		if in.ProviderName == f.Outbox.Spec.ProviderName && intent.IsPending(in.Phase) {
 			since = apiutil.Earlier(since, apiutil.TimeOf(in.TransitionTime))
 		}
 	}

@@ -28,11 +28,13 @@ func recordProgress(st *v1alpha1.NotificationOutboxStatus, res outcome.Result, i
 	if res.Recipients == nil {
 		return
 	}
-	st.Recipients, st.Receipt = nil, apiutil.Truncate(res.Receipt, 1024)
+	st.Recipients = nil
+	st.Receipt = apiutil.Truncate(res.Receipt, 1024)
 	for _, r := range res.Recipients {
 		stored := v1alpha1.RecipientStatus{ID: r.ID, State: v1alpha1.RecipientState(r.State)}
 		if !isCrossNamespace {
-			stored.Address, stored.Message = apiutil.Truncate(r.Address, 320), apiutil.Truncate(r.Message, 256)
+			stored.Address = apiutil.Truncate(r.Address, 320)
+			stored.Message = apiutil.Truncate(r.Message, 256)
 		}
 		st.Recipients = append(st.Recipients, stored)
 	}
@@ -51,7 +53,8 @@ func stopIfProgressIsLost(st *v1alpha1.NotificationOutboxStatus, res outcome.Res
 		}
 	}
 	if copies >= 2 {
-		res.Follow, res.Reason = outcome.FollowDeadLetter, outcome.ReasonPartiallyDelivered
+		res.Follow = outcome.FollowDeadLetter
+		res.Reason = outcome.ReasonPartiallyDelivered
 		res.Message = "retries stopped because status.recipients is not stored; update the NotificationOutbox CRD: " + res.Message
 	}
 	return res
@@ -71,7 +74,9 @@ func endAtDeadline(st *v1alpha1.NotificationOutboxStatus) Decision {
 	d := finishAs(v1alpha1.OutboxDeadLettered, v1alpha1.ReasonDeadlineExceeded)
 	if HasPartialDelivery(st) {
 		d.Reason = outcome.ReasonPartiallyDelivered
-		d.Message = conditions.Message{"the retry deadline passed before the server accepted all recipients; a replay sends the message only to the remaining ones"}
+		d.Message = conditions.Message{
+			"the retry deadline passed before the server accepted all recipients; a replay sends the message only to the remaining ones",
+		}
 	}
 	return d
 }

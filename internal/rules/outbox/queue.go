@@ -29,7 +29,8 @@ func WasLastAttemptRejected(st *v1alpha1.NotificationOutboxStatus) bool {
 // wasRejected reports whether the provider responded to an attempt with a rejection. A request to retry later does not
 // count, nor does the rejection of a recipient that will not be tried again.
 func wasRejected(a *v1alpha1.Attempt) bool {
-	if a.Outcome != v1alpha1.OutcomeRejected || !(outcome.Result{Reason: a.Reason, HTTPStatus: int(a.HTTPStatus)}).HasResponse() {
+	res := outcome.Result{Reason: a.Reason, HTTPStatus: int(a.HTTPStatus)}
+	if a.Outcome != v1alpha1.OutcomeRejected || !res.HasResponse() {
 		return false
 	}
 	switch a.Reason {
@@ -42,12 +43,20 @@ func wasRejected(a *v1alpha1.Attempt) bool {
 
 // ChooseProbe returns the outbox that probes a paused provider next; nil if none is due. An outbox without attempts comes
 // first, then the least recently attempted one, so that a faulty notification does not block the others.
-func ChooseProbe(outboxes []v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now time.Time, shouldSkip func(*v1alpha1.NotificationOutbox) bool) *v1alpha1.NotificationOutbox {
+func ChooseProbe(
+	outboxes []v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now time.Time,
+	shouldSkip func(*v1alpha1.NotificationOutbox) bool,
+) *v1alpha1.NotificationOutbox {
 	var next *v1alpha1.NotificationOutbox
 	for i := range outboxes {
 		ob := &outboxes[i]
-		if apiutil.IsFinished(&ob.Status) || apiutil.DeliveredCondition(&ob.Status).Reason == v1alpha1.ReasonNotRequested || shouldSkip(ob) ||
-			NextAttempt(Facts{Outbox: ob, Provider: provider, Now: now}).After(now) {
+		if apiutil.IsFinished(&ob.Status) || apiutil.DeliveredCondition(&ob.Status).Reason == v1alpha1.ReasonNotRequested {
+			continue
+		}
+		if shouldSkip(ob) {
+			continue
+		}
+		if due := NextAttempt(Facts{Outbox: ob, Provider: provider, Now: now}); due.After(now) {
 			continue
 		}
 		if next == nil || wasAttemptedBefore(ob, next) {
@@ -61,17 +70,30 @@ func ChooseProbe(outboxes []v1alpha1.NotificationOutbox, provider *v1alpha1.Noti
 // that all replicas choose the same one.
 func wasAttemptedBefore(a, b *v1alpha1.NotificationOutbox) bool {
 	lastStart := func(ob *v1alpha1.NotificationOutbox) time.Time {
-		return apiutil.TimeOf(cmp.Or(ob.Status.LastAttempt, &v1alpha1.Attempt{}).StartTime)
+		if ob.Status.LastAttempt == nil {
+			return time.Time{}
+		}
+		return apiutil.TimeOf(ob.Status.LastAttempt.StartTime)
 	}
-	return cmp.Or(lastStart(a).Compare(lastStart(b)), a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name)) < 0
+	order := cmp.Or(
+		lastStart(a).Compare(lastStart(b)),
+		a.CreationTimestamp.Compare(b.CreationTimestamp.Time),
+		cmp.Compare(a.Name, b.Name),
+	)
+	return order < 0
 }
 
 // DueTime returns when the item became due, for an Overdue notification of the latest occurrence. ok is false for any
 // other outbox, and for a provider that was added after the occurrence started.
 func DueTime(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
-	if item == nil || ob.Spec.Transition != v1alpha1.TransitionOverdue || ob.Spec.Occurrence != item.Status.Occurrence ||
-		item.Status.OverdueTime == nil || !ob.Spec.TransitionTime.Equal(item.Status.OccurrenceTime) {
+	if item == nil || ob.Spec.Transition != v1alpha1.TransitionOverdue {
 		return time.Time{}, false
+	}
+	if ob.Spec.Occurrence != item.Status.Occurrence || item.Status.OverdueTime == nil {
+		return time.Time{}, false
+	}
+	if !ob.Spec.TransitionTime.Equal(item.Status.OccurrenceTime) {
+		return time.Time{}, false // The provider was added later.
 	}
 	return intent.DueSince(item, item.Status.OverdueTime.Time), true
 }

@@ -18,7 +18,9 @@ import (
 
 // QuietHours returns the quiet hours of the providers that an item notifies, by name. It returns nil if provider has no
 // quiet hours, because those of the others then do not affect it. find returns nil for an unknown provider.
-func QuietHours(item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider, find func(name string) *v1alpha1.NotificationProvider) map[string]*v1alpha1.QuietHours {
+func QuietHours(
+	item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider, find func(name string) *v1alpha1.NotificationProvider,
+) map[string]*v1alpha1.QuietHours {
 	if item == nil || provider == nil || provider.Spec.Quiet == nil {
 		return nil
 	}
@@ -42,13 +44,14 @@ func checkQuietHours(f Facts) (Decision, bool) {
 		return Decision{}, false
 	}
 	until, waits := quietUntil(f)
-	switch {
-	case waits && until.IsZero():
-		return blockWith(CauseQuietHours, conditions.QuietForever.With(f.Outbox.Spec.ProviderName)), true
-	case waits:
-		return WaitFor(CauseQuietHours, until).WithMessage(conditions.QuietUntil.With(until.UTC().Format(time.RFC3339))), true
+	if !waits {
+		return Decision{}, false
 	}
-	return Decision{}, false
+	if until.IsZero() {
+		return blockWith(CauseQuietHours, conditions.QuietForever.With(f.Outbox.Spec.ProviderName)), true
+	}
+	message := conditions.QuietUntil.With(until.UTC().Format(time.RFC3339))
+	return WaitFor(CauseQuietHours, until).WithMessage(message), true
 }
 
 // isOutcomeAmbiguous reports whether the last attempt may have reached the provider. For a provider with idempotency
@@ -68,7 +71,8 @@ func quietUntil(f Facts) (until time.Time, waits bool) {
 		return time.Time{}, false
 	}
 	next := NextAttempt(f)
-	until, ends := findQuietEnd(f.Provider.Spec.Quiet, datetime.Later(next, findSendTime(f, PendingSince(f.Outbox))))
+	sendTime := findSendTime(f, PendingSince(f.Outbox))
+	until, ends := findQuietEnd(f.Provider.Spec.Quiet, datetime.Later(next, sendTime))
 	return until, !ends || until.After(next)
 }
 
@@ -95,30 +99,39 @@ func findSendTime(f Facts, committed time.Time) time.Time {
 	var (
 		previous, current step
 		level             int32
-		own, ownQuiet     time.Time
+		// sendTime is the result so far, and sendQuietEnd is the end of the quiet hours for the step that set it.
+		sendTime, sendQuietEnd time.Time
 	)
 	for _, in := range stepsOf(f.Item, f.Outbox.Spec.Occurrence) {
 		if in.EscalationLevel != level {
 			if !current.notified.IsZero() {
 				previous = current
 			}
-			current, level = step{}, in.EscalationLevel
+			current = step{}
+			level = in.EscalationLevel
 		}
-		began, hours := in.TransitionTime.Time, f.Quiet[in.ProviderName]
+		began := in.TransitionTime.Time
+		hours := f.Quiet[in.ProviderName]
 		quietEnd, ends := findQuietEnd(hours, began)
 		notified := quietEnd
 		if ends && hours != nil && !previous.notified.IsZero() {
-			notified, ends = findQuietEnd(hours, datetime.Later(notified, previous.notified.Add(began.Sub(previous.committed))))
+			interval := began.Sub(previous.committed)
+			earliest := datetime.Later(quietEnd, previous.notified.Add(interval))
+			notified, ends = findQuietEnd(hours, earliest)
 		}
 		if !ends {
 			continue // This provider is never notified, so it delays no later step.
 		}
-		if in.ProviderName == f.Outbox.Spec.ProviderName && !began.After(committed) && (!quietEnd.After(began) || !quietEnd.Equal(ownQuiet)) {
-			own, ownQuiet = notified, quietEnd
+		isOwnStep := in.ProviderName == f.Outbox.Spec.ProviderName && !began.After(committed)
+		waitsWithEarlierStep := quietEnd.After(began) && quietEnd.Equal(sendQuietEnd)
+		if isOwnStep && !waitsWithEarlierStep {
+			sendTime = notified
+			sendQuietEnd = quietEnd
 		}
-		current = step{apiutil.Earlier(current.committed, began), apiutil.Earlier(current.notified, notified)}
+		current.committed = apiutil.Earlier(current.committed, began)
+		current.notified = apiutil.Earlier(current.notified, notified)
 	}
-	return own
+	return sendTime
 }
 
 // stepsOf returns the Overdue and Escalated intents of an occurrence, ordered by escalation level.

@@ -24,9 +24,10 @@ func CurrentRecipient(f Facts) v1alpha1.Recipient {
 	if !intent.IsFollowUp(f.Outbox.Spec.Transition) && f.Item != nil && f.Provider != nil {
 		to = apiutil.RoutingOf(f.Provider).FindRecipient(f.Item.Spec.Assignee)
 	}
-	if slices.ContainsFunc(f.Outbox.Status.History, func(a v1alpha1.Attempt) bool {
+	wasRefused := slices.ContainsFunc(f.Outbox.Status.History, func(a v1alpha1.Attempt) bool {
 		return a.Recipient == to && a.Reason == outcome.ReasonRecipientRefused
-	}) {
+	})
+	if wasRefused {
 		return ""
 	}
 	return to
@@ -46,19 +47,24 @@ func DeliveredTo(ob *v1alpha1.NotificationOutbox) v1alpha1.Recipient {
 // RerouteRejection turns the permanent rejection of a specific recipient into a retry to the default recipient, since
 // neither the notification nor the provider is at fault. An ambiguous result is left unchanged, because the recipient
 // may have been notified.
-func RerouteRejection(res outcome.Result, to v1alpha1.Recipient, item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider) outcome.Result {
+func RerouteRejection(
+	res outcome.Result, to v1alpha1.Recipient, item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider,
+) outcome.Result {
 	if !res.IsRecipientSpecific || res.Class != outcome.Rejected || res.Follow == outcome.FollowRetry {
 		return res
 	}
-	subject, setting := string(to), "spec.recipients of the provider "+provider.Name
-	switch routing := apiutil.RoutingOf(provider); {
-	case item == nil:
-	case routing.FindEntry(item.Spec.Assignee) == to:
-		subject += ", the recipient for assignee " + strconv.Quote(item.Spec.Assignee) + ","
-	case routing.FindRecipient(item.Spec.Assignee) == to:
-		setting = "the assignee of the item " + item.Name
+	subject := string(to)
+	setting := "spec.recipients of the provider " + provider.Name
+	if item != nil {
+		routing := apiutil.RoutingOf(provider)
+		if routing.FindEntry(item.Spec.Assignee) == to {
+			subject += ", the recipient for assignee " + strconv.Quote(item.Spec.Assignee) + ","
+		} else if routing.FindRecipient(item.Spec.Assignee) == to {
+			setting = "the assignee of the item " + item.Name
+		}
 	}
-	res.Follow, res.Reason = outcome.FollowRetry, outcome.ReasonRecipientRefused
+	res.Follow = outcome.FollowRetry
+	res.Reason = outcome.ReasonRecipientRefused
 	res.Message = subject + " was rejected, so the default recipient is notified instead. Check " + setting +
 		" and the receiver's settings: " + res.Message
 	return res

@@ -39,7 +39,9 @@ func finish(
 }
 
 // RecordFinish returns the status of an outbox that finishes without an attempt.
-func RecordFinish(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, d Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
+func RecordFinish(
+	ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, d Decision, now time.Time,
+) v1alpha1.NotificationOutboxStatus {
 	st := RecordLostAttempt(ob, lost)
 	finish(&ob.Spec, &st, d.Phase, provider, now)
 	message := cmp.Or(d.Message.String(), finishMessages[d.Reason]) + decisionAdvice(ob, d.Reason)
@@ -63,7 +65,9 @@ var finishMessages = map[string]string{
 
 // setDelivered sets the Delivered condition and derives Reconciling and Stalled from it. It changes only what differs,
 // so the same facts never cause a second write.
-func setDelivered(st *v1alpha1.NotificationOutboxStatus, status metav1.ConditionStatus, reason, message string, generation int64, now time.Time) {
+func setDelivered(
+	st *v1alpha1.NotificationOutboxStatus, status metav1.ConditionStatus, reason, message string, generation int64, now time.Time,
+) {
 	st.ObservedGeneration = generation
 	c := metav1.Condition{
 		Type: v1alpha1.ConditionDelivered, Status: status, Reason: reason, Message: message,
@@ -72,11 +76,12 @@ func setDelivered(st *v1alpha1.NotificationOutboxStatus, status metav1.Condition
 	meta.SetStatusCondition(&st.Conditions, c)
 	c.Status = metav1.ConditionTrue
 	progressType := progressConditionType(st.Phase, reason)
-	for _, c.Type = range []string{v1alpha1.ConditionReconciling, v1alpha1.ConditionStalled} {
-		if c.Type == progressType {
+	for _, conditionType := range []string{v1alpha1.ConditionReconciling, v1alpha1.ConditionStalled} {
+		if conditionType == progressType {
+			c.Type = conditionType
 			meta.SetStatusCondition(&st.Conditions, c)
 		} else {
-			meta.RemoveStatusCondition(&st.Conditions, c.Type)
+			meta.RemoveStatusCondition(&st.Conditions, conditionType)
 		}
 	}
 }

@@ -18,7 +18,10 @@ import (
 )
 
 // scheduleRetry sets nextAttemptTime after a failed attempt, and pauses the retry deadline if the provider needs a fix.
-func scheduleRetry(st *v1alpha1.NotificationOutboxStatus, key string, provider *v1alpha1.NotificationProvider, res outcome.Result, now, claimEnds time.Time) {
+func scheduleRetry(
+	st *v1alpha1.NotificationOutboxStatus, key string, provider *v1alpha1.NotificationProvider,
+	res outcome.Result, now, claimEnds time.Time,
+) {
 	if last := st.LastAttempt; last.Group != "" && mayDependOnContent(last) {
 		// Another member may be at fault, so the retry deadline starts again with the next attempt. After a few such
 		// failures, that attempt is an individual one.
@@ -37,7 +40,7 @@ func scheduleRetry(st *v1alpha1.NotificationOutboxStatus, key string, provider *
 		st.ExcusedSince = apiutil.Timestamp(now)
 	case res.Follow == outcome.FollowDisable:
 		st.ExcusedSince = apiutil.Timestamp(now)
-		return
+		return // No attempt is scheduled until the provider's configuration changes.
 	case res.RetryAfter > 0 && res.Class == outcome.Rejected:
 		delay = max(delay, ratelimit.RetryAfter(policy, res.RetryAfter))
 	}
@@ -63,7 +66,8 @@ func timeoutBackoff(policy v1alpha1.RetryPolicy, history []v1alpha1.Attempt) tim
 // derived from the key, which keeps the function pure.
 func Backoff(policy v1alpha1.RetryPolicy, key string, attempt int32) time.Duration {
 	low := min(policy.InitialBackoff.Duration, policy.MaxBackoff.Duration)
-	ceiling := min(math.Ldexp(float64(low), int(max(attempt, 0))), float64(policy.MaxBackoff.Duration))
+	exponential := math.Ldexp(float64(low), int(max(attempt, 0))) // low * 2^attempt, which would overflow a Duration.
+	ceiling := min(exponential, float64(policy.MaxBackoff.Duration))
 	jitter := time.Duration(jitterFraction(key, attempt) * (ceiling - float64(low)))
 	return min(low+jitter, policy.MaxBackoff.Duration) // Rounding can exceed it.
 }
@@ -83,7 +87,8 @@ func RetryDeadline(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.RetryP
 	if st.RetryStartTime == nil {
 		return time.Time{}, false
 	}
-	excused := time.Duration(min(max(st.ExcusedSeconds, 0), maxPausedSeconds)) * time.Second
+	seconds := min(max(st.ExcusedSeconds, 0), maxPausedSeconds)
+	excused := time.Duration(seconds) * time.Second
 	if st.ExcusedSince != nil {
 		excused += max(now.Sub(st.ExcusedSince.Time), 0)
 	}
@@ -94,7 +99,8 @@ func RetryDeadline(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.RetryP
 func runRetryDeadline(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 	resumeRetryDeadline(st, now)
 	if st.RetryStartTime == nil {
-		st.RetryStartTime, st.ExcusedSeconds = apiutil.Timestamp(now), 0
+		st.RetryStartTime = apiutil.Timestamp(now)
+		st.ExcusedSeconds = 0
 	}
 }
 
@@ -102,7 +108,8 @@ func runRetryDeadline(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 // attempt is recorded, because that attempt may have been lost before the pause.
 func resumeRetryDeadline(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 	if st.ExcusedSince != nil {
-		st.ExcusedSeconds += int64(max(now.Sub(st.ExcusedSince.Time), 0) / time.Second)
+		paused := max(now.Sub(st.ExcusedSince.Time), 0)
+		st.ExcusedSeconds += int64(paused / time.Second)
 	}
 	st.ExcusedSince = nil
 }
@@ -117,7 +124,8 @@ var duplicateLimits = map[string]int{
 	outcome.ReasonRequestInProgress: 5,
 }
 
-const duplicateLimitMessage = "several attempts had the same ambiguous result and each may have delivered a copy, so retries stopped. Last result: "
+const duplicateLimitMessage = "several attempts had the same ambiguous result and each may have delivered a copy, " +
+	"so retries stopped. Last result: "
 
 // hasReachedDuplicateLimit reports whether the attempt just recorded must be the last automatic one. A
 // replay does not reset the count, so it adds at most one such copy.

@@ -21,8 +21,10 @@ func canRevive(f Facts) bool {
 		return false
 	}
 	in := f.Item.Status.Notification(f.Outbox.Name)
-	return in != nil && MatchesIntent(f.Outbox, f.Item, in) && !wasGivenUp(in) &&
-		intent.IsReversible(apiutil.DeliveredCondition(st).Reason) && intent.CanRevive(f.Item, in)
+	if in == nil || !MatchesIntent(f.Outbox, f.Item, in) || wasGivenUp(in) {
+		return false
+	}
+	return intent.IsReversible(apiutil.DeliveredCondition(st).Reason) && intent.CanRevive(f.Item, in)
 }
 
 // RecordRevival returns the status of a superseded outbox that becomes pending again. The retry deadline restarts,
@@ -33,7 +35,9 @@ func canRevive(f Facts) bool {
 func RecordRevival(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
 	st.Phase = v1alpha1.OutboxPending
-	st.FinishedTime, st.NextAttemptTime, st.RetryStartTime = nil, apiutil.Timestamp(now), nil
+	st.FinishedTime = nil
+	st.NextAttemptTime = apiutil.Timestamp(now)
+	st.RetryStartTime = nil
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonRevived,
 		"requeued because the reason for superseding the notification no longer applies", ob.Generation, now)
 	return st

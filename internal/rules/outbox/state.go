@@ -39,7 +39,8 @@ const (
 // StateOf returns the state of an outbox. No other function may interpret whether nextAttemptTime is set.
 func StateOf(ob *v1alpha1.NotificationOutbox) State {
 	st := &ob.Status
-	last, isScheduled := st.LastAttempt, st.NextAttemptTime != nil
+	last := st.LastAttempt
+	isScheduled := st.NextAttemptTime != nil
 	switch {
 	case apiutil.IsFinished(st):
 		return StateFinished
@@ -80,5 +81,13 @@ func IsBacklog(ob *v1alpha1.NotificationOutbox) bool {
 // update.
 func isPausedByOwnAttempt(st *v1alpha1.NotificationOutboxStatus) bool {
 	last := apiutil.LastAttemptReason(st)
-	return st.ExcusedSince != nil && last != "" && (providerhealth.NeedsFixReason(last) || apiutil.DeliveredCondition(st).Reason == last)
+	if st.ExcusedSince == nil || last == "" {
+		return false
+	}
+	if providerhealth.NeedsFixReason(last) {
+		return true
+	}
+	// Other reasons, such as a timeout, pause the provider only sometimes. If something else had paused the retry
+	// deadline, it would have replaced the attempt's reason in the Delivered condition.
+	return apiutil.DeliveredCondition(st).Reason == last
 }

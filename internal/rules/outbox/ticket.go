@@ -66,20 +66,25 @@ func checkTicketCreation(f Facts) (Decision, bool) {
 	all := listTicketSiblings(f)
 	own := slices.IndexFunc(all, func(s sibling) bool { return s.outbox == f.Outbox })
 	for i, s := range all {
+		if i == own {
+			continue
+		}
 		var until time.Time
 		isAwaited := false
 		switch {
-		case i == own:
 		case s.outbox == nil:
 			until, isAwaited = shouldWaitFor(f, s)
 			isAwaited = isAwaited && i < own
 		case s.outbox.Status.Phase == v1alpha1.OutboxHeld && f.Outbox.Status.Decision == nil:
 			return WaitFor(CauseFailingSibling, time.Time{}).WithMessage(conditions.AwaitingTicketDecision.With(s.OutboxName)), true
 		case !apiutil.IsFinished(&s.outbox.Status) || s.outbox.Annotations[v1alpha1.AnnotationDecision] != "":
-			isAwaited = cmp.Or(cmp.Compare(rankCreator(s.outbox), rankCreator(f.Outbox)), cmp.Compare(i, own)) < 0
+			// The lower rank creates the ticket, and within a rank the older notification.
+			byRank := cmp.Compare(rankCreator(s.outbox), rankCreator(f.Outbox))
+			isAwaited = byRank < 0 || (byRank == 0 && i < own)
 		}
 		if isAwaited {
-			return WaitFor(classifySiblingWait(f, s, false), until).WithMessage(conditions.AwaitingOtherOutbox.With(s.OutboxName)), true
+			cause := classifySiblingWait(f, s, false)
+			return WaitFor(cause, until).WithMessage(conditions.AwaitingOtherOutbox.With(s.OutboxName)), true
 		}
 	}
 	return Decision{}, false

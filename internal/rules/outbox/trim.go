@@ -26,8 +26,11 @@ func Trim(ob *v1alpha1.NotificationOutbox) (isTrimmed bool) {
 	if apiutil.Hash(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest {
 		digest = emptyDigest
 	}
-	ob.Labels, ob.Spec.PayloadDigest = nil, digest
-	ob.Spec.Payload.Body, ob.Spec.Payload.ContentType, ob.Spec.Payload.Entry = "", "", nil
+	ob.Labels = nil
+	ob.Spec.PayloadDigest = digest
+	ob.Spec.Payload.Body = ""
+	ob.Spec.Payload.ContentType = ""
+	ob.Spec.Payload.Entry = nil
 	if ob.Status.Phase == v1alpha1.OutboxSent {
 		ob.Status = summarizeSent(ob)
 	}
@@ -36,7 +39,8 @@ func Trim(ob *v1alpha1.NotificationOutbox) (isTrimmed bool) {
 
 // summarizeSent returns what the item's status and later notifications need to know about a delivery.
 func summarizeSent(ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
-	st, delivered := &ob.Status, apiutil.DeliveredCondition(&ob.Status)
+	st := &ob.Status
+	delivered := apiutil.DeliveredCondition(&ob.Status)
 	delivered.Message = ""
 	summary := v1alpha1.NotificationOutboxStatus{
 		Conditions: []metav1.Condition{delivered}, Phase: st.Phase, Attempts: st.Attempts, Recipients: st.Recipients,

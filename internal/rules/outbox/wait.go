@@ -31,7 +31,8 @@ func RecordWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next
 		st = *f.Outbox.Status.DeepCopy()
 	}
 	// A released backlog only waits for slots. Before the retry deadline has started, that is not worth a write for each.
-	if d.Cause.AwaitsOnlyAttempt() && (st.RetryStartTime != nil || d.Cause != CauseSlot) {
+	isWorthWrite := d.Cause != CauseSlot || st.RetryStartTime != nil
+	if d.Cause.AwaitsOnlyAttempt() && isWorthWrite {
 		if StateOf(f.Outbox) == StateAwaitingFix {
 			st.NextAttemptTime = apiutil.Timestamp(f.Now) // The attempt was only waiting for the provider.
 		}
@@ -50,7 +51,9 @@ func RecordWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next
 }
 
 // RecordBlocked returns the status of a blocked outbox. The status is unchanged if it already records the decision.
-func RecordBlocked(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, d Decision, now time.Time) v1alpha1.NotificationOutboxStatus {
+func RecordBlocked(
+	ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, d Decision, now time.Time,
+) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
 	if d.Cause != CauseNotRequested {
 		st.Phase = v1alpha1.OutboxPending
@@ -61,7 +64,8 @@ func RecordBlocked(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.Notificat
 			resumeRetryDeadline(&st, now)
 		}
 	}
-	message := d.Message.Choose(meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionDelivered), string(d.Cause), ob.Generation)
+	stored := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionDelivered)
+	message := d.Message.Choose(stored, string(d.Cause), ob.Generation)
 	setDelivered(&st, metav1.ConditionFalse, string(d.Cause), message, ob.Generation, now)
 	return st
 }
@@ -81,8 +85,8 @@ func MarkRateLimited(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.No
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonWaitingForRateLimit, message, ob.Generation, now)
 	// The result of an attempt or of a user's decision says more than this wait.
 	before := apiutil.DeliveredCondition(&ob.Status)
-	isResult := before.Reason == v1alpha1.ReasonReplayed || (before.Reason != "" && before.Reason == apiutil.LastAttemptReason(&st))
-	if isResult || wasDelayedByQuietHours(ob) {
+	showsAttempt := before.Reason != "" && before.Reason == apiutil.LastAttemptReason(&st)
+	if showsAttempt || before.Reason == v1alpha1.ReasonReplayed || wasDelayedByQuietHours(ob) {
 		meta.SetStatusCondition(&st.Conditions, before)
 	}
 	return st

@@ -54,8 +54,9 @@ func (r *Reconciler) wait(ctx context.Context, f outbox.Facts, d outbox.Decision
 	}
 	// Replicas can disagree for a while about whether a block has ended, and each write makes the others reconcile.
 	isDisputable := equality.Semantic.DeepEqual(st.Conditions, f.Outbox.Status.Conditions)
-	if at := r.tracker.get(f.Outbox).lastWaitWrite.Add(time.Second); isDisputable && f.Now.Before(at) {
-		return requeueAt(apiutil.Earlier(next, at), f.Now)
+	nextWrite := r.tracker.get(f.Outbox).lastWaitWrite.Add(time.Second)
+	if isDisputable && f.Now.Before(nextWrite) {
+		return requeueAt(apiutil.Earlier(next, nextWrite), f.Now)
 	}
 	if wait := r.versionSkewDelay(f); wait > 0 {
 		return requeueError{wait}
@@ -82,12 +83,15 @@ func (r *Reconciler) shouldReportRateLimit(f outbox.Facts) bool {
 	known := r.tracker.get(f.Outbox)
 	// The attempt of another replica would conflict with the write. A claim that has expired is no such attempt.
 	isClaimed := f.Now.Sub(known.lease.at) < known.lease.duration
-	// A replica that sees another obstacle overwrites the reason, and the two must not take turns quickly.
-	wroteRecently := f.Now.Sub(known.lastWaitWrite) < reportRateLimitAfter
-	if (isClaimed && outbox.MayBeInFlight(f.Outbox)) || wroteRecently {
+	if isClaimed && outbox.MayBeInFlight(f.Outbox) {
 		return false
 	}
-	return f.Now.Sub(known.rateLimited)+backlog >= reportRateLimitAfter
+	// A replica that sees another obstacle overwrites the reason, and the two must not take turns quickly.
+	if f.Now.Sub(known.lastWaitWrite) < reportRateLimitAfter {
+		return false
+	}
+	waited := f.Now.Sub(known.rateLimited)
+	return waited+backlog >= reportRateLimitAfter
 }
 
 // finish moves an outbox to a terminal phase without a request. It claims the outbox first. Otherwise another process
@@ -101,7 +105,8 @@ func (r *Reconciler) finish(ctx context.Context, f outbox.Facts, d outbox.Decisi
 	}
 	defer r.workers.unlock(f.Outbox.UID)
 	if !r.isProvenFirstAttempt(f, held) {
-		if f, d, err = r.decideAgain(ctx, f, held); err != nil {
+		f, d, err = r.decideAgain(ctx, f, held)
+		if err != nil {
 			return err
 		}
 		if d.Action != outbox.Finish {
@@ -113,7 +118,8 @@ func (r *Reconciler) finish(ctx context.Context, f outbox.Facts, d outbox.Decisi
 
 // finishClaimed moves an outbox that this process has claimed to a terminal phase.
 func (r *Reconciler) finishClaimed(ctx context.Context, f outbox.Facts, held *heldClaim, d outbox.Decision) error {
-	updated, err := r.updateStatus(ctx, f.Outbox, outbox.RecordFinish(f.Outbox, f.Provider, held.lost, d, f.Now))
+	st := outbox.RecordFinish(f.Outbox, f.Provider, held.lost, d, f.Now)
+	updated, err := r.updateStatus(ctx, f.Outbox, st)
 	if err != nil {
 		return err
 	}
@@ -157,7 +163,7 @@ func (r *Reconciler) handleDecision(ctx context.Context, f outbox.Facts) error {
 	decision := outbox.ReadDecision(f.Outbox)
 	validity, why := outbox.ValidateDecision(f.Outbox, decision)
 	switch validity {
-	case outbox.DecisionApplied:
+	case outbox.DecisionApplied: // Only its annotations are left.
 	case outbox.DecisionInvalid:
 		r.emitDecisionRejected(f.Outbox, decision, why)
 	case outbox.DecisionValid:
@@ -185,11 +191,13 @@ func (r *Reconciler) applyDecision(ctx context.Context, f outbox.Facts, decision
 		return nil, err
 	}
 	defer r.workers.unlock(f.Outbox.UID)
-	updated, err := r.updateStatus(ctx, f.Outbox, outbox.RecordDecision(f.Outbox, f.Provider, lost, decision, f.Now))
+	st := outbox.RecordDecision(f.Outbox, f.Provider, lost, decision, f.Now)
+	updated, err := r.updateStatus(ctx, f.Outbox, st)
 	if err != nil {
 		return nil, err
 	}
-	logf.FromContext(ctx).Info("Applied manual decision to NotificationOutbox", "action", decision.Action, "by", decision.By, "phase", updated.Status.Phase)
+	logf.FromContext(ctx).Info("Applied manual decision to NotificationOutbox",
+		"action", decision.Action, "by", decision.By, "phase", updated.Status.Phase)
 	r.emitDecision(updated, f.Item, decision)
 	return updated, nil
 }
@@ -233,7 +241,8 @@ func (r *Reconciler) confirmItem(ctx context.Context, f outbox.Facts) error {
 	if err != nil {
 		return err
 	}
-	f.Item, f.IsItemLive = item, true
+	f.Item = item
+	f.IsItemLive = true
 	return r.deliver(ctx, f)
 }
 
@@ -244,15 +253,18 @@ func (r *Reconciler) confirmationDelay(f outbox.Facts) time.Duration {
 		// Deleting the item during the wait would resolve its incident twice, or leave it open after a restore.
 		return 0
 	}
-	now, ends, wait := pendingConfirmation{since: f.Now}, f.Outbox.Status.FinishedTime, confirmAfter
-	if ends != nil {
-		now.finished, wait = ends.Time, collectAfter
+	wait := confirmAfter
+	var finished time.Time
+	if at := f.Outbox.Status.FinishedTime; at != nil {
+		wait = collectAfter
+		finished = at.Time
 	}
+	since := f.Now
 	r.tracker.update(f.Outbox, func(known *record) {
-		if known.confirmation.since.IsZero() || !known.confirmation.finished.Equal(now.finished) {
-			known.confirmation = now
+		if known.confirmation.since.IsZero() || !known.confirmation.finished.Equal(finished) {
+			known.confirmation = pendingConfirmation{since: f.Now, finished: finished}
 		}
-		now = known.confirmation
+		since = known.confirmation.since
 	})
-	return wait - f.Now.Sub(now.since)
+	return wait - f.Now.Sub(since)
 }

@@ -52,7 +52,8 @@ func (r *Reconciler) admitRequest(ctx context.Context, f outbox.Facts, candidate
 	if err != nil {
 		return nil, err
 	}
-	admitted, health := r.Clock.Now(), r.health.Admit(f.Provider)
+	admitted := r.Clock.Now()
+	health := r.health.Admit(f.Provider)
 	admission := health.Admission(f.Provider, admitted)
 	slot, wait := r.limiter.Acquire(f.Provider, candidate, admission.Concurrency, admission.NotBefore)
 	if slot == nil {
@@ -106,14 +107,16 @@ func (r *Reconciler) acquireClaim(ctx context.Context, f outbox.Facts, reserved 
 		held.lost.Recipient = outbox.CurrentRecipient(f)
 	}
 	if held.from != "" {
-		logf.FromContext(ctx).Info("Took over claim", "lease", klog.KObj(held.lease), "from", held.from, "leaseTransitions", ptr.Deref(held.lease.Spec.LeaseTransitions, 0))
+		logf.FromContext(ctx).Info("Took over claim", "lease", klog.KObj(held.lease), "from", held.from,
+			"leaseTransitions", ptr.Deref(held.lease.Spec.LeaseTransitions, 0))
 	}
 	return held, nil
 }
 
 // blockOnDeniedClaim records that the API server denied the claim, and requeues the outbox for the next try.
 func (r *Reconciler) blockOnDeniedClaim(ctx context.Context, f outbox.Facts, denial kube.Rejection) error {
-	return r.wait(ctx, f, outbox.WaitFor(outbox.CauseClaimRefused, denial.Until).WithMessage(conditions.ClaimDenied.With(denial.Message)))
+	d := outbox.WaitFor(outbox.CauseClaimRefused, denial.Until).WithMessage(conditions.ClaimDenied.With(denial.Message))
+	return r.wait(ctx, f, d)
 }
 
 // leaseDuration returns the duration of a claim; a minute if there is no provider.
@@ -132,11 +135,14 @@ func (r *Reconciler) startJob(ctx context.Context, f outbox.Facts, held *heldCla
 			r.workers.unlock(f.Outbox.UID)
 		}
 	}()
-	if j, err = r.countAttempt(ctx, f, held); j == nil {
+	j, err = r.countAttempt(ctx, f, held)
+	if j == nil {
 		return nil, err
 	}
 	r.tracker.update(f.Outbox, func(known *record) { known.rateLimited = time.Time{} })
-	j.began, j.claimed, j.previous = f.Now, r.Clock.Now(), f.Outbox
+	j.began = f.Now
+	j.claimed = r.Clock.Now()
+	j.previous = f.Outbox
 	j.message.Thread = r.findThread(ctx, f, j.start.Recipient)
 	if st := &j.outbox.Status; outbox.HasPartialDelivery(st) {
 		j.message.Thread = st.Receipt // The remaining recipients get the same bytes.
@@ -150,7 +156,8 @@ func (r *Reconciler) countAttempt(ctx context.Context, f outbox.Facts, held *hel
 	if !r.isProvenFirstAttempt(f, held) {
 		var d outbox.Decision
 		group := r.findGroup(f)
-		if f, d, err = r.decideAgain(ctx, f, held); err != nil {
+		f, d, err = r.decideAgain(ctx, f, held)
+		if err != nil {
 			return nil, err
 		}
 		if d.Action == outbox.Finish {
@@ -175,7 +182,13 @@ func (r *Reconciler) countAttempt(ctx context.Context, f outbox.Facts, held *hel
 // outbox: this process created its Lease and has sent nothing for it, and the cache is too recent to show an outbox that
 // was deleted together with an earlier Lease.
 func (r *Reconciler) isProvenFirstAttempt(f outbox.Facts, held *heldClaim) bool {
-	return held.created && outbox.StateOf(f.Outbox) == outbox.StateNew && r.tracker.get(f.Outbox).lastSentAttempt == 0 && r.tracker.isCacheTrusted(f.Outbox.Namespace, f.Now)
+	if !held.created {
+		return false
+	}
+	if outbox.StateOf(f.Outbox) != outbox.StateNew || r.tracker.get(f.Outbox).lastSentAttempt != 0 {
+		return false
+	}
+	return r.tracker.isCacheTrusted(f.Outbox.Namespace, f.Now)
 }
 
 // decideAgain reads a claimed outbox from the API server and decides again, because a stale cache must never cause a
@@ -189,7 +202,8 @@ func (r *Reconciler) decideAgain(ctx context.Context, f outbox.Facts, held *held
 		return f, outbox.Decision{Action: outbox.Ignore}, nil
 	}
 	r.trackVersion(live)
-	if isDeletionResolve := outbox.IsDeletionResolve(live); isDeletionResolve || live.Status.Decision != nil {
+	isDeletionResolve := outbox.IsDeletionResolve(live)
+	if isDeletionResolve || live.Status.Decision != nil {
 		// A user may have replayed the outbox after it had finished, and the item may have been completed since. A
 		// provider that was notified of the completion must not get this notification afterwards. Likewise, the item of
 		// a deletion resolve may have been restored.
@@ -197,7 +211,10 @@ func (r *Reconciler) decideAgain(ctx context.Context, f outbox.Facts, held *held
 		if err != nil {
 			return f, outbox.Decision{}, err
 		}
-		f.Item, f.IsItemLive = item, f.IsItemLive || isDeletionResolve
+		f.Item = item
+		if isDeletionResolve {
+			f.IsItemLive = true
+		}
 	}
 	f.Now = r.Clock.Now()
 	f.Outbox = live
@@ -221,17 +238,23 @@ type ownRequests struct {
 }
 
 func (r *Reconciler) getOwnRequests(ob *v1alpha1.NotificationOutbox) ownRequests {
-	made := r.tracker.get(ob).lastSentAttempt > 0
+	if r.tracker.get(ob).lastSentAttempt == 0 {
+		return ownRequests{hasSent: false, areSettled: true}
+	}
 	last := ob.Status.LastAttempt
-	definite := last != nil && last.Holder == r.Identity && (last.Outcome == v1alpha1.OutcomeRejected || outcome.IsPartial(last.Reason))
-	return ownRequests{hasSent: made, areSettled: !made || definite || r.hasUnsentAttempt(ob)}
+	isOwn := last != nil && last.Holder == r.Identity
+	hasDefiniteResult := isOwn && (last.Outcome == v1alpha1.OutcomeRejected || outcome.IsPartial(last.Reason))
+	return ownRequests{hasSent: true, areSettled: hasDefiniteResult || r.hasUnsentAttempt(ob)}
 }
 
 // hasUnsentAttempt reports whether this process counted the last attempt but sent no request, because the response to
 // the status write was lost or the claim expired.
 func (r *Reconciler) hasUnsentAttempt(ob *v1alpha1.NotificationOutbox) bool {
 	last := ob.Status.LastAttempt
-	return last != nil && last.Holder == r.Identity && last.Outcome == "" && last.Number > r.tracker.get(ob).lastSentAttempt
+	if last == nil || last.Holder != r.Identity {
+		return false
+	}
+	return last.Outcome == "" && last.Number > r.tracker.get(ob).lastSentAttempt
 }
 
 // findUnsentAttempt returns the attempt that a successor would count as lost although this process sent no request:
@@ -243,7 +266,8 @@ func (r *Reconciler) findUnsentAttempt(ob *v1alpha1.NotificationOutbox, lost *ou
 		return start, outbox.StateOf(ob) == outbox.StateNew && lost == nil
 	}
 	last := ob.Status.LastAttempt
-	start.Number, start.At = last.Number, apiutil.TimeOf(last.StartTime)
+	start.Number = last.Number
+	start.At = apiutil.TimeOf(last.StartTime)
 	return start, true
 }
 
@@ -265,10 +289,16 @@ func (r *Reconciler) newJob(f outbox.Facts, held *heldClaim, start outbox.Runnin
 	return &job{
 		outbox: f.Outbox, item: f.Item, provider: f.Provider, held: held, start: start,
 		message: delivery.Message{
-			Key: f.Outbox.Spec.IdempotencyKey, Body: r.signBody(f.Outbox), IsFollowUp: intent.IsFollowUp(f.Outbox.Spec.Transition),
-			ContentType: f.Outbox.Spec.Payload.ContentType, Recipient: string(start.Recipient), Time: f.Now,
-			FirstAttemptTime: apiutil.TimeOf(f.Outbox.Status.FirstAttemptTime), Progress: outbox.ReadProgress(&f.Outbox.Status),
-			CanReplace: f.Outbox.Spec.Payload.ReplyTo != "", IsFallback: f.Outbox.Spec.Payload.ExpressionError != "",
+			Key:              f.Outbox.Spec.IdempotencyKey,
+			Body:             r.signBody(f.Outbox),
+			IsFollowUp:       intent.IsFollowUp(f.Outbox.Spec.Transition),
+			ContentType:      f.Outbox.Spec.Payload.ContentType,
+			Recipient:        string(start.Recipient),
+			Time:             f.Now,
+			FirstAttemptTime: apiutil.TimeOf(f.Outbox.Status.FirstAttemptTime),
+			Progress:         outbox.ReadProgress(&f.Outbox.Status),
+			CanReplace:       f.Outbox.Spec.Payload.ReplyTo != "",
+			IsFallback:       f.Outbox.Spec.Payload.ExpressionError != "",
 		},
 	}
 }
@@ -291,7 +321,9 @@ func (r *Reconciler) resolveSender(ctx context.Context, req *providerRequest) {
 		logf.FromContext(ctx).V(1).Info("Provider became unusable after the claim was acquired", "cause", err.Error())
 		return
 	}
-	req.sender, req.secrets, req.timeout = ep.Sender, ep.Secrets, ep.Timeout
+	req.sender = ep.Sender
+	req.secrets = ep.Secrets
+	req.timeout = ep.Timeout
 }
 
 // withShutdownGrace returns a context for API requests that must finish even if shutdown begins: a claim without a

@@ -21,15 +21,24 @@ const versionSkewBackoff = 30 * time.Second
 //
 // The newest version that needs it is 0e26efe. Remove it when upgrades from that version are no longer supported.
 func (r *Reconciler) versionSkewDelay(f outbox.Facts) time.Duration {
-	switch reason := apiutil.DeliveredCondition(&f.Outbox.Status).Reason; {
-	// fcd4b56 knows only the transitions Overdue and Escalated, and 0e26efe does not know deletion resolves.
-	case reason == v1alpha1.ReasonNotRequested:
-	// fcd4b56 knows only webhook providers.
-	case reason == v1alpha1.ReasonSecretInvalid && providerhealth.IsMisreportedAsInvalid(f.Provider):
-	// fcd4b56 does not find providers that another namespace shares.
-	case reason == v1alpha1.ReasonProviderNotFound && f.Provider != nil && apiutil.IsCrossNamespace(f.Outbox.Namespace, f.Outbox.Spec.ProviderName):
-	default:
+	if !mayBeWrittenByOlderReplica(f) {
 		return 0
 	}
 	return versionSkewBackoff - f.Now.Sub(r.tracker.get(f.Outbox).lastWaitWrite)
+}
+
+// mayBeWrittenByOlderReplica reports whether an outbox is blocked for a reason that an older version records by mistake.
+func mayBeWrittenByOlderReplica(f outbox.Facts) bool {
+	switch apiutil.DeliveredCondition(&f.Outbox.Status).Reason {
+	case v1alpha1.ReasonNotRequested:
+		// fcd4b56 knows only the transitions Overdue and Escalated, and 0e26efe does not know deletion resolves.
+		return true
+	case v1alpha1.ReasonSecretInvalid:
+		// fcd4b56 knows only webhook providers.
+		return providerhealth.IsMisreportedAsInvalid(f.Provider)
+	case v1alpha1.ReasonProviderNotFound:
+		// fcd4b56 does not find providers that another namespace shares.
+		return f.Provider != nil && apiutil.IsCrossNamespace(f.Outbox.Namespace, f.Outbox.Spec.ProviderName)
+	}
+	return false
 }

@@ -81,7 +81,8 @@ func (r *Reconciler) emitFinished(ob *v1alpha1.NotificationOutbox, item *v1alpha
 	}
 	delivered := apiutil.DeliveredCondition(&ob.Status)
 	r.Events.Eventf(ob, relatedObject(item), kind, string(ob.Status.Phase), actionDispatch,
-		"%s (provider: %s, attempts: %d, reason: %s): %s", ob.Status.Phase, ob.Spec.ProviderName, ob.Status.Attempts, delivered.Reason, delivered.Message)
+		"%s (provider: %s, attempts: %d, reason: %s): %s",
+		ob.Status.Phase, ob.Spec.ProviderName, ob.Status.Attempts, delivered.Reason, delivered.Message)
 }
 
 // reportWaiting reports a status write of an outbox that waits.
@@ -102,7 +103,8 @@ func (r *Reconciler) reportWaiting(ctx context.Context, f outbox.Facts, d outbox
 	case v1alpha1.ReasonSpecInvalid:
 		r.Events.Eventf(f.Provider, nil, corev1.EventTypeWarning, reason, actionDispatch, "Notifications are blocked: %s", d.Message)
 	case v1alpha1.ReasonResolvingAfterDeletion:
-		logf.FromContext(ctx).Info("Activated dormant NotificationOutbox because its WorkItem was deleted", "incidentKey", f.ResolvedIncident)
+		logf.FromContext(ctx).Info("Activated dormant NotificationOutbox because its WorkItem was deleted",
+			"incidentKey", f.ResolvedIncident)
 	case v1alpha1.ReasonWaitingForOrder:
 		r.Events.Eventf(f.Outbox, relatedObject(f.Item), corev1.EventTypeNormal, reason, actionDispatch, "%s", d.Message)
 	case v1alpha1.ReasonClaimRefused:
@@ -123,7 +125,8 @@ func (r *Reconciler) reportWaiting(ctx context.Context, f outbox.Facts, d outbox
 // emitLateResult reports an outcome that arrived after another holder had taken over.
 func (r *Reconciler) emitLateResult(ob *v1alpha1.NotificationOutbox, j *job, res outcome.Result) {
 	r.Events.Eventf(ob, relatedObject(j.item), corev1.EventTypeNormal, "LateResult", actionDispatch,
-		"Attempt %d finished as %s (%s) after another replica took over the outbox; the result was discarded", j.start.Number, res.Class, res.Reason)
+		"Attempt %d finished as %s (%s) after another replica took over the outbox; the result was discarded",
+		j.start.Number, res.Class, res.Reason)
 }
 
 // emitDecision reports a manual decision that was applied.
@@ -134,7 +137,8 @@ func (r *Reconciler) emitDecision(ob *v1alpha1.NotificationOutbox, item *v1alpha
 
 // emitDecisionRejected reports a manual decision that is invalid.
 func (r *Reconciler) emitDecisionRejected(ob *v1alpha1.NotificationOutbox, decision v1alpha1.Decision, why string) {
-	r.Events.Eventf(ob, nil, corev1.EventTypeWarning, "DecisionRefused", actionDecide, "Decision %q by %s was rejected: %s", decision.Action, decision.By, why)
+	r.Events.Eventf(ob, nil, corev1.EventTypeWarning, "DecisionRefused", actionDecide,
+		"Decision %q by %s was rejected: %s", decision.Action, decision.By, why)
 }
 
 // Outboxes counts the outboxes that a cache shows, by provider and phase.

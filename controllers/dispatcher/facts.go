@@ -24,7 +24,7 @@ func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationO
 	f := outbox.Facts{Outbox: ob, Now: r.Clock.Now()}
 	f.FindOutbox = func(name string) *v1alpha1.NotificationOutbox {
 		other := &v1alpha1.NotificationOutbox{}
-		if r.Client.Get(ctx, client.ObjectKey{Namespace: ob.Namespace, Name: name}, other) != nil {
+		if err := r.Client.Get(ctx, client.ObjectKey{Namespace: ob.Namespace, Name: name}, other); err != nil {
 			return nil // A started cache fails only if the object does not exist.
 		}
 		return other
@@ -84,8 +84,11 @@ func (r *Reconciler) getItem(ctx context.Context, reader client.Reader, ob *v1al
 // with 404 if it does not serve the resource, and so may a proxy.
 func isObjectNotFound(err error, name string) bool {
 	status, ok := errors.AsType[*apierrors.StatusError](err)
-	return ok && apierrors.IsNotFound(err) && !apierrors.IsUnexpectedServerError(err) &&
-		status.ErrStatus.Details != nil && status.ErrStatus.Details.Name == name
+	if !ok || !apierrors.IsNotFound(err) || apierrors.IsUnexpectedServerError(err) {
+		return false
+	}
+	details := status.ErrStatus.Details
+	return details != nil && details.Name == name
 }
 
 const (
@@ -110,8 +113,9 @@ func repeatsKey(ob *v1alpha1.NotificationOutbox) string {
 // listRepeats returns cached repeats with the item and provider of ob. The caller must not modify them.
 func (r *Reconciler) listRepeats(ctx context.Context, ob *v1alpha1.NotificationOutbox) []v1alpha1.NotificationOutbox {
 	var list v1alpha1.NotificationOutboxList
-	if r.Client.List(ctx, &list, client.InNamespace(ob.Namespace), client.MatchingFields{indexRepeats: repeatsKey(ob)},
-		client.Limit(maxListedRepeats), client.UnsafeDisableDeepCopy) != nil {
+	err := r.Client.List(ctx, &list, client.InNamespace(ob.Namespace), client.MatchingFields{indexRepeats: repeatsKey(ob)},
+		client.Limit(maxListedRepeats), client.UnsafeDisableDeepCopy)
+	if err != nil {
 		return nil // A started cache does not fail.
 	}
 	return list.Items

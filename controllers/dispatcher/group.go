@@ -59,8 +59,11 @@ func isGroupName(name types.NamespacedName) bool { return strings.HasPrefix(name
 // probe uses an attempt of only one notification, and its response can be recorded.
 func (r *Reconciler) findGroup(f outbox.Facts) groupKey {
 	wait, isGrouped := outbox.GroupingWait(f)
-	if !isGrouped || f.IsItemLive { // A group decides from the cache, which does not show this item's intent yet.
+	if !isGrouped {
 		return noGroup
+	}
+	if f.IsItemLive {
+		return noGroup // A group decides from the cache, which does not show this item's intent yet.
 	}
 	grouper, isSupported := providertypes.GrouperOf(f.Provider)
 	health := r.health.Health(f.Provider)
@@ -77,7 +80,8 @@ func (r *Reconciler) joinGroup(ctx context.Context, f outbox.Facts, key groupKey
 		return err
 	}
 	name := key.name()
-	readyAt := r.groups.Join(name, outbox.EndBeforeQuietHours(f, key.wait), newCandidate(f, 0), f.Now)
+	wait := outbox.EndBeforeQuietHours(f, key.wait)
+	readyAt := r.groups.Join(name, wait, newCandidate(f, 0), f.Now)
 	r.workers.enqueue(name)
 	cause := outbox.CauseQueued
 	if f.Now.Before(readyAt) {
@@ -85,7 +89,8 @@ func (r *Reconciler) joinGroup(ctx context.Context, f outbox.Facts, key groupKey
 	} else if f.Now.Sub(readyAt) >= outbox.GroupQueueTime && r.shouldReportRateLimit(f) {
 		cause = outbox.CauseRateLimit
 	}
-	return r.wait(ctx, f, outbox.WaitFor(cause, datetime.Later(readyAt, f.Now).Add(outbox.GroupQueueTime)))
+	recheckAt := datetime.Later(readyAt, f.Now).Add(outbox.GroupQueueTime)
+	return r.wait(ctx, f, outbox.WaitFor(cause, recheckAt))
 }
 
 // checkClaimable returns a requeueError if a claim on an outbox is known to fail at present.
@@ -119,7 +124,8 @@ func (r *Reconciler) reconcileGroup(ctx context.Context, name types.NamespacedNa
 		r.dropMember(state.Ready[0].Key)
 		return ctrl.Result{RequeueAfter: continueAfter}, nil
 	}
-	after, err := r.toRequeueDelay(ctx, first.Outbox, r.attemptGroup(ctx, name, first, rank))
+	err := r.attemptGroup(ctx, name, first, rank)
+	after, err := r.toRequeueDelay(ctx, first.Outbox, err)
 	if err != nil {
 		return ctrl.Result{}, fmt.Errorf("preparing a grouped request for NotificationOutbox %s: %w", klog.KObj(first.Outbox), err)
 	}
@@ -132,7 +138,8 @@ func groupYieldEnd(state flowcontrol.GroupState, rank int) time.Time {
 	if rank == 0 {
 		return state.Contested.Add(yieldPerRank) // Another replica may be in the middle of its claims.
 	}
-	return datetime.Later(state.ReadySince, state.Contested.Add(peerBusyTimeout)).Add(time.Duration(rank) * yieldPerRank)
+	idleSince := datetime.Later(state.ReadySince, state.Contested.Add(peerBusyTimeout))
+	return idleSince.Add(time.Duration(rank) * yieldPerRank)
 }
 
 // throttledUntil returns the end of a pause that the receiver asked for; zero if there is none.
@@ -147,12 +154,21 @@ func throttledUntil(f outbox.Facts) time.Time {
 // due, belongs to another group or cannot be claimed.
 func (r *Reconciler) loadMember(ctx context.Context, group, member types.NamespacedName) (f outbox.Facts, isDue bool) {
 	ob := &v1alpha1.NotificationOutbox{}
-	if r.Client.Get(ctx, member, ob) != nil || r.workers.isLocked(ob.UID) {
+	if err := r.Client.Get(ctx, member, ob); err != nil {
+		return f, false
+	}
+	if r.workers.isLocked(ob.UID) {
 		return f, false
 	}
 	r.tracker.observeOutbox(ob)
-	f, err := r.gatherFacts(ctx, ob) // The member's own reconcile reports the error.
-	return f, err == nil && outbox.Decide(f).Action == outbox.Attempt && r.findGroup(f).name() == group && r.checkClaimable(ctx, f) == nil
+	f, err := r.gatherFacts(ctx, ob)
+	if err != nil {
+		return f, false // The member's own reconcile reports the error.
+	}
+	if outbox.Decide(f).Action != outbox.Attempt || r.findGroup(f).name() != group {
+		return f, false
+	}
+	return f, r.checkClaimable(ctx, f) == nil
 }
 
 // dropMember returns an outbox to its own reconciles.
@@ -183,7 +199,8 @@ func (r *Reconciler) attemptGroup(ctx context.Context, name types.NamespacedName
 	if rank > 0 {
 		r.peers.dropUnresponsive(types.UID(name.Name), first.Now)
 	}
-	jobs := append(r.claimMembers(ctx, others), j)
+	jobs := r.claimMembers(ctx, others)
+	jobs = append(jobs, j)
 	// Sorting keeps the list the same in every attempt. It also fixes the first job, which represents the request in the
 	// provider's health.
 	slices.SortFunc(jobs, func(a, b *job) int {
@@ -201,7 +218,8 @@ func (r *Reconciler) attemptGroup(ctx context.Context, name types.NamespacedName
 // too few for a grouped message.
 func (r *Reconciler) chooseOtherMembers(ctx context.Context, name types.NamespacedName, first outbox.Facts) []outbox.Facts {
 	for {
-		members, isComplete := []outbox.Facts{first}, true
+		members := []outbox.Facts{first}
+		hasDropped := false
 		for _, c := range r.groups.Peek(name, outbox.MaxGroupSize, first.Now).Ready {
 			if c.Key == client.ObjectKeyFromObject(first.Outbox) {
 				continue
@@ -210,12 +228,14 @@ func (r *Reconciler) chooseOtherMembers(ctx context.Context, name types.Namespac
 				members = append(members, f)
 			} else {
 				r.dropMember(c.Key)
-				isComplete = false
+				hasDropped = true
 			}
 		}
-		if isComplete {
-			return members[1:r.countListable(members)]
+		if hasDropped {
+			continue // Other members may take the places of those that were dropped.
 		}
+		listed := r.countListable(members)
+		return members[1:listed]
 	}
 }
 
@@ -227,8 +247,9 @@ func (r *Reconciler) claimMembers(ctx context.Context, members []outbox.Facts) [
 	var claiming sync.WaitGroup
 	for i, f := range members {
 		claiming.Go(func() {
-			var err error
-			if jobs[i], err = r.claimMember(ctx, f, nil); err != nil {
+			j, err := r.claimMember(ctx, f, nil)
+			jobs[i] = j
+			if err != nil {
 				logf.FromContext(ctx).Error(err, "Failed to claim a member of a group, retrying", "notificationOutbox", klog.KObj(f.Outbox))
 			}
 		})
@@ -276,7 +297,8 @@ func (r *Reconciler) countListable(members []outbox.Facts) int {
 		entries[i] = newEntry(members[i].Outbox, members[i].Item, outbox.CurrentRecipient(members[i]))
 	}
 	for n := len(entries); n >= outbox.MinGroupSize; n-- {
-		if _, fits := grouper.RenderGroup(provider, message.Group{Transition: members[0].Outbox.Spec.Transition, Entries: entries[:n], BoardURL: r.BoardURL}); fits {
+		group := message.Group{Transition: members[0].Outbox.Spec.Transition, Entries: entries[:n], BoardURL: r.BoardURL}
+		if _, fits := grouper.RenderGroup(provider, group); fits {
 			return n
 		}
 	}
@@ -303,17 +325,20 @@ func (r *Reconciler) composeGroup(provider *v1alpha1.NotificationProvider, jobs 
 		ContentType: first.ContentType, IsFollowUp: first.IsFollowUp, Thread: first.Thread, Recipient: grouper.Destination(first.Recipient),
 		Time: first.Time, IsGrouped: true,
 	}
-	group, keys := message.Group{Transition: jobs[0].outbox.Spec.Transition, BoardURL: r.BoardURL}, make([]string, len(jobs))
+	group := message.Group{Transition: jobs[0].outbox.Spec.Transition, BoardURL: r.BoardURL}
+	keys := make([]string, len(jobs))
 	for i, j := range jobs {
 		entry := newEntry(j.outbox, j.item, j.start.Recipient)
 		entry.AnswerURL = string(r.signLink(j.outbox, []byte(entry.AnswerURL)))
-		group.Entries, keys[i] = append(group.Entries, entry), j.message.Key
+		group.Entries = append(group.Entries, entry)
+		keys[i] = j.message.Key
 		if j.message.Thread != first.Thread {
 			msg.Thread = ""
 		}
 	}
 	id = outbox.GroupID(keys)
 	body, _ := grouper.RenderGroup(provider, group) // It has no more entries than countListable allowed.
-	msg.Key, msg.Body = "group:"+id, []byte(body)
+	msg.Key = "group:" + id
+	msg.Body = []byte(body)
 	return msg, id
 }

@@ -38,11 +38,13 @@ func (r *Reconciler) observeResult(req *providerRequest, first *job, res outcome
 
 // observePeerAttempt updates the health of the provider with the last attempt of an outbox, if another replica made it.
 func (r *Reconciler) observePeerAttempt(f outbox.Facts) {
-	if last := f.Outbox.Status.LastAttempt; f.Provider == nil || last == nil || last.Holder == r.Identity {
+	last := f.Outbox.Status.LastAttempt
+	if f.Provider == nil || last == nil || last.Holder == r.Identity {
 		return
 	}
 	r.health.Update(f.Provider, func(health providerhealth.State) providerhealth.State {
-		return providerhealth.ObservePeer(health, f.Provider, f.Outbox, outbox.StateOf(f.Outbox) == outbox.StateAwaitingAttribution, f.Now)
+		isUnattributed := outbox.StateOf(f.Outbox) == outbox.StateAwaitingAttribution
+		return providerhealth.ObservePeer(health, f.Provider, f.Outbox, isUnattributed, f.Now)
 	})
 }
 
@@ -88,7 +90,9 @@ func (r *Reconciler) yieldToProbe(ctx context.Context, f outbox.Facts) time.Dura
 	if p.chosen == f.Outbox.UID || p.chosen == "" {
 		return 0
 	}
-	return max(probeTimeout-f.Now.Sub(p.at), time.Duration(p.waiting)*time.Second/flowcontrol.PollsPerSecond)
+	untilNextChoice := probeTimeout - f.Now.Sub(p.at)
+	pollInterval := time.Duration(p.waiting) * time.Second / flowcontrol.PollsPerSecond
+	return max(untilNextChoice, pollInterval)
 }
 
 // getOrReset returns the probe after a pause that began at since. The caller holds the mutex.
@@ -107,7 +111,8 @@ func (p *probes) getOrReset(provider types.UID, since *metav1.Time) *probe {
 // chooseProbe chooses the outbox that probes the provider next. If the cache shows none, any outbox may probe: the
 // provider has only one slot.
 func (r *Reconciler) chooseProbe(ctx context.Context, f outbox.Facts, p *probe) {
-	p.chosen, p.at = "", f.Now
+	p.chosen = ""
+	p.at = f.Now
 	var waiting []v1alpha1.NotificationOutbox
 	for _, options := range sharing.ListOptionsFor(f.Provider, indexProvider) {
 		list := &v1alpha1.NotificationOutboxList{}
@@ -120,7 +125,10 @@ func (r *Reconciler) chooseProbe(ctx context.Context, f outbox.Facts, p *probe) 
 	p.waiting = len(waiting)
 	shouldSkip := func(ob *v1alpha1.NotificationOutbox) bool {
 		to, err := r.Providers.Find(ctx, ob.Namespace, ob.Spec.ProviderName)
-		return p.tried[ob.UID] || err != nil || to == nil || r.isWaitingForOrder(ctx, ob)
+		if err != nil || to == nil {
+			return true // For example, the provider is not shared with the outbox's namespace.
+		}
+		return p.tried[ob.UID] || r.isWaitingForOrder(ctx, ob)
 	}
 	next := outbox.ChooseProbe(waiting, f.Provider, f.Now, shouldSkip)
 	if next == nil {

@@ -72,8 +72,9 @@ func (r *Reconciler) keepClaimRenewed(ctx context.Context, j *job, cancel contex
 			return
 		case <-timer.C():
 		}
-		if left = j.held.currentTerm().TrustedUntil().Sub(r.Clock.Now()); left <= 0 {
-			continue
+		left = j.held.currentTerm().TrustedUntil().Sub(r.Clock.Now())
+		if left <= 0 {
+			continue // The next iteration cancels the request.
 		}
 		bounded, stop := context.WithTimeout(ctx, left)
 		err := r.claims.renew(bounded, j.held, j.outbox)

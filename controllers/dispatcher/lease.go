@@ -96,7 +96,9 @@ type deniedError struct{ error }
 
 // acquire tries to claim an outbox. It returns a requeueError if another process may hold the claim. reserved is nil
 // unless the claim is for an attempt at a provider with a rate limit.
-func (c *claims) acquire(ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, own ownRequests, reserved *flowcontrol.Reservation) (*heldClaim, error) {
+func (c *claims) acquire(
+	ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, own ownRequests, reserved *flowcontrol.Reservation,
+) (*heldClaim, error) {
 	lease, action, err := c.decide(ctx, ob, d, own)
 	if err != nil {
 		return nil, err
@@ -107,15 +109,21 @@ func (c *claims) acquire(ctx context.Context, ob *v1alpha1.NotificationOutbox, d
 	case claim.Create:
 		return c.create(ctx, ob, d, now, reserved)
 	case claim.Renew:
-		return c.update(ctx, withReservation(claim.Renewed(lease, d, now), reserved), d, &heldClaim{lost: c.findLostAttempt(lease, ob, own)})
+		renewed := withReservation(claim.Renewed(lease, d, now), reserved)
+		held := &heldClaim{lost: c.findLostAttempt(lease, ob, own)}
+		return c.update(ctx, renewed, d, held)
 	case claim.TakeOver:
-		return c.update(ctx, withReservation(claim.TakenOver(lease, ob, c.self, d, now), reserved), d, &heldClaim{lost: c.findLostAttempt(lease, ob, own), from: claim.Holder(lease)})
+		takenOver := withReservation(claim.TakenOver(lease, ob, c.self, d, now), reserved)
+		held := &heldClaim{lost: c.findLostAttempt(lease, ob, own), from: claim.Holder(lease)}
+		return c.update(ctx, takenOver, d, held)
 	}
 	return nil, fmt.Errorf("unknown claim action %d", action)
 }
 
 // decide returns the Lease of an outbox and how to claim it, or a requeueError if another process may hold the claim.
-func (c *claims) decide(ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, own ownRequests) (*coordinationv1.Lease, claim.Action, error) {
+func (c *claims) decide(
+	ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, own ownRequests,
+) (*coordinationv1.Lease, claim.Action, error) {
 	lease, err := c.read(ctx, ob)
 	if err != nil {
 		return nil, claim.Wait, err
@@ -137,7 +145,8 @@ func (c *claims) decide(ctx context.Context, ob *v1alpha1.NotificationOutbox, d 
 // read reads the Lease of an outbox from the cache, or from the API server if the cache is
 // known not to show it. It returns nil if there is none.
 func (c *claims) read(ctx context.Context, ob *v1alpha1.NotificationOutbox) (*coordinationv1.Lease, error) {
-	lease, key := &coordinationv1.Lease{}, client.ObjectKeyFromObject(ob)
+	lease := &coordinationv1.Lease{}
+	key := client.ObjectKeyFromObject(ob)
 	err := c.client.Get(ctx, key, lease)
 	if apierrors.IsNotFound(err) && c.tracker.get(ob).hasUncachedLease {
 		err = c.api.Get(ctx, key, lease)
@@ -171,17 +180,19 @@ func (c *claims) findLostAttempt(lease *coordinationv1.Lease, ob *v1alpha1.Notif
 
 // create claims an outbox that has no Lease. If this process has seen a Lease for the same outbox, that Lease was
 // deleted. Then the new one proves nothing, and the former holder's claim has to expire first.
-func (c *claims) create(ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, now time.Time, reserved *flowcontrol.Reservation) (*heldClaim, error) {
+func (c *claims) create(
+	ctx context.Context, ob *v1alpha1.NotificationOutbox, d time.Duration, now time.Time, reserved *flowcontrol.Reservation,
+) (*heldClaim, error) {
 	vanished := c.tracker.get(ob).lease
-	known := !vanished.at.IsZero() && vanished.outbox == ob.UID
-	if left := vanished.duration - now.Sub(vanished.at); known && left > 0 {
+	wasDeleted := !vanished.at.IsZero() && vanished.outbox == ob.UID
+	if left := vanished.duration - now.Sub(vanished.at); wasDeleted && left > 0 {
 		return nil, requeueError{max(left, time.Millisecond)}
 	}
 	start := c.clock.Now()
 	lease := withReservation(claim.New(ob, c.self, d, start), reserved)
 	term := claim.NewTerm(start, d)
-	h := &heldClaim{lease: lease, term: term, ends: start.Add(term.Duration), created: !known}
-	if known {
+	h := &heldClaim{lease: lease, term: term, ends: start.Add(term.Duration), created: !wasDeleted}
+	if wasDeleted {
 		h.lost = &outbox.LostAttempt{Holder: vanished.holder, Since: &metav1.Time{Time: vanished.created}}
 		// Record the former holder in the Lease, because this process may have to derive the lost attempt again.
 		lease.Spec.LeaseTransitions = ptr.To[int32](1)
@@ -276,7 +287,10 @@ func (r *Reconciler) handOver(ctx context.Context) {
 	}
 	handed := 0
 	for _, ob := range outboxes {
-		if r.canHandOver(ob) && r.handOverOne(ctx, ob) {
+		if !r.canHandOver(ob) {
+			continue
+		}
+		if isHandedOver := r.handOverOne(ctx, ob); isHandedOver {
 			handed++
 		}
 	}
@@ -288,19 +302,31 @@ func (r *Reconciler) handOver(ctx context.Context) {
 // canHandOver reports whether an outbox is unfinished and no request of this process for it can still take effect.
 // That is unknown while the cache does not show the last request.
 func (r *Reconciler) canHandOver(ob *v1alpha1.NotificationOutbox) bool {
-	return !apiutil.IsFinished(&ob.Status) && r.tracker.get(ob).lastSentAttempt <= ob.Status.Attempts && r.getOwnRequests(ob).areSettled
+	if apiutil.IsFinished(&ob.Status) {
+		return false
+	}
+	cacheShowsLastRequest := r.tracker.get(ob).lastSentAttempt <= ob.Status.Attempts
+	return cacheShowsLastRequest && r.getOwnRequests(ob).areSettled
 }
 
-// handOverOne shortens the claim on an outbox, if this process holds it.
+// handOverOne shortens the claim on an outbox, if this process holds it, and reports whether it did.
 func (r *Reconciler) handOverOne(ctx context.Context, ob *v1alpha1.NotificationOutbox) bool {
 	lease := &coordinationv1.Lease{}
-	if err := r.Client.Get(ctx, client.ObjectKeyFromObject(ob), lease); err != nil || !claim.IsHeldBy(lease, r.Identity, ob.UID) {
+	if err := r.Client.Get(ctx, client.ObjectKeyFromObject(ob), lease); err != nil {
 		return false
 	}
-	if start, ok := r.findUnsentAttempt(ob, r.claims.findLostAttempt(lease, ob, r.getOwnRequests(ob))); ok && r.recordUnsentAttempt(ctx, ob, start) != nil {
+	if !claim.IsHeldBy(lease, r.Identity, ob.UID) {
 		return false
 	}
-	return r.Client.Update(ctx, claim.Renewed(lease, claim.MinDuration, r.Clock.Now())) == nil
+	lost := r.claims.findLostAttempt(lease, ob, r.getOwnRequests(ob))
+	if start, ok := r.findUnsentAttempt(ob, lost); ok {
+		if err := r.recordUnsentAttempt(ctx, ob, start); err != nil {
+			return false
+		}
+	}
+	shortened := claim.Renewed(lease, claim.MinDuration, r.Clock.Now())
+	err := r.Client.Update(ctx, shortened)
+	return err == nil
 }
 
 // recordUnsentAttempt records that a claim led to no request, before the claim is handed over. Otherwise the next

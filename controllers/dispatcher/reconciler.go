@@ -115,7 +115,8 @@ func requeueAt(at, now time.Time) error {
 	if at.IsZero() {
 		return nil
 	}
-	return requeueError{min(max(at.Sub(now), time.Millisecond), maxRequeueAfter)}
+	wait := max(at.Sub(now), time.Millisecond)
+	return requeueError{min(wait, maxRequeueAfter)}
 }
 
 // Reconcile reconciles one outbox or one group.
@@ -132,7 +133,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Client.Get(ctx, req.NamespacedName, ob); err != nil {
 		if apierrors.IsNotFound(err) {
 			r.health.SetRetrying(req.NamespacedName, nil)
-			return ctrl.Result{RequeueAfter: r.tracker.forget(req.NamespacedName, r.Clock.Now())}, nil
+			keptFor := r.tracker.forget(req.NamespacedName, r.Clock.Now())
+			return ctrl.Result{RequeueAfter: keptFor}, nil
 		}
 		return ctrl.Result{}, err
 	}
@@ -151,7 +153,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if facts.Provider != nil {
 		r.health.RecordExpressionFailure(facts.Provider, ob)
 	}
-	after, err := r.toRequeueDelay(ctx, ob, r.deliver(ctx, facts))
+	err = r.deliver(ctx, facts)
+	after, err := r.toRequeueDelay(ctx, ob, err)
 	if err != nil {
 		return ctrl.Result{}, fmt.Errorf("reconciling NotificationOutbox: %w", err)
 	}
@@ -227,7 +230,9 @@ func (r *Reconciler) deliver(ctx context.Context, f outbox.Facts) error {
 func (r *Reconciler) toRequeueDelay(ctx context.Context, ob *v1alpha1.NotificationOutbox, err error) (time.Duration, error) {
 	wait, waits := errors.AsType[requeueError](err)
 	switch {
-	case err == nil || waits:
+	case err == nil:
+		return 0, nil
+	case waits:
 		return wait.after, nil
 	case apierrors.IsConflict(err):
 		metrics.RecordConflict(v1alpha1.KindNotificationOutbox)
@@ -281,7 +286,9 @@ func (r *Reconciler) trackVersion(ob *v1alpha1.NotificationOutbox) {
 
 // updateStatus writes the status of an outbox and returns the new version. The resourceVersion of ob is the
 // precondition.
-func (r *Reconciler) updateStatus(ctx context.Context, ob *v1alpha1.NotificationOutbox, st v1alpha1.NotificationOutboxStatus) (*v1alpha1.NotificationOutbox, error) {
+func (r *Reconciler) updateStatus(
+	ctx context.Context, ob *v1alpha1.NotificationOutbox, st v1alpha1.NotificationOutboxStatus,
+) (*v1alpha1.NotificationOutbox, error) {
 	updated := ob.DeepCopy()
 	updated.Status = st
 	if err := r.Client.Status().Update(ctx, updated); err != nil {

@@ -98,8 +98,11 @@ func (r *Reconciler) sendRequest(ctx context.Context, req *providerRequest, jobs
 	ctx, stop := context.WithTimeout(ctx, req.timeout)
 	defer stop()
 	var res outcome.Result
-	if j := jobs[0]; len(jobs) == 1 {
-		res = redactSignature(j.outbox, send(r.observeStart(ctx, j), req.sender, j.message))
+	if len(jobs) == 1 {
+		j := jobs[0]
+		traced := r.observeStart(ctx, j)
+		res = send(traced, req.sender, j.message)
+		res = redactSignature(j.outbox, res)
 	} else {
 		res = r.sendGroup(ctx, req, jobs)
 	}
@@ -127,7 +130,8 @@ func (r *Reconciler) observeStart(ctx context.Context, j *job) context.Context {
 func send(ctx context.Context, sender delivery.Sender, msg delivery.Message) (res outcome.Result) {
 	defer func() {
 		if cause := recover(); cause != nil {
-			logf.Log.WithName("dispatcher").Error(fmt.Errorf("panic: %T", cause), "Provider implementation panicked", "stack", string(debug.Stack()))
+			logf.Log.WithName("dispatcher").Error(fmt.Errorf("panic: %T", cause), "Provider implementation panicked",
+				"stack", string(debug.Stack()))
 			res = outcome.NoResponse(outcome.ReasonConnectionLost,
 				"the provider implementation panicked; this is a bug in the operator, please report it")
 		}
@@ -156,7 +160,8 @@ func (r *Reconciler) recordOutcomes(ctx context.Context, req *providerRequest, s
 	for _, j := range sent {
 		req.ending.Go(func() {
 			defer r.endJob(j)
-			recorded := outbox.RerouteRejection(outbox.MemberResult(res, j.outbox), j.start.Recipient, j.item, j.provider)
+			recorded := outbox.MemberResult(res, j.outbox)
+			recorded = outbox.RerouteRejection(recorded, j.start.Recipient, j.item, j.provider)
 			recorded.Follow = follow
 			r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now)
 			j.attempt.End()
@@ -166,15 +171,19 @@ func (r *Reconciler) recordOutcomes(ctx context.Context, req *providerRequest, s
 
 // recordOutcome writes the outcome of a request.
 func (r *Reconciler) recordOutcome(ctx context.Context, j *job, res outcome.Result, now time.Time) {
-	r.retryWrite(ctx, j, string(res.Class), func(ctx context.Context, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {
+	write := func(ctx context.Context, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {
 		return r.recordOnce(ctx, j, base, res, now)
-	})
+	}
+	r.retryWrite(ctx, j, string(res.Class), write)
 }
 
 // recordOnce writes an outcome on top of base. If base is an old version, it returns the one to
 // try again with; it returns nil if there is nothing left to do.
-func (r *Reconciler) recordOnce(ctx context.Context, j *job, base *v1alpha1.NotificationOutbox, res outcome.Result, now time.Time) (*v1alpha1.NotificationOutbox, error) {
-	st := outbox.RestampFinish(outbox.RecordOutcome(base, j.provider, j.start, res, now, j.held.endsAt()), r.Clock.Now())
+func (r *Reconciler) recordOnce(
+	ctx context.Context, j *job, base *v1alpha1.NotificationOutbox, res outcome.Result, now time.Time,
+) (*v1alpha1.NotificationOutbox, error) {
+	st := outbox.RecordOutcome(base, j.provider, j.start, res, now, j.held.endsAt())
+	st = outbox.RestampFinish(st, r.Clock.Now())
 	updated, err := r.updateStatus(ctx, base, st)
 	if apierrors.IsConflict(err) {
 		return r.rebase(ctx, j, res)
@@ -216,22 +225,28 @@ func (r *Reconciler) abortAttempt(ctx context.Context, j *job) {
 	if j.isPreempted() {
 		return // The new holder may be sending, and this write must not look like the end of its request.
 	}
-	r.retryWrite(context.WithoutCancel(ctx), j, "KeptBack", func(ctx context.Context, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {
+	write := func(ctx context.Context, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {
 		return r.recordAbortOnce(ctx, j, base)
-	})
+	}
+	r.retryWrite(context.WithoutCancel(ctx), j, "KeptBack", write)
 }
 
 // recordAbortOnce records on top of base that the request of a job was not sent. Its results are those of recordOnce.
 func (r *Reconciler) recordAbortOnce(ctx context.Context, j *job, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {
-	if _, err := r.updateStatus(ctx, base, outbox.RecordAbort(base, j.provider, j.start, r.Clock.Now())); !apierrors.IsConflict(err) {
+	st := outbox.RecordAbort(base, j.provider, j.start, r.Clock.Now())
+	if _, err := r.updateStatus(ctx, base, st); !apierrors.IsConflict(err) {
 		return nil, err
 	}
 	live := &v1alpha1.NotificationOutbox{}
 	if err := r.API.Get(ctx, client.ObjectKeyFromObject(j.outbox), live); err != nil {
 		return nil, err
 	}
+	if live.UID != j.outbox.UID {
+		return nil, nil
+	}
+	// An aborted first attempt is not counted, so StateOfAttempt would still report it as running.
 	isRecorded := live.Status.Attempts == 0 && outbox.StateOf(live) != outbox.StateNew
-	if live.UID != j.outbox.UID || isRecorded || outbox.StateOfAttempt(live, j.start) != outbox.StillRunning {
+	if isRecorded || outbox.StateOfAttempt(live, j.start) != outbox.StillRunning {
 		return nil, nil
 	}
 	return live, nil
@@ -239,7 +254,10 @@ func (r *Reconciler) recordAbortOnce(ctx context.Context, j *job, base *v1alpha1
 
 // retryWrite writes the result of a job, however long the API server is unavailable, because only this process knows
 // it. once tries to write on top of an outbox, and returns the base for the next try.
-func (r *Reconciler) retryWrite(ctx context.Context, j *job, what string, once func(context.Context, *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error)) {
+func (r *Reconciler) retryWrite(
+	ctx context.Context, j *job, what string,
+	once func(context.Context, *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error),
+) {
 	base := j.outbox
 	for retry := firstRecordRetry; ; retry = min(2*retry, lastRecordRetry) {
 		bounded, stop := context.WithTimeout(ctx, requestTimeout)
@@ -258,7 +276,8 @@ func (r *Reconciler) retryWrite(ctx context.Context, j *job, what string, once f
 		}
 		if !kube.Sleep(r.Clock, retry, r.workers.halt) {
 			r.log(j).Error(err,
-				"Failed to record the outcome of an attempt before shutdown; the next Lease holder will record it as Ambiguous", "outcome", what)
+				"Failed to record the outcome of an attempt before shutdown; the next Lease holder will record it as Ambiguous",
+				"outcome", what)
 			return
 		}
 	}

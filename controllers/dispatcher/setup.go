@@ -92,7 +92,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 		}).
 		Watches(&v1alpha1.WorkItem{}, handler.EnqueueRequestsFromMapFunc(kube.MapByIndex(r.Client, newOutboxes, indexItem)),
 			builder.WithPredicates(kube.SkipInitialList, predicate.ResourceVersionChangedPredicate{})).
-		Watches(&v1alpha1.NotificationProvider{}, handler.EnqueueRequestsFromMapFunc(r.Providers.MapToReferrers(newOutboxes, indexProvider))).
+		Watches(&v1alpha1.NotificationProvider{},
+			handler.EnqueueRequestsFromMapFunc(r.Providers.MapToReferrers(newOutboxes, indexProvider))).
 		WatchesRawSource(r.Providers.WatchNamespaceLabels(newOutboxes, indexProvider)).
 		WatchesRawSource(source.Channel(r.workers.requeues, kube.EnqueueReserved[*v1alpha1.NotificationOutbox]())).
 		WithOptions(kube.WithoutLeaderElection(kube.ControllerOptions(maxConcurrentReconciles))).
@@ -104,13 +105,17 @@ type requests = workqueue.TypedRateLimitingInterface[reconcile.Request]
 // trackCacheEvents records each event of the outbox cache, except resyncs, which do not come from the API server. It
 // filters nothing.
 func (r *Reconciler) trackCacheEvents() predicate.Predicate {
-	note := func(obj client.Object) bool {
-		r.tracker.observeEvent(obj.GetNamespace(), r.Clock.Now())
+	observe := func(obj client.Object) { r.tracker.observeEvent(obj.GetNamespace(), r.Clock.Now()) }
+	all := predicate.NewPredicateFuncs(func(obj client.Object) bool {
+		observe(obj)
 		return true
-	}
-	all := predicate.NewPredicateFuncs(note)
+	})
 	all.UpdateFunc = func(e event.UpdateEvent) bool {
-		return e.ObjectOld.GetResourceVersion() == e.ObjectNew.GetResourceVersion() || note(e.ObjectNew)
+		isResync := e.ObjectOld.GetResourceVersion() == e.ObjectNew.GetResourceVersion()
+		if !isResync {
+			observe(e.ObjectNew)
+		}
+		return true
 	}
 	return all
 }
@@ -119,7 +124,10 @@ func (r *Reconciler) trackCacheEvents() predicate.Predicate {
 // their item. Reconciling them all would allocate much memory just when the relist leaves the least.
 var skipRelistedSent = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	ob, ok := e.ObjectNew.(*v1alpha1.NotificationOutbox)
-	return !ok || ob.Status.Phase != v1alpha1.OutboxSent || ob.ResourceVersion != e.ObjectOld.GetResourceVersion()
+	if !ok || ob.Status.Phase != v1alpha1.OutboxSent {
+		return true
+	}
+	return ob.ResourceVersion != e.ObjectOld.GetResourceVersion()
 }}
 
 // enqueueByUrgency gives the first reconcile of an outbox the urgency of its WorkItem. After a restart this applies to
@@ -146,7 +154,11 @@ func (r *Reconciler) observeLease(ctx context.Context, obj client.Object, isNew 
 		return // A list would otherwise create a record for every retained outbox.
 	}
 	r.tracker.observeLease(lease, now)
-	if key := client.ObjectKeyFromObject(lease); claim.Holder(lease) != r.Identity && r.groups.Concede(key, now) {
+	if claim.Holder(lease) == r.Identity {
+		return
+	}
+	key := client.ObjectKeyFromObject(lease)
+	if wasInGroup := r.groups.Concede(key, now); wasInGroup {
 		q.Add(reconcile.Request{NamespacedName: key})
 	}
 }
@@ -204,7 +216,10 @@ func (r *Reconciler) enqueueSiblings(ctx context.Context, obj client.Object, q r
 // being deleted, no object is left to report that on.
 func (r *Reconciler) logLostResolve(ctx context.Context, deleted client.Object) {
 	ob, ok := deleted.(*v1alpha1.NotificationOutbox)
-	if !ok || !outbox.IsDeletionResolve(ob) || ob.Status.Phase == v1alpha1.OutboxSent || ob.Status.Phase == v1alpha1.OutboxSuperseded {
+	if !ok || !outbox.IsDeletionResolve(ob) {
+		return
+	}
+	if ob.Status.Phase == v1alpha1.OutboxSent || ob.Status.Phase == v1alpha1.OutboxSuperseded {
 		return
 	}
 	f, err := r.gatherFacts(ctx, ob)
@@ -212,7 +227,8 @@ func (r *Reconciler) logLostResolve(ctx context.Context, deleted client.Object) 
 	if err == nil && outbox.Decide(f).Action == outbox.Collect {
 		return
 	}
-	logf.FromContext(ctx).Info("NotificationOutbox was deleted before it resolved its incident; if the WorkItem is deleted too, resolve it manually",
+	logf.FromContext(ctx).Info(
+		"NotificationOutbox was deleted before it resolved its incident; if the WorkItem is deleted too, resolve it manually",
 		"notificationOutbox", klog.KObj(ob), "workItem", ob.Spec.WorkItemRef.Name, "provider", ob.Spec.ProviderName,
 		"incidentKey", f.ResolvedIncident)
 }

@@ -35,13 +35,19 @@ func (r *Reconciler) findThread(ctx context.Context, f outbox.Facts, to v1alpha1
 		}
 		earlier := &v1alpha1.NotificationOutbox{}
 		key := client.ObjectKey{Namespace: f.Outbox.Namespace, Name: in.OutboxName}
-		if err := r.Client.Get(ctx, key, earlier); err == nil && outbox.MatchesIntent(earlier, f.Item, in) &&
-			earlier.Spec.Payload.Format == f.Outbox.Spec.Payload.Format && earlier.Status.Receipt != "" {
-			if outbox.DeliveredTo(earlier) == to {
-				return earlier.Status.Receipt
-			}
-			first = cmp.Or(first, earlier.Status.Receipt)
+		if err := r.Client.Get(ctx, key, earlier); err != nil {
+			continue
 		}
+		if !outbox.MatchesIntent(earlier, f.Item, in) || earlier.Status.Receipt == "" {
+			continue
+		}
+		if earlier.Spec.Payload.Format != f.Outbox.Spec.Payload.Format {
+			continue // The provider had another type then.
+		}
+		if outbox.DeliveredTo(earlier) == to {
+			return earlier.Status.Receipt
+		}
+		first = cmp.Or(first, earlier.Status.Receipt)
 	}
 	return first
 }

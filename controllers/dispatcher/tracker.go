@@ -172,6 +172,11 @@ func (t *tracker) isCacheTrusted(namespace string, now time.Time) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	at, ok := t.lastEvents[namespace]
+	if !ok {
+		return false
+	}
 	// The monotonic clock stops while the machine is suspended, and the wall clock can be set back.
-	return ok && max(now.Sub(at), now.Round(0).Sub(at.Round(0))) < trustCacheFor
+	monotonicAge := now.Sub(at)
+	wallAge := now.Round(0).Sub(at.Round(0))
+	return max(monotonicAge, wallAge) < trustCacheFor
 }

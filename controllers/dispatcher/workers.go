@@ -122,9 +122,9 @@ func (p *workerPool) Start(ctx context.Context) error {
 		p.jobs.Wait()
 		close(finished)
 	}()
-	if kube.Sleep(p.clock, p.grace, finished) {
+	if timedOut := kube.Sleep(p.clock, p.grace, finished); timedOut {
 		p.cancelRequests(errStopping)
-		if kube.Sleep(p.clock, RecordGrace, finished) {
+		if timedOut := kube.Sleep(p.clock, RecordGrace, finished); timedOut {
 			close(p.halt)
 			return nil
 		}

@@ -278,8 +278,8 @@ mutations:
     mechanism: after a takeover the outbox is read from the API server
     change: after a takeover the cached outbox is used
     file: controllers/dispatcher/attempt.go
-    old: return held.created && outbox.StateOf(f.Outbox) == outbox.StateNew
-    new: return outbox.StateOf(f.Outbox) == outbox.StateNew
+    old: if !held.created {
+    new: if !held.created && false {
     package: ./test/integration/delivery
     tests: ^TestI5_StaleOutboxCacheCausesNoDelivery$
 
@@ -298,8 +298,10 @@ mutations:
     mechanism: an outbox cache without a recent event is not trusted
     change: the outbox cache is trusted indefinitely after its first event
     file: controllers/dispatcher/tracker.go
-    old: return ok && max(now.Sub(at), now.Round(0).Sub(at.Round(0))) < trustCacheFor
-    new: return ok && !now.Before(at)
+    old: return max(monotonicAge, wallAge) < trustCacheFor
+    new: |-
+      _ = wallAge
+      	return monotonicAge >= 0
     package: ./controllers/dispatcher
     tests: ^TestI5_StaleCacheIsNotTrusted$
 
@@ -398,8 +400,8 @@ mutations:
     mechanism: an unsent attempt is recorded in the outbox before its claim is handed over
     change: the claim is handed over without that record, so the next holder counts a lost attempt
     file: controllers/dispatcher/lease.go
-    old: ok && r.recordUnsentAttempt(ctx, ob, start) != nil {
-    new: ok && start.Number == 0 {
+    old: if err := r.recordUnsentAttempt(ctx, ob, start); err != nil {
+    new: if start.Number == 0 {
     package: ./controllers/dispatcher
     tests: ^TestI8_ClaimWithoutARequestIsNotALostAttempt$
 
@@ -546,8 +548,8 @@ mutations:
     mechanism: graceful shutdown hands over a claim only if none of its requests can still take effect
     change: shutdown hands over the claim on every unfinished outbox
     file: controllers/dispatcher/lease.go
-    old: return !apiutil.IsFinished(&ob.Status) && r.tracker.get(ob).lastSentAttempt <= ob.Status.Attempts && r.getOwnRequests(ob).areSettled
-    new: return !apiutil.IsFinished(&ob.Status)
+    old: return cacheShowsLastRequest && r.getOwnRequests(ob).areSettled
+    new: return cacheShowsLastRequest || true
     package: ./test/integration/delivery
     tests: ^TestSIGTERMDuringARequestKeepsTheClaimAndIsAmbiguous$
 

@@ -24,7 +24,8 @@ func pauseMessage(class failureClass, res outcome.Result, provider *v1alpha1.Not
 		return appendAdvice(cause, faultAdvice(v1alpha1.ReasonRefusesAll, provider), provider)
 	case classTimeout:
 		field, limit := provider.Spec.AnswerTimeout()
-		return appendAdvice("the receiver did not respond within "+field+" ("+limit.String()+")", faultAdvice(v1alpha1.ReasonTimesOut, provider), provider)
+		cause := "the receiver did not respond within " + field + " (" + limit.String() + ")"
+		return appendAdvice(cause, faultAdvice(v1alpha1.ReasonTimesOut, provider), provider)
 	case classNone, classRateLimited, classRetryAfter, classUnreachable:
 	}
 	return res.Message
@@ -65,13 +66,15 @@ func appendAdvice(cause, advice string, provider *v1alpha1.NotificationProvider)
 	if advice != "" {
 		advice = "; " + advice
 	}
-	return apiutil.Truncate(apiutil.Truncate(cause, maxCauseBytes)+advice+conditions.PauseNextSteps.String()+
-		"the provider or one of its Secrets changes. If you fixed only the receiver, run: "+retryNowCommand(provider), 2048)
+	message := apiutil.Truncate(cause, maxCauseBytes) + advice + conditions.PauseNextSteps.String() +
+		"the provider or one of its Secrets changes. If you fixed only the receiver, run: " + retryNowCommand(provider)
+	return apiutil.Truncate(message, 2048)
 }
 
 // retryNowCommand returns the command that makes the operator send all notifications that wait for a provider.
 func retryNowCommand(provider *v1alpha1.NotificationProvider) string {
-	return "kubectl -n " + provider.Namespace + " annotate notificationproviders.workitem.dev " + provider.Name + " --overwrite " + v1alpha1.AnnotationRetryNow + `="$(date)"`
+	return "kubectl -n " + provider.Namespace + " annotate notificationproviders.workitem.dev " + provider.Name +
+		" --overwrite " + v1alpha1.AnnotationRetryNow + `="$(date)"`
 }
 
 // faultAdvice returns the remedy for a provider that fails different notifications in the same way.
@@ -84,7 +87,8 @@ func faultAdvice(reason string, provider *v1alpha1.NotificationProvider) string 
 	if provider.Spec.SharedWith != nil {
 		others = "; in other namespaces, use --provider " + provider.Namespace + "/" + provider.Name
 	}
-	return "fix the provider or its receiver, and verify the fix with: " + apiutil.PluginCommand(provider.Namespace, "provider test "+provider.Name) +
-		". Then replay the dead-lettered notifications: " +
-		apiutil.PluginCommand(provider.Namespace, "outbox replay --provider "+provider.Name+" --phase DeadLettered --reason fixed") + others
+	test := apiutil.PluginCommand(provider.Namespace, "provider test "+provider.Name)
+	replay := apiutil.PluginCommand(provider.Namespace, "outbox replay --provider "+provider.Name+" --phase DeadLettered --reason fixed")
+	return "fix the provider or its receiver, and verify the fix with: " + test +
+		". Then replay the dead-lettered notifications: " + replay + others
 }

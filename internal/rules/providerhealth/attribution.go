@@ -23,8 +23,11 @@ const AttributionDelay = 5 * time.Second
 // isPendingAfterRejection reports whether the last attempt was rejected without finishing the outbox or pausing its
 // retry deadline.
 func isPendingAfterRejection(st *v1alpha1.NotificationOutboxStatus) bool {
+	if apiutil.IsFinished(st) || st.ExcusedSince != nil {
+		return false
+	}
 	last := st.LastAttempt
-	return !apiutil.IsFinished(st) && st.ExcusedSince == nil && last != nil && last.Outcome == v1alpha1.OutcomeRejected && last.FinishTime != nil
+	return last != nil && last.Outcome == v1alpha1.OutcomeRejected && last.FinishTime != nil
 }
 
 // IsPermanentRejection reports whether a reason means that the provider would reject the same request again.
@@ -71,7 +74,9 @@ func (s streak) add(o Observation) streak {
 		s = streak{signature: signature}
 	}
 	s.requests++
-	s.notifications = addDistinct(s.notifications, o.Outbox.UID, max(policies[classify(o.Result)].threshold, policies[classRejected].threshold))
+	// RejectsAll applies the threshold of classRejected to a streak of any class.
+	needed := max(policies[classify(o.Result)].threshold, policies[classRejected].threshold)
+	s.notifications = addDistinct(s.notifications, o.Outbox.UID, needed)
 	s.namespaces = addDistinct(s.namespaces, o.Outbox.Namespace, minNamespaces)
 	return s
 }
@@ -105,10 +110,13 @@ const (
 
 // PriorRejection classifies the last attempt of an outbox. Call it before the next request.
 func (s State) PriorRejection(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider) PriorRejection {
-	switch {
-	case s.Pause != nil || !isAttributable(apiutil.LastAttemptReason(&ob.Status)) || IsFixedSinceAttempt(&ob.Status, provider):
+	if s.Pause != nil || !isAttributable(apiutil.LastAttemptReason(&ob.Status)) {
 		return PriorNone
-	case provider.Spec.SharedWith != nil && !s.hasAcceptedSince(ob.Status.LastAttempt):
+	}
+	if IsFixedSinceAttempt(&ob.Status, provider) {
+		return PriorNone
+	}
+	if provider.Spec.SharedWith != nil && !s.hasAcceptedSince(ob.Status.LastAttempt) {
 		return PriorUnresolved
 	}
 	// A provider that is not shared must have accepted a request, possibly from another replica. Otherwise it would
@@ -122,7 +130,15 @@ func (s State) hasAcceptedSince(attempt *v1alpha1.Attempt) bool {
 
 // observeRejection decides whether the notification or the provider is at fault for a result that has a signature.
 func (s *State) observeRejection(o Observation) outcome.Follow {
-	class, isIsolated := classify(o.Result), o.Prior == PriorIsolated
+	class := classify(o.Result)
+	isIsolated := o.Prior == PriorIsolated
+	if isIsolated && class == classRejected {
+		return outcome.FollowDeadLetter // The provider accepts others, so the notification is at fault.
+	}
+	if isIsolated && class == classMisconfigured {
+		return outcome.FollowRetry // The provider accepts others, so it is not paused for this one.
+	}
+	// An isolated failure is judged on its own, and does not add to the streak.
 	evidence := streak{}.add(o)
 	if !isIsolated {
 		s.streak = s.streak.add(o)
@@ -130,35 +146,45 @@ func (s *State) observeRejection(o Observation) outcome.Follow {
 	}
 	p := policies[class]
 	hasReachedThreshold := len(evidence.notifications) >= p.threshold
+
 	// An earlier pause shows that other namespaces are affected, even if this process has just started.
 	isSingleTenant := o.Provider.Spec.SharedWith != nil && len(evidence.namespaces) < minNamespaces && s.Pause == nil
-	// A TimesOut pause without a length was only a report; see the last case.
-	isFailedProbe := s.Pause != nil && s.Pause.Reason == p.reason && (class == classRejected || s.lastPauseLength(p.reason) > 0)
-	switch {
-	case isIsolated && class == classRejected:
-		return outcome.FollowDeadLetter
-	case isSingleTenant && class == classRejected && (hasReachedThreshold || o.Prior == PriorUnresolved):
-		return outcome.FollowRetryRejection
-	case isSingleTenant, isIsolated && class == classMisconfigured:
-	case hasReachedThreshold || isFailedProbe:
+	if isSingleTenant { // One namespace must not pause a shared provider for the others.
+		if class == classRejected && (hasReachedThreshold || o.Prior == PriorUnresolved) {
+			return outcome.FollowRetryRejection
+		}
+		return outcome.FollowRetry
+	}
+
+	wasPausedForThis := s.Pause != nil && s.Pause.Reason == p.reason
+	// A TimesOut pause without a length was only a report; see below.
+	isFailedProbe := wasPausedForThis && (class == classRejected || s.lastPauseLength(p.reason) > 0)
+	if hasReachedThreshold || isFailedProbe {
 		s.pause(class, o)
 		if class == classGone {
 			return outcome.FollowDisable
 		}
 		return outcome.FollowPause
-	case class == classTimeout && evidence.requests >= p.threshold:
+	}
+	if class == classTimeout && evidence.requests >= p.threshold {
 		// Repeated timeouts of too few notifications prove little. The provider reports the problem, but other
 		// notifications probe it at once.
-		s.publish(newPause(class, o, 0), o)
+		s.publish(newPause(class, o, reportOnly), o)
 	}
 	return outcome.FollowRetry // For a permanent rejection, see AttributionDelay.
 }
 
 // ObservePeer returns the state after another replica has recorded the last attempt of an outbox. Each replica sends
 // only some of the requests, so it also counts the rejections that the others could not attribute yet.
-func ObservePeer(s State, provider *v1alpha1.NotificationProvider, ob *v1alpha1.NotificationOutbox, isUnattributed bool, now time.Time) State {
-	st, last := &ob.Status, ob.Status.LastAttempt
-	if s.Pause != nil || !isPendingAfterRejection(st) || !isAttributable(last.Reason) || IsFixedSinceAttempt(st, provider) {
+func ObservePeer(
+	s State, provider *v1alpha1.NotificationProvider, ob *v1alpha1.NotificationOutbox, isUnattributed bool, now time.Time,
+) State {
+	st := &ob.Status
+	if s.Pause != nil || !isPendingAfterRejection(st) {
+		return s
+	}
+	last := st.LastAttempt
+	if !isAttributable(last.Reason) || IsFixedSinceAttempt(st, provider) {
 		return s
 	}
 	if last.Group != "" {
@@ -172,7 +198,10 @@ func ObservePeer(s State, provider *v1alpha1.NotificationProvider, ob *v1alpha1.
 	if !isUnattributed {
 		return s
 	}
-	res := outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: last.Reason, HTTPStatus: int(last.HTTPStatus), Message: last.Message}
+	res := outcome.Result{
+		Class: outcome.Rejected, Follow: outcome.FollowDeadLetter,
+		Reason: last.Reason, HTTPStatus: int(last.HTTPStatus), Message: last.Message,
+	}
 	if NeedsFixReason(last.Reason) {
 		res.Follow = outcome.FollowPause
 	}

@@ -18,14 +18,14 @@ import (
 // Attempts and pauses store the change that they observed, and a later change is detected by comparing the two. This
 // avoids comparing the clocks of different replicas.
 func LastConfigChange(provider *v1alpha1.NotificationProvider) *metav1.Time {
-	made := &provider.CreationTimestamp
-	if c := provider.Status.Correction; c != nil && made.Before(c.Time) {
+	created := &provider.CreationTimestamp
+	if c := provider.Status.Correction; c != nil && created.Before(c.Time) {
 		return c.Time
 	}
-	if made.IsZero() {
+	if created.IsZero() {
 		return nil
 	}
-	return made
+	return created
 }
 
 // NextConfigChange returns the time to store for a configuration change that is detected now. It is always later than
@@ -43,10 +43,10 @@ func NextConfigChange(provider *v1alpha1.NotificationProvider, now time.Time) *m
 // fcd4b56 or an earlier version wrote. Then the start time, began, decides.
 func isChangedSince(provider *v1alpha1.NotificationProvider, observed, began *metav1.Time) bool {
 	last := LastConfigChange(provider)
-	switch {
-	case last == nil:
+	if last == nil {
 		return false
-	case observed != nil:
+	}
+	if observed != nil {
 		return observed.Before(last)
 	}
 	return began == nil || began.Before(last)

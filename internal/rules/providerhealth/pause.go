@@ -15,8 +15,8 @@ import (
 // NeedsFixReason reports whether a reason means that a user has to fix the provider or its receiver.
 func NeedsFixReason(reason string) bool {
 	switch reason {
-	case outcome.ReasonRedirected, outcome.ReasonUnauthorized, outcome.ReasonForbidden, outcome.ReasonEndpointNotFound, outcome.ReasonEndpointGone,
-		v1alpha1.ReasonRefusesAll, v1alpha1.ReasonTimesOut:
+	case outcome.ReasonRedirected, outcome.ReasonUnauthorized, outcome.ReasonForbidden, outcome.ReasonEndpointNotFound,
+		outcome.ReasonEndpointGone, v1alpha1.ReasonRefusesAll, v1alpha1.ReasonTimesOut:
 		return true
 	}
 	return false
@@ -27,17 +27,23 @@ func NeedsFix(pause *v1alpha1.ProviderPause) bool { return NeedsFixReason(pause.
 
 // IsPauseInForce reports whether a pause blocks requests to the provider now.
 func IsPauseInForce(pause *v1alpha1.ProviderPause, provider *v1alpha1.NotificationProvider, now time.Time) bool {
-	return pause != nil && !IsPauseOutdated(pause, provider) && (pause.Until == nil || now.Before(pause.Until.Time))
+	if pause == nil || IsPauseOutdated(pause, provider) {
+		return false
+	}
+	return pause.Until == nil || now.Before(pause.Until.Time)
 }
 
 func newPause(class failureClass, o Observation, length time.Duration) *v1alpha1.ProviderPause {
 	pause := &v1alpha1.ProviderPause{
-		Reason:  cmp.Or(policies[class].reason, o.Result.Reason),
-		Message: apiutil.Truncate(pauseMessage(class, o.Result, o.Provider), 2048),
-		Since:   apiutil.Timestamp(o.Now), Generation: o.Provider.Generation, Secrets: o.Secrets, ObservedCorrectionTime: LastConfigChange(o.Provider),
+		Reason:                 cmp.Or(policies[class].reason, o.Result.Reason),
+		Message:                apiutil.Truncate(pauseMessage(class, o.Result, o.Provider), 2048),
+		Since:                  apiutil.Timestamp(o.Now),
+		Generation:             o.Provider.Generation,
+		Secrets:                o.Secrets,
+		ObservedCorrectionTime: LastConfigChange(o.Provider),
 	}
 	switch {
-	case length == 0:
+	case length == reportOnly:
 		pause.Until = pause.Since
 	case length != untilFixed:
 		pause.Until = apiutil.TimestampRoundedUp(o.Now.Add(length))
@@ -77,11 +83,11 @@ func severity(pause *v1alpha1.ProviderPause) int {
 // never EndpointGone. For RefusesAll and TimesOut any accepted request is enough. For the others, the request must
 // have started after the pause, which is stored in whole seconds.
 func ClearsPause(pause *v1alpha1.ProviderPause, start time.Time) bool {
-	switch {
-	case pause == nil || !NeedsFix(pause) || pause.Reason == outcome.ReasonEndpointGone:
+	if pause == nil || !NeedsFix(pause) || pause.Reason == outcome.ReasonEndpointGone {
 		return false
-	case pause.Reason == v1alpha1.ReasonRefusesAll || pause.Reason == v1alpha1.ReasonTimesOut || pause.Since == nil:
+	}
+	if pause.Reason == v1alpha1.ReasonRefusesAll || pause.Reason == v1alpha1.ReasonTimesOut {
 		return true
 	}
-	return !start.Before(pause.Since.Add(time.Second))
+	return pause.Since == nil || !start.Before(pause.Since.Add(time.Second))
 }

@@ -117,6 +117,8 @@ func IsTimeout(res outcome.Result) bool {
 }
 
 const (
+	// reportOnly is the length of a pause that shows a problem in the status, but delays no request.
+	reportOnly time.Duration = 0
 	// untilFixed is the length of a pause that only a configuration change ends.
 	untilFixed time.Duration = -1
 	// atMaxBackoff is the length of a pause that always lasts for retry.maxBackoff.

@@ -109,7 +109,8 @@ func (s *State) observeReachability(o Observation) {
 	case outcome.Reachable:
 		s.failures = 0
 	case outcome.Unreachable:
-		if s.failures++; s.IsBreakerOpen() {
+		s.failures++
+		if s.IsBreakerOpen() {
 			s.breakerUntil = o.Now.Add(BreakDuration(o.Provider.Spec.Retry))
 		}
 	case outcome.Inconclusive:
@@ -117,7 +118,8 @@ func (s *State) observeReachability(o Observation) {
 }
 
 func (s *State) observeResponse(o Observation) outcome.Follow {
-	res, class := o.Result, classify(o.Result)
+	res := o.Result
+	class := classify(o.Result)
 	switch {
 	case res.Class == outcome.Accepted:
 		s.observeAccepted(o)
@@ -137,13 +139,15 @@ func (s *State) observeResponse(o Observation) outcome.Follow {
 }
 
 func (s *State) observeAccepted(o Observation) {
-	s.retryAfters, s.availableUntil = 0, o.Now.Add(acceptedWindow)
+	s.retryAfters = 0
+	s.availableUntil = o.Now.Add(acceptedWindow)
 	// A message to another recipient does not prove that the default recipient exists again.
 	mayLackRecipient := s.Pause != nil && (s.Pause.Reason == outcome.ReasonEndpointNotFound || s.Pause.Reason == outcome.ReasonForbidden)
 	if o.Result.IsRecipientSpecific && mayLackRecipient {
 		return
 	}
-	s.streak, s.lastAccepted = streak{}, datetime.Later(s.lastAccepted, o.Started)
+	s.streak = streak{}
+	s.lastAccepted = datetime.Later(s.lastAccepted, o.Started)
 	if ClearsPause(s.Pause, o.Started) {
 		s.Pause = nil
 	}
@@ -151,12 +155,15 @@ func (s *State) observeAccepted(o Observation) {
 
 // pause pauses the provider as the policy of the class specifies.
 func (s *State) pause(class failureClass, o Observation) {
-	p, retry := policies[class], o.Provider.Spec.Retry
+	p := policies[class]
+	retry := o.Provider.Spec.Retry
 	length := p.firstPause
 	if length == 0 {
 		length = ratelimit.RetryAfter(retry, o.Result.RetryAfter)
 	} else if length != untilFixed {
-		length = min(max(2*s.lastPauseLength(cmp.Or(p.reason, o.Result.Reason)), length), retry.MaxBackoff.Duration)
+		reason := cmp.Or(p.reason, o.Result.Reason)
+		length = max(length, 2*s.lastPauseLength(reason))
+		length = min(length, retry.MaxBackoff.Duration)
 	}
 	s.publish(newPause(class, o, length), o)
 }
@@ -171,7 +178,10 @@ func (s *State) publish(pause *v1alpha1.ProviderPause, o Observation) {
 
 // lastPauseLength returns the length of the last pause if it had the given reason, or else 0.
 func (s *State) lastPauseLength(reason string) time.Duration {
-	if s.Pause == nil || s.Pause.Reason != reason || s.Pause.Since == nil || s.Pause.Until == nil {
+	if s.Pause == nil || s.Pause.Reason != reason {
+		return 0
+	}
+	if s.Pause.Since == nil || s.Pause.Until == nil {
 		return 0
 	}
 	return s.Pause.Until.Sub(s.Pause.Since.Time)

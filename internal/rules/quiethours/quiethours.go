@@ -93,7 +93,8 @@ func parseWindow(w v1alpha1.QuietTime) (window, error) {
 	}
 	parsed := window{from: from, length: to - from}
 	for d := range parsed.weekdays {
-		parsed.weekdays[d] = len(w.Weekdays) == 0 || slices.Contains(w.Weekdays, v1alpha1.Weekday(time.Weekday(d).String()))
+		name := v1alpha1.Weekday(time.Weekday(d).String())
+		parsed.weekdays[d] = len(w.Weekdays) == 0 || slices.Contains(w.Weekdays, name)
 	}
 	return parsed, nil
 }
@@ -101,10 +102,16 @@ func parseWindow(w v1alpha1.QuietTime) (window, error) {
 // parseTimeOfDay parses a time such as 07:30 into seconds since midnight. 24:00 is the end of the day.
 func parseTimeOfDay(text string) (sinceMidnight int64, ok bool) {
 	hour, minutes, _ := strings.Cut(text, ":")
+	if len(hour) != 2 || len(minutes) != 2 {
+		return 0, false
+	}
 	h, errH := strconv.ParseUint(hour, 10, 8)
 	m, errM := strconv.ParseUint(minutes, 10, 8)
+	if errH != nil || errM != nil || m >= 60 {
+		return 0, false
+	}
 	sinceMidnight = int64(h*60+m) * minute
-	return sinceMidnight, len(text) == 5 && len(hour) == 2 && errH == nil && errM == nil && m < 60 && sinceMidnight <= day
+	return sinceMidnight, sinceMidnight <= day
 }
 
 func parseDateRange(text string) (dateRange, error) {
@@ -129,14 +136,17 @@ func (h Hours) At(now time.Time) (until time.Time, quiet bool) {
 	}
 	for at := now.Unix(); at-now.Unix() < toSeconds(Horizon); {
 		offset := toSeconds(datetime.Offset(h.zone, time.Unix(at, 0)))
-		end := h.findEnd(at + offset)
-		if end == at+offset {
+		wall := at + offset
+		end := h.findEnd(wall)
+		if end == wall { // at is not quiet. Unless it is still now, it is the end of a quiet period.
 			return time.Unix(at, 0).In(now.Location()), at > now.Unix()
 		}
-		if end-at-offset > toSeconds(Horizon) {
+		if end-wall > toSeconds(Horizon) {
 			break
 		}
-		at = datetime.NextOffsetChange(h.zone, time.Unix(at, 0), time.Unix(min(end-offset, at+week), 0)).Unix()
+		// end holds only for this offset, so check again there, or earlier if DST changes the offset.
+		limit := time.Unix(min(end-offset, at+week), 0)
+		at = datetime.NextOffsetChange(h.zone, time.Unix(at, 0), limit).Unix()
 	}
 	return time.Time{}, true
 }
@@ -144,11 +154,14 @@ func (h Hours) At(now time.Time) (until time.Time, quiet bool) {
 // FindStart returns the start of the quiet period that contains at, or limit if the period started before that.
 func (h Hours) FindStart(at, limit time.Time) time.Time {
 	end, _ := h.At(at)
-	offset := sort.Search(int(max(at.Unix()-limit.Unix(), 0)), func(i int) bool {
+	// Search the seconds from limit to at for the first whose quiet period has the same end.
+	seconds := int(max(at.Unix()-limit.Unix(), 0))
+	offset := sort.Search(seconds, func(i int) bool {
 		until, isQuiet := h.At(time.Unix(limit.Unix()+int64(i), 0))
 		return isQuiet && until.Equal(end)
 	})
-	return datetime.Later(limit, time.Unix(limit.Unix()+int64(offset), 0).In(limit.Location()))
+	start := time.Unix(limit.Unix()+int64(offset), 0).In(limit.Location())
+	return datetime.Later(limit, start)
 }
 
 func toSeconds(d time.Duration) int64 { return int64(d / time.Second) }
@@ -156,17 +169,21 @@ func toSeconds(d time.Duration) int64 { return int64(d / time.Second) }
 // findEnd returns the end of the quiet period that contains wall, ignoring offset changes. If wall is not in a quiet
 // period, it returns wall.
 func (h Hours) findEnd(wall int64) int64 {
-	end, lastDateEnd := wall, wall
+	end := wall
+	lastDateEnd := wall
 	for isExtended := true; isExtended; {
 		isExtended = false
 		for _, d := range h.dates {
 			if d.from <= end && end < d.to {
-				end, lastDateEnd, isExtended = d.to, d.to, true
+				end = d.to
+				lastDateEnd = d.to
+				isExtended = true
 			}
 		}
 		for _, w := range h.weekly {
 			if to := w.findEnd(end); to > end {
-				end, isExtended = to, true
+				end = to
+				isExtended = true
 			}
 		}
 		if end-lastDateEnd > week { // The weekly windows cover the entire week.

@@ -103,9 +103,11 @@ func (p *Adaptive) rate(at time.Time) float64 {
 		return 0
 	}
 	if p.isEstimate {
+		// x is 1 after initialRampUp, when the rate has doubled.
 		x := at.Sub(p.since).Seconds() / initialRampUp.Seconds()
 		return max(p.ceiling*startFraction*(1+x*x*x), 1/initialRampUp.Seconds())
 	}
+	// x starts at -1, which gives startFraction of the ceiling, and is 0 after steadyRampUp, which gives the ceiling.
 	x := at.Sub(p.since).Seconds()/steadyRampUp.Seconds() - 1
 	return p.ceiling * (1 + (1-startFraction)*x*x*x)
 }
@@ -136,7 +138,8 @@ func (p *Adaptive) RecordResponse(start, now time.Time, accepted bool) {
 		return
 	}
 	p.updateCeiling()
-	p.throttle, p.since = nil, now
+	p.throttle = nil
+	p.since = now
 	p.next = start.Add(p.Spacing(now))
 }
 
@@ -144,11 +147,14 @@ func (p *Adaptive) RecordResponse(start, now time.Time, accepted bool) {
 func (p *Adaptive) updateCeiling() {
 	r := p.throttle
 	if r.rate == 0 {
-		p.ceiling, p.isEstimate = p.estimateRate(r), true
+		p.ceiling = p.estimateRate(r)
+		p.isEstimate = true
 		return
 	}
 	// The provider may have reacted late, and the rate may have risen since.
-	p.ceiling, p.isEstimate = p.rate(datetime.Later(r.at.Add(-reactionTime), p.since)), false
+	exceededAt := datetime.Later(r.at.Add(-reactionTime), p.since)
+	p.ceiling = p.rate(exceededAt)
+	p.isEstimate = false
 }
 
 // estimateRate estimates the requests per second that a provider accepts after it throttled a burst. It accepts no
@@ -157,12 +163,15 @@ func (p *Adaptive) updateCeiling() {
 // up to whole seconds.
 func (p *Adaptive) estimateRate(r *throttle) float64 {
 	rest := max(r.retryAfter-time.Second, 0)
-	best, n := 1/max(rest, time.Second).Seconds(), 0
+	best := 1 / max(rest, time.Second).Seconds()
+	requests := 0
 	for _, start := range slices.Backward(p.accepted) {
-		if !start.After(r.at) {
-			n++
-			best = math.Max(best, float64(n)/max(r.at.Sub(start)+rest, time.Second).Seconds())
+		if start.After(r.at) {
+			continue
 		}
+		requests++
+		period := max(r.at.Sub(start)+rest, time.Second)
+		best = math.Max(best, float64(requests)/period.Seconds())
 	}
 	return best
 }
@@ -176,7 +185,8 @@ func (p *Adaptive) RecordThrottle(start, now time.Time, hold time.Duration) {
 		p.startHold(now, hold)
 	case !start.Before(r.until): // It was the probe.
 		r.until = now.Add(hold)
-		p.next, p.heldUntil = r.until, r.until
+		p.next = r.until
+		p.heldUntil = r.until
 		p.Throttles++
 	}
 }
@@ -190,14 +200,18 @@ func (p *Adaptive) RecordPeerThrottle(now, until time.Time) {
 
 func (p *Adaptive) startHold(now time.Time, hold time.Duration) {
 	r := &throttle{at: now, until: now.Add(hold), retryAfter: hold, rate: p.rate(now)}
-	p.throttle, p.next, p.heldUntil = r, r.until, r.until
+	p.throttle = r
+	p.next = r.until
+	p.heldUntil = r.until
 	p.Throttles++
 }
 
 // Lift ends a pause early after a configuration change. One request then probes the provider.
 func (p *Adaptive) Lift(now time.Time) {
 	if p.throttle != nil && now.Before(p.throttle.until) {
-		p.throttle.until, p.next, p.heldUntil = now, now, now
+		p.throttle.until = now
+		p.next = now
+		p.heldUntil = now
 	}
 }
 

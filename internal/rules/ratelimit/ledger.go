@@ -64,14 +64,16 @@ func (l *Ledger) Reserve(limit v1alpha1.RateLimit, now time.Time) (at time.Time,
 func (l *Ledger) Next(limit v1alpha1.RateLimit) time.Time {
 	if limit != l.limit {
 		earlier := l.scheduled
-		l.limit, l.scheduled, l.refilled = limit, nil, time.Time{}
+		l.limit = limit
+		l.scheduled = nil
+		l.refilled = time.Time{}
 		for _, at := range earlier {
 			l.schedule(at)
 		}
 	}
 	for _, reserved := range l.observed {
-		wait := min(max(l.findFreeTime().Sub(reserved), 0), MaxWait)
-		l.schedule(reserved.Add(wait))
+		wait := max(l.findFreeTime().Sub(reserved), 0)
+		l.schedule(reserved.Add(min(wait, MaxWait)))
 	}
 	l.observed = nil
 	return l.findFreeTime()
@@ -80,7 +82,9 @@ func (l *Ledger) Next(limit v1alpha1.RateLimit) time.Time {
 // IsExpired reports whether the ledger no longer affects any request.
 func (l *Ledger) IsExpired(now time.Time) bool { return now.Sub(l.latest) > Retention }
 
+// findFreeTime returns when both the token bucket and the sliding window allow another request.
 func (l *Ledger) findFreeTime() time.Time {
+	// The empty bucket has its first token after one interval.
 	at := l.refilled.Add(Interval(l.limit) - l.refillTime())
 	if len(l.scheduled) < int(l.limit.Requests) {
 		return at
@@ -92,7 +96,9 @@ func (l *Ledger) findFreeTime() time.Time {
 
 func (l *Ledger) schedule(at time.Time) {
 	l.scheduled = append(l.scheduled, at)
-	l.scheduled = l.scheduled[max(len(l.scheduled)-int(l.limit.Requests), 0):]
+	if excess := len(l.scheduled) - int(l.limit.Requests); excess > 0 {
+		l.scheduled = l.scheduled[excess:]
+	}
 	// The bucket never goes into debt, or requests made under a higher limit would block it for many periods.
 	missing := max(l.refilled.Sub(at), 0) + Interval(l.limit)
 	l.refilled = at.Add(min(missing, l.refillTime()))

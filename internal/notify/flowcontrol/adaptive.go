@@ -99,8 +99,11 @@ func (l *Limiter) mayOffer(pl *providerLimiter) bool {
 	}
 	now := l.clock.Now()
 	at, ok := pl.findPrepareTime(now)
-	if !ok || !now.Before(at) {
-		return ok
+	if !ok {
+		return false // The time depends on a request in progress.
+	}
+	if !now.Before(at) {
+		return true
 	}
 	if pl.timer != nil {
 		pl.timer.Stop()
@@ -120,15 +123,19 @@ func (s *Slot) Wait(ctx context.Context) bool {
 		return false
 	}
 	at, ok := s.scheduleRequest()
-	if wait := at.Sub(s.limiter.clock.Now()); ok && wait > 0 {
-		if !s.limiter.sleep(ctx, wait, nil) {
-			return false
-		}
-		s.limiter.mu.Lock()
-		defer s.limiter.mu.Unlock()
-		return !s.isRevoked()
+	if !ok {
+		return false
 	}
-	return ok
+	wait := at.Sub(s.limiter.clock.Now())
+	if wait <= 0 {
+		return true
+	}
+	if !s.limiter.sleep(ctx, wait, nil) {
+		return false
+	}
+	s.limiter.mu.Lock()
+	defer s.limiter.mu.Unlock()
+	return !s.isRevoked()
 }
 
 // sleep waits for a duration, or until interrupt is closed. It returns false if ctx ends first.
@@ -184,9 +191,12 @@ func (l *Limiter) ObservePause(provider *v1alpha1.NotificationProvider, pause *v
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	pl, now := l.getProvider(provider), l.clock.Now()
+	pl := l.getProvider(provider)
+	now := l.clock.Now()
 	pl.adaptive.RecordPeerThrottle(now, pause.Until.Time)
-	if end := pl.adaptive.HeldUntil(); !now.Before(end) && pause.Until.Sub(end) <= time.Second {
+	end := pl.adaptive.HeldUntil()
+	endsWithOwnHold := pause.Until.Sub(end) <= time.Second
+	if endsWithOwnHold && !now.Before(end) {
 		return nil
 	}
 	return pause

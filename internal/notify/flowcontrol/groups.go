@@ -66,7 +66,10 @@ func (gs *Groups) Join(name types.NamespacedName, wait time.Duration, c Candidat
 		gs.remove(c.Key)
 	}
 	g.closes = apiutil.Earlier(g.closes, now.Add(wait))
-	c.Rank, c.sequence = 0, 1 // Ties are broken by name, so that all replicas begin with the same member.
+	// All members get the same rank and sequence. Ties are then broken by name, so that all replicas begin with the same
+	// member.
+	c.Rank = 0
+	c.sequence = 1
 	g.collecting[c.Key] = c
 	gs.members[c.Key] = membership{group: g, readyAt: g.closes}
 	return g.closes
@@ -74,7 +77,8 @@ func (gs *Groups) Join(name types.NamespacedName, wait time.Duration, c Candidat
 
 func (gs *Groups) getOrCreate(name types.NamespacedName) *group {
 	if gs.byName == nil {
-		gs.byName, gs.members = map[types.NamespacedName]*group{}, map[types.NamespacedName]membership{}
+		gs.byName = map[types.NamespacedName]*group{}
+		gs.members = map[types.NamespacedName]membership{}
 	}
 	if gs.byName[name] == nil {
 		gs.byName[name] = &group{collecting: map[types.NamespacedName]Candidate{}, ready: newFairQueue()}
@@ -106,6 +110,7 @@ func (gs *Groups) Peek(name types.NamespacedName, n int, now time.Time) GroupSta
 	if g.ready.len() == 0 && g.closes.IsZero() {
 		delete(gs.byName, name)
 	}
+	// Only pop yields the fair order, so pop the members and put them back.
 	ready := g.ready.pop(n)
 	for _, c := range ready {
 		g.ready.add(c)

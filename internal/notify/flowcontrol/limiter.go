@@ -89,7 +89,9 @@ type Slot struct {
 // Acquire tries to get a slot for an outbox and never blocks. Without a slot it returns how long to wait; the outbox
 // is enqueued earlier if a slot becomes free. concurrency is the number of requests that may be in flight. Before
 // notBefore, the outbox neither joins the queue nor causes offers to others.
-func (l *Limiter) Acquire(provider *v1alpha1.NotificationProvider, c Candidate, concurrency int, notBefore time.Time) (s *Slot, wait time.Duration) {
+func (l *Limiter) Acquire(
+	provider *v1alpha1.NotificationProvider, c Candidate, concurrency int, notBefore time.Time,
+) (s *Slot, wait time.Duration) {
 	l.mu.Lock()
 	pl := l.getProvider(provider)
 	pl.concurrency = concurrency
@@ -176,13 +178,16 @@ func (pl *providerLimiter) countOffersAhead(c Candidate) int {
 // getProvider returns the state of a provider. A configuration change ends the wait after a 429. A change of the spec
 // also drops the adaptive limit, because the receiver may be a different one.
 func (l *Limiter) getProvider(provider *v1alpha1.NotificationProvider) *providerLimiter {
-	pl, corrected := l.getOrCreateProvider(provider.UID), providerhealth.LastConfigChange(provider)
+	pl := l.getOrCreateProvider(provider.UID)
+	corrected := providerhealth.LastConfigChange(provider)
 	if pl.generation != provider.Generation {
 		pl.adaptive = &adaptiveLimit{}
 	} else if !pl.corrected.Equal(corrected) {
 		pl.adaptive.Lift(l.clock.Now())
 	}
-	pl.generation, pl.corrected, pl.rateLimit.limit = provider.Generation, corrected, provider.Spec.RateLimit
+	pl.generation = provider.Generation
+	pl.corrected = corrected
+	pl.rateLimit.limit = provider.Spec.RateLimit
 	return pl
 }
 
@@ -198,11 +203,16 @@ func (l *Limiter) getOrCreateProvider(provider types.UID) *providerLimiter {
 	if len(l.providers) >= l.survivors+pruneThreshold {
 		now := l.clock.Now()
 		maps.DeleteFunc(l.providers, func(_ types.UID, pl *providerLimiter) bool {
-			return pl.inFlight == 0 && pl.queue.len() == 0 && len(pl.offered) == 0 && pl.rateLimit.ledger.IsExpired(now)
+			isIdle := pl.inFlight == 0 && pl.queue.len() == 0 && len(pl.offered) == 0
+			return isIdle && pl.rateLimit.ledger.IsExpired(now)
 		})
 		l.survivors = len(l.providers)
 	}
-	l.providers[provider] = &providerLimiter{queue: newFairQueue(), adaptive: &adaptiveLimit{}, rateLimit: rateLimit{unconfirmed: map[string]*Reservation{}}}
+	l.providers[provider] = &providerLimiter{
+		queue:     newFairQueue(),
+		adaptive:  &adaptiveLimit{},
+		rateLimit: rateLimit{unconfirmed: map[string]*Reservation{}},
+	}
 	return l.providers[provider]
 }
 

@@ -143,8 +143,14 @@ func (q *fairQueue) compare(a, b Candidate) int {
 func (q *fairQueue) peek(rank int) (first Candidate, ok bool) {
 	for _, waiting := range q.trees[rank] {
 		c, _ := waiting.Min()
-		if !ok || cmp.Or(q.compare(c, first), cmp.Compare(c.sequence, first.sequence), cmp.Compare(c.Namespace, first.Namespace)) < 0 {
-			first, ok = c, true
+		if !ok {
+			first = c
+			ok = true
+			continue
+		}
+		order := cmp.Or(q.compare(c, first), cmp.Compare(c.sequence, first.sequence), cmp.Compare(c.Namespace, first.Namespace))
+		if order < 0 {
+			first = c
 		}
 	}
 	return first, ok
@@ -170,7 +176,8 @@ func (q *fairQueue) pop(n int) []Candidate {
 		first = q.rounds / ranks % ranks
 	}
 	for i := range ranks {
-		for rank := (first + i) % ranks; len(out) < n; {
+		rank := (first + i) % ranks
+		for len(out) < n {
 			next, ok := q.peek(rank)
 			if !ok {
 				break

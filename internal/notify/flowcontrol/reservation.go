@@ -62,7 +62,8 @@ func (rl *rateLimit) findClaimTime(lead time.Duration) (at time.Time, ok bool) {
 	interval := ratelimit.Interval(*rl.limit)
 	inProgress := time.Duration(len(rl.unconfirmed)) * interval
 	jitter := time.Duration(rl.jitter * float64(min(interval/4, time.Second)))
-	return rl.ledger.Next(*rl.limit).Add(inProgress - lead - jitter), inProgress <= lead
+	at = rl.ledger.Next(*rl.limit).Add(inProgress - lead - jitter)
+	return at, inProgress <= lead
 }
 
 // ObserveReservation counts a reservation from the Lease watch. Only for those that predate this process
@@ -74,7 +75,8 @@ func (l *Limiter) ObserveReservation(id string, predatesStart bool) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	rl, at := &l.getOrCreateProvider(types.UID(parts[0])).rateLimit, l.clock.Now()
+	rl := &l.getOrCreateProvider(types.UID(parts[0])).rateLimit
+	at := l.clock.Now()
 	rl.jitter = rand.Float64() //nolint:gosec // Jitter need not be unpredictable.
 	if own := rl.unconfirmed[id]; own != nil {
 		own.confirm(at)
@@ -105,7 +107,8 @@ func (r *Reservation) release() {
 // awaitReservation waits until the rate limit allows the request. It returns false if the request must not
 // be made.
 func (s *Slot) awaitReservation(ctx context.Context) bool {
-	r, l := s.Reservation, s.limiter
+	r := s.Reservation
+	l := s.limiter
 	if r == nil {
 		return true
 	}
@@ -118,19 +121,32 @@ func (s *Slot) awaitReservation(ctx context.Context) bool {
 	s.granted = s.granted.Add(wait) // The wait is not part of the time that preparing a request takes.
 	l.offerSlots(s.owner, 1)
 	l.unlock()
-	return r.isGranted && (wait == 0 || l.sleep(ctx, wait, nil)) && s.awaitStart(ctx)
+	if !r.isGranted {
+		return false
+	}
+	if wait > 0 && !l.sleep(ctx, wait, nil) {
+		return false
+	}
+	return s.awaitStart(ctx)
 }
 
 // awaitStart delays a request that would exceed the rate limit because it, or an earlier one, is late.
 func (s *Slot) awaitStart(ctx context.Context) bool {
-	r, l := s.Reservation, s.limiter
+	r := s.Reservation
+	l := s.limiter
 	l.mu.Lock()
 	now := l.clock.Now()
 	at, ok := r.rateLimit.started.Reserve(*cmp.Or(r.rateLimit.limit, r.limit), now)
 	wait := at.Sub(now)
 	s.granted = s.granted.Add(wait)
 	l.mu.Unlock()
-	return ok && (wait == 0 || l.sleep(ctx, wait, nil))
+	if !ok {
+		return false
+	}
+	if wait == 0 {
+		return true
+	}
+	return l.sleep(ctx, wait, nil)
 }
 
 // EstimateBacklog returns about how long the rate limit of a provider delays its queue; 0 if the limit
@@ -146,5 +162,6 @@ func (l *Limiter) EstimateBacklog(provider *v1alpha1.NotificationProvider) time.
 	if wait <= 0 {
 		return 0
 	}
-	return wait + time.Duration(max(pl.queue.len()-1, 0))*ratelimit.Interval(*pl.rateLimit.limit)
+	behindFirst := max(pl.queue.len()-1, 0)
+	return wait + time.Duration(behindFirst)*ratelimit.Interval(*pl.rateLimit.limit)
 }

@@ -195,13 +195,13 @@ func checkViews(t *testing.T, s state) {
 func (u unfinished) isExplainedBy(shown explain.State) bool {
 	isShared := path.Base(u.outbox.Spec.ProviderName) == oracle.Pager
 	if u.action == outbox.Wait && (u.cause.IsBlocking() || !isShared) {
-		return string(shown) == u.cause.Names().Finding
+		return string(shown) == string(u.cause.Names().Finding)
 	}
 	// A released backlog costs no writes, so an outbox behind a rate limit still records the block that has ended.
 	if isShared && string(shown) == apiutil.DeliveredCondition(&u.outbox.Status).Reason {
 		return true
 	}
-	isBlock := outbox.Cause(shown).IsBlocking() && string(shown) != u.cause.Names().Finding
+	isBlock := outbox.Cause(shown).IsBlocking() && string(shown) != string(u.cause.Names().Finding)
 	return !isBlock && !slices.Contains([]explain.State{"Sent", "Superseded", "Held", "DeadLettered"}, shown)
 }
 
@@ -213,10 +213,10 @@ func checkList(t *testing.T, row string, all []unfinished) {
 	}
 	var notices []string
 	for _, u := range all {
-		notice := u.cause.Names().Notice
+		notice := string(u.cause.Names().Notice)
 		notices = append(notices, notice)
 		if u.action != outbox.Wait && u.action != outbox.Attempt { // It is about to finish, and may still be blocked.
-			notices = append(notices, outbox.RecordedCause(u.outbox).Names().Notice)
+			notices = append(notices, string(outbox.RecordedCause(u.outbox).Names().Notice))
 		}
 		looksDone := shows("Sent", "Superseded", "NotDue", "Nobody") && u.cause != outbox.CauseSnooze
 		if looksDone || (u.cause.IsBlocking() && notice != "Pending" && shows("Pending")) {

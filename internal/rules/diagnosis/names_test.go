@@ -13,17 +13,23 @@ import (
 // A name that the rankings lack would hide a notification from list or from the metrics.
 func TestTheNamesOfEveryCauseAreRanked(t *testing.T) {
 	t.Parallel()
-	source, err := os.ReadFile("../outbox/cause.go")
+	source, err := os.ReadFile("../outbox/names.go")
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows := regexp.MustCompile(`Names\{"(\w*)", "(\w*)"`).FindAllStringSubmatch(string(source), -1)
-	if len(rows) == 0 {
-		t.Fatal("the table of causes was not found")
+	notices := regexp.MustCompile(`Notice = "(\w+)"`).FindAllStringSubmatch(string(source), -1)
+	labels := regexp.MustCompile(`Obstacle = "(\w+)"`).FindAllStringSubmatch(string(source), -1)
+	if len(notices) == 0 || len(labels) == 0 {
+		t.Fatal("the names of causes were not found")
 	}
-	for _, row := range rows {
-		if !slices.Contains(noticesBySeverity, Notice(row[1])) || (row[2] != "" && !slices.Contains(obstacles, Obstacle(row[2]))) {
-			t.Errorf("unknown notice or obstacle in %s", row[0])
+	for _, notice := range notices {
+		if !slices.Contains(noticesBySeverity, Notice(notice[1])) {
+			t.Errorf("the notice %s is missing from noticesBySeverity", notice[1])
+		}
+	}
+	for _, label := range labels {
+		if !slices.Contains(obstacles, Obstacle(label[1])) {
+			t.Errorf("the obstacle %s is missing from obstacles", label[1])
 		}
 	}
 }

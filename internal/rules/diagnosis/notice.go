@@ -25,21 +25,21 @@ const (
 	// NoticeHeld means that the notification may have arrived and needs a manual decision.
 	NoticeHeld Notice = "Held"
 	// NoticeSuspended means that the provider is suspended.
-	NoticeSuspended Notice = "Suspended"
+	NoticeSuspended = Notice(outbox.NoticeSuspended)
 	// NoticeWaiting means that the notification is blocked until something is fixed, usually the provider.
-	NoticeWaiting Notice = "Waiting"
+	NoticeWaiting = Notice(outbox.NoticeWaiting)
 	// NoticeQuiet means that quiet hours delay the notification.
-	NoticeQuiet Notice = "Quiet"
+	NoticeQuiet = Notice(outbox.NoticeQuiet)
 	// NoticeRetrying means that an attempt failed and will be retried.
-	NoticeRetrying Notice = "Retrying"
+	NoticeRetrying = Notice(outbox.NoticeRetrying)
 	// NoticePending means that the notification is queued or in flight.
-	NoticePending Notice = "Pending"
+	NoticePending = Notice(outbox.NoticePending)
 	// NoticeSent means that all providers have accepted their notifications.
 	NoticeSent Notice = "Sent"
 	// NoticeSuperseded means that the notification became unnecessary before it was sent.
 	NoticeSuperseded Notice = "Superseded"
 	// NoticeNotDue means that no notification is due yet.
-	NoticeNotDue Notice = "NotDue"
+	NoticeNotDue = Notice(outbox.NoticeNotDue)
 	// NoticeNobody means that the item names no provider, or finished before it was due.
 	NoticeNobody Notice = "Nobody"
 )

@@ -28,26 +28,26 @@ const (
 	// ObstacleHeld means that a user must decide whether to send the notification again.
 	ObstacleHeld Obstacle = "Held"
 	// ObstacleProviderNotFound means that the provider does not exist or is not shared with the item's namespace.
-	ObstacleProviderNotFound Obstacle = "ProviderNotFound"
+	ObstacleProviderNotFound = Obstacle(outbox.ObstacleProviderNotFound)
 	// ObstacleRefused means that the API server denies the outbox or its claim, or that another object has the outbox's
 	// name.
-	ObstacleRefused Obstacle = "OutboxRefused"
+	ObstacleRefused = Obstacle(outbox.ObstacleRefused)
 	// ObstacleProviderNotReady means that the provider or its receiver must be fixed.
-	ObstacleProviderNotReady Obstacle = "ProviderNotReady"
+	ObstacleProviderNotReady = Obstacle(outbox.ObstacleProviderNotReady)
 	// ObstacleAttemptFailed means that the last attempt failed and will be retried.
-	ObstacleAttemptFailed Obstacle = "AttemptFailed"
+	ObstacleAttemptFailed = Obstacle(outbox.ObstacleAttemptFailed)
 	// ObstacleNotRecorded means that the due time has passed, but the item's status does not show it yet.
 	ObstacleNotRecorded Obstacle = "NotRecorded"
 	// ObstaclePending means that the notification is queued and nothing blocks it.
-	ObstaclePending Obstacle = "Pending"
+	ObstaclePending = Obstacle(outbox.ObstaclePending)
 	// ObstacleRateLimited means that the rate limit of the provider delays the notification.
-	ObstacleRateLimited Obstacle = "RateLimited"
+	ObstacleRateLimited = Obstacle(outbox.ObstacleRateLimited)
 	// ObstacleProviderSuspended means that a user has suspended the provider.
-	ObstacleProviderSuspended Obstacle = "ProviderSuspended"
+	ObstacleProviderSuspended = Obstacle(outbox.ObstacleProviderSuspended)
 	// ObstacleQuietHours means that the provider's quiet hours delay the notification.
-	ObstacleQuietHours Obstacle = "QuietHours"
+	ObstacleQuietHours = Obstacle(outbox.ObstacleQuietHours)
 	// ObstacleGrouping means that the notification waits for others to share its message.
-	ObstacleGrouping Obstacle = "Grouping"
+	ObstacleGrouping = Obstacle(outbox.ObstacleGrouping)
 )
 
 var obstacles = []Obstacle{

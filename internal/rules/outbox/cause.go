@@ -65,45 +65,61 @@ const (
 	recordsOnly
 )
 
-// Names are the public names of a cause.
-type Names struct {
-	// Notice is shown by list and the board. Obstacle is the reason label of the metrics. Finding is the state in explain.
-	Notice, Obstacle, Finding string
-	// Unresolved is the reason of the IncidentUnresolved condition, if the cause alone justifies one.
-	Unresolved string
-}
-
 // causes classifies each cause once, so that the dispatcher, the views and the metrics agree.
 var causes = map[Cause]struct {
 	effect effect
 	names  Names
 }{
-	CauseNotRequested:      {recordsOnly, Names{"Waiting", "OutboxRefused", "NotRequested", ""}},
-	CauseClaimRefused:      {recordsOnly, Names{"Waiting", "OutboxRefused", "ClaimRefused", "ClaimRefused"}},
-	CauseProviderNotFound:  {pausesDeadline, Names{"Waiting", "ProviderNotFound", "ProviderNotFound", "ProviderNotFound"}},
-	CauseProviderSuspended: {pausesDeadline, Names{"Suspended", "ProviderSuspended", "ProviderSuspended", "ProviderSuspended"}},
-	CauseProviderNotReady:  {pausesDeadline, Names{"Waiting", "ProviderNotReady", "ProviderNotReady", "ProviderNotReady"}},
-	CauseFormatMismatch:    {pausesDeadline, Names{"Waiting", "ProviderNotReady", "FormatMismatch", "FormatMismatch"}},
-	CauseSpecInvalid:       {pausesDeadline, Names{"Waiting", "ProviderNotReady", "SpecInvalid", "ProviderNotReady"}},
-	CauseSecretNotFound:    {pausesDeadline, Names{"Waiting", "ProviderNotReady", "SecretNotFound", "ProviderNotReady"}},
-	CauseSecretInvalid:     {pausesDeadline, Names{"Waiting", "ProviderNotReady", "SecretInvalid", "ProviderNotReady"}},
-	CauseSecretForbidden:   {pausesDeadline, Names{"Waiting", "ProviderNotReady", "SecretForbidden", "ProviderNotReady"}},
-	CauseQuietHours:        {pausesDeadline, Names{"Quiet", "QuietHours", "QuietHours", ""}},
-	CauseFailingSibling:    {pausesDeadline, Names{"Pending", "AttemptFailed", "WaitingForOrder", ""}},
-	CauseBackoff:           {resumesDeadline, Names{"Retrying", "AttemptFailed", "BackingOff", ""}},
-	CauseRetryAfter:        {resumesDeadline, Names{"Pending", "Pending", "Throttled", ""}},
-	CauseBreaker:           {resumesDeadline, Names{"Pending", "Pending", "BreakerOpen", ""}},
-	CauseRateLimit:         {resumesDeadline, Names{"Pending", "RateLimited", "WaitingForRateLimit", ""}},
-	CauseGrouping:          {resumesDeadline, Names{"Pending", "Grouping", "WaitingForGroup", ""}},
-	CauseSlot:              {resumesDeadline, Names{"Pending", "Pending", "SlotsFull", ""}},
-	CauseSnooze:            {noChange, Names{"NotDue", "", "Snoozed", ""}},
-	CauseAttribution:       {noChange, Names{"Retrying", "AttemptFailed", "BackingOff", ""}},
-	CauseProbe:             {noChange, Names{"Waiting", "AttemptFailed", "ProviderNotReady", ""}},
-	CauseEarlierSibling:    {noChange, Names{"Pending", "Pending", "WaitingForOrder", ""}},
-	CauseLaterSibling:      {noChange, Names{"Pending", "Pending", "Outdated", ""}},
-	CauseItemStatus:        {noChange, Names{"Pending", "Pending", "Expected", ""}},
-	CauseQueued:            {noChange, Names{"Pending", "Pending", "Expected", ""}},
-	CauseQueuedRetry:       {noChange, Names{"Pending", "AttemptFailed", "Expected", ""}},
+	CauseNotRequested: {recordsOnly, Names{
+		NoticeWaiting, ObstacleRefused, v1alpha1.ReasonNotRequested, "",
+	}},
+	CauseClaimRefused: {recordsOnly, Names{
+		NoticeWaiting, ObstacleRefused, v1alpha1.ReasonClaimRefused, v1alpha1.ReasonClaimRefused,
+	}},
+	CauseProviderNotFound: {pausesDeadline, Names{
+		NoticeWaiting, ObstacleProviderNotFound, v1alpha1.ReasonProviderNotFound, v1alpha1.ReasonProviderNotFound,
+	}},
+	CauseProviderSuspended: {pausesDeadline, Names{
+		NoticeSuspended, ObstacleProviderSuspended, v1alpha1.ReasonProviderSuspended, v1alpha1.ReasonProviderSuspended,
+	}},
+	CauseProviderNotReady: {pausesDeadline, Names{
+		NoticeWaiting, ObstacleProviderNotReady, v1alpha1.ReasonProviderNotReady, v1alpha1.ReasonProviderNotReady,
+	}},
+	CauseFormatMismatch: {pausesDeadline, Names{
+		NoticeWaiting, ObstacleProviderNotReady, v1alpha1.ReasonFormatMismatch, v1alpha1.ReasonFormatMismatch,
+	}},
+	CauseSpecInvalid: {pausesDeadline, Names{
+		NoticeWaiting, ObstacleProviderNotReady, v1alpha1.ReasonSpecInvalid, v1alpha1.ReasonProviderNotReady,
+	}},
+	CauseSecretNotFound: {pausesDeadline, Names{
+		NoticeWaiting, ObstacleProviderNotReady, v1alpha1.ReasonSecretNotFound, v1alpha1.ReasonProviderNotReady,
+	}},
+	CauseSecretInvalid: {pausesDeadline, Names{
+		NoticeWaiting, ObstacleProviderNotReady, v1alpha1.ReasonSecretInvalid, v1alpha1.ReasonProviderNotReady,
+	}},
+	CauseSecretForbidden: {pausesDeadline, Names{
+		NoticeWaiting, ObstacleProviderNotReady, v1alpha1.ReasonSecretForbidden, v1alpha1.ReasonProviderNotReady,
+	}},
+	CauseQuietHours: {pausesDeadline, Names{
+		NoticeQuiet, ObstacleQuietHours, v1alpha1.ReasonQuietHours, "",
+	}},
+	CauseFailingSibling: {pausesDeadline, Names{
+		NoticePending, ObstacleAttemptFailed, v1alpha1.ReasonWaitingForOrder, "",
+	}},
+	CauseBackoff:        {resumesDeadline, Names{NoticeRetrying, ObstacleAttemptFailed, FindingBackingOff, ""}},
+	CauseRetryAfter:     {resumesDeadline, Names{NoticePending, ObstaclePending, FindingThrottled, ""}},
+	CauseBreaker:        {resumesDeadline, Names{NoticePending, ObstaclePending, FindingBreakerOpen, ""}},
+	CauseRateLimit:      {resumesDeadline, Names{NoticePending, ObstacleRateLimited, v1alpha1.ReasonWaitingForRateLimit, ""}},
+	CauseGrouping:       {resumesDeadline, Names{NoticePending, ObstacleGrouping, FindingWaitingForGroup, ""}},
+	CauseSlot:           {resumesDeadline, Names{NoticePending, ObstaclePending, FindingSlotsFull, ""}},
+	CauseSnooze:         {noChange, Names{NoticeNotDue, "", FindingSnoozed, ""}},
+	CauseAttribution:    {noChange, Names{NoticeRetrying, ObstacleAttemptFailed, FindingBackingOff, ""}},
+	CauseProbe:          {noChange, Names{NoticeWaiting, ObstacleAttemptFailed, v1alpha1.ReasonProviderNotReady, ""}},
+	CauseEarlierSibling: {noChange, Names{NoticePending, ObstaclePending, v1alpha1.ReasonWaitingForOrder, ""}},
+	CauseLaterSibling:   {noChange, Names{NoticePending, ObstaclePending, v1alpha1.ReasonOutdated, ""}},
+	CauseItemStatus:     {noChange, Names{NoticePending, ObstaclePending, FindingExpected, ""}},
+	CauseQueued:         {noChange, Names{NoticePending, ObstaclePending, FindingExpected, ""}},
+	CauseQueuedRetry:    {noChange, Names{NoticePending, ObstacleAttemptFailed, FindingExpected, ""}},
 	// No view reports these as a delay.
 	CauseDormant: {}, CauseActivation: {}, CauseRevival: {}, CauseRetention: {},
 }

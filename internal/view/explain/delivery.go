@@ -51,7 +51,7 @@ func (e explainer) explainNextAction(ob *v1alpha1.NotificationOutbox) Finding {
 		return e.explainPendingDecision(ob)
 	case outbox.Wait:
 		finding := e.explainWait(f, d)
-		finding.State = State(cmp.Or(d.Cause.Names().Finding, string(d.Cause)))
+		finding.State = State(cmp.Or(string(d.Cause.Names().Finding), string(d.Cause)))
 		return finding
 	case outbox.Finish:
 		return e.explainFinishing(f, d)
@@ -244,7 +244,7 @@ func (e explainer) explainFromStatus(f outbox.Facts, d outbox.Decision, why stri
 		finding.State = State(reason)
 		finding.Why = "The outbox reports " + reason + ": " + message + "."
 		switch cause, isConfirmed := e.checkRecordedCause(f, d); {
-		case outbox.Cause(reason).IsBlocking() && cause.Names().Finding != reason:
+		case outbox.Cause(reason).IsBlocking() && string(cause.Names().Finding) != reason:
 			finding.State = State(cause.Names().Finding)
 			finding.Why = "The notification is no longer blocked by " + reason + "."
 		case cause.IsBlocking() && !isConfirmed:

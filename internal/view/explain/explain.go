@@ -33,7 +33,7 @@ const (
 	// NotDue means that the due time is in the future.
 	NotDue State = "NotDue"
 	// Snoozed means that the item is not due because it was snoozed.
-	Snoozed State = "Snoozed"
+	Snoozed = State(outbox.FindingSnoozed)
 	// NoDueTime means that the item never becomes overdue.
 	NoDueTime State = "NoDueTime"
 	// Deleting means that the object is being deleted.
@@ -43,7 +43,7 @@ const (
 // The states of an item or a notification that is waiting to be reconciled.
 const (
 	// Expected means that the operator is expected to reconcile it shortly.
-	Expected State = "Expected"
+	Expected = State(outbox.FindingExpected)
 	// NotWatched means that reconciliation is overdue: no operator is running, or none watches the namespace.
 	NotWatched State = "NotWatched"
 	// AwaitingRestore means that a restore has created the item, and has not written its status yet.
@@ -53,15 +53,15 @@ const (
 // The states of a notification.
 const (
 	// BackingOff means that the next attempt is delayed by the retry backoff.
-	BackingOff State = "BackingOff"
+	BackingOff = State(outbox.FindingBackingOff)
 	// Throttled means that the receiver requested a delay with Retry-After.
-	Throttled State = "Throttled"
+	Throttled = State(outbox.FindingThrottled)
 	// WaitingForGroup means that the provider collects notifications to send them in one message.
-	WaitingForGroup State = "WaitingForGroup"
+	WaitingForGroup = State(outbox.FindingWaitingForGroup)
 	// SlotsFull means that the provider's limit of concurrent requests is reached.
-	SlotsFull State = "SlotsFull"
+	SlotsFull = State(outbox.FindingSlotsFull)
 	// BreakerOpen means that recent requests to the provider failed, so only one probe request is sent at a time.
-	BreakerOpen State = "BreakerOpen"
+	BreakerOpen = State(outbox.FindingBreakerOpen)
 	// Claimed means that a replica holds an unexpired claim.
 	Claimed State = "Claimed"
 	// ClaimLeft means that the replica that holds the claim has stopped renewing it.

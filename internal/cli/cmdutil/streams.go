@@ -14,6 +14,7 @@ import (
 	"k8s.io/cli-runtime/pkg/printers"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 // Width returns the width of stdout in columns; 0 means unlimited.
@@ -55,7 +56,7 @@ func (f *Factory) Warn(consequence string, err error) {
 		return
 	}
 	cause, _ := ClassifyError(err, APIServer{})
-	line := "Warning: " + consequence + ": " + term.Sanitize(cause)
+	line := "Warning: " + consequence + ": " + display.Sanitize(cause)
 	f.warnings.mu.Lock()
 	defer f.warnings.mu.Unlock()
 	if !slices.Contains(f.warnings.printed, line) {

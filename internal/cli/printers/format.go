@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 // LocalTime formats t as RFC 3339 in the time zone of now, so that users can check how their input was interpreted.
@@ -27,29 +28,15 @@ func Age(t metav1.Time, now time.Time) string {
 	return duration.HumanDuration(now.Sub(t.Time))
 }
 
-// RelativeTime formats t relative to now, as in "in 3h" or "5m ago". It returns None for a nil or zero time.
-func RelativeTime(t *metav1.Time, now time.Time) string {
-	if t.IsZero() {
-		return None
-	}
-	if d := t.Sub(now); d > 0 {
-		return "in " + duration.HumanDuration(d.Round(time.Second))
-	}
-	return duration.HumanDuration(now.Sub(t.Time)) + " ago"
-}
-
-// None is the placeholder for an empty cell, as in kubectl.
-const None = "<none>"
-
-// OrNone returns value, or None if it is empty.
+// OrNone returns value, or display.None if it is empty.
 func OrNone[T ~string](value T) string {
-	return cmp.Or(string(value), None)
+	return cmp.Or(string(value), display.None)
 }
 
-// Timestamp formats t as RFC 3339 in UTC. It returns None for a nil or zero time.
+// Timestamp formats t as RFC 3339 in UTC. It returns display.None for a nil or zero time.
 func Timestamp(t *metav1.Time) string {
 	if t.IsZero() {
-		return None
+		return display.None
 	}
 	return t.UTC().Format(time.RFC3339)
 }
@@ -60,9 +47,9 @@ func DescribeReadiness(obj metav1.Object, conditions []metav1.Condition, isSuspe
 	ready := meta.FindStatusCondition(conditions, v1alpha1.ConditionReady)
 	switch {
 	case isSuspended:
-		return v1alpha1.ReasonSuspended, None
+		return v1alpha1.ReasonSuspended, display.None
 	case ready == nil || ready.ObservedGeneration < obj.GetGeneration():
-		return None, "the operator has not reconciled the current spec yet"
+		return display.None, "the operator has not reconciled the current spec yet"
 	case ready.Status == metav1.ConditionTrue && ready.Reason == v1alpha1.ReasonReconciled:
 		return "Ready", OrNone(ready.Message)
 	}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 // Table defines the human-readable output for a kind.
@@ -100,11 +101,11 @@ func (t *Table) selectColumns(rows []metav1.TableRow, wide bool, width int) []in
 	return visible
 }
 
-// emptyColumns returns the droppable columns that are None in every row.
+// emptyColumns returns the droppable columns that are display.None in every row.
 func (t *Table) emptyColumns(rows []metav1.TableRow) []string {
 	return slices.DeleteFunc(slices.Clone(t.Droppable), func(name string) bool {
 		i := slices.IndexFunc(t.Columns, func(column metav1.TableColumnDefinition) bool { return column.Name == name })
-		return slices.ContainsFunc(rows, func(row metav1.TableRow) bool { return row.Cells[i] != None })
+		return slices.ContainsFunc(rows, func(row metav1.TableRow) bool { return row.Cells[i] != display.None })
 	})
 }
 

@@ -18,10 +18,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
-	"github.com/workitem-operator/workitem-operator/internal/cli/term"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 const (
@@ -150,7 +150,7 @@ func describeDelivery(ctx context.Context, c client.Reader, item *v1alpha1.WorkI
 	ob := &v1alpha1.NotificationOutbox{}
 	if c.Get(ctx, client.ObjectKey{Namespace: item.Namespace, Name: in.OutboxName}, ob) == nil {
 		if cause := apiutil.DeliveredCondition(&ob.Status).Message; cause != "" {
-			text += " (" + term.Sanitize(cause) + ")"
+			text += " (" + display.Sanitize(cause) + ")"
 		} else if ob.Spec.Payload.Entry != nil {
 			text += " (if the provider has spec.grouping, use a --timeout that is longer than its wait)"
 		}

@@ -6,8 +6,6 @@ package term
 import (
 	"io"
 	"os"
-	"strings"
-	"unicode"
 
 	"golang.org/x/term"
 	"k8s.io/cli-runtime/pkg/printers"
@@ -21,18 +19,4 @@ func Width(stream io.Writer) int {
 		}
 	}
 	return 0
-}
-
-// Sanitize makes untrusted text safe to print on one line: it replaces whitespace with spaces and removes non-printable
-// characters, which a terminal could interpret.
-func Sanitize(text string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsSpace(r) {
-			return ' '
-		}
-		if !unicode.IsPrint(r) {
-			return -1
-		}
-		return r
-	}, text)
 }

@@ -16,15 +16,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	itemcmd "github.com/workitem-operator/workitem-operator/internal/cli/cmd/item"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
-	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/view/diagram"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
@@ -144,7 +143,7 @@ func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.Ob
 		p.Links = append(p.Links, ui.Link{Title: cmp.Or(strings.TrimSpace(link.Title), link.URL), URL: link.URL})
 	}
 	if at := item.DueAt(); !at.IsZero() {
-		p.Due, p.RelativeDue = at.Local(), printers.RelativeTime(at, b.Clock.Now())
+		p.Due, p.RelativeDue = at.Local(), display.RelativeTime(at, b.Clock.Now())
 	}
 	for _, unread := range loader.Snapshot.Unread {
 		p.ReadErrors = append(p.ReadErrors, "Could not read "+unread.Kind+" objects. "+apiutil.Capitalize(unread.Cause)+".")
@@ -162,11 +161,11 @@ func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.Ob
 func (b *server) buildFacts(item *v1alpha1.WorkItem) []ui.Fact {
 	var out []ui.Fact
 	add := func(name, value string) {
-		if value != printers.None && value != "" {
+		if value != display.None && value != "" {
 			out = append(out, ui.Fact{Name: name, Value: value})
 		}
 	}
-	add("Acknowledged by", itemcmd.AcknowledgedBy(item, b.Clock.Now()))
+	add("Acknowledged by", display.AcknowledgedBy(item, b.Clock.Now()))
 	add("Assignee", item.Spec.Assignee)
 	add("Priority", string(item.Spec.Priority))
 	return out

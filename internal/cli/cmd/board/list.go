@@ -15,14 +15,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	itemcmd "github.com/workitem-operator/workitem-operator/internal/cli/cmd/item"
-	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 // pageSize is the number of rows on a page.
@@ -101,17 +100,17 @@ func (b *server) buildRow(ctx context.Context, entry itemquery.Entry, now time.T
 		if each := item.Labels[v1alpha1.LabelEntry]; each != "" {
 			out.Name += ", for " + each
 		}
-		out.Due, out.DeliveryStatus = printers.RelativeTime(&metav1.Time{Time: entry.Due}, now), "Item not created yet"
+		out.Due, out.DeliveryStatus = display.RelativeTime(&metav1.Time{Time: entry.Due}, now), "Item not created yet"
 		return out
 	}
 	out.Link, out.Name = "items/"+item.Namespace+"/"+item.Name, b.formatName(item.Namespace, item.Name)
 	if entry.Due.IsZero() {
 		out.Due = "No due time"
 	} else if lifecycle.IsActive(item) {
-		out.Due = itemcmd.FormatDue(item, now)
+		out.Due = display.FormatDue(item, now)
 	}
 	if entry.IsAcknowledged {
-		out.AcknowledgedBy = itemcmd.AcknowledgedBy(item, now)
+		out.AcknowledgedBy = display.AcknowledgedBy(item, now)
 	}
 	findOutbox := func(string) *v1alpha1.NotificationOutbox { return nil }
 	if b.outboxes != nil {
@@ -120,8 +119,8 @@ func (b *server) buildRow(ctx context.Context, entry itemquery.Entry, now time.T
 		}
 		b.Warn("the next reminder may ignore quiet hours", b.forecaster.Load(ctx, b.client, item, findOutbox, now))
 	}
-	if next := b.forecaster.Next(item, now); itemcmd.TransitionLabels[next.Transition] != "" {
-		out.Next = "Next " + itemcmd.TransitionLabels[next.Transition] + " " + printers.RelativeTime(&metav1.Time{Time: next.At}, now)
+	if next := b.forecaster.Next(item, now); display.TransitionLabels[next.Transition] != "" {
+		out.Next = "Next " + display.TransitionLabels[next.Transition] + " " + display.RelativeTime(&metav1.Time{Time: next.At}, now)
 	}
 	notice := b.forecaster.Notified(item, findOutbox, b.Clock.Now())
 	if out.DeliveryStatus, out.HasProblem = describeDelivery(item, notice); notice == diagnosis.NoticePending && b.outboxes == nil {

@@ -10,8 +10,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
-	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 // describeStaleness reports when the data on a page was last current, and why it cannot be refreshed.
@@ -19,7 +19,7 @@ func (b *server) describeStaleness(since time.Time, cause error) string {
 	at := &metav1.Time{Time: since}
 	message, _ := cmdutil.ClassifyError(cause, b.APIServer())
 	return "This page is out of date. It was last updated at " + since.UTC().Format(time.RFC3339) + ", " +
-		printers.RelativeTime(at, b.Clock.Now()) + ". " + apiutil.Capitalize(message) + "."
+		display.RelativeTime(at, b.Clock.Now()) + ". " + apiutil.Capitalize(message) + "."
 }
 
 // formatName returns the name of an object, with its namespace if the board shows several.

@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 // NewAckCommand returns the "ack" command.
@@ -88,7 +89,7 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult
 				formatTimeAndNote(old.Time, old.Note, a.Clock.Now())}, nil
 		case !isSameUser && !a.takeOver:
 			return resource.ChangeResult{}, fmt.Errorf("was already acknowledged by %s%s; use --take-over to replace the "+
-				"acknowledgement", displayName(old.By), formatTimeAndNote(old.Time, old.Note, a.Clock.Now()))
+				"acknowledgement", display.UserName(old.By), formatTimeAndNote(old.Time, old.Note, a.Clock.Now()))
 		}
 	}
 	lifecycle.Action{By: a.by, Note: a.note, Time: a.Clock.Now()}.Acknowledge(item, observed, a.until)
@@ -96,7 +97,7 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult
 	switch due := item.DueAt(); {
 	case observed.Phase == v1alpha1.PhaseOverdue || due == nil:
 	case !due.After(a.Clock.Now()): // The operator's clock decides when the item is overdue, not ours.
-		result.Note = "was due " + printers.RelativeTime(due, a.Clock.Now()) + " but is not marked Overdue yet; acknowledge it again once it is"
+		result.Note = "was due " + display.RelativeTime(due, a.Clock.Now()) + " but is not marked Overdue yet; acknowledge it again once it is"
 	case end == nil || end.After(due.Time):
 		end, result.Note = due, "is due "+printers.LocalTime(due, a.Clock.Now())+
 			"; the overdue notification is still sent unless you complete it by then"

@@ -16,8 +16,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
-	"github.com/workitem-operator/workitem-operator/internal/cli/term"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
 
@@ -101,7 +101,7 @@ func (o *assignOptions) assign(item *v1alpha1.WorkItem) (resource.ChangeResult, 
 	if !lifecycle.IsActive(item) {
 		return resource.ChangeResult{}, fmt.Errorf(`is %s, so it cannot be assigned; use "reopen" first`, item.Spec.State)
 	}
-	result := resource.ChangeResult{Operation: "assigned to " + term.Sanitize(o.assignee), Warning: describeAssigneeOwner(item)}
+	result := resource.ChangeResult{Operation: "assigned to " + display.Sanitize(o.assignee), Warning: describeAssigneeOwner(item)}
 	if o.shouldUnassign {
 		result.Operation = "unassigned"
 	}
@@ -114,7 +114,7 @@ func (o *assignOptions) assign(item *v1alpha1.WorkItem) (resource.ChangeResult, 
 	case snooze != item.Spec.SnoozedUntil:
 		result.Note = "was snoozed; reassigning ends the snooze, so that the new assignee is reminded"
 	case ack != item.Spec.Acknowledgement:
-		result.Note = "was acknowledged by " + displayName(ack.By) + formatTimeAndNote(ack.Time, ack.Note, now) +
+		result.Note = "was acknowledged by " + display.UserName(ack.By) + formatTimeAndNote(ack.Time, ack.Note, now) +
 			"; reassigning removes the acknowledgement"
 	}
 	return result, nil

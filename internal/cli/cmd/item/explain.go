@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 	"github.com/workitem-operator/workitem-operator/internal/view/explain"
 )
 
@@ -60,14 +61,14 @@ func printExplanation(w io.Writer, explanation explain.Explanation, width int) {
 		fmt.Fprintf(w, "%s: %s\n", cmp.Or(finding.Notification, explanation.Name), finding.State)
 		const indent = "         "
 		for _, part := range []struct{ head, text string }{{"  Why:   ", finding.Why}, {"  Next:  ", finding.Next}, {"  Do:    ", finding.Do}} {
-			fmt.Fprintln(w, part.head+term.Wrap(term.Sanitize(part.text), width, indent))
+			fmt.Fprintln(w, part.head+term.Wrap(display.Sanitize(part.text), width, indent))
 		}
 		if finding.Command != "" {
-			fmt.Fprintln(w, indent+term.WrapCommand(term.Sanitize(finding.Command), width, indent))
+			fmt.Fprintln(w, indent+term.WrapCommand(display.Sanitize(finding.Command), width, indent))
 		}
 		if finding.AbandonCommand != "" {
 			fmt.Fprintln(w, "  Or:    "+term.Wrap("Resolve the incident manually, then abandon the notification.", width, indent))
-			fmt.Fprintln(w, indent+term.WrapCommand(term.Sanitize(finding.AbandonCommand), width, indent))
+			fmt.Fprintln(w, indent+term.WrapCommand(display.Sanitize(finding.AbandonCommand), width, indent))
 		}
 	}
 }

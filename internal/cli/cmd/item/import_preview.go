@@ -16,6 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 // maxPreviewItems is the number of items that the preview names for each kind of change.
@@ -114,7 +115,7 @@ func printCancellations(out io.Writer, plan *importer.Plan) {
 
 func quoteValue(value string) string {
 	if value == "" {
-		return printers.None
+		return display.None
 	}
 	return spreadsheet.Quote(value)
 }

@@ -27,6 +27,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 const listHelp = `List work items. Overdue items come first, then open items, then completed and cancelled items. Each group is
@@ -173,8 +174,8 @@ func itemTable(f *cmdutil.Factory, pending *resource.PendingOutboxes, forecaster
 				notified = forecaster.Notified(item, pending.ForItem(item), f.Clock.Now())
 			}
 			return []any{
-				item.Name, formatPhase(item, f.Clock.Now()), printers.OrNone(item.Spec.Priority), FormatDue(item, f.Clock.Now()), formatNext(forecaster.Next(item, f.Clock.Now()), f.Clock.Now()),
-				printers.OrNone(item.Spec.Assignee), AcknowledgedBy(item, f.Clock.Now()), printers.OrNone(notified), printers.Age(item.CreationTimestamp, f.Clock.Now()),
+				item.Name, formatPhase(item, f.Clock.Now()), printers.OrNone(item.Spec.Priority), display.FormatDue(item, f.Clock.Now()), formatNext(forecaster.Next(item, f.Clock.Now()), f.Clock.Now()),
+				printers.OrNone(item.Spec.Assignee), display.AcknowledgedBy(item, f.Clock.Now()), printers.OrNone(notified), printers.Age(item.CreationTimestamp, f.Clock.Now()),
 				printers.Timestamp(item.CurrentDueTime()), printers.Timestamp(item.Spec.SnoozedUntil), fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Spec.Escalations)), item.Spec.Title,
 				formatAcknowledgementExpiry(item, f.Clock.Now()),
 			}
@@ -198,49 +199,23 @@ func displayPhase(item *v1alpha1.WorkItem) v1alpha1.WorkItemPhase {
 	return item.Status.Phase
 }
 
-// FormatDue returns the due time, or the end of a snooze, relative to now. It returns printers.None for a completed or
-// cancelled item.
-func FormatDue(item *v1alpha1.WorkItem, now time.Time) string {
-	if !lifecycle.IsActive(item) {
-		return printers.None
-	}
-	at := item.DueAt()
-	if at != nil && apiutil.IsSnoozedAt(item, now) {
-		return printers.RelativeTime(at, now) + ", snoozed"
-	}
-	return printers.RelativeTime(at, now)
-}
-
-// TransitionLabels names upcoming notifications. Overdue has no label, because the due time is shown anyway.
-var TransitionLabels = map[v1alpha1.Transition]string{
-	v1alpha1.TransitionReminder: "reminder", v1alpha1.TransitionEscalated: "step", v1alpha1.TransitionRepeated: "repeat",
-}
-
 // formatNext returns the NEXT column.
 func formatNext(next lifecycle.Upcoming, now time.Time) string {
-	switch label := TransitionLabels[next.Transition]; {
+	switch label := display.TransitionLabels[next.Transition]; {
 	case next.At.IsZero():
-		return printers.None
+		return display.None
 	case label == "":
 		return "due"
 	default:
-		return label + " " + strings.TrimPrefix(printers.RelativeTime(&metav1.Time{Time: next.At}, now), "in ")
+		return label + " " + strings.TrimPrefix(display.RelativeTime(&metav1.Time{Time: next.At}, now), "in ")
 	}
-}
-
-// AcknowledgedBy returns the user who acknowledged the item, or printers.None if no acknowledgement is in effect.
-func AcknowledgedBy(item *v1alpha1.WorkItem, now time.Time) string {
-	if !lifecycle.Evaluate(item, nil, now).IsAcknowledged {
-		return printers.None
-	}
-	return displayName(item.Spec.Acknowledgement.By)
 }
 
 // formatAcknowledgementExpiry returns the ACK EXPIRES column.
 func formatAcknowledgementExpiry(item *v1alpha1.WorkItem, now time.Time) string {
 	d := lifecycle.Evaluate(item, nil, now)
 	if !d.IsAcknowledged {
-		return printers.None
+		return display.None
 	}
 	end := item.Spec.Acknowledgement.Until
 	if due := item.DueAt(); d.Phase == v1alpha1.PhaseOpen && (end == nil || due.Before(end)) {
@@ -249,5 +224,5 @@ func formatAcknowledgementExpiry(item *v1alpha1.WorkItem, now time.Time) string 
 	if end == nil {
 		return "never"
 	}
-	return printers.RelativeTime(end, now)
+	return display.RelativeTime(end, now)
 }

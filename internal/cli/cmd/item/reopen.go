@@ -17,6 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 // NewReopenCommand returns the "reopen" command.
@@ -79,7 +80,7 @@ func reopen(item *v1alpha1.WorkItem, until *metav1.Time, now time.Time) resource
 		result.Operation += ", due " + printers.LocalTime(item.CurrentDueTime(), now)
 	}
 	if at := item.CurrentDueTime(); !at.IsZero() && !at.After(now) {
-		result.Note = "was due " + printers.RelativeTime(at, now) + ", so it becomes overdue again now" +
+		result.Note = "was due " + display.RelativeTime(at, now) + ", so it becomes overdue again now" +
 			describeEscalation(item, now)
 	} else if hasMovedOn {
 		result.Note = "stays due " + printers.LocalTime(at, now) + ", which spec.dueTime sets; change it there to return to an earlier deadline"
@@ -108,7 +109,7 @@ func describeEscalation(item *v1alpha1.WorkItem, now time.Time) string {
 	}
 	if !d.NextCheck.IsZero() {
 		next := providerNames(item.Spec.Escalations[d.Level].Notify)
-		text += ". The next step, " + printers.RelativeTime(&metav1.Time{Time: d.NextCheck}, now) + ", notifies " + strings.Join(next, ", ")
+		text += ". The next step, " + display.RelativeTime(&metav1.Time{Time: d.NextCheck}, now) + ", notifies " + strings.Join(next, ", ")
 	}
 	return text
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/view/timeline"
 )
@@ -54,7 +55,7 @@ completion note of a reopened item, are recorded only in Events, which most clus
 			}
 			// Other unreadable kinds are reported in the timeline entries themselves.
 			if why := loader.Snapshot.UnreadCause(snapshot.KindEvent); why != "" {
-				fmt.Fprintln(f.MessageWriter(), "Warning: could not read Events:", term.Sanitize(why))
+				fmt.Fprintln(f.MessageWriter(), "Warning: could not read Events:", display.Sanitize(why))
 			}
 			return printTimeline(w, history, f.Width())
 		})
@@ -73,11 +74,11 @@ func printTimeline(w io.Writer, history timeline.Timeline, width int) error {
 	lines := [][]string{{"TIME", "WHAT", "NOTIFICATION", "SOURCE", "DETAIL"}}
 	for i := range history.Facts {
 		fact := &history.Facts[i]
-		detail := term.Sanitize(fact.Detail)
-		if by := term.Sanitize(snapshot.ShortReplicaName(fact.By)); by != "" {
+		detail := display.Sanitize(fact.Detail)
+		if by := display.Sanitize(snapshot.ShortReplicaName(fact.By)); by != "" {
 			detail = strings.TrimPrefix(detail+"; by "+by, "; ")
 		}
-		lines = append(lines, []string{formatTimeRange(fact), term.Sanitize(string(fact.What)), cmp.Or(fact.Notification, "-"), kindShortNames[fact.Source.Kind], detail})
+		lines = append(lines, []string{formatTimeRange(fact), display.Sanitize(string(fact.What)), cmp.Or(fact.Notification, "-"), kindShortNames[fact.Source.Kind], detail})
 	}
 	widths, total := make([]int, len(lines[0])), -printers.ColumnGap
 	for column := range widths {

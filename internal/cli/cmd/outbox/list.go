@@ -16,6 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 func newListCommand(f *cmdutil.Factory) *cobra.Command {
@@ -103,7 +104,7 @@ func outboxTable(f *cmdutil.Factory) *printers.Table {
 				printers.OrNone(c.Reason),
 				ob.Spec.ProviderName,
 				fmt.Sprint(ob.Status.Attempts),
-				printers.RelativeTime(ob.Status.NextAttemptTime, f.Clock.Now()),
+				display.RelativeTime(ob.Status.NextAttemptTime, f.Clock.Now()),
 				printers.Age(ob.CreationTimestamp, f.Clock.Now()),
 				printers.OrNone(ob.Status.Guarantee),
 				ob.Spec.WorkItemRef.Name,

@@ -19,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 func newListCommand(f *cmdutil.Factory) *cobra.Command {
@@ -64,7 +65,7 @@ func scheduleTable(f *cmdutil.Factory) *printers.Table {
 		Droppable: []string{"Open", "Time zone", "Digest"},
 		Cells: printers.CellsOf(func(s *v1alpha1.WorkItemSchedule) []any {
 			state, message := describeState(s)
-			within := printers.None
+			within := display.None
 			if s.Spec.Digest != nil {
 				within = s.Spec.Digest.Within
 			}
@@ -73,7 +74,7 @@ func scheduleTable(f *cmdutil.Factory) *printers.Table {
 				s.Name,
 				rule,
 				cmp.Or(s.Spec.TimeZone, "UTC"),
-				printers.RelativeTime(upcomingDueTime(s), f.Clock.Now()),
+				display.RelativeTime(upcomingDueTime(s), f.Clock.Now()),
 				fmt.Sprint(s.Status.OpenItems),
 				state,
 				s.Spec.Template.Spec.Title,
@@ -114,7 +115,7 @@ func describeState(s *v1alpha1.WorkItemSchedule) (state, message string) {
 	case s.Spec.Suspend:
 		return v1alpha1.ReasonSuspended, message
 	case ready == nil:
-		return printers.None, "the operator has not reconciled the schedule yet"
+		return display.None, "the operator has not reconciled the schedule yet"
 	case ready.Status != metav1.ConditionTrue:
 		return ready.Reason, ready.Message
 	}

@@ -22,9 +22,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/manifest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
-	"github.com/workitem-operator/workitem-operator/internal/cli/term"
 	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 const (
@@ -101,7 +101,7 @@ func printPreview(ctx context.Context, f *cmdutil.Factory, s *v1alpha1.WorkItemS
 	}
 	rule, err := recurrence.ParseSpec(&s.Spec)
 	if err != nil {
-		return fmt.Errorf("schedule %s is invalid: %s", term.Sanitize(s.Name), term.Sanitize(err.Error()))
+		return fmt.Errorf("schedule %s is invalid: %s", display.Sanitize(s.Name), display.Sanitize(err.Error()))
 	}
 	printDueTimes(f, s, rule, count)
 	return nil
@@ -111,7 +111,7 @@ func printPreview(ctx context.Context, f *cmdutil.Factory, s *v1alpha1.WorkItemS
 func printDigest(ctx context.Context, f *cmdutil.Factory, c client.Client, s *v1alpha1.WorkItemSchedule) error {
 	query, err := digest.NewQuery(s)
 	if err != nil {
-		return fmt.Errorf("schedule %s cannot create digests: %s", term.Sanitize(s.Name), term.Sanitize(err.Error()))
+		return fmt.Errorf("schedule %s cannot create digests: %s", display.Sanitize(s.Name), display.Sanitize(err.Error()))
 	}
 	warnIfInactive(f, s, "this digest may not be sent", "no digest is sent")
 	if s.Spec.Digest.NamespaceSelector != nil && len(s.Status.Conditions) == 0 {
@@ -123,7 +123,7 @@ func printDigest(ctx context.Context, f *cmdutil.Factory, c client.Client, s *v1
 		return err
 	}
 	if warning := query.CheckCoverage(work, now); warning != "" {
-		fmt.Fprintln(f.MessageWriter(), "Warning: "+term.Sanitize(warning))
+		fmt.Fprintln(f.MessageWriter(), "Warning: "+display.Sanitize(warning))
 	}
 	entries := recurrence.Entries(s)
 	wildcard := slices.IndexFunc(entries, func(e v1alpha1.ScheduledFor) bool { return e.Name == v1alpha1.EntryWildcard })
@@ -144,7 +144,7 @@ func printDigest(ctx context.Context, f *cmdutil.Factory, c client.Client, s *v1
 			text = "\n" + text
 		}
 		for line := range strings.SplitSeq(text, "\n") {
-			fmt.Fprintln(f.Out, term.Sanitize(line))
+			fmt.Fprintln(f.Out, display.Sanitize(line))
 		}
 	}
 	return nil
@@ -168,7 +168,7 @@ const (
 
 // printDueTimes prints a schedule's next due times and the excluded days among them.
 func printDueTimes(f *cmdutil.Factory, s *v1alpha1.WorkItemSchedule, rule recurrence.Rule, count int) {
-	fmt.Fprintf(f.Out, "Next due times (%s):\n", term.Sanitize(cmp.Or(s.Spec.TimeZone, "UTC")))
+	fmt.Fprintf(f.Out, "Next due times (%s):\n", display.Sanitize(cmp.Or(s.Spec.TimeZone, "UTC")))
 	skipped := 0
 	for _, entry := range rule.ListUpcoming(f.Clock.Now(), count) {
 		if entry.ExcludedBy != "" {
@@ -193,7 +193,7 @@ func printDueTimes(f *cmdutil.Factory, s *v1alpha1.WorkItemSchedule, rule recurr
 // printSpecWarnings reports the settings of a schedule that probably do not mean what their author intended.
 func printSpecWarnings(f *cmdutil.Factory, s *v1alpha1.WorkItemSchedule) {
 	for _, warning := range recurrence.ListAllWarnings(&s.Spec, f.Clock.Now()) {
-		fmt.Fprintln(f.MessageWriter(), "Warning: "+term.Sanitize(warning))
+		fmt.Fprintln(f.MessageWriter(), "Warning: "+display.Sanitize(warning))
 	}
 }
 
@@ -210,7 +210,7 @@ func readManifest(f *cmdutil.Factory, filename string) (*v1alpha1.WorkItemSchedu
 		}
 		if err != nil {
 			position := manifest.FormatPosition(d.File, d.Line)
-			return nil, cmdutil.UsageErrorf("%s", term.Sanitize(position+": "+err.Error()))
+			return nil, cmdutil.UsageErrorf("%s", display.Sanitize(position+": "+err.Error()))
 		}
 	}
 	if count != 1 {

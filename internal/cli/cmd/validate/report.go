@@ -11,8 +11,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/manifest"
-	"github.com/workitem-operator/workitem-operator/internal/cli/term"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 // The values of finding.Severity.
@@ -130,7 +130,7 @@ func (r *report) printText(f *cmdutil.Factory) error {
 	for _, found := range r.Findings {
 		parts := []string{manifest.FormatPosition(found.File, found.Line), found.Severity, found.String(), found.Field, found.Message}
 		parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
-		fmt.Fprintln(out, term.Sanitize(strings.Join(parts, ": ")))
+		fmt.Fprintln(out, display.Sanitize(strings.Join(parts, ": ")))
 	}
 	summary := "Checked " + apiutil.Pluralize(r.Objects, "object", "objects")
 	if r.Skipped > 0 {

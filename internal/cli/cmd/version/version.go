@@ -23,8 +23,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
-	"github.com/workitem-operator/workitem-operator/internal/cli/term"
 	build "github.com/workitem-operator/workitem-operator/internal/telemetry/version"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 const (
@@ -141,7 +141,7 @@ func describeDeployment(d *appsv1.Deployment) deploymentVersion {
 func (r report) write(w io.Writer) error {
 	lines := []string{"Client: " + build.Info(r.Client).String()}
 	for _, d := range r.Operator {
-		shown := term.Sanitize(cmp.Or(d.Version, d.Image))
+		shown := display.Sanitize(cmp.Or(d.Version, d.Image))
 		lines = append(lines, fmt.Sprintf("Operator: %s (Deployment %s/%s)", shown, d.Namespace, d.Name))
 	}
 	_, err := fmt.Fprintln(w, strings.Join(lines, "\n"))

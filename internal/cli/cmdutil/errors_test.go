@@ -23,6 +23,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli"
 	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
 )
 
 func TestClassifyError_NamesMissingPermission(t *testing.T) {
@@ -36,7 +37,7 @@ func TestClassifyError_NamesMissingPermission(t *testing.T) {
 			"in namespace workitem-system; to check, run: kubectl auth can-i create pods --subresource=portforward -n workitem-system",
 	} {
 		err := fmt.Errorf("doing something: %w", apierrors.NewForbidden(clitest.WorkItemResource, "x", errors.New(message)))
-		if got, code := cmdutil.ClassifyError(err, cmdutil.APIServer{}); got != want || code != cmdutil.ExitDenied {
+		if got, code := cmdutil.ClassifyError(err, apierror.Server{}); got != want || code != cmdutil.ExitDenied {
 			t.Errorf("got %d\n%s\nwant %d\n%s", code, got, cmdutil.ExitDenied, want)
 		}
 	}
@@ -45,7 +46,7 @@ func TestClassifyError_NamesMissingPermission(t *testing.T) {
 func TestClassifyError_KeepsAdmissionDenialMessage(t *testing.T) {
 	t.Parallel()
 	err := apierrors.NewForbidden(clitest.WorkItemResource, "x", errors.New("ValidatingAdmissionPolicy 'p' denied request: a reason is required"))
-	if got, code := cmdutil.ClassifyError(err, cmdutil.APIServer{}); code != cmdutil.ExitFailed || !strings.Contains(got, "a reason is required") {
+	if got, code := cmdutil.ClassifyError(err, apierror.Server{}); code != cmdutil.ExitFailed || !strings.Contains(got, "a reason is required") {
 		t.Errorf("got %d %s", code, got)
 	}
 }
@@ -69,7 +70,7 @@ func TestClassifyError_NamesFailingCluster(t *testing.T) {
 		}
 	}
 	missing := &meta.NoKindMatchError{GroupKind: schema.GroupKind{Group: "workitem.dev", Kind: "WorkItem"}, SearchedVersions: []string{"v1alpha1"}}
-	got, code := cmdutil.ClassifyError(missing, cmdutil.APIServer{Host: "https://10.0.0.1", Context: "prod"})
+	got, code := cmdutil.ClassifyError(missing, apierror.Server{Host: "https://10.0.0.1", Context: "prod"})
 	if want := "the API server https://10.0.0.1 (context prod) does not have the required CRD; install the operator"; code != cmdutil.ExitFailed || !strings.HasPrefix(got, want) {
 		t.Errorf("got %d %q, want %q", code, got, want)
 	}

@@ -14,6 +14,7 @@ import (
 	"k8s.io/cli-runtime/pkg/printers"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
+	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
@@ -55,7 +56,7 @@ func (f *Factory) Warn(consequence string, err error) {
 	if err == nil || errors.Is(err, context.Canceled) {
 		return
 	}
-	cause, _ := ClassifyError(err, APIServer{})
+	cause, _ := ClassifyError(err, apierror.Server{})
 	line := "Warning: " + consequence + ": " + display.Sanitize(cause)
 	f.warnings.mu.Lock()
 	defer f.warnings.mu.Unlock()

@@ -15,6 +15,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
@@ -70,7 +71,7 @@ func (l *SnapshotLoader) load(ctx context.Context) error {
 // recordError records why objects of a kind could not be read. It ignores a nil error.
 func (l *SnapshotLoader) recordError(kind string, err error) {
 	if err != nil {
-		cause, _ := cmdutil.ClassifyError(err, cmdutil.APIServer{}) // The server is reachable: the item was read.
+		cause, _ := apierror.Describe(err, apierror.Server{}) // The server is reachable: the item was read.
 		l.Snapshot.Unread = append(l.Snapshot.Unread, snapshot.Unread{Kind: kind, Cause: cause})
 	}
 	// Many roles cannot read some of the kinds. The output names a missing permission where it matters.

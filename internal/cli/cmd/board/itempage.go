@@ -16,8 +16,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
@@ -96,7 +96,7 @@ func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, ui.
 			Message: ui.Sentence{Before: key.String() + " does not exist. It may have been deleted."}, BoardURL: overviewLink,
 		}
 	case entry.readTime.IsZero():
-		message, _ := cmdutil.ClassifyError(entry.err, b.APIServer())
+		message, _ := apierror.Describe(entry.err, b.APIServer())
 		return http.StatusBadGateway, ui.LiveNotice{
 			Title:   "Cannot load this work item",
 			Message: ui.Sentence{Before: apiutil.Capitalize(message) + "."}, BoardURL: overviewLink,

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -57,7 +57,7 @@ func (b *server) describeMirrors() string {
 		return ""
 	}
 	if _, cause := b.outboxes.StaleSince(); cause != nil {
-		message, _ := cmdutil.ClassifyError(cause, b.APIServer())
+		message, _ := apierror.Describe(cause, b.APIServer())
 		return apiutil.Capitalize(resource.IncompleteStatusWarning) + ": " + message + "."
 	}
 	return ""
@@ -116,7 +116,7 @@ func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 		return nil
 	}
 	if _, cause := b.schedules.StaleSince(); cause != nil {
-		message, _ := cmdutil.ClassifyError(cause, b.APIServer())
+		message, _ := apierror.Describe(cause, b.APIServer())
 		notes = append(notes, ui.Note{ID: "unread", Text: "The upcoming work of schedules may be missing: " + message + "."})
 	}
 	if inv.count(isScheduled) == 0 {

@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
@@ -17,7 +17,7 @@ import (
 // describeStaleness reports when the data on a page was last current, and why it cannot be refreshed.
 func (b *server) describeStaleness(since time.Time, cause error) string {
 	at := &metav1.Time{Time: since}
-	message, _ := cmdutil.ClassifyError(cause, b.APIServer())
+	message, _ := apierror.Describe(cause, b.APIServer())
 	return "This page is out of date. It was last updated at " + since.UTC().Format(time.RFC3339) + ", " +
 		display.RelativeTime(at, b.Clock.Now()) + ". " + apiutil.Capitalize(message) + "."
 }

@@ -23,6 +23,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
 	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
 
@@ -82,7 +83,7 @@ func (c *triggerClient) process(ctx context.Context, query url.Values) (*trigger
 	}
 	defer func() { _ = resp.Body.Close() }()
 	result, err := parseResponse(resp, query.Get("namespace"))
-	if missing, ok := errors.AsType[*cmdutil.PermissionError](err); ok && c.serviceAccount != "" {
+	if missing, ok := errors.AsType[*apierror.PermissionError](err); ok && c.serviceAccount != "" {
 		namespace, _ := c.factory.Namespace() // Already read successfully for the token request.
 		missing.As = "system:serviceaccount:" + namespace + ":" + c.serviceAccount
 	}
@@ -108,7 +109,7 @@ func parseResponse(resp *http.Response, namespace string) (*trigger.Result, erro
 	}
 	switch resp.StatusCode {
 	case http.StatusForbidden:
-		return nil, &cmdutil.PermissionError{Verb: trigger.Verb, Resource: "workitems", Group: v1alpha1.GroupName, Namespace: namespace}
+		return nil, &apierror.PermissionError{Verb: trigger.Verb, Resource: "workitems", Group: v1alpha1.GroupName, Namespace: namespace}
 	case http.StatusUnauthorized:
 		return nil, cmdutil.NewCredentialsError("the operator rejected your token: " + problem.Detail)
 	}

@@ -17,6 +17,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
 )
 
 // Listing implements what all list commands share: -A, -l, --watch and -o.
@@ -96,7 +97,7 @@ func (l *Listing) Print(ctx context.Context, list client.ObjectList, sortItems f
 	if !l.watch {
 		return nil
 	}
-	return watchChanges(ctx, f, &ListWatcher{c, list, options}, func(obj runtime.Object) error {
+	return watchChanges(ctx, f, &lister.ListWatcher{Client: c, List: list, Options: options}, func(obj runtime.Object) error {
 		if o, ok := obj.(client.Object); ok && !l.Filter(o) {
 			return nil
 		}

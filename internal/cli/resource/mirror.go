@@ -16,6 +16,8 @@ import (
 	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
 )
 
 // Mirror is an informer cache that tracks whether it is stale. One watch serves any number of readers, which must not
@@ -36,7 +38,7 @@ type Mirror struct {
 
 // NewMirror returns a Mirror of the objects that c selects. Managed fields are not cached, and trim removes other
 // unneeded fields.
-func NewMirror[T client.Object](c *ListWatcher, example T, clk clock.PassiveClock, trim func(T)) *Mirror {
+func NewMirror[T client.Object](c *lister.ListWatcher, example T, clk clock.PassiveClock, trim func(T)) *Mirror {
 	m := &Mirror{clock: clk, firstList: make(chan error, 1)}
 	var once sync.Once
 	m.ListWatch = &cache.ListWatch{

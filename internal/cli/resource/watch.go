@@ -15,28 +15,14 @@ import (
 	"k8s.io/client-go/tools/cache"
 	watchtools "k8s.io/client-go/tools/watch"
 	"k8s.io/klog/v2"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
 )
-
-// ListWatcher specifies the objects to list and watch.
-type ListWatcher struct {
-	Client  client.WithWatch
-	List    client.ObjectList
-	Options *client.ListOptions
-}
-
-// WatchWithContext implements cache.WatcherWithContext.
-func (c *ListWatcher) WatchWithContext(ctx context.Context, raw metav1.ListOptions) (watch.Interface, error) {
-	options := *c.Options
-	options.Raw = &raw
-	return c.Client.Watch(ctx, c.List, &options)
-}
 
 // watchChanges calls show for every change since the list was read. It reconnects when the API server closes the watch,
 // which happens every few minutes.
-func watchChanges(ctx context.Context, f *cmdutil.Factory, c *ListWatcher, show func(runtime.Object) error) error {
+func watchChanges(ctx context.Context, f *cmdutil.Factory, c *lister.ListWatcher, show func(runtime.Object) error) error {
 	quiet := klog.NewContext(ctx, logr.Discard())
 	watcher, err := watchtools.NewRetryWatcherWithContext(quiet, c.List.GetResourceVersion(), reportWatchErrors(f, c))
 	if err != nil {
@@ -58,7 +44,7 @@ func watchChanges(ctx context.Context, f *cmdutil.Factory, c *ListWatcher, show 
 }
 
 // reportWatchErrors prints the errors after which a RetryWatcher reconnects without returning them.
-func reportWatchErrors(f *cmdutil.Factory, c *ListWatcher) cache.WatcherWithContext {
+func reportWatchErrors(f *cmdutil.Factory, c *lister.ListWatcher) cache.WatcherWithContext {
 	const consequence = "the watch was interrupted"
 	return &cache.ListWatch{WatchFuncWithContext: func(ctx context.Context, raw metav1.ListOptions) (watch.Interface, error) {
 		w, err := c.WatchWithContext(ctx, raw)

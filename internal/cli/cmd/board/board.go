@@ -23,6 +23,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
+	"github.com/workitem-operator/workitem-operator/internal/notify/inspect"
 )
 
 // NewCommand returns the "board" command.
@@ -92,12 +94,12 @@ it. To give a whole team a board with single sign-on, deploy "team-board".`,
 // startMirrors starts caching the items and the schedules. Only failing to list the items
 // is an error.
 func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) error {
-	items := &resource.ListWatcher{Client: b.client, List: &v1alpha1.WorkItemList{}, Options: options}
+	items := &lister.ListWatcher{Client: b.client, List: &v1alpha1.WorkItemList{}, Options: options}
 	b.items = resource.NewMirror(items, &v1alpha1.WorkItem{}, b.Clock, func(item *v1alpha1.WorkItem) {
 		item.Status.History = nil // An item's page reads the whole item.
 	})
 	b.selector = options.LabelSelector
-	schedules := &resource.ListWatcher{
+	schedules := &lister.ListWatcher{
 		Client: b.client, List: &v1alpha1.WorkItemScheduleList{}, Options: &client.ListOptions{Namespace: options.Namespace},
 	}
 	b.schedules = resource.NewMirror(schedules, &v1alpha1.WorkItemSchedule{}, b.Clock, func(*v1alpha1.WorkItemSchedule) {})
@@ -110,15 +112,15 @@ func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) 
 
 // startOutboxMirror starts caching the unfinished outboxes.
 func (b *server) startOutboxMirror(ctx context.Context, namespace string) {
-	outboxes := &resource.ListWatcher{
-		Client:  resource.SelectorFallbackClient{WithWatch: b.client},
+	outboxes := &lister.ListWatcher{
+		Client:  lister.SelectorFallbackClient{WithWatch: b.client},
 		List:    &v1alpha1.NotificationOutboxList{},
-		Options: &client.ListOptions{Namespace: namespace, FieldSelector: resource.UnfinishedOutboxes},
+		Options: &client.ListOptions{Namespace: namespace, FieldSelector: inspect.UnfinishedOutboxes},
 	}
 	b.outboxes = resource.NewMirror(outboxes, &v1alpha1.NotificationOutbox{}, b.Clock, func(ob *v1alpha1.NotificationOutbox) {
 		ob.Spec.Payload = v1alpha1.Payload{Format: ob.Spec.Payload.Format}
 	})
-	b.Warn(resource.IncompleteStatusWarning, b.outboxes.Start(ctx))
+	b.Warn(inspect.IncompleteStatusWarning, b.outboxes.Start(ctx))
 }
 
 // serve serves the board on the loopback interface until ctx is done.

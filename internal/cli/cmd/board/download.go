@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
@@ -76,7 +76,7 @@ func (t *teamBoard) export(ctx context.Context, d download, inv *inventory, v *v
 		namespaces = map[string]bool{"": true}
 	}
 	for namespace := range namespaces {
-		if err := resource.ForEach(ctx, t.client, &v1alpha1.WorkItemList{}, r.AddItem, client.InNamespace(namespace)); err != nil {
+		if err := lister.ForEach(ctx, t.client, &v1alpha1.WorkItemList{}, r.AddItem, client.InNamespace(namespace)); err != nil {
 			return nil, err
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
+	"github.com/workitem-operator/workitem-operator/internal/notify/inspect"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
@@ -126,7 +127,7 @@ func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.Ob
 	if err := b.client.Get(ctx, key, item); err != nil {
 		return err
 	}
-	loader, err := resource.LoadSnapshot(ctx, b.Factory, b.client, item)
+	loader, err := inspect.LoadSnapshot(ctx, b.client, item, b.Clock, b.Warn)
 	if err != nil {
 		return err
 	}

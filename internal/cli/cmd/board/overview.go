@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
+	"github.com/workitem-operator/workitem-operator/internal/notify/inspect"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -58,7 +58,7 @@ func (b *server) describeMirrors() string {
 	}
 	if _, cause := b.outboxes.StaleSince(); cause != nil {
 		message, _ := apierror.Describe(cause, b.APIServer())
-		return apiutil.Capitalize(resource.IncompleteStatusWarning) + ": " + message + "."
+		return apiutil.Capitalize(inspect.IncompleteStatusWarning) + ": " + message + "."
 	}
 	return ""
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/notify/inspect"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
@@ -37,7 +38,7 @@ type server struct {
 	itemPages  map[client.ObjectKey]*itemPage
 	inventory  *inventory
 	forecasts  map[client.ObjectKey]*forecast
-	forecaster resource.Forecaster
+	forecaster inspect.Forecaster
 }
 
 // ServeHTTP implements http.Handler.

@@ -19,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
@@ -77,7 +78,7 @@ func runExport(ctx context.Context, f *cmdutil.Factory, o *options) error {
 	}
 	r := report.New(selection)
 	schedules, schedulesErr := resource.ListSchedules(ctx, c, selection.Namespace)
-	if err := resource.ForEach(ctx, c, &v1alpha1.WorkItemList{}, r.AddItem,
+	if err := lister.ForEach(ctx, c, &v1alpha1.WorkItemList{}, r.AddItem,
 		client.InNamespace(selection.Namespace), client.MatchingLabelsSelector{Selector: selection.Selector}); err != nil {
 		return err
 	}

@@ -23,6 +23,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/notify/inspect"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
@@ -69,10 +70,10 @@ func NewListCommand(f *cmdutil.Factory) *cobra.Command {
   kubectl workitem list --search cert --assignee ada --due-to 90d`,
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
-	pending, forecaster := &resource.PendingOutboxes{}, &resource.Forecaster{}
+	pending, forecaster := &inspect.PendingOutboxes{}, &inspect.Forecaster{}
 	l := resource.NewListing(f, cmd, itemTable(f, pending, forecaster))
 	l.Prefetch = func(ctx context.Context, c client.WithWatch, objects []runtime.Object) {
-		f.Warn(resource.IncompleteStatusWarning, pending.Load(ctx, c, objects))
+		f.Warn(inspect.IncompleteStatusWarning, pending.Load(ctx, c, objects))
 		for _, obj := range objects {
 			if item, ok := obj.(*v1alpha1.WorkItem); ok {
 				f.Warn("NEXT may ignore quiet hours", forecaster.Load(ctx, c, item, pending.ForItem(item), f.Clock.Now()))
@@ -149,7 +150,7 @@ func filterByName(l *resource.Listing, args []string) (missing func() error, err
 }
 
 // itemTable returns the table for work items: the columns of kubectl get, with a relative due time.
-func itemTable(f *cmdutil.Factory, pending *resource.PendingOutboxes, forecaster *resource.Forecaster) *printers.Table {
+func itemTable(f *cmdutil.Factory, pending *inspect.PendingOutboxes, forecaster *inspect.Forecaster) *printers.Table {
 	return &printers.Table{
 		Columns: []metav1.TableColumnDefinition{
 			{Name: "Name"},

@@ -12,7 +12,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
-	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -38,7 +38,7 @@ func listActiveNames(ctx context.Context, f *cmdutil.Factory, s itemSelector) (m
 		namespace, where = "", "any namespace"
 	}
 	names := map[string][]string{}
-	if err := resource.ForEach(ctx, c, &v1alpha1.WorkItemList{}, func(item *v1alpha1.WorkItem) {
+	if err := lister.ForEach(ctx, c, &v1alpha1.WorkItemList{}, func(item *v1alpha1.WorkItem) {
 		hasAssignee := s.assignee == "" || apiutil.IsSameAssignee(item.Spec.Assignee, s.assignee)
 		if hasPhase := !s.isOverdueOnly || displayPhase(item) == v1alpha1.PhaseOverdue; hasPhase && hasAssignee && lifecycle.IsActive(item) {
 			names[item.Namespace] = append(names[item.Namespace], item.Name)

@@ -14,7 +14,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
-	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
@@ -90,7 +90,7 @@ func (s *filter) resolveNames(cmd *cobra.Command, f *cmdutil.Factory, args []str
 		return nil, true, err
 	}
 	var found []v1alpha1.NotificationOutbox
-	err = resource.ForEach(cmd.Context(), c, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
+	err = lister.ForEach(cmd.Context(), c, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
 		if s.matches(ob) {
 			ob.Spec.Payload = v1alpha1.Payload{} // Not needed, and up to 20 kB each.
 			found = append(found, *ob)
@@ -135,7 +135,7 @@ func (s *filter) describeCount(n int) string {
 func CountPending(ctx context.Context, c client.Client, provider *v1alpha1.NotificationProvider) (int, error) {
 	wanted := filter{providers: []string{provider.Name}, phases: []string{string(v1alpha1.OutboxPending)}}
 	pending := 0
-	err := resource.ForEach(ctx, c, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
+	err := lister.ForEach(ctx, c, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
 		if wanted.matches(ob) {
 			pending++
 		}

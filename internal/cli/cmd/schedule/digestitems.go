@@ -17,6 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
 	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
@@ -33,7 +34,7 @@ func listDigestWork(
 		return work, err
 	}
 	var namespaces []string
-	err = resource.ForEach(ctx, c, &corev1.NamespaceList{}, func(ns *corev1.Namespace) {
+	err = lister.ForEach(ctx, c, &corev1.NamespaceList{}, func(ns *corev1.Namespace) {
 		namespaces = append(namespaces, ns.Name)
 	}, client.MatchingLabelsSelector{Selector: q.NamespaceSelector})
 	if apierrors.IsForbidden(err) {

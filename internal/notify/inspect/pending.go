@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package resource
+package inspect
 
 import (
 	"context"
@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -59,7 +60,7 @@ func (w *PendingOutboxes) Load(ctx context.Context, c client.WithWatch, objects 
 	if len(namespaces) == 1 {
 		options = append(options, client.InNamespace(pendingItems[0].Namespace))
 	}
-	return ForEach(ctx, SelectorFallbackClient{c}, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
+	return lister.ForEach(ctx, lister.SelectorFallbackClient{WithWatch: c}, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
 		ob.Spec.Payload = v1alpha1.Payload{Format: ob.Spec.Payload.Format}
 		w.byName[client.ObjectKeyFromObject(ob)] = ob
 	}, options...)

@@ -1,21 +1,21 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package resource
+package inspect
 
 import (
 	"context"
 	"slices"
 
-	"github.com/spf13/cobra"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
+	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
@@ -32,23 +32,16 @@ type SnapshotLoader struct {
 	warn     func(consequence string, err error)
 }
 
-// LoadNamedSnapshot is like LoadSnapshot for the item named in args.
-func LoadNamedSnapshot(f *cmdutil.Factory, cmd *cobra.Command, args []string) (*SnapshotLoader, error) {
-	item := &v1alpha1.WorkItem{}
-	c, err := Get(cmd.Context(), f, v1alpha1.KindWorkItem, args, item)
-	if err != nil {
-		return nil, err
-	}
-	return LoadSnapshot(cmd.Context(), f, c, item)
-}
-
-// LoadSnapshot loads all objects related to item that the user may read.
-func LoadSnapshot(ctx context.Context, f *cmdutil.Factory, c client.Client, item *v1alpha1.WorkItem) (*SnapshotLoader, error) {
-	loader := &SnapshotLoader{client: c, Snapshot: &snapshot.Snapshot{Item: item}, warn: f.Warn}
+// LoadSnapshot loads all objects related to item that the user may read. warn receives the errors that do not stop the loading,
+// and must ignore a nil error.
+func LoadSnapshot(
+	ctx context.Context, c client.Client, item *v1alpha1.WorkItem, clk clock.PassiveClock, warn func(consequence string, err error),
+) (*SnapshotLoader, error) {
+	loader := &SnapshotLoader{client: c, Snapshot: &snapshot.Snapshot{Item: item}, warn: warn}
 	if err := loader.load(ctx); err != nil {
 		return nil, err
 	}
-	loader.Snapshot.Now = f.Clock.Now()
+	loader.Snapshot.Now = clk.Now()
 	return loader, nil
 }
 
@@ -57,10 +50,10 @@ func (l *SnapshotLoader) load(ctx context.Context) error {
 	ownedByItem := client.MatchingLabels{v1alpha1.LabelWorkItemUID: string(d.Item.UID)}
 	claims := client.MatchingLabels{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue}
 	l.recordError(v1alpha1.KindNotificationOutbox, l.loadOutboxes(ctx, ownedByItem))
-	l.recordError(snapshot.KindLease, ForEach(ctx, l.client, &coordinationv1.LeaseList{}, func(lease *coordinationv1.Lease) {
+	l.recordError(snapshot.KindLease, lister.ForEach(ctx, l.client, &coordinationv1.LeaseList{}, func(lease *coordinationv1.Lease) {
 		d.Leases = append(d.Leases, *lease)
 	}, l.inNamespace(), claims))
-	l.recordError(v1alpha1.KindNotificationProvider, ForEach(ctx, l.client, &v1alpha1.NotificationProviderList{}, func(p *v1alpha1.NotificationProvider) {
+	l.recordError(v1alpha1.KindNotificationProvider, lister.ForEach(ctx, l.client, &v1alpha1.NotificationProviderList{}, func(p *v1alpha1.NotificationProvider) {
 		provider.ApplyDefaults(p)
 		d.Providers = append(d.Providers, *p)
 	}, l.inNamespace()))
@@ -84,7 +77,7 @@ func (l *SnapshotLoader) recordError(kind string, err error) {
 // pending notifications.
 func (l *SnapshotLoader) loadOutboxes(ctx context.Context, ownedByItem client.MatchingLabels) error {
 	d := l.Snapshot
-	if err := ForEach(ctx, l.client, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
+	if err := lister.ForEach(ctx, l.client, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
 		d.Outboxes = append(d.Outboxes, *ob)
 	}, l.inNamespace(), ownedByItem); err != nil {
 		return err
@@ -108,7 +101,7 @@ func (l *SnapshotLoader) loadOutboxes(ctx context.Context, ownedByItem client.Ma
 func (l *SnapshotLoader) loadEvents(ctx context.Context) error {
 	d := l.Snapshot
 	for _, kind := range []string{v1alpha1.KindWorkItem, v1alpha1.KindNotificationOutbox} {
-		err := ForEach(ctx, l.client, &corev1.EventList{}, func(ev *corev1.Event) {
+		err := lister.ForEach(ctx, l.client, &corev1.EventList{}, func(ev *corev1.Event) {
 			about := ev.InvolvedObject
 			if ob := d.Outbox(about.Name); about.UID == d.Item.UID || (ob != nil && ob.UID == about.UID) {
 				d.Events = append(d.Events, *ev)
@@ -123,7 +116,7 @@ func (l *SnapshotLoader) loadEvents(ctx context.Context) error {
 
 // loadOtherOutboxes loads the outboxes of other items, which indicate a provider's load and health.
 func (l *SnapshotLoader) loadOtherOutboxes(ctx context.Context) error {
-	err := ForEach(ctx, l.client, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
+	err := lister.ForEach(ctx, l.client, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
 		if ob.Spec.WorkItemRef.UID != l.Snapshot.Item.UID && !outbox.IsDormant(ob) {
 			ob.Spec.Payload = v1alpha1.Payload{} // Not needed, and up to 20 kB each.
 			l.Snapshot.Others = append(l.Snapshot.Others, *ob)

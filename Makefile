@@ -79,7 +79,7 @@ manifests: ## Generate the CRDs and the RBAC role of each component.
 	$(call role,planner,paths=./controllers/schedule paths=./controllers/source)
 	$(call role,answers,paths=./internal/server/answers)
 	$(call role,callers,paths=./controllers)
-	$(CONTROLLER_GEN) rbac:roleName=workitem-operator-board paths=./internal/cli/cmd/board output:rbac:artifacts:config=config/rbac/board
+	$(CONTROLLER_GEN) rbac:roleName=workitem-operator-board paths=./internal/server/board output:rbac:artifacts:config=config/rbac/board
 	$(CONTROLLER_GEN) rbac:roleName=workitem-operator-sharing paths=./internal/notify/sharing output:rbac:artifacts:config=config/rbac/sharing
 
 .PHONY: dist

@@ -9,9 +9,11 @@
 // # Packages
 //
 //   - cmd/item, cmd/outbox, cmd/provider, cmd/schedule, cmd/source, cmd/export, cmd/process, cmd/board and cmd/version
-//     contain the commands. They do not import each other, except that board imports item and provider imports outbox.
+//     contain the commands. They do not import each other, except that provider imports outbox. The servers that cmd/board
+//     runs are in internal/server/board.
 //   - manifest reads YAML and JSON files, and schema checks objects against the embedded CRDs. cmd/validate uses both.
-//   - resource reads, lists, watches and updates objects.
+//   - resource reads, lists, watches and updates objects. What the board also needs is in internal/kube/lister,
+//     internal/kube/apierror, internal/notify/inspect and internal/view/display.
 //   - printers implements -o and tables.
 //   - cmdutil has the Factory, errors and exit codes, object names, prompts, and common flags.
 //   - term wraps and colors text.

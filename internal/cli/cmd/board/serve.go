@@ -9,8 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"net"
-	"net/http"
 	"os"
 	"path/filepath"
 	"time"
@@ -18,16 +16,12 @@ import (
 	"github.com/KimMachineGun/automemlimit/memlimit"
 	"github.com/go-logr/logr/funcr"
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/clock"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/kube/auth"
 	"github.com/workitem-operator/workitem-operator/internal/memory"
-	"github.com/workitem-operator/workitem-operator/internal/server/answers"
+	"github.com/workitem-operator/workitem-operator/internal/server/board"
 	"github.com/workitem-operator/workitem-operator/internal/server/signin"
 )
 
@@ -103,50 +97,30 @@ func (o *serveOptions) run(ctx context.Context, f *cmdutil.Factory) error {
 		return cmdutil.UsageErrorf("%w", err)
 	}
 	memory.Limit(o.Log, memlimit.FromCgroup)
-	t, err := o.newTeamBoard(ctx, f)
-	if err != nil {
-		return err
-	}
-	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", o.address)
-	if err != nil {
-		return fmt.Errorf("starting the board server: %w", err)
-	}
-	mux := http.NewServeMux()
-	mux.HandleFunc("/healthz", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "ok") })
-	mux.Handle("/", sessions.Protect(t.serveUser))
-	o.Log.Info("Serving the board", "address", listener.Addr().String())
-	return answers.Serve(ctx, listener, mux)
-}
-
-// newTeamBoard returns the board once it has listed the items.
-func (o *serveOptions) newTeamBoard(ctx context.Context, f *cmdutil.Factory) (*teamBoard, error) {
 	f.IsBulk = true // A user's first page can take an access review for each namespace.
 	config, err := f.RESTConfig()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	httpClient, err := rest.HTTPClientFor(config)
 	if err != nil {
-		return nil, fmt.Errorf("connecting to the API server: %w", err)
+		return fmt.Errorf("connecting to the API server: %w", err)
 	}
 	reviewer, err := auth.NewForConfig(config, httpClient)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	c, err := f.Client()
 	if err != nil {
-		return nil, err
+		return err
 	}
-	t := &teamBoard{
-		server: &server{Factory: f, client: c, scope: "Work items", allNamespaces: true}, log: o.Log, exporting: make(chan struct{}, 1),
-		limiters: cache.NewExpiringWithClock(f.Clock),
-		access:   &authorizer{reviewer: reviewer, cache: cache.NewExpiringWithClock(f.Clock)},
-		pages: answers.NewUserPages(answers.Options{
-			Reader: c, Writer: c, ClusterName: o.clusterName, Clock: clock.RealClock{}, Log: o.Log,
-		}, o.SessionKey),
-	}
-	if o.clusterName != "" {
-		t.scope += " in " + o.clusterName
-	}
-	return t, t.startMirrors(ctx, &client.ListOptions{LabelSelector: labels.Everything()})
+	return board.ServeTeam(ctx, board.TeamOptions{
+		Options:     newOptions(f, c),
+		Address:     o.address,
+		ClusterName: o.clusterName,
+		Sessions:    sessions,
+		SessionKey:  o.SessionKey,
+		Reviewer:    reviewer,
+		Log:         o.Log,
+	})
 }

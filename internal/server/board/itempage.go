@@ -16,7 +16,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
 	"github.com/workitem-operator/workitem-operator/internal/notify/inspect"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -97,7 +96,7 @@ func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, ui.
 			Message: ui.Sentence{Before: key.String() + " does not exist. It may have been deleted."}, BoardURL: overviewLink,
 		}
 	case entry.readTime.IsZero():
-		message, _ := apierror.Describe(entry.err, b.APIServer())
+		message, _ := apierror.Describe(entry.err, b.APIServer)
 		return http.StatusBadGateway, ui.LiveNotice{
 			Title:   "Cannot load this work item",
 			Message: ui.Sentence{Before: apiutil.Capitalize(message) + "."}, BoardURL: overviewLink,
@@ -114,7 +113,7 @@ func (b *server) isStale(entry *itemPage, key client.ObjectKey) bool {
 		return b.Clock.Since(entry.attemptTime) >= pendingRefreshInterval
 	}
 	age := b.Clock.Since(entry.readTime)
-	cached := resource.Lookup[*v1alpha1.WorkItem](b.items, key)
+	cached := lookup[*v1alpha1.WorkItem](b.items, key)
 	changed := cached == nil || cached.ResourceVersion != entry.resourceVersion
 	isPendingDue := entry.hasPending && age >= pendingRefreshInterval
 	isChangeDue := changed && age >= minRefreshInterval
@@ -124,10 +123,10 @@ func (b *server) isStale(entry *itemPage, key client.ObjectKey) bool {
 // refreshItem reads an item and rebuilds its page.
 func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.ObjectKey) error {
 	item := &v1alpha1.WorkItem{}
-	if err := b.client.Get(ctx, key, item); err != nil {
+	if err := b.Client.Get(ctx, key, item); err != nil {
 		return err
 	}
-	loader, err := inspect.LoadSnapshot(ctx, b.client, item, b.Clock, b.Warn)
+	loader, err := inspect.LoadSnapshot(ctx, b.Client, item, b.Clock, b.Warn)
 	if err != nil {
 		return err
 	}

@@ -17,7 +17,7 @@ import (
 // describeStaleness reports when the data on a page was last current, and why it cannot be refreshed.
 func (b *server) describeStaleness(since time.Time, cause error) string {
 	at := &metav1.Time{Time: since}
-	message, _ := apierror.Describe(cause, b.APIServer())
+	message, _ := apierror.Describe(cause, b.APIServer)
 	return "This page is out of date. It was last updated at " + since.UTC().Format(time.RFC3339) + ", " +
 		display.RelativeTime(at, b.Clock.Now()) + ". " + apiutil.Capitalize(message) + "."
 }

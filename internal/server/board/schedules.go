@@ -14,7 +14,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
@@ -62,7 +61,7 @@ func (b *server) addScheduledWork(inv *inventory) {
 
 func (b *server) addForecast(inv *inventory, f *forecast) {
 	labelOf := func(name string) string {
-		if item := resource.Lookup[*v1alpha1.WorkItem](b.items, client.ObjectKey{Namespace: f.schedule.Namespace, Name: name}); item != nil {
+		if item := lookup[*v1alpha1.WorkItem](b.items, client.ObjectKey{Namespace: f.schedule.Namespace, Name: name}); item != nil {
 			return item.Labels[v1alpha1.LabelSchedule]
 		}
 		return ""

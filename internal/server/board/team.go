@@ -5,6 +5,8 @@ package board
 
 import (
 	"context"
+	"fmt"
+	"net"
 	"net/http"
 	"slices"
 	"strings"
@@ -12,11 +14,13 @@ import (
 
 	"github.com/go-logr/logr"
 	"golang.org/x/time/rate"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/kube/auth"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
@@ -25,6 +29,51 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
+
+// TeamOptions configures the team board.
+type TeamOptions struct {
+	Options
+	// Address is the address to listen on.
+	Address string
+	// ClusterName is shown on the pages. It may be empty.
+	ClusterName string
+	// Sessions signs users in.
+	Sessions *signin.Server
+	// SessionKey is the secret that all replicas share.
+	SessionKey []byte
+	// Reviewer checks the permissions of users.
+	Reviewer *auth.Reviewer
+	Log      logr.Logger
+}
+
+// ServeTeam lists the items of all namespaces, and then serves the team board until ctx is done.
+func ServeTeam(ctx context.Context, o TeamOptions) error {
+	t := &teamBoard{
+		server: &server{Options: o.Options, scope: "Work items", allNamespaces: true},
+		access: &authorizer{reviewer: o.Reviewer, cache: cache.NewExpiringWithClock(o.Clock)},
+		pages: answers.NewUserPages(answers.Options{
+			Reader: o.Client, Writer: o.Client, ClusterName: o.ClusterName, Clock: clock.RealClock{}, Log: o.Log,
+		}, o.SessionKey),
+		log:       o.Log,
+		exporting: make(chan struct{}, 1),
+		limiters:  cache.NewExpiringWithClock(o.Clock),
+	}
+	if o.ClusterName != "" {
+		t.scope += " in " + o.ClusterName
+	}
+	if err := t.startMirrors(ctx, &client.ListOptions{LabelSelector: labels.Everything()}); err != nil {
+		return err
+	}
+	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", o.Address)
+	if err != nil {
+		return fmt.Errorf("starting the board server: %w", err)
+	}
+	mux := http.NewServeMux()
+	mux.HandleFunc("/healthz", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "ok") })
+	mux.Handle("/", o.Sessions.Protect(t.serveUser))
+	o.Log.Info("Serving the board", "address", listener.Addr().String())
+	return answers.Serve(ctx, listener, mux)
+}
 
 // teamBoard is the board for signed-in users. It reads and writes with its own permissions, and checks the user's first.
 type teamBoard struct {
@@ -167,7 +216,7 @@ func (t *teamBoard) serveUserItem(w http.ResponseWriter, req *http.Request, user
 	if err != nil {
 		return 0, nil, err
 	}
-	item := resource.Lookup[*v1alpha1.WorkItem](t.items, key)
+	item := lookup[*v1alpha1.WorkItem](t.items, key)
 	if item == nil || !readable[key.Namespace] {
 		return http.StatusNotFound, ui.Notice{
 			Title: "Work item not found", Message: ui.Sentence{Before: "This work item does not exist, or your roles do not let you see it."},

@@ -6,7 +6,6 @@ package board_test
 import (
 	"context"
 	"errors"
-	"io"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -17,15 +16,13 @@ import (
 
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/watch"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
-	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/board"
-	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/server/board"
 )
 
 // newBoard returns a board for the namespace ops.
@@ -36,9 +33,8 @@ func newBoard(t *testing.T, funcs interceptor.Funcs, objects ...client.Object) *
 
 func openBoard(tb testing.TB, c client.WithWatch, selector labels.Selector) *board.Server {
 	tb.Helper()
-	f := cmdutil.NewFactory(genericiooptions.IOStreams{In: strings.NewReader(""), Out: io.Discard, ErrOut: io.Discard})
-	f.Clock = clocktesting.NewFakeClock(clitest.Now)
-	b, err := board.Open(tb.Context(), f, c, selector)
+	o := board.Options{Client: c, Clock: clocktesting.NewFakeClock(clitest.Now), Warn: func(string, error) {}}
+	b, err := board.Open(tb.Context(), o, selector)
 	if err != nil {
 		tb.Fatal(err)
 	}

@@ -15,7 +15,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
@@ -115,9 +114,9 @@ func (b *server) buildRow(ctx context.Context, entry itemquery.Entry, now time.T
 	findOutbox := func(string) *v1alpha1.NotificationOutbox { return nil }
 	if b.outboxes != nil {
 		findOutbox = func(name string) *v1alpha1.NotificationOutbox {
-			return resource.Lookup[*v1alpha1.NotificationOutbox](b.outboxes, client.ObjectKey{Namespace: item.Namespace, Name: name})
+			return lookup[*v1alpha1.NotificationOutbox](b.outboxes, client.ObjectKey{Namespace: item.Namespace, Name: name})
 		}
-		b.Warn("the next reminder may ignore quiet hours", b.forecaster.Load(ctx, b.client, item, findOutbox, now))
+		b.Warn("the next reminder may ignore quiet hours", b.forecaster.Load(ctx, b.Client, item, findOutbox, now))
 	}
 	if next := b.forecaster.Next(item, now); display.TransitionLabels[next.Transition] != "" {
 		out.Next = "Next " + display.TransitionLabels[next.Transition] + " " + display.RelativeTime(&metav1.Time{Time: next.At}, now)

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package resource
+package board
 
 import (
 	"context"
@@ -20,9 +20,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
 )
 
-// Mirror is an informer cache that tracks whether it is stale. One watch serves any number of readers, which must not
+// mirror is an informer cache that tracks whether it is stale. One watch serves any number of readers, which must not
 // modify the objects.
-type Mirror struct {
+type mirror struct {
 	*cache.ListWatch
 
 	informer cache.SharedIndexInformer
@@ -36,10 +36,10 @@ type Mirror struct {
 	cause error
 }
 
-// NewMirror returns a Mirror of the objects that c selects. Managed fields are not cached, and trim removes other
+// newMirror returns a mirror of the objects that c selects. Managed fields are not cached, and trim removes other
 // unneeded fields.
-func NewMirror[T client.Object](c *lister.ListWatcher, example T, clk clock.PassiveClock, trim func(T)) *Mirror {
-	m := &Mirror{clock: clk, firstList: make(chan error, 1)}
+func newMirror[T client.Object](c *lister.ListWatcher, example T, clk clock.PassiveClock, trim func(T)) *mirror {
+	m := &mirror{clock: clk, firstList: make(chan error, 1)}
 	var once sync.Once
 	m.ListWatch = &cache.ListWatch{
 		ListWithContextFunc: func(ctx context.Context, raw metav1.ListOptions) (runtime.Object, error) {
@@ -75,7 +75,7 @@ func NewMirror[T client.Object](c *lister.ListWatcher, example T, clk clock.Pass
 
 // Start runs the mirror until ctx ends. It returns once the mirror is filled or the first list has
 // failed, in which case the mirror keeps retrying.
-func (m *Mirror) Start(ctx context.Context) error {
+func (m *mirror) Start(ctx context.Context) error {
 	go m.informer.RunWithContext(klog.NewContext(ctx, logr.Discard()))
 	select {
 	case err := <-m.firstList:
@@ -89,10 +89,10 @@ func (m *Mirror) Start(ctx context.Context) error {
 }
 
 // IsWatchListSemanticsUnSupported disables streaming lists: the informer does a paginated list and then watches.
-func (*Mirror) IsWatchListSemanticsUnSupported() bool { return true }
+func (*mirror) IsWatchListSemanticsUnSupported() bool { return true }
 
 // recordResult records whether a request to the API server succeeded.
-func (m *Mirror) recordResult(err error) {
+func (m *mirror) recordResult(err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.cause = err
@@ -104,17 +104,17 @@ func (m *Mirror) recordResult(err error) {
 }
 
 // StaleSince returns since when and why the mirror is out of date. The time is zero if it is current.
-func (m *Mirror) StaleSince() (since time.Time, cause error) {
+func (m *mirror) StaleSince() (since time.Time, cause error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.since, m.cause
 }
 
 // Objects returns all cached objects.
-func (m *Mirror) Objects() []any { return m.informer.GetStore().List() }
+func (m *mirror) Objects() []any { return m.informer.GetStore().List() }
 
-// Lookup returns a cached object, or nil if there is none.
-func Lookup[T client.Object](m *Mirror, key client.ObjectKey) (obj T) {
+// lookup returns a cached object, or nil if there is none.
+func lookup[T client.Object](m *mirror, key client.ObjectKey) (obj T) {
 	if found, ok, err := m.informer.GetStore().GetByKey(key.String()); ok && err == nil {
 		obj, _ = found.(T)
 	}

@@ -76,7 +76,7 @@ func (t *teamBoard) export(ctx context.Context, d download, inv *inventory, v *v
 		namespaces = map[string]bool{"": true}
 	}
 	for namespace := range namespaces {
-		if err := lister.ForEach(ctx, t.client, &v1alpha1.WorkItemList{}, r.AddItem, client.InNamespace(namespace)); err != nil {
+		if err := lister.ForEach(ctx, t.Client, &v1alpha1.WorkItemList{}, r.AddItem, client.InNamespace(namespace)); err != nil {
 			return nil, err
 		}
 	}

@@ -57,7 +57,7 @@ func (b *server) describeMirrors() string {
 		return ""
 	}
 	if _, cause := b.outboxes.StaleSince(); cause != nil {
-		message, _ := apierror.Describe(cause, b.APIServer())
+		message, _ := apierror.Describe(cause, b.APIServer)
 		return apiutil.Capitalize(inspect.IncompleteStatusWarning) + ": " + message + "."
 	}
 	return ""
@@ -116,7 +116,7 @@ func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 		return nil
 	}
 	if _, cause := b.schedules.StaleSince(); cause != nil {
-		message, _ := apierror.Describe(cause, b.APIServer())
+		message, _ := apierror.Describe(cause, b.APIServer)
 		notes = append(notes, ui.Note{ID: "unread", Text: "The upcoming work of schedules may be missing: " + message + "."})
 	}
 	if inv.count(isScheduled) == 0 {

@@ -27,7 +27,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
-	"github.com/workitem-operator/workitem-operator/internal/cli/cmd/board"
+	"github.com/workitem-operator/workitem-operator/internal/server/board"
 	"github.com/workitem-operator/workitem-operator/test/util/browser"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )

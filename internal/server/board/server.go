@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"context"
+	"sync"
+
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
+	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
+	"github.com/workitem-operator/workitem-operator/internal/notify/inspect"
+)
+
+// Options are the dependencies of both boards.
+type Options struct {
+	Client client.WithWatch
+	Clock  clock.Clock
+	// APIServer names the cluster in the errors that the pages show.
+	APIServer apierror.Server
+	// Warn reports an error that does not stop the board, and its consequence. It must ignore a nil error.
+	Warn func(consequence string, err error)
+}
+
+// server is the HTTP handler of the board.
+type server struct {
+	Options
+
+	// scope describes which items are shown, for the page heading.
+	scope         string
+	allNamespaces bool
+	// token is part of every URL. It prevents other users of this machine from reading the pages.
+	token string
+	// selector is the label selector, which also applies to the items that schedules will create.
+	selector labels.Selector
+	// outboxes is nil on the team board, which reads neither outboxes nor providers.
+	items, outboxes, schedules *mirror
+
+	mu         sync.Mutex
+	itemPages  map[client.ObjectKey]*itemPage
+	inventory  *inventory
+	forecasts  map[client.ObjectKey]*forecast
+	forecaster inspect.Forecaster
+}
+
+// startMirrors starts caching the items and the schedules. Only failing to list the items
+// is an error.
+func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) error {
+	items := &lister.ListWatcher{Client: b.Client, List: &v1alpha1.WorkItemList{}, Options: options}
+	b.items = newMirror(items, &v1alpha1.WorkItem{}, b.Clock, func(item *v1alpha1.WorkItem) {
+		item.Status.History = nil // An item's page reads the whole item.
+	})
+	b.selector = options.LabelSelector
+	schedules := &lister.ListWatcher{
+		Client: b.Client, List: &v1alpha1.WorkItemScheduleList{}, Options: &client.ListOptions{Namespace: options.Namespace},
+	}
+	b.schedules = newMirror(schedules, &v1alpha1.WorkItemSchedule{}, b.Clock, func(*v1alpha1.WorkItemSchedule) {})
+	if err := b.items.Start(ctx); err != nil {
+		return err
+	}
+	_ = b.schedules.Start(ctx) // The page reports the error for as long as it lasts.
+	return ctx.Err()
+}

@@ -14,6 +14,7 @@ import (
 	"golang.org/x/sync/errgroup"
 	authenticationv1 "k8s.io/api/authentication/v1"
 	authorizationv1 "k8s.io/api/authorization/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -23,7 +24,8 @@ import (
 )
 
 const (
-	itemsResource, schedulesResource = "workitems", "workitemschedules"
+	itemsResource     = "workitems"
+	schedulesResource = "workitemschedules"
 	// accessTTL is how long a user can still read after losing a role. Permissions to write are never cached.
 	accessTTL = 30 * time.Second
 	// maxConcurrentReviews is the limit for one page.
@@ -38,17 +40,18 @@ type authorizer struct {
 }
 
 type listKey struct {
+	// user is a hash of the name and the groups.
 	user                [sha256.Size]byte
 	resource, namespace string
 }
 
 // isAllowed reviews one request. An empty namespace in key means all namespaces.
 func (a *authorizer) isAllowed(ctx context.Context, user *signin.User, verb, resource string, key client.ObjectKey) (bool, error) {
-	err := a.reviewer.Authorize(ctx, authenticationv1.UserInfo{Username: user.Name, Groups: user.Groups}, auth.Attributes{
-		Resource: &authorizationv1.ResourceAttributes{
-			Group: v1alpha1.GroupVersion.Group, Resource: resource, Verb: verb, Namespace: key.Namespace, Name: key.Name,
-		},
-	})
+	subject := authenticationv1.UserInfo{Username: user.Name, Groups: user.Groups}
+	request := &authorizationv1.ResourceAttributes{
+		Group: v1alpha1.GroupVersion.Group, Resource: resource, Verb: verb, Namespace: key.Namespace, Name: key.Name,
+	}
+	err := a.reviewer.Authorize(ctx, subject, auth.Attributes{Resource: request})
 	if errors.Is(err, auth.ErrForbidden) {
 		return false, nil
 	}
@@ -56,10 +59,12 @@ func (a *authorizer) isAllowed(ctx context.Context, user *signin.User, verb, res
 }
 
 // filterNamespaces returns the set of the given namespaces in which a user may list a resource.
-func (a *authorizer) filterNamespaces(ctx context.Context, user *signin.User, resource string, namespaces map[string]bool) (map[string]bool, error) {
+func (a *authorizer) filterNamespaces(
+	ctx context.Context, user *signin.User, resource string, namespaces map[string]bool,
+) (map[string]bool, error) {
 	identity := sha256.Sum256(fmt.Appendf(nil, "%q%q", user.Name, user.Groups))
 	canList := func(ctx context.Context, namespace string) (bool, error) {
-		key := listKey{identity, resource, namespace}
+		key := listKey{user: identity, resource: resource, namespace: namespace}
 		if cached, ok := a.cache.Get(key); ok {
 			return cached == true, nil
 		}
@@ -69,11 +74,15 @@ func (a *authorizer) filterNamespaces(ctx context.Context, user *signin.User, re
 		}
 		return isAllowed, err
 	}
-	if canListAll, err := canList(ctx, ""); err != nil {
+
+	canListAll, err := canList(ctx, metav1.NamespaceAll)
+	if err != nil {
 		return nil, err
-	} else if canListAll {
+	}
+	if canListAll {
 		return namespaces, nil
 	}
+
 	var mu sync.Mutex
 	allowed := map[string]bool{}
 	group, ctx := errgroup.WithContext(ctx)
@@ -89,5 +98,6 @@ func (a *authorizer) filterNamespaces(ctx context.Context, user *signin.User, re
 			return err
 		})
 	}
-	return allowed, group.Wait()
+	err = group.Wait()
+	return allowed, err
 }

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -32,6 +33,9 @@ type download struct {
 // exportTimeout leaves time to send a page about the failure.
 const exportTimeout = 20 * time.Second
 
+// maxListsByNamespace is the most namespaces that an export lists one by one. For more, it lists the whole cluster.
+const maxListsByNamespace = 10
+
 const calendarPath = "calendar.ics"
 
 var downloads = []download{
@@ -40,8 +44,19 @@ var downloads = []download{
 	{calendarPath, "calendar", "text/calendar", (*report.Report).WriteCalendar},
 }
 
+func findDownload(path string) (download, bool) {
+	for _, d := range downloads {
+		if d.path == path {
+			return d, true
+		}
+	}
+	return download{}, false
+}
+
 // sendDownload lists the items again, because the cache omits their histories. It sends nothing if it fails.
-func (t *teamBoard) sendDownload(ctx context.Context, w http.ResponseWriter, d download, inv *inventory, v *viewer, view *view) error {
+func (t *teamBoard) sendDownload(
+	ctx context.Context, w http.ResponseWriter, d download, inv *inventory, v *viewer, view *view,
+) error {
 	content, err := t.export(ctx, d, inv, v, view)
 	if err != nil {
 		return err
@@ -54,6 +69,7 @@ func (t *teamBoard) sendDownload(ctx context.Context, w http.ResponseWriter, d d
 	return nil
 }
 
+// export returns the content of a download. It waits until no other export is running.
 func (t *teamBoard) export(ctx context.Context, d download, inv *inventory, v *viewer, view *view) (*bytes.Buffer, error) {
 	ctx, stop := context.WithTimeout(ctx, exportTimeout)
 	defer stop()
@@ -64,16 +80,18 @@ func (t *teamBoard) export(ctx context.Context, d download, inv *inventory, v *v
 		return nil, ctx.Err()
 	}
 	r := report.New(report.Options{
-		Now: inv.now, TimeZone: report.FindZoneName(inv.now), Selector: labels.Everything(), Scope: describeSelection(v, view),
+		Now:      inv.now,
+		TimeZone: report.FindZoneName(inv.now),
+		Selector: labels.Everything(),
+		Scope:    describeSelection(v, view),
 		Filter: func(item *v1alpha1.WorkItem) bool {
 			entry := itemquery.NewEntry(item, inv.now)
 			return v.isListed(entry) && view.query.IsMatch(entry)
 		},
 	})
-	const maxListsByNamespace = 10
 	namespaces := v.items
 	if len(namespaces) > maxListsByNamespace {
-		namespaces = map[string]bool{"": true}
+		namespaces = map[string]bool{metav1.NamespaceAll: true} // The filter drops what the user may not see.
 	}
 	for namespace := range namespaces {
 		if err := lister.ForEach(ctx, t.Client, &v1alpha1.WorkItemList{}, r.AddItem, client.InNamespace(namespace)); err != nil {
@@ -85,17 +103,22 @@ func (t *teamBoard) export(ctx context.Context, d download, inv *inventory, v *v
 	}
 	for _, f := range inv.schedules {
 		r.CheckRetention(f.schedule)
-		if d.path == calendarPath && r.AddSchedule(f.schedule) != nil {
+		if d.path != calendarPath {
+			continue
+		}
+		if err := r.AddSchedule(f.schedule); err != nil {
 			r.MarkUpcomingIncomplete()
 		}
 	}
 	var content bytes.Buffer
-	return &content, d.write(r, &content)
+	err := d.write(r, &content)
+	return &content, err
 }
 
 // describeSelection names the filters of a download, so that its reader knows what it omits.
 func describeSelection(v *viewer, view *view) string {
-	parts := []string{"items visible to " + v.Name, "status " + cmp.Or(view.params.Get(itemquery.ParamPhase), "unfinished")}
+	status := cmp.Or(view.params.Get(itemquery.ParamPhase), "unfinished")
+	parts := []string{"items visible to " + v.Name, "status " + status}
 	if v.isMineOnly {
 		parts = append(parts, "assigned to that user")
 	}

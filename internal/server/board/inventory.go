@@ -39,7 +39,8 @@ func (b *server) loadInventory() *inventory {
 		}
 	}
 	b.addScheduledWork(inv)
-	slices.SortFunc(inv.entries, (&itemquery.Query{}).Compare)
+	byUrgency := &itemquery.Query{} // The default order of a query.
+	slices.SortFunc(inv.entries, byUrgency.Compare)
 	b.inventory = inv
 	return inv
 }
@@ -47,7 +48,10 @@ func (b *server) loadInventory() *inventory {
 // filter returns the part of the inventory that a viewer gets. isListed selects the entries, and isScheduleListed the schedules.
 func (inv *inventory) filter(isListed func(itemquery.Entry) bool, isScheduleListed func(*forecast) bool) *inventory {
 	return &inventory{
-		now: inv.now, entries: keep(inv.entries, isListed), later: keep(inv.later, isListed), schedules: keep(inv.schedules, isScheduleListed),
+		now:       inv.now,
+		entries:   keep(inv.entries, isListed),
+		later:     keep(inv.later, isListed),
+		schedules: keep(inv.schedules, isScheduleListed),
 	}
 }
 

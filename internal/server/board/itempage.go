@@ -30,9 +30,11 @@ import (
 // itemPage is the cached page of one item.
 type itemPage struct {
 	mu sync.Mutex
-	// readTime is the time of the last successful read. attemptTime is the time of the last attempt, and err its error.
-	readTime, attemptTime time.Time
-	err                   error
+	// attemptTime is the time of the last attempt to read the item, and err its error.
+	attemptTime time.Time
+	err         error
+	// readTime is the time of the last successful read, or zero if none has succeeded.
+	readTime time.Time
 	// resourceVersion is the version of the item at readTime.
 	resourceVersion string
 	page            ui.Delivery
@@ -43,9 +45,10 @@ type itemPage struct {
 const (
 	// minRefreshInterval is the minimum time for which a page is cached.
 	minRefreshInterval = time.Second
-	// An unchanged item is re-read every pendingRefreshInterval while it has a pending notification, and every
-	// idleRefreshInterval otherwise.
-	pendingRefreshInterval, idleRefreshInterval = 3 * time.Second, 30 * time.Second
+	// pendingRefreshInterval is how often an unchanged item is re-read while it has a pending notification or the read fails.
+	pendingRefreshInterval = 3 * time.Second
+	// idleRefreshInterval is how often any other unchanged item is re-read.
+	idleRefreshInterval = 30 * time.Second
 	// readTimeout limits the time for loading one item and its related objects.
 	readTimeout = 10 * time.Second
 )
@@ -53,26 +56,9 @@ const (
 // overviewLink is the relative link from an item page to the overview.
 const overviewLink = "../../"
 
-// serveItem returns the page of one item and refreshes it if it is stale. It also evicts cached pages that were not
-// refreshed in the last minute.
+// serveItem returns the page of one item and refreshes it if it is stale.
 func (b *server) serveItem(ctx context.Context, key client.ObjectKey) (int, ui.Page) {
-	b.mu.Lock()
-	now := b.Clock.Now()
-	for other, entry := range b.itemPages {
-		if entry.mu.TryLock() { // A locked entry is in use.
-			if now.Sub(entry.attemptTime) > time.Minute {
-				delete(b.itemPages, other)
-			}
-			entry.mu.Unlock()
-		}
-	}
-	entry := b.itemPages[key]
-	if entry == nil {
-		entry = &itemPage{}
-		b.itemPages[key] = entry
-	}
-	b.mu.Unlock()
-
+	entry := b.ensureItemPage(key)
 	entry.mu.Lock()
 	defer entry.mu.Unlock()
 	if b.isStale(entry, key) {
@@ -85,6 +71,29 @@ func (b *server) serveItem(ctx context.Context, key client.ObjectKey) (int, ui.P
 	return b.cachedResponse(entry, key)
 }
 
+// ensureItemPage returns the cache entry of an item, which may be new. It also evicts the entries that were not refreshed in the
+// last minute.
+func (b *server) ensureItemPage(key client.ObjectKey) *itemPage {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	now := b.Clock.Now()
+	for other, entry := range b.itemPages {
+		if !entry.mu.TryLock() {
+			continue // Another request is using the entry.
+		}
+		if now.Sub(entry.attemptTime) > time.Minute {
+			delete(b.itemPages, other)
+		}
+		entry.mu.Unlock()
+	}
+	entry := b.itemPages[key]
+	if entry == nil {
+		entry = &itemPage{}
+		b.itemPages[key] = entry
+	}
+	return entry
+}
+
 // cachedResponse returns the last page that was read for an item, or an error page.
 func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, ui.Page) {
 	switch {
@@ -92,14 +101,16 @@ func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, ui.
 		return http.StatusOK, entry.page
 	case apierrors.IsNotFound(entry.err):
 		return http.StatusNotFound, ui.LiveNotice{
-			Title:   "Work item not found",
-			Message: ui.Sentence{Before: key.String() + " does not exist. It may have been deleted."}, BoardURL: overviewLink,
+			Title:    "Work item not found",
+			Message:  ui.Sentence{Before: key.String() + " does not exist. It may have been deleted."},
+			BoardURL: overviewLink,
 		}
 	case entry.readTime.IsZero():
 		message, _ := apierror.Describe(entry.err, b.APIServer)
 		return http.StatusBadGateway, ui.LiveNotice{
-			Title:   "Cannot load this work item",
-			Message: ui.Sentence{Before: apiutil.Capitalize(message) + "."}, BoardURL: overviewLink,
+			Title:    "Cannot load this work item",
+			Message:  ui.Sentence{Before: apiutil.Capitalize(message) + "."},
+			BoardURL: overviewLink,
 		}
 	}
 	stale := entry.page
@@ -113,11 +124,14 @@ func (b *server) isStale(entry *itemPage, key client.ObjectKey) bool {
 		return b.Clock.Since(entry.attemptTime) >= pendingRefreshInterval
 	}
 	age := b.Clock.Since(entry.readTime)
-	cached := lookup[*v1alpha1.WorkItem](b.items, key)
-	changed := cached == nil || cached.ResourceVersion != entry.resourceVersion
-	isPendingDue := entry.hasPending && age >= pendingRefreshInterval
-	isChangeDue := changed && age >= minRefreshInterval
-	return age >= idleRefreshInterval || isPendingDue || isChangeDue
+	mirrored := lookup[*v1alpha1.WorkItem](b.items, key)
+	if mirrored == nil || mirrored.ResourceVersion != entry.resourceVersion {
+		return age >= minRefreshInterval // The item has changed, or the mirror does not have it.
+	}
+	if entry.hasPending {
+		return age >= pendingRefreshInterval // A delivery attempt can change the outbox without changing the item.
+	}
+	return age >= idleRefreshInterval
 }
 
 // refreshItem reads an item and rebuilds its page.
@@ -130,28 +144,39 @@ func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.Ob
 	if err != nil {
 		return err
 	}
-	entry.readTime, entry.resourceVersion = b.Clock.Now(), item.ResourceVersion
-	entry.hasPending = slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return intent.IsPending(in.Phase) })
+	entry.readTime = b.Clock.Now()
+	entry.resourceVersion = item.ResourceVersion
+	entry.hasPending = slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
+		return intent.IsPending(in.Phase)
+	})
+
 	explanation := loader.Explain(ctx)
 	p := ui.Delivery{
-		BoardURL: overviewLink, State: cmp.Or(describeState(item, item.Status.Phase, b.Clock.Now()), "Not reconciled yet"),
-		IsOverdue: item.Status.Phase == v1alpha1.PhaseOverdue,
-		Title:     item.Spec.Title, Name: key.String(), Facts: b.buildFacts(item), Advice: *diagram.NewAdvice(&explanation.Findings[0]),
+		BoardURL:    overviewLink,
+		State:       cmp.Or(describeState(item, item.Status.Phase, b.Clock.Now()), "Not reconciled yet"),
+		IsOverdue:   item.Status.Phase == v1alpha1.PhaseOverdue,
+		Title:       item.Spec.Title,
+		Name:        key.String(),
+		Facts:       b.buildFacts(item),
+		Advice:      *diagram.NewAdvice(&explanation.Findings[0]), // The first finding is about the item itself.
+		Description: item.Spec.Description,
+		History:     buildHistory(item, b.Clock.Now()),
 	}
-	p.Description, p.History = item.Spec.Description, buildHistory(item, b.Clock.Now())
 	for _, link := range item.Spec.Links {
 		p.Links = append(p.Links, ui.Link{Title: cmp.Or(strings.TrimSpace(link.Title), link.URL), URL: link.URL})
 	}
 	if at := item.DueAt(); !at.IsZero() {
-		p.Due, p.RelativeDue = at.Local(), display.RelativeTime(at, b.Clock.Now())
+		p.Due = at.Local()
+		p.RelativeDue = display.RelativeTime(at, b.Clock.Now())
 	}
 	for _, unread := range loader.Snapshot.Unread {
 		p.ReadErrors = append(p.ReadErrors, "Could not read "+unread.Kind+" objects. "+apiutil.Capitalize(unread.Cause)+".")
 	}
 	var omitted int
-	if p.Steps, p.Processes, omitted = diagram.Build(loader.Snapshot, &explanation); omitted > 0 {
-		p.Omitted = apiutil.Pluralize(omitted, "earlier transition is", "earlier transitions are") + ` not shown. Run "kubectl workitem ` +
-			`timeline" to see the full history.`
+	p.Steps, p.Processes, omitted = diagram.Build(loader.Snapshot, &explanation)
+	if omitted > 0 {
+		p.Omitted = apiutil.Pluralize(omitted, "earlier transition is", "earlier transitions are") +
+			` not shown. Run "kubectl workitem timeline" to see the full history.`
 	}
 	entry.page = p
 	return nil
@@ -181,7 +206,9 @@ func buildHistory(item *v1alpha1.WorkItem, now time.Time) ui.History {
 	for i := range h.Deliveries {
 		d := &h.Deliveries[i]
 		out.Records = append(out.Records, ui.Record{
-			At: apiutil.TimeOf(d.Time).Local(), Summary: report.NewNotification(d).Summarize(), Due: apiutil.TimeOf(d.DueTime).Local(),
+			At:      apiutil.TimeOf(d.Time).Local(),
+			Summary: report.NewNotification(d).Summarize(),
+			Due:     apiutil.TimeOf(d.DueTime).Local(),
 		})
 	}
 	for i := range h.Actions {
@@ -189,7 +216,10 @@ func buildHistory(item *v1alpha1.WorkItem, now time.Time) ui.History {
 		action := report.NewAction(a)
 		summary := action.Summarize(func(at time.Time) string { return at.Format(time.RFC3339) })
 		out.Records = append(out.Records, ui.Record{
-			At: apiutil.TimeOf(history.TimeOf(a)).Local(), Summary: summary, Note: action.Note, Due: apiutil.TimeOf(a.DueTime).Local(),
+			At:      apiutil.TimeOf(history.TimeOf(a)).Local(),
+			Summary: summary,
+			Note:    action.Note,
+			Due:     apiutil.TimeOf(a.DueTime).Local(),
 		})
 	}
 	slices.SortStableFunc(out.Records, func(a, b ui.Record) int { return a.At.Compare(b.At) })

@@ -54,7 +54,8 @@ func ServeLocal(ctx context.Context, o LocalOptions) error {
 	}
 	b.startOutboxMirror(ctx, o.Namespace)
 
-	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp4", net.JoinHostPort("127.0.0.1", strconv.Itoa(int(o.Port))))
+	address := net.JoinHostPort("127.0.0.1", strconv.Itoa(int(o.Port)))
+	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp4", address)
 	if err != nil {
 		return fmt.Errorf("starting the board server: %w", err)
 	}
@@ -76,7 +77,7 @@ func (b *server) startOutboxMirror(ctx context.Context, namespace string) {
 		Options: &client.ListOptions{Namespace: namespace, FieldSelector: inspect.UnfinishedOutboxes},
 	}
 	b.outboxes = newMirror(outboxes, &v1alpha1.NotificationOutbox{}, b.Clock, func(ob *v1alpha1.NotificationOutbox) {
-		ob.Spec.Payload = v1alpha1.Payload{Format: ob.Spec.Payload.Format}
+		ob.Spec.Payload = v1alpha1.Payload{Format: ob.Spec.Payload.Format} // A payload can be 20 kB.
 	})
 	b.Warn(inspect.IncompleteStatusWarning, b.outboxes.Start(ctx))
 }
@@ -95,22 +96,29 @@ func (b *server) route(req *http.Request) (int, ui.Page) {
 		}
 	}
 	if req.Method != http.MethodGet && req.Method != http.MethodHead {
-		return http.StatusMethodNotAllowed, ui.Notice{Title: "Method not allowed", Message: ui.Sentence{Before: "The board is read-only."}}
+		return http.StatusMethodNotAllowed, ui.Notice{
+			Title:   "Method not allowed",
+			Message: ui.Sentence{Before: "The board is read-only."},
+		}
 	}
 	token, path, _ := strings.Cut(strings.TrimPrefix(req.URL.Path, "/"), "/")
 	if subtle.ConstantTimeCompare([]byte(token), []byte(b.token)) != 1 {
 		return http.StatusNotFound, ui.Notice{
-			Title: "Page not found", Message: ui.Sentence{Before: "The board's URL changes each time the command starts."},
-			Advice: `Use the full URL that "kubectl workitem board" printed most recently.`,
+			Title:   "Page not found",
+			Message: ui.Sentence{Before: "The board's URL changes each time the command starts."},
+			Advice:  `Use the full URL that "kubectl workitem board" printed most recently.`,
 		}
 	}
 	if path == listPath || path == monthsPath {
 		return b.serveOverview(req.Context(), b.loadInventory(), path, req.URL.RawQuery)
 	}
-	if parts := strings.Split(path, "/"); len(parts) == 3 && parts[0] == "items" {
-		return b.serveItem(req.Context(), client.ObjectKey{Namespace: parts[1], Name: parts[2]})
+	if key, ok := parseItemPath(path); ok {
+		return b.serveItem(req.Context(), key)
 	}
-	return http.StatusNotFound, ui.Notice{Title: "Page not found", Message: ui.Sentence{Before: "The board has no page at this URL."}}
+	return http.StatusNotFound, ui.Notice{
+		Title:   "Page not found",
+		Message: ui.Sentence{Before: "The board has no page at this URL."},
+	}
 }
 
 // isLoopbackHost reports whether a Host header is 127.0.0.1 or localhost. Rejecting other names prevents DNS rebinding,

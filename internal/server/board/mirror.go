@@ -45,7 +45,9 @@ func newMirror[T client.Object](c *lister.ListWatcher, example T, clk clock.Pass
 		ListWithContextFunc: func(ctx context.Context, raw metav1.ListOptions) (runtime.Object, error) {
 			page := c.List.DeepCopyObject().(client.ObjectList)
 			options := *c.Options
-			options.Raw, options.Limit, options.Continue = &raw, raw.Limit, raw.Continue
+			options.Raw = &raw
+			options.Limit = raw.Limit
+			options.Continue = raw.Continue
 			err := c.Client.List(ctx, page, &options)
 			m.recordResult(err)
 			if err != nil || page.GetContinue() == "" {
@@ -60,7 +62,7 @@ func newMirror[T client.Object](c *lister.ListWatcher, example T, clk clock.Pass
 		},
 	}
 	m.informer = cache.NewSharedIndexInformer(m, example, 0, cache.Indexers{})
-	// The default handler logs the error, but commands have no log.
+	// The default handler logs the error. The pages show it instead.
 	// Both setters fail only after the informer has started.
 	_ = m.informer.SetWatchErrorHandlerWithContext(func(context.Context, *cache.Reflector, error) {})
 	_ = m.informer.SetTransform(func(obj any) (any, error) {

@@ -17,15 +17,18 @@ const (
 	monthLayout = "January 2006"
 )
 
-// startOfMonth returns the start of the month that is offset months after that of now, in the time zone of now.
-func startOfMonth(now time.Time, offset int) time.Time {
-	return time.Date(now.Year(), now.Month()+time.Month(offset), 1, 0, 0, 0, 0, now.Location())
+// endOfLastMonth returns the last second of the last month on the board, in the time zone of now.
+func endOfLastMonth(now time.Time) time.Time {
+	startOfNext := time.Date(now.Year(), now.Month()+monthCount, 1, 0, 0, 0, 0, now.Location())
+	return startOfNext.Add(-time.Second)
 }
 
 // buildMonths counts the matching work: first the overdue items, then each month, then all later work.
 func buildMonths(inv *inventory, v *view) *ui.Months {
 	overdue := ui.Period{
-		Label: "Overdue", IsOverdue: true, URL: v.buildURL(listPath, map[string]string{itemquery.ParamPhase: string(v1alpha1.PhaseOverdue)}),
+		Label:     "Overdue",
+		IsOverdue: true,
+		URL:       v.buildURL(listPath, map[string]string{itemquery.ParamPhase: string(v1alpha1.PhaseOverdue)}),
 	}
 	upcoming := listPeriods(inv.now, v)
 	for _, entry := range inv.listAll() {
@@ -36,7 +39,9 @@ func buildMonths(inv *inventory, v *view) *ui.Months {
 		if !isOverdue(entry) {
 			due := entry.Due.In(inv.now.Location())
 			offset := (due.Year()-inv.now.Year())*12 + int(due.Month()-inv.now.Month())
-			period = &upcoming[min(max(offset, 0), monthCount)]
+			offset = max(offset, 0)          // Past work that a schedule has failed to create counts in the current month.
+			offset = min(offset, monthCount) // The last period is "Later".
+			period = &upcoming[offset]
 		}
 		period.Total++
 		if isImportant(entry) {
@@ -64,12 +69,15 @@ func listPeriods(now time.Time, v *view) []ui.Period {
 		filters := map[string]string{itemquery.ParamPhase: string(v1alpha1.PhaseOpen + "," + itemquery.PhaseScheduled)}
 		// Unlike midnight, noon exists on every day in every time zone.
 		firstDay := time.Date(now.Year(), now.Month()+time.Month(i), 1, 12, 0, 0, 0, now.Location())
-		periods[i].Label = "Later"
 		if i > 0 {
 			filters[itemquery.ParamDueFrom] = firstDay.Format(time.DateOnly)
 		}
 		if i < monthCount {
-			periods[i].Label, filters[itemquery.ParamDueTo] = firstDay.Format(monthLayout), firstDay.AddDate(0, 1, -1).Format(time.DateOnly)
+			lastDay := firstDay.AddDate(0, 1, -1)
+			filters[itemquery.ParamDueTo] = lastDay.Format(time.DateOnly)
+			periods[i].Label = firstDay.Format(monthLayout)
+		} else {
+			periods[i].Label = "Later"
 		}
 		periods[i].URL = v.buildURL(listPath, filters)
 	}

@@ -22,13 +22,17 @@ import (
 func (b *server) serveOverview(ctx context.Context, inv *inventory, path, rawQuery string) (int, ui.Board) {
 	v, err := parseView(path, rawQuery, inv.now)
 	out := ui.Board{
-		Scope: b.scope, Summary: inv.summarize(), Warning: b.describeMirrors(), Form: v.buildForm(err),
+		Scope:   b.scope,
+		Summary: inv.summarize(),
+		Warning: b.describeMirrors(),
+		Form:    v.buildForm(err),
 		Views: []ui.Choice{
 			{Label: "Items", Value: v.buildURL(listPath, nil), IsSelected: path == listPath},
 			{Label: "Months", Value: v.buildURL(monthsPath, nil), IsSelected: path == monthsPath},
 		},
 		IsReloading: v.params.Has(paramReload),
 	}
+	// The link turns reloading on or off, and stays on the same page of the list.
 	toggle := map[string]string{paramPage: v.params.Get(paramPage), paramReload: "true"}
 	if out.IsReloading {
 		toggle[paramReload] = ""
@@ -40,11 +44,14 @@ func (b *server) serveOverview(ctx context.Context, inv *inventory, path, rawQue
 	}
 	if path == monthsPath {
 		out.Months = buildMonths(inv, v)
+		out.Notes = noteUndatedItems(inv, v)
 	} else {
 		out.List = b.buildList(ctx, inv, v)
+		out.Notes = noteFinishedItems(inv, v)
 	}
-	out.Alerts, out.IdleSchedules = listAlerts(inv, v), inv.listIdleSchedules()
-	out.Notes = append(listUnlistedItems(inv, v), b.listScheduleNotes(inv, v)...)
+	out.Alerts = listAlerts(inv, v)
+	out.IdleSchedules = inv.listIdleSchedules()
+	out.Notes = append(out.Notes, b.listScheduleNotes(inv, v)...)
 	return http.StatusOK, out
 }
 
@@ -53,7 +60,7 @@ func (b *server) describeMirrors() string {
 	if since, cause := b.items.StaleSince(); !since.IsZero() {
 		return b.describeStaleness(since, cause)
 	}
-	if b.outboxes == nil {
+	if !b.hasOutboxes() {
 		return ""
 	}
 	if _, cause := b.outboxes.StaleSince(); cause != nil {
@@ -67,47 +74,66 @@ func (b *server) describeMirrors() string {
 func listAlerts(inv *inventory, v *view) (alerts []ui.Note) {
 	if n := inv.count(func(e itemquery.Entry) bool { return isOverdue(e) && !v.query.IsMatch(e) }); n > 0 {
 		alerts = append(alerts, ui.Note{
-			ID: "hidden", Text: "The filters hide " + apiutil.Pluralize(n, "overdue item", "overdue items") + ".",
-			LinkText: "Show all overdue items", URL: "./?" + itemquery.ParamPhase + "=" + string(v1alpha1.PhaseOverdue),
+			ID:       "hidden",
+			Text:     "The filters hide " + apiutil.Pluralize(n, "overdue item", "overdue items") + ".",
+			LinkText: "Show all overdue items",
+			URL:      "./?" + itemquery.ParamPhase + "=" + string(v1alpha1.PhaseOverdue),
 		})
 	}
-	if name := v.query.Assignee; name != nil && *name != "" && inv.count(v.query.HasAssignee) == 0 {
+	name := v.query.Assignee
+	isNameGiven := name != nil && *name != "" // An empty name selects the unassigned items.
+	if isNameGiven && inv.count(v.query.HasAssignee) == 0 {
 		alerts = append(alerts, ui.Note{
-			ID: "assignee", Text: "No item is assigned to “" + *name + "”. Check the spelling, or search for part of a name.",
+			ID:   "assignee",
+			Text: "No item is assigned to “" + *name + "”. Check the spelling, or search for part of a name.",
 		})
 	}
 	stalled := slices.DeleteFunc(inv.listIdleSchedules(), func(s ui.IdleSchedule) bool { return !s.HasProblem })
 	if len(stalled) > 0 {
 		alerts = append(alerts, ui.Note{
-			ID: "stalled", Text: apiutil.Pluralize(len(stalled), "schedule is not creating its items.", "schedules are not creating their items."),
-			LinkText: "Show the cause", URL: "#schedules",
+			ID: "stalled",
+			Text: apiutil.Pluralize(len(stalled),
+				"schedule is not creating its items.", "schedules are not creating their items."),
+			LinkText: "Show the cause",
+			URL:      "#schedules",
 		})
 	}
 	return alerts
 }
 
-// listUnlistedItems reports the matching items that the view leaves out by default.
-func listUnlistedItems(inv *inventory, v *view) []ui.Note {
-	q := v.query
-	if v.path == monthsPath {
-		q.Phases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseOpen}
-		if n := inv.count(func(e itemquery.Entry) bool { return e.Due.IsZero() && q.IsMatch(e) }); n > 0 {
-			return []ui.Note{{
-				ID: "undated", Text: "Not counted: " + apiutil.Pluralize(n, "item", "items") + " without a due time.",
-				LinkText: "Show items without a due time first",
-				URL:      v.buildURL(listPath, map[string]string{itemquery.ParamSortBy: "-" + string(itemquery.SortByDue)}),
-			}}
-		}
+// noteUndatedItems reports the matching items that belong to no month.
+func noteUndatedItems(inv *inventory, v *view) []ui.Note {
+	open := v.query
+	open.Phases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseOpen}
+	n := inv.count(func(e itemquery.Entry) bool { return e.Due.IsZero() && open.IsMatch(e) })
+	if n == 0 {
 		return nil
 	}
-	q.Phases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled}
-	if n := inv.count(q.IsMatch); n > 0 && !v.params.Has(itemquery.ParamPhase) {
-		return []ui.Note{{
-			ID: "finished", Text: "Not listed: " + apiutil.Pluralize(n, "completed or cancelled item", "completed or cancelled items") + ".",
-			LinkText: "Show finished items", URL: v.buildURL(listPath, map[string]string{itemquery.ParamPhase: "Completed,Cancelled"}),
-		}}
+	return []ui.Note{{
+		ID:       "undated",
+		Text:     "Not counted: " + apiutil.Pluralize(n, "item", "items") + " without a due time.",
+		LinkText: "Show items without a due time first",
+		URL:      v.buildURL(listPath, map[string]string{itemquery.ParamSortBy: "-" + string(itemquery.SortByDue)}),
+	}}
+}
+
+// noteFinishedItems reports the matching items that the list leaves out by default.
+func noteFinishedItems(inv *inventory, v *view) []ui.Note {
+	if v.params.Has(itemquery.ParamPhase) {
+		return nil // The user has chosen the phases.
 	}
-	return nil
+	finished := v.query
+	finished.Phases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled}
+	n := inv.count(finished.IsMatch)
+	if n == 0 {
+		return nil
+	}
+	return []ui.Note{{
+		ID:       "finished",
+		Text:     "Not listed: " + apiutil.Pluralize(n, "completed or cancelled item", "completed or cancelled items") + ".",
+		LinkText: "Show finished items",
+		URL:      v.buildURL(listPath, map[string]string{itemquery.ParamPhase: "Completed,Cancelled"}),
+	}}
 }
 
 // listScheduleNotes reports which scheduled work the view lacks.
@@ -123,17 +149,26 @@ func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 		return notes
 	}
 	if v.path == listPath && !v.query.HasDueRange() {
-		return append(notes, ui.Note{ID: "later", Text: "Only the next due time of each schedule is listed. Filter by due time to see more."})
+		return append(notes, ui.Note{
+			ID:   "later",
+			Text: "Only the next due time of each schedule is listed. Filter by due time to see more.",
+		})
 	}
-	lastMonth := startOfMonth(inv.now, monthCount).Add(-time.Second).Format(monthLayout)
+	lastMonth := endOfLastMonth(inv.now).Format(monthLayout)
 	notes = append(notes, ui.Note{
-		ID: "later", Text: "Scheduled work after " + lastMonth + " is omitted, unless it is the next of its schedule.",
+		ID:   "later",
+		Text: "Scheduled work after " + lastMonth + " is omitted, unless it is the next of its schedule.",
 	})
 	for i, f := range inv.schedules {
-		if !f.OmittedFrom.IsZero() {
-			notes = append(notes, ui.Note{ID: "truncated-" + strconv.Itoa(i), Text: "The schedule " + b.formatName(f.schedule.Namespace, f.schedule.Name) +
-				" has too many due times to show. Its work is omitted from " + f.OmittedFrom.UTC().Format(time.RFC3339) + "."})
+		if f.OmittedFrom.IsZero() {
+			continue
 		}
+		name := b.formatName(f.schedule.Namespace, f.schedule.Name)
+		from := f.OmittedFrom.UTC().Format(time.RFC3339)
+		notes = append(notes, ui.Note{
+			ID:   "truncated-" + strconv.Itoa(i),
+			Text: "The schedule " + name + " has too many due times to show. Its work is omitted from " + from + ".",
+		})
 	}
 	return notes
 }

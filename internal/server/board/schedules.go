@@ -29,12 +29,18 @@ const (
 
 // forecast is the work that one schedule has yet to create.
 type forecast struct {
-	// schedule is the cached object, which the mirror replaces when it changes.
+	// schedule is the object in the mirror from which the forecast was built.
 	schedule *v1alpha1.WorkItemSchedule
 	expires  time.Time
 	// Forecast is empty if idle is set.
 	recurrence.Forecast
 	idle *ui.IdleSchedule
+}
+
+// isCurrent reports whether the forecast can be reused for s, the schedule that the mirror has now.
+func (f *forecast) isCurrent(s *v1alpha1.WorkItemSchedule, now time.Time) bool {
+	isUnchanged := f.schedule == s // The mirror replaces an object that changes; it never modifies one.
+	return isUnchanged && now.Before(f.expires)
 }
 
 // addScheduledWork adds the forecasts of all schedules to inv. The caller holds b.mu.
@@ -47,7 +53,7 @@ func (b *server) addScheduledWork(inv *inventory) {
 		}
 		key := client.ObjectKeyFromObject(s)
 		f := b.forecasts[key]
-		if f == nil || f.schedule != s || !inv.now.Before(f.expires) {
+		if f == nil || !f.isCurrent(s, inv.now) {
 			f = b.buildForecast(s, inv.now)
 		}
 		forecasts[key] = f
@@ -59,23 +65,30 @@ func (b *server) addScheduledWork(inv *inventory) {
 	})
 }
 
+// addForecast adds the work of a schedule that has no item yet to inv.
 func (b *server) addForecast(inv *inventory, f *forecast) {
-	labelOf := func(name string) string {
-		if item := lookup[*v1alpha1.WorkItem](b.items, client.ObjectKey{Namespace: f.schedule.Namespace, Name: name}); item != nil {
-			return item.Labels[v1alpha1.LabelSchedule]
+	// scheduleOf returns the schedule that created the item with a name, or "" if there is none.
+	scheduleOf := func(name string) string {
+		item := lookup[*v1alpha1.WorkItem](b.items, client.ObjectKey{Namespace: f.schedule.Namespace, Name: name})
+		if item == nil {
+			return ""
 		}
-		return ""
+		return item.Labels[v1alpha1.LabelSchedule]
 	}
+	// All due times for one entry of spec.each share a template. The first of them is that entry's next work.
 	hasNext := map[*v1alpha1.WorkItem]bool{}
 	for _, work := range f.Work {
-		switch entry := (itemquery.Entry{Item: work.Template, Phase: itemquery.PhaseScheduled, Due: work.Due}); {
-		case labelOf(work.Names.Choose(labelOf)) != "": // The planner writes the status after the item.
-		case hasNext[work.Template]:
-			inv.later = append(inv.later, entry)
-		default:
-			hasNext[work.Template] = true
-			inv.entries = append(inv.entries, entry)
+		name := work.Names.Choose(scheduleOf)
+		if scheduleOf(name) != "" {
+			continue // The planner has created the item, but has not recorded that in the schedule's status yet.
 		}
+		entry := itemquery.Entry{Item: work.Template, Phase: itemquery.PhaseScheduled, Due: work.Due}
+		if hasNext[work.Template] {
+			inv.later = append(inv.later, entry)
+			continue
+		}
+		hasNext[work.Template] = true
+		inv.entries = append(inv.entries, entry)
 	}
 }
 
@@ -86,25 +99,33 @@ func (b *server) buildForecast(s *v1alpha1.WorkItemSchedule, now time.Time) *for
 	if !recurrence.HasSelectedWork(s, b.selector) {
 		return f
 	}
-	window := recurrence.Window{Selector: b.selector, To: startOfMonth(now, monthCount).Add(-time.Second), HasNext: true, Limit: maxScheduledItems}
+	window := recurrence.Window{Selector: b.selector, To: endOfLastMonth(now), HasNext: true, Limit: maxScheduledItems}
 	work, err := recurrence.ForecastWork(s, window, now)
-	if f.idle = describeIdleSchedule(s, err); f.idle != nil {
-		f.idle.Title, f.idle.Name = s.Spec.Template.Spec.Title, b.formatName(s.Namespace, s.Name)
+	f.idle = describeIdleSchedule(s, err)
+	if f.idle != nil {
+		f.idle.Title = s.Spec.Template.Spec.Title
+		f.idle.Name = b.formatName(s.Namespace, s.Name)
 		return f
 	}
-	f.Forecast, f.expires = work, apiutil.Earlier(f.expires, work.Expires)
+	f.Forecast = work
+	f.expires = apiutil.Earlier(f.expires, work.Expires)
 	return f
 }
 
 // describeIdleSchedule returns why a schedule cannot be expected to create items, or nil if it can.
 func describeIdleSchedule(s *v1alpha1.WorkItemSchedule, invalid error) *ui.IdleSchedule {
-	switch ready := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady); {
+	ready := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady)
+	switch {
 	case s.Spec.Suspend:
 		return &ui.IdleSchedule{State: "Suspended", Message: "no items are created until the schedule is resumed"}
 	case invalid != nil:
 		return &ui.IdleSchedule{State: "Stalled", Message: invalid.Error(), HasProblem: true}
 	case ready == nil:
-		return &ui.IdleSchedule{State: "Not reconciled yet", Message: "if this persists, check that the planner is running", HasProblem: true}
+		return &ui.IdleSchedule{
+			State:      "Not reconciled yet",
+			Message:    "if this persists, check that the planner is running",
+			HasProblem: true,
+		}
 	case ready.Status != metav1.ConditionTrue:
 		return &ui.IdleSchedule{State: "Stalled", Message: ready.Message, HasProblem: true}
 	}

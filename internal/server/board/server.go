@@ -5,6 +5,7 @@ package board
 
 import (
 	"context"
+	"strings"
 	"sync"
 
 	"k8s.io/apimachinery/pkg/labels"
@@ -27,7 +28,7 @@ type Options struct {
 	Warn func(consequence string, err error)
 }
 
-// server is the HTTP handler of the board.
+// server is the HTTP handler of the local board. The team board embeds it for the caches and the overview.
 type server struct {
 	Options
 
@@ -38,9 +39,12 @@ type server struct {
 	token string
 	// selector is the label selector, which also applies to the items that schedules will create.
 	selector labels.Selector
-	// outboxes is nil on the team board, which reads neither outboxes nor providers.
-	items, outboxes, schedules *mirror
 
+	items, schedules *mirror
+	// outboxes is nil on the team board, which reads neither outboxes nor providers.
+	outboxes *mirror
+
+	// mu guards the caches below.
 	mu         sync.Mutex
 	itemPages  map[client.ObjectKey]*itemPage
 	inventory  *inventory
@@ -48,13 +52,13 @@ type server struct {
 	forecaster inspect.Forecaster
 }
 
-// startMirrors starts caching the items and the schedules. Only failing to list the items
-// is an error.
+// startMirrors starts caching the items and the schedules. Only failing to list the items is an error.
 func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) error {
 	items := &lister.ListWatcher{Client: b.Client, List: &v1alpha1.WorkItemList{}, Options: options}
 	b.items = newMirror(items, &v1alpha1.WorkItem{}, b.Clock, func(item *v1alpha1.WorkItem) {
 		item.Status.History = nil // An item's page reads the whole item.
 	})
+	// The selector applies to the items that a schedule creates, not to its own labels, so all schedules are cached.
 	b.selector = options.LabelSelector
 	schedules := &lister.ListWatcher{
 		Client: b.Client, List: &v1alpha1.WorkItemScheduleList{}, Options: &client.ListOptions{Namespace: options.Namespace},
@@ -65,4 +69,16 @@ func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) 
 	}
 	_ = b.schedules.Start(ctx) // The page reports the error for as long as it lasts.
 	return ctx.Err()
+}
+
+// hasOutboxes reports whether the board reads outboxes and providers, which only the local board does.
+func (b *server) hasOutboxes() bool { return b.outboxes != nil }
+
+// parseItemPath returns the item that a path of the form items/NAMESPACE/NAME names.
+func parseItemPath(path string) (key client.ObjectKey, ok bool) {
+	parts := strings.Split(path, "/")
+	if len(parts) != 3 || parts[0] != "items" {
+		return client.ObjectKey{}, false
+	}
+	return client.ObjectKey{Namespace: parts[1], Name: parts[2]}, true
 }

@@ -96,25 +96,35 @@ type viewer struct {
 	isMineOnly bool
 }
 
+// isListed reports whether the viewer's overview includes an entry.
 func (v *viewer) isListed(e itemquery.Entry) bool {
-	if !v.items[e.Item.Namespace] || (isScheduled(e) && !v.schedules[e.Item.Namespace]) {
+	if !v.items[e.Item.Namespace] {
 		return false
 	}
+	if isScheduled(e) && !v.schedules[e.Item.Namespace] {
+		return false // Scheduled work would reveal a schedule that the user may not list.
+	}
+	if !v.isMineOnly {
+		return true
+	}
 	isAssignee := func(name string) bool { return apiutil.IsSameAssignee(name, e.Item.Spec.Assignee) }
-	return !v.isMineOnly || isAssignee(v.Name) || slices.ContainsFunc(v.Aliases, isAssignee)
+	return isAssignee(v.Name) || slices.ContainsFunc(v.Aliases, isAssignee)
 }
 
 func (t *teamBoard) serveUser(w http.ResponseWriter, req *http.Request, user *signin.User) {
 	status, page, err := t.routeUser(w, req, user)
 	if err != nil {
 		t.log.Info("Failed to serve a page", "path", req.URL.Path, "cause", err.Error())
-		status, page = http.StatusServiceUnavailable, ui.Notice{
-			Title: "Temporarily unavailable", Message: ui.Sentence{Before: "The cluster is not responding."},
-			Advice: "Nothing was changed. Try again in a minute.", Link: &ui.Link{Title: "Try again", URL: "?" + req.URL.Query().Encode()},
+		status = http.StatusServiceUnavailable
+		page = ui.Notice{
+			Title:   "Temporarily unavailable",
+			Message: ui.Sentence{Before: "The cluster is not responding."},
+			Advice:  "Nothing was changed. Try again in a minute.",
+			Link:    &ui.Link{Title: "Try again", URL: "?" + req.URL.Query().Encode()},
 		}
 	}
 	if page == nil {
-		return
+		return // A download has been sent.
 	}
 	if err := ui.Respond(w, status, ui.LivePolicy, page); err != nil {
 		t.log.Error(err, "Failed to render a page", "path", req.URL.Path)
@@ -123,7 +133,10 @@ func (t *teamBoard) serveUser(w http.ResponseWriter, req *http.Request, user *si
 
 // isWithinRateLimit keeps a user, who needs no role to sign in, from flooding the API server with access reviews.
 func (t *teamBoard) isWithinRateLimit(user *signin.User) bool {
-	const perSecond, burst = 5, 100
+	const (
+		perSecond = 5
+		burst     = 100
+	)
 	cached, _ := t.limiters.Get(user.Name)
 	limiter, ok := cached.(*rate.Limiter)
 	if !ok {
@@ -133,21 +146,29 @@ func (t *teamBoard) isWithinRateLimit(user *signin.User) bool {
 	return limiter.AllowN(t.Clock.Now(), 1)
 }
 
-// routeUser returns no page if it has sent a file.
+// routeUser returns the status and the page for a request. It returns no page if it has sent a file.
 func (t *teamBoard) routeUser(w http.ResponseWriter, req *http.Request, user *signin.User) (int, ui.Page, error) {
 	if !t.isWithinRateLimit(user) {
 		return http.StatusTooManyRequests, ui.Notice{
-			Title: "Too many requests", Message: ui.Sentence{Before: "Nothing was changed. Try again in a minute."}, BoardURL: "/",
+			Title:    "Too many requests",
+			Message:  ui.Sentence{Before: "Nothing was changed. Try again in a minute."},
+			BoardURL: "/",
 		}, nil
 	}
 	path := strings.TrimPrefix(req.URL.Path, "/")
-	if parts := strings.Split(path, "/"); len(parts) == 3 && parts[0] == "items" {
-		return t.serveUserItem(w, req, user, client.ObjectKey{Namespace: parts[1], Name: parts[2]})
+	if key, ok := parseItemPath(path); ok {
+		return t.serveUserItem(w, req, user, key)
 	}
-	download := slices.IndexFunc(downloads, func(d download) bool { return d.path == path })
-	if path != listPath && path != monthsPath && download < 0 {
-		return http.StatusNotFound, ui.Notice{Title: "Page not found", Message: ui.Sentence{Before: "The board has no page at this URL."}, BoardURL: "/"}, nil
+	isOverview := path == listPath || path == monthsPath
+	file, isDownload := findDownload(path)
+	if !isOverview && !isDownload {
+		return http.StatusNotFound, ui.Notice{
+			Title:    "Page not found",
+			Message:  ui.Sentence{Before: "The board has no page at this URL."},
+			BoardURL: "/",
+		}, nil
 	}
+
 	inv := t.loadInventory()
 	v, err := t.authorize(req.Context(), user, inv)
 	if err != nil {
@@ -155,62 +176,84 @@ func (t *teamBoard) routeUser(w http.ResponseWriter, req *http.Request, user *si
 	}
 	v.isMineOnly = req.URL.Query().Get(paramMine) == "true"
 	inv = inv.filter(v.isListed, func(f *forecast) bool { return v.schedules[f.schedule.Namespace] })
-	if download >= 0 {
+
+	if isDownload {
 		if view, err := parseView(listPath, req.URL.RawQuery, inv.now); err == nil {
-			return 0, nil, t.sendDownload(req.Context(), w, downloads[download], inv, v, view)
+			return 0, nil, t.sendDownload(req.Context(), w, file, inv, v, view)
 		}
-		path = listPath // Its page explains the error.
+		path = listPath // The filters are invalid, which the list explains.
 	}
 	status, page := t.serveOverview(req.Context(), inv, path, req.URL.RawQuery)
-	view, _ := parseView(path, req.URL.RawQuery, inv.now)
+	view, _ := parseView(path, req.URL.RawQuery, inv.now) // The page already reports an error.
 	addUserLinks(&page, v, view)
 	return status, page, nil
 }
 
 // authorize finds the namespaces of the inventory that a user may see.
-func (t *teamBoard) authorize(ctx context.Context, user *signin.User, inv *inventory) (v *viewer, err error) {
-	v = &viewer{User: user, items: map[string]bool{}, schedules: map[string]bool{}}
+func (t *teamBoard) authorize(ctx context.Context, user *signin.User, inv *inventory) (*viewer, error) {
+	withItems := map[string]bool{}
 	for _, entry := range inv.entries {
-		v.items[entry.Item.Namespace] = true
+		withItems[entry.Item.Namespace] = true
 	}
+	withSchedules := map[string]bool{}
 	for _, f := range inv.schedules {
-		v.schedules[f.schedule.Namespace] = true
+		withSchedules[f.schedule.Namespace] = true
 	}
-	if v.items, err = t.access.filterNamespaces(ctx, user, itemsResource, v.items); err != nil {
+	items, err := t.access.filterNamespaces(ctx, user, itemsResource, withItems)
+	if err != nil {
 		return nil, err
 	}
-	v.schedules, err = t.access.filterNamespaces(ctx, user, schedulesResource, v.schedules)
-	return v, err
+	schedules, err := t.access.filterNamespaces(ctx, user, schedulesResource, withSchedules)
+	if err != nil {
+		return nil, err
+	}
+	return &viewer{User: user, items: items, schedules: schedules}, nil
 }
 
+// addUserLinks adds what only the team board has to an overview: the user's name, "My items", the downloads and their notes.
 func addUserLinks(page *ui.Board, v *viewer, view *view) {
-	link := func(label, path, mine string) ui.Choice {
-		isSelected := path == view.path && v.isMineOnly == (mine != "")
-		return ui.Choice{Label: label, Value: view.buildURL(path, map[string]string{paramMine: mine}), IsSelected: isSelected}
-	}
 	page.User = v.Name
-	page.Views = []ui.Choice{link("My items", listPath, "true"), link("Team's items", listPath, ""), link("Months", monthsPath, "")}
+	mine := map[string]string{paramMine: "true"}
+	team := map[string]string{paramMine: ""}
+	page.Views = []ui.Choice{
+		{Label: "My items", Value: view.buildURL(listPath, mine), IsSelected: view.path == listPath && v.isMineOnly},
+		{Label: "Team's items", Value: view.buildURL(listPath, team), IsSelected: view.path == listPath && !v.isMineOnly},
+		{Label: "Months", Value: view.buildURL(monthsPath, team), IsSelected: view.path == monthsPath && !v.isMineOnly},
+	}
 	if page.List != nil && len(page.List.Rows) > 0 {
 		for _, d := range downloads {
 			page.Downloads = append(page.Downloads, ui.Link{Title: d.label, URL: view.buildURL(d.path, nil)})
 		}
 		if len(v.schedules) > 0 {
-			page.Notes = append(page.Notes, ui.Note{ID: "downloads", Text: "Of the downloads, only the calendar includes scheduled work."})
+			page.Notes = append(page.Notes, ui.Note{
+				ID:   "downloads",
+				Text: "Of the downloads, only the calendar includes scheduled work.",
+			})
 		}
 	}
-	switch {
-	case len(v.items) == 0:
-		page.Notes = append(page.Notes, ui.Note{ID: "access", Text: "If you expect items here, ask your cluster administrator to grant " +
-			v.Name + " the role workitem-viewer or workitem-responder in your team's namespace."})
-	case v.isMineOnly:
+	if len(v.items) == 0 {
+		page.Notes = append(page.Notes, ui.Note{
+			ID: "access",
+			Text: "If you expect items here, ask your cluster administrator to grant " + v.Name +
+				" the role workitem-viewer or workitem-responder in your team's namespace.",
+		})
+		return
+	}
+	if v.isMineOnly {
 		page.Scope += ", assigned to you"
+		// The inventory has only the user's items, so "No item is assigned to bob" could be wrong.
 		page.Alerts = slices.DeleteFunc(page.Alerts, func(alert ui.Note) bool { return alert.ID == "assignee" })
-		page.Notes = append(page.Notes, ui.Note{ID: "mine", Text: "Your items are those assigned to " + strings.Join(v.Aliases, " or ") + "."})
+		page.Notes = append(page.Notes, ui.Note{
+			ID:   "mine",
+			Text: "Your items are those assigned to " + strings.Join(v.Aliases, " or ") + ".",
+		})
 	}
 }
 
 // serveUserItem returns the page of an item, and writes the action of a POST request.
-func (t *teamBoard) serveUserItem(w http.ResponseWriter, req *http.Request, user *signin.User, key client.ObjectKey) (int, ui.Page, error) {
+func (t *teamBoard) serveUserItem(
+	w http.ResponseWriter, req *http.Request, user *signin.User, key client.ObjectKey,
+) (int, ui.Page, error) {
 	ctx := req.Context()
 	readable, err := t.access.filterNamespaces(ctx, user, itemsResource, map[string]bool{key.Namespace: true})
 	if err != nil {
@@ -219,27 +262,33 @@ func (t *teamBoard) serveUserItem(w http.ResponseWriter, req *http.Request, user
 	item := lookup[*v1alpha1.WorkItem](t.items, key)
 	if item == nil || !readable[key.Namespace] {
 		return http.StatusNotFound, ui.Notice{
-			Title: "Work item not found", Message: ui.Sentence{Before: "This work item does not exist, or your roles do not let you see it."},
-			Advice: "Nothing was changed.", BoardURL: "/",
+			Title:    "Work item not found",
+			Message:  ui.Sentence{Before: "This work item does not exist, or your roles do not let you see it."},
+			Advice:   "Nothing was changed.",
+			BoardURL: "/",
 		}, nil
 	}
-	permitted := &answers.User{Name: user.Name, Decorate: t.decorateItem}
-	if permitted.CanAct, err = t.access.isAllowed(ctx, user, "patch", itemsResource, key); err != nil {
+	canAct, err := t.access.isAllowed(ctx, user, "patch", itemsResource, key)
+	if err != nil {
 		return 0, nil, err
 	}
-	if permitted.CanAssign, err = t.access.isAllowed(ctx, user, "update", itemsResource, key); err != nil {
+	canAssign, err := t.access.isAllowed(ctx, user, "update", itemsResource, key)
+	if err != nil {
 		return 0, nil, err
 	}
+	permitted := &answers.User{Name: user.Name, CanAct: canAct, CanAssign: canAssign, Decorate: t.decorateItem}
 	status, page := t.pages.Handle(w, req, item, permitted)
 	return status, page, nil
 }
 
+// decorateItem adds the history to the page of an item, and a warning if a new assignee would not last.
 func (t *teamBoard) decorateItem(item *v1alpha1.WorkItem, page *ui.Item) {
 	page.Records = new(buildHistory(item, t.Clock.Now()))
 	if page.Form == nil || page.Form.Assignment == nil {
 		return
 	}
-	if write, _ := snapshot.LastWrite(item, "spec", "assignee"); snapshot.IsManifestManager(write.Manager) {
+	write, _ := snapshot.LastWrite(item, "spec", "assignee")
+	if snapshot.IsManifestManager(write.Manager) {
 		page.Form.Assignment.Warning = "set by a manifest, whose next sync reverts a change here"
 	} else if !lifecycle.CanReschedule(item) {
 		page.Form.Assignment.Warning = "for this item only, not for later ones of its schedule or source"

@@ -19,8 +19,11 @@ import (
 
 // The paths of the two views, and the URL parameters that are not part of the query.
 const (
-	listPath, monthsPath   = "", "months"
-	paramPage, paramReload = "page", "reload"
+	listPath   = ""
+	monthsPath = "months"
+
+	paramPage   = "page"
+	paramReload = "reload"
 	// paramMine selects the items of the signed-in user.
 	paramMine = "mine"
 )
@@ -46,8 +49,8 @@ func parseView(path, rawQuery string, now time.Time) (*view, error) {
 	params, err := url.ParseQuery(rawQuery)
 	v := &view{path: path, params: url.Values{}, page: 1}
 	for name, values := range params {
-		isApplicable := path == listPath || !slices.Contains(listOnlyParams, name)
-		if text := strings.TrimSpace(strings.Join(values, ",")); text != "" && isApplicable {
+		text := strings.TrimSpace(strings.Join(values, ","))
+		if text != "" && v.isApplicable(name) {
 			v.params.Set(name, text)
 		}
 	}
@@ -55,14 +58,21 @@ func parseView(path, rawQuery string, now time.Time) (*view, error) {
 		return v, errors.New("the URL is malformed: " + err.Error())
 	}
 	if text := v.params.Get(paramPage); text != "" {
-		if v.page, err = strconv.Atoi(text); err != nil || v.page < 1 {
+		v.page, err = strconv.Atoi(text)
+		if err != nil || v.page < 1 {
 			return v, &itemquery.ValueError{Param: paramPage, Value: text, Remedy: "use a number from 1"}
 		}
 	}
-	if v.query, err = itemquery.Parse(v.params, allPhases, now); len(v.query.Phases) == 0 {
+	v.query, err = itemquery.Parse(v.params, allPhases, now)
+	if len(v.query.Phases) == 0 {
 		v.query.Phases = activePhases
 	}
 	return v, err
+}
+
+// isApplicable reports whether the view uses a URL parameter.
+func (v *view) isApplicable(param string) bool {
+	return v.path == listPath || !slices.Contains(listOnlyParams, param)
 }
 
 // buildURL returns a link to the first page of the view at path, with the same parameters except for changes. An empty
@@ -71,8 +81,10 @@ func (v *view) buildURL(path string, changes map[string]string) string {
 	params := maps.Clone(v.params)
 	params.Del(paramPage)
 	for name, value := range changes {
-		if params.Set(name, value); value == "" {
+		if value == "" {
 			params.Del(name)
+		} else {
+			params.Set(name, value)
 		}
 	}
 	return strings.TrimSuffix("./"+path+"?"+params.Encode(), "?")
@@ -91,9 +103,10 @@ func (v *view) hasFilters() bool { return slices.ContainsFunc(itemquery.FilterPa
 
 // buildForm returns the form with the current values. It marks the field that err is about.
 func (v *view) buildForm(err error) ui.FilterForm {
+	phases := append(slices.Clone(allPhases), itemquery.AllPhases)
 	fields := []ui.Field{
 		{Name: itemquery.ParamSearch, Label: "Search", Type: "search"},
-		{Name: itemquery.ParamPhase, Label: "Status", Choices: listChoices("Unfinished", append(slices.Clone(allPhases), itemquery.AllPhases))},
+		{Name: itemquery.ParamPhase, Label: "Status", Choices: listChoices("Unfinished", phases)},
 		{Name: itemquery.ParamPriority, Label: "Priority", Choices: listChoices("Any", itemquery.Priorities)},
 		{Name: itemquery.ParamAssignee, Label: "Assignee", Type: "text"},
 		{Name: itemquery.ParamAcknowledged, Label: "Acknowledged", Choices: []ui.Choice{
@@ -105,11 +118,12 @@ func (v *view) buildForm(err error) ui.FilterForm {
 	invalid, _ := errors.AsType[*itemquery.ValueError](err)
 	var form ui.FilterForm
 	for _, field := range fields {
-		if v.path == listPath || !slices.Contains(listOnlyParams, field.Name) {
+		if v.isApplicable(field.Name) {
 			field.IsInvalid = invalid != nil && invalid.Param == field.Name
 			form.Fields = append(form.Fields, fillField(field, v.params.Get(field.Name)))
 		}
 	}
+	// Hidden fields keep a valid order and "My items" when the user submits the form.
 	if order := v.params.Get(itemquery.ParamSortBy); order != "" && v.query.SortBy != "" {
 		form.Fields = append(form.Fields, ui.Field{Name: itemquery.ParamSortBy, Type: "hidden", Value: order})
 	}
@@ -134,13 +148,21 @@ func listChoices[T ~string](unsetLabel string, values []T) []ui.Choice {
 // date 30d. The control is adapted, so that it neither hides nor drops such a filter.
 func fillField(field ui.Field, value string) ui.Field {
 	field.Value = value
-	if _, err := time.Parse(time.DateOnly, value); field.Type == "date" && value != "" && err != nil {
-		field.Type = "text"
+	if field.Type == "date" && value != "" {
+		if _, err := time.Parse(time.DateOnly, value); err != nil {
+			field.Type = "text"
+		}
 	}
-	if i := slices.IndexFunc(field.Choices, func(c ui.Choice) bool { return strings.EqualFold(c.Value, value) }); i >= 0 {
-		field.Choices[i].IsSelected = true
-	} else if field.Choices != nil {
-		field.Choices = append(field.Choices, ui.Choice{Label: strings.ReplaceAll(value, ",", ", "), Value: value, IsSelected: true})
+	if field.Choices == nil {
+		return field
 	}
+	for i, choice := range field.Choices {
+		if strings.EqualFold(choice.Value, value) {
+			field.Choices[i].IsSelected = true
+			return field
+		}
+	}
+	label := strings.ReplaceAll(value, ",", ", ")
+	field.Choices = append(field.Choices, ui.Choice{Label: label, Value: value, IsSelected: true})
 	return field
 }

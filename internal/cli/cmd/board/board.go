@@ -54,7 +54,13 @@ it. To give a whole team a board with single sign-on, deploy "team-board".`,
 		if err != nil {
 			return err
 		}
-		o := board.LocalOptions{Options: newOptions(f, c), Selector: labelSelector, Port: port, Out: f.Out, Messages: f.MessageWriter()}
+		o := board.LocalOptions{
+			Options:  newOptions(f, c),
+			Selector: labelSelector,
+			Port:     port,
+			Out:      f.Out,
+			Messages: f.MessageWriter(),
+		}
 		if all {
 			o.Namespace = metav1.NamespaceAll
 			o.Scope = "All namespaces"

@@ -11,6 +11,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/KimMachineGun/automemlimit/memlimit"
@@ -25,8 +26,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/signin"
 )
 
-// serveOptions are the flags of "team-board".
-type serveOptions struct {
+// teamOptions are the flags of "team-board".
+type teamOptions struct {
 	signin.Options
 	address, secretDir, clusterName string
 }
@@ -46,7 +47,8 @@ The board's Deployment runs this command. It serves plain HTTP, so put it behind
     --secret-dir /etc/workitem/board`,
 		Args: cobra.NoArgs,
 	}
-	o, flags := &serveOptions{}, cmd.Flags()
+	o := &teamOptions{}
+	flags := cmd.Flags()
 	flags.StringVar(&o.URL, "url", "", "external `URL` of the board; the redirect URI is URL/callback")
 	flags.StringVar(&o.address, "bind-address", ":8080", "`address` to listen on")
 	flags.StringVar(&o.clusterName, "cluster-name", "", "cluster `name` that the pages show")
@@ -57,11 +59,14 @@ The board's Deployment runs this command. It serves plain HTTP, so put it behind
 	flags.StringVar(&o.Prefix, "oidc-prefix", "oidc:", "`prefix` of user and group names in role bindings")
 	flags.StringVar(&o.secretDir, "secret-dir", "", "`directory` with the files client-secret, session-key and, optionally, ca.crt")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		if o.URL == "" || o.Issuer == "" || o.ClientID == "" || o.secretDir == "" {
+		required := []string{o.URL, o.Issuer, o.ClientID, o.secretDir}
+		if slices.Contains(required, "") {
 			return cmdutil.UsageErrorf("the board requires sign-in: specify --url, --oidc-issuer, --oidc-client-id and --secret-dir")
 		}
 		// Go silently uses UTC instead of an unknown time zone.
-		if zone := os.Getenv("TZ"); zone != "" && zone != "UTC" && time.Local.String() == "UTC" {
+		zone := os.Getenv("TZ")
+		isOtherThanUTC := zone != "" && zone != "UTC"
+		if isOtherThanUTC && time.Local.String() == "UTC" {
 			return cmdutil.UsageErrorf("unknown time zone %q in TZ: use a name such as Europe/Berlin", zone)
 		}
 		if err := o.readSecrets(); err != nil {
@@ -72,10 +77,12 @@ The board's Deployment runs this command. It serves plain HTTP, so put it behind
 	return cmd
 }
 
-func (o *serveOptions) readSecrets() error {
+// readSecrets reads the files in --secret-dir, and reports the problems of all of them at once.
+func (o *teamOptions) readSecrets() error {
 	read := func(name string) ([]byte, error) {
 		content, err := os.ReadFile(filepath.Join(o.secretDir, name)) //nolint:gosec // The user chose the directory.
-		return bytes.TrimSpace(bytes.TrimPrefix(content, []byte("\ufeff"))), err
+		content = bytes.TrimPrefix(content, []byte("\ufeff"))         // A byte order mark.
+		return bytes.TrimSpace(content), err
 	}
 	secret, secretErr := read("client-secret")
 	if secretErr == nil && len(secret) == 0 {
@@ -84,19 +91,23 @@ func (o *serveOptions) readSecrets() error {
 	key, keyErr := read("session-key")
 	ca, caErr := read("ca.crt")
 	if errors.Is(caErr, fs.ErrNotExist) {
-		caErr = nil
+		caErr = nil // The file is optional.
 	}
-	o.ClientSecret, o.SessionKey, o.CA = string(secret), key, ca
+	o.ClientSecret = string(secret)
+	o.SessionKey = key
+	o.CA = ca
 	return errors.Join(secretErr, keyErr, caErr)
 }
 
-func (o *serveOptions) run(ctx context.Context, f *cmdutil.Factory) error {
-	o.Clock, o.Log = f.Clock, funcr.NewJSON(func(line string) { fmt.Fprintln(f.ErrOut, line) }, funcr.Options{LogTimestamp: true})
+func (o *teamOptions) run(ctx context.Context, f *cmdutil.Factory) error {
+	o.Clock = f.Clock
+	o.Log = funcr.NewJSON(func(line string) { fmt.Fprintln(f.ErrOut, line) }, funcr.Options{LogTimestamp: true})
 	sessions, err := signin.New(o.Options)
 	if err != nil {
 		return cmdutil.UsageErrorf("%w", err)
 	}
 	memory.Limit(o.Log, memlimit.FromCgroup)
+
 	f.IsBulk = true // A user's first page can take an access review for each namespace.
 	config, err := f.RESTConfig()
 	if err != nil {

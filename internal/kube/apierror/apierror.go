@@ -27,7 +27,8 @@ func (p *PermissionError) Error() string {
 	if p.Group != "" {
 		resource += "." + p.Group
 	}
-	check, what := "kubectl auth can-i "+p.Verb+" "+resource, resource
+	what := resource
+	check := "kubectl auth can-i " + p.Verb + " " + resource
 	if subresource != "" {
 		check += " --subresource=" + subresource
 		what += "/" + subresource
@@ -73,8 +74,11 @@ func (s Server) String() string {
 // connectionError returns the underlying error if err is a failure to reach this server, and nil otherwise.
 func (s Server) connectionError(err error) error {
 	urlErr, ok := errors.AsType[*url.Error](err)
-	if !ok || s.Host == "" || !strings.Contains(urlErr.URL, strings.TrimSuffix(s.Host, "/")) {
+	if !ok || s.Host == "" {
 		return nil
+	}
+	if !strings.Contains(urlErr.URL, strings.TrimSuffix(s.Host, "/")) {
+		return nil // The request went to another server, such as a provider's.
 	}
 	return urlErr.Err
 }
@@ -105,8 +109,8 @@ func Describe(err error, server Server) (message string, class Class) {
 	case apierrors.IsUnauthorized(err):
 		return server.String() + " rejected your credentials; log in again or select another context with --context", Denied
 	case meta.IsNoMatchError(err):
-		return server.String() + " does not have the required CRD; install the operator or select another cluster with --context: " +
-			err.Error(), Other
+		return server.String() + " does not have the required CRD; install the operator or select another cluster " +
+			"with --context: " + err.Error(), Other
 	case server.connectionError(err) != nil:
 		return server.String() + " is unreachable: " + server.connectionError(err).Error(), Other
 	case apierrors.IsNotFound(err):

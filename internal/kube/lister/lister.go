@@ -18,7 +18,9 @@ import (
 const pageSize = 500
 
 // ForEach lists objects with pagination and calls visit for each, which may keep it. list is an empty list of T.
-func ForEach[T runtime.Object](ctx context.Context, c client.Client, list client.ObjectList, visit func(T), options ...client.ListOption) error {
+func ForEach[T runtime.Object](
+	ctx context.Context, c client.Client, list client.ObjectList, visit func(T), options ...client.ListOption,
+) error {
 	options = append(options, client.Limit(pageSize))
 	for {
 		page := list.DeepCopyObject().(client.ObjectList)
@@ -26,11 +28,14 @@ func ForEach[T runtime.Object](ctx context.Context, c client.Client, list client
 			return err
 		}
 		objects, err := meta.ExtractListWithAlloc(page) // An object that is kept must not keep its whole page in memory.
+		if err != nil {
+			return err
+		}
 		for _, obj := range objects {
 			visit(obj.(T))
 		}
-		if err != nil || page.GetContinue() == "" {
-			return err
+		if page.GetContinue() == "" {
+			return nil
 		}
 		options = append(options, client.Continue(page.GetContinue()))
 	}

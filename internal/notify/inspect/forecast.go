@@ -23,7 +23,7 @@ import (
 // How long a watch or the board caches a provider.
 const (
 	providerTTL         = time.Minute
-	blockingProviderTTL = time.Second // An older copy would suggest that a new block has ended.
+	blockingProviderTTL = time.Second // A copy from before the block would suggest that the block has ended.
 )
 
 // Forecaster computes the next notification and the delivery state of items. It reads providers only for reminders and
@@ -33,21 +33,26 @@ type Forecaster struct {
 }
 
 type cachedProvider struct {
+	// provider is nil if it does not exist or the user may not read it.
 	provider *v1alpha1.NotificationProvider
 	readTime time.Time
 }
 
 // Load reads the providers that an item's results depend on. find returns the item's outboxes. A provider that the user
 // cannot read is assumed to have no quiet hours.
-func (f *Forecaster) Load(ctx context.Context, c client.Reader, item *v1alpha1.WorkItem, find func(string) *v1alpha1.NotificationOutbox, now time.Time) error {
+func (f *Forecaster) Load(
+	ctx context.Context, c client.Reader, item *v1alpha1.WorkItem, find func(string) *v1alpha1.NotificationOutbox, now time.Time,
+) error {
 	if f.providers == nil {
 		f.providers = map[types.NamespacedName]cachedProvider{}
 	}
-	targets, ttl := listReminderTargets(item, now), providerTTL
-	if slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
+	targets := listReminderTargets(item, now)
+	ttl := providerTTL
+	isBlocked := slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
 		ob := find(in.OutboxName)
 		return ob != nil && outbox.RecordedCause(ob).IsBlocking()
-	}) {
+	})
+	if isBlocked {
 		ttl = blockingProviderTTL
 		for _, in := range item.Status.Notifications {
 			targets = append(targets, v1alpha1.NotifyTarget{ProviderName: in.ProviderName})
@@ -59,34 +64,43 @@ func (f *Forecaster) Load(ctx context.Context, c client.Reader, item *v1alpha1.W
 			continue
 		}
 		p := &v1alpha1.NotificationProvider{}
-		if err := c.Get(ctx, key, p); apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
+		err := c.Get(ctx, key, p)
+		if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
 			p = nil
 		} else if err != nil {
 			delete(f.providers, key)
 			return err
 		}
-		f.providers[key] = cachedProvider{p, now}
+		f.providers[key] = cachedProvider{provider: p, readTime: now}
 	}
 	return nil
 }
 
 // listReminderTargets returns the providers whose quiet hours can change the next notification of an item.
 func listReminderTargets(item *v1alpha1.WorkItem, now time.Time) (targets []v1alpha1.NotifyTarget) {
-	if due := intent.ReminderDueTime(item); due != nil && now.Before(due.Time) && lifecycle.IsActive(item) {
-		for i := range item.Spec.Reminders {
-			targets = append(targets, intent.ReminderTargets(item, &item.Spec.Reminders[i])...)
-		}
+	due := intent.ReminderDueTime(item)
+	if due == nil || !now.Before(due.Time) {
+		return nil // Reminders are sent only before the due time.
+	}
+	if !lifecycle.IsActive(item) {
+		return nil
+	}
+	for i := range item.Spec.Reminders {
+		targets = append(targets, intent.ReminderTargets(item, &item.Spec.Reminders[i])...)
 	}
 	return targets
 }
 
 // Next returns the next notification of an item that was loaded.
 func (f *Forecaster) Next(item *v1alpha1.WorkItem, now time.Time) lifecycle.Upcoming {
-	return lifecycle.NextNotification(item, lifecycle.NewProviders(lifecycle.ProviderNames(item), f.forItem(item)), now)
+	providers := lifecycle.NewProviders(lifecycle.ProviderNames(item), f.forItem(item))
+	return lifecycle.NextNotification(item, providers, now)
 }
 
 // Notified returns the delivery state of an item that was loaded.
-func (f *Forecaster) Notified(item *v1alpha1.WorkItem, find func(string) *v1alpha1.NotificationOutbox, now time.Time) diagnosis.Notice {
+func (f *Forecaster) Notified(
+	item *v1alpha1.WorkItem, find func(string) *v1alpha1.NotificationOutbox, now time.Time,
+) diagnosis.Notice {
 	return diagnosis.Notified(item, diagnosis.Lookup{Outbox: find, Provider: f.forItem(item)}, now)
 }
 

@@ -41,18 +41,19 @@ func (w *PendingOutboxes) Load(ctx context.Context, c client.WithWatch, objects 
 	w.byName = map[types.NamespacedName]*v1alpha1.NotificationOutbox{}
 	var pendingItems []*v1alpha1.WorkItem
 	namespaces := map[string]bool{}
+	isPending := func(in v1alpha1.Intent) bool { return intent.IsPending(in.Phase) }
 	for _, obj := range objects {
 		item, ok := obj.(*v1alpha1.WorkItem)
-		if ok && slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return intent.IsPending(in.Phase) }) {
+		if ok && slices.ContainsFunc(item.Status.Notifications, isPending) {
 			pendingItems = append(pendingItems, item)
 			namespaces[item.Namespace] = true
 		}
 	}
 	var options []client.ListOption
-	switch {
-	case len(pendingItems) == 0:
+	switch len(pendingItems) {
+	case 0:
 		return nil
-	case len(pendingItems) == 1:
+	case 1:
 		options = append(options, client.MatchingLabels{v1alpha1.LabelWorkItemUID: string(pendingItems[0].UID)})
 	default:
 		options = append(options, client.MatchingFieldsSelector{Selector: UnfinishedOutboxes})
@@ -60,8 +61,9 @@ func (w *PendingOutboxes) Load(ctx context.Context, c client.WithWatch, objects 
 	if len(namespaces) == 1 {
 		options = append(options, client.InNamespace(pendingItems[0].Namespace))
 	}
-	return lister.ForEach(ctx, lister.SelectorFallbackClient{WithWatch: c}, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
+	add := func(ob *v1alpha1.NotificationOutbox) {
 		ob.Spec.Payload = v1alpha1.Payload{Format: ob.Spec.Payload.Format}
 		w.byName[client.ObjectKeyFromObject(ob)] = ob
-	}, options...)
+	}
+	return lister.ForEach(ctx, lister.SelectorFallbackClient{WithWatch: c}, &v1alpha1.NotificationOutboxList{}, add, options...)
 }

@@ -37,36 +37,25 @@ type SnapshotLoader struct {
 func LoadSnapshot(
 	ctx context.Context, c client.Client, item *v1alpha1.WorkItem, clk clock.PassiveClock, warn func(consequence string, err error),
 ) (*SnapshotLoader, error) {
-	loader := &SnapshotLoader{client: c, Snapshot: &snapshot.Snapshot{Item: item}, warn: warn}
-	if err := loader.load(ctx); err != nil {
+	l := &SnapshotLoader{client: c, Snapshot: &snapshot.Snapshot{Item: item}, warn: warn}
+	l.recordError(v1alpha1.KindNotificationOutbox, l.loadOutboxes(ctx))
+	l.recordError(snapshot.KindLease, l.loadClaims(ctx))
+	l.recordError(v1alpha1.KindNotificationProvider, l.loadProviders(ctx))
+	l.recordError(snapshot.KindEvent, l.loadEvents(ctx))
+	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	loader.Snapshot.Now = clk.Now()
-	return loader, nil
-}
-
-func (l *SnapshotLoader) load(ctx context.Context) error {
-	d := l.Snapshot
-	ownedByItem := client.MatchingLabels{v1alpha1.LabelWorkItemUID: string(d.Item.UID)}
-	claims := client.MatchingLabels{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue}
-	l.recordError(v1alpha1.KindNotificationOutbox, l.loadOutboxes(ctx, ownedByItem))
-	l.recordError(snapshot.KindLease, lister.ForEach(ctx, l.client, &coordinationv1.LeaseList{}, func(lease *coordinationv1.Lease) {
-		d.Leases = append(d.Leases, *lease)
-	}, l.inNamespace(), claims))
-	l.recordError(v1alpha1.KindNotificationProvider, lister.ForEach(ctx, l.client, &v1alpha1.NotificationProviderList{}, func(p *v1alpha1.NotificationProvider) {
-		provider.ApplyDefaults(p)
-		d.Providers = append(d.Providers, *p)
-	}, l.inNamespace()))
-	l.recordError(snapshot.KindEvent, l.loadEvents(ctx))
-	return ctx.Err()
+	l.Snapshot.Now = clk.Now()
+	return l, nil
 }
 
 // recordError records why objects of a kind could not be read. It ignores a nil error.
 func (l *SnapshotLoader) recordError(kind string, err error) {
-	if err != nil {
-		cause, _ := apierror.Describe(err, apierror.Server{}) // The server is reachable: the item was read.
-		l.Snapshot.Unread = append(l.Snapshot.Unread, snapshot.Unread{Kind: kind, Cause: cause})
+	if err == nil {
+		return
 	}
+	cause, _ := apierror.Describe(err, apierror.Server{}) // The server is reachable: the item was read.
+	l.Snapshot.Unread = append(l.Snapshot.Unread, snapshot.Unread{Kind: kind, Cause: cause})
 	// Many roles cannot read some of the kinds. The output names a missing permission where it matters.
 	if !apierrors.IsForbidden(err) {
 		l.warn(kind+" objects could not be read", err)
@@ -75,11 +64,13 @@ func (l *SnapshotLoader) recordError(kind string, err error) {
 
 // loadOutboxes loads the outboxes with the item's label, and any other outbox that has the name of one of the item's
 // pending notifications.
-func (l *SnapshotLoader) loadOutboxes(ctx context.Context, ownedByItem client.MatchingLabels) error {
+func (l *SnapshotLoader) loadOutboxes(ctx context.Context) error {
 	d := l.Snapshot
-	if err := lister.ForEach(ctx, l.client, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
+	ownedByItem := client.MatchingLabels{v1alpha1.LabelWorkItemUID: string(d.Item.UID)}
+	err := lister.ForEach(ctx, l.client, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
 		d.Outboxes = append(d.Outboxes, *ob)
-	}, l.inNamespace(), ownedByItem); err != nil {
+	}, l.inNamespace(), ownedByItem)
+	if err != nil {
 		return err
 	}
 	for _, in := range d.Item.Status.Notifications {
@@ -88,13 +79,31 @@ func (l *SnapshotLoader) loadOutboxes(ctx context.Context, ownedByItem client.Ma
 		}
 		ob := &v1alpha1.NotificationOutbox{}
 		err := l.client.Get(ctx, client.ObjectKey{Namespace: l.Snapshot.Item.Namespace, Name: in.OutboxName}, ob)
-		if err == nil {
-			d.Outboxes = append(d.Outboxes, *ob)
-		} else if !apierrors.IsNotFound(err) {
+		if apierrors.IsNotFound(err) {
+			continue
+		}
+		if err != nil {
 			return err
 		}
+		d.Outboxes = append(d.Outboxes, *ob)
 	}
 	return nil
+}
+
+// loadClaims loads the Leases of all claims in the item's namespace.
+func (l *SnapshotLoader) loadClaims(ctx context.Context) error {
+	claims := client.MatchingLabels{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue}
+	return lister.ForEach(ctx, l.client, &coordinationv1.LeaseList{}, func(lease *coordinationv1.Lease) {
+		l.Snapshot.Leases = append(l.Snapshot.Leases, *lease)
+	}, l.inNamespace(), claims)
+}
+
+// loadProviders loads the providers in the item's namespace.
+func (l *SnapshotLoader) loadProviders(ctx context.Context) error {
+	return lister.ForEach(ctx, l.client, &v1alpha1.NotificationProviderList{}, func(p *v1alpha1.NotificationProvider) {
+		provider.ApplyDefaults(p)
+		l.Snapshot.Providers = append(l.Snapshot.Providers, *p)
+	}, l.inNamespace())
 }
 
 // loadEvents loads the Events of the item and its outboxes.
@@ -103,7 +112,9 @@ func (l *SnapshotLoader) loadEvents(ctx context.Context) error {
 	for _, kind := range []string{v1alpha1.KindWorkItem, v1alpha1.KindNotificationOutbox} {
 		err := lister.ForEach(ctx, l.client, &corev1.EventList{}, func(ev *corev1.Event) {
 			about := ev.InvolvedObject
-			if ob := d.Outbox(about.Name); about.UID == d.Item.UID || (ob != nil && ob.UID == about.UID) {
+			ob := d.Outbox(about.Name)
+			isAboutOutbox := ob != nil && ob.UID == about.UID
+			if about.UID == d.Item.UID || isAboutOutbox {
 				d.Events = append(d.Events, *ev)
 			}
 		}, l.inNamespace(), client.MatchingFields{"involvedObject.kind": kind})
@@ -130,17 +141,25 @@ func (l *SnapshotLoader) loadOtherOutboxes(ctx context.Context) error {
 // so errors are ignored, and the explanation says what is uncertain.
 func (l *SnapshotLoader) loadSharedProviders(ctx context.Context) {
 	d := l.Snapshot
-	if !slices.ContainsFunc(d.Outboxes, func(ob v1alpha1.NotificationOutbox) bool { return outbox.RecordedCause(&ob).IsBlocking() }) {
+	isBlocked := func(ob v1alpha1.NotificationOutbox) bool { return outbox.RecordedCause(&ob).IsBlocking() }
+	if !slices.ContainsFunc(d.Outboxes, isBlocked) {
 		return
 	}
 	d.SharedProviders = map[string]*v1alpha1.NotificationProvider{}
 	for _, name := range d.ListProviderNames() {
-		p, key := &v1alpha1.NotificationProvider{}, apiutil.ProviderKey(d.Item.Namespace, name)
-		if key.Namespace == d.Item.Namespace || l.client.Get(ctx, key, p) != nil {
+		key := apiutil.ProviderKey(d.Item.Namespace, name)
+		if key.Namespace == d.Item.Namespace {
+			continue // loadProviders covers it.
+		}
+		p := &v1alpha1.NotificationProvider{}
+		if err := l.client.Get(ctx, key, p); err != nil {
 			continue
 		}
 		var own corev1.Namespace
-		if l.client.Get(ctx, client.ObjectKey{Name: d.Item.Namespace}, &own) == nil && apiutil.IsSharedWith(p, own.Labels) {
+		if err := l.client.Get(ctx, client.ObjectKey{Name: d.Item.Namespace}, &own); err != nil {
+			continue
+		}
+		if apiutil.IsSharedWith(p, own.Labels) {
 			provider.ApplyDefaults(p)
 			d.SharedProviders[name] = p
 		}
@@ -155,8 +174,11 @@ func (l *SnapshotLoader) inNamespace() client.InNamespace {
 func (l *SnapshotLoader) Explain(ctx context.Context) explain.Explanation {
 	l.loadSharedProviders(ctx)
 	found := explain.Build(l.Snapshot)
-	if found.NeedsOtherOutboxes() && l.loadOtherOutboxes(ctx) == nil {
-		found = explain.Build(l.Snapshot)
+	if !found.NeedsOtherOutboxes() {
+		return found
 	}
-	return found
+	if err := l.loadOtherOutboxes(ctx); err != nil {
+		return found // The user has been warned.
+	}
+	return explain.Build(l.Snapshot)
 }

@@ -78,8 +78,9 @@ func runExport(ctx context.Context, f *cmdutil.Factory, o *options) error {
 	}
 	r := report.New(selection)
 	schedules, schedulesErr := resource.ListSchedules(ctx, c, selection.Namespace)
-	if err := lister.ForEach(ctx, c, &v1alpha1.WorkItemList{}, r.AddItem,
-		client.InNamespace(selection.Namespace), client.MatchingLabelsSelector{Selector: selection.Selector}); err != nil {
+	err = lister.ForEach(ctx, c, &v1alpha1.WorkItemList{}, r.AddItem,
+		client.InNamespace(selection.Namespace), client.MatchingLabelsSelector{Selector: selection.Selector})
+	if err != nil {
 		return err
 	}
 	applySchedules(f, r, o.format, schedules, schedulesErr)
@@ -144,7 +145,8 @@ func replaceFile(path string, content []byte) error {
 	}
 	existing, err := os.Stat(path)
 	mode := fs.FileMode(0o666) // As for a shell redirection, the umask applies.
-	if err == nil {
+	isExisting := err == nil
+	if isExisting {
 		if !existing.Mode().IsRegular() {
 			return errors.New("not a regular file; name a file, or omit --output-file to write to standard output")
 		}
@@ -157,10 +159,12 @@ func replaceFile(path string, content []byte) error {
 	}
 	defer os.Remove(temporary) //nolint:errcheck // After the rename, it no longer exists.
 	_, err = file.Write(content)
-	if err == nil && existing != nil {
-		err = file.Chmod(mode)
+	if err == nil && isExisting {
+		err = file.Chmod(mode) // The umask may have removed permissions that the existing file has.
 	}
-	if err := errors.Join(err, file.Sync(), file.Close()); err != nil {
+	syncErr := file.Sync()
+	closeErr := file.Close()
+	if err := errors.Join(err, syncErr, closeErr); err != nil {
 		return err
 	}
 	return os.Rename(temporary, path)

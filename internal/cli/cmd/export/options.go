@@ -36,9 +36,11 @@ func (o *options) addFlags(flags *pflag.FlagSet) {
 	flags.StringVar(&o.from, "from", "", "first `date` of the period, such as 2026-10-01 or today, or the time at which it starts")
 	flags.StringVar(&o.to, "to", "", "last `date` of the period, which is included, or the time at which it ends")
 	flags.StringVar(&o.timeZone, "time-zone", "", "time `zone` of the period and the report, such as Europe/Berlin; local by default")
-	flags.StringVarP(&o.format, "output", "o", "", "`format`: csv, json, ics or html; defaults to the extension of --output-file, or csv")
+	flags.StringVarP(&o.format, "output", "o", "",
+		"`format`: csv, json, ics or html; defaults to the extension of --output-file, or csv")
 	flags.StringVar(&o.file, "output-file", "", "write to this `file` instead of standard output, replacing it atomically")
-	flags.StringVar(&o.separator, "separator", ",", "CSV field `separator`: a comma, or a semicolon for Excel in locales with a decimal comma")
+	flags.StringVar(&o.separator, "separator", ",",
+		"CSV field `separator`: a comma, or a semicolon for Excel in locales with a decimal comma")
 }
 
 // resolveFormat sets o.format if -o is omitted, and returns the writer for it.
@@ -53,14 +55,17 @@ func (o *options) resolveFormat() (writer, error) {
 		"html": (*report.Report).WriteHTML,
 	}
 	if o.format == "" && o.file != "" {
-		o.format = strings.ToLower(strings.TrimPrefix(filepath.Ext(o.file), "."))
+		extension := strings.TrimPrefix(filepath.Ext(o.file), ".")
+		o.format = strings.ToLower(extension)
 		if writers[o.format] == nil {
-			return nil, cmdutil.UsageErrorf("cannot infer the format of %q: use the extension .csv, .json, .ics or .html, or specify -o", o.file)
+			return nil, cmdutil.UsageErrorf(
+				"cannot infer the format of %q: use the extension .csv, .json, .ics or .html, or specify -o", o.file)
 		}
 	}
 	o.format = cmp.Or(o.format, "csv")
 	if writers[o.format] == nil {
-		return nil, cmdutil.UsageErrorf("invalid output format %q: use csv, json, ics or html; to name a file, use --output-file", o.format)
+		return nil, cmdutil.UsageErrorf(
+			"invalid output format %q: use csv, json, ics or html; to name a file, use --output-file", o.format)
 	}
 	return writers[o.format], nil
 }
@@ -76,10 +81,12 @@ func (o *options) resolveSelection(f *cmdutil.Factory) (selection report.Options
 		selection.Now = selection.Now.In(zone)
 	}
 	selection.TimeZone = report.FindZoneName(selection.Now)
-	if selection.Period, err = o.resolvePeriod(selection.Now); err != nil {
+	selection.Period, err = o.resolvePeriod(selection.Now)
+	if err != nil {
 		return selection, err
 	}
-	if selection.Selector, err = labels.Parse(o.selector); err != nil {
+	selection.Selector, err = labels.Parse(o.selector)
+	if err != nil {
 		return selection, cmdutil.UsageErrorf("invalid label selector: %w", err)
 	}
 	if !o.allNamespaces {
@@ -90,7 +97,8 @@ func (o *options) resolveSelection(f *cmdutil.Factory) (selection report.Options
 
 func (o *options) resolvePeriod(now time.Time) (period report.Period, err error) {
 	if o.period != "" {
-		if period, err = report.ParsePeriod(o.period, now); err != nil {
+		period, err = report.ParsePeriod(o.period, now)
+		if err != nil {
 			return period, cmdutil.UsageErrorf("invalid --period value %q: %w", o.period, err)
 		}
 	}
@@ -106,7 +114,8 @@ func (o *options) resolvePeriod(now time.Time) (period report.Period, err error)
 		if err != nil {
 			return period, cmdutil.UsageErrorf("invalid --to value %q: %w", o.to, err)
 		}
-		if period.To = last.To; !period.To.After(period.From) {
+		period.To = last.To
+		if !period.To.After(period.From) {
 			return period, cmdutil.UsageErrorf("the period is empty: --to %s must be later than --from %s", o.to, o.from)
 		}
 	}

@@ -50,11 +50,13 @@ To remove an acknowledgement, use "reopen".`,
 	deadline := addDeadlineFlag(f, cmd, "acknowledge")
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		args = timeFlags.ConsumeArgs(args, f.Clock.Now())
-		if a.until, err = timeFlags.Resolve(f.Clock.Now()); err != nil {
+		a.until, err = timeFlags.Resolve(f.Clock.Now())
+		if err != nil {
 			return err
 		}
 		f.WarnAboutTimeRange(timeFlags.UntilText())
-		if a.by, err = lookUpUser(cmd.Context(), f); err != nil {
+		a.by, err = lookUpUser(cmd.Context(), f)
+		if err != nil {
 			return err
 		}
 		return resource.ChangeItems(f, cmd, args, flags, deadline.guardTemporary(a.acknowledge))
@@ -82,7 +84,8 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult
 		return resource.ChangeResult{}, fmt.Errorf("became %s during the update; run the command again to acknowledge it", observed.Phase)
 	}
 	a.seen[item.UID] = observed
-	if old := item.Spec.Acknowledgement; lifecycle.Evaluate(item, nil, a.Clock.Now()).IsAcknowledged {
+	old := item.Spec.Acknowledgement
+	if lifecycle.Evaluate(item, nil, a.Clock.Now()).IsAcknowledged {
 		switch isSameUser := old.By == a.by; {
 		case isSameUser && a.until == nil && a.note == "":
 			return resource.ChangeResult{SkipReason: "was already acknowledged by you" +
@@ -93,13 +96,15 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult
 		}
 	}
 	lifecycle.Action{By: a.by, Note: a.note, Time: a.Clock.Now()}.Acknowledge(item, observed, a.until)
-	end, result := a.until, resource.ChangeResult{Operation: "acknowledged"}
+	end := a.until
+	result := resource.ChangeResult{Operation: "acknowledged"}
 	switch due := item.DueAt(); {
 	case observed.Phase == v1alpha1.PhaseOverdue || due == nil:
 	case !due.After(a.Clock.Now()): // The operator's clock decides when the item is overdue, not ours.
 		result.Note = "was due " + display.RelativeTime(due, a.Clock.Now()) + " but is not marked Overdue yet; acknowledge it again once it is"
 	case end == nil || end.After(due.Time):
-		end, result.Note = due, "is due "+printers.LocalTime(due, a.Clock.Now())+
+		end = due
+		result.Note = "is due " + printers.LocalTime(due, a.Clock.Now()) +
 			"; the overdue notification is still sent unless you complete it by then"
 	}
 	if end != nil {

@@ -50,9 +50,11 @@ requires the workitem-editor role; workitem-responder is not sufficient.`,
 	}
 	cmd.Flags().StringVar(&o.assignee, "to", "", "the new `assignee`, a user or team")
 	cmd.Flags().BoolVar(&o.shouldUnassign, "unassign", false, "remove the assignee")
-	cmd.Flags().StringVarP(&o.selector, "selector", "l", "", "assign the active items that match a label `selector`, such as team=sre")
+	cmd.Flags().StringVarP(&o.selector, "selector", "l", "",
+		"assign the active items that match a label `selector`, such as team=sre")
 	cmd.Flags().StringVar(&o.from, "from", "", "assign the active items of this `assignee`")
-	cmd.Flags().BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "select items in all namespaces with --from or --selector")
+	cmd.Flags().BoolVarP(&o.allNamespaces, "all-namespaces", "A", false,
+		"select items in all namespaces with --from or --selector")
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil), DryRun: cmdutil.AddDryRunFlag(cmd)}
 	action := addNoteFlag(cmd, v1alpha1.ActionAssigned)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -62,13 +64,16 @@ requires the workitem-editor role; workitem-responder is not sufficient.`,
 		if len(args) > 0 {
 			return action.changeItems(f, cmd, args, flags, o.assign)
 		}
-		names, err := listActiveNames(cmd.Context(), f, itemSelector{labels: o.selector, assignee: o.from, allNamespaces: o.allNamespaces})
+		selector := itemSelector{labels: o.selector, assignee: o.from, allNamespaces: o.allNamespaces}
+		names, err := listActiveNames(cmd.Context(), f, selector)
 		errs := []error{err}
 		for _, namespace := range slices.Sorted(maps.Keys(names)) {
 			flags.Namespace = namespace
-			errs = append(errs, action.changeItems(f, cmd, names[namespace], flags, o.assign))
+			err := action.changeItems(f, cmd, names[namespace], flags, o.assign)
+			errs = append(errs, err)
 		}
-		return utilerrors.Reduce(utilerrors.Flatten(utilerrors.NewAggregate(errs)))
+		all := utilerrors.Flatten(utilerrors.NewAggregate(errs))
+		return utilerrors.Reduce(all)
 	}
 	return cmd
 }
@@ -86,12 +91,16 @@ func (o *assignOptions) validate(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	o.assignee = strings.TrimSpace(o.assignee)
-	switch {
-	case o.shouldUnassign == (o.assignee != ""):
+	hasAssignee := o.assignee != ""
+	if hasAssignee == o.shouldUnassign { // Both or neither.
 		return cmdutil.UsageErrorf("specify either --to ASSIGNEE or --unassign")
-	case (o.selector != "" || o.from != "") == (len(args) > 0):
+	}
+	hasNames := len(args) > 0
+	hasSelection := o.selector != "" || o.from != ""
+	if hasNames == hasSelection { // Both or neither.
 		return cmdutil.UsageErrorf("specify either item names, or --from or --selector")
-	case o.allNamespaces && len(args) > 0:
+	}
+	if o.allNamespaces && hasNames {
 		return cmdutil.UsageErrorf("--all-namespaces requires --from or --selector")
 	}
 	return nil
@@ -101,19 +110,24 @@ func (o *assignOptions) assign(item *v1alpha1.WorkItem) (resource.ChangeResult, 
 	if !lifecycle.IsActive(item) {
 		return resource.ChangeResult{}, fmt.Errorf(`is %s, so it cannot be assigned; use "reopen" first`, item.Spec.State)
 	}
-	result := resource.ChangeResult{Operation: "assigned to " + display.Sanitize(o.assignee), Warning: describeAssigneeOwner(item)}
+	result := resource.ChangeResult{
+		Operation: "assigned to " + display.Sanitize(o.assignee),
+		Warning:   describeAssigneeOwner(item),
+	}
 	if o.shouldUnassign {
 		result.Operation = "unassigned"
 	}
 	if o.allNamespaces {
 		result.Operation += " in namespace " + item.Namespace
 	}
-	ack, snooze, now := item.Spec.Acknowledgement, item.Spec.SnoozedUntil, o.Clock.Now()
+	ack := item.Spec.Acknowledgement
+	wasSnoozed := item.Spec.SnoozedUntil != nil
+	now := o.Clock.Now()
 	lifecycle.Action{Time: now}.Assign(item, o.assignee)
 	switch {
-	case snooze != item.Spec.SnoozedUntil:
+	case wasSnoozed && item.Spec.SnoozedUntil == nil:
 		result.Note = "was snoozed; reassigning ends the snooze, so that the new assignee is reminded"
-	case ack != item.Spec.Acknowledgement:
+	case ack != nil && item.Spec.Acknowledgement == nil:
 		result.Note = "was acknowledged by " + display.UserName(ack.By) + formatTimeAndNote(ack.Time, ack.Note, now) +
 			"; reassigning removes the acknowledgement"
 	}
@@ -122,8 +136,10 @@ func (o *assignOptions) assign(item *v1alpha1.WorkItem) (resource.ChangeResult, 
 
 // describeAssigneeOwner returns a warning if a manifest, source or schedule defines an item's assignee, and "" otherwise.
 func describeAssigneeOwner(item *v1alpha1.WorkItem) string {
-	source, schedule := item.Labels[v1alpha1.LabelSource], item.Labels[v1alpha1.LabelSchedule]
-	switch write, _ := snapshot.LastWrite(item, "spec", "assignee"); {
+	source := item.Labels[v1alpha1.LabelSource]
+	schedule := item.Labels[v1alpha1.LabelSchedule]
+	write, _ := snapshot.LastWrite(item, "spec", "assignee")
+	switch {
 	case snapshot.IsManifestManager(write.Manager):
 		return "gets its assignee from a manifest (field manager " + write.Manager + "); update the manifest, or applying it " +
 			"reverts this change"

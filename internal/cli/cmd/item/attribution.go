@@ -39,10 +39,10 @@ func (a *attribution) changeItems(
 	return resource.ChangeItems(f, cmd, args, flags, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
 		before := item.Spec.DeepCopy()
 		result, err := change(item)
-		switch {
-		case !equality.Semantic.DeepEqual(before, &item.Spec):
+		isChanged := !equality.Semantic.DeepEqual(before, &item.Spec)
+		if isChanged {
 			lifecycle.Action{By: by, Note: a.note, Time: f.Clock.Now()}.Attribute(item, a.actionType)
-		case a.note != "" && result.SkipReason == "":
+		} else if a.note != "" && result.SkipReason == "" {
 			result.SkipReason = "did not need to be " + strings.ToLower(string(a.actionType)) + ", so the note was not recorded"
 		}
 		return result, err

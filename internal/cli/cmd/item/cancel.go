@@ -37,7 +37,8 @@ those notifications, for example before you delete the item.`,
 	}
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil), Wait: resource.AddWaitFlags(cmd)}
 	yes := cmdutil.AddYesFlag(cmd)
-	deadline, action := addDeadlineFlag(f, cmd, "cancel"), addNoteFlag(cmd, v1alpha1.ActionCancelled)
+	deadline := addDeadlineFlag(f, cmd, "cancel")
+	action := addNoteFlag(cmd, v1alpha1.ActionCancelled)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		namespace, err := f.Namespace()
 		if err != nil {

@@ -67,7 +67,8 @@ To undo a completion or a renewal, use "reopen".`,
 		if err := o.parseNext(); err != nil {
 			return err
 		}
-		if o.by, err = lookUpUser(cmd.Context(), f); err != nil {
+		o.by, err = lookUpUser(cmd.Context(), f)
+		if err != nil {
 			return err
 		}
 		return resource.ChangeItems(f, cmd, args, flags, o.completeOrRenew)
@@ -91,7 +92,8 @@ type completeOptions struct {
 // complete completes an item for the due time that --due names, or else for its current one. The result is the same as
 // if the user had completed the item before it was rescheduled.
 func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
-	seen, due := o.deadline.seen, item.CurrentDueTime()
+	seen := o.deadline.seen
+	due := item.CurrentDueTime()
 	switch {
 	case seen == nil || seen.Equal(due):
 	case seen.Before(due):
@@ -115,8 +117,10 @@ func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResu
 
 // completeEarlier records a completion for a due time before the item's current one, which leaves the item active.
 func (o *completeOptions) completeEarlier(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
-	seen, old := o.deadline.seen, item.Spec.Completion
-	if hasLaterCompletion := old != nil && seen.Before(old.DueTime); hasLaterCompletion || !lifecycle.IsActive(item) {
+	seen := o.deadline.seen
+	old := item.Spec.Completion
+	hasLaterCompletion := old != nil && seen.Before(old.DueTime)
+	if hasLaterCompletion || !lifecycle.IsActive(item) {
 		return o.deadline.skipOutdated(item), nil
 	}
 	result, err := o.record(item, seen, item.Spec.State == v1alpha1.StateCompleted && seen.Equal(old.DueTime))
@@ -131,10 +135,13 @@ func (o *completeOptions) completeEarlier(item *v1alpha1.WorkItem) (resource.Cha
 func (o *completeOptions) record(item *v1alpha1.WorkItem, due *metav1.Time, isCompleted bool) (resource.ChangeResult, error) {
 	first := item.Spec.Completion
 	hasCompletion := isCompleted && first != nil
+	isOwn := hasCompletion && first.By == o.by
 	switch {
-	case isCompleted && o.note == "" && (first == nil || first.By == o.by), hasCompletion && first.By == o.by && first.Note == o.note:
+	case isCompleted && first == nil && o.note == "":
 		return resource.ChangeResult{}, nil
-	case hasCompletion && first.By == o.by:
+	case isOwn && (o.note == "" || o.note == first.Note):
+		return resource.ChangeResult{}, nil
+	case isOwn:
 		updated := *first
 		updated.Note = o.note
 		item.Spec.Completion = &updated

@@ -65,20 +65,24 @@ must name a provider.`,
 	dry := cmdutil.AddDryRunFlag(cmd)
 	output := printers.AddObjectOutput(cmd, nil)
 	cmd.Args = func(_ *cobra.Command, args []string) error {
-		if len(cmdutil.TrimKind(v1alpha1.KindWorkItem, cmdutil.RejoinTimeArg(&o.due, args))) != 1 {
+		args = cmdutil.RejoinTimeArg(&o.due, args)
+		names := cmdutil.TrimKind(v1alpha1.KindWorkItem, args)
+		if len(names) != 1 {
 			return errors.New("specify exactly one work item name, such as renew-ingress-certificate")
 		}
 		return nil
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		name, err := cmdutil.ParseName(v1alpha1.KindWorkItem, cmdutil.TrimKind(v1alpha1.KindWorkItem, args)[0])
+		names := cmdutil.TrimKind(v1alpha1.KindWorkItem, args)
+		name, err := cmdutil.ParseName(v1alpha1.KindWorkItem, names[0])
 		if err != nil {
 			return err
 		}
 		if err := cmdutil.CheckNotEmpty(flags, "due"); err != nil {
 			return err
 		}
-		item, now := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Name: name}}, f.Clock.Now()
+		item := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Name: name}}
+		now := f.Clock.Now()
 		if err := o.fillItem(item, now); err != nil {
 			return err
 		}
@@ -95,7 +99,9 @@ must name a provider.`,
 }
 
 // createItem creates an item, or prints it in a dry run.
-func createItem(ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem, dry *cmdutil.DryRun, output *printers.ObjectOutput) error {
+func createItem(
+	ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem, dry *cmdutil.DryRun, output *printers.ObjectOutput,
+) error {
 	operation := dry.FormatOperation("created")
 	if item.Spec.DueTime != nil {
 		operation += ", due " + printers.LocalTime(item.Spec.DueTime, f.Clock.Now())
@@ -110,10 +116,12 @@ func createItem(ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem
 		return err
 	}
 	item.Namespace = namespace
-	if err := dry.WrapClient(c).Create(ctx, item); apierrors.IsAlreadyExists(err) {
+	err = dry.WrapClient(c).Create(ctx, item)
+	if apierrors.IsAlreadyExists(err) {
 		return fmt.Errorf("work item %s already exists; choose another name, or inspect it with: %s", item.Name,
 			apiutil.PluginCommand(item.Namespace, "explain "+item.Name))
-	} else if err != nil {
+	}
+	if err != nil {
 		return err
 	}
 	if err := output.Print(f, operation, item); err != nil {
@@ -133,13 +141,16 @@ func createItem(ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem
 // fillItem validates the flags and copies them into item.
 func (o *createOptions) fillItem(item *v1alpha1.WorkItem, now time.Time) (err error) {
 	spec := &item.Spec
-	if spec.DueTime, err = cmdutil.ParseDueFlag("due", o.due, now); err != nil {
+	spec.DueTime, err = cmdutil.ParseDueFlag("due", o.due, now)
+	if err != nil {
 		return err
 	}
-	if spec.DueTime == nil && (len(o.remind) > 0 || len(o.escalate) > 0 || o.repeat != "" || o.renew != "") {
+	needsDueTime := len(o.remind) > 0 || len(o.escalate) > 0 || o.repeat != "" || o.renew != ""
+	if needsDueTime && spec.DueTime == nil {
 		return cmdutil.UsageErrorf("--remind, --escalate, --repeat and --renew require a due time, such as --due tomorrow")
 	}
-	spec.Title, spec.Description = cmp.Or(o.title, titleFromName(item.Name)), o.description
+	spec.Title = cmp.Or(o.title, titleFromName(item.Name))
+	spec.Description = o.description
 	return o.applyTo(item)
 }
 

@@ -40,7 +40,8 @@ func addDeadlineFlag(f *cmdutil.Factory, cmd *cobra.Command, verb string) *deadl
 }
 
 func (d *deadlineFlag) parse(now time.Time) error {
-	if d.text = strings.TrimSpace(d.text); d.text == "" {
+	d.text = strings.TrimSpace(d.text)
+	if d.text == "" {
 		return cmdutil.CheckNotEmpty(d.flags, "due")
 	}
 	at, isDay, err := datetime.Parse(d.text, now.Location())
@@ -55,12 +56,14 @@ func (d *deadlineFlag) parse(now time.Time) error {
 // guardTemporary is guard for an acknowledgement or a snooze. A source cannot apply those to an item's previous date, as it
 // does with a completion, so they must not be written.
 func (d *deadlineFlag) guardTemporary(change resource.ChangeFunc) resource.ChangeFunc {
+	guarded := d.guard(change)
 	return func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
 		if d.seen == nil && lifecycle.IsActive(item) && lifecycle.HasUnnotifiedSourceDate(item) {
-			return resource.ChangeResult{SkipReason: "was moved to " + printers.Timestamp(item.CurrentDueTime()) + " by its source, and " +
-				"no notification has named that due time yet" + d.suggestCurrent(item)}, nil
+			reason := "was moved to " + printers.Timestamp(item.CurrentDueTime()) + " by its source, and " +
+				"no notification has named that due time yet" + d.suggestCurrent(item)
+			return resource.ChangeResult{SkipReason: reason}, nil
 		}
-		return d.guard(change)(item)
+		return guarded(item)
 	}
 }
 
@@ -103,17 +106,21 @@ func (d *deadlineFlag) suggestCurrent(item *v1alpha1.WorkItem) string {
 func (d *deadlineFlag) describeMove(item *v1alpha1.WorkItem) string {
 	due := printers.Timestamp(item.CurrentDueTime())
 	hasMoved := lifecycle.HasMovedSinceNotification(item)
-	undo := ", and this action applies to the new due time. To undo it, run: " + apiutil.PluginCommand(item.Namespace, "reopen "+item.Name)
+	undo := ", and this action applies to the new due time. To undo it, run: " +
+		apiutil.PluginCommand(item.Namespace, "reopen "+item.Name)
 	// A source keeps the cancellation of an item that never had a notification.
 	isFinished := item.Wanted() == v1alpha1.StateCompleted || (item.Spec.State == v1alpha1.StateCancelled && hasMoved)
-	switch {
-	case isFinished && lifecycle.HasUnnotifiedSourceDate(item):
+	if isFinished && lifecycle.HasUnnotifiedSourceDate(item) {
 		return "was moved to " + due + " by its source, which applies this action to the previous date and creates a new item " +
 			"for the new one"
-	case d.seen != nil:
-	case hasMoved:
+	}
+	if d.seen != nil {
+		return "" // The user has named the deadline with --due.
+	}
+	if hasMoved {
 		return "was moved to " + due + " after its last notification" + undo
-	case isFinished && lifecycle.FindUncompletedDueTime(item) != nil:
+	}
+	if isFinished && lifecycle.FindUncompletedDueTime(item) != nil {
 		return "was moved to " + due + " before it was completed" + undo
 	}
 	return ""

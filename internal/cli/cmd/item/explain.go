@@ -54,21 +54,28 @@ the output names the missing permission.`,
 }
 
 func printExplanation(w io.Writer, explanation explain.Explanation, width int) {
+	const indent = "         " // The text starts in this column, after its label.
+	printText := func(label, text string) {
+		wrapped := term.Wrap(display.Sanitize(text), width, indent)
+		fmt.Fprintf(w, "%-*s%s\n", len(indent), "  "+label, wrapped)
+	}
+	printCommand := func(command string) {
+		fmt.Fprintln(w, indent+term.WrapCommand(display.Sanitize(command), width, indent))
+	}
 	for i, finding := range explanation.Findings {
 		if i > 0 {
 			fmt.Fprintln(w)
 		}
 		fmt.Fprintf(w, "%s: %s\n", cmp.Or(finding.Notification, explanation.Name), finding.State)
-		const indent = "         "
-		for _, part := range []struct{ head, text string }{{"  Why:   ", finding.Why}, {"  Next:  ", finding.Next}, {"  Do:    ", finding.Do}} {
-			fmt.Fprintln(w, part.head+term.Wrap(display.Sanitize(part.text), width, indent))
-		}
+		printText("Why:", finding.Why)
+		printText("Next:", finding.Next)
+		printText("Do:", finding.Do)
 		if finding.Command != "" {
-			fmt.Fprintln(w, indent+term.WrapCommand(display.Sanitize(finding.Command), width, indent))
+			printCommand(finding.Command)
 		}
 		if finding.AbandonCommand != "" {
-			fmt.Fprintln(w, "  Or:    "+term.Wrap("Resolve the incident manually, then abandon the notification.", width, indent))
-			fmt.Fprintln(w, indent+term.WrapCommand(display.Sanitize(finding.AbandonCommand), width, indent))
+			printText("Or:", "Resolve the incident manually, then abandon the notification.")
+			printCommand(finding.AbandonCommand)
 		}
 	}
 }

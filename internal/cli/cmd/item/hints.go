@@ -43,8 +43,9 @@ func formatTarget(flags *pflag.FlagSet, args []string) string {
 	flags.ParseErrorsAllowlist.UnknownFlags = true
 	flags.SetOutput(io.Discard)
 	target := "NAME"
-	if flags.Parse(args) == nil && flags.NArg() > 0 {
-		target = path.Base(cmdutil.TrimKind(v1alpha1.KindWorkItem, flags.Args())[0])
+	if err := flags.Parse(args); err == nil && flags.NArg() > 0 {
+		names := cmdutil.TrimKind(v1alpha1.KindWorkItem, flags.Args())
+		target = path.Base(names[0]) // The name may have the form workitem/NAME.
 	}
 	for _, name := range []string{"kubeconfig", "context", "cluster", "server", "namespace"} {
 		if flags.Changed(name) {

@@ -20,7 +20,10 @@ import (
 )
 
 var priorities = []string{
-	string(v1alpha1.PriorityLow), string(v1alpha1.PriorityNormal), string(v1alpha1.PriorityHigh), string(v1alpha1.PriorityCritical),
+	string(v1alpha1.PriorityLow),
+	string(v1alpha1.PriorityNormal),
+	string(v1alpha1.PriorityHigh),
+	string(v1alpha1.PriorityCritical),
 }
 
 // itemFlags holds the flags that "create" and "import" share.
@@ -35,10 +38,14 @@ func (o *itemFlags) addFlags(f *cmdutil.Factory, cmd *cobra.Command) {
 	flags.StringVar(&o.priority, "priority", "", "priority of the item: "+strings.Join(priorities, ", "))
 	flags.StringArrayVar(&o.links, "link", nil, "related link, as `URL` or TITLE=URL (can be repeated)")
 	flags.StringSliceVar(&o.notify, "notify", nil, "comma-separated `providers` to notify when the item becomes overdue")
-	flags.StringSliceVar(&o.remind, "remind", nil, "send reminders at these `periods` before the due time, such as 3mo,30d,1d; m means minutes")
-	flags.StringSliceVar(&o.escalate, "escalate", nil, "escalation `steps` as DELAY=PROVIDER, counted from the due time, such as 1h=pager")
-	flags.StringVar(&o.repeat, "repeat", "", "repeat the notification at this `interval` while the item is overdue, such as 4h or 1d")
-	flags.StringVar(&o.renew, "renew", "", "`interval` that gives the next due time when a user completes the item, such as 1y, 3mo or 90d")
+	flags.StringSliceVar(&o.remind, "remind", nil,
+		"send reminders at these `periods` before the due time, such as 3mo,30d,1d; m means minutes")
+	flags.StringSliceVar(&o.escalate, "escalate", nil,
+		"escalation `steps` as DELAY=PROVIDER, counted from the due time, such as 1h=pager")
+	flags.StringVar(&o.repeat, "repeat", "",
+		"repeat the notification at this `interval` while the item is overdue, such as 4h or 1d")
+	flags.StringVar(&o.renew, "renew", "",
+		"`interval` that gives the next due time when a user completes the item, such as 1y, 3mo or 90d")
 	flags.StringVar(&o.renewFrom, "renew-from", "", "`base` of the --renew interval: DueTime (the default) or Completion")
 	cmdutil.CompleteChoices(cmd, "renew-from", string(v1alpha1.RenewFromDueTime), string(v1alpha1.RenewFromCompletion))
 	flags.StringSliceVar(&o.labels, "label", nil, "comma-separated `labels` as KEY=VALUE, such as team=sre")
@@ -49,7 +56,8 @@ func (o *itemFlags) addFlags(f *cmdutil.Factory, cmd *cobra.Command) {
 
 // applyTo validates the flags and copies them into item.
 func (o *itemFlags) applyTo(item *v1alpha1.WorkItem) (err error) {
-	if item.Labels, err = parseLabels(o.labels); err != nil {
+	item.Labels, err = parseLabels(o.labels)
+	if err != nil {
 		return err
 	}
 	spec := &item.Spec
@@ -64,7 +72,9 @@ func (o *itemFlags) applyTo(item *v1alpha1.WorkItem) (err error) {
 	for _, link := range o.links {
 		title, url, titled := strings.Cut(link, "=")
 		if !titled || strings.Contains(title, "://") {
-			title, url = "", link
+			// There is no title. In https://example.com/?id=1, the "=" belongs to the URL.
+			title = ""
+			url = link
 		}
 		spec.Links = append(spec.Links, v1alpha1.Link{Title: strings.TrimSpace(title), URL: strings.TrimSpace(url)})
 	}
@@ -77,10 +87,12 @@ func (o *itemFlags) applyTo(item *v1alpha1.WorkItem) (err error) {
 		}
 		spec.RepeatEvery = o.repeat
 	}
-	if spec.Renewal, err = parseRenewal(o.renew, o.renewFrom); err != nil {
+	spec.Renewal, err = parseRenewal(o.renew, o.renewFrom)
+	if err != nil {
 		return err
 	}
-	if spec.Reminders, err = parseReminders(o.remind); err != nil {
+	spec.Reminders, err = parseReminders(o.remind)
+	if err != nil {
 		return err
 	}
 	spec.Escalations, err = parseEscalations(o.escalate)
@@ -111,13 +123,16 @@ func parseLabels(texts []string) (map[string]string, error) {
 	labels := map[string]string{}
 	for _, text := range texts {
 		key, value, hasValue := strings.Cut(strings.TrimSpace(text), "=")
-		switch problems := append(content.IsLabelKey(key), content.IsLabelValue(value)...); {
-		case !hasValue:
+		if !hasValue {
 			return nil, cmdutil.UsageErrorf("invalid --label value %q: use KEY=VALUE, such as team=sre", text)
-		case len(problems) > 0:
+		}
+		problems := append(content.IsLabelKey(key), content.IsLabelValue(value)...)
+		if len(problems) > 0 {
 			return nil, cmdutil.UsageErrorf("invalid --label value %q: %s", text, problems[0])
-		case strings.HasPrefix(key, v1alpha1.GroupName+"/"):
-			return nil, cmdutil.UsageErrorf("invalid --label value %q: the prefix %s/ is reserved; use another key", text, v1alpha1.GroupName)
+		}
+		if strings.HasPrefix(key, v1alpha1.GroupName+"/") {
+			return nil, cmdutil.UsageErrorf("invalid --label value %q: the prefix %s/ is reserved; use another key",
+				text, v1alpha1.GroupName)
 		}
 		labels[key] = value
 	}
@@ -137,20 +152,21 @@ func addTarget(targets []v1alpha1.NotifyTarget, provider string) []v1alpha1.Noti
 // merged into one reminder.
 func parseReminders(texts []string) ([]v1alpha1.Reminder, error) {
 	var all []v1alpha1.Reminder
-	lengths := map[datetime.LeadTime]int{}
+	indexByLength := map[datetime.LeadTime]int{}
 	for _, text := range texts {
 		before, provider, named := strings.Cut(strings.TrimSpace(text), "=")
 		length, err := datetime.ParseLeadTime(before)
 		if err != nil {
 			return nil, cmdutil.UsageErrorf("invalid --remind value %q: %w", text, err)
 		}
-		at, known := lengths[length]
+		at, known := indexByLength[length]
 		if !known {
 			at = len(all)
-			lengths[length] = at
+			indexByLength[length] = at
 			all = append(all, v1alpha1.Reminder{Before: before})
 		}
-		if known && (!named || len(all[at].Notify) == 0) {
+		canMerge := named && len(all[at].Notify) > 0 // Both this entry and the earlier one name a provider.
+		if known && !canMerge {
 			return nil, cmdutil.UsageErrorf("--remind lists %s twice: remove one entry, or name a provider in each, such as %s=pager",
 				before, before)
 		}

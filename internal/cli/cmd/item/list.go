@@ -70,13 +70,16 @@ func NewListCommand(f *cmdutil.Factory) *cobra.Command {
   kubectl workitem list --search cert --assignee ada --due-to 90d`,
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
-	pending, forecaster := &inspect.PendingOutboxes{}, &inspect.Forecaster{}
+	pending := &inspect.PendingOutboxes{}
+	forecaster := &inspect.Forecaster{}
 	l := resource.NewListing(f, cmd, itemTable(f, pending, forecaster))
 	l.Prefetch = func(ctx context.Context, c client.WithWatch, objects []runtime.Object) {
-		f.Warn(inspect.IncompleteStatusWarning, pending.Load(ctx, c, objects))
+		err := pending.Load(ctx, c, objects)
+		f.Warn(inspect.IncompleteStatusWarning, err)
 		for _, obj := range objects {
 			if item, ok := obj.(*v1alpha1.WorkItem); ok {
-				f.Warn("NEXT may ignore quiet hours", forecaster.Load(ctx, c, item, pending.ForItem(item), f.Clock.Now()))
+				err := forecaster.Load(ctx, c, item, pending.ForItem(item), f.Clock.Now())
+				f.Warn("NEXT may ignore quiet hours", err)
 			}
 		}
 	}
@@ -94,10 +97,11 @@ func NewListCommand(f *cmdutil.Factory) *cobra.Command {
 			return err
 		}
 		items := &v1alpha1.WorkItemList{}
-		if err := l.Print(cmd.Context(), items, func() {
+		arrange := func() {
 			query.addScheduledItems(f, l, items)
 			query.sortAndLimit(f, items)
-		}); err != nil {
+		}
+		if err := l.Print(cmd.Context(), items, arrange); err != nil {
 			return err
 		}
 		return missing()
@@ -118,31 +122,33 @@ func describeNotices() string {
 // each name that did not match.
 func filterByName(l *resource.Listing, args []string) (missing func() error, err error) {
 	if len(args) == 1 && cmdutil.IsKind(args[0], v1alpha1.KindWorkItem) {
-		args = nil
+		args = nil // As in "get workitems", the argument is not a name.
 	}
-	names := map[string]bool{}
+	isFound := map[string]bool{} // Has a key for each name.
 	for _, arg := range cmdutil.TrimKind(v1alpha1.KindWorkItem, args) {
 		name, err := cmdutil.ParseName(v1alpha1.KindWorkItem, arg)
 		if err != nil {
 			return nil, err
 		}
-		names[name] = false
+		isFound[name] = false
 	}
-	if l.ByName = len(names) > 0; l.ByName {
+	l.ByName = len(isFound) > 0
+	if l.ByName {
 		isMatch := l.Filter
 		l.Filter = func(obj client.Object) bool {
-			_, named := names[obj.GetName()]
-			if named {
-				names[obj.GetName()] = true
+			if _, isNamed := isFound[obj.GetName()]; !isNamed {
+				return false
 			}
-			return named && isMatch(obj)
+			isFound[obj.GetName()] = true
+			return isMatch(obj)
 		}
 	}
 	return func() error {
 		var errs []error
-		for _, name := range slices.Sorted(maps.Keys(names)) {
-			if !names[name] {
-				errs = append(errs, apierrors.NewNotFound(schema.GroupResource{Group: v1alpha1.GroupName, Resource: "workitems"}, name))
+		workItems := schema.GroupResource{Group: v1alpha1.GroupName, Resource: "workitems"}
+		for _, name := range slices.Sorted(maps.Keys(isFound)) {
+			if !isFound[name] {
+				errs = append(errs, apierrors.NewNotFound(workItems, name))
 			}
 		}
 		return utilerrors.NewAggregate(errs)
@@ -170,15 +176,26 @@ func itemTable(f *cmdutil.Factory, pending *inspect.PendingOutboxes, forecaster 
 		},
 		Droppable: []string{"Age", "Priority", "Assignee", "Next", "Has it", "Ack expires"},
 		Cells: printers.CellsOf(func(item *v1alpha1.WorkItem) []any {
+			now := f.Clock.Now()
 			notified := diagnosis.NoticeNotDue
 			if item.Status.Phase != itemquery.PhaseScheduled {
-				notified = forecaster.Notified(item, pending.ForItem(item), f.Clock.Now())
+				notified = forecaster.Notified(item, pending.ForItem(item), now)
 			}
 			return []any{
-				item.Name, formatPhase(item, f.Clock.Now()), printers.OrNone(item.Spec.Priority), display.FormatDue(item, f.Clock.Now()), formatNext(forecaster.Next(item, f.Clock.Now()), f.Clock.Now()),
-				printers.OrNone(item.Spec.Assignee), display.AcknowledgedBy(item, f.Clock.Now()), printers.OrNone(notified), printers.Age(item.CreationTimestamp, f.Clock.Now()),
-				printers.Timestamp(item.CurrentDueTime()), printers.Timestamp(item.Spec.SnoozedUntil), fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Spec.Escalations)), item.Spec.Title,
-				formatAcknowledgementExpiry(item, f.Clock.Now()),
+				item.Name,
+				formatPhase(item, now),
+				printers.OrNone(item.Spec.Priority),
+				display.FormatDue(item, now),
+				formatNext(forecaster.Next(item, now), now),
+				printers.OrNone(item.Spec.Assignee),
+				display.AcknowledgedBy(item, now),
+				printers.OrNone(notified),
+				printers.Age(item.CreationTimestamp, now),
+				printers.Timestamp(item.CurrentDueTime()),
+				printers.Timestamp(item.Spec.SnoozedUntil),
+				fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Spec.Escalations)),
+				item.Spec.Title,
+				formatAcknowledgementExpiry(item, now),
 			}
 		}),
 	}
@@ -202,14 +219,15 @@ func displayPhase(item *v1alpha1.WorkItem) v1alpha1.WorkItemPhase {
 
 // formatNext returns the NEXT column.
 func formatNext(next lifecycle.Upcoming, now time.Time) string {
-	switch label := display.TransitionLabels[next.Transition]; {
-	case next.At.IsZero():
+	if next.At.IsZero() {
 		return display.None
-	case label == "":
-		return "due"
-	default:
-		return label + " " + strings.TrimPrefix(display.RelativeTime(&metav1.Time{Time: next.At}, now), "in ")
 	}
+	label := display.TransitionLabels[next.Transition]
+	if label == "" {
+		return "due"
+	}
+	when := display.RelativeTime(&metav1.Time{Time: next.At}, now)
+	return label + " " + strings.TrimPrefix(when, "in ")
 }
 
 // formatAcknowledgementExpiry returns the ACK EXPIRES column.
@@ -219,8 +237,11 @@ func formatAcknowledgementExpiry(item *v1alpha1.WorkItem, now time.Time) string 
 		return display.None
 	}
 	end := item.Spec.Acknowledgement.Until
-	if due := item.DueAt(); d.Phase == v1alpha1.PhaseOpen && (end == nil || due.Before(end)) {
-		end = due
+	if d.Phase == v1alpha1.PhaseOpen {
+		// The acknowledgement of an item that is not due yet ends at the due time at the latest.
+		if due := item.DueAt(); end == nil || due.Before(end) {
+			end = due
+		}
 	}
 	if end == nil {
 		return "never"

@@ -37,16 +37,20 @@ type listQuery struct {
 }
 
 func addQueryFlags(cmd *cobra.Command) *listQuery {
-	q, flags := &listQuery{matched: map[client.ObjectKey]bool{}, existing: recurrence.ItemIndex{}}, cmd.Flags()
+	q := &listQuery{matched: map[client.ObjectKey]bool{}, existing: recurrence.ItemIndex{}}
+	flags := cmd.Flags()
 	flags.String(itemquery.ParamSearch, "", "filter by `words` that must all occur in the name, title, description or assignee")
 	flags.StringSlice(itemquery.ParamPhase, nil, "filter by `phases`: "+itemquery.FormatChoices(itemquery.ItemPhases))
 	flags.StringSlice(itemquery.ParamPriority, nil, "filter by `priorities`: "+itemquery.FormatChoices(itemquery.Priorities))
 	flags.String(itemquery.ParamAssignee, "", "filter by assignee `name`; none selects unassigned items")
 	flags.Bool(itemquery.ParamAcknowledged, false, "list only acknowledged items; --acknowledged=false lists the others")
 	flags.String(itemquery.ParamDueFrom, "", "list items due at or after this `time`, such as 2027-03-01, today, now or -7d")
-	flags.String(itemquery.ParamDueTo, "", "list items due at or before this `time`, such as 2027-03-31 or 30d; a date includes the whole day")
-	flags.String(itemquery.ParamSortBy, "", "sort by `key`: "+itemquery.FormatChoices(itemquery.SortKeys)+"; a leading - reverses the order")
-	flags.BoolVar(&q.hasScheduled, "scheduled", false, "also list the items that schedules will create: the next ones, or all up to --due-to")
+	flags.String(itemquery.ParamDueTo, "",
+		"list items due at or before this `time`, such as 2027-03-31 or 30d; a date includes the whole day")
+	flags.String(itemquery.ParamSortBy, "",
+		"sort by `key`: "+itemquery.FormatChoices(itemquery.SortKeys)+"; a leading - reverses the order")
+	flags.BoolVar(&q.hasScheduled, "scheduled", false,
+		"also list the items that schedules will create: the next ones, or all up to --due-to")
 	flags.UintVar(&q.limit, "limit", 0, "list at most this `number` of items, after sorting; 0 lists all")
 	cmdutil.CompleteChoices(cmd, itemquery.ParamPhase, itemquery.ItemPhases...)
 	cmdutil.CompleteChoices(cmd, itemquery.ParamPriority, itemquery.Priorities...)
@@ -98,7 +102,8 @@ func (q *listQuery) shouldPrint(obj client.Object) bool {
 		return false
 	}
 	q.existing.Add(item)
-	key, entry := client.ObjectKeyFromObject(item), itemquery.NewEntry(item, q.clock.Now())
+	key := client.ObjectKeyFromObject(item)
+	entry := itemquery.NewEntry(item, q.clock.Now())
 	q.isAssigneeKnown = q.isAssigneeKnown || q.query.HasAssignee(entry)
 	if q.query.IsMatch(entry) {
 		q.matched[key] = true
@@ -129,15 +134,20 @@ func (q *listQuery) sortAndLimit(f *cmdutil.Factory, list *v1alpha1.WorkItemList
 		list.Items[i] = *entry.Item
 	}
 	// Assignees are free text, so a misspelled one cannot be told apart from one who has no items.
-	if assignee := q.query.Assignee; assignee != nil && *assignee != "" && !q.isAssigneeKnown {
-		fmt.Fprintf(f.MessageWriter(), "Warning: no item is assigned to %q; check the spelling, or use --search for part of a name\n", *assignee)
+	assignee := q.query.Assignee
+	isNameGiven := assignee != nil && *assignee != "" // An empty name selects the unassigned items.
+	if isNameGiven && !q.isAssigneeKnown {
+		fmt.Fprintf(f.MessageWriter(),
+			"Warning: no item is assigned to %q; check the spelling, or use --search for part of a name\n", *assignee)
 	}
 }
 
 // compareByPhaseAndDue is the default order: by the phase that the table shows, then by due time, namespace and name.
 func compareByPhaseAndDue(a, b itemquery.Entry) int {
 	return cmp.Or(
-		itemquery.RankPhase(displayPhase(a.Item))-itemquery.RankPhase(displayPhase(b.Item)), itemquery.CompareDue(a, b),
-		strings.Compare(a.Item.Namespace, b.Item.Namespace), strings.Compare(a.Item.Name, b.Item.Name),
+		itemquery.RankPhase(displayPhase(a.Item))-itemquery.RankPhase(displayPhase(b.Item)),
+		itemquery.CompareDue(a, b),
+		strings.Compare(a.Item.Namespace, b.Item.Namespace),
+		strings.Compare(a.Item.Name, b.Item.Name),
 	)
 }

@@ -5,7 +5,6 @@ package item
 
 import (
 	"context"
-	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -26,7 +25,8 @@ func (q *listQuery) loadSchedules(ctx context.Context, f *cmdutil.Factory, l *re
 	if l.ByName && q.hasScheduled {
 		return cmdutil.UsageErrorf("--scheduled cannot be combined with names; use --search instead")
 	}
-	if l.ByName || (!q.hasScheduled && q.query.DueTo.IsZero()) {
+	isNeeded := q.hasScheduled || !q.query.DueTo.IsZero()
+	if l.ByName || !isNeeded {
 		return nil
 	}
 	c, namespace, err := f.ClientAndNamespace()
@@ -36,31 +36,37 @@ func (q *listQuery) loadSchedules(ctx context.Context, f *cmdutil.Factory, l *re
 	if l.AllNamespaces {
 		namespace = metav1.NamespaceAll
 	}
-	if q.schedules, err = resource.ListSchedules(ctx, c, namespace); !q.hasScheduled {
-		return nil // They are only for a note.
+	q.schedules, err = resource.ListSchedules(ctx, c, namespace)
+	if !q.hasScheduled {
+		return nil // The schedules are only for a note, so a failure to read them does not fail the list.
 	}
 	return err
 }
 
 // addScheduledItems adds the matching items that schedules have yet to create, or mentions them if they were not requested.
 func (q *listQuery) addScheduledItems(f *cmdutil.Factory, l *resource.Listing, list *v1alpha1.WorkItemList) {
-	selector, _ := labels.Parse(l.Selector) // The listing has reported an error.
-	window := recurrence.Window{Selector: selector, From: q.query.DueFrom, To: q.query.DueTo, HasNext: true, Limit: maxScheduledItems}
+	selector, _ := labels.Parse(l.Selector) // Listing.Print has already rejected an invalid selector.
+	window := recurrence.Window{
+		Selector: selector, From: q.query.DueFrom, To: q.query.DueTo, HasNext: true, Limit: maxScheduledItems,
+	}
 	var matching []v1alpha1.WorkItem
 	for i := range q.schedules {
 		items, err := q.existing.ListScheduledItems(&q.schedules[i], window, q.clock.Now())
 		if q.hasScheduled {
 			f.Warn("the list lacks scheduled work", err)
 		}
-		matching = append(matching, slices.DeleteFunc(items, func(item v1alpha1.WorkItem) bool {
+		for _, item := range items {
 			entry := itemquery.NewEntry(&item, q.clock.Now())
 			q.isAssigneeKnown = q.isAssigneeKnown || q.query.HasAssignee(entry)
-			return !q.query.IsMatch(entry)
-		})...)
+			if q.query.IsMatch(entry) {
+				matching = append(matching, item)
+			}
+		}
 	}
 	if q.hasScheduled {
 		list.Items = append(list.Items, matching...)
 	} else if len(matching) > 0 {
-		f.Notef("schedules will create %s in this range; add --scheduled to list them", apiutil.Pluralize(len(matching), "more item", "more items"))
+		count := apiutil.Pluralize(len(matching), "more item", "more items")
+		f.Notef("schedules will create %s in this range; add --scheduled to list them", count)
 	}
 }

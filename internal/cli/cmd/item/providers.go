@@ -33,18 +33,22 @@ func checkProviders(
 			continue
 		}
 		var problem string
-		switch at := slices.IndexFunc(candidates, func(p v1alpha1.NotificationProvider) bool { return p.Name == key.Name }); {
+		at := slices.IndexFunc(candidates, func(p v1alpha1.NotificationProvider) bool { return p.Name == key.Name })
+		switch {
 		case at < 0:
-			problem = "does not exist; " + suggestProvider(strings.TrimSuffix(name, key.Name), key.Name, candidates)
+			prefix := strings.TrimSuffix(name, key.Name)
+			problem = "does not exist; " + suggestProvider(prefix, key.Name, candidates)
 		case !canUseProvider(ctx, c, namespace, &candidates[at]):
 			problem = "is not shared with namespace " + namespace + "; its spec.sharedWith must match the labels of the namespace"
 		default:
 			usable[name] = &candidates[at]
 			continue
 		}
-		missing, messages = append(missing, name), append(messages, "notification provider "+name+" "+problem)
+		missing = append(missing, name)
+		messages = append(messages, "notification provider "+name+" "+problem)
 	}
-	return lifecycle.NewProviders(names, func(name string) *v1alpha1.NotificationProvider { return usable[name] }), missing, messages
+	providers = lifecycle.NewProviders(names, func(name string) *v1alpha1.NotificationProvider { return usable[name] })
+	return providers, missing, messages
 }
 
 // listProvidersByNamespace lists the providers in each namespace that the names refer to, and omits those that it cannot read.
@@ -59,12 +63,15 @@ func listProvidersByNamespace(
 	readable := map[string][]v1alpha1.NotificationProvider{}
 	for _, owner := range slices.Compact(owners) {
 		list := &v1alpha1.NotificationProviderList{}
-		switch err := c.List(ctx, list, client.InNamespace(owner)); {
-		case err == nil:
-			readable[owner] = list.Items
-		case owner == namespace || !apierrors.IsForbidden(err): // Using a shared provider needs no access to its namespace.
-			f.Warn("could not check the provider names", err)
+		err := c.List(ctx, list, client.InNamespace(owner))
+		if owner != namespace && apierrors.IsForbidden(err) {
+			continue // Using a shared provider needs no access to its namespace.
 		}
+		if err != nil {
+			f.Warn("could not check the provider names", err)
+			continue
+		}
+		readable[owner] = list.Items
 	}
 	return readable
 }
@@ -91,7 +98,7 @@ func canUseProvider(ctx context.Context, c client.Client, namespace string, p *v
 		return true
 	}
 	ns := &corev1.Namespace{}
-	if c.Get(ctx, client.ObjectKey{Name: namespace}, ns) != nil {
+	if err := c.Get(ctx, client.ObjectKey{Name: namespace}, ns); err != nil {
 		return p.Spec.SharedWith != nil
 	}
 	return apiutil.IsSharedWith(p, ns.Labels)

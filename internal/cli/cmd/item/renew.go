@@ -34,7 +34,8 @@ func (o *completeOptions) parseNext() (err error) {
 
 // completeOrRenew completes an item, and sets the next due time if --next or spec.renewal gives one.
 func (o *completeOptions) completeOrRenew(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
-	now, due := o.Clock.Now(), item.CurrentDueTime()
+	now := o.Clock.Now()
+	due := item.CurrentDueTime()
 	next := keepTimeOfDay(o.next, o.nextText, item, now)
 	isCurrent := o.deadline.seen == nil || lifecycle.IsCurrentDeadline(item, o.deadline.seen)
 	if next == nil && !o.isFinal && isCurrent && lifecycle.IsActive(item) {
@@ -65,7 +66,8 @@ func (o *completeOptions) completeOrRenew(item *v1alpha1.WorkItem) (resource.Cha
 	result := resource.ChangeResult{Operation: "completed, next due " + printers.LocalTime(next, now)}
 	if lifecycle.IsActive(item) { // The warning is about the completed due time, which a renewed item no longer has.
 		completed := item.DeepCopy()
-		completed.Spec.State, completed.Spec.Completion = v1alpha1.StateCompleted, nil
+		completed.Spec.State = v1alpha1.StateCompleted
+		completed.Spec.Completion = nil
 		result.Warning = o.deadline.describeMove(completed)
 	}
 	lifecycle.Action{By: o.by, Note: o.note, Time: now}.Renew(item, next)

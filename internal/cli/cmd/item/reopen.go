@@ -41,7 +41,8 @@ the item as you reopen it. Before the due time, a reminder that an onEnd follow-
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil)}
-	timeFlags, action := cmdutil.AddTimeFlags(cmd), addNoteFlag(cmd, v1alpha1.ActionReopened)
+	timeFlags := cmdutil.AddTimeFlags(cmd)
+	action := addNoteFlag(cmd, v1alpha1.ActionReopened)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		args = timeFlags.ConsumeArgs(args, f.Clock.Now())
 		until, err := timeFlags.Resolve(f.Clock.Now())
@@ -58,7 +59,8 @@ the item as you reopen it. Before the due time, a reminder that an onEnd follow-
 
 // reopen reopens an item, and snoozes it if until is set.
 func reopen(item *v1alpha1.WorkItem, until *metav1.Time, now time.Time) resource.ChangeResult {
-	canUndoRenewal, wasActive := lifecycle.CanUndoRenewal(item, now), lifecycle.IsActive(item)
+	canUndoRenewal := lifecycle.CanUndoRenewal(item, now)
+	wasActive := lifecycle.IsActive(item)
 	hasNoCompletionToUndo := item.Spec.State == v1alpha1.StateActive || (apiutil.IsRenewed(item) && !canUndoRenewal)
 	if until == nil && hasNoCompletionToUndo && !apiutil.IsSnoozedAt(item, now) {
 		item.Spec.Acknowledgement = nil
@@ -92,8 +94,10 @@ func reopen(item *v1alpha1.WorkItem, until *metav1.Time, now time.Time) resource
 // next. Escalation steps count from the due time, so steps whose time has passed fire immediately.
 func describeEscalation(item *v1alpha1.WorkItem, now time.Time) string {
 	fresh := item.DeepCopy()
-	fresh.Status = v1alpha1.WorkItemStatus{OverriddenReschedule: item.Status.OverriddenReschedule} // A new occurrence has no notifications yet.
-	fresh.Spec.RepeatEvery, fresh.Spec.Acknowledgement = "", nil
+	// A new occurrence has no notifications yet.
+	fresh.Status = v1alpha1.WorkItemStatus{OverriddenReschedule: item.Status.OverriddenReschedule}
+	fresh.Spec.RepeatEvery = ""
+	fresh.Spec.Acknowledgement = nil
 	d := lifecycle.Evaluate(fresh, nil, now)
 	var names []string
 	for _, fired := range d.Fired {

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -35,19 +36,30 @@ func listActiveNames(ctx context.Context, f *cmdutil.Factory, s itemSelector) (m
 	}
 	where := "namespace " + namespace
 	if s.allNamespaces {
-		namespace, where = "", "any namespace"
+		namespace = metav1.NamespaceAll
+		where = "any namespace"
 	}
 	names := map[string][]string{}
-	if err := lister.ForEach(ctx, c, &v1alpha1.WorkItemList{}, func(item *v1alpha1.WorkItem) {
-		hasAssignee := s.assignee == "" || apiutil.IsSameAssignee(item.Spec.Assignee, s.assignee)
-		if hasPhase := !s.isOverdueOnly || displayPhase(item) == v1alpha1.PhaseOverdue; hasPhase && hasAssignee && lifecycle.IsActive(item) {
+	addIfSelected := func(item *v1alpha1.WorkItem) {
+		if s.assignee != "" && !apiutil.IsSameAssignee(item.Spec.Assignee, s.assignee) {
+			return
+		}
+		if s.isOverdueOnly && displayPhase(item) != v1alpha1.PhaseOverdue {
+			return
+		}
+		if lifecycle.IsActive(item) {
 			names[item.Namespace] = append(names[item.Namespace], item.Name)
 		}
-	}, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
+	}
+	err = lister.ForEach(ctx, c, &v1alpha1.WorkItemList{}, addIfSelected,
+		client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector})
+	if err != nil {
 		return nil, err
 	}
+	if len(names) > 0 {
+		return names, nil
+	}
 	switch {
-	case len(names) > 0:
 	case s.isOverdueOnly:
 		fmt.Fprintf(f.MessageWriter(), "No overdue items in %s.\n", where)
 	case s.assignee != "":

@@ -51,7 +51,8 @@ To end a snooze early, use "reopen".`,
 	overdue := &overdueSelector{}
 	cmd.Flags().BoolVar(&overdue.all, "overdue", false, "snooze all overdue items in the namespace")
 	cmd.Flags().StringVarP(&overdue.selector, "selector", "l", "", "filter --overdue by label `selector`, such as team=sre")
-	deadline, action := addDeadlineFlag(f, cmd, "snooze"), addNoteFlag(cmd, v1alpha1.ActionSnoozed)
+	deadline := addDeadlineFlag(f, cmd, "snooze")
+	action := addNoteFlag(cmd, v1alpha1.ActionSnoozed)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		args, err := overdue.consumeArgs(timeFlags, args, f.Clock.Now())
 		if err != nil {
@@ -67,7 +68,8 @@ To end a snooze early, use "reopen".`,
 		}
 		if overdue.all {
 			names, err := listActiveNames(cmd.Context(), f, itemSelector{labels: overdue.selector, isOverdueOnly: true})
-			if args = slices.Concat(slices.Collect(maps.Values(names))...); len(args) == 0 {
+			args = slices.Concat(slices.Collect(maps.Values(names))...)
+			if len(args) == 0 {
 				return err
 			}
 		}
@@ -86,7 +88,8 @@ type overdueSelector struct {
 // named or selected with --overdue.
 func (l *overdueSelector) consumeArgs(m *cmdutil.TimeFlags, args []string, now time.Time) ([]string, error) {
 	if !l.all {
-		if args = m.ConsumeArgs(args, now); l.selector != "" {
+		args = m.ConsumeArgs(args, now)
+		if l.selector != "" {
 			return nil, cmdutil.UsageErrorf("--selector requires --overdue")
 		}
 		if err := cmdutil.RequireNames(v1alpha1.KindWorkItem)(nil, args); err != nil {
@@ -94,7 +97,10 @@ func (l *overdueSelector) consumeArgs(m *cmdutil.TimeFlags, args []string, now t
 		}
 		return args, nil
 	}
-	if args = m.ConsumeArgs(append([]string{""}, args...), now)[1:]; len(args) > 0 {
+	// ConsumeArgs never reads the first argument as a time, so "snooze --overdue 2h" needs a placeholder for a name.
+	withPlaceholder := append([]string{""}, args...)
+	names := m.ConsumeArgs(withPlaceholder, now)[1:]
+	if len(names) > 0 {
 		return nil, cmdutil.UsageErrorf("specify either item names or --overdue, not both")
 	}
 	return nil, nil

@@ -65,7 +65,10 @@ completion note of a reopened item, are recorded only in Events, which most clus
 
 // kindShortNames are the abbreviations used in the SOURCE column.
 var kindShortNames = map[string]string{
-	v1alpha1.KindWorkItem: "wi", v1alpha1.KindNotificationOutbox: "nob", snapshot.KindLease: "lease", snapshot.KindEvent: "event",
+	v1alpha1.KindWorkItem:           "wi",
+	v1alpha1.KindNotificationOutbox: "nob",
+	snapshot.KindLease:              "lease",
+	snapshot.KindEvent:              "event",
 }
 
 // printTimeline prints one line per fact. If the table is wider than the terminal, the detail is printed below each
@@ -76,32 +79,45 @@ func printTimeline(w io.Writer, history timeline.Timeline, width int) error {
 		fact := &history.Facts[i]
 		detail := display.Sanitize(fact.Detail)
 		if by := display.Sanitize(snapshot.ShortReplicaName(fact.By)); by != "" {
-			detail = strings.TrimPrefix(detail+"; by "+by, "; ")
+			detail = strings.TrimPrefix(detail+"; by "+by, "; ") // An empty detail needs no separator.
 		}
-		lines = append(lines, []string{formatTimeRange(fact), display.Sanitize(string(fact.What)), cmp.Or(fact.Notification, "-"), kindShortNames[fact.Source.Kind], detail})
+		lines = append(lines, []string{
+			formatTimeRange(fact),
+			display.Sanitize(string(fact.What)),
+			cmp.Or(fact.Notification, "-"),
+			kindShortNames[fact.Source.Kind],
+			detail,
+		})
 	}
-	widths, total := make([]int, len(lines[0])), -printers.ColumnGap
+
+	widths := make([]int, len(lines[0]))
+	total := -printers.ColumnGap // No gap follows the last column.
 	for column := range widths {
 		for _, line := range lines {
 			widths[column] = max(widths[column], utf8.RuneCountInString(line[column]))
 		}
 		total += widths[column] + printers.ColumnGap
 	}
+	isTooWide := width > 0 && total > width
+
 	const indent = "    "
 	var text strings.Builder
 	for i, line := range lines {
-		detail, cells := line[len(line)-1], make([]string, 0, len(line))
-		for column, cell := range line[:len(line)-1] {
-			cells = append(cells, cell+strings.Repeat(" ", widths[column]-utf8.RuneCountInString(cell)+printers.ColumnGap))
+		last := len(line) - 1
+		detail := line[last]
+		var row strings.Builder
+		for column, cell := range line[:last] {
+			padding := widths[column] - utf8.RuneCountInString(cell) + printers.ColumnGap
+			row.WriteString(cell + strings.Repeat(" ", padding))
 		}
-		below := ""
-		if width > 0 && total > width {
-			if i > 0 && detail != "" {
-				below = indent + term.Wrap(detail, width, indent) + "\n"
-			}
-			detail = ""
+		if !isTooWide {
+			row.WriteString(detail)
 		}
-		text.WriteString(strings.TrimRight(strings.Join(cells, "")+detail, " ") + "\n" + below)
+		text.WriteString(strings.TrimRight(row.String(), " ") + "\n")
+		isHeader := i == 0
+		if isTooWide && !isHeader && detail != "" {
+			text.WriteString(indent + term.Wrap(detail, width, indent) + "\n")
+		}
 	}
 	_, err := io.WriteString(w, text.String())
 	return err
@@ -114,7 +130,8 @@ func formatTimeRange(fact *timeline.Fact) string {
 		return from.Format(time.RFC3339)
 	}
 	until := fact.Until.UTC()
-	if from.Truncate(24 * time.Hour).Equal(until.Truncate(24 * time.Hour)) {
+	isSameDay := from.Truncate(24 * time.Hour).Equal(until.Truncate(24 * time.Hour))
+	if isSameDay {
 		return from.Format(time.RFC3339) + "/" + until.Format("15:04:05Z07:00")
 	}
 	return from.Format(time.RFC3339) + "/" + until.Format(time.RFC3339)

@@ -59,11 +59,14 @@ func wrapHelp(root *cobra.Command) {
 		}
 		text := usage.String()
 		for _, flags := range []*pflag.FlagSet{cmd.LocalFlags(), cmd.InheritedFlags()} {
-			text = strings.Replace(text, strings.TrimSpace(flags.FlagUsages()), strings.TrimSpace(formatFlags(flags)), 1)
+			unwrapped := strings.TrimSpace(flags.FlagUsages())
+			wrapped := strings.TrimSpace(formatFlags(flags))
+			text = strings.Replace(text, unwrapped, wrapped, 1)
 		}
-		_, err = io.WriteString(out, strings.Replace(text,
-			`Use "`+cmd.CommandPath()+` [command] --help" for more information about a command.`,
-			`Use "`+cmd.CommandPath()+` [command] --help" for more information.`, 1))
+		// cobra's last line would be wider than helpWidth.
+		hint := `Use "` + cmd.CommandPath() + ` [command] --help" for more information`
+		text = strings.Replace(text, hint+" about a command.", hint+".", 1)
+		_, err = io.WriteString(out, text)
 		return err
 	})
 	var wrapCommand func(*cobra.Command)

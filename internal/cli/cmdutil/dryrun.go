@@ -25,8 +25,8 @@ func AddDryRunFlag(cmd *cobra.Command) *DryRun {
 func (d *DryRun) validate() error {
 	switch d.value {
 	case "none", "client", "server":
-	// true and false are accepted for backward compatibility.
-	case "true":
+		return nil
+	case "true": // true and false are accepted for backward compatibility.
 		d.value = "client"
 	case "false":
 		d.value = "none"

@@ -79,24 +79,25 @@ func ClassifyError(err error, server apierror.Server) (message string, code int)
 
 // ReportError prints the error of a command and returns the exit code. Aggregated errors are printed one per line.
 func ReportError(f *Factory, cmd *cobra.Command, err error) int {
-	runErr, ok := errors.AsType[*runError](err)
-	if !ok {
-		err = &usageError{err}
-	} else {
+	if runErr, ok := errors.AsType[*runError](err); ok {
 		err = runErr.error
+	} else {
+		err = &usageError{err} // cobra has rejected the arguments or flags.
 	}
 	all := []error{err}
 	if aggregate, ok := errors.AsType[utilerrors.Aggregate](err); ok {
 		all = utilerrors.Flatten(aggregate).Errors()
 	}
-	code, server := ExitOK, f.APIServer()
+	server := f.APIServer()
+	code := ExitOK
 	for _, err := range all {
 		message, errCode := ClassifyError(err, server)
 		fmt.Fprintln(f.MessageWriter(), "error: "+message)
-		if code != ExitOK && code != errCode {
-			errCode = ExitFailed
+		if code == ExitOK {
+			code = errCode
+		} else if code != errCode {
+			code = ExitFailed // The errors have different codes.
 		}
-		code = errCode
 	}
 	if cmd.Hidden {
 		cmd = cmd.Parent() // A hidden command is only a hint and has no help.

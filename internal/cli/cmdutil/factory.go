@@ -49,7 +49,8 @@ type Factory struct {
 func NewFactory(streams genericiooptions.IOStreams) *Factory {
 	f := &Factory{IOStreams: streams, Clock: clock.RealClock{}, NewClient: newClient, TerminalWidth: term.Width}
 	// The default warning printer uses bright yellow on a terminal.
-	f.ConfigFlags = genericclioptions.NewConfigFlags(true).WithWarningPrinter(genericiooptions.IOStreams{ErrOut: f.MessageWriter()})
+	warningStreams := genericiooptions.IOStreams{ErrOut: f.MessageWriter()}
+	f.ConfigFlags = genericclioptions.NewConfigFlags(true).WithWarningPrinter(warningStreams)
 	return f
 }
 
@@ -73,9 +74,10 @@ func (f *Factory) RESTConfig() (*rest.Config, error) {
 	}
 	config = rest.CopyConfig(config)
 	// A command sends a short burst of requests, and the API server has its own rate limits.
-	config.QPS, config.Burst = 50, 300
+	config.QPS = 50
+	config.Burst = 300
 	if f.IsBulk {
-		config.QPS = -1
+		config.QPS = -1 // No limit.
 	}
 	config.WarningHandler = rest.NewWarningWriter(f.MessageWriter(), rest.WarningWriterOptions{Deduplicate: true})
 	return config, nil

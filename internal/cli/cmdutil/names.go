@@ -38,7 +38,8 @@ var kinds = map[string]struct {
 // IsKind reports whether word, such as workitems.workitem.dev, refers to kind.
 func IsKind(word, kind string) bool {
 	word, group, qualified := strings.Cut(strings.ToLower(word), ".")
-	if qualified && group != v1alpha1.GroupName && group != v1alpha1.GroupVersion.Version+"."+v1alpha1.GroupName {
+	isOwnGroup := group == v1alpha1.GroupName || group == v1alpha1.GroupVersion.Version+"."+v1alpha1.GroupName
+	if qualified && !isOwnGroup {
 		return false
 	}
 	return word == strings.ToLower(kind) || slices.Contains(kinds[kind].aliases, word)
@@ -87,9 +88,15 @@ func ParseName(kind, arg string) (string, error) {
 
 // ParseSharedName parses a cross-namespace provider reference such as platform/pager.
 func ParseSharedName(kind, arg string) (namespace, name string, shared bool) {
-	namespace, name, found := strings.Cut(arg, "/")
-	if kind != v1alpha1.KindNotificationProvider || !found || namespace == "" || name == "" || IsKind(namespace, kind) {
+	if kind != v1alpha1.KindNotificationProvider {
 		return "", "", false
+	}
+	namespace, name, _ = strings.Cut(arg, "/")
+	if namespace == "" || name == "" {
+		return "", "", false
+	}
+	if IsKind(namespace, kind) {
+		return "", "", false // In np/pager, the prefix is the kind.
 	}
 	return namespace, name, true
 }
@@ -126,18 +133,20 @@ func CompleteNames(f *Factory, kind string, limit int) cobra.CompletionFunc {
 		if limit > 0 && len(args) >= limit {
 			return nil, cobra.ShellCompDirectiveNoFileComp
 		}
-		owner, _, shared := strings.Cut(toComplete, "/")
-		if !shared || kind != v1alpha1.KindNotificationProvider || IsKind(owner, kind) {
-			owner = ""
+		owner := ""
+		prefix, _, hasPrefix := strings.Cut(toComplete, "/")
+		if kind == v1alpha1.KindNotificationProvider && hasPrefix && !IsKind(prefix, kind) {
+			owner = prefix
 		}
 		names, err := listNames(f, cmd, kind, owner)
 		if err != nil {
 			cobra.CompErrorln(err.Error())
 			return nil, cobra.ShellCompDirectiveError
 		}
-		return slices.DeleteFunc(names, func(name string) bool {
+		names = slices.DeleteFunc(names, func(name string) bool {
 			return !strings.HasPrefix(name, toComplete) || slices.Contains(args, name)
-		}), cobra.ShellCompDirectiveNoFileComp
+		})
+		return names, cobra.ShellCompDirectiveNoFileComp
 	}
 }
 
@@ -150,8 +159,8 @@ func listNames(f *Factory, cmd *cobra.Command, kind, owner string) ([]string, er
 	list := &metav1.PartialObjectMetadataList{}
 	list.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(kind + "List"))
 	timeout := int64(completionTimeout / time.Second)
-	if err := c.List(cmd.Context(), list, client.InNamespace(cmp.Or(owner, namespace)),
-		&client.ListOptions{Raw: &metav1.ListOptions{TimeoutSeconds: &timeout}}); err != nil {
+	withTimeout := &client.ListOptions{Raw: &metav1.ListOptions{TimeoutSeconds: &timeout}}
+	if err := c.List(cmd.Context(), list, client.InNamespace(cmp.Or(owner, namespace)), withTimeout); err != nil {
 		return nil, err
 	}
 	names := make([]string, 0, len(list.Items))

@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -45,11 +44,17 @@ func PromptSecret(ctx context.Context, f *Factory, prompt string) (string, error
 
 // promptUntilEntered repeats a prompt until the input is not empty, reading fails, or ctx is done. If optional is set,
 // empty input is accepted.
-func promptUntilEntered(ctx context.Context, f *Factory, prompt string, optional bool, read func() (string, error)) (string, error) {
+func promptUntilEntered(
+	ctx context.Context, f *Factory, prompt string, optional bool, read func() (string, error),
+) (string, error) {
 	for {
 		fmt.Fprint(f.MessageWriter(), prompt+": ")
-		if text, err := waitForInput(ctx, read); text != "" || err != nil || optional {
+		text, err := waitForInput(ctx, read)
+		if err != nil {
 			return text, err
+		}
+		if text != "" || optional {
+			return text, nil
 		}
 	}
 }
@@ -74,13 +79,16 @@ func waitForInput[T any](ctx context.Context, read func() (T, error)) (T, error)
 // readLine reads one line without buffering, so that later lines remain available to the next prompt.
 func readLine(in io.Reader) (string, error) {
 	var line strings.Builder
-	for one := make([]byte, 1); ; {
+	one := make([]byte, 1)
+	for {
 		n, err := in.Read(one)
 		if n == 1 && one[0] != '\n' {
 			line.WriteByte(one[0])
 			continue
 		}
-		if n == 1 || (errors.Is(err, io.EOF) && line.Len() > 0) {
+		isNewline := n == 1
+		isUnterminatedLine := errors.Is(err, io.EOF) && line.Len() > 0
+		if isNewline || isUnterminatedLine {
 			return strings.TrimSpace(line.String()), nil
 		}
 		if err != nil {
@@ -121,5 +129,6 @@ func askYesNo(f *Factory, question string) bool {
 		fmt.Fprintln(f.MessageWriter()) // End the prompt line.
 		return false
 	}
-	return slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(input)))
+	input = strings.ToLower(strings.TrimSpace(input))
+	return input == "y" || input == "yes"
 }

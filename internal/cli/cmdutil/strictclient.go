@@ -17,17 +17,20 @@ type strictClient struct{ client.WithWatch }
 
 // Create implements client.Writer.
 func (c strictClient) Create(ctx context.Context, obj client.Object, opts ...client.CreateOption) error {
-	return c.detectOutdatedCRD(obj, c.WithWatch.Create(ctx, obj, append(opts, kube.Strict)...))
+	err := c.WithWatch.Create(ctx, obj, append(opts, kube.Strict)...)
+	return c.detectOutdatedCRD(obj, err)
 }
 
 // Update implements client.Writer.
 func (c strictClient) Update(ctx context.Context, obj client.Object, opts ...client.UpdateOption) error {
-	return c.detectOutdatedCRD(obj, c.WithWatch.Update(ctx, obj, append(opts, kube.Strict)...))
+	err := c.WithWatch.Update(ctx, obj, append(opts, kube.Strict)...)
+	return c.detectOutdatedCRD(obj, err)
 }
 
 // Patch implements client.Writer.
 func (c strictClient) Patch(ctx context.Context, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
-	return c.detectOutdatedCRD(obj, c.WithWatch.Patch(ctx, obj, patch, append(opts, kube.Strict)...))
+	err := c.WithWatch.Patch(ctx, obj, patch, append(opts, kube.Strict)...)
+	return c.detectOutdatedCRD(obj, err)
 }
 
 func (c strictClient) detectOutdatedCRD(obj client.Object, err error) error {

@@ -39,7 +39,8 @@ type TimeFlags struct {
 func AddTimeFlags(cmd *cobra.Command) *TimeFlags {
 	m := &TimeFlags{flags: cmd.Flags()}
 	cmd.Flags().StringVar(&m.duration, "for", "", "`duration` of the snooze or acknowledgement, such as 90m, 2h, 3d or 1w")
-	cmd.Flags().StringVar(&m.until, "until", "", "`time` at which the snooze or acknowledgement ends (local unless a zone is given), such as "+TimeExamples)
+	cmd.Flags().StringVar(&m.until, "until", "",
+		"`time` at which the snooze or acknowledgement ends (local unless a zone is given), such as "+TimeExamples)
 	cmd.MarkFlagsMutuallyExclusive("for", "until")
 	return m
 }
@@ -62,8 +63,15 @@ func (m *TimeFlags) Resolve(now time.Time) (*metav1.Time, error) {
 
 // CheckNotEmpty rejects flags that were set to an empty value, as in --until "$END" with an unset variable.
 func CheckNotEmpty(flags *pflag.FlagSet, names ...string) error {
+	if flags == nil {
+		return nil
+	}
 	for _, name := range names {
-		if flags != nil && flags.Changed(name) && strings.TrimSpace(flags.Lookup(name).Value.String()) == "" {
+		if !flags.Changed(name) {
+			continue
+		}
+		value := flags.Lookup(name).Value.String()
+		if strings.TrimSpace(value) == "" {
 			return UsageErrorf("--%s is empty; specify a value or omit the flag", name)
 		}
 	}
@@ -109,14 +117,17 @@ func (m *TimeFlags) UntilText() string { return m.until }
 // ConsumeArgs consumes a trailing time argument, as in "snooze x 2h", and returns the remaining names. A single
 // argument is always a name.
 func (m *TimeFlags) ConsumeArgs(args []string, now time.Time) []string {
-	switch last := len(args) - 1; {
-	case m.duration != "" || last < 1:
-		return args
-	case m.until != "":
-		return RejoinTimeArg(&m.until, args)
-	case !m.Required && !strings.ContainsFunc(args[last], unicode.IsDigit):
+	if m.duration != "" || len(args) < 2 {
 		return args
 	}
+	if m.until != "" {
+		return RejoinTimeArg(&m.until, args)
+	}
+	hasDigit := strings.ContainsFunc(args[len(args)-1], unicode.IsDigit)
+	if !m.Required && !hasDigit {
+		return args // In "ack x monday", monday may be a second item.
+	}
+	// Try the last two arguments, as in "monday 14:00", and then only the last one.
 	for from := max(len(args)-2, 1); from < len(args); from++ {
 		text := strings.Join(args[from:], " ")
 		if _, err := model.ParseDuration(text); err == nil {
@@ -154,17 +165,24 @@ var (
 	decimalPattern = regexp.MustCompile(`^\d+[.,]\d+[a-z]+$`)
 	// positionalTimePattern matches the spellings that count as a time without --until. Others, such as 20270301 or
 	// mar-1-2027, may be the name of an item.
-	positionalTimePattern = regexp.MustCompile(`(?i)^(\d{4}[-.]\d|\d\d? ?[ap]m|(mon|tue|wed|thu|fri|sat|sun|to)[a-z]*($| \d\d?(:| ?[ap]m))|\S*[^ a-z\d.-])`)
+	positionalTimePattern = regexp.MustCompile(`(?i)^(` +
+		`\d{4}[-.]\d|` + // 2027-03-01
+		`\d\d? ?[ap]m|` + // 5pm
+		`(mon|tue|wed|thu|fri|sat|sun|to)[a-z]*($| \d\d?(:| ?[ap]m))|` + // monday, tomorrow 14:00
+		`\S*[^ a-z\d.-])`) // 17:00, or another first word with a character that no name has
 )
 
 // suggestDuration returns a hint for an invalid duration.
 func suggestDuration(text string, now time.Time) string {
-	switch _, err := parseTime(text, now); {
-	case numberPattern.MatchString(text) && strings.Trim(text, "0") != "":
+	_, err := parseTime(text, now)
+	isTime := err == nil
+	isZero := strings.Trim(text, "0") == ""
+	switch {
+	case numberPattern.MatchString(text) && !isZero:
 		return "add a unit, such as " + text + "m, " + text + "h or " + text + "d"
 	case decimalPattern.MatchString(text):
 		return "use whole numbers, such as 1h30m"
-	case err == nil:
+	case isTime:
 		return "this is a time, not a duration; use --until"
 	}
 	return "use a duration such as 90m, 2h, 3d or 1w"

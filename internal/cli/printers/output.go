@@ -35,9 +35,11 @@ type ObjectOutput struct {
 func AddObjectOutput(cmd *cobra.Command, t *Table) *ObjectOutput {
 	o := &ObjectOutput{flags: genericclioptions.NewPrintFlags("").WithTypeSetter(cmdutil.Scheme()), table: t}
 	o.flags.AddFlags(cmd)
-	formats, usage := o.flags.AllowedFormats(), "output `format`: json, yaml, name or a kubectl template format such as jsonpath"
+	formats := o.flags.AllowedFormats()
+	usage := "output `format`: json, yaml, name or a kubectl template format such as jsonpath"
 	if t != nil {
-		formats, usage = append(formats, "wide"), usage+"; wide adds more columns"
+		formats = append(formats, "wide")
+		usage += "; wide adds more columns"
 		cmd.Flags().BoolVar(&t.Options.NoHeaders, "no-headers", false, "omit the table header")
 	}
 	cmd.Flags().Lookup("output").Usage = usage
@@ -52,13 +54,14 @@ func AddObjectOutput(cmd *cobra.Command, t *Table) *ObjectOutput {
 
 func (o *ObjectOutput) validate() error {
 	p, err := o.flags.ToPrinter()
-	if name, _, _ := strings.Cut(o.Format(), "="); strings.HasSuffix(name, "file") {
+	name, _, _ := strings.Cut(o.Format(), "=")
+	if strings.HasSuffix(name, "file") { // For example, -o jsonpath-file=PATH.
 		o.fromFile = p
 	}
-	switch {
-	case err == nil || o.isTable():
+	if err == nil || o.isTable() {
 		return nil
-	case genericclioptions.IsNoCompatiblePrinterError(err):
+	}
+	if genericclioptions.IsNoCompatiblePrinterError(err) {
 		return cmdutil.UsageErrorf("invalid output format %q: must be one of %s", o.Format(), strings.Join(o.formats, ", "))
 	}
 	return cmdutil.UsageErrorf("invalid output format: %w", err)
@@ -91,6 +94,7 @@ func (o *ObjectOutput) Printer(f *cmdutil.Factory, operation string) (func(runti
 	if format != "name" {
 		return show, nil
 	}
+	// The name printer of kubectl does not accept typed lists.
 	return func(obj runtime.Object) error {
 		if meta.IsListType(obj) {
 			return meta.EachListItem(obj, show)
@@ -117,7 +121,9 @@ func (o *ObjectOutput) Print(f *cmdutil.Factory, operation string, objects ...cl
 func (o *ObjectOutput) Format() string { return *o.flags.OutputFormat }
 
 // ForEach calls do for each name in args, and prints the returned object and operation.
-func (o *ObjectOutput) ForEach(f *cmdutil.Factory, kind string, args []string, do func(name string) (obj client.Object, operation string, err error)) error {
+func (o *ObjectOutput) ForEach(
+	f *cmdutil.Factory, kind string, args []string, do func(name string) (obj client.Object, operation string, err error),
+) error {
 	return cmdutil.ForEachName(kind, args, func(name string) error {
 		obj, operation, err := do(name)
 		if err != nil {
@@ -132,7 +138,8 @@ type ValueOutput struct{ format string }
 
 // AddValueOutput adds the -o flag with the formats json and yaml.
 func AddValueOutput(cmd *cobra.Command) *ValueOutput {
-	o, formats := &ValueOutput{}, []string{"json", "yaml"}
+	o := &ValueOutput{}
+	formats := []string{"json", "yaml"}
 	cmd.Flags().StringVarP(&o.format, "output", "o", "", "output `format`: one of "+strings.Join(formats, ", "))
 	cmdutil.CompleteChoices(cmd, "output", formats...)
 	cmdutil.AddFlagCheck(cmd, o.validate)

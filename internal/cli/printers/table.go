@@ -57,7 +57,8 @@ func (t *Table) newPrinter(f *cmdutil.Factory, wide bool) func(runtime.Object) e
 		if visible == nil {
 			visible = t.selectColumns(rows, wide, f.Width())
 		}
-		if err := p.PrintObj(&metav1.Table{ColumnDefinitions: pickIndexes(t.Columns, visible), Rows: pickCells(rows, visible)}, w); err != nil {
+		table := &metav1.Table{ColumnDefinitions: pickIndexes(t.Columns, visible), Rows: pickCells(rows, visible)}
+		if err := p.PrintObj(table, w); err != nil {
 			return err
 		}
 		return w.Flush()
@@ -72,7 +73,7 @@ const ColumnGap = 3
 func (t *Table) selectColumns(rows []metav1.TableRow, wide bool, width int) []int {
 	var visible []int
 	widths := make([]int, len(t.Columns))
-	total := -ColumnGap
+	total := -ColumnGap // No gap follows the last column.
 	for i, column := range t.Columns {
 		widths[i] = utf8.RuneCountInString(column.Name)
 		for _, row := range rows {
@@ -83,20 +84,22 @@ func (t *Table) selectColumns(rows []metav1.TableRow, wide bool, width int) []in
 			total += widths[i] + ColumnGap
 		}
 	}
+	if wide || width == 0 {
+		return visible
+	}
 	if t.Options.WithNamespace {
 		total += t.namespaceWidth(rows) + ColumnGap
 	}
 	for _, name := range slices.Concat(t.emptyColumns(rows), t.Droppable) {
-		if wide || width == 0 || total <= width {
+		if total <= width {
 			break
 		}
-		visible = slices.DeleteFunc(visible, func(i int) bool {
-			if t.Columns[i].Name != name {
-				return false
-			}
-			total -= widths[i] + ColumnGap
-			return true
-		})
+		at := slices.IndexFunc(visible, func(i int) bool { return t.Columns[i].Name == name })
+		if at < 0 {
+			continue // The column is only for -o wide, or was already dropped as an empty one.
+		}
+		total -= widths[visible[at]] + ColumnGap
+		visible = slices.Delete(visible, at, at+1)
 	}
 	return visible
 }

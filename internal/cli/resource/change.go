@@ -61,7 +61,8 @@ func ChangeItems(f *cmdutil.Factory, cmd *cobra.Command, args []string, flags Ch
 	dryRun := ptr.Deref(flags.DryRun, cmdutil.DryRun{}) // The zero value is no dry run.
 	var items []*v1alpha1.WorkItem
 	err = flags.Output.ForEach(f, v1alpha1.KindWorkItem, args, func(name string) (client.Object, string, error) {
-		item, result, err := changeItem(cmd.Context(), c, client.ObjectKey{Namespace: cmp.Or(flags.Namespace, namespace), Name: name}, dryRun, change)
+		key := client.ObjectKey{Namespace: cmp.Or(flags.Namespace, namespace), Name: name}
+		item, result, err := changeItem(cmd.Context(), c, key, dryRun, change)
 		if err != nil {
 			return nil, "", err
 		}
@@ -77,7 +78,8 @@ func ChangeItems(f *cmdutil.Factory, cmd *cobra.Command, args []string, flags Ch
 	if flags.Wait == nil || !flags.Wait.isEnabled {
 		return err
 	}
-	return utilerrors.NewAggregate([]error{err, flags.Wait.waitForItems(cmd.Context(), f, c, items)})
+	waitErr := flags.Wait.waitForItems(cmd.Context(), f, c, items)
+	return utilerrors.NewAggregate([]error{err, waitErr})
 }
 
 // changeItem reads an item, applies change and patches it with optimistic locking. After a conflict with a status
@@ -109,7 +111,8 @@ func changeItem(
 		if dryRun.IsClient() {
 			return item, result, nil
 		}
-		if err = patchItem(ctx, dryRun.WrapClient(c), before, item, &result); !apierrors.IsConflict(err) {
+		err = patchItem(ctx, dryRun.WrapClient(c), before, item, &result)
+		if !apierrors.IsConflict(err) {
 			return item, result, err
 		}
 	}
@@ -125,8 +128,11 @@ func patchItem(ctx context.Context, c client.Client, before, item *v1alpha1.Work
 	err := c.Patch(ctx, item, patch)
 	_, isOutdated := errors.AsType[*kube.OutdatedCRDError](err)
 	isDenied := apierrors.IsInvalid(err) && strings.Contains(err.Error(), "ValidatingAdmissionPolicy")
-	if isRejected := isOutdated || isDenied; !isRejected || equality.Semantic.DeepEqual(before.Spec.LastAction, item.Spec.LastAction) {
+	if !isOutdated && !isDenied {
 		return err
+	}
+	if equality.Semantic.DeepEqual(before.Spec.LastAction, item.Spec.LastAction) {
+		return err // The patch does not change spec.lastAction, so another field was rejected.
 	}
 	item.Spec.LastAction = before.Spec.LastAction
 	result.Warning = cmp.Or(result.Warning, "does not record your user name and note, because the installed CRD or admission policy "+

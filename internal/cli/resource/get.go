@@ -18,13 +18,15 @@ import (
 
 // ListItems returns all work items that options select.
 func ListItems(ctx context.Context, c client.Client, options ...client.ListOption) (items []v1alpha1.WorkItem, err error) {
-	err = lister.ForEach(ctx, c, &v1alpha1.WorkItemList{}, func(item *v1alpha1.WorkItem) { items = append(items, *item) }, options...)
+	add := func(item *v1alpha1.WorkItem) { items = append(items, *item) }
+	err = lister.ForEach(ctx, c, &v1alpha1.WorkItemList{}, add, options...)
 	return items, err
 }
 
 // ListSchedules returns the schedules of a namespace, or of all if it is empty.
 func ListSchedules(ctx context.Context, c client.Client, namespace string) (all []v1alpha1.WorkItemSchedule, err error) {
-	err = lister.ForEach(ctx, c, &v1alpha1.WorkItemScheduleList{}, func(s *v1alpha1.WorkItemSchedule) { all = append(all, *s) }, client.InNamespace(namespace))
+	add := func(s *v1alpha1.WorkItemSchedule) { all = append(all, *s) }
+	err = lister.ForEach(ctx, c, &v1alpha1.WorkItemScheduleList{}, add, client.InNamespace(namespace))
 	return all, err
 }
 
@@ -32,9 +34,10 @@ func ListSchedules(ctx context.Context, c client.Client, namespace string) (all 
 func Get(ctx context.Context, f *cmdutil.Factory, kind string, args []string, obj client.Object) (client.WithWatch, error) {
 	arg := cmdutil.TrimKind(kind, args)[0]
 	owner, name, shared := cmdutil.ParseSharedName(kind, arg)
-	var err error
 	if !shared {
-		if name, err = cmdutil.ParseName(kind, arg); err != nil {
+		var err error
+		name, err = cmdutil.ParseName(kind, arg)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -42,7 +45,8 @@ func Get(ctx context.Context, f *cmdutil.Factory, kind string, args []string, ob
 	if err != nil {
 		return nil, err
 	}
-	return c, c.Get(ctx, client.ObjectKey{Namespace: cmp.Or(owner, namespace), Name: name}, obj)
+	key := client.ObjectKey{Namespace: cmp.Or(owner, namespace), Name: name}
+	return c, c.Get(ctx, key, obj)
 }
 
 // LoadNamedSnapshot reads the item named in args and all related objects that the user may read.

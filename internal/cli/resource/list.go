@@ -50,7 +50,8 @@ func NewListing(f *cmdutil.Factory, cmd *cobra.Command, t *printers.Table) *List
 // NewClusterListing is NewListing for a cluster-scoped kind. As in kubectl, -n and -A have no effect.
 func NewClusterListing(f *cmdutil.Factory, cmd *cobra.Command, t *printers.Table) *Listing {
 	l := NewListing(f, cmd, t)
-	l.isClusterScoped, cmd.Flag("all-namespaces").Hidden = true, true
+	l.isClusterScoped = true
+	cmd.Flag("all-namespaces").Hidden = true
 	return l
 }
 
@@ -67,9 +68,11 @@ func (l *Listing) Print(ctx context.Context, list client.ObjectList, sortItems f
 	if err != nil {
 		return err
 	}
-	namespace, where := metav1.NamespaceAll, ""
+	namespace := metav1.NamespaceAll
+	where := ""
 	if !l.AllNamespaces && !l.isClusterScoped {
-		if namespace, err = f.Namespace(); err != nil {
+		namespace, err = f.Namespace()
+		if err != nil {
 			return err
 		}
 		where = " in namespace " + namespace
@@ -87,12 +90,13 @@ func (l *Listing) Print(ctx context.Context, list client.ObjectList, sortItems f
 	}
 	sortItems()
 	show = l.withPrefetch(ctx, c, show)
-	if meta.LenList(list) == 0 && l.output.Format() == "" {
-		if !l.ByName {
-			fmt.Fprintf(f.MessageWriter(), "No resources found%s.\n", where)
+	isEmptyTable := meta.LenList(list) == 0 && l.output.Format() == ""
+	if !isEmptyTable {
+		if err := show(list); err != nil {
+			return err
 		}
-	} else if err := show(list); err != nil {
-		return err
+	} else if !l.ByName {
+		fmt.Fprintf(f.MessageWriter(), "No resources found%s.\n", where)
 	}
 	if !l.watch {
 		return nil

@@ -29,7 +29,8 @@ type Suspendable struct {
 
 // NewSuspendCommand configures cmd to set or remove spec.suspend.
 func NewSuspendCommand(f *cmdutil.Factory, target Suspendable, suspend bool, cmd *cobra.Command) *cobra.Command {
-	cmd.Args, cmd.ValidArgsFunction = cmdutil.RequireNames(target.Kind), cmdutil.CompleteNames(f, target.Kind, 0)
+	cmd.Args = cmdutil.RequireNames(target.Kind)
+	cmd.ValidArgsFunction = cmdutil.CompleteNames(f, target.Kind, 0)
 	output := printers.AddObjectOutput(cmd, nil)
 	s := suspension{Suspendable: target, factory: f, dryRun: cmdutil.AddDryRunFlag(cmd), suspend: suspend}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -53,33 +54,42 @@ type suspension struct {
 	suspend bool
 }
 
-func (s suspension) apply(ctx context.Context, c client.Client, key client.ObjectKey) (obj client.Object, operation string, err error) {
+// apply suspends or resumes one object, and returns it with the operation to print.
+func (s suspension) apply(ctx context.Context, c client.Client, key client.ObjectKey) (client.Object, string, error) {
 	obj, field := s.New()
 	if err := c.Get(ctx, key, obj); err != nil {
 		return nil, "", err
 	}
 	owners := snapshot.ListOwners(obj, "spec", "suspend")
-	// Resuming removes the field instead of setting it to false, so that the next apply of a manifest leaves it alone.
-	patch, operation := `{"spec":{"suspend":null}}`, "resumed"
-	if s.suspend {
-		patch, operation = `{"spec":{"suspend":true}}`, "suspended"
+	operation := "suspended"
+	patch := `{"spec":{"suspend":true}}`
+	if !s.suspend {
+		// Resuming removes the field instead of setting it to false, so that the next apply of a manifest leaves it alone.
+		operation = "resumed"
+		patch = `{"spec":{"suspend":null}}`
 	}
 	if *field == s.suspend {
 		operation = "unchanged"
 	}
+
+	var err error
 	switch {
 	case s.dryRun.IsClient():
 		*field = s.suspend
 	case *field != s.suspend:
 		err = c.Patch(ctx, obj, client.RawPatch(types.MergePatchType, []byte(patch)))
 	case s.suspend && slices.ContainsFunc(owners, isRevertedByFlux):
+		// The object is already suspended, but by a command such as "kubectl patch", which Flux would revert.
 		err = s.shareOwnership(ctx, c, obj)
 	}
-	if i := slices.IndexFunc(owners, snapshot.IsManifestManager); i >= 0 && err == nil {
+	if err != nil {
+		return obj, operation, err
+	}
+	if i := slices.IndexFunc(owners, snapshot.IsManifestManager); i >= 0 {
 		fmt.Fprintf(s.factory.MessageWriter(), "Warning: %s gets spec.suspend from a manifest (field manager %s), which overrides "+
 			"this command when it is applied; change or remove the field there\n", key.Name, owners[i])
 	}
-	return obj, operation, err
+	return obj, operation, nil
 }
 
 // isRevertedByFlux reports whether Flux takes over the fields of a manager, and then removes those that are not in Git.

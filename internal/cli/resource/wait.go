@@ -50,10 +50,10 @@ func AddWaitFlags(cmd *cobra.Command) *WaitFlags {
 }
 
 func (w *WaitFlags) validate() error {
-	switch {
-	case w.flags.Changed("timeout") && !w.isEnabled:
+	if w.flags.Changed("timeout") && !w.isEnabled {
 		return cmdutil.UsageErrorf("--timeout requires --wait")
-	case w.timeout < 0:
+	}
+	if w.timeout < 0 {
 		return cmdutil.UsageErrorf("invalid --timeout value %q: must not be negative", w.timeout)
 	}
 	return nil
@@ -61,7 +61,8 @@ func (w *WaitFlags) validate() error {
 
 // waitForItems returns once the items can be deleted without losing a notification. They share the timeout.
 func (w *WaitFlags) waitForItems(ctx context.Context, f *cmdutil.Factory, c client.Reader, items []*v1alpha1.WorkItem) error {
-	defer cmdutil.ShowProgress(ctx, f, "waiting for the operator")()
+	stopProgress := cmdutil.ShowProgress(ctx, f, "waiting for the operator")
+	defer stopProgress()
 	timeout := w.timeout
 	if !w.flags.Changed("timeout") {
 		timeout += findLongestGroupingWait(ctx, c, items)
@@ -99,7 +100,11 @@ func findLongestGroupingWait(ctx context.Context, c client.Reader, items []*v1al
 		}
 	}
 	for key := range keys {
-		if p := (&v1alpha1.NotificationProvider{}); c.Get(ctx, key, p) == nil && p.Spec.Grouping != nil {
+		p := &v1alpha1.NotificationProvider{}
+		if err := c.Get(ctx, key, p); err != nil {
+			continue
+		}
+		if p.Spec.Grouping != nil {
 			longest = max(longest, p.Spec.Grouping.Wait.Duration)
 		}
 	}
@@ -115,21 +120,24 @@ func checkFinished(ctx context.Context, c client.Reader, written *v1alpha1.WorkI
 	if err := c.Get(ctx, client.ObjectKeyFromObject(written), item); err != nil {
 		return "", err
 	}
-	switch {
-	case item.UID != written.UID:
+	if item.UID != written.UID {
 		return "", errors.New("it was replaced by another item with the same name")
-	case lifecycle.IsActive(item) && !apiutil.IsRenewed(item):
+	}
+	if lifecycle.IsActive(item) && !apiutil.IsRenewed(item) {
 		return "", fmt.Errorf("it is still active, with the due time %s", printers.Timestamp(item.CurrentDueTime()))
-	case item.Status.ObservedGeneration < item.Generation:
+	}
+	if item.Status.ObservedGeneration < item.Generation {
 		return "the operator has not observed the change; check that it is running", nil
 	}
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
-		switch {
-		case in.Cleared == nil:
-		case hasFailed(in):
+		if in.Cleared == nil {
+			continue // Only follow-up notifications are awaited.
+		}
+		if hasFailed(in) {
 			return "", errors.New(describeDelivery(ctx, c, item, in))
-		case intent.IsPending(in.Phase) && pending == "":
+		}
+		if intent.IsPending(in.Phase) && pending == "" {
 			pending = describeDelivery(ctx, c, item, in)
 		}
 	}
@@ -148,7 +156,7 @@ func hasFailed(in *v1alpha1.Intent) bool {
 func describeDelivery(ctx context.Context, c client.Reader, item *v1alpha1.WorkItem, in *v1alpha1.Intent) string {
 	text := fmt.Sprintf("the notification to %s is %s", in.ProviderName, in.Phase)
 	ob := &v1alpha1.NotificationOutbox{}
-	if c.Get(ctx, client.ObjectKey{Namespace: item.Namespace, Name: in.OutboxName}, ob) == nil {
+	if err := c.Get(ctx, client.ObjectKey{Namespace: item.Namespace, Name: in.OutboxName}, ob); err == nil {
 		if cause := apiutil.DeliveredCondition(&ob.Status).Message; cause != "" {
 			text += " (" + display.Sanitize(cause) + ")"
 		} else if ob.Spec.Payload.Entry != nil {

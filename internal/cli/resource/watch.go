@@ -49,7 +49,8 @@ func reportWatchErrors(f *cmdutil.Factory, c *lister.ListWatcher) cache.WatcherW
 	return &cache.ListWatch{WatchFuncWithContext: func(ctx context.Context, raw metav1.ListOptions) (watch.Interface, error) {
 		w, err := c.WatchWithContext(ctx, raw)
 		if err != nil {
-			if !apierrors.IsForbidden(err) && !apierrors.IsUnauthorized(err) { // These end the command.
+			endsCommand := apierrors.IsForbidden(err) || apierrors.IsUnauthorized(err)
+			if !endsCommand {
 				f.Warn(consequence, err)
 			}
 			return nil, err

@@ -20,7 +20,8 @@ const (
 // phaseColors are the colors of the highlighted phases.
 var phaseColors = map[string]string{
 	"Overdue": red, "DeadLettered": red,
-	"Held": magenta, "Pending": magenta, "Quiet": magenta, "Recorded": magenta, "Retrying": magenta, "Suspended": magenta, "Waiting": magenta,
+	"Held": magenta, "Pending": magenta, "Quiet": magenta, "Recorded": magenta,
+	"Retrying": magenta, "Suspended": magenta, "Waiting": magenta,
 	"Sent": green, "Completed": green,
 }
 
@@ -44,8 +45,9 @@ func (p *colorWriter) Write(b []byte) (int, error) {
 	if end == 0 {
 		return len(b), nil
 	}
-	_, err := p.out.Write(cellPattern.ReplaceAllFunc(p.line[:end], func(found []byte) []byte { return []byte(colorize(string(found))) }))
-	p.line = append(p.line[:0], p.line[end:]...)
+	colored := cellPattern.ReplaceAllFunc(p.line[:end], func(cell []byte) []byte { return []byte(colorize(string(cell))) })
+	_, err := p.out.Write(colored)
+	p.line = append(p.line[:0], p.line[end:]...) // Keep the incomplete last line.
 	return len(b), err
 }
 

@@ -13,10 +13,13 @@ import (
 
 // Width returns the width of the terminal behind stream, or 0 if it is not a terminal.
 func Width(stream io.Writer) int {
-	if out, ok := stream.(*os.File); ok && printers.IsTerminal(out) {
-		if width, _, err := term.GetSize(int(out.Fd())); err == nil {
-			return width
-		}
+	out, ok := stream.(*os.File)
+	if !ok || !printers.IsTerminal(out) {
+		return 0
 	}
-	return 0
+	width, _, err := term.GetSize(int(out.Fd()))
+	if err != nil {
+		return 0
+	}
+	return width
 }

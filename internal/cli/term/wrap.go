@@ -42,14 +42,15 @@ func joinWrapped(words []string, width int, indent, end string) string {
 	used := utf8.RuneCountInString(indent)
 	for i, word := range words {
 		n := utf8.RuneCountInString(word)
-		switch {
-		case i == 0:
-		case used+1+n+len(end) > width:
-			out.WriteString(end + "\n" + indent)
-			used = utf8.RuneCountInString(indent)
-		default:
-			out.WriteByte(' ')
-			used++
+		if i > 0 {
+			fits := used+1+n+len(end) <= width
+			if fits {
+				out.WriteByte(' ')
+				used++
+			} else {
+				out.WriteString(end + "\n" + indent)
+				used = utf8.RuneCountInString(indent)
+			}
 		}
 		out.WriteString(word)
 		used += n
@@ -79,11 +80,13 @@ func wrapLine(line string, width int) string {
 		return line
 	}
 	if found := trailingCommandPattern.FindStringSubmatch(line); found != nil {
-		before := Wrap(found[1], width, indent)
+		introduction := found[1]
+		command := found[2]
+		before := Wrap(introduction, width, indent)
 		if before != "" {
 			before += "\n"
 		}
-		return before + indent + WrapCommand(found[2], width, indent)
+		return before + indent + WrapCommand(command, width, indent)
 	}
 	margin := line[:len(line)-len(strings.TrimLeft(line, " "))]
 	rest := ""

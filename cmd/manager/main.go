@@ -21,7 +21,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
 	"github.com/workitem-operator/workitem-operator/controllers"
-	"github.com/workitem-operator/workitem-operator/internal/memory"
 	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/tracing"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/version"
@@ -63,7 +62,7 @@ func run() error {
 	if err := opts.Validate(); err != nil {
 		return err
 	}
-	memory.Limit(logger, memlimit.FromCgroup)
+	options.LimitMemory(logger, memlimit.FromCgroup)
 	cfg, err := ctrl.GetConfig()
 	if err != nil {
 		return fmt.Errorf("loading the kubeconfig: %w", err)

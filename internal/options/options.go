@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package options defines and validates the manager's command-line flags.
+// Package options configures a server process: the manager's command-line flags, and the memory limit of the manager
+// and the team board.
 package options
 
 import (

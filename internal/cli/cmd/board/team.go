@@ -21,7 +21,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/kube/auth"
-	"github.com/workitem-operator/workitem-operator/internal/memory"
+	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/internal/server/board"
 	"github.com/workitem-operator/workitem-operator/internal/server/signin"
 )
@@ -106,7 +106,7 @@ func (o *teamOptions) run(ctx context.Context, f *cmdutil.Factory) error {
 	if err != nil {
 		return cmdutil.UsageErrorf("%w", err)
 	}
-	memory.Limit(o.Log, memlimit.FromCgroup)
+	options.LimitMemory(o.Log, memlimit.FromCgroup)
 
 	f.IsBulk = true // A user's first page can take an access review for each namespace.
 	config, err := f.RESTConfig()

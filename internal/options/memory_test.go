@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package memory
+package options
 
 import (
 	"math"
@@ -44,7 +44,7 @@ func TestLimitMemory(t *testing.T) {
 			if c.limit == 0 {
 				provider = func() (uint64, error) { return 0, memlimit.ErrNoLimit }
 			}
-			Limit(testr.New(t), provider)
+			LimitMemory(testr.New(t), provider)
 			if got := debug.SetMemoryLimit(-1); got != c.want {
 				t.Errorf("the limit is %d MiB, want %d", got>>20, c.want>>20)
 			}

@@ -1,8 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package memory keeps a server within the memory limit of its container.
-package memory
+package options
 
 import (
 	"os"
@@ -12,10 +11,10 @@ import (
 	"github.com/go-logr/logr"
 )
 
-// Limit sets the Go runtime's soft memory limit to avoid OOM kills. It is 90% of the container's limit unless
+// LimitMemory sets the Go runtime's soft memory limit to avoid OOM kills. It is 90% of the container's limit unless
 // AUTOMEMLIMIT or GOMEMLIMIT overrides it. A GOMEMLIMIT at or above the container's limit is ignored, because it leaves
 // no room for stacks and buffers.
-func Limit(logger logr.Logger, container memlimit.Provider) {
+func LimitMemory(logger logr.Logger, container memlimit.Provider) {
 	limit, err := container()
 	if err != nil {
 		logger.V(1).Info("The container has no memory limit", "cause", err.Error())

@@ -16,7 +16,7 @@ import (
 )
 
 // Notice summarizes the delivery state of an item's notifications in one word.
-type Notice string
+type Notice = outbox.Notice
 
 // The notices. noticesBySeverity defines which one represents several notifications.
 const (
@@ -25,21 +25,21 @@ const (
 	// NoticeHeld means that the notification may have arrived and needs a manual decision.
 	NoticeHeld Notice = "Held"
 	// NoticeSuspended means that the provider is suspended.
-	NoticeSuspended = Notice(outbox.NoticeSuspended)
+	NoticeSuspended = outbox.NoticeSuspended
 	// NoticeWaiting means that the notification is blocked until something is fixed, usually the provider.
-	NoticeWaiting = Notice(outbox.NoticeWaiting)
+	NoticeWaiting = outbox.NoticeWaiting
 	// NoticeQuiet means that quiet hours delay the notification.
-	NoticeQuiet = Notice(outbox.NoticeQuiet)
+	NoticeQuiet = outbox.NoticeQuiet
 	// NoticeRetrying means that an attempt failed and will be retried.
-	NoticeRetrying = Notice(outbox.NoticeRetrying)
+	NoticeRetrying = outbox.NoticeRetrying
 	// NoticePending means that the notification is queued or in flight.
-	NoticePending = Notice(outbox.NoticePending)
+	NoticePending = outbox.NoticePending
 	// NoticeSent means that all providers have accepted their notifications.
 	NoticeSent Notice = "Sent"
 	// NoticeSuperseded means that the notification became unnecessary before it was sent.
 	NoticeSuperseded Notice = "Superseded"
 	// NoticeNotDue means that no notification is due yet.
-	NoticeNotDue = Notice(outbox.NoticeNotDue)
+	NoticeNotDue = outbox.NoticeNotDue
 	// NoticeNobody means that the item names no provider, or finished before it was due.
 	NoticeNobody Notice = "Nobody"
 )
@@ -107,7 +107,7 @@ func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, lookup Lookup, now t
 		return Notice(phase)
 	}
 	if intent.Evaluate(intent.NewFacts(item, now), in).Action == intent.Wait {
-		return Notice(outbox.CauseSnooze.Names().Notice)
+		return outbox.CauseSnooze.Names().Notice
 	}
 	if ob != nil {
 		cause := outbox.RecordedCause(ob)
@@ -121,7 +121,7 @@ func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, lookup Lookup, now t
 		if cause.IsBlocking() && !slices.ContainsFunc(item.Status.Notifications, hasUnknownProvider) {
 			cause = outbox.CurrentCause(NewFacts(item, ob, lookup, now))
 		}
-		return Notice(cause.Names().Notice)
+		return cause.Names().Notice
 	}
 	ready := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionReady)
 	if ready != nil && ready.Reason != v1alpha1.ReasonReconciled {

@@ -19,7 +19,7 @@ import (
 )
 
 // Obstacle is the reason why a notification is undelivered. It is a metric label, so the set of values is fixed.
-type Obstacle string
+type Obstacle = outbox.Obstacle
 
 // The obstacles, ordered by how much they need manual action. If several apply, the first is reported.
 const (
@@ -28,26 +28,26 @@ const (
 	// ObstacleHeld means that a user must decide whether to send the notification again.
 	ObstacleHeld Obstacle = "Held"
 	// ObstacleProviderNotFound means that the provider does not exist or is not shared with the item's namespace.
-	ObstacleProviderNotFound = Obstacle(outbox.ObstacleProviderNotFound)
+	ObstacleProviderNotFound = outbox.ObstacleProviderNotFound
 	// ObstacleRefused means that the API server denies the outbox or its claim, or that another object has the outbox's
 	// name.
-	ObstacleRefused = Obstacle(outbox.ObstacleRefused)
+	ObstacleRefused = outbox.ObstacleRefused
 	// ObstacleProviderNotReady means that the provider or its receiver must be fixed.
-	ObstacleProviderNotReady = Obstacle(outbox.ObstacleProviderNotReady)
+	ObstacleProviderNotReady = outbox.ObstacleProviderNotReady
 	// ObstacleAttemptFailed means that the last attempt failed and will be retried.
-	ObstacleAttemptFailed = Obstacle(outbox.ObstacleAttemptFailed)
+	ObstacleAttemptFailed = outbox.ObstacleAttemptFailed
 	// ObstacleNotRecorded means that the due time has passed, but the item's status does not show it yet.
 	ObstacleNotRecorded Obstacle = "NotRecorded"
 	// ObstaclePending means that the notification is queued and nothing blocks it.
-	ObstaclePending = Obstacle(outbox.ObstaclePending)
+	ObstaclePending = outbox.ObstaclePending
 	// ObstacleRateLimited means that the rate limit of the provider delays the notification.
-	ObstacleRateLimited = Obstacle(outbox.ObstacleRateLimited)
+	ObstacleRateLimited = outbox.ObstacleRateLimited
 	// ObstacleProviderSuspended means that a user has suspended the provider.
-	ObstacleProviderSuspended = Obstacle(outbox.ObstacleProviderSuspended)
+	ObstacleProviderSuspended = outbox.ObstacleProviderSuspended
 	// ObstacleQuietHours means that the provider's quiet hours delay the notification.
-	ObstacleQuietHours = Obstacle(outbox.ObstacleQuietHours)
+	ObstacleQuietHours = outbox.ObstacleQuietHours
 	// ObstacleGrouping means that the notification waits for others to share its message.
-	ObstacleGrouping = Obstacle(outbox.ObstacleGrouping)
+	ObstacleGrouping = outbox.ObstacleGrouping
 )
 
 var obstacles = []Obstacle{
@@ -183,7 +183,7 @@ func pendingObstacle(
 	if cause == outbox.CauseQueued && isWaitingForGroup(f) {
 		cause = outbox.CauseGrouping
 	}
-	return Obstacle(cause.Names().Obstacle)
+	return cause.Names().Obstacle
 }
 
 // NewFacts returns the dispatcher's facts about an outbox, as far as the stored objects show them.

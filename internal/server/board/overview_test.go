@@ -54,7 +54,8 @@ func TestBoard_ReportsWhatTheFiltersHide(t *testing.T) {
 	t.Parallel()
 	b := newBoard(t, interceptor.Funcs{}, append(sampleItems(), wrappers.MakeWorkItem("undated", "ops").Obj())...)
 	page := assertPage(t, b, "?search=very", 1, "2 overdue", `value="very"`, "The filters hide 1 overdue item.", "d-very-late")
-	if page = assertPage(t, b, findLink(t, page, "Show all overdue items"), 2); strings.Contains(page, "filters hide") {
+	page = assertPage(t, b, findLink(t, page, "Show all overdue items"), 2)
+	if strings.Contains(page, "filters hide") {
 		t.Error("the page of all overdue items reports hidden ones")
 	}
 	page = assertPage(t, b, "?search=done", 0, "No items match the filters.", "Not listed: 1 completed or cancelled item.")

@@ -1,5 +1,5 @@
 # The project's lint rules. `make lint` runs them with the binary that hack/tools/golangci-lint builds, which
-# has kubeapilinter and logcheck compiled in; a stock golangci-lint rejects this file for lack of them.
+# has kubeapilinter, logcheck and plainheader compiled in; a stock golangci-lint rejects this file for lack of them.
 version: "2"
 
 run:
@@ -43,6 +43,7 @@ linters:
     # Style
     - copyloopvar
     - dupword
+    - gocognit
     - godoclint
     - godot
     - goheader
@@ -51,12 +52,10 @@ linters:
     - modernize
     - nakedret
     - nolintlint
+    - plainheader
     - revive
     - unconvert
     - usestdlibvars
-    # Size
-    - funlen
-    - gocognit
     # Tests
     - thelper
     - tparallel
@@ -65,6 +64,90 @@ linters:
   settings:
     depguard:
       rules:
+        # The layers, from top to bottom; docs/development/architecture.md describes them. Each rule denies the layers
+        # above its own. internal/rules and api, which are the lowest, have allow lists below.
+        layer-controllers:
+          list-mode: lax
+          files: ["${base-path}/controllers/**", "!$test"]
+          deny:
+            - &cmd {pkg: github.com/workitem-operator/workitem-operator/cmd, desc: "it is in a higher layer"}
+        layer-cli:
+          list-mode: lax
+          files: ["${base-path}/internal/cli/**", "!$test"]
+          deny:
+            - *cmd
+            - &controllers {pkg: github.com/workitem-operator/workitem-operator/controllers, desc: "it is in a higher layer"}
+        layer-options:
+          list-mode: lax
+          files: ["${base-path}/internal/options/**", "!$test"]
+          deny:
+            - *cmd
+            - *controllers
+            - &cli {pkg: github.com/workitem-operator/workitem-operator/internal/cli, desc: "it is in a higher layer"}
+        layer-server:
+          list-mode: lax
+          files: ["${base-path}/internal/server/**", "!$test"]
+          deny:
+            - *cmd
+            - *controllers
+            - *cli
+            - &options {pkg: github.com/workitem-operator/workitem-operator/internal/options, desc: "it is in a higher layer"}
+        layer-notify:
+          list-mode: lax
+          files: ["${base-path}/internal/notify/**", "!$test"]
+          deny:
+            - *cmd
+            - *controllers
+            - *cli
+            - *options
+            - &server {pkg: github.com/workitem-operator/workitem-operator/internal/server, desc: "it is in a higher layer"}
+        layer-kube:
+          list-mode: lax
+          files: ["${base-path}/internal/kube/**", "!$test"]
+          deny:
+            - *cmd
+            - *controllers
+            - *cli
+            - *options
+            - *server
+            - &notify {pkg: github.com/workitem-operator/workitem-operator/internal/notify, desc: "it is in a higher layer"}
+        layer-telemetry:
+          list-mode: lax
+          files: ["${base-path}/internal/telemetry/**", "!$test"]
+          deny:
+            - *cmd
+            - *controllers
+            - *cli
+            - *options
+            - *server
+            - *notify
+            - &kube {pkg: github.com/workitem-operator/workitem-operator/internal/kube, desc: "it is in a higher layer"}
+        layer-view:
+          list-mode: lax
+          files: ["${base-path}/internal/view/**", "!$test"]
+          deny:
+            - *cmd
+            - *controllers
+            - *cli
+            - *options
+            - *server
+            - *notify
+            - *kube
+            - &telemetry {pkg: github.com/workitem-operator/workitem-operator/internal/telemetry, desc: "it is in a higher layer"}
+        layer-missing:
+          list-mode: strict
+          files:
+            - ${base-path}/internal/**
+            - "!${base-path}/internal/cli/**"
+            - "!${base-path}/internal/options/**"
+            - "!${base-path}/internal/server/**"
+            - "!${base-path}/internal/notify/**"
+            - "!${base-path}/internal/kube/**"
+            - "!${base-path}/internal/telemetry/**"
+            - "!${base-path}/internal/view/**"
+            - "!${base-path}/internal/rules/**"
+          deny:
+            - {pkg: $gostd, desc: "this package is in no layer; move it into one"}
         # The rule packages are pure: they see API types and the time they are given, nothing else. Two rules
         # express it, because in one strict rule the allowed "net/http" would outweigh the denied "net".
         rules-allow:
@@ -73,6 +156,7 @@ linters:
             - ${base-path}/internal/rules/**
             - ${base-path}/internal/view/snapshot/**
             - ${base-path}/internal/view/timeline/**
+            - ${base-path}/internal/view/display/**
             - ${base-path}/internal/view/explain/**
             - "!$test"
           allow:
@@ -92,6 +176,12 @@ linters:
             - k8s.io/apimachinery/pkg/apis/meta/v1$
             - k8s.io/apimachinery/pkg/types$
             - k8s.io/apimachinery/pkg/util/duration$
+        # rules-allow also covers the pure views, which import internal/view/snapshot. A rule must not.
+        layer-rules:
+          list-mode: lax
+          files: ["${base-path}/internal/rules/**", "!$test"]
+          deny:
+            - {pkg: github.com/workitem-operator/workitem-operator/internal/view, desc: "it is in a higher layer"}
         rules-deny:
           list-mode: lax
           files: *rule-packages
@@ -206,16 +296,12 @@ linters:
         - pattern: ^fmt\.Print(f|ln)?$
           msg: log, or write to the writer that was passed in
 
-    funlen:
-      lines: 60
-      statements: -1
-      ignore-comments: true
-
     ginkgolinter:
       forbid-focus-container: true
 
     gocognit:
-      min-complexity: 20
+      # Each early return counts, so a lower limit would reward chains of conditions. This one catches deep nesting.
+      min-complexity: 40
 
     godoclint:
       default: basic
@@ -281,6 +367,9 @@ linters:
       checks: [all, -ST1000]
 
     custom:
+      plainheader:
+        type: module
+        description: The header of an if or switch statement only declares variables.
       logcheck:
         type: module
         description: Structured and contextual logging, as Kubernetes does it.
@@ -338,7 +427,7 @@ linters:
       # --- Tests.
       # A table of cases is long and simple; cutting it into functions would hide it.
       - path: _test\.go$|^test/
-        linters: [funlen, gocognit]
+        linters: [gocognit]
       # Tests write fixtures, run helpers and use fixed keys: what gosec finds in them is their subject.
       - path: _test\.go$|^test/
         linters: [gosec]

@@ -13,7 +13,7 @@ KUBECTL ?= kubectl
 CHART := dist/chart
 
 # The linter's file name includes a checksum of its inputs, so it is rebuilt only when they change.
-LINT_SOURCES := $(addprefix $(TOOLS)/golangci-lint/,go.mod go.sum main.go)
+LINT_SOURCES := $(addprefix $(TOOLS)/golangci-lint/,go.mod go.sum main.go plainheader.go)
 LINT_ID = $(shell { cat $(LINT_SOURCES); go env GOVERSION; } | cksum | cut -d' ' -f1)
 GOLANGCI_LINT = bin/golangci-lint-$(LINT_ID)
 

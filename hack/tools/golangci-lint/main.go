@@ -1,9 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command golangci-lint is golangci-lint with two linters compiled in that upstream leaves to module
-// plugins: kube-api-linter and logcheck. Compiling them in needs no download at lint time, and one go.mod
-// pins all three.
+// Command golangci-lint is golangci-lint with three module plugins compiled in: kube-api-linter, logcheck and the
+// project's own plainheader. Compiling them in needs no download at lint time, and one go.mod pins all versions.
 package main
 
 import (

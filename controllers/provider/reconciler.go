@@ -205,7 +205,7 @@ func (r *Reconciler) requeueResult(
 		r.mu.Unlock()
 	}
 	if pause == nil || providerhealth.NeedsFix(pause) || pause.Until == nil {
-		return result // No pause ends by itself.
+		return result // There is no pause, or it does not end by itself.
 	}
 	left := max(pause.Until.Sub(facts.Now), time.Millisecond) // A delay of zero would not requeue.
 	if result.RequeueAfter == 0 || left < result.RequeueAfter {

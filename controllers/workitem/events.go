@@ -171,8 +171,8 @@ func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkIte
 		return
 	}
 	if previous == nil {
-		// Only an edit of an item that was already finished has added a due time. A status without a UID proves nothing,
-		// because older versions recorded neither completedDueTime nor cancelledDueTime.
+		// Warn only if an edit has added a due time to an item that was already finished. A status without a UID proves
+		// nothing, because older versions recorded neither completedDueTime nor cancelledDueTime.
 		isEdited := before.Status.ObservedGeneration != after.Generation
 		if !isEdited || hasPhaseChanged || before.Status.UID == "" {
 			return

@@ -126,7 +126,8 @@ func (p *parser) setDue(e *Entry, cell spreadsheet.Cell) error {
 	return nil
 }
 
-// parseDate reads a cell of a column. own takes precedence over the column's order, unless the user has chosen that.
+// parseDate reads a cell of a column. own is the order in which an earlier run read the cell's row. It applies unless the
+// header or --date-format states an order.
 func (p *parser) parseDate(column *dateColumn, date dateCell, own DateOrder) (parsedDate, error) {
 	text, order, err := column.resolve(date, own)
 	if err != nil {

@@ -68,8 +68,7 @@ func (p *parser) checkOutcomeColumn(column int) {
 		outcome := e.cells.Cell(column).Text
 		firstWord, _, _ := strings.Cut(outcome, " ") // As in "Completed on time".
 		state, _ := parseStatus(spreadsheet.Cell{Text: firstWord}, "")
-		isOnlyOutcomeFinished := state != notFinished && e.Item.Spec.State == notFinished
-		if !isOnlyOutcomeFinished {
+		if state == notFinished || e.Item.Spec.State != notFinished {
 			continue
 		}
 		p.warn(e.Row, "%s is ignored, so a row with an outcome such as %s counts as not finished and notifies; "+

@@ -133,8 +133,8 @@ func ParseMapping(texts []string) (Mapping, error) {
 // ScoreHeader returns the number of fields that a row has headers for.
 func (m Mapping) ScoreHeader(row spreadsheet.Row) int {
 	found := m.findCandidates(row)
-	isDoubtful := len(found) > 1 && found[FieldDue] == nil
-	if isDoubtful && slices.ContainsFunc(row.Cells, isDate) {
+	lacksDueHeader := found[FieldDue] == nil
+	if len(found) > 1 && lacksDueHeader && slices.ContainsFunc(row.Cells, isDate) {
 		return 1 // A row of data such as "2027-03-01, User, Closed" does not start a second table.
 	}
 	return len(found)

@@ -28,7 +28,7 @@ func deriveName(text string) string {
 // makeSlug converts text to a DNS label. It ends with a hash if it lacks something that can distinguish texts: other scripts,
 // symbols such as the * of a wildcard certificate, or the end of a long text.
 func makeSlug(text string) string {
-	// Two texts that differ only in this punctuation get the same slug.
+	// Each of these characters counts as a space and needs no hash: "a.b" and "a b" both become a-b.
 	const punctuation = ` -–—_.,:;/()[]'’‘"“”!?&@`
 	text = strings.ToLower(collapseWhitespace(text))
 	var words strings.Builder

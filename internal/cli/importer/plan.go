@@ -150,7 +150,8 @@ func (c *Change) ListDifferences() []Difference {
 	var all []Difference
 	for _, f := range listFields(c.After) {
 		before, after := f.format(c.Before), f.format(c.After)
-		if f.column == FieldStatus { // spec.state is not enough, because a later due time reopens an item without changing it.
+		if f.column == FieldStatus {
+			// A later due time reopens an item although spec.state stays Completed.
 			before, after = string(c.Before.Wanted()), string(c.After.Wanted())
 		}
 		if f.column == FieldPriority {

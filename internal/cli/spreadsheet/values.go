@@ -63,8 +63,7 @@ func classifyFormat(code string) formatKind {
 	placeholders := strings.ToLower(literalPattern.ReplaceAllString(code, ""))
 	// "m" and "mm" can be minutes, so they do not show a date.
 	hasDatePart := strings.ContainsAny(placeholders, "yd") || strings.Contains(placeholders, "mmm")
-	hasDigits := strings.Contains(placeholders, "#")
-	if hasDatePart && !hasDigits {
+	if hasDatePart && !strings.Contains(placeholders, "#") {
 		return dateFormat
 	}
 	return otherFormat

@@ -126,7 +126,7 @@ func dropReplaced(certificates, context []*summary) []*summary {
 	})
 }
 
-// splitLeaves divides certificates into the leaves and the others. It overwrites all.
+// splitLeaves divides certificates into the leaves and the others. It modifies its argument.
 func splitLeaves(all []*summary) (leaves, others []*summary) {
 	leaves = slices.DeleteFunc(slices.Clone(all), func(c *summary) bool { return !c.isLeaf })
 	others = slices.DeleteFunc(all, isLeaf)

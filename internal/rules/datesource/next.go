@@ -57,9 +57,8 @@ func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, no
 		s.planTask(&steps, o, t, byTask[t], now)
 	}
 	// If an error hides some dates, an item without a task may still have one of those.
-	if areAllDatesKnown := task == nil || !task.isIncomplete; areAllDatesKnown {
-		withoutTask := byTask[nil]
-		s.planTask(&steps, o, nil, withoutTask, now)
+	if task == nil || !task.isIncomplete {
+		s.planTask(&steps, o, nil, byTask[nil], now)
 	}
 	return steps
 }

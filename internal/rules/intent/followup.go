@@ -32,7 +32,7 @@ func IsFollowUp(t v1alpha1.Transition) bool {
 // precede in, except that an Acknowledged can be revived after a later retrigger has opened its incident.
 func ReferencedBy(all []v1alpha1.Intent, in *v1alpha1.Intent) []*v1alpha1.Intent {
 	var out []*v1alpha1.Intent
-	key := in.IncidentKey // A follow-up takes it from the trigger that it names, and so also finds the retriggers.
+	key := in.IncidentKey
 	for i := range all {
 		earlier := &all[i]
 		if earlier.OutboxName == in.OutboxName && in.Transition != v1alpha1.TransitionAcknowledged {
@@ -44,7 +44,7 @@ func ReferencedBy(all []v1alpha1.Intent, in *v1alpha1.Intent) []*v1alpha1.Intent
 		isNamed := IsFollowUp(in.Transition) && RefersTo(in, earlier)
 		if isNamed || IncidentKey(earlier) == key {
 			out = append(out, earlier)
-			key = IncidentKey(earlier)
+			key = IncidentKey(earlier) // With its trigger's key, a follow-up also finds the retriggers.
 		}
 	}
 	return out

@@ -82,7 +82,8 @@ func (v incidents) needsCleared(item *v1alpha1.WorkItem, d Decision, i *incident
 		return in.Transition == v1alpha1.TransitionCleared && !isDroppedClearing(in)
 	})
 	if !isRecorded {
-		// A message is cleared only by the decision that ends it. An incident is resolved however long ago it ended.
+		// A message is cleared by the decision that ends it, or later if an older version dropped its Cleared. An incident
+		// is resolved however long ago it ended.
 		isIncident := i.trigger.IncidentKey != ""
 		return i.applied || isIncident || wasLeftOpen(i)
 	}

@@ -37,7 +37,7 @@ func Forecast(item *v1alpha1.WorkItem, providers Providers, now time.Time) iter.
 					return
 				}
 				if firing.Transition == v1alpha1.TransitionRepeated {
-					item.Spec.RepeatEvery = "" // Only the first repeat is included.
+					item.Spec.RepeatEvery = ""
 				}
 			}
 			at = next

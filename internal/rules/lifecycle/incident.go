@@ -259,7 +259,7 @@ func recordIncidents(f Facts, d Decision, intents []v1alpha1.Intent, firstNew in
 		if isPendingTrigger && opensIncidents {
 			in.IncidentKey = intent.IncidentKey(in) // This keeps a key that is set, and otherwise takes the intent's own.
 		}
-		// findCapabilities reads the stored OnEnd if the provider is gone, so that must not be reset first.
+		// in.OnEnd is assigned last, because findCapabilities reads it if the provider is gone.
 		var onEnd v1alpha1.EndPolicy
 		if in.IncidentKey != "" && !findCapabilities(f, in).SendsResolved {
 			onEnd = v1alpha1.EndIgnore

@@ -43,7 +43,8 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 		// reconcile from announcing it.
 		d.RepeatTime = d.UnhandledExpiry
 	case d.RepeatTime != nil:
-		// An acknowledgement may have ended earlier, and relied on a deferred step that was given up since.
+		// When an acknowledgement ended, a provider with a deferred step got no repeat. If that step was given up since,
+		// the provider gets the repeat now.
 		fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, findGivenUpTargets(d, item, targets))
 	}
 	// An edit can bring back a provider that the item did not name when the acknowledgement ended.

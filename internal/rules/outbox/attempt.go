@@ -197,7 +197,8 @@ func attemptOf(start RunningAttempt, res outcome.Result, now time.Time) v1alpha1
 		Number: start.Number, Holder: start.Holder, Recipient: start.Recipient, Group: start.Group,
 		StartTime: apiutil.Timestamp(start.At), FinishTime: apiutil.Timestamp(now),
 		Outcome: v1alpha1.AttemptOutcome(res.Class),
-		Reason:  apiutil.Truncate(res.Reason, 128), Message: apiutil.Truncate(res.Message, 2048),
+		Reason:  apiutil.Truncate(res.Reason, 128),
+		Message: apiutil.Truncate(res.Message, 2048),
 	}
 	if res.HTTPStatus >= 100 && res.HTTPStatus <= 999 {
 		a.HTTPStatus = int32(res.HTTPStatus)

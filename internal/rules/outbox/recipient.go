@@ -24,10 +24,10 @@ func CurrentRecipient(f Facts) v1alpha1.Recipient {
 	if !intent.IsFollowUp(f.Outbox.Spec.Transition) && f.Item != nil && f.Provider != nil {
 		to = apiutil.RoutingOf(f.Provider).FindRecipient(f.Item.Spec.Assignee)
 	}
-	wasRefused := slices.ContainsFunc(f.Outbox.Status.History, func(a v1alpha1.Attempt) bool {
+	wasRecipientRejected := slices.ContainsFunc(f.Outbox.Status.History, func(a v1alpha1.Attempt) bool {
 		return a.Recipient == to && a.Reason == outcome.ReasonRecipientRefused
 	})
-	if wasRefused {
+	if wasRecipientRejected {
 		return ""
 	}
 	return to

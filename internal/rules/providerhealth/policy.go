@@ -117,7 +117,8 @@ func IsTimeout(res outcome.Result) bool {
 }
 
 const (
-	// reportOnly is the length of a pause that shows a problem in the status, but delays no request.
+	// reportOnly is the length of a pause that shows a problem in the status, but delays no request. It is only for
+	// newPause: as a firstPause, 0 means the Retry-After duration.
 	reportOnly time.Duration = 0
 	// untilFixed is the length of a pause that only a configuration change ends.
 	untilFixed time.Duration = -1

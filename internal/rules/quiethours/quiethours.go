@@ -138,13 +138,14 @@ func (h Hours) At(now time.Time) (until time.Time, quiet bool) {
 		offset := toSeconds(datetime.Offset(h.zone, time.Unix(at, 0)))
 		wall := at + offset
 		end := h.findEnd(wall)
-		if end == wall { // at is not quiet. Unless it is still now, it is the end of a quiet period.
+		if end == wall {
+			// at is outside quiet hours. If the loop has advanced it, now is quiet until at.
 			return time.Unix(at, 0).In(now.Location()), at > now.Unix()
 		}
 		if end-wall > toSeconds(Horizon) {
 			break
 		}
-		// end holds only for this offset, so check again there, or earlier if DST changes the offset.
+		// end assumes the current UTC offset. Advance to it, by at most a week, but stop where DST changes the offset.
 		limit := time.Unix(min(end-offset, at+week), 0)
 		at = datetime.NextOffsetChange(h.zone, time.Unix(at, 0), limit).Unix()
 	}

@@ -84,8 +84,8 @@ func ClassifyDigests(items map[string]*v1alpha1.WorkItem) map[string]DigestState
 
 // classifyDigest returns the state of an open digest. isLatest reports that its entry has no later one.
 func classifyDigest(item *v1alpha1.WorkItem, isLatest bool) DigestState {
-	// The condition counts only while the digest is due: one that a user has reopened and snoozed still reports its previous
-	// notifications.
+	// The Notified condition counts only while the digest is due: one that a user has reopened and snoozed still reports
+	// its previous notifications.
 	isDue := item.Status.Phase == v1alpha1.PhaseOverdue
 	reason := notifiedReason(item)
 	if isDue && reason == v1alpha1.ReasonAllSent {

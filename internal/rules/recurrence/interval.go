@@ -44,7 +44,7 @@ func parseInterval(every, start string) (interval, error) {
 // Next returns the first occurrence after the given time.
 func (i interval) Next(after time.Time) time.Time {
 	const secondsPerDay = 24 * 60 * 60
-	var n int // The number of intervals that have elapsed. The result is occurrence n or n+1.
+	var n int // An estimate that ignores the day of the month. The result is occurrence n or n+1.
 	if i.months > 0 {
 		elapsedMonths := (after.Year()-i.start.Year())*12 + int(after.Month()-i.start.Month())
 		n = elapsedMonths / i.months

@@ -43,7 +43,8 @@ func listDayFieldWarnings(e cronExpression) []string {
 		return nil
 	}
 	remedy := "set one of them to *; MON#1 is the first Monday of the month, and FRI#L is the last Friday"
-	week, isOneWeek := map[string]int{"1-7": 1, "8-14": 2, "15-21": 3, "22-28": 4}[e.fields[dayField]]
+	weeks := map[string]int{"1-7": 1, "8-14": 2, "15-21": 3, "22-28": 4}
+	week, isOneWeek := weeks[e.fields[dayField]]
 	isOneWeekday := !strings.ContainsAny(e.fields[weekdayField], ",-/#Ll")
 	if isOneWeek && isOneWeekday {
 		intended := slices.Clone(e.fields)

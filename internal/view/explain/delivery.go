@@ -167,13 +167,13 @@ func (e explainer) explainFinished(f outbox.Facts) Finding {
 	case v1alpha1.OutboxPending:
 	}
 	if st.Phase == v1alpha1.OutboxHeld || st.Phase == v1alpha1.OutboxDeadLettered {
-		return e.replaceFutileReplay(finding, f)
+		return e.adviseIfObsolete(finding, f)
 	}
 	return finding
 }
 
-// replaceFutileReplay replaces the advice for a held or dead-lettered notification if a replay would only supersede it.
-func (e explainer) replaceFutileReplay(finding Finding, f outbox.Facts) Finding {
+// adviseIfObsolete replaces the advice for a held or dead-lettered notification if a replay would only supersede it.
+func (e explainer) adviseIfObsolete(finding Finding, f outbox.Facts) Finding {
 	ob := f.Outbox
 	replayed := f
 	replayed.Outbox = ob.DeepCopy()

@@ -51,7 +51,8 @@ func (r *Report) describeScope() string {
 
 // describePeriod names the first and last day, or the times if the period does not consist of whole days.
 func (r *Report) describePeriod() string {
-	// A period excludes its end, so shift is -time.Second there: one that ends as 1 January begins is shown up to 31 December.
+	// The end is formatted with a shift of -time.Second, because a period excludes it: an end at 1 January 00:00 is shown as
+	// 31 December.
 	format := func(at time.Time, shift time.Duration) string {
 		isStartOfDay := r.formatTime(at, time.DateOnly) != r.formatTime(at.Add(-time.Second), time.DateOnly)
 		if isStartOfDay {

@@ -44,7 +44,7 @@ func (t *builder) addAttempts(ob *v1alpha1.NotificationOutbox, label string) {
 	for i := range all {
 		a := &all[i]
 		summary := t.describeRecipient(ob, a) + describeGroup(a) + describeOutcome(a)
-		if i > 0 && isAcceptedRepeat(ob, a, &all[i-1]) {
+		if i > 0 && isAcceptedRetry(ob, a, &all[i-1]) {
 			summary += ", with the same key and payload as the previous attempt"
 		}
 		summary += describeResponse(a)
@@ -65,9 +65,9 @@ func (t *builder) addAttempts(ob *v1alpha1.NotificationOutbox, label string) {
 	}
 }
 
-// isAcceptedRepeat reports whether an accepted attempt is known to have sent the same message as the previous one, whose
+// isAcceptedRetry reports whether an accepted attempt is known to have sent the same message as the previous one, whose
 // outcome was ambiguous.
-func isAcceptedRepeat(ob *v1alpha1.NotificationOutbox, a, previous *v1alpha1.Attempt) bool {
+func isAcceptedRetry(ob *v1alpha1.NotificationOutbox, a, previous *v1alpha1.Attempt) bool {
 	if a.Outcome != v1alpha1.OutcomeAccepted || previous.Outcome != v1alpha1.OutcomeAmbiguous {
 		return false
 	}

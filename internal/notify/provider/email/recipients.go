@@ -103,7 +103,6 @@ func classifyRecipientError(reply *textproto.Error) outcome.RecipientState {
 // rankRecipientError returns a lower number for a reply that should determine the result if the server accepts no
 // recipient. A failure that can end by itself takes precedence over a permanent one.
 func rankRecipientError(reply *textproto.Error) int {
-	// Other replies rank by their code, so that 4xx comes before 5xx.
 	const (
 		rankFirst           = 0
 		rankBeforePermanent = 499
@@ -114,5 +113,5 @@ func rankRecipientError(reply *textproto.Error) int {
 	case found == fullMailbox && reply.Code >= 500:
 		return rankBeforePermanent
 	}
-	return reply.Code
+	return reply.Code // 4xx comes before 5xx.
 }

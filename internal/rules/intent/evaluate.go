@@ -36,25 +36,25 @@ type Capabilities struct {
 	HasUnknownRecipients bool
 }
 
-// CapabilitiesOf returns the capabilities of a provider. One that opens incidents or edits messages gets follow-ups by
-// default.
-func CapabilitiesOf(p *v1alpha1.NotificationProvider) Capabilities {
-	traits := apiutil.TraitsOf(p.Spec.Type)
-	editsMessages := apiutil.EditsMessages(p)
+// CapabilitiesOf returns the capabilities of a provider. A provider that opens incidents or edits messages gets
+// follow-ups by default. spec.onEnd and spec.onAcknowledge override the default.
+func CapabilitiesOf(provider *v1alpha1.NotificationProvider) Capabilities {
+	traits := apiutil.TraitsOf(provider.Spec.Type)
+	editsMessages := apiutil.EditsMessages(provider)
 	followsUpByDefault := traits.OpensIncidents || editsMessages
 	capabilities := Capabilities{
 		OpensIncidents:    traits.OpensIncidents,
 		UpdatesInPlace:    traits.HasTickets || editsMessages,
 		SendsResolved:     followsUpByDefault,
 		SendsAcknowledged: followsUpByDefault,
-		Routing:           apiutil.RoutingOf(p),
-		Quiet:             p.Spec.Quiet,
+		Routing:           apiutil.RoutingOf(provider),
+		Quiet:             provider.Spec.Quiet,
 	}
-	if p.Spec.OnEnd != "" {
-		capabilities.SendsResolved = p.Spec.OnEnd == v1alpha1.EndTell
+	if provider.Spec.OnEnd != "" {
+		capabilities.SendsResolved = provider.Spec.OnEnd == v1alpha1.EndTell
 	}
-	if p.Spec.OnAcknowledge != "" {
-		capabilities.SendsAcknowledged = p.Spec.OnAcknowledge == v1alpha1.AcknowledgeNotify
+	if provider.Spec.OnAcknowledge != "" {
+		capabilities.SendsAcknowledged = provider.Spec.OnAcknowledge == v1alpha1.AcknowledgeNotify
 	}
 	return capabilities
 }
@@ -124,7 +124,7 @@ func Evaluate(f Facts, in *v1alpha1.Intent) Result {
 			return Result{Action: Suppress, Reason: reason}
 		}
 	}
-	// A snooze that ends before the due time only delays a reminder.
+	// checkReminder has suppressed the reminders of an item that is snoozed past its due time. A shorter snooze delays them.
 	until := f.Item.Spec.SnoozedUntil
 	isSnoozed := until != nil && f.Now.Before(until.Time)
 	if in.Transition == v1alpha1.TransitionReminder && isSnoozed {
@@ -133,11 +133,13 @@ func Evaluate(f Facts, in *v1alpha1.Intent) Result {
 	return Result{Action: Send}
 }
 
-// IsSuppressed reports whether Evaluate suppresses a notification for the item's committed status.
+// IsSuppressed reports whether Evaluate suppresses a notification for the item's committed status. That does not depend
+// on the time.
 func IsSuppressed(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	return Evaluate(NewFacts(item, time.Time{}), in).Action == Suppress
 }
 
+// checkActive suppresses the notifications of an item that is completed or cancelled.
 func checkActive(f Facts, _ *v1alpha1.Intent) string {
 	switch f.Item.Wanted() {
 	case v1alpha1.StateCompleted:
@@ -149,6 +151,7 @@ func checkActive(f Facts, _ *v1alpha1.Intent) string {
 	return ""
 }
 
+// checkOvertaken suppresses a notification that is MaxOccurrencesBehind or more occurrences old.
 func checkOvertaken(f Facts, in *v1alpha1.Intent) string {
 	if f.Occurrence-in.Occurrence >= MaxOccurrencesBehind {
 		return v1alpha1.ReasonOvertaken
@@ -156,69 +159,90 @@ func checkOvertaken(f Facts, in *v1alpha1.Intent) string {
 	return ""
 }
 
-func checkReminder(f Facts, in *v1alpha1.Intent) string {
+// checkReminder suppresses a reminder that is out of date, or that the user no longer wants.
+func checkReminder(f Facts, reminder *v1alpha1.Intent) string {
 	st := &f.Item.Status
-	isCleared := IsCleared(st.Notifications, in)
-	// A user can replay any reminder, unless nothing would resolve it afterwards.
-	wouldStayUnresolved := f.Provider.SendsResolved && (isCleared || !Applies(f.Item, in))
-	if f.IsReplayed && !wouldStayUnresolved {
-		return ""
+	isCleared := IsCleared(st.Notifications, reminder)
+	if f.IsReplayed {
+		// A user can replay any reminder, unless the provider expects a Cleared for it and none would follow.
+		wouldStayUnresolved := f.Provider.SendsResolved && (isCleared || !Applies(f.Item, reminder))
+		if !wouldStayUnresolved {
+			return ""
+		}
 	}
 	if isCleared {
+		return v1alpha1.ReasonLapsed // It would arrive after its own Cleared.
+	}
+	if !isReminderOfDueTime(f.Item, reminder) {
+		return v1alpha1.ReasonLapsed // The due time was moved or removed, or the item is snoozed past it.
+	}
+	isBeforeOverdue := reminder.Occurrence > st.Occurrence // A reminder belongs to the occurrence that it announces.
+	if f.IsAcknowledged && isBeforeOverdue {
 		return v1alpha1.ReasonLapsed
 	}
-	if !isReminderOfDueTime(f.Item, in) {
-		return v1alpha1.ReasonLapsed
-	}
-	isUpcoming := in.Occurrence > st.Occurrence
-	if f.IsAcknowledged && isUpcoming {
-		return v1alpha1.ReasonLapsed
-	}
-	if !IsTargeted(f.Item, in) {
+	if !IsTargeted(f.Item, reminder) {
 		return v1alpha1.ReasonNoLongerNotified
 	}
-	if IsReplaced(st.Notifications, in) {
+	if IsReplaced(st.Notifications, reminder) {
 		return v1alpha1.ReasonOutdated
 	}
 	return ""
 }
 
-// checkOccurrence applies to all notifications about an overdue item.
+// checkOccurrence has the rules that the overdue notification, escalations and repeats share. The end of an occurrence
+// does not always suppress them: a webhook may still get them, as a record that the item was late.
 func checkOccurrence(f Facts, in *v1alpha1.Intent) string {
 	st := &f.Item.Status
-	isLatest := in.Occurrence == st.Occurrence
-	isOngoing := IsOngoing(st, in.Occurrence)
-	// A recorded reason becomes permanent when its occurrence ends, because the next one notifies everyone again.
-	wasWithdrawn := !isOngoing && (IsTerminalReason(in.Reason) || in.Reason == v1alpha1.ReasonSnoozed)
-	wasRemoved := !isLatest && in.Reason == v1alpha1.ReasonNoLongerNotified
-	if (wasWithdrawn || wasRemoved) && !f.IsReplayed {
+	if hasPermanentReason(st, in) && !f.IsReplayed {
 		return in.Reason
 	}
 	if IsSnoozed(f.Item) {
 		return v1alpha1.ReasonSnoozed
 	}
-	if !isOngoing && (f.Provider.SendsResolved || f.MustBeCurrent) {
-		// It could arrive after its Cleared and leave an incident open, or call recipients to an item that is not overdue.
+	hasEnded := !IsOngoing(st, in.Occurrence)
+	if hasEnded && f.MustBeCurrent {
 		return v1alpha1.ReasonNotOverdue
 	}
-	if f.Provider.SendsResolved && IsCleared(st.Notifications, in) {
-		return v1alpha1.ReasonOutdated // A newer incident has replaced this one, and nothing would resolve it again.
+	if f.Provider.SendsResolved {
+		// A notification that arrives after its Cleared opens an incident that nothing resolves.
+		if hasEnded {
+			return v1alpha1.ReasonNotOverdue
+		}
+		if IsCleared(st.Notifications, in) {
+			return v1alpha1.ReasonOutdated // The item is still overdue, but a newer incident has replaced this one.
+		}
 	}
-	followsSpecEdits := isLatest && st.NotifyOccurrence == in.Occurrence
+	// Removing a provider from the spec affects only the latest occurrence, and not if an older version started it.
+	followsSpecEdits := in.Occurrence == st.Occurrence && in.Occurrence == st.NotifyOccurrence
 	if followsSpecEdits && !IsTargeted(f.Item, in) {
 		return v1alpha1.ReasonNoLongerNotified
 	}
 	return ""
 }
 
-// checkResumed treats the first notification of a resumed occurrence as a repeat, which an acknowledgement stops.
+// hasPermanentReason reports whether the recorded reason for suppressing a notification holds even if its cause is undone.
+// If a snooze has ended the occurrence, for example, the end of the snooze starts a new one, which notifies everyone again.
+func hasPermanentReason(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
+	switch {
+	case IsTerminalReason(in.Reason), in.Reason == v1alpha1.ReasonSnoozed:
+		return !IsOngoing(st, in.Occurrence)
+	case in.Reason == v1alpha1.ReasonNoLongerNotified:
+		return in.Occurrence != st.Occurrence
+	}
+	return false
+}
+
+// checkResumed suppresses the overdue notification of an acknowledged item if its occurrence only resumes the previous
+// one (see IsSameOverduePeriod). To the recipients it would be a repeat, which an acknowledgement stops.
 func checkResumed(f Facts, in *v1alpha1.Intent) string {
-	if f.IsAcknowledged && IsSameOverduePeriod(f.Item, in.Occurrence-1, f.Item.Status.Occurrence) {
+	previous := in.Occurrence - 1
+	if f.IsAcknowledged && IsSameOverduePeriod(f.Item, previous, f.Item.Status.Occurrence) {
 		return v1alpha1.ReasonLapsed
 	}
 	return ""
 }
 
+// checkUnacknowledged suppresses an escalation or a repeat while its occurrence is acknowledged.
 func checkUnacknowledged(f Facts, in *v1alpha1.Intent) string {
 	ack := f.Item.Spec.Acknowledgement
 	if isHandover(in) && ack != nil && !IsByAssignee(f.Item, ack) {
@@ -230,12 +254,15 @@ func checkUnacknowledged(f Facts, in *v1alpha1.Intent) string {
 	return ""
 }
 
-// isHandover reports whether a repeat has to reach a new assignee. Once the status records a reason to suppress it, it
-// is an ordinary repeat. 3b38408 treats it as one from the start, so both versions agree on what that one has written.
+// isHandover reports whether an intent is the repeat that notifies a new assignee, and has not been suppressed.
+//
+// Version 3b38408 does not know handovers, and suppresses them like any repeat. One that has a recorded reason therefore
+// counts as an ordinary repeat, so that the two versions do not undo each other's writes during a rolling update.
 func isHandover(in *v1alpha1.Intent) bool {
 	return in.Cause == v1alpha1.RepeatReassigned && in.Reason == ""
 }
 
+// checkAcknowledged suppresses an Acknowledged notification once the acknowledgement has ended.
 func checkAcknowledged(f Facts, _ *v1alpha1.Intent) string {
 	if !f.IsAcknowledged {
 		return v1alpha1.ReasonLapsed
@@ -243,6 +270,7 @@ func checkAcknowledged(f Facts, _ *v1alpha1.Intent) string {
 	return ""
 }
 
+// checkRepeat suppresses a repeat whose occurrence has ended, or that a later notification has replaced.
 func checkRepeat(f Facts, in *v1alpha1.Intent) string {
 	st := &f.Item.Status
 	if !IsOngoing(st, in.Occurrence) {
@@ -252,32 +280,35 @@ func checkRepeat(f Facts, in *v1alpha1.Intent) string {
 		return v1alpha1.ReasonOutdated
 	}
 	if f.Provider.SendsResolved && st.Notification(in.OutboxName) == nil {
-		return v1alpha1.ReasonOutdated // It was pruned, so a replay could open an incident that is never resolved.
+		// The status no longer lists the repeat. A replay of its outbox could open an incident that is never resolved.
+		return v1alpha1.ReasonOutdated
 	}
 	return ""
 }
 
-// IsReplaced reports whether a later notification to the same provider replaces a reminder or a repeat. At most one
-// of them therefore waits for a provider that is down.
-func IsReplaced(all []v1alpha1.Intent, in *v1alpha1.Intent) bool {
+// IsReplaced reports whether an intent is a reminder or a repeat, and a later notification to the same provider takes its
+// place. This keeps reminders and repeats from piling up while a provider is down.
+func IsReplaced(intents []v1alpha1.Intent, in *v1alpha1.Intent) bool {
 	if in.Transition != v1alpha1.TransitionReminder && in.Transition != v1alpha1.TransitionRepeated {
 		return false
 	}
-	return hasLater(all, in, func(later *v1alpha1.Intent) bool {
+	return hasLater(intents, in, func(later *v1alpha1.Intent) bool {
 		if isHandover(in) && later.Cause != in.Cause {
-			return false // An acknowledgement could still stop the later one, and the new assignee would get neither.
+			// Only a handover can replace a handover. Another user's acknowledgement could stop any other notification,
+			// and the new assignee would get neither.
+			return false
 		}
 		return !IsFollowUp(later.Transition) && later.Phase != v1alpha1.NotificationSuperseded
 	})
 }
 
-// hasLater reports whether a later notification to the same provider matches.
-func hasLater(all []v1alpha1.Intent, in *v1alpha1.Intent, matches func(*v1alpha1.Intent) bool) bool {
-	own := slices.IndexFunc(all, func(other v1alpha1.Intent) bool { return other.OutboxName == in.OutboxName })
-	if own < 0 {
+// hasLater reports whether an intent is followed by one for the same provider that satisfies the predicate.
+func hasLater(intents []v1alpha1.Intent, in *v1alpha1.Intent, matches func(*v1alpha1.Intent) bool) bool {
+	index := slices.IndexFunc(intents, func(other v1alpha1.Intent) bool { return other.OutboxName == in.OutboxName })
+	if index < 0 {
 		return false
 	}
-	return slices.ContainsFunc(all[own+1:], func(later v1alpha1.Intent) bool {
+	return slices.ContainsFunc(intents[index+1:], func(later v1alpha1.Intent) bool {
 		return later.ProviderName == in.ProviderName && matches(&later)
 	})
 }

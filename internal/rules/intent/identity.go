@@ -16,38 +16,43 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// ReminderDetail returns the Identity.Detail of a reminder with this lead time and due time.
-func ReminderDetail(before time.Duration, due time.Time) string {
-	return strconv.FormatInt(int64(before/time.Second), 10) + "-" + strconv.FormatInt(due.Unix(), 10)
+// ReminderDetail returns the Identity.Detail of a reminder: its lead time in seconds and its due time in Unix seconds, as
+// in "3600-1796126400".
+func ReminderDetail(leadTime time.Duration, due time.Time) string {
+	return strconv.FormatInt(int64(leadTime/time.Second), 10) + "-" + strconv.FormatInt(due.Unix(), 10)
 }
 
-// ResentReminderDetail is ReminderDetail for a reminder that is sent again. The resend number is written as leading zeros,
-// so that older versions read the same lead time. They would supersede a reminder with any other key.
-func ResentReminderDetail(before time.Duration, due time.Time, resend int) string {
-	return strings.Repeat("0", resend) + ReminderDetail(before, due)
+// ResentReminderDetail is ReminderDetail for a reminder that is sent again, and so needs a new key. Each resend adds a
+// leading zero: the second one has "003600-1796126400". Older versions still read the same lead time from that, whereas
+// they would supersede a reminder in any other format.
+func ResentReminderDetail(leadTime time.Duration, due time.Time, resend int) string {
+	return strings.Repeat("0", resend) + ReminderDetail(leadTime, due)
 }
 
-// ResendNumber returns the resend number in the idempotency key of a reminder, or 0 if it has none.
+// ResendNumber returns which resend of a reminder an idempotency key belongs to, or 0 for the original reminder. It counts
+// the leading zeros that ResentReminderDetail adds.
 func ResendNumber(key string) int {
 	detail := parseDetail(key, v1alpha1.TransitionReminder)
 	return len(detail) - len(strings.TrimLeft(detail, "0"))
 }
 
-// ParseReminder returns the lead time and due time of a reminder. ok is false for any other intent.
-func ParseReminder(in *v1alpha1.Intent) (before time.Duration, due time.Time, ok bool) {
+// ParseReminder reads the lead time and due time of a reminder from its idempotency key (see ReminderDetail). ok is false
+// for any other intent.
+func ParseReminder(in *v1alpha1.Intent) (leadTime time.Duration, due time.Time, ok bool) {
 	if in.Transition != v1alpha1.TransitionReminder {
 		return 0, time.Time{}, false
 	}
 	detail := parseDetail(in.IdempotencyKey, in.Transition)
-	beforeText, dueText, _ := strings.Cut(detail, "-")
-	seconds, beforeErr := strconv.ParseInt(beforeText, 10, 64)
+	leadTimeText, dueText, _ := strings.Cut(detail, "-")
+	seconds, leadTimeErr := strconv.ParseInt(leadTimeText, 10, 64)
 	unix, dueErr := strconv.ParseInt(dueText, 10, 64)
-	before = time.Duration(seconds) * time.Second
+	leadTime = time.Duration(seconds) * time.Second
 	due = time.Unix(unix, 0).UTC()
-	return before, due, beforeErr == nil && dueErr == nil
+	return leadTime, due, leadTimeErr == nil && dueErr == nil
 }
 
-// SequenceNumber returns the number of a Cleared, Repeated or Acknowledged intent, and 0 for any other.
+// SequenceNumber returns the Identity.Detail of a Cleared, Repeated or Acknowledged intent as a number. It returns 0 for
+// any other intent.
 func SequenceNumber(in *v1alpha1.Intent) int {
 	n, err := strconv.Atoi(parseDetail(in.IdempotencyKey, in.Transition))
 	if err != nil {
@@ -79,25 +84,26 @@ type Identity struct {
 	Provider string
 }
 
-// Key returns the idempotency key (I3, I4). The provider name comes last and contains no colon, so different identities
-// have different keys.
+// Key returns the idempotency key (invariants I3 and I4), such as "work-item:<uid>:status:Escalated-2:1:pager". The
+// provider name comes last and contains no colon, so different identities have different keys.
 func (id Identity) Key() string {
 	occurrence := strconv.Itoa(int(id.Occurrence))
 	return keyPrefix + string(id.WorkItemUID) + ":status:" + id.transition() + ":" + occurrence + ":" + id.Provider
 }
 
-// Name returns the outbox name (I3): a readable prefix and a hash of the key. Because the API server enforces unique
-// names, there is at most one outbox per key.
+// Name returns the outbox name (invariant I3): the item's name, the transition, the occurrence and a hash of the key.
+// Because the API server enforces unique names, there is at most one outbox per key.
 func (id Identity) Name() string {
 	sum := sha256.Sum256([]byte(id.Key()))
 	suffix := "-" + strings.ToLower(id.transition()) + "-" + strconv.Itoa(int(id.Occurrence)) + "-" + hex.EncodeToString(sum[:4])
 	prefix := id.WorkItemName
 	if limit := maxNameLength - len(suffix); len(prefix) > limit {
-		prefix = strings.TrimRight(prefix[:limit], "-.")
+		prefix = strings.TrimRight(prefix[:limit], "-.") // A cut after a dot would give ".-", which is invalid in a name.
 	}
 	return prefix + suffix
 }
 
+// transition returns the transition with its level or detail, as in "Overdue", "Escalated-2" or "Repeated-3".
 func (id Identity) transition() string {
 	switch {
 	case id.Level != 0:
@@ -111,7 +117,7 @@ func (id Identity) transition() string {
 // parseDetail extracts Identity.Detail from an idempotency key. It returns "" if the transition has none.
 func parseDetail(key string, transition v1alpha1.Transition) string {
 	if transition == v1alpha1.TransitionEscalated {
-		return ""
+		return "" // The number in "Escalated-2" is Identity.Level.
 	}
 	_, rest, _ := strings.Cut(key, ":status:"+string(transition)+"-")
 	detail, _, _ := strings.Cut(rest, ":")
@@ -128,7 +134,8 @@ func IdentityOf(ob *v1alpha1.NotificationOutbox) Identity {
 	}
 }
 
-// IdentityIn returns the identity that an intent has in an item.
+// IdentityIn returns the identity of one of an item's intents. It uses the item's current UID, not the one in the
+// intent's key.
 func IdentityIn(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Identity {
 	return Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: in.Transition, Level: in.EscalationLevel,

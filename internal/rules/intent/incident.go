@@ -9,20 +9,22 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// IncidentKey returns the key of the incident that a trigger opens or repeats, if its provider has incidents. A
-// restore does not change it.
+// IncidentKey returns the key of the incident that a trigger opens or repeats, if its provider has incidents. Older
+// versions record no incident key and use the idempotency key. A restore replaces that key, so the one from before the
+// restore takes precedence.
 func IncidentKey(trigger *v1alpha1.Intent) string {
 	return cmp.Or(trigger.IncidentKey, trigger.PreviousKey, trigger.IdempotencyKey)
 }
 
-// IsRetrigger reports whether a notification triggers the incident of an earlier notification again.
+// IsRetrigger reports whether a notification triggers the incident of an earlier notification again. An incident has the
+// key of the notification that opened it.
 func IsRetrigger(in *v1alpha1.Intent) bool {
 	ownKey := cmp.Or(in.PreviousKey, in.IdempotencyKey)
 	return IncidentKey(in) != ownKey
 }
 
-// IsResolve reports whether an intent resolves an incident, as opposed to being a message to a provider without
-// incidents.
+// IsResolve reports whether an intent is a Cleared that resolves an incident. Such a Cleared names its trigger's outbox,
+// unlike the Cleared for a provider without incidents.
 func IsResolve(in *v1alpha1.Intent) bool {
 	return in.Cleared != nil && in.Cleared.OutboxName != ""
 }
@@ -32,13 +34,14 @@ func IsFailedResolve(in *v1alpha1.Intent) bool {
 	return IsResolve(in) && (in.Phase == v1alpha1.NotificationDeadLettered || in.Phase == v1alpha1.NotificationHeld)
 }
 
-// IsCopied reports whether a notification belongs to the item that this one was copied from.
+// IsCopied reports whether a notification belongs to the original of a copied item. A copy results from restoring an item
+// while the original still exists.
 func IsCopied(in *v1alpha1.Intent) bool { return in.Reason == v1alpha1.ReasonCopied }
 
-// WasNeverSent reports whether the status records that a finished notification cannot have arrived from this item.
+// WasNeverSent reports whether the status proves that this item has not delivered a finished notification.
 func WasNeverSent(in *v1alpha1.Intent) bool {
 	if IsCopied(in) {
-		return true
+		return true // Only the original item can have sent it.
 	}
 	if in.Phase != v1alpha1.NotificationSuperseded {
 		return false

@@ -15,12 +15,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
-// ReminderDueTime returns the due time that reminders refer to, or nil if there is none. An item that is snoozed past
-// its dueTime gets no reminders: users know about it and are notified when the snooze ends.
+// ReminderDueTime returns the due time that reminders refer to, or nil if the item gets no reminders.
 func ReminderDueTime(item *v1alpha1.WorkItem) *metav1.Time {
 	due := item.CurrentDueTime()
-	if due == nil || !due.Equal(item.DueAt()) {
+	if due == nil {
 		return nil
+	}
+	if isSnoozedPastDue := !due.Equal(item.DueAt()); isSnoozedPastDue {
+		return nil // Users know about the item, and are notified when the snooze ends.
 	}
 	return due
 }
@@ -33,19 +35,19 @@ func ReminderTargets(item *v1alpha1.WorkItem, reminder *v1alpha1.Reminder) []v1a
 	return item.Spec.Notify
 }
 
-// LatestReminders returns the due time of the last recorded reminder, and the reminders since the last one for another
-// due time.
-func LatestReminders(all []v1alpha1.Intent) (due time.Time, latest []*v1alpha1.Intent) {
-	for i := range all {
-		_, ownDue, isReminder := ParseReminder(&all[i])
+// LatestReminders returns the last run of reminders that share a due time, and that due time. If the due time moved from
+// Monday to Friday and back, the reminders from before Friday's are not included.
+func LatestReminders(intents []v1alpha1.Intent) (due time.Time, latest []*v1alpha1.Intent) {
+	for i := range intents {
+		_, reminderDue, isReminder := ParseReminder(&intents[i])
 		if !isReminder {
 			continue
 		}
-		if !ownDue.Equal(due) {
-			due = ownDue
+		if !reminderDue.Equal(due) {
+			due = reminderDue
 			latest = nil
 		}
-		latest = append(latest, &all[i])
+		latest = append(latest, &intents[i])
 	}
 	return due, latest
 }
@@ -65,10 +67,11 @@ func IsByAssignee(item *v1alpha1.WorkItem, ack *v1alpha1.Acknowledgement) bool {
 	return ack.By != "" && apiutil.IsSameAssignee(ack.By, item.Spec.Assignee)
 }
 
-// AppliesIn reports whether a notification's message is true of an item in this phase and occurrence. Before the due
-// time, only a Reminder or an Acknowledged can apply.
+// AppliesIn reports whether what a notification states is true of an item that has this phase and latest occurrence.
 func AppliesIn(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase, occurrence int32, in *v1alpha1.Intent) bool {
-	if phase == v1alpha1.PhaseOpen && in.Occurrence == occurrence+1 {
+	isForUpcomingOccurrence := in.Occurrence == occurrence+1
+	if phase == v1alpha1.PhaseOpen && isForUpcomingOccurrence {
+		// Before the due time, only a reminder and the follow-up that acknowledges it can apply.
 		return in.Transition == v1alpha1.TransitionAcknowledged || isReminderOfDueTime(item, in)
 	}
 	return phase == v1alpha1.PhaseOverdue && in.Occurrence == occurrence
@@ -79,21 +82,23 @@ func Applies(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	return AppliesIn(item, item.Status.Phase, item.Status.Occurrence, in)
 }
 
+// isReminderOfDueTime reports whether an intent is a reminder of the due time that the item has now.
 func isReminderOfDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
-	_, due, ok := ParseReminder(in)
+	_, due, isReminder := ParseReminder(in)
 	current := ReminderDueTime(item)
-	return ok && current != nil && current.Unix() == due.Unix()
+	return isReminder && current != nil && current.Unix() == due.Unix()
 }
 
 // isReminderTarget reports whether the spec still has a reminder with the intent's lead time and provider.
 func isReminderTarget(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
-	before, due, _ := ParseReminder(in)
-	return slices.ContainsFunc(item.Spec.Reminders, func(r v1alpha1.Reminder) bool {
-		leadTime, err := datetime.ParseLeadTime(r.Before)
+	intentLeadTime, due, _ := ParseReminder(in)
+	return slices.ContainsFunc(item.Spec.Reminders, func(reminder v1alpha1.Reminder) bool {
+		leadTime, err := datetime.ParseLeadTime(reminder.Before)
 		if err != nil {
 			return false
 		}
-		return leadTime.Before(due) == before && hasTarget(ReminderTargets(item, &r), in.ProviderName)
+		isSameLeadTime := leadTime.Before(due) == intentLeadTime // The length of a month depends on the due time.
+		return isSameLeadTime && hasTarget(ReminderTargets(item, &reminder), in.ProviderName)
 	})
 }
 
@@ -102,31 +107,32 @@ func IsOngoing(st *v1alpha1.WorkItemStatus, occurrence int32) bool {
 	return st.Phase == v1alpha1.PhaseOverdue && st.Occurrence == occurrence
 }
 
-// IsSnoozed reports whether the snooze ends after the start of the latest occurrence. The next occurrence starts once
-// the snooze has ended, so this stays true until then without depending on the local clock.
+// IsSnoozed reports whether the latest occurrence was snoozed: the snooze ends after the occurrence began. It uses no
+// clock, so replicas agree. It stays true after the snooze has ended, until the controller starts the next occurrence.
 func IsSnoozed(item *v1alpha1.WorkItem) bool {
 	until := item.Spec.SnoozedUntil
 	began := item.Status.OccurrenceTime
 	return until != nil && began != nil && until.After(began.Time)
 }
 
-// IsTargeted reports whether the spec still names an intent's provider for its transition. For an escalation any fired
-// step counts, because adding or removing a step renumbers the others and must neither lose nor repeat a notification.
+// IsTargeted reports whether the spec still names an intent's provider for its transition.
 func IsTargeted(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	switch in.Transition {
 	case v1alpha1.TransitionEscalated:
+		// Any fired step counts. Adding or removing a step renumbers the others, which must not lose or repeat a notification.
 		return isFiredStepTarget(item, in.ProviderName)
 	case v1alpha1.TransitionRepeated:
 		return hasTarget(item.Spec.Notify, in.ProviderName) || isFiredStepTarget(item, in.ProviderName)
 	case v1alpha1.TransitionReminder:
 		return isReminderTarget(item, in)
 	case v1alpha1.TransitionCleared, v1alpha1.TransitionAcknowledged:
-		return true
+		return true // A follow-up goes to the provider of its trigger, even if that was removed from the spec.
 	case v1alpha1.TransitionOverdue:
 	}
 	return hasTarget(item.Spec.Notify, in.ProviderName)
 }
 
+// isFiredStepTarget reports whether an escalation step that has fired names a provider.
 func isFiredStepTarget(item *v1alpha1.WorkItem, provider string) bool {
 	return slices.ContainsFunc(FiredSteps(item), func(step v1alpha1.EscalationStep) bool { return hasTarget(step.Notify, provider) })
 }
@@ -145,33 +151,34 @@ func IsAboutOverdue(in *v1alpha1.Intent, occurrence int32) bool {
 	return in.Occurrence == occurrence && in.Transition != v1alpha1.TransitionReminder && !IsFollowUp(in.Transition)
 }
 
-// FiredSteps returns the escalation steps that have fired in the latest occurrence.
+// FiredSteps returns the escalation steps that have fired in the latest occurrence. The level can exceed the number of
+// steps if a user has removed some.
 func FiredSteps(item *v1alpha1.WorkItem) []v1alpha1.EscalationStep {
 	steps := item.Spec.Escalations
 	return steps[:min(int(item.Status.EscalationLevel), len(steps))]
 }
 
-// CoversStep reports whether an intent of the latest occurrence has notified its provider of the step with this index.
-// An escalation covers each step that was due when it was committed, so the result survives edits of the other steps.
+// CoversStep reports whether an intent of the latest occurrence counts as its provider's notification for the escalation
+// step with this index. An escalation covers every step that names its provider and was due when it was committed. Times
+// are compared instead of levels, because adding or removing a step renumbers the others.
 func CoversStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent, index int) bool {
 	step := item.Spec.Escalations[index]
 	if in.Transition != v1alpha1.TransitionEscalated || !hasTarget(step.Notify, in.ProviderName) {
 		return false
 	}
-	due := apiutil.TimeOf(item.DueAt())
-	at := due.Add(step.After.Duration)
-	isOwnStep := int(in.EscalationLevel) == index+1
-	if isOwnStep {
-		// The step's own intent records whole seconds. The due time may also have moved since to a later time in the past,
-		// so the one that started the occurrence counts if it is earlier.
-		earliestDue := apiutil.Earlier(due, apiutil.TimeOf(item.Status.OverdueTime))
-		at = earliestDue.Add(step.After.Duration).Truncate(time.Second)
-	}
 	committed := apiutil.TimeOf(in.TransitionTime)
-	return !committed.Before(at)
+	due := apiutil.TimeOf(item.DueAt())
+	if hasStepLevel := int(in.EscalationLevel) == index+1; !hasStepLevel {
+		return !committed.Before(due.Add(step.After.Duration))
+	}
+	// The intent was probably committed for this very step, so two differences must not make it look too early. The due
+	// time may have moved since, for example from 09:00 to 09:30 when both had passed. And intents record whole seconds.
+	earliestDue := apiutil.Earlier(due, apiutil.TimeOf(item.Status.OverdueTime))
+	stepTime := earliestDue.Add(step.After.Duration).Truncate(time.Second)
+	return !committed.Before(stepTime)
 }
 
-// DueSince returns when an item became due: at due, or at its creation if that was later.
+// DueSince returns when an item became due: at its due time, or at its creation if it was created overdue.
 func DueSince(item *v1alpha1.WorkItem, due time.Time) time.Time {
 	return datetime.Later(due, item.CreationTimestamp.Time)
 }

@@ -11,7 +11,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// resumedFormat includes the UID because a copy of an item counts its occurrences from the start.
+// resumedFormat is the format of AnnotationResumedOccurrences: the first and last occurrence, and the item's UID. The UID
+// is needed because a copy of an item keeps the annotation, but counts its occurrences from the start.
 const resumedFormat = "%d-%d/%s"
 
 // FormatResumedOccurrences returns a value for AnnotationResumedOccurrences.
@@ -19,8 +20,11 @@ func FormatResumedOccurrences(item *v1alpha1.WorkItem, first, last int32) string
 	return fmt.Sprintf(resumedFormat, first, last, item.UID)
 }
 
-// IsSameOverduePeriod reports whether two occurrences are the same, or are separated only because the item's
-// source withdrew and restored it while it was acknowledged.
+// IsSameOverduePeriod reports whether two occurrences count as one, so that an acknowledgement of the earlier one also
+// applies to the later one.
+//
+// A source withdraws an item when its date disappears from the object, and resumes it when the date returns. That starts a
+// new occurrence. If the item was acknowledged, the source records the range of these occurrences in an annotation.
 func IsSameOverduePeriod(item *v1alpha1.WorkItem, earlier, later int32) bool {
 	if earlier >= later {
 		return earlier == later
@@ -29,7 +33,7 @@ func IsSameOverduePeriod(item *v1alpha1.WorkItem, earlier, later int32) bool {
 	var uid string
 	resumed := item.Annotations[v1alpha1.AnnotationResumedOccurrences]
 	if _, err := fmt.Sscanf(resumed, resumedFormat, &first, &last, &uid); err != nil {
-		return false
+		return false // The annotation is absent or invalid.
 	}
 	if !HasUID(item, types.UID(uid)) {
 		return false // The annotation was copied from another item.
@@ -37,14 +41,17 @@ func IsSameOverduePeriod(item *v1alpha1.WorkItem, earlier, later int32) bool {
 	return first <= earlier && later <= last
 }
 
-// IsWithdrawnBySource reports whether an item's source has cancelled it because its date is missing.
+// IsWithdrawnBySource reports whether an item's source has cancelled it because the date disappeared from its object.
 func IsWithdrawnBySource(item *v1alpha1.WorkItem) bool {
-	return item.Spec.State == v1alpha1.StateCancelled &&
-		item.Annotations[v1alpha1.AnnotationWithdrawnDate] != "" && item.Annotations[v1alpha1.AnnotationObjectDate] == ""
+	if item.Spec.State != v1alpha1.StateCancelled {
+		return false
+	}
+	// The source moves the date from one annotation to the other while it is missing.
+	return item.Annotations[v1alpha1.AnnotationWithdrawnDate] != "" && item.Annotations[v1alpha1.AnnotationObjectDate] == ""
 }
 
-// IsDeferredByAcknowledgement reports whether an intent is the first notification of a resumed occurrence, which is
-// sent when the acknowledgement ends.
+// IsDeferredByAcknowledgement reports whether an intent is an overdue notification that an acknowledgement has suppressed
+// (see checkResumed). It is sent when the acknowledgement ends.
 func IsDeferredByAcknowledgement(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
 	return in.Transition == v1alpha1.TransitionOverdue && in.Reason == v1alpha1.ReasonLapsed && IsOngoing(st, in.Occurrence)
 }

@@ -24,11 +24,11 @@ func IsTerminalReason(reason string) bool {
 	return reason == v1alpha1.ReasonWorkItemCompleted || reason == v1alpha1.ReasonWorkItemCancelled
 }
 
-// CanRevive reports whether a notification applies again and is no longer suppressed. The caller must also know that
-// it was never delivered.
+// CanRevive reports whether a superseded notification is needed again, for example because an acknowledgement has
+// expired. The caller must also know that it was never delivered.
 func CanRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	if isHandover(in) && IsAcknowledged(item) {
-		return false // 3b38408 would supersede it again.
+		return false // During a rolling update, version 3b38408 would supersede it again.
 	}
 	if !Applies(item, in) || !IsTargeted(item, in) {
 		return false
@@ -39,14 +39,15 @@ func CanRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	return !isFormerReminder(item, in) && !isFormerStep(item, in)
 }
 
-// isFormerStep reports whether the step of an escalation was removed or postponed, and a later one has taken its place.
+// isFormerStep reports whether an intent is an escalation whose step was removed or postponed, and whose provider has had
+// a later escalation in its place.
 func isFormerStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	if in.Transition != v1alpha1.TransitionEscalated {
 		return false
 	}
 	for i := range item.Spec.Escalations {
 		if CoversStep(item, in, i) {
-			return false
+			return false // The spec still has a step for it.
 		}
 	}
 	return hasLater(item.Status.Notifications, in, func(later *v1alpha1.Intent) bool {
@@ -54,8 +55,8 @@ func isFormerStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	})
 }
 
-// isFormerReminder reports whether a reminder is followed by one for another due time. It is then kept only so that its
-// key is not used again.
+// isFormerReminder reports whether an intent is a reminder that was followed by a reminder of another due time. The status
+// keeps it only so that its key is not used again, even if the due time moves back.
 func isFormerReminder(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	if in.Transition != v1alpha1.TransitionReminder {
 		return false
@@ -67,8 +68,9 @@ func isFormerReminder(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	return !slices.ContainsFunc(latest, func(other *v1alpha1.Intent) bool { return other.OutboxName == in.OutboxName })
 }
 
-// IsGivenUp reports whether a superseded intent must be recorded as GivenUp: its reason is reversible, but an attempt
-// may have arrived. Once the outbox is deleted, only that record prevents a revival and a duplicate.
+// IsGivenUp reports whether the reason of a superseded intent must be changed to GivenUp. That is the case if the intent
+// could be revived although an attempt may have arrived. Only the outbox records that attempt, so a revival after the
+// outbox is deleted could send a duplicate. GivenUp prevents the revival. The outbox may be nil.
 func IsGivenUp(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
 	if ob == nil || ob.Status.Phase != v1alpha1.OutboxSuperseded {
 		return false
@@ -77,7 +79,8 @@ func IsGivenUp(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent, ob *v1alpha1.No
 		return false
 	}
 	if IsTerminalReason(in.Reason) && !IsOngoing(st, in.Occurrence) {
-		return false // For example, the completion has ended its occurrence, and reopening the item would start a new one.
+		// If a completion has ended the occurrence, reopening the item starts a new one and revives nothing.
+		return false
 	}
 	return apiutil.MayHaveArrived(ob)
 }

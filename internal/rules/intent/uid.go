@@ -18,8 +18,9 @@ func UIDOfKey(key string) types.UID {
 	return types.UID(uid)
 }
 
-// StatusUID returns the UID of the item for which the status was written. Older versions did not record it, so it is
-// then taken from the latest key or from a valid acknowledgement.
+// StatusUID returns the UID of the item for which the status was written. After a restore, it differs from the item's UID.
+// Older versions did not record it. It is then taken from the latest idempotency key, or else from the acknowledgement that
+// the status shows. A status with neither counts as the item's own.
 func StatusUID(item *v1alpha1.WorkItem) types.UID {
 	st := &item.Status
 	ack := item.Spec.Acknowledgement

@@ -68,25 +68,25 @@ var noticesBySeverity = []Notice{
 }
 
 // Notified returns the most severe notice among an item's notifications, or "" if the item has not been reconciled yet.
-// If nothing is wrong, it agrees with the Notified condition. lookup may also return nil for an object that is unknown.
+// If nothing is wrong, it agrees with the Notified condition. The lookup may return nil for an object that it cannot read.
 func Notified(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Notice {
-	worst := len(noticesBySeverity)
-	for i := range item.Status.Notifications {
-		in := &item.Status.Notifications[i]
-		notice := noticeOf(item, in, lookup, now)
-		// A problem always counts. A finished notification does not if it is, for example, from before a snooze.
-		isDone := notice == NoticeSent || notice == NoticeSuperseded
-		isRelevant := item.Status.Phase != v1alpha1.PhaseOpen && lifecycle.CountsAsNotified(&item.Status, in)
-		if isDone && !isRelevant {
-			continue
-		}
-		worst = min(worst, slices.Index(noticesBySeverity, notice))
-	}
 	if item.Status.Phase == "" {
 		return ""
 	}
-	if hasNotice := worst < len(noticesBySeverity); hasNotice {
-		return noticesBySeverity[worst]
+	worstRank := len(noticesBySeverity) // The index of the most severe notice so far. It is out of range while there is none.
+	for i := range item.Status.Notifications {
+		in := &item.Status.Notifications[i]
+		notice := noticeOf(item, in, lookup, now)
+		// A notification that is pending or has failed always counts. One that is done counts only if the Notified condition
+		// covers it: a snoozed item must not show Sent for a notification from before the snooze.
+		isDone := notice == NoticeSent || notice == NoticeSuperseded
+		isCovered := item.Status.Phase != v1alpha1.PhaseOpen && lifecycle.CountsAsNotified(&item.Status, in)
+		if !isDone || isCovered {
+			worstRank = min(worstRank, slices.Index(noticesBySeverity, notice))
+		}
+	}
+	if worstRank < len(noticesBySeverity) {
+		return noticesBySeverity[worstRank]
 	}
 	isActive := item.Status.Phase == v1alpha1.PhaseOpen || item.Status.Phase == v1alpha1.PhaseOverdue
 	hasTargets := len(item.Spec.Notify) > 0 || len(item.Spec.Escalations) > 0
@@ -96,36 +96,43 @@ func Notified(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Notice {
 	return NoticeNobody
 }
 
-// noticeOf returns the notice for one notification.
+// noticeOf returns the notice for one notification. A finished notification has the notice with the name of its phase.
 func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, lookup Lookup, now time.Time) Notice {
 	ob := lookup.Outbox(in.OutboxName)
-	// The notices of finished notifications are named after their phases. The item's status can lag behind the outbox.
 	if !intent.IsPending(in.Phase) {
 		return Notice(in.Phase)
 	}
 	if phase := lifecycle.PhaseOf(in, ob); !intent.IsPending(phase) {
-		return Notice(phase)
+		return Notice(phase) // The outbox has finished, but the item's status does not show that yet.
 	}
 	if intent.Evaluate(intent.NewFacts(item, now), in).Action == intent.Wait {
-		return outbox.CauseSnooze.Names().Notice
+		return outbox.CauseSnooze.Names().Notice // A snooze delays this reminder.
 	}
-	if ob != nil {
-		cause := outbox.RecordedCause(ob)
-		// A recorded block may have ended. It is checked again, unless a provider on which it depends is unknown.
-		hasUnknownProvider := func(other v1alpha1.Intent) bool {
-			// The quiet hours of an earlier step's provider can extend the delay.
-			mayExtend := cause == outbox.CauseQuietHours && intent.IsStep(other.Transition)
-			affectsCause := other.ProviderName == in.ProviderName || mayExtend
-			return affectsCause && lookup.Provider(other.ProviderName) == nil
+	if ob == nil {
+		ready := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionReady)
+		if ready != nil && ready.Reason != v1alpha1.ReasonReconciled {
+			return NoticeWaiting // The controller cannot create an outbox, for example because the provider is missing.
 		}
-		if cause.IsBlocking() && !slices.ContainsFunc(item.Status.Notifications, hasUnknownProvider) {
-			cause = outbox.CurrentCause(NewFacts(item, ob, lookup, now))
+		return NoticePending
+	}
+	cause := outbox.RecordedCause(ob)
+	if cause.IsBlocking() && canRecheck(item, in, cause, lookup) {
+		// The outbox can still show a block that has ended, such as the suspension of a provider that was resumed.
+		cause = outbox.CurrentCause(NewFacts(item, ob, lookup, now))
+	}
+	return cause.Names().Notice
+}
+
+// canRecheck reports whether the lookup finds every provider that determines whether a notification is still blocked.
+func canRecheck(item *v1alpha1.WorkItem, blocked *v1alpha1.Intent, cause outbox.Cause, lookup Lookup) bool {
+	for i := range item.Status.Notifications {
+		other := &item.Status.Notifications[i]
+		// The quiet hours of an earlier step's provider can extend the delay.
+		mayExtendDelay := cause == outbox.CauseQuietHours && intent.IsStep(other.Transition)
+		isProviderNeeded := other.ProviderName == blocked.ProviderName || mayExtendDelay
+		if isProviderNeeded && lookup.Provider(other.ProviderName) == nil {
+			return false
 		}
-		return cause.Names().Notice
 	}
-	ready := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionReady)
-	if ready != nil && ready.Reason != v1alpha1.ReasonReconciled {
-		return NoticeWaiting
-	}
-	return NoticePending
+	return true
 }

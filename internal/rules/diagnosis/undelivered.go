@@ -88,45 +88,61 @@ func Diagnose(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Report {
 	if item.DeletionTimestamp != nil {
 		return Report{}
 	}
-	if since, late := lifecycle.UnrecordedSince(item, now); late && len(item.Spec.Notify) > 0 {
-		out := Report{Undelivered: ObstacleNotRecorded}
-		for _, target := range item.Spec.Notify {
-			out.Waits = append(out.Waits, Wait{Provider: target.ProviderName, Obstacle: ObstacleNotRecorded, Since: since})
-		}
-		return out
+	if since, isUnrecorded := lifecycle.UnrecordedSince(item, now); isUnrecorded && len(item.Spec.Notify) > 0 {
+		return reportUnrecorded(item, since)
 	}
-	var out Report
-	last := map[string]Obstacle{} // By provider. A later notification makes up for an earlier one.
+	var report Report
+	// Only each provider's last notification about the overdue item counts. For example, a repeat that was sent makes up
+	// for an overdue notification that was dead-lettered.
+	lastByProvider := map[string]Obstacle{}
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		if in.Phase == v1alpha1.NotificationSuperseded {
 			continue
 		}
 		obstacle, since := findObstacle(item, in, lookup, now)
-		if !since.IsZero() {
-			out.Waits = append(out.Waits, Wait{Provider: in.ProviderName, Obstacle: obstacle, Since: since})
+		if isWaiting := !since.IsZero(); isWaiting {
+			report.Waits = append(report.Waits, Wait{Provider: in.ProviderName, Obstacle: obstacle, Since: since})
 		}
 		if intent.IsAboutOverdue(in, item.Status.Occurrence) {
-			last[in.ProviderName] = obstacle
+			lastByProvider[in.ProviderName] = obstacle
 		}
 	}
-	if item.Status.Phase != v1alpha1.PhaseOverdue || !lifecycle.IsActive(item) || intent.IsAcknowledged(item) {
-		return out
+	isOverdue := item.Status.Phase == v1alpha1.PhaseOverdue && lifecycle.IsActive(item)
+	if isOverdue && !intent.IsAcknowledged(item) {
+		report.Undelivered = findWorstObstacle(lastByProvider)
 	}
-	for _, obstacle := range last {
-		rank := slices.Index(obstacles, obstacle)
-		if rank < 0 {
-			continue // The provider's last notification was sent or is not due.
-		}
-		if out.Undelivered == "" || rank < slices.Index(obstacles, out.Undelivered) {
-			out.Undelivered = obstacle
-		}
-	}
-	return out
+	return report
 }
 
-// findObstacle returns why a notification is undelivered and since when it has waited. obstacle is empty if it was sent
-// or is not due, and since is zero unless it is still waiting.
+// reportUnrecorded returns the report for an item whose due time has passed, but whose status has no intents for that yet.
+// Every provider in spec.notify is waiting.
+func reportUnrecorded(item *v1alpha1.WorkItem, since time.Time) Report {
+	report := Report{Undelivered: ObstacleNotRecorded}
+	for _, target := range item.Spec.Notify {
+		report.Waits = append(report.Waits, Wait{Provider: target.ProviderName, Obstacle: ObstacleNotRecorded, Since: since})
+	}
+	return report
+}
+
+// findWorstObstacle returns the obstacle that most needs manual action, or "" if no provider has one.
+func findWorstObstacle(byProvider map[string]Obstacle) Obstacle {
+	var worst Obstacle
+	for _, obstacle := range byProvider {
+		rank := slices.Index(obstacles, obstacle)
+		if rank < 0 {
+			continue // The obstacle is empty: the provider's notification was sent or is not due.
+		}
+		if worst == "" || rank < slices.Index(obstacles, worst) {
+			worst = obstacle
+		}
+	}
+	return worst
+}
+
+// findObstacle returns why a notification is undelivered, and since when it has waited. The obstacle is empty if there is
+// nothing to deliver now. The time is zero in that case, and also for a dead-lettered or held notification, which the
+// operator no longer retries.
 func findObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, lookup Lookup, now time.Time) (obstacle Obstacle, since time.Time) {
 	if in.Phase == v1alpha1.NotificationSent {
 		return "", time.Time{}
@@ -144,7 +160,7 @@ func findObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, lookup Lookup, n
 	}
 	since = in.TransitionTime.Time
 	if ob != nil && ob.Status.Decision != nil && ob.Status.Decision.Time != nil {
-		since = ob.Status.Decision.Time.Time
+		since = ob.Status.Decision.Time.Time // A user has replayed the notification, which starts a new wait.
 	}
 	return pendingObstacle(item, in, ob, lookup, now), since
 }
@@ -158,62 +174,95 @@ func isDue(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notificati
 	return intent.Evaluate(intent.NewFacts(item, now), in).Action == intent.Send
 }
 
-// pendingObstacle returns the obstacle of a pending notification. The provider's current state takes precedence over the
-// outbox's status, which may be out of date.
+// pendingObstacle returns the obstacle of a pending notification, whose outbox may be nil. The provider's current state
+// takes precedence over the outbox's status, which may be out of date.
 func pendingObstacle(
 	item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, lookup Lookup, now time.Time,
 ) Obstacle {
 	provider := lookup.Provider(in.ProviderName)
-	switch {
-	case provider == nil:
+	if provider == nil {
 		return ObstacleProviderNotFound
-	case provider.Spec.Suspend:
+	}
+	if provider.Spec.Suspend {
 		return ObstacleProviderSuspended
-	case ob == nil && hasReason(item.Status.Conditions, v1alpha1.ConditionReady, v1alpha1.ReasonProviderNotFound):
-		return ObstacleProviderNotFound // It exists but is not shared with the item's namespace.
-	case ob == nil && meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionStalled):
-		return ObstacleRefused
-	case meta.IsStatusConditionFalse(provider.Status.Conditions, v1alpha1.ConditionReady):
+	}
+	if ob == nil {
+		return obstacleWithoutOutbox(item, provider)
+	}
+	if isNotReady(provider) {
 		return ObstacleProviderNotReady
-	case ob == nil:
-		return ObstaclePending
 	}
 	f := NewFacts(item, ob, lookup, now)
 	cause := outbox.CurrentCause(f)
 	if cause == outbox.CauseQueued && isWaitingForGroup(f) {
-		cause = outbox.CauseGrouping
+		return outbox.CauseGrouping.Names().Obstacle
 	}
 	return cause.Names().Obstacle
 }
 
+// obstacleWithoutOutbox returns the obstacle of a notification that has no outbox, although its provider exists. The item's
+// conditions show whether the controller is unable to create one.
+func obstacleWithoutOutbox(item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider) Obstacle {
+	if hasReason(item.Status.Conditions, v1alpha1.ConditionReady, v1alpha1.ReasonProviderNotFound) {
+		return ObstacleProviderNotFound // The provider is not shared with the item's namespace.
+	}
+	if meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionStalled) {
+		// An item is Stalled for only two reasons: the API server denies an outbox, or another object has the outbox's name.
+		return ObstacleRefused
+	}
+	if isNotReady(provider) {
+		return ObstacleProviderNotReady
+	}
+	return ObstaclePending
+}
+
+// isNotReady reports whether a provider's status shows a problem. A provider that has not been checked yet has none.
+func isNotReady(provider *v1alpha1.NotificationProvider) bool {
+	return meta.IsStatusConditionFalse(provider.Status.Conditions, v1alpha1.ConditionReady)
+}
+
 // NewFacts returns the dispatcher's facts about an outbox, as far as the stored objects show them.
 func NewFacts(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox, lookup Lookup, now time.Time) outbox.Facts {
-	p := lookup.Provider(ob.Spec.ProviderName)
-	f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: p, Now: now, FindOutbox: lookup.Outbox}
-	f.Quiet = outbox.QuietHours(item, p, lookup.Provider)
-	if p != nil && providerhealth.IsPauseInForce(p.Status.Pause, p, now) {
-		f.Pause = p.Status.Pause
+	provider := lookup.Provider(ob.Spec.ProviderName)
+	f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: provider, Now: now, FindOutbox: lookup.Outbox}
+	f.Quiet = outbox.QuietHours(item, provider, lookup.Provider)
+	if provider != nil && providerhealth.IsPauseInForce(provider.Status.Pause, provider, now) {
+		f.Pause = provider.Status.Pause
 	}
-	// Views cannot read a tracker's URL, on which it depends whether the dispatcher can update a ticket. If the outbox
-	// records a wait that makes sense only without a ticket to update, assume that the URL changed.
-	if outbox.HasTicket(ob) && outbox.RecordedCause(ob) == outbox.CauseFailingSibling && !outbox.IsWaitingForOrder(f) {
-		moved := f
-		moved.CanUpdate = func(string) bool { return false }
-		if outbox.IsWaitingForOrder(moved) {
-			return moved
-		}
+	if hasTrackerMoved(f) {
+		f.CanUpdate = canUpdateNoTicket
 	}
 	return f
 }
 
+// hasTrackerMoved reports whether the URL of a Ticket provider seems to have changed, so that its earlier tickets cannot
+// be updated. The URL can be in a Secret, which only the dispatcher reads, so this infers the change from a recorded wait.
+//
+// For example, an outbox waits for a held notification of its item, although the occurrence has a ticket. That wait exists
+// only to prevent a second ticket, so the dispatcher must have found none at the current URL.
+func hasTrackerMoved(f outbox.Facts) bool {
+	if !outbox.HasTicket(f.Outbox) || outbox.RecordedCause(f.Outbox) != outbox.CauseFailingSibling {
+		return false
+	}
+	if outbox.IsWaitingForOrder(f) {
+		return false // The outbox would also wait at an unchanged URL.
+	}
+	withoutTicket := f
+	withoutTicket.CanUpdate = canUpdateNoTicket
+	return outbox.IsWaitingForOrder(withoutTicket)
+}
+
+// canUpdateNoTicket is the Facts.CanUpdate of a provider whose tickets are all at a previous URL.
+func canUpdateNoTicket(string) bool { return false }
+
 // hasReason reports whether the condition of this type has this reason.
-func hasReason(conditions []metav1.Condition, kind, reason string) bool {
-	c := meta.FindStatusCondition(conditions, kind)
+func hasReason(conditions []metav1.Condition, conditionType, reason string) bool {
+	c := meta.FindStatusCondition(conditions, conditionType)
 	return c != nil && c.Reason == reason
 }
 
-// isWaitingForGroup reports whether the first attempt of a notification may still be waiting for its group. The
-// dispatcher does not record that wait.
+// isWaitingForGroup reports whether a notification may still be waiting for others to share its message. The dispatcher
+// does not record that wait, so this recomputes it. It starts when the outbox is enqueued, or when quiet hours end.
 func isWaitingForGroup(f outbox.Facts) bool {
 	wait, _ := outbox.GroupingWait(f)
 	if wait == 0 {
@@ -223,24 +272,24 @@ func isWaitingForGroup(f outbox.Facts) bool {
 	return f.Now.Before(readySince.Add(wait))
 }
 
-// FindQuietHoursEnd returns the end of the quiet hours that delayed a notification lookback ago, or zero if none did. The
-// outbox does not record when they ended.
+// FindQuietHoursEnd returns the end of the quiet hours that recently delayed a notification, or the zero time if none did.
+// The outbox does not record when they ended, so this repeats the dispatcher's decision for the time now minus lookback.
 func FindQuietHoursEnd(f outbox.Facts, lookback time.Duration) time.Time {
 	f.Now = f.Now.Add(-lookback)
-	if d := outbox.Decide(f); d.Cause == outbox.CauseQuietHours {
-		return d.At
+	if decision := outbox.Decide(f); decision.Cause == outbox.CauseQuietHours {
+		return decision.At
 	}
 	return time.Time{}
 }
 
-// DiagnoseResolve returns why an outbox leaves an incident open, or "" if it does not. It needs no intent, so it also
-// covers deleted items. The other outboxes of a deleted item are never sent, and do not count.
+// DiagnoseResolve returns why an outbox has failed to resolve its incident, or "" if it has not failed or is no resolve.
+// It needs no intent, so it also works after the item was deleted.
 func DiagnoseResolve(ob *v1alpha1.NotificationOutbox, hasItem bool) string {
 	if outbox.IsDormant(ob) {
-		return ""
+		return "" // It is not due until its item is deleted.
 	}
 	if !hasItem && !outbox.IsDeletionResolve(ob) {
-		return ""
+		return "" // Of a deleted item's outboxes, only the deletion resolve is still sent.
 	}
 	return lifecycle.UnresolvedReason(ob)
 }

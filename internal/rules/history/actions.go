@@ -19,159 +19,190 @@ import (
 // maxNoteBytes bounds the size of the status. The spec has the complete note of the latest actions.
 const maxNoteBytes = 1024
 
-// declaration is an action that a field of the spec describes, with its user and note.
+// declaration is an action that spec.acknowledgement, spec.completion or spec.lastAction describes. Unlike a bare change
+// of the spec, it can name the user and have a note.
 type declaration struct {
 	action v1alpha1.ActionRecord
 	// id changes whenever the field does.
 	id v1alpha1.ActionDigest
-	// isApplied is false if the spec lacks the change that the field describes.
+	// isApplied is false if the action has not taken effect, for example if lastAction is Cancelled but spec.state is not.
 	isApplied bool
 }
 
-// recordActions appends the actions since the last status write. A change that no new declaration describes, such as
-// one from a manifest, is recorded without a user.
+// recordActions adds the actions since the last status write to a history, and updates its record of the observed spec.
 func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) {
 	observed := v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime(), SnoozedUntil: item.Spec.SnoozedUntil}
 	var added []v1alpha1.ActionRecord
-	for _, d := range listDeclarations(item, &h.Observed) {
-		observed.Recorded = append(observed.Recorded, d.id)
-		if !d.isApplied || slices.Contains(h.Observed.Recorded, d.id) {
+	for _, declared := range listDeclarations(item, &h.Observed) {
+		observed.Recorded = append(observed.Recorded, declared.id)
+		wasObserved := slices.Contains(h.Observed.Recorded, declared.id)
+		if wasObserved || !declared.isApplied {
 			continue
 		}
-		if recorded := findChangedAcknowledgement(h, &d.action); recorded != nil {
-			recorded.Until = d.action.Until
+		if recorded := findChangedAcknowledgement(h, &declared.action); recorded != nil {
+			recorded.Until = declared.action.Until
 			continue
 		}
-		added = append(added, d.action)
+		added = append(added, declared.action)
 	}
+	// A change that no new declaration describes, such as one from a manifest, is recorded without a user.
 	for _, change := range listChanges(item, &h.Observed, now) {
-		if !slices.ContainsFunc(added, func(a v1alpha1.ActionRecord) bool { return describes(&a, &change) }) {
+		isDeclared := slices.ContainsFunc(added, func(action v1alpha1.ActionRecord) bool { return describes(&action, &change) })
+		if !isDeclared {
 			added = append(added, change)
 		}
 	}
-	for i := range added {
-		added[i].RecordedTime = apiutil.Timestamp(now)
-		added[i].Note = apiutil.ShortenBytes(added[i].Note, maxNoteBytes)
-		if added[i].Type == v1alpha1.ActionAssigned && item.Status.UID != "" {
-			added[i].PreviousAssignee = new(item.Status.Assignee)
-		}
-	}
-	slices.SortStableFunc(added, func(a, b v1alpha1.ActionRecord) int { return TimeOf(&a).Compare(TimeOf(&b).Time) })
-	h.Actions = append(h.Actions, added...)
-	h.Actions = keepLatest(h.Actions, MaxActions, &h.DroppedActions)
+	appendActions(h, added, item, now)
 	h.Observed = observed
 }
 
-// findChangedAcknowledgement returns the recorded acknowledgement that an action only releases or extends, or nil.
-func findChangedAcknowledgement(h *v1alpha1.History, a *v1alpha1.ActionRecord) *v1alpha1.ActionRecord {
-	if a.Type != v1alpha1.ActionAcknowledged || a.Time == nil {
+// appendActions completes the records of new actions, and appends them to a history in the order in which they were taken.
+func appendActions(h *v1alpha1.History, actions []v1alpha1.ActionRecord, item *v1alpha1.WorkItem, now time.Time) {
+	for i := range actions {
+		action := &actions[i]
+		action.RecordedTime = apiutil.Timestamp(now)
+		action.Note = apiutil.ShortenBytes(action.Note, maxNoteBytes)
+		if action.Type == v1alpha1.ActionAssigned && hasObservedAssignee(item) {
+			action.PreviousAssignee = new(item.Status.Assignee)
+		}
+	}
+	slices.SortStableFunc(actions, func(a, b v1alpha1.ActionRecord) int { return TimeOf(&a).Compare(TimeOf(&b).Time) })
+	h.Actions = append(h.Actions, actions...)
+	h.Actions = keepLatest(h.Actions, MaxActions, &h.DroppedActions)
+}
+
+// hasObservedAssignee reports whether status.assignee is meaningful. A status without a UID is new, or comes from a version
+// that did not store the assignee.
+func hasObservedAssignee(item *v1alpha1.WorkItem) bool { return item.Status.UID != "" }
+
+// findChangedAcknowledgement returns the recorded acknowledgement that differs from an action only in its end, or nil.
+// Such an action releases or extends that acknowledgement, and is not a new one.
+func findChangedAcknowledgement(h *v1alpha1.History, action *v1alpha1.ActionRecord) *v1alpha1.ActionRecord {
+	if action.Type != v1alpha1.ActionAcknowledged {
 		return nil
 	}
-	note := apiutil.ShortenBytes(a.Note, maxNoteBytes)
+	if action.Time == nil {
+		return nil // Without a time, two acknowledgements of one user cannot be distinguished.
+	}
+	note := apiutil.ShortenBytes(action.Note, maxNoteBytes)
 	for i := range h.Actions {
-		r := &h.Actions[i]
-		if r.Type != a.Type || !r.Time.Equal(a.Time) {
+		recorded := &h.Actions[i]
+		if recorded.Type != action.Type || !recorded.Time.Equal(action.Time) {
 			continue
 		}
-		if r.By == a.By && r.Note == note && !r.Until.Equal(a.Until) {
-			return r
+		if recorded.By == action.By && recorded.Note == note && !recorded.Until.Equal(action.Until) {
+			return recorded
 		}
 	}
 	return nil
 }
 
-// describes reports whether a declared action accounts for a change. An item can be snoozed as it is reopened.
+// describes reports whether a declared action accounts for a change of the spec, which then needs no record of its own.
 func describes(declared, change *v1alpha1.ActionRecord) bool {
-	return declared.Type == change.Type || (declared.Type == v1alpha1.ActionReopened && change.Type == v1alpha1.ActionSnoozed)
+	if declared.Type == v1alpha1.ActionReopened && change.Type == v1alpha1.ActionSnoozed {
+		return true // One action can reopen an item and snooze it.
+	}
+	return declared.Type == change.Type
 }
 
-func listDeclarations(item *v1alpha1.WorkItem, before *v1alpha1.ObservedSpec) []declaration {
+// listDeclarations returns the actions that the spec declares, including those that are already recorded.
+func listDeclarations(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec) []declaration {
 	spec := &item.Spec
 	due := item.CurrentDueTime()
-	var all []declaration
-	if a := spec.Acknowledgement; a != nil {
-		isCopied := a.UID != "" && !intent.HasUID(item, a.UID)
+	var declarations []declaration
+	if ack := spec.Acknowledgement; ack != nil {
+		isCopied := ack.UID != "" && !intent.HasUID(item, ack.UID)
 		record := v1alpha1.ActionRecord{
-			Type: v1alpha1.ActionAcknowledged, By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: a.Time,
-			DueTime: cmp.Or(a.DueTime, due), Until: a.Until,
+			Type: v1alpha1.ActionAcknowledged, By: ack.By, LinkUser: ack.LinkUser, Note: ack.Note, Time: ack.Time,
+			DueTime: cmp.Or(ack.DueTime, due), Until: ack.Until,
 		}
-		all = append(all, declaration{id: identify(a), isApplied: !isCopied, action: record})
+		declarations = append(declarations, declaration{id: identify(ack), isApplied: !isCopied, action: record})
 	}
-	if c := spec.Completion; c != nil {
-		isApplied := spec.State == v1alpha1.StateCompleted || c.DueTime.Before(due)
+	if completion := spec.Completion; completion != nil {
+		// The completion of an earlier due time remains a fact, whatever state the item has for its current one.
+		isApplied := spec.State == v1alpha1.StateCompleted || completion.DueTime.Before(due)
 		record := v1alpha1.ActionRecord{
-			Type: v1alpha1.ActionCompleted, By: c.By, LinkUser: c.LinkUser, Note: c.Note, Time: c.Time,
-			DueTime: cmp.Or(c.DueTime, due),
+			Type: v1alpha1.ActionCompleted, By: completion.By, LinkUser: completion.LinkUser, Note: completion.Note,
+			Time: completion.Time, DueTime: cmp.Or(completion.DueTime, due),
 		}
-		all = append(all, declaration{id: identify(c), isApplied: isApplied, action: record})
+		declarations = append(declarations, declaration{id: identify(completion), isApplied: isApplied, action: record})
 	}
 	if spec.LastAction != nil {
-		all = append(all, declareLastAction(item, before))
+		declarations = append(declarations, declareLastAction(item, observed))
 	}
-	return all
+	return declarations
 }
 
-func declareLastAction(item *v1alpha1.WorkItem, before *v1alpha1.ObservedSpec) declaration {
+// declareLastAction returns the declaration for spec.lastAction. That field only describes a change of other fields, so the
+// action counts as applied only if those fields agree with it.
+func declareLastAction(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec) declaration {
 	spec := &item.Spec
-	a := spec.LastAction
+	last := spec.LastAction
 	due := item.CurrentDueTime()
 	record := v1alpha1.ActionRecord{
-		Type: a.Type, By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: a.Time,
-		DueTime: cmp.Or(a.DueTime, due), Until: a.Until, Assignee: a.Assignee,
+		Type: last.Type, By: last.By, LinkUser: last.LinkUser, Note: last.Note, Time: last.Time,
+		DueTime: cmp.Or(last.DueTime, due), Until: last.Until, Assignee: last.Assignee,
 	}
 	isApplied := false
-	switch a.Type {
+	switch last.Type {
 	case v1alpha1.ActionCancelled:
 		isApplied = spec.State == v1alpha1.StateCancelled
 	case v1alpha1.ActionSnoozed:
-		isApplied = a.Until != nil && a.Until.Equal(spec.SnoozedUntil)
+		isApplied = last.Until != nil && last.Until.Equal(spec.SnoozedUntil)
 	case v1alpha1.ActionReopened:
-		isApplied = item.Wanted() == v1alpha1.StateActive && a.Until.Equal(spec.SnoozedUntil)
+		isApplied = item.Wanted() == v1alpha1.StateActive && last.Until.Equal(spec.SnoozedUntil)
 	case v1alpha1.ActionAssigned:
-		isApplied = a.Assignee == spec.Assignee
+		isApplied = last.Assignee == spec.Assignee
 	case v1alpha1.ActionRescheduled:
-		isApplied = a.DueTime.Equal(due) && !due.Equal(before.DueTime)
-		record.DueTime = before.DueTime
+		isApplied = last.DueTime.Equal(due) && !due.Equal(observed.DueTime)
+		// lastAction has the new due time in dueTime, whereas the record has the old one there.
+		record.DueTime = observed.DueTime
 		record.NewDueTime = due
 	case v1alpha1.ActionAcknowledged, v1alpha1.ActionCompleted:
 		// These have their own fields in the spec.
 	}
-	return declaration{id: identify(a), isApplied: isApplied, action: record}
+	return declaration{id: identify(last), isApplied: isApplied, action: record}
 }
 
-// listChanges returns the differences between the spec and what the operator last observed.
-func listChanges(item *v1alpha1.WorkItem, before *v1alpha1.ObservedSpec, now time.Time) []v1alpha1.ActionRecord {
+// listChanges returns a record, without a user, for each difference between the spec and what the operator last observed.
+func listChanges(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec, now time.Time) []v1alpha1.ActionRecord {
 	spec := &item.Spec
 	due := item.CurrentDueTime()
-	var all []v1alpha1.ActionRecord
-	if !due.Equal(before.DueTime) {
-		all = append(all, v1alpha1.ActionRecord{Type: v1alpha1.ActionRescheduled, DueTime: before.DueTime, NewDueTime: due})
+	var changes []v1alpha1.ActionRecord
+	if !due.Equal(observed.DueTime) {
+		changes = append(changes, v1alpha1.ActionRecord{
+			Type: v1alpha1.ActionRescheduled, DueTime: observed.DueTime, NewDueTime: due,
+		})
 	}
-	// A status without a UID is new, or comes from a version that did not store the assignee.
-	if item.Status.UID != "" && spec.Assignee != item.Status.Assignee {
-		all = append(all, v1alpha1.ActionRecord{Type: v1alpha1.ActionAssigned, DueTime: due, Assignee: spec.Assignee})
+	if hasObservedAssignee(item) && spec.Assignee != item.Status.Assignee {
+		changes = append(changes, v1alpha1.ActionRecord{Type: v1alpha1.ActionAssigned, DueTime: due, Assignee: spec.Assignee})
 	}
-	if actionType := findStateChange(item, before.SnoozedUntil, now); actionType != "" {
-		all = append(all, v1alpha1.ActionRecord{Type: actionType, DueTime: due})
+	if actionType := findStateChange(item, observed.SnoozedUntil, now); actionType != "" {
+		changes = append(changes, v1alpha1.ActionRecord{Type: actionType, DueTime: due})
 	}
-	if spec.SnoozedUntil != nil && !spec.SnoozedUntil.Equal(before.SnoozedUntil) {
-		all = append(all, v1alpha1.ActionRecord{Type: v1alpha1.ActionSnoozed, DueTime: due, Until: spec.SnoozedUntil})
+	if spec.SnoozedUntil != nil && !spec.SnoozedUntil.Equal(observed.SnoozedUntil) {
+		changes = append(changes, v1alpha1.ActionRecord{Type: v1alpha1.ActionSnoozed, DueTime: due, Until: spec.SnoozedUntil})
 	}
-	return all
+	return changes
 }
 
-// findStateChange returns Completed, Cancelled or Reopened, or "" if the item's state is unchanged.
+// findStateChange returns Completed, Cancelled or Reopened, or "" if the item's state is unchanged. Removing a snooze
+// before it ends counts as Reopened.
 func findStateChange(item *v1alpha1.WorkItem, wasSnoozedUntil *metav1.Time, now time.Time) v1alpha1.ActionType {
+	state := item.Wanted()
 	wasCompleted := item.Status.Phase == v1alpha1.PhaseCompleted
 	wasCancelled := item.Status.Phase == v1alpha1.PhaseCancelled
-	isSnoozeRemoved := item.Spec.SnoozedUntil == nil && apiutil.TimeOf(wasSnoozedUntil).After(now)
-	switch state := item.Wanted(); {
-	case state == v1alpha1.StateCompleted && !wasCompleted:
+	if state == v1alpha1.StateCompleted && !wasCompleted {
 		return v1alpha1.ActionCompleted
-	case state == v1alpha1.StateCancelled && !wasCancelled:
+	}
+	if state == v1alpha1.StateCancelled && !wasCancelled {
 		return v1alpha1.ActionCancelled
-	// This tests spec.state, because a later due time also makes a completed item active without undoing the completion.
-	case item.Spec.State == v1alpha1.StateActive && (wasCompleted || wasCancelled || isSnoozeRemoved):
+	}
+	if item.Spec.State != v1alpha1.StateActive {
+		return "" // A later due time also makes a completed item active, but that does not undo the completion.
+	}
+	isSnoozeRemoved := item.Spec.SnoozedUntil == nil && apiutil.TimeOf(wasSnoozedUntil).After(now)
+	if wasCompleted || wasCancelled || isSnoozeRemoved {
 		return v1alpha1.ActionReopened
 	}
 	return ""

@@ -14,21 +14,22 @@ import (
 // CountActions returns the number of actions that a history has ever recorded.
 func CountActions(h *v1alpha1.History) int { return int(h.DroppedActions) + len(h.Actions) }
 
-// Diff returns the records that are new or different in the successor of a history.
+// Diff returns the records that one update of a history has added or changed.
 func Diff(before, after *v1alpha1.History) (actions []v1alpha1.ActionRecord, deliveries []v1alpha1.DeliveryRecord) {
+	// Actions are compared by position. Each one that was dropped from the front has moved the others up by one.
 	newlyDropped := int(after.DroppedActions - before.DroppedActions)
-	for i, a := range after.Actions {
+	for i, action := range after.Actions {
 		oldIndex := i + newlyDropped
 		existed := oldIndex >= 0 && oldIndex < len(before.Actions)
-		if !existed || !equality.Semantic.DeepEqual(a, before.Actions[oldIndex]) {
-			actions = append(actions, a)
+		if !existed || !equality.Semantic.DeepEqual(action, before.Actions[oldIndex]) {
+			actions = append(actions, action)
 		}
 	}
 	// Deliveries are compared by content, because combining repeats changes their positions.
-	for _, d := range after.Deliveries {
-		isSame := func(old v1alpha1.DeliveryRecord) bool { return equality.Semantic.DeepEqual(old, d) }
+	for _, delivery := range after.Deliveries {
+		isSame := func(old v1alpha1.DeliveryRecord) bool { return equality.Semantic.DeepEqual(old, delivery) }
 		if !slices.ContainsFunc(before.Deliveries, isSame) {
-			deliveries = append(deliveries, d)
+			deliveries = append(deliveries, delivery)
 		}
 	}
 	return actions, deliveries

@@ -25,8 +25,8 @@ var recordedResults = []v1alpha1.NotificationPhase{
 // maxRecipientBytes is the limit of the schema.
 const maxRecipientBytes = 320
 
-// hasNewResult reports whether an outbox has a result that the committed status does not show yet. The write that records
-// it also copies it to the intent, so it is recorded once. ob may be nil.
+// hasNewResult reports whether an outbox, which may be nil, has a result that its intent does not show yet. One status write
+// updates both the history and the intent, so each result is recorded once. The history omits follow-ups.
 func hasNewResult(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
 	if ob == nil || intent.IsFollowUp(in.Transition) {
 		return false
@@ -35,26 +35,27 @@ func hasNewResult(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
 	return result != in.Phase && slices.Contains(recordedResults, result)
 }
 
+// newDeliveryRecord returns the record of an outbox's result, without its due time and recipient.
 func newDeliveryRecord(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.DeliveryRecord {
 	record := v1alpha1.DeliveryRecord{
 		Transition: in.Transition, EscalationLevel: in.EscalationLevel, ProviderName: in.ProviderName,
 		Result: v1alpha1.NotificationPhase(ob.Status.Phase), Time: cmp.Or(ob.Status.FinishedTime, apiutil.Timestamp(now)),
 	}
 	if reason := apiutil.DeliveredCondition(&ob.Status).Reason; reason != v1alpha1.ReasonSent {
-		record.Reason = reason
+		record.Reason = reason // The reason Sent would only repeat the result.
 	}
 	return record
 }
 
-// addRecipients returns a record with the recipient of an outbox's last attempt. The outbox does not name default
-// recipients, so they come from the provider's current spec. A partial delivery has two records.
+// addRecipients returns the record of an outbox with its recipient filled in. A partial delivery gives two records: one for
+// the recipients that were accepted, and one for the others.
 func addRecipients(record v1alpha1.DeliveryRecord, ob *v1alpha1.NotificationOutbox, routing apiutil.Routing) []v1alpha1.DeliveryRecord {
 	var accepted, others []string
-	for _, r := range ob.Status.Recipients {
-		if r.State == v1alpha1.RecipientAccepted {
-			accepted = append(accepted, r.Address)
+	for _, recipient := range ob.Status.Recipients {
+		if recipient.State == v1alpha1.RecipientAccepted {
+			accepted = append(accepted, recipient.Address)
 		} else {
-			others = append(others, r.Address)
+			others = append(others, recipient.Address)
 		}
 	}
 	if len(accepted) > 0 && len(others) > 0 {
@@ -65,42 +66,55 @@ func addRecipients(record v1alpha1.DeliveryRecord, ob *v1alpha1.NotificationOutb
 		record.Recipient = joinRecipients(others)
 		return []v1alpha1.DeliveryRecord{sent, record}
 	}
-	switch attempt := ob.Status.LastAttempt; {
-	case attempt != nil && attempt.Recipient != "":
-		record.Recipient = attempt.Recipient
-	case !apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName): // A provider's spec is not disclosed to other namespaces.
-		record.Recipient = joinRecipients(routing.Defaults)
-	}
+	record.Recipient = findRecipient(ob, routing)
 	return []v1alpha1.DeliveryRecord{record}
 }
 
-// joinRecipients returns "" for the addresses of a shared provider, which an outbox leaves empty.
-func joinRecipients(names []string) v1alpha1.Recipient {
-	if slices.Contains(names, "") {
-		return ""
+// findRecipient returns the recipient of an outbox's last attempt, or "" if it is unknown.
+func findRecipient(ob *v1alpha1.NotificationOutbox, routing apiutil.Routing) v1alpha1.Recipient {
+	if attempt := ob.Status.LastAttempt; attempt != nil && attempt.Recipient != "" {
+		return attempt.Recipient
 	}
-	return v1alpha1.Recipient(apiutil.ShortenBytes(strings.Join(names, ", "), maxRecipientBytes))
+	// An attempt does not name the default recipients, so they come from the provider's current spec.
+	if apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) {
+		return "" // That spec is not disclosed to other namespaces.
+	}
+	return joinRecipients(routing.Defaults)
 }
 
-// appendDelivery combines a repeat with an earlier one that differs only in its time, so that frequent repeats do not
-// displace other records.
+// joinRecipients returns a comma-separated list that fits into a record.
+func joinRecipients(recipients []string) v1alpha1.Recipient {
+	if slices.Contains(recipients, "") {
+		return "" // An outbox leaves the addresses of a shared provider empty.
+	}
+	return v1alpha1.Recipient(apiutil.ShortenBytes(strings.Join(recipients, ", "), maxRecipientBytes))
+}
+
+// appendDelivery appends a record. If it is a repeat with the same details as an earlier one, it replaces that record and
+// continues its count, so that frequent repeats do not displace other records.
 func appendDelivery(records []v1alpha1.DeliveryRecord, added v1alpha1.DeliveryRecord) []v1alpha1.DeliveryRecord {
-	earlier := slices.IndexFunc(records, func(r v1alpha1.DeliveryRecord) bool {
-		// r is a copy. Its time and count must not affect the comparison.
-		r.Time = added.Time
-		r.Count = 0
-		return r.Transition == v1alpha1.TransitionRepeated && equality.Semantic.DeepEqual(r, added)
-	})
-	if earlier >= 0 {
-		earlierCount := max(records[earlier].Count, 1) // A single delivery has no count.
+	index := slices.IndexFunc(records, func(earlier v1alpha1.DeliveryRecord) bool { return isSameRepeat(earlier, added) })
+	if index >= 0 {
+		earlierCount := max(records[index].Count, 1) // A single delivery has no count.
 		added.Count = addCapped(earlierCount, 1)
-		records = slices.Delete(records, earlier, earlier+1)
+		records = slices.Delete(records, index, index+1)
 	}
 	return append(records, added)
 }
 
-// findDeadline returns the due time that an item had when it committed an intent.
-func findDeadline(item *v1alpha1.WorkItem, in *v1alpha1.Intent) *metav1.Time {
+// isSameRepeat reports whether two records are repeats that differ only in their time and count.
+func isSameRepeat(a, b v1alpha1.DeliveryRecord) bool {
+	if a.Transition != v1alpha1.TransitionRepeated {
+		return false
+	}
+	a.Time = b.Time
+	a.Count = b.Count
+	return equality.Semantic.DeepEqual(a, b)
+}
+
+// findDueTime returns the due time that an item had when an intent was committed. The item may have been rescheduled
+// while the notification was pending.
+func findDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) *metav1.Time {
 	if _, due, isReminder := intent.ParseReminder(in); isReminder {
 		return apiutil.Timestamp(due)
 	}
@@ -108,11 +122,11 @@ func findDeadline(item *v1alpha1.WorkItem, in *v1alpha1.Intent) *metav1.Time {
 	if stored == nil {
 		return item.CurrentDueTime()
 	}
-	// The first move after the intent was committed records the due time that it replaced.
-	for _, a := range stored.Actions {
-		if a.Type == v1alpha1.ActionRescheduled && in.TransitionTime.Before(a.RecordedTime) {
-			return a.DueTime
+	// The first rescheduling after the intent was committed has recorded the due time that it replaced.
+	for _, action := range stored.Actions {
+		if action.Type == v1alpha1.ActionRescheduled && in.TransitionTime.Before(action.RecordedTime) {
+			return action.DueTime
 		}
 	}
-	return stored.Observed.DueTime
+	return stored.Observed.DueTime // The spec may already have a new due time that is not recorded yet.
 }

@@ -25,8 +25,8 @@ const (
 	MaxDeliveries = 64
 )
 
-// Of returns the stored history of an item, plus the actions in its spec that the operator has not recorded yet. Their
-// recordedTime is now, as is the startTime if the item has no stored history.
+// Of returns a copy of an item's stored history, plus the actions in its spec that the operator has not recorded yet. They
+// count as recorded now. If the item has no stored history, the result starts now.
 func Of(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.History {
 	h := item.Status.History.DeepCopy()
 	if h == nil {
@@ -40,8 +40,8 @@ func Of(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.History {
 	return h
 }
 
-// Next returns the history to store with the item's next status. outboxes holds the outboxes of its intents, and providers
-// the providers that they name.
+// Next returns the history to store with the item's next status: the result of Of, plus the new results of notifications.
+// The maps hold the outboxes and providers of the item's intents by name.
 func Next(
 	item *v1alpha1.WorkItem, outboxes map[string]*v1alpha1.NotificationOutbox, providers map[string]intent.Capabilities, now time.Time,
 ) *v1alpha1.History {
@@ -53,7 +53,7 @@ func Next(
 			continue
 		}
 		record := newDeliveryRecord(in, ob, now)
-		record.DueTime = findDeadline(item, in)
+		record.DueTime = findDueTime(item, in)
 		for _, r := range addRecipients(record, ob, providers[in.ProviderName].Routing) {
 			h.Deliveries = appendDelivery(h.Deliveries, r)
 		}
@@ -65,14 +65,15 @@ func Next(
 // TimeOf returns when an action was taken, or else when it was recorded.
 func TimeOf(a *v1alpha1.ActionRecord) *metav1.Time { return cmp.Or(a.Time, a.RecordedTime) }
 
-// keepLatest returns the last records, up to the limit, and adds the number of the others to dropped.
+// keepLatest drops the oldest records that exceed the limit, and adds their number to the counter *dropped.
 func keepLatest[T any](records []T, limit int, dropped *int32) []T {
 	excess := max(0, len(records)-limit)
 	*dropped = addCapped(*dropped, excess)
 	return records[excess:]
 }
 
-// addCapped avoids an overflow, because the API server would reject the whole status.
+// addCapped returns count+n, or the largest int32 if that overflows. With a negative count, the API server would reject the
+// whole status.
 func addCapped(count int32, n int) int32 {
 	return int32(min(int64(count)+int64(n), math.MaxInt32)) //nolint:gosec // min prevents the overflow.
 }

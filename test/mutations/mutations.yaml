@@ -310,13 +310,13 @@ mutations:
     mechanism: a claim expires once its Lease has been observed unchanged for its duration
     change: expiry is computed from renewTime, which depends on the clock of the holder
     file: internal/rules/claim/claim.go
-    old: if left := DurationOf(f.Lease, f.Duration) - f.Now.Sub(f.ObservedAt); left > 0 {
+    old: unchangedFor := f.Now.Sub(f.ObservedAt)
     new: |-
       since := f.ObservedAt
       	if t := f.Lease.Spec.RenewTime; t != nil {
       		since = t.Time
       	}
-      	if left := DurationOf(f.Lease, f.Duration) - f.Now.Sub(since); left > 0 {
+      	unchangedFor := f.Now.Sub(since)
     package: ./internal/rules/claim
     tests: ^TestDecide$
 

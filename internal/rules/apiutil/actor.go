@@ -14,7 +14,8 @@ import (
 // the provider that delivered the link. The admission policy for the page requires this prefix.
 const LinkActorPrefix = "link:"
 
-// DescribeActor returns the by field of an acknowledgement or a completion in a form for display.
+// DescribeActor formats the "by" field of an acknowledgement or a completion for display. "link:mail" becomes
+// "a recipient (via mail link)".
 func DescribeActor(by string) string {
 	if provider, ok := strings.CutPrefix(by, LinkActorPrefix); ok {
 		return "a recipient (via " + provider + " link)"
@@ -22,7 +23,8 @@ func DescribeActor(by string) string {
 	return by
 }
 
-// DescribeUser is DescribeActor for a record. It adds what is known about the user of an answer link, which may be nil.
+// DescribeUser is like DescribeActor, but adds what is known about the user of an answer link, as in
+// "Ada (unverified, via mail link sent to ada@example.com)". The user may be nil.
 func DescribeUser(by string, user *v1alpha1.LinkUser) string {
 	provider, isLink := strings.CutPrefix(by, LinkActorPrefix)
 	if !isLink || user == nil {
@@ -39,7 +41,8 @@ func DescribeUser(by string, user *v1alpha1.LinkUser) string {
 // ImportedCompletionNote marks the completions that an imported file caused. It is stored in items, so it must not change.
 const ImportedCompletionNote = "Marked as done in the imported file"
 
-// OmitLinkName returns a note without the name that the answer page puts before it, for views that use DescribeUser.
+// OmitLinkName removes the user's name, which the answer page puts before a note: "Ada: on it" becomes "on it". Views that
+// call DescribeUser would otherwise show the name twice.
 func OmitLinkName(note string, user *v1alpha1.LinkUser) string {
 	if user == nil || user.Name == "" {
 		return note

@@ -35,8 +35,8 @@ func RoutingOf(p *v1alpha1.NotificationProvider) Routing {
 // IsEnabled reports whether any assignee has a recipient other than the default one.
 func (r Routing) IsEnabled() bool { return len(r.Recipients) > 0 || len(r.Domains) > 0 }
 
-// FindRecipient returns the recipient for an assignee: its entry in Recipients, the assignee itself if it is an address
-// in one of Domains, or "" for the default recipient.
+// FindRecipient returns the recipient for an assignee. An entry in Recipients comes first. Without one, an assignee that is
+// an email address in one of the Domains is its own recipient. "" stands for the provider's default recipient.
 func (r Routing) FindRecipient(assignee string) v1alpha1.Recipient {
 	if to := r.FindEntry(assignee); to != "" {
 		return to
@@ -51,8 +51,8 @@ func (r Routing) FindRecipient(assignee string) v1alpha1.Recipient {
 	return ""
 }
 
-// FindEntry returns the entry of Recipients for an assignee, or "". An exact match wins. Otherwise the first key in
-// sorted order for which IsSameAssignee holds is used, so replicas agree.
+// FindEntry returns the entry of Recipients for an assignee, or "". A key that matches exactly comes first, and then one
+// that differs only in case or surrounding spaces.
 func (r Routing) FindEntry(assignee string) v1alpha1.Recipient {
 	if to, ok := r.Recipients[assignee]; ok {
 		return to
@@ -60,6 +60,7 @@ func (r Routing) FindEntry(assignee string) v1alpha1.Recipient {
 	if strings.TrimSpace(assignee) == "" {
 		return ""
 	}
+	// Several keys can match, such as "ada" and "Ada". Sorting makes every replica choose the same one.
 	for _, key := range slices.Sorted(maps.Keys(r.Recipients)) {
 		if IsSameAssignee(key, assignee) {
 			return r.Recipients[key]
@@ -78,9 +79,14 @@ const maxLocalPart = 64
 // ParsePlainAddress returns an assignee as an email address, and its domain. Both are empty unless the assignee is
 // exactly one plain address. They are in lower case, so that two spellings of one assignee share groups and threads.
 func ParsePlainAddress(assignee string) (address v1alpha1.Recipient, domain string) {
-	m := plainAddress.FindStringSubmatch(strings.TrimSpace(assignee))
-	if m == nil || len(m[1]) > maxLocalPart {
+	match := plainAddress.FindStringSubmatch(strings.TrimSpace(assignee))
+	if match == nil {
 		return "", ""
 	}
-	return v1alpha1.Recipient(strings.ToLower(m[0])), strings.ToLower(m[2])
+	if localPart := match[1]; len(localPart) > maxLocalPart {
+		return "", ""
+	}
+	address = v1alpha1.Recipient(strings.ToLower(match[0]))
+	domain = strings.ToLower(match[2])
+	return address, domain
 }

@@ -24,8 +24,10 @@ func MayHaveArrived(ob *v1alpha1.NotificationOutbox) bool {
 	if ob.Spec.PreviousKey != "" {
 		return true // It was restored, and may have been sent after the backup.
 	}
-	if int(st.Attempts-st.EarlierRejections) > len(st.History) {
-		return true // An attempt is neither in the history nor known to have been rejected.
+	// The history keeps only the latest attempts. EarlierRejections counts the rejected ones that it has dropped.
+	unknownOutcomes := int(st.Attempts-st.EarlierRejections) - len(st.History)
+	if unknownOutcomes > 0 {
+		return true
 	}
 	return slices.ContainsFunc(st.History, func(a v1alpha1.Attempt) bool { return a.Outcome != v1alpha1.OutcomeRejected })
 }

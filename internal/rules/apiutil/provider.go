@@ -13,22 +13,22 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// ProviderKey resolves a provider name as used by an item in namespace. "pager" is in the same namespace, and
+// ProviderKey returns the namespace and name of the provider that an item refers to. "pager" is in the item's namespace, and
 // "platform/pager" is in the namespace platform.
-func ProviderKey(namespace, name string) types.NamespacedName {
-	if owner, short, qualified := strings.Cut(name, "/"); qualified {
-		return types.NamespacedName{Namespace: owner, Name: short}
+func ProviderKey(itemNamespace, reference string) types.NamespacedName {
+	if namespace, name, isQualified := strings.Cut(reference, "/"); isQualified {
+		return types.NamespacedName{Namespace: namespace, Name: name}
 	}
-	return types.NamespacedName{Namespace: namespace, Name: name}
+	return types.NamespacedName{Namespace: itemNamespace, Name: reference}
 }
 
-// IsCrossNamespace reports whether a provider name, as used by an item in namespace, refers to another namespace.
-func IsCrossNamespace(namespace, name string) bool {
-	return ProviderKey(namespace, name).Namespace != namespace
+// IsCrossNamespace reports whether an item refers to a provider outside its own namespace.
+func IsCrossNamespace(itemNamespace, reference string) bool {
+	return ProviderKey(itemNamespace, reference).Namespace != itemNamespace
 }
 
-// IsSharedWith reports whether items in another namespace with these labels may use a provider. An empty or invalid
-// selector matches nothing.
+// IsSharedWith reports whether a provider is shared with the namespace that has these labels. An invalid selector matches
+// nothing. So does an empty one, although it would match everything elsewhere in Kubernetes.
 func IsSharedWith(provider *v1alpha1.NotificationProvider, namespaceLabels map[string]string) bool {
 	sharing := provider.Spec.SharedWith
 	if sharing == nil || sharing.NamespaceSelector == nil {

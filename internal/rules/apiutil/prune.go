@@ -43,8 +43,8 @@ func ProtectFromPruning(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	return protected
 }
 
-// canBeTracked reports whether Argo CD may count an item as part of an application. Its tracking label is configurable,
-// so that can be any label except the operator's.
+// canBeTracked reports whether Argo CD may count an item as part of an application. Argo CD tracks objects by an annotation
+// or by a label. The label's key is configurable, so it can be any key except the operator's own.
 func canBeTracked(item *v1alpha1.WorkItem) bool {
 	for key := range item.Labels {
 		if !strings.HasPrefix(key, v1alpha1.GroupName+"/") {
@@ -54,7 +54,8 @@ func canBeTracked(item *v1alpha1.WorkItem) bool {
 	return item.Annotations[argoTrackingID] != ""
 }
 
-// addOption appends an option to a comma-separated annotation, unless the user has chosen a value, as in Prune=confirm.
+// addOption appends an option such as Prune=false to a comma-separated annotation. If the annotation already has an option
+// with that name, such as the user's Prune=confirm, it is left unchanged.
 func addOption(item *v1alpha1.WorkItem, annotation, option string) {
 	parseName := func(text string) string {
 		name, _, _ := strings.Cut(strings.TrimSpace(text), "=")

@@ -15,11 +15,14 @@ import (
 // item whose status never arrives is late by this much.
 const RestoreWait = time.Minute
 
-// RestoreDeadline returns until when an item or a schedule waits for the status from its backup. It returns zero if no
-// restore tool has marked the object, or if it has a status. The records policy defines that in the same way.
+// RestoreDeadline returns until when an item or a schedule waits for the status from its backup, or the zero time if it
+// does not wait.
 func RestoreDeadline(obj metav1.Object, observedGeneration int64) time.Time {
-	if observedGeneration > 0 || obj.GetLabels()[v1alpha1.LabelRestoreName] == "" {
-		return time.Time{}
+	if observedGeneration > 0 {
+		return time.Time{} // It has a status. The admission policy in config/policy/records.yaml uses the same test.
+	}
+	if obj.GetLabels()[v1alpha1.LabelRestoreName] == "" {
+		return time.Time{} // No restore tool has marked it.
 	}
 	return obj.GetCreationTimestamp().Add(RestoreWait)
 }

@@ -74,45 +74,50 @@ func EditsMessages(p *v1alpha1.NotificationProvider) bool {
 	return p.Spec.Type == v1alpha1.ProviderSlack && p.Spec.Slack != nil && p.Spec.Slack.FollowUps == v1alpha1.SlackFollowUpsEdit
 }
 
-func readTicket(s *v1alpha1.NotificationProviderSpec) Account {
-	ticket := cmp.Or(s.Ticket, &v1alpha1.TicketProvider{})
-	a := Account{Credential: ticket.URLFrom, URLFrom: ticket.URLFrom, URLField: "spec.ticket.url"}
+// readTicket returns the account of a Ticket provider. Its credential is the last header that comes from a Secret, or else
+// the Secret with the URL.
+func readTicket(spec *v1alpha1.NotificationProviderSpec) Account {
+	ticket := cmp.Or(spec.Ticket, &v1alpha1.TicketProvider{})
+	account := Account{Credential: ticket.URLFrom, URLFrom: ticket.URLFrom, URLField: "spec.ticket.url"}
 	for _, header := range ticket.Headers {
-		a.Credential = cmp.Or(header.ValueFrom, a.Credential)
+		account.Credential = cmp.Or(header.ValueFrom, account.Credential)
 	}
-	return a
+	return account
 }
 
-func readPagerDuty(s *v1alpha1.NotificationProviderSpec) Account {
-	pagerDuty := cmp.Or(s.PagerDuty, &v1alpha1.PagerDutyProvider{})
+func readPagerDuty(spec *v1alpha1.NotificationProviderSpec) Account {
+	pagerDuty := cmp.Or(spec.PagerDuty, &v1alpha1.PagerDutyProvider{})
 	return Account{Credential: &pagerDuty.RoutingKeyFrom, Field: "spec.pagerDuty.region"}
 }
 
-func readTeams(s *v1alpha1.NotificationProviderSpec) Account {
-	teams := cmp.Or(s.MicrosoftTeams, &v1alpha1.MicrosoftTeamsProvider{})
+func readTeams(spec *v1alpha1.NotificationProviderSpec) Account {
+	teams := cmp.Or(spec.MicrosoftTeams, &v1alpha1.MicrosoftTeamsProvider{})
 	return Account{Credential: &teams.URLFrom}
 }
 
-func readSlack(s *v1alpha1.NotificationProviderSpec) Account {
-	slack := cmp.Or(s.Slack, &v1alpha1.SlackProvider{})
-	a := Account{Credential: cmp.Or(slack.TokenFrom, slack.WebhookURLFrom)}
+func readSlack(spec *v1alpha1.NotificationProviderSpec) Account {
+	slack := cmp.Or(spec.Slack, &v1alpha1.SlackProvider{})
+	account := Account{Credential: cmp.Or(slack.TokenFrom, slack.WebhookURLFrom)}
 	if slack.Channel != "" {
-		a.Field = "spec.slack.channel"
-		a.Defaults = []string{slack.Channel}
+		account.Field = "spec.slack.channel"
+		account.Defaults = []string{slack.Channel}
 	}
-	return a
+	return account
 }
 
-func readEmail(s *v1alpha1.NotificationProviderSpec) Account {
-	email := cmp.Or(s.Email, &v1alpha1.EmailProvider{})
-	a := Account{Field: "spec.email", Domains: email.AssigneeDomains}
+func readEmail(spec *v1alpha1.NotificationProviderSpec) Account {
+	email := cmp.Or(spec.Email, &v1alpha1.EmailProvider{})
+	account := Account{Field: "spec.email", Domains: email.AssigneeDomains}
 	for _, address := range email.To {
-		a.Defaults = append(a.Defaults, string(address))
+		account.Defaults = append(account.Defaults, string(address))
 	}
-	if auth := email.Auth; auth != nil && auth.OAuth2 != nil {
-		a.Credential = &auth.OAuth2.ClientSecretFrom
-	} else if auth != nil {
-		a.Credential = &auth.PasswordFrom
+	if email.Auth == nil {
+		return account
 	}
-	return a
+	if email.Auth.OAuth2 != nil {
+		account.Credential = &email.Auth.OAuth2.ClientSecretFrom
+	} else {
+		account.Credential = &email.Auth.PasswordFrom
+	}
+	return account
 }

@@ -76,7 +76,9 @@ func Decide(f Facts) Step {
 	if f.CanRenew && IsHeldBy(f.Lease, f.Self, f.OutboxUID) {
 		return Step{Action: Renew}
 	}
-	if left := DurationOf(f.Lease, f.Duration) - f.Now.Sub(f.ObservedAt); left > 0 {
+	// The Lease's renewTime comes from another machine's clock, so expiry is measured from this process's own observation.
+	unchangedFor := f.Now.Sub(f.ObservedAt)
+	if left := DurationOf(f.Lease, f.Duration) - unchangedFor; left > 0 {
 		return Step{Action: Wait, After: left}
 	}
 	return Step{Action: TakeOver}
@@ -92,24 +94,24 @@ func IsForOutbox(lease *coordinationv1.Lease, outbox types.UID) bool {
 	return false
 }
 
-// IsHeldBy reports whether self holds a Lease that claims the outbox with this UID. It is false if self is empty.
+// IsHeldBy reports whether the process with the identity self holds a Lease that claims the outbox with this UID. An empty
+// identity holds nothing, not even a Lease without a holder.
 func IsHeldBy(lease *coordinationv1.Lease, self string, outbox types.UID) bool {
 	return self != "" && Holder(lease) == self && IsForOutbox(lease, outbox)
 }
 
-// Seconds converts d to leaseDurationSeconds. It rounds up, so that the Lease is never shorter than the provider's
+// Seconds converts a duration to leaseDurationSeconds. It rounds up, so that the Lease is never shorter than the provider's
 // leaseDuration.
 func Seconds(d time.Duration) int32 {
 	return int32((d + time.Second - 1) / time.Second) //nolint:gosec // Admission bounds leaseDuration to one hour.
 }
 
-// New returns the initial Lease for an outbox, held by self.
-func New(outbox *v1alpha1.NotificationOutbox, self string, d time.Duration, now time.Time) *coordinationv1.Lease {
+// New returns the first Lease for an outbox.
+func New(outbox *v1alpha1.NotificationOutbox, holder string, duration time.Duration, now time.Time) *coordinationv1.Lease {
 	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Name: outbox.Name, Namespace: outbox.Namespace}}
-	setHolder(lease, outbox, self, d, now)
+	setHolder(lease, outbox, holder, duration, now)
 	lease.Spec.AcquireTime = &metav1.MicroTime{Time: now}
-	var none int32
-	lease.Spec.LeaseTransitions = &none
+	lease.Spec.LeaseTransitions = new(int32(0))
 	return lease
 }
 
@@ -125,34 +127,39 @@ func Holder(lease *coordinationv1.Lease) string {
 const MinDuration = time.Second
 
 // Renewed returns a copy of the Lease, renewed at now.
-func Renewed(lease *coordinationv1.Lease, d time.Duration, now time.Time) *coordinationv1.Lease {
+func Renewed(lease *coordinationv1.Lease, duration time.Duration, now time.Time) *coordinationv1.Lease {
 	out := lease.DeepCopy()
-	seconds := Seconds(d)
+	seconds := Seconds(duration)
 	out.Spec.LeaseDurationSeconds = &seconds
 	out.Spec.RenewTime = &metav1.MicroTime{Time: now}
 	return out
 }
 
-// TakenOver returns a copy of the Lease, acquired by self. leaseTransitions counts holder changes. It cannot serve as a
-// fencing token, because it restarts at zero with a new Lease.
+// TakenOver returns a copy of the Lease that the holder has just acquired. The holder may be the same as before, if its own
+// claim has expired.
 func TakenOver(
-	lease *coordinationv1.Lease, outbox *v1alpha1.NotificationOutbox, self string, d time.Duration, now time.Time,
+	lease *coordinationv1.Lease, outbox *v1alpha1.NotificationOutbox, holder string, duration time.Duration, now time.Time,
 ) *coordinationv1.Lease {
 	out := lease.DeepCopy()
+	// leaseTransitions counts changes of the holder. It is no fencing token, because it restarts at zero with a new Lease.
 	var transitions int32
 	if t := lease.Spec.LeaseTransitions; t != nil {
 		transitions = *t
 	}
-	if Holder(lease) != self {
+	if Holder(lease) != holder {
 		transitions++
 	}
-	setHolder(out, outbox, self, d, now)
+	setHolder(out, outbox, holder, duration, now)
 	out.Spec.AcquireTime = &metav1.MicroTime{Time: now}
 	out.Spec.LeaseTransitions = &transitions
 	return out
 }
 
-func setHolder(lease *coordinationv1.Lease, outbox *v1alpha1.NotificationOutbox, self string, d time.Duration, now time.Time) {
+// setHolder sets the fields that a new Lease and a takeover have in common. That includes the owner, because a Lease that is
+// taken over may have belonged to an earlier outbox with the same name.
+func setHolder(
+	lease *coordinationv1.Lease, outbox *v1alpha1.NotificationOutbox, holder string, duration time.Duration, now time.Time,
+) {
 	if lease.Labels == nil {
 		lease.Labels = map[string]string{}
 	}
@@ -164,8 +171,8 @@ func setHolder(lease *coordinationv1.Lease, outbox *v1alpha1.NotificationOutbox,
 		Name:       outbox.Name,
 		UID:        outbox.UID,
 	}}
-	seconds := Seconds(d)
-	lease.Spec.HolderIdentity = &self
+	seconds := Seconds(duration)
+	lease.Spec.HolderIdentity = &holder
 	lease.Spec.LeaseDurationSeconds = &seconds
 	lease.Spec.RenewTime = &metav1.MicroTime{Time: now}
 }
@@ -173,7 +180,7 @@ func setHolder(lease *coordinationv1.Lease, outbox *v1alpha1.NotificationOutbox,
 // maxDuration is the longest leaseDuration that admission allows. A longer Lease was not written by this operator.
 const maxDuration = time.Hour
 
-// DurationOf returns the duration of a Lease, or fallback if it is missing or out of range.
+// DurationOf returns the duration of a Lease. It returns the fallback if the Lease has no duration, or one that is out of range.
 func DurationOf(lease *coordinationv1.Lease, fallback time.Duration) time.Duration {
 	if lease.Spec.LeaseDurationSeconds == nil {
 		return fallback

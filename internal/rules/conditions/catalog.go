@@ -124,14 +124,15 @@ var (
 	}
 )
 
-// SharingHint returns the suffix for a message about missing providers. It is the same for a provider that does not
-// exist and one that is not shared, so it reveals nothing about other namespaces.
-func SharingHint(namespace string, isUnreadable bool, providers ...string) Message {
+// SharingHint returns the suffix for a message about missing providers. It is empty unless one of them is in another
+// namespace. The hint is the same whether that provider does not exist or is not shared, so it reveals nothing about the
+// other namespace.
+func SharingHint(namespace string, lacksNamespaceAccess bool, providers ...string) Message {
 	isCrossNamespace := func(name string) bool { return apiutil.IsCrossNamespace(namespace, name) }
 	if !slices.ContainsFunc(providers, isCrossNamespace) {
 		return Message{""}
 	}
-	if isUnreadable {
+	if lacksNamespaceAccess {
 		return cannotReadNamespaces
 	}
 	return mustBeShared

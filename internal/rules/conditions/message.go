@@ -28,11 +28,15 @@ type Message []string
 
 var placeholder = regexp.MustCompile(`\$[1-9]`)
 
-// With replaces the placeholders $1 to $9 in every wording.
+// With replaces the placeholders $1 to $9 with the arguments, in every wording.
 func (m Message) With(args ...string) Message {
+	findArgument := func(match string) string {
+		digit := match[1]
+		return args[digit-'1']
+	}
 	out := make(Message, len(m))
 	for i, text := range m {
-		out[i] = placeholder.ReplaceAllStringFunc(text, func(name string) string { return args[name[1]-'1'] })
+		out[i] = placeholder.ReplaceAllStringFunc(text, findArgument)
 	}
 	return out
 }
@@ -65,8 +69,8 @@ func (m Message) String() string {
 	return m[0]
 }
 
-// Choose returns the text to write: the stored one if it is a wording of m for the same reason and generation, and
-// otherwise the current one. stored may be nil.
+// Choose returns the text to write into a condition. It keeps the stored text if that is one of the message's wordings and
+// the reason and generation are unchanged, so that a new wording alone causes no write. The stored condition may be nil.
 func (m Message) Choose(stored *metav1.Condition, reason string, generation int64) string {
 	if stored == nil {
 		return m.String()
@@ -78,20 +82,20 @@ func (m Message) Choose(stored *metav1.Condition, reason string, generation int6
 	return m.String()
 }
 
-// NamesMissingProvider reports whether an item's conditions name a provider as missing. For a provider in another
-// namespace, only these messages show whether it is shared.
-func NamesMissingProvider(item *v1alpha1.WorkItem, name string) bool {
+// NamesMissingProvider reports whether an item's conditions name a provider as missing. A provider in another namespace
+// also counts as missing if it is not shared. The status has no field for that, so this searches the messages.
+func NamesMissingProvider(item *v1alpha1.WorkItem, provider string) bool {
 	return slices.ContainsFunc(item.Status.Conditions, func(c metav1.Condition) bool {
 		isAboutProviders := c.Type == v1alpha1.ConditionProviderMissing || c.Reason == v1alpha1.ReasonProviderNotFound
 		if !isAboutProviders {
 			return false
 		}
 		words := strings.FieldsFunc(c.Message, func(r rune) bool { return strings.ContainsRune(" ,:;", r) })
-		return slices.Contains(words, name)
+		return slices.Contains(words, provider)
 	})
 }
 
-// CutFrom returns the part of a stored message that precedes any wording of m.
+// CutFrom removes this message, in any of its wordings, and everything after it from a stored text.
 func (m Message) CutFrom(stored string) string {
 	for _, text := range m {
 		stored, _, _ = strings.Cut(stored, text)

@@ -15,16 +15,16 @@ const (
 	Inconclusive
 )
 
-// HealthOf classifies a result for the circuit breaker.
+// HealthOf classifies a result for the circuit breaker, which counts consecutive Unreachable results.
 func HealthOf(res Result) Health {
 	switch res.Reason {
 	case ReasonCancelled, ReasonAddressForbidden, ReasonKeyGone, ReasonInvalidMessage:
-		return Inconclusive
+		return Inconclusive // The operator itself stopped the request, or never sent it.
 	case ReasonRequestInProgress:
-		return Reachable
+		return Reachable // The result is ambiguous, but the provider is working on an earlier attempt.
 	}
 	if res.Reason == ReasonUnavailable && res.Class == Rejected {
-		return Inconclusive // For example a 503 with Retry-After.
+		return Inconclusive // For example, a 503 with Retry-After: the provider has specified when to retry.
 	}
 	if res.Class == Ambiguous || !res.HasResponse() {
 		return Unreachable

@@ -80,7 +80,7 @@ type Result struct {
 	Recipients []Recipient
 }
 
-// NotSent returns the result of a request of which nothing was written. It had no effect and can be retried.
+// NotSent returns the result of a request that failed before any of it was sent. It had no effect and can be retried.
 func NotSent(reason, message string) Result {
 	return Result{Class: Rejected, Follow: FollowRetry, Reason: reason, Message: message}
 }
@@ -106,8 +106,8 @@ const StatusTooLarge = 413
 // StatusMessage returns the start of the message for a response with a status.
 func StatusMessage(status int) string { return "the receiver returned HTTP " + strconv.Itoa(status) }
 
-// StatusPrefix returns the wording of StatusMessage that a stored message uses. Attempts that earlier versions recorded
-// keep their wording.
+// StatusPrefix is StatusMessage in the wording of the version that recorded an attempt's message. A caller can use it to
+// remove the status from that message.
 func StatusPrefix(message string, status int) string {
 	if previous := "the provider answered " + strconv.Itoa(status); strings.HasPrefix(message, previous) {
 		return previous

@@ -28,7 +28,8 @@ type Recipient struct {
 	Message string
 }
 
-// RecipientID returns the ID of an address for the message with an idempotency key.
+// RecipientID returns the Recipient.ID of an address. The hash includes the message's idempotency key, so one address has a
+// different ID in each message.
 func RecipientID(key, address string) string {
 	sum := sha256.Sum256([]byte(key + " " + address))
 	return hex.EncodeToString(sum[:12])

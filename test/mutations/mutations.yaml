@@ -154,7 +154,7 @@ mutations:
     mechanism: an outbox must have the idempotency key of its intent
     change: an outbox with a different idempotency key matches the intent
     file: internal/rules/outbox/object.go
-    old: ob.Spec.IdempotencyKey == in.IdempotencyKey
+    old: ob.Spec.IdempotencyKey == notification.IdempotencyKey
     new: ob.Spec.IdempotencyKey != ""
     package: ./internal/rules/outbox
     tests: ^TestI3_MatchesIntent$
@@ -184,8 +184,8 @@ mutations:
     mechanism: an outbox is sent only if its item has a matching intent
     change: an outbox without an intent is sent
     file: internal/rules/outbox/decide.go
-    old: in != nil && MatchesIntent(f.Outbox, f.Item, in) {
-    new: in == nil || MatchesIntent(f.Outbox, f.Item, in) {
+    old: notification != nil && MatchesIntent(f.Outbox, f.Item, notification) {
+    new: notification == nil || MatchesIntent(f.Outbox, f.Item, notification) {
     package: ./internal/rules/outbox
     tests: ^TestDecide$
 
@@ -491,11 +491,13 @@ mutations:
     change: a late outcome is recorded after another replica has taken over the outbox
     file: internal/rules/outbox/attempt.go
     old: |-
-      return StillRunning
+      ob.Status.Attempts == 0 {
+      		return StillRunning
       	}
       	return TooLate
     new: |-
-      return StillRunning
+      ob.Status.Attempts == 0 {
+      		return StillRunning
       	}
       	return StillRunning
     package: ./internal/rules/outbox
@@ -632,8 +634,8 @@ mutations:
     mechanism: retries stop at the retry deadline
     change: a notification is retried indefinitely
     file: internal/rules/outbox/decide.go
-    old: counting && !f.Now.Before(at) {
-    new: counting && f.Now.IsZero() && !f.Now.Before(at) {
+    old: hasStarted && !f.Now.Before(deadline) {
+    new: hasStarted && f.Now.IsZero() && !f.Now.Before(deadline) {
     package: ./internal/rules/outbox
     tests: ^TestDecide$
 
@@ -702,8 +704,8 @@ mutations:
     mechanism: a superseded outbox is requeued only if no attempt may have been delivered
     change: a superseded outbox is requeued even if it may have been delivered
     file: internal/rules/outbox/revive.go
-    old: st.Phase != v1alpha1.OutboxSuperseded || apiutil.MayHaveArrived(f.Outbox) || f.Item == nil
-    new: st.Phase != v1alpha1.OutboxSuperseded || f.Item == nil
+    old: if apiutil.MayHaveArrived(f.Outbox) {
+    new: if false {
     package: ./internal/rules/lifecycle
     tests: ^TestPossiblyDeliveredOutboxStaysSupersededBeforeItemReconciles$
 
@@ -924,8 +926,8 @@ mutations:
     mechanism: an email is Sent only when every recipient has been accepted
     change: an email is Sent as soon as one recipient is accepted
     file: internal/rules/outbox/attempt.go
-    old: 'case res.IsComplete():'
-    new: 'case res.Class == outcome.Accepted:'
+    old: if res.IsComplete() {
+    new: if res.Class == outcome.Accepted {
     package: ./internal/rules/outbox
     tests: ^TestProgressSurvivesATakeoverAndEndsAsPartiallyDelivered$
 
@@ -1006,8 +1008,9 @@ mutations:
     mechanism: the members of a rejected group are sent individually
     change: they form the same group again, until their retry deadline
     file: internal/rules/outbox/group.go
-    old: 'a.Reason == outcome.ReasonGroupRefused || '
-    new: ''
+    old: |-
+      attempt.Reason == outcome.ReasonGroupRefused || 
+    new: ""
     package: ./internal/rules/outbox
     tests: ^TestGroupingAfterFailures$
 
@@ -1016,8 +1019,8 @@ mutations:
     mechanism: a partly delivered email is resumed individually
     change: it is grouped again, so the recipients who have it get a duplicate
     file: internal/rules/outbox/group.go
-    old: 'HasPartialDelivery(&f.Outbox.Status) || '
-    new: ''
+    old: if HasPartialDelivery(&f.Outbox.Status) {
+    new: if false {
     package: ./internal/rules/outbox
     tests: ^TestGroupingAfterFailures$
 
@@ -1314,8 +1317,8 @@ mutations:
     mechanism: the notifications of different occurrences do not replace each other in a tracker
     change: the next occurrence's ticket supersedes the closing of the last one
     file: internal/rules/outbox/order.go
-    old: 'isOtherTicket := HasTicket(f.Outbox) &&'
-    new: 'isOtherTicket := !HasTicket(f.Outbox) &&'
+    old: isOtherTicket := HasTicket(ob) &&
+    new: isOtherTicket := !HasTicket(ob) &&
     package: ./internal/rules/outbox
     tests: ^TestNextOccurrenceDoesNotReplaceTheClosingOfATicket$
 

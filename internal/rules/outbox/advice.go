@@ -24,13 +24,12 @@ func rejectionAdvice(ob *v1alpha1.NotificationOutbox, res outcome.Result) string
 	if !IsRenewedBySnooze(ob) {
 		return advice
 	}
-	shorter := ""
+	advice += ". To send a new message instead, "
 	if res.HTTPStatus == outcome.StatusTooLarge {
-		shorter = "shorten the item's description and "
+		advice += "shorten the item's description and "
 	}
 	snooze := apiutil.PluginCommand(ob.Namespace, "snooze "+ob.Spec.WorkItemRef.Name+" --for 1m")
-	return advice + ". To send a new message instead, " + shorter + "run `" + snooze +
-		"`: the item becomes overdue again and all its providers are notified again"
+	return advice + "run `" + snooze + "`: the item becomes overdue again and all its providers are notified again"
 }
 
 // timeoutAdvice returns the remedy to append to the message of a timeout.
@@ -44,7 +43,8 @@ func IsRenewedBySnooze(ob *v1alpha1.NotificationOutbox) bool {
 	return ob.Spec.Transition != v1alpha1.TransitionReminder && !intent.IsFollowUp(ob.Spec.Transition)
 }
 
-// decisionAdvice returns the remedy to append to the message of an outbox that has finished for a reason, or "".
+// decisionAdvice returns the commands that a user can run after the retries of an outbox have stopped, as a suffix for its
+// message. It returns "" if there is no such advice for the reason.
 func decisionAdvice(ob *v1alpha1.NotificationOutbox, reason string) string {
 	replay := "; to send the notification again, run `" + ReplayCommand(ob) + "`"
 	switch reason {

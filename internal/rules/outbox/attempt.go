@@ -43,11 +43,10 @@ type LostAttempt struct {
 	Since *metav1.Time
 }
 
-// BeginAttempt returns the status that counts an attempt, which must be written before the request (I8). The first
-// attempt skips that write, because creating the Lease records it.
+// BeginAttempt returns a new attempt and the status that counts it. The caller must write that status before it sends the
+// request (I8). Only the first attempt skips the write, because the creation of the Lease already records it.
 //
-// An earlier attempt without an outcome is recorded as Ambiguous, since its holder is gone. lost is set if the Lease
-// had a holder that the status does not show.
+// If an earlier attempt was lost, it is recorded first; see RecordLostAttempt.
 func BeginAttempt(
 	ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, holder string, now time.Time,
 ) (v1alpha1.NotificationOutboxStatus, RunningAttempt) {
@@ -65,39 +64,51 @@ func BeginAttempt(
 	return st, start
 }
 
-// RecordLostAttempt returns the status with a lost attempt, if there is one, recorded as Ambiguous.
+// RecordLostAttempt returns the status in which a lost attempt is recorded as Ambiguous. An attempt is lost if its holder
+// never recorded an outcome, for example because it crashed. If no attempt was lost, the status is unchanged.
+//
+// The status does not show a first attempt until it has an outcome. The caller therefore passes lost if the Lease had a
+// former holder, and nil otherwise.
 func RecordLostAttempt(ob *v1alpha1.NotificationOutbox, lost *LostAttempt) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
-	const message = "the process that made this attempt did not record its outcome"
+	var attempt v1alpha1.Attempt
 	switch state := StateOf(ob); {
 	case state == StateInFlight:
-		a := *st.LastAttempt
-		a.Outcome = v1alpha1.OutcomeAmbiguous
-		a.Reason = v1alpha1.ReasonHolderLost
-		a.Message = message
-		appendHistory(&st, a)
+		attempt = *st.LastAttempt
 	case state == StateNew && lost != nil:
-		a := v1alpha1.Attempt{
-			Number: 1, Holder: apiutil.Truncate(lost.Holder, 253), Recipient: lost.Recipient, StartTime: lost.Since,
-			Outcome: v1alpha1.OutcomeAmbiguous, Reason: v1alpha1.ReasonHolderLost, Message: message,
-		}
-		st.Attempts = 1
-		if lost.Since != nil {
-			st.FirstAttemptTime = apiutil.Timestamp(lost.Since.Time)
-			st.RetryStartTime = apiutil.Timestamp(lost.Since.Time)
-			if st.ExcusedSince != nil && st.ExcusedSince.Before(lost.Since) {
-				// The outbox was blocked before that attempt, and may have been blocked again since.
-				st.ExcusedSince = apiutil.Timestamp(lost.Since.Time)
-			}
-		}
-		appendHistory(&st, a)
+		attempt = v1alpha1.Attempt{Number: 1, Holder: apiutil.Truncate(lost.Holder, 253), Recipient: lost.Recipient, StartTime: lost.Since}
+		countLostFirstAttempt(&st, lost.Since)
+	default:
+		return st
 	}
+	attempt.Outcome = v1alpha1.OutcomeAmbiguous
+	attempt.Reason = v1alpha1.ReasonHolderLost
+	attempt.Message = "the process that made this attempt did not record its outcome"
+	appendHistory(&st, attempt)
 	return st
 }
 
-func appendHistory(st *v1alpha1.NotificationOutboxStatus, a v1alpha1.Attempt) {
-	st.LastAttempt = &a
-	st.History = append(st.History, a)
+// countLostFirstAttempt counts a first attempt that only its Lease shows. The idempotency window and the retry deadline
+// are backdated to startTime, unless that is unknown.
+func countLostFirstAttempt(st *v1alpha1.NotificationOutboxStatus, startTime *metav1.Time) {
+	st.Attempts = 1
+	if startTime == nil {
+		return
+	}
+	st.FirstAttemptTime = apiutil.Timestamp(startTime.Time)
+	st.RetryStartTime = apiutil.Timestamp(startTime.Time)
+	if st.ExcusedSince != nil && st.ExcusedSince.Before(startTime) {
+		// A block from before the attempt must not extend the deadline. The pause is shortened and not removed, because
+		// the outbox may have been blocked again after the attempt.
+		st.ExcusedSince = apiutil.Timestamp(startTime.Time)
+	}
+}
+
+// appendHistory records a finished attempt, and drops the oldest ones beyond MaxHistory. Dropped rejections are counted, so
+// that apiutil.MayHaveArrived can still prove that every attempt was rejected.
+func appendHistory(st *v1alpha1.NotificationOutboxStatus, attempt v1alpha1.Attempt) {
+	st.LastAttempt = &attempt
+	st.History = append(st.History, attempt)
 	for len(st.History) > MaxHistory {
 		if st.History[0].Outcome == v1alpha1.OutcomeRejected {
 			st.EarlierRejections++
@@ -106,8 +117,8 @@ func appendHistory(st *v1alpha1.NotificationOutboxStatus, a v1alpha1.Attempt) {
 	}
 }
 
-// RecordOutcome returns the status that records the outcome of an attempt. claimEnds is the latest expiry of the claim.
-// After an ambiguous outcome, the next attempt is not scheduled before it.
+// RecordOutcome returns the status after an attempt has ended: the outbox either finishes or stays pending for a retry.
+// claimEnds is the latest time at which the attempt's claim expires; see scheduleRetry.
 func RecordOutcome(
 	ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt,
 	res outcome.Result, now, claimEnds time.Time,
@@ -119,45 +130,43 @@ func RecordOutcome(
 	}
 	res = stopIfProgressIsLost(&st, res)
 	recordProgress(&st, res, isCrossNamespace)
-	st.FirstAttemptTime = cmp.Or(st.FirstAttemptTime, apiutil.Timestamp(start.At))
-	if st.RetryStartTime == nil {
-		runRetryDeadline(&st, start.At)
-	}
-	st.Attempts = start.Number
-	st.NextAttemptTime = nil
+	countAttempt(&st, start)
 	st.ObservedCorrectionTime = providerhealth.LastConfigChange(provider)
-	// The request may have arrived after the idempotency window ended. Only a response within the window proves that
-	// the provider still knew the key.
+	// The guarantee is that of the response, not of the start. The request may have arrived after the idempotency window
+	// ended, and only a response within the window proves that the receiver still knew the key.
 	st.Guarantee = GuaranteeNow(&ob.Spec, &st, provider, now)
 	appendHistory(&st, attemptOf(start, res, now))
 
-	phase := v1alpha1.OutboxPending
-	delivered := metav1.ConditionFalse
-	reason := res.Reason
 	message := apiutil.Truncate(res.Message, 1024)
-	mayBeDuplicated := res.Class == outcome.Ambiguous && !res.IsIdempotent
-	switch {
-	case res.IsComplete():
-		phase = v1alpha1.OutboxSent
-		delivered = metav1.ConditionTrue
-		reason = v1alpha1.ReasonSent
+	if res.IsComplete() {
 		st.SentTime = apiutil.Timestamp(now)
 		st.Receipt = apiutil.Truncate(res.Receipt, 1024)
+		finish(&ob.Spec, &st, v1alpha1.OutboxSent, provider, now)
+		setDelivered(&st, metav1.ConditionTrue, v1alpha1.ReasonSent, message, ob.Generation, now)
+		return st
+	}
+
+	reason := res.Reason
+	mayBeDuplicated := res.Class == outcome.Ambiguous && !res.IsIdempotent
+	switch {
 	case res.Follow == outcome.FollowRetry && providerhealth.IsPermanentRejection(res.Reason):
-		message += rejectionAdvice(ob, res) // The provider may be at fault; checkDeadline decides later.
+		// No retry is scheduled yet. checkAttribution decides whether the notification or the provider is at fault.
+		st.Phase = v1alpha1.OutboxPending
+		message += rejectionAdvice(ob, res)
 	case res.Follow == outcome.FollowHold:
-		phase = v1alpha1.OutboxHeld
+		finish(&ob.Spec, &st, v1alpha1.OutboxHeld, provider, now)
 	case res.Follow == outcome.FollowDeadLetter:
-		phase = v1alpha1.OutboxDeadLettered
+		finish(&ob.Spec, &st, v1alpha1.OutboxDeadLettered, provider, now)
 		message += rejectionAdvice(ob, res)
 	case mayBeDuplicated && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:
-		phase = v1alpha1.OutboxHeld
+		finish(&ob.Spec, &st, v1alpha1.OutboxHeld, provider, now)
 		reason = v1alpha1.ReasonAmbiguousOutcome
 	case mayBeDuplicated && hasReachedDuplicateLimit(&st, provider):
-		phase = v1alpha1.OutboxHeld
+		finish(&ob.Spec, &st, v1alpha1.OutboxHeld, provider, now)
 		reason = v1alpha1.ReasonDuplicateLimitReached
 		message = duplicateLimitMessage + message
 	default:
+		st.Phase = v1alpha1.OutboxPending
 		// The members of a group get the same jitter, so that they are retried together.
 		jitterKey := cmp.Or(start.Group, ob.Spec.IdempotencyKey)
 		scheduleRetry(&st, jitterKey, provider, res, now, claimEnds)
@@ -165,18 +174,26 @@ func RecordOutcome(
 			message += timeoutAdvice(provider)
 		}
 	}
-	st.Phase = phase
-	if phase != v1alpha1.OutboxPending {
-		finish(&ob.Spec, &st, phase, provider, now)
-	}
-	setDelivered(&st, delivered, reason, message+decisionAdvice(ob, reason), ob.Generation, now)
+	setDelivered(&st, metav1.ConditionFalse, reason, message+decisionAdvice(ob, reason), ob.Generation, now)
 	return st
 }
 
-// RecordAbort returns the status after an attempt was aborted before sending, so that the next claim holder does not
-// treat it as ambiguous. The notification stays due.
+// countAttempt records the start of an attempt that has ended. A first attempt needs that, because the status from
+// BeginAttempt was not written for it.
+func countAttempt(st *v1alpha1.NotificationOutboxStatus, start RunningAttempt) {
+	st.FirstAttemptTime = cmp.Or(st.FirstAttemptTime, apiutil.Timestamp(start.At))
+	if st.RetryStartTime == nil {
+		runRetryDeadline(st, start.At)
+	}
+	st.Attempts = start.Number
+	st.NextAttemptTime = nil
+}
+
+// RecordAbort returns the status after an attempt was aborted before its request was sent. Without it, the next holder of the
+// claim would treat the attempt as lost.
 //
-// A first attempt is not counted, and leads to StateRequeued. One that was already counted is recorded as Rejected.
+// An attempt that the status has already counted is recorded as Rejected. A first attempt stays uncounted, which leads to
+// StateRequeued.
 func RecordAbort(
 	ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt, now time.Time,
 ) v1alpha1.NotificationOutboxStatus {
@@ -186,14 +203,14 @@ func RecordAbort(
 		st = RecordOutcome(ob, provider, start, res, now, now)
 	}
 	st.Phase = v1alpha1.OutboxPending
-	st.NextAttemptTime = apiutil.Timestamp(now)
+	st.NextAttemptTime = apiutil.Timestamp(now) // The receiver has not failed, so there is no backoff.
 	setDelivered(&st, metav1.ConditionFalse, res.Reason, res.Message, ob.Generation, now)
 	return st
 }
 
 // attemptOf returns the history entry for a completed attempt.
 func attemptOf(start RunningAttempt, res outcome.Result, now time.Time) v1alpha1.Attempt {
-	a := v1alpha1.Attempt{
+	attempt := v1alpha1.Attempt{
 		Number: start.Number, Holder: start.Holder, Recipient: start.Recipient, Group: start.Group,
 		StartTime: apiutil.Timestamp(start.At), FinishTime: apiutil.Timestamp(now),
 		Outcome: v1alpha1.AttemptOutcome(res.Class),
@@ -201,9 +218,9 @@ func attemptOf(start RunningAttempt, res outcome.Result, now time.Time) v1alpha1
 		Message: apiutil.Truncate(res.Message, 2048),
 	}
 	if res.HTTPStatus >= 100 && res.HTTPStatus <= 999 {
-		a.HTTPStatus = int32(res.HTTPStatus)
+		attempt.HTTPStatus = int32(res.HTTPStatus)
 	}
-	return a
+	return attempt
 }
 
 // AttemptState is the state of an attempt according to the current outbox.
@@ -218,8 +235,7 @@ const (
 	TooLate
 )
 
-// StateOfAttempt returns the state of an attempt. Unlike later attempts, the first does not appear in the status until
-// it has an outcome.
+// StateOfAttempt returns what the outbox shows about an attempt, and thus whether its holder may still record the outcome.
 func StateOfAttempt(ob *v1alpha1.NotificationOutbox, start RunningAttempt) AttemptState {
 	last := ob.Status.LastAttempt
 	isLast := last != nil && last.Number == start.Number && last.Holder == start.Holder
@@ -230,8 +246,11 @@ func StateOfAttempt(ob *v1alpha1.NotificationOutbox, start RunningAttempt) Attem
 	if apiutil.IsFinished(&ob.Status) {
 		return TooLate
 	}
-	isUnrecordedFirst := start.Number == 1 && last == nil && ob.Status.Attempts == 0
-	if isUnrecordedFirst || (isLast && last.Outcome == "") {
+	if isLast && last.Outcome == "" {
+		return StillRunning
+	}
+	// The first attempt does not appear in the status until it has an outcome.
+	if start.Number == 1 && last == nil && ob.Status.Attempts == 0 {
 		return StillRunning
 	}
 	return TooLate

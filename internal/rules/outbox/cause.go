@@ -135,20 +135,22 @@ func (c Cause) IsBlocking() bool {
 // AwaitsOnlyAttempt reports whether an outbox with this cause gets its next attempt without any change to an object.
 func (c Cause) AwaitsOnlyAttempt() bool { return causes[c].effect == resumesDeadline }
 
-// RecordedCause returns what the status alone shows about the wait of an unfinished outbox. Delivered keeps the reason of
-// a block until the next attempt, but the block has ended once it no longer pauses the retry deadline.
+// RecordedCause returns why an unfinished outbox waits, as far as its status shows.
 func RecordedCause(ob *v1alpha1.NotificationOutbox) Cause {
-	c := Cause(apiutil.DeliveredCondition(&ob.Status).Reason)
-	isDeadlineResumed := causes[c].effect == pausesDeadline && ob.Status.ExcusedSince == nil
-	hasEnded := IsRateLimited(&ob.Status) || isDeadlineResumed
-	if c.IsBlocking() && !hasEnded {
-		return c
+	cause := Cause(apiutil.DeliveredCondition(&ob.Status).Reason)
+	// Delivered keeps the reason of a block until the next attempt, so other fields must show whether the block has ended.
+	isDeadlineResumed := causes[cause].effect == pausesDeadline && ob.Status.ExcusedSince == nil
+	hasBlockEnded := isDeadlineResumed || IsRateLimited(&ob.Status)
+	if cause.IsBlocking() && !hasBlockEnded {
+		return cause
 	}
 	return unblockedCause(ob)
 }
 
-// CurrentCause is RecordedCause for a caller that knows the provider. The status still shows a block that has ended while
-// the outbox waits for a slot, a claim or a sibling. It needs no payload body.
+// CurrentCause returns why an unfinished outbox waits now. It checks RecordedCause against the provider, because the status
+// can be out of date. For example, it still shows ProviderSuspended while the outbox of a resumed provider waits for a slot.
+//
+// The provider must not be nil. The outbox needs no payload body.
 func CurrentCause(f Facts) Cause {
 	recorded := RecordedCause(f.Outbox)
 	if recorded == CauseProviderNotFound && apiutil.IsCrossNamespace(f.Outbox.Namespace, f.Outbox.Spec.ProviderName) {
@@ -156,27 +158,29 @@ func CurrentCause(f Facts) Cause {
 	}
 	if isConfigurationProblem(string(recorded)) {
 		ready := meta.FindStatusCondition(f.Provider.Status.Conditions, v1alpha1.ConditionReady)
-		if ready == nil || ready.LastTransitionTime.Before(f.Outbox.Status.ExcusedSince) {
+		isReadyOlderThanBlock := ready == nil || ready.LastTransitionTime.Before(f.Outbox.Status.ExcusedSince)
+		if isReadyOlderThanBlock {
 			return recorded // The dispatcher can find a missing Secret before the provider's status reports it.
 		}
 	}
 	if recorded == CauseFailingSibling || causes[recorded].effect == recordsOnly {
 		return recorded // The provider does not show whether these blocks have ended.
 	}
-	if d := runChecks(f, checkProvider, checkQuietHours); d.Cause != "" {
-		return d.Cause
+	if decision := runChecks(f, checkProvider, checkQuietHours); decision.Cause != "" {
+		return decision.Cause
 	}
 	return unblockedCause(f.Outbox)
 }
 
-// unblockedCause is RecordedCause for an outbox that is known not to be blocked.
+// unblockedCause returns why an outbox waits although nothing blocks it.
 func unblockedCause(ob *v1alpha1.NotificationOutbox) Cause {
 	switch state := StateOf(ob); {
 	case state == StateAwaitingFix:
 		return CauseProbe
 	case state == StateAwaitingAttribution:
 		return CauseAttribution
-	case state == StateBackingOff: // A provider that fails must alert as such, even if its retries use up the rate limit.
+	case state == StateBackingOff:
+		// This precedes the rate limit. A failing provider must be reported as failing, even if its retries use up the limit.
 		return CauseBackoff
 	case IsRateLimited(&ob.Status):
 		return CauseRateLimit
@@ -186,8 +190,8 @@ func unblockedCause(ob *v1alpha1.NotificationOutbox) Cause {
 	return CauseQueued
 }
 
-// wasDelayedByQuietHours reports whether quiet hours were the last cause to block an outbox. Rules depend on that after
-// they have ended, so a wait in a queue does not replace this reason.
+// wasDelayedByQuietHours reports whether quiet hours were the last cause to block an outbox. It stays true after they end,
+// because it decides whether the notification is still sent. A later wait in a queue must therefore keep this reason.
 func wasDelayedByQuietHours(ob *v1alpha1.NotificationOutbox) bool {
 	return ob != nil && apiutil.DeliveredCondition(&ob.Status).Reason == v1alpha1.ReasonQuietHours
 }

@@ -16,7 +16,8 @@ import (
 // version sees an active one. Remove it when upgrades from fcd4b56 are no longer supported.
 const revivalDelay = 30 * time.Second
 
-// earliestRevival returns when a superseded outbox may become pending again.
+// earliestRevival returns when a superseded outbox may become pending again. It must wait for revivalDelay if its item was
+// completed or cancelled. Otherwise the result is the zero time, and it need not wait.
 func earliestRevival(ob *v1alpha1.NotificationOutbox) time.Time {
 	st := &ob.Status
 	if st.FinishedTime == nil || !intent.IsTerminalReason(apiutil.DeliveredCondition(st).Reason) {
@@ -25,9 +26,12 @@ func earliestRevival(ob *v1alpha1.NotificationOutbox) time.Time {
 	return st.FinishedTime.Add(revivalDelay)
 }
 
-// wasGivenUp reports whether the item records a notification as GivenUp, which is final. 0e26efe also did that for
-// notifications that never arrived. Remove it when objects stored by 0e26efe are no longer supported.
-func wasGivenUp(in *v1alpha1.Intent) bool { return in.Reason == v1alpha1.ReasonGivenUp }
+// wasGivenUp reports whether the item records a notification as GivenUp, which forbids a revival. This version records that
+// only if an attempt may have arrived, but 0e26efe also did for notifications that never arrived. Remove this check when
+// objects stored by 0e26efe are no longer supported.
+func wasGivenUp(notification *v1alpha1.Intent) bool {
+	return notification.Reason == v1alpha1.ReasonGivenUp
+}
 
 // TransitionTime returns when an outbox's transition was committed. ok is false if neither the spec nor the body has
 // it. fcd4b56 stored it only in the body; remove that fallback when objects stored by fcd4b56 are no longer supported.

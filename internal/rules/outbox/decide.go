@@ -90,36 +90,48 @@ type Decision struct {
 	Message conditions.Message
 }
 
-// Decide returns the next step for an outbox. The order of the checks is the policy: the first one that returns a
-// decision wins, and the notification is sent only if none does.
+// Decide returns the next step for an outbox. A notification that is ready to be sent still waits if another one of its
+// item and provider is ahead of it.
 func Decide(f Facts) Decision {
-	d := decideIgnoringOrder(f)
-	if d.Action == Attempt {
-		if wait, isWaiting := checkOrder(f); isWaiting {
-			return wait
-		}
+	decision := decideIgnoringOrder(f)
+	if decision.Action != Attempt {
+		return decision
 	}
-	return d
+	if wait, isWaiting := checkOrder(f); isWaiting {
+		return wait
+	}
+	return decision
 }
 
+// decideIgnoringOrder returns the next step for an outbox as if no other were ahead of it. The order of the checks is the
+// policy: the first one that returns a decision wins, and the notification is sent only if none does.
 func decideIgnoringOrder(f Facts) Decision {
-	isRevivable := canRevive(f)
-	switch {
-	case f.Outbox.DeletionTimestamp != nil:
+	if f.Outbox.DeletionTimestamp != nil {
 		return Decision{Action: Ignore}
-	case isRevivable && !f.Now.Before(earliestRevival(f.Outbox)):
+	}
+	// A revival that is due precedes a manual decision. One that still has to wait does not delay the decision.
+	isRevivable := canRevive(f)
+	if isRevivable && !f.Now.Before(earliestRevival(f.Outbox)) {
 		return Decision{Action: Revive}
-	case f.Outbox.Annotations[v1alpha1.AnnotationDecision] != "":
+	}
+	if f.Outbox.Annotations[v1alpha1.AnnotationDecision] != "" {
 		return Decision{Action: ApplyDecision}
-	case IsDeletionResolve(f.Outbox):
+	}
+	if IsDeletionResolve(f.Outbox) {
 		return decideDeletionResolve(f)
-	case isRevivable:
+	}
+	if isRevivable {
 		return WaitFor(CauseRevival, earliestRevival(f.Outbox))
-	case apiutil.IsFinished(&f.Outbox.Status):
+	}
+	if apiutil.IsFinished(&f.Outbox.Status) {
 		return decideCollection(f)
 	}
 	return runChecks(f,
-		checkIntent, checkReplaced, checkSuppression, checkProvider, checkRestored, checkDeadline, checkQuietHours, checkBackoff)
+		checkIntent, checkReplaced, checkSuppression, // Is the notification still wanted?
+		checkProvider,
+		checkRestored, checkAttribution, checkAmbiguous, checkDeadline, // Must the attempts stop?
+		checkQuietHours, checkBackoff, // Is the next attempt due?
+	)
 }
 
 // runChecks returns the decision of the first check that has one, and otherwise Attempt.
@@ -132,8 +144,7 @@ func runChecks(f Facts, checks ...func(Facts) (Decision, bool)) Decision {
 	return Decision{Action: Attempt}
 }
 
-// checkIntent verifies that the item has an intent for the outbox (I2). An outbox that was attempted or has a manual
-// decision is exempt, because its intent may have been pruned with an earlier occurrence.
+// checkIntent stops an outbox that its item did not request (I2), such as one that a user has created.
 func checkIntent(f Facts) (Decision, bool) {
 	if !isWellFormed(f.Outbox) {
 		return blockWith(CauseNotRequested, conditions.NotRequested), true
@@ -142,18 +153,18 @@ func checkIntent(f Facts) (Decision, bool) {
 		return requireLiveItem(f, finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonWorkItemGone)), true
 	}
 	if hasCountedAttempt(&f.Outbox.Status) || f.Outbox.Status.Decision != nil {
+		// A retry or a replay needs no intent, because the item may have pruned it with an earlier occurrence.
 		return Decision{}, false
 	}
-	in := f.Item.Status.Notification(f.Outbox.Name)
-	if in != nil && MatchesIntent(f.Outbox, f.Item, in) {
+	notification := f.Item.Status.Notification(f.Outbox.Name)
+	if notification != nil && MatchesIntent(f.Outbox, f.Item, notification) {
 		return Decision{}, false
 	}
 	if !f.IsItemLive {
-		return Decision{Action: Confirm}, true
+		return Decision{Action: Confirm}, true // The cache may not show a new intent yet.
 	}
-	if in == nil && f.Outbox.Spec.Occurrence < f.Item.Status.Occurrence {
-		// Before the outbox was created, the item was completed, the intent finished and was pruned, and the next
-		// occurrence started.
+	if notification == nil && f.Outbox.Spec.Occurrence < f.Item.Status.Occurrence {
+		// The outbox was created late. Meanwhile the item was completed, pruned the intent and became overdue again.
 		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOvertaken), true
 	}
 	return blockWith(CauseNotRequested, conditions.NotRequested), true
@@ -165,20 +176,24 @@ func hasCountedAttempt(st *v1alpha1.NotificationOutboxStatus) bool {
 	return st.Attempts > 1 || (st.Attempts == 1 && apiutil.LastAttemptReason(st) != v1alpha1.ReasonHolderLost)
 }
 
-// checkSuppression applies intent.Evaluate.
+// checkSuppression supersedes a notification that the item no longer needs, for example because it was completed. It also
+// delays a reminder during a snooze. intent.Evaluate has the rules.
 func checkSuppression(f Facts) (Decision, bool) {
-	in := f.Item.Status.Notification(f.Outbox.Name)
-	if in == nil { // It was pruned, and a user has replayed the outbox.
-		in = new(intent.New(intent.IdentityOf(f.Outbox), f.Now))
+	notification := f.Item.Status.Notification(f.Outbox.Name)
+	if notification == nil {
+		// checkIntent lets a retry or a replay pass after its intent was pruned. Rebuild the intent from the outbox.
+		notification = new(intent.New(intent.IdentityOf(f.Outbox), f.Now))
 	}
 	facts := intent.NewFacts(f.Item, f.Now)
 	facts.Provider.SendsResolved = sendsResolved(f.Provider)
 	facts.IsReplayed = f.Outbox.Status.Decision != nil
-	isWantedAnyway := facts.IsReplayed || apiutil.TraitsOf(f.Outbox.Spec.Payload.Format).WantsEveryEvent
-	facts.MustBeCurrent = !isWantedAnyway || wasDelayedByQuietHours(f.Outbox)
-	switch result := intent.Evaluate(facts, in); result.Action {
+	// A replay, or an event for a webhook, can be sent after its occurrence has ended, unless quiet hours delayed it.
+	isWantedLate := facts.IsReplayed || apiutil.TraitsOf(f.Outbox.Spec.Payload.Format).WantsEveryEvent
+	facts.MustBeCurrent = !isWantedLate || wasDelayedByQuietHours(f.Outbox)
+	switch result := intent.Evaluate(facts, notification); result.Action {
 	case intent.Suppress:
-		// Inserting a step moves the others beyond status.escalationLevel until the controller has seen the edit.
+		// If a user inserts an escalation step, step 1 becomes step 2 while status.escalationLevel is still 1. Its provider
+		// then seems to be no longer notified, until the controller has seen the edit.
 		isLevelStale := len(f.Item.Spec.Escalations) > 0 && f.Item.Status.ObservedGeneration != f.Item.Generation
 		if isLevelStale && result.Reason == v1alpha1.ReasonNoLongerNotified {
 			return WaitFor(CauseItemStatus, time.Time{}), true
@@ -193,40 +208,67 @@ func checkSuppression(f Facts) (Decision, bool) {
 
 // checkProvider blocks the outbox if its provider is missing, suspended, misconfigured or paused until it is fixed.
 func checkProvider(f Facts) (Decision, bool) {
-	p := f.Provider
+	provider := f.Provider
 	name := f.Outbox.Spec.ProviderName
-	if p == nil {
+	if provider == nil {
 		hint := conditions.SharingHint(f.Outbox.Namespace, f.CannotReadNamespaces, name)
 		return blockWith(CauseProviderNotFound, conditions.AwaitingProvider.With(name).Append(hint)), true
 	}
-	if p.Spec.Suspend {
+	if provider.Spec.Suspend {
 		return blockWith(CauseProviderSuspended, conditions.ProviderSuspended.With(name)), true
 	}
-	if format := f.Outbox.Spec.Payload.Format; p.Spec.Type != format {
-		return blockWith(CauseFormatMismatch, conditions.FormatMismatch.With(name, string(format), string(p.Spec.Type))), true
+	if format := f.Outbox.Spec.Payload.Format; provider.Spec.Type != format {
+		// The provider's type has changed since the payload was rendered.
+		return blockWith(CauseFormatMismatch, conditions.FormatMismatch.With(name, string(format), string(provider.Spec.Type))), true
 	}
-	ready := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady)
-	isNotReady := ready != nil && ready.Status == metav1.ConditionFalse && ready.ObservedGeneration == p.Generation
-	if isNotReady && isConfigurationProblem(ready.Reason) && !providerhealth.IsMisreportedAsInvalid(p) {
-		return blockWith(Cause(ready.Reason), NotReadyMessage(f.Outbox, ready.Reason, ready.Message)), true
+	if problem := findConfigurationProblem(provider); problem != nil {
+		return blockWith(Cause(problem.Reason), NotReadyMessage(f.Outbox, problem.Reason, problem.Message)), true
 	}
-	if pause := f.Pause; pause != nil && providerhealth.NeedsFix(pause) && !IsReplayedSincePause(f.Outbox, pause) {
-		until := apiutil.TimeOf(pause.Until)
-		if isPausedByOwnAttempt(&f.Outbox.Status) {
-			// The last attempt has already recorded the reason and paused the retry deadline.
-			return WaitFor(CauseProbe, until), true
-		}
-		return WaitFor(CauseProviderNotReady, until).WithMessage(conditions.ProviderNotReady.With(name, pause.Reason)), true
-	}
-	return Decision{}, false
+	return checkPause(f)
 }
 
-// IsReplayedSincePause reports whether a user replayed an outbox after its provider was paused, and nothing has blocked
-// it since. The outbox then probes the provider, unless the endpoint is gone. The two times may come from different
-// clocks, which can cost an extra attempt or a longer wait.
+// findConfigurationProblem returns the provider's Ready condition if it reports a fault in the current spec or in a Secret.
+// Otherwise it returns nil.
+func findConfigurationProblem(provider *v1alpha1.NotificationProvider) *metav1.Condition {
+	ready := meta.FindStatusCondition(provider.Status.Conditions, v1alpha1.ConditionReady)
+	if ready == nil || ready.Status != metav1.ConditionFalse {
+		return nil
+	}
+	if ready.ObservedGeneration != provider.Generation {
+		return nil // The spec has changed since, which may have fixed the problem.
+	}
+	if !isConfigurationProblem(ready.Reason) || providerhealth.IsMisreportedAsInvalid(provider) {
+		return nil
+	}
+	return ready
+}
+
+// checkPause delays the outbox while its provider is paused for a fault that a user has to fix.
+func checkPause(f Facts) (Decision, bool) {
+	pause := f.Pause
+	if pause == nil {
+		return Decision{}, false
+	}
+	if !providerhealth.NeedsFix(pause) {
+		return Decision{}, false // The receiver has asked for this pause, which checkBackoff handles.
+	}
+	if IsReplayedSincePause(f.Outbox, pause) {
+		return Decision{}, false // The replay tests whether the provider works again.
+	}
+	until := apiutil.TimeOf(pause.Until)
+	if isPausedByOwnAttempt(&f.Outbox.Status) {
+		// The last attempt has already recorded the reason and paused the retry deadline.
+		return WaitFor(CauseProbe, until), true
+	}
+	message := conditions.ProviderNotReady.With(f.Outbox.Spec.ProviderName, pause.Reason)
+	return WaitFor(CauseProviderNotReady, until).WithMessage(message), true
+}
+
+// IsReplayedSincePause reports whether a user replayed an outbox after its provider was paused. Such an outbox gets an
+// attempt despite the pause, which shows whether the provider works again.
 func IsReplayedSincePause(ob *v1alpha1.NotificationOutbox, pause *v1alpha1.ProviderPause) bool {
 	if pause.Until == nil {
-		return false // The endpoint is gone.
+		return false // The endpoint is gone, so only a change of the configuration ends the pause.
 	}
 	if StateOf(ob) != StateReplayed {
 		return false
@@ -234,6 +276,7 @@ func IsReplayedSincePause(ob *v1alpha1.NotificationOutbox, pause *v1alpha1.Provi
 	if ob.Status.ExcusedSince != nil {
 		return false // A replay clears this field, so the outbox was blocked afterwards.
 	}
+	// The two times may come from different clocks, which can cost an extra attempt or a longer wait.
 	return !ob.Status.Decision.Time.Before(pause.Since)
 }
 
@@ -247,26 +290,45 @@ func isConfigurationProblem(reason string) bool {
 	return false
 }
 
-// checkDeadline ends the retries of an outbox. It dead-letters the outbox after a permanent rejection that the provider
-// turns out not to have caused, or at the retry deadline. It holds the outbox after an ambiguous outcome if the
-// provider specifies onAmbiguous: Hold.
+// checkAttribution dead-letters an outbox after a permanent rejection, unless the provider turns out to be at fault. It
+// waits briefly first, to see whether the receiver rejects other notifications too.
+func checkAttribution(f Facts) (Decision, bool) {
+	st := &f.Outbox.Status
+	if StateOf(f.Outbox) != StateAwaitingAttribution {
+		return Decision{}, false
+	}
+	if providerhealth.IsFixedSinceAttempt(st, f.Provider) {
+		return Decision{}, false // A retry may succeed with the new configuration.
+	}
+	waitEnd := st.LastAttempt.FinishTime.Add(providerhealth.AttributionDelay)
+	if f.Now.Before(waitEnd) {
+		return WaitFor(CauseAttribution, waitEnd), true
+	}
+	if f.RejectsAll {
+		return Decision{}, false // The provider may be at fault, so the notification is retried.
+	}
+	rejection := conditions.Message{apiutil.DeliveredCondition(st).Message}
+	return finishAs(v1alpha1.OutboxDeadLettered, st.LastAttempt.Reason).WithMessage(rejection), true
+}
+
+// checkAmbiguous holds an outbox whose last attempt was ambiguous, if the provider has onAmbiguous: Hold.
+func checkAmbiguous(f Facts) (Decision, bool) {
+	last := f.Outbox.Status.LastAttempt
+	wasAmbiguous := last != nil && last.Outcome == v1alpha1.OutcomeAmbiguous
+	if !wasAmbiguous || !HoldsAmbiguous(f) {
+		return Decision{}, false
+	}
+	if StateOf(f.Outbox) == StateReplayed {
+		return Decision{}, false // A user has accepted the risk of a duplicate.
+	}
+	return finishAs(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome), true
+}
+
+// checkDeadline dead-letters an outbox whose retry deadline has passed.
 func checkDeadline(f Facts) (Decision, bool) {
 	st := &f.Outbox.Status
-	if StateOf(f.Outbox) == StateAwaitingAttribution && !providerhealth.IsFixedSinceAttempt(st, f.Provider) {
-		at := st.LastAttempt.FinishTime.Add(providerhealth.AttributionDelay)
-		if f.Now.Before(at) {
-			return WaitFor(CauseAttribution, at), true
-		}
-		if !f.RejectsAll { // Otherwise the provider may be at fault, so retry like the later rejections.
-			return finishAs(v1alpha1.OutboxDeadLettered, st.LastAttempt.Reason).
-				WithMessage(conditions.Message{apiutil.DeliveredCondition(st).Message}), true
-		}
-	}
-	wasAmbiguous := st.LastAttempt != nil && st.LastAttempt.Outcome == v1alpha1.OutcomeAmbiguous
-	if wasAmbiguous && HoldsAmbiguous(f) && StateOf(f.Outbox) != StateReplayed {
-		return finishAs(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome), true
-	}
-	if at, counting := RetryDeadline(st, f.Provider.Spec.Retry, f.Now); counting && !f.Now.Before(at) {
+	deadline, hasStarted := RetryDeadline(st, f.Provider.Spec.Retry, f.Now)
+	if hasStarted && !f.Now.Before(deadline) {
 		return endAtDeadline(st), true
 	}
 	return Decision{}, false
@@ -278,38 +340,42 @@ func checkBackoff(f Facts) (Decision, bool) {
 	if !f.Now.Before(at) {
 		return Decision{}, false
 	}
-	if f.Pause != nil && at.Equal(apiutil.TimeOf(f.Pause.Until)) {
+	endsWithPause := f.Pause != nil && at.Equal(apiutil.TimeOf(f.Pause.Until))
+	if endsWithPause {
 		return WaitForAttempt(f, CauseRetryAfter, at), true
 	}
 	return WaitForAttempt(f, CauseBackoff, at), true
 }
 
-// NextAttempt returns the earliest time that the backoff and the provider's pause allow for the next attempt, or f.Now.
-// The backoff is skipped if the outbox's own attempt paused the provider, or if the provider was fixed since.
+// NextAttempt returns the earliest time for the next attempt: when both the outbox's backoff and the provider's pause have
+// ended. The result is never before f.Now.
 //
-// An earlier attempt with an unknown outcome is not considered here: its claim has to expire before the next attempt.
+// The caller may have to wait longer after an attempt with an unknown outcome, because its claim must expire first.
 func NextAttempt(f Facts) time.Time {
 	st := &f.Outbox.Status
 	at := f.Now
-	if StateOf(f.Outbox) != StateAwaitingFix && !providerhealth.IsFixedSinceAttempt(st, f.Provider) {
+	// An outbox has no backoff if it only waits for a fix of the provider, or if the provider was fixed after its attempt.
+	skipsBackoff := StateOf(f.Outbox) == StateAwaitingFix || providerhealth.IsFixedSinceAttempt(st, f.Provider)
+	if !skipsBackoff {
 		at = datetime.Later(at, apiutil.TimeOf(st.NextAttemptTime))
 	}
 	pause := f.Pause
 	if pause == nil || pause.Until == nil {
-		return at
+		return at // A pause without an end is left to checkPause.
 	}
 	if providerhealth.NeedsFix(pause) && IsReplayedSincePause(f.Outbox, pause) {
-		return at // The replay probes the provider.
+		return at // The replay tests whether the provider works again.
 	}
 	return datetime.Later(at, pause.Until.Time)
 }
 
-// requireLiveItem returns d unless it rests on a cached item.
-func requireLiveItem(f Facts, d Decision) Decision {
+// requireLiveItem guards a decision that must not rest on a stale cache. If the item came from the cache, it returns Confirm
+// instead, so that the dispatcher reads the item from the API server and decides again.
+func requireLiveItem(f Facts, decision Decision) Decision {
 	if !f.IsItemLive {
 		return Decision{Action: Confirm}
 	}
-	return d
+	return decision
 }
 
 // finishAs returns the decision to finish an outbox without an attempt.

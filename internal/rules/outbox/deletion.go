@@ -40,64 +40,80 @@ func IsDeletionResolve(ob *v1alpha1.NotificationOutbox) bool {
 	return intent.IsDeletionKey(ob.Spec.IdempotencyKey)
 }
 
-// EnqueueTime returns when an outbox became backlog: at its creation or, for a deletion resolve, at its activation.
+// EnqueueTime returns when an outbox began to wait for its delivery. That is its creation, except for a deletion resolve,
+// which is dormant until its item is deleted.
 func EnqueueTime(ob *v1alpha1.NotificationOutbox) metav1.Time {
-	if delivered := apiutil.DeliveredCondition(&ob.Status); IsDeletionResolve(ob) && delivered.Status == metav1.ConditionFalse {
+	// The activation of a deletion resolve changes Delivered from Unknown to False.
+	delivered := apiutil.DeliveredCondition(&ob.Status)
+	if IsDeletionResolve(ob) && delivered.Status == metav1.ConditionFalse {
 		return delivered.LastTransitionTime
 	}
 	return ob.CreationTimestamp
 }
 
-// decideDeletionResolve is Decide for a deletion resolve. f.Item is the item with its name, whatever the UID.
+// decideDeletionResolve returns the next step for a deletion resolve, which depends on whether its item still exists. f.Item
+// is looked up by name only, so it may be the original item, a restored one or an unrelated one.
 func decideDeletionResolve(f Facts) Decision {
 	ob := f.Outbox
 	id := intent.DeletionIdentity(ob.Spec.WorkItemRef.Name, f.ResolvedIncident, ob.Spec.Occurrence, ob.Spec.ProviderName)
-	// This replaces the check for an intent (I2): the outbox can do nothing but resolve the incident that its key names.
+	// There is no intent to check (I2). Instead, the payload must resolve exactly the incident that the outbox's key names.
 	isValid := f.ResolvedIncident != "" && id.Name() == ob.Name && id.Key() == ob.Spec.IdempotencyKey
-	if !isValid && !apiutil.IsFinished(&ob.Status) {
+	if !isValid {
+		if apiutil.IsFinished(&ob.Status) {
+			return decideCollectionWithoutItem(f)
+		}
 		return blockWith(CauseNotRequested, conditions.NotRequested)
 	}
-	if !isValid || f.Item == nil || f.Item.DeletionTimestamp != nil {
+	if f.Item == nil || f.Item.DeletionTimestamp != nil {
 		return decideAfterDeletion(f)
 	}
 	incident := intent.FindIncident(f.Item, f.ResolvedIncident)
-	if len(incident.Triggers) == 0 && !intent.HasUID(f.Item, id.WorkItemUID) {
+	tracksIncident := len(incident.Triggers) > 0
+	if !tracksIncident && !intent.HasUID(f.Item, id.WorkItemUID) {
 		return decideAfterDeletion(f) // An unrelated item has taken the name.
 	}
 	return decideWhileItemExists(f, incident)
 }
 
+// decideWhileItemExists keeps a deletion resolve dormant while its incident may be open, and deletes it afterwards.
 func decideWhileItemExists(f Facts, incident intent.Incident) Decision {
 	st := &f.Outbox.Status
-	// The status of a changed spec may still record a resolve.
+	// After an edit or a restore, the state of the incident is not certain until the controller has updated the status.
 	isStatusCurrent := f.Item.Status.ObservedGeneration == f.Item.Generation && !intent.IsRestored(f.Item)
 	if isStatusCurrent && !incident.NeedsDeletionResolve {
 		return requireLiveItem(f, Decision{Action: Collect})
 	}
 	if st.Decision != nil && st.Decision.Action != v1alpha1.DecisionReplay {
-		// A user has abandoned the outbox or marked it as sent. It is kept, or it would be created again.
+		// A user has abandoned the outbox or marked it as sent. If it were deleted, the controller would create it again.
 		return Decision{Action: Ignore}
 	}
-	stayDormant := WaitFor(CauseDormant, time.Time{})
 	if IsDormant(f.Outbox) {
-		return stayDormant
+		return WaitFor(CauseDormant, time.Time{})
 	}
+	return decideAfterRestore(f)
+}
+
+// decideAfterRestore handles a deletion resolve that was activated although its item exists: the item was deleted and then
+// restored. Its incident needs a dormant outbox again.
+func decideAfterRestore(f Facts) Decision {
+	st := &f.Outbox.Status
 	if st.Attempts == 0 && !apiutil.IsFinished(st) {
-		return requireLiveItem(f, stayDormant) // The item was deleted, and restored before the first attempt.
+		return requireLiveItem(f, WaitFor(CauseDormant, time.Time{})) // Nothing was sent, so this outbox can be reused.
 	}
 	if intent.IsRestored(f.Item) {
-		// The WorkItem controller learns from this outbox that it must trigger the incident again.
+		// The WorkItem controller has yet to adopt the status. This outbox shows it that it must trigger the incident again.
 		return Decision{Action: Ignore}
 	}
-	// The item was restored after an attempt. The WorkItem controller replaces the outbox with a dormant one.
+	// Once this outbox is deleted, the WorkItem controller creates a dormant one.
 	return requireLiveItem(f, Decision{Action: Collect})
 }
 
+// decideAfterDeletion returns the next step for a deletion resolve whose item is gone. The outbox is activated, and then sent
+// and retried like any other.
 func decideAfterDeletion(f Facts) Decision {
 	st := &f.Outbox.Status
 	if apiutil.IsFinished(st) {
-		f.Item = nil
-		return decideCollection(f)
+		return decideCollectionWithoutItem(f)
 	}
 	hasProvider := f.Provider != nil && f.Provider.Spec.Type == f.Outbox.Spec.Payload.Format
 	if hasProvider && !sendsResolved(f.Provider) && st.Decision == nil {
@@ -107,11 +123,19 @@ func decideAfterDeletion(f Facts) Decision {
 	if IsDormant(f.Outbox) {
 		return requireLiveItem(f, WaitFor(CauseActivation, activationEnd(f)))
 	}
-	return runChecks(f, checkProvider, checkDeadline, checkBackoff)
+	return runChecks(f, checkProvider, checkAttribution, checkAmbiguous, checkDeadline, checkBackoff)
 }
 
-// activationEnd returns when every request about a deleted item has ended. Their Leases cannot show that, because they
-// are deleted with the item.
+// decideCollectionWithoutItem decides whether a finished deletion resolve may be deleted. It has no intent, so an item
+// with the same name must not affect that.
+func decideCollectionWithoutItem(f Facts) Decision {
+	f.Item = nil
+	return decideCollection(f)
+}
+
+// activationEnd returns when a deletion resolve may be sent. A trigger of the deleted item may still be in flight, and would
+// open the incident again if it arrived after the resolve. Its Lease is deleted with the item, so the resolve waits for as
+// long as any request can take.
 func activationEnd(f Facts) time.Time {
 	if f.Provider == nil {
 		return f.Now.Add(defaultActivationDelay)
@@ -120,23 +144,24 @@ func activationEnd(f Facts) time.Time {
 	return f.Now.Add(timeout + f.Provider.Spec.LeaseDuration.Duration)
 }
 
-// recordDormancy returns the status of a dormant outbox. It has no phase, so that selectors for Pending skip it.
+// recordDormancy returns the status of a dormant outbox. It has no phase, so that selectors for Pending skip it. It copies
+// the receipt of the incident's trigger, which is otherwise deleted with the item.
 func recordDormancy(f Facts) v1alpha1.NotificationOutboxStatus {
 	old := f.Outbox.Status.DeepCopy()
 	st := v1alpha1.NotificationOutboxStatus{Conditions: old.Conditions, Receipt: cmp.Or(old.Receipt, findTriggerReceipt(f))}
 	message := "dormant: resolves the incident " + f.ResolvedIncident + " if the WorkItem is deleted; no action is needed"
 	if delivered := apiutil.DeliveredCondition(old); delivered.Reason == v1alpha1.ReasonAwaitingDeletion {
-		message = delivered.Message // Another version may word it differently.
+		message = delivered.Message // Two versions that word it differently must not keep overwriting each other.
 	}
 	setDelivered(&st, metav1.ConditionUnknown, v1alpha1.ReasonAwaitingDeletion, message, f.Outbox.Generation, f.Now)
 	return st
 }
 
-// recordActivation returns the status of a deletion resolve whose first attempt is due at a time.
-func recordActivation(f Facts, at time.Time) v1alpha1.NotificationOutboxStatus {
+// recordActivation returns the status of a deletion resolve whose item has just been deleted. It schedules the first attempt.
+func recordActivation(f Facts, firstAttempt time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *f.Outbox.Status.DeepCopy()
 	st.Phase = v1alpha1.OutboxPending
-	st.NextAttemptTime = apiutil.TimestampRoundedUp(at)
+	st.NextAttemptTime = apiutil.TimestampRoundedUp(firstAttempt)
 	st.Receipt = cmp.Or(st.Receipt, findTriggerReceipt(f))
 	message := "the WorkItem was deleted; the incident " + f.ResolvedIncident + " is resolved once any request in flight has ended"
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonResolvingAfterDeletion, message, f.Outbox.Generation, f.Now)
@@ -152,6 +177,7 @@ func findTriggerReceipt(f Facts) string {
 		if trigger.Receipt != "" {
 			return trigger.Receipt
 		}
+		// The trigger's outbox has the receipt before the item's status does.
 		if f.FindOutbox == nil {
 			continue
 		}

@@ -4,6 +4,6 @@
 // Package outbox decides what the dispatcher does next with a NotificationOutbox, and computes the status that
 // records attempts, retries and manual decisions.
 //
-// Decide is the entry point. It never attempts a finished outbox. Functions do not modify their arguments. Comments
-// cite the invariants of docs/concepts/guarantees.md as I1 to I15.
+// Decide is the entry point. It never attempts a finished outbox. Except for Trim, exported functions do not modify
+// their arguments. Comments cite the invariants of docs/concepts/guarantees.md as I1 to I15.
 package outbox

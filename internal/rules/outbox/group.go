@@ -39,23 +39,26 @@ func GroupingWait(f Facts) (wait time.Duration, isGrouped bool) {
 	if f.Outbox.Spec.Payload.Entry == nil {
 		return 0, false // The payload has no text for a grouped message.
 	}
-	if HasPartialDelivery(&f.Outbox.Status) || mayCauseFailure(&f.Outbox.Status, f.Provider) {
-		return 0, false
+	if HasPartialDelivery(&f.Outbox.Status) {
+		return 0, false // Some recipients already have the notification, and a grouped message would go to all.
+	}
+	if mayCauseFailure(&f.Outbox.Status, f.Provider) {
+		return 0, false // It could make the whole group fail.
 	}
 	if f.Item != nil && f.Item.Spec.Priority == v1alpha1.PriorityCritical {
-		return 0, true
+		return 0, true // A critical notification may share a message, but does not wait for others.
 	}
 	return f.Provider.Spec.Grouping.Wait.Duration, true
 }
 
-// EndBeforeQuietHours shortens a grouping wait that would run into the provider's quiet hours, which could delay a
-// reminder until after its deadline.
+// EndBeforeQuietHours returns the grouping wait, shortened so that it ends before the provider's quiet hours begin. Otherwise
+// a reminder that waits into the quiet hours could be delayed until after the item is due.
 func EndBeforeQuietHours(f Facts, wait time.Duration) time.Duration {
 	hours, _ := quiethours.Parse(f.Provider.Spec.Quiet) // The provider's status reports invalid quiet hours.
 	if _, isQuiet := hours.At(f.Now); isQuiet {
-		return wait // The notification is due, so it is exempt.
+		return wait // The notification is ready during quiet hours, so they do not apply to it.
 	}
-	// Quiet hours start at a whole minute.
+	// Quiet hours start at a whole minute, so it is enough to test each minute of the wait.
 	for at := f.Now.Truncate(time.Minute); at.Sub(f.Now) < wait+quietLead; at = at.Add(time.Minute) {
 		if _, isQuiet := hours.At(at); isQuiet {
 			return max(at.Sub(f.Now)-quietLead, 0)
@@ -64,29 +67,29 @@ func EndBeforeQuietHours(f Facts, wait time.Duration) time.Duration {
 	return wait
 }
 
-// mayCauseFailure reports whether earlier attempts suggest that the receiver fails on a notification's content. One
-// unclear response is enough, because three would hold all members of the group; see duplicateLimits.
+// mayCauseFailure reports whether earlier attempts suggest that the receiver fails on this notification's content.
 func mayCauseFailure(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider) bool {
 	failures := 0
 	for i := range st.History {
-		a := &st.History[i]
-		if a.Reason == outcome.ReasonGroupRefused || a.Reason == outcome.ReasonUnclearAnswer {
+		attempt := &st.History[i]
+		if attempt.Reason == outcome.ReasonGroupRefused || providerhealth.IsPermanentRejection(attempt.Reason) {
 			return true
 		}
-		if providerhealth.IsPermanentRejection(a.Reason) {
-			return true
+		if attempt.Reason == outcome.ReasonUnclearAnswer {
+			return true // One is enough, because after three every member of the group would be Held; see duplicateLimits.
 		}
-		if mayDependOnContent(a) {
+		if mayDependOnContent(attempt) {
 			failures++
 		}
 	}
+	// Other failures count only if they recur, and if the provider's configuration has not changed since the last one.
 	return failures >= maxGroupedFailures && !providerhealth.IsFixedSinceAttempt(st, provider)
 }
 
 // mayDependOnContent reports whether an attempt failed in a way that the content of its message can cause.
-func mayDependOnContent(a *v1alpha1.Attempt) bool {
-	isInterrupted := a.Reason == outcome.ReasonCancelled || a.Reason == v1alpha1.ReasonHolderLost
-	return wasRejected(a) || (a.Outcome == v1alpha1.OutcomeAmbiguous && !isInterrupted)
+func mayDependOnContent(attempt *v1alpha1.Attempt) bool {
+	isInterrupted := attempt.Reason == outcome.ReasonCancelled || attempt.Reason == v1alpha1.ReasonHolderLost
+	return wasRejected(attempt) || (attempt.Outcome == v1alpha1.OutcomeAmbiguous && !isInterrupted)
 }
 
 // GroupID identifies a grouped message by the idempotency keys of its members, in any order. It reveals neither the
@@ -96,26 +99,22 @@ func GroupID(keys []string) string {
 	return message.ShortID(strings.Join(sorted, "\n"))
 }
 
-// GroupResult converts the result of a grouped request to one that may be recorded and logged. It drops the receiver's
-// text, which may quote the titles and answer links of all members. A rejection of the content is not permanent for any
-// member, because it is unknown which one caused it.
+// GroupResult converts the result of a grouped request to one that each member may record and log. It drops the
+// receiver's text, which may quote the titles and answer links of all members.
 func GroupResult(res outcome.Result) outcome.Result {
-	// Slack reports an unusable channel with status 200. An error status may come from a firewall that objects to one
-	// entry, which must not reroute the others to the default recipient.
-	mayBeFiltered := res.IsRecipientSpecific && res.HTTPStatus >= 400
-	isContentRejected := res.Class == outcome.Rejected && (res.Follow == outcome.FollowDeadLetter || mayBeFiltered)
 	summary := "the grouped message failed with reason " + res.Reason
 	if res.HTTPStatus != 0 {
 		summary = outcome.StatusMessage(res.HTTPStatus) + " for a grouped message"
 	}
 	switch {
-	case isContentRejected:
+	case isContentRejected(res):
+		// It is unknown which member caused the rejection, so none is dead-lettered or rerouted. Each is retried alone.
 		res.Follow = outcome.FollowRetry
 		res.Reason = outcome.ReasonGroupRefused
 		res.IsRecipientSpecific = false
 		res.Message = summary + ", so its notifications are sent individually"
 	case res.Class == outcome.Rejected && !res.HasResponse():
-		return res // The receiver has not seen the message.
+		return res // The receiver has not seen the message, so the text cannot quote it.
 	case res.IsComplete():
 		res.Message = "the receiver accepted the grouped message"
 	case res.Class == outcome.Accepted:
@@ -123,11 +122,25 @@ func GroupResult(res outcome.Result) outcome.Result {
 	default:
 		res.Message = summary + "; the response is not recorded, because it may quote other notifications"
 	}
-	res.HasAdvice = false
+	res.HasAdvice = false // Any advice was part of the replaced text.
 	return res
 }
 
-// describeFailedRecipients may quote the server, because it rejects a recipient before it has seen the message.
+// isContentRejected reports whether the receiver may have rejected a grouped message because of one of its members.
+func isContentRejected(res outcome.Result) bool {
+	if res.Class != outcome.Rejected {
+		return false
+	}
+	if res.Follow == outcome.FollowDeadLetter {
+		return true
+	}
+	// Slack reports an unusable channel with status 200. An error status that seems to concern the recipient may instead
+	// come from a firewall that objects to the text of one member.
+	return res.IsRecipientSpecific && res.HTTPStatus >= 400
+}
+
+// describeFailedRecipients lists the recipients that were not accepted, each with the server's response. That response cannot
+// quote the message, because the server rejects a recipient before it has seen the message.
 func describeFailedRecipients(recipients []outcome.Recipient) string {
 	var failed []string
 	for _, r := range recipients {
@@ -138,8 +151,8 @@ func describeFailedRecipients(recipients []outcome.Recipient) string {
 	return strings.Join(failed, ", ")
 }
 
-// MemberResult returns the part of a GroupResult that one member records. After a partial delivery the member continues
-// individually, so the recipients get the IDs that they have in its own message.
+// MemberResult adapts a GroupResult for one member. After a partial delivery, the member is retried alone. Recipient IDs
+// depend on the idempotency key, so they are computed again with the member's key.
 func MemberResult(res outcome.Result, ob *v1alpha1.NotificationOutbox) outcome.Result {
 	res.Recipients = slices.Clone(res.Recipients)
 	for i := range res.Recipients {

@@ -11,16 +11,19 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 )
 
-// GuaranteeNow returns the current guarantee of an outbox (I11). It is EffectivelyOnce only within the idempotency
-// window that the first attempt opened.
+// GuaranteeNow returns the current guarantee of an outbox (I11). It is EffectivelyOnce only while the receiver would
+// recognize a retry by its idempotency key.
 func GuaranteeNow(
 	spec *v1alpha1.NotificationOutboxSpec, st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider, now time.Time,
 ) v1alpha1.Guarantee {
-	if provider == nil || provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed || HasChangedKey(spec) {
+	if provider == nil || provider.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
 		return v1alpha1.GuaranteeAtLeastOnce
 	}
+	if HasChangedKey(spec) {
+		return v1alpha1.GuaranteeAtLeastOnce // The notification may have been delivered under its former key.
+	}
 	if end, ok := WindowEnd(st, provider); ok && !now.Before(end) {
-		return v1alpha1.GuaranteeAtLeastOnce
+		return v1alpha1.GuaranteeAtLeastOnce // The receiver may have forgotten the key.
 	}
 	return v1alpha1.GuaranteeEffectivelyOnce
 }
@@ -45,21 +48,33 @@ func HasChangedKey(spec *v1alpha1.NotificationOutboxSpec) bool {
 	return spec.PreviousKey != "" && !apiutil.TraitsOf(spec.Payload.Format).OpensIncidents
 }
 
-// HoldsAmbiguous reports whether onAmbiguous: Hold applies to an outbox. Repeating the update of a ticket is harmless.
+// HoldsAmbiguous reports whether an ambiguous outcome makes an outbox Held. That requires onAmbiguous: Hold. The update of
+// an existing ticket is exempt, because repeating it creates no duplicate.
 func HoldsAmbiguous(f Facts) bool {
-	last := f.Outbox.Status.LastAttempt
-	if last != nil && last.Outcome == v1alpha1.OutcomeAmbiguous && last.Reason != v1alpha1.ReasonHolderLost {
-		f.CanUpdate = nil // RecordOutcome would have held a creation, so this attempt was an update at the URL of that time.
+	if f.Provider.Spec.OnAmbiguous != v1alpha1.AmbiguousHold {
+		return false
 	}
-	return f.Provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold && FindTicket(f) == ""
+	last := f.Outbox.Status.LastAttempt
+	hasRecordedAmbiguous := last != nil && last.Outcome == v1alpha1.OutcomeAmbiguous && last.Reason != v1alpha1.ReasonHolderLost
+	if hasRecordedAmbiguous {
+		// RecordOutcome would have held the creation of a ticket, so that attempt was an update. Its ticket counts even if
+		// the provider's URL has changed since.
+		f.CanUpdate = nil
+	}
+	updatesTicket := FindTicket(f) != ""
+	return !updatesTicket
 }
 
 // checkRestored applies onAmbiguous: Hold to a notification that was unfinished in a backup. It may have been delivered
 // after the backup was taken, which is an ambiguous outcome (I12).
 func checkRestored(f Facts) (Decision, bool) {
 	key := f.Outbox.Spec.PreviousKey
-	if key == "" || !HoldsAmbiguous(f) || f.Outbox.Status.Decision != nil {
+	wasRestored := key != ""
+	if !wasRestored || !HoldsAmbiguous(f) {
 		return Decision{}, false
+	}
+	if f.Outbox.Status.Decision != nil {
+		return Decision{}, false // A user has replayed the outbox, and so accepted the risk of a duplicate.
 	}
 	return finishAs(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome).WithMessage(conditions.Message{
 		"the WorkItem was restored from a backup, and the provider may already have accepted this notification with the key " + key,

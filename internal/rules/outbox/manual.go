@@ -28,29 +28,29 @@ const (
 // ReadDecision returns the manual decision that a user has requested through an outbox's annotations, without
 // validating it. If the user gave no name, By is the field manager of the annotation.
 func ReadDecision(ob *v1alpha1.NotificationOutbox) v1alpha1.Decision {
-	a := v1alpha1.Decision{
+	requested := v1alpha1.Decision{
 		Action: v1alpha1.DecisionAction(ob.Annotations[v1alpha1.AnnotationDecision]),
 		Reason: apiutil.Truncate(strings.TrimSpace(ob.Annotations[v1alpha1.AnnotationDecisionReason]), 1024),
 		By:     apiutil.Truncate(strings.TrimSpace(ob.Annotations[v1alpha1.AnnotationDecisionBy]), 253),
 	}
-	if a.By == "" {
-		a.By = findDecisionManager(ob)
+	if requested.By == "" {
+		requested.By = findDecisionManager(ob)
 	}
-	return a
+	return requested
 }
 
 // findDecisionManager returns the field manager that set the decision annotation.
 func findDecisionManager(ob *v1alpha1.NotificationOutbox) string {
-	for _, m := range ob.ManagedFields {
-		if m.FieldsV1 != nil && strings.Contains(m.FieldsV1.String(), `"f:`+v1alpha1.AnnotationDecision+`"`) {
-			return m.Manager
+	for _, entry := range ob.ManagedFields {
+		if entry.FieldsV1 != nil && strings.Contains(entry.FieldsV1.String(), `"f:`+v1alpha1.AnnotationDecision+`"`) {
+			return entry.Manager
 		}
 	}
 	return "unknown"
 }
 
-// ValidateDecision checks a manual decision against the state of the outbox. For an invalid one, why is the message for
-// the user.
+// ValidateDecision checks whether a manual decision can be applied to the outbox in its current state. If it cannot, the
+// second result explains that to the user.
 func ValidateDecision(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision) (validity DecisionValidity, why string) {
 	phase := ob.Status.Phase
 	if requested.Reason == "" {
@@ -60,7 +60,8 @@ func ValidateDecision(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decisi
 	case v1alpha1.DecisionReplay:
 		return validateReplay(ob, requested)
 	case v1alpha1.DecisionMarkSent, v1alpha1.DecisionAbandon:
-		if phase != v1alpha1.OutboxSent && phase != v1alpha1.OutboxSuperseded {
+		isFinal := phase == v1alpha1.OutboxSent || phase == v1alpha1.OutboxSuperseded
+		if !isFinal {
 			return DecisionValid, ""
 		}
 		if isApplied(ob, requested) {
@@ -78,8 +79,10 @@ func validateReplay(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision
 		return DecisionValid, ""
 	}
 	isFinished := apiutil.IsFinished(st)
+	// The same request is a duplicate while its attempt has not begun, and once the outbox has finished. After a failed
+	// attempt, it is a new request to skip the backoff.
 	if isApplied(ob, requested) && (isFinished || StateOf(ob) == StateReplayed) {
-		return DecisionApplied, "" // The outbox has finished since, or has not been attempted yet.
+		return DecisionApplied, ""
 	}
 	awaitsRetry := hasCountedAttempt(st) || apiutil.DeliveredCondition(st).Reason == v1alpha1.ReasonProviderNotReady
 	if !isFinished && awaitsRetry {
@@ -88,24 +91,25 @@ func validateReplay(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision
 	return DecisionInvalid, "only an outbox that is Held, DeadLettered or waiting for a retry can be replayed"
 }
 
-// NeedsClaim reports whether the dispatcher must hold the claim to apply a manual decision. A decision that finishes
-// the outbox must not race with an attempt in flight. One that only makes the next attempt due needs no claim, because
-// that attempt acquires it.
+// NeedsClaim reports whether the dispatcher must hold the claim to apply a manual decision. The claim keeps the decision from
+// racing with an attempt in flight.
 func NeedsClaim(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision) bool {
 	if apiutil.IsFinished(&ob.Status) {
-		return false
+		return false // A finished outbox has no attempt in flight.
 	}
 	if requested.Action != v1alpha1.DecisionReplay {
-		return true
+		return true // The decision finishes the outbox, so no attempt may begin meanwhile.
 	}
-	// An attempt may be in flight: the first one, which the status does not show, or one without an outcome.
+	// A replay only makes the next attempt due. It needs the claim only if an attempt may be in flight now: the first one,
+	// which the status does not show, or one without an outcome.
 	last := ob.Status.LastAttempt
 	return last == nil || last.Outcome == ""
 }
 
+// isApplied reports whether the status already records a decision with the same action and reason.
 func isApplied(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision) bool {
-	d := ob.Status.Decision
-	return d != nil && d.Action == requested.Action && d.Reason == requested.Reason
+	recorded := ob.Status.Decision
+	return recorded != nil && recorded.Action == requested.Action && recorded.Reason == requested.Reason
 }
 
 // RecordDecision returns the status after applying a manual decision.

@@ -12,10 +12,10 @@ import (
 )
 
 // New returns the outbox for an intent. The payload is rendered once, so every attempt sends the same body (I4).
-func New(item *v1alpha1.WorkItem, in *v1alpha1.Intent, payload v1alpha1.Payload) *v1alpha1.NotificationOutbox {
+func New(item *v1alpha1.WorkItem, notification *v1alpha1.Intent, payload v1alpha1.Payload) *v1alpha1.NotificationOutbox {
 	return &v1alpha1.NotificationOutbox{
 		ObjectMeta: metav1.ObjectMeta{
-			Name:      in.OutboxName,
+			Name:      notification.OutboxName,
 			Namespace: item.Namespace,
 			Labels: map[string]string{
 				v1alpha1.LabelWorkItemUID: string(item.UID),
@@ -31,26 +31,26 @@ func New(item *v1alpha1.WorkItem, in *v1alpha1.Intent, payload v1alpha1.Payload)
 		},
 		Spec: v1alpha1.NotificationOutboxSpec{
 			WorkItemRef:     v1alpha1.WorkItemReference{Name: item.Name, UID: item.UID},
-			Transition:      in.Transition,
-			EscalationLevel: in.EscalationLevel,
-			Occurrence:      in.Occurrence,
-			ProviderName:    in.ProviderName,
-			IdempotencyKey:  in.IdempotencyKey,
-			PreviousKey:     in.PreviousKey,
-			TransitionTime:  in.TransitionTime,
+			Transition:      notification.Transition,
+			EscalationLevel: notification.EscalationLevel,
+			Occurrence:      notification.Occurrence,
+			ProviderName:    notification.ProviderName,
+			IdempotencyKey:  notification.IdempotencyKey,
+			PreviousKey:     notification.PreviousKey,
+			TransitionTime:  notification.TransitionTime,
 			Payload:         payload,
 			PayloadDigest:   apiutil.Hash(payload.Body),
 		},
 	}
 }
 
-// MatchesIntent reports whether an outbox belongs to an intent (I3): it is well-formed and has the item's UID and the
-// intent's name and key.
-func MatchesIntent(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+// MatchesIntent reports whether an outbox is the one that the operator creates for an intent (I3). The name alone does not
+// prove that, because a user can create an outbox with any name.
+func MatchesIntent(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, notification *v1alpha1.Intent) bool {
 	return isWellFormed(ob) &&
 		ob.Spec.WorkItemRef.UID == item.UID &&
-		ob.Name == in.OutboxName &&
-		ob.Spec.IdempotencyKey == in.IdempotencyKey
+		ob.Name == notification.OutboxName &&
+		ob.Spec.IdempotencyKey == notification.IdempotencyKey
 }
 
 // isWellFormed reports whether the operator could have created an outbox: its owner, name, key and payload digest are

@@ -36,48 +36,59 @@ type sibling struct {
 	outbox *v1alpha1.NotificationOutbox
 }
 
-// listSiblings returns the siblings of an outbox in the order of their events, and its own position among them. own is
-// -1 if the outbox is exempt from ordering: a replay is what a user asked for, and a follow-up to an incident affects
-// no other incident.
-func listSiblings(f Facts) (all []sibling, own int) {
+// listSiblings returns the siblings of an outbox, oldest first. The outbox itself is at ownIndex.
+//
+// ownIndex is -1 if the outbox is exempt from ordering. That applies if a user has replayed it, or if it has no place in
+// the queue; see sharesQueue.
+func listSiblings(f Facts) (siblings []sibling, ownIndex int) {
 	if f.Item == nil {
 		return nil, -1
 	}
-	hasIncidents := apiutil.HasIncident(f.Outbox)
 	for i := range f.Item.Status.Notifications {
-		s := sibling{Intent: &f.Item.Status.Notifications[i]}
-		if s.ProviderName != f.Outbox.Spec.ProviderName {
+		notification := &f.Item.Status.Notifications[i]
+		if !sharesQueue(f.Outbox, notification) {
 			continue
 		}
-		isIncidentFollowUp := hasIncidents && intent.IsFollowUp(s.Transition)
-		isOtherTicket := HasTicket(f.Outbox) && s.Occurrence != f.Outbox.Spec.Occurrence
-		if isIncidentFollowUp || isOtherTicket {
-			continue
-		}
-		if s.OutboxName == f.Outbox.Name {
+		s := sibling{Intent: notification}
+		if notification.OutboxName == f.Outbox.Name {
 			s.outbox = f.Outbox
-		} else if intent.IsPending(s.Phase) || intent.IsReversible(s.Reason) {
-			s.outbox = findOutboxOf(f, s.Intent)
+		} else if intent.IsPending(notification.Phase) || intent.IsReversible(notification.Reason) {
+			s.outbox = findOutboxOf(f, notification) // The result can still change, and the outbox shows that first.
 		}
-		all = append(all, s)
+		siblings = append(siblings, s)
 	}
-	// A write that starts an occurrence lists the Cleared of the previous one last.
-	slices.SortStableFunc(all, func(a, b sibling) int { return cmp.Compare(a.Occurrence, b.Occurrence) })
-	own = slices.IndexFunc(all, func(s sibling) bool { return s.OutboxName == f.Outbox.Name && !s.isReplayed() })
-	return all, own
+	// The status is not always oldest first. If one write starts occurrence 2 and clears occurrence 1, it lists the Cleared last.
+	slices.SortStableFunc(siblings, func(a, b sibling) int { return cmp.Compare(a.Occurrence, b.Occurrence) })
+	ownIndex = slices.IndexFunc(siblings, func(s sibling) bool { return s.OutboxName == f.Outbox.Name && !s.isReplayed() })
+	return siblings, ownIndex
 }
 
-func findOutboxOf(f Facts, in *v1alpha1.Intent) *v1alpha1.NotificationOutbox {
+// sharesQueue reports whether a notification of the outbox's item belongs to the queue that decides when the outbox is sent.
+func sharesQueue(ob *v1alpha1.NotificationOutbox, notification *v1alpha1.Intent) bool {
+	if notification.ProviderName != ob.Spec.ProviderName {
+		return false
+	}
+	if apiutil.HasIncident(ob) && intent.IsFollowUp(notification.Transition) {
+		return false // Acknowledging or resolving one incident affects no other.
+	}
+	// Each occurrence has its own ticket. In one queue, the next ticket would supersede the closing of the previous one.
+	isOtherTicket := HasTicket(ob) && notification.Occurrence != ob.Spec.Occurrence
+	return !isOtherTicket
+}
+
+// findOutboxOf returns the cached outbox of an intent, or nil if none is known that matches it.
+func findOutboxOf(f Facts, notification *v1alpha1.Intent) *v1alpha1.NotificationOutbox {
 	if f.FindOutbox == nil {
 		return nil
 	}
-	if ob := f.FindOutbox(in.OutboxName); ob != nil && MatchesIntent(ob, f.Item, in) {
+	if ob := f.FindOutbox(notification.OutboxName); ob != nil && MatchesIntent(ob, f.Item, notification) {
 		return ob
 	}
 	return nil
 }
 
-// result returns the phase and reason of a sibling. Its outbox has them before the item's status does.
+// result returns the phase and reason of a sibling. It prefers those of the outbox, because the item's status copies them
+// later.
 func (s sibling) result() (v1alpha1.NotificationPhase, string) {
 	if s.outbox == nil {
 		return s.Phase, s.Reason
@@ -89,14 +100,15 @@ func (s sibling) result() (v1alpha1.NotificationPhase, string) {
 
 func (s sibling) isReplayed() bool { return s.outbox != nil && s.outbox.Status.Decision != nil }
 
-// isDelivered reports whether a sibling counts as delivered. A Held one does: it may have arrived, and its provider
-// prefers a delay to a duplicate.
+// isDelivered reports whether a sibling counts as delivered. A Held sibling counts too, because it may have arrived and its
+// provider wants no duplicates.
 func (s sibling) isDelivered() bool {
 	phase, reason := s.result()
 	return phase == v1alpha1.NotificationSent || phase == v1alpha1.NotificationHeld || reason == outcome.ReasonPartiallyDelivered
 }
 
-// isDelayed reports whether a sibling has failed, or was blocked or superseded. Any other may have a request in flight.
+// isDelayed reports whether a sibling has failed, or was blocked or superseded. A sibling that is not delayed may have a
+// request in flight.
 func (s sibling) isDelayed() bool {
 	if s.outbox == nil {
 		return false
@@ -106,208 +118,228 @@ func (s sibling) isDelayed() bool {
 	if isUnderway {
 		return false
 	}
-	// A replica that takes over a claim sees the lost attempt before its siblings can.
+	// A lost attempt does not count as a failure. The replica that takes over the claim knows of it before the status shows
+	// it, so the siblings would disagree about their order.
 	return apiutil.LastAttemptReason(&s.outbox.Status) != v1alpha1.ReasonHolderLost
 }
 
-// isReplaceable reports whether the delivery of a later notification makes a sibling unnecessary. A receiver that wants
-// every event does not get those that quiet hours delayed.
+// isReplaceable reports whether a sibling becomes unnecessary once a later one is delivered. A user needs only the newest
+// message. A webhook wants every event, except those that quiet hours have delayed.
 func (s sibling) isReplaceable(format v1alpha1.ProviderType) bool {
 	return !apiutil.TraitsOf(format).WantsEveryEvent || wasDelayedByQuietHours(s.outbox)
 }
 
-// checkReplaced supersedes a notification that the delivery of a sibling has made unnecessary. It precedes
-// checkSuppression, whose reasons are reversible.
+// checkReplaced supersedes a notification that the delivery of a sibling has made unnecessary. It must run before
+// checkSuppression, which could supersede the notification for a reason that allows a revival.
 func checkReplaced(f Facts) (Decision, bool) {
-	all, own := listSiblings(f)
-	if own < 0 {
+	siblings, ownIndex := listSiblings(f)
+	if ownIndex < 0 {
 		return Decision{}, false
 	}
-	self := all[own]
-	replacesSelf := func(later sibling) bool {
-		if intent.IsFollowUp(later.Transition) && !intent.IsFollowUp(self.Transition) {
-			return false // A follow-up replaces only other follow-ups.
-		}
-		return later.isDelivered()
+	self := siblings[ownIndex]
+	outdated := finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated)
+	if self.isReplaceable(f.Outbox.Spec.Payload.Format) && slices.ContainsFunc(siblings[ownIndex+1:], self.isReplacedBy) {
+		return outdated, true
 	}
-	if self.isReplaceable(f.Outbox.Spec.Payload.Format) && slices.ContainsFunc(all[own+1:], replacesSelf) {
-		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
-	}
-	if self.Cause == v1alpha1.RepeatReassigned && wasNewAssigneeNotified(f, self, all[:own]) {
-		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated).
-			WithMessage(conditions.Message{"the previous notification was already delivered to the recipient for the new assignee"}), true
+	if self.Cause == v1alpha1.RepeatReassigned && wasNewAssigneeNotified(f, self, siblings[:ownIndex]) {
+		message := conditions.Message{"the previous notification was already delivered to the recipient for the new assignee"}
+		return outdated.WithMessage(message), true
 	}
 	return Decision{}, false
 }
 
-// wasNewAssigneeNotified reports whether the notification before a repeat went to the current recipient, which happens
-// if it was still pending when the assignee changed, or if the provider has only one recipient.
-func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
-	if f.Provider == nil {
+// isReplacedBy reports whether a later sibling has been delivered in place of this one.
+func (s sibling) isReplacedBy(later sibling) bool {
+	if intent.IsFollowUp(later.Transition) && !intent.IsFollowUp(s.Transition) {
+		return false // A follow-up replaces only other follow-ups.
+	}
+	return later.isDelivered()
+}
+
+// sortQueue returns siblings in the order of delivery, which is usually oldest first.
+//
+// A sibling that a later one may replace moves to the end, where the newest comes first. For example, if the Overdue
+// notification to a chat has failed and an escalation follows, the escalation is tried first. Its delivery then supersedes
+// the Overdue notification.
+func sortQueue(f Facts, siblings []sibling) []sibling {
+	var inOrder, fallbacks []sibling
+	for i, s := range siblings {
+		yieldsToLater := s.isDelayed() || isReadyWithLaterStep(f.Provider, s, siblings[i+1:])
+		if yieldsToLater && s.isReplaceable(f.Outbox.Spec.Payload.Format) {
+			fallbacks = append(fallbacks, s)
+		} else {
+			inOrder = append(inOrder, s)
+		}
+	}
+	slices.Reverse(fallbacks)
+	return append(inOrder, fallbacks...)
+}
+
+// isReadyWithLaterStep reports whether a step became ready at the same time as a later step. A step is the Overdue
+// notification or an escalation. Several fire at once if, for example, an item is created long after its due time.
+func isReadyWithLaterStep(provider *v1alpha1.NotificationProvider, s sibling, laterSiblings []sibling) bool {
+	if !intent.IsStep(s.Transition) {
 		return false
 	}
-	routing := apiutil.RoutingOf(f.Provider)
-	hasSkipped := false
-	for _, s := range slices.Backward(earlier) {
-		if intent.IsFollowUp(s.Transition) {
+	for _, later := range laterSiblings {
+		if !intent.IsStep(later.Transition) {
 			continue
 		}
-		if !routing.IsEnabled() {
-			return s.isDelivered()
+		if later.TransitionTime.Equal(s.TransitionTime) || haveAwaitedProvider(provider, s, later) {
+			return true
 		}
-		if phase, _ := s.result(); phase == v1alpha1.NotificationSuperseded {
-			hasSkipped = true // The repeat may have replaced it, and then stands for it too.
-			continue
-		}
-		ob := findOutboxOf(f, s.Intent)
-		if ob == nil || ob.Status.Phase != v1alpha1.OutboxSent {
-			return false
-		}
-		// The repeat may also stand for one that was due in the same write, for example because an acknowledgement ended.
-		standsForAnother := hasSkipped || repeat.TransitionTime.Equal(f.Item.Status.RepeatTime)
-		isNeededAnyway := standsForAnother && !repeat.TransitionTime.Before(ob.Status.SentTime)
-		// That does not matter if an escalation was due too.
-		isEscalatedSince := s.Transition == v1alpha1.TransitionEscalated && !ob.Status.SentTime.Before(repeat.TransitionTime)
-		if isNeededAnyway && !isEscalatedSince {
-			return false
-		}
-		return DeliveredTo(ob) == routing.FindRecipient(f.Item.Spec.Assignee)
 	}
 	return false
 }
 
-// sortQueue returns siblings in the order of delivery, which is oldest first. The exception is a replaceable sibling
-// that is delayed, or is a step that became ready together with a later one. These come last and newest first, so each
-// is sent only if no later one is delivered.
-func sortQueue(f Facts, all []sibling) []sibling {
-	var first, last []sibling
-	for i, s := range all {
-		isStepReadyTogether := func(later sibling) bool {
-			if !intent.IsStep(later.Transition) {
-				return false
-			}
-			return later.TransitionTime.Equal(s.TransitionTime) || haveAwaitedProvider(f.Provider, s, later)
-		}
-		isCombined := intent.IsStep(s.Transition) && slices.ContainsFunc(all[i+1:], isStepReadyTogether)
-		if s.isReplaceable(f.Outbox.Spec.Payload.Format) && (isCombined || s.isDelayed()) {
-			last = append(last, s)
-		} else {
-			first = append(first, s)
-		}
-	}
-	slices.Reverse(last)
-	return append(first, last...)
-}
-
 // haveAwaitedProvider reports whether two siblings were both waiting for their provider when it was created.
-func haveAwaitedProvider(p *v1alpha1.NotificationProvider, earlier, later sibling) bool {
-	if p == nil || earlier.outbox == nil {
+func haveAwaitedProvider(provider *v1alpha1.NotificationProvider, earlier, later sibling) bool {
+	if provider == nil || earlier.outbox == nil {
 		return false
 	}
-	if earlier.outbox.CreationTimestamp.Before(&p.CreationTimestamp) {
+	if earlier.outbox.CreationTimestamp.Before(&provider.CreationTimestamp) {
 		return false // No outbox is created without a provider, so this one did not wait: the provider was recreated.
 	}
-	return later.TransitionTime.Before(&p.CreationTimestamp)
+	return later.TransitionTime.Before(&provider.CreationTimestamp)
 }
 
-// checkOrder delays a notification while a sibling is ahead of it. A change of that sibling's outbox enqueues this one.
+// checkOrder delays a notification while a sibling is ahead of it in the queue. The wait usually needs no end time, because
+// a change of the sibling's outbox enqueues this one.
 func checkOrder(f Facts) (Decision, bool) {
 	if HasTicket(f.Outbox) && FindTicket(f) == "" {
 		return checkTicketCreation(f)
 	}
-	all, own := listSiblings(f)
-	if own < 0 || f.FindOutbox == nil {
-		return Decision{}, false
+	if f.FindOutbox == nil {
+		return Decision{}, false // The caller does not know the other outboxes.
 	}
-	for _, ahead := range sortQueue(f, all) {
+	siblings, ownIndex := listSiblings(f)
+	if ownIndex < 0 {
+		return Decision{}, false // The outbox is exempt from ordering.
+	}
+	for _, ahead := range sortQueue(f, siblings) {
 		if ahead.OutboxName == f.Outbox.Name {
-			break
+			break // The remaining siblings are behind the outbox.
 		}
 		if until, isAwaited := shouldWaitFor(f, ahead); isAwaited {
-			isLater := slices.Index(all, ahead) > own
-			cause := classifySiblingWait(f, ahead, isLater)
+			isNewer := slices.Index(siblings, ahead) > ownIndex
+			cause := classifySiblingWait(f, ahead, isNewer)
 			return WaitFor(cause, until).WithMessage(conditions.AwaitingOtherOutbox.With(ahead.OutboxName)), true
 		}
 	}
 	return Decision{}, false
 }
 
-// shouldWaitFor reports whether a sibling ahead can make progress. One that is blocked for a reason of its own, such as
-// a changed provider type, must not block the others. until is zero unless the wait ends without an event.
+// shouldWaitFor reports whether the outbox waits for a sibling that is ahead of it. The returned time limits the wait for a
+// sibling whose outbox does not exist yet. Any other wait has no limit, and the time is zero.
 func shouldWaitFor(f Facts, ahead sibling) (until time.Time, isAwaited bool) {
 	if ahead.outbox == nil {
-		until = datetime.Later(apiutil.TimeOf(ahead.TransitionTime), f.Outbox.CreationTimestamp.Time)
-		if f.Provider != nil {
-			until = datetime.Later(until, f.Provider.CreationTimestamp.Time) // No outbox is created without it.
-		}
-		for _, trigger := range intent.ReferencedBy(f.Item.Status.Notifications, ahead.Intent) {
-			if ob := findOutboxOf(f, trigger); ob != nil {
-				until = datetime.Later(until, apiutil.TimeOf(ob.Status.FinishedTime)) // A follow-up waits for its triggers.
-			}
-		}
-		until = until.Add(creationGrace)
+		until = earliestCreation(f, ahead).Add(creationGrace)
 		return until, f.Now.Before(until) && isOutboxExpected(f, ahead.Intent)
 	}
-	_, reason := ahead.result()
-	if ahead.isReplayed() || reason == v1alpha1.ReasonClaimRefused || canOvertake(f.Outbox, ahead.outbox) {
+	if ahead.isReplayed() {
+		return time.Time{}, false // A replay is exempt from ordering.
+	}
+	if canOvertake(f.Outbox, ahead.outbox) {
 		return time.Time{}, false
 	}
-	// Decide for the sibling, which has the same item and provider.
-	f.Outbox = ahead.outbox
-	d := decideIgnoringOrder(f)
-	willBeAttempted := d.Action == Attempt || d.Cause.AwaitsOnlyAttempt()
-	isAboutToChange := d.Action == Revive || d.Cause == CauseRevival || d.Cause == CauseItemStatus
+	return time.Time{}, canMakeProgress(f, ahead)
+}
+
+// earliestCreation returns the time from which the controller can be expected to create the missing outbox of a sibling.
+// It is never before the creation of the outbox that waits for the sibling.
+func earliestCreation(f Facts, missing sibling) time.Time {
+	at := datetime.Later(apiutil.TimeOf(missing.TransitionTime), f.Outbox.CreationTimestamp.Time)
+	if f.Provider != nil {
+		at = datetime.Later(at, f.Provider.CreationTimestamp.Time) // No outbox is created without its provider.
+	}
+	// A follow-up gets no outbox until its triggers have finished.
+	for _, trigger := range intent.ReferencedBy(f.Item.Status.Notifications, missing.Intent) {
+		if ob := findOutboxOf(f, trigger); ob != nil {
+			at = datetime.Later(at, apiutil.TimeOf(ob.Status.FinishedTime))
+		}
+	}
+	return at
+}
+
+// canMakeProgress reports whether a sibling that has an outbox is worth waiting for. One that is blocked for a reason of its
+// own, such as a changed provider type, must not block the others.
+func canMakeProgress(f Facts, ahead sibling) bool {
+	if _, reason := ahead.result(); reason == v1alpha1.ReasonClaimRefused {
+		return false // Only the status shows this block, so the decision below would miss it.
+	}
+	siblingFacts := f // The sibling has the same item and provider.
+	siblingFacts.Outbox = ahead.outbox
+	next := decideIgnoringOrder(siblingFacts)
+	willBeAttempted := next.Action == Attempt || next.Cause.AwaitsOnlyAttempt()
+	isAboutToChange := next.Action == Revive || next.Cause == CauseRevival || next.Cause == CauseItemStatus
 	// A notification that is about to be superseded may still have a request in flight.
-	mayBeInFlight := d.Action == Finish && !ahead.isDelayed()
-	return time.Time{}, willBeAttempted || isAboutToChange || mayBeInFlight
+	mayBeInFlight := next.Action == Finish && !ahead.isDelayed()
+	return willBeAttempted || isAboutToChange || mayBeInFlight
 }
 
 // isOutboxExpected reports whether the controller is about to create the outbox of a sibling.
-func isOutboxExpected(f Facts, in *v1alpha1.Intent) bool {
+func isOutboxExpected(f Facts, notification *v1alpha1.Intent) bool {
 	st := &f.Item.Status
-	isRevivable := in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) && intent.CanRevive(f.Item, in)
-	isWanted := isRevivable || (intent.IsPending(in.Phase) && !intent.IsSuppressed(f.Item, in))
-	if !isWanted || meta.IsStatusConditionTrue(st.Conditions, v1alpha1.ConditionStalled) {
+	isSuperseded := notification.Phase == v1alpha1.NotificationSuperseded
+	isRevivable := isSuperseded && intent.IsReversible(notification.Reason) && intent.CanRevive(f.Item, notification)
+	isWanted := intent.IsPending(notification.Phase) && !intent.IsSuppressed(f.Item, notification)
+	if !isRevivable && !isWanted {
 		return false
 	}
-	if !intent.IsFollowUp(in.Transition) {
+	if meta.IsStatusConditionTrue(st.Conditions, v1alpha1.ConditionStalled) {
+		return false // The controller has failed to create an outbox of this item, for example because of a quota.
+	}
+	if !intent.IsFollowUp(notification.Transition) {
 		return true
 	}
 	// A follow-up gets no outbox until its triggers have finished, so a trigger must not wait for it.
-	triggers := intent.ReferencedBy(st.Notifications, in)
+	triggers := intent.ReferencedBy(st.Notifications, notification)
 	return !slices.Contains(triggers, st.Notification(f.Outbox.Name))
 }
 
-// canOvertake reports whether a notification gets an attempt although another is ahead of it. It gets one after each
-// failure of the other, so the order still holds when a receiver recovers between two retries.
+// canOvertake reports whether an outbox gets an attempt although the one ahead of it keeps failing. The receiver may fail
+// only for that one.
+//
+// The outbox gets one attempt after each failure of the one ahead. If the receiver recovers between two retries, the one
+// ahead is therefore still delivered first.
 func canOvertake(ob, ahead *v1alpha1.NotificationOutbox) bool {
 	last := ahead.Status.LastAttempt
 	failingSince := ahead.Status.RetryStartTime
 	if last == nil || last.FinishTime == nil || failingSince == nil {
-		return false
+		return false // The one ahead has not failed, or is being attempted now.
 	}
 	lastFailure := last.FinishTime.Time
 	if lastFailure.Sub(failingSince.Time) < overtakeAfter {
 		return false
 	}
+	// Only a failure since the outbox became ready counts. Its own failed attempt schedules a retry, which uses up the turn.
 	readySince := datetime.Later(apiutil.TimeOf(ob.Status.NextAttemptTime), PendingSince(ob))
 	return !lastFailure.Before(readySince)
 }
 
-// classifySiblingWait returns the cause of a wait for a sibling. The usual wait lasts for one request and is not worth a
-// write. After a failure it is recorded, which also pauses the retry deadline.
-func classifySiblingWait(f Facts, ahead sibling, isLater bool) Cause {
-	isSiblingRetrying := ahead.outbox != nil && ahead.outbox.Status.Attempts > 0 && IsBacklog(ahead.outbox)
-	hasFailed := f.Outbox.Status.Attempts > 0 || isSiblingRetrying
-	// While the provider is paused, each failed probe would overwrite this cause with ProviderNotReady again.
-	isProbing := f.Provider != nil && f.Provider.Status.Pause != nil && RecordedCause(f.Outbox) == CauseProviderNotReady
-	switch {
-	case hasFailed && !isProbing && !wasDelayedByQuietHours(f.Outbox):
+// classifySiblingWait returns the cause of a wait for a sibling. isNewer is true if the sibling is newer than the outbox.
+func classifySiblingWait(f Facts, ahead sibling, isNewer bool) Cause {
+	if shouldRecordSiblingWait(f, ahead) {
 		return CauseFailingSibling
-	case isLater:
+	}
+	if isNewer {
 		return CauseLaterSibling
 	}
 	return CauseEarlierSibling
+}
+
+// shouldRecordSiblingWait reports whether the status must show a wait for a sibling, which also pauses the retry deadline.
+// The usual wait lasts for one request and is not worth a write. It can be long once either notification has failed.
+func shouldRecordSiblingWait(f Facts, ahead sibling) bool {
+	if wasDelayedByQuietHours(f.Outbox) {
+		return false // The status must keep that reason.
+	}
+	isProviderPaused := f.Provider != nil && f.Provider.Status.Pause != nil
+	if isProviderPaused && RecordedCause(f.Outbox) == CauseProviderNotReady {
+		return false // Each failed probe of the provider would write ProviderNotReady again.
+	}
+	isSiblingRetrying := ahead.outbox != nil && ahead.outbox.Status.Attempts > 0 && IsBacklog(ahead.outbox)
+	return isSiblingRetrying || f.Outbox.Status.Attempts > 0
 }
 
 // IsWaitingForOrder reports whether a sibling is ahead of an outbox.
@@ -316,17 +348,17 @@ func IsWaitingForOrder(f Facts) bool {
 	return isWaiting
 }
 
-// QueuedSince returns when the oldest pending notification of an outbox's item and provider was committed. The outbox
-// takes that one's place in the provider's backlog. Otherwise each repeat would move the item to the end.
+// QueuedSince returns the time by which an outbox is ordered in its provider's backlog. It is that of the oldest pending
+// notification of the same item and provider. Otherwise each new repeat would move the item to the end of the backlog.
 func QueuedSince(f Facts) time.Time {
 	since := PendingSince(f.Outbox)
 	if f.Item == nil {
 		return since
 	}
 	for i := range f.Item.Status.Notifications {
-		in := &f.Item.Status.Notifications[i]
-		if in.ProviderName == f.Outbox.Spec.ProviderName && intent.IsPending(in.Phase) {
-			since = apiutil.Earlier(since, apiutil.TimeOf(in.TransitionTime))
+		notification := &f.Item.Status.Notifications[i]
+		if notification.ProviderName == f.Outbox.Spec.ProviderName && intent.IsPending(notification.Phase) {
+			since = apiutil.Earlier(since, apiutil.TimeOf(notification.TransitionTime))
 		}
 	}
 	return since

@@ -15,15 +15,16 @@ func HasPartialDelivery(st *v1alpha1.NotificationOutboxStatus) bool { return len
 
 // ReadProgress returns the stored state of each recipient, for the next attempt.
 func ReadProgress(st *v1alpha1.NotificationOutboxStatus) []outcome.Recipient {
-	var out []outcome.Recipient
+	var recipients []outcome.Recipient
 	for _, r := range st.Recipients {
-		out = append(out, outcome.Recipient{ID: r.ID, State: outcome.RecipientState(r.State), Address: r.Address, Message: r.Message})
+		recipients = append(recipients, outcome.Recipient{
+			ID: r.ID, State: outcome.RecipientState(r.State), Address: r.Address, Message: r.Message,
+		})
 	}
-	return out
+	return recipients
 }
 
-// recordProgress stores the state of each recipient. An outbox must not reveal the addresses of a provider
-// in another namespace.
+// recordProgress stores the state of each recipient, so that a retry goes only to the remaining ones.
 func recordProgress(st *v1alpha1.NotificationOutboxStatus, res outcome.Result, isCrossNamespace bool) {
 	if res.Recipients == nil {
 		return
@@ -32,6 +33,7 @@ func recordProgress(st *v1alpha1.NotificationOutboxStatus, res outcome.Result, i
 	st.Receipt = apiutil.Truncate(res.Receipt, 1024)
 	for _, r := range res.Recipients {
 		stored := v1alpha1.RecipientStatus{ID: r.ID, State: v1alpha1.RecipientState(r.State)}
+		// An outbox must not reveal the addresses of a provider in another namespace.
 		if !isCrossNamespace {
 			stored.Address = apiutil.Truncate(r.Address, 320)
 			stored.Message = apiutil.Truncate(r.Message, 256)
@@ -40,19 +42,22 @@ func recordProgress(st *v1alpha1.NotificationOutboxStatus, res outcome.Result, i
 	}
 }
 
-// stopIfProgressIsLost ends a partial delivery at the third copy if status.recipients is missing. An
-// outdated CRD prunes that field, so every retry would go to all recipients again.
+// stopIfProgressIsLost turns a partial delivery into a permanent failure if its progress is not being stored. An outdated
+// CRD prunes status.recipients, so every retry would go to all recipients again. The third copy is the last.
 func stopIfProgressIsLost(st *v1alpha1.NotificationOutboxStatus, res outcome.Result) outcome.Result {
-	if res.Reason != outcome.ReasonRecipientsDeferred || HasPartialDelivery(st) {
+	if res.Reason != outcome.ReasonRecipientsDeferred {
 		return res
 	}
-	copies := 0
-	for _, a := range st.History {
-		if a.Outcome == v1alpha1.OutcomeAccepted {
+	if HasPartialDelivery(st) {
+		return res // The progress of earlier attempts was stored.
+	}
+	copies := 1 // The history does not have the current attempt yet.
+	for _, attempt := range st.History {
+		if attempt.Outcome == v1alpha1.OutcomeAccepted {
 			copies++
 		}
 	}
-	if copies >= 2 {
+	if copies >= 3 {
 		res.Follow = outcome.FollowDeadLetter
 		res.Reason = outcome.ReasonPartiallyDelivered
 		res.Message = "retries stopped because status.recipients is not stored; update the NotificationOutbox CRD: " + res.Message
@@ -69,14 +74,12 @@ func requeueRejectedRecipients(st *v1alpha1.NotificationOutboxStatus) {
 	}
 }
 
-// endAtDeadline is the decision for an outbox whose retry deadline has passed.
+// endAtDeadline returns the decision for an outbox whose retry deadline has passed.
 func endAtDeadline(st *v1alpha1.NotificationOutboxStatus) Decision {
-	d := finishAs(v1alpha1.OutboxDeadLettered, v1alpha1.ReasonDeadlineExceeded)
-	if HasPartialDelivery(st) {
-		d.Reason = outcome.ReasonPartiallyDelivered
-		d.Message = conditions.Message{
-			"the retry deadline passed before the server accepted all recipients; a replay sends the message only to the remaining ones",
-		}
+	if !HasPartialDelivery(st) {
+		return finishAs(v1alpha1.OutboxDeadLettered, v1alpha1.ReasonDeadlineExceeded)
 	}
-	return d
+	return finishAs(v1alpha1.OutboxDeadLettered, outcome.ReasonPartiallyDelivered).WithMessage(conditions.Message{
+		"the retry deadline passed before the server accepted all recipients; a replay sends the message only to the remaining ones",
+	})
 }

@@ -26,23 +26,25 @@ func WasLastAttemptRejected(st *v1alpha1.NotificationOutboxStatus) bool {
 	return st.LastAttempt != nil && wasRejected(st.LastAttempt)
 }
 
-// wasRejected reports whether the provider responded to an attempt with a rejection. A request to retry later does not
-// count, nor does the rejection of a recipient that will not be tried again.
-func wasRejected(a *v1alpha1.Attempt) bool {
-	res := outcome.Result{Reason: a.Reason, HTTPStatus: int(a.HTTPStatus)}
-	if a.Outcome != v1alpha1.OutcomeRejected || !res.HasResponse() {
+// wasRejected reports whether the receiver responded to an attempt by rejecting the message. The outcome Rejected is wider:
+// it covers every attempt that certainly did not arrive, such as a refused connection.
+func wasRejected(attempt *v1alpha1.Attempt) bool {
+	res := outcome.Result{Reason: attempt.Reason, HTTPStatus: int(attempt.HTTPStatus)}
+	if attempt.Outcome != v1alpha1.OutcomeRejected || !res.HasResponse() {
 		return false
 	}
-	switch a.Reason {
+	switch attempt.Reason {
 	case outcome.ReasonRateLimited, outcome.ReasonUnavailable, outcome.ReasonRequestTimeout, outcome.ReasonTooEarly,
-		outcome.ReasonQuotaExceeded, outcome.ReasonRecipientRefused:
-		return false
+		outcome.ReasonQuotaExceeded:
+		return false // The receiver only asks for a later retry.
+	case outcome.ReasonRecipientRefused:
+		return false // The retry goes to the default recipient instead.
 	}
 	return true
 }
 
-// ChooseProbe returns the outbox that probes a paused provider next; nil if none is due. An outbox without attempts comes
-// first, then the least recently attempted one, so that a faulty notification does not block the others.
+// ChooseProbe returns the outbox whose attempt tests whether a paused provider works again, or nil if none is due. The outboxes
+// take turns, so that one faulty notification cannot keep the provider paused. The least recently attempted one is next.
 func ChooseProbe(
 	outboxes []v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now time.Time,
 	shouldSkip func(*v1alpha1.NotificationOutbox) bool,
@@ -51,7 +53,7 @@ func ChooseProbe(
 	for i := range outboxes {
 		ob := &outboxes[i]
 		if apiutil.IsFinished(&ob.Status) || apiutil.DeliveredCondition(&ob.Status).Reason == v1alpha1.ReasonNotRequested {
-			continue
+			continue // Such an outbox is not sent.
 		}
 		if shouldSkip(ob) {
 			continue
@@ -66,8 +68,8 @@ func ChooseProbe(
 	return next
 }
 
-// wasAttemptedBefore reports whether the last attempt of a was earlier than that of b. Ties go to the older outbox, so
-// that all replicas choose the same one.
+// wasAttemptedBefore reports whether outbox a had its last attempt before outbox b. An outbox without attempts comes first.
+// Ties go to the older outbox and then to the name, so that all replicas choose the same one.
 func wasAttemptedBefore(a, b *v1alpha1.NotificationOutbox) bool {
 	lastStart := func(ob *v1alpha1.NotificationOutbox) time.Time {
 		if ob.Status.LastAttempt == nil {
@@ -83,17 +85,17 @@ func wasAttemptedBefore(a, b *v1alpha1.NotificationOutbox) bool {
 	return order < 0
 }
 
-// DueTime returns when the item became due, for an Overdue notification of the latest occurrence. ok is false for any
-// other outbox, and for a provider that was added after the occurrence started.
+// DueTime returns when the item became due, so that the caller can measure the delay of its Overdue notification. ok is false
+// for an outbox that this due time did not cause.
 func DueTime(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
 	if item == nil || ob.Spec.Transition != v1alpha1.TransitionOverdue {
 		return time.Time{}, false
 	}
 	if ob.Spec.Occurrence != item.Status.Occurrence || item.Status.OverdueTime == nil {
-		return time.Time{}, false
+		return time.Time{}, false // The item no longer has the times of that occurrence.
 	}
 	if !ob.Spec.TransitionTime.Equal(item.Status.OccurrenceTime) {
-		return time.Time{}, false // The provider was added later.
+		return time.Time{}, false // The provider was added after the item became overdue.
 	}
 	return intent.DueSince(item, item.Status.OverdueTime.Time), true
 }

@@ -16,8 +16,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
 
-// QuietHours returns the quiet hours of the providers that an item notifies, by name. It returns nil if provider has no
-// quiet hours, because those of the others then do not affect it. find returns nil for an unknown provider.
+// QuietHours returns the value of Facts.Quiet: the quiet hours of each provider that the item notifies, by provider name.
+// Those of other providers matter because a delayed step also delays the next; see scheduleSteps.
+//
+// A provider without quiet hours is never delayed, so the result for it is nil. find must return nil for an unknown provider.
 func QuietHours(
 	item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider, find func(name string) *v1alpha1.NotificationProvider,
 ) map[string]*v1alpha1.QuietHours {
@@ -25,135 +27,158 @@ func QuietHours(
 		return nil
 	}
 	hours := map[string]*v1alpha1.QuietHours{}
-	for _, in := range item.Status.Notifications {
-		if _, known := hours[in.ProviderName]; known {
+	for _, notification := range item.Status.Notifications {
+		if _, known := hours[notification.ProviderName]; known {
 			continue
 		}
-		hours[in.ProviderName] = nil
-		if p := find(in.ProviderName); p != nil {
-			hours[in.ProviderName] = p.Spec.Quiet
+		var quiet *v1alpha1.QuietHours
+		if other := find(notification.ProviderName); other != nil {
+			quiet = other.Spec.Quiet
 		}
+		hours[notification.ProviderName] = quiet
 	}
 	return hours
 }
 
-// checkQuietHours delays a notification during its provider's quiet hours. Follow-ups are exempt because they may
-// stop an incident from alerting. So is the retry of an attempt that may have reached the provider.
+// checkQuietHours delays a notification whose next attempt would fall into its provider's quiet hours.
 func checkQuietHours(f Facts) (Decision, bool) {
-	if intent.IsFollowUp(f.Outbox.Spec.Transition) || isOutcomeAmbiguous(f) {
+	quiet := f.Provider.Spec.Quiet
+	if quiet == nil {
 		return Decision{}, false
 	}
-	until, waits := quietUntil(f)
-	if !waits {
+	if intent.IsFollowUp(f.Outbox.Spec.Transition) {
+		return Decision{}, false // A follow-up may stop an incident from alerting.
+	}
+	if isRetryOfPossibleDelivery(f) {
 		return Decision{}, false
 	}
-	if until.IsZero() {
+	nextAttempt := NextAttempt(f)
+	steps := scheduleSteps(f.Item, f.Outbox.Spec.Occurrence, f.Quiet)
+	stepTime := findSendTime(steps, f.Outbox.Spec.ProviderName, PendingSince(f.Outbox))
+	until, ends := findQuietEnd(quiet, datetime.Later(nextAttempt, stepTime))
+	if !ends {
 		return blockWith(CauseQuietHours, conditions.QuietForever.With(f.Outbox.Spec.ProviderName)), true
+	}
+	if !until.After(nextAttempt) {
+		return Decision{}, false // Quiet hours add no delay.
 	}
 	message := conditions.QuietUntil.With(until.UTC().Format(time.RFC3339))
 	return WaitFor(CauseQuietHours, until).WithMessage(message), true
 }
 
-// isOutcomeAmbiguous reports whether the last attempt may have reached the provider. For a provider with idempotency
-// keys this ends with the window, after which it no longer recognizes the retry.
-func isOutcomeAmbiguous(f Facts) bool {
+// isRetryOfPossibleDelivery reports whether the next attempt repeats one that may have arrived. Such a retry does not wait
+// for the end of quiet hours. With idempotency keys, that applies only while the receiver still recognizes the key.
+func isRetryOfPossibleDelivery(f Facts) bool {
 	last := f.Outbox.Status.LastAttempt
 	if last == nil || last.Outcome == v1alpha1.OutcomeRejected {
 		return false
 	}
-	end, keyed := WindowEnd(&f.Outbox.Status, f.Provider)
-	return !keyed || f.Now.Before(end)
+	windowEnd, hasWindow := WindowEnd(&f.Outbox.Status, f.Provider)
+	return !hasWindow || f.Now.Before(windowEnd)
 }
 
-// quietUntil reports whether quiet hours delay the next attempt, and until when. until is zero if they never end.
-func quietUntil(f Facts) (until time.Time, waits bool) {
-	if f.Provider.Spec.Quiet == nil {
-		return time.Time{}, false
-	}
-	next := NextAttempt(f)
-	sendTime := findSendTime(f, PendingSince(f.Outbox))
-	until, ends := findQuietEnd(f.Provider.Spec.Quiet, datetime.Later(next, sendTime))
-	return until, !ends || until.After(next)
-}
-
-// findQuietEnd returns the first time outside quiet hours that is not before at. ends is false if there is none. Errors
-// in q are ignored here, because the provider's status reports them.
-func findQuietEnd(q *v1alpha1.QuietHours, at time.Time) (first time.Time, ends bool) {
-	hours, _ := quiethours.Parse(q)
+// findQuietEnd returns when the quiet hours around a time end. A time outside quiet hours is returned unchanged. ends is false
+// if the quiet hours never end.
+func findQuietEnd(quiet *v1alpha1.QuietHours, at time.Time) (first time.Time, ends bool) {
+	hours, _ := quiethours.Parse(quiet) // The provider's status reports invalid quiet hours.
 	if until, isQuiet := hours.At(at); isQuiet {
 		return until, !until.IsZero()
 	}
 	return at, true
 }
 
-// step is one step of an occurrence: spec.notify, then each of spec.escalations. committed is when it fired, and
-// notified is when the first of its providers may be notified.
-type step struct{ committed, notified time.Time }
+// scheduledStep is the notification of one step to one provider. The steps of an occurrence are spec.notify and then each
+// of spec.escalations.
+type scheduledStep struct {
+	providerName string
+	// committed is when the step fired.
+	committed time.Time
+	// quietEnd is when the provider's quiet hours ended after that. It equals committed if the provider was not quiet.
+	quietEnd time.Time
+	// sendTime is when the notification may be sent. The interval to the previous step can make it later than quietEnd.
+	sendTime time.Time
+}
 
-// findSendTime returns when a notification to the outbox's provider may be sent, given when it was committed.
+// scheduleSteps returns when quiet hours allow each step of an occurrence to be sent, ordered by escalation level.
 //
-// If quiet hours delay a step, the next step keeps its interval to it, so that recipients have time to act before the
-// escalation. If several steps wait for one provider, the first sets the time, because that provider is notified of all
-// of them at once.
-func findSendTime(f Facts, committed time.Time) time.Time {
-	var (
-		previous, current step
-		level             int32
-		// sendTime is the result so far, and sendQuietEnd is the end of the quiet hours for the step that set it.
-		sendTime, sendQuietEnd time.Time
-	)
-	for _, in := range stepsOf(f.Item, f.Outbox.Spec.Occurrence) {
-		if in.EscalationLevel != level {
-			if !current.notified.IsZero() {
+// A step keeps its interval to a delayed previous step, so that the first recipients have time to act. For example, the team
+// is due at 21:00 and the manager at 23:00. If both are quiet until 07:00, they are notified at 07:00 and at 09:00.
+func scheduleSteps(item *v1alpha1.WorkItem, occurrence int32, quiet map[string]*v1alpha1.QuietHours) []scheduledStep {
+	// A level can have several providers. Its times are the earliest among them.
+	type levelTimes struct{ committed, sendTime time.Time }
+	var previous, current levelTimes
+	var level int32
+	var steps []scheduledStep
+	for _, notification := range stepsOf(item, occurrence) {
+		if notification.EscalationLevel != level {
+			if !current.sendTime.IsZero() { // A level that notifies no provider is skipped.
 				previous = current
 			}
-			current = step{}
-			level = in.EscalationLevel
+			current = levelTimes{}
+			level = notification.EscalationLevel
 		}
-		began := in.TransitionTime.Time
-		hours := f.Quiet[in.ProviderName]
-		quietEnd, ends := findQuietEnd(hours, began)
-		notified := quietEnd
-		if ends && hours != nil && !previous.notified.IsZero() {
-			interval := began.Sub(previous.committed)
-			earliest := datetime.Later(quietEnd, previous.notified.Add(interval))
-			notified, ends = findQuietEnd(hours, earliest)
+		hours := quiet[notification.ProviderName]
+		committed := notification.TransitionTime.Time
+		quietEnd, ends := findQuietEnd(hours, committed)
+		sendTime := quietEnd
+		keepsInterval := hours != nil && !previous.sendTime.IsZero() // A provider without quiet hours is never delayed.
+		if ends && keepsInterval {
+			interval := committed.Sub(previous.committed)
+			earliest := datetime.Later(quietEnd, previous.sendTime.Add(interval))
+			sendTime, ends = findQuietEnd(hours, earliest)
 		}
 		if !ends {
 			continue // This provider is never notified, so it delays no later step.
 		}
-		isOwnStep := in.ProviderName == f.Outbox.Spec.ProviderName && !began.After(committed)
-		waitsWithEarlierStep := quietEnd.After(began) && quietEnd.Equal(sendQuietEnd)
-		if isOwnStep && !waitsWithEarlierStep {
-			sendTime = notified
-			sendQuietEnd = quietEnd
-		}
-		current.committed = apiutil.Earlier(current.committed, began)
-		current.notified = apiutil.Earlier(current.notified, notified)
+		steps = append(steps, scheduledStep{
+			providerName: notification.ProviderName, committed: committed, quietEnd: quietEnd, sendTime: sendTime,
+		})
+		current.committed = apiutil.Earlier(current.committed, committed)
+		current.sendTime = apiutil.Earlier(current.sendTime, sendTime)
 	}
-	return sendTime
+	return steps
+}
+
+// findSendTime returns the earliest time at which a notification may be sent, given when it was committed. That is the
+// send time of the latest step that had fired for its provider by then, or the zero time if none had.
+func findSendTime(steps []scheduledStep, providerName string, committed time.Time) time.Time {
+	var latest scheduledStep
+	for _, step := range steps {
+		if step.providerName != providerName || step.committed.After(committed) {
+			continue
+		}
+		// If several steps fire in the same quiet period, the provider is notified of all at once, at the time of the first.
+		firedWhileQuiet := step.quietEnd.After(step.committed)
+		if firedWhileQuiet && step.quietEnd.Equal(latest.quietEnd) {
+			continue
+		}
+		latest = step
+	}
+	return latest.sendTime
 }
 
 // stepsOf returns the Overdue and Escalated intents of an occurrence, ordered by escalation level.
 func stepsOf(item *v1alpha1.WorkItem, occurrence int32) []v1alpha1.Intent {
-	var out []v1alpha1.Intent
-	for _, in := range item.Status.Notifications {
-		if in.Occurrence == occurrence && in.TransitionTime != nil && intent.IsStep(in.Transition) {
-			out = append(out, in)
+	var steps []v1alpha1.Intent
+	for _, notification := range item.Status.Notifications {
+		if notification.Occurrence == occurrence && notification.TransitionTime != nil && intent.IsStep(notification.Transition) {
+			steps = append(steps, notification)
 		}
 	}
-	slices.SortStableFunc(out, func(a, b v1alpha1.Intent) int { return cmp.Compare(a.EscalationLevel, b.EscalationLevel) })
-	return out
+	slices.SortStableFunc(steps, func(a, b v1alpha1.Intent) int { return cmp.Compare(a.EscalationLevel, b.EscalationLevel) })
+	return steps
 }
 
-// ForecastSendTime returns when quiet hours allow the first attempt for one of an item's intents. quiet holds the quiet
-// hours of the item's providers by name. ok is false if those of the intent's provider never end.
-func ForecastSendTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent, quiet map[string]*v1alpha1.QuietHours) (at time.Time, ok bool) {
-	committed := in.TransitionTime.Time
-	if quiet[in.ProviderName] == nil {
+// ForecastSendTime returns when quiet hours allow the first attempt of a notification. ok is false if its provider is always
+// quiet. The map holds the quiet hours of the item's providers by name.
+func ForecastSendTime(
+	item *v1alpha1.WorkItem, notification *v1alpha1.Intent, quiet map[string]*v1alpha1.QuietHours,
+) (at time.Time, ok bool) {
+	committed := notification.TransitionTime.Time
+	if quiet[notification.ProviderName] == nil {
 		return committed, true
 	}
-	ob := &v1alpha1.NotificationOutbox{Spec: v1alpha1.NotificationOutboxSpec{ProviderName: in.ProviderName, Occurrence: in.Occurrence}}
-	earliest := findSendTime(Facts{Item: item, Outbox: ob, Quiet: quiet}, committed)
-	return findQuietEnd(quiet[in.ProviderName], datetime.Later(committed, earliest))
+	steps := scheduleSteps(item, notification.Occurrence, quiet)
+	earliest := findSendTime(steps, notification.ProviderName, committed)
+	return findQuietEnd(quiet[notification.ProviderName], datetime.Later(committed, earliest))
 }

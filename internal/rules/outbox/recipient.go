@@ -13,54 +13,68 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// CurrentRecipient returns the recipient of an attempt made now: the one for the item's assignee or, for a
-// follow-up, the recipient of its trigger. "" means the provider's default recipient, which is also the fallback for a
-// rejected one.
+// CurrentRecipient returns the recipient of an attempt that is made now. "" means the provider's default recipient.
 func CurrentRecipient(f Facts) v1alpha1.Recipient {
 	if HasPartialDelivery(&f.Outbox.Status) {
 		return "" // Finish the delivery to the default recipients, even if the assignee has changed.
 	}
-	to := f.Outbox.Spec.Payload.Recipient
-	if !intent.IsFollowUp(f.Outbox.Spec.Transition) && f.Item != nil && f.Provider != nil {
-		to = apiutil.RoutingOf(f.Provider).FindRecipient(f.Item.Spec.Assignee)
-	}
-	wasRecipientRejected := slices.ContainsFunc(f.Outbox.Status.History, func(a v1alpha1.Attempt) bool {
-		return a.Recipient == to && a.Reason == outcome.ReasonRecipientRefused
+	recipient := preferredRecipient(f)
+	wasRecipientRejected := slices.ContainsFunc(f.Outbox.Status.History, func(attempt v1alpha1.Attempt) bool {
+		return attempt.Recipient == recipient && attempt.Reason == outcome.ReasonRecipientRefused
 	})
 	if wasRecipientRejected {
 		return ""
 	}
-	return to
+	return recipient
 }
 
-// DeliveredTo returns the recipient that may have received an outbox. It returns "" for the provider's default
-// recipient, and if no attempt may have arrived.
+// preferredRecipient returns who should get a notification, regardless of earlier attempts. That is usually the recipient
+// for the item's current assignee.
+func preferredRecipient(f Facts) v1alpha1.Recipient {
+	if intent.IsFollowUp(f.Outbox.Spec.Transition) {
+		return f.Outbox.Spec.Payload.Recipient // A follow-up goes to the recipient of the notification that it updates.
+	}
+	if f.Item == nil || f.Provider == nil {
+		return f.Outbox.Spec.Payload.Recipient // The current recipient cannot be looked up.
+	}
+	return apiutil.RoutingOf(f.Provider).FindRecipient(f.Item.Spec.Assignee)
+}
+
+// DeliveredTo returns the recipient of the latest attempt that may have arrived. It returns "" for the provider's default
+// recipient, and also if every attempt was rejected.
 func DeliveredTo(ob *v1alpha1.NotificationOutbox) v1alpha1.Recipient {
-	for _, a := range slices.Backward(ob.Status.History) {
-		if a.Outcome != v1alpha1.OutcomeRejected {
-			return a.Recipient
+	for _, attempt := range slices.Backward(ob.Status.History) {
+		if attempt.Outcome != v1alpha1.OutcomeRejected {
+			return attempt.Recipient
 		}
 	}
 	return ""
 }
 
-// RerouteRejection turns the permanent rejection of a specific recipient into a retry to the default recipient, since
-// neither the notification nor the provider is at fault. An ambiguous result is left unchanged, because the recipient
-// may have been notified.
+// RerouteRejection turns the permanent rejection of one recipient, such as an archived channel, into a retry to the default
+// recipient. Neither the notification nor the provider is at fault in that case. Any other result is returned unchanged.
 func RerouteRejection(
-	res outcome.Result, to v1alpha1.Recipient, item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider,
+	res outcome.Result, recipient v1alpha1.Recipient, item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider,
 ) outcome.Result {
-	if !res.IsRecipientSpecific || res.Class != outcome.Rejected || res.Follow == outcome.FollowRetry {
+	if !res.IsRecipientSpecific {
 		return res
 	}
-	subject := string(to)
+	if res.Class != outcome.Rejected {
+		return res // The recipient may have been notified.
+	}
+	if res.Follow == outcome.FollowRetry {
+		return res // The rejection is temporary, so the same recipient is tried again.
+	}
+
+	// The message names the setting that the recipient came from, so that the user can fix it.
+	subject := string(recipient)
 	setting := "spec.recipients of the provider " + provider.Name
 	if item != nil {
 		routing := apiutil.RoutingOf(provider)
-		if routing.FindEntry(item.Spec.Assignee) == to {
+		if routing.FindEntry(item.Spec.Assignee) == recipient {
 			subject += ", the recipient for assignee " + strconv.Quote(item.Spec.Assignee) + ","
-		} else if routing.FindRecipient(item.Spec.Assignee) == to {
-			setting = "the assignee of the item " + item.Name
+		} else if routing.FindRecipient(item.Spec.Assignee) == recipient {
+			setting = "the assignee of the item " + item.Name // The assignee is itself the address.
 		}
 	}
 	res.Follow = outcome.FollowRetry

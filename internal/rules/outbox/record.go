@@ -14,8 +14,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// RestampFinish sets the finishedTime of a finished status to the time of the write. The TTL starts when others can see
-// the result, however long ago the provider responded.
+// RestampFinish returns the status with finishedTime set to now, if it is finished. The TTL must start when the result is
+// written. Otherwise, after an API server outage, an outbox could be deleted as soon as its result became visible.
 func RestampFinish(st v1alpha1.NotificationOutboxStatus, now time.Time) v1alpha1.NotificationOutboxStatus {
 	if apiutil.IsFinished(&st) {
 		st.FinishedTime = apiutil.Timestamp(now)
@@ -63,23 +63,25 @@ var finishMessages = map[string]string{
 	v1alpha1.ReasonLapsed:            "the notification no longer applies: the WorkItem was rescheduled, snoozed or acknowledged",
 }
 
-// setDelivered sets the Delivered condition and derives Reconciling and Stalled from it. It changes only what differs,
-// so the same facts never cause a second write.
+// setDelivered sets the Delivered condition, and mirrors it in Reconciling or Stalled. The caller must set the phase first.
+// Only what differs is changed, so the same facts never cause a second write.
 func setDelivered(
 	st *v1alpha1.NotificationOutboxStatus, status metav1.ConditionStatus, reason, message string, generation int64, now time.Time,
 ) {
 	st.ObservedGeneration = generation
-	c := metav1.Condition{
+	delivered := metav1.Condition{
 		Type: v1alpha1.ConditionDelivered, Status: status, Reason: reason, Message: message,
 		ObservedGeneration: generation, LastTransitionTime: *apiutil.Timestamp(now),
 	}
-	meta.SetStatusCondition(&st.Conditions, c)
-	c.Status = metav1.ConditionTrue
-	progressType := progressConditionType(st.Phase, reason)
+	meta.SetStatusCondition(&st.Conditions, delivered)
+
+	// At most one of Reconciling and Stalled is present, and it is always True.
+	progress := delivered
+	progress.Type = progressConditionType(st.Phase, reason)
+	progress.Status = metav1.ConditionTrue
 	for _, conditionType := range []string{v1alpha1.ConditionReconciling, v1alpha1.ConditionStalled} {
-		if conditionType == progressType {
-			c.Type = conditionType
-			meta.SetStatusCondition(&st.Conditions, c)
+		if conditionType == progress.Type {
+			meta.SetStatusCondition(&st.Conditions, progress)
 		} else {
 			meta.RemoveStatusCondition(&st.Conditions, conditionType)
 		}

@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"math"
+	"slices"
 	"strconv"
 	"time"
 
@@ -17,18 +18,19 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 )
 
-// scheduleRetry sets nextAttemptTime after a failed attempt, and pauses the retry deadline if the provider needs a fix.
+// scheduleRetry sets nextAttemptTime after a failed attempt. If the failure pauses the provider, it also pauses the retry
+// deadline, so that the outbox does not expire while it waits for the fix.
 func scheduleRetry(
-	st *v1alpha1.NotificationOutboxStatus, key string, provider *v1alpha1.NotificationProvider,
+	st *v1alpha1.NotificationOutboxStatus, jitterKey string, provider *v1alpha1.NotificationProvider,
 	res outcome.Result, now, claimEnds time.Time,
 ) {
 	if last := st.LastAttempt; last.Group != "" && mayDependOnContent(last) {
-		// Another member may be at fault, so the retry deadline starts again with the next attempt. After a few such
-		// failures, that attempt is an individual one.
+		// Another member of the group may have caused the failure, so the retry deadline restarts with the next attempt.
+		// That cannot go on forever: after maxGroupedFailures, the notification is sent individually.
 		st.RetryStartTime = nil
 	}
 	policy := provider.Spec.Retry
-	delay := Backoff(policy, key, st.Attempts)
+	delay := Backoff(policy, jitterKey, st.Attempts)
 	switch {
 	case providerhealth.IsTimeout(res):
 		delay = max(delay, timeoutBackoff(policy, st.History))
@@ -46,30 +48,36 @@ func scheduleRetry(
 	}
 	at := now.Add(delay)
 	if res.Class == outcome.Ambiguous && at.Before(claimEnds) {
-		at = claimEnds
+		at = claimEnds // The request may still be in progress at the receiver, so wait until its claim has expired.
 	}
 	st.NextAttemptTime = apiutil.TimestampRoundedUp(at)
 }
 
-// timeoutBackoff returns the minimum delay after consecutive timeouts, which quadruples with each one. A receiver that
-// processes a request but responds too late repeats its work on every retry.
+// timeoutBackoff returns the minimum delay after a timeout, which is the last entry of the history. The delay quadruples
+// with each timeout in a row, because a receiver that only responds too late repeats its work on every retry.
 func timeoutBackoff(policy v1alpha1.RetryPolicy, history []v1alpha1.Attempt) time.Duration {
 	delay := providerhealth.FirstTimeoutBackoff
-	for i := len(history) - 2; i >= 0 && history[i].Reason == outcome.ReasonTimeout; i-- {
+	earlier := history[:len(history)-1]
+	for _, attempt := range slices.Backward(earlier) {
+		if attempt.Reason != outcome.ReasonTimeout {
+			break
+		}
 		delay *= 4
 	}
 	return min(delay, policy.MaxBackoff.Duration)
 }
 
-// Backoff returns the delay after an attempt, counted from 1. It is exponential, with jitter above the initial backoff:
-// attempts are never closer than that, and notifications that failed together are not retried together. The jitter is
-// derived from the key, which keeps the function pure.
+// Backoff returns the delay after an attempt, counted from 1. It lies between initialBackoff and a ceiling that doubles with
+// each attempt, up to maxBackoff.
+//
+// The position in that range looks random, so that notifications that failed together are not retried together. It is derived
+// from the key, so the same arguments always give the same delay.
 func Backoff(policy v1alpha1.RetryPolicy, key string, attempt int32) time.Duration {
-	low := min(policy.InitialBackoff.Duration, policy.MaxBackoff.Duration)
-	exponential := math.Ldexp(float64(low), int(max(attempt, 0))) // low * 2^attempt, which would overflow a Duration.
+	floor := min(policy.InitialBackoff.Duration, policy.MaxBackoff.Duration)
+	exponential := math.Ldexp(float64(floor), int(max(attempt, 0))) // floor * 2^attempt could overflow a Duration.
 	ceiling := min(exponential, float64(policy.MaxBackoff.Duration))
-	jitter := time.Duration(jitterFraction(key, attempt) * (ceiling - float64(low)))
-	return min(low+jitter, policy.MaxBackoff.Duration) // Rounding can exceed it.
+	jitter := time.Duration(jitterFraction(key, attempt) * (ceiling - float64(floor)))
+	return min(floor+jitter, policy.MaxBackoff.Duration) // Rounding can exceed it.
 }
 
 // jitterFraction returns a pseudo-random number in [0, 1) that depends only on key and attempt.
@@ -95,17 +103,17 @@ func RetryDeadline(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.RetryP
 	return st.RetryStartTime.Add(policy.Deadline.Duration + excused), true
 }
 
-// runRetryDeadline starts the retry deadline at the first attempt, and resumes it if it is paused.
+// runRetryDeadline makes the retry deadline run for an attempt. It resumes a paused deadline, or starts one that has not begun.
 func runRetryDeadline(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 	resumeRetryDeadline(st, now)
 	if st.RetryStartTime == nil {
 		st.RetryStartTime = apiutil.Timestamp(now)
-		st.ExcusedSeconds = 0
+		st.ExcusedSeconds = 0 // Pauses before the start do not extend the deadline.
 	}
 }
 
-// resumeRetryDeadline ends the pause of the retry deadline, if there is one. The time is added up even before the first
-// attempt is recorded, because that attempt may have been lost before the pause.
+// resumeRetryDeadline ends the pause of the retry deadline, if there is one, and adds its length to excusedSeconds. It does
+// so even if the deadline has not started, because a lost first attempt can backdate the start to before the pause.
 func resumeRetryDeadline(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 	if st.ExcusedSince != nil {
 		paused := max(now.Sub(st.ExcusedSince.Time), 0)
@@ -127,17 +135,20 @@ var duplicateLimits = map[string]int{
 const duplicateLimitMessage = "several attempts had the same ambiguous result and each may have delivered a copy, " +
 	"so retries stopped. Last result: "
 
-// hasReachedDuplicateLimit reports whether the attempt just recorded must be the last automatic one. A
-// replay does not reset the count, so it adds at most one such copy.
+// hasReachedDuplicateLimit reports whether retries must stop, because too many ambiguous attempts may each have delivered a
+// copy. The last attempt must already be in the history. A replay does not reset the count, so it adds at most one copy.
 func hasReachedDuplicateLimit(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider) bool {
+	if provider.Spec.Idempotency.Mode == v1alpha1.IdempotencyKeyed {
+		return false // The receiver drops duplicates.
+	}
 	last := st.LastAttempt
 	limit, isLimited := duplicateLimits[last.Reason]
-	if !isLimited || last.Outcome != v1alpha1.OutcomeAmbiguous || provider.Spec.Idempotency.Mode == v1alpha1.IdempotencyKeyed {
+	if !isLimited || last.Outcome != v1alpha1.OutcomeAmbiguous {
 		return false
 	}
 	copies := 0
-	for _, a := range st.History {
-		if a.Outcome == last.Outcome && a.Reason == last.Reason {
+	for _, attempt := range st.History {
+		if attempt.Outcome == v1alpha1.OutcomeAmbiguous && attempt.Reason == last.Reason {
 			copies++
 		}
 	}

@@ -13,29 +13,42 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// canRevive reports whether a superseded outbox should be requeued, with the same key and body. That is only
-// safe if no attempt may have arrived.
+// canRevive reports whether a superseded outbox should become pending again, with the same key and body. For example, an
+// acknowledgement superseded an escalation before it was sent, and has now expired.
 func canRevive(f Facts) bool {
 	st := &f.Outbox.Status
-	if st.Phase != v1alpha1.OutboxSuperseded || apiutil.MayHaveArrived(f.Outbox) || f.Item == nil {
+	if st.Phase != v1alpha1.OutboxSuperseded {
 		return false
 	}
-	in := f.Item.Status.Notification(f.Outbox.Name)
-	if in == nil || !MatchesIntent(f.Outbox, f.Item, in) || wasGivenUp(in) {
+	if !intent.IsReversible(apiutil.DeliveredCondition(st).Reason) {
+		return false // For example, a user has abandoned the outbox, or a later notification has replaced it.
+	}
+	if apiutil.MayHaveArrived(f.Outbox) {
+		return false // Sending it again could cause a duplicate.
+	}
+
+	// The item must still request this very notification.
+	if f.Item == nil {
 		return false
 	}
-	return intent.IsReversible(apiutil.DeliveredCondition(st).Reason) && intent.CanRevive(f.Item, in)
+	notification := f.Item.Status.Notification(f.Outbox.Name)
+	if notification == nil || !MatchesIntent(f.Outbox, f.Item, notification) {
+		return false
+	}
+	if wasGivenUp(notification) {
+		return false // The item has recorded the result as final.
+	}
+	return intent.CanRevive(f.Item, notification)
 }
 
-// RecordRevival returns the status of a superseded outbox that becomes pending again. The retry deadline restarts,
-// because nothing was attempted in the meantime.
-//
-// The outbox must not return to StateNew, in which the Lease of the process that superseded it would count as a lost
-// attempt.
+// RecordRevival returns the status of a superseded outbox that becomes pending again. The retry deadline restarts with the next
+// attempt, because nothing was attempted while the outbox was superseded.
 func RecordRevival(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
 	st.Phase = v1alpha1.OutboxPending
 	st.FinishedTime = nil
+	// Without a nextAttemptTime, the outbox could return to StateNew. The Lease of the process that superseded it would then
+	// count as a lost attempt.
 	st.NextAttemptTime = apiutil.Timestamp(now)
 	st.RetryStartTime = nil
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonRevived,

@@ -47,6 +47,7 @@ func StateOf(ob *v1alpha1.NotificationOutbox) State {
 	case last != nil && last.Outcome == "":
 		return StateInFlight
 	case isScheduled && st.Decision != nil && st.NextAttemptTime.Equal(st.Decision.Time):
+		// RecordDecision gives both fields the same time.
 		return StateReplayed
 	case st.Attempts == 0 && isScheduled:
 		return StateRequeued
@@ -55,8 +56,10 @@ func StateOf(ob *v1alpha1.NotificationOutbox) State {
 	case st.Attempts == 0:
 		return StateNew
 	case isPausedByOwnAttempt(st), st.ExcusedSince != nil && !isScheduled:
+		// The last attempt has paused the provider, or the outbox is blocked and has no backoff to wait for.
 		return StateAwaitingFix
 	case !isScheduled && last != nil && last.FinishTime != nil && providerhealth.IsPermanentRejection(last.Reason):
+		// RecordOutcome schedules no retry after such a rejection.
 		return StateAwaitingAttribution
 	}
 	return StateBackingOff
@@ -77,17 +80,17 @@ func IsBacklog(ob *v1alpha1.NotificationOutbox) bool {
 	return state != StateFinished && state != StateDormant
 }
 
-// isPausedByOwnAttempt reports whether an outbox's own last attempt paused its provider. Its status then needs no
-// update.
+// isPausedByOwnAttempt reports whether an outbox's own last attempt paused its provider. Its status then already shows the
+// reason for the wait.
 func isPausedByOwnAttempt(st *v1alpha1.NotificationOutboxStatus) bool {
-	last := apiutil.LastAttemptReason(st)
-	if st.ExcusedSince == nil || last == "" {
-		return false
+	lastReason := apiutil.LastAttemptReason(st)
+	if st.ExcusedSince == nil || lastReason == "" {
+		return false // An attempt that pauses the provider records its reason, and also pauses the retry deadline.
 	}
-	if providerhealth.NeedsFixReason(last) {
+	if providerhealth.NeedsFixReason(lastReason) {
 		return true
 	}
 	// Other reasons, such as a timeout, pause the provider only sometimes. If something else had paused the retry
 	// deadline, it would have replaced the attempt's reason in the Delivered condition.
-	return apiutil.DeliveredCondition(st).Reason == last
+	return apiutil.DeliveredCondition(st).Reason == lastReason
 }

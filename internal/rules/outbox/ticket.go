@@ -4,7 +4,6 @@
 package outbox
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -19,16 +18,19 @@ func HasTicket(ob *v1alpha1.NotificationOutbox) bool {
 	return apiutil.TraitsOf(ob.Spec.Payload.Format).HasTickets
 }
 
-// FindTicket returns the receipt of the ticket that an outbox updates, or "" if there is none.
+// FindTicket returns the receipt of the ticket that an outbox updates. It returns "" if the occurrence has no ticket at the
+// provider's current URL, or if the provider does not keep tickets.
 func FindTicket(f Facts) string {
 	if !HasTicket(f.Outbox) {
 		return ""
 	}
+	// An occurrence can have several tickets, for example after a change of the URL. The one that the payload names is
+	// preferred, and then the newest.
 	receipts := []string{f.Outbox.Spec.Payload.ReplyTo}
 	for _, s := range slices.Backward(listTicketSiblings(f)) {
 		receipts = append(receipts, s.Receipt)
 		if s.outbox != nil {
-			receipts = append(receipts, s.outbox.Status.Receipt)
+			receipts = append(receipts, s.outbox.Status.Receipt) // The item may not have copied it yet.
 		}
 	}
 	for _, receipt := range receipts {
@@ -39,67 +41,95 @@ func FindTicket(f Facts) string {
 	return ""
 }
 
-// listTicketSiblings returns the notifications that share an outbox's ticket, oldest first. Unlike listSiblings, it also
-// reads finished outboxes, which a user may have replayed.
-func listTicketSiblings(f Facts) (all []sibling) {
+// listTicketSiblings returns the notifications that share an outbox's ticket, oldest first, including the outbox itself.
+// Unlike listSiblings, it also looks up the outboxes of finished intents, because a user may have replayed them.
+func listTicketSiblings(f Facts) []sibling {
 	if f.Item == nil {
 		return nil
 	}
+	var siblings []sibling
 	for i := range f.Item.Status.Notifications {
-		s := sibling{Intent: &f.Item.Status.Notifications[i], outbox: f.Outbox}
-		if s.ProviderName != f.Outbox.Spec.ProviderName || s.Occurrence != f.Outbox.Spec.Occurrence {
+		notification := &f.Item.Status.Notifications[i]
+		if notification.ProviderName != f.Outbox.Spec.ProviderName || notification.Occurrence != f.Outbox.Spec.Occurrence {
 			continue
 		}
-		if s.OutboxName != f.Outbox.Name {
-			s.outbox = findOutboxOf(f, s.Intent)
+		ob := f.Outbox
+		if notification.OutboxName != f.Outbox.Name {
+			ob = findOutboxOf(f, notification)
 		}
-		if s.outbox == nil || HasTicket(s.outbox) { // The provider may have had another type.
-			all = append(all, s)
+		if ob != nil && !HasTicket(ob) {
+			continue // The provider had another type when this outbox was created.
 		}
+		siblings = append(siblings, sibling{Intent: notification, outbox: ob})
 	}
-	return all
+	return siblings
 }
 
-// checkTicketCreation replaces checkOrder until an occurrence has a ticket. Two requests at a time would create two
-// tickets, so no notification overtakes another, and replays wait too.
+// checkTicketCreation lets only one notification at a time try to create the ticket of an occurrence, because two requests
+// would create two tickets. It is stricter than the usual order: no notification overtakes another, and replays wait too.
 func checkTicketCreation(f Facts) (Decision, bool) {
-	all := listTicketSiblings(f)
-	own := slices.IndexFunc(all, func(s sibling) bool { return s.outbox == f.Outbox })
-	for i, s := range all {
-		if i == own {
+	siblings := listTicketSiblings(f)
+	ownIndex := slices.IndexFunc(siblings, func(s sibling) bool { return s.outbox == f.Outbox })
+	for i, other := range siblings {
+		if i == ownIndex {
 			continue
 		}
-		var until time.Time
-		isAwaited := false
-		switch {
-		case s.outbox == nil:
-			until, isAwaited = shouldWaitFor(f, s)
-			isAwaited = isAwaited && i < own
-		case s.outbox.Status.Phase == v1alpha1.OutboxHeld && f.Outbox.Status.Decision == nil:
-			return WaitFor(CauseFailingSibling, time.Time{}).WithMessage(conditions.AwaitingTicketDecision.With(s.OutboxName)), true
-		case !apiutil.IsFinished(&s.outbox.Status) || s.outbox.Annotations[v1alpha1.AnnotationDecision] != "":
-			// The lower rank creates the ticket, and within a rank the older notification.
-			byRank := cmp.Compare(rankCreator(s.outbox), rankCreator(f.Outbox))
-			isAwaited = byRank < 0 || (byRank == 0 && i < own)
+		// A Held sibling may have created the ticket, so a user must decide. Replaying this outbox is such a decision.
+		isHeld := other.outbox != nil && other.outbox.Status.Phase == v1alpha1.OutboxHeld
+		if isHeld && f.Outbox.Status.Decision == nil {
+			return blockWith(CauseFailingSibling, conditions.AwaitingTicketDecision.With(other.OutboxName)), true
 		}
-		if isAwaited {
-			cause := classifySiblingWait(f, s, false)
-			return WaitFor(cause, until).WithMessage(conditions.AwaitingOtherOutbox.With(s.OutboxName)), true
+		isOlder := i < ownIndex
+		if until, isAwaited := shouldYieldCreation(f, other, isOlder); isAwaited {
+			cause := classifySiblingWait(f, other, false)
+			return WaitFor(cause, until).WithMessage(conditions.AwaitingOtherOutbox.With(other.OutboxName)), true
 		}
 	}
 	return Decision{}, false
 }
 
-// rankCreator orders the outboxes that could create a ticket. One that is revived or replayed yields, because a later
-// one may be in its first attempt, which no status shows. A follow-up needs the ticket that they create.
+// shouldYieldCreation reports whether a sibling may try to create the ticket before the outbox does. isOlder is true if the
+// sibling is older than the outbox. The returned time is that of shouldWaitFor.
+func shouldYieldCreation(f Facts, other sibling, isOlder bool) (until time.Time, isAwaited bool) {
+	if other.outbox == nil {
+		if !isOlder {
+			return time.Time{}, false
+		}
+		return shouldWaitFor(f, other)
+	}
+	mayBeReplayed := other.outbox.Annotations[v1alpha1.AnnotationDecision] != ""
+	if apiutil.IsFinished(&other.outbox.Status) && !mayBeReplayed {
+		return time.Time{}, false
+	}
+	otherRank := rankCreator(other.outbox)
+	ownRank := rankCreator(f.Outbox)
+	if otherRank == ownRank {
+		return time.Time{}, isOlder
+	}
+	return time.Time{}, otherRank < ownRank
+}
+
+// The ranks of the outboxes that could create a ticket. The lowest goes first.
+const (
+	// rankInFlight is first, because its request may be creating the ticket now.
+	rankInFlight = iota
+	rankPending
+	// rankRequeued is for an outbox that is revived or replayed. It yields to a pending one, which may be in its first attempt
+	// although no status shows that.
+	rankRequeued
+	// rankFollowUp is last, because a follow-up needs the ticket that another notification creates.
+	rankFollowUp
+)
+
+// rankCreator returns the rank of an outbox that could create a ticket. A finished outbox is ranked as if it were replayed.
 func rankCreator(ob *v1alpha1.NotificationOutbox) int {
 	switch state := StateOf(ob); {
 	case state == StateInFlight:
-		return 0
+		return rankInFlight
 	case intent.IsFollowUp(ob.Spec.Transition):
-		return 3
-	case slices.Contains([]State{StateRequeued, StateReplayed, StateFinished}, state):
-		return 2
+		return rankFollowUp
+	case state == StateRequeued, state == StateReplayed, state == StateFinished:
+		return rankRequeued
 	}
-	return 1
+	return rankPending
 }

@@ -12,32 +12,41 @@ import (
 
 var emptyDigest = apiutil.Hash("")
 
-// Trim drops the parts of a finished outbox that no decision needs, and reports whether it applied to the outbox. The result
-// must not be sent. It is still well-formed if it was before, and its status is complete unless it is Sent, which is final.
+// Trim saves memory in the cache: it removes the parts of a finished outbox that no decision needs. It modifies the outbox,
+// and reports whether it did. A trimmed outbox must never be sent.
 func Trim(ob *v1alpha1.NotificationOutbox) (isTrimmed bool) {
-	// A deletion resolve is verified by its body.
-	if !apiutil.IsFinished(&ob.Status) || IsDeletionResolve(ob) {
+	if !apiutil.IsFinished(&ob.Status) {
 		return false
 	}
-	if at, ok := TransitionTime(ob); ok && ob.Spec.TransitionTime == nil {
-		ob.Spec.TransitionTime = &metav1.Time{Time: at}
-	}
-	digest := "" // The empty body matches its digest only if the stored one did.
-	if apiutil.Hash(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest {
-		digest = emptyDigest
+	if IsDeletionResolve(ob) {
+		return false // It has no intent, so it is verified by its body.
 	}
 	ob.Labels = nil
-	ob.Spec.PayloadDigest = digest
-	ob.Spec.Payload.Body = ""
-	ob.Spec.Payload.ContentType = ""
-	ob.Spec.Payload.Entry = nil
+	dropPayload(ob)
+	// Only Sent is final. Any other status may be changed and written back, so it must stay complete.
 	if ob.Status.Phase == v1alpha1.OutboxSent {
 		ob.Status = summarizeSent(ob)
 	}
 	return true
 }
 
-// summarizeSent returns what the item's status and later notifications need to know about a delivery.
+// dropPayload removes the message from an outbox, without changing the results of TransitionTime and isWellFormed.
+func dropPayload(ob *v1alpha1.NotificationOutbox) {
+	if at, ok := TransitionTime(ob); ok && ob.Spec.TransitionTime == nil {
+		ob.Spec.TransitionTime = &metav1.Time{Time: at} // An older version stored it only in the body.
+	}
+	if apiutil.Hash(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest {
+		ob.Spec.PayloadDigest = emptyDigest
+	} else {
+		ob.Spec.PayloadDigest = "" // The stored body did not match its digest, so the empty body must not match either.
+	}
+	ob.Spec.Payload.Body = ""
+	ob.Spec.Payload.ContentType = ""
+	ob.Spec.Payload.Entry = nil
+}
+
+// summarizeSent returns the status of a Sent outbox, reduced to what the item's status and later notifications need. Of the
+// attempts, only the recipient remains.
 func summarizeSent(ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
 	st := &ob.Status
 	delivered := apiutil.DeliveredCondition(&ob.Status)

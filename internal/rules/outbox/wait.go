@@ -15,39 +15,52 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 )
 
-// RecordWait returns the status of an outbox after a Wait, and when to decide again. next is zero if only an
-// event can change the decision. Applying the same decision again changes nothing.
+// RecordWait returns the status of an outbox after the decision to wait, and when to decide again. That time is zero if only
+// an event can change the decision. Recording the same decision twice changes nothing.
 func RecordWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next time.Time) {
-	switch {
-	case d.Cause == CauseDormant:
-		st = recordDormancy(f)
-	case d.Cause == CauseActivation:
-		st = recordActivation(f, d.At)
-	case d.Cause.IsBlocking():
-		st = RecordBlocked(f.Outbox, f.Provider, d, f.Now)
-	case d.Cause == CauseRateLimit:
-		st = MarkRateLimited(f.Outbox, f.Now)
-	default:
-		st = *f.Outbox.Status.DeepCopy()
-	}
-	// A released backlog only waits for slots. Before the retry deadline has started, that is not worth a write for each.
-	isWorthWrite := d.Cause != CauseSlot || st.RetryStartTime != nil
-	if d.Cause.AwaitsOnlyAttempt() && isWorthWrite {
+	st = recordCause(f, d)
+	if shouldResumeDeadline(&st, d.Cause) {
 		if StateOf(f.Outbox) == StateAwaitingFix {
-			st.NextAttemptTime = apiutil.Timestamp(f.Now) // The attempt was only waiting for the provider.
+			st.NextAttemptTime = apiutil.Timestamp(f.Now) // The attempt was only waiting for the provider, so it is due now.
 		}
 		resumeRetryDeadline(&st, f.Now)
 	}
+
 	// The guarantee stays up to date while another attempt is possible, even if that takes a manual replay (I11).
-	isOpen := !apiutil.IsFinished(&st) || st.Phase == v1alpha1.OutboxHeld
-	if !isOpen || st.Guarantee == "" || f.Provider == nil {
+	mayBeAttempted := !apiutil.IsFinished(&st) || st.Phase == v1alpha1.OutboxHeld
+	if !mayBeAttempted || st.Guarantee == "" || f.Provider == nil {
 		return st, d.At
 	}
 	st.Guarantee = GuaranteeNow(&f.Outbox.Spec, &st, f.Provider, f.Now)
-	if end, _ := WindowEnd(&st, f.Provider); f.Now.Before(end) {
-		return st, apiutil.Earlier(d.At, end)
+	if windowEnd, _ := WindowEnd(&st, f.Provider); f.Now.Before(windowEnd) {
+		return st, apiutil.Earlier(d.At, windowEnd) // The guarantee changes when the idempotency window ends.
 	}
 	return st, d.At
+}
+
+// recordCause returns the status that shows the cause of a wait. A cause that is not recorded leaves it unchanged.
+func recordCause(f Facts, d Decision) v1alpha1.NotificationOutboxStatus {
+	switch {
+	case d.Cause == CauseDormant:
+		return recordDormancy(f)
+	case d.Cause == CauseActivation:
+		return recordActivation(f, d.At)
+	case d.Cause.IsBlocking():
+		return RecordBlocked(f.Outbox, f.Provider, d, f.Now)
+	case d.Cause == CauseRateLimit:
+		return MarkRateLimited(f.Outbox, f.Now)
+	}
+	return *f.Outbox.Status.DeepCopy()
+}
+
+// shouldResumeDeadline reports whether a wait counts towards the retry deadline, so that an earlier pause of it must end.
+func shouldResumeDeadline(st *v1alpha1.NotificationOutboxStatus, cause Cause) bool {
+	if cause == CauseSlot && st.RetryStartTime == nil {
+		// When a block ends, the provider's whole backlog waits for slots. Outboxes whose deadline has not started are not
+		// worth a write each.
+		return false
+	}
+	return cause.AwaitsOnlyAttempt()
 }
 
 // RecordBlocked returns the status of a blocked outbox. The status is unchanged if it already records the decision.
@@ -55,6 +68,7 @@ func RecordBlocked(
 	ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, d Decision, now time.Time,
 ) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
+	// An outbox that no item has requested gets only the condition. It does not become Pending.
 	if d.Cause != CauseNotRequested {
 		st.Phase = v1alpha1.OutboxPending
 		st.Guarantee = GuaranteeNow(&ob.Spec, &st, provider, now)
@@ -64,6 +78,7 @@ func RecordBlocked(
 			resumeRetryDeadline(&st, now)
 		}
 	}
+	// Another version may word the same message differently. Keeping its text avoids a write.
 	stored := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionDelivered)
 	message := d.Message.Choose(stored, string(d.Cause), ob.Generation)
 	setDelivered(&st, metav1.ConditionFalse, string(d.Cause), message, ob.Generation, now)
@@ -76,14 +91,15 @@ func IsRateLimited(st *v1alpha1.NotificationOutboxStatus) bool {
 	return c != nil && c.Reason == v1alpha1.ReasonWaitingForRateLimit
 }
 
-// MarkRateLimited returns the status of an outbox that waits for the rate limit. The next change of the
-// condition Delivered removes the mark, also in earlier versions of the operator.
+// MarkRateLimited returns the status of an outbox that waits for the rate limit. The Reconciling condition shows that wait;
+// see IsRateLimited. Nothing has to clear it: the next update of Delivered overwrites it, also in earlier versions.
 func MarkRateLimited(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
 	st.Phase = v1alpha1.OutboxPending
 	message := "waiting for the rate limit of the NotificationProvider " + ob.Spec.ProviderName
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonWaitingForRateLimit, message, ob.Generation, now)
-	// The result of an attempt or of a user's decision says more than this wait.
+
+	// Restore Delivered if it showed something more important: the result of an attempt, a replay or quiet hours.
 	before := apiutil.DeliveredCondition(&ob.Status)
 	showsAttempt := before.Reason != "" && before.Reason == apiutil.LastAttemptReason(&st)
 	if showsAttempt || before.Reason == v1alpha1.ReasonReplayed || wasDelayedByQuietHours(ob) {
@@ -100,7 +116,8 @@ func blockWith(cause Cause, message conditions.Message) Decision {
 	return WaitFor(cause, time.Time{}).WithMessage(message)
 }
 
-// WaitForAttempt is WaitFor, but ends at the retry deadline if that is sooner.
+// WaitForAttempt returns the decision to wait for the next attempt. The wait ends early at the retry deadline, so that the
+// outbox is dead-lettered on time.
 func WaitForAttempt(f Facts, cause Cause, at time.Time) Decision {
 	deadline, _ := RetryDeadline(&f.Outbox.Status, f.Provider.Spec.Retry, f.Now)
 	return WaitFor(cause, apiutil.Earlier(at, deadline))

@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+)
+
+// wasNewAssigneeNotified reports whether the repeat for a reassignment is unnecessary, because the previous notification
+// has already reached the new assignee. For example, the Overdue notification was still pending when the item was
+// reassigned from Ada to Bob, so it went to Bob.
+func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
+	if f.Provider == nil {
+		return false // The recipients are unknown.
+	}
+	lastIndex := findLastIndex(earlier, func(s sibling) bool { return !intent.IsFollowUp(s.Transition) })
+	if lastIndex < 0 {
+		return false
+	}
+	routing := apiutil.RoutingOf(f.Provider)
+	if !routing.IsEnabled() {
+		return earlier[lastIndex].isDelivered() // Every assignee has the same recipient.
+	}
+
+	previousIndex := findLastIndex(earlier, func(s sibling) bool {
+		phase, _ := s.result()
+		return !intent.IsFollowUp(s.Transition) && phase != v1alpha1.NotificationSuperseded
+	})
+	if previousIndex < 0 {
+		return false
+	}
+	previous := earlier[previousIndex]
+	previousOutbox := findOutboxOf(f, previous.Intent)
+	if previousOutbox == nil || previousOutbox.Status.Phase != v1alpha1.OutboxSent {
+		return false
+	}
+
+	// The repeat can have a second purpose. It may have replaced a notification that was superseded after the previous
+	// one. Or another repeat was due in the same write, for example because an acknowledgement ended.
+	hasSecondPurpose := previousIndex < lastIndex || repeat.TransitionTime.Equal(f.Item.Status.RepeatTime)
+	if hasSecondPurpose && !isRecentEnough(previous, previousOutbox.Status.SentTime, repeat) {
+		return false
+	}
+	return DeliveredTo(previousOutbox) == routing.FindRecipient(f.Item.Spec.Assignee)
+}
+
+// isRecentEnough reports whether the previous notification was sent late enough to take the place of a repeat. It must have
+// been sent after the repeat was committed. For an escalation the same second is enough, because it can fire in the same
+// write as the repeat.
+func isRecentEnough(previous sibling, sentTime *metav1.Time, repeat sibling) bool {
+	if previous.Transition == v1alpha1.TransitionEscalated {
+		return !sentTime.Before(repeat.TransitionTime)
+	}
+	return repeat.TransitionTime.Before(sentTime)
+}
+
+// findLastIndex returns the index of the last sibling that matches, or -1 if none does.
+func findLastIndex(siblings []sibling, matches func(sibling) bool) int {
+	for i, s := range slices.Backward(siblings) {
+		if matches(s) {
+			return i
+		}
+	}
+	return -1
+}

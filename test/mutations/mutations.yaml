@@ -810,8 +810,10 @@ mutations:
     mechanism: missed repeats are combined into one
     change: each missed repeat is sent separately
     file: internal/rules/lifecycle/repeats.go
-    old: '!now.Before(nextMultiple(due, every, since))'
-    new: '!now.Before(due.Add(time.Duration(intent.SequenceNumber(&item.Status.Notifications[len(item.Status.Notifications)-1])+1)*every))'
+    old: |-
+      !now.Before(nextMultiple(due, every, lastNotified))
+    new: |-
+      !now.Before(due.Add(time.Duration(intent.SequenceNumber(&item.Status.Notifications[len(item.Status.Notifications)-1])+1)*every))
     package: ./internal/rules/lifecycle
     tests: ^TestRepeated_MissedRepeatsAreCombined$
 
@@ -860,8 +862,10 @@ mutations:
     mechanism: no Acknowledged notification is sent for a resolved incident
     change: an Acknowledged notification is sent for a resolved incident
     file: internal/rules/lifecycle/incident.go
-    old: 'case i.has(v1alpha1.TransitionCleared):'
-    new: 'case i.has(""):'
+    old: |-
+      case inc.has(v1alpha1.TransitionCleared):
+    new: |-
+      case inc.has(""):
     package: ./internal/rules/lifecycle
     tests: ^TestAcknowledged_SentOncePerOpenIncident$
 
@@ -880,8 +884,8 @@ mutations:
     mechanism: a Cleared notification waits until its triggers have finished
     change: a Cleared notification can be sent before its trigger, which leaves the incident open
     file: internal/rules/lifecycle/followups.go
-    old: 'return !all.mayHaveArrived || !all.isFinished'
-    new: 'return !all.mayHaveArrived && all.isFinished'
+    old: return !combined.mayHaveArrived || !combined.isFinished
+    new: return !combined.mayHaveArrived && combined.isFinished
     package: ./internal/rules/lifecycle
     tests: ^TestCleared_WaitsForItsTrigger$
 
@@ -890,8 +894,8 @@ mutations:
     mechanism: a superseded Cleared notification is requeued only when its reminder no longer applies
     change: the incident of a reminder that still applies is resolved as soon as it is triggered
     file: internal/rules/lifecycle/followups.go
-    old: 'case isDormant && mayHaveArrived && isDesired:'
-    new: 'case isDormant && mayHaveArrived && (isDesired || in.Phase != ""):'
+    old: if slices.ContainsFunc(referenced, needsOtherState) {
+    new: if slices.ContainsFunc(referenced, needsOtherState) && followUp.Phase == "" {
     package: ./internal/rules/lifecycle
     tests: ^TestReminder_RevivedWhenDueTimeIsRestored$
 
@@ -1105,7 +1109,7 @@ mutations:
     mechanism: an acknowledged incident is resolved only after its replacement is sent
     change: an overdue item has no open incident while the replacement is pending
     file: internal/rules/lifecycle/incident.go
-    old: if !i.isSent {
+    old: if !inc.isSent {
     new: if false {
     package: ./internal/rules/lifecycle
     tests: ^TestRepeated_KeepsAcknowledgedIncidentUntilItsReplacementIsSent$
@@ -1327,7 +1331,9 @@ mutations:
     mechanism: pruning keeps the last intent that identifies a ticket
     change: that intent is pruned like any other
     file: internal/rules/lifecycle/prune.go
-    old: ' || i.hasLastReceipt(later)'
-    new: ' || false'
+    old: |2-
+       || inc.hasLastReceipt(later)
+    new: |2-
+       || false
     package: ./internal/rules/lifecycle
     tests: ^TestPruningKeepsTheLastReceiptOfATicket$

@@ -13,27 +13,16 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// applyAcknowledgement sets d.IsAcknowledged. An acknowledgement is valid only in the occurrence and phase that it
-// names. Before the due time it names the upcoming occurrence, and it lapses if dueTime changes.
+// applyAcknowledgement sets d.IsAcknowledged if the item's acknowledgement is for the decision's occurrence and phase,
+// and has not ended. If it has ended and the status does not show that yet, it sets d.UnhandledExpiry instead.
 func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	ack := item.Spec.Acknowledgement
-	if ack == nil {
+	if ack == nil || !isForOccurrence(d, item, ack) {
 		return
-	}
-	occurrence := PeriodOf(d.Phase, d.Occurrence).Occurrence
-	if !intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) {
-		return
-	}
-	if ack.UID != "" && !intent.HasUID(item, ack.UID) {
-		return // It was given for another item, from which the spec was copied.
 	}
 	isEndedByReassignment := d.EndedAcknowledgementDigest != ""
 	if isEndedByReassignment && d.EndedAcknowledgementDigest == item.Status.EndedAcknowledgementDigest {
 		return // An earlier status write has handled its end.
-	}
-	isForOtherDueTime := ack.DueTime != nil && !ack.DueTime.Equal(item.CurrentDueTime())
-	if d.Phase == v1alpha1.PhaseOpen && isForOtherDueTime {
-		return
 	}
 
 	// An acknowledgement that names no phase is bound to the one in which the controller first sees it.
@@ -42,12 +31,14 @@ func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 		d.AcknowledgementDigest = hashAcknowledgement(ack)
 	}
 	if cmp.Or(ack.Phase, d.AcknowledgedPhase) != d.Phase {
-		return
+		return // For example, it was given before the due time, and the item is now overdue.
 	}
 
-	if ack.Until != nil && !now.Before(ack.Until.Time) {
-		// Handling an expiry sets RepeatTime to that time or a later one.
-		if ack.Until.After(apiutil.TimeOf(d.RepeatTime)) {
+	hasExpired := ack.Until != nil && !now.Before(ack.Until.Time)
+	if hasExpired {
+		// applyRepeats handles an expiry, and then sets RepeatTime to that time or a later one.
+		isUnhandled := ack.Until.After(apiutil.TimeOf(d.RepeatTime))
+		if isUnhandled {
 			d.UnhandledExpiry = ack.Until
 		}
 		return
@@ -60,9 +51,25 @@ func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	d.checkAgainAt(apiutil.TimeOf(ack.Until))
 }
 
-// restoreAcknowledgedPhase handles an acknowledgement that names no phase. It stays bound to the phase in which the
-// controller first saw it, until the user replaces it.
-func restoreAcknowledgedPhase(d *Decision, item *v1alpha1.WorkItem) {
+// isForOccurrence reports whether an acknowledgement was given for this item and the decision's occurrence. Before the
+// due time, it must name the upcoming occurrence, and it lapses if the due time changes.
+func isForOccurrence(d *Decision, item *v1alpha1.WorkItem, ack *v1alpha1.Acknowledgement) bool {
+	if ack.UID != "" && !intent.HasUID(item, ack.UID) {
+		return false // It was given for another item, from which the spec was copied.
+	}
+	occurrence := PeriodOf(d.Phase, d.Occurrence).Occurrence
+	if !intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) {
+		return false
+	}
+	if d.Phase == v1alpha1.PhaseOpen && ack.DueTime != nil {
+		return ack.DueTime.Equal(item.CurrentDueTime())
+	}
+	return true
+}
+
+// keepAcknowledgedPhase copies status.acknowledgedPhase to the decision, unless the user has replaced the acknowledgement.
+// An acknowledgement that names no phase thus stays bound to the phase in which the controller first saw it.
+func keepAcknowledgedPhase(d *Decision, item *v1alpha1.WorkItem) {
 	ack := item.Spec.Acknowledgement
 	if ack == nil || ack.Phase != "" {
 		return
@@ -77,15 +84,15 @@ func restoreAcknowledgedPhase(d *Decision, item *v1alpha1.WorkItem) {
 	}
 }
 
-// hasAcknowledgementEnded reports whether the decision ends the acknowledgement of an occurrence that continues. It
-// may have begun and ended while no controller was running.
+// hasAcknowledgementEnded reports whether an acknowledgement ends with this decision while the item stays overdue.
 func hasAcknowledgementEnded(d *Decision, item *v1alpha1.WorkItem) bool {
 	if isFromOlderVersion(&item.Status) {
-		return false
+		return false // It may have expired long before the upgrade, which must notify no one.
 	}
 	if !intent.IsOngoing(&item.Status, d.Occurrence) {
 		return false
 	}
+	// The status does not show an acknowledgement that began and ended while no controller was running.
 	wasAcknowledged := intent.IsAcknowledged(item) || d.UnhandledExpiry != nil
 	return wasAcknowledged && !d.IsAcknowledged
 }

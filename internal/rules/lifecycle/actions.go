@@ -36,7 +36,7 @@ type Action struct {
 	Time     time.Time
 }
 
-// Acknowledge acknowledges an item for the period that the user saw. until may be nil.
+// Acknowledge acknowledges an item for the period that the user saw. If until is nil, the acknowledgement does not expire.
 func (a Action) Acknowledge(item *v1alpha1.WorkItem, seen Period, until *metav1.Time) {
 	item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{
 		By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: apiutil.Timestamp(a.Time), Until: until,
@@ -47,11 +47,11 @@ func (a Action) Acknowledge(item *v1alpha1.WorkItem, seen Period, until *metav1.
 // Complete completes an item for its current due time.
 func (a Action) Complete(item *v1alpha1.WorkItem) { a.CompleteFor(item, item.CurrentDueTime()) }
 
-// CompleteFor completes an item for a due time. If the item has moved to a later one, it stays active. Its snooze
-// ends, because it would silence the next due time (I13), unless a user has snoozed that due time.
+// CompleteFor completes an item for a due time. If the item has moved to a later one, it stays active.
 func (a Action) CompleteFor(item *v1alpha1.WorkItem, due *metav1.Time) {
 	switch {
 	case !item.IsRescheduled():
+		// If there is a spec.rescheduled, a change of spec.dueTime has overridden it.
 		item.Spec.Rescheduled = nil
 	case due.Before(item.CurrentDueTime()):
 		// The user completes January after the item was rescheduled to July. That amounts to a renewal, whose
@@ -67,15 +67,25 @@ func (a Action) CompleteFor(item *v1alpha1.WorkItem, due *metav1.Time) {
 		By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: due,
 	}
 
-	last := item.Spec.LastAction
-	isLaterDueTimeSnoozed := last != nil && last.Until.Equal(item.Spec.SnoozedUntil) && due.Before(last.DueTime)
-	if !IsActive(item) || !isLaterDueTimeSnoozed {
+	// A snooze of the completed due time would silence the next one (I13).
+	keepsSnooze := IsActive(item) && isLaterDueTimeSnoozed(item, due)
+	if !keepsSnooze {
 		item.Spec.SnoozedUntil = nil
 	}
 }
 
-// Assign changes the assignee, which may be empty. So that the new one is notified, it removes another user's acknowledgement and
-// ends a snooze that only pauses reminders.
+// isLaterDueTimeSnoozed reports whether a user set the item's snooze when it had already moved past the given due time.
+func isLaterDueTimeSnoozed(item *v1alpha1.WorkItem, due *metav1.Time) bool {
+	last := item.Spec.LastAction
+	if last == nil {
+		return false
+	}
+	hasSetSnooze := last.Until.Equal(item.Spec.SnoozedUntil)
+	return hasSetSnooze && due.Before(last.DueTime)
+}
+
+// Assign changes the assignee, or removes it if assignee is empty. It also removes what would keep the new assignee from
+// being notified: another user's acknowledgement, and a snooze that only pauses reminders.
 func (a Action) Assign(item *v1alpha1.WorkItem, assignee string) {
 	spec := &item.Spec
 	if apiutil.IsSameAssignee(spec.Assignee, assignee) {
@@ -88,7 +98,8 @@ func (a Action) Assign(item *v1alpha1.WorkItem, assignee string) {
 			spec.Acknowledgement = nil
 		}
 	}
-	onlyPausesReminders := apiutil.IsSnoozedAt(item, a.Time) && item.DueAt().Equal(item.CurrentDueTime())
+	postponesDueTime := !item.DueAt().Equal(item.CurrentDueTime())
+	onlyPausesReminders := apiutil.IsSnoozedAt(item, a.Time) && !postponesDueTime
 	if assignee != "" && onlyPausesReminders {
 		spec.SnoozedUntil = nil
 	}
@@ -126,7 +137,7 @@ func CanSnooze(item *v1alpha1.WorkItem, until, now time.Time) bool {
 		return true // An earlier reminder is sent again when it ends.
 	}
 	isDuringSnooze := func(r reminder) bool { return r.at.After(now) && !r.at.After(until) }
-	return slices.ContainsFunc(listReminders(item, due.Time), isDuringSnooze)
+	return slices.ContainsFunc(listReminders(item, due.Time), isDuringSnooze) // Such a reminder waits until it ends.
 }
 
 // PostponesDueTime reports whether a snooze would silence a due time that has not come yet.
@@ -135,16 +146,17 @@ func PostponesDueTime(item *v1alpha1.WorkItem, until, now time.Time) bool {
 	return due.After(now) && until.After(due)
 }
 
-// Snooze snoozes an item for which CanSnooze is true, as the answer page does. It leaves dueTime alone, which a manifest
-// may own. A note also becomes an acknowledgement of the snoozed period, which shows other recipients who is working on
-// the item.
+// Snooze snoozes an item, for which CanSnooze must be true. It leaves spec.dueTime alone, which a manifest may own. If the
+// action has a note, Snooze also acknowledges the item until the snooze ends, which shows other recipients who is working
+// on it.
 func (a Action) Snooze(item *v1alpha1.WorkItem, seen Period, until *metav1.Time) {
 	item.Spec.SnoozedUntil = until
 	a.Attribute(item, v1alpha1.ActionSnoozed)
 	if a.Note == "" {
 		return
 	}
-	if seen.Phase == v1alpha1.PhaseOverdue { // The snooze ends this occurrence.
+	if seen.Phase == v1alpha1.PhaseOverdue {
+		// The snooze ends this occurrence, so the acknowledgement is for the time before the next one.
 		seen = PeriodOf(v1alpha1.PhaseOpen, seen.Occurrence)
 	}
 	a.Acknowledge(item, seen, until)

@@ -41,21 +41,7 @@ func falseCondition(reason string, message conditions.Message) condition {
 
 // setConditions derives every condition from the status and the facts, so none is left over from an earlier reconcile.
 func setConditions(st *v1alpha1.WorkItemStatus, f Facts, isAcknowledged bool) {
-	set := func(kind string, c condition) {
-		old := meta.FindStatusCondition(st.Conditions, kind)
-		if c.isAbsent() {
-			if old != nil { // RemoveStatusCondition copies the conditions even if there is nothing to remove.
-				meta.RemoveStatusCondition(&st.Conditions, kind)
-			}
-			return
-		}
-		message := c.message.Truncate(maxMessage).Choose(old, c.reason, f.Item.Generation)
-		meta.SetStatusCondition(&st.Conditions, metav1.Condition{
-			Type: kind, Status: c.status, Reason: c.reason, Message: message,
-			ObservedGeneration: f.Item.Generation, LastTransitionTime: *apiutil.Timestamp(f.Now),
-		})
-	}
-
+	// A missing provider may still be created, so the item is Reconciling. Any other problem makes it Stalled.
 	ready := readyCondition(st, f)
 	reconciling := absentCondition()
 	stalled := absentCondition()
@@ -68,18 +54,35 @@ func setConditions(st *v1alpha1.WorkItemStatus, f Facts, isAcknowledged bool) {
 	if isAcknowledged {
 		acknowledgement = acknowledgedCondition(f.Item.Spec.Acknowledgement)
 	}
-	set(v1alpha1.ConditionReady, ready)
-	set(v1alpha1.ConditionReconciling, reconciling)
-	set(v1alpha1.ConditionStalled, stalled)
-	set(v1alpha1.ConditionProviderMissing, providerMissingCondition(st, f))
-	set(v1alpha1.ConditionIncidentUnresolved, incidentUnresolvedCondition(st, f))
-	set(v1alpha1.ConditionDeletionResolveMissing, deletionResolveCondition(f))
-	set(v1alpha1.ConditionMisleading, misleadingCondition(f.Item))
-	set(v1alpha1.ConditionOverdue, overdueCondition(st, f.Item))
-	set(v1alpha1.ConditionAcknowledged, acknowledgement)
-	set(v1alpha1.ConditionNotified, notifiedCondition(st, f.Item))
+	setCondition(st, f, v1alpha1.ConditionReady, ready)
+	setCondition(st, f, v1alpha1.ConditionReconciling, reconciling)
+	setCondition(st, f, v1alpha1.ConditionStalled, stalled)
+	setCondition(st, f, v1alpha1.ConditionProviderMissing, providerMissingCondition(st, f))
+	setCondition(st, f, v1alpha1.ConditionIncidentUnresolved, incidentUnresolvedCondition(st, f))
+	setCondition(st, f, v1alpha1.ConditionDeletionResolveMissing, deletionResolveCondition(f))
+	setCondition(st, f, v1alpha1.ConditionMisleading, misleadingCondition(f.Item))
+	setCondition(st, f, v1alpha1.ConditionOverdue, overdueCondition(st, f.Item))
+	setCondition(st, f, v1alpha1.ConditionAcknowledged, acknowledgement)
+	setCondition(st, f, v1alpha1.ConditionNotified, notifiedCondition(st, f.Item))
 }
 
+// setCondition adds, updates or removes one condition of a status.
+func setCondition(st *v1alpha1.WorkItemStatus, f Facts, conditionType string, desired condition) {
+	old := meta.FindStatusCondition(st.Conditions, conditionType)
+	if desired.isAbsent() {
+		if old != nil { // RemoveStatusCondition copies the conditions even if there is nothing to remove.
+			meta.RemoveStatusCondition(&st.Conditions, conditionType)
+		}
+		return
+	}
+	message := desired.message.Truncate(maxMessage).Choose(old, desired.reason, f.Item.Generation)
+	meta.SetStatusCondition(&st.Conditions, metav1.Condition{
+		Type: conditionType, Status: desired.status, Reason: desired.reason, Message: message,
+		ObservedGeneration: f.Item.Generation, LastTransitionTime: *apiutil.Timestamp(f.Now),
+	})
+}
+
+// readyCondition is false if a pending notification cannot get its outbox. It reports one kind of problem at a time.
 func readyCondition(st *v1alpha1.WorkItemStatus, f Facts) condition {
 	var conflicts, denied, missing []string
 	for _, in := range st.Notifications {
@@ -111,7 +114,8 @@ func needsOutbox(f Facts, in *v1alpha1.Intent) bool {
 	return intent.IsPending(in.Phase) && f.Outboxes[in.OutboxName] == nil
 }
 
-// providerMissingCondition names the missing providers. If notifications already wait for some, it names only those.
+// providerMissingCondition names the missing providers for which a notification is waiting. If none is waiting yet, it
+// names all missing providers.
 func providerMissingCondition(st *v1alpha1.WorkItemStatus, f Facts) condition {
 	var awaited []string
 	for _, provider := range f.ReportedMissing {
@@ -154,7 +158,7 @@ func overdueCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) cond
 		return falseCondition(v1alpha1.ReasonCancelled, conditions.Cancelled)
 	case due == nil:
 		return falseCondition(v1alpha1.ReasonNoDueTime, conditions.NoDueTime)
-	case due.Equal(item.DueAt()):
+	case due.Equal(item.DueAt()): // No snooze postpones the due time.
 		return falseCondition(v1alpha1.ReasonNotDue, conditions.DueAt.With(apiutil.FormatTimestamp(due)))
 	default:
 		message := conditions.SnoozedUntil.With(apiutil.FormatTimestamp(due), apiutil.FormatTimestamp(item.DueAt()))
@@ -199,7 +203,7 @@ func notifiedCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) con
 			phases = append(phases, in.Phase)
 		}
 	}
-	if len(phases) == 0 {
+	if len(phases) == 0 { // The condition is Unknown if no notification is to come either.
 		if !IsActive(item) {
 			return condition{metav1.ConditionUnknown, v1alpha1.ReasonNobodyToNotify, conditions.FinishedBeforeDue}
 		}
@@ -208,10 +212,11 @@ func notifiedCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) con
 		}
 		return falseCondition(v1alpha1.ReasonPending, conditions.NothingDue)
 	}
+	isNotSent := func(phase v1alpha1.NotificationPhase) bool { return phase != v1alpha1.NotificationSent }
 	switch {
 	case slices.ContainsFunc(phases, intent.IsPending):
 		return falseCondition(v1alpha1.ReasonPending, conditions.SomePending)
-	case slices.ContainsFunc(phases, func(phase v1alpha1.NotificationPhase) bool { return phase != v1alpha1.NotificationSent }):
+	case slices.ContainsFunc(phases, isNotSent):
 		return falseCondition(v1alpha1.ReasonNotAllSent, conditions.SomeNotSent)
 	}
 	return trueCondition(v1alpha1.ReasonAllSent, conditions.AllSent)

@@ -13,7 +13,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// Lineage is what decides which of several items with the same backup gets the incidents.
+// Lineage describes where an item's status comes from. If several items have the same status, because a backup was
+// restored next to the original or more than once, it decides which of them acts on the incidents. The others are copies.
 type Lineage struct {
 	UID     types.UID
 	Created time.Time
@@ -39,8 +40,8 @@ func NewLineage(item *v1alpha1.WorkItem) Lineage {
 	}
 }
 
-// IsCopyOf reports whether a restored item must leave the incidents to another item with one of its IncidentUIDs. That
-// is the item that was backed up, or another restore of it. If neither has adopted its status yet, the older one wins.
+// IsCopyOf reports whether a restored item must leave its incidents to the other item. The two must share one of their
+// IncidentUIDs, so the other is the item that was backed up, or another restore of it.
 func (l Lineage) IsCopyOf(other Lineage) bool {
 	if other.UID == l.UID {
 		return false
@@ -48,6 +49,7 @@ func (l Lineage) IsCopyOf(other Lineage) bool {
 	if !other.IsRestored {
 		return true // The other item already acts on the incidents.
 	}
+	// Neither has adopted its status yet, so the older one gets the incidents.
 	if !other.Created.Equal(l.Created) {
 		return other.Created.Before(l.Created)
 	}
@@ -57,17 +59,18 @@ func (l Lineage) IsCopyOf(other Lineage) bool {
 // detachCopy returns the intents of a copy without any reference to the keys, incidents and messages of its original.
 // What the original has sent stays recorded, so that it is not sent again. What is pending becomes the copy's own.
 func detachCopy(item *v1alpha1.WorkItem) []v1alpha1.Intent {
-	var out []v1alpha1.Intent
+	var detached []v1alpha1.Intent
 	for _, in := range item.Status.Notifications {
 		if intent.IsFollowUp(in.Transition) {
-			continue
+			continue // It updates an incident or a message of the original.
 		}
 		switch {
 		case intent.IsPending(in.Phase):
 			in.Phase = v1alpha1.NotificationRecorded
 		case in.Phase == v1alpha1.NotificationSent:
 			in.Reason = v1alpha1.ReasonCopied
-		case !intent.WasNeverSent(&in): // A user decides about a failed notification on the original.
+		case !intent.WasNeverSent(&in):
+			// It failed or may have arrived. A user can replay it on the original only.
 			in.Phase = v1alpha1.NotificationSuperseded
 			in.Reason = v1alpha1.ReasonCopied
 		}
@@ -78,7 +81,7 @@ func detachCopy(item *v1alpha1.WorkItem) []v1alpha1.Intent {
 		in.IncidentKey = ""
 		in.Receipt = ""
 		in.Outcome = ""
-		out = append(out, in)
+		detached = append(detached, in)
 	}
-	return out
+	return detached
 }

@@ -13,13 +13,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// IsCurrentDeadline reports whether a due time that a user saw is still the item's deadline. Changing the due time of an
-// overdue item to another past time keeps the deadline, because the occurrence continues.
+// IsCurrentDeadline reports whether a due time that a user saw is still the item's deadline.
 func IsCurrentDeadline(item *v1alpha1.WorkItem, seen *metav1.Time) bool {
 	if seen.Equal(item.CurrentDueTime()) {
 		return true
 	}
-	return seen.Equal(item.Status.OverdueTime) && hasBeenOverdue(item)
+	// If an item became overdue at 09:00, and its due time is then corrected to 08:00, the occurrence continues. A user
+	// who saw 09:00 still means the same deadline.
+	startedOccurrence := seen.Equal(item.Status.OverdueTime)
+	return startedOccurrence && hasBeenOverdue(item)
 }
 
 // HasMovedSinceNotification reports whether an item has notifications, but none for its current due time.
@@ -35,33 +37,34 @@ func HasUnnotifiedSourceDate(item *v1alpha1.WorkItem) bool {
 }
 
 // FindUncompletedDueTime returns the due time from which an item was postponed without a completion, or nil. Until a
-// notification names the new due time, a user who completes the item may mean that one. A source handles this itself.
-func FindUncompletedDueTime(item *v1alpha1.WorkItem) (previous *metav1.Time) {
-	if item.Status.History == nil {
+// notification names the new due time, a user who completes the item may mean the previous one.
+func FindUncompletedDueTime(item *v1alpha1.WorkItem) *metav1.Time {
+	if item.Status.History == nil || !hasUnnotifiedDueTime(item) {
 		return nil
 	}
-	if !hasUnnotifiedDueTime(item) || HasUnnotifiedSourceDate(item) {
-		return nil
+	if HasUnnotifiedSourceDate(item) {
+		return nil // The source applies a completion to the previous date by itself.
 	}
+	var previous *metav1.Time // The due time before the latest move.
 	var completed []*metav1.Time
-	for _, a := range item.Status.History.Actions {
-		if a.Type == v1alpha1.ActionRescheduled {
-			previous = a.DueTime
+	for _, action := range item.Status.History.Actions {
+		if action.Type == v1alpha1.ActionRescheduled {
+			previous = action.DueTime
 		}
-		if a.Type == v1alpha1.ActionCompleted {
-			completed = append(completed, a.DueTime)
+		if action.Type == v1alpha1.ActionCompleted {
+			completed = append(completed, action.DueTime)
 		}
 	}
-	if !previous.Before(item.CurrentDueTime()) {
-		return nil // The item was never rescheduled, or its last move was not to a later time.
-	}
-	if slices.ContainsFunc(completed, previous.Equal) {
+	wasPostponed := previous.Before(item.CurrentDueTime()) // This is false if previous is nil.
+	wasCompleted := slices.ContainsFunc(completed, previous.Equal)
+	if !wasPostponed || wasCompleted {
 		return nil
 	}
 	return previous
 }
 
-// hasUnnotifiedDueTime reports whether an item has a due time that no notification has named.
+// hasUnnotifiedDueTime reports whether an item has a due time that neither an overdue notification nor a reminder has
+// named.
 func hasUnnotifiedDueTime(item *v1alpha1.WorkItem) bool {
 	if item.CurrentDueTime() == nil || hasBeenOverdue(item) {
 		return false
@@ -72,13 +75,14 @@ func hasUnnotifiedDueTime(item *v1alpha1.WorkItem) bool {
 	})
 }
 
-// hasBeenOverdue reports whether an item's due time had passed when its latest occurrence started.
+// hasBeenOverdue reports whether an item has been overdue for its current due time: that had passed when the latest
+// occurrence started.
 func hasBeenOverdue(item *v1alpha1.WorkItem) bool {
 	// Older versions do not record occurrenceTime.
-	since := cmp.Or(item.Status.OccurrenceTime, item.Status.OverdueTime)
+	started := cmp.Or(item.Status.OccurrenceTime, item.Status.OverdueTime)
 	due := item.CurrentDueTime()
-	if since == nil || due == nil {
+	if started == nil || due == nil {
 		return false
 	}
-	return !since.Before(due)
+	return !started.Before(due)
 }

@@ -63,6 +63,10 @@ type Decision struct {
 // checkAgainAt moves NextCheck to t if that is earlier. It ignores a zero t.
 func (d *Decision) checkAgainAt(t time.Time) { d.NextCheck = apiutil.Earlier(d.NextCheck, t) }
 
+// followsSpecEdits reports whether edits of spec.notify and spec.escalations apply to the decision's occurrence. They
+// do, unless an older version started it.
+func (d *Decision) followsSpecEdits() bool { return d.NotifyOccurrence == d.Occurrence }
+
 // IsUrgent reports whether the decision must be committed before any other work, because it starts or stops
 // notifications.
 func (d *Decision) IsUrgent(item *v1alpha1.WorkItem) bool {
@@ -78,8 +82,8 @@ func (d *Decision) IsUrgent(item *v1alpha1.WorkItem) bool {
 	return intent.IsRestored(item) // Its pending notifications need new keys before they can get outboxes.
 }
 
-// Evaluate decides which phase an item should have and which transitions fire. providers affects only repeats and
-// reminders.
+// Evaluate decides which phase an item should have and which transitions fire. The providers affect only repeats and
+// reminders, so a caller that needs neither can pass nil.
 func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decision {
 	st := &item.Status
 	d := Decision{
@@ -90,7 +94,7 @@ func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decis
 		RepeatTime:                 st.RepeatTime,
 		EndedAcknowledgementDigest: findEndedAcknowledgement(item),
 	}
-	restoreAcknowledgedPhase(&d, item)
+	keepAcknowledgedPhase(&d, item)
 
 	wanted := item.Wanted()
 	due := item.DueAt()
@@ -108,6 +112,7 @@ func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decis
 		becomeOverdue(&d, item, providers, now)
 	}
 	if d.Phase == v1alpha1.PhaseOpen {
+		// A user can also acknowledge an item before its due time, which pauses the reminders.
 		applyAcknowledgement(&d, item, now)
 	}
 	applyReminders(&d, item, providers, now)
@@ -115,33 +120,38 @@ func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decis
 	return d
 }
 
-// becomeOverdue starts an occurrence unless one is ongoing. It then fires escalations and repeats, unless the item is
-// acknowledged.
+// becomeOverdue completes the decision for an item whose due time has passed. It starts an occurrence unless one is
+// ongoing, and fires the escalations and repeats that are due.
 func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
-	due := item.DueAt().Time
 	d.Phase = v1alpha1.PhaseOverdue
 	hasOngoingOccurrence := item.Status.Phase == v1alpha1.PhaseOverdue && item.Status.Occurrence >= 1
 	if !hasOngoingOccurrence || isOverdueAgain(item) {
-		if d.Occurrence < math.MaxInt32 {
-			d.Occurrence++
-		}
-		d.Level = 0
-		d.OverdueTime = nil
-		d.RepeatTime = nil
-		d.NotifyOccurrence = d.Occurrence
-		d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionOverdue, Notify: item.Spec.Notify})
-	} else if d.NotifyOccurrence == d.Occurrence {
+		startOccurrence(d, item)
+	} else if d.followsSpecEdits() {
 		applyAddedTargets(d, item)
 	}
-	if d.OverdueTime == nil {
-		d.OverdueTime = &metav1.Time{Time: due}
+	if d.OverdueTime == nil { // An occurrence keeps its first due time, even if that moves to another past time.
+		d.OverdueTime = &metav1.Time{Time: item.DueAt().Time}
 	}
-	applyAcknowledgement(d, item, now)
+
+	applyAcknowledgement(d, item, now) // This comes first, because it pauses escalations and repeats.
 	applyEscalations(d, item, now)
 	if !d.IsAcknowledged {
 		applyRepeats(d, item, providers, now)
 		retriggerResolved(d, item, providers)
 	}
+}
+
+// startOccurrence discards the progress of the previous occurrence, and fires the Overdue transition of the next one.
+func startOccurrence(d *Decision, item *v1alpha1.WorkItem) {
+	if d.Occurrence < math.MaxInt32 {
+		d.Occurrence++
+	}
+	d.Level = 0
+	d.OverdueTime = nil
+	d.RepeatTime = nil
+	d.NotifyOccurrence = d.Occurrence
+	d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionOverdue, Notify: item.Spec.Notify})
 }
 
 // isOverdueCommitted reports whether the status already records the current due time as passed. This keeps a replica
@@ -150,11 +160,12 @@ func isOverdueCommitted(item *v1alpha1.WorkItem) bool {
 	return item.Status.Phase == v1alpha1.PhaseOverdue && item.Status.OverdueTime.Equal(item.DueAt())
 }
 
-// isOverdueAgain reports whether an item whose due time has passed was rescheduled to after the start of its
-// occurrence. The item was then open in between, even if no reconcile observed that.
+// isOverdueAgain reports whether an item has become overdue a second time since its occurrence started. For example, it
+// became overdue at 09:00, and was postponed to 10:00 while no controller was running. It was then open in between, although
+// no reconcile observed that. The caller must know that the due time has passed.
 func isOverdueAgain(item *v1alpha1.WorkItem) bool {
-	since := item.Status.OccurrenceTime
-	return since != nil && item.DueAt().After(since.Time)
+	started := item.Status.OccurrenceTime
+	return started != nil && item.DueAt().After(started.Time)
 }
 
 // IsActive reports whether an item is neither completed nor cancelled.

@@ -12,21 +12,24 @@ import (
 )
 
 // reconcileFollowUps adds the Cleared and Acknowledged intents that bring each incident to its desired state. They are
-// committed with the transition, even if it is not yet known whether the trigger arrived.
+// committed with the transition, even if it is not yet known whether the trigger arrived. Later reconciles update them
+// once that is known.
 func reconcileFollowUps(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 	restoreClearings(f, d, intents)
 	view := newIncidents(f, d, intents)
 	for i := range intents {
 		in := &intents[i]
-		if intent.IsFollowUp(in.Transition) && f.Outboxes[in.OutboxName] == nil {
+		hasOutbox := f.Outboxes[in.OutboxName] != nil // The dispatcher then decides about it.
+		if intent.IsFollowUp(in.Transition) && !hasOutbox {
 			updateFollowUp(in, view.referencedBy(in), clearReason(f.Item, d))
 		}
 	}
+	// Cleared comes first, because an incident that it covers needs no Acknowledged.
 	for _, transition := range []v1alpha1.Transition{v1alpha1.TransitionCleared, v1alpha1.TransitionAcknowledged} {
-		for _, i := range view {
-			if view.needsFollowUp(f.Item, d, i, transition) {
-				followUp := newFollowUp(f, d, transition, i, intents)
-				view.attach(&followUp)
+		for _, inc := range view {
+			if view.needsFollowUp(f.Item, d, inc, transition) {
+				followUp := newFollowUp(f, d, transition, inc, intents)
+				view.attach(&followUp) // One Cleared can cover several incidents, which then need no other.
 				intents = append(intents, followUp)
 			}
 		}
@@ -34,29 +37,28 @@ func reconcileFollowUps(f Facts, d Decision, intents []v1alpha1.Intent) []v1alph
 	return intents
 }
 
-// needsFollowUp reports whether a new intent is needed to bring an incident to its desired state. A superseded follow-up
-// counts as recorded: it is revived when needed, unless a user abandoned it. A provider without incidents is notified
-// only of changes, so enabling onEnd or onAcknowledge announces nothing from the past.
-func (v incidents) needsFollowUp(item *v1alpha1.WorkItem, d Decision, i *incident, transition v1alpha1.Transition) bool {
-	if i.desired != stateAfter[transition] {
+// needsFollowUp reports whether an incident needs a new intent of this transition to reach its desired state.
+func (v incidents) needsFollowUp(item *v1alpha1.WorkItem, d Decision, inc *incident, transition v1alpha1.Transition) bool {
+	if inc.desired != stateAfter[transition] {
 		return false
 	}
-	if i.observed() == notTriggered {
-		return false
+	if inc.observed() == notTriggered {
+		return false // The receiver has nothing to update.
 	}
 	if transition == v1alpha1.TransitionAcknowledged {
-		return v.needsAcknowledged(item, i)
+		return v.needsAcknowledged(item, inc)
 	}
-	return v.needsCleared(item, d, i)
+	return v.needsCleared(item, d, inc)
 }
 
-// needsAcknowledged is needsFollowUp for an incident that should be acknowledged.
-func (v incidents) needsAcknowledged(item *v1alpha1.WorkItem, i *incident) bool {
-	if !i.provider.SendsAcknowledged || i.observed() != triggered {
+// needsAcknowledged reports whether an incident that should be acknowledged needs a new Acknowledged intent.
+func (v incidents) needsAcknowledged(item *v1alpha1.WorkItem, inc *incident) bool {
+	if !inc.provider.SendsAcknowledged || inc.observed() != triggered {
 		return false
 	}
 	isNewAcknowledgement := !intent.IsAcknowledged(item)
-	isRecorded := slices.ContainsFunc(i.followUps, func(in *v1alpha1.Intent) bool {
+	// A superseded intent counts too, because it is revived when needed, unless a user abandoned it.
+	isRecorded := slices.ContainsFunc(inc.followUps, func(in *v1alpha1.Intent) bool {
 		if in.Reason == v1alpha1.ReasonGivenUp && isNewAcknowledgement {
 			// One that was stopped after an ambiguous attempt is never revived, so a new acknowledgement needs its own.
 			return false
@@ -66,106 +68,143 @@ func (v incidents) needsAcknowledged(item *v1alpha1.WorkItem, i *incident) bool 
 	if isRecorded {
 		return false
 	}
-	if i.provider.OpensIncidents {
+	if inc.provider.OpensIncidents {
 		return true
 	}
-	// Any other provider gets one message, which refers to the last one that it received.
-	return isNewAcknowledgement && v.findLastMessage(i.trigger.ProviderName) == i
+	if !isNewAcknowledgement {
+		return false // Enabling onAcknowledge sends no message about an earlier acknowledgement.
+	}
+	// A provider without incidents gets one message, which refers to the last one that it received.
+	return v.findLastMessage(inc.trigger.ProviderName) == inc
 }
 
-// needsCleared is needsFollowUp for an incident that should be resolved.
-func (v incidents) needsCleared(item *v1alpha1.WorkItem, d Decision, i *incident) bool {
-	if !i.provider.SendsResolved {
+// needsCleared reports whether an incident that should be resolved needs a new Cleared intent.
+func (v incidents) needsCleared(item *v1alpha1.WorkItem, d Decision, inc *incident) bool {
+	if !inc.provider.SendsResolved {
 		return false
 	}
-	isRecorded := slices.ContainsFunc(i.followUps, func(in *v1alpha1.Intent) bool {
+	// A superseded intent counts too, because it is revived when needed, unless a user abandoned it.
+	isRecorded := slices.ContainsFunc(inc.followUps, func(in *v1alpha1.Intent) bool {
 		return in.Transition == v1alpha1.TransitionCleared && !isDroppedClearing(in)
 	})
-	if !isRecorded {
-		// A message is cleared by the decision that ends it, or later if an older version dropped its Cleared. An incident
-		// is resolved however long ago it ended.
-		isIncident := i.trigger.IncidentKey != ""
-		return i.applied || isIncident || wasLeftOpen(i)
+	if isRecorded {
+		return v.needsSecondCleared(item, d, inc)
 	}
+	if inc.trigger.IncidentKey != "" || wasLeftOpen(inc) {
+		return true // The receiver still shows it as open, however long ago it ended.
+	}
+	// A message is cleared only by the decision that ends it, so enabling onEnd announces nothing from the past.
+	return inc.appliedBefore
+}
 
-	// Recipients who were notified of a snooze expect the item to return. If it is completed or cancelled first, they
-	// get a second Cleared.
+// needsSecondCleared reports whether an item is completed or cancelled after a Cleared has announced its snooze. The
+// recipients of that message would otherwise expect the item to return.
+func (v incidents) needsSecondCleared(item *v1alpha1.WorkItem, d Decision, inc *incident) bool {
 	finishesNow := item.Status.Phase == v1alpha1.PhaseOpen && !IsActive(item)
-	if !finishesNow || i.trigger.Occurrence < d.Occurrence {
+	if !finishesNow {
 		return false
 	}
-	return i.isSnoozeAnnounced() && v.findLastMessage(i.trigger.ProviderName) == i
+	if inc.trigger.Occurrence < d.Occurrence {
+		return false // The item has returned since that snooze.
+	}
+	isLastMessage := v.findLastMessage(inc.trigger.ProviderName) == inc
+	return isLastMessage && inc.isSnoozeAnnounced()
 }
 
-// findLastMessage returns the latest of a provider's notifications that may have arrived, or else the first that still can.
-func (v incidents) findLastMessage(provider string) (last *incident) {
-	for _, i := range v {
-		if i.trigger.ProviderName != provider {
-			continue
-		}
-		isFirstPending := last == nil && !i.isFinished
-		if i.mayHaveArrived || isFirstPending {
-			last = i
+// findLastMessage returns the notification to which a provider's follow-up message refers: the latest one that may have
+// arrived. If none has, it returns the first one that is still pending, or nil.
+func (v incidents) findLastMessage(provider string) *incident {
+	for _, inc := range slices.Backward(v) {
+		if inc.trigger.ProviderName == provider && inc.mayHaveArrived {
+			return inc
 		}
 	}
-	return last
+	for _, inc := range v {
+		if inc.trigger.ProviderName == provider && !inc.isFinished {
+			return inc
+		}
+	}
+	return nil
 }
 
-// isSnoozeAnnounced reports whether the last follow-up is a message that the item was snoozed.
-func (i *incident) isSnoozeAnnounced() bool {
-	last := i.followUps[len(i.followUps)-1]
+// isSnoozeAnnounced reports whether the last follow-up is a message that the item was snoozed. The resolve of an incident
+// is no such message. The incident must have a follow-up.
+func (inc *incident) isSnoozeAnnounced() bool {
+	last := inc.followUps[len(inc.followUps)-1]
 	return last.Cleared != nil && last.Cleared.Reason == v1alpha1.ClearSnoozed && !intent.IsResolve(last)
 }
 
-// updateFollowUp supersedes a follow-up once it is certain that none of its triggers arrived, and revives it if one is
-// delivered later.
-func updateFollowUp(in *v1alpha1.Intent, referenced incidents, reason v1alpha1.ClearReason) {
-	mayHaveArrived := slices.ContainsFunc(referenced, func(i *incident) bool { return i.mayHaveArrived })
-	mayStillArrive := slices.ContainsFunc(referenced, func(i *incident) bool { return !i.isFinished })
-	isDesired := !slices.ContainsFunc(referenced, func(i *incident) bool { return i.desired != stateAfter[in.Transition] })
-	isDormant := in.Phase == v1alpha1.NotificationSuperseded && in.Reason == v1alpha1.ReasonNothingToClear
-	switch {
-	case intent.IsPending(in.Phase) && !mayHaveArrived && !mayStillArrive:
-		in.Phase = v1alpha1.NotificationSuperseded
-		in.Reason = v1alpha1.ReasonNothingToClear
-	case isDormant && mayHaveArrived && isDesired:
-		in.Phase = v1alpha1.NotificationRecorded
-		in.Reason = ""
-		if in.Cleared != nil {
-			in.Cleared = &v1alpha1.Clearing{OutboxName: in.Cleared.OutboxName, Reason: reason}
+// updateFollowUp supersedes a follow-up once it is certain that none of its triggers arrived. It revives the follow-up if
+// one is delivered after all, for example by a replay. A revived Cleared gets currentReason.
+func updateFollowUp(followUp *v1alpha1.Intent, referenced incidents, currentReason v1alpha1.ClearReason) {
+	mayHaveArrived := slices.ContainsFunc(referenced, func(inc *incident) bool { return inc.mayHaveArrived })
+	if intent.IsPending(followUp.Phase) {
+		mayStillArrive := slices.ContainsFunc(referenced, func(inc *incident) bool { return !inc.isFinished })
+		if !mayHaveArrived && !mayStillArrive {
+			followUp.Phase = v1alpha1.NotificationSuperseded
+			followUp.Reason = v1alpha1.ReasonNothingToClear
 		}
+		return
+	}
+
+	hadNothingToClear := followUp.Phase == v1alpha1.NotificationSuperseded && followUp.Reason == v1alpha1.ReasonNothingToClear
+	if !hadNothingToClear || !mayHaveArrived {
+		return
+	}
+	needsOtherState := func(inc *incident) bool { return inc.desired != stateAfter[followUp.Transition] }
+	if slices.ContainsFunc(referenced, needsOtherState) {
+		return // For example, the due time has moved back, so the reminder that it would clear applies again.
+	}
+	followUp.Phase = v1alpha1.NotificationRecorded
+	followUp.Reason = ""
+	if followUp.Cleared != nil {
+		followUp.Cleared = &v1alpha1.Clearing{OutboxName: followUp.Cleared.OutboxName, Reason: currentReason}
 	}
 }
 
-// newFollowUp returns a follow-up with the next sequence number. Without incidents, one Cleared covers all of a
-// provider's notifications in the occurrence.
-func newFollowUp(f Facts, d Decision, transition v1alpha1.Transition, i *incident, intents []v1alpha1.Intent) v1alpha1.Intent {
+// newFollowUp returns a new Cleared or Acknowledged intent for an incident.
+func newFollowUp(f Facts, d Decision, transition v1alpha1.Transition, inc *incident, intents []v1alpha1.Intent) v1alpha1.Intent {
+	number := nextFollowUpNumber(intents, transition, inc.trigger)
+	followUp := intent.New(intent.Identity{
+		WorkItemName: f.Item.Name, WorkItemUID: f.Item.UID, Transition: transition, Detail: strconv.Itoa(number),
+		Occurrence: inc.trigger.Occurrence, Provider: inc.trigger.ProviderName,
+	}, f.Now)
+	if transition == v1alpha1.TransitionAcknowledged {
+		followUp.Acknowledges = inc.trigger.OutboxName
+	} else {
+		followUp.Cleared = newClearing(f.Item, d, inc)
+	}
+	return followUp
+}
+
+// nextFollowUpNumber returns the sequence number that gives a new follow-up its own key. Follow-ups are counted from 1
+// for each transition, provider and occurrence.
+func nextFollowUpNumber(intents []v1alpha1.Intent, transition v1alpha1.Transition, trigger *v1alpha1.Intent) int {
 	number := 1
-	for j := range intents {
-		other := &intents[j]
-		if other.Transition == transition && isSameProviderAndOccurrence(other, i.trigger) {
+	for i := range intents {
+		other := &intents[i]
+		if other.Transition == transition && isSameProviderAndOccurrence(other, trigger) {
 			number = max(number, intent.SequenceNumber(other)+1)
 		}
 	}
-	out := intent.New(intent.Identity{
-		WorkItemName: f.Item.Name, WorkItemUID: f.Item.UID, Transition: transition, Detail: strconv.Itoa(number),
-		Occurrence: i.trigger.Occurrence, Provider: i.trigger.ProviderName,
-	}, f.Now)
-	switch {
-	case transition == v1alpha1.TransitionAcknowledged:
-		out.Acknowledges = i.trigger.OutboxName
-	case intent.AppliesIn(f.Item, d.Phase, d.Occurrence, i.trigger):
-		// The trigger still applies, so its incident is resolved because a repeat has opened a new one.
-		out.Cleared = &v1alpha1.Clearing{Reason: v1alpha1.ClearReplaced, OutboxName: i.trigger.OutboxName}
-	case i.provider.OpensIncidents:
-		out.Cleared = &v1alpha1.Clearing{Reason: clearReason(f.Item, d), OutboxName: i.trigger.OutboxName}
-	default:
-		out.Cleared = &v1alpha1.Clearing{Reason: clearReason(f.Item, d)}
-	}
-	return out
+	return number
 }
 
-// clearReason returns why an item is no longer overdue.
+// newClearing returns why an incident is cleared, and which notifications its Cleared covers.
+func newClearing(item *v1alpha1.WorkItem, d Decision, inc *incident) *v1alpha1.Clearing {
+	if intent.AppliesIn(item, d.Phase, d.Occurrence, inc.trigger) {
+		// The item is still overdue, so the incident is resolved only because a repeat has opened a new one.
+		return &v1alpha1.Clearing{Reason: v1alpha1.ClearReplaced, OutboxName: inc.trigger.OutboxName}
+	}
+	// A Cleared that names no outbox covers all of the provider's notifications in the occurrence, so one message is enough.
+	clearing := &v1alpha1.Clearing{Reason: clearReason(item, d)}
+	if inc.provider.OpensIncidents {
+		clearing.OutboxName = inc.trigger.OutboxName // Each incident needs its own resolve.
+	}
+	return clearing
+}
+
+// clearReason returns why an item's earlier notifications no longer apply.
 func clearReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
 	if d.Phase == v1alpha1.PhaseCompleted || isNewlyRenewed(item) {
 		return v1alpha1.ClearCompleted
@@ -174,8 +213,8 @@ func clearReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
 		return v1alpha1.ClearCancelled
 	}
 	snoozeEndsOccurrence := intent.IsSnoozed(item) && item.Status.Phase == v1alpha1.PhaseOverdue
-	snoozeSetsDueAt := item.Spec.SnoozedUntil != nil && item.Spec.SnoozedUntil.Equal(item.DueAt())
-	if snoozeEndsOccurrence || snoozeSetsDueAt {
+	snoozePostponesDueTime := item.Spec.SnoozedUntil != nil && item.Spec.SnoozedUntil.Equal(item.DueAt())
+	if snoozeEndsOccurrence || snoozePostponesDueTime {
 		return v1alpha1.ClearSnoozed
 	}
 	return v1alpha1.ClearRescheduled
@@ -187,9 +226,9 @@ func IsBlockedByTrigger(f Facts, in *v1alpha1.Intent) bool {
 	if !intent.IsFollowUp(in.Transition) {
 		return false
 	}
-	all := delivery{isFinished: true}
+	combined := delivery{isFinished: true} // It stays finished only if every trigger is.
 	for _, trigger := range intent.ReferencedBy(f.Item.Status.Notifications, in) {
-		all = all.plus(newDelivery(trigger, f.Outboxes[trigger.OutboxName]))
+		combined = combined.plus(newDelivery(trigger, f.Outboxes[trigger.OutboxName]))
 	}
-	return !all.mayHaveArrived || !all.isFinished
+	return !combined.mayHaveArrived || !combined.isFinished
 }

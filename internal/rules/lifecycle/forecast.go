@@ -26,18 +26,19 @@ type Upcoming struct {
 func Forecast(item *v1alpha1.WorkItem, providers Providers, now time.Time) iter.Seq[Upcoming] {
 	return func(yield func(Upcoming) bool) {
 		item := item.DeepCopy()
-		at := now
+		at := now // It becomes zero when time alone changes nothing more.
 		for step := 0; step < maxForecastSteps && !at.IsZero(); step++ {
 			fired, next := simulateReconcile(item, providers, at)
 			if step == 0 {
-				fired = nil // These are due already.
+				at = next
+				continue // The first reconcile fires what is due already, which is not part of the forecast.
 			}
 			for _, firing := range fired {
 				if !yield(Upcoming{firing, at}) {
 					return
 				}
 				if firing.Transition == v1alpha1.TransitionRepeated {
-					item.Spec.RepeatEvery = ""
+					item.Spec.RepeatEvery = "" // Otherwise the repeats would never end.
 				}
 			}
 			at = next
@@ -53,11 +54,12 @@ func NextNotification(item *v1alpha1.WorkItem, providers Providers, now time.Tim
 	return Upcoming{}
 }
 
-// simulateReconcile updates the status of item. It returns the transitions that fired and are not suppressed, and the
-// next time at which one can fire.
+// simulateReconcile changes the item's status as a reconcile and successful deliveries would. It returns the transitions
+// that users would notice, and the time of the next reconcile.
 func simulateReconcile(item *v1alpha1.WorkItem, providers Providers, now time.Time) (fired []Firing, next time.Time) {
 	d := Evaluate(item, providers, now)
-	if intent.IsAcknowledged(item) && !d.IsAcknowledged {
+	endsAcknowledgement := intent.IsAcknowledged(item) && !d.IsAcknowledged
+	if endsAcknowledgement {
 		fired = findDeferredSteps(item)
 	}
 	fired = append(fired, d.Fired...)
@@ -66,7 +68,15 @@ func simulateReconcile(item *v1alpha1.WorkItem, providers Providers, now time.Ti
 	if d.IsUrgent(item) || isStatusStale {
 		item.Status = buildStatus(Facts{Item: item, Now: now, Providers: providers}, d, withoutOutboxes)
 	}
-	// Assume that every notification is delivered unless it is suppressed.
+	simulateDelivery(item)
+
+	fired = slices.DeleteFunc(fired, func(firing Firing) bool { return isFullySuppressed(item, d, firing, now) })
+	return fired, d.NextCheck
+}
+
+// simulateDelivery marks the item's unsent notifications as Sent, unless they are suppressed. That includes those that
+// an acknowledgement has deferred, once it has ended.
+func simulateDelivery(item *v1alpha1.WorkItem) {
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		isUnsent := intent.IsPending(in.Phase) || in.Reason == v1alpha1.ReasonLapsed
@@ -75,17 +85,20 @@ func simulateReconcile(item *v1alpha1.WorkItem, providers Providers, now time.Ti
 			in.Reason = ""
 		}
 	}
+}
 
-	isFullySuppressed := func(firing Firing) bool {
-		for _, target := range firing.Notify {
-			in := firing.newIntent(item, d, target, now)
-			if !intent.IsSuppressed(item, &in) {
-				return false
-			}
-		}
-		return len(firing.Notify) > 0 // An item without providers still becomes overdue.
+// isFullySuppressed reports whether a transition has notifications, and all of them are suppressed.
+func isFullySuppressed(item *v1alpha1.WorkItem, d Decision, firing Firing, now time.Time) bool {
+	if len(firing.Notify) == 0 {
+		return false // An item without providers still becomes overdue.
 	}
-	return slices.DeleteFunc(fired, isFullySuppressed), d.NextCheck
+	for _, target := range firing.Notify {
+		in := firing.newIntent(item, d, target, now)
+		if !intent.IsSuppressed(item, &in) {
+			return false
+		}
+	}
+	return true
 }
 
 // findDeferredSteps returns the overdue notifications and escalations that wait for the acknowledgement to end.
@@ -95,7 +108,9 @@ func findDeferredSteps(item *v1alpha1.WorkItem) []Firing {
 		if !isLapsedStep(&in) || !intent.IsOngoing(&item.Status, in.Occurrence) {
 			continue
 		}
-		if len(steps) == 0 || steps[len(steps)-1].Level != in.EscalationLevel {
+		// Consecutive intents of the same level form one step.
+		startsStep := len(steps) == 0 || steps[len(steps)-1].Level != in.EscalationLevel
+		if startsStep {
 			steps = append(steps, Firing{Transition: in.Transition, Level: in.EscalationLevel})
 		}
 		last := &steps[len(steps)-1]

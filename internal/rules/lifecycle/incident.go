@@ -40,24 +40,29 @@ var stateAfter = map[v1alpha1.Transition]incidentState{
 	v1alpha1.TransitionCleared:      resolved,
 }
 
-// incident is the receiver's view of one reminder, overdue notification, escalation or repeat, together with the repeats
-// that trigger it again. It is derived from the status and never stored. A provider without incidents is modelled the
-// same way; its capabilities decide which follow-ups it gets.
+// incident groups the intents that concern one alert or message at the receiver. It is derived from the status and never
+// stored. A message to a provider without incidents, such as Slack, is modelled as an incident too. The provider's
+// capabilities decide which follow-ups it gets.
 type incident struct {
 	// delivery covers the trigger and the retriggers.
 	delivery
-	trigger    *v1alpha1.Intent
+	// trigger is the reminder, overdue notification, escalation or repeat that opens the incident.
+	trigger *v1alpha1.Intent
+	// retriggers are the later repeats that have the same incident key, oldest first.
 	retriggers []*v1alpha1.Intent
-	followUps  []*v1alpha1.Intent
-	provider   intent.Capabilities
-	desired    incidentState
-	// applied is true if the trigger applied to the committed status, before the decision.
-	applied bool
+	// followUps are the Acknowledged and Cleared intents that refer to the trigger, oldest first.
+	followUps []*v1alpha1.Intent
+	provider  intent.Capabilities
+	// desired is the state that the decision calls for.
+	desired incidentState
+	// appliedBefore is true if the trigger's message was true of the committed status, before the decision.
+	appliedBefore bool
 }
 
 // delivery is the progress of one or more triggers.
 type delivery struct{ hasOutbox, mayHaveArrived, isSent, isFinished bool }
 
+// plus combines the progress of two triggers. The result is finished only if both are.
 func (d delivery) plus(other delivery) delivery {
 	return delivery{
 		hasOutbox:      d.hasOutbox || other.hasOutbox,
@@ -67,6 +72,7 @@ func (d delivery) plus(other delivery) delivery {
 	}
 }
 
+// newDelivery returns the progress of one trigger. If its outbox is nil, the intent's record decides.
 func newDelivery(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) delivery {
 	phase := PhaseOf(in, ob)
 	d := delivery{hasOutbox: ob != nil, isSent: phase == v1alpha1.NotificationSent, isFinished: !intent.IsPending(phase)}
@@ -82,47 +88,47 @@ func newDelivery(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) delivery 
 }
 
 // observed returns the state of the incident once its recorded notifications are delivered.
-func (i *incident) observed() incidentState {
+func (inc *incident) observed() incidentState {
 	switch {
-	case i.isFinished && !i.mayHaveArrived:
+	case inc.isFinished && !inc.mayHaveArrived:
 		return notTriggered
-	case i.has(v1alpha1.TransitionCleared):
+	case inc.has(v1alpha1.TransitionCleared):
 		return resolved
-	case i.has(v1alpha1.TransitionAcknowledged):
+	case inc.has(v1alpha1.TransitionAcknowledged):
 		return acknowledged
 	}
 	return triggered
 }
 
 // has reports whether a follow-up was sent or will be.
-func (i *incident) has(transition v1alpha1.Transition) bool {
-	return slices.ContainsFunc(i.followUps, func(in *v1alpha1.Intent) bool {
+func (inc *incident) has(transition v1alpha1.Transition) bool {
+	return slices.ContainsFunc(inc.followUps, func(in *v1alpha1.Intent) bool {
 		return in.Transition == transition && in.Phase != v1alpha1.NotificationSuperseded
 	})
 }
 
 // mayBeAcknowledged reports whether an acknowledgement was sent, will be, or was stopped after an ambiguous attempt.
-func (i *incident) mayBeAcknowledged() bool {
-	if i.has(v1alpha1.TransitionAcknowledged) {
+func (inc *incident) mayBeAcknowledged() bool {
+	if inc.has(v1alpha1.TransitionAcknowledged) {
 		return true
 	}
-	return slices.ContainsFunc(i.followUps, func(in *v1alpha1.Intent) bool {
+	return slices.ContainsFunc(inc.followUps, func(in *v1alpha1.Intent) bool {
 		return in.Transition == v1alpha1.TransitionAcknowledged && in.Reason == v1alpha1.ReasonGivenUp
 	})
 }
 
 // replaces reports whether a repeat has opened this incident in place of an earlier, acknowledged one.
-func (i *incident) replaces(earlier *incident) bool {
-	if i.trigger.Transition != v1alpha1.TransitionRepeated {
+func (inc *incident) replaces(earlier *incident) bool {
+	if inc.trigger.Transition != v1alpha1.TransitionRepeated {
 		return false
 	}
-	if !i.isSent {
+	if !inc.isSent {
 		return false // The earlier incident stays open until the receiver has the new one.
 	}
-	if i.trigger.IncidentKey == "" {
+	if inc.trigger.IncidentKey == "" {
 		return false // The repeats of older versions have no incident key. They replace nothing, so that an upgrade sends nothing.
 	}
-	return isSameProviderAndOccurrence(i.trigger, earlier.trigger) && earlier.mayBeAcknowledged()
+	return isSameProviderAndOccurrence(inc.trigger, earlier.trigger) && earlier.mayBeAcknowledged()
 }
 
 func isSameProviderAndOccurrence(a, b *v1alpha1.Intent) bool {
@@ -132,7 +138,8 @@ func isSameProviderAndOccurrence(a, b *v1alpha1.Intent) bool {
 // incidents are the incidents of one item, oldest first.
 type incidents []*incident
 
-// newIncidents builds the view of intents, to which it keeps pointers.
+// newIncidents groups intents into incidents, and sets the state that the decision calls for in each. The incidents
+// point into the slice.
 func newIncidents(f Facts, d Decision, intents []v1alpha1.Intent) incidents {
 	var view incidents
 	for i := range intents {
@@ -148,35 +155,39 @@ func newIncidents(f Facts, d Decision, intents []v1alpha1.Intent) incidents {
 			continue
 		}
 		view = append(view, &incident{
-			delivery: progress,
-			trigger:  in,
-			provider: findCapabilities(f, in),
-			applied:  appliedToStatus(&f.Item.Status, in),
+			delivery:      progress,
+			trigger:       in,
+			provider:      findCapabilities(f, in),
+			appliedBefore: appliedToStatus(&f.Item.Status, in),
 		})
 	}
-	for n, i := range view {
-		isReplaced := slices.ContainsFunc(view[n+1:], func(later *incident) bool { return later.replaces(i) })
-		switch {
-		case isReplaced || !intent.AppliesIn(f.Item, d.Phase, d.Occurrence, i.trigger):
-			i.desired = resolved
-		case d.IsAcknowledged:
-			i.desired = acknowledged
-		default:
-			i.desired = triggered
-		}
+	for i, inc := range view {
+		inc.desired = inc.findDesiredState(f.Item, d, view[i+1:])
 	}
 	return view
 }
 
-// findCapabilities returns the capabilities of a trigger's provider. An incident must be resolved even if its provider
-// has since been deleted, unshared or given another type. A digest gets no other follow-up: it is not a task, so its
-// completion needs no notification.
+// findDesiredState returns the state that an incident should have after a decision.
+func (inc *incident) findDesiredState(item *v1alpha1.WorkItem, d Decision, later incidents) incidentState {
+	isReplaced := slices.ContainsFunc(later, func(other *incident) bool { return other.replaces(inc) })
+	switch {
+	case isReplaced || !intent.AppliesIn(item, d.Phase, d.Occurrence, inc.trigger):
+		return resolved
+	case d.IsAcknowledged:
+		return acknowledged
+	}
+	return triggered
+}
+
+// findCapabilities returns the capabilities that decide which follow-ups a trigger gets. They are usually its provider's.
 func findCapabilities(f Facts, trigger *v1alpha1.Intent) intent.Capabilities {
 	provider := f.Providers[trigger.ProviderName]
 	if trigger.IncidentKey != "" && !provider.OpensIncidents {
+		// The provider was deleted, unshared or given another type, but the incident must still be resolved.
 		return intent.Capabilities{OpensIncidents: true, SendsResolved: trigger.OnEnd != v1alpha1.EndIgnore}
 	}
 	if apiutil.IsDigest(f.Item) {
+		// A digest is not a task, so its only follow-up is the resolve of an incident.
 		provider.SendsAcknowledged = false
 		if !provider.OpensIncidents {
 			provider.SendsResolved = false
@@ -190,80 +201,97 @@ func (v incidents) findOpenedBefore(in *v1alpha1.Intent) *incident {
 	if !intent.IsRetrigger(in) {
 		return nil
 	}
-	for _, i := range v {
-		if intent.IncidentKey(i.trigger) == in.IncidentKey {
-			return i
+	for _, inc := range v {
+		if intent.IncidentKey(inc.trigger) == in.IncidentKey {
+			return inc
 		}
 	}
 	return nil
 }
 
-// appliedToStatus is intent.Applies without the spec, which may have changed since the status was committed.
-func appliedToStatus(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
-	_, due, isReminder := intent.ParseReminder(in)
-	if !isReminder || st.Phase != v1alpha1.PhaseOpen {
-		return intent.IsOngoing(st, in.Occurrence)
+// appliedToStatus reports whether a trigger's message was true when the status was committed. Unlike intent.Applies, it
+// does not read the spec, which may have changed since.
+func appliedToStatus(st *v1alpha1.WorkItemStatus, trigger *v1alpha1.Intent) bool {
+	_, due, isReminder := intent.ParseReminder(trigger)
+	if isReminder && st.Phase == v1alpha1.PhaseOpen {
+		isUpcoming := trigger.Occurrence == st.Occurrence+1
+		isForOtherDueTime := st.ReminderDueTime != nil && st.ReminderDueTime.Unix() != due.Unix()
+		return isUpcoming && !isForOtherDueTime
 	}
-	isUpcoming := in.Occurrence == st.Occurrence+1
-	isForOtherDueTime := st.ReminderDueTime != nil && st.ReminderDueTime.Unix() != due.Unix()
-	return isUpcoming && !isForOtherDueTime
+	return intent.IsOngoing(st, trigger.Occurrence)
 }
 
+// attach adds a follow-up to each incident that it refers to.
 func (v incidents) attach(followUp *v1alpha1.Intent) {
-	for _, i := range v {
-		if intent.RefersTo(followUp, i.trigger) {
-			i.followUps = append(i.followUps, followUp)
+	for _, inc := range v {
+		if intent.RefersTo(followUp, inc.trigger) {
+			inc.followUps = append(inc.followUps, followUp)
 		}
 	}
 }
 
 // referencedBy returns the incidents that a follow-up refers to.
 func (v incidents) referencedBy(followUp *v1alpha1.Intent) incidents {
-	return slices.DeleteFunc(slices.Clone(v), func(i *incident) bool { return !slices.Contains(i.followUps, followUp) })
+	return slices.DeleteFunc(slices.Clone(v), func(inc *incident) bool { return !slices.Contains(inc.followUps, followUp) })
 }
 
-// findAlerting returns a provider's latest incident of an overdue occurrence, or nil if there is none or if it is
-// acknowledged. Triggering an acknowledged incident again would alert no one.
+// findAlerting returns the incident that a repeat to a provider would trigger again, or nil if there is none. Only the
+// provider's latest incident of the overdue occurrence can be that one.
 func (v incidents) findAlerting(occurrence int32, provider string) *incident {
-	for _, i := range slices.Backward(v) {
-		if i.trigger.ProviderName != provider || !intent.IsAboutOverdue(i.trigger, occurrence) {
+	for _, inc := range slices.Backward(v) {
+		if inc.trigger.ProviderName != provider || !intent.IsAboutOverdue(inc.trigger, occurrence) {
 			continue
 		}
-		if i.observed() == notTriggered {
-			continue
+		if inc.observed() == notTriggered {
+			continue // It never reached the receiver, so an earlier one is the latest there.
 		}
-		if !i.provider.OpensIncidents || i.mayBeAcknowledged() {
+		if !inc.provider.OpensIncidents {
 			return nil
 		}
-		return i
+		if inc.mayBeAcknowledged() {
+			return nil // Triggering an acknowledged incident again would alert no one.
+		}
+		return inc
 	}
 	return nil
 }
 
 // recordIncidents stores the incident key and the provider's onEnd in each trigger, because the provider and the outbox
-// may be gone when the incident ends. The intents from index firstNew on are being committed now. Only they can share the key of
-// an earlier incident, because the others may have an outbox already.
+// may be gone when the incident ends. The intents from index firstNew on are being committed now.
 func recordIncidents(f Facts, d Decision, intents []v1alpha1.Intent, firstNew int) {
-	for n := range intents {
-		in := &intents[n]
-		opensIncidents := f.Providers[in.ProviderName].OpensIncidents
-		mayOpenIncidents := opensIncidents || f.MissingProviders[in.ProviderName]
-		isNewRepeat := n >= firstNew && in.Transition == v1alpha1.TransitionRepeated
-		if isNewRepeat && mayOpenIncidents {
-			committed := newIncidents(f, d, intents[:firstNew])
-			if alerting := committed.findAlerting(d.Occurrence, in.ProviderName); alerting != nil {
-				in.IncidentKey = intent.IncidentKey(alerting.trigger)
-			}
+	for i := range intents {
+		in := &intents[i]
+		isNew := i >= firstNew // An older repeat may have an outbox already, so its key must not change.
+		if isNew && in.Transition == v1alpha1.TransitionRepeated {
+			joinAlertingIncident(f, d, in, intents[:firstNew])
 		}
 		isPendingTrigger := intent.IsPending(in.Phase) && !intent.IsFollowUp(in.Transition)
-		if isPendingTrigger && opensIncidents {
+		if isPendingTrigger && f.Providers[in.ProviderName].OpensIncidents {
 			in.IncidentKey = intent.IncidentKey(in) // This keeps a key that is set, and otherwise takes the intent's own.
 		}
-		// in.OnEnd is assigned last, because findCapabilities reads it if the provider is gone.
-		var onEnd v1alpha1.EndPolicy
-		if in.IncidentKey != "" && !findCapabilities(f, in).SendsResolved {
-			onEnd = v1alpha1.EndIgnore
-		}
-		in.OnEnd = onEnd
+		in.OnEnd = findEndPolicy(f, in)
 	}
+}
+
+// joinAlertingIncident gives a new repeat the key of its provider's incident, if that is still alerting. The repeat then
+// triggers that incident again instead of opening a second one.
+func joinAlertingIncident(f Facts, d Decision, repeat *v1alpha1.Intent, committed []v1alpha1.Intent) {
+	provider := repeat.ProviderName
+	mayOpenIncidents := f.Providers[provider].OpensIncidents || f.MissingProviders[provider]
+	if !mayOpenIncidents {
+		return
+	}
+	view := newIncidents(f, d, committed)
+	if alerting := view.findAlerting(d.Occurrence, provider); alerting != nil {
+		repeat.IncidentKey = intent.IncidentKey(alerting.trigger)
+	}
+}
+
+// findEndPolicy returns EndIgnore for the trigger of an incident that is not to be resolved, and "" for any other intent.
+// If the provider is gone, the trigger keeps the policy that it has.
+func findEndPolicy(f Facts, in *v1alpha1.Intent) v1alpha1.EndPolicy {
+	if in.IncidentKey != "" && !findCapabilities(f, in).SendsResolved {
+		return v1alpha1.EndIgnore
+	}
+	return ""
 }

@@ -15,12 +15,15 @@ import (
 // monthLike are the periods in minutes that are more usual as months. Multiples of five are usual as minutes.
 var monthLike = []string{"1m", "2m", "3m", "4m", "6m", "7m", "8m", "9m", "11m", "12m", "13m", "18m", "24m", "36m"}
 
-// CheckReminderUnits returns a warning about the first reminder in minutes that was probably meant as months, or nil. notice is how
-// far ahead the due time is known. A few minutes are plausible for a task of the same week.
+// CheckReminderUnits returns a warning about the first reminder in minutes that was probably meant as months, such as "3m"
+// for "3mo", or nil. The parameter notice is how far ahead the due time is known.
 func CheckReminderUnits(reminders []v1alpha1.Reminder, notice time.Duration) conditions.Message {
 	const week = 7 * 24 * time.Hour
+	if notice < week {
+		return nil // A few minutes are plausible for a task of the same week.
+	}
 	i := slices.IndexFunc(reminders, func(r v1alpha1.Reminder) bool { return slices.Contains(monthLike, r.Before) })
-	if i < 0 || notice < week {
+	if i < 0 {
 		return nil
 	}
 	return conditions.ReminderInMinutes.With(reminders[i].Before)
@@ -39,17 +42,20 @@ func CheckItemReminders(item *v1alpha1.WorkItem, created time.Time) conditions.M
 func misleadingCondition(item *v1alpha1.WorkItem) condition {
 	spec := &item.Spec
 	if item.Wanted() == v1alpha1.StateCompleted && HasRenewalInterval(item) {
+		// The item has spec.renewal, but was completed without a next due time.
 		command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next TIME")
 		return trueCondition(v1alpha1.ReasonNotRenewed, conditions.NotRenewed.With(command))
 	}
 	if item.IsRescheduled() && IsActive(item) {
 		due := apiutil.FormatTimestamp(item.CurrentDueTime())
 		if spec.State == v1alpha1.StateCompleted && !apiutil.IsRenewed(item) {
+			// The item was moved from January to July and then completed for January, so it is still active.
 			completed := apiutil.FormatTimestamp(spec.Completion.DueTime)
 			command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --due "+due)
 			return trueCondition(v1alpha1.ReasonCompletionOutdated, conditions.CompletionOutdated.With(completed, due, command))
 		}
 		if isOverridden(item) {
+			// spec.dueTime was changed to a time that is already completed, so the change is ignored.
 			ignored := apiutil.FormatTimestamp(spec.DueTime)
 			return trueCondition(v1alpha1.ReasonDueTimeCompleted, conditions.DueTimeCompleted.With(ignored, due))
 		}

@@ -21,54 +21,67 @@ const maxFormerDueTimes = 16
 // prune removes finished intents that are no longer needed, which bounds the size of the status. It runs after new
 // intents are added, because their sequence numbers continue from the old ones.
 func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
+	isNeededByIncident := findIncidentRecords(f, d, intents)
+	var kept []v1alpha1.Intent
+	for i := range intents {
+		in := &intents[i]
+		canRemove := isReported(f, in) && !isNeededByIncident[in] && !hasLastNumber(d, in, intents[i+1:])
+		if !canRemove {
+			kept = append(kept, *in)
+		}
+	}
+	return kept
+}
+
+// findIncidentRecords returns the set of intents that describe the incidents that the status must keep. A trigger and its
+// follow-ups are kept together. The keys point into the slice.
+func findIncidentRecords(f Facts, d Decision, intents []v1alpha1.Intent) map[*v1alpha1.Intent]bool {
 	view := newIncidents(f, d, intents)
-	isNeeded := map[*v1alpha1.Intent]bool{}
+	records := map[*v1alpha1.Intent]bool{}
 	failedResolves := 0
-	for n, i := range slices.Backward(view) {
-		keepsFailedResolve := slices.ContainsFunc(i.followUps, intent.IsFailedResolve) && failedResolves < maxFailedResolves
-		if keepsFailedResolve {
+	// The newest incident comes first, so that the limit on failed resolves drops the oldest ones.
+	for i, inc := range slices.Backward(view) {
+		hasFailedResolve := slices.ContainsFunc(inc.followUps, intent.IsFailedResolve)
+		if hasFailedResolve {
 			failedResolves++
 		}
-		if keepsFailedResolve || i.isCurrent(d, view[n+1:]) || i.hasUnreported(f) {
-			isNeeded[i.trigger] = true
-			for _, in := range slices.Concat(i.findNeededRetriggers(f), i.followUps) {
-				isNeeded[in] = true
-			}
+		keepsFailedResolve := hasFailedResolve && failedResolves <= maxFailedResolves
+		later := view[i+1:]
+		isNeeded := keepsFailedResolve || inc.isCurrent(d, later) || inc.hasUnreported(f)
+		if !isNeeded {
+			continue
+		}
+		records[inc.trigger] = true
+		for _, in := range slices.Concat(inc.findNeededRetriggers(f), inc.followUps) {
+			records[in] = true
 		}
 	}
-
-	var out []v1alpha1.Intent
-	for n := range intents {
-		in := &intents[n]
-		if !isReported(f, in) || isNeeded[in] || hasLastNumber(d, in, intents[n+1:]) {
-			out = append(out, *in)
-		}
-	}
-	return out
+	return records
 }
 
 // isCurrent reports whether an incident belongs to the latest or the upcoming occurrence, and its record is still of use.
-func (i *incident) isCurrent(d Decision, later incidents) bool {
-	if i.trigger.Occurrence < d.Occurrence {
+func (inc *incident) isCurrent(d Decision, later incidents) bool {
+	if inc.trigger.Occurrence < d.Occurrence {
 		return false
 	}
-	return !i.isObsolete(d, later) || i.hasLastReceipt(later)
+	return !inc.isObsolete(d, later) || inc.hasLastReceipt(later)
 }
 
 // hasUnreported reports whether the committed status lacks the result of an incident's trigger, retriggers or Cleared.
-func (i *incident) hasUnreported(f Facts) bool {
-	if !isReported(f, i.trigger) {
+func (inc *incident) hasUnreported(f Facts) bool {
+	if !isReported(f, inc.trigger) {
 		return true
 	}
-	if slices.ContainsFunc(i.retriggers, func(in *v1alpha1.Intent) bool { return !isReported(f, in) }) {
+	if slices.ContainsFunc(inc.retriggers, func(in *v1alpha1.Intent) bool { return !isReported(f, in) }) {
 		return true
 	}
-	return slices.ContainsFunc(i.followUps, func(in *v1alpha1.Intent) bool {
+	return slices.ContainsFunc(inc.followUps, func(in *v1alpha1.Intent) bool {
 		return in.Transition == v1alpha1.TransitionCleared && !isReported(f, in)
 	})
 }
 
-// hasLastNumber reports whether an intent is the follow-up from whose sequence number the next one would continue.
+// hasLastNumber reports whether an intent is the last follow-up of its series, in an occurrence that can get more of them.
+// The next one continues from its sequence number, and would otherwise reuse a key.
 func hasLastNumber(d Decision, in *v1alpha1.Intent, later []v1alpha1.Intent) bool {
 	if !intent.IsFollowUp(in.Transition) || in.Occurrence < d.Occurrence {
 		return false
@@ -76,17 +89,19 @@ func hasLastNumber(d Decision, in *v1alpha1.Intent, later []v1alpha1.Intent) boo
 	return !slices.ContainsFunc(later, func(other v1alpha1.Intent) bool { return isSameSeries(in, &other) })
 }
 
-// findNeededRetriggers returns the last retrigger, and the last one that may have arrived.
-func (i *incident) findNeededRetriggers(f Facts) (out []*v1alpha1.Intent) {
-	for _, in := range slices.Backward(i.retriggers) {
-		if newDelivery(in, f.Outboxes[in.OutboxName]).mayHaveArrived {
-			return append(out, in)
-		}
-		if len(out) == 0 {
-			out = append(out, in)
+// findNeededRetriggers returns the retriggers that the status must keep. The next repeat continues from the number of the
+// last one. The last one that may have arrived shows that the incident may be open.
+func (inc *incident) findNeededRetriggers(f Facts) []*v1alpha1.Intent {
+	if len(inc.retriggers) == 0 {
+		return nil
+	}
+	last := inc.retriggers[len(inc.retriggers)-1]
+	for _, retrigger := range slices.Backward(inc.retriggers) {
+		if newDelivery(retrigger, f.Outboxes[retrigger.OutboxName]).mayHaveArrived {
+			return []*v1alpha1.Intent{last, retrigger} // They may be the same.
 		}
 	}
-	return out
+	return []*v1alpha1.Intent{last}
 }
 
 // isReported reports whether a notification has finished and the committed status shows it.
@@ -98,7 +113,7 @@ func isReported(f Facts, in *v1alpha1.Intent) bool {
 	if intent.IsPending(in.Phase) || committed.Phase != in.Phase {
 		return false
 	}
-	return PhaseOf(in, f.Outboxes[in.OutboxName]) == in.Phase
+	return PhaseOf(in, f.Outboxes[in.OutboxName]) == in.Phase // The outbox differs after a replay, for example.
 }
 
 // isSameSeries reports whether two intents share a sequence of numbers.
@@ -107,42 +122,45 @@ func isSameSeries(a, b *v1alpha1.Intent) bool {
 }
 
 // isObsolete reports whether later incidents have made the record of a reminder or a repeat unnecessary.
-func (i *incident) isObsolete(d Decision, later incidents) bool {
-	if _, _, isReminder := intent.ParseReminder(i.trigger); isReminder {
+func (inc *incident) isObsolete(d Decision, later incidents) bool {
+	if _, _, isReminder := intent.ParseReminder(inc.trigger); isReminder {
 		// A reminder of the upcoming occurrence stops applying when, for example, the due time moves.
-		noLongerApplies := i.trigger.Occurrence > d.Occurrence && i.desired == resolved
-		return noLongerApplies && canForgetReminder(i.trigger, later)
+		noLongerApplies := inc.trigger.Occurrence > d.Occurrence && inc.desired == resolved
+		return noLongerApplies && canForgetReminder(inc.trigger, later)
 	}
-	if i.trigger.Transition != v1alpha1.TransitionRepeated {
-		return false
-	}
-	state := i.observed()
+	return inc.trigger.Transition == v1alpha1.TransitionRepeated && inc.canForgetRepeat(later)
+}
+
+// canForgetRepeat reports whether a later repeat to the same provider has taken the place of this incident's repeat.
+func (inc *incident) canForgetRepeat(later incidents) bool {
+	state := inc.observed()
 	isOpen := state == triggered || state == acknowledged
-	if isOpen && i.provider.OpensIncidents && i.provider.SendsResolved {
+	if isOpen && inc.provider.OpensIncidents && inc.provider.SendsResolved {
 		return false // It still has to be resolved.
 	}
 	return slices.ContainsFunc(later, func(other *incident) bool {
-		if i.mayHaveArrived && !other.mayHaveArrived {
+		if inc.mayHaveArrived && !other.mayHaveArrived {
 			return false // The last repeat that may have arrived is kept.
 		}
-		return isSameSeries(i.trigger, other.trigger)
+		return isSameSeries(inc.trigger, other.trigger)
 	})
 }
 
-// hasLastReceipt reports whether a trigger is the last one to identify the ticket or message of its occurrence.
-func (i *incident) hasLastReceipt(later incidents) bool {
-	if i.trigger.Receipt == "" || i.provider.OpensIncidents {
+// hasLastReceipt reports whether an incident's trigger has the latest receipt of its provider and occurrence. Later
+// notifications need that receipt to update the ticket or message.
+func (inc *incident) hasLastReceipt(later incidents) bool {
+	if inc.trigger.Receipt == "" || inc.provider.OpensIncidents {
 		return false
 	}
 	return !slices.ContainsFunc(later, func(other *incident) bool {
-		return other.trigger.Receipt != "" && isSameProviderAndOccurrence(other.trigger, i.trigger)
+		return other.trigger.Receipt != "" && isSameProviderAndOccurrence(other.trigger, inc.trigger)
 	})
 }
 
-// canForgetReminder reports whether later reminders have replaced one for a former due time. That due time may return
-// and must not be announced twice, so its last reminder is kept longer. So is a resend, whose number must not be reused.
-func canForgetReminder(in *v1alpha1.Intent, later incidents) bool {
-	before, due, _ := intent.ParseReminder(in)
+// canForgetReminder reports whether the status can drop a reminder for a former due time. The item may move back to that
+// due time, and the record then prevents a second reminder.
+func canForgetReminder(recorded *v1alpha1.Intent, later incidents) bool {
+	before, due, _ := intent.ParseReminder(recorded)
 	laterDueTimes := map[time.Time]bool{}
 	hasCloserReminder := false // It has the same due time, and this lead time or a shorter one.
 	for _, other := range later {
@@ -156,11 +174,13 @@ func canForgetReminder(in *v1alpha1.Intent, later incidents) bool {
 		}
 	}
 	if len(laterDueTimes) > maxFormerDueTimes {
-		return true
+		return true // The size of the status takes precedence.
 	}
-	if intent.ResendNumber(in.IdempotencyKey) > 0 {
-		return false
+	if intent.ResendNumber(recorded.IdempotencyKey) > 0 {
+		return false // Its resend number must not be used again.
 	}
+	// A closer reminder prevents the second one just as well. But until a reminder for another due time follows, this one
+	// is among intent.LatestReminders, which other rules read.
 	hasOtherDueTime := len(laterDueTimes) > 1
 	return hasCloserReminder && hasOtherDueTime
 }

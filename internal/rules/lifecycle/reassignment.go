@@ -33,7 +33,7 @@ func findEndedAcknowledgement(item *v1alpha1.WorkItem) string {
 		return ""
 	}
 	if intent.IsByAssignee(item, ack) {
-		return ""
+		return "" // The new assignee has acknowledged the item.
 	}
 	// A restored item counts its generations anew.
 	isSingleEdit := item.Generation == item.Status.ObservedGeneration+1 && !intent.IsRestored(item)
@@ -43,29 +43,18 @@ func findEndedAcknowledgement(item *v1alpha1.WorkItem) string {
 	return hash
 }
 
-// findReassignedTargets returns, after a reassignment, the providers that were notified in this occurrence and that route
-// the new assignee to a different recipient, and those for which that is unknown.
+// findReassignedTargets returns the providers of this occurrence that may have to notify a new assignee. The rerouted
+// ones have a different recipient for that assignee. The unknown ones are missing, so their recipients cannot be compared.
 func findReassignedTargets(d *Decision, item *v1alpha1.WorkItem, providers Providers) (rerouted, unknown []v1alpha1.NotifyTarget) {
 	if !isReassigned(item) {
 		return nil, nil
 	}
-	isSeen := map[string]bool{}
-	for _, in := range item.Status.Notifications {
-		if isSeen[in.ProviderName] || !intent.IsAboutOverdue(&in, d.Occurrence) {
-			continue
-		}
-		// The repeat to a provider that was removed is suppressed, and is revived if the provider is added again.
-		mayReturn := d.NotifyOccurrence == d.Occurrence && !intent.WasNeverSent(&in)
-		if !intent.IsTargeted(item, &in) && !mayReturn {
-			continue
-		}
-		isSeen[in.ProviderName] = true
-		target := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}
-		provider := providers[in.ProviderName]
+	for _, target := range listNotifiedTargets(d, item) {
+		provider := providers[target.ProviderName]
 		switch {
 		case provider.HasUnknownRecipients:
 			// A notification that waits for the provider will go to the new recipient anyway.
-			if !hasPendingNotification(item, d.Occurrence, in.ProviderName) {
+			if !hasPendingNotification(item, d.Occurrence, target.ProviderName) {
 				unknown = append(unknown, target)
 			}
 		case hasNewRecipient(item, provider.Routing):
@@ -73,6 +62,25 @@ func findReassignedTargets(d *Decision, item *v1alpha1.WorkItem, providers Provi
 		}
 	}
 	return rerouted, unknown
+}
+
+// listNotifiedTargets returns the distinct providers that have a notification of the overdue occurrence, and that can
+// get a repeat.
+func listNotifiedTargets(d *Decision, item *v1alpha1.WorkItem) []v1alpha1.NotifyTarget {
+	var targets []v1alpha1.NotifyTarget
+	for _, in := range item.Status.Notifications {
+		target := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}
+		if !intent.IsAboutOverdue(&in, d.Occurrence) || slices.Contains(targets, target) {
+			continue
+		}
+		// A provider that was notified and then removed from the spec counts too. Its repeat is suppressed, and is revived
+		// if the provider is added again.
+		mayReturn := d.followsSpecEdits() && !intent.WasNeverSent(&in)
+		if intent.IsTargeted(item, &in) || mayReturn {
+			targets = append(targets, target)
+		}
+	}
+	return targets
 }
 
 // hasNewRecipient reports whether a provider routes the assignee in the spec to another recipient than the one in the status.

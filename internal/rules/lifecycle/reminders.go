@@ -18,20 +18,21 @@ import (
 // quietMargin is how long before a quiet period a reminder is sent that would otherwise arrive too late.
 const quietMargin = time.Hour
 
-// maxResends bounds the status if two tools keep undoing each other's edits.
+// maxResends limits how often a withdrawn reminder is sent again. It bounds the status if two tools keep undoing each
+// other's edits.
 const maxResends = 8
 
 // reminder is an entry of spec.reminders for the current due time.
 type reminder struct {
 	lead datetime.LeadTime
-	// before is the length of lead for this due time, and at is that long before it.
-	before  time.Duration
+	// before is the length of lead for this due time. That of "1mo" depends on the month.
+	before time.Duration
+	// at is the due time minus before.
 	at      time.Time
 	targets []v1alpha1.NotifyTarget
 }
 
-// applyReminders fires the reminders that are due. A reminder that intent.Evaluate suppresses or delays is not
-// recorded, so it can still fire later.
+// applyReminders records which due time the item's reminders refer to, and fires those that are due.
 func applyReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
 	if len(item.Spec.Reminders) == 0 {
 		return
@@ -43,7 +44,7 @@ func applyReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, n
 
 	due := intent.ReminderDueTime(item)
 	if due == nil || !IsActive(item) {
-		return
+		return // The status keeps the last due time, so that a move is detected when reminders resume.
 	}
 	hasMoved := st.ReminderDueTime != nil && !due.Equal(st.ReminderDueTime)
 	if hasMoved {
@@ -60,32 +61,26 @@ func applyReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, n
 }
 
 // findDueReminders returns at most one reminder per provider, and schedules a check for the later ones. Of the
-// reminders whose time has passed, only the one closest to the due time fires.
+// reminders whose time has passed, only the one closest to the due time fires. A reminder that intent.Evaluate suppresses
+// or delays is not returned, so it can still fire later.
 func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) (fired []Firing) {
 	facts := intent.Facts{Item: item, Now: now, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}
-	var notBefore time.Time
-	remindedDue, latest := intent.LatestReminders(item.Status.Notifications)
-	if len(latest) > 0 && remindedDue.Equal(apiutil.TimeOf(d.ReminderPreviousDueTime)) {
-		// The latest reminders name the due time from before the move, so the write that commits the move may add a Cleared
-		// for them. That would also refer to a new reminder in the same write, which therefore waits for a second.
-		notBefore = apiutil.TimeOf(d.ReminderStartTime).Add(time.Second)
-	}
-
-	isChosen := map[string]bool{}
+	notBefore := findEarliestReminderTime(d, item)
+	hasDueReminder := map[string]bool{} // By provider.
 	for _, r := range listReminders(item, d.ReminderDueTime.Time) {
 		firing := Firing{Transition: v1alpha1.TransitionReminder}
-		resend := 0
+		highestResend := 0 // The providers share the firing, so its resend number must be new to all of them.
 		for _, target := range r.targets {
-			name := target.ProviderName
-			if isChosen[name] {
+			provider := target.ProviderName
+			if hasDueReminder[provider] {
 				continue
 			}
-			number, isNeeded := findResendNumber(item, d, r, name)
+			resend, isNeeded := findResendNumber(item, d, r, provider)
 			if !isNeeded {
 				continue
 			}
-			planned := r.planTime(providers[name].Quiet, now)
-			if isSkippedByMove(item, d, r, name, planned) {
+			planned := r.planTime(providers[provider].Quiet, now)
+			if isSkippedByMove(item, d, r, provider, planned) {
 				continue
 			}
 			if at := datetime.Later(planned, notBefore); now.Before(at) {
@@ -93,11 +88,11 @@ func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers,
 				continue
 			}
 
-			isChosen[name] = true
-			resend = max(resend, number)
-			firing.Detail = intent.ResentReminderDetail(r.before, d.ReminderDueTime.Time, resend)
-			in := firing.newIntent(item, *d, target, now)
-			result := intent.Evaluate(facts, &in)
+			hasDueReminder[provider] = true
+			highestResend = max(highestResend, resend)
+			firing.Detail = intent.ResentReminderDetail(r.before, d.ReminderDueTime.Time, highestResend)
+			candidate := firing.newIntent(item, *d, target, now)
+			result := intent.Evaluate(facts, &candidate)
 			d.checkAgainAt(result.Until)
 			if result.Action == intent.Send {
 				firing.Notify = append(firing.Notify, target)
@@ -114,9 +109,23 @@ func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers,
 	return fired
 }
 
+// findEarliestReminderTime returns the time before which no reminder may fire, or zero if there is no such limit.
+//
+// The write that commits a move of the due time may add a Cleared for the reminders of the previous one. That Cleared
+// would also cover a new reminder in the same write, so the new reminder waits for a second.
+func findEarliestReminderTime(d *Decision, item *v1alpha1.WorkItem) time.Time {
+	remindedDue, latest := intent.LatestReminders(item.Status.Notifications)
+	wasRemindedOfPrevious := len(latest) > 0 && remindedDue.Equal(apiutil.TimeOf(d.ReminderPreviousDueTime))
+	if !wasRemindedOfPrevious {
+		return time.Time{}
+	}
+	movedAt := apiutil.TimeOf(d.ReminderStartTime)
+	return movedAt.Add(time.Second)
+}
+
 // listReminders returns the reminders of an item, the one closest to the due time first.
 func listReminders(item *v1alpha1.WorkItem, due time.Time) []reminder {
-	var out []reminder
+	var reminders []reminder
 	for i := range item.Spec.Reminders {
 		spec := &item.Spec.Reminders[i]
 		lead, err := datetime.ParseLeadTime(spec.Before)
@@ -126,51 +135,55 @@ func listReminders(item *v1alpha1.WorkItem, due time.Time) []reminder {
 		before := lead.Before(due)
 		r := reminder{lead: lead, before: before, at: due.Add(-before), targets: intent.ReminderTargets(item, spec)}
 		// In some months, 1mo and 30d are the same reminder.
-		if same := slices.IndexFunc(out, func(other reminder) bool { return other.before == r.before }); same >= 0 {
-			out[same].targets = slices.Concat(out[same].targets, r.targets)
+		if same := slices.IndexFunc(reminders, func(other reminder) bool { return other.before == r.before }); same >= 0 {
+			reminders[same].targets = slices.Concat(reminders[same].targets, r.targets)
 		} else {
-			out = append(out, r)
+			reminders = append(reminders, r)
 		}
 	}
-	slices.SortStableFunc(out, func(a, b reminder) int { return cmp.Compare(a.before, b.before) })
-	return out
+	slices.SortStableFunc(reminders, func(a, b reminder) int { return cmp.Compare(a.before, b.before) })
+	return reminders
 }
 
 // HasOnlyPassedReminders reports whether an item has reminders, and all their times have passed.
 func HasOnlyPassedReminders(item *v1alpha1.WorkItem, now time.Time) bool {
-	all := listReminders(item, apiutil.TimeOf(item.CurrentDueTime()))
-	return len(all) > 0 && !all[0].at.After(now)
+	reminders := listReminders(item, apiutil.TimeOf(item.CurrentDueTime()))
+	if len(reminders) == 0 {
+		return false
+	}
+	closestToDueTime := reminders[0]
+	return !closestToDueTime.at.After(now)
 }
 
-// planTime returns when a reminder fires for a provider. If quiet hours would delay it until the due time or later, that
-// is shortly before they start, unless they have started already.
+// planTime returns when a reminder fires for a provider with these quiet hours. That is usually its own time. But with
+// quiet hours from 22:00 to 08:00, a reminder at 06:00 for a due time of 07:00 would arrive too late, so it fires at 21:00.
 func (r reminder) planTime(quiet *v1alpha1.QuietHours, now time.Time) time.Time {
 	hours, _ := quiethours.Parse(quiet) // The provider's status reports invalid quiet hours.
-	until, isQuiet := hours.At(r.at)
+	quietEnd, isQuiet := hours.At(r.at)
 	if !isQuiet {
 		return r.at
 	}
 	due := r.at.Add(r.before)
-	neverEnds := until.IsZero()
-	if !neverEnds && until.Before(due) {
+	neverEnds := quietEnd.IsZero()
+	if !neverEnds && quietEnd.Before(due) {
 		return r.at // The dispatcher delays it, and it still arrives in time.
 	}
-	start := hours.FindStart(r.at, now)
-	if !start.After(now) {
-		return r.at
+	quietStart := hours.FindStart(r.at, now)
+	if !quietStart.After(now) {
+		return r.at // The quiet period has begun, so it is too late to send the reminder early.
 	}
-	early := start.Add(-quietMargin)
-	if until, isQuiet := hours.At(early); isQuiet {
-		return until // The gap between two quiet periods is shorter than the margin.
+	early := quietStart.Add(-quietMargin)
+	if previousEnd, isQuiet := hours.At(early); isQuiet {
+		return previousEnd // The gap between two quiet periods is shorter than the margin.
 	}
 	return early
 }
 
-// wasReminded reports whether a provider needs no reminder, because one for the same due time is recorded with this
-// lead time or a shorter one. A reminder to another provider counts too, so that a provider that is added later gets no
-// reminder whose time has passed. There are two exceptions:
-//   - A reminder that fired early because of quiet hours counts only for its own provider.
-//   - So do all reminders if an edit has dropped one before it was sent, for example by correcting a provider's name.
+// wasReminded reports whether the status has a reminder that makes this one unnecessary for a provider. It must be for the
+// same due time, and have the same lead time or a shorter one.
+//
+// A reminder to another provider usually counts too, so that a provider that is added later gets no reminder whose time has
+// passed.
 func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) bool {
 	_, latest := intent.LatestReminders(item.Status.Notifications)
 	var hasFiredForOthers, wasDropped bool
@@ -184,12 +197,15 @@ func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider stri
 			continue
 		}
 		if isPresumedUnsent(in) && !intent.IsTargeted(item, in) && slices.Contains(latest, in) {
+			// An edit has dropped it before it was sent, for example by correcting a provider's name. The corrected provider
+			// needs the reminder, even if others have had it.
 			wasDropped = true
 			continue
 		}
 		if in.ProviderName == provider {
 			return true
 		}
+		// A reminder that fired early because of quiet hours counts only for its own provider.
 		firedEarly := in.TransitionTime != nil && in.TransitionTime.Time.Before(due.Add(-before))
 		if !firedEarly {
 			hasFiredForOthers = true
@@ -198,8 +214,9 @@ func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider stri
 	return hasFiredForOthers && !wasDropped
 }
 
-// isPresumedUnsent is intent.WasNeverSent, but ignores that a notification may have been sent after a backup: a second
-// reminder does less harm than none. One that has had an outbox since the restore is GivenUp, and so still counts as sent.
+// isPresumedUnsent reports whether a reminder was never sent. Unlike intent.WasNeverSent, it ignores that a restored one
+// may have been sent after the backup, because a second reminder does less harm than none. If an attempt since the restore
+// may have arrived, the reminder has the reason GivenUp and still counts as sent.
 func isPresumedUnsent(in *v1alpha1.Intent) bool {
 	unrestored := *in
 	unrestored.PreviousKey = ""
@@ -207,22 +224,26 @@ func isPresumedUnsent(in *v1alpha1.Intent) bool {
 }
 
 // isSkippedByMove reports whether a reminder is skipped because its planned time had passed when the due time moved.
-// A user who postpones an item needs no reminder at once. A due time that moves earlier gets one, unless the provider
-// was last reminded of a similar time: one that differs by less than the time that is left. A drifting due time
-// therefore repeats a reminder only when the remaining time has halved.
 func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string, planned time.Time) bool {
 	moved := apiutil.TimeOf(d.ReminderStartTime)
 	if moved.IsZero() || planned.After(moved) {
 		return false
 	}
-	due := d.ReminderDueTime
-	isPostponed := !due.Before(d.ReminderPreviousDueTime)
+	isPostponed := !d.ReminderDueTime.Before(d.ReminderPreviousDueTime)
 	if isPostponed && !r.at.After(moved) {
-		return true
+		return true // A user who postpones an item needs no reminder at once.
 	}
+	// The due time moved earlier, or quiet hours brought the reminder forward. It fires at once, unless it is no news.
+	return wasRemindedOfSimilarTime(item, d, r, provider)
+}
+
+// wasRemindedOfSimilarTime reports whether a provider has had this reminder, or a closer one, for a due time near the
+// current one. The two are near if they differ by less than the time that was left at the move. A due time that keeps
+// drifting earlier therefore repeats a reminder only when the remaining time has halved.
+func wasRemindedOfSimilarTime(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) bool {
 	remindedDue, latest := intent.LatestReminders(item.Status.Notifications)
-	drift := due.Sub(remindedDue).Abs()
-	remaining := due.Sub(moved)
+	drift := d.ReminderDueTime.Sub(remindedDue).Abs()
+	remaining := d.ReminderDueTime.Sub(apiutil.TimeOf(d.ReminderStartTime))
 	if drift >= remaining {
 		return false
 	}
@@ -239,8 +260,8 @@ func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider 
 	})
 }
 
-// isWithdrawn reports whether a Cleared has left the recipients of a reminder with a wrong due time, or with none. Only the
-// Cleared for the latest move names the current due time.
+// isWithdrawn reports whether a reminder has a Cleared that leaves its recipients without the current due time, for example
+// one that says that the item was completed. The Cleared for the latest move does not count, because it names that due time.
 func isWithdrawn(item *v1alpha1.WorkItem, d *Decision, in *v1alpha1.Intent) bool {
 	_, due, _ := intent.ParseReminder(in)
 	isForPreviousDueTime := due.Equal(apiutil.TimeOf(d.ReminderPreviousDueTime))
@@ -250,24 +271,28 @@ func isWithdrawn(item *v1alpha1.WorkItem, d *Decision, in *v1alpha1.Intent) bool
 	})
 }
 
-// findResendNumber reports whether a provider needs a reminder: because it has not had it, in which case the number is 0,
-// or because its last one was withdrawn.
+// findResendNumber reports whether a provider needs a reminder, and returns the resend number for its key. The number is 0
+// for a reminder that the provider has not had. One that it has had is needed again only if a Cleared has withdrawn it.
 func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) (number int, isNeeded bool) {
 	if !wasReminded(item, d, r, provider) {
 		return 0, true
 	}
+	if !isEdited(item) {
+		return 0, false // An older version may have skipped the resend, and an upgrade must notify no one.
+	}
 	isLastWithdrawn := false
 	for _, in := range item.Status.Notifications {
-		if in.Transition != v1alpha1.TransitionReminder || in.Occurrence <= d.Occurrence {
+		isUpcomingReminder := in.Transition == v1alpha1.TransitionReminder && in.Occurrence > d.Occurrence
+		if !isUpcomingReminder {
 			continue
 		}
 		number = max(number, intent.ResendNumber(in.IdempotencyKey)+1)
-		if in.ProviderName == provider {
+		if in.ProviderName == provider { // The provider's last reminder decides.
 			isLastWithdrawn = intent.IsCleared(item.Status.Notifications, &in) && isWithdrawn(item, d, &in)
 		}
 	}
-	if number > maxResends {
-		return number, false
+	if !isLastWithdrawn || number > maxResends {
+		return 0, false
 	}
-	return number, isLastWithdrawn && isEdited(item)
+	return number, true
 }

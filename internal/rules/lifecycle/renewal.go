@@ -23,37 +23,47 @@ func HasRenewalInterval(item *v1alpha1.WorkItem) bool {
 	return item.Spec.Renewal != nil && item.CurrentDueTime() != nil && CanReschedule(item)
 }
 
-// DefaultNextDueTime returns the next due time that spec.renewal gives for a completion now, or nil if there is none. Days
-// are those of the time zone of now. After a very early completion, the result can precede the current due time.
+// DefaultNextDueTime returns the next due time that spec.renewal gives if the item is completed now, or nil if there is
+// none. It counts days in the time zone of now. If the interval counts from the completion, and that is very early, the
+// result can precede the current due time.
 func DefaultNextDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
 	if !HasRenewalInterval(item) {
 		return nil
 	}
-	renewal, due := item.Spec.Renewal, item.CurrentDueTime()
-	every, err := datetime.ParseInterval(renewal.Every)
+	every, err := datetime.ParseInterval(item.Spec.Renewal.Every)
 	if err != nil {
 		return nil // Validation rejects such an interval.
 	}
-	start, after := findAnchor(item, every, now.Location()), datetime.Later(due.Time, now)
-	if renewal.From == v1alpha1.RenewFromCompletion {
-		start, after = datetime.AtTimeOfDay(now, due.In(now.Location())), now
+	due := item.CurrentDueTime()
+	zone := now.Location()
+	if item.Spec.Renewal.From == v1alpha1.RenewFromCompletion {
+		today := datetime.AtTimeOfDay(now, due.In(zone))
+		return apiutil.Timestamp(findMultiple(today, every, now.Add(time.Second)))
 	}
-	return apiutil.Timestamp(findMultiple(start, every, after.Add(time.Second)))
+	// The result follows the current due time. After a late completion, it also skips the due times that have passed.
+	notBefore := datetime.Later(due.Time, now).Add(time.Second)
+	anchor := findAnchor(item, every, zone)
+	return apiutil.Timestamp(findMultiple(anchor, every, notBefore))
 }
 
-// findAnchor returns the earliest known due time from which the current one is a whole number of intervals away. Counting
-// from there leads from 28 February back to 31 March.
+// findAnchor returns the due time from which renewal intervals are counted. That is a former due time if whole intervals
+// lead from it to the current one, and otherwise the current one. A monthly item that was first due on 31 January, and is
+// now due on 28 February, is therefore next due on 31 March instead of 28 March.
 func findAnchor(item *v1alpha1.WorkItem, every datetime.Interval, zone *time.Location) time.Time {
-	due, earlier := item.CurrentDueTime(), []*metav1.Time{item.Spec.DueTime}
-	if c := item.Spec.Completion; c != nil {
-		earlier = append(earlier, c.DueTime)
+	due := item.CurrentDueTime()
+	candidates := []*metav1.Time{item.Spec.DueTime}
+	if completion := item.Spec.Completion; completion != nil {
+		candidates = append(candidates, completion.DueTime)
 	}
-	for _, at := range earlier {
-		if !at.Before(due) {
+	for _, candidate := range candidates {
+		if !candidate.Before(due) {
 			continue
 		}
-		// A user in another time zone may have shifted the time of day by renewing across a change of daylight saving time.
-		if anchor := datetime.AtTimeOfDay(at.In(zone), due.In(zone)); findMultiple(anchor, every, due.Time).Equal(due.Time) {
+		// Only the candidate's day counts. A user in another time zone may have shifted the time of day by renewing across
+		// a change of daylight saving time.
+		anchor := datetime.AtTimeOfDay(candidate.In(zone), due.In(zone))
+		leadsToDueTime := findMultiple(anchor, every, due.Time).Equal(due.Time)
+		if leadsToDueTime {
 			return anchor
 		}
 	}
@@ -62,85 +72,117 @@ func findAnchor(item *v1alpha1.WorkItem, every datetime.Interval, zone *time.Loc
 
 // findMultiple returns the first time that is one or more intervals after start, and not before notBefore.
 func findMultiple(start time.Time, every datetime.Interval, notBefore time.Time) time.Time {
-	n := 0
-	for step := 1 << 21; step > 0; step /= 2 { // A binary search that reaches the year 9999 in days.
-		if every.After(start, n+step).Before(notBefore) {
-			n += step
+	// Months differ in length, so a division cannot count the intervals that end too early. A binary search does.
+	const largestStep = 1 << 21 // Together, the steps reach the year 9999 even if the interval is one day.
+	tooEarly := 0
+	for step := largestStep; step > 0; step /= 2 {
+		if every.After(start, tooEarly+step).Before(notBefore) {
+			tooEarly += step
 		}
 	}
-	return every.After(start, n+1)
+	return every.After(start, tooEarly+1)
 }
 
-// Renew completes an item for its current due time, unless it is completed already, and sets the next one. That must be
-// later.
+// Renew completes an item for its current due time and gives it the next one, which must be later.
 func (a Action) Renew(item *v1alpha1.WorkItem, next *metav1.Time) {
-	c := item.Spec.Completion
-	isCompleted := item.Wanted() == v1alpha1.StateCompleted && c != nil && c.DueTime != nil
-	if !isCompleted {
-		a.Complete(item)
-	}
-	a.moveTo(item, next)
-	if isCompleted {
+	completion := item.Spec.Completion
+	namesDueTime := completion != nil && completion.DueTime != nil
+	if item.Wanted() == v1alpha1.StateCompleted && namesDueTime {
+		// The item keeps the completion that it has. This user only sets the next due time.
+		a.moveTo(item, next)
 		a.Attribute(item, v1alpha1.ActionRescheduled)
+		return
 	}
+	a.Complete(item)
+	a.moveTo(item, next)
 }
 
-// Reschedule moves the due time of an active item. It keeps an earlier completion, which protects the item from a manifest
-// that is behind.
+// Reschedule moves the due time of an active item. It keeps spec.completion, so that an outdated manifest cannot move the
+// item back to a due time that was already completed.
 func (a Action) Reschedule(item *v1alpha1.WorkItem, due *metav1.Time) {
 	item.Spec.State = v1alpha1.StateActive
 	a.moveTo(item, due)
 }
 
-// moveTo leaves spec.dueTime alone, which a manifest may own. It ends a snooze, which would silence the new due time (I13).
+// moveTo makes due the item's current due time. It writes spec.rescheduled, because a manifest may own spec.dueTime.
 func (a Action) moveTo(item *v1alpha1.WorkItem, due *metav1.Time) {
-	spec, at := &item.Spec, a.Time
-	spec.Rescheduled = nil
-	spec.SnoozedUntil = nil
+	spec := &item.Spec
+	spec.SnoozedUntil = nil // A snooze would silence the new due time (I13).
 	if due.Equal(spec.DueTime) {
+		spec.Rescheduled = nil
 		return
 	}
+
+	movedAt := a.Time
 	if spec.Completion != nil {
-		at = datetime.Later(at, apiutil.TimeOf(spec.Completion.Time)) // It may be from another clock.
+		// The move must not seem older than the completion, whose time may come from a clock that is ahead.
+		movedAt = datetime.Later(movedAt, apiutil.TimeOf(spec.Completion.Time))
 	}
-	spec.Rescheduled = &v1alpha1.Rescheduled{DueTime: due, Replaces: spec.DueTime, Time: apiutil.Timestamp(at)}
+	spec.Rescheduled = &v1alpha1.Rescheduled{DueTime: due, Replaces: spec.DueTime, Time: apiutil.Timestamp(movedAt)}
 	if spec.Rescheduled.Equal(item.Status.OverriddenReschedule) {
-		spec.Rescheduled.Time = apiutil.Timestamp(at.Add(time.Second))
+		// An identical move, with the same time, was overridden. This one must differ, or it would count as overridden too.
+		spec.Rescheduled.Time = apiutil.Timestamp(movedAt.Add(time.Second))
 	}
 }
 
-// WasJustRenewed reports whether completing an active item now probably repeats its last completion. That is assumed until a
-// notification names the next due time, or half of the time until then has passed.
+// WasJustRenewed reports whether a user who completes an active item now probably repeats its last renewal by mistake.
+// That is assumed until a notification names the next due time, or half of the time until then has passed.
 func WasJustRenewed(item *v1alpha1.WorkItem, now time.Time) bool {
-	c, due := item.Spec.Completion, item.CurrentDueTime()
-	return c != nil && c.Time != nil && c.DueTime.Before(due) && hasUnnotifiedDueTime(item) && now.Sub(c.Time.Time) < due.Sub(now)
+	completion := item.Spec.Completion
+	if completion == nil || completion.Time == nil {
+		return false
+	}
+	due := item.CurrentDueTime()
+	if !completion.DueTime.Before(due) {
+		return false // The item was completed, not renewed.
+	}
+	if !hasUnnotifiedDueTime(item) {
+		return false // A notification has named the next due time, so the user may mean that one.
+	}
+	elapsed := now.Sub(completion.Time.Time)
+	remaining := due.Sub(now)
+	return elapsed < remaining
 }
 
-// CanUndoRenewal reports whether reopening an item returns it to the due time that was completed. Once the next due time
-// has passed, or a user has snoozed or acknowledged it, reopening refers to that one.
+// CanUndoRenewal reports whether reopening a renewed item returns it to the due time that was completed.
 func CanUndoRenewal(item *v1alpha1.WorkItem, now time.Time) bool {
-	return apiutil.IsRenewed(item) && item.CurrentDueTime().After(now) && !apiutil.IsSnoozedAt(item, now) && !Evaluate(item, nil, now).IsAcknowledged
+	if !apiutil.IsRenewed(item) {
+		return false
+	}
+	// Once the next due time has passed, or a user has snoozed or acknowledged it, reopening refers to that one.
+	if !item.CurrentDueTime().After(now) {
+		return false
+	}
+	if apiutil.IsSnoozedAt(item, now) {
+		return false
+	}
+	return !Evaluate(item, nil, now).IsAcknowledged
 }
 
 // Reopen undoes a completion, a renewal, a cancellation or a snooze.
 func (a Action) Reopen(item *v1alpha1.WorkItem) {
-	spec, due := &item.Spec, item.CurrentDueTime()
-	switch {
-	case CanUndoRenewal(item, a.Time):
-		due, spec.Completion = spec.Completion.DueTime, nil
-	case !item.IsRescheduled() || !spec.Rescheduled.Follows(spec.Completion):
+	spec := &item.Spec
+	undoesRenewal := CanUndoRenewal(item, a.Time)
+	wantedDue := item.CurrentDueTime()
+	if undoesRenewal {
+		wantedDue = spec.Completion.DueTime
+	}
+	// If the user reopens the due time after a renewal, the due time before it stays completed.
+	hasEarlierCompletion := item.IsRescheduled() && spec.Rescheduled.Follows(spec.Completion)
+	if undoesRenewal || !hasEarlierCompletion {
 		spec.Completion = nil
 	}
 	spec.State = v1alpha1.StateActive
 	spec.SnoozedUntil = nil
-	if !due.Equal(item.CurrentDueTime()) {
-		a.moveTo(item, due)
+	if !wantedDue.Equal(item.CurrentDueTime()) {
+		a.moveTo(item, wantedDue)
 	}
 }
 
 // recordReschedule updates the status fields that describe spec.rescheduled.
 func recordReschedule(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
-	st.RescheduledDueTime, st.OverriddenReschedule = nil, nil
+	st.RescheduledDueTime = nil
+	st.OverriddenReschedule = nil
 	if item.IsRescheduled() {
 		st.RescheduledDueTime = item.CurrentDueTime()
 	}
@@ -149,13 +191,23 @@ func recordReschedule(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
 	}
 }
 
-// isOverridden reports whether spec.dueTime has changed since spec.rescheduled was set.
+// isOverridden reports whether spec.dueTime has changed since spec.rescheduled was set, even if it was changed back.
 func isOverridden(item *v1alpha1.WorkItem) bool {
-	r := item.Spec.Rescheduled
-	return r != nil && (!r.Replaces.Equal(item.Spec.DueTime) || r.Equal(item.Status.OverriddenReschedule))
+	rescheduled := item.Spec.Rescheduled
+	if rescheduled == nil {
+		return false
+	}
+	differsNow := !rescheduled.Replaces.Equal(item.Spec.DueTime)
+	differedEarlier := rescheduled.Equal(item.Status.OverriddenReschedule)
+	return differsNow || differedEarlier
 }
 
 // isNewlyRenewed reports whether an item was renewed since its status was committed.
 func isNewlyRenewed(item *v1alpha1.WorkItem) bool {
-	return apiutil.IsRenewed(item) && !item.Spec.Completion.DueTime.Before(item.Status.RescheduledDueTime)
+	if !apiutil.IsRenewed(item) {
+		return false
+	}
+	// A status that records the renewal has a due time after the completed one.
+	isRecorded := item.Spec.Completion.DueTime.Before(item.Status.RescheduledDueTime)
+	return !isRecorded
 }

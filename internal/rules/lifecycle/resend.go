@@ -20,16 +20,16 @@ const maxRequestedResends = 24
 // provider has a new recipient after a reassignment. It omits the providers that get another reminder now.
 func resendReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
 	reminded, number := listResendable(item)
-	until := item.Spec.SnoozedUntil
+	snoozeEnd := item.Spec.SnoozedUntil
 	isSnoozed := apiutil.IsSnoozedAt(item, now)
 	owesResend := isSnoozed || isSnoozeUnhandled(item)
 	if isSnoozed || d.IsAcknowledged {
 		// Nothing is sent now. The status records the snooze, so that the resend follows later.
 		if owesResend && len(reminded) > 0 {
-			d.ReminderResumeTime = until
+			d.ReminderResumeTime = snoozeEnd
 		}
 		if isSnoozed {
-			d.checkAgainAt(until.Time)
+			d.checkAgainAt(snoozeEnd.Time)
 		}
 		return
 	}
@@ -39,11 +39,13 @@ func resendReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, 
 			continue // It is revived instead.
 		}
 		target := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}
-		if slices.ContainsFunc(d.Fired, func(f Firing) bool { return slices.Contains(f.Notify, target) }) {
+		getsOtherReminder := slices.ContainsFunc(d.Fired, func(f Firing) bool { return slices.Contains(f.Notify, target) })
+		if getsOtherReminder {
 			continue
 		}
-		// A reminder that is still pending needs no resend, because it is sent when the snooze ends.
-		isDueAfterSnooze := owesResend && in.TransitionTime.Before(until) && !intent.IsPending(in.Phase)
+		// A reminder that fired after the snooze, or that is still pending, serves as the resend itself.
+		isOld := in.TransitionTime.Before(snoozeEnd) && !intent.IsPending(in.Phase)
+		isDueAfterSnooze := owesResend && isOld
 		provider := providers[in.ProviderName]
 		if !isDueAfterSnooze && !mayBeRerouted(item, &provider) {
 			continue
@@ -64,7 +66,7 @@ func isSnoozeUnhandled(item *v1alpha1.WorkItem) bool {
 		return false
 	}
 	if until.Equal(item.Status.ReminderResumeTime) {
-		return true
+		return true // The status records this snooze until its reminder has fired.
 	}
 	// The snooze may have begun and ended while no controller was running. Only spec.lastAction shows it then.
 	last := item.Spec.LastAction
@@ -82,8 +84,8 @@ func mayBeRerouted(item *v1alpha1.WorkItem, p *intent.Capabilities) bool {
 	return p.HasUnknownRecipients || hasNewRecipient(item, p.Routing)
 }
 
-// listResendable returns the latest reminder of the current due time for each provider that the spec still names for it, and
-// the next resend number.
+// listResendable returns the reminders that can be sent again, and the resend number for their keys. Each is a provider's
+// latest reminder for the current due time, unless the spec no longer has it. There are none after maxRequestedResends.
 func listResendable(item *v1alpha1.WorkItem) (latest []*v1alpha1.Intent, number int) {
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
@@ -97,7 +99,8 @@ func listResendable(item *v1alpha1.WorkItem) (latest []*v1alpha1.Intent, number 
 		}
 		number = max(number, intent.ResendNumber(in.IdempotencyKey)+1)
 		if intent.IsTargeted(item, in) {
-			latest = slices.DeleteFunc(latest, func(other *v1alpha1.Intent) bool { return other.ProviderName == in.ProviderName })
+			isSameProvider := func(earlier *v1alpha1.Intent) bool { return earlier.ProviderName == in.ProviderName }
+			latest = slices.DeleteFunc(latest, isSameProvider)
 			latest = append(latest, in)
 		}
 	}

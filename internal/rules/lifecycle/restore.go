@@ -30,14 +30,15 @@ func listPreviousUIDs(item *v1alpha1.WorkItem) []types.UID {
 // UID of its item (I3). That includes Held intents, so that a user can still decide about them. Finished intents keep
 // their keys, and are therefore not sent again.
 func rekeyRestored(item *v1alpha1.WorkItem, intents []v1alpha1.Intent) {
-	for n := range intents {
-		in := &intents[n]
+	for i := range intents {
+		in := &intents[i]
 		needsOutbox := intent.IsPending(in.Phase) || in.Phase == v1alpha1.NotificationHeld
-		if !needsOutbox || intent.UIDOfKey(in.IdempotencyKey) == item.UID {
+		hasCurrentKey := intent.UIDOfKey(in.IdempotencyKey) == item.UID
+		if !needsOutbox || hasCurrentKey {
 			continue
 		}
 		id := intent.IdentityIn(item, in)
-		renameTrigger(intents[n+1:], in.OutboxName, id.Name())
+		renameTrigger(intents[i+1:], in.OutboxName, id.Name())
 		// PreviousKey records that the notification may have been sent under its old key. That does not apply to an
 		// intent that is superseded in the backup and was revived since.
 		backedUp := item.Status.Notification(in.OutboxName)
@@ -47,7 +48,7 @@ func rekeyRestored(item *v1alpha1.WorkItem, intents []v1alpha1.Intent) {
 		in.OutboxName = id.Name()
 		in.IdempotencyKey = id.Key()
 		if in.Phase == v1alpha1.NotificationHeld {
-			in.Reason = ""
+			in.Reason = "" // It described the old outbox. On a pending intent, a reason would mean that it is suppressed.
 		}
 		in.Phase = v1alpha1.NotificationRecorded
 	}
@@ -55,8 +56,8 @@ func rekeyRestored(item *v1alpha1.WorkItem, intents []v1alpha1.Intent) {
 
 // renameTrigger updates the follow-ups that name a trigger's outbox.
 func renameTrigger(intents []v1alpha1.Intent, from, to string) {
-	for n := range intents {
-		in := &intents[n]
+	for i := range intents {
+		in := &intents[i]
 		if in.Acknowledges == from {
 			in.Acknowledges = to
 		}
@@ -66,10 +67,13 @@ func renameTrigger(intents []v1alpha1.Intent, from, to string) {
 	}
 }
 
-// retriggerResolved fires a repeat if an item was deleted and then restored, because it is overdue but has no incident.
+// retriggerResolved fires a repeat for an overdue item that was deleted and then restored. The deletion has resolved its
+// incidents, so it would otherwise be overdue without alerting anyone.
 func retriggerResolved(d *Decision, item *v1alpha1.WorkItem, providers Providers) {
 	if !intent.IsRestored(item) {
-		return // A reconcile evaluates the item again after adopting its status, with the same providers.
+		// A reconcile evaluates the item again after adopting its status. The providers still have WasResolvedByDeletion
+		// then, but the repeat has fired.
+		return
 	}
 	var targets []v1alpha1.NotifyTarget
 	for _, in := range item.Status.Notifications {
@@ -81,5 +85,5 @@ func retriggerResolved(d *Decision, item *v1alpha1.WorkItem, providers Providers
 			targets = append(targets, target)
 		}
 	}
-	fireRepeat(d, item, "", targets)
+	fireRepeat(d, item, ordinaryRepeat, targets)
 }

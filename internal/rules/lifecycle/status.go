@@ -63,12 +63,14 @@ type Plan struct {
 // NextStatus returns the status that follows from a decision. Once that is written, the same facts cause no further
 // write (I10).
 func NextStatus(f Facts, d Decision) Plan {
-	// The comparison leaves out the results of the outboxes, because they alone do not need a write at once.
+	// Any change other than a notification result is written at once, and takes the results with it.
 	desired := buildStatus(f, d, withoutOutboxes)
 	omitNewFields(&desired, f.Item)
 	if !equality.Semantic.DeepEqual(desired, f.Item.Status) {
 		return Plan{Status: buildStatus(f, d, withOutboxes), ShouldWrite: true}
 	}
+
+	// Results alone wait, so that several share one write.
 	reportAt := findReportTime(f)
 	if reportAt.IsZero() || f.Now.Before(reportAt) {
 		return Plan{Status: f.Item.Status, ReportAt: reportAt}
@@ -77,7 +79,7 @@ func NextStatus(f Facts, d Decision) Plan {
 }
 
 // findReportTime returns the deadline for writing the notification results that are missing from the status, or zero
-// if there are none. The deadline is now if no notification is pending, because there is nothing left to batch.
+// if there are none.
 func findReportTime(f Facts) (at time.Time) {
 	hasPending := false
 	for i := range f.Item.Status.Notifications {
@@ -87,29 +89,30 @@ func findReportTime(f Facts) (at time.Time) {
 		if intent.IsPending(phase) {
 			hasPending = true
 		}
-		isUpToDate := phase == in.Phase && !intent.IsGivenUp(&f.Item.Status, in, ob)
-		staysPending := intent.IsPending(phase) && intent.IsPending(in.Phase)
-		if !isUpToDate && !staysPending {
+		if intent.IsPending(phase) && intent.IsPending(in.Phase) {
+			continue // The step from Recorded to Pending is not a result.
+		}
+		hasNewResult := phase != in.Phase || intent.IsGivenUp(&f.Item.Status, in, ob)
+		if hasNewResult {
 			at = apiutil.Earlier(at, reportDeadline(ob, f.Now))
 		}
 	}
 	if !at.IsZero() && !hasPending {
-		return f.Now
+		return f.Now // No other result is to come, so there is nothing to wait for.
 	}
 	return at
 }
 
-// reportDeadline returns the latest time to report the result of one outbox. finishedTime is truncated to seconds, so
-// the deadline allows one more. A replay is reported immediately, as is a finishedTime that is ahead of the local
-// clock.
+// reportDeadline returns the latest time to report the result of one outbox.
 func reportDeadline(ob *v1alpha1.NotificationOutbox, now time.Time) time.Time {
 	if ob == nil || ob.Status.FinishedTime == nil {
-		return now
+		return now // For example, the outbox was replayed.
 	}
-	if ob.Status.FinishedTime.After(now) {
-		return now
+	finished := ob.Status.FinishedTime
+	if finished.After(now) {
+		return now // Another replica's clock is ahead, which must not delay the report.
 	}
-	return ob.Status.FinishedTime.Add(time.Second + ReportWithin)
+	return finished.Add(time.Second + ReportWithin) // finishedTime is truncated, so it can be up to a second early.
 }
 
 // PhaseOf returns the phase of an intent according to its outbox, or the recorded phase if ob is nil.
@@ -192,60 +195,64 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 // buildIntents returns the existing intents plus those of the transitions that fire now. A transition and its intents
 // are therefore committed in one write (I2).
 func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
-	out := slices.Clone(f.Item.Status.Notifications)
+	var intents []v1alpha1.Intent
 	if f.IsCopy && intent.IsRestored(f.Item) {
-		out = detachCopy(f.Item)
+		intents = detachCopy(f.Item)
+	} else {
+		intents = slices.Clone(f.Item.Status.Notifications)
 	}
-	rekeyRestored(f.Item, out)
-	committed := len(out)
-	out = appendFired(f, d, out)
-	recordIncidents(f, d, out, committed)
-	for i := range out[:committed] {
-		in := &out[i]
+	rekeyRestored(f.Item, intents)
+
+	firstNew := len(intents)
+	intents = appendFired(f, d, intents)
+	recordIncidents(f, d, intents, firstNew)
+
+	for i := range intents[:firstNew] {
+		in := &intents[i]
 		if ob := f.Outboxes[in.OutboxName]; syncOutboxes && ob != nil {
-			syncWithOutbox(in, ob, findCapabilities(f, in))
-			nextStatus := &v1alpha1.WorkItemStatus{Phase: d.Phase, Occurrence: d.Occurrence}
-			if intent.IsGivenUp(nextStatus, in, ob) {
-				in.Reason = v1alpha1.ReasonGivenUp
-			}
+			syncWithOutbox(f, d, in, ob)
 		}
-		if !intent.IsPending(in.Phase) && intent.IsReplaced(out, in) {
+		if !intent.IsPending(in.Phase) && intent.IsReplaced(intents, in) {
 			// It must not be revived. applySuppression reads the committed status, so it would miss a replacement that
 			// this write adds.
 			continue
 		}
 		applySuppression(in, f.Item, d, f.AbsentOutboxes[in.OutboxName])
 	}
-	markReplaced(out)
-	out = reconcileFollowUps(f, d, out)
-	rekeyRestored(f.Item, out) // Some may have been revived.
+	markReplaced(intents)
+
+	intents = reconcileFollowUps(f, d, intents)
+	rekeyRestored(f.Item, intents) // An intent that was revived above may still have its key from before a restore.
 	if syncOutboxes {
-		out = prune(f, d, out)
+		intents = prune(f, d, intents)
 	}
-	return out
+	return intents
 }
 
 // appendFired appends an intent for each provider of each transition that fires now.
-func appendFired(f Facts, d Decision, out []v1alpha1.Intent) []v1alpha1.Intent {
+func appendFired(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 	for _, fired := range slices.Concat(d.Added, d.Fired) {
 		for _, target := range fired.Notify {
 			in := fired.newIntent(f.Item, d, target, f.Now)
-			// A manually edited status can repeat an occurrence number.
-			if !slices.ContainsFunc(out, func(o v1alpha1.Intent) bool { return o.OutboxName == in.OutboxName }) {
-				out = append(out, in)
+			// The intent can exist already if a user has lowered status.occurrence manually.
+			exists := slices.ContainsFunc(intents, func(other v1alpha1.Intent) bool { return other.OutboxName == in.OutboxName })
+			if !exists {
+				intents = append(intents, in)
 			}
 		}
 	}
-	return out
+	return intents
 }
 
+// newIntent returns the intent that notifies one provider of the transition.
 func (f Firing) newIntent(item *v1alpha1.WorkItem, d Decision, target v1alpha1.NotifyTarget, now time.Time) v1alpha1.Intent {
+	occurrence := d.Occurrence
 	if f.Transition == v1alpha1.TransitionReminder {
-		d.Occurrence++ // A reminder belongs to the upcoming occurrence.
+		occurrence++ // A reminder belongs to the upcoming occurrence.
 	}
 	in := intent.New(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: f.Transition, Level: f.Level, Detail: f.Detail,
-		Occurrence: d.Occurrence, Provider: target.ProviderName,
+		Occurrence: occurrence, Provider: target.ProviderName,
 	}, now)
 	in.Cause = f.Cause
 	return in
@@ -262,71 +269,102 @@ func markReplaced(intents []v1alpha1.Intent) {
 	}
 }
 
-// applySuppression records in an intent why it is suppressed. An intent without an outbox is also superseded or
-// revived here. If it has an outbox, the dispatcher does that under its claim.
+// applySuppression records in a pending intent why it is suppressed, if it is. It also supersedes or revives an intent
+// that is known to have no outbox. If there is an outbox, the dispatcher does that under its claim.
 func applySuppression(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision, isOutboxAbsent bool) {
-	if intent.IsPending(in.Phase) && in.Transition != v1alpha1.TransitionCleared {
-		// Once a completion is committed, reopening the item does not undo it for past occurrences.
-		hasOccurrenceEnded := d.Phase != v1alpha1.PhaseOverdue && in.Occurrence <= d.Occurrence
-		keepsReason := hasOccurrenceEnded && intent.IsTerminalReason(in.Reason)
-		if !keepsReason {
-			facts := intent.Facts{Item: item, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}
-			in.Reason = intent.Evaluate(facts, in).Reason
+	if !intent.IsPending(in.Phase) {
+		if isOutboxAbsent && shouldRevive(item, in) {
+			in.Phase = v1alpha1.NotificationRecorded
+			in.Reason = ""
 		}
-		if in.Reason != "" && isOutboxAbsent {
-			in.Phase = v1alpha1.NotificationSuperseded
-		}
-		hideOvertaken(in)
 		return
 	}
-	if !isOutboxAbsent {
-		return
+	if in.Transition == v1alpha1.TransitionCleared {
+		return // Its incident stays open until it is sent.
 	}
-	isRevivable := in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) && intent.CanRevive(item, in)
-	// Without its outbox, a failed resolve could be neither replayed nor abandoned. Resolving twice is harmless.
-	if isRevivable || intent.IsFailedResolve(in) {
-		in.Phase = v1alpha1.NotificationRecorded
-		in.Reason = ""
+	in.Reason = findSuppressionReason(item, d, in)
+	if in.Reason != "" && isOutboxAbsent {
+		in.Phase = v1alpha1.NotificationSuperseded
+	}
+	hideOvertaken(in)
+}
+
+// findSuppressionReason returns why a pending notification must not be sent after a decision, or "".
+func findSuppressionReason(item *v1alpha1.WorkItem, d Decision, in *v1alpha1.Intent) string {
+	hasOccurrenceEnded := d.Phase != v1alpha1.PhaseOverdue && in.Occurrence <= d.Occurrence
+	if hasOccurrenceEnded && intent.IsTerminalReason(in.Reason) {
+		return in.Reason // Reopening the item does not undo a completion or cancellation for past occurrences.
+	}
+	facts := intent.Facts{Item: item, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}
+	return intent.Evaluate(facts, in).Reason
+}
+
+// shouldRevive reports whether a finished intent that has no outbox needs one.
+func shouldRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+	if intent.IsFailedResolve(in) {
+		return true // Without an outbox, a user could neither replay nor abandon it. Resolving twice is harmless.
+	}
+	wasSuppressed := in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason)
+	return wasSuppressed && intent.CanRevive(item, in)
+}
+
+// syncWithOutbox copies to an intent what must still be known when its outbox has been deleted.
+func syncWithOutbox(f Facts, d Decision, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
+	if !intent.IsFollowUp(in.Transition) {
+		copyReceipt(in, ob, findCapabilities(f, in))
+	}
+	copyPhase(in, ob)
+	nextStatus := &v1alpha1.WorkItemStatus{Phase: d.Phase, Occurrence: d.Occurrence}
+	if intent.IsGivenUp(nextStatus, in, ob) {
+		in.Reason = v1alpha1.ReasonGivenUp
 	}
 }
 
-// syncWithOutbox copies the phase, the final reason and what is needed to update an incident, a ticket or a message
-// from an outbox to its intent. An intent that stays pending keeps its reason, which applySuppression owns.
-func syncWithOutbox(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, provider intent.Capabilities) {
-	if provider.OpensIncidents && !intent.IsFollowUp(in.Transition) {
-		in.Receipt = ob.Status.Receipt
-		in.Outcome = ""
-		if ob.Status.Phase == v1alpha1.OutboxSuperseded && apiutil.MayHaveArrived(ob) {
-			in.Outcome = v1alpha1.OutcomeAmbiguous
-		}
+// copyReceipt copies what later notifications need to update the incident, ticket or message of a trigger.
+func copyReceipt(trigger *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, provider intent.Capabilities) {
+	if provider.OpensIncidents || provider.UpdatesInPlace {
+		trigger.Receipt = ob.Status.Receipt
 	}
-	if provider.UpdatesInPlace && !intent.IsFollowUp(in.Transition) {
-		in.Receipt = ob.Status.Receipt
+	if !provider.OpensIncidents {
+		return
 	}
-	before := in.Phase
+	if ob.Status.Phase == v1alpha1.OutboxSuperseded && apiutil.MayHaveArrived(ob) {
+		trigger.Outcome = v1alpha1.OutcomeAmbiguous // Its incident may be open, and then needs a resolve.
+	} else {
+		trigger.Outcome = ""
+	}
+}
+
+// copyPhase copies the phase of an outbox to its intent. If the phase changes, so does the reason.
+func copyPhase(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
+	oldPhase := in.Phase
 	in.Phase = PhaseOf(in, ob)
-	staysPending := intent.IsPending(before) && intent.IsPending(in.Phase)
-	if in.Phase == before || staysPending {
+	if in.Phase == oldPhase {
 		return
 	}
-	in.Reason = apiutil.DeliveredCondition(&ob.Status).Reason
-	if intent.IsPending(in.Phase) || in.Reason == v1alpha1.ReasonSent {
-		in.Reason = ""
+	if intent.IsPending(oldPhase) && intent.IsPending(in.Phase) {
+		return // applySuppression owns the reason of an intent that stays pending.
 	}
+	reason := apiutil.DeliveredCondition(&ob.Status).Reason
+	if intent.IsPending(in.Phase) || reason == v1alpha1.ReasonSent {
+		in.Reason = "" // The outbox was replayed or revived, or the reason would only repeat the phase.
+		return
+	}
+	in.Reason = reason
 }
 
-// FindUnverified returns the intents that NextStatus supersedes or revives if they have no outbox. A cache cannot
-// prove that, so the caller asks the API server and sets Facts.AbsentOutboxes.
+// FindUnverified returns the intents that NextStatus would supersede or revive if it knew that they have no outbox. A cache
+// cannot prove that an outbox is absent, so the caller asks the API server and sets Facts.AbsentOutboxes.
 func FindUnverified(item *v1alpha1.WorkItem, d Decision) []*v1alpha1.Intent {
-	var out []*v1alpha1.Intent
+	var unverified []*v1alpha1.Intent
 	const isOutboxAbsent = true
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		trial := *in
 		applySuppression(&trial, item, d, isOutboxAbsent)
 		if trial.Phase != in.Phase {
-			out = append(out, in)
+			unverified = append(unverified, in)
 		}
 	}
-	return out
+	return unverified
 }

@@ -20,8 +20,8 @@ var unresolvedReasons = []string{
 	v1alpha1.ReasonClaimRefused, v1alpha1.ReasonProviderNotReady, v1alpha1.ReasonRetrying, v1alpha1.ReasonProviderSuspended,
 }
 
-// UnresolvedReason returns why an outbox has not resolved its incident. It returns "" if the outbox is no resolve, needs
-// no delivery, or has met no problem so far. Retries count, so that a replay does not hide a failure before it succeeds.
+// UnresolvedReason returns why an outbox has not resolved its incident. It returns "" if the outbox is not a resolve, needs
+// no delivery, or has met no problem so far.
 func UnresolvedReason(ob *v1alpha1.NotificationOutbox) string {
 	st := &ob.Status
 	if !apiutil.IsResolve(ob) {
@@ -31,7 +31,7 @@ func UnresolvedReason(ob *v1alpha1.NotificationOutbox) string {
 		return ""
 	}
 	if apiutil.IsFinished(st) {
-		return string(st.Phase)
+		return string(st.Phase) // It is DeadLettered or Held, and the reasons have the same names.
 	}
 	// A recorded block, such as a suspended provider, counts until the next attempt even if it has ended, because all
 	// versions must compute the same condition.
@@ -39,6 +39,7 @@ func UnresolvedReason(ob *v1alpha1.NotificationOutbox) string {
 	if reason := cause.Names().Unresolved; reason != "" {
 		return reason
 	}
+	// A resolve that is retried or replayed counts until it succeeds, so that a replay does not hide the failure.
 	hasLastAttemptEnded := st.LastAttempt != nil && st.LastAttempt.Outcome != ""
 	hasManualDecision := st.Decision != nil
 	if st.Attempts > 1 || hasLastAttemptEnded || hasManualDecision {
@@ -55,12 +56,14 @@ type UnresolvedIncident struct {
 	Key, Reason string
 }
 
-// ListUnresolved returns the unresolved incidents of a status, the most severe first. find returns an intent's outbox, or
-// nil. isMissing reports whether a provider is missing.
+// ListUnresolved returns the unresolved incidents of a status, the most severe first. The function findOutbox returns nil
+// for an outbox that does not exist.
 func ListUnresolved(
-	st *v1alpha1.WorkItemStatus, find func(name string) *v1alpha1.NotificationOutbox, isMissing func(provider string) bool,
+	st *v1alpha1.WorkItemStatus,
+	findOutbox func(name string) *v1alpha1.NotificationOutbox,
+	isMissing func(provider string) bool,
 ) []UnresolvedIncident {
-	var out []UnresolvedIncident
+	var unresolved []UnresolvedIncident
 	for i := range st.Notifications {
 		in := &st.Notifications[i]
 		if !intent.IsResolve(in) {
@@ -70,7 +73,8 @@ func ListUnresolved(
 		if trigger := st.Notification(in.Cleared.OutboxName); trigger != nil {
 			open.Key = intent.IncidentKey(trigger)
 		}
-		switch ob := find(in.OutboxName); {
+		ob := findOutbox(in.OutboxName)
+		switch {
 		case ob != nil:
 			open.Reason = UnresolvedReason(ob)
 		case intent.IsFailedResolve(in):
@@ -79,40 +83,40 @@ func ListUnresolved(
 			open.Reason = v1alpha1.ReasonProviderNotFound
 		}
 		if open.Reason != "" {
-			out = append(out, open)
+			unresolved = append(unresolved, open)
 		}
 	}
-	slices.SortStableFunc(out, func(a, b UnresolvedIncident) int {
+	slices.SortStableFunc(unresolved, func(a, b UnresolvedIncident) int {
 		return slices.Index(unresolvedReasons, a.Reason) - slices.Index(unresolvedReasons, b.Reason)
 	})
-	return out
+	return unresolved
 }
 
 // incidentUnresolvedCondition describes the most severe unresolved incident, and counts the others.
 func incidentUnresolvedCondition(st *v1alpha1.WorkItemStatus, f Facts) condition {
-	all := ListUnresolved(st,
+	unresolved := ListUnresolved(st,
 		func(name string) *v1alpha1.NotificationOutbox { return f.Outboxes[name] },
 		func(provider string) bool { return f.MissingProviders[provider] })
-	if len(all) == 0 {
+	if len(unresolved) == 0 {
 		return absentCondition()
 	}
-	first := all[0]
+	worst := unresolved[0]
 	namespace := f.Item.Namespace
 	var remedy conditions.Message
-	switch first.Reason {
+	switch worst.Reason {
 	case v1alpha1.ReasonDeadLettered, v1alpha1.ReasonHeld:
-		remedy = conditions.ResolveFailed.With(first.Provider, apiutil.PluginCommand(namespace, "outbox replay "+first.OutboxName))
+		remedy = conditions.ResolveFailed.With(worst.Provider, apiutil.PluginCommand(namespace, "outbox replay "+worst.OutboxName))
 	case v1alpha1.ReasonProviderNotFound, v1alpha1.ReasonFormatMismatch:
-		remedy = conditions.ResolveAwaitsProvider.With(first.Provider)
+		remedy = conditions.ResolveAwaitsProvider.With(worst.Provider)
 	default:
-		remedy = conditions.ResolveDelayed.With(first.Provider, apiutil.PluginCommand(namespace, "explain "+f.Item.Name))
+		remedy = conditions.ResolveDelayed.With(worst.Provider, apiutil.PluginCommand(namespace, "explain "+f.Item.Name))
 	}
-	alternative := conditions.AbandonResolve.With(AbandonCommand(namespace, first.OutboxName))
-	message := conditions.IncidentOpen.With(first.Key).Append(remedy).Append(alternative)
-	if len(all) > 1 {
-		message = message.Append(conditions.MoreIncidentsOpen.With(strconv.Itoa(len(all) - 1)))
+	alternative := conditions.AbandonResolve.With(AbandonCommand(namespace, worst.OutboxName))
+	message := conditions.IncidentOpen.With(worst.Key).Append(remedy).Append(alternative)
+	if len(unresolved) > 1 {
+		message = message.Append(conditions.MoreIncidentsOpen.With(strconv.Itoa(len(unresolved) - 1)))
 	}
-	return trueCondition(first.Reason, message)
+	return trueCondition(worst.Reason, message)
 }
 
 // AbandonCommand returns the command that abandons a resolve after a user has resolved its incident.

@@ -13,101 +13,121 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// ListAllWarnings returns ListWarnings and ListAdvisories.
+// ListAllWarnings returns the results of ListWarnings and ListAdvisories together.
 func ListAllWarnings(spec *v1alpha1.WorkItemScheduleSpec, now time.Time) []string {
 	return append(ListWarnings(spec), ListAdvisories(spec, now)...)
 }
 
-// ListAdvisories returns the warnings that "validate --strict" ignores, because a release has accepted these settings without one.
+// ListAdvisories describes further settings that are valid but probably unintended. They are separate from ListWarnings because
+// an earlier release accepted them silently: "validate --strict" ignores them, so that a pipeline that passed keeps passing.
 func ListAdvisories(spec *v1alpha1.WorkItemScheduleSpec, now time.Time) []string {
 	rule, err := ParseSpec(spec)
 	if err != nil {
 		return nil
 	}
 	var warnings []string
-	if e, isCron := rule.pattern.(cronExpression); isCron && len(e.fields) > 0 {
+	if e, isCron := rule.pattern.(cronExpression); isCron && !e.isMacro() {
 		path, _ := findCronField(spec)
 		warnings = listQuartzWarnings(path, e)
 	}
-	if spec.Recurrence != nil && spec.Recurrence.OnExcluded == "" {
+	skipsByDefault := spec.Recurrence != nil && spec.Recurrence.OnExcluded == ""
+	if skipsByDefault {
 		warnings = append(warnings, rule.listSkipWarnings(now)...)
 	}
 	if spec.Digest != nil && onlyMinutes.MatchString(spec.Digest.Within) {
 		warnings = append(warnings, "spec.digest.within "+spec.Digest.Within+" is in minutes, not months; use days, such as 90d")
 	}
 	next := rule.Next(now)
-	period := rule.Next(next).Sub(next)
-	if warning := lifecycle.CheckReminderUnits(spec.Template.Spec.Reminders, period); warning != nil {
+	timeBetweenItems := rule.Next(next).Sub(next)
+	if warning := lifecycle.CheckReminderUnits(spec.Template.Spec.Reminders, timeBetweenItems); warning != nil {
 		warnings = append(warnings, "spec.template.spec.reminders: "+warning.String())
 	}
 	return warnings
 }
 
 var (
-	// weekdayNumber matches a day of the week that Quartz also has, and the L or # that follows it.
+	// weekdayNumber matches a day of the week from 1 to 7. Its groups are the separator before it, the digit, and an optional L.
 	weekdayNumber = regexp.MustCompile(`(^|[,-])([1-7])(?:\b|([Ll]))`)
 	// quartzFriday matches Quartz's examples for the last and the nth Friday, which few users mean as Saturday.
 	quartzFriday = regexp.MustCompile(`(^|,)6[Ll#]`)
 	sundayAsZero = regexp.MustCompile(`(^|[,-])0`)
 )
 
-// listQuartzWarnings reports a numeric weekday in an expression that seems to come from Quartz or AWS, where 1 is Sunday.
+// listQuartzWarnings reports a numeric weekday in an expression that seems to come from Quartz or AWS. They count from Sunday
+// as 1, so their 6L is the last Friday, whereas here it is the last Saturday.
 func listQuartzWarnings(path string, e cronExpression) []string {
 	field := e.fields[weekdayField]
-	first := weekdayNumber.FindStringSubmatch(field)
-	if first == nil {
-		return nil
+	firstNumber := weekdayNumber.FindStringSubmatch(field)
+	if firstNumber == nil {
+		return nil // Names such as FRI mean the same everywhere.
 	}
 	if sundayAsZero.MatchString(field) {
-		return nil // Quartz counts from 1, so the author knows this numbering.
+		return nil // Quartz has no day 0, so the author uses the numbering of cron.
 	}
 	looksLikeQuartz := e.fields[dayField] == "?" || quartzFriday.MatchString(field)
 	if !looksLikeQuartz {
 		return nil
 	}
-	// A shift converts the number of a day to a time.Weekday.
-	const cronShift, quartzShift = 0, -1
-	toWeekday := func(digit string, shift int) time.Weekday {
-		number := int(digit[0] - '0')
-		return time.Weekday((number + shift) % 7)
-	}
-	withNames := func(shift int) string {
-		return weekdayNumber.ReplaceAllStringFunc(field, func(text string) string {
-			m := weekdayNumber.FindStringSubmatch(text)
-			separator := m[1]
-			name := strings.ToUpper(toWeekday(m[2], shift).String()[:3])
-			if isLastOfMonth := m[3] != ""; isLastOfMonth {
-				name += "#L"
-			}
-			return separator + name
-		})
-	}
-	digit := first[2]
+	digit := firstNumber[2]
 	return []string{fmt.Sprintf("%s has %s for the day of the week, where %s is %s, not %s as in Quartz and AWS; "+
 		"write %s to confirm it, or %s for their meaning",
-		path, field, digit, toWeekday(digit, cronShift), toWeekday(digit, quartzShift), withNames(cronShift), withNames(quartzShift))}
+		path, field, digit, cronNumbering.toWeekday(digit), quartzNumbering.toWeekday(digit),
+		cronNumbering.replaceWithNames(field), quartzNumbering.replaceWithNames(field))}
 }
 
-// listSkipWarnings reports the next excluded due time that is the only one in about a month.
+// weekdayNumbering is a way to number the days of the week. Its value is the number of Sunday.
+type weekdayNumbering int
+
+const (
+	cronNumbering   weekdayNumbering = 0
+	quartzNumbering weekdayNumbering = 1
+)
+
+// toWeekday returns the day that a digit from 1 to 7 stands for.
+func (sunday weekdayNumbering) toWeekday(digit string) time.Weekday {
+	daysAfterSunday := int(digit[0]-'0') - int(sunday)
+	return time.Weekday(daysAfterSunday % 7)
+}
+
+// replaceWithNames returns a weekday field with names in place of numbers. In cronNumbering, 1-3,6L becomes MON-WED,SAT#L.
+func (sunday weekdayNumbering) replaceWithNames(field string) string {
+	return weekdayNumber.ReplaceAllStringFunc(field, func(text string) string {
+		groups := weekdayNumber.FindStringSubmatch(text)
+		separator := groups[1]
+		weekday := sunday.toWeekday(groups[2])
+		isLastOfMonth := groups[3] != ""
+		name := strings.ToUpper(weekday.String()[:3])
+		if isLastOfMonth {
+			name += "#L"
+		}
+		return separator + name
+	})
+}
+
+// listSkipWarnings reports the next skipped deadline that has no other within about a month. Skipping one Friday of a weekly
+// schedule is probably intended, but a quarterly schedule that skips 1 January loses a whole quarter.
 func (r Rule) listSkipWarnings(now time.Time) []string {
-	const searchedDays, searchedYears = 120, 10 // Ten years cover most weekdays of a date.
-	searchEnd := now.AddDate(searchedYears, 0, 0)
+	const (
+		maxCheckedMatches = 120
+		maxCheckedYears   = 10 // In ten years, a yearly date falls on most days of the week.
+	)
+	searchEnd := now.AddDate(maxCheckedYears, 0, 0)
 	var previous time.Time
-	at := r.pattern.Next(now.UTC().Add(-minMonthlyGap)) // Start in the past, to find the predecessor of the next due time.
-	for range searchedDays {
-		if at.IsZero() || !at.Before(searchEnd) {
+	match := r.pattern.Next(now.UTC().Add(-minMonthlyGap)) // Start in the past, to find the predecessor of the next due time.
+	for range maxCheckedMatches {
+		if match.IsZero() || !match.Before(searchEnd) {
 			break
 		}
-		next := r.pattern.Next(computeEndOfDay(at))
-		by, isExcluded := findExclusion(r.exclusions, at)
-		isOnlyOneInMonth := at.Sub(previous) >= minMonthlyGap && next.Sub(at) >= minMonthlyGap
-		if isExcluded && isOnlyOneInMonth && r.resolveLocalTime(at).After(now) {
+		next := r.pattern.Next(computeEndOfDay(match)) // Further matches on the same day are skipped together with this one.
+		excludedBy, isExcluded := findExclusion(r.exclusions, match)
+		isOnlyOneInMonth := match.Sub(previous) >= minMonthlyGap && next.Sub(match) >= minMonthlyGap
+		if isExcluded && isOnlyOneInMonth && r.resolveLocalTime(match).After(now) {
 			return []string{fmt.Sprintf("spec.recurrence.exclude has %s, so the deadline on %s gets no item; to move it, "+
 				"set onExcluded to NextWorkingDay or PreviousWorkingDay with a weekend such as SAT-SUN in exclude, or to Skip to confirm",
-				by.text, at.Format(time.DateOnly))}
+				excludedBy.text, match.Format(time.DateOnly))}
 		}
-		previous = at
-		at = next
+		previous = match
+		match = next
 	}
 	return nil
 }

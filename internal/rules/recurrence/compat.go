@@ -11,10 +11,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// findStartTime returns when the recorded rule took effect, or zero if the schedule was suspended or invalid.
+// findStartTime returns when the rule in the status took effect, or zero if the schedule was suspended or invalid.
 //
-// 0e26efe stalls on an extended rule and removes status.startTime, which would look like a suspension and skip due times
-// without a report. It keeps conditions that it does not know, so ExtendedSyntax holds a copy.
+// The condition ExtendedSyntax holds a copy of status.startTime, because version 0e26efe removes that field when it cannot parse a
+// rule. After a rollback and another upgrade, the schedule would seem to have been suspended, and the due times in between would be
+// skipped without a report. That version keeps conditions that it does not know.
 func findStartTime(status *v1alpha1.WorkItemScheduleStatus) time.Time {
 	if status.StartTime != nil {
 		return status.StartTime.Time

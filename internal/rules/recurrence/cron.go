@@ -66,9 +66,12 @@ type cronExpression struct {
 	isExtended bool
 }
 
-// parseCron parses the expression in the field with the given path. Errors suggest a fix.
+// isMacro reports whether the expression is a macro such as @daily, which has no fields.
+func (e cronExpression) isMacro() bool { return len(e.fields) == 0 }
+
+// parseCron parses a cron expression. path names its place in the spec, such as recurrence.cron, for errors. Errors suggest a fix.
 func parseCron(path, text string) (cronExpression, error) {
-	if strings.Contains(text, "TZ=") { // The parser accepts this prefix.
+	if strings.Contains(text, "TZ=") { // The parser would accept a prefix such as CRON_TZ=Europe/Berlin.
 		return cronExpression{}, fmt.Errorf("%s must not include a time zone: set timeZone instead", path)
 	}
 	parse := parseCronFields
@@ -80,7 +83,7 @@ func parseCron(path, text string) (cronExpression, error) {
 		return cronExpression{}, err
 	}
 	e.Location = time.UTC
-	// A field that is only a comma has no values, and the search would visit every minute.
+	// Minute and Hour are bit sets, which are empty if the field is only a comma. Next would then try every minute in vain.
 	hasEmptyField := e.Minute == 0 || e.Hour == 0
 	if hasEmptyField || e.Next(searchStart).IsZero() {
 		return cronExpression{}, fmt.Errorf(
@@ -89,10 +92,12 @@ func parseCron(path, text string) (cronExpression, error) {
 	return e, nil
 }
 
+// parseCronMacro parses a macro such as @daily.
 func parseCronMacro(path, text string) (cronExpression, error) {
-	e := cronExpression{isExtended: text == "@quarterly"}
-	if e.isExtended {
+	var e cronExpression
+	if text == "@quarterly" { // Neither the parser nor a CronJob has this macro.
 		text = "0 0 1 1,4,7,10 *"
+		e.isExtended = true
 	}
 	e.SpecSchedule = compileCron(text)
 	if e.SpecSchedule == nil {
@@ -102,38 +107,48 @@ func parseCronMacro(path, text string) (cronExpression, error) {
 	return e, nil
 }
 
+// parseCronFields parses an expression with five fields, such as 0 9 1 * *.
 func parseCronFields(path, text string) (cronExpression, error) {
 	e := cronExpression{fields: strings.Fields(text)}
 	if len(e.fields) != len(cronFields) {
 		return e, fmt.Errorf("%s %q has %d fields, but must have five (minute, hour, day, month, weekday), "+
 			"such as 0 9 1 * *", path, text, len(e.fields))
 	}
-	// Each field is added separately, so that an error can name it.
-	checked := []string{"*", "*", "*", "*", "*"}
-	for i, field := range e.fields {
-		checked[i] = field
-		if i == weekdayField {
-			checked[i] = lastOccurrence.ReplaceAllString(e.expandWrappedWeekdays(), "$1#L")
+	// To let an error name the invalid field, the fields replace these wildcards one at a time, and each step is compiled.
+	// The last step compiles the whole expression.
+	partial := []string{"*", "*", "*", "*", "*"}
+	for position, field := range e.fields {
+		if position == weekdayField {
+			partial[position] = e.translateWeekdays()
+		} else {
+			partial[position] = field
+			terms := e.listTerms(position)
+			if i := slices.IndexFunc(terms, cronTerm.isWrapped); i >= 0 {
+				return e, fmt.Errorf("%s has the invalid value %q for the %s: the range %s ends before it starts; split it in two, "+
+					"as in 22-23,0-2 or NOV-DEC,JAN-FEB", path, field, cronFields[position].name, terms[i].text)
+			}
 		}
-		terms := e.listTerms(i)
-		if wrapped := slices.IndexFunc(terms, cronTerm.isWrapped); wrapped >= 0 && i != weekdayField {
-			return e, fmt.Errorf("%s has the invalid value %q for the %s: the range %s ends before it starts; split it in two, "+
-				"as in 22-23,0-2 or NOV-DEC,JAN-FEB", path, field, cronFields[i].name, terms[wrapped].text)
-		}
-		e.SpecSchedule = compileCron(strings.Join(checked, " "))
-		if e.SpecSchedule == nil || e.hasUnsupportedSyntax(i) {
+		e.SpecSchedule = compileCron(strings.Join(partial, " "))
+		if e.SpecSchedule == nil || e.hasUnsupportedSyntax(position) {
 			return e, fmt.Errorf("%s has the invalid value %q for the %s: use %s; * matches any value, 1,4 is a list, "+
-				"1-5 is a range and */2 is a step", path, field, cronFields[i].name, cronFields[i].allowed)
+				"1-5 is a range and */2 is a step", path, field, cronFields[position].name, cronFields[position].allowed)
 		}
 	}
-	// The weekdays of a CronJob end with 6, so it has neither 5-7 nor FRI-MON.
-	passesSaturday := slices.ContainsFunc(e.listTerms(weekdayField), func(t cronTerm) bool { return t.high == 7 || t.isWrapped() })
-	hasSpecialDay := len(e.DomConstraints) > 0 || len(e.DowConstraints) > 0 // Such as L, 15W or MON#1.
-	e.isExtended = passesSaturday || hasSpecialDay
+	e.isExtended = e.hasExtendedSyntax()
 	return e, nil
 }
 
-// compileCron returns nil if the text is invalid or is not a calendar rule, such as @every.
+// hasExtendedSyntax reports whether the fields use syntax that a Kubernetes CronJob lacks.
+func (e cronExpression) hasExtendedSyntax() bool {
+	if len(e.DomConstraints) > 0 || len(e.DowConstraints) > 0 {
+		return true // There is a day such as L, 15W or MON#1.
+	}
+	// The weekdays of a CronJob end with 6 for Saturday, so it has neither 5-7 nor FRI-MON.
+	passesSaturday := func(t cronTerm) bool { return t.high == 7 || t.isWrapped() }
+	return slices.ContainsFunc(e.listTerms(weekdayField), passesSaturday)
+}
+
+// compileCron runs the parser. It returns nil for invalid text, and for a delay such as @every 1h, which is not tied to the calendar.
 func compileCron(text string) *cron.SpecSchedule {
 	parsed, err := cronParser.Parse(text)
 	if spec, ok := parsed.(*cron.SpecSchedule); ok && err == nil {
@@ -142,25 +157,27 @@ func compileCron(text string) *cron.SpecSchedule {
 	return nil
 }
 
-// hasUnsupportedSyntax reports whether a field uses one of the parser's features that are not part of the API: L-3, and a step in a
-// range that wraps around. Once accepted, they would have to keep their meaning with any future parser.
-func (e cronExpression) hasUnsupportedSyntax(field int) bool {
+// hasUnsupportedSyntax reports whether a field uses syntax that the parser accepts but the API does not: an offset from the last
+// day (L-3), or a step in a range that wraps around (FRI-MON/2). Once accepted, these would have to keep their meaning with any
+// future parser.
+func (e cronExpression) hasUnsupportedSyntax(position int) bool {
 	isOffsetFromLastDay := func(c cron.DomConstraint) bool { return c.Type == cron.DomLastOffset }
 	isWrappedWithStep := func(t cronTerm) bool { return t.isWrapped() && t.step > 0 }
-	return slices.ContainsFunc(e.DomConstraints, isOffsetFromLastDay) || slices.ContainsFunc(e.listTerms(field), isWrappedWithStep)
+	return slices.ContainsFunc(e.DomConstraints, isOffsetFromLastDay) || slices.ContainsFunc(e.listTerms(position), isWrappedWithStep)
 }
 
-// expandWrappedWeekdays returns the weekday field with each range such as SAT-SUN or FRI-MON split in two.
-func (e cronExpression) expandWrappedWeekdays() string {
+// translateWeekdays returns the weekday field in the form that the parser gets: FRI-MON becomes FRI-7,0-MON, and 5L becomes 5#L.
+func (e cronExpression) translateWeekdays() string {
 	var texts []string
-	for _, t := range e.listTerms(weekdayField) {
-		if t.isWrapped() {
-			low, high, _ := strings.Cut(t.text, "-")
-			t.text = low + "-7,0-" + high
+	for _, term := range e.listTerms(weekdayField) {
+		text := term.text
+		if term.isWrapped() {
+			low, high, _ := strings.Cut(text, "-")
+			text = low + "-7,0-" + high
 		}
-		texts = append(texts, t.text)
+		texts = append(texts, text)
 	}
-	return strings.Join(texts, ",")
+	return lastOccurrence.ReplaceAllString(strings.Join(texts, ","), "$1#L")
 }
 
 // cronTerm is an element of a field's list, such as 5, 1-7 or */2.
@@ -173,22 +190,24 @@ type cronTerm struct {
 	step int
 }
 
+// isWrapped reports whether the term is a range that ends before it starts, such as FRI-MON.
 func (t cronTerm) isWrapped() bool { return t.low > t.high }
 
-// listTerms splits a field.
-func (e cronExpression) listTerms(field int) []cronTerm {
+// listTerms splits the field at a position, such as dayField, at its commas. It does not validate the terms.
+func (e cronExpression) listTerms(position int) []cronTerm {
+	field := cronFields[position]
 	var terms []cronTerm
-	for text := range strings.SplitSeq(e.fields[field], ",") {
+	for text := range strings.SplitSeq(e.fields[position], ",") {
 		span, step, _ := strings.Cut(text, "/")
-		low, high, isRange := strings.Cut(span, "-")
-		t := cronTerm{text: text, low: cronFields[field].lookUpValue(low)}
-		t.high = t.low
-		if isRange && low != "*" && low != "?" { // The parser ignores a bound after a wildcard.
-			t.high = cronFields[field].lookUpValue(high)
-			t.isRange = true
+		low, high, hasHyphen := strings.Cut(span, "-")
+		isWildcard := low == "*" || low == "?"
+		isRange := hasHyphen && !isWildcard // The parser reads *-5 as *.
+		if !isRange {
+			high = low
 		}
-		t.step, _ = strconv.Atoi(step)
-		terms = append(terms, t)
+		term := cronTerm{text: text, low: field.lookUpValue(low), high: field.lookUpValue(high), isRange: isRange}
+		term.step, _ = strconv.Atoi(step)
+		terms = append(terms, term)
 	}
 	return terms
 }

@@ -29,11 +29,11 @@ const (
 	maxScheduledItems = 10_000
 )
 
-// AddScheduledWork adds the items that schedules will create within a digest's period.
+// AddScheduledWork adds to a digest's work the items that are due within its period, but that their schedules have not created yet.
 func AddScheduledWork(work *digest.Work, q *digest.Query, schedules []v1alpha1.WorkItemSchedule, existing ItemIndex, now time.Time) {
-	limit := len(work.Items) + maxScheduledItems
+	maxItems := len(work.Items) + maxScheduledItems
 	for i := range schedules {
-		remaining := limit - len(work.Items)
+		remaining := maxItems - len(work.Items)
 		window := Window{Selector: q.Selector, To: q.Horizon(now), Limit: min(maxScheduleItems, remaining)}
 		items, err := existing.ListScheduledItems(&schedules[i], window, now)
 		work.Items = append(work.Items, items...)
@@ -52,62 +52,61 @@ const (
 	// DigestSent means that every notification was sent, so the digest must be completed. Completing it any earlier
 	// would supersede them.
 	DigestSent
-	// DigestReplaced means that the digest is unsent and its entry has a later one, so it must be cancelled.
+	// DigestReplaced means that the digest is unsent and a later one exists for its entry of spec.each, so it must be cancelled.
 	DigestReplaced
 	// DigestFailed means that a notification finished without being sent, or has no outbox. The digest stays open, so
 	// that it can still be sent.
 	DigestFailed
 )
 
-// ClassifyDigests returns the state of each open digest by name. items are the items that belong to a schedule, by name.
-// The schedule's spec plays no part: adding or removing spec.digest does not change what its existing items are.
+// ClassifyDigests returns the state of each open digest among the items of one schedule. Both maps are keyed by item name.
+//
+// A digest is recognized by its label, because adding or removing spec.digest does not change what the existing items are.
 func ClassifyDigests(items map[string]*v1alpha1.WorkItem) map[string]DigestState {
-	// A user can edit the due time in the spec, but not the one at the end of the name, which sorts as text.
-	dueOf := func(name string) string { return name[len(name)-len(nameTimeLayout):] }
-	latest := map[string]string{} // The due time of each entry's latest digest.
+	// Each entry of spec.each has its own series of digests. They are ordered by the due time in their names, which a user cannot edit.
+	latestByEntry := map[string]string{}
 	for name, item := range items {
 		if apiutil.IsDigest(item) {
 			entry := item.Labels[v1alpha1.LabelEntry]
-			latest[entry] = max(latest[entry], dueOf(name))
+			latestByEntry[entry] = max(latestByEntry[entry], getDueTimeSuffix(name))
 		}
 	}
 	states := map[string]DigestState{}
 	for name, item := range items {
 		if apiutil.IsDigest(item) && lifecycle.IsActive(item) {
 			entry := item.Labels[v1alpha1.LabelEntry]
-			isLatest := dueOf(name) == latest[entry]
+			isLatest := getDueTimeSuffix(name) == latestByEntry[entry]
 			states[name] = classifyDigest(item, isLatest)
 		}
 	}
 	return states
 }
 
-// classifyDigest returns the state of an open digest. isLatest reports that its entry has no later one.
+// classifyDigest returns the state of an open digest. isLatest is false if a later digest exists for the same entry of spec.each.
 func classifyDigest(item *v1alpha1.WorkItem, isLatest bool) DigestState {
-	// The Notified condition counts only while the digest is due: one that a user has reopened and snoozed still reports
-	// its previous notifications.
-	isDue := item.Status.Phase == v1alpha1.PhaseOverdue
 	reason := notifiedReason(item)
-	if isDue && reason == v1alpha1.ReasonAllSent {
+	if reason == v1alpha1.ReasonAllSent {
 		return DigestSent
 	}
 	if !isLatest {
 		return DigestReplaced
 	}
-	if isDue && reason == v1alpha1.ReasonNotAllSent {
-		return DigestFailed
-	}
-	if meta.IsStatusConditionFalse(item.Status.Conditions, v1alpha1.ConditionReady) {
+	if reason == v1alpha1.ReasonNotAllSent || meta.IsStatusConditionFalse(item.Status.Conditions, v1alpha1.ConditionReady) {
 		return DigestFailed
 	}
 	return DigestWaiting
 }
 
-// notifiedReason returns the reason of an item's Notified condition, or "" if the status is behind the spec, which may
-// have gained a provider.
+// notifiedReason returns the reason of a digest's Notified condition, or "" if the condition is missing or may be out of date.
 func notifiedReason(item *v1alpha1.WorkItem) string {
+	if item.Status.Phase != v1alpha1.PhaseOverdue {
+		return "" // A digest that a user has reopened and snoozed still reports its previous notifications.
+	}
+	if item.Status.ObservedGeneration != item.Generation {
+		return "" // The spec may have gained a provider.
+	}
 	notified := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionNotified)
-	if notified == nil || item.Status.ObservedGeneration != item.Generation {
+	if notified == nil {
 		return ""
 	}
 	return notified.Reason

@@ -21,14 +21,14 @@ type exclusion struct {
 	// first and last are in the year 0 if isYearly is set. That is a leap year, so it contains every possible day.
 	first, last time.Time
 	isYearly    bool
-	// weekdays has a bit for each time.Weekday. If it is set, the other fields are not.
+	// weekdays has a bit for each time.Weekday. If any is set, first, last and isYearly are unused.
 	weekdays uint8
 }
 
 // isRecurring reports whether the exclusion never ends.
 func (e exclusion) isRecurring() bool { return e.isYearly || e.weekdays != 0 }
 
-// parseWeekdays returns the bits of a day such as SUN or a range such as FRI-SUN, or 0 for any other text.
+// parseWeekdays returns a bit for each time.Weekday of a text such as SUN or FRI-SUN, or 0 for any other text.
 func parseWeekdays(text string) (weekdays uint8) {
 	names := cronFields[weekdayField].names
 	from, to, _ := strings.Cut(strings.ToLower(text), "-")
@@ -37,7 +37,7 @@ func parseWeekdays(text string) (weekdays uint8) {
 	if first < 0 || last < 0 {
 		return 0
 	}
-	for day := first; day != last; day = (day + 1) % len(names) {
+	for day := first; day != last; day = (day + 1) % len(names) { // A range such as FRI-MON wraps around.
 		weekdays |= 1 << day
 	}
 	weekdays |= 1 << last
@@ -47,32 +47,42 @@ func parseWeekdays(text string) (weekdays uint8) {
 func parseExclusions(entries []v1alpha1.ExcludedDate) ([]exclusion, error) {
 	exclusions := make([]exclusion, 0, len(entries))
 	for _, entry := range entries {
-		if weekdays := parseWeekdays(string(entry)); weekdays != 0 {
-			exclusions = append(exclusions, exclusion{text: entry, weekdays: weekdays})
-			continue
-		}
-		from, to, isRange := strings.Cut(string(entry), "/")
-		if !isRange {
-			to = from
-		}
-		isYearly := len(from) == len(yearlyLayout)
-		layout := time.DateOnly
-		if isYearly {
-			layout = yearlyLayout
-		}
-		first, errFirst := time.Parse(layout, from)
-		last, errLast := time.Parse(layout, to)
-		isReversed := !isYearly && last.Before(first) // A yearly range may span New Year, as 12-24/01-01 does.
-		if errFirst != nil || errLast != nil || isReversed {
+		parsed, ok := parseExclusion(entry)
+		if !ok {
 			return nil, fmt.Errorf("recurrence.exclude has the invalid entry %q: use a day that exists, such as 2027-03-26 or 12-25, "+
 				"or a range such as 2027-08-02/2027-08-20 or 12-24/01-01", entry)
 		}
-		exclusions = append(exclusions, exclusion{text: entry, first: first, last: last, isYearly: isYearly})
+		exclusions = append(exclusions, parsed)
 	}
 	return exclusions, nil
 }
 
-// findExclusion returns the first entry that contains the day of a wall-clock time.
+// parseExclusion parses days of the week (SAT-SUN), a date (2027-03-26), a yearly day (12-25), or a range such as 12-24/01-01.
+func parseExclusion(entry v1alpha1.ExcludedDate) (parsed exclusion, ok bool) {
+	if weekdays := parseWeekdays(string(entry)); weekdays != 0 {
+		return exclusion{text: entry, weekdays: weekdays}, true
+	}
+	from, to, isRange := strings.Cut(string(entry), "/")
+	if !isRange {
+		to = from
+	}
+	isYearly := len(from) == len(yearlyLayout)
+	layout := time.DateOnly
+	if isYearly {
+		layout = yearlyLayout
+	}
+	first, errFirst := time.Parse(layout, from)
+	last, errLast := time.Parse(layout, to)
+	if errFirst != nil || errLast != nil {
+		return exclusion{}, false
+	}
+	if last.Before(first) && !isYearly {
+		return exclusion{}, false // Only a yearly range may end before it starts, which means that it spans New Year.
+	}
+	return exclusion{text: entry, first: first, last: last, isYearly: isYearly}, true
+}
+
+// findExclusion returns the first exclusion that contains the day of a wall-clock time.
 func findExclusion(exclusions []exclusion, wall time.Time) (found exclusion, ok bool) {
 	year, month, day := wall.Date()
 	date := time.Date(year, month, day, 0, 0, 0, 0, time.UTC)
@@ -94,6 +104,7 @@ func findExclusion(exclusions []exclusion, wall time.Time) (found exclusion, ok 
 	return exclusion{}, false
 }
 
+// contains reports whether a date is between first and last. For a yearly exclusion, the date must be in the year 0.
 func (e exclusion) contains(date time.Time) bool {
 	if e.last.Before(e.first) { // A yearly range across New Year.
 		return !date.Before(e.first) || !date.After(e.last)

@@ -29,6 +29,17 @@ type Window struct {
 	Limit int
 }
 
+// includes reports whether the window selects a due time. isNext marks a due time for which HasNext lifts the end of the window.
+func (w Window) includes(due time.Time, isNext bool) bool {
+	if due.Before(w.From) {
+		return false
+	}
+	if isNext && w.HasNext {
+		return true
+	}
+	return !due.After(w.To)
+}
+
 // Forecast is the work for which a schedule's status records no item yet.
 type Forecast struct {
 	// Work is ordered by due time.
@@ -47,98 +58,103 @@ type Work struct {
 	Due      time.Time
 }
 
-// ForecastWork continues the planner's decision into the future. The digest, the board, the calendar and the list of items all use it.
-// Suspended schedules and digests have no work.
-func ForecastWork(s *v1alpha1.WorkItemSchedule, w Window, now time.Time) (Forecast, error) {
-	var f Forecast
-	templates := listTemplates(s, w.Selector)
+// ForecastWork returns the items that a schedule is going to create for the due times in a window. It builds on Decide, so that
+// the digest, the board, the calendar and the list of items agree with the planner. Suspended and digest schedules have no work.
+func ForecastWork(s *v1alpha1.WorkItemSchedule, window Window, now time.Time) (Forecast, error) {
+	templates := listTemplates(s, window.Selector)
 	if len(templates) == 0 || s.Spec.Suspend {
-		return f, nil
+		return Forecast{}, nil
 	}
 	plan, err := Decide(s, now)
 	if err != nil {
-		return f, err
+		return Forecast{}, err
 	}
-	f.Expires = plan.RequeueAt
+	forecast := Forecast{Expires: plan.RequeueAt}
+
+	// The planner is about to create the items of plan.Due. Each of these due times counts as next, and so does the one after them.
+	isNext := true
 	for _, due := range plan.Due {
-		f.addDueTime(s, w, templates, due, w.HasNext)
+		if window.includes(due, isNext) {
+			forecast.addWork(s, templates, due, window.Limit)
+		}
 	}
+
+	// The later due times follow from the rule alone.
 	rule, _ := ParseSpec(&s.Spec) // Decide has reported the error.
 	due := plan.Next
-	if !due.IsZero() && due.Before(w.From) {
-		due = rule.Next(w.From.Add(-time.Nanosecond))
+	if !due.IsZero() && due.Before(window.From) {
+		due = rule.Next(window.From.Add(-time.Nanosecond)) // Skip ahead to the window, which includes From.
 	}
-	isNext := w.HasNext
-	for !due.IsZero() {
-		isAdded := f.addDueTime(s, w, templates, due, isNext)
-		if !isAdded {
+	for !due.IsZero() && window.includes(due, isNext) {
+		forecast.addWork(s, templates, due, window.Limit)
+		if isFull := !forecast.OmittedFrom.IsZero(); isFull {
 			break
 		}
 		isNext = false
 		due = rule.Next(due)
 	}
-	return f, nil
+	return forecast, nil
 }
 
-// HasSelectedWork reports whether a schedule creates tasks whose labels match a selector.
+// HasSelectedWork reports whether a schedule creates items whose labels match a selector. Digests do not count.
 func HasSelectedWork(s *v1alpha1.WorkItemSchedule, selector labels.Selector) bool {
 	return len(listTemplates(s, selector)) > 0
 }
 
-// listTemplates returns the Work.Template of each selected entry, by its name.
+// listTemplates returns a Work.Template for each entry of spec.each whose items match a selector. The key is the name of the entry.
 func listTemplates(s *v1alpha1.WorkItemSchedule, selector labels.Selector) map[string]*v1alpha1.WorkItem {
 	templates := map[string]*v1alpha1.WorkItem{}
 	if s.Spec.Digest != nil {
-		return templates
+		return templates // A digest reports on work, but is none itself.
 	}
 	for _, entry := range Entries(s) {
-		if item := NewItem(s, entry, time.Time{}); selector.Matches(labels.Set(item.Labels)) {
+		item := NewItem(s, entry, time.Time{}) // The labels do not depend on the due time.
+		if selector.Matches(labels.Set(item.Labels)) {
 			templates[entry.Name] = item
 		}
 	}
 	return templates
 }
 
-// addDueTime reports whether a due time is in the window and within the limit, and if so adds its work. If isNext is set, the due
-// time may be after the window.
-func (f *Forecast) addDueTime(
-	s *v1alpha1.WorkItemSchedule, w Window, templates map[string]*v1alpha1.WorkItem, due time.Time, isNext bool,
-) bool {
-	if due.Before(w.From) {
-		return false
-	}
-	if due.After(w.To) && !isNext {
-		return false
-	}
-	if len(f.Work) >= w.Limit {
+// addWork adds the items that are still to be created for a due time. If the forecast already has limit items, it records the due
+// time in OmittedFrom instead.
+func (f *Forecast) addWork(s *v1alpha1.WorkItemSchedule, templates map[string]*v1alpha1.WorkItem, due time.Time, limit int) {
+	if len(f.Work) >= limit {
 		f.OmittedFrom = apiutil.Earlier(f.OmittedFrom, due)
-		return false
+		return
 	}
 	for _, entry := range PendingEntries(s, due) {
-		if template := templates[entry.Name]; template != nil {
+		if template, isSelected := templates[entry.Name]; isSelected {
 			f.Work = append(f.Work, Work{Template: template, Names: NewItemNames(s.Name, entry.Name, due), Due: due})
 		}
 	}
-	return true
 }
 
-// ItemIndex has the schedule label of the existing items that have one. The planner writes the status after it creates an item, so
-// read the schedules before the items: otherwise work can be missing from both.
+// ItemIndex maps each existing item of a schedule to the value of its v1alpha1.LabelSchedule.
+//
+// Read the schedules before the items. In the other order, an item that the planner creates between the two reads is in neither the
+// index nor the forecast, because the schedule's status already records it.
 type ItemIndex map[types.NamespacedName]string
 
-// Add records an item.
+// Add records an item if it is from a schedule.
 func (index ItemIndex) Add(item metav1.Object) {
 	if label := item.GetLabels()[v1alpha1.LabelSchedule]; label != "" {
 		index[types.NamespacedName{Namespace: item.GetNamespace(), Name: item.GetName()}] = label
 	}
 }
 
-// ListScheduledItems returns the items of a schedule's forecast that are not in the index, with the phase Scheduled, and adds them to
-// it. The error explains why some or all of them are missing.
-func (index ItemIndex) ListScheduledItems(s *v1alpha1.WorkItemSchedule, w Window, now time.Time) (items []v1alpha1.WorkItem, err error) {
-	f, err := ForecastWork(s, w, now)
+// ListScheduledItems returns the items of a schedule's forecast that do not exist yet, with the phase Scheduled. It adds them to the
+// index, so that another schedule with the same item name gets its fallback name.
+//
+// An error means that the schedule is invalid, or that the returned items are incomplete because of the window's limit.
+func (index ItemIndex) ListScheduledItems(s *v1alpha1.WorkItemSchedule, window Window, now time.Time) ([]v1alpha1.WorkItem, error) {
+	forecast, err := ForecastWork(s, window, now)
+	if err != nil {
+		return nil, fmt.Errorf("schedule %s/%s: %w", s.Namespace, s.Name, err)
+	}
 	labelOf := func(name string) string { return index[types.NamespacedName{Namespace: s.Namespace, Name: name}] }
-	for _, work := range f.Work {
+	var items []v1alpha1.WorkItem
+	for _, work := range forecast.Work {
 		name := work.Names.Choose(labelOf)
 		if labelOf(name) != "" {
 			continue // The item exists.
@@ -146,16 +162,14 @@ func (index ItemIndex) ListScheduledItems(s *v1alpha1.WorkItemSchedule, w Window
 		item := *work.Template
 		item.Name = name
 		item.Spec.DueTime = &metav1.Time{Time: work.Due}
-		item.Spec.Priority = cmp.Or(item.Spec.Priority, v1alpha1.PriorityNormal) // As the API server will.
+		item.Spec.Priority = cmp.Or(item.Spec.Priority, v1alpha1.PriorityNormal) // The API server will apply this default.
 		item.Status.Phase = itemquery.PhaseScheduled
 		items = append(items, item)
 		index.Add(&item)
 	}
-	if !f.OmittedFrom.IsZero() {
-		err = fmt.Errorf("only the first %d items are included, and none from %s on", len(f.Work), f.OmittedFrom.UTC().Format(time.RFC3339))
+	if !forecast.OmittedFrom.IsZero() {
+		return items, fmt.Errorf("schedule %s/%s: only the first %d items are included, and none from %s on",
+			s.Namespace, s.Name, len(forecast.Work), forecast.OmittedFrom.UTC().Format(time.RFC3339))
 	}
-	if err != nil {
-		err = fmt.Errorf("schedule %s/%s: %w", s.Namespace, s.Name, err)
-	}
-	return items, err
+	return items, nil
 }

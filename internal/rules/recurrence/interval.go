@@ -26,6 +26,7 @@ type interval struct {
 	days, months int
 }
 
+// parseInterval parses recurrence.every, such as 90d, and recurrence.start.
 func parseInterval(every, start string) (interval, error) {
 	match := intervalPattern.FindStringSubmatch(every)
 	if match == nil {
@@ -36,30 +37,34 @@ func parseInterval(every, start string) (interval, error) {
 	if err != nil {
 		return interval{}, fmt.Errorf("recurrence.start %q is not a valid date and time: use a value such as 2027-01-04T09:00", start)
 	}
-	count, _ := strconv.Atoi(match[1]) // The pattern allows only three digits.
+	count, _ := strconv.Atoi(match[1]) // The pattern allows only one to three digits.
 	unit := intervalUnits[match[2]]
 	return interval{start: first, days: count * unit.days, months: count * unit.months}, nil
 }
 
-// Next returns the first occurrence after the given time.
-func (i interval) Next(after time.Time) time.Time {
-	const secondsPerDay = 24 * 60 * 60
-	var n int // An estimate that ignores the day of the month. The result is occurrence n or n+1.
-	if i.months > 0 {
-		elapsedMonths := (after.Year()-i.start.Year())*12 + int(after.Month()-i.start.Month())
-		n = elapsedMonths / i.months
-	} else {
-		elapsedDays := int((after.Unix() - i.start.Unix()) / secondsPerDay)
-		n = elapsedDays / i.days
+// Next returns the first match after the given time.
+func (v interval) Next(after time.Time) time.Time {
+	elapsed := max(v.estimateElapsedIntervals(after), 0) // The estimate can be negative before the start.
+	if match := v.addIntervals(elapsed); match.After(after) {
+		return match
 	}
-	n = max(n, 0)
-	if at := i.computeOccurrence(n); at.After(after) {
-		return at
-	}
-	return i.computeOccurrence(n + 1)
+	return v.addIntervals(elapsed + 1)
 }
 
-// computeOccurrence always counts from start, so that a short month does not move the later occurrences.
-func (i interval) computeOccurrence(n int) time.Time {
-	return datetime.AddMonths(i.start, n*i.months).AddDate(0, 0, n*i.days)
+// estimateElapsedIntervals returns the number of whole intervals from the start until a time. For months, it can be one too
+// high, because it ignores the day: 20 January to 10 February counts as a month.
+func (v interval) estimateElapsedIntervals(until time.Time) int {
+	if v.months > 0 {
+		elapsedMonths := (until.Year()-v.start.Year())*12 + int(until.Month()-v.start.Month())
+		return elapsedMonths / v.months
+	}
+	const secondsPerDay = 24 * 60 * 60
+	elapsedDays := int((until.Unix() - v.start.Unix()) / secondsPerDay)
+	return elapsedDays / v.days
+}
+
+// addIntervals returns the match that is count intervals after the start. It does not step from one match to the next, because
+// 31 January would then lead through 28 February to 28 March instead of 31 March.
+func (v interval) addIntervals(count int) time.Time {
+	return datetime.AddMonths(v.start, count*v.months).AddDate(0, 0, count*v.days)
 }

@@ -30,35 +30,41 @@ const (
 	keptNameLength = maxNameLength - 2*maxLabelLength
 )
 
-// ItemName returns the name of a schedule's item for a due time and an entry of spec.each, which is empty if the
-// schedule has no entries. The name is deterministic, so the API server rejects a duplicate from another replica.
-func ItemName(schedule, each string, due time.Time) string {
+// ItemName returns the name of a schedule's item for a due time, such as review-billing-20270115t0800. entry is the name of an entry
+// of spec.each, or empty if there are none. The name is deterministic, so the API server rejects a duplicate from another replica.
+func ItemName(schedule, entry string, due time.Time) string {
 	name := schedule
-	if each != "" {
-		name += "-" + each
+	if entry != "" {
+		name += "-" + entry
 	}
 	return shortenName(name, maxPrefixLength) + "-" + due.UTC().Format(nameTimeLayout)
 }
+
+// getDueTimeSuffix returns the due time at the end of the name of an item for which BelongsToSchedule is true. It is in
+// nameTimeLayout, so a later time is also greater as a string.
+func getDueTimeSuffix(itemName string) string { return itemName[len(itemName)-len(nameTimeLayout):] }
 
 // ItemNames are the two names that an item can have. The usual one is ambiguous: the schedule review with the entry
 // billing shares it with the schedule review-billing. Whichever creates its item second uses the fallback.
 type ItemNames struct {
 	Usual, Fallback string
-	label           string
+	// label is the value of v1alpha1.LabelSchedule for the schedule that wants these names.
+	label string
 }
 
-// NewItemNames returns ItemName and its fallback, which also contains a hash of the schedule's name.
-func NewItemNames(schedule, each string, due time.Time) ItemNames {
-	eachWithHash := strings.TrimPrefix(each+hashSuffix(schedule), "-")
+// NewItemNames returns the names for the same arguments as ItemName. The fallback has a hash of the schedule's name before the
+// due time.
+func NewItemNames(schedule, entry string, due time.Time) ItemNames {
+	entryWithHash := strings.TrimPrefix(entry+hashSuffix(schedule), "-") // Without an entry, the hash needs no hyphen of its own.
 	return ItemNames{
-		Usual:    ItemName(schedule, each, due),
-		Fallback: ItemName(schedule, eachWithHash, due),
+		Usual:    ItemName(schedule, entry, due),
+		Fallback: ItemName(schedule, entryWithHash, due),
 		label:    LabelValue(schedule),
 	}
 }
 
-// Choose returns the name that the item has or will get. labelOf returns the v1alpha1.LabelSchedule of the item with a
-// name, or "" if there is none.
+// Choose returns the name that the item has or will get. labelOf looks up an existing item by name, and returns its
+// v1alpha1.LabelSchedule, or "" if there is no such item.
 func (n ItemNames) Choose(labelOf func(name string) string) string {
 	owner := labelOf(n.Usual)
 	if owner == n.label {
@@ -85,6 +91,7 @@ func shortenName(name string, limit int) string {
 	return strings.TrimRight(name[:limit-len(hash)], "-.") + hash
 }
 
+// hashSuffix returns a hyphen and eight hexadecimal digits.
 func hashSuffix(name string) string {
 	sum := sha256.Sum256([]byte(name))
 	return "-" + hex.EncodeToString(sum[:4])
@@ -98,28 +105,30 @@ func Entries(s *v1alpha1.WorkItemSchedule) []v1alpha1.ScheduledFor {
 	return s.Spec.Each
 }
 
-// PendingEntries returns the entries whose items for a due time have not been created, according to the status. Some may exist
-// anyway, if a replica stopped before it wrote the status.
+// PendingEntries returns the entries of spec.each that still need an item for a due time, according to the status. Some of these
+// items may exist anyway, if a replica stopped before it wrote the status.
 func PendingEntries(s *v1alpha1.WorkItemSchedule, due time.Time) []v1alpha1.ScheduledFor {
-	entries := Entries(s)
 	for _, started := range s.Status.StartedDueTimes {
-		if started.DueTime.Time.Equal(due) {
-			return slices.DeleteFunc(slices.Clone(entries), func(entry v1alpha1.ScheduledFor) bool {
-				return !slices.Contains(started.Missing, v1alpha1.EntryName(entry.Name))
-			})
+		if !started.DueTime.Time.Equal(due) {
+			continue
 		}
+		// The planner has begun to create the items of this due time, and has recorded which are missing.
+		isNotMissing := func(entry v1alpha1.ScheduledFor) bool {
+			return !slices.Contains(started.Missing, v1alpha1.EntryName(entry.Name))
+		}
+		return slices.DeleteFunc(slices.Clone(Entries(s)), isNotMissing)
 	}
-	return entries
+	return Entries(s)
 }
 
 // NewItem builds a schedule's item for a due time and an entry. The item has no owner reference: it is the record that the
 // work was done, and outlives the schedule.
 func NewItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time.Time) *v1alpha1.WorkItem {
-	from := s.Spec.Template.DeepCopy()
-	meta := from.Metadata.ObjectMeta()
+	template := s.Spec.Template.DeepCopy()
+	meta := template.Metadata.ObjectMeta()
 	meta.Name = ItemName(s.Name, entry.Name, due)
 	meta.Namespace = s.Namespace
-	delete(meta.Labels, v1alpha1.LabelDigest) // A template must not turn a task into a digest.
+	delete(meta.Labels, v1alpha1.LabelDigest) // A template must not turn an ordinary item into a digest.
 	meta.Labels[v1alpha1.LabelSchedule] = LabelValue(s.Name)
 	if entry.Name != "" {
 		meta.Labels[v1alpha1.LabelEntry] = entry.Name
@@ -127,36 +136,31 @@ func NewItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time
 	return apiutil.ProtectFromPruning(&v1alpha1.WorkItem{
 		ObjectMeta: meta,
 		Spec: v1alpha1.WorkItemSpec{
-			Title:       from.Spec.Title,
-			Description: from.Spec.Description,
-			Links:       from.Spec.Links,
+			Title:       template.Spec.Title,
+			Description: template.Spec.Description,
+			Links:       template.Spec.Links,
 			DueTime:     &metav1.Time{Time: due},
-			Assignee:    cmp.Or(entry.Assignee, from.Spec.Assignee),
-			Priority:    from.Spec.Priority,
-			Notify:      from.Spec.Notify,
-			Reminders:   from.Spec.Reminders,
-			RepeatEvery: from.Spec.RepeatEvery,
-			Escalations: from.Spec.Escalations,
+			Assignee:    cmp.Or(entry.Assignee, template.Spec.Assignee),
+			Priority:    template.Spec.Priority,
+			Notify:      template.Spec.Notify,
+			Reminders:   template.Spec.Reminders,
+			RepeatEvery: template.Spec.RepeatEvery,
+			Escalations: template.Spec.Escalations,
 		},
 	})
 }
 
-// BelongsToSchedule reports whether an item belongs to a schedule: it has the schedule's label and a name that ItemName could
-// return.
+// BelongsToSchedule reports whether an item has a schedule's label, and a name that ItemName could return for that schedule.
 func BelongsToSchedule(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) bool {
 	if item.Namespace != s.Namespace || item.Labels[v1alpha1.LabelSchedule] != LabelValue(s.Name) {
 		return false
 	}
-	end := len(item.Name) - len("-"+nameTimeLayout)
-	if end < 1 || item.Name[end] != '-' {
+	prefix, hasDueTime := cutDueTimeSuffix(item.Name)
+	if !hasDueTime {
 		return false
 	}
-	if _, err := time.Parse(nameTimeLayout, item.Name[end+1:]); err != nil {
-		return false
-	}
-	prefix := item.Name[:end]
 	if prefix == shortenName(s.Name, maxPrefixLength) {
-		return true
+		return true // The item has no entry name.
 	}
 	if strings.HasPrefix(prefix, s.Name+"-") {
 		return true // An entry name follows, which may since have been removed from spec.each.
@@ -165,14 +169,27 @@ func BelongsToSchedule(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) bo
 	return len(s.Name) > keptNameLength && strings.HasPrefix(prefix, s.Name[:keptNameLength])
 }
 
-// ListOutdatedItems returns the sorted names of a schedule's items that were created for a future time at which it is no longer due.
+// cutDueTimeSuffix returns review for review-20270115t0800. ok is false if the name does not end with a hyphen and a valid time.
+func cutDueTimeSuffix(itemName string) (prefix string, ok bool) {
+	hyphen := len(itemName) - len("-"+nameTimeLayout)
+	if hyphen < 1 || itemName[hyphen] != '-' {
+		return "", false
+	}
+	if _, err := time.Parse(nameTimeLayout, itemName[hyphen+1:]); err != nil {
+		return "", false
+	}
+	return itemName[:hyphen], true
+}
+
+// ListOutdatedItems returns the sorted names of the items that were created for a future due time which an edit of the schedule has
+// since removed. It omits those that are already cancelled. items are the schedule's items, keyed by name.
 func ListOutdatedItems(s *v1alpha1.WorkItemSchedule, items map[string]*v1alpha1.WorkItem, now time.Time) (names []string) {
 	rule, err := ParseSpec(&s.Spec)
 	if err != nil {
 		return nil
 	}
 	for name, item := range items {
-		due, _ := time.Parse(nameTimeLayout, name[len(name)-len(nameTimeLayout):]) // BelongsToSchedule has checked it.
+		due, _ := time.Parse(nameTimeLayout, getDueTimeSuffix(name)) // BelongsToSchedule has checked it.
 		isOutdated := due.After(now) && !rule.isDueTime(due)
 		if isOutdated && item.Spec.State != v1alpha1.StateCancelled {
 			names = append(names, name)

@@ -12,35 +12,43 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// formatObservedSchedule returns the value of status.observedSchedule, which changes whenever the due times may. The
-// excluded dates would not fit, so it contains their hash.
+// formatObservedSchedule returns the value of status.observedSchedule, such as "0 9 * * MON Europe/Berlin". The planner detects an
+// edit by comparing it, so it covers every setting that affects the due times.
 func formatObservedSchedule(spec *v1alpha1.WorkItemScheduleSpec) string {
 	text := spec.Schedule
-	if r := spec.Recurrence; r != nil {
-		text = cmp.Or(r.Cron, "every "+r.Every+" from "+r.Start)
-		if len(r.Exclude) > 0 {
-			sum := sha256.Sum256(fmt.Append(nil, r.Exclude))
-			text += fmt.Sprintf(" with exclusions %x", sum[:8])
-		}
-		if moves[r.OnExcluded] != 0 {
-			text += " moved to " + string(r.OnExcluded)
-		}
+	if spec.Recurrence != nil {
+		text = formatRecurrence(spec.Recurrence)
 	}
-	text = strings.Join(strings.Fields(text), " ")
+	text = strings.Join(strings.Fields(text), " ") // A change of white space is not an edit.
 	return text + " " + cmp.Or(spec.TimeZone, "UTC")
 }
 
-// parseObservedRule returns the rule that a status records. If that is unknown, because an older operator dropped
-// observedRecurrence, it returns the zero Rule, and a deleted item may be recreated.
+// formatRecurrence describes spec.recurrence for status.observedSchedule. The excluded dates would not fit, so it has their hash.
+func formatRecurrence(r *v1alpha1.Recurrence) string {
+	text := cmp.Or(r.Cron, "every "+r.Every+" from "+r.Start)
+	if len(r.Exclude) > 0 {
+		sum := sha256.Sum256(fmt.Append(nil, r.Exclude))
+		text += fmt.Sprintf(" with exclusions %x", sum[:8])
+	}
+	if _, isMoving := moves[r.OnExcluded]; isMoving {
+		text += " moved to " + string(r.OnExcluded)
+	}
+	return text
+}
+
+// parseObservedRule returns the rule that was in effect when a status was written.
+//
+// It returns the zero Rule if the status has none, or if an older operator has dropped observedRecurrence. The planner then cannot
+// know which due times already had items, and may recreate one that a user deleted.
 func parseObservedRule(status *v1alpha1.WorkItemScheduleStatus) Rule {
-	i := strings.LastIndex(status.ObservedSchedule, " ")
-	if i < 0 {
+	lastSpace := strings.LastIndex(status.ObservedSchedule, " ") // The last word is the time zone.
+	if lastSpace < 0 {
 		return Rule{}
 	}
-	spec := v1alpha1.WorkItemScheduleSpec{Recurrence: status.ObservedRecurrence, TimeZone: status.ObservedSchedule[i+1:]}
+	spec := v1alpha1.WorkItemScheduleSpec{Recurrence: status.ObservedRecurrence, TimeZone: status.ObservedSchedule[lastSpace+1:]}
 	if spec.Recurrence == nil {
-		spec.Schedule = status.ObservedSchedule[:i]
+		spec.Schedule = status.ObservedSchedule[:lastSpace]
 	}
-	rule, _ := ParseSpec(&spec)
+	rule, _ := ParseSpec(&spec) // With an error, it returns the zero Rule.
 	return rule
 }

@@ -19,26 +19,29 @@ type PreviewEntry struct {
 	MovedFrom time.Time
 }
 
-// ListUpcoming returns the next count due times after the given time, and the days that are skipped before them, in order.
+// ListUpcoming returns the next count due times after the given time, earliest first. Between them, it has an additional entry for
+// each day that is skipped.
 func (r Rule) ListUpcoming(after time.Time, count int) []PreviewEntry {
 	var entries []PreviewEntry
+	addSkippedDay := func(skipped time.Time, excludedBy exclusion) {
+		entries = append(entries, PreviewEntry{Time: skipped.In(r.zone), ExcludedBy: excludedBy.text})
+	}
 	for range count {
-		var original time.Time
+		var due, movedFrom time.Time
 		if r.shouldMove() {
-			after, original = r.findNextMoved(after)
+			var match time.Time
+			due, match = r.findNextMoved(after)
+			if _, isExcluded := findExclusion(r.exclusions, match); isExcluded {
+				movedFrom = match
+			}
 		} else {
-			after = r.findNext(after, func(at time.Time, by exclusion) {
-				entries = append(entries, PreviewEntry{Time: at.In(r.zone), ExcludedBy: by.text})
-			})
+			due = r.findNext(after, addSkippedDay)
 		}
-		if after.IsZero() {
+		if due.IsZero() {
 			break
 		}
-		entry := PreviewEntry{Time: after.In(r.zone)}
-		if _, isMoved := findExclusion(r.exclusions, original); isMoved {
-			entry.MovedFrom = original
-		}
-		entries = append(entries, entry)
+		entries = append(entries, PreviewEntry{Time: due.In(r.zone), MovedFrom: movedFrom})
+		after = due
 	}
 	return entries
 }

@@ -23,13 +23,15 @@ const searchYears = 41
 // searchStart is where the search for any due time begins, so that the validity of a rule does not depend on the date.
 var searchStart = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
 
-// pattern yields wall-clock times, which are given as if the zone were UTC.
+// pattern is a cron expression or an interval. It knows neither time zones nor excluded days.
+//
+// It operates on wall-clock times: 09:00 in the schedule's zone is given as 09:00 UTC. A wall-clock time that it yields is a match.
 type pattern interface {
 	// Next returns the first match after the given time, or zero if there is none.
 	Next(after time.Time) time.Time
 }
 
-// Rule is a cron expression or an interval in a time zone, without its excluded days. The zero value is never due.
+// Rule is a cron expression or an interval in a time zone, together with the excluded days. The zero value is never due.
 //
 // The pattern matches the local wall-clock time. Due times in an hour that a DST change skips collapse into one, at the
 // first instant after the gap. In a repeated hour, only the first instance is due.
@@ -68,42 +70,52 @@ func Parse(schedule, timeZone string) (Rule, error) {
 	return Rule{pattern: expression, zone: zone, isExtended: expression.isExtended}, nil
 }
 
+// parseRecurrence returns the rule for spec.recurrence.
 func parseRecurrence(spec *v1alpha1.Recurrence, timeZone string) (Rule, error) {
 	zone, err := loadZone(timeZone)
 	if err != nil {
 		return Rule{}, err
 	}
-	r := Rule{zone: zone, isExtended: true}
+	rule := Rule{zone: zone, isExtended: true, move: moves[spec.OnExcluded]}
+	rule.pattern, err = parsePattern(spec)
+	if err != nil {
+		return Rule{}, err
+	}
+	rule.exclusions, err = parseExclusions(spec.Exclude)
+	if err != nil {
+		return Rule{}, err
+	}
+	if rule.shouldMove() {
+		err = rule.checkWorkingDays()
+	} else {
+		err = rule.checkNotAllSkipped()
+	}
+	if err != nil {
+		return Rule{}, err
+	}
+	return rule, nil
+}
+
+// parsePattern parses the cron expression or the interval of spec.recurrence.
+func parsePattern(spec *v1alpha1.Recurrence) (pattern, error) {
 	switch {
 	case spec.Cron != "" && spec.Every == "" && spec.Start == "":
-		r.pattern, err = parseCron("recurrence.cron", spec.Cron)
+		return parseCron("recurrence.cron", spec.Cron)
 	case spec.Cron == "" && spec.Every != "":
-		r.pattern, err = parseInterval(spec.Every, spec.Start)
-	default:
-		err = errors.New("recurrence must have either cron, or every and start")
+		return parseInterval(spec.Every, spec.Start)
 	}
-	if err != nil {
-		return Rule{}, err
-	}
-	r.exclusions, err = parseExclusions(spec.Exclude)
-	if err != nil {
-		return Rule{}, err
-	}
-	r.move = moves[spec.OnExcluded]
-	if r.shouldMove() {
-		if err := r.checkWorkingDays(); err != nil {
-			return Rule{}, err
-		}
-		return r, nil
-	}
-	// Only yearly and weekly exclusions can exclude everything, because the others end.
-	recurring := r
-	recurring.exclusions = slices.DeleteFunc(slices.Clone(r.exclusions), func(e exclusion) bool { return !e.isRecurring() })
-	if recurring.Next(searchStart).IsZero() {
-		return Rule{}, errors.New(
+	return nil, errors.New("recurrence must have either cron, or every and start")
+}
+
+// checkNotAllSkipped returns an error if the exclusions skip every due time. Only yearly and weekly ones can, because the others end.
+func (r Rule) checkNotAllSkipped() error {
+	onlyRecurring := r
+	onlyRecurring.exclusions = slices.DeleteFunc(slices.Clone(r.exclusions), func(e exclusion) bool { return !e.isRecurring() })
+	if onlyRecurring.Next(searchStart).IsZero() {
+		return errors.New(
 			"recurrence.exclude excludes every due time: remove a yearly or weekly entry, or set suspend to stop the schedule")
 	}
-	return r, nil
+	return nil
 }
 
 func loadZone(name string) (*time.Location, error) {
@@ -126,77 +138,89 @@ func (r Rule) shouldMove() bool { return r.move != 0 }
 // Next returns the first due time after the given time, or zero if there is none.
 func (r Rule) Next(after time.Time) time.Time {
 	if r.shouldMove() {
-		at, _ := r.findNextMoved(after)
-		return at
+		due, _ := r.findNextMoved(after)
+		return due
 	}
 	return r.findNext(after, func(time.Time, exclusion) {})
 }
 
-// findNext implements Next for a rule that skips excluded days, and calls skip once for each excluded day on the way.
-func (r Rule) findNext(after time.Time, skip func(time.Time, exclusion)) time.Time {
+// findNext implements Next for a rule that skips excluded days. It calls onSkip for the first due time of each day that it skips.
+func (r Rule) findNext(after time.Time, onSkip func(skipped time.Time, excludedBy exclusion)) time.Time {
 	if r.pattern == nil {
-		return time.Time{}
+		return time.Time{} // The zero Rule is never due.
 	}
-	var limit time.Time // Set while recurring exclusions skip one day after another.
-	wall := after.UTC().Add(datetime.Offset(r.zone, after))
+	// Yearly and weekly exclusions can cover every match, so the search gives up when they alone have done so for searchYears.
+	var giveUpAfter time.Time
+	searchedUntil := r.toWallClock(after)
 	for {
-		wall = r.pattern.Next(wall)
-		if wall.IsZero() {
+		match := r.pattern.Next(searchedUntil)
+		if match.IsZero() {
 			return time.Time{}
 		}
-		if !limit.IsZero() && wall.After(limit) {
-			return time.Time{} // Recurring exclusions have covered every match for searchYears.
+		if !giveUpAfter.IsZero() && match.After(giveUpAfter) {
+			return time.Time{}
 		}
-		at := r.resolveLocalTime(wall)
-		if !at.After(after) { // In a repeated hour, the first instance of this local time may already have passed.
+		due := r.resolveLocalTime(match)
+		if !due.After(after) {
+			// When the clocks go back, 02:30 follows the second 02:15, but only its first instance is due, and that has passed.
+			searchedUntil = match
 			continue
 		}
-		by, isExcluded := findExclusion(r.exclusions, wall)
+		excludedBy, isExcluded := findExclusion(r.exclusions, match)
 		if !isExcluded {
-			return at
+			return due
 		}
-		if !by.isRecurring() {
-			limit = time.Time{} // This exclusion ends, so the search cannot be endless because of it.
-		} else if limit.IsZero() {
-			limit = wall.AddDate(searchYears, 0, 0)
+		onSkip(due, excludedBy)
+		searchedUntil = computeEndOfDay(match)
+		if !excludedBy.isRecurring() {
+			giveUpAfter = time.Time{} // This exclusion ends, so the count of years starts again after it.
+		} else if giveUpAfter.IsZero() {
+			giveUpAfter = match.AddDate(searchYears, 0, 0)
 		}
-		skip(at, by)
-		wall = computeEndOfDay(wall)
 	}
 }
 
-// isDueTime reports whether at is one of the rule's due times.
+// isDueTime reports whether the rule is due at exactly the given time.
 func (r Rule) isDueTime(at time.Time) bool { return r.Next(at.Add(-time.Nanosecond)).Equal(at) }
 
 // Latest returns the last due time in (after, until], or zero if there is none.
+//
+// A rule can only be searched forward, and the interval may span years with a due time every minute. So Latest searches just the
+// last hour of the interval at first, and widens that window until it has a due time.
 func (r Rule) Latest(after, until time.Time) time.Time {
-	// The interval may span years with a due time every minute, so search backwards in growing windows.
-	for back := time.Hour; ; back *= 4 {
-		from := until.Add(-back)
-		if !from.After(after) {
+	for window := time.Hour; ; window *= 4 {
+		from := until.Add(-window)
+		isWholeInterval := !from.After(after)
+		if isWholeInterval {
 			from = after
 		}
 		var latest time.Time
-		for at := r.Next(from); !at.IsZero() && !at.After(until); at = r.Next(at) {
-			latest = at
+		for due := r.Next(from); !due.IsZero() && !due.After(until); due = r.Next(due) {
+			latest = due
 		}
-		if !latest.IsZero() || from.Equal(after) {
+		if !latest.IsZero() || isWholeInterval {
 			return latest
 		}
 	}
 }
 
-// resolveLocalTime returns the first instant at which the zone's local time is at or after wall, which is
-// given as if the zone were UTC.
+// toWallClock returns the time that the clocks of the rule's zone show at an instant, in the form that a pattern takes.
+func (r Rule) toWallClock(instant time.Time) time.Time {
+	return instant.UTC().Add(datetime.Offset(r.zone, instant))
+}
+
+// resolveLocalTime is the reverse of toWallClock. It returns the first instant at which the clocks of the rule's zone show the
+// given wall-clock time, or have passed it.
 func (r Rule) resolveLocalTime(wall time.Time) time.Time {
-	const maxOffset = 24 * time.Hour
-	from := wall.Add(-maxOffset)
-	change := datetime.NextOffsetChange(r.zone, from, wall.Add(maxOffset))
-	withOldOffset := wall.Add(-datetime.Offset(r.zone, from))
-	if withOldOffset.Before(change) {
+	// No zone is a whole day away from UTC, so the instant is between these two. The offset changes at most once in that time.
+	earliest := wall.Add(-dayLength)
+	latest := wall.Add(dayLength)
+	offsetChange := datetime.NextOffsetChange(r.zone, earliest, latest) // It is latest if there is no change.
+	withOldOffset := wall.Add(-datetime.Offset(r.zone, earliest))
+	if withOldOffset.Before(offsetChange) {
 		return withOldOffset
 	}
-	withNewOffset := wall.Add(-datetime.Offset(r.zone, change))
-	// If the change skips wall, as it skips 02:30 in spring, the change itself is the first instant after it.
-	return datetime.Later(change, withNewOffset)
+	withNewOffset := wall.Add(-datetime.Offset(r.zone, offsetChange))
+	// If the clocks jump from 02:00 to 03:00, they pass 02:30 at the change itself.
+	return datetime.Later(offsetChange, withNewOffset)
 }

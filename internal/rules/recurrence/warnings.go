@@ -19,7 +19,7 @@ import (
 func ListWarnings(spec *v1alpha1.WorkItemScheduleSpec) []string {
 	path, text := findCronField(spec)
 	var warnings []string
-	if e, err := parseCron(path, text); err == nil && len(e.fields) > 0 {
+	if e, err := parseCron(path, text); err == nil && !e.isMacro() {
 		for _, warning := range slices.Concat(listDayFieldWarnings(e), listStepWarnings(e), listShortMonthWarnings(e)) {
 			warnings = append(warnings, path+" "+warning)
 		}
@@ -27,6 +27,7 @@ func ListWarnings(spec *v1alpha1.WorkItemScheduleSpec) []string {
 	return append(warnings, listRetentionWarnings(spec.KeepFinished)...)
 }
 
+// findCronField returns the path and the value of the field that holds a schedule's cron expression. For an interval, the value is empty.
 func findCronField(spec *v1alpha1.WorkItemScheduleSpec) (path, text string) {
 	if spec.Recurrence != nil {
 		return "spec.recurrence.cron", spec.Recurrence.Cron
@@ -34,73 +35,96 @@ func findCronField(spec *v1alpha1.WorkItemScheduleSpec) (path, text string) {
 	return "spec.schedule", spec.Schedule
 }
 
-// listDayFieldWarnings reports two restricted day fields, which users expect to narrow each other.
+// listDayFieldWarnings reports an expression that restricts both the day of the month and the day of the week. Users expect
+// 0 9 1-7 * MON to mean the first Monday, but it means days 1 to 7 and also every Monday.
 func listDayFieldWarnings(e cronExpression) []string {
-	isWildcard := func(t cronTerm) bool { return t.step <= 1 && strings.IndexAny(t.text, "*?") == 0 }
-	days := e.listTerms(dayField)
-	weekdays := e.listTerms(weekdayField)
-	if slices.ContainsFunc(days, isWildcard) || slices.ContainsFunc(weekdays, isWildcard) {
+	matchesEveryDay := func(t cronTerm) bool {
+		isWildcard := strings.HasPrefix(t.text, "*") || strings.HasPrefix(t.text, "?")
+		return isWildcard && t.step <= 1
+	}
+	if slices.ContainsFunc(e.listTerms(dayField), matchesEveryDay) || slices.ContainsFunc(e.listTerms(weekdayField), matchesEveryDay) {
 		return nil
 	}
-	remedy := "set one of them to *; MON#1 is the first Monday of the month, and FRI#L is the last Friday"
-	weeks := map[string]int{"1-7": 1, "8-14": 2, "15-21": 3, "22-28": 4}
-	week, isOneWeek := weeks[e.fields[dayField]]
-	isOneWeekday := !strings.ContainsAny(e.fields[weekdayField], ",-/#Ll")
-	if isOneWeek && isOneWeekday {
-		intended := slices.Clone(e.fields)
-		intended[dayField] = "*"
-		intended[weekdayField] = fmt.Sprintf("%s#%d", e.fields[weekdayField], week)
-		remedy = fmt.Sprintf("for only the day that matches both, use %q", strings.Join(intended, " "))
-	}
 	return []string{fmt.Sprintf("is due on day %s of the month and also on day of the week %s; %s",
-		e.fields[dayField], e.fields[weekdayField], remedy)}
+		e.fields[dayField], e.fields[weekdayField], suggestSingleDayField(e))}
 }
 
-// listStepWarnings reports steps that look like an interval but are not one. A step within an explicit range is taken
-// as deliberate, unless it exceeds the whole field.
+// suggestSingleDayField returns the remedy for listDayFieldWarnings. It has the exact expression if the intention is clear, as
+// it is for days 8-14 and MON, which is MON#2.
+func suggestSingleDayField(e cronExpression) string {
+	weeksOfMonth := map[string]int{"1-7": 1, "8-14": 2, "15-21": 3, "22-28": 4}
+	week, isOneWeek := weeksOfMonth[e.fields[dayField]]
+	isOneWeekday := !strings.ContainsAny(e.fields[weekdayField], ",-/#Ll")
+	if !isOneWeek || !isOneWeekday {
+		return "set one of them to *; MON#1 is the first Monday of the month, and FRI#L is the last Friday"
+	}
+	intended := slices.Clone(e.fields)
+	intended[dayField] = "*"
+	intended[weekdayField] = fmt.Sprintf("%s#%d", e.fields[weekdayField], week)
+	return fmt.Sprintf("for only the day that matches both, use %q", strings.Join(intended, " "))
+}
+
+// listStepWarnings reports steps that look like a fixed interval but are not one. For example, */45 for the minute means minutes
+// 0 and 45 of every hour.
 func listStepWarnings(e cronExpression) []string {
-	cycles := [...]string{minuteField: "hour", hourField: "day", dayField: "month", monthField: "year", weekdayField: "week"}
+	restartsEvery := [...]string{minuteField: "hour", hourField: "day", dayField: "month", monthField: "year", weekdayField: "week"}
 	var warnings []string
-	for i, field := range cronFields {
-		for _, t := range e.listTerms(i) {
-			isUneven := t.step > 1 && (i == dayField || field.size%t.step != 0) // Months differ in length.
-			isDeliberate := t.isRange && t.step <= field.size
-			if isUneven && !isDeliberate {
-				warnings = append(warnings, fmt.Sprintf(
-					"has %s for the %s, which is not a fixed interval because it restarts every %s; use %s",
-					t.text, field.name, cycles[i], suggestInterval(i, t.step)))
+	for position, field := range cronFields {
+		for _, term := range e.listTerms(position) {
+			if term.step <= 1 {
+				continue
 			}
+			// No step of days is a fixed interval, because months differ in length.
+			isFixedInterval := position != dayField && field.size%term.step == 0
+			// The author of 9-17/5 has thought about where the steps start and end, unless the step exceeds the whole field.
+			isDeliberate := term.isRange && term.step <= field.size
+			if isFixedInterval || isDeliberate {
+				continue
+			}
+			warnings = append(warnings, fmt.Sprintf(
+				"has %s for the %s, which is not a fixed interval because it restarts every %s; use %s",
+				term.text, field.name, restartsEvery[position], suggestInterval(position, term.step)))
 		}
 	}
 	return warnings
 }
 
-func suggestInterval(field, step int) string {
-	size := cronFields[field].size
-	unit := map[int]string{dayField: "d", monthField: "mo", weekdayField: "w"}[field]
-	if field == hourField && step%size == 0 {
-		unit = "d"
-		step /= size
+// suggestInterval returns the remedy for listStepWarnings: recurrence.every if that can express the step, which needs whole days.
+func suggestInterval(position, step int) string {
+	every := func(count int, unit string) string {
+		return fmt.Sprintf("recurrence.every: %d%s with recurrence.start", count, unit)
 	}
-	if unit == "" {
-		return fmt.Sprintf("a step that divides %d", size)
+	size := cronFields[position].size
+	switch {
+	case position == dayField:
+		return every(step, "d")
+	case position == monthField:
+		return every(step, "mo")
+	case position == weekdayField:
+		return every(step, "w")
+	case position == hourField && step%size == 0: // 48 hours are 2d.
+		return every(step/size, "d")
 	}
-	return fmt.Sprintf("recurrence.every: %d%s with recurrence.start", step, unit)
+	return fmt.Sprintf("a step that divides %d", size)
 }
 
-// listShortMonthWarnings reports a day that some of the selected months do not have.
+// listShortMonthWarnings reports a day of the month, such as 31, that some of the selected months do not have.
 func listShortMonthWarnings(e cronExpression) []string {
 	if strings.ContainsAny(e.fields[dayField], "Ll") { // L and LW cover the short months.
 		return nil
 	}
-	const commonYear, leapDay = 2001, 29
+	const (
+		nonLeapYear = 2001
+		leapDay     = 29
+	)
+	// Only the start of a range counts, because 25-31 still matches in a short month.
 	latestTerm := slices.MaxFunc(e.listTerms(dayField), func(a, b cronTerm) int { return a.low - b.low })
 	day := latestTerm.low
 	var skipped []string
 	for month := time.January; month <= time.December; month++ {
-		length := time.Date(commonYear, month+1, 0, 0, 0, 0, 0, time.UTC).Day()
+		lastDay := time.Date(nonLeapYear, month+1, 0, 0, 0, 0, 0, time.UTC).Day() // Day 0 is the day before the 1st.
 		isSelected := e.Month&(1<<month) != 0
-		if isSelected && day > length {
+		if isSelected && day > lastDay {
 			skipped = append(skipped, month.String())
 		}
 	}
@@ -108,16 +132,20 @@ func listShortMonthWarnings(e cronExpression) []string {
 		return nil
 	}
 	if day == leapDay {
-		skipped[0] += " (except in leap years)"
+		skipped[0] += " (except in leap years)" // Only February can lack that day.
 	}
 	return []string{fmt.Sprintf("has day %d, which skips %s; for the last day of the month, use L", day, strings.Join(skipped, ", "))}
 }
 
 var onlyMinutes = regexp.MustCompile(`^(\d+)m$`)
 
-// listRetentionWarnings reports a number of minutes that is small enough to have been meant as months.
+// listRetentionWarnings reports a spec.keepFinished such as 12m, which is minutes but small enough to have been meant as months.
 func listRetentionWarnings(keepFinished string) []string {
-	const maxMonths, daysPerMonth, maxDays = 120, 31, 3640
+	const (
+		maxMonths    = 120
+		daysPerMonth = 31
+		maxDays      = 3640 // The API accepts at most 520 weeks.
+	)
 	match := onlyMinutes.FindStringSubmatch(keepFinished)
 	if match == nil {
 		return nil

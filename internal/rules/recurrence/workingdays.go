@@ -21,17 +21,20 @@ const (
 	minMonthlyGap = 24 * dayLength
 )
 
+// moves has the value of Rule.move for each policy that moves due times.
 var moves = map[v1alpha1.ExclusionPolicy]time.Duration{
 	v1alpha1.ExclusionNextWorkingDay: dayLength, v1alpha1.ExclusionPreviousWorkingDay: -dayLength,
 }
 
-// checkWorkingDays returns an error unless every excluded day is near a working day.
+// checkWorkingDays validates the exclusions of a rule that moves due times. Each excluded day needs a working day nearby.
 func (r Rule) checkWorkingDays() error {
-	// 3b38408 ignores onExcluded and would skip the due time, but it stalls on a day of the week.
+	// Version 3b38408 ignores onExcluded, and would silently skip the due time. It cannot parse an entry such as SAT-SUN, so
+	// requiring one makes it stall instead.
 	if !slices.ContainsFunc(r.exclusions, func(e exclusion) bool { return e.weekdays != 0 }) {
 		return errors.New("recurrence.exclude must contain a day of the week if onExcluded is set: add an entry such as SAT-SUN")
 	}
-	// Dates can be excluded only in this century, which also has every combination of yearly days and weekdays.
+	// It is enough to check one day in every maxMoveDays, because a longer run of excluded days must contain one of them.
+	// It is also enough to check this century: the API accepts no other dates, and each yearly day falls on every weekday in it.
 	for day := searchStart; day.Year() <= searchStart.Year()+100; day = day.Add(maxMoveDays * dayLength) {
 		next := r.findWorkingDay(day, dayLength)
 		previous := r.findWorkingDay(day, -dayLength)
@@ -43,7 +46,8 @@ func (r Rule) checkWorkingDays() error {
 	return nil
 }
 
-// findWorkingDay returns the first day that is not excluded, going from day by step. It gives up after maxMoveDays.
+// findWorkingDay returns day if it is not excluded, and otherwise the nearest working day in the direction of step, which is a day
+// forward or back. It keeps the time of day. After maxMoveDays, it gives up and returns the day that it has reached.
 func (r Rule) findWorkingDay(day time.Time, step time.Duration) time.Time {
 	for range maxMoveDays {
 		if _, isExcluded := findExclusion(r.exclusions, day); !isExcluded {
@@ -54,37 +58,42 @@ func (r Rule) findWorkingDay(day time.Time, step time.Duration) time.Time {
 	return day
 }
 
-// findNextMoved implements Next for a rule that moves due times. original is the wall-clock time that the pattern matched. Due times
-// that move to the same day and time are one.
+// findNextMoved implements Next for a rule that moves due times to working days. match is the wall-clock time before the move.
 //
-// Moving keeps the order of days, and a pattern has the same times on all its days, so the first result is the earliest.
-func (r Rule) findNextMoved(after time.Time) (at, original time.Time) {
-	wall := after.UTC().Add(datetime.Offset(r.zone, after))
-	from := wall.Truncate(dayLength)
-	if r.move > 0 { // The due times of the days off before today may still be ahead.
-		yesterday := from.Add(-dayLength)
-		lastWorkingDay := r.findWorkingDay(yesterday, -dayLength)
-		from = lastWorkingDay.Add(dayLength)
+// The first match that ends up after the given time is also the earliest due time. A later day never moves to before an earlier
+// one, and two days that move to the same day yield the same due times, because a pattern has the same times on all its days.
+func (r Rule) findNextMoved(after time.Time) (due, match time.Time) {
+	afterWall := r.toWallClock(after)
+	firstDay := afterWall.Truncate(dayLength)
+	if movesForward := r.move > 0; movesForward {
+		// On Monday morning, a match from Saturday may still be ahead. So include the excluded days just before this one.
+		dayBefore := firstDay.Add(-dayLength)
+		lastWorkingDay := r.findWorkingDay(dayBefore, -dayLength)
+		firstDay = lastWorkingDay.Add(dayLength)
 	}
-	match := r.pattern.Next(from.Add(-time.Second))
+	match = r.pattern.Next(firstDay.Add(-time.Second)) // The second includes a match at midnight.
 	for !match.IsZero() {
 		day := match.Truncate(dayLength)
 		shift := r.findWorkingDay(day, r.move).Sub(day)
-		if at := r.resolveLocalTime(match.Add(shift)); at.After(after) {
-			return at, match
+		due = r.resolveLocalTime(match.Add(shift))
+		if due.After(after) {
+			return due, match
 		}
-		// Skip the matches that also move into the past, but only on this day, because the next may have another shift.
-		skipTo := wall.Add(-shift)
-		if end := computeEndOfDay(day); skipTo.After(end) {
-			skipTo = end
+		// This match is too early, and so is every other one up to skipTo that has the same shift. The next day may have
+		// another shift, so skip no further than to the end of this one.
+		skipTo := afterWall.Add(-shift)
+		if endOfDay := computeEndOfDay(day); skipTo.After(endOfDay) {
+			skipTo = endOfDay
 		}
 		match = r.pattern.Next(datetime.Later(match, skipTo))
 	}
 	return time.Time{}, time.Time{}
 }
 
-// findMovedToPast returns the new time of the previous rule's next deadline, if this rule has it too but not after now. Otherwise
-// it returns zero.
+// findMovedToPast finds a deadline that would be lost when this rule replaces the previous one: the previous rule has it next, but
+// this rule moves it to a time that has passed. It returns that time, or zero if there is no such deadline.
+//
+// For example, a deadline is on Tuesday at 09:00. At noon on Monday, a user excludes Tuesday, which moves it to Monday at 09:00.
 func (r Rule) findMovedToPast(previous Rule, now time.Time) time.Time {
 	if !r.shouldMove() && !previous.shouldMove() {
 		return time.Time{}
@@ -93,18 +102,21 @@ func (r Rule) findMovedToPast(previous Rule, now time.Time) time.Time {
 	if next.IsZero() {
 		return time.Time{}
 	}
-	var original time.Time // The wall-clock time that the previous pattern matched.
+	var match time.Time // The wall-clock time of the deadline before any move.
 	if previous.shouldMove() {
-		_, original = previous.findNextMoved(now)
+		_, match = previous.findNextMoved(now)
 	} else {
-		original = next.UTC().Add(datetime.Offset(previous.zone, next))
+		match = previous.toWallClock(next)
 	}
-	if match := r.pattern.Next(original.Add(-time.Second)); !match.Equal(original) {
-		return time.Time{} // This rule does not have the deadline.
+	if isStillMatched := r.pattern.Next(match.Add(-time.Second)).Equal(match); !isStillMatched {
+		return time.Time{} // The edit has removed the deadline, not moved it.
 	}
-	moved := r.resolveLocalTime(r.findWorkingDay(original, r.move))
-	if moved.After(now) || !r.isDueTime(moved) {
-		return time.Time{}
+	moved := r.resolveLocalTime(r.findWorkingDay(match, r.move))
+	if moved.After(now) {
+		return time.Time{} // It is still ahead, so it gets its items in the usual way.
+	}
+	if !r.isDueTime(moved) {
+		return time.Time{} // This rule skips the day instead of moving it.
 	}
 	return moved
 }

@@ -9,7 +9,6 @@ import (
 	"reflect"
 
 	"cel.dev/cel-go/cel"
-	celast "cel.dev/cel-go/common/ast"
 	"cel.dev/cel-go/common/types"
 	"cel.dev/cel-go/common/types/ref"
 
@@ -26,6 +25,7 @@ const (
 	bytesPerCostUnit = 10
 )
 
+// declareExpiryFunction declares certificateExpiry(data). The data can be an optional, as in object.data[?'ca.crt'].
 func declareExpiryFunction() cel.EnvOption {
 	return cel.Function(expiryFunction,
 		cel.Overload("certificate_expiry_string", []*cel.Type{cel.StringType}, cel.TimestampType, cel.UnaryBinding(evaluateExpiry)),
@@ -33,6 +33,7 @@ func declareExpiryFunction() cel.EnvOption {
 			cel.UnaryBinding(evaluateExpiry)))
 }
 
+// declareExpiriesFunction declares certificateExpiries(data) and certificateExpiries(chain, cas).
 func declareExpiriesFunction() cel.EnvOption {
 	// The result is dyn, so that a conditional can return null instead.
 	return cel.Function(expiriesFunction,
@@ -65,7 +66,8 @@ func (e *expiries) Type() ref.Type { return expiriesType }
 // Value implements ref.Val. CEL measures the result, so it must not be a ref.Val again.
 func (e *expiries) Value() any { return e.list }
 
-// unwrapText returns an argument of these functions. ok is false for an empty optional.
+// unwrapText returns the string in an argument, which may be wrapped in an optional. ok is false if the optional is empty, or the
+// argument is not a string.
 func unwrapText(value ref.Val) (text string, ok bool) {
 	if optional, isOptional := value.(*types.Optional); isOptional {
 		value = optional.GetValue()
@@ -74,7 +76,8 @@ func unwrapText(value ref.Val) (text string, ok bool) {
 	return text, ok
 }
 
-// decodeBundle accepts PEM text and its base64 encoding. They cannot be confused, because base64 has no hyphens.
+// decodeBundle returns the PEM data in an argument. It may be in base64, as in a Secret. PEM cannot be mistaken for base64, which
+// has no hyphens.
 func decodeBundle(value ref.Val) ([]byte, error) {
 	text, ok := unwrapText(value)
 	if !ok {
@@ -92,6 +95,7 @@ func decodeBundle(value ref.Val) ([]byte, error) {
 var errMissingKey = errors.New("the key is missing from the data; add it or fix its name, " +
 	"which the ca-bundles preset takes from the value of the label workitem.dev/ca-bundle")
 
+// evaluateExpiry implements certificateExpiry.
 func evaluateExpiry(value ref.Val) ref.Val {
 	data, err := decodeBundle(value)
 	if err != nil {
@@ -104,6 +108,8 @@ func evaluateExpiry(value ref.Val) ref.Val {
 	return types.Timestamp{Time: expiry}
 }
 
+// evaluateExpiries implements certificateExpiries. A corrupt certificate fails the call only if none precedes it. Otherwise
+// the error is part of the result, so that the readable certificates still get their items.
 func evaluateExpiries(args ...ref.Val) ref.Val {
 	data, err := decodeBundle(args[0])
 	if err != nil {
@@ -131,7 +137,7 @@ type expiryCost struct{}
 // CallCost implements cost.ActualCostEstimator.
 func (expiryCost) CallCost(function, _ string, args []ref.Val, _ ref.Val) *uint64 {
 	if function != expiryFunction && function != expiriesFunction {
-		return nil
+		return nil // CEL's default cost applies.
 	}
 	cost := uint64(1)
 	for _, arg := range args {
@@ -141,35 +147,32 @@ func (expiryCost) CallCost(function, _ string, args []ref.Val, _ ref.Val) *uint6
 	return &cost
 }
 
-// checkCertificates rejects a source that would find no data in its Secrets and therefore withdraw its items. That happens if
-// spec.certificates was forgotten or pruned by an older CRD, or if a planner that predates the field runs a source without the function.
+// checkCertificates requires that spec.certificates and the certificate functions are used together. With only one of them, a
+// source could find no data in its Secrets, and would withdraw all its items instead of reporting an error.
 func checkCertificates(spec *v1alpha1.WorkItemSourceSpec, date *expression) error {
-	if date == nil || date.ast.NativeRep().Expr().Kind() == celast.LiteralKind {
+	if date == nil || date.isConstant() {
 		return nil // A constant needs no data, and null is how users withdraw all items.
 	}
-	root := celast.NavigateAST(date.ast.NativeRep())
-	calls := func(name string) bool {
-		return len(celast.MatchDescendants(root, celast.FunctionMatcher(name))) > 0
-	}
-	callsEither := calls(expiryFunction) || calls(expiriesFunction)
+	callsEither := date.hasCall(expiryFunction) || date.hasCall(expiriesFunction)
 	if spec.Certificates == nil {
-		if hasSecrets(spec) && callsEither {
+		if isSourceOfSecrets(spec) && callsEither { // The field was forgotten, or an older CRD has pruned it.
 			return errors.New("spec.dueTimeExpression: the expression cannot read the data of Secrets; add certificates: {} to the spec")
 		}
 		return nil
 	}
+	// An older planner ignores the fields that it does not know. It stalls only if it does not know the function either.
 	if !callsEither {
 		return errors.New("spec.certificates: dueTimeExpression does not call certificateExpiry or certificateExpiries; " +
 			"call one or remove the field")
 	}
 	setsTypeOrKeys := spec.Certificates.SecretType != "" || len(spec.Certificates.Keys) > 0
-	if setsTypeOrKeys && !calls(expiriesFunction) {
+	if setsTypeOrKeys && !date.hasCall(expiriesFunction) {
 		return errors.New("spec.certificates: secretType and keys need certificateExpiries in place of certificateExpiry, " +
 			"so that an older planner stalls instead of reading other Secrets")
 	}
 	return nil
 }
 
-func hasSecrets(spec *v1alpha1.WorkItemSourceSpec) bool {
+func isSourceOfSecrets(spec *v1alpha1.WorkItemSourceSpec) bool {
 	return spec.Resource.Group == "" && spec.Resource.Resource == "secrets"
 }

@@ -24,7 +24,7 @@ type Date struct {
 // newInstantDate returns the Date for an instant, truncated to the whole seconds that items store.
 func newInstantDate(t time.Time) Date { return Date{at: t.UTC().Truncate(time.Second)} }
 
-// parseDate parses the text of a date. A time without an offset is in zone.
+// parseDate parses the text of a date. A time without a UTC offset is in the given zone. For blank text, it returns ErrNoDate.
 func parseDate(text string, zone *time.Location) (Date, error) {
 	text = strings.TrimSpace(text)
 	if text == "" {
@@ -48,23 +48,25 @@ func (d Date) String() string {
 	return d.at.Format(time.RFC3339)
 }
 
-// dueTime returns the item's due time. For a calendar day, it is dueAt (midnight by default) on that day. For an
-// instant, it is the last occurrence of dueAt before it, or the instant itself if dueAt is empty.
+// dueTime returns when the item for the date is due. dueAt is spec.dueAt, a time of day in the given zone, or empty.
+//
+// A calendar day is due at dueAt on that day, or else at midnight. An instant is due at the last dueAt before it, or else at the
+// instant itself. With dueAt 09:00, a certificate that expires on Tuesday at 03:00 is due on Monday at 09:00.
 func (d Date) dueTime(dueAt string, zone *time.Location) time.Time {
-	clock, err := time.Parse(dueAtLayout, dueAt)
-	hasTimeOfDay := err == nil // Otherwise clock is zero, which is midnight.
-	onDay := func(day time.Time, offsetDays int) time.Time {
-		return time.Date(day.Year(), day.Month(), day.Day()+offsetDays, clock.Hour(), clock.Minute(), 0, 0, zone).UTC()
+	timeOfDay, err := time.Parse(dueAtLayout, dueAt)
+	hasDueAt := err == nil // Otherwise timeOfDay is zero, which is midnight.
+	dueOn := func(year int, month time.Month, day int) time.Time {
+		return time.Date(year, month, day, timeOfDay.Hour(), timeOfDay.Minute(), 0, 0, zone).UTC()
 	}
 	if d.isDay {
-		return onDay(d.at, 0)
+		return dueOn(d.at.Date())
 	}
-	if !hasTimeOfDay {
+	if !hasDueAt {
 		return d.at
 	}
-	local := d.at.In(zone)
-	if due := onDay(local, 0); due.Before(d.at) {
-		return due
+	year, month, day := d.at.In(zone).Date()
+	if sameDay := dueOn(year, month, day); sameDay.Before(d.at) {
+		return sameDay
 	}
-	return onDay(local, -1)
+	return dueOn(year, month, day-1)
 }

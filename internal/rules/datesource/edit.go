@@ -10,33 +10,38 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// CheckEdit detects a typo in an edited dueTimeExpression, which would otherwise withdraw every item. It returns an ErrMissingField if
-// objects with open items lack a field that the expression reads, and the expression has not returned a date for any such object.
-// objectOf returns an item's object, or nil if it was deleted.
+// CheckEdit detects a typo in an edited dueTimeExpression, which would otherwise withdraw every item. objectOf returns an item's
+// object, or nil if that was deleted.
 //
+// It tries the expression on the objects that have an open item, because those had a date before the edit. A single date proves
+// that the expression works. If there is none and an object lacks a field that the expression reads, it returns ErrMissingField.
 // The evidence is in the items, so the result is the same after a restart or when the source is recreated.
 func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.WorkItem) *Object) error {
-	var missing error
+	var missingFieldErr error
 	for _, item := range items {
+		if !lifecycle.IsActive(item) || wasWithdrawn(item) {
+			continue // Its object may have lost the date before the edit.
+		}
 		applied, isRecorded := readLastApplied(item)
-		if !isRecorded || !lifecycle.IsActive(item) || wasWithdrawn(item) {
-			continue
+		if !isRecorded {
+			continue // An earlier release wrote the item, and the upgrade must not look like an edit.
 		}
 		if applied.DateExpression == s.dateHash {
 			return nil // The current expression has produced this item's date.
 		}
-		o := objectOf(item)
-		if o == nil || !s.Selects(o) {
-			continue
+		object := objectOf(item)
+		if object == nil || !s.Selects(object) {
+			continue // The item is withdrawn whatever the expression returns.
 		}
-		o.SetItems([]*v1alpha1.WorkItem{item}, nil, item.CreationTimestamp.Time) // Any time shows whether a field is missing.
-		tasks, err := s.date.evaluateDates(o, s.zone)
+		// The expression may read item.reconcileTime. Any time will do, because only the presence of a date matters here.
+		object.SetItems([]*v1alpha1.WorkItem{item}, nil, item.CreationTimestamp.Time)
+		tasks, err := s.date.evaluateDates(object, s.zone)
 		if len(tasks) > 0 {
 			return nil
 		}
-		if missing == nil && errors.Is(err, ErrMissingField) {
-			missing = err
+		if missingFieldErr == nil && errors.Is(err, ErrMissingField) {
+			missingFieldErr = err
 		}
 	}
-	return missing
+	return missingFieldErr
 }

@@ -51,29 +51,31 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 	)
 })
 
-// bindExtremum implements min for the order -1, and max for 1.
-func bindExtremum(order types.Int) cel.OverloadOpt {
+// bindExtremum implements list.min() or list.max(). An element replaces the best one so far if their comparison yields
+// replaceIf, which is -1 (less) for min and 1 (greater) for max.
+func bindExtremum(replaceIf types.Int) cel.OverloadOpt {
 	return cel.UnaryBinding(func(value ref.Val) ref.Val {
-		list := value.(traits.Lister) // CEL checks argument types before the call.
-		best := list.Get(types.IntZero)
+		list := value.(traits.Lister)   // CEL checks argument types before the call.
+		best := list.Get(types.IntZero) // For an empty list, this is the error to return.
 		for it := list.Iterator(); it.HasNext() == types.True; {
-			next := it.Next()
-			comparer, ok := next.(traits.Comparer)
+			element := it.Next()
+			comparer, ok := element.(traits.Comparer)
 			if !ok {
-				return types.MaybeNoSuchOverloadErr(next)
+				return types.MaybeNoSuchOverloadErr(element)
 			}
-			result := comparer.Compare(best)
-			if types.IsError(result) {
-				return result
+			comparison := comparer.Compare(best)
+			if types.IsError(comparison) {
+				return comparison
 			}
-			if result == order {
-				best = next
+			if comparison == replaceIf {
+				best = element
 			}
 		}
 		return best
 	})
 }
 
+// bindRegexp implements text.find(pattern) or text.findAll(pattern), depending on search.
 func bindRegexp(search func(re *regexp.Regexp, text string) any) cel.OverloadOpt {
 	return cel.BinaryBinding(func(text, pattern ref.Val) ref.Val {
 		re, err := regexp.Compile(string(pattern.(types.String)))

@@ -6,11 +6,11 @@ package datesource
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
 	"cel.dev/cel-go/cel"
+	celast "cel.dev/cel-go/common/ast"
 	"cel.dev/cel-go/common/types"
 	"cel.dev/cel-go/common/types/ref"
 
@@ -31,6 +31,15 @@ type expression struct {
 	ast     *cel.Ast
 }
 
+// isConstant reports whether the whole expression is a literal, such as null.
+func (e *expression) isConstant() bool { return e.ast.NativeRep().Expr().Kind() == celast.LiteralKind }
+
+// hasCall reports whether any part of the expression calls a function.
+func (e *expression) hasCall(function string) bool {
+	root := celast.NavigateAST(e.ast.NativeRep())
+	return len(celast.MatchDescendants(root, celast.FunctionMatcher(function))) > 0
+}
+
 // namespaceVariable replaces the variable namespace, which is a reserved word in CEL. It has the same length, so
 // positions in error messages stay correct.
 const namespaceVariable = "nameSpace"
@@ -45,6 +54,7 @@ var tokenPattern = regexp.MustCompile(`(?s)` +
 	`\.\s*\??\s*\w+|` + // Field selections
 	`\w+`)
 
+// rewriteNamespaceVariable replaces the variable namespace with namespaceVariable. It leaves metadata.namespace and 'namespace' alone.
 func rewriteNamespaceVariable(source string) string {
 	return tokenPattern.ReplaceAllStringFunc(source, func(token string) string {
 		if token == "namespace" {
@@ -61,35 +71,47 @@ var compileHints = []celrules.Hint{
 	{Substring: "Syntax error", Suggestion: "strings must be quoted, as in 'Renew ' + object.metadata.name"},
 }
 
-func compileExpression(source string, want resultType) (*expression, error) {
+// compileExpression compiles the text of a CEL expression, and checks that it can return the wanted type.
+func compileExpression(text string, want resultType) (*expression, error) {
 	env, err := environment()
 	if err != nil {
 		return nil, fmt.Errorf("preparing CEL: %w", err)
 	}
-	source = rewriteNamespaceVariable(source)
-	ast, issues := env.Compile(source)
+	text = rewriteNamespaceVariable(text)
+	checked, issues := env.Compile(text)
 	if issues.Err() != nil {
 		return nil, celrules.NewCompileError(issues.Errors()[0], compileHints...)
 	}
-	t := ast.OutputType()
-	if t.TypeName() == types.OptionalType.TypeName() {
-		t = t.Parameters()[0]
+	if err := checkResultType(checked.OutputType(), want); err != nil {
+		return nil, err
 	}
-	isDate := want == resultDate && t.Kind() == types.TimestampKind
-	mayBeTextOrNull := slices.Contains([]types.Kind{types.DynKind, types.StringKind, types.NullTypeKind}, t.Kind())
-	if !isDate && !mayBeTextOrNull {
-		return nil, newTypeError(want, cel.FormatCELType(t))
-	}
-	// The checked AST is only good for validation. The checker gives an index into a dyn value a free type
-	// variable, which then binds to the first overload of the enclosing call: timestamp(object.data['t']) would
-	// accept only a timestamp. An unchecked AST selects overloads by the values at run time.
-	ast, _ = env.Parse(source)
+	// The program runs the unchecked AST, which selects overloads by the values at run time. The type checker does not know the
+	// type of object.data['t'], and would pick the first overload in timestamp(object.data['t']), which rejects a string.
+	unchecked, _ := env.Parse(text) // Compile has parsed the same text.
 	options := append(celrules.Limits(maxValueBytes), cel.CostTracking(expiryCost{}))
-	program, err := env.Program(ast, options...)
+	program, err := env.Program(unchecked, options...)
 	if err != nil {
 		return nil, fmt.Errorf("preparing the expression: %w", err)
 	}
-	return &expression{program: program, ast: ast}, nil
+	return &expression{program: program, ast: unchecked}, nil
+}
+
+// checkResultType returns an error if an expression of the actual type can never return the wanted one.
+func checkResultType(actual *cel.Type, want resultType) error {
+	if actual.TypeName() == types.OptionalType.TypeName() {
+		actual = actual.Parameters()[0] // evaluate unwraps an optional.
+	}
+	kind := actual.Kind()
+	if kind == types.DynKind {
+		return nil // The type is known only at run time.
+	}
+	if kind == types.StringKind || kind == types.NullTypeKind {
+		return nil // Both a date and a text can be a string, or be absent.
+	}
+	if kind == types.TimestampKind && want == resultDate {
+		return nil
+	}
+	return newTypeError(want, cel.FormatCELType(actual))
 }
 
 func newTypeError(want resultType, actual string) error {
@@ -100,14 +122,19 @@ func newTypeError(want resultType, actual string) error {
 	return fmt.Errorf("the expression returns %s, but must return a string; convert it with string(…)", actual)
 }
 
-// evaluate evaluates the expression for an object. It returns ErrMissingField if a field does not exist.
-func (e *expression) evaluate(o *Object, certificate string) (ref.Val, error) {
-	var name ref.Val = types.String(certificate)
-	if certificate == "" {
-		name = types.NewErr("the variable certificate is set only if dueTimeExpression returns the result of certificateExpiries")
+// evaluate runs the expression for an object, and unwraps an optional result. It returns ErrMissingField if the expression reads
+// a field that does not exist. certificateName is the value of the variable certificate, or empty if there is none.
+func (e *expression) evaluate(o *Object, certificateName string) (ref.Val, error) {
+	var certificate ref.Val = types.String(certificateName)
+	if certificateName == "" { // An error as the value fails only the expressions that read the variable.
+		certificate = types.NewErr("the variable certificate is set only if dueTimeExpression returns the result of certificateExpiries")
 	}
-	out, _, err := e.program.Eval(map[string]any{
-		"object": o.Content, namespaceVariable: o.Namespace, "item": o.item, "otherSources": o.otherSources, "certificate": name,
+	result, _, err := e.program.Eval(map[string]any{
+		"object":          o.Content,
+		namespaceVariable: o.Namespace,
+		"item":            o.item,
+		"otherSources":    o.otherSources,
+		"certificate":     certificate,
 	})
 	if err != nil {
 		if strings.HasPrefix(err.Error(), "no such key") {
@@ -115,23 +142,26 @@ func (e *expression) evaluate(o *Object, certificate string) (ref.Val, error) {
 		}
 		return nil, celrules.NewEvalError(e.ast, err)
 	}
-	if optional, ok := out.(*types.Optional); ok {
-		if !optional.HasValue() {
-			return types.NullValue, nil
-		}
-		return optional.GetValue(), nil
+	optional, isOptional := result.(*types.Optional)
+	if !isOptional {
+		return result, nil
 	}
-	return out, nil
+	if !optional.HasValue() {
+		return types.NullValue, nil
+	}
+	return optional.GetValue(), nil
 }
 
-// evaluateDates returns a task with only its date for each date of an object, or ErrNoDate. An error together with tasks means
-// that some dates are missing.
+// evaluateDates runs dueTimeExpression, and returns a task for each date of an object, or ErrNoDate. Only certificateExpiries yields
+// several dates. The tasks have no due time and no texts yet.
+//
+// If it returns both tasks and an error, some certificates were unreadable, and their dates are missing.
 func (e *expression) evaluateDates(o *Object, zone *time.Location) (tasks []*Task, err error) {
-	out, err := e.evaluate(o, "")
+	result, err := e.evaluate(o, "")
 	if err != nil {
 		return nil, err
 	}
-	switch value := out.(type) {
+	switch value := result.(type) {
 	case types.Null:
 		return nil, ErrNoDate
 	case types.Timestamp:
@@ -149,20 +179,20 @@ func (e *expression) evaluateDates(o *Object, zone *time.Location) (tasks []*Tas
 		}
 		return tasks, value.err
 	}
-	return nil, newTypeError(resultDate, out.Type().TypeName())
+	return nil, newTypeError(resultDate, result.Type().TypeName())
 }
 
-// evaluateText returns the string result for an object, or "" if the result is null.
-func (e *expression) evaluateText(o *Object, certificate string) (string, error) {
-	out, err := e.evaluate(o, certificate)
+// evaluateText runs the expression for a title, a description or an assignee. It returns "" if the result is null.
+func (e *expression) evaluateText(o *Object, certificateName string) (string, error) {
+	result, err := e.evaluate(o, certificateName)
 	if err != nil {
 		return "", err
 	}
-	switch value := out.(type) {
+	switch value := result.(type) {
 	case types.Null:
 		return "", nil
 	case types.String:
 		return string(value), nil
 	}
-	return "", newTypeError(resultText, out.Type().TypeName())
+	return "", newTypeError(resultText, result.Type().TypeName())
 }

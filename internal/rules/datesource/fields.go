@@ -14,7 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// A field is a part of an item that the template or an expression sets. Its name is "spec/NAME", "labels/KEY"
+// A field is a part of an item that the template or an expression sets. Its path is "spec/NAME", "labels/KEY"
 // or "annotations/KEY". These are the fields that an expression can set.
 const (
 	fieldTitle       = "spec/title"
@@ -51,51 +51,57 @@ var reservedKeys = []string{
 	v1alpha1.AnnotationReapplyTemplate, v1alpha1.AnnotationResumedOccurrences, v1alpha1.AnnotationCertificate, v1alpha1.LabelDigest,
 }
 
-func accessSpec[T any](field func(*itemSpec) *T) accessor {
+// accessSpec returns the accessor for the spec field whose address the argument returns.
+func accessSpec[T any](addressIn func(*itemSpec) *T) accessor {
 	return accessor{
-		hash: func(item *v1alpha1.WorkItem) string { return hashValue(*field(&item.Spec)) },
-		copy: func(to, from *v1alpha1.WorkItem) { *field(&to.Spec) = *field(&from.Spec) },
+		hash: func(item *v1alpha1.WorkItem) string { return hashValue(*addressIn(&item.Spec)) },
+		copy: func(to, from *v1alpha1.WorkItem) { *addressIn(&to.Spec) = *addressIn(&from.Spec) },
 	}
 }
 
-func accessMetadata(entries func(*v1alpha1.WorkItem) map[string]string, key string) accessor {
+// accessMetadata returns the accessor for one label or annotation. entriesOf returns the labels or the annotations of an item.
+func accessMetadata(entriesOf func(*v1alpha1.WorkItem) map[string]string, key string) accessor {
 	return accessor{
 		hash: func(item *v1alpha1.WorkItem) string {
-			if value, ok := entries(item)[key]; ok {
-				return hashValue("=" + value) // An empty value is still set.
+			if value, ok := entriesOf(item)[key]; ok {
+				return hashValue("=" + value) // The prefix distinguishes an empty value from a missing key.
 			}
 			return ""
 		},
 		copy: func(to, from *v1alpha1.WorkItem) {
-			delete(entries(to), key)
-			if value, ok := entries(from)[key]; ok {
-				entries(to)[key] = value
+			delete(entriesOf(to), key)
+			if value, ok := entriesOf(from)[key]; ok {
+				entriesOf(to)[key] = value
 			}
 		},
 	}
 }
 
-// listFields returns the spec fields, the labels and annotations of desired, and those that were applied before.
-func listFields(desired *v1alpha1.WorkItem, applied map[string]string) map[string]accessor {
+// listFields returns the fields that a source manages on an item, keyed by path. These are the spec fields, and the labels and
+// annotations that the desired item has.
+//
+// It adds the labels and annotations in appliedFields, which is lastApplied.Fields, so that one which the template no longer
+// has can be removed from the item.
+func listFields(desired *v1alpha1.WorkItem, appliedFields map[string]string) map[string]accessor {
 	fields := maps.Clone(specFields)
 	metadata := map[string]func(*v1alpha1.WorkItem) map[string]string{
 		"labels/":      (*v1alpha1.WorkItem).GetLabels,
 		"annotations/": (*v1alpha1.WorkItem).GetAnnotations,
 	}
-	for prefix, entries := range metadata {
-		for key := range entries(desired) {
-			fields[prefix+key] = accessMetadata(entries, key)
+	for prefix, entriesOf := range metadata {
+		for key := range entriesOf(desired) {
+			fields[prefix+key] = accessMetadata(entriesOf, key)
 		}
-		for name := range applied {
-			if key, ok := strings.CutPrefix(name, prefix); ok {
-				fields[name] = accessMetadata(entries, key)
+		for path := range appliedFields {
+			if key, ok := strings.CutPrefix(path, prefix); ok {
+				fields[path] = accessMetadata(entriesOf, key)
 			}
 		}
 	}
 	return fields
 }
 
-// hashValue returns a short hash, or "" for an empty value. Hashes are stored, so the method must not change.
+// hashValue returns a short hash, or "" for an empty value. Existing items store these hashes, so the algorithm must not change.
 func hashValue(value any) string {
 	encoded, _ := json.Marshal(value) // API types always encode.
 	if slices.Contains([]string{`""`, "null", "[]", "{}"}, string(encoded)) {

@@ -15,8 +15,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// ListKeptMetadata returns the paths of the fields, other than certificates, that the planner keeps with spec.certificates.
-// Annotations need an allow list, because kubectl, kapp and other tools copy the whole object to annotations of their own.
+// ListKeptMetadata returns the paths of the fields that the planner keeps of an object, besides its certificates, if the source has
+// spec.certificates. It discards the rest to protect private keys. That includes most annotations, because kubectl, kapp and other
+// tools copy the whole object into annotations of their own.
 func ListKeptMetadata() [][]string {
 	paths := [][]string{{"apiVersion"}, {"kind"}, {"type"}}
 	for _, field := range []string{"name", "namespace", "uid", "resourceVersion", "creationTimestamp", "deletionTimestamp", "labels"} {
@@ -28,7 +29,7 @@ func ListKeptMetadata() [][]string {
 	return paths
 }
 
-// ListKeptKeys returns the keys of a Secret whose certificates the planner keeps.
+// ListKeptKeys returns the keys of a Secret's data whose certificates the planner keeps.
 func ListKeptKeys(spec *v1alpha1.SourceCertificates) []string {
 	if len(spec.Keys) == 0 {
 		return []string{"tls.crt", "ca.crt"}
@@ -40,64 +41,77 @@ func ListKeptKeys(spec *v1alpha1.SourceCertificates) []string {
 	return keys
 }
 
-// checkKeptFields rejects an expression that reads a field which the planner discards. That field would seem to be missing from every
-// object, which is not an error.
+// checkKeptFields rejects an expression that reads a field which the planner discards because of spec.certificates. At run time,
+// the field would only seem to be missing from every object, and the user would get no error.
 func checkKeptFields(spec *v1alpha1.WorkItemSourceSpec, e *expression) error {
 	if spec.Certificates == nil {
 		return nil
 	}
-	kept := [][]string{{"data"}, {"binaryData"}}
-	if hasSecrets(spec) {
-		kept = nil
-		for _, key := range ListKeptKeys(spec.Certificates) {
-			kept = append(kept, []string{"data", key})
-		}
-	}
-	kept = append(kept, ListKeptMetadata()...)
+	keptPaths := slices.Concat(listKeptData(spec), ListKeptMetadata())
 	root := celast.NavigateAST(e.ast.NativeRep())
 	for _, node := range celast.MatchDescendants(root, celast.AllMatcher()) {
-		path, ok := findObjectPath(node)
-		if !ok {
+		path, readsObject := findObjectPath(node)
+		if !readsObject || isKept(path, keptPaths) {
 			continue
 		}
-		// An expression may read a parent of a kept field, such as metadata, or a child, such as a label.
-		overlaps := func(other []string) bool {
-			n := min(len(path), len(other))
-			return slices.Equal(path[:n], other[:n])
+		var alternatives []string
+		for _, kept := range keptPaths {
+			alternatives = append(alternatives, strings.Join(kept, "."))
 		}
-		if !slices.ContainsFunc(kept, overlaps) {
-			var names []string
-			for _, other := range kept {
-				names = append(names, strings.Join(other, "."))
-			}
-			return fmt.Errorf("object.%s is never present, because spec.certificates discards it; "+
-				"add a key of a Secret to spec.certificates.keys, or use one of %s",
-				strings.Join(path, "."), strings.Join(names, ", "))
-		}
+		return fmt.Errorf("object.%s is never present, because spec.certificates discards it; "+
+			"add a key of a Secret to spec.certificates.keys, or use one of %s",
+			strings.Join(path, "."), strings.Join(alternatives, ", "))
 	}
 	return nil
 }
 
-// findObjectPath returns the path of the field of the variable object that a node reads. ok is false for other nodes and computed keys.
+// listKeptData returns the paths of the fields whose certificates the planner keeps: some keys of a Secret, or all of a ConfigMap.
+func listKeptData(spec *v1alpha1.WorkItemSourceSpec) [][]string {
+	if !isSourceOfSecrets(spec) {
+		return [][]string{{"data"}, {"binaryData"}}
+	}
+	var paths [][]string
+	for _, key := range ListKeptKeys(spec.Certificates) {
+		paths = append(paths, []string{"data", key})
+	}
+	return paths
+}
+
+// isKept reports whether a path leads to a kept field, to a parent of one, such as metadata, or into one, such as to a label.
+func isKept(path []string, keptPaths [][]string) bool {
+	return slices.ContainsFunc(keptPaths, func(kept []string) bool {
+		depth := min(len(path), len(kept))
+		return slices.Equal(path[:depth], kept[:depth])
+	})
+}
+
+// findObjectPath returns the path of the object's field that a node reads, such as [data tls.crt] for object.data['tls.crt'].
+// ok is false if the node does not start at the variable object, or if one of its keys is computed.
 func findObjectPath(node celast.Expr) (path []string, ok bool) {
-	if node.Kind() == celast.SelectKind {
+	if node.Kind() == celast.IdentKind {
+		return nil, node.AsIdent() == "object"
+	}
+	if node.Kind() == celast.SelectKind { // parent.key
 		path, ok = findObjectPath(node.AsSelect().Operand())
 		return append(path, node.AsSelect().FieldName()), ok
 	}
 	var parent, key celast.Expr
-	switch call := node.AsCall(); call.FunctionName() { // The name is empty for other nodes.
-	case operators.Index, operators.OptIndex, operators.OptSelect:
+	switch call := node.AsCall(); call.FunctionName() { // The name is empty if the node is not a call.
+	case operators.Index, operators.OptIndex, operators.OptSelect: // parent[key], parent[?key] or parent.?key
 		parent = call.Args()[0]
 		key = call.Args()[1]
-	case operators.In:
+	case operators.In: // key in parent
 		key = call.Args()[0]
 		parent = call.Args()[1]
-	case "orValue":
+	case "orValue": // field.orValue(fallback) reads the same as field.
 		return findObjectPath(call.Target())
 	default:
-		return nil, node.AsIdent() == "object"
+		return nil, false
 	}
-	name, isConstant := key.AsLiteral().(types.String)
+	keyText, isConstant := key.AsLiteral().(types.String)
+	if !isConstant {
+		return nil, false
+	}
 	path, ok = findObjectPath(parent)
-	return append(path, string(name)), ok && isConstant
+	return append(path, string(keyText)), ok
 }

@@ -13,7 +13,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // lastApplied is the value of AnnotationLastApplied: the base of a three-way merge, as in kubectl apply. Unlike
@@ -21,138 +20,163 @@ import (
 type lastApplied struct {
 	// DateExpression is the hash of the resource, spec.certificates and the dueTimeExpression that produced the item's date.
 	DateExpression string `json:"dateExpression"`
-	// TextExpressions is the hash of the other expressions. Results holds the hash of each result, by field.
+	// TextExpressions is the hash of the other expressions. Results holds the hash of each result, by field path.
 	TextExpressions string            `json:"textExpressions"`
 	Results         map[string]string `json:"results,omitempty"`
-	// Fields has the hash of each non-empty field, as the source wrote it.
+	// Fields has the hash of each non-empty field as the source wrote it, by path.
 	Fields map[string]string `json:"fields"`
 }
 
+// readLastApplied decodes an item's AnnotationLastApplied. ok is false if that is invalid or missing, as on an item that an earlier
+// release wrote.
 func readLastApplied(item *v1alpha1.WorkItem) (applied lastApplied, ok bool) {
 	err := json.Unmarshal([]byte(item.Annotations[v1alpha1.AnnotationLastApplied]), &applied)
 	return applied, err == nil && applied.Fields != nil
 }
 
-// ListAppliedAnnotations returns the annotations that a source's template has set on an item.
+// writeLastApplied sets an item's AnnotationLastApplied. It first removes the empty fields from applied.Fields.
+func writeLastApplied(item *v1alpha1.WorkItem, applied lastApplied) {
+	maps.DeleteFunc(applied.Fields, func(_, hash string) bool { return hash == "" })
+	encoded, _ := json.Marshal(applied) // Encoding strings cannot fail.
+	item.Annotations[v1alpha1.AnnotationLastApplied] = string(encoded)
+}
+
+// ListAppliedAnnotations returns the keys of the annotations that a source's template has set on an item.
 func ListAppliedAnnotations(item *v1alpha1.WorkItem) (keys []string) {
 	applied, _ := readLastApplied(item)
-	for name := range applied.Fields {
-		if key, ok := strings.CutPrefix(name, "annotations/"); ok {
+	for path := range applied.Fields {
+		if key, ok := strings.CutPrefix(path, "annotations/"); ok {
 			keys = append(keys, key)
 		}
 	}
 	return keys
 }
 
-// mergeFields updates the fields of an item that no user has changed: those from expressions when a result has
-// changed, and all of them if reapply is set. It reports whether any such field is still out of date.
-func (s *Source) mergeFields(item *v1alpha1.WorkItem, t *Task, reapply bool) (isOutdated bool) {
-	desired := s.renderTemplate(t)
+// mergeFields copies the values of the template and the expressions to an item, except to fields that a user has edited. It
+// records what it wrote in AnnotationLastApplied.
+//
+// Without reapply, it copies only the expression results that have changed. An edit of the template then waits, so that a new
+// provider is not notified of every overdue item at once. isOutdated reports that such an edit is waiting.
+func (s *Source) mergeFields(item *v1alpha1.WorkItem, task *Task, reapply bool) (isOutdated bool) {
+	desired := s.renderTemplate(task)
 	applied, isRecorded := readLastApplied(item)
 	if !isRecorded {
 		applied.Fields = inferAppliedFields(item, desired)
 	}
-	hasNewResult := s.recordResults(&applied, t, desired)
-	for name, field := range listFields(desired, applied.Fields) {
-		if isFailure(t.texts[name]) {
-			continue // Keep the last good value.
+	hasNewResult := s.recordResults(&applied, task, desired)
+	for path, field := range listFields(desired, applied.Fields) {
+		if isFailure(task.textErrors[path]) {
+			continue // The field's expression failed, so keep the last good value.
 		}
-		have := field.hash(item)
-		want := field.hash(desired)
-		if have == want && have != "" {
-			applied.Fields[name] = want // Setting the source's value returns ownership to the source.
+		currentHash := field.hash(item)
+		desiredHash := field.hash(desired)
+		if currentHash == desiredHash && currentHash != "" {
+			applied.Fields[path] = desiredHash // A user who sets the source's value hands the field back to the source.
 			continue
 		}
-		if have != applied.Fields[name] {
-			continue // A user changed it.
+		if isEditedByUser := currentHash != applied.Fields[path]; isEditedByUser {
+			continue
 		}
 		// An item from an earlier release has no recorded results, so all seem new. The upgrade itself must change no spec.
-		hasResultChanged := isRecorded && hasNewResult[name]
+		hasResultChanged := isRecorded && hasNewResult[path]
 		if reapply || hasResultChanged {
 			field.copy(item, desired)
-			applied.Fields[name] = want
-		} else if have != want {
+			applied.Fields[path] = desiredHash
+		} else if currentHash != desiredHash {
 			isOutdated = true
 		}
 	}
-	maps.DeleteFunc(applied.Fields, func(_, hash string) bool { return hash == "" })
 	applied.DateExpression = s.dateHash
-	encoded, _ := json.Marshal(applied) // Encoding strings cannot fail.
-	item.Annotations[v1alpha1.AnnotationLastApplied] = string(encoded)
+	writeLastApplied(item, applied)
 	return isOutdated
 }
 
-// recordResults records the results of the text expressions, and returns the fields whose result has changed. A field
-// that goes missing with an edit of the source is probably a typo: it does not count, and leaves the item outdated.
-func (s *Source) recordResults(applied *lastApplied, t *Task, desired *v1alpha1.WorkItem) (hasChanged map[string]bool) {
-	previous := applied.Results
-	isEdited := applied.TextExpressions != s.textHash
-	applied.Results = map[string]string{}
-	applied.TextExpressions = s.textHash
-	hasChanged = map[string]bool{}
-	for name, err := range t.texts {
-		result := specFields[name].hash(desired)
+// recordResults stores the hashes of a task's expression results in applied, and reports for each field path whether the result
+// differs from the one that was stored before.
+func (s *Source) recordResults(applied *lastApplied, task *Task, desired *v1alpha1.WorkItem) (hasNewResult map[string]bool) {
+	wereExpressionsEdited := applied.TextExpressions != s.textHash
+	results := map[string]string{}
+	hasNewResult = map[string]bool{}
+	for path, err := range task.textErrors {
+		previous := applied.Results[path]
 		if isFailure(err) {
-			result = previous[name]
+			results[path] = previous
+			continue
 		}
-		isTypo := isEdited && errors.Is(err, ErrMissingField)
-		applied.Results[name] = result
-		hasChanged[name] = result != previous[name] && !isTypo
+		results[path] = specFields[path].hash(desired)
+		// If a field goes missing just as the expressions are edited, as from labels.owner to label.owner, that is probably a
+		// typo. The item keeps its value and counts as outdated.
+		isTypo := wereExpressionsEdited && errors.Is(err, ErrMissingField)
+		hasNewResult[path] = results[path] != previous && !isTypo
 	}
-	return hasChanged
+	applied.Results = results
+	applied.TextExpressions = s.textHash
+	return hasNewResult
 }
 
-// hasEditedFields reports whether a user has changed a field that the source sets.
+// hasEditedFields reports whether a user has changed a field since the source wrote it.
 func hasEditedFields(item *v1alpha1.WorkItem) bool {
-	applied, ok := readLastApplied(item)
-	if !ok {
+	applied, isRecorded := readLastApplied(item)
+	if !isRecorded {
 		return false
 	}
-	for name, field := range listFields(&v1alpha1.WorkItem{}, applied.Fields) {
-		if field.hash(item) != applied.Fields[name] {
+	noTemplate := &v1alpha1.WorkItem{} // Only the labels and annotations that were applied matter, not those of the current template.
+	for path, field := range listFields(noTemplate, applied.Fields) {
+		if field.hash(item) != applied.Fields[path] {
 			return true
 		}
 	}
 	return false
 }
 
-// NeedsManagedFields reports whether PlanSteps needs an item's managedFields, which caches drop. That is the case
-// until the item has AnnotationLastApplied, which earlier releases did not write.
+// NeedsManagedFields reports whether PlanSteps needs an item's managedFields, which caches drop. They are the only way to
+// recognize a user's edits on an item from an earlier release, which has no AnnotationLastApplied.
 func NeedsManagedFields(item *v1alpha1.WorkItem) bool {
-	_, ok := readLastApplied(item)
-	return !ok && (lifecycle.IsActive(item) || isWithdrawn(item))
+	if _, isRecorded := readLastApplied(item); isRecorded {
+		return false
+	}
+	return !isFinishedByUser(item) // The fields of a finished item are never merged again.
 }
 
-// inferAppliedFields reconstructs lastApplied.Fields. The source is the field manager that wrote AnnotationObject;
-// a field that any other manager has written is the user's.
+// inferAppliedFields reconstructs lastApplied.Fields for an item from an earlier release.
+//
+// A field that only the source has written still has the applied value. For one that a user has written, the applied value is
+// unknown. The desired value stands in for it, so that mergeFields sees a difference and keeps the user's edit.
 func inferAppliedFields(item, desired *v1alpha1.WorkItem) map[string]string {
 	applied := map[string]string{}
-	for name, field := range listFields(desired, nil) {
-		isEdited := slices.ContainsFunc(item.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
-			return ownsField(entry, name) && !ownsField(entry, "annotations/"+v1alpha1.AnnotationObject)
-		})
-		if isEdited {
-			applied[name] = field.hash(desired)
+	for path, field := range listFields(desired, nil) {
+		if isWrittenByUser(item, path) {
+			applied[path] = field.hash(desired)
 		} else {
-			applied[name] = field.hash(item)
+			applied[path] = field.hash(item)
 		}
 	}
 	return applied
 }
 
-func ownsField(entry metav1.ManagedFieldsEntry, name string) bool {
-	if entry.FieldsV1 == nil {
+// isWrittenByUser reports whether a field manager other than the source owns a field. The source is recognized as the manager
+// that owns AnnotationObject.
+func isWrittenByUser(item *v1alpha1.WorkItem, path string) bool {
+	return slices.ContainsFunc(item.ManagedFields, func(manager metav1.ManagedFieldsEntry) bool {
+		return ownsField(manager, path) && !ownsField(manager, "annotations/"+v1alpha1.AnnotationObject)
+	})
+}
+
+// ownsField reports whether an entry of managedFields lists a field. For the path labels/team, the entry must contain
+// {"f:metadata": {"f:labels": {"f:team": {}}}}.
+func ownsField(manager metav1.ManagedFieldsEntry, path string) bool {
+	if manager.FieldsV1 == nil {
 		return false
 	}
 	var owned map[string]any
-	if err := json.Unmarshal(entry.FieldsV1.GetRawBytes(), &owned); err != nil {
+	if err := json.Unmarshal(manager.FieldsV1.GetRawBytes(), &owned); err != nil {
 		return false
 	}
-	path := strings.SplitN(name, "/", 2)
-	if path[0] != "spec" {
-		path = slices.Insert(path, 0, "metadata")
+	keys := strings.SplitN(path, "/", 2) // The key of a label or an annotation can contain a slash itself.
+	if keys[0] != "spec" {
+		keys = slices.Insert(keys, 0, "metadata")
 	}
-	for _, key := range path {
+	for _, key := range keys {
 		owned, _ = owned["f:"+key].(map[string]any)
 	}
 	return owned != nil

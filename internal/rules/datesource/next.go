@@ -4,16 +4,13 @@
 package datesource
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -37,70 +34,86 @@ type Steps struct {
 	IsOutdated bool
 }
 
-// PlanSteps decides what to do with the items that a source has created for one object. task is nil if the object
-// is gone, is not selected or has no date. items are sorted by age, oldest first.
-//
-// Finished items are kept as a record, so a new date after that gets a new item.
+// PlanSteps decides what to do with the items that a source has created for one object. task is the result of Evaluate, or nil if
+// the object is gone, is not selected or has no date. items are sorted by age, oldest first.
 func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, now time.Time) Steps {
 	if i := slices.IndexFunc(items, isFinishedForPreviousDate); i >= 0 {
-		// The next reconcile sees that the new date has no item.
+		// Give the item its previous date back first. The next reconcile then sees that the new date has no item, and creates one.
 		return Steps{Change: []Change{{From: items[i], To: restorePreviousDate(items[i])}}}
 	}
 	var steps Steps
 	var tasks []*Task
 	if task != nil {
-		all := append([]*Task{task}, task.others...)
-		tasks, steps.RequeueAfter = selectTasks(all, items, now)
+		allTasks := append([]*Task{task}, task.others...)
+		tasks, steps.RequeueAfter = selectTasks(allTasks, items, now)
 	}
-	byTask := assignItems(tasks, items)
+	itemsByTask, unassigned := assignItems(tasks, items)
 	for _, t := range tasks {
-		s.planTask(&steps, o, t, byTask[t], now)
+		s.planTask(&steps, o, t, itemsByTask[t], now)
 	}
-	// If an error hides some dates, an item without a task may still have one of those.
-	if task == nil || !task.isIncomplete {
-		s.planTask(&steps, o, nil, byTask[nil], now)
+	if task != nil && task.isIncomplete {
+		return steps // An unassigned item may be for a certificate that is only unreadable, so it must not be withdrawn.
+	}
+	for _, item := range unassigned {
+		s.planObsoleteItem(&steps, o, item, now)
 	}
 	return steps
 }
 
-// planTask adds the steps for the items of one task, which is nil if they have none.
+// planTask adds the steps that give a task one up-to-date item, and that retire the other items which are assigned to it.
 func (s *Source) planTask(steps *Steps, o *Object, task *Task, items []*v1alpha1.WorkItem, now time.Time) {
-	var current *v1alpha1.WorkItem
-	if task != nil {
-		current = findCurrentItem(task, items)
-		if current == nil {
-			steps.Create = append(steps.Create, task)
-		}
+	current := findCurrentItem(task, items)
+	if current == nil {
+		steps.Create = append(steps.Create, task)
 	}
 	for _, item := range items {
-		to := item
-		// An open item that is due before the current one is not withdrawn, because a user may have reopened it.
-		isEarlier := current != nil && isDueLater(current, item)
-		switch {
-		case item == current:
-			var isOutdated bool
-			to, isOutdated = s.updateItem(item, o, task)
+		if item == current {
+			updated, isOutdated := s.updateItem(item, o, task)
+			steps.addChange(item, updated)
 			steps.IsOutdated = steps.IsOutdated || isOutdated
-		case isWithdrawn(item):
-			s.planDeletion(steps, item, o, now)
-		case wasWithdrawn(item):
-			to = releaseToUser(item)
-		case lifecycle.IsActive(item) && !isEarlier:
-			to = withdrawItem(item)
+			continue
 		}
-		to = apiutil.ProtectFromPruning(to)
-		if !equality.Semantic.DeepEqual(item, to) {
-			steps.Change = append(steps.Change, Change{From: item, To: to})
+		// A user may have reopened the item of an earlier date, so that one is not withdrawn.
+		isForEarlierDate := current != nil && isDueLater(current, item)
+		if isForEarlierDate && !wasWithdrawn(item) {
+			steps.addChange(item, item) // It may still need the protection from pruning.
+			continue
 		}
+		s.planObsoleteItem(steps, o, item, now)
 	}
 }
 
+// planObsoleteItem adds the next step for an item that no date needs: it is first withdrawn, and later deleted. An item that a
+// user has finished or reopened stays.
+func (s *Source) planObsoleteItem(steps *Steps, o *Object, item *v1alpha1.WorkItem, now time.Time) {
+	desired := item
+	switch {
+	case isWithdrawn(item):
+		s.planDeletion(steps, item, o, now)
+	case wasWithdrawn(item): // A user has reopened or completed it since.
+		desired = releaseToUser(item)
+	case lifecycle.IsActive(item):
+		desired = withdrawItem(item)
+	}
+	steps.addChange(item, desired)
+}
+
+// addChange adds an update if an item differs from its desired state. That state includes the protection from pruning by Argo CD,
+// so an item that lacks it is updated even if it is passed as both arguments.
+func (steps *Steps) addChange(item, desired *v1alpha1.WorkItem) {
+	desired = apiutil.ProtectFromPruning(desired)
+	if !equality.Semantic.DeepEqual(item, desired) {
+		steps.Change = append(steps.Change, Change{From: item, To: desired})
+	}
+}
+
+// planDeletion deletes a withdrawn item if its retention has expired, or else requests a reconcile for that time.
 func (s *Source) planDeletion(steps *Steps, item *v1alpha1.WorkItem, o *Object, now time.Time) {
-	at, ok := s.deletionTime(item, o)
-	if !ok {
+	deleteAt, isKnown := s.deletionTime(item, o)
+	if !isKnown {
 		return
 	}
-	wait := at.Sub(now)
+	wait := deleteAt.Sub(now)
 	if wait <= 0 {
 		steps.Delete = append(steps.Delete, item)
 		return
@@ -110,105 +123,37 @@ func (s *Source) planDeletion(steps *Steps, item *v1alpha1.WorkItem, o *Object, 
 	}
 }
 
-// findCurrentItem returns the item for a task's date, or else the one that moves to that date; nil if there is none.
+// findCurrentItem chooses the item that stands for a task's date from now on. It returns nil if a new item is needed. An item that
+// a user has finished for another date is never chosen, because it stays as a record.
 func findCurrentItem(task *Task, items []*v1alpha1.WorkItem) *v1alpha1.WorkItem {
-	isExact := func(item *v1alpha1.WorkItem) bool { return task.hasDateOf(item) && !isWithdrawn(item) }
+	isUnchanged := func(item *v1alpha1.WorkItem) bool { return task.hasDateOf(item) && !isWithdrawn(item) }
+	// The first preference that any item meets decides.
 	preferences := []func(*v1alpha1.WorkItem) bool{
-		isExact,
-		lifecycle.IsActive, // The date has moved.
+		isUnchanged,        // The date already has an item, which may be finished.
+		lifecycle.IsActive, // The date has changed, and the open item moves with it.
 		task.hasDateOf,     // The date has returned to the item that was withdrawn.
 		isWithdrawn,        // The object has a date again, but another one.
 	}
 	for _, isCandidate := range preferences {
-		var latest *v1alpha1.WorkItem
-		for _, item := range items {
-			if !isCandidate(item) {
-				continue
-			}
-			if latest == nil || isDueLater(item, latest) {
-				latest = item
-			}
-		}
-		if latest != nil {
-			return latest
+		if item := findLastDue(items, isCandidate); item != nil {
+			return item
 		}
 	}
 	return nil
 }
 
-// updateItem returns the desired state of the current item. It never changes a user's actions.
-func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, t *Task) (to *v1alpha1.WorkItem, isOutdated bool) {
-	to = item.DeepCopy()
-	to.Labels[v1alpha1.LabelObjectUID] = o.UID // A restored object has a new UID.
-	setDate(to, t.Date.String())
-	setCertificate(to, t)
-	if !lifecycle.IsActive(item) && !isWithdrawn(item) {
-		return to, false // A user has finished the item, so its spec stays as a record.
+// findLastDue returns the candidate with the latest due time, or nil if there is none. Of several with that time, it returns the first.
+func findLastDue(items []*v1alpha1.WorkItem, isCandidate func(*v1alpha1.WorkItem) bool) *v1alpha1.WorkItem {
+	var last *v1alpha1.WorkItem
+	for _, item := range items {
+		if !isCandidate(item) {
+			continue
+		}
+		if last == nil || isDueLater(item, last) {
+			last = item
+		}
 	}
-	previousDate := getItemDate(item)
-	hasMoved := previousDate != getItemDate(to)
-	if hasMoved && previousDate != "" {
-		to.Annotations[v1alpha1.AnnotationPreviousDate] = previousDate
-	}
-	to.Spec.DueTime = &metav1.Time{Time: t.Due}
-	if isWithdrawn(item) {
-		to.Spec.State = v1alpha1.StateActive
-	}
-	hasDateReturned := isWithdrawn(item) && !hasMoved
-	carryAcknowledgement(to, hasDateReturned)
-	_, isRequested := item.Annotations[v1alpha1.AnnotationReapplyTemplate]
-	delete(to.Annotations, v1alpha1.AnnotationReapplyTemplate)
-	shouldReapply := hasMoved || isRequested
-	isOutdated = s.mergeFields(to, t, shouldReapply)
-	return to, isOutdated
-}
-
-// isFinishedForPreviousDate reports whether a user's completion or cancellation refers to an item's previous date. A
-// user typically renews a certificate first and finishes the item afterwards, when it has already moved to the next
-// date. If the action covered the next date too, that one would pass without a notification.
-func isFinishedForPreviousDate(item *v1alpha1.WorkItem) bool {
-	if lifecycle.IsActive(item) || isWithdrawn(item) {
-		return false // No user has finished it.
-	}
-	if !lifecycle.HasUnnotifiedSourceDate(item) {
-		return false
-	}
-	if item.Spec.State == v1alpha1.StateCompleted {
-		return !hasLostStatus(item)
-	}
-	// An item without the annotation was cancelled under an earlier release, which applied that to the current date.
-	_, isRecorded := readLastApplied(item)
-	return isRecorded && lifecycle.HasMovedSinceNotification(item)
-}
-
-// hasLostStatus reports whether an item whose date has moved was restored without its status, which then does not show
-// what was notified. Moving the date increments the generation, so only a copy can still have the first one.
-func hasLostStatus(item *v1alpha1.WorkItem) bool {
-	return item.Generation <= 1 && !intent.IsRestored(item) && len(item.Status.PreviousUIDs) == 0
-}
-
-func restorePreviousDate(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
-	to := item.DeepCopy()
-	setDate(to, to.Annotations[v1alpha1.AnnotationPreviousDate])
-	delete(to.Annotations, v1alpha1.AnnotationPreviousDate)
-	return to
-}
-
-// getItemDate returns the date that an item has, or had before it was withdrawn.
-func getItemDate(item *v1alpha1.WorkItem) string {
-	return cmp.Or(item.Annotations[v1alpha1.AnnotationObjectDate], item.Annotations[v1alpha1.AnnotationWithdrawnDate])
-}
-
-func setDate(item *v1alpha1.WorkItem, date string) {
-	item.Annotations[v1alpha1.AnnotationObjectDate] = date
-	delete(item.Annotations, v1alpha1.AnnotationWithdrawnDate)
-}
-
-func setCertificate(item *v1alpha1.WorkItem, t *Task) {
-	delete(item.Annotations, v1alpha1.AnnotationCertificate)
-	if t.certificate != "" {
-		item.Annotations[v1alpha1.AnnotationCertificate] = t.certificate
-	}
+	return last
 }
 
 // isDueLater reports whether a is due after b. An item without a due time counts as the earliest.

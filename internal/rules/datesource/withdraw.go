@@ -14,78 +14,100 @@ import (
 // withdrawnRetention is how long a withdrawn item is kept in case its date returns.
 const withdrawnRetention = 24 * time.Hour
 
-// withdrawItem cancels an item whose date is gone. The missing AnnotationObjectDate distinguishes it from an
-// item that a user cancelled.
+// withdrawItem returns a cancelled copy of an item whose date is gone. The copy lacks AnnotationObjectDate, which distinguishes it
+// from an item that a user cancelled.
 func withdrawItem(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
-	to := item.DeepCopy()
-	to.Spec.State = v1alpha1.StateCancelled
-	to.Annotations[v1alpha1.AnnotationWithdrawnDate] = getItemDate(item)
-	delete(to.Annotations, v1alpha1.AnnotationObjectDate)
-	return to
+	withdrawn := item.DeepCopy()
+	withdrawn.Spec.State = v1alpha1.StateCancelled
+	withdrawn.Annotations[v1alpha1.AnnotationWithdrawnDate] = getItemDate(item)
+	delete(withdrawn.Annotations, v1alpha1.AnnotationObjectDate)
+	return withdrawn
 }
 
-// isWithdrawn reports whether an item of a source is withdrawn. Unlike intent.IsWithdrawnBySource, it includes items that an earlier
-// release withdrew without setting AnnotationWithdrawnDate.
+// isWithdrawn reports whether the source has cancelled an item because its date is gone. Unlike intent.IsWithdrawnBySource, it
+// includes items that an earlier release withdrew without setting AnnotationWithdrawnDate.
 func isWithdrawn(item *v1alpha1.WorkItem) bool {
 	return item.Spec.State == v1alpha1.StateCancelled && !hasDate(item)
 }
 
-// wasWithdrawn reports whether an item is withdrawn, or a user has reopened or completed it since.
+// isFinishedByUser reports whether an item is completed, or was cancelled by a user and not by its source.
+func isFinishedByUser(item *v1alpha1.WorkItem) bool {
+	return !lifecycle.IsActive(item) && !isWithdrawn(item)
+}
+
+// wasWithdrawn reports whether the source has withdrawn an item. It stays true if a user reopens or completes the item afterwards.
 func wasWithdrawn(item *v1alpha1.WorkItem) bool {
 	return !hasDate(item) || item.Annotations[v1alpha1.AnnotationWithdrawnDate] != ""
 }
 
-// releaseToUser restores the date of a withdrawn item that a user has reopened or completed, so that a later
-// cancellation counts as the user's.
+// releaseToUser handles a withdrawn item that a user has reopened or completed. It returns a copy that has AnnotationObjectDate
+// again, so that a later cancellation by the user does not look like a withdrawal. AnnotationWithdrawnDate stays, so that the
+// source does not withdraw the item a second time.
 func releaseToUser(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
-	to := item.DeepCopy()
+	released := item.DeepCopy()
 	if date := getItemDate(item); date != "" {
-		to.Annotations[v1alpha1.AnnotationObjectDate] = date
+		released.Annotations[v1alpha1.AnnotationObjectDate] = date
 	}
-	return to
+	return released
 }
 
 func hasDate(item *v1alpha1.WorkItem) bool {
 	return item.Annotations[v1alpha1.AnnotationObjectDate] != ""
 }
 
-// carryAcknowledgement extends an acknowledgement to the item's next occurrence if the withdrawal ended one that
-// would otherwise have continued. It undoes that if the due time moves before the next occurrence begins.
+// isDueAfterLastOccurrence reports whether an item's deadline is a new one: the item is due after the time at which it last became
+// overdue, or its status records no such time.
+func isDueAfterLastOccurrence(item *v1alpha1.WorkItem) bool {
+	return item.Status.OccurrenceTime == nil || item.Status.OccurrenceTime.Before(item.DueAt())
+}
+
+// carryAcknowledgement keeps an acknowledgement valid for a withdrawn item whose date has returned. The withdrawal has ended the
+// acknowledged occurrence, and the reopened item starts another, which would otherwise notify everyone again.
 //
-// The status is exact here, because the write has a resourceVersion precondition.
-func carryAcknowledgement(item *v1alpha1.WorkItem, hasDateReturned bool) {
-	st := &item.Status
-	nextOccurrence := st.Occurrence + 1
-	isSameDeadline := st.OccurrenceTime != nil && !st.OccurrenceTime.Before(item.DueAt())
-	if !isSameDeadline {
-		if wasCarried := intent.IsSameOverduePeriod(item, st.Occurrence, nextOccurrence); wasCarried {
-			delete(item.Annotations, v1alpha1.AnnotationResumedOccurrences)
-		}
-		return
+// The status cannot be stale, because the write of the item has a resourceVersion precondition.
+func carryAcknowledgement(item *v1alpha1.WorkItem) {
+	if item.Status.Phase != v1alpha1.PhaseCancelled {
+		return // The WorkItem controller has not seen the withdrawal, so the occurrence continues.
 	}
 	ack := item.Spec.Acknowledgement
-	wasInterrupted := hasDateReturned && st.Phase == v1alpha1.PhaseCancelled
-	wasAcknowledged := ack != nil && intent.IsSameOverduePeriod(item, ack.Occurrence, st.Occurrence)
-	if wasInterrupted && wasAcknowledged {
-		item.Annotations[v1alpha1.AnnotationResumedOccurrences] = intent.FormatResumedOccurrences(item, ack.Occurrence, nextOccurrence)
+	if ack == nil || !intent.IsSameOverduePeriod(item, ack.Occurrence, item.Status.Occurrence) {
+		return // The occurrence that has ended was not acknowledged.
+	}
+	nextOccurrence := item.Status.Occurrence + 1
+	item.Annotations[v1alpha1.AnnotationResumedOccurrences] = intent.FormatResumedOccurrences(item, ack.Occurrence, nextOccurrence)
+}
+
+// dropCarriedAcknowledgement undoes carryAcknowledgement if the occurrence that it prepared for has not begun yet. It is for an
+// item with a new deadline, which the user has not acknowledged.
+func dropCarriedAcknowledgement(item *v1alpha1.WorkItem) {
+	nextOccurrence := item.Status.Occurrence + 1
+	if wasCarried := intent.IsSameOverduePeriod(item, item.Status.Occurrence, nextOccurrence); wasCarried {
+		delete(item.Annotations, v1alpha1.AnnotationResumedOccurrences)
 	}
 }
 
-// deletionTime returns when a withdrawn item may be deleted. ok is false until the cancellation is recorded and
-// its notifications have finished. The time is zero if the item need not be kept at all.
-func (s *Source) deletionTime(item *v1alpha1.WorkItem, o *Object) (at time.Time, ok bool) {
-	st := &item.Status
-	isCancellationRecorded := st.Phase == v1alpha1.PhaseCancelled && st.ObservedGeneration == item.Generation
-	if !isCancellationRecorded || !lifecycle.IsFullyDelivered(st) {
+// deletionTime returns when a withdrawn item may be deleted, which is the zero time if it may be deleted at once. isKnown is false
+// until the WorkItem controller has recorded the cancellation, and the item's notifications have finished.
+func (s *Source) deletionTime(item *v1alpha1.WorkItem, o *Object) (deleteAt time.Time, isKnown bool) {
+	status := &item.Status
+	isCancellationRecorded := status.Phase == v1alpha1.PhaseCancelled && status.ObservedGeneration == item.Generation
+	if !isCancellationRecorded || !lifecycle.IsFullyDelivered(status) {
 		return time.Time{}, false
 	}
-	// Deleting an object is usually final, so its item is kept only if it has user state to lose. After an edit
-	// of spec.resource or spec.certificates, objects only seem to be deleted.
-	applied, _ := readLastApplied(item)
-	isDeleted := o.Content == nil && applied.DateExpression == s.dateHash
-	hasUserState := item.Spec.Acknowledgement != nil || item.Spec.SnoozedUntil != nil || hasEditedFields(item)
-	if shouldKeep := !isDeleted || hasUserState; shouldKeep && st.TransitionTime != nil {
-		return st.TransitionTime.Add(withdrawnRetention), true
+	if status.TransitionTime == nil || !s.shouldRetain(item, o) {
+		return time.Time{}, true
 	}
-	return time.Time{}, true
+	return status.TransitionTime.Add(withdrawnRetention), true
+}
+
+// shouldRetain reports whether a withdrawn item is worth keeping for withdrawnRetention, in case its date returns.
+func (s *Source) shouldRetain(item *v1alpha1.WorkItem, o *Object) bool {
+	if o.Content != nil {
+		return true // The object still exists.
+	}
+	if applied, _ := readLastApplied(item); applied.DateExpression != s.dateHash {
+		return true // After an edit of spec.resource or spec.certificates, the object may only seem to be deleted.
+	}
+	// A deleted object rarely returns, so its item is kept only if a user's work would be lost.
+	return item.Spec.Acknowledgement != nil || item.Spec.SnoozedUntil != nil || hasEditedFields(item)
 }

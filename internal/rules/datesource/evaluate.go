@@ -1,0 +1,158 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package datesource
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+)
+
+// Task holds the values derived from an object for its item.
+type Task struct {
+	// Date is the date of the object.
+	Date Date
+	// Due is the item's due time.
+	Due time.Time
+	// Title, Description and Assignee are the item's fields, sanitized to fit the API's limits.
+	Title, Description, Assignee string
+
+	// textErrors has an entry for each text expression of the source, by field path: nil, ErrMissingField or another error.
+	textErrors map[string]error
+	// certificate names what expires at Date, if that comes from certificateExpiries. others has the tasks of its other dates.
+	certificate string
+	others      []*Task
+	// isIncomplete is set if an error hides some of the dates, whose items must then stay as they are.
+	isIncomplete bool
+}
+
+// ErrNoDate means that an object has no date.
+var ErrNoDate = errors.New("no date")
+
+// ErrMissingField is the ErrNoDate of an object that lacks a field which the expression reads. Unlike an
+// explicit null, it may be caused by a typo.
+var ErrMissingField = fmt.Errorf("%w because of a missing field", ErrNoDate)
+
+// Evaluate runs the source's expressions for an object. If the object has several dates, it returns the task of the first, which
+// carries the others for PlanSteps.
+//
+// Without a task, the error is ErrNoDate or the failure of dueTimeExpression. With a task, an error describes a partial failure,
+// such as a corrupt certificate among several, or a text expression that failed. If there are several, it is the last one.
+func (s *Source) Evaluate(o *Object) (*Task, error) {
+	candidates, dateErr := s.date.evaluateDates(o, s.zone)
+	var lastErr error
+	if dateErr != nil {
+		lastErr = fieldError("dueTimeExpression", dateErr)
+	}
+	var tasks []*Task
+	for _, task := range candidates {
+		task.Due = task.Date.dueTime(s.spec.DueAt, s.zone)
+		if task.Due.Year() < 1970 || task.Due.Year() > 9999 { // The API server would reject the item.
+			lastErr = fmt.Errorf("dueTimeExpression: the date %s is not between 1970 and 9999", task.Date)
+			continue
+		}
+		if err := s.evaluateTexts(o, task); err != nil {
+			lastErr = err
+		}
+		tasks = append(tasks, task)
+	}
+	if len(tasks) == 0 {
+		return nil, lastErr
+	}
+	first := tasks[0]
+	first.others = tasks[1:]
+	first.isIncomplete = dateErr != nil
+	return first, lastErr
+}
+
+// evaluateTexts sets the title, description and assignee of a task. Each gets the result of its expression, or the template's value
+// if there is no expression or it yields no text. The error names the expressions that failed.
+func (s *Source) evaluateTexts(o *Object, task *Task) error {
+	task.textErrors = map[string]error{}
+	var failures []error
+	evaluateField := func(path string, e *expression, limit int, isMultiline bool) string {
+		if e == nil {
+			return ""
+		}
+		text, err := e.evaluateText(o, task.certificate)
+		task.textErrors[path] = err
+		if isFailure(err) {
+			expressionName := strings.TrimPrefix(path, "spec/") + "Expression"
+			failures = append(failures, fieldError(expressionName, err))
+		}
+		return sanitizeText(text, limit, isMultiline)
+	}
+	title := evaluateField(fieldTitle, s.title, maxTitle, multiline)
+	description := evaluateField(fieldDescription, s.description, maxDescription, multiline)
+	assignee := evaluateField(fieldAssignee, s.assignee, maxAssignee, singleLine)
+
+	template := &s.spec.Template.Spec
+	task.Title = cmp.Or(title, template.Title)
+	task.Description = cmp.Or(description, template.Description)
+	task.Assignee = cmp.Or(assignee, template.Assignee)
+	if strings.TrimSpace(task.Title) == "" {
+		task.Title = formatDefaultTitle(o, task.certificate)
+	}
+	return errors.Join(failures...)
+}
+
+// formatDefaultTitle returns a title such as "Namespace shop" or "Secret web: certificate shop.example.com".
+func formatDefaultTitle(o *Object, certificateName string) string {
+	kind, _ := o.Content["kind"].(string)
+	title := kind + " " + o.Name
+	if certificateName != "" {
+		title += ": " + certificateName
+	}
+	return sanitizeText(title, maxTitle, multiline)
+}
+
+// isFailure reports whether a text expression failed. A missing field only means that the template's value applies.
+func isFailure(err error) bool { return err != nil && !errors.Is(err, ErrMissingField) }
+
+// fieldError adds the name of a spec field to an error. It leaves ErrNoDate as it is, because that is not a fault of the field.
+func fieldError(field string, err error) error {
+	if errors.Is(err, ErrNoDate) {
+		return err
+	}
+	return fmt.Errorf("%s: %w", field, err)
+}
+
+// Maximum lengths of WorkItem fields, in characters.
+const (
+	maxTitle       = 256
+	maxDescription = 4096
+	maxAssignee    = 253
+)
+
+// The values of the parameter isMultiline.
+const (
+	multiline  = true
+	singleLine = false
+)
+
+// sanitizeText makes text acceptable to the API server: it drops invalid UTF-8, replaces control characters with spaces
+// and truncates to limit characters. isMultiline preserves tabs and line breaks.
+func sanitizeText(text string, limit int, isMultiline bool) string {
+	text = strings.Map(func(r rune) rune {
+		switch {
+		case r == utf8.RuneError:
+			return -1
+		case isMultiline && strings.ContainsRune("\t\n\r", r):
+			return r
+		case unicode.IsControl(r):
+			return ' '
+		}
+		return r
+	}, text)
+	text = strings.TrimSpace(text)
+	if utf8.RuneCountInString(text) <= limit {
+		return text
+	}
+	kept := []rune(text)[:limit-1]
+	return strings.TrimSpace(string(kept)) + "…"
+}

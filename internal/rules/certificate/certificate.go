@@ -42,8 +42,8 @@ type certificate struct {
 	Signature asn1.BitString
 }
 
-// readBundle returns the certificates in PEM data up to the first corrupt one. That is an error, because it may be the one that
-// expires first.
+// readBundle summarizes the certificates in PEM data. It stops at a corrupt one and returns those before it together with an error,
+// because the corrupt one may be the one that expires first. Data without any certificate is an error too.
 func readBundle(data []byte) (summaries []*summary, err error) {
 	certificates, isIntact := parseBundle(data)
 	for i := range certificates {
@@ -59,8 +59,10 @@ func readBundle(data []byte) (summaries []*summary, err error) {
 	return summaries, err
 }
 
-// Filter returns the certificates in PEM data, encoded anew, without keys, headers or other text. It ends with an empty block in place of
-// the first corrupt certificate, so FindExpiry has the same result for the input and the output.
+// Filter removes everything but the certificates from PEM data. It encodes them anew, so no key, header or other text remains.
+//
+// It stops at a corrupt certificate and ends the output with an empty block, which is corrupt too. FindExpiry therefore returns the
+// same result or error for the output as for the input.
 func Filter(data []byte) []byte {
 	certificates, isIntact := parseBundle(data)
 	var out []byte
@@ -73,14 +75,14 @@ func Filter(data []byte) []byte {
 	return out
 }
 
-// parseBundle returns the certificates up to the first corrupt one. It finds the blocks itself, because pem.Decode silently skips those
-// that are malformed or indented.
+// parseBundle returns the certificates in PEM data. At a corrupt one, it stops with isIntact false. It finds the blocks itself,
+// because pem.Decode silently skips those that are malformed or indented.
 func parseBundle(data []byte) (certificates []certificate, isIntact bool) {
 	for {
-		block, rest, hasEnd := bytes.Cut(data, []byte(endLine))
-		_, body, hasBegin := bytes.Cut(block, []byte(beginLine))
+		beforeEnd, rest, hasEnd := bytes.Cut(data, []byte(endLine))
+		_, body, hasBegin := bytes.Cut(beforeEnd, []byte(beginLine))
 		if !hasBegin && !hasEnd {
-			return certificates, true
+			return certificates, true // No block is left.
 		}
 		if !hasBegin || !hasEnd {
 			return certificates, false // The block lacks its first or last line.
@@ -99,6 +101,7 @@ func parseCertificate(body []byte) (c certificate, ok bool) {
 	if bytes.Contains(body, []byte(beginLine)) {
 		return c, false // The block is truncated, and pem.Decode would return the next one.
 	}
+	// Put the body between clean first and last lines, because pem.Decode does not accept indented ones.
 	text := fmt.Appendf(nil, "%s\n%s\n%s\n", beginLine, bytes.TrimSpace(body), endLine)
 	block, _ := pem.Decode(text)
 	if block == nil || block.Type != blockType {

@@ -23,58 +23,62 @@ type Expiry struct {
 
 var numberSuffix = regexp.MustCompile(` \(\d+\)$`)
 
-// IsSameName reports whether two names differ at most in the number that makes them unique, which changes when one is removed.
+// IsSameName reports whether two values of Expiry.Name are equal apart from a number, as "certificate shop" and
+// "certificate shop (2)" are. A certificate's number changes when an earlier one with its name is removed.
 func IsSameName(a, b string) bool {
 	return numberSuffix.ReplaceAllString(a, "") == numberSuffix.ReplaceAllString(b, "")
 }
 
-// FindExpiry returns the earliest time of ListExpiries.
+// FindExpiry returns the earliest expiry in PEM data, ignoring the CAs that a later certificate in the data replaces.
 func FindExpiry(data []byte) (time.Time, error) {
-	all, err := readBundle(data)
+	bundle, err := readBundle(data)
 	if err != nil {
 		return time.Time{}, err
 	}
-	current := dropReplaced(all, all)
+	current := dropReplaced(bundle, bundle)
 	return slices.MinFunc(current, compareExpiry).expiry, nil
 }
 
-// ListExpiries returns the expiries of the leaves in PEM data, followed by those of the CAs that have not been replaced.
-// With an error, it returns those of the certificates that it could read.
+// ListExpiries returns the expiries of the leaves in PEM data, followed by those of the CAs that have not been replaced. A leaf is a
+// certificate that is not a CA. Together with an error, it returns the expiries of the certificates that it could read.
 func ListExpiries(data []byte) ([]Expiry, error) {
-	all, err := readBundle(data)
-	leaves, others := splitLeaves(dropReplaced(all, all))
-	return nameExpiries(leaves, others), err
+	bundle, err := readBundle(data)
+	leaves, cas := splitLeaves(dropReplaced(bundle, bundle))
+	return nameExpiries(leaves, cas), err
 }
 
-// ListChainExpiries is ListExpiries for the chain that a server presents, and the CAs that belong to it, which may be empty. It omits
-// the CAs that outlast the leaves.
+// ListChainExpiries is like ListExpiries for the chain that a server presents, such as tls.crt, and its CAs, such as ca.crt. caData
+// may be empty. A CA is listed only if it expires before the last leaf, because the chain is of no use after that anyway.
 func ListChainExpiries(chainData, caData []byte) ([]Expiry, error) {
 	chain, err := readBundle(chainData)
 	if len(chain) == 0 {
 		return nil, err
 	}
 	if !slices.ContainsFunc(chain, isLeaf) {
-		findEndOfChain(chain).isLeaf = true // OpenSSL marks a server certificate as a CA by default.
+		// A chain must have a server certificate, but OpenSSL marks that as a CA by default.
+		findEndOfChain(chain).isLeaf = true
 	}
-	cas, caErr := readBundle(caData)
+	separateCAs, caErr := readBundle(caData)
 	hasUnreadableCAs := caErr != nil && len(bytes.TrimSpace(caData)) > 0
 	if err == nil && hasUnreadableCAs {
 		err = fmt.Errorf("only the chain is tracked, not all of its CAs, such as those in ca.crt: %w", caErr)
 	}
-	// Clients get the chain as it is, so a newer certificate among the CAs replaces none in it.
-	leaves, others := splitLeaves(dropReplaced(chain, chain))
-	currentCAs := dropReplaced(cas, slices.Concat(chain, cas))
-	others = slices.Concat(others, currentCAs)
+
+	// Clients get the chain as it is, so a CA in it is not replaced by a later one in caData. The reverse is possible.
+	leaves, chainCAs := splitLeaves(dropReplaced(chain, chain))
+	separateCAs = dropReplaced(separateCAs, slices.Concat(chain, separateCAs))
+
 	lastLeaf := slices.MaxFunc(leaves, compareExpiry)
-	others = slices.DeleteFunc(others, func(c *summary) bool { return !c.expiry.Before(lastLeaf.expiry) })
-	return nameExpiries(leaves, others), err
+	outlastsLeaves := func(ca *summary) bool { return !ca.expiry.Before(lastLeaf.expiry) }
+	cas := slices.DeleteFunc(slices.Concat(chainCAs, separateCAs), outlastsLeaves)
+	return nameExpiries(leaves, cas), err
 }
 
-// findEndOfChain returns the first certificate that has not issued one with another subject.
+// findEndOfChain returns the server's own certificate, which is the first that has issued no other certificate in the chain.
 func findEndOfChain(chain []*summary) *summary {
-	isIssuer := map[string]bool{}
+	isIssuer := map[string]bool{} // By subject.
 	for _, c := range chain {
-		if c.issuer != c.subject {
+		if c.issuer != c.subject { // Signing itself does not count.
 			isIssuer[c.issuer] = true
 		}
 	}
@@ -90,56 +94,75 @@ func isLeaf(c *summary) bool { return c.isLeaf }
 
 func compareExpiry(a, b *summary) int { return a.expiry.Compare(b.expiry) }
 
-// dropReplaced omits each CA for which context has a later one with its subject, because a bundle keeps the old certificate during a
-// rotation. If the key has changed, the old one stays for as long as context has a certificate that it issued.
-func dropReplaced(certificates, context []*summary) []*summary {
+// dropReplaced returns the certificates without the CAs that have a successor in the bundle. During a rotation, a bundle has both
+// the old and the new certificate of a CA, and the expiry of the old one does not matter.
+func dropReplaced(certificates, bundle []*summary) []*summary {
+	// A successor has the identity of the old CA, and expires later.
 	type identity struct {
 		subject, keyID string
 		hasCAFlag      bool
 	}
-	hasIssued := map[string]bool{} // By key ID.
-	latest := map[identity]time.Time{}
-	for _, c := range context {
-		if c.issuerKeyID != "" && c.issuerKeyID != c.keyID {
-			hasIssued[c.issuerKeyID] = true
-		}
+	const anyKey = ""
+	latestExpiry := map[identity]time.Time{}
+	for _, c := range bundle {
 		if c.isLeaf || c.subject == "" {
-			continue
+			continue // Only a CA with a subject can be a successor.
 		}
-		withAnyKey := identity{subject: c.subject, hasCAFlag: c.hasCAFlag}
+		withAnyKey := identity{subject: c.subject, keyID: anyKey, hasCAFlag: c.hasCAFlag}
 		withSameKey := identity{subject: c.subject, keyID: c.keyID, hasCAFlag: c.hasCAFlag}
 		for _, id := range []identity{withAnyKey, withSameKey} {
-			if c.expiry.After(latest[id]) {
-				latest[id] = c.expiry
+			if c.expiry.After(latestExpiry[id]) {
+				latestExpiry[id] = c.expiry
 			}
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(certificates), func(c *summary) bool {
+
+	isIssuingKey := findIssuingKeys(bundle)
+	isReplaced := func(c *summary) bool {
 		if c.isLeaf || c.hasNamesakeIssuer {
-			return false
+			return false // A server still presents its certificate, even if the data has a later one with that subject.
 		}
-		id := identity{subject: c.subject, hasCAFlag: c.hasCAFlag}
-		if hasIssued[c.keyID] {
-			id.keyID = c.keyID // Only a CA with the same key can verify what this one has issued.
+		requiredKey := anyKey
+		if isIssuingKey[c.keyID] {
+			requiredKey = c.keyID // Only a CA with the same key can verify what this one has issued.
 		}
-		return latest[id].After(c.expiry)
-	})
+		successor := identity{subject: c.subject, keyID: requiredKey, hasCAFlag: c.hasCAFlag}
+		return latestExpiry[successor].After(c.expiry)
+	}
+	return slices.DeleteFunc(slices.Clone(certificates), isReplaced)
 }
 
-// splitLeaves divides certificates into the leaves and the others. It modifies its argument.
-func splitLeaves(all []*summary) (leaves, others []*summary) {
-	leaves = slices.DeleteFunc(slices.Clone(all), func(c *summary) bool { return !c.isLeaf })
-	others = slices.DeleteFunc(all, isLeaf)
-	return leaves, others
+// findIssuingKeys returns the set of the IDs of the keys that have signed a certificate in the bundle, other than their own.
+func findIssuingKeys(bundle []*summary) map[string]bool {
+	keyIDs := map[string]bool{}
+	for _, c := range bundle {
+		if c.issuerKeyID != "" && c.issuerKeyID != c.keyID {
+			keyIDs[c.issuerKeyID] = true
+		}
+	}
+	return keyIDs
 }
 
-// nameExpiries returns the distinct expiries of both lists, each in order of time.
-func nameExpiries(leaves, others []*summary) []Expiry {
+// splitLeaves divides certificates into the leaves and the CAs.
+func splitLeaves(certificates []*summary) (leaves, cas []*summary) {
+	for _, c := range certificates {
+		if c.isLeaf {
+			leaves = append(leaves, c)
+		} else {
+			cas = append(cas, c)
+		}
+	}
+	return leaves, cas
+}
+
+// nameExpiries returns the expiries of the leaves and then those of the CAs, each earliest first. It sorts both arguments in place.
+// Certificates that expire at the same time share one Expiry, which is named after the first of them.
+func nameExpiries(leaves, cas []*summary) []Expiry {
 	slices.SortStableFunc(leaves, compareExpiry)
-	slices.SortStableFunc(others, compareExpiry)
+	slices.SortStableFunc(cas, compareExpiry)
 	var expiries []Expiry
-	uses := map[string]int{}
-	for _, c := range slices.Concat(leaves, others) {
+	countByName := map[string]int{}
+	for _, c := range slices.Concat(leaves, cas) {
 		if len(expiries) == maxExpiries {
 			break
 		}
@@ -150,9 +173,9 @@ func nameExpiries(leaves, others []*summary) []Expiry {
 		if !c.isLeaf {
 			name = "CA " + name
 		}
-		uses[name]++
-		if uses[name] > 1 {
-			name += fmt.Sprintf(" (%d)", uses[name])
+		countByName[name]++
+		if countByName[name] > 1 {
+			name += fmt.Sprintf(" (%d)", countByName[name])
 		}
 		expiries = append(expiries, Expiry{Name: name, Time: c.expiry})
 	}

@@ -22,33 +22,38 @@ type summary struct {
 	subject, issuer string
 	// keyID and issuerKeyID are empty if the certificate lacks these extensions.
 	keyID, issuerKeyID string
-	// hasCAFlag is set if the basic constraints mark a CA. Old roots have no extensions, so they are neither that nor a leaf.
+	// hasCAFlag is set if the basic constraints mark a CA. Old roots have no extensions, so they lack the flag but are no leaf.
 	hasCAFlag, isLeaf bool
-	// hasNamesakeIssuer is set if another key with the same subject issued it, as for a server certificate that is marked as a CA.
+	// hasNamesakeIssuer is set if the issuer has the same subject but another key. The certificate may then be a server's, even if
+	// it is marked as a CA.
 	hasNamesakeIssuer bool
 }
 
 // maxNameLength is the limit of a common name in RFC 5280.
 const maxNameLength = 64
 
-func summarize(c *certificate) *summary {
-	var constraints struct {
-		IsCA bool `asn1:"optional"`
-	}
-	var authority struct {
-		KeyID []byte `asn1:"optional,tag:0"`
-	}
-	var keyID []byte
-	var alternativeNames []asn1.RawValue
-	var extensions []pkix.Extension
-	_, _ = asn1.Unmarshal(c.Body.Extensions.Bytes, &extensions) // A malformed extension must not hide the expiry.
-	// read decodes the standard extension with the object identifier 2.5.29.number.
-	read := func(number int, value any) (isPresent bool) {
-		i := slices.IndexFunc(extensions, func(e pkix.Extension) bool { return e.Id.Equal(asn1.ObjectIdentifier{2, 5, 29, number}) })
-		if i >= 0 {
-			_, _ = asn1.Unmarshal(extensions[i].Value, value)
+// extensions has the content of the X.509 extensions that a summary needs.
+type extensions struct {
+	keyID, issuerKeyID []byte
+	alternativeNames   []asn1.RawValue
+	isCA               bool
+	// hasConstraints and hasAlternativeNames are set if the extension is present, even if it is empty or malformed.
+	hasConstraints, hasAlternativeNames bool
+}
+
+// readExtensions decodes the extensions of a certificate. It ignores errors, because a malformed one must not hide the expiry.
+func readExtensions(c *certificate) extensions {
+	var encoded []pkix.Extension
+	_, _ = asn1.Unmarshal(c.Body.Extensions.Bytes, &encoded)
+	// decode looks for the standard extension with the object identifier 2.5.29.number.
+	decode := func(number int, target any) (isPresent bool) {
+		id := asn1.ObjectIdentifier{2, 5, 29, number}
+		i := slices.IndexFunc(encoded, func(e pkix.Extension) bool { return e.Id.Equal(id) })
+		if i < 0 {
+			return false
 		}
-		return i >= 0
+		_, _ = asn1.Unmarshal(encoded[i].Value, target)
+		return true
 	}
 	const (
 		subjectKeyIdentifier   = 14
@@ -56,38 +61,63 @@ func summarize(c *certificate) *summary {
 		basicConstraints       = 19
 		authorityKeyIdentifier = 35
 	)
-	read(subjectKeyIdentifier, &keyID)
-	read(authorityKeyIdentifier, &authority)
-	hasConstraints := read(basicConstraints, &constraints)
-	hasAlternativeNames := read(subjectAltName, &alternativeNames)
+
+	var found extensions
+	decode(subjectKeyIdentifier, &found.keyID)
+	found.hasAlternativeNames = decode(subjectAltName, &found.alternativeNames)
+
+	var constraints struct {
+		IsCA bool `asn1:"optional"`
+	}
+	found.hasConstraints = decode(basicConstraints, &constraints)
+	found.isCA = constraints.IsCA
+
+	var authority struct {
+		KeyID []byte `asn1:"optional,tag:0"`
+	}
+	decode(authorityKeyIdentifier, &authority)
+	found.issuerKeyID = authority.KeyID
+	return found
+}
+
+// summarize extracts the facts about a certificate, and decides whether it is a leaf or a CA.
+func summarize(c *certificate) *summary {
+	ext := readExtensions(c)
 	isSelfIssued := bytes.Equal(c.Body.Subject.Bytes, c.Body.Issuer.Bytes)
-	isOldRoot := !hasConstraints && !hasAlternativeNames && isSelfIssued
-	isSignedByOtherKey := len(authority.KeyID) > 0 && !bytes.Equal(authority.KeyID, keyID)
+	// A root from before the extensions existed is not marked as a CA. Alternative names would indicate a self-signed server.
+	isOldRoot := isSelfIssued && !ext.hasConstraints && !ext.hasAlternativeNames
+	isSignedByOtherKey := len(ext.issuerKeyID) > 0 && !bytes.Equal(ext.issuerKeyID, ext.keyID)
 	return &summary{
-		name:              apiutil.Shorten(findName(c, alternativeNames), maxNameLength),
+		name:              apiutil.Shorten(findName(c, ext.alternativeNames), maxNameLength),
 		expiry:            c.Body.Validity.NotAfter.UTC(),
 		subject:           string(c.Body.Subject.Bytes),
 		issuer:            string(c.Body.Issuer.Bytes),
-		keyID:             string(keyID),
-		issuerKeyID:       string(authority.KeyID),
-		hasCAFlag:         constraints.IsCA,
-		isLeaf:            !constraints.IsCA && !isOldRoot,
+		keyID:             string(ext.keyID),
+		issuerKeyID:       string(ext.issuerKeyID),
+		hasCAFlag:         ext.isCA,
+		isLeaf:            !ext.isCA && !isOldRoot,
 		hasNamesakeIssuer: isSelfIssued && isSignedByOtherKey,
 	}
 }
 
-// findName returns the common name, or else an alternative name or the whole subject.
+// findName returns the name by which a message refers to a certificate: the common name, or else an alternative name or the
+// whole subject.
 func findName(c *certificate, alternativeNames []asn1.RawValue) string {
 	var sequence pkix.RDNSequence
-	var subject pkix.Name
 	_, _ = asn1.Unmarshal(c.Body.Subject.FullBytes, &sequence) // A malformed subject gives no name.
+	var subject pkix.Name
 	subject.FillFromRDNSequence(&sequence)
+	return cmp.Or(subject.CommonName, findTextName(alternativeNames), subject.String(), "without a name")
+}
+
+// findTextName returns the first alternative name that is text, or "" if there is none. Other kinds, such as IP addresses, are binary.
+func findTextName(alternativeNames []asn1.RawValue) string {
 	const emailTag, dnsTag, uriTag = 1, 2, 6
-	alternative := ""
 	for _, name := range alternativeNames {
-		if slices.Contains([]int{emailTag, dnsTag, uriTag}, name.Tag) {
-			alternative = cmp.Or(alternative, string(name.Bytes))
+		isText := slices.Contains([]int{emailTag, dnsTag, uriTag}, name.Tag)
+		if isText && len(name.Bytes) > 0 {
+			return string(name.Bytes)
 		}
 	}
-	return cmp.Or(subject.CommonName, alternative, subject.String(), "without a name")
+	return ""
 }

@@ -5,7 +5,6 @@ package message
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -29,8 +28,9 @@ type Section struct {
 // isDigest reports whether the event delivers a digest, as opposed to a follow-up that refers to one.
 func (e Event) isDigest() bool { return e.Data.Digest && !e.IsFollowUp() }
 
-// WithDigestHeadline returns a digest's event with the first line of a provider's custom text as its headline. That text
-// is usually written for tasks, so it replaces neither the list nor the title, which has the counts.
+// WithDigestHeadline applies a provider's custom text to the event of a digest. Such a text is usually written for a
+// single task, so only its first line is used, as the headline. The digest's title has the counts of its items, so it
+// is appended unless the line already contains it.
 func (e Event) WithDigestHeadline(text string) Event {
 	line, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
 	e.Data.Headline = apiutil.Shorten(collapseSpace(line), maxDigestHeadlineLength)
@@ -40,19 +40,24 @@ func (e Event) WithDigestHeadline(text string) Event {
 	return e
 }
 
-// truncateList removes lines from the end of a digest's list until fits returns true, and adds where to find them.
-func (e *Event) truncateList(fits func() bool) {
+// truncateList returns a digest's event with as many whole lines of its list as fit, followed by a note on where to
+// find the rest. If no line fits, only the note is left.
+func truncateList(e Event, fits func(Event) bool) Event {
 	note := fmt.Sprintf("… The list is too long for this message. "+
 		"To see the rest, run: kubectl get workitems.workitem.dev %s -n %s -o yaml", e.Data.Name, e.Data.Namespace)
 	lines := strings.SplitAfter(e.Data.Description, "\n")
-	for kept := range slices.Backward(lines) {
-		e.Data.Description = strings.Join(lines[:kept], "") + note
-		if fits() {
-			return
+	for len(lines) > 0 {
+		lines = lines[:len(lines)-1]
+		e.Data.Description = strings.Join(lines, "") + note
+		if fits(e) {
+			break
 		}
 	}
+	return e
 }
 
+// splitSections recovers the structure of a digest from its description. A line with a Bullet belongs to the section
+// before it. Any other line that is not blank starts a section.
 func splitSections(description string) []Section {
 	var sections []Section
 	for line := range strings.SplitSeq(description, "\n") {

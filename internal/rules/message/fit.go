@@ -8,51 +8,78 @@ import "slices"
 // ellipsis marks the end of a truncated text.
 const ellipsis = "…"
 
-// Fit encodes an event in at most limit bytes. It truncates the note and then the description, or Text if
-// that is set, as little as possible. If that is not enough, it drops links from the end, and finally truncates the
-// headline. The list of a digest loses whole lines. The remaining fields must fit at the maximum sizes that admission
-// allows.
+// Fit encodes an event in at most limit bytes, and removes as little as possible. It first truncates the long texts.
+// If that is not enough, it drops links from the end. The headline is truncated only when no link is left. All other
+// fields must fit at the maximum sizes that admission allows.
 func Fit(e Event, limit int, encode func(Event) string) string {
-	for {
-		short := e // Each round starts with the full texts, because a dropped link leaves more room for them.
-		texts := []*string{&short.Data.CompletionNote, &short.Data.AcknowledgementNote, &short.Data.Description, &short.Text}
-		if len(e.Data.Links) == 0 {
-			texts = append(texts, &short.Data.Headline)
-		}
-		body := encode(short)
-		fits := func() bool { return len(encode(short)) <= limit }
-		if len(body) > limit && e.isDigest() {
-			short.truncateList(fits)
-			body = encode(short)
-		}
-		for _, text := range texts {
-			if len(body) > limit && *text != "" {
-				truncate(text, fits)
-				body = encode(short)
-			}
-		}
-		if len(body) <= limit || len(e.Data.Links) == 0 {
-			return body
-		}
+	body := encodeTruncated(e, limit, encode)
+	for len(body) > limit && len(e.Data.Links) > 0 {
 		e.Data.Links = e.Data.Links[:len(e.Data.Links)-1]
+		body = encodeTruncated(e, limit, encode) // e still has its full texts, for which there is now more room.
 	}
+	return body
 }
 
-// truncate replaces a non-empty text with its longest prefix, followed by an ellipsis, for which fits returns true.
-func truncate(text *string, fits func() bool) {
-	full := *text
-	var cuts []int // The offset of each character, so that no cut splits one.
-	for i := range full {
-		cuts = append(cuts, i)
+// textField selects one of the texts of an event.
+type textField func(*Event) *string
+
+// listTruncatableFields returns the texts that may be truncated, starting with the least important.
+func (e Event) listTruncatableFields() []textField {
+	fields := []textField{
+		func(e *Event) *string { return &e.Data.CompletionNote },
+		func(e *Event) *string { return &e.Data.AcknowledgementNote },
+		func(e *Event) *string { return &e.Data.Description },
+		func(e *Event) *string { return &e.Text },
 	}
-	// Find the first cut that does not fit. The one before it is the longest that does.
-	i, _ := slices.BinarySearchFunc(cuts, struct{}{}, func(cut int, _ struct{}) int {
-		*text = full[:cut] + ellipsis
-		if fits() {
+	if len(e.Data.Links) > 0 {
+		return fields // Fit drops all links before it truncates the headline.
+	}
+	return append(fields, func(e *Event) *string { return &e.Data.Headline })
+}
+
+// encodeTruncated truncates one text after another until the encoded event fits into limit bytes. If truncating all of
+// them is not enough, the result is longer than limit.
+func encodeTruncated(e Event, limit int, encode func(Event) string) string {
+	body := encode(e)
+	if len(body) <= limit {
+		return body
+	}
+	fits := func(candidate Event) bool { return len(encode(candidate)) <= limit }
+	if e.isDigest() {
+		e = truncateList(e, fits)
+		body = encode(e)
+	}
+	for _, field := range e.listTruncatableFields() {
+		if len(body) <= limit {
+			break
+		}
+		if *field(&e) != "" {
+			e = truncateField(e, field, fits)
+			body = encode(e)
+		}
+	}
+	return body
+}
+
+// truncateField returns the event with the longest prefix of a text that fits, followed by an ellipsis. If no prefix
+// fits, only the ellipsis is left. The text must not be empty.
+func truncateField(e Event, field textField, fits func(Event) bool) Event {
+	text := *field(&e)
+	cutAt := func(offset int) Event {
+		shortened := e
+		*field(&shortened) = text[:offset] + ellipsis
+		return shortened
+	}
+	var offsets []int // The start of each character, so that no cut splits one.
+	for offset := range text {
+		offsets = append(offsets, offset)
+	}
+	firstTooLong, _ := slices.BinarySearchFunc(offsets, struct{}{}, func(offset int, _ struct{}) int {
+		if fits(cutAt(offset)) {
 			return -1
 		}
 		return 1
 	})
-	longest := cuts[max(i-1, 0)]
-	*text = full[:longest] + ellipsis
+	lastFitting := max(firstTooLong-1, 0)
+	return cutAt(offsets[lastFitting])
 }

@@ -45,6 +45,7 @@ func (g Group) Headline() string {
 	return apiutil.Pluralize(len(items), "work item is", "work items are") + " " + g.describeState()
 }
 
+// describeState returns the end of the headline: what has happened to all items of the group.
 func (g Group) describeState() string {
 	switch g.Transition {
 	case v1alpha1.TransitionReminder:
@@ -55,7 +56,8 @@ func (g Group) describeState() string {
 		return "still overdue"
 	case v1alpha1.TransitionAcknowledged:
 		return "acknowledged"
-	case v1alpha1.TransitionCleared: // An item that only had a reminder was never overdue.
+	case v1alpha1.TransitionCleared:
+		// "No longer overdue" would be wrong for an item that only had a reminder.
 		return "completed, cancelled, rescheduled or snoozed"
 	case v1alpha1.TransitionOverdue:
 	}

@@ -27,8 +27,8 @@ func (e Event) defaultHeadline() string {
 	return headline
 }
 
-// describeItem returns the title. The items of one schedule share it, so it includes the entry. The title of
-// a digest already names the assignee.
+// describeItem returns the item's title on one line. A schedule gives the same title to the items of all entries of
+// its spec.each, so the entry's name is added. A digest does not need that, because its title names the assignee.
 func (e Event) describeItem() string {
 	if e.Data.Entry != "" && !e.Data.Digest {
 		return collapseSpace(e.Data.Title) + " (" + e.Data.Entry + ")"
@@ -36,8 +36,8 @@ func (e Event) describeItem() string {
 	return collapseSpace(e.Data.Title)
 }
 
-// describeState returns the state of the item. Delivery may be delayed, so the text must stay true: a reminder gives
-// the date instead of the time remaining, and the lateness is a lower bound. A digest has no state.
+// describeState returns the part of the headline before the title, such as "3 days overdue". It is empty for a digest.
+// The text must stay true if delivery is delayed, so a reminder gives the date instead of the time remaining.
 func (e Event) describeState() string {
 	if e.isDigest() {
 		return ""
@@ -55,6 +55,11 @@ func (e Event) describeState() string {
 		}
 		return "Due soon"
 	}
+	return e.describeOverdue()
+}
+
+// describeOverdue returns the state of an overdue item, such as "Escalation 2, 3 days overdue".
+func (e Event) describeOverdue() string {
 	lateness := e.describeLateness()
 	overdue := strings.TrimSpace(lateness + " overdue")
 	switch e.Type {
@@ -64,7 +69,7 @@ func (e Event) describeState() string {
 		return e.describeCause() + ", " + overdue
 	}
 	if lateness == "" {
-		return "Overdue"
+		return "Overdue" // The word starts the headline, so it is capitalized.
 	}
 	return overdue
 }
@@ -97,7 +102,8 @@ func (e Event) describeCause() string {
 
 func shortenName(name string) string { return apiutil.Shorten(collapseSpace(name), maxNameLength) }
 
-// describeLateness returns the time from the due time to the transition, rounded down. It is empty below two minutes.
+// describeLateness returns how late the item was at the time of the event, such as "3 days". It rounds down, and uses
+// a unit only from 2 on, so the unit is always plural. The result is empty below two minutes.
 func (e Event) describeLateness() string {
 	due := e.parseTime(e.Data.DueTime)
 	if due.IsZero() {

@@ -67,8 +67,7 @@ type Event struct {
 
 	// zone is the time zone of human-readable times. nil means UTC.
 	zone *time.Location
-	// correctedDueTime is spec.dueTime if that belongs to the latest occurrence. Data.DueTime keeps the value that
-	// started the occurrence, even if a user has since changed it to another past time.
+	// correctedDueTime, if set, replaces Data.DueTime in commands; see findCorrectedDueTime.
 	correctedDueTime string
 	// isRenewed is true if Data.DueTime is the next due time after a completion.
 	isRenewed bool
@@ -135,19 +134,19 @@ type Link struct {
 	URL string `json:"url"`
 }
 
-// NewEvent builds the event for one of an item's intents.
-func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
-	due, snoozed := missedDueTime(item, in)
-	ev := Event{
+// NewEvent builds the event for a notification, which is one of the intents in the item's status.
+func NewEvent(item *v1alpha1.WorkItem, notification *v1alpha1.Intent) Event {
+	due, snoozedUntil := findReportedTimes(item, notification)
+	event := Event{
 		SpecVersion:     "1.0",
-		ID:              in.IdempotencyKey,
+		ID:              notification.IdempotencyKey,
 		Source:          "/namespaces/" + item.Namespace + "/workitems/" + item.Name,
 		Type:            TypeOverdue,
 		Subject:         item.Name,
-		Time:            apiutil.FormatTimestamp(in.TransitionTime),
+		Time:            apiutil.FormatTimestamp(notification.TransitionTime),
 		DataContentType: "application/json",
 		IsAcknowledged:  intent.IsAcknowledged(item),
-		IncidentKey:     findIncidentKey(item, in),
+		IncidentKey:     findIncidentKey(item, notification),
 		Data: Data{
 			Namespace:       item.Namespace,
 			Name:            item.Name,
@@ -157,21 +156,31 @@ func NewEvent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Event {
 			Assignee:        toValidUTF8(item.Spec.Assignee),
 			Priority:        string(item.Spec.Priority),
 			DueTime:         apiutil.FormatTimestamp(due),
-			SnoozedUntil:    apiutil.FormatTimestamp(snoozed),
-			Transition:      string(in.Transition),
-			Occurrence:      in.Occurrence,
-			EscalationLevel: in.EscalationLevel,
+			SnoozedUntil:    apiutil.FormatTimestamp(snoozedUntil),
+			Transition:      string(notification.Transition),
+			Occurrence:      notification.Occurrence,
+			EscalationLevel: notification.EscalationLevel,
 			Links:           convertLinks(item),
 			Entry:           item.Labels[v1alpha1.LabelEntry],
 			Digest:          apiutil.IsDigest(item),
-			ShortID:         ShortID(in.IdempotencyKey),
+			ShortID:         ShortID(notification.IdempotencyKey),
 		},
 	}
-	applyTransition(&ev, item, in)
-	if since := item.Status.OccurrenceTime; since != nil && !since.Before(item.CurrentDueTime()) {
-		ev.correctedDueTime = apiutil.FormatTimestamp(item.CurrentDueTime())
+	applyTransition(&event, item, notification)
+	event.correctedDueTime = findCorrectedDueTime(item)
+	return event
+}
+
+// findCorrectedDueTime returns the item's current due time if it belongs to the latest occurrence, and otherwise "".
+// If a user changes the due time of an overdue item from 3 May to 1 May, the occurrence continues. Its events still
+// report 3 May, but their commands must name 1 May.
+func findCorrectedDueTime(item *v1alpha1.WorkItem) string {
+	due := item.CurrentDueTime()
+	occurrenceStart := item.Status.OccurrenceTime
+	if occurrenceStart == nil || occurrenceStart.Before(due) {
+		return ""
 	}
-	return ev
+	return apiutil.FormatTimestamp(due)
 }
 
 // ShortID returns 24 hexadecimal digits that identify a key without revealing it. Discord allows 25 characters.
@@ -181,15 +190,15 @@ func ShortID(key string) string {
 }
 
 // applyTransition sets the event's type and the fields that only this type has.
-func applyTransition(e *Event, item *v1alpha1.WorkItem, in *v1alpha1.Intent) {
-	switch in.Transition {
+func applyTransition(e *Event, item *v1alpha1.WorkItem, notification *v1alpha1.Intent) {
+	switch notification.Transition {
 	case v1alpha1.TransitionEscalated:
 		e.Type = TypeEscalated
 	case v1alpha1.TransitionReminder:
 		e.Type = TypeReminder
 	case v1alpha1.TransitionRepeated:
 		e.Type = TypeRepeated
-		e.Data.Cause = string(in.Cause)
+		e.Data.Cause = string(notification.Cause)
 	case v1alpha1.TransitionAcknowledged:
 		e.Type = TypeAcknowledged
 		if ack := item.Spec.Acknowledgement; ack != nil {
@@ -198,11 +207,12 @@ func applyTransition(e *Event, item *v1alpha1.WorkItem, in *v1alpha1.Intent) {
 			e.Data.AcknowledgedUntil = apiutil.FormatTimestamp(ack.Until)
 		}
 	case v1alpha1.TransitionCleared:
-		if in.Cleared != nil {
-			e.Type = TypeCleared
-			e.Data.Reason = string(in.Cleared.Reason)
+		if notification.Cleared == nil {
+			return
 		}
-		if e.Data.Reason == string(v1alpha1.ClearCompleted) && isCurrentCompletion(item) {
+		e.Type = TypeCleared
+		e.Data.Reason = string(notification.Cleared.Reason)
+		if notification.Cleared.Reason == v1alpha1.ClearCompleted && isCurrentCompletion(item) {
 			e.Data.CompletedBy = toValidUTF8(item.Spec.Completion.By)
 			e.Data.CompletionNote = toValidUTF8(item.Spec.Completion.Note)
 			e.isRenewed = apiutil.IsRenewed(item)
@@ -211,19 +221,20 @@ func applyTransition(e *Event, item *v1alpha1.WorkItem, in *v1alpha1.Intent) {
 	}
 }
 
-// findIncidentKey returns the incident key of a trigger, or of the trigger that a follow-up refers to.
-func findIncidentKey(item *v1alpha1.WorkItem, in *v1alpha1.Intent) string {
-	if !intent.IsFollowUp(in.Transition) {
-		return intent.IncidentKey(in)
+// findIncidentKey returns the key of the incident that a notification concerns. A follow-up opens no incident, so it
+// uses the key of the first notification that it refers to. The result is empty if the item lists none of those.
+func findIncidentKey(item *v1alpha1.WorkItem, notification *v1alpha1.Intent) string {
+	if !intent.IsFollowUp(notification.Transition) {
+		return intent.IncidentKey(notification)
 	}
-	if triggers := intent.ReferencedBy(item.Status.Notifications, in); len(triggers) > 0 {
+	if triggers := intent.ReferencedBy(item.Status.Notifications, notification); len(triggers) > 0 {
 		return intent.IncidentKey(triggers[0])
 	}
 	return ""
 }
 
-// isCurrentCompletion reports whether spec.completion is set and is not left over from an earlier due time or from
-// before the item was reopened.
+// isCurrentCompletion reports whether a message may name the author and the note of spec.completion. The field stays
+// set when an item becomes active again, so it may describe an earlier completion.
 func isCurrentCompletion(item *v1alpha1.WorkItem) bool {
 	completion := item.Spec.Completion
 	if completion == nil {
@@ -259,10 +270,15 @@ func NewTestEvent(provider *v1alpha1.NotificationProvider, key string, now time.
 		Time:            at,
 		DataContentType: "application/json",
 		Data: Data{
-			Namespace: provider.Namespace, Name: provider.Name, UID: string(provider.UID),
+			Namespace:   provider.Namespace,
+			Name:        provider.Name,
+			UID:         string(provider.UID),
 			Title:       "Notification from the provider " + provider.Name,
 			Description: "This is a test notification from the WorkItem operator. No action is needed.",
-			Priority:    string(v1alpha1.PriorityLow), DueTime: at, Transition: "Test", ShortID: ShortID(key),
+			Priority:    string(v1alpha1.PriorityLow),
+			DueTime:     at,
+			Transition:  "Test",
+			ShortID:     ShortID(key),
 		},
 	}
 }
@@ -275,22 +291,27 @@ func convertLinks(item *v1alpha1.WorkItem) []Link {
 	return links
 }
 
-// missedDueTime returns the missed due time and the end of the snooze that delayed it; either may be nil. For the
-// current occurrence it relies on the status, because the user may have changed dueTime since.
-func missedDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (due, snoozed *metav1.Time) {
+// findReportedTimes returns the times for Data.DueTime and Data.SnoozedUntil. Either may be nil.
+func findReportedTimes(item *v1alpha1.WorkItem, notification *v1alpha1.Intent) (due, snoozedUntil *metav1.Time) {
+	if notification.Transition == v1alpha1.TransitionReminder {
+		return item.CurrentDueTime(), nil // Nothing has been missed yet.
+	}
+	if notification.Transition != v1alpha1.TransitionCleared {
+		return findMissedDueTime(item, notification.Occurrence)
+	}
+	if notification.Cleared != nil && notification.Cleared.Reason == v1alpha1.ClearSnoozed {
+		return item.CurrentDueTime(), item.Spec.SnoozedUntil
+	}
+	return item.CurrentDueTime(), nil
+}
+
+// findMissedDueTime returns the due time that started an occurrence, and the end of the snooze that delayed it, if
+// any. It prefers status.overdueTime to the spec, because the user may have changed the due time since.
+func findMissedDueTime(item *v1alpha1.WorkItem, occurrence int32) (due, snoozedUntil *metav1.Time) {
 	due = item.CurrentDueTime()
-	if in.Transition == v1alpha1.TransitionReminder {
-		return due, nil // Nothing has been missed yet.
-	}
-	if in.Transition == v1alpha1.TransitionCleared {
-		if in.Cleared != nil && in.Cleared.Reason == v1alpha1.ClearSnoozed {
-			return due, item.Spec.SnoozedUntil
-		}
-		return due, nil
-	}
 	overdueTime := item.Status.OverdueTime
-	if in.Occurrence != item.Status.Occurrence || overdueTime == nil {
-		return due, nil // The status does not describe the intent's occurrence.
+	if occurrence != item.Status.Occurrence || overdueTime == nil {
+		return due, nil // The status describes only the latest occurrence.
 	}
 	if due != nil && due.Before(overdueTime) && overdueTime.Equal(item.Spec.SnoozedUntil) {
 		return due, overdueTime // The item became overdue when its snooze ended.

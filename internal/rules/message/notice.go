@@ -59,46 +59,18 @@ type Action struct {
 // Notice returns the human-readable form of the event. If Text is set, the result contains only that text, the cluster
 // and the links.
 func (e Event) Notice() Notice {
-	n := Notice{
-		Headline: cmp.Or(collapseSpace(e.Data.Headline), e.defaultHeadline()),
-		State:    e.describeState(),
-		Title:    e.describeItem(),
-	}
-	cluster := Fact{"Cluster", e.Data.Cluster}
-	object := e.Data.Namespace + "/" + e.Data.Name
+	var n Notice
 	switch {
 	case e.Text != "":
-		headline, rest, _ := strings.Cut(strings.TrimSpace(e.Text), "\n")
-		headline = collapseSpace(headline)
-		n = Notice{
-			Headline:    headline,
-			Title:       headline,
-			Description: rest,
-			Facts:       dropEmpty(cluster),
-			Links:       e.links(),
-			AnswerURL:   e.Data.AnswerURL,
-		}
+		n = e.newCustomNotice()
 	case e.Type == TypeTest:
-		n.Description = e.Data.Description
-		n.Facts = dropEmpty(Fact{"Provider", object}, Fact{"Sent", formatTime(e.parseTime(e.Time))})
+		n = e.newTestNotice()
 	case e.isDigest():
-		n.Description = e.Data.Description
-		n.Facts = dropEmpty(cluster)
-		n.Links = e.links()
+		n = e.newDigestNotice()
 	case e.IsFollowUp():
-		e.describeFollowUp(&n, cluster, Fact{"Work item", object})
+		n = e.newFollowUpNotice()
 	default:
-		n.Due = e.parseTime(e.Data.DueTime)
-		n.Description = e.Data.Description
-		n.Facts = dropEmpty(
-			Fact{"Assignee", collapseSpace(e.Data.Assignee)},
-			Fact{"Priority", e.Data.Priority},
-			cluster,
-			Fact{"Work item", object},
-		)
-		n.Links = e.links()
-		n.Actions = e.listActions()
-		n.AnswerURL = e.Data.AnswerURL
+		n = e.newTaskNotice()
 	}
 	lineBreaks := strings.NewReplacer("\r\n", "\n", "\r", "\n")
 	n.Description = strings.TrimSpace(lineBreaks.Replace(n.Description))
@@ -108,39 +80,114 @@ func (e Event) Notice() Notice {
 	return n
 }
 
-// describeFollowUp omits the item's details, which the recipients already have, unless it replaces their message.
-func (e Event) describeFollowUp(n *Notice, origin ...Fact) {
+// newCustomNotice returns the notice for a provider's custom Text. Its first line is the headline, and the rest is the
+// description.
+func (e Event) newCustomNotice() Notice {
+	firstLine, rest, _ := strings.Cut(strings.TrimSpace(e.Text), "\n")
+	headline := collapseSpace(firstLine)
+	return Notice{
+		Headline:    headline,
+		Title:       headline,
+		Description: rest,
+		Facts:       dropEmpty(Fact{"Cluster", e.Data.Cluster}),
+		Links:       e.links(),
+		AnswerURL:   e.Data.AnswerURL,
+	}
+}
+
+// newBaseNotice returns a notice that has only the headline and its parts.
+func (e Event) newBaseNotice() Notice {
+	return Notice{
+		Headline: cmp.Or(collapseSpace(e.Data.Headline), e.defaultHeadline()),
+		State:    e.describeState(),
+		Title:    e.describeItem(),
+	}
+}
+
+// newTestNotice returns the notice for a test notification, whose Data names a provider instead of an item.
+func (e Event) newTestNotice() Notice {
+	n := e.newBaseNotice()
+	n.Description = e.Data.Description
+	n.Facts = dropEmpty(
+		Fact{"Provider", e.qualifiedName()},
+		Fact{"Sent", formatTime(e.parseTime(e.Time))},
+	)
+	return n
+}
+
+// newDigestNotice returns the notice for a digest. A digest is not a task, so it has no due time and no actions.
+func (e Event) newDigestNotice() Notice {
+	n := e.newBaseNotice()
+	n.Description = e.Data.Description
+	n.Facts = dropEmpty(Fact{"Cluster", e.Data.Cluster})
+	n.Links = e.links()
+	return n
+}
+
+// newTaskNotice returns the notice for an item that is due soon or overdue, with all that a recipient needs to act.
+func (e Event) newTaskNotice() Notice {
+	n := e.newBaseNotice()
+	n.Due = e.parseTime(e.Data.DueTime)
+	n.Description = e.Data.Description
+	n.Facts = dropEmpty(
+		Fact{"Assignee", collapseSpace(e.Data.Assignee)},
+		Fact{"Priority", e.Data.Priority},
+		Fact{"Cluster", e.Data.Cluster},
+		Fact{"Work item", e.qualifiedName()},
+	)
+	n.Links = e.links()
+	n.Actions = e.listActions()
+	n.AnswerURL = e.Data.AnswerURL
+	return n
+}
+
+// newFollowUpNotice returns the notice for a follow-up. It usually reports only what has changed, because the
+// recipients have the item's details in the earlier message. If it replaces that message, it repeats them.
+func (e Event) newFollowUpNotice() Notice {
+	n := e.newBaseNotice()
+	n.Facts = e.listFollowUpFacts()
+	if note := strings.TrimSpace(cmp.Or(e.Data.CompletionNote, e.Data.AcknowledgementNote)); note != "" {
+		n.Description = "Note: " + note
+	}
 	isRescheduled := e.Data.Reason == string(v1alpha1.ClearRescheduled)
 	repeatsDueTime := e.ReplacesMessage && !e.isRenewed // A renewed item shows its due time as "Next due" instead.
 	if isRescheduled || repeatsDueTime {
 		n.Due = e.parseTime(e.Data.DueTime)
 	}
-	if note := strings.TrimSpace(cmp.Or(e.Data.CompletionNote, e.Data.AcknowledgementNote)); note != "" {
-		n.Description = "Note: " + note
-	}
-	snooze := Fact{Name: "Snoozed until"}
-	if e.Data.Reason == string(v1alpha1.ClearSnoozed) { // In other events, the snooze has ended.
-		snooze.Value = formatTime(e.parseTime(e.Data.SnoozedUntil))
-	}
-	completer := Fact{"Completed by", apiutil.DescribeActor(collapseSpace(e.Data.CompletedBy))}
-	next := Fact{Name: "Next due"}
-	if e.isRenewed {
-		next.Value = formatTime(e.parseTime(e.Data.DueTime))
-	}
-	n.Facts = dropEmpty(append([]Fact{snooze, next, completer}, origin...)...)
 	if !e.ReplacesMessage {
-		return
+		return n
 	}
 	n.Description += "\n\n" + e.Data.Description
 	n.Links = e.links()
 	n.AnswerURL = e.Data.AnswerURL
-	if e.Type == TypeAcknowledged {
+	if e.Type == TypeAcknowledged { // An acknowledged item still has to be done.
 		n.Actions = e.listActions()
 	}
+	return n
 }
 
-// WithBody returns an event whose notice has a body, for services that show the headline separately from it. A Text of
-// one line then replaces only the headline.
+// listFollowUpFacts returns the details of the change that a follow-up reports, and then which item it concerns.
+func (e Event) listFollowUpFacts() []Fact {
+	var snoozedUntil, nextDue string
+	if e.Data.Reason == string(v1alpha1.ClearSnoozed) { // In other events, SnoozedUntil is a snooze that has ended.
+		snoozedUntil = formatTime(e.parseTime(e.Data.SnoozedUntil))
+	}
+	if e.isRenewed {
+		nextDue = formatTime(e.parseTime(e.Data.DueTime))
+	}
+	return dropEmpty(
+		Fact{"Snoozed until", snoozedUntil},
+		Fact{"Next due", nextDue},
+		Fact{"Completed by", apiutil.DescribeActor(collapseSpace(e.Data.CompletedBy))},
+		Fact{"Cluster", e.Data.Cluster},
+		Fact{"Work item", e.qualifiedName()},
+	)
+}
+
+func (e Event) qualifiedName() string { return e.Data.Namespace + "/" + e.Data.Name }
+
+// WithBody is for services that show a headline and a separate body, such as email. A custom Text of one line would
+// leave the body empty. WithBody makes such a line the headline, so that the notice keeps its default body.
 func (e Event) WithBody() Event {
 	if text := strings.TrimSpace(e.Text); text != "" && !strings.Contains(text, "\n") {
 		e.Data.Headline = text
@@ -149,24 +196,24 @@ func (e Event) WithBody() Event {
 	return e
 }
 
-// listActions returns commands that name the deadline, because a user may run them after the item has moved to the
-// next one.
+// listActions returns the kubectl commands that a message offers. Each names the due time with --due, because a user
+// may run it from an old message, after the item has moved to its next due time.
 func (e Event) listActions() []Action {
 	if e.OmitsCommands {
 		return nil
 	}
-	item := " " + e.Data.Name + " -n " + e.Data.Namespace
+	itemArgs := " " + e.Data.Name + " -n " + e.Data.Namespace
 	if due := cmp.Or(e.correctedDueTime, e.Data.DueTime); due != "" {
-		item += " --due " + due
+		itemArgs += " --due " + due
 	}
 	var actions []Action
 	if !e.IsAcknowledged {
-		actions = append(actions, Action{"Acknowledge", "kubectl workitem ack" + item + " --for 24h"})
+		actions = append(actions, Action{"Acknowledge", "kubectl workitem ack" + itemArgs + " --for 24h"})
 	}
-	if e.Type != TypeReminder { // A snooze of two hours could pass the due time.
-		actions = append(actions, Action{"Snooze", "kubectl workitem snooze" + item + " --for 2h"})
+	if e.Type != TypeReminder { // Before the due time, a snooze of two hours could last beyond it.
+		actions = append(actions, Action{"Snooze", "kubectl workitem snooze" + itemArgs + " --for 2h"})
 	}
-	return append(actions, Action{"Mark as done", "kubectl workitem complete" + item})
+	return append(actions, Action{"Mark as done", "kubectl workitem complete" + itemArgs})
 }
 
 // links returns the event's links, using the URL where the title is empty.
@@ -200,7 +247,7 @@ func formatTime(t time.Time) string {
 
 func formatDate(t time.Time) string {
 	zone, _ := t.Zone()
-	if strings.ContainsAny(zone, "+-") { // The zone has no abbreviation.
+	if strings.ContainsAny(zone, "+-") { // A zone without an abbreviation has a name such as "+03".
 		zone = "UTC" + t.Format("-07:00")
 	}
 	return t.Format("2 January 2006, 15:04 ") + zone

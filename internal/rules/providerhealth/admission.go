@@ -28,16 +28,18 @@ type Admission struct {
 // Admission returns which requests may be sent to the provider now.
 func (s State) Admission(provider *v1alpha1.NotificationProvider, now time.Time) Admission {
 	s = s.Sync(provider)
-	a := Admission{Concurrency: int(provider.Spec.MaxInFlight)}
-	a.NeedsFix = s.Pause != nil && s.Pause.Generation == provider.Generation && NeedsFix(s.Pause)
-	if a.NeedsFix || s.IsBreakerOpen() {
-		a.Concurrency = 1
-	}
+	admission := Admission{Concurrency: int(provider.Spec.MaxInFlight)}
 	if IsPauseInForce(s.Pause, provider, now) {
-		a.Pause = s.Pause
+		admission.Pause = s.Pause
 	}
 	if now.Before(s.breakerUntil) {
-		a.NotBefore = s.breakerUntil
+		admission.NotBefore = s.breakerUntil
 	}
-	return a
+	// A pause that has expired counts too, because no request has shown yet that the fault is fixed.
+	wasPausedWithThisSpec := s.Pause != nil && s.Pause.Generation == provider.Generation
+	admission.NeedsFix = wasPausedWithThisSpec && NeedsFix(s.Pause)
+	if admission.NeedsFix || s.IsBreakerOpen() {
+		admission.Concurrency = 1 // One request at a time probes the provider.
+	}
+	return admission
 }

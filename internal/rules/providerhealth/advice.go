@@ -18,7 +18,7 @@ func pauseMessage(class failureClass, res outcome.Result, provider *v1alpha1.Not
 	case classMisconfigured, classGone:
 		return appendAdvice(res.Message, adviceFor(res), provider)
 	case classQuota:
-		return appendAdvice(DescribeQuota(res), "", provider)
+		return appendAdvice(DescribeQuota(res), "", provider) // The description includes the remedy.
 	case classRejected:
 		cause := "the receiver rejected several different notifications with the same error; last response: " + res.Message
 		return appendAdvice(cause, faultAdvice(v1alpha1.ReasonRefusesAll, provider), provider)
@@ -77,18 +77,19 @@ func retryNowCommand(provider *v1alpha1.NotificationProvider) string {
 		" --overwrite " + v1alpha1.AnnotationRetryNow + `="$(date)"`
 }
 
-// faultAdvice returns the remedy for a provider that fails different notifications in the same way.
+// faultAdvice returns the remedy for a provider that fails different notifications in the same way. reason is the
+// reason of its pause: TimesOut or RefusesAll.
 func faultAdvice(reason string, provider *v1alpha1.NotificationProvider) string {
 	if reason == v1alpha1.ReasonTimesOut {
 		field, _ := provider.Spec.AnswerTimeout()
 		return "increase " + field + ", or make the receiver respond before it processes the request"
 	}
-	others := ""
+	sharedHint := ""
 	if provider.Spec.SharedWith != nil {
-		others = "; in other namespaces, use --provider " + provider.Namespace + "/" + provider.Name
+		sharedHint = "; in other namespaces, use --provider " + provider.Namespace + "/" + provider.Name
 	}
 	test := apiutil.PluginCommand(provider.Namespace, "provider test "+provider.Name)
 	replay := apiutil.PluginCommand(provider.Namespace, "outbox replay --provider "+provider.Name+" --phase DeadLettered --reason fixed")
 	return "fix the provider or its receiver, and verify the fix with: " + test +
-		". Then replay the dead-lettered notifications: " + replay + others
+		". Then replay the dead-lettered notifications: " + replay + sharedHint
 }

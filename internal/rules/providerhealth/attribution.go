@@ -20,13 +20,13 @@ import (
 // ones wait for the fix like all the others.
 const AttributionDelay = 5 * time.Second
 
-// isPendingAfterRejection reports whether the last attempt was rejected without finishing the outbox or pausing its
-// retry deadline.
-func isPendingAfterRejection(st *v1alpha1.NotificationOutboxStatus) bool {
-	if apiutil.IsFinished(st) || st.ExcusedSince != nil {
+// isPendingAfterRejection reports whether the last attempt of an outbox was rejected and the outbox is still undecided:
+// it has not finished, and it is not waiting with a paused retry deadline.
+func isPendingAfterRejection(status *v1alpha1.NotificationOutboxStatus) bool {
+	if apiutil.IsFinished(status) || status.ExcusedSince != nil {
 		return false
 	}
-	last := st.LastAttempt
+	last := status.LastAttempt
 	return last != nil && last.Outcome == v1alpha1.OutcomeRejected && last.FinishTime != nil
 }
 
@@ -35,29 +35,37 @@ func IsPermanentRejection(reason string) bool {
 	return reason == outcome.ReasonRefused || reason == outcome.ReasonIdempotencyKeyConflict
 }
 
-// isAttributable reports whether either the notification or the provider can be at fault for a reason.
+// isAttributable reports whether a rejection with this reason could be the fault of either the notification or the
+// provider, so that only the results of other notifications can decide.
 func isAttributable(reason string) bool {
 	return NeedsFixReason(reason) || IsPermanentRejection(reason)
 }
 
-// FailureSignature returns a signature that is equal for requests that failed in the same way. It is empty if the result does
-// not help to decide whether the notification or the provider is at fault.
+// FailureSignature returns a text that is equal for requests that failed in the same way. If different notifications
+// fail with one signature, the provider is probably at fault. The signature is empty for a result that is no evidence
+// of that.
 func FailureSignature(res outcome.Result, attempt int32) string {
-	switch {
-	case IsTimeout(res):
+	if IsTimeout(res) {
 		return res.Reason
-	case res.Class != outcome.Rejected || !res.HasResponse() || res.Reason == outcome.ReasonQuotaExceeded:
-		return ""
+	}
+	if res.Class != outcome.Rejected || !res.HasResponse() {
+		return "" // The receiver did not reject the request.
+	}
+	switch {
+	case res.Reason == outcome.ReasonQuotaExceeded:
+		return "" // No notification can be at fault, so there is nothing to decide.
 	case res.Reason == outcome.ReasonTicketNotFound:
-		return "" // Users can delete any number of tickets.
+		return "" // Users can delete any number of tickets while the provider works.
 	case outcome.IsPartial(res.Reason):
 		return "" // The provider accepted the same message for other recipients.
 	case res.Reason == outcome.ReasonIdempotencyKeyConflict && attempt > 1:
 		return "" // The provider may know the key from an earlier attempt.
-	case res.Follow == outcome.FollowDeadLetter || res.Follow == outcome.FollowPause || res.Follow == outcome.FollowDisable:
-		return res.Reason + " " + strconv.Itoa(res.HTTPStatus)
 	}
-	return ""
+	isPermanent := res.Follow == outcome.FollowDeadLetter || res.Follow == outcome.FollowPause || res.Follow == outcome.FollowDisable
+	if !isPermanent {
+		return ""
+	}
+	return res.Reason + " " + strconv.Itoa(res.HTTPStatus)
 }
 
 // streak holds the consecutive requests that failed with the same signature.
@@ -69,19 +77,21 @@ type streak struct {
 	namespaces    []string
 }
 
+// add returns the streak with one more failed request. A failure with another signature starts a new streak.
 func (s streak) add(o Observation) streak {
 	if signature := FailureSignature(o.Result, o.Attempt); s.signature != signature {
 		s = streak{signature: signature}
 	}
 	s.requests++
-	// RejectsAll applies the threshold of classRejected to a streak of any class.
+	// Keep enough notifications for the threshold of this class, and for RejectsAll, which uses that of classRejected.
 	needed := max(policies[classify(o.Result)].threshold, policies[classRejected].threshold)
 	s.notifications = addDistinct(s.notifications, o.Outbox.UID, needed)
 	s.namespaces = addDistinct(s.namespaces, o.Outbox.Namespace, minNamespaces)
 	return s
 }
 
-// addDistinct does not modify values, which earlier states still refer to.
+// addDistinct appends value, unless values already contains it or has limit elements. It appends to a copy, because
+// earlier States share the slice.
 func addDistinct[T comparable](values []T, value T, limit int) []T {
 	if len(values) >= limit || slices.Contains(values, value) {
 		return values
@@ -108,104 +118,155 @@ const (
 	PriorUnresolved
 )
 
-// PriorRejection classifies the last attempt of an outbox. Call it before the next request.
+// PriorRejection returns what the last attempt of an outbox means if the next one is rejected too. Call it before the
+// next request.
 func (s State) PriorRejection(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider) PriorRejection {
-	if s.Pause != nil || !isAttributable(apiutil.LastAttemptReason(&ob.Status)) {
+	if s.Pause != nil {
+		return PriorNone // The provider was paused, so the rejection may have been its fault.
+	}
+	if !isAttributable(apiutil.LastAttemptReason(&ob.Status)) {
 		return PriorNone
 	}
 	if IsFixedSinceAttempt(&ob.Status, provider) {
-		return PriorNone
+		return PriorNone // The rejection was for an earlier configuration.
 	}
-	if provider.Spec.SharedWith != nil && !s.hasAcceptedSince(ob.Status.LastAttempt) {
-		return PriorUnresolved
+	if provider.Spec.SharedWith == nil {
+		// The provider must have accepted a request since, possibly from another replica. Otherwise it would still be
+		// paused, or the outbox would have finished.
+		return PriorIsolated
 	}
-	// A provider that is not shared must have accepted a request, possibly from another replica. Otherwise it would
-	// still be paused, or the outbox would have finished.
-	return PriorIsolated
+	// One namespace cannot pause a shared provider, so the absence of a pause proves nothing.
+	if s.hasAcceptedSince(ob.Status.LastAttempt) {
+		return PriorIsolated
+	}
+	return PriorUnresolved
 }
 
 func (s State) hasAcceptedSince(attempt *v1alpha1.Attempt) bool {
 	return attempt.StartTime == nil || s.lastAccepted.After(attempt.StartTime.Time)
 }
 
-// observeRejection decides whether the notification or the provider is at fault for a result that has a signature.
+// observeRejection decides whether the notification or the provider is at fault for a failure that has a
+// FailureSignature. It pauses a provider that is at fault, and returns the next step for the notification.
 func (s *State) observeRejection(o Observation) outcome.Follow {
-	class := classify(o.Result)
-	isIsolated := o.Prior == PriorIsolated
-	if isIsolated && class == classRejected {
-		return outcome.FollowDeadLetter // The provider accepts others, so the notification is at fault.
-	}
-	if isIsolated && class == classMisconfigured {
-		return outcome.FollowRetry // The provider accepts others, so it is not paused for this one.
-	}
-	// An isolated failure is judged on its own, and does not add to the streak.
-	evidence := streak{}.add(o)
-	if !isIsolated {
+	if o.Prior != PriorIsolated {
 		s.streak = s.streak.add(o)
-		evidence = s.streak
+		return s.attributeStreak(s.streak, o)
 	}
-	p := policies[class]
-	hasReachedThreshold := len(evidence.notifications) >= p.threshold
+	// The provider has accepted other notifications since it last rejected this one.
+	class := classify(o.Result)
+	if class == classRejected {
+		return outcome.FollowDeadLetter // The notification is at fault.
+	}
+	if class == classMisconfigured {
+		return outcome.FollowRetry // The others must not be paused for this one.
+	}
+	// Any other failure of this notification is judged on its own, and does not add to the provider's streak.
+	return s.attributeStreak(streak{}.add(o), o)
+}
 
-	// An earlier pause shows that other namespaces are affected, even if this process has just started.
-	isSingleTenant := o.Provider.Spec.SharedWith != nil && len(evidence.namespaces) < minNamespaces && s.Pause == nil
-	if isSingleTenant { // One namespace must not pause a shared provider for the others.
-		if class == classRejected && (hasReachedThreshold || o.Prior == PriorUnresolved) {
+// attributeStreak pauses the provider if a streak of failures, which ends with o, shows that it is at fault. It returns
+// the next step for the notification of o.
+func (s *State) attributeStreak(failures streak, o Observation) outcome.Follow {
+	class := classify(o.Result)
+	threshold := policies[class].threshold
+	hasReachedThreshold := len(failures.notifications) >= threshold
+
+	if s.affectsOneTenant(failures, o.Provider) { // One namespace must not pause a shared provider for the others.
+		mayBeProviderFault := hasReachedThreshold || o.Prior == PriorUnresolved
+		if class == classRejected && mayBeProviderFault {
 			return outcome.FollowRetryRejection
 		}
 		return outcome.FollowRetry
 	}
-
-	wasPausedForThis := s.Pause != nil && s.Pause.Reason == p.reason
-	// A TimesOut pause without a length was only a report; see below.
-	isFailedProbe := wasPausedForThis && (class == classRejected || s.lastPauseLength(p.reason) > 0)
-	if hasReachedThreshold || isFailedProbe {
+	if hasReachedThreshold || s.isFailedProbe(class) {
 		s.pause(class, o)
 		if class == classGone {
 			return outcome.FollowDisable
 		}
 		return outcome.FollowPause
 	}
-	if class == classTimeout && evidence.requests >= p.threshold {
-		// Repeated timeouts of too few notifications prove little. The provider reports the problem, but other
-		// notifications probe it at once.
+	if class == classTimeout && failures.requests >= threshold {
+		// Enough requests timed out, but for too few notifications to blame the provider. Its status reports the
+		// problem, but no notification is delayed.
 		s.publish(newPause(class, o, reportOnly), o)
 	}
-	return outcome.FollowRetry // For a permanent rejection, see AttributionDelay.
+	return outcome.FollowRetry // A permanently rejected notification is dead-lettered after AttributionDelay.
+}
+
+// affectsOneTenant reports whether a provider is shared, and is known to fail for only one namespace.
+func (s *State) affectsOneTenant(failures streak, provider *v1alpha1.NotificationProvider) bool {
+	if provider.Spec.SharedWith == nil {
+		return false
+	}
+	if s.Pause != nil {
+		return false // An earlier pause shows that other namespaces are affected, even if this process has just started.
+	}
+	return len(failures.namespaces) < minNamespaces
+}
+
+// isFailedProbe reports whether a failure of this class repeats the fault for which the provider was last paused. One
+// such failure is enough to pause it again.
+func (s *State) isFailedProbe(class failureClass) bool {
+	reason := policies[class].reason
+	if s.Pause == nil || s.Pause.Reason != reason {
+		return false
+	}
+	// After timeouts, the pause may have had the length reportOnly. Then the provider was never really paused.
+	return class == classRejected || s.lastPauseLength(reason) > 0
 }
 
 // ObservePeer returns the state after another replica has recorded the last attempt of an outbox. Each replica sends
-// only some of the requests, so it also counts the rejections that the others could not attribute yet.
+// only some of the requests, so it must also count the rejections of the others to reach a threshold. isUnattributed is
+// true while the outbox waits for AttributionDelay to pass.
 func ObservePeer(
 	s State, provider *v1alpha1.NotificationProvider, ob *v1alpha1.NotificationOutbox, isUnattributed bool, now time.Time,
 ) State {
-	st := &ob.Status
-	if s.Pause != nil || !isPendingAfterRejection(st) {
+	if s.Pause != nil {
+		return s // The rejections are counted only to decide on a first pause.
+	}
+	if !isAttributableRejection(&ob.Status, provider) {
 		return s
 	}
-	last := st.LastAttempt
-	if !isAttributable(last.Reason) || IsFixedSinceAttempt(st, provider) {
-		return s
-	}
-	if last.Group != "" {
-		return s // One request would count once for each member.
-	}
+	last := ob.Status.LastAttempt
+	shouldCount := isUnattributed
 	if provider.Spec.SharedWith != nil {
-		// The rejections of a single tenant are retried, so they count only while they are recent.
+		// An outbox that a shared provider rejected may be retried instead of waiting for AttributionDelay. Its
+		// rejection counts for the same time, unless the provider has accepted a request since.
 		isRecent := now.Sub(last.FinishTime.Time) < AttributionDelay
-		isUnattributed = (isUnattributed || isRecent) && !s.hasAcceptedSince(last)
+		shouldCount = (isUnattributed || isRecent) && !s.hasAcceptedSince(last)
 	}
-	if !isUnattributed {
+	if !shouldCount {
 		return s
 	}
-	res := outcome.Result{
-		Class: outcome.Rejected, Follow: outcome.FollowDeadLetter,
-		Reason: last.Reason, HTTPStatus: int(last.HTTPStatus), Message: last.Message,
+	observation := Observation{Provider: provider, Outbox: ob, Attempt: last.Number, Result: toRejection(last), Now: now}
+	return s.update(provider, func(s *State) { s.observeRejection(observation) })
+}
+
+// isAttributableRejection reports whether the last attempt of an outbox is a rejection that can count against the
+// current configuration of the provider.
+func isAttributableRejection(status *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider) bool {
+	if !isPendingAfterRejection(status) || !isAttributable(status.LastAttempt.Reason) {
+		return false
 	}
-	if NeedsFixReason(last.Reason) {
-		res.Follow = outcome.FollowPause
+	if IsFixedSinceAttempt(status, provider) {
+		return false
 	}
-	return s.update(provider, func(s *State) {
-		s.observeRejection(Observation{Provider: provider, Outbox: ob, Attempt: last.Number, Result: res, Now: now})
-	})
+	// All outboxes of a grouped message record the same request, which would count once for each of them.
+	return status.LastAttempt.Group == ""
+}
+
+// toRejection rebuilds the result of a request from the rejected attempt that an outbox stores.
+func toRejection(attempt *v1alpha1.Attempt) outcome.Result {
+	follow := outcome.FollowDeadLetter
+	if NeedsFixReason(attempt.Reason) {
+		follow = outcome.FollowPause
+	}
+	return outcome.Result{
+		Class:      outcome.Rejected,
+		Follow:     follow,
+		Reason:     attempt.Reason,
+		HTTPStatus: int(attempt.HTTPStatus),
+		Message:    attempt.Message,
+	}
 }

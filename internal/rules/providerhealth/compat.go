@@ -10,15 +10,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// IsMisreportedAsInvalid reports whether a provider's status is from a version that supports only webhooks
-// and reports every other type as SecretInvalid. That version also drops status.correction. During a rollout
-// it overwrites the correct status at once, so trusting it would stall the provider.
+// IsMisreportedAsInvalid reports whether an old version of the operator has wrongly marked a provider as SecretInvalid.
+// That version supports only webhooks, and marks every other type in this way. During a rollout it overwrites the
+// correct status at once, so trusting the status would stall the provider.
 //
 // The newest version that needs it is fcd4b56. Remove it when upgrades from that version are no longer supported.
-func IsMisreportedAsInvalid(p *v1alpha1.NotificationProvider) bool {
-	if p == nil || apiutil.TraitsOf(p.Spec.Type).IsGeneric || p.Status.Correction != nil {
+func IsMisreportedAsInvalid(provider *v1alpha1.NotificationProvider) bool {
+	if provider == nil || apiutil.TraitsOf(provider.Spec.Type).IsGeneric {
 		return false
 	}
-	c := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady)
-	return c != nil && c.Reason == v1alpha1.ReasonSecretInvalid
+	if provider.Status.Correction != nil {
+		return false // The old version drops this field, so a newer one wrote the status.
+	}
+	ready := meta.FindStatusCondition(provider.Status.Conditions, v1alpha1.ConditionReady)
+	return ready != nil && ready.Reason == v1alpha1.ReasonSecretInvalid
 }

@@ -19,8 +19,8 @@ import (
 // avoids comparing the clocks of different replicas.
 func LastConfigChange(provider *v1alpha1.NotificationProvider) *metav1.Time {
 	created := &provider.CreationTimestamp
-	if c := provider.Status.Correction; c != nil && created.Before(c.Time) {
-		return c.Time
+	if change := provider.Status.Correction; change != nil && created.Before(change.Time) {
+		return change.Time
 	}
 	if created.IsZero() {
 		return nil
@@ -38,18 +38,19 @@ func NextConfigChange(provider *v1alpha1.NotificationProvider, now time.Time) *m
 	return at
 }
 
-// isChangedSince reports whether a provider's configuration changed after an attempt or a pause. observed is the
-// change that was known then. It is missing for a first attempt without a recorded result, and in everything that
-// fcd4b56 or an earlier version wrote. Then the start time, began, decides.
-func isChangedSince(provider *v1alpha1.NotificationProvider, observed, began *metav1.Time) bool {
-	last := LastConfigChange(provider)
-	if last == nil {
+// isChangedSince reports whether a provider's configuration changed after an attempt or a pause, which stores the
+// change that it observed and its start time.
+func isChangedSince(provider *v1alpha1.NotificationProvider, observedChange, start *metav1.Time) bool {
+	lastChange := LastConfigChange(provider)
+	if lastChange == nil {
 		return false
 	}
-	if observed != nil {
-		return observed.Before(last)
+	if observedChange != nil {
+		return observedChange.Before(lastChange)
 	}
-	return began == nil || began.Before(last)
+	// No change is stored for a first attempt without a recorded result, or by fcd4b56 and earlier versions. Only the
+	// start time is left, although it may come from the clock of another replica.
+	return start == nil || start.Before(lastChange)
 }
 
 // IsFixedSinceAttempt reports whether a provider's configuration changed after the last attempt of an outbox. Then the

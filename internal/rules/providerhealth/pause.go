@@ -33,6 +33,7 @@ func IsPauseInForce(pause *v1alpha1.ProviderPause, provider *v1alpha1.Notificati
 	return pause.Until == nil || now.Before(pause.Until.Time)
 }
 
+// newPause returns the pause that a failed request causes. length is a duration, reportOnly or untilFixed.
 func newPause(class failureClass, o Observation, length time.Duration) *v1alpha1.ProviderPause {
 	pause := &v1alpha1.ProviderPause{
 		Reason:                 cmp.Or(policies[class].reason, o.Result.Reason),
@@ -42,33 +43,39 @@ func newPause(class failureClass, o Observation, length time.Duration) *v1alpha1
 		Secrets:                o.Secrets,
 		ObservedCorrectionTime: LastConfigChange(o.Provider),
 	}
-	switch {
-	case length == reportOnly:
+	if length == untilFixed {
+		return pause // Without Until, it never expires.
+	}
+	if length == reportOnly {
 		pause.Until = pause.Since
-	case length != untilFixed:
+	} else {
 		pause.Until = apiutil.TimestampRoundedUp(o.Now.Add(length))
 	}
 	return pause
 }
 
-// StrongerPause returns the one of two pauses that takes precedence, regardless of their order, because responses can
-// arrive out of order. A pause for a newer configuration wins. Then the reason decides: EndpointGone, then any other
-// fault that needs a fix, then a pause that the provider asked for. Of two otherwise equal pauses, the later end wins.
+// StrongerPause returns the one of two pauses that takes precedence. Either may be nil. It does not matter which was
+// caused first, because responses can arrive out of order. A pause for a newer configuration wins, then the more
+// severe one, and then the one that ends later.
 func StrongerPause(a, b *v1alpha1.ProviderPause) *v1alpha1.ProviderPause {
 	if a == nil || b == nil {
 		return cmp.Or(a, b)
 	}
 	order := cmp.Or(
-		cmp.Compare(b.Generation, a.Generation),
-		apiutil.TimeOf(b.ObservedCorrectionTime).Compare(apiutil.TimeOf(a.ObservedCorrectionTime)),
-		cmp.Compare(severity(b), severity(a)),
+		cmp.Compare(a.Generation, b.Generation),
+		apiutil.TimeOf(a.ObservedCorrectionTime).Compare(apiutil.TimeOf(b.ObservedCorrectionTime)),
+		cmp.Compare(severity(a), severity(b)),
 	)
-	if order > 0 || (order == 0 && a.Until.Before(b.Until)) {
+	if order > 0 {
+		return a
+	}
+	if order < 0 || a.Until.Before(b.Until) {
 		return b
 	}
 	return a
 }
 
+// severity ranks EndpointGone above any other fault that needs a fix, and those above a pause that the provider asked for.
 func severity(pause *v1alpha1.ProviderPause) int {
 	switch {
 	case pause.Reason == outcome.ReasonEndpointGone:
@@ -79,15 +86,21 @@ func severity(pause *v1alpha1.ProviderPause) int {
 	return 0
 }
 
-// ClearsPause reports whether an accepted request ends a pause. Only a pause that needs a fix can end this way, and
-// never EndpointGone. For RefusesAll and TimesOut any accepted request is enough. For the others, the request must
-// have started after the pause, which is stored in whole seconds.
+// ClearsPause reports whether a pause ends because the provider accepted a request that began at start.
 func ClearsPause(pause *v1alpha1.ProviderPause, start time.Time) bool {
-	if pause == nil || !NeedsFix(pause) || pause.Reason == outcome.ReasonEndpointGone {
+	if pause == nil {
 		return false
 	}
-	if pause.Reason == v1alpha1.ReasonRefusesAll || pause.Reason == v1alpha1.ReasonTimesOut {
-		return true
+	if !NeedsFix(pause) {
+		return false // The provider asked for the pause, so it lasts for its full length.
 	}
+	switch pause.Reason {
+	case outcome.ReasonEndpointGone:
+		return false // Only a configuration change ends it.
+	case v1alpha1.ReasonRefusesAll, v1alpha1.ReasonTimesOut:
+		return true // Any accepted request shows that not all requests fail.
+	}
+	// A request from before the pause proves nothing: the credentials may have been revoked just after it. Since is
+	// stored in whole seconds, so the pause may have begun up to a second later.
 	return pause.Since == nil || !start.Before(pause.Since.Add(time.Second))
 }

@@ -50,8 +50,10 @@ func (c config) compare(other config) int {
 	return cmp.Or(cmp.Compare(c.generation, other.generation), c.corrected.Compare(other.corrected))
 }
 
-// Sync resets the counters if the provider has another configuration than the one they belong to. Pass the
-// latest version of the provider: it can appear older, if a replica of fcd4b56 has dropped status.correction.
+// Sync returns the state for the provider's current configuration. If that has changed, all counters start again.
+//
+// Pass the latest version of the provider. Even a configuration that looks older counts as a change, because a replica
+// of version fcd4b56 may have dropped status.correction.
 func (s State) Sync(provider *v1alpha1.NotificationProvider) State {
 	if current := configOf(provider); current.compare(s.config) != 0 {
 		return State{Pause: s.Pause, config: current}
@@ -74,8 +76,9 @@ type Observation struct {
 	Admitted, Started, Now time.Time
 }
 
-// Observe returns the state after a request, and the Follow to record for the notification. That differs from
-// the Follow of the result if the provider may be at fault instead of the notification.
+// Observe returns the state after a request, and the next step for its notification. That step is usually the one in
+// the result. It differs if the provider may be at fault: a rejected notification may then wait instead of being
+// dead-lettered.
 func Observe(s State, o Observation) (State, outcome.Follow) {
 	follow := o.Result.Follow
 	s = s.update(o.Provider, func(s *State) {
@@ -85,18 +88,22 @@ func Observe(s State, o Observation) (State, outcome.Follow) {
 	return s, follow
 }
 
-// update applies a change that was observed with the given version of the provider. A change from an older
-// configuration is applied to empty counters, which are then discarded. It can add a pause, which records its own
-// configuration, but cannot end one.
+// update returns the state after change has recorded the result of a request. provider is the version of the provider
+// that the request used.
 func (s State) update(provider *v1alpha1.NotificationProvider, change func(*State)) State {
-	if configOf(provider).compare(s.config) >= 0 {
+	isOutdated := configOf(provider).compare(s.config) < 0
+	if !isOutdated {
 		s = s.Sync(provider)
 		change(&s)
 		return s
 	}
+	// The configuration changed during the request, so its result must neither affect the counters nor end a pause. It
+	// may still cause a pause, because a pause records the configuration that it applies to.
 	scratch := State{Pause: s.Pause}
 	change(&scratch)
-	s.Pause = cmp.Or(scratch.Pause, s.Pause)
+	if scratch.Pause != nil {
+		s.Pause = scratch.Pause
+	}
 	return s
 }
 
@@ -117,33 +124,50 @@ func (s *State) observeReachability(o Observation) {
 	}
 }
 
+// observeResponse updates the counters and the pause with the result of a request, and returns the next step for its
+// notification.
 func (s *State) observeResponse(o Observation) outcome.Follow {
 	res := o.Result
-	class := classify(o.Result)
-	switch {
-	case res.Class == outcome.Accepted:
+	if res.Class == outcome.Accepted {
 		s.observeAccepted(o)
-	case res.IsRecipientSpecific && res.Class == outcome.Rejected && res.Follow != outcome.FollowRetry:
-		return outcome.FollowRetry // Only the recipient was rejected; see outbox.RerouteRejection.
-	case FailureSignature(res, o.Attempt) != "":
+		return res.Follow
+	}
+	if res.IsRecipientSpecific && res.Class == outcome.Rejected && res.Follow != outcome.FollowRetry {
+		return outcome.FollowRetry // Only this message's own recipient was rejected; see outbox.RerouteRejection.
+	}
+	if FailureSignature(res, o.Attempt) != "" {
 		return s.observeRejection(o)
-	case class == classRateLimited || class == classRetryAfter:
-		s.retryAfters++
-		if s.retryAfters >= policies[class].threshold || !o.Now.Before(s.availableUntil) {
-			s.pause(class, o)
-		}
-	case class == classQuota, class == classMisconfigured, class == classGone: // Without a signature, no tenant is at fault.
+	}
+	// A failure without a signature is not compared with those of other notifications. Its class alone decides.
+	switch class := classify(res); class {
+	case classRateLimited, classRetryAfter:
+		s.observeRetryAfter(class, o)
+	case classQuota, classMisconfigured, classGone:
 		s.pause(class, o)
+	case classNone, classRejected, classTimeout, classUnreachable:
 	}
 	return res.Follow
 }
 
+// observeRetryAfter counts a response with Retry-After. A provider that has recently accepted a request is paused only
+// at the threshold of the class. Any other is paused at once.
+func (s *State) observeRetryAfter(class failureClass, o Observation) {
+	s.retryAfters++
+	hasAcceptedRecently := o.Now.Before(s.availableUntil)
+	if !hasAcceptedRecently || s.retryAfters >= policies[class].threshold {
+		s.pause(class, o)
+	}
+}
+
+// observeAccepted resets the failure counters after an accepted request, and ends a pause that the request disproves.
 func (s *State) observeAccepted(o Observation) {
 	s.retryAfters = 0
 	s.availableUntil = o.Now.Add(acceptedWindow)
-	// A message to another recipient does not prove that the default recipient exists again.
-	mayLackRecipient := s.Pause != nil && (s.Pause.Reason == outcome.ReasonEndpointNotFound || s.Pause.Reason == outcome.ReasonForbidden)
-	if o.Result.IsRecipientSpecific && mayLackRecipient {
+	// These pauses may mean that the provider's default recipient, such as a Slack channel, is unavailable. A message
+	// that was accepted for another recipient does not disprove that.
+	mayLackDefaultRecipient := s.Pause != nil &&
+		(s.Pause.Reason == outcome.ReasonEndpointNotFound || s.Pause.Reason == outcome.ReasonForbidden)
+	if o.Result.IsRecipientSpecific && mayLackDefaultRecipient {
 		return
 	}
 	s.streak = streak{}
@@ -155,17 +179,23 @@ func (s *State) observeAccepted(o Observation) {
 
 // pause pauses the provider as the policy of the class specifies.
 func (s *State) pause(class failureClass, o Observation) {
-	p := policies[class]
-	retry := o.Provider.Spec.Retry
-	length := p.firstPause
-	if length == 0 {
-		length = ratelimit.RetryAfter(retry, o.Result.RetryAfter)
-	} else if length != untilFixed {
-		reason := cmp.Or(p.reason, o.Result.Reason)
-		length = max(length, 2*s.lastPauseLength(reason))
-		length = min(length, retry.MaxBackoff.Duration)
-	}
+	length := s.nextPauseLength(policies[class], o)
 	s.publish(newPause(class, o, length), o)
+}
+
+// nextPauseLength returns how long a failure pauses the provider. A pause for the same reason as the last one is twice
+// as long, up to retry.maxBackoff.
+func (s *State) nextPauseLength(p policy, o Observation) time.Duration {
+	retry := o.Provider.Spec.Retry
+	if usesRetryAfter := p.firstPause == 0; usesRetryAfter {
+		return ratelimit.RetryAfter(retry, o.Result.RetryAfter)
+	}
+	if p.firstPause == untilFixed {
+		return untilFixed
+	}
+	reason := cmp.Or(p.reason, o.Result.Reason)
+	length := max(p.firstPause, 2*s.lastPauseLength(reason))
+	return min(length, retry.MaxBackoff.Duration)
 }
 
 // publish sets the pause, unless a stronger one is in force: responses can arrive out of order.

@@ -97,36 +97,43 @@ func (p *Adaptive) Spacing(now time.Time) time.Duration {
 	return time.Duration(float64(time.Second) / rate)
 }
 
-// rate returns the requests per second at a time; 0 if there is no limit.
+// rate returns the allowed requests per second at a time, or 0 if there is no limit. The rate starts just below the
+// ceiling and rises on a cubic curve.
 func (p *Adaptive) rate(at time.Time) float64 {
 	if p.ceiling == 0 {
 		return 0
 	}
 	if p.isEstimate {
-		// x is 1 after initialRampUp, when the rate has doubled.
+		// An estimate may be far too low, so the rate has doubled after initialRampUp, when x is 1.
 		x := at.Sub(p.since).Seconds() / initialRampUp.Seconds()
-		return max(p.ceiling*startFraction*(1+x*x*x), 1/initialRampUp.Seconds())
+		minRate := 1 / initialRampUp.Seconds()
+		return max(p.ceiling*startFraction*(1+x*x*x), minRate)
 	}
 	// x starts at -1, which gives startFraction of the ceiling, and is 0 after steadyRampUp, which gives the ceiling.
 	x := at.Sub(p.since).Seconds()/steadyRampUp.Seconds() - 1
 	return p.ceiling * (1 + (1-startFraction)*x*x*x)
 }
 
-// RecordStart records the start of a request. at must not be before Next.
+// RecordStart records the start of a request, and sets the earliest time for the next one. at must not be before Next.
 func (p *Adaptive) RecordStart(at time.Time) {
-	if p.throttle == nil && p.ceiling > 0 && at.Sub(p.since) > limitTTL {
-		*p = Adaptive{accepted: p.accepted, Throttles: p.Throttles}
+	if p.IsProbing() {
+		return // The response to the probe sets the next time.
 	}
-	if p.throttle != nil || !p.IsLimited() {
+	if !p.IsLimited() {
 		return
 	}
+	if at.Sub(p.since) > limitTTL { // There has been no 429 for a long time, so the limit is dropped.
+		*p = Adaptive{accepted: p.accepted, Throttles: p.Throttles}
+		return
+	}
+	// A request that is late by up to a quarter of the spacing counts as on time, so that small delays do not add up.
 	spacing := p.Spacing(at)
-	// A request that is slightly late does not delay the next one.
-	p.next = datetime.Later(p.next, at.Add(-spacing/4)).Add(spacing)
+	countedStart := datetime.Later(p.next, at.Add(-spacing/4))
+	p.next = countedStart.Add(spacing)
 }
 
-// RecordResponse records the end of a request that did not get a 429. Only accepted requests count towards the estimate of
-// the provider's rate.
+// RecordResponse records the end of a request that did not get a 429. If the request was the probe after a pause,
+// sending resumes at a new rate. Only accepted requests count towards the estimate of that rate.
 func (p *Adaptive) RecordResponse(start, now time.Time, accepted bool) {
 	if accepted {
 		if len(p.accepted) == maxAcceptedSamples {
@@ -134,7 +141,7 @@ func (p *Adaptive) RecordResponse(start, now time.Time, accepted bool) {
 		}
 		p.accepted = append(p.accepted, start)
 	}
-	if p.throttle == nil || start.Before(p.throttle.until) {
+	if !p.isProbe(start) {
 		return
 	}
 	p.updateCeiling()
@@ -143,52 +150,59 @@ func (p *Adaptive) RecordResponse(start, now time.Time, accepted bool) {
 	p.next = start.Add(p.Spacing(now))
 }
 
-// updateCeiling sets the new limit after a 429.
+// isProbe reports whether the request that began at start is the probe after the current pause. A request that began
+// earlier was already in flight when the 429 arrived.
+func (p *Adaptive) isProbe(start time.Time) bool {
+	return p.throttle != nil && !start.Before(p.throttle.until)
+}
+
+// updateCeiling sets the ceiling to the rate that caused the last 429. If requests were not spaced at that time, it
+// has to estimate the rate.
 func (p *Adaptive) updateCeiling() {
-	r := p.throttle
-	if r.rate == 0 {
-		p.ceiling = p.estimateRate(r)
+	if wasUnlimited := p.throttle.rate == 0; wasUnlimited {
+		p.ceiling = p.estimateRate(p.throttle)
 		p.isEstimate = true
 		return
 	}
-	// The provider may have reacted late, and the rate may have risen since.
-	exceededAt := datetime.Later(r.at.Add(-reactionTime), p.since)
+	// The rate kept rising while the provider took its time to react, so use the rate from shortly before the 429.
+	exceededAt := datetime.Later(p.throttle.at.Add(-reactionTime), p.since)
 	p.ceiling = p.rate(exceededAt)
 	p.isEstimate = false
 }
 
-// estimateRate estimates the requests per second that a provider accepts after it throttled a burst. It accepts no
-// more until the pause is over. So for each of the last accepted requests, the number of requests since then is
-// divided by the time from then until the end of the pause. The highest result is the estimate. The pause was rounded
-// up to whole seconds.
-func (p *Adaptive) estimateRate(r *throttle) float64 {
-	rest := max(r.retryAfter-time.Second, 0)
-	best := 1 / max(rest, time.Second).Seconds()
+// estimateRate estimates the requests per second that a provider accepts, from the burst that it throttled. If it
+// accepted 10 requests in 1 second and then needs a pause of 4 seconds, it accepts 10 requests in 5 seconds.
+func (p *Adaptive) estimateRate(throttled *throttle) float64 {
+	// Retry-After is rounded up to whole seconds, so the provider may need up to a second less.
+	pause := max(throttled.retryAfter-time.Second, 0)
+	highestRate := 1 / max(pause, time.Second).Seconds() // The provider accepts at least one request per pause.
+	// The start of the burst is unknown. Try each accepted request, newest first, and keep the highest rate.
 	requests := 0
-	for _, start := range slices.Backward(p.accepted) {
-		if start.After(r.at) {
+	for _, burstStart := range slices.Backward(p.accepted) {
+		if burstStart.After(throttled.at) {
 			continue
 		}
 		requests++
-		period := max(r.at.Sub(start)+rest, time.Second)
-		best = math.Max(best, float64(requests)/period.Seconds())
+		period := max(throttled.at.Sub(burstStart)+pause, time.Second)
+		highestRate = math.Max(highestRate, float64(requests)/period.Seconds())
 	}
-	return best
+	return highestRate
 }
 
-// RecordThrottle records a 429 for a request that began at start. hold is the length of the pause that follows.
+// RecordThrottle records a 429 for a request that began at start, and pauses for the length of hold. It ignores the
+// requests that were in flight at an earlier 429, so that one burst causes only one pause.
 func (p *Adaptive) RecordThrottle(start, now time.Time, hold time.Duration) {
-	switch r := p.throttle; {
-	case r == nil && start.Before(p.since):
-		return // It began before the last 429, and its response arrived after the probe.
-	case r == nil:
-		p.startHold(now, hold)
-	case !start.Before(r.until): // It was the probe.
-		r.until = now.Add(hold)
-		p.next = r.until
-		p.heldUntil = r.until
-		p.Throttles++
+	if p.isProbe(start) {
+		p.holdUntil(now.Add(hold))
+		return
 	}
+	if p.throttle != nil {
+		return // The request began before the end of the current pause.
+	}
+	if start.Before(p.since) {
+		return // The request began before the last pause was over, and its response arrived after that of the probe.
+	}
+	p.startHold(now, hold)
 }
 
 // RecordPeerThrottle records that another process got a 429. If this process has no limit yet, it pauses too.
@@ -198,11 +212,17 @@ func (p *Adaptive) RecordPeerThrottle(now, until time.Time) {
 	}
 }
 
+// startHold records a new 429 and starts its pause.
 func (p *Adaptive) startHold(now time.Time, hold time.Duration) {
-	r := &throttle{at: now, until: now.Add(hold), retryAfter: hold, rate: p.rate(now)}
-	p.throttle = r
-	p.next = r.until
-	p.heldUntil = r.until
+	p.throttle = &throttle{at: now, retryAfter: hold, rate: p.rate(now)}
+	p.holdUntil(now.Add(hold))
+}
+
+// holdUntil counts a 429 and sets the end of its pause. p.throttle must be set.
+func (p *Adaptive) holdUntil(until time.Time) {
+	p.throttle.until = until
+	p.next = until
+	p.heldUntil = until
 	p.Throttles++
 }
 

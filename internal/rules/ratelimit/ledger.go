@@ -43,13 +43,15 @@ type Ledger struct {
 	latest   time.Time
 }
 
-// Observe counts a reservation of another process.
+// Observe counts a reservation of another process, and forgets those that are older than Retention.
 func (l *Ledger) Observe(at time.Time) {
-	i, _ := slices.BinarySearchFunc(l.observed, at, time.Time.Compare)
-	l.observed = slices.Insert(l.observed, i, at)
+	position, _ := slices.BinarySearchFunc(l.observed, at, time.Time.Compare)
+	l.observed = slices.Insert(l.observed, position, at)
 	l.latest = datetime.Later(l.latest, at)
-	expired, _ := slices.BinarySearchFunc(l.observed, l.latest.Add(-Retention), time.Time.Compare)
-	l.observed = l.observed[expired:]
+
+	cutoff := l.latest.Add(-Retention)
+	firstRetained, _ := slices.BinarySearchFunc(l.observed, cutoff, time.Time.Compare)
+	l.observed = l.observed[firstRetained:]
 }
 
 // Reserve counts a reservation of this process and returns the time for its request. If ok is false, the
@@ -60,23 +62,34 @@ func (l *Ledger) Reserve(limit v1alpha1.RateLimit, now time.Time) (at time.Time,
 	return at, at.Sub(now) <= MaxWait
 }
 
-// Next returns the earliest time for another request. It may be in the past.
+// Next returns the earliest time for another request, after those of all known reservations. It may be in the past.
 func (l *Ledger) Next(limit v1alpha1.RateLimit) time.Time {
 	if limit != l.limit {
-		earlier := l.scheduled
-		l.limit = limit
-		l.scheduled = nil
-		l.refilled = time.Time{}
-		for _, at := range earlier {
-			l.schedule(at)
-		}
+		l.changeLimit(limit)
 	}
-	for _, reserved := range l.observed {
-		wait := max(l.findFreeTime().Sub(reserved), 0)
-		l.schedule(reserved.Add(min(wait, MaxWait)))
+	l.scheduleObserved()
+	return l.findFreeTime()
+}
+
+// changeLimit starts again with a new limit. The scheduled requests keep their times, and count against that limit.
+func (l *Ledger) changeLimit(limit v1alpha1.RateLimit) {
+	requests := l.scheduled
+	l.limit = limit
+	l.scheduled = nil
+	l.refilled = time.Time{}
+	for _, at := range requests {
+		l.schedule(at)
+	}
+}
+
+// scheduleObserved gives each observed reservation the first free time for its request. A reservation that would wait
+// longer than MaxWait counts as a request after MaxWait.
+func (l *Ledger) scheduleObserved() {
+	for _, reservedAt := range l.observed {
+		wait := max(l.findFreeTime().Sub(reservedAt), 0)
+		l.schedule(reservedAt.Add(min(wait, MaxWait)))
 	}
 	l.observed = nil
-	return l.findFreeTime()
 }
 
 // IsExpired reports whether the ledger no longer affects any request.
@@ -84,24 +97,28 @@ func (l *Ledger) IsExpired(now time.Time) bool { return now.Sub(l.latest) > Rete
 
 // findFreeTime returns when both the token bucket and the sliding window allow another request.
 func (l *Ledger) findFreeTime() time.Time {
-	// The empty bucket has its first token after one interval.
-	at := l.refilled.Add(Interval(l.limit) - l.refillTime())
+	// The bucket is empty one refill time before it is full, and has its first token one interval later.
+	tokenAt := l.refilled.Add(Interval(l.limit) - l.refillTime())
 	if len(l.scheduled) < int(l.limit.Requests) {
-		return at
+		return tokenAt
 	}
-	// The receiver counts arrivals, whose latency varies, so the window is 1% longer here.
+	// The window is full until its oldest request leaves it. The receiver counts arrivals, whose latency varies, so the
+	// window is 1% longer here.
 	period := l.limit.Period.Duration
-	return datetime.Later(at, l.scheduled[0].Add(period+period/100))
+	windowOpensAt := l.scheduled[0].Add(period + period/100)
+	return datetime.Later(tokenAt, windowOpensAt)
 }
 
+// schedule adds a request to the sliding window, and takes a token for it from the bucket.
 func (l *Ledger) schedule(at time.Time) {
 	l.scheduled = append(l.scheduled, at)
 	if excess := len(l.scheduled) - int(l.limit.Requests); excess > 0 {
 		l.scheduled = l.scheduled[excess:]
 	}
-	// The bucket never goes into debt, or requests made under a higher limit would block it for many periods.
-	missing := max(l.refilled.Sub(at), 0) + Interval(l.limit)
-	l.refilled = at.Add(min(missing, l.refillTime()))
+	// Each token that is taken delays the full bucket by one interval, but the bucket cannot be less than empty.
+	// Otherwise, requests that were made under a higher limit would block it for many periods.
+	timeUntilFull := max(l.refilled.Sub(at), 0) + Interval(l.limit)
+	l.refilled = at.Add(min(timeUntilFull, l.refillTime()))
 }
 
 // refillTime returns how long an empty bucket takes to fill.

@@ -24,23 +24,37 @@ var (
 	ordinalSuffix = regexp.MustCompile(`(\d)(?:ST|ND|RD|TH)\b(?: OF\b)?`)
 )
 
-// parseDay parses an upper-case calendar day, which may begin with its weekday.
+// parseDay parses an upper-case calendar day, such as "MON 1ST MARCH 2027", and returns its midnight in UTC. The weekday
+// is optional, but must match the date.
 func parseDay(text string) (time.Time, error) {
 	text = daySpellings.Replace(text)
 	text = ordinalSuffix.ReplaceAllString(text, "$1")
 	text = strings.TrimSpace(text)
-	first, rest, _ := strings.Cut(text, " ")
-	weekday, hasWeekday := parseWeekday(first)
+	firstWord, rest, _ := strings.Cut(text, " ")
+	weekday, hasWeekday := parseWeekday(firstWord)
 	if hasWeekday {
 		text = strings.TrimSpace(rest)
 	}
+	day, err := matchDayLayouts(text)
+	if err != nil {
+		return time.Time{}, err
+	}
+	if hasWeekday && day.Weekday() != weekday {
+		return time.Time{}, fmt.Errorf("%s is a %s, not a %s", day.Format(time.DateOnly), day.Weekday(), weekday)
+	}
+	return day, nil
+}
+
+// matchDayLayouts returns the only day that text can mean in any of dayLayouts. "1 2 2027" is an error, because it can
+// mean 1 February or 2 January.
+func matchDayLayouts(text string) (time.Time, error) {
 	var days []time.Time
-	cause := ErrFormat
+	isOutOfRange := false
 	for _, layout := range dayLayouts {
 		day, err := time.Parse(layout, text)
 		if err != nil {
 			if strings.HasSuffix(err.Error(), "day out of range") {
-				cause = errors.New("the day is out of range for the month")
+				isOutOfRange = true
 			}
 			continue
 		}
@@ -48,23 +62,23 @@ func parseDay(text string) (time.Time, error) {
 			days = append(days, day)
 		}
 	}
-	if len(days) == 0 {
-		return time.Time{}, cause
+	if len(days) == 1 {
+		return days[0], nil
 	}
 	if len(days) > 1 {
 		return time.Time{}, fmt.Errorf("day and month are ambiguous; write the year first: %s or %s",
 			days[0].Format(time.DateOnly), days[1].Format(time.DateOnly))
 	}
-	day := days[0]
-	if hasWeekday && day.Weekday() != weekday {
-		return time.Time{}, fmt.Errorf("%s is a %s, not a %s", day.Format(time.DateOnly), day.Weekday(), weekday)
+	if isOutOfRange {
+		return time.Time{}, errors.New("the day is out of range for the month")
 	}
-	return day, nil
+	return time.Time{}, ErrFormat
 }
 
-// parseRelativeDay returns the first day from today on that a word describes, and after how many days the word
-// applies again. An empty word describes every day.
-func parseRelativeDay(word string, today time.Time) (day time.Time, periodDays int, ok bool) {
+// parseRelativeDay parses TODAY, TOMORROW, a weekday, or the empty word of a text that has only a time of day. It returns
+// the first such day from today on. If the time has already passed on that day, the caller adds daysToNext: 7 for a
+// weekday, 1 for the empty word, and 0 for the words that name only one day.
+func parseRelativeDay(word string, today time.Time) (day time.Time, daysToNext int, ok bool) {
 	switch word {
 	case "":
 		return today, 1, true
@@ -78,6 +92,7 @@ func parseRelativeDay(word string, today time.Time) (day time.Time, periodDays i
 	return today.AddDate(0, 0, daysAhead), 7, ok
 }
 
+// parseWeekday parses the upper-case name of a weekday, which may be shortened to three or more letters.
 func parseWeekday(word string) (time.Weekday, bool) {
 	for day := time.Sunday; day <= time.Saturday; day++ {
 		if len(word) >= 3 && strings.HasPrefix(strings.ToUpper(day.String()), word) {
@@ -87,7 +102,8 @@ func parseWeekday(word string) (time.Weekday, bool) {
 	return 0, false
 }
 
-// StartOfDay returns the time at which day's date begins in zone. That is after midnight if DST skips it, as in America/Santiago.
+// StartOfDay returns the time at which the date of day begins in zone. That is usually midnight, but is later if a DST
+// change skips midnight, as in America/Santiago.
 func StartOfDay(day time.Time, zone *time.Location) time.Time {
 	return toInstant(calendarDay(day), zone)
 }

@@ -9,13 +9,13 @@ import (
 	"time"
 )
 
-// Interval is the time between two due times of a deadline that returns. Only one field is set.
+// Interval is the time between two due times of a recurring deadline. Only one field is set.
 type Interval struct{ months, days int }
 
 // intervalPattern has no minutes, which users would mistake for months. The API server validates the same syntax.
 var intervalPattern = regexp.MustCompile(`^(?:([1-9][0-9]?)y|([1-9][0-9]{0,2})mo|([1-9][0-9]{0,2})w|([1-9][0-9]{0,3})d)$`)
 
-// ParseInterval parses an interval such as 1y, 3mo or 90d. Like ParsePeriod, it does not quote the input.
+// ParseInterval parses an interval such as 1y, 3mo or 90d. An error does not quote the input.
 func ParseInterval(text string) (Interval, error) {
 	m := intervalPattern.FindStringSubmatch(text)
 	if m == nil {

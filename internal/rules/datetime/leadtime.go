@@ -24,7 +24,7 @@ var (
 	calendarUnitPattern = regexp.MustCompile(`[0-9] ?(?:M$|(?i:mo|y))`)
 )
 
-// ParseLeadTime parses a period, or months or years such as 3mo or 1y. Like ParsePeriod, it does not quote the input.
+// ParseLeadTime parses a period such as 30d, or months or years such as 3mo or 1y. An error does not quote the input.
 func ParseLeadTime(text string) (LeadTime, error) {
 	if m := monthsPattern.FindStringSubmatch(text); m != nil {
 		months := parseNumber(m[1])
@@ -38,8 +38,8 @@ func ParseLeadTime(text string) (LeadTime, error) {
 	return LeadTime{length: length}, err
 }
 
-// Before returns the length of the lead time before a due time. Months are counted in UTC, so that every replica gets the same
-// result. If the month is too short for the day, its last day is used.
+// Before returns how long before due the reminder is sent. For months, that depends on the date: 1mo before 31 March is
+// the last day of February. Months are counted in UTC, so that every replica gets the same result.
 func (l LeadTime) Before(due time.Time) time.Duration {
 	if l.months == 0 {
 		return l.length
@@ -47,7 +47,7 @@ func (l LeadTime) Before(due time.Time) time.Duration {
 	return due.Sub(AddMonths(due.UTC(), -l.months))
 }
 
-// Longest returns an upper bound of Before.
+// Longest returns a length that the lead time does not exceed for any due time.
 func (l LeadTime) Longest() time.Duration {
 	const longestYear, longestMonth = 366, 31
 	years := l.months / monthsPerYear
@@ -60,6 +60,7 @@ func (l LeadTime) Longest() time.Duration {
 func AddMonths(t time.Time, months int) time.Time {
 	at := t.AddDate(0, months, 0)
 	if at.Day() != t.Day() {
+		// AddDate has turned 31 February into 3 March, for example. Go back those 3 days.
 		return at.AddDate(0, 0, -at.Day())
 	}
 	return at

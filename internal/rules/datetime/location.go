@@ -12,7 +12,8 @@ import (
 // zoneCache caches time zones by name, because loading one reads a file.
 var zoneCache sync.Map
 
-// LoadZone returns the time zone with an IANA name. It rejects the empty name and the two names of the host's local zone.
+// LoadZone returns the time zone with an IANA name. It rejects the empty name, which Go would read as UTC, and the names
+// Local and localtime, whose meaning depends on the host.
 func LoadZone(name string) (zone *time.Location, ok bool) {
 	if cached, ok := zoneCache.Load(name); ok {
 		return cached.(*time.Location), true
@@ -28,11 +29,24 @@ func LoadZone(name string) (zone *time.Location, ok bool) {
 	return zone, true
 }
 
-// SuggestZone returns the likely intended name for an unknown time zone, or a general hint.
+// SuggestZone returns the name that the user probably meant by an unknown time zone, such as UTC for "utc" or
+// America/New_York for "new york". If it finds none, it returns a general hint.
 func SuggestZone(name string) string {
 	if upper := strings.ToUpper(name); upper != name && isKnownZone(upper) {
 		return upper
 	}
+	capitalized := capitalizeZoneName(name)
+	// The empty region is for a name that already has one.
+	for _, region := range []string{"", "Europe/", "America/", "Asia/", "Africa/", "Australia/", "Pacific/", "Atlantic/", "Indian/"} {
+		if full := region + capitalized; isKnownZone(full) {
+			return full
+		}
+	}
+	return "an IANA time zone name, such as Europe/Berlin, America/New_York or UTC"
+}
+
+// capitalizeZoneName spells a name as most IANA names are spelled: "america/new york" becomes "America/New_York".
+func capitalizeZoneName(name string) string {
 	parts := strings.Split(strings.ToLower(name), "/")
 	for i, part := range parts {
 		words := strings.FieldsFunc(part, func(r rune) bool { return r == '_' || r == ' ' || r == '-' })
@@ -41,13 +55,7 @@ func SuggestZone(name string) string {
 		}
 		parts[i] = strings.Join(words, "_")
 	}
-	capitalized := strings.Join(parts, "/")
-	for _, region := range []string{"", "Europe/", "America/", "Asia/", "Africa/", "Australia/", "Pacific/", "Atlantic/", "Indian/"} {
-		if full := region + capitalized; isKnownZone(full) {
-			return full
-		}
-	}
-	return "an IANA time zone name, such as Europe/Berlin, America/New_York or UTC"
+	return strings.Join(parts, "/")
 }
 
 func isKnownZone(name string) bool {
@@ -70,23 +78,24 @@ func NextOffsetChange(zone *time.Location, from, limit time.Time) time.Time {
 	if Offset(zone, limit) == offset {
 		return limit
 	}
-	low, high := from.Unix(), limit.Unix()
-	for high-low > 1 {
-		middle := low + (high-low)/2
+	// Halve the interval around the change until it is one second long.
+	before, after := from.Unix(), limit.Unix()
+	for after-before > 1 {
+		middle := before + (after-before)/2
 		if Offset(zone, time.Unix(middle, 0)) == offset {
-			low = middle
+			before = middle
 		} else {
-			high = middle
+			after = middle
 		}
 	}
-	return time.Unix(high, 0).In(from.Location())
+	return time.Unix(after, 0).In(from.Location())
 }
 
-// toInstant converts a local time, given as if the zone were UTC. A time that a DST change skips moves
-// forward, so that nothing is due earlier than the user asked.
+// toInstant returns the instant at which the clocks in zone show the date and time of wall, which is given in UTC. A time
+// that a DST change skips moves forward, so that nothing is due earlier than the user asked.
 func toInstant(wall time.Time, zone *time.Location) time.Time {
 	at := time.Date(wall.Year(), wall.Month(), wall.Day(), wall.Hour(), wall.Minute(), wall.Second(), 0, zone)
-	// For a skipped 02:30, time.Date returns either 01:30 or 03:30. skipped is how far the result is before the requested time.
-	skipped := wall.Sub(at) - Offset(zone, at)
-	return at.Add(max(skipped, 0))
+	// For a skipped 02:30, time.Date returns either 01:30 or 03:30. 01:30 is an hour too early, and becomes 03:30.
+	tooEarlyBy := wall.Sub(at) - Offset(zone, at)
+	return at.Add(max(tooEarlyBy, 0))
 }

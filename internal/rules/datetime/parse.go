@@ -19,58 +19,71 @@ const maxLength = 128
 // ErrFormat means that the text has none of the known formats. Callers add examples that suit them.
 var ErrFormat = errors.New("unknown format")
 
-// Parse parses an absolute date. Text without a time zone is in zone. If the text is only a calendar day,
-// isDay is true and at is midnight UTC of that day.
-func Parse(text string, zone *time.Location) (at time.Time, isDay bool, err error) {
-	p, err := splitText(text)
+// Parse parses an absolute date, which is in defaultZone unless the text names a time zone. If the text is only a
+// calendar day, isDay is true and at is midnight UTC of that day.
+func Parse(text string, defaultZone *time.Location) (at time.Time, isDay bool, err error) {
+	date, err := splitText(text)
 	if err != nil {
 		return time.Time{}, false, err
 	}
-	day, err := parseDay(p.day)
+	day, err := parseDay(date.day)
 	if err != nil {
 		return time.Time{}, false, err
 	}
-	if !p.hasClock && len(p.zone) == 0 {
+	if !date.hasClock && len(date.zone) == 0 {
 		return day, true, nil
 	}
-	wall := day.Add(p.clock)
-	zone, err = parseZone(p.zone, wall, zone)
+	wall := day.Add(date.clock)
+	zone, err := parseZone(date.zone, wall, defaultZone)
 	if err != nil {
 		return time.Time{}, false, err
 	}
 	return toInstant(wall, zone), false, nil
 }
 
-// ParseFrom is like Parse in the time zone of now, but also accepts a time of day, a weekday, today and
-// tomorrow. A time of day or a weekday means the next one. defaultClock applies to a day without a time.
+// ParseFrom parses an absolute date like Parse, or a relative one: "today", "tomorrow", or the next weekday or time of
+// day, such as "Friday" or "17:00". The default time zone is that of now. defaultClock is the time of day for a text
+// that has none.
 func ParseFrom(text string, now time.Time, defaultClock time.Duration) (time.Time, error) {
-	p, err := splitText(text)
+	date, err := splitText(text)
 	if err != nil {
 		return time.Time{}, err
 	}
-	if !p.hasClock {
-		p.clock = defaultClock
+	if !date.hasClock {
+		date.clock = defaultClock
 	}
-	day, dayErr := parseDay(p.day)
-	// The meaning of an abbreviation depends on the date. A relative day is not known before the zone is, so today stands in for it.
+	day, dayErr := parseDay(date.day)
+	// parseZone needs a day, because a zone's abbreviation changes with DST. A relative day such as "tomorrow" in turn
+	// depends on the zone, so today stands in for it.
 	approximateDay := cmp.Or(day, calendarDay(now))
-	zone, err := parseZone(p.zone, approximateDay.Add(p.clock), now.Location())
+	zone, err := parseZone(date.zone, approximateDay.Add(date.clock), now.Location())
 	if err != nil {
 		return time.Time{}, err
 	}
-	if dayErr == nil {
-		return toInstant(day.Add(p.clock), zone), nil
+	if isAbsolute := dayErr == nil; isAbsolute {
+		return toInstant(day.Add(date.clock), zone), nil
 	}
-	today := calendarDay(now.In(zone))
-	day, periodDays, ok := parseRelativeDay(p.day, today)
-	if !ok {
+	at, isRelative := resolveRelativeDate(date, now, zone)
+	if !isRelative {
 		return time.Time{}, dayErr
 	}
-	if at := toInstant(day.Add(p.clock), zone); at.After(now) {
-		return at, nil
+	return at, nil
+}
+
+// resolveRelativeDate returns the time that a relative date means at now. On a Friday at noon, "Friday 17:00" is on the
+// same day, and "Friday 9:00" is a week later. ok is false if the date is not relative.
+func resolveRelativeDate(date parts, now time.Time, zone *time.Location) (at time.Time, ok bool) {
+	today := calendarDay(now.In(zone))
+	day, daysToNext, ok := parseRelativeDay(date.day, today)
+	if !ok {
+		return time.Time{}, false
 	}
-	day = day.AddDate(0, 0, periodDays)
-	return toInstant(day.Add(p.clock), zone), nil
+	at = toInstant(day.Add(date.clock), zone)
+	if at.After(now) {
+		return at, true
+	}
+	nextDay := day.AddDate(0, 0, daysToNext)
+	return toInstant(nextDay.Add(date.clock), zone), true
 }
 
 // parts is a date split into its components.
@@ -110,42 +123,49 @@ var (
 	unixPattern = regexp.MustCompile(`^([1-4]\d{9})(?:\d{3}|\.\d+)?$`)
 )
 
+// splitText splits a date into its day, its time of day and its time zone, which may be in any order. It parses only the
+// time of day.
 func splitText(text string) (parts, error) {
-	if len(text) > maxLength {
-		return parts{}, fmt.Errorf("longer than %d bytes", maxLength)
-	}
-	text = strings.Join(strings.Fields(text), " ")
-	for _, r := range rewrites {
-		text = r.pattern.ReplaceAllString(text, r.with)
-	}
-	text, err := expandUnixTime(text)
+	text, err := normalizeText(text)
 	if err != nil {
 		return parts{}, err
 	}
-	var p parts
-	if m := clockPattern.FindStringSubmatch(text); m != nil {
-		meridiem := strings.ToUpper(m[4] + m[5])
-		p.clock, err = parseClock(m[1], m[2], m[3], meridiem)
+	var date parts
+	if match := clockPattern.FindStringSubmatch(text); match != nil {
+		meridiem := strings.ToUpper(match[4] + match[5])
+		date.clock, err = parseClock(match[1], match[2], match[3], meridiem)
 		if err != nil {
 			return parts{}, err
 		}
-		p.hasClock = true
-		following := m[6]
-		text = strings.Replace(text, m[0], " "+following, 1)
+		date.hasClock = true
+		// Remove the time of day, but keep the end of the match, which may start the zone, as in "10:00+01:00".
+		text = strings.Replace(text, match[0], " "+match[6], 1)
 	}
-	var day []string
+	var dayWords []string
 	for word := range strings.FieldsSeq(strings.ReplaceAll(text, ",", " ")) {
 		if isZone(word) {
-			p.zone = append(p.zone, word)
+			date.zone = append(date.zone, word)
 		} else {
-			day = append(day, word)
+			dayWords = append(dayWords, word)
 		}
 	}
-	if len(day) == 0 && !p.hasClock {
+	if len(dayWords) == 0 && !date.hasClock {
 		return parts{}, ErrFormat
 	}
-	p.day = strings.ToUpper(strings.Join(day, " "))
-	return p, nil
+	date.day = strings.ToUpper(strings.Join(dayWords, " "))
+	return date, nil
+}
+
+// normalizeText rewrites the formats of tools, such as 20270301T0900 or a Unix time, as words that splitText can separate.
+func normalizeText(text string) (string, error) {
+	if len(text) > maxLength {
+		return "", fmt.Errorf("longer than %d bytes", maxLength)
+	}
+	text = strings.Join(strings.Fields(text), " ")
+	for _, rewrite := range rewrites {
+		text = rewrite.pattern.ReplaceAllString(text, rewrite.with)
+	}
+	return expandUnixTime(text)
 }
 
 // expandUnixTime writes a Unix time as a date, and returns any other text unchanged.
@@ -155,9 +175,9 @@ func expandUnixTime(text string) (string, error) {
 		return text, nil
 	}
 	at := time.Unix(parseNumber(m[1]), 0).UTC()
-	// A number such as 2027030109 can also be a day and an hour in this century.
-	if hour, err := time.Parse("2006010215", text); err == nil && hour.Year()/100 == 20 {
-		return "", fmt.Errorf("the number is ambiguous; use %s or %s", at.Format(time.RFC3339), hour.Format("2006-01-02 15:04"))
+	// 2027030109 is a Unix time, but can also mean 2027-03-01 09:00. That reading is plausible only for the years 20xx.
+	if asDate, err := time.Parse("2006010215", text); err == nil && asDate.Year()/100 == 20 {
+		return "", fmt.Errorf("the number is ambiguous; use %s or %s", at.Format(time.RFC3339), asDate.Format("2006-01-02 15:04"))
 	}
 	return at.Format(time.DateTime + " MST"), nil
 }

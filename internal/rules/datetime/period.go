@@ -54,7 +54,8 @@ var (
 	secondsPattern   = regexp.MustCompile(`[0-9]m?s`)
 )
 
-// explainPeriodSyntax returns the error message for text that does not match periodPattern.
+// explainPeriodSyntax returns the error message for text that does not match periodPattern. The first mistake that
+// matches wins, so the order matters: "1000w" is too long, although it also matches unorderedPattern.
 func explainPeriodSyntax(text string) string {
 	switch {
 	case text == "":

@@ -26,13 +26,15 @@ var abbreviationHours = map[string]int{
 	"EDT": -4, "EST": -5, "CDT": -5, "MDT": -6, "MST": -7, "PDT": -7, "PST": -8,
 }
 
+// isZone reports whether a word has the form of a UTC offset or of a time zone's name. Words such as SAT and OCT have
+// the form of an abbreviation, but belong to the day.
 func isZone(word string) bool {
 	isLookalike := slices.Contains([]string{"SAT", "SEPT", "OCT", "NEXT", "LAST", "AT"}, strings.ToUpper(word))
 	return !isLookalike && (offsetPattern.MatchString(word) || zoneNamePattern.MatchString(word))
 }
 
-// ParseZone returns the zone that a word names for dates throughout a year. An abbreviation that local uses in summer or in winter
-// means that zone.
+// ParseZone returns the time zone that a word names, for dates at any time of a year. If local uses the word as its
+// abbreviation in summer or in winter, the result is local. In Europe/Berlin, "CET" thus also covers summer time.
 func ParseZone(word string, local *time.Location, year int) (*time.Location, error) {
 	july := time.Date(year, time.July, 1, 0, 0, 0, 0, time.UTC)
 	zone, _ := parseZone([]string{word}, july, local)
@@ -43,11 +45,11 @@ func ParseZone(word string, local *time.Location, year int) (*time.Location, err
 	return parseZone([]string{word}, january, local)
 }
 
-// parseZone returns the zone that words name for the local time wall. It returns fallback if there are no words, or if the word is
-// the abbreviation that fallback uses at that time.
+// parseZone returns the time zone that the words of a date name: a UTC offset, an IANA name or an abbreviation. Without
+// words, it returns fallback. wall is the local time of the date, which decides the abbreviation that fallback uses.
 func parseZone(words []string, wall time.Time, fallback *time.Location) (*time.Location, error) {
 	if i := slices.IndexFunc(words, offsetPattern.MatchString); i >= 0 {
-		return parseOffset(words[i])
+		return parseOffset(words[i]) // In "+0100 CET", the offset decides.
 	}
 	if len(words) == 0 {
 		return fallback, nil
@@ -58,14 +60,14 @@ func parseZone(words []string, wall time.Time, fallback *time.Location) (*time.L
 	if strings.Contains(words[0], "/") {
 		return time.LoadLocation(words[0])
 	}
-	name := strings.ToUpper(words[0])
-	if local, _ := toInstant(wall, fallback).Zone(); local == name {
-		return fallback, nil
+	abbreviation := strings.ToUpper(words[0])
+	if fallbackAbbreviation, _ := toInstant(wall, fallback).Zone(); fallbackAbbreviation == abbreviation {
+		return fallback, nil // Even an ambiguous abbreviation, such as CST, is clear if fallback uses it.
 	}
-	if hours, ok := abbreviationHours[name]; ok {
-		return time.FixedZone(name, hours*3600), nil
+	if hours, ok := abbreviationHours[abbreviation]; ok {
+		return time.FixedZone(abbreviation, hours*3600), nil
 	}
-	return nil, fmt.Errorf("time zone %s is unknown or ambiguous; use Z or an offset such as +01:00", name)
+	return nil, fmt.Errorf("time zone %s is unknown or ambiguous; use Z or an offset such as +01:00", abbreviation)
 }
 
 // ErrOffset means that no time zone has the UTC offset in a text, which is usually the end of a time range.
@@ -83,17 +85,20 @@ const (
 	maxOffsetHours = 14
 )
 
+// parseOffset returns the time zone for a word that matches offsetPattern. It rejects an offset that no zone has, because
+// that is usually the end of a time range, as in "14:00-15:30".
 func parseOffset(word string) (*time.Location, error) {
 	m := offsetPattern.FindStringSubmatch(word)
-	offset := fmt.Sprintf("%s%02d:%02d", m[1], parseNumber(m[2]), parseNumber(m[3]))
+	sign := m[1]
+	offset := fmt.Sprintf("%s%02d:%02d", sign, parseNumber(m[2]), parseNumber(m[3]))
 	t, err := time.Parse("-07:00", offset)
 	if err != nil {
 		return nil, errors.New("the UTC offset is out of range")
 	}
 	_, seconds := t.Zone()
 	hours := seconds / 3600
-	isWholeHour := seconds%3600 == 0 && hours >= minOffsetHours && hours <= maxOffsetHours
-	if !isWholeHour && !slices.Contains(fractionalOffsets, offset) {
+	isKnownWholeHour := seconds%3600 == 0 && hours >= minOffsetHours && hours <= maxOffsetHours
+	if !isKnownWholeHour && !slices.Contains(fractionalOffsets, offset) {
 		return nil, fmt.Errorf("%w %s; if this is a time range, give only the time that is the deadline", ErrOffset, offset)
 	}
 	return time.FixedZone("", seconds), nil
@@ -105,7 +110,8 @@ var timeRangePattern = regexp.MustCompile(`(?i)(?:^|[\s,T])` +
 	`\s*[\p{Pd}\x{2212}]` + // A dash or minus sign
 	`(\d\d?(?::\d\d)?)(?:[^\d:]|$)`) // The offset
 
-// CheckTimeRange returns a warning if the UTC offset of a valid date may be the end of a time range, as in 10:00-11:00, or else "".
+// CheckTimeRange returns a warning if a valid date may have been meant as a time range, and otherwise "". For example,
+// "10:00-11:00" is parsed as 10:00 with the UTC offset -11:00.
 func CheckTimeRange(text string) string {
 	m := timeRangePattern.FindStringSubmatch(text)
 	if m == nil {

@@ -46,33 +46,35 @@ type window struct {
 // dateRange is the half-open wall-clock interval [from, to).
 type dateRange struct{ from, to int64 }
 
-// Parse parses quiet hours. It skips invalid entries and returns the first error, which suggests a fix. The result is
-// never quiet if q is nil or its time zone is unknown.
-func Parse(q *v1alpha1.QuietHours) (Hours, error) {
-	if q == nil {
+// Parse parses quiet hours. It skips invalid entries, so the result is usable even with an error. The error describes
+// the first problem and suggests a fix. The result is never quiet if spec is nil or its time zone is unknown.
+func Parse(spec *v1alpha1.QuietHours) (Hours, error) {
+	if spec == nil {
 		return Hours{}, nil
 	}
-	zone, ok := datetime.LoadZone(q.TimeZone)
+	zone, ok := datetime.LoadZone(spec.TimeZone)
 	if !ok {
-		return Hours{}, unknownZoneError(q.TimeZone)
+		return Hours{}, unknownZoneError(spec.TimeZone)
 	}
-	h := Hours{zone: zone}
+	hours := Hours{zone: zone}
 	var firstErr error
-	for _, w := range q.Weekly {
-		parsed, err := parseWindow(w)
-		if err == nil {
-			h.weekly = append(h.weekly, parsed)
+	for _, entry := range spec.Weekly {
+		parsed, err := parseWindow(entry)
+		if err != nil {
+			firstErr = cmp.Or(firstErr, err)
+			continue
 		}
-		firstErr = cmp.Or(firstErr, err)
+		hours.weekly = append(hours.weekly, parsed)
 	}
-	for _, d := range q.Dates {
-		parsed, err := parseDateRange(string(d))
-		if err == nil {
-			h.dates = append(h.dates, parsed)
+	for _, entry := range spec.Dates {
+		parsed, err := parseDateRange(string(entry))
+		if err != nil {
+			firstErr = cmp.Or(firstErr, err)
+			continue
 		}
-		firstErr = cmp.Or(firstErr, err)
+		hours.dates = append(hours.dates, parsed)
 	}
-	return h, firstErr
+	return hours, firstErr
 }
 
 // unknownZoneError is the error for an unknown time zone name. It searches for a suggestion only when Error is called.
@@ -82,6 +84,7 @@ func (name unknownZoneError) Error() string {
 	return fmt.Sprintf("timeZone %s is unknown, so quiet hours are disabled: use %s", string(name), datetime.SuggestZone(string(name)))
 }
 
+// parseWindow parses an entry of weekly. The window may end at 24:00, but not start then. No weekdays means every day.
 func parseWindow(w v1alpha1.QuietTime) (window, error) {
 	from, okFrom := parseTimeOfDay(w.From)
 	to, okTo := parseTimeOfDay(w.To)
@@ -89,39 +92,40 @@ func parseWindow(w v1alpha1.QuietTime) (window, error) {
 		return window{}, fmt.Errorf("weekly has an invalid window from %s to %s: use times of day such as 20:00 and 07:00", w.From, w.To)
 	}
 	if to <= from {
-		to += day
+		to += day // A window such as 20:00 to 07:00 ends on the next day.
 	}
 	parsed := window{from: from, length: to - from}
-	for d := range parsed.weekdays {
-		name := v1alpha1.Weekday(time.Weekday(d).String())
-		parsed.weekdays[d] = len(w.Weekdays) == 0 || slices.Contains(w.Weekdays, name)
+	for weekday := range parsed.weekdays {
+		name := v1alpha1.Weekday(time.Weekday(weekday).String())
+		parsed.weekdays[weekday] = len(w.Weekdays) == 0 || slices.Contains(w.Weekdays, name)
 	}
 	return parsed, nil
 }
 
 // parseTimeOfDay parses a time such as 07:30 into seconds since midnight. 24:00 is the end of the day.
 func parseTimeOfDay(text string) (sinceMidnight int64, ok bool) {
-	hour, minutes, _ := strings.Cut(text, ":")
-	if len(hour) != 2 || len(minutes) != 2 {
+	hourText, minuteText, _ := strings.Cut(text, ":")
+	if len(hourText) != 2 || len(minuteText) != 2 {
 		return 0, false
 	}
-	h, errH := strconv.ParseUint(hour, 10, 8)
-	m, errM := strconv.ParseUint(minutes, 10, 8)
-	if errH != nil || errM != nil || m >= 60 {
+	hours, hourErr := strconv.ParseUint(hourText, 10, 8)
+	minutes, minuteErr := strconv.ParseUint(minuteText, 10, 8)
+	if hourErr != nil || minuteErr != nil || minutes >= 60 {
 		return 0, false
 	}
-	sinceMidnight = int64(h*60+m) * minute
+	sinceMidnight = int64(hours*60+minutes) * minute
 	return sinceMidnight, sinceMidnight <= day
 }
 
+// parseDateRange parses one date, or the first and the last date of a range, separated by a slash. Both days are included.
 func parseDateRange(text string) (dateRange, error) {
 	first, last, isRange := strings.Cut(text, "/")
 	if !isRange {
 		last = first
 	}
-	from, err := time.Parse(time.DateOnly, first)
+	from, errFrom := time.Parse(time.DateOnly, first)
 	to, errTo := time.Parse(time.DateOnly, last)
-	if err != nil || errTo != nil || to.Before(from) {
+	if errFrom != nil || errTo != nil || to.Before(from) {
 		return dateRange{}, fmt.Errorf(
 			"dates has the invalid entry %s: use a date such as 2026-12-25, or a range such as 2026-12-24/2027-01-01", text)
 	}
@@ -134,73 +138,76 @@ func (h Hours) At(now time.Time) (until time.Time, quiet bool) {
 	if h.zone == nil {
 		return time.Time{}, false
 	}
-	for at := now.Unix(); at-now.Unix() < toSeconds(Horizon); {
-		offset := toSeconds(datetime.Offset(h.zone, time.Unix(at, 0)))
-		wall := at + offset
-		end := h.findEnd(wall)
-		if end == wall {
-			// at is outside quiet hours. If the loop has advanced it, now is quiet until at.
-			return time.Unix(at, 0).In(now.Location()), at > now.Unix()
+	// Move a cursor forward from now until it is outside quiet hours. That can take several steps, because an end on the
+	// wall clock gives the right instant only while the UTC offset stays the same.
+	start := now.Unix()
+	cursor := start
+	for cursor-start < toSeconds(Horizon) {
+		offset := toSeconds(datetime.Offset(h.zone, time.Unix(cursor, 0)))
+		wall := cursor + offset
+		wallEnd := h.findEnd(wall)
+		if wallEnd == wall {
+			isNowQuiet := cursor > start
+			return time.Unix(cursor, 0).In(now.Location()), isNowQuiet
 		}
-		if end-wall > toSeconds(Horizon) {
+		if wallEnd-wall > toSeconds(Horizon) {
 			break
 		}
-		// end assumes the current UTC offset. Advance to it, by at most a week, but stop where DST changes the offset.
-		limit := time.Unix(min(end-offset, at+week), 0)
-		at = datetime.NextOffsetChange(h.zone, time.Unix(at, 0), limit).Unix()
+		// Go to the end, but stop where DST changes the offset. NextOffsetChange can search only a week at a time.
+		target := min(wallEnd-offset, cursor+week)
+		cursor = datetime.NextOffsetChange(h.zone, time.Unix(cursor, 0), time.Unix(target, 0)).Unix()
 	}
-	return time.Time{}, true
+	return time.Time{}, true // The quiet period lasts beyond Horizon.
 }
 
-// FindStart returns the start of the quiet period that contains at, or limit if the period started before that.
-func (h Hours) FindStart(at, limit time.Time) time.Time {
+// FindStart returns the start of the quiet period that contains at, or earliest if the period started before that.
+func (h Hours) FindStart(at, earliest time.Time) time.Time {
 	end, _ := h.At(at)
-	// Search the seconds from limit to at for the first whose quiet period has the same end.
-	seconds := int(max(at.Unix()-limit.Unix(), 0))
-	offset := sort.Search(seconds, func(i int) bool {
-		until, isQuiet := h.At(time.Unix(limit.Unix()+int64(i), 0))
+	// Two quiet times are in the same period if it ends at the same time. Search for the first such second.
+	secondsToSearch := int(max(at.Unix()-earliest.Unix(), 0))
+	secondsToStart := sort.Search(secondsToSearch, func(seconds int) bool {
+		until, isQuiet := h.At(time.Unix(earliest.Unix()+int64(seconds), 0))
 		return isQuiet && until.Equal(end)
 	})
-	start := time.Unix(limit.Unix()+int64(offset), 0).In(limit.Location())
-	return datetime.Later(limit, start)
+	start := time.Unix(earliest.Unix()+int64(secondsToStart), 0).In(earliest.Location())
+	return datetime.Later(earliest, start) // start is in whole seconds, so it can be just before earliest.
 }
 
 func toSeconds(d time.Duration) int64 { return int64(d / time.Second) }
 
-// findEnd returns the end of the quiet period that contains wall, ignoring offset changes. If wall is not in a quiet
-// period, it returns wall.
+// findEnd returns the end of the quiet period that contains the wall-clock time wall, ignoring offset changes. If wall
+// is not in a quiet period, it returns wall. For a period that never ends, the result is beyond Horizon.
 func (h Hours) findEnd(wall int64) int64 {
 	end := wall
-	lastDateEnd := wall
-	for isExtended := true; isExtended; {
-		isExtended = false
-		for _, d := range h.dates {
-			if d.from <= end && end < d.to {
-				end = d.to
-				lastDateEnd = d.to
-				isExtended = true
+	weeklySince := wall // From this time to end, only the weekly windows have extended the period.
+	// One period can lead into another, such as a holiday into a night, so repeat until none contains the end.
+	for {
+		previousEnd := end
+		for _, dates := range h.dates {
+			if dates.from <= end && end < dates.to {
+				end = dates.to
+				weeklySince = dates.to
 			}
 		}
-		for _, w := range h.weekly {
-			if to := w.findEnd(end); to > end {
-				end = to
-				isExtended = true
-			}
+		for _, weekly := range h.weekly {
+			end = max(end, weekly.findEnd(end))
 		}
-		if end-lastDateEnd > week { // The weekly windows cover the entire week.
-			return end + toSeconds(Horizon)
+		if end-weeklySince > week {
+			return end + toSeconds(Horizon) // The weekly windows cover the entire week.
+		}
+		if end == previousEnd {
+			return end
 		}
 	}
-	return end
 }
 
-// findEnd returns the end of the window if it contains wall, and 0 otherwise. The window may have started on the
-// previous day.
+// findEnd returns the end of the window if it contains the wall-clock time wall, and 0 otherwise.
 func (w window) findEnd(wall int64) int64 {
-	midnight := wall - wall%day
-	for _, today := range []int64{midnight, midnight - day} {
-		from := today + w.from
-		if w.weekdays[weekdayOf(today)] && from <= wall && wall < from+w.length {
+	today := wall - wall%day
+	yesterday := today - day // A window such as 20:00 to 07:00 may have started yesterday.
+	for _, startDay := range []int64{today, yesterday} {
+		from := startDay + w.from
+		if w.weekdays[weekdayOf(startDay)] && from <= wall && wall < from+w.length {
 			return from + w.length
 		}
 	}

@@ -17,43 +17,49 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// assigneeFilter returns the assignee whose items an entry's digest lists; "" stands for unassigned items. ok is false
-// for a schedule without spec.each, whose template's assignee only routes the notification.
-func (q *Query) assigneeFilter(entry v1alpha1.ScheduledFor) (assignee string, ok bool) {
+// assigneeFilter returns the assignee whose items are listed in the digest for an entry of spec.each. The empty assignee
+// selects the unassigned items. If isFiltered is false, the digest lists the items of all assignees.
+func (q *Query) assigneeFilter(entry v1alpha1.ScheduledFor) (assignee string, isFiltered bool) {
 	if entry.Name == unassignedEntry {
 		return "", true
 	}
-	return cmp.Or(entry.Assignee, q.schedule.Spec.Template.Spec.Assignee), entry.Name != ""
+	assignee = cmp.Or(entry.Assignee, q.schedule.Spec.Template.Spec.Assignee)
+	// A schedule without spec.each has one entry, which has no name. Its assignee only routes the notification.
+	return assignee, entry.Name != ""
 }
 
-// ListOtherAssignees returns an entry for each assignee who has matching items and no entry in spec.each, sorted by name. Unassigned
-// items count as one assignee. These are the entries that v1alpha1.EntryWildcard stands for.
+// ListOtherAssignees returns the entries that the wildcard in spec.each stands for, sorted by name. There is one for each
+// assignee who has matching items but no entry of their own. All unassigned items share one entry.
 func (q *Query) ListOtherAssignees(work Work, now time.Time) []v1alpha1.ScheduledFor {
 	others := map[string]v1alpha1.ScheduledFor{}
 	for i := range work.Items {
 		item := &work.Items[i]
-		isListed := slices.ContainsFunc(q.schedule.Spec.Each, func(entry v1alpha1.ScheduledFor) bool {
-			assignee, _ := q.assigneeFilter(entry)
-			return entry.Name != v1alpha1.EntryWildcard && apiutil.IsSameAssignee(assignee, item.Spec.Assignee)
-		})
-		if isListed || !q.Matches(item, now) {
+		if q.hasEntryFor(item.Spec.Assignee) || !q.Matches(item, now) {
 			continue
 		}
-		// Assignees that differ only in case share a name. The first spelling is kept.
-		name := nameEntry(item.Spec.Assignee)
-		if _, isKnown := others[name]; !isKnown {
-			others[name] = v1alpha1.ScheduledFor{Name: name, Assignee: strings.TrimSpace(item.Spec.Assignee)}
+		// "Ada" and "ada" get the same entry name. The first spelling is kept as the assignee.
+		entryName := nameEntry(item.Spec.Assignee)
+		if _, isKnown := others[entryName]; !isKnown {
+			others[entryName] = v1alpha1.ScheduledFor{Name: entryName, Assignee: strings.TrimSpace(item.Spec.Assignee)}
 		}
 	}
 	return slices.SortedFunc(maps.Values(others), func(a, b v1alpha1.ScheduledFor) int { return cmp.Compare(a.Name, b.Name) })
 }
 
-// CheckCoverage returns a warning if spec.each leaves the items of some assignees out of every digest, or "".
+// hasEntryFor reports whether an entry of spec.each, other than the wildcard, lists the items of an assignee.
+func (q *Query) hasEntryFor(assignee string) bool {
+	return slices.ContainsFunc(q.schedule.Spec.Each, func(entry v1alpha1.ScheduledFor) bool {
+		entryAssignee, _ := q.assigneeFilter(entry)
+		return entry.Name != v1alpha1.EntryWildcard && apiutil.IsSameAssignee(entryAssignee, assignee)
+	})
+}
+
+// CheckCoverage returns a warning if some assignees have matching items but no entry in spec.each, and otherwise "".
 func (q *Query) CheckCoverage(work Work, now time.Time) string {
 	each := q.schedule.Spec.Each
 	hasWildcard := slices.ContainsFunc(each, func(e v1alpha1.ScheduledFor) bool { return e.Name == v1alpha1.EntryWildcard })
 	if len(each) == 0 || hasWildcard {
-		return ""
+		return "" // Either one digest lists all items, or every assignee gets one.
 	}
 	others := q.ListOtherAssignees(work, now)
 	if len(others) == 0 {
@@ -69,7 +75,8 @@ var (
 	unassignedEntry  = nameEntry("")
 )
 
-// nameEntry returns a valid entry name that depends only on the assignee, so that replicas create the same item.
+// nameEntry returns a valid entry name for an assignee: a readable prefix, and a hash that separates assignees with the
+// same prefix. It depends only on the assignee, so that all replicas create the same item.
 func nameEntry(assignee string) string {
 	const maxPrefix = 31
 	assignee = strings.ToLower(strings.TrimSpace(assignee))
@@ -78,5 +85,5 @@ func nameEntry(assignee string) string {
 	prefix = strings.TrimRight(prefix, "-")
 	sum := sha256.Sum256([]byte(assignee))
 	name := fmt.Sprintf("%s-%x", prefix, sum[:4])
-	return strings.TrimLeft(name, "-")
+	return strings.TrimLeft(name, "-") // The prefix may be empty, or start with a replaced character as in "@ada".
 }

@@ -37,18 +37,18 @@ type Query struct {
 	zone     *time.Location
 }
 
-// NewQuery parses the spec.digest of a schedule, which must be set. The error is meant for the schedule's author.
-func NewQuery(s *v1alpha1.WorkItemSchedule) (*Query, error) {
-	spec := s.Spec.Digest
-	q := &Query{Selector: labels.Everything(), schedule: s}
+// NewQuery parses a schedule's spec.digest, which must not be nil. The error is meant for the schedule's author.
+func NewQuery(schedule *v1alpha1.WorkItemSchedule) (*Query, error) {
+	spec := schedule.Spec.Digest
+	q := &Query{Selector: labels.Everything(), schedule: schedule}
 	var err error
 	q.within, err = datetime.ParsePeriod(cmp.Or(spec.Within, defaultWithin))
 	if err != nil {
 		return nil, fmt.Errorf("digest.within is invalid: %w", err)
 	}
-	q.zone, err = time.LoadLocation(s.Spec.TimeZone)
+	q.zone, err = time.LoadLocation(schedule.Spec.TimeZone)
 	if err != nil {
-		return nil, fmt.Errorf("timeZone %q is unknown: use an IANA name such as Europe/Berlin or UTC", s.Spec.TimeZone)
+		return nil, fmt.Errorf("timeZone %q is unknown: use an IANA name such as Europe/Berlin or UTC", schedule.Spec.TimeZone)
 	}
 	if spec.Selector != nil {
 		q.Selector, err = parseSelector("selector", spec.Selector)
@@ -73,12 +73,13 @@ func parseSelector(field string, from *v1alpha1.Selector) (labels.Selector, erro
 	return selector, nil
 }
 
-// Matches reports whether the digest of some entry lists an item. It does not apply NamespaceSelector. It compares
-// the due time rather than the end of a snooze, so that a long snooze does not hide an item.
+// Matches reports whether an item belongs in one of the schedule's digests, whoever its assignee is. If the query has a
+// NamespaceSelector, the caller must check that too.
 func (q *Query) Matches(item *v1alpha1.WorkItem, now time.Time) bool {
 	if q.NamespaceSelector == nil && item.Namespace != q.schedule.Namespace {
 		return false
 	}
+	// The end of a snooze is ignored here, so that a long snooze does not hide an item.
 	if due := item.CurrentDueTime(); due == nil || due.After(q.Horizon(now)) {
 		return false
 	}

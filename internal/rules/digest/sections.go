@@ -28,60 +28,61 @@ type section struct {
 	isCritical bool
 }
 
-// arrangeSections sorts the items by priority and due time, and omits empty sections. In a long list, critical items get the first
-// section, because overdue ones of any priority would push those that are due tomorrow out of sight.
+// arrangeSections returns the sections as the digest shows them: without the empty ones, and with sorted items. A long
+// list starts with a section for all critical items. Otherwise, overdue items of low priority would push a critical one
+// that is due tomorrow out of sight.
 func arrangeSections(sections []section) []section {
 	total := 0
 	for _, s := range sections {
 		total += len(s.items)
 	}
-	critical := section{heading: "Critical", isCritical: true}
 	if total > firstScreen {
-		isCritical := func(item *v1alpha1.WorkItem) bool { return item.Spec.Priority == v1alpha1.PriorityCritical }
-		for i := range sections {
-			for _, item := range sections[i].items {
-				if isCritical(item) {
-					critical.items = append(critical.items, item)
-				}
-			}
-			sections[i].items = slices.DeleteFunc(sections[i].items, isCritical)
-		}
+		sections = moveCriticalItemsFirst(sections)
 	}
-	sections = slices.Insert(sections, 0, critical)
 	sections = slices.DeleteFunc(sections, func(s section) bool { return len(s.items) == 0 })
 	for _, s := range sections {
-		slices.SortFunc(s.items, func(a, b *v1alpha1.WorkItem) int {
-			return cmp.Or(
-				rankPriority(a)-rankPriority(b),
-				a.CurrentDueTime().Compare(b.CurrentDueTime().Time),
-				cmp.Compare(a.Namespace, b.Namespace),
-				cmp.Compare(a.Name, b.Name),
-			)
-		})
+		slices.SortFunc(s.items, compareItems)
 	}
 	return sections
 }
 
+// moveCriticalItemsFirst moves the critical items of all sections into a new first section.
+func moveCriticalItemsFirst(sections []section) []section {
+	isCritical := func(item *v1alpha1.WorkItem) bool { return item.Spec.Priority == v1alpha1.PriorityCritical }
+	critical := section{heading: "Critical", isCritical: true}
+	for i := range sections {
+		for _, item := range sections[i].items {
+			if isCritical(item) {
+				critical.items = append(critical.items, item)
+			}
+		}
+		sections[i].items = slices.DeleteFunc(sections[i].items, isCritical)
+	}
+	return slices.Insert(sections, 0, critical)
+}
+
+// compareItems orders the items of a section, starting with the highest priority and the earliest due time.
+func compareItems(a, b *v1alpha1.WorkItem) int {
+	return cmp.Or(
+		rankPriority(a)-rankPriority(b),
+		a.CurrentDueTime().Compare(b.CurrentDueTime().Time),
+		cmp.Compare(a.Namespace, b.Namespace),
+		cmp.Compare(a.Name, b.Name),
+	)
+}
+
+// rankPriority returns 0 for a critical item, and higher numbers for lower priorities.
 func rankPriority(item *v1alpha1.WorkItem) int {
 	return slices.Index(itemquery.Priorities, itemquery.Entry{Item: item}.Priority())
 }
 
-// formatSections renders every heading, and as many lines as fit into the weight limit. It returns "" if there are no sections.
-func formatSections(sections []section, limit int, formatLine func(*v1alpha1.WorkItem, *section) string) string {
-	formatHeading := func(s section) string { return fmt.Sprintf("%s (%d)\n", s.heading, len(s.items)) }
-	formatRemainder := func(count int) string { return fmt.Sprintf("… and %d more.\n", count) }
-	for _, s := range sections {
-		limit -= weightedLength(formatHeading(s) + formatRemainder(len(s.items)) + "\n")
-	}
-	lines := map[*v1alpha1.WorkItem]string{}
-	for _, c := range rankCandidates(sections) {
-		line := formatLine(c.item, c.section) + "\n"
-		limit -= weightedLength(line)
-		if limit < 0 {
-			break
-		}
-		lines[c.item] = line
-	}
+// lineFormatter returns the line for an item in a section, without a line break.
+type lineFormatter func(*v1alpha1.WorkItem, *section) string
+
+// formatSections returns the list of a digest, whose weightedLength is at most limit. Every section has its heading,
+// the items that fit, and the number of those that do not. The result is "" if there are no sections.
+func formatSections(sections []section, limit int, formatLine lineFormatter) string {
+	lines := selectLines(sections, limit, formatLine)
 	var out strings.Builder
 	for _, s := range sections {
 		out.WriteString(formatHeading(s))
@@ -101,37 +102,77 @@ func formatSections(sections []section, limit int, formatLine func(*v1alpha1.Wor
 	return out.String()
 }
 
-// candidate is an item that competes for a line. A lower rank wins.
+func formatHeading(s section) string { return fmt.Sprintf("%s (%d)\n", s.heading, len(s.items)) }
+
+func formatRemainder(count int) string { return fmt.Sprintf("… and %d more.\n", count) }
+
+// selectLines chooses the items that fit into a list with the weightedLength limit, and returns the line of each.
+func selectLines(sections []section, limit int, formatLine lineFormatter) map[*v1alpha1.WorkItem]string {
+	room := limit
+	for _, s := range sections {
+		// It is not known yet how many items are omitted, so reserve room for the highest number.
+		room -= weightedLength(formatHeading(s) + formatRemainder(len(s.items)) + "\n")
+	}
+	lines := map[*v1alpha1.WorkItem]string{}
+	for _, c := range rankCandidates(sections) {
+		line := formatLine(c.item, c.section) + "\n"
+		room -= weightedLength(line)
+		if room < 0 {
+			break
+		}
+		lines[c.item] = line
+	}
+	return lines
+}
+
+// candidate is an item that competes for a line.
 type candidate struct {
 	item    *v1alpha1.WorkItem
 	section *section
-	rank    []int
+	rank    rank
 }
 
-// rankCandidates returns all items in the order in which they get a line: the first of each section, then by priority with the
-// sections taking turns. The later due times of a schedule come last, so that a daily one does not displace other work.
+// rank decides which candidate gets a line first. The fields are compared in order, and the lower value wins.
+type rank struct {
+	// round is the position, for the reserved lines of a section. All other items share the next round, so that their
+	// priority decides.
+	round    int
+	priority int
+	// position counts from 0 in each section, so that the sections take turns among items of equal priority.
+	position int
+}
+
+// lastRound follows the round of the items without a reserved line.
+const lastRound = reservedLines + 1
+
+func (r rank) compare(other rank) int {
+	return cmp.Or(r.round-other.round, r.priority-other.priority, r.position-other.position)
+}
+
+// rankCandidates returns all items in the order in which they get a line. The first items of each section come first,
+// and the others follow by priority. A schedule's future items come last, except for the first of each entry, so that
+// a daily schedule does not displace other work.
 func rankCandidates(sections []section) []candidate {
 	type scheduleEntry struct{ namespace, schedule, entry string }
-	var all []candidate
-	hasScheduledItem := map[scheduleEntry]bool{}
+	var candidates []candidate
+	hasFutureItem := map[scheduleEntry]bool{}
 	for i := range sections {
+		s := &sections[i]
 		position := 0
-		for _, item := range sections[i].items {
+		for _, item := range s.items {
 			if item.Status.Phase == itemquery.PhaseScheduled {
-				key := scheduleEntry{item.Namespace, item.Labels[v1alpha1.LabelSchedule], item.Labels[v1alpha1.LabelEntry]}
-				if hasScheduledItem[key] {
-					lastRank := []int{reservedLines + 1}
-					all = append(all, candidate{item, &sections[i], lastRank})
+				entry := scheduleEntry{item.Namespace, item.Labels[v1alpha1.LabelSchedule], item.Labels[v1alpha1.LabelEntry]}
+				if hasFutureItem[entry] {
+					candidates = append(candidates, candidate{item, s, rank{round: lastRound}})
 					continue
 				}
-				hasScheduledItem[key] = true
+				hasFutureItem[entry] = true
 			}
-			// The first element is the same for all items beyond the reserved lines, so priority decides among those.
-			rank := []int{min(position, reservedLines), rankPriority(item), position}
-			all = append(all, candidate{item, &sections[i], rank})
+			itemRank := rank{round: min(position, reservedLines), priority: rankPriority(item), position: position}
+			candidates = append(candidates, candidate{item, s, itemRank})
 			position++
 		}
 	}
-	slices.SortStableFunc(all, func(a, b candidate) int { return slices.Compare(a.rank, b.rank) })
-	return all
+	slices.SortStableFunc(candidates, func(a, b candidate) int { return a.rank.compare(b.rank) })
+	return candidates
 }

@@ -47,7 +47,7 @@ type Work struct {
 	Omissions []error
 }
 
-// Summarize returns an entry's digest at now.
+// Summarize returns the digest for one entry of the schedule's spec.each, as of now.
 func (q *Query) Summarize(entry v1alpha1.ScheduledFor, work Work, now time.Time) Summary {
 	var overdue, upcoming, snoozed []*v1alpha1.WorkItem
 	assignee, isFiltered := q.assigneeFilter(entry)
@@ -75,40 +75,48 @@ func (q *Query) Summarize(entry v1alpha1.ScheduledFor, work Work, now time.Time)
 		{heading: "Due within " + datetime.DescribePeriod(q.within), items: upcoming},
 		{heading: "Snoozed", items: snoozed},
 	})
+	showAssignee := !isFiltered // The digest of one assignee names them in its title.
+	summary.Description = q.formatDescription(sections, work.Omissions, showAssignee, now)
+	return summary
+}
+
+// formatDescription returns the text of a digest. The list gets the room that the introduction and the footer leave.
+func (q *Query) formatDescription(sections []section, omissions []error, showAssignee bool, now time.Time) string {
 	introduction := q.formatIntroduction()
-	footer := q.formatFooter(work.Omissions, now)
+	footer := q.formatFooter(omissions, now)
 	listLimit := maxWeightedLength - weightedLength(introduction+footer)
-	showAssignee := !isFiltered
 	list := formatSections(sections, listLimit, func(item *v1alpha1.WorkItem, s *section) string {
 		return q.formatLine(item, s, showAssignee, now)
 	})
 	if list == "" {
 		list = "No items are overdue or due within " + datetime.DescribePeriod(q.within) + ".\n\n"
 	}
-	summary.Description = introduction + list + footer
-	return summary
+	return introduction + list + footer
 }
 
 func isOverdue(item *v1alpha1.WorkItem, now time.Time) bool { return !item.DueAt().After(now) }
 
+// isSnoozed reports whether an item has a running snooze that lasts beyond its due time.
 func isSnoozed(item *v1alpha1.WorkItem, now time.Time) bool {
-	due := item.DueAt()
-	return due.After(item.CurrentDueTime().Time) && due.After(now)
+	overdueAt := item.DueAt() // The later of the due time and the end of the snooze.
+	return overdueAt.After(item.CurrentDueTime().Time) && overdueAt.After(now)
 }
 
-// formatTitle appends the counts to the template's title, which is truncated if both do not fit.
-func (q *Query) formatTitle(entry v1alpha1.ScheduledFor, s Summary) string {
-	suffix := fmt.Sprintf(": %d overdue, %d due within %s", s.Overdue, s.Upcoming, datetime.DescribePeriod(q.within))
-	if s.Snoozed > 0 {
-		suffix += fmt.Sprintf(", %d snoozed", s.Snoozed)
+// formatTitle returns a title such as "Weekly review (Ada): 2 overdue, 5 due within 30 days". If that is too long, only the
+// first part, which is the title of the schedule's template, is truncated.
+func (q *Query) formatTitle(entry v1alpha1.ScheduledFor, counts Summary) string {
+	suffix := fmt.Sprintf(": %d overdue, %d due within %s", counts.Overdue, counts.Upcoming, datetime.DescribePeriod(q.within))
+	if counts.Snoozed > 0 {
+		suffix += fmt.Sprintf(", %d snoozed", counts.Snoozed)
 	}
-	if assignee, ok := q.assigneeFilter(entry); ok {
+	if assignee, isFiltered := q.assigneeFilter(entry); isFiltered {
 		suffix = " (" + cmp.Or(toLine(assignee, maxAssignee), "unassigned") + ")" + suffix
 	}
 	limit := maxTitle - len([]rune(suffix))
 	return cmp.Or(toLine(q.schedule.Spec.Template.Spec.Title, limit), "Digest") + suffix
 }
 
+// formatIntroduction returns the paragraph above the list: the description of the schedule's template, if it has one.
 func (q *Query) formatIntroduction() string {
 	text := strings.TrimSpace(q.schedule.Spec.Template.Spec.Description)
 	text = apiutil.Shorten(text, maxIntroduction)
@@ -121,7 +129,8 @@ func (q *Query) formatIntroduction() string {
 	return text + "\n\n"
 }
 
-// formatFooter returns what the digest lacks, and the time of the snapshot.
+// formatFooter returns the text below the list, which gives the time of the digest. If the future items of some schedules
+// are missing, it also gives the number of those schedules and the first cause.
 func (q *Query) formatFooter(omissions []error, now time.Time) string {
 	footer := "As of " + now.In(q.zone).Format("Mon 2 Jan 2006 15:04") + " (" + q.zone.String() + ")."
 	if len(omissions) == 0 {
@@ -131,6 +140,7 @@ func (q *Query) formatFooter(omissions []error, now time.Time) string {
 		toLine(omissions[0].Error(), maxOmission), footer)
 }
 
+// formatLine returns the line for an item, such as "• Renew the certificate (High, renew-cert, due Mon 1 Mar 09:00, Ada)".
 func (q *Query) formatLine(item *v1alpha1.WorkItem, s *section, showAssignee bool, now time.Time) string {
 	var details []string
 	priority := item.Spec.Priority
@@ -141,11 +151,11 @@ func (q *Query) formatLine(item *v1alpha1.WorkItem, s *section, showAssignee boo
 	if name := q.formatName(item); name != "" {
 		details = append(details, name)
 	}
-	due := "due "
-	if s.isCritical && isOverdue(item, now) {
-		due = "overdue since "
+	dueLabel := "due "
+	if s.isCritical && isOverdue(item, now) { // In the other sections, the heading shows whether an item is overdue.
+		dueLabel = "overdue since "
 	}
-	details = append(details, due+q.formatTime(item.CurrentDueTime().Time, now))
+	details = append(details, dueLabel+q.formatTime(item.CurrentDueTime().Time, now))
 	if assignee := toLine(item.Spec.Assignee, maxAssignee); showAssignee && assignee != "" {
 		details = append(details, assignee)
 	}
@@ -162,19 +172,24 @@ func (q *Query) formatLine(item *v1alpha1.WorkItem, s *section, showAssignee boo
 	return message.Bullet + title + " (" + strings.Join(details, ", ") + ")"
 }
 
-// formatName returns the name that a user gave to an item, which commands need. A generated name means nothing to a reader, so only
-// the entry is left of it, which distinguishes the items of one schedule.
+// formatName returns what identifies an item besides its title, or "". A name that a user chose is shown, because
+// commands need it. A generated name means nothing to a reader, so it is shown only if the item has no title.
 func (q *Query) formatName(item *v1alpha1.WorkItem) string {
 	name := item.Name
+	if hasGeneratedName(item) && item.Spec.Title != "" {
+		name = item.Labels[v1alpha1.LabelEntry] // The entry of spec.each, if any, distinguishes the items of one schedule.
+	}
+	if q.NamespaceSelector == nil {
+		return name // All items are in the schedule's namespace.
+	}
+	return strings.TrimSuffix(item.Namespace+"/"+name, "/")
+}
+
+// hasGeneratedName reports whether the API server, a schedule, a source or an import chose an item's name.
+func hasGeneratedName(item *v1alpha1.WorkItem) bool {
 	generator := cmp.Or(item.GenerateName,
 		item.Labels[v1alpha1.LabelSchedule], item.Labels[v1alpha1.LabelSource], item.Labels[v1alpha1.LabelImport])
-	if generator != "" && item.Spec.Title != "" {
-		name = item.Labels[v1alpha1.LabelEntry]
-	}
-	if q.NamespaceSelector != nil {
-		name = strings.TrimSuffix(item.Namespace+"/"+name, "/")
-	}
-	return name
+	return generator != ""
 }
 
 // formatTime formats a time in the schedule's time zone. It omits the current year.
@@ -189,8 +204,9 @@ func (q *Query) formatTime(t, now time.Time) string {
 // maxWeightedLength is the limit of a description, as measured by weightedLength.
 const maxWeightedLength = 4096
 
-// weightedLength returns the length of text with a surcharge for characters outside ASCII. The API server counts characters, but
-// Slack may count six bytes for each UTF-16 unit, and a message that is too long loses its end, with the remainder count.
+// weightedLength returns the length of text, counting 3 for each UTF-16 unit outside ASCII. A limit in characters would
+// satisfy the API server, but Slack may count six bytes for such a unit. A message that is too long for Slack loses its
+// end, including the line "… and 12 more".
 func weightedLength(text string) int {
 	weight := 0
 	for _, r := range text {

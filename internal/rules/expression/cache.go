@@ -28,23 +28,34 @@ type cacheEntry struct {
 	err     error
 }
 
+// get returns the result of compiling an expression, and compiles it only if it is not cached.
 func (c *cache) get(source string, want Result) (*Program, error) {
 	key := cacheKey{source, want}
-	c.mu.Lock()
-	entry, ok := c.entries[key]
-	c.mu.Unlock()
-	if ok {
-		return entry.program, entry.err
+	entry, isCached := c.load(key)
+	if !isCached {
+		// The lock is not held here, so a slow compilation does not block other expressions.
+		entry.program, entry.err = compileProgram(source, want)
+		c.store(key, entry)
 	}
-	entry.program, entry.err = compileProgram(source, want)
+	return entry.program, entry.err
+}
+
+func (c *cache) load(key cacheKey) (entry cacheEntry, ok bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for other := range c.entries { // Evict arbitrary entries until there is room.
+	entry, ok = c.entries[key]
+	return entry, ok
+}
+
+// store adds an entry. If the cache is full, it first evicts arbitrary entries.
+func (c *cache) store(key cacheKey, entry cacheEntry) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for evicted := range c.entries {
 		if len(c.entries) < maxCacheEntries {
 			break
 		}
-		delete(c.entries, other)
+		delete(c.entries, evicted)
 	}
 	c.entries[key] = entry
-	return entry.program, entry.err
 }

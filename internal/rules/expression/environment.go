@@ -45,8 +45,8 @@ func NewEnvironment(options ...cel.EnvOption) (*cel.Env, error) {
 	if err != nil {
 		return nil, err
 	}
-	// cel-go 0.33 builds a catalog of suggestions at the first undeclared name, while other checks read it without a
-	// lock. This builds it before the environment is shared.
+	// cel-go 0.33 builds a catalog of suggestions when it first meets an undeclared name. Concurrent compilations read
+	// that catalog without a lock. Compiling such a name now builds it before the environment is shared.
 	_, _ = env.Compile("undeclared")
 	return env, nil
 }
@@ -83,7 +83,8 @@ func Limits(maxBytes uint32) []cel.ProgramOption {
 	}
 }
 
-// boundedReplace implements text.replace(old, new) and text.replace(old, new, count) within maxSize.
+// boundedReplace implements text.replace(old, new) and text.replace(old, new, count). It computes the size of the result
+// first, and fails if that exceeds maxSize.
 func boundedReplace(args ...ref.Val) ref.Val {
 	text := toString(args[0])
 	old := toString(args[1])
@@ -105,7 +106,8 @@ func boundedReplace(args ...ref.Val) ref.Val {
 	return types.String(strings.Replace(text, old, replacement, count))
 }
 
-// boundedJoin implements list.join() and list.join(separator) within maxSize.
+// boundedJoin implements list.join() and list.join(separator). It computes the size of the result first, and fails if
+// that exceeds maxSize.
 func boundedJoin(args ...ref.Val) ref.Val {
 	list, ok := args[0].(traits.Lister)
 	if !ok {

@@ -50,8 +50,8 @@ func newEventCompileError(source string, issue *common.Error) error {
 	return NewCompileError(issue)
 }
 
-// NewCompileError converts a compile issue to an error with its location and a suggested fix. extraHints take precedence; they
-// are for environments with variables other than event.
+// NewCompileError converts a compile issue to an error with its location and a suggested fix. The common hints assume that
+// the only variable is event. A caller with other variables passes extraHints, which take precedence.
 func NewCompileError(issue *common.Error, extraHints ...Hint) error {
 	text := appendHint(simplifyMessage(issue), append(extraHints, commonHints...))
 	return newLocatedError(issue.Location, text)
@@ -79,6 +79,7 @@ func newLocatedError(location common.Location, text string) error {
 	return fmt.Errorf("line %d, column %d: %s", location.Line(), location.Column()+1, text)
 }
 
+// appendHint adds the suggestion of the first hint that matches an error message.
 func appendHint(text string, hints []Hint) string {
 	for _, hint := range hints {
 		if !strings.Contains(text, hint.Substring) {
@@ -92,7 +93,8 @@ func appendHint(text string, hints []Hint) string {
 	return text
 }
 
-// describeFieldsAt lists the fields that are available at a location in the source.
+// describeFieldsAt lists the fields that the user could have written instead of an undefined one. The source before its
+// location shows which object is meant. Besides event and event.data, only links have fields.
 func describeFieldsAt(source string, location common.Location) string {
 	line := strings.Split(source, "\n")[location.Line()-1]
 	before := string([]rune(line)[:location.Column()])

@@ -17,6 +17,7 @@ import (
 
 	"cel.dev/cel-go/cel"
 	"cel.dev/cel-go/common/types"
+	"cel.dev/cel-go/common/types/ref"
 	"google.golang.org/protobuf/types/known/structpb"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
@@ -63,8 +64,8 @@ func compileProgram(source string, want Result) (*Program, error) {
 	return &Program{program: program, ast: ast, want: want}, nil
 }
 
-// allowsType reports whether an expression of type t can produce this result. Dynamic types are checked again at
-// evaluation.
+// allowsType reports whether an expression of type t may return what r requires. The type dyn is known only at run time,
+// so it is allowed here and checked by Evaluate.
 func (r Result) allowsType(t *cel.Type) bool {
 	switch t.Kind() { //nolint:exhaustive // All other kinds are rejected.
 	case types.StringKind, types.DynKind:
@@ -99,6 +100,11 @@ func (p *Program) Evaluate(event message.Event) (any, error) {
 	if p.want == Text {
 		return nil, p.want.newTypeError(out.Type().TypeName())
 	}
+	return toDocument(out, p.want)
+}
+
+// toDocument converts a CEL map, list or object to a Go map or slice that encodes as JSON. Any other value is an error.
+func toDocument(out ref.Val, want Result) (any, error) {
 	value, err := out.ConvertToNative(reflect.TypeFor[*structpb.Value]())
 	if err != nil {
 		return nil, fmt.Errorf("the result cannot be encoded as JSON: %w", err)
@@ -109,5 +115,5 @@ func (p *Program) Evaluate(event message.Event) (any, error) {
 			return plain, nil
 		}
 	}
-	return nil, p.want.newTypeError(out.Type().TypeName())
+	return nil, want.newTypeError(out.Type().TypeName())
 }

@@ -36,8 +36,8 @@ const (
 // SortKeys lists all keys.
 var SortKeys = []SortKey{SortByUrgency, SortByDue, SortByPriority, SortByName, SortByTitle, SortByAssignee, SortByCreated}
 
-// Compare orders entries by the sort key, then by urgency, namespace and name. No two items are equal, so pages neither
-// repeat nor skip one.
+// Compare orders entries by the sort key, then by urgency, namespace and name. The order is total, so a list that is shown
+// in pages neither repeats nor skips an item.
 func (q *Query) Compare(a, b Entry) int {
 	if q.IsDescending {
 		a, b = b, a
@@ -51,6 +51,7 @@ func (q *Query) Compare(a, b Entry) int {
 	return cmp.Or(strings.Compare(a.Item.Namespace, b.Item.Namespace), strings.Compare(a.Item.Name, b.Item.Name))
 }
 
+// compareByKey orders entries by one key. It returns 0 for SortByUrgency, because Compare always applies that next.
 func compareByKey(key SortKey, a, b Entry) int {
 	switch key {
 	case SortByDue:
@@ -70,6 +71,8 @@ func compareByKey(key SortKey, a, b Entry) int {
 	return 0
 }
 
+// compareUrgency implements SortByUrgency. Among overdue items the priority matters most, because all of them are late.
+// Among the others, the due time does.
 func compareUrgency(a, b Entry) int {
 	if order := RankPhase(a.Phase) - RankPhase(b.Phase); order != 0 {
 		return order

@@ -46,31 +46,20 @@ func (e *ValueError) Error() string {
 	return fmt.Sprintf("invalid %s value %q: %s", e.Param, e.Value, e.Remedy)
 }
 
-// Parse builds a query from parameters, of which blank ones are unset. phases are the valid phases. Dates are in the
-// time zone of now. The error is a *ValueError.
-func Parse(params map[string][]string, phases []v1alpha1.WorkItemPhase, now time.Time) (Query, error) {
+// Parse builds a query from flags or URL parameters. A blank parameter counts as unset. validPhases are the values that
+// ParamPhase accepts. Dates are in the time zone of now. The error is a *ValueError for the first invalid parameter.
+func Parse(params map[string][]string, validPhases []v1alpha1.WorkItemPhase, now time.Time) (Query, error) {
+	// A range of days includes all of its first and its last day.
+	const startOfDay, endOfDay = 0, 24*time.Hour - time.Second
 	p := &parser{params: params}
 	q := Query{
-		Words:      strings.Fields(strings.ToLower(p.readText(ParamSearch))),
-		Phases:     parseChoices(p, ParamPhase, append(slices.Clone(phases), AllPhases)),
-		Priorities: parseChoices(p, ParamPriority, Priorities),
-		DueFrom:    p.parseTime(ParamDueFrom, now, 0),
-		DueTo:      p.parseTime(ParamDueTo, now, 24*time.Hour-time.Second),
-	}
-	if slices.Contains(q.Phases, AllPhases) {
-		q.Phases = phases
-	}
-	if assignee := p.readText(ParamAssignee); assignee != "" {
-		switch strings.ToLower(assignee) {
-		case "none", "<none>":
-			q.Assignee = new("")
-		default:
-			q.Assignee = &assignee
-		}
-	}
-	if text := p.readText(ParamAcknowledged); text != "" {
-		choice := findChoice(p, ParamAcknowledged, text, []string{"true", "false"})
-		q.Acknowledged = new(choice == "true")
+		Words:        strings.Fields(strings.ToLower(p.readText(ParamSearch))),
+		Phases:       p.parsePhases(validPhases),
+		Priorities:   parseChoices(p, ParamPriority, Priorities),
+		DueFrom:      p.parseTime(ParamDueFrom, now, startOfDay),
+		DueTo:        p.parseTime(ParamDueTo, now, endOfDay),
+		Assignee:     p.parseAssignee(),
+		Acknowledged: p.parseAcknowledged(),
 	}
 	if !q.DueTo.IsZero() && q.DueTo.Before(q.DueFrom) {
 		p.reject(ParamDueTo, p.readText(ParamDueTo), "it is before the start of the range; use a later time")
@@ -96,6 +85,38 @@ func (p *parser) readText(param string) string {
 	return strings.TrimSpace(strings.Join(p.params[param], ","))
 }
 
+// parsePhases returns the selected phases. AllPhases selects all of validPhases.
+func (p *parser) parsePhases(validPhases []v1alpha1.WorkItemPhase) []v1alpha1.WorkItemPhase {
+	choices := append(slices.Clone(validPhases), AllPhases)
+	selected := parseChoices(p, ParamPhase, choices)
+	if slices.Contains(selected, AllPhases) {
+		return validPhases
+	}
+	return selected
+}
+
+// parseAssignee returns the filter for Query.Assignee. The value "none" selects the unassigned items.
+func (p *parser) parseAssignee() *string {
+	assignee := p.readText(ParamAssignee)
+	switch strings.ToLower(assignee) {
+	case "":
+		return nil
+	case "none", "<none>":
+		return new("")
+	}
+	return &assignee
+}
+
+func (p *parser) parseAcknowledged() *bool {
+	text := p.readText(ParamAcknowledged)
+	if text == "" {
+		return nil
+	}
+	choice := findChoice(p, ParamAcknowledged, text, []string{"true", "false"})
+	return new(choice == "true")
+}
+
+// parseChoices parses a comma-separated parameter, each of whose values must be one of choices.
 func parseChoices[T ~string](p *parser, param string, choices []T) []T {
 	text := p.readText(param)
 	if text == "" {
@@ -108,7 +129,7 @@ func parseChoices[T ~string](p *parser, param string, choices []T) []T {
 	return found
 }
 
-// findChoice returns the choice that equals value, ignoring case.
+// findChoice returns the choice that equals value, ignoring case. If there is none, it records an error in p.
 func findChoice[T ~string](p *parser, param, value string, choices []T) T {
 	for _, choice := range choices {
 		if strings.EqualFold(string(choice), value) {
@@ -128,22 +149,24 @@ func FormatChoices[T ~string](choices []T) string {
 	return strings.Join(names, ", ") + " or " + string(choices[len(choices)-1])
 }
 
+// parseOrder parses a sort key, such as "due", or its field path. A leading minus sign reverses the order.
 func (p *parser) parseOrder() (key SortKey, isDescending bool) {
 	text := p.readText(ParamSortBy)
 	if text == "" {
 		return "", false
 	}
-	name, isDescending := strings.CutPrefix(text, "-")
-	if name == "" {
-		name = text // The error must quote what the user wrote, which is only the minus sign.
+	keyText, isDescending := strings.CutPrefix(text, "-")
+	if keyText == "" {
+		keyText = text // The error must quote what the user wrote, which is only the minus sign.
 	}
-	if key, isFieldPath := fieldPaths[name]; isFieldPath {
+	if key, isFieldPath := fieldPaths[keyText]; isFieldPath {
 		return key, isDescending
 	}
-	return findChoice(p, ParamSortBy, name, SortKeys), isDescending
+	return findChoice(p, ParamSortBy, keyText, SortKeys), isDescending
 }
 
-// parseTime parses a date, or a period before or after now. timeOfDay applies to a day without a time.
+// parseTime parses a date, "now", or a period from now such as 30d or -7d. timeOfDay applies to a date without a time. The
+// result is zero if the parameter is unset.
 func (p *parser) parseTime(param string, now time.Time, timeOfDay time.Duration) time.Time {
 	text := p.readText(param)
 	if text == "" {
@@ -152,15 +175,15 @@ func (p *parser) parseTime(param string, now time.Time, timeOfDay time.Duration)
 	if strings.EqualFold(text, "now") {
 		return now
 	}
-	length, isPast := strings.CutPrefix(text, "-")
-	if span, err := datetime.ParsePeriod(length); err == nil {
-		if span < time.Hour { // 3m for three months would report that nothing is due.
+	unsigned, isPast := strings.CutPrefix(text, "-")
+	if period, err := datetime.ParsePeriod(unsigned); err == nil {
+		if period < time.Hour { // A user who writes 3m for three months would wrongly see that nothing is due.
 			p.reject(param, text, "m means minutes, and the shortest period is 1h; for months, use days such as 90d")
 		}
 		if isPast {
-			span = -span
+			period = -period
 		}
-		return now.Add(span)
+		return now.Add(period)
 	}
 	at, err := datetime.ParseFrom(text, now, timeOfDay)
 	if errors.Is(err, datetime.ErrFormat) {

@@ -37,17 +37,18 @@ type Entry struct {
 	IsAcknowledged bool
 }
 
-// NewEntry evaluates an item at now. The phase does not come from the status, so that a filter for overdue items also
-// finds them while the operator is down. A digest is not a task, and counts as open while it is being sent.
+// NewEntry evaluates an item at now. It computes the phase instead of reading the status, so that a filter for overdue
+// items also finds them while the operator is down.
 func NewEntry(item *v1alpha1.WorkItem, now time.Time) Entry {
-	d := lifecycle.Evaluate(item, nil, now)
-	if d.Phase == v1alpha1.PhaseOverdue && apiutil.IsDigest(item) {
-		d.Phase = v1alpha1.PhaseOpen
+	decision := lifecycle.Evaluate(item, nil, now)
+	phase := decision.Phase
+	switch {
+	case item.Status.Phase == PhaseScheduled:
+		phase = PhaseScheduled // The item is only a preview of one that its schedule will create.
+	case phase == v1alpha1.PhaseOverdue && apiutil.IsDigest(item):
+		phase = v1alpha1.PhaseOpen // A digest is overdue while it is being sent, but it is not late work.
 	}
-	if item.Status.Phase == PhaseScheduled {
-		d.Phase = PhaseScheduled
-	}
-	return Entry{Item: item, Phase: d.Phase, Due: apiutil.TimeOf(item.DueAt()), IsAcknowledged: d.IsAcknowledged}
+	return Entry{Item: item, Phase: phase, Due: apiutil.TimeOf(item.DueAt()), IsAcknowledged: decision.IsAcknowledged}
 }
 
 // Priority returns the item's priority, or the default for an item that the API server has not defaulted.
@@ -101,6 +102,7 @@ func (q *Query) HasAssignee(e Entry) bool {
 // HasDueRange reports whether the query filters by due time.
 func (q *Query) HasDueRange() bool { return !q.DueFrom.IsZero() || !q.DueTo.IsZero() }
 
+// isInDueRange reports whether a due time passes DueFrom and DueTo. An item without one passes only if neither is set.
 func (q *Query) isInDueRange(due time.Time) bool {
 	if due.IsZero() {
 		return !q.HasDueRange()
@@ -111,13 +113,14 @@ func (q *Query) isInDueRange(due time.Time) bool {
 	return q.DueTo.IsZero() || !due.After(q.DueTo)
 }
 
+// hasWords reports whether every search word occurs in the item's texts, or is the start of its namespace/name.
 func (q *Query) hasWords(item *v1alpha1.WorkItem) bool {
 	if len(q.Words) == 0 {
 		return true
 	}
 	text := strings.ToLower(item.Name + " " + item.Spec.Title + " " + item.Spec.Assignee + " " + item.Spec.Description)
 	for _, word := range q.Words {
-		// Without the slash, a word that is part of the namespace would match every item in it.
+		// The slash is required. Otherwise, a search for "pay" would match every item in the namespace "payments".
 		isQualifiedName := strings.Contains(word, "/") && strings.HasPrefix(item.Namespace+"/"+item.Name, word)
 		if !isQualifiedName && !strings.Contains(text, word) {
 			return false
